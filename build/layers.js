@@ -136,7 +136,7 @@ export const boundaries = [
     files: 'page/client/**',
     allowed: [
       'page/client/**',
-      'texts/{en/*.json,languages.ts,texts.ts}',
+      'texts/{en/*.json,languages.ts,texts.ts,zone-name.ts}',
       'association/{data.ts,*/data.ts,list/*}',
       'association/members/{match,words}.ts',
       'belenios/{fault,is-archive,make-ballot,teller,teller-code,trustees,verify}.ts',

@@ -62,6 +62,7 @@ export const firstTier = {
     'test/page/advance-page',
     'test/page/assembly-evening',
     'test/page/booth-page',
+    'test/page/calm-pages',
     'test/page/check-forgeries',
     'test/page/check-page',
     'test/page/first-meeting',

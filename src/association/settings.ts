@@ -2,10 +2,9 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import { unlistDecisions, renameInComingMeetings } from '../meeting/api.ts'
 import type { AssociationConfig } from './flags.ts'
 import { Refusal } from './refusal.ts'
-import { boardGroup } from '../secretariat/group-data.ts'
+import { boardGroup, boardNames } from '../secretariat/group-data.ts'
 
 /** The board's name follows the association's language, until somebody gives it another. */
-const boardNames = { en: 'Board', de: 'Vorstand', fr: 'Conseil', es: 'Junta directiva', sv: 'Styrelse' }
 
 /** `name` is empty, and `zone` null, until an organiser has given them. */
 export type Settings = Readonly<{ name: string; language: string; zone: string | null }>

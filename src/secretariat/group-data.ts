@@ -8,6 +8,15 @@ export type Winner = Readonly<{ name: string; office: string; member: number | n
 /** Every association has this group. */
 export const boardGroup = 1
 
+/** What the board is called until it is renamed. */
+export const boardNames = {
+  en: 'Board',
+  de: 'Vorstand',
+  fr: 'Conseil',
+  es: 'Junta directiva',
+  sv: 'Styrelse',
+}
+
 /** `board` and `barred` are numbers of members, and so is `classInMeeting`. `name` is in characters. */
 export const groupLimits = {
   groups: 200,

@@ -1,20 +1,13 @@
 import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
-import type { Locator, Page } from 'playwright-core'
+import type { Page } from 'playwright-core'
 import { openAssociation } from '../support/association.ts'
 import { launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
 import { askAll } from '../support/desk-page.ts'
-import { assertInSight, button, isInSight, laptop, press, smallPhone } from '../support/in-sight.ts'
+import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { assertFits, said } from '../support/member-page.ts'
 import { secretRules } from '../support/secret-vote.ts'
-
-/** Turns the wheel as a person does, until the control can be seen, and presses it. */
-async function scrollAndPress(control: Locator): Promise<void> {
-  await control.page().mouse.move(180, 400)
-  for (let turns = 0; turns < 40 && !(await isInSight(control)); turns++)
-    await control.page().mouse.wheel(0, 100)
-  await press(control)
-}
+import { pressInMore } from '../support/preparing.ts'
 
 async function look(page: Page, name: string): Promise<void> {
   for (const [size, viewport] of Object.entries({ phone: smallPhone, laptop })) {
@@ -34,7 +27,7 @@ suite('guests', { skip: noChromium }, async () => {
     const id = await club.schedule(ada)
     await club.run('links', String(id))
     const office = await club.visit(t, browser, `meeting/${id}`, { viewport: smallPhone })
-    await scrollAndPress(office.getByRole('link', { name: 'Invite a guest' }))
+    await pressInMore(office.getByRole('link', { name: 'Invite a guest' }))
     await office.getByLabel('Name', { exact: true }).fill('Greta Gast')
     await press(button(office, 'Add the guest'))
     await assertInSight(office.getByText('Greta Gast'), office.getByRole('link', { name: 'their links' }))

@@ -5,7 +5,7 @@ import { assertInSight, button, press, smallPhone } from '../support/in-sight.ts
 import { makeLongVote } from '../support/long-vote.ts'
 import { openMailingClub } from '../support/mailing-club.ts'
 import { link, see, tick } from '../support/organise-vote.ts'
-import { scrollAndPress } from '../support/preparing.ts'
+import { pressInMore, scrollAndPress } from '../support/preparing.ts'
 
 suite('a vote that is over', { skip: noChromium }, async () => {
   const { club, members } = await openMailingClub()
@@ -30,10 +30,11 @@ suite('a vote that is over', { skip: noChromium }, async () => {
 
   test('an organiser puts somebody else in charge', async (t) => {
     const page = await club.visit(t, browser, `vote/${vote.id}`, { viewport: smallPhone })
-    await scrollAndPress(button(page, 'Hand over'))
+    await pressInMore(button(page, 'Hand over'))
     await tick(page, 'In charge', 'Bo')
     await see(page, 'hand-over')
     await press(button(page.getByRole('dialog'), 'Hand over'))
+    await scrollAndPress(page.getByText('All terms'))
     await page.locator('dd', { hasText: /^Bo$/ }).waitFor()
     assert.deepEqual([(await vote.as(ada, 'desk')).status, (await vote.as(bo, 'desk')).status], [403, 200])
   })

@@ -54,8 +54,9 @@ suite('what does not fit on the screen', { skip }, async () => {
       meeting: { until: `${inHours(100).slice(0, 10)}T00:00` },
     })
     const page = await open(t, `${await vote.pathOf(bo)}/vote`, { mayComplain: /ERR_FAILED/ })
-    await assertInSight(page.getByText(/^Vote by .*23:59/), page.getByText('The vote ends early'))
+    await assertInSight(page.getByText(/^Vote by .*23:59/), page.getByText('The vote ends early').first())
     await rankFirstAndLast(page, 'days')
+    await press(page.getByText('All terms'))
     await page.getByText('a backup from before the count').waitFor()
     await page.route('**/vote.answers', (route) => route.fetch().then(() => route.abort()))
     await press(button(page, 'Send my vote'))

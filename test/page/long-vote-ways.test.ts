@@ -54,9 +54,7 @@ suite('votes without a meeting, from the organiser’s page to the minutes', { s
 
   async function follow(t, name: string, subject: RegExp): Promise<Page> {
     const { pathname } = new URL((await mailTo(smtp, name, subject)).link)
-    const page = await openPage(t, browser, club.plenum, pathname, { viewport: smallPhone })
-    await press(button(page, 'Go to the vote'))
-    return page
+    return await openPage(t, browser, club.plenum, pathname, { viewport: smallPhone })
   }
 
   test('a board’s circular resolution is previewed and sent, and stays open for the last member', async (t) => {

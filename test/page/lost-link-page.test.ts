@@ -36,7 +36,7 @@ test(
     await assertInSight(page.getByRole('heading', { name: 'Check your inbox' }))
     const [{ text, link }] = await smtp.has(1)
     await page.goto(link)
-    await assertInSight(button(page, 'Go to the vote'))
+    await assertInSight(page.getByRole('heading', { name: 'Buy a boat?' }))
     await see('3-link')
     await page.goto(/http\S+\/join\?list=\S+/.exec(text)![0])
     await assertInSight(page.getByRole('heading', { name: 'For you to do' }))

@@ -8,7 +8,7 @@ import { assertInSight, button, laptop, press, settled } from '../support/in-sig
 import { election, inHours, makeLongVote } from '../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../support/mail-server.ts'
 import { addressOf, countClicks, field, link, mailTo, see, voteOn, write } from '../support/organise-vote.ts'
-import { scrollAndPress } from '../support/preparing.ts'
+import { pressInMore, scrollAndPress } from '../support/preparing.ts'
 
 async function attach(page: Page, files: Record<string, string>): Promise<void> {
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(button(page, 'Attach a PDF'))])
@@ -206,7 +206,7 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
     const id = await club.schedule(members[1], { place: 'Village hall' })
     await ask(await club.join(id, members[1]), { type: 'item', title: 'Accounts' })
     const page = await club.visit(t, browser, `meeting/${id}`, options)
-    await scrollAndPress(link(page, 'Copy to a new meeting'))
+    await pressInMore(link(page, 'Copy to a new meeting'))
     await write(field(page, 'Date and time'), '2100-03-14T19:00')
     await press(button(page, 'Create the meeting'))
     await page.waitForURL(new RegExp(`#meeting/${id + 1}$`))

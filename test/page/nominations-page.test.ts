@@ -109,6 +109,7 @@ suite('nominations and comments on the pages of a vote', { skip: noChromium }, a
     await vote.as(cem, 'comment', { text: 'Slander' })
 
     const desk = await club.visit(t, browser, `vote/${vote.id}`, { viewport: smallPhone })
+    await scrollAndPress(desk.getByText('Questions and comments (2)'))
     await write(field(desk, 'Write to all voters'), 'It is.')
     await scrollAndPress(button(desk, 'Post comment'))
     await desk.getByRole('listitem').getByText('It is.').waitFor()

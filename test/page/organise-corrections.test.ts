@@ -6,7 +6,7 @@ import { makeElection } from '../support/election.ts'
 import { assertInSight, button, press, smallPhone } from '../support/in-sight.ts'
 import { answersOf, election, inHours, makeLongVote } from '../support/long-vote.ts'
 import { field, link, pick, see, voteOn, write, unfold } from '../support/organise-vote.ts'
-import { scrollAndPress } from '../support/preparing.ts'
+import { pressInMore, scrollAndPress } from '../support/preparing.ts'
 import { currentRuntime } from '../support/server.ts'
 import { assertAtTop } from '../support/vote-page.ts'
 import { houseRules } from '../support/assembly.ts'
@@ -22,7 +22,7 @@ async function correct(
   picture?: string,
 ): Promise<void> {
   const dialog = page.getByRole('dialog')
-  await scrollAndPress(button(page, act))
+  await pressInMore(button(page, act))
   if (who) await pick(dialog.getByRole('combobox'), who)
   await assertInSight(dialog.getByText(effect))
   await write(dialog.getByRole('textbox'), 'A <b>slip</b>')
@@ -46,11 +46,13 @@ suite('corrections on the pages of a vote', { skip }, async () => {
     const page = await visit(t, vote)
     const card = page.locator('section.card', { has: page.getByRole('heading', { name: /1 of 2/ }) })
     assert.match(await card.locator('p').innerText(), /: Cem\s*$/)
-    assert.equal(await card.getByRole('link').count(), 3)
     await see(page, 'casting-turnout')
+    await press(button(page, 'More'))
+    const forms = page.locator('.more-menu > [href^="#vote"]')
+    assert.equal(await forms.count(), 3)
     await vote.timeUp()
-    await card.getByRole('link').nth(1).waitFor({ state: 'detached' })
-    assert.match(await card.getByRole('link').innerText(), /paper/)
+    await forms.nth(1).waitFor({ state: 'detached' })
+    assert.match(await forms.innerText(), /paper/)
   })
 
   test('many notices do not bury the question', async (t) => {
@@ -134,7 +136,7 @@ suite('corrections on the pages of a vote', { skip }, async () => {
     await correct(page, 'Put a voter back', 'Ben', /counts/)
     await correct(page, 'Undo a withdrawal', 'Ben – Treasurer', /count again/)
     await correct(page, 'Record a withdrawal', 'Cem – Treasurer', /have voted \(1\)/)
-    await scrollAndPress(button(page, 'Call off and copy'))
+    await pressInMore(button(page, 'Call off and copy'))
     await write(page.getByRole('dialog').getByRole('textbox'), 'Wrong office')
     await see(page, 'correct-copy')
     await press(button(page.getByRole('dialog'), 'Call off and copy'))

@@ -60,7 +60,7 @@ test(
 
     for (const locale of ['de', 'fr', 'es', 'sv']) {
       const other = await club.visit(t, browser, '', { viewport: smallPhone, timezoneId: 'UTC', locale })
-      await assertInSight(other.locator('.needs .main'), other.locator('[href="#kinds"]'))
+      await assertInSight(other.locator('.needs button').first(), other.locator('[href="#kinds"]'))
       await picture(other, `organise-home-${locale}`, true)
     }
     t.after(() => browser.close())
@@ -88,7 +88,7 @@ test(
       ['Print 2 letters', link(page, 'Print cards')],
       ['All votes and meetings', link(page, 'Circular resolution')],
       ['Decisions', page.getByRole('searchbox')],
-      ['Review', link(page, 'Copy to a new meeting')],
+      ['Review', button(page, 'More')],
     ] as const) {
       await scrollAndPress(link(page, 'Home'))
       await press(link(page, label))

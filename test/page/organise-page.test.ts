@@ -6,10 +6,11 @@ import { explainTrouble, Trouble } from '../../src/acme/trouble.ts'
 import { ask } from '../support/assembly.ts'
 import { createEmptyDatabase, openAssociation } from '../support/association.ts'
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
-import { assertInSight, isInSight, laptop, press, settled, smallPhone } from '../support/in-sight.ts'
+import { assertInSight, isInSight, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { makeLongVote } from '../support/long-vote.ts'
 import { runPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
+import { pressInMore } from '../support/preparing.ts'
 
 const hostile = '<img src=x onerror=alert(1)> "Club" {n}'
 
@@ -150,10 +151,10 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await page.evaluate('scrollTo(0, 0)')
       await press(link('Home'))
       await press(link('Annual general meeting'))
-      await settled(button('Erase the meeting'))
+      await pressInMore(button('Erase the meeting'))
       // The page asks for this every few seconds. In the moment of the erasure, the browser would log a 404.
       await page.route('**/invitations', () => undefined)
-      await confirm(button('Erase the meeting'), 'Erase permanently')
+      await press(page.getByRole('button', { name: 'Erase permanently', disabled: false }))
       await page.waitForURL(/#new$/)
       assert.deepEqual(await club.ok('GET', '/meetings'), [])
       await confirm(button('Sign out'), 'I have my link')

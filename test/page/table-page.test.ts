@@ -17,7 +17,7 @@ import {
   tick,
   write,
 } from '../support/organise-vote.ts'
-import { lookAt, scrollAndPress } from '../support/preparing.ts'
+import { lookAt, pressInMore, scrollAndPress } from '../support/preparing.ts'
 
 suite('a committee round a table', { skip: noChromium }, async () => {
   const { club, members, mails } = await openMailingClub()
@@ -243,7 +243,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await link(office, '1 Minutes of 1 March 2021').waitFor()
     await lookAt(office, 'table-papers')
     await scrollAndPress(link(office, 'Overview'))
-    await scrollAndPress(link(office, 'Apologies'))
+    await pressInMore(link(office, 'Apologies'))
     await tick(office, 'Apologies', 'Cy', 'Di')
     await lookAt(office, 'table-ticks')
     await press(button(office, 'Save'))

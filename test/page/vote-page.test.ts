@@ -82,7 +82,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     const hour = (new Date((await vote.desk()).until).getUTCHours() + 9) % 24
     const time = hour === 0 ? '23:59' : `0?${hour}:00`
     assert.match(await phone.locator('.deadline').innerText(), new RegExp(`\\b${time} GMT\\+9`))
-    await phone.getByText('whoever runs the server can see how you voted').waitFor()
+    await phone.getByText('Not secret, but the minutes').waitFor()
     assert.equal(await phone.getByText(markup).count(), 2)
     assert.equal(await phone.locator('main img').count(), 0)
 
@@ -93,6 +93,8 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     await reach(button(questionOn(phone, 'Treasurer'), 'Leave it blank'))
     await phone.reload()
     await assertInSight(phone.getByText('is not sent yet'))
+    // Axe takes a link that is passing under the footer for too small.
+    await phone.evaluate('scrollTo(0, document.body.scrollHeight)')
     await assertAccessible(phone, 'the questions')
     await press(button(phone, 'Review: 3 of 4 answered'))
     const send = button(phone, 'Send my vote')

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import type { Locator, Page } from 'playwright-core'
 import { assertAccessible, picture } from './browser.ts'
 import { laptop, press, settled, smallPhone } from './in-sight.ts'
+import { assertCalm } from './calm.ts'
 
 export const radio = (page: Page | Locator, name: string): Locator =>
   page.getByRole('radio', { name, exact: true })
@@ -19,12 +20,20 @@ export async function scrollAndPress(control: Locator): Promise<void> {
   await press(control)
 }
 
+/** Opens "More" on an organiser's page, and presses one of its acts. */
+export async function pressInMore(act: Locator): Promise<void> {
+  await scrollAndPress(act.page().locator('.page-head > button'))
+  await scrollAndPress(act)
+}
+
 /** Checks a view on a phone and on a laptop, and takes its pictures. */
 export async function lookAt(page: Page, name: string): Promise<void> {
   await page.setViewportSize(smallPhone)
   await picture(page, `${name}-phone`)
   assert.equal(await page.evaluate('document.scrollingElement.scrollWidth'), smallPhone.width, name)
+  await assertCalm(page, name)
   await page.setViewportSize(laptop)
   await picture(page, name)
+  await assertCalm(page, name)
   await assertAccessible(page, name)
 }

@@ -1,6 +1,7 @@
 import type { Locator, Page } from 'playwright-core'
 import { picture } from './browser.ts'
 import { assertInSight, laptop, press, settled, smallPhone } from './in-sight.ts'
+import { assertCalm } from './calm.ts'
 
 /** The part of a vote's page that has this question. */
 export const questionOn = (page: Page, question: string | RegExp): Locator =>
@@ -21,6 +22,7 @@ export async function assertAtTop(page: Page, name: string, ...controls: Locator
     await page.evaluate('scrollTo(0, 0)')
     await picture(page, `vote-${name}-${size}`)
     await assertInSight(...controls)
+    await assertCalm(page, name)
   }
   await picture(page, `vote-${name}-whole`, true)
 }

@@ -11,6 +11,8 @@ type Kind = Readonly<{
   isForEveryRole?: true
   /** It is for all who may change the list of members. */
   isAboutMembers?: true
+  /** It is advice, which an organiser can put off. */
+  canWait?: true
 }>
 
 /**
@@ -49,8 +51,8 @@ const kinds = {
   backups: { isMailed: true },
   offsite: { isMailed: true },
   webhook: { isMailed: true },
-  noCopy: {},
-  noAddress: { place: 'settings', isForEveryRole: true },
+  noCopy: { canWait: true },
+  noAddress: { place: 'settings', isForEveryRole: true, canWait: true },
 } satisfies Record<string, Kind>
 
 export type NeedKind = keyof typeof kinds

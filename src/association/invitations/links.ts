@@ -13,7 +13,7 @@ import { noteHandedOut } from './deliveries.ts'
 import { firstUse, type Holder, readHolders, type Whom } from './list.ts'
 import { requireShowable } from './mails-only.ts'
 
-/** It leads to a page with a button, not to the meeting. */
+/** It leads to a ballot, or to a page with a button, but never into a meeting. */
 export const linkOf = (base: string, meeting: number, key: string): string => `${base}/join/${meeting}/${key}`
 
 /** Who asks for whose links. `organiser` is null for the command line. */

@@ -21,6 +21,7 @@ import { type Language, languages } from '../../texts/languages.ts'
 import type { Texts } from '../../texts/texts.ts'
 import { noMeeting } from '../meetings.ts'
 import { lastMoment } from '../../secretariat/last-moment.ts'
+import { withoutZeroOffset } from '../../texts/zone-name.ts'
 
 export const textsIn = catalogue('invitations', english)
 export type InvitationTexts = Texts<typeof english>
@@ -163,7 +164,9 @@ export function whenText(
   const parts = new Intl.DateTimeFormat(localeOf(t), { timeZone, timeZoneName: 'short' }).formatToParts(
     moment,
   )
-  return `${time} (${parts.find(({ type }) => type === 'timeZoneName')?.value ?? timeZone})`
+  return withoutZeroOffset(
+    `${time} (${parts.find(({ type }) => type === 'timeZoneName')?.value ?? timeZone})`,
+  )
 }
 
 /** A time until which something is due. Midnight is written as the last minute of the day that it ends. */

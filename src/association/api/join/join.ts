@@ -12,6 +12,7 @@ import { enter, linkPath, lostAddress, readField, textsFor, turnAway } from './j
 import { ownerOf } from '../../invitations/links.ts'
 import { readHolders } from '../../invitations/list.ts'
 import { postTextsIn, readNotice } from '../../invitations/notice.ts'
+import { leadsToBallot, redirectToBallot } from './to-ballot.ts'
 import { ownRoutes } from './own-routes.ts'
 import { mayGiveProxy } from '../../invitations/passages.ts'
 
@@ -29,6 +30,7 @@ export function joinRoutes(deps: ApiDeps, served: MiddlewareHandler, isServed: (
     if (owner === null) return await turnAway(c, deps, '../../', meeting, key)
     if (c.req.method === 'POST') return await enter(c, deps, '../../', meeting, key)
     const notice = await readNotice(sql, meeting)
+    if (leadsToBallot(c, notice)) return redirectToBallot(c, meeting, key, owner.usedAt)
     const t = textsFor(c, notice.language)
     const [holder] = notice.vote ? [] : await readHolders(sql, meeting, { member: owner.id })
     const invited = holder && {

@@ -11,6 +11,7 @@ import { Alarm, MainButton, Standing } from '../ballot/step.tsx'
 import { usePapers } from './papers.ts'
 import { t } from './texts.ts'
 import { Visit } from './visit.tsx'
+import { HelpLink } from '../kit/help.tsx'
 
 /** The booth: it waits, shows one member their ballot, and waits again. `onRefused`: its code is not, or no longer, good. */
 export function Booth({ onRefused }: { onRefused: () => void }): JSX.Element {
@@ -34,6 +35,8 @@ export function Booth({ onRefused }: { onRefused: () => void }): JSX.Element {
     <div class="booth">
       <Header title={meeting?.name ?? t('booth')}>
         {meeting && t('booth')}
+        {/* Another tab would hide a ballot that is still open. */}
+        {!isIn && <HelpLink to="chair/hall#a-member-has-no-phone" />}
         <HowConnected state={state} />
       </Header>
       <main>

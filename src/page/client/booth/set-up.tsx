@@ -5,6 +5,7 @@ import { Header } from '../kit/header.tsx'
 import { Alarm } from '../ballot/step.tsx'
 import { codeLength } from '../live/booth-code.ts'
 import { t } from './texts.ts'
+import { HelpLink } from '../kit/help.tsx'
 
 type SetUpProps = { isRefused: boolean; onCode: (code: string) => void }
 
@@ -20,7 +21,9 @@ export function SetUp({ isRefused, onCode }: SetUpProps): JSX.Element {
   }
   return (
     <div class="booth">
-      <Header title={t('booth')} />
+      <Header title={t('booth')}>
+        <HelpLink to="chair/hall#a-member-has-no-phone" />
+      </Header>
       <main>
         <form class="step" onSubmit={send}>
           <p>{t('setUp.about')}</p>

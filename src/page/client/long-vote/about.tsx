@@ -9,7 +9,7 @@ import { turnoutSentence } from '../ballot/terms.ts'
 import { t as voteText } from '../ballot/texts.ts'
 import { words as termText } from '../ballot/participation.tsx'
 import { linkPath } from './addresses.ts'
-import { isPreview, isPresiding } from './answers.ts'
+import { hasVoted, isPreview, isPresiding } from './answers.ts'
 import type { VoteClient } from './client.ts'
 import { t } from './texts.ts'
 import { endOf, leftText, timeOf } from './times.ts'
@@ -48,27 +48,18 @@ export function Deadline({
 /** When a vote that has not ended opens and ends. */
 export function Times({ client, data }: { client: VoteClient; data: VoteData }): JSX.Element | null {
   const { phase, kind, you, questions } = data
-  const mayVote = you.hasVote && you.barred.length < questions.length
+  const owesVote = you.hasVote && you.barred.length < questions.length && !hasVoted(data)
   const until = endOf(data.until)
   const isPlanned = phaseHas(phase, 'isScheduled') || (phaseHas(phase, 'isHidden') && isPreview(data))
   if (!phaseHas(phase, 'takesAnswers') && !isPlanned) return null
-  return (
-    <>
-      {isPlanned ? (
-        <p class="deadline">{t('period', { opens: timeOf(data.opens), until })}</p>
-      ) : (
-        <Deadline
-          client={client}
-          at={data.until}
-          words={t(mayVote ? `until.${kind}` : 'until.others', { until })}
-        />
-      )}
-      {termSentences(data.terms, termsAbout('end'), 'ballot', t).map((sentence) => (
-        <p key={sentence} class="warning">
-          {sentence}
-        </p>
-      ))}
-    </>
+  return isPlanned ? (
+    <p class="deadline">{t('period', { opens: timeOf(data.opens), until })}</p>
+  ) : (
+    <Deadline
+      client={client}
+      at={data.until}
+      words={t(owesVote ? `until.${kind}` : 'until.others', { until })}
+    />
   )
 }
 
@@ -110,40 +101,66 @@ export const keySentence = ({ threshold, tellers }: ElectionHead): string =>
     ? t('terms.server')
     : t('terms.tellers', { n: threshold, names: t.list(tellers.map(({ name }) => name)) })
 
-const whatTotalsTell = ({ terms, questions }: VoteData): string[] => [
-  t('totals.stored'),
-  t('totals.few'),
-  ...(questions.some(isWeighed) ? [t('totals.shares')] : []),
-  ...(questions.some(({ election }) => isRanked(election?.method)) ? [t('totals.rankings')] : []),
-  ...(terms.endsWhenDecided ? [t('totals.early')] : []),
-]
+/** The less obvious ways in which an answer of this vote can become known. */
+function exposuresOf({ kind, terms, questions }: VoteData): string[] {
+  const byTotals = [
+    ...(questions.some(isWeighed) ? [t('totals.shares')] : []),
+    ...(questions.some(({ election }) => isRanked(election?.method)) ? [t('totals.rankings')] : []),
+    ...(terms.endsWhenDecided ? [t('totals.early')] : []),
+  ]
+  return [
+    ...(kind === 'advance' ? [t('terms.seenBefore')] : []),
+    ...(terms.names === 'totals' ? byTotals : []),
+  ]
+}
 
-/** Whether a vote can be changed, and who learns of it. */
+/** What a voter has to know before marking the ballot. */
+export function BallotCaveats({ data: { terms } }: { data: VoteData }): JSX.Element {
+  const sentences = [t(`brief.${terms.names}`), ...termSentences(terms, termsAbout('end'), 'ballot', t)]
+  return <p class="hint">{sentences.join(' ')}</p>
+}
+
+/** What is left to say before a vote is sent. That it is final stands beside the button. */
+export function ReviewCaveats({ data }: { data: VoteData }): JSX.Element | null {
+  const sentences = [...(data.terms.isFinal ? [] : [t('terms.changeable')]), ...exposuresOf(data)]
+  return sentences.length === 0 ? null : <p class="hint">{sentences.join(' ')}</p>
+}
+
+/** What applies to this voter alone, and behind a fold all terms in full. */
 export function Terms({ data, withoutKey }: { data: VoteData; withoutKey?: true }): JSX.Element {
   const { kind, terms, you, questions, secret, presiding } = data
   const hasShares = you.hasVote && !isPreview(data) && !isPresiding(data) && questions.some(isWeighed)
+  const chairsRule = presiding && voteText('only.chair', { name: presiding.name })
+  const isChair = presiding?.member === you.id
   const following: Partial<Record<TermName, string[]>> = {
-    isFinal: kind === 'advance' ? [t('terms.advance'), t('terms.seenBefore')] : [],
+    isFinal: kind === 'advance' ? [t('terms.advance')] : [],
     names: [
-      ...(terms.names === 'totals' ? whatTotalsTell(data) : []),
+      ...(terms.names === 'totals' ? [t('totals.stored'), t('totals.few')] : []),
+      ...exposuresOf(data),
       ...(secret && !withoutKey ? [keySentence(secret)] : []),
     ],
     turnout: terms.turnout ? [turnoutSentence(terms.turnout)] : [],
   }
   const sentences = [
-    ...termsAbout('voting', 'eligibility').flatMap((name) => [
+    ...termsAbout('voting', 'end', 'eligibility').flatMap((name) => [
       ...(name !== 'isFinal' || you.hasVote ? termSentences(terms, [name], 'ballot', t) : []),
       ...termSentences(terms, [name], 'shared', termText),
       ...(following[name] ?? []),
     ]),
-    ...(presiding ? [voteText('only.chair', { name: presiding.name })] : []),
-    ...(hasShares ? [voteText('shares.own', { shares: t.number(you.weight) })] : []),
+    ...(chairsRule && !isChair ? [chairsRule] : []),
   ]
   return (
-    <ul class="dots hint">
-      {sentences.map((sentence) => (
-        <li key={sentence}>{sentence}</li>
-      ))}
-    </ul>
+    <>
+      {isChair && <p class="hint">{chairsRule}</p>}
+      {hasShares && <p class="hint">{voteText('shares.own', { shares: t.number(you.weight) })}</p>}
+      <details class="all-terms">
+        <summary>{termText('allTerms')}</summary>
+        <ul class="dots hint">
+          {sentences.map((sentence) => (
+            <li key={sentence}>{sentence}</li>
+          ))}
+        </ul>
+      </details>
+    </>
   )
 }

@@ -8,3 +8,8 @@ export const joinAddress = pagePath.replace(/\/meeting\/.*$/, '/join?lost')
 
 /** Where a member asks for the list of their votes. */
 export const listAddress = `${linkPath.replace(/\/meeting(?=\/\d+\/[^/]+$)/, '/join')}/list`
+
+const [, usedMs] = /^#used=(\d{1,14})$/.exec(location.hash) ?? []
+
+/** When the link was first used, if that was before this visit. The invitation's address passes it on. */
+export const firstUse = usedMs === undefined ? null : new Date(Number(usedMs)).toISOString()

@@ -60,7 +60,7 @@ export function Comments({ client, vault, data }: VoteProps): JSX.Element | null
             isBusy={isBusy}
             onType={(typed) => keep({ text: typed, tag: randomId() })}
           />
-          <p class="hint">{words('comment.about', { max: longLimits.commentsEach })}</p>
+          {text !== '' && <p class="hint">{words('comment.about', { max: longLimits.commentsEach })}</p>}
           <MainButton
             look="quiet"
             label={words('comment.send')}

@@ -5,7 +5,7 @@ import { noMarks, Paper } from '../ballot/paper.tsx'
 import { Link, MainButton } from '../ballot/step.tsx'
 import { howTo, needsSentence, toCorrect } from '../ballot/terms.ts'
 import { t as voteText } from '../ballot/texts.ts'
-import { Reading, Terms, Times } from './about.tsx'
+import { BallotCaveats, Reading, Terms, Times } from './about.tsx'
 import { answersIn, type Row, isPresiding } from './answers.ts'
 import { Comments, ToComments } from './comments.tsx'
 import { Nominations, Statements } from './nominations.tsx'
@@ -36,7 +36,10 @@ export function Form({ rows, onMark, onReview, onKeep, ...props }: FormProps): J
   const showWrong = wrong && (() => document.getElementById(headingId(wrong.question))?.focus())
   return (
     <>
-      <Times client={client} data={data} />
+      <div>
+        <Times client={client} data={data} />
+        <BallotCaveats data={data} />
+      </div>
       {isPresiding(data) && <p class="warning">{t('casting')}</p>}
       <Reading data={data} item={null} text={data.text} />
       <ToComments data={data} />

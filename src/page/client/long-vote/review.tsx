@@ -5,7 +5,7 @@ import { isRanked } from '../../../meeting/voting/ranks.ts'
 import { choiceText, LeftOut } from '../ballot/paper.tsx'
 import { MainButton, Title } from '../ballot/step.tsx'
 import { t as voteText } from '../ballot/texts.ts'
-import { keySentence, Terms } from './about.tsx'
+import { keySentence, ReviewCaveats, Terms } from './about.tsx'
 import type { Row } from './answers.ts'
 import { Question, Stored } from './question.tsx'
 import { t } from './texts.ts'
@@ -35,6 +35,7 @@ export function Review({ data, rows, onBack, onSend }: ReviewProps): JSX.Element
           <Answer row={row} />
         </Question>
       ))}
+      <ReviewCaveats data={data} />
       <Terms data={data} withoutKey />
       <Footer class="step-foot">
         {data.terms.isFinal && <p class="warning">{t('review.final')}</p>}

@@ -1,6 +1,7 @@
 import { readersTag } from '../kit/language.ts'
 import { t } from './texts.ts'
 import { lastMoment } from '../../../secretariat/last-moment.ts'
+import { withoutZeroOffset } from '../../../texts/zone-name.ts'
 
 const format = new Intl.DateTimeFormat(readersTag(), {
   weekday: 'short',
@@ -13,7 +14,7 @@ const format = new Intl.DateTimeFormat(readersTag(), {
 })
 
 /** A time in the zone of this device, which is named. */
-export const timeOf = (instant: string): string => format.format(new Date(instant))
+export const timeOf = (instant: string): string => withoutZeroOffset(format.format(new Date(instant)))
 
 export const endOf = (instant: string): string => timeOf(lastMoment(instant))
 

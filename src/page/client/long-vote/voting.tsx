@@ -8,7 +8,7 @@ import { useKept } from '../kit/kept.ts'
 import type { Vault } from '../kit/vault.ts'
 import { Gauge } from '../ballot/gauge.tsx'
 import { Alarm, Standing } from '../ballot/step.tsx'
-import { linkPath } from './addresses.ts'
+import { firstUse, linkPath } from './addresses.ts'
 import { answersIn, type Draft, fateOf, hasVoted, isPreview, replacing, type Row, rowsOf } from './answers.ts'
 import type { Change, VoteClient } from './client.ts'
 import { Form } from './form.tsx'
@@ -21,6 +21,7 @@ import { SetupNote, useSigned, withSignedNames } from './signed.tsx'
 import { t } from './texts.ts'
 import { Withdrawal } from './nominations.tsx'
 import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
+import { timeOf } from './times.ts'
 
 export type VoteProps = { client: VoteClient; vault: Vault; data: VoteData }
 
@@ -93,6 +94,9 @@ export function Voting(given: VoteProps): JSX.Element {
           <p class="notice" role="status">
             {t('away')}
           </p>
+        )}
+        {firstUse && (step === 'form' || step === 'overview') && (
+          <p class="hint">{t('linkUsed', { when: timeOf(firstUse) })}</p>
         )}
         <Refused refusal={sending.refusal} />
         {signed === 'wrong' && <Alarm text={t('signed.wrong')} />}

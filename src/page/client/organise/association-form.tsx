@@ -8,8 +8,10 @@ import type { SectionProps } from './section.ts'
 import { t } from './texts.ts'
 import { ownZone, ZoneField } from './zone-field.tsx'
 
-export function AssociationForm(props: SectionProps & { submit: string; onSaved: () => void }): JSX.Element {
-  const { association, onChange, submit, onSaved } = props
+export function AssociationForm(
+  props: SectionProps & { submit: string; isPlain?: boolean; onSaved: () => void },
+): JSX.Element {
+  const { association, onChange, submit, isPlain = false, onSaved } = props
   const [name, setName] = useState(association.name)
   const [language, setLanguage] = useState(association.name === '' ? t.language : association.language)
   const [zone, setZone] = useState(association.zone ?? ownZone())
@@ -31,7 +33,7 @@ export function AssociationForm(props: SectionProps & { submit: string; onSaved:
     onSaved()
   }
   return (
-    <Form action={useAction()} submit={submit} onSubmit={save}>
+    <Form action={useAction()} submit={submit} onSubmit={save} isPlain={isPlain}>
       {isAdministrator && (
         <Field label={t('association.name')}>
           <LimitedInput

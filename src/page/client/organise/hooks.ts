@@ -1,12 +1,14 @@
 // What the page shares with its parts, so that they need not bring it a second time (kit/part.ts).
 
 export { call, callWithPass, explain, Refused, useAction, useLoaded } from './api.ts'
+export { useKindTitle } from './board-name.ts'
 export { Asking, Fault, Field, Form, Places } from './controls.tsx'
-export { ByMail } from './invitations/by-mail.tsx'
+export { ByMail, MailProgress } from './invitations/by-mail.tsx'
 export { Invitations, useList } from './invitations/index.tsx'
 export { SendForm } from './invitations/send-button.tsx'
 export { WordingForm } from './invitations/wording.tsx'
 export { Standing, Visit } from './meeting-parts.tsx'
+export { MoreMenu } from './more-menu.tsx'
 export { MemberForm } from './members/member-form.tsx'
 export { addPaper, PaperChooser, Papers } from './papers.tsx'
 export { NewBoard } from './new-board.tsx'

@@ -14,12 +14,18 @@ import { goTo, type SectionProps } from './section.ts'
 import { t } from './texts.ts'
 import { VotePart } from './vote-part.tsx'
 import { NewBoard } from './new-board.tsx'
+import type { InvitationList } from '../../../association/invitations/data.ts'
+import { useBoardName } from './board-name.ts'
+import { MoreMenu } from './more-menu.tsx'
 
 /** What a chair still has to do before the invitations go out, in sentences. */
 const toPrepare = ({ state, items, unseen }: MeetingData): string[] => [
   ...unseen.map((one) => t(`unseen.${one}`)),
   ...(state === 'pending' && items === 0 ? [t('meeting.noAgenda')] : []),
 ]
+
+const awaitsInvitations = ({ state }: MeetingData, list: InvitationList | null): boolean =>
+  state === 'pending' && !list?.convening?.ways.length
 
 /** `tab` is '' for the overview. */
 export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab: string }): JSX.Element {
@@ -47,9 +53,11 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
   }
   return (
     <>
-      <div>
+      <div class="page-head">
         <h2 dir="auto">{meeting.title}</h2>
         <Standing meeting={meeting} />
+
+        {tab === '' && <RareActs {...props} meeting={meeting} />}
       </div>
       <Fault>{fault}</Fault>
       {tab !== 'change' && (
@@ -90,22 +98,17 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
 
 function Overview({
   meeting,
-  association: { mailsOnly, url, role },
-  onChange,
+  association: { mailsOnly, url },
 }: { meeting: MeetingData } & SectionProps): JSX.Element {
-  const { id, title, state, chairs, items, place, hasMinutes, isAtTable } = meeting
+  const { id, state, chairs, items, place, hasMinutes, isAtTable } = meeting
   const { data: board } = useLoaded('/board')
+  const boardName = useBoardName()
   const apologies = useLoaded(`/meetings/${id}/apologies`).data ?? []
   const open = toPrepare(meeting)
   const invitations = useList(`/meetings/${id}/invitations`)
-  const isToInvite = state === 'pending' && !invitations.data?.convening?.ways.length
+  const isToInvite = awaitsInvitations(meeting, invitations.data)
   const isReady = isToInvite && open.length === 0 && meeting.motions === 0
   const isToHold = state === 'open' || (isAtTable && !isToInvite && meeting.motions === 0)
-  const erase = async (): Promise<void> => {
-    await call('DELETE', `/meetings/${id}`)
-    await onChange()
-    goTo('')
-  }
   return (
     <>
       <section class="card stack">
@@ -166,7 +169,7 @@ function Overview({
         {[
           [t('meeting.chairs'), t.list(chairs.map(({ name }) => name))],
           [t('meeting.who'), meeting.body],
-          [t('board'), state === 'over' ? '' : t.list((board ?? []).map(({ name }) => name))],
+          [boardName ?? t('board'), state === 'over' ? '' : t.list((board ?? []).map(({ name }) => name))],
           [t('guests'), t.list(meeting.guests.map(({ name }) => name))],
           [t('apologies'), state === 'over' ? '' : t.list(apologies.map(({ name }) => name))],
           [t('fact.place'), place],
@@ -181,46 +184,76 @@ function Overview({
             ),
         )}
       </dl>
-      <div class="row">
-        {state !== 'over' && (
-          <a class="button" href={`#meeting/${id}/change`}>
-            {t('meeting.change')}
-          </a>
-        )}
-        {state !== 'over' && (
-          <a class="button" href={`#meeting/${id}/guests`}>
-            {t(meeting.guests.length > 0 ? 'guests' : 'guests.invite')}
-          </a>
-        )}
-        {state !== 'over' && (
-          <a class="button" href={`#meeting/${id}/apologies`}>
-            {t('apologies')}
-          </a>
-        )}
-        {state !== 'over' && role !== 'groupOrganiser' && (
-          <a class="button" href={`#board/${id}`}>
-            {t('board')}
-          </a>
-        )}
-        <a class="button" href={isAtTable ? `#table/${meeting.group ?? 0}` : `#new/${id}`}>
-          {t(isAtTable ? 'table.next' : 'meeting.copyThis')}
-        </a>
-        {state !== 'open' && (role === 'administrator' || isToInvite) && (
-          <Asking
-            label={t('erase.meeting')}
-            title={t('erase.title', { name: title })}
-            yes={t('erase.yes')}
-            onYes={erase}
-          >
-            <p>{t(state === 'over' ? 'erase.held' : 'erase.planned', { n: meeting.advanceVoters })}</p>
-            {hasMinutes && (
-              <Visit meeting={meeting} to="minutes.json">
-                {t('erase.keep')}
-              </Visit>
-            )}
-          </Asking>
-        )}
-      </div>
+      {state === 'over' && (
+        <div class="row">
+          <NextMeeting meeting={meeting} />
+        </div>
+      )}
     </>
+  )
+}
+
+function NextMeeting({ meeting }: { meeting: MeetingData }): JSX.Element {
+  const { id, isAtTable } = meeting
+  return (
+    <a class="button" href={isAtTable ? `#table/${meeting.group ?? 0}` : `#new/${id}`}>
+      {t(isAtTable ? 'table.next' : 'meeting.copyThis')}
+    </a>
+  )
+}
+
+/** All that is seldom done to a meeting. */
+function RareActs({
+  meeting,
+  association: { role },
+  onChange,
+}: { meeting: MeetingData } & SectionProps): JSX.Element {
+  const { id, title, state, hasMinutes } = meeting
+  const boardName = useBoardName()
+  const isToInvite = awaitsInvitations(meeting, useLoaded(`/meetings/${id}/invitations`).data)
+  const erase = async (): Promise<void> => {
+    await call('DELETE', `/meetings/${id}`)
+    await onChange()
+    goTo('')
+  }
+  return (
+    <MoreMenu>
+      {state !== 'over' && (
+        <a class="button" href={`#meeting/${id}/change`}>
+          {t('meeting.change')}
+        </a>
+      )}
+      {state !== 'over' && (
+        <a class="button" href={`#meeting/${id}/guests`}>
+          {t(meeting.guests.length > 0 ? 'guests' : 'guests.invite')}
+        </a>
+      )}
+      {state !== 'over' && (
+        <a class="button" href={`#meeting/${id}/apologies`}>
+          {t('apologies')}
+        </a>
+      )}
+      {state !== 'over' && role !== 'groupOrganiser' && (
+        <a class="button" href={`#board/${id}`}>
+          {boardName ?? t('board')}
+        </a>
+      )}
+      {state !== 'over' && <NextMeeting meeting={meeting} />}
+      {state !== 'open' && (role === 'administrator' || isToInvite) && (
+        <Asking
+          label={t('erase.meeting')}
+          title={t('erase.title', { name: title })}
+          yes={t('erase.yes')}
+          onYes={erase}
+        >
+          <p>{t(state === 'over' ? 'erase.held' : 'erase.planned', { n: meeting.advanceVoters })}</p>
+          {hasMinutes && (
+            <Visit meeting={meeting} to="minutes.json">
+              {t('erase.keep')}
+            </Visit>
+          )}
+        </Asking>
+      )}
+    </MoreMenu>
   )
 }

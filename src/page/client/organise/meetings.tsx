@@ -7,6 +7,7 @@ import { MeetingForm } from './meeting-form.tsx'
 import { Standing, Visit } from './meeting-parts.tsx'
 import { goTo, type SectionProps } from './section.ts'
 import { t } from './texts.ts'
+import { useKindTitle } from './board-name.ts'
 
 export function Meetings(): JSX.Element {
   const { data: meetings, fault } = useLoaded('/meetings')
@@ -38,6 +39,7 @@ export function Meetings(): JSX.Element {
 }
 
 export function Kinds({ association: { ownGroup } }: SectionProps): JSX.Element {
+  const titleOf = useKindTitle()
   const kinds = voteKinds.filter((kind) => kind !== 'board' || ownGroup === null || ownGroup === boardGroup)
   return (
     <>
@@ -50,7 +52,7 @@ export function Kinds({ association: { ownGroup } }: SectionProps): JSX.Element 
                 class="whole"
                 href={kind === 'meeting' ? '#new' : kind === 'table' ? '#table' : `#vote/new/${kind}`}
               >
-                {t(`new.${kind}`)}
+                {titleOf(kind)}
               </a>
               <p class="hint">{t(`new.${kind}.about`)}</p>
             </div>

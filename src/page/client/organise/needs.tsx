@@ -13,20 +13,28 @@ import type { Overview } from '../../../association/data.ts'
 import { queryOf, usualLayout } from './invitations/on-paper.tsx'
 import { HelpLink } from '../kit/help.tsx'
 import { needHelp } from './help-topics.ts'
+import { usePutOff } from './put-off.ts'
 
 const t = catalogue(english)
 
 /** Other sections than the first show only what concerns the whole server. */
 export function Needs({ isHome, association }: { isHome: boolean; association: Overview }): JSX.Element {
   const { data, fault, reload } = useLoaded('/needs')
-  const needs = data?.filter(({ kind }) => isHome || needKinds[kind].isEverywhere) ?? []
+  const { isPutOff, putOff } = usePutOff(association.organiser.id)
+  const needs = data?.filter(({ kind }) => (isHome || needKinds[kind].isEverywhere) && !isPutOff(kind)) ?? []
   if (needs.length === 0) return <Fault>{isHome ? fault : null}</Fault>
   return (
     <section class="home" aria-label={t('title')}>
       <h2>{t('title')}</h2>
       <ul class="entries needs">
         {needs.map((need) => (
-          <Entry key={`${need.kind} ${need.meeting}`} need={need} association={association} reload={reload} />
+          <Entry
+            key={`${need.kind} ${need.meeting}`}
+            need={need}
+            association={association}
+            reload={reload}
+            onPutOff={() => putOff(need.kind)}
+          />
         ))}
       </ul>
     </section>
@@ -37,17 +45,19 @@ function Entry({
   need,
   association: { url, language },
   reload,
+  onPutOff,
 }: {
   need: Need
   association: Overview
   reload: () => Promise<void>
+  onPutOff: () => void
 }): JSX.Element {
   const { kind, meeting } = need
   const { run, isBusy, fault } = useAction(t)
   const [values, place, key] = [valuesOf(need, momentOf), placeOf(need), `${kind}.do`]
   const label = t.has(key) ? t(key) : t('review')
   const acting = (words: string, act: () => Promise<void>): JSX.Element => (
-    <button type="button" class="main" aria-busy={isBusy} onClick={() => run(() => act().then(reload))}>
+    <button type="button" aria-busy={isBusy} onClick={() => run(() => act().then(reload))}>
       {words}
     </button>
   )
@@ -97,6 +107,11 @@ function Entry({
       {kind === 'keyLost' && acting(label, () => call('POST', '/upkeep/key'))}
       {kind === 'restored' && acting(label, () => call('DELETE', '/upkeep/restored'))}
       {['backups', 'offsite', 'noCopy'].includes(kind) && <Download onMade={reload} />}
+      {needKinds[kind].canWait && (
+        <button type="button" class="link" onClick={onPutOff}>
+          {t('putOff')}
+        </button>
+      )}
       {kind === 'copy' && (
         <Asking
           label={label}

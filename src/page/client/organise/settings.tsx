@@ -41,7 +41,12 @@ export function Settings(props: SectionProps): JSX.Element {
             </a>
           )}
         </div>
-        <AssociationForm {...props} submit={t(isSaved ? 'saved' : 'save')} onSaved={() => setSaved(true)} />
+        <AssociationForm
+          {...props}
+          submit={t(isSaved ? 'saved' : 'save')}
+          onSaved={() => setSaved(true)}
+          isPlain={role === 'administrator'}
+        />
         <p class="hint">{t('association.url', { url })}</p>
       </section>
       {role === 'administrator' && (

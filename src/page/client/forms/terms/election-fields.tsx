@@ -48,7 +48,7 @@ export function ElectionFields({
             chosen={method}
             options={methods
               .filter((one) => one !== 'single' || seats === 1)
-              .map((one) => [one, t(methodKey(one, isShared))])}
+              .map((one) => [one, t(methodKey(one, isShared), { n: seats })])}
             onChoose={(chosen) => onChange(withMethod(terms, chosen, seats, rules), true)}
           />
         )}

@@ -8,6 +8,7 @@ import { LegalLinks } from '../../kit/legal-links.tsx'
 import type { Open } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
+import { HelpLink } from '../../kit/help.tsx'
 
 type PeopleProps = {
   state: State
@@ -33,6 +34,7 @@ export function People({ state, open, settings, instead, children }: PeopleProps
             {t('transcript')}
           </a>
         )}
+        <HelpLink to="member/taking-part" />
       </p>
       <div class="settings">{settings}</div>
       <LegalLinks />

@@ -25,6 +25,7 @@ import { AskToFinish } from './finish.tsx'
 import { AddItem, Decided, ItemRow } from './items.tsx'
 import { useShowOfHands } from './show-of-hands.ts'
 import { t } from './texts.ts'
+import { HelpLink } from '../../kit/help.tsx'
 import './table.css'
 
 type TableProps = { state: State; connection: ComponentChildren; onDesk: () => void }
@@ -52,6 +53,7 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
       <header>
         <div class="desk-head">
           <h1 dir="auto">{meeting?.name}</h1>
+          <HelpLink to="organiser/table" />
           <button type="button" class="link" onClick={onDesk}>
             {t('toDesk')}
           </button>

@@ -1,4 +1,4 @@
-import type { JSX } from 'preact'
+import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { MailServerData } from '../../../../association/mail/data.ts'
 import { type Action, call, useAction } from '../api.ts'
@@ -43,7 +43,7 @@ export function ByMail(props: ListProps): JSX.Element {
       ) : (
         <>
           <div class="row">
-            <button type="button" class="main" onClick={setUp}>
+            <button type="button" class={isOver ? '' : 'main'} onClick={setUp}>
               {t('byMail.setUp')}
             </button>
           </div>
@@ -59,7 +59,7 @@ export function ByMail(props: ListProps): JSX.Element {
 type MailingProps = ListProps & { server: MailServerData; tested: string | null; onSetUp: () => void }
 
 function Mailing({ server, tested, onSetUp, ...props }: MailingProps): JSX.Element {
-  const { path, list, onChange } = props
+  const { list } = props
   const { sent, reported, waiting } = list.counts
   const action = useAction(t)
   const done = list.isOver ? reported : sent
@@ -83,53 +83,98 @@ function Mailing({ server, tested, onSetUp, ...props }: MailingProps): JSX.Eleme
         <button type="button" class="link" onClick={onSetUp}>
           {t('byMail.change')}
         </button>
-        {waiting > 0 && (
-          <button
-            type="button"
-            onClick={() => action.run(() => call('DELETE', `${path}/mails`).then(onChange))}
-          >
-            {t('byMail.stop')}
-          </button>
-        )}
+        {waiting > 0 && <StopSending {...props} action={action} />}
       </div>
     </>
   )
 }
 
 function Inviting({ sender, ...props }: ListProps & { action: Action; sender: string }): JSX.Element {
-  const { counts, convening, mailsOnly, isVote } = props.list
-  const { toInvite, toRemind, toUpdate, unmailed, refused } = counts
+  const { counts, mailsOnly, isVote } = props.list
+  const { unmailed } = counts
   const words = isVote ? 'vote' : 'byMail'
-  const warning = !isVote && convening && warningOf(convening)
-  const late = warning && <p class="caution">{warning}</p>
   return (
     <>
       <div class="row">
-        {toUpdate > 0 && (
-          <SendButton {...props} whom="toUpdate" label={t('byMail.update', { n: toUpdate })} isMain>
-            {late}
-          </SendButton>
-        )}
-        {toInvite > 0 && (
-          <SendButton
-            {...props}
-            whom="toInvite"
-            label={t(toInvite > refused ? 'byMail.send' : 'byMail.retry', { n: toInvite })}
-            isMain={toInvite > refused && toUpdate === 0}
-          >
-            {late}
-          </SendButton>
-        )}
-        {toRemind > 0 && (
-          <SendButton {...props} whom="toRemind" label={t('byMail.remind', { n: toRemind })}>
-            <p>{t(`${words}.remindAbout`)}</p>
-          </SendButton>
-        )}
+        <SendButtons {...props} isMain />
       </div>
       <p class="hint">
         {t(`${words}.from`, { sender })}{' '}
         {unmailed > 0 && t(mailsOnly ? `${words}.unreached` : 'byMail.unmailed', { n: unmailed })}
       </p>
+    </>
+  )
+}
+
+function SendButtons({ isMain, ...props }: ListProps & { action: Action; isMain: boolean }): JSX.Element {
+  const { counts, convening, isVote } = props.list
+  const { toInvite, toRemind, toUpdate, refused } = counts
+  const words = isVote ? 'vote' : 'byMail'
+  const warning = !isVote && convening && warningOf(convening)
+  const late = warning && <p class="caution">{warning}</p>
+  return (
+    <>
+      {toUpdate > 0 && (
+        <SendButton {...props} whom="toUpdate" label={t('byMail.update', { n: toUpdate })} isMain={isMain}>
+          {late}
+        </SendButton>
+      )}
+      {toInvite > 0 && (
+        <SendButton
+          {...props}
+          whom="toInvite"
+          label={t(toInvite > refused ? 'byMail.send' : 'byMail.retry', { n: toInvite })}
+          isMain={isMain && toInvite > refused && toUpdate === 0}
+        >
+          {late}
+        </SendButton>
+      )}
+      {toRemind > 0 && (
+        <SendButton {...props} whom="toRemind" label={t('byMail.remind', { n: toRemind })}>
+          <p>{t(`${words}.remindAbout`)}</p>
+        </SendButton>
+      )}
+    </>
+  )
+}
+
+function StopSending({ path, onChange, action }: ListProps & { action: Action }): JSX.Element {
+  return (
+    <button type="button" onClick={() => action.run(() => call('DELETE', `${path}/mails`).then(onChange))}>
+      {t('byMail.stop')}
+    </button>
+  )
+}
+
+type ProgressProps = ListProps & { meeting: number; isMain: boolean; children: ComponentChildren }
+
+/** A vote's mails in one row, for its overview. Its invitations have the rest. */
+export function MailProgress({ meeting, isMain, children, ...props }: ProgressProps): JSX.Element {
+  const { server, counts, mailsOnly } = props.list
+  const { sent, waiting, unmailed } = counts
+  const action = useAction(t)
+  const news = [
+    sent > 0 && t('byMail.sent', { n: sent }),
+    waiting > 0 && t(server?.trouble ? 'byMail.held' : 'byMail.waiting', { n: waiting }),
+    mailsOnly && unmailed > 0 && t('vote.unreached', { n: unmailed }),
+  ].filter(Boolean)
+  return (
+    <>
+      <Fault>{action.fault ?? (server?.trouble ? troubleText(server.trouble, server) : null)}</Fault>
+      <div class="spread">
+        <div>
+          <p role="status">{news.join(' ')}</p>
+          {children}
+        </div>
+        <div class="row">
+          {server && <SendButtons {...props} action={action} isMain={isMain} />}
+          {waiting > 0 && <StopSending {...props} action={action} />}
+          {(!server || server.trouble) && (
+            <a href={`#vote/${meeting}/invitations`}>{t(server ? 'byMail.change' : 'byMail.setUp')}</a>
+          )}
+        </div>
+      </div>
+      {waiting > 0 && <Pace list={props.list} of="waiting" />}
     </>
   )
 }

@@ -28,7 +28,11 @@ export function AdvanceVotes({ id }: { id: number }): JSX.Element {
           reload={reload}
         />
       )}
-      {takesForms && <Corrections desk={desk} reload={reload} />}
+      {takesForms && (
+        <div class="row">
+          <Corrections desk={desk} reload={reload} />
+        </div>
+      )}
     </div>
   )
 }

@@ -35,7 +35,7 @@ export function HoldField({
   )
 }
 
-/** Puts the vote on the agenda of a coming meeting, and says where it is already. */
+/** Puts the vote on the agenda of a coming meeting. */
 export function Report({ desk, reload }: Props): JSX.Element {
   const { meeting, reports, title, terms, phase } = desk
   const [chosen, choose] = useState('')
@@ -44,37 +44,42 @@ export function Report({ desk, reload }: Props): JSX.Element {
   )
   const at = coming.find(({ id }) => String(id) === chosen) ?? coming.at(-1)
   return (
+    <Asking
+      label={t('report')}
+      title={t('report')}
+      yes={t('report.yes')}
+      isHarmless
+      isIncomplete={!at}
+      onYes={async () =>
+        at &&
+        (await askDesk(meeting, 'report', { meeting: at.id, title: t('report.item', { title }) }).then(
+          reload,
+        ))
+      }
+    >
+      {at && (
+        <List
+          id="report-at"
+          label={t('report.at')}
+          chosen={String(at.id)}
+          options={coming.map((one) => [String(one.id), `${one.title}, ${timeOf(one)}`])}
+          onChoose={choose}
+        />
+      )}
+      <p>
+        {t(at ? 'report.about' : 'report.none')}{' '}
+        {at &&
+          terms.holdDays &&
+          !phaseHas(phase, 'isFinished') &&
+          t('report.lastDay', { days: terms.holdDays })}
+      </p>
+    </Asking>
+  )
+}
+
+export function PlannedReports({ desk: { reports } }: { desk: DeskData }): JSX.Element {
+  return (
     <>
-      <Asking
-        label={t('report')}
-        title={t('report')}
-        yes={t('report.yes')}
-        isHarmless
-        isIncomplete={!at}
-        onYes={async () =>
-          at &&
-          (await askDesk(meeting, 'report', { meeting: at.id, title: t('report.item', { title }) }).then(
-            reload,
-          ))
-        }
-      >
-        {at && (
-          <List
-            id="report-at"
-            label={t('report.at')}
-            chosen={String(at.id)}
-            options={coming.map((one) => [String(one.id), `${one.title}, ${timeOf(one)}`])}
-            onChoose={choose}
-          />
-        )}
-        <p>
-          {t(at ? 'report.about' : 'report.none')}{' '}
-          {at &&
-            terms.holdDays &&
-            !phaseHas(phase, 'isFinished') &&
-            t('report.lastDay', { days: terms.holdDays })}
-        </p>
-      </Asking>
       {reports.map((one) => (
         <a key={one.meeting} href={`#meeting/${one.meeting}`} dir="auto">
           {t('report.planned', one)}

@@ -28,32 +28,34 @@ export function Comments({
       .then(() => setReply(blank))
       .then(reload)
   return (
-    <section class="card stack">
-      <h3>{words('comments')}</h3>
-      <Thread
-        comments={comments}
-        time={timesIn(desk).time}
-        below={({ id }) => (
-          <WithReason meeting={meeting} how="hide" about={{ comment: id }} reload={reload} />
+    <details>
+      <summary>{`${words('comments')} (${words.number(comments.length)})`}</summary>
+      <div class="card stack">
+        <Thread
+          comments={comments}
+          time={timesIn(desk).time}
+          below={({ id }) => (
+            <WithReason meeting={meeting} how="hide" about={{ comment: id }} reload={reload} />
+          )}
+        />
+        {mayReply && (
+          <>
+            <LimitedText
+              label={words('comment.write')}
+              text={reply.text}
+              max={longLimits.comment}
+              isBusy={action.isBusy}
+              onType={(text) => setReply({ text, tag: randomId() })}
+            />
+            <div class="row">
+              <button type="button" aria-disabled={!isReady} onClick={() => isReady && action.run(send)}>
+                {words('comment.send')}
+              </button>
+            </div>
+          </>
         )}
-      />
-      {mayReply && (
-        <>
-          <LimitedText
-            label={words('comment.write')}
-            text={reply.text}
-            max={longLimits.comment}
-            isBusy={action.isBusy}
-            onType={(text) => setReply({ text, tag: randomId() })}
-          />
-          <div class="row">
-            <button type="button" aria-disabled={!isReady} onClick={() => isReady && action.run(send)}>
-              {words('comment.send')}
-            </button>
-          </div>
-        </>
-      )}
-      <Fault>{action.fault}</Fault>
-    </section>
+        <Fault>{action.fault}</Fault>
+      </div>
+    </details>
   )
 }

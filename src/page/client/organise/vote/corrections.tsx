@@ -104,17 +104,24 @@ function SubjectField({
 }
 
 /** Asks whom an act concerns and why, and says what it does to answers. A notice concerns everybody. */
-function Correction({ act, desk, reload }: Props & { act: Act }): JSX.Element | null {
+function Correction({
+  act,
+  desk,
+  reload,
+  onDone,
+}: Props & { act: Act; onDone: (isDone: boolean) => void }): JSX.Element | null {
   const [chosen, choose] = useState('')
   const [text, setText] = useState('')
   const subjects = act === 'notice' ? null : subjectsOf(act, desk)
   if (subjects?.length === 0) return null
   const subject = chosen === '' ? undefined : subjects?.find((one) => keyOf(one) === chosen)
   const send = async (): Promise<void> => {
+    onDone(false)
     await askDesk(desk.meeting, routes[act], subject ? { ...subject.body, reason: text } : { text })
     choose('')
     setText('')
     await reload()
+    onDone(true)
   }
   return (
     <Asking
@@ -139,6 +146,7 @@ function Correction({ act, desk, reload }: Props & { act: Act }): JSX.Element | 
           onInput={({ currentTarget }) => setText(currentTarget.value)}
         />
       </Field>
+      {!subjects && <p class="hint">{t('correct.about')}</p>}
     </Asking>
   )
 }
@@ -148,16 +156,11 @@ export function Corrections({ desk, reload }: Props): JSX.Element | null {
   const [isDone, setDone] = useState(false)
   const acts = (Object.keys(routes) as Act[]).filter((act) => desk.actions.includes(routes[act]))
   return acts.length === 0 ? null : (
-    <section class="card stack" onClickCapture={() => setDone(false)}>
-      <h3>{t('correct')}</h3>
-      <div class="row">
-        {acts.map((act) => (
-          <Correction key={act} act={act} desk={desk} reload={() => reload().then(() => setDone(true))} />
-        ))}
-      </div>
-      <p class="hint" role="status">
-        {t(isDone ? 'correct.done' : 'correct.about')}
-      </p>
-    </section>
+    <>
+      {acts.map((act) => (
+        <Correction key={act} act={act} desk={desk} reload={reload} onDone={setDone} />
+      ))}
+      <p role="status">{isDone && t('correct.done')}</p>
+    </>
   )
 }

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import type { MeetingData } from '../../../../association/data.ts'
 import type { DeskData } from '../../../../meeting/long/data.ts'
 import { hasCastingRule, isLongPreset } from '../../../../meeting/long/presets.ts'
-import { Asking, call, common, goTo, Visit, NewBoard } from '../hooks.ts'
+import { Asking, call, common, goTo, MoreMenu, Visit, NewBoard } from '../hooks.ts'
 import type { SectionProps } from '../section.ts'
 import { askDesk, refusalWords } from './desk.ts'
 import { WithReason } from './with-reason.tsx'
@@ -22,9 +22,10 @@ import { Untold } from './untold.tsx'
 import { Vacancies } from '../../ballot/decided.tsx'
 import { groupLimits } from '../../../../secretariat/group-data.ts'
 import { eligibilitySentences } from '../../ballot/eligibility.ts'
-import { Held, Report } from './announcing.tsx'
+import { Held, PlannedReports, Report } from './announcing.tsx'
 import { phaseHas, wasSent } from '../../../../meeting/voting/phase-kinds.ts'
 import { HandOver } from './hand-over.tsx'
+import { words } from '../../ballot/participation.tsx'
 
 export type VoteProps = SectionProps & { meeting: MeetingData; desk: DeskData; reload: () => Promise<void> }
 
@@ -37,6 +38,7 @@ export function Overview(props: VoteProps): JSX.Element {
   const isDraft = phaseHas(phase, 'isHidden')
   const isFinished = phaseHas(phase, 'isFinished')
   const isForKeys = phaseHas(phase, 'isScheduled') && secret?.stage === 'keys'
+  const isKeyIdle = secret?.stage === 'voting'
   const tellers = secret && !secret.isKeyLost && !desk.results && !isFinished && (
     <Tellers {...props} secret={secret} />
   )
@@ -105,45 +107,67 @@ export function Overview(props: VoteProps): JSX.Element {
       <Untold desk={desk} />
       {isForKeys && tellers}
       {(isAhead || phaseHas(phase, 'takesAnswers')) && <Sending {...props} />}
-      {!isForKeys && tellers}
+      {!isForKeys && !isKeyIdle && tellers}
       <Questions {...props} />
       {isFinished && desk.results && desk.questions.some(({ election }) => election) && (
         <NewBoard key={desk.incidents.length} meeting={meeting.id} />
       )}
       <Vacancies vote={desk} />
-      <Comments desk={desk} reload={props.reload} />
-      <dl class="facts">
-        {facts.map(
-          ([name, value]) =>
-            value && (
-              <div key={name}>
-                <dt>{name}</dt>
-                <dd class="prose" dir="auto">
-                  {value}
-                </dd>
-              </div>
-            ),
-        )}
-      </dl>
-      <Corrections desk={desk} reload={props.reload} />
-      <Incidents desk={desk} />
-      <div class="row">
-        {!isAhead && <HandOver {...props} />}
-        {actions.includes('plan') && !isDraft && (
-          <a class="button" href={`#vote/${meeting.id}/change`}>
-            {common('meeting.change')}
-          </a>
-        )}
-        {!isDraft && (
-          <Visit meeting={meeting} to="vote">
-            {t('preview')}
-          </Visit>
-        )}
-        {!isDraft && !actions.includes('announce') && (!isFinished || desk.results) && <Report {...props} />}
-        {!secret?.isKeyLost && <StartingOver {...props} />}
-        {(isAhead || isFinished) && <Erase {...props} />}
+      <PlannedReports desk={desk} />
+      <div class="folds">
+        <details open={isDraft}>
+          <summary>{words('allTerms')}</summary>
+          <dl class="facts">
+            {facts.map(
+              ([name, value]) =>
+                value && (
+                  <div key={name}>
+                    <dt>{name}</dt>
+                    <dd class="prose" dir="auto">
+                      {value}
+                    </dd>
+                  </div>
+                ),
+            )}
+          </dl>
+          {isKeyIdle && tellers}
+        </details>
+        <Comments desk={desk} reload={props.reload} />
+        <Incidents desk={desk} />
       </div>
     </>
+  )
+}
+
+/** All that is seldom done to a vote. */
+export function RareActs(props: VoteProps): JSX.Element {
+  const { meeting, desk, reload } = props
+  const { phase, actions, secret } = desk
+  const isAhead = phaseHas(phase, 'isUnopened')
+  const isDraft = phaseHas(phase, 'isHidden')
+  const isFinished = phaseHas(phase, 'isFinished')
+  const formLink = (form: string, label: string): JSX.Element => (
+    <a class="button" href={`#vote/${meeting.id}/${form}`}>
+      {label}
+    </a>
+  )
+  return (
+    <MoreMenu>
+      {actions.includes('plan') && !isDraft && formLink('change', common('meeting.change'))}
+      {!isDraft && (
+        <Visit meeting={meeting} to="vote">
+          {t('preview')}
+        </Visit>
+      )}
+      {actions.includes('paper') && formLink('paper', t('paper'))}
+      {actions.includes('extension') && phaseHas(phase, 'takesAnswers') && formLink('extend', t('extend'))}
+      {actions.includes('newElector') && formLink('add', t('add'))}
+      <Corrections desk={desk} reload={reload} />
+      {!isAhead && <HandOver {...props} />}
+      {!isDraft && !actions.includes('announce') && (!isFinished || desk.results) && <Report {...props} />}
+      {!secret?.isKeyLost && <StartingOver {...props} />}
+      {(isAhead || isFinished) && <Erase {...props} />}
+    </MoreMenu>
   )
 }
 

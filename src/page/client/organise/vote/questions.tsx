@@ -34,7 +34,7 @@ export function Questions(props: VoteProps): JSX.Element {
         const tally = totals?.find((one) => one.item === item)?.tally
         const isNominating = nominees && phaseHas(phase, 'isUnopened')
         return (
-          <li key={item} class="card stack">
+          <li key={item} class={result || isNominating ? 'card stack' : 'card stack close'}>
             <h3 dir="auto">{`${label}. ${question.question}`}</h3>
             {result ? (
               <>

@@ -8,6 +8,7 @@ import {
   Fault,
   Form,
   goTo,
+  MailProgress,
   SendForm,
   useAction,
   useList,
@@ -37,16 +38,20 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
   )
   // Those who sign in are not among the unsent.
   const needsNoMail = provider !== undefined && list.server === null && list.counts.unsent === 0
+  const letters = !list.mailsOnly && list.counts.unsent > (list.server ? list.counts.toInvite : 0) && (
+    <a href={`#vote/${id}/invitations`}>{t('send.letters')}</a>
+  )
   if (!phaseHas(desk.phase, 'isHidden'))
     return (
       <>
         <Fault>{action.fault}</Fault>
         {!phaseHas(desk.phase, 'isFinished') && announcement}
-        {!needsNoMail && <ByMail {...mails} />}
-        {!list.mailsOnly && list.counts.unsent > (list.server ? list.counts.toInvite : 0) && (
-          <p>
-            <a href={`#vote/${id}/invitations`}>{t('send.letters')}</a>
-          </p>
+        {needsNoMail ? (
+          letters
+        ) : (
+          <MailProgress {...mails} meeting={id} isMain={desk.holds.length === 0}>
+            {letters}
+          </MailProgress>
         )}
       </>
     )

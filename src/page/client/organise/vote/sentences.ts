@@ -46,7 +46,9 @@ export function questionSentences(
   ].some(Boolean)
   return [
     election && !isShared ? `${bold(voteText('short.seats', { n: election.seats }))}.` : '',
-    election && !isRanked(election.method) ? `${deskText(methodKey(election.method, isShared))}.` : '',
+    election && !isRanked(election.method)
+      ? `${deskText(methodKey(election.method, isShared), { n: election.seats })}.`
+      : '',
     kind === 'motion' ? `${answersOf(draft).filter(Boolean).join(' / ')}.` : '',
     majority?.base === 'entitled' && of > 0 && !hasMore
       ? t('said.needs', { votes: bold(t('said.votes', { n: neededOf(of, majority), of })) })

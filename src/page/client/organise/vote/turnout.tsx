@@ -3,9 +3,8 @@ import { useState } from 'preact/hooks'
 import type { DeskData } from '../../../../meeting/long/data.ts'
 import { Gauge } from '../../ballot/gauge.tsx'
 import { t } from './texts.ts'
-import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
 
-const atFirst = 20
+const atFirst = 8
 
 export function Names({ lead, names }: { lead: string; names: readonly string[] }): JSX.Element | null {
   const [showsAll, showAll] = useState(false)
@@ -22,21 +21,17 @@ export function Names({ lead, names }: { lead: string; names: readonly string[] 
   )
 }
 
-/** How many have voted and who has not, and what an organiser can do about it. */
+/** How many have voted and who has not. */
 export function Turnout({ desk }: { desk: DeskData }): JSX.Element {
-  const { voters, turnout, phase, meeting, actions } = desk
+  const { voters, turnout, terms, meeting, actions } = desk
   const { shares } = turnout
   const missing = new Set(turnout.missing)
-  const ways = [
-    ...(actions.includes('paper') ? (['paper'] as const) : []),
-    ...(actions.includes('newElector') ? (['add'] as const) : []),
-    // An interrupted vote has this button beside its hold.
-    ...(actions.includes('extension') && phaseHas(phase, 'takesAnswers') ? (['extend'] as const) : []),
-  ]
   return (
-    <section class="card stack">
-      <h3 aria-live="polite">{t('turnout', { n: turnout.voted, of: turnout.voters })}</h3>
-      <Gauge value={turnout.voted} of={turnout.voters} />
+    <section class="card stack close turnout">
+      <div class="spread">
+        <h3 aria-live="polite">{t('turnout', { n: turnout.voted, of: turnout.voters })}</h3>
+        <Gauge value={turnout.voted} of={turnout.voters} />
+      </div>
       {shares && (
         <p class="hint">
           {t('turnout.shares', { shares: t.number(shares.voted), of: t.number(shares.voters) })}
@@ -46,14 +41,10 @@ export function Turnout({ desk }: { desk: DeskData }): JSX.Element {
         lead={t('turnout.missing')}
         names={voters.filter(({ id }) => missing.has(id)).map(({ name }) => name)}
       />
-      {ways.length > 0 && (
-        <div class="row">
-          {ways.map((way) => (
-            <a key={way} class="button" href={`#vote/${meeting}/${way}`}>
-              {t(way)}
-            </a>
-          ))}
-        </div>
+      {terms.paperDays && actions.includes('paper') && (
+        <a class="link" href={`#vote/${meeting}/paper`}>
+          {t('paper')}
+        </a>
       )}
     </section>
   )

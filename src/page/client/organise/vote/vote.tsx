@@ -1,13 +1,23 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { voteKinds } from '../../../../association/data.ts'
-import { common, Fault, goTo, Invitations, Papers, Places, Standing, useLoaded } from '../hooks.ts'
+import {
+  common,
+  Fault,
+  goTo,
+  Invitations,
+  Papers,
+  Places,
+  Standing,
+  useKindTitle,
+  useLoaded,
+} from '../hooks.ts'
 import type { SectionProps } from '../section.ts'
 import { askDesk, useDesk } from './desk.ts'
 import { editedOf } from './edited.ts'
 import { Extension } from './extension.tsx'
 import { Forgotten } from './forgotten.tsx'
-import { Overview } from './overview.tsx'
+import { Overview, RareActs } from './overview.tsx'
 import { PaperAnswer } from './paper-answer.tsx'
 import { startOf } from './start.ts'
 import { t } from './texts.ts'
@@ -18,6 +28,7 @@ import { wasSent } from '../../../../meeting/voting/phase-kinds.ts'
 export function NewVote({ association, onChange, tab }: SectionProps & { tab: string }): JSX.Element {
   const kind = voteKinds.find((one) => one === tab) ?? 'members'
   const { data: first, fault } = useLoaded(kind, () => startOf(kind, association))
+  const titleOf = useKindTitle()
   const open = async (id: number): Promise<void> => {
     await onChange()
     goTo(`vote/${id}`)
@@ -25,7 +36,7 @@ export function NewVote({ association, onChange, tab }: SectionProps & { tab: st
   return (
     <div class="stack long-vote">
       <div class="spread">
-        <h2>{common(`new.${kind}`)}</h2>
+        <h2>{titleOf(kind)}</h2>
         <p class="hint">{t('step.first')}</p>
       </div>
       {association.entitled === 0 ? (
@@ -73,9 +84,11 @@ export function Vote({ id, tab, ...props }: SectionProps & { id: number; tab: st
   ]
   return (
     <div class="stack long-vote">
-      <div>
+      <div class="page-head">
         <h2 dir="auto">{meeting.title}</h2>
         <Standing meeting={meeting} />
+
+        {!forms.has(tab) && <RareActs {...props} meeting={meeting} desk={desk} reload={reload} />}
       </div>
       <Fault>{fault}</Fault>
       {!forms.has(tab) && (

@@ -24,7 +24,6 @@ test(
     const browser = await launchChromium()
     t.after(() => browser.close())
     const page = await club.visit(t, browser, 'vote/new/election', { viewport: laptop, timezoneId: 'UTC' })
-    page.setDefaultTimeout(30000)
     await write(field(page, 'What is the election for?'), 'Commodore')
     await see(page, 'offices-first')
     await press(page.getByLabel('Take nominations first'))
@@ -62,7 +61,6 @@ test(
       await vote.as(member, 'candidacy', { item, stands: true, statement: '' })
     }
     const voter = await openPage(t, browser, club.plenum, `${await vote.pathOf(ada)}/vote`)
-    voter.setDefaultTimeout(30000)
     await voter.getByText('Still needs a proposer.').waitFor()
     await see(voter, 'offices-propose')
     await scrollAndPress(button(voter, 'Propose Ben'))
@@ -80,7 +78,6 @@ test(
     const isAsked = async () => (await club.ok('GET', '/needs')).some(({ kind }) => kind === 'newBoard')
     await until('Home asks for the board', isAsked)
     const home = await club.visit(t, browser, '', { viewport: laptop })
-    home.setDefaultTimeout(30000)
     await press(link(home.locator('li', { hasText: 'elected a new board?' }), 'Review'))
     await home.getByText('Ben was already elected in “Commodore”').waitFor()
     await see(home, 'offices-result')

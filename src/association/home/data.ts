@@ -45,7 +45,7 @@ const kinds = {
   importAsks: { place: 'members', isMailed: true, isAboutMembers: true },
   activity: { place: 'activity' },
   noChair: { place: 'meeting/ID/change' },
-  newBoard: { place: 'meeting/ID' },
+  newBoard: { place: 'meeting/ID', canWait: true },
   motion: { place: 'meeting/ID' },
   mailSlow: { place: 'settings' },
   backups: { isMailed: true },

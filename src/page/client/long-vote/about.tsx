@@ -116,7 +116,10 @@ function exposuresOf({ kind, terms, questions }: VoteData): string[] {
 
 /** What a voter has to know before marking the ballot. */
 export function BallotCaveats({ data: { terms } }: { data: VoteData }): JSX.Element {
-  const sentences = [t(`brief.${terms.names}`), ...termSentences(terms, termsAbout('end'), 'ballot', t)]
+  const sentences = [
+    t(`brief.${terms.names}`),
+    ...termSentences(terms, [...termsAbout('end'), 'oneOffice'], 'ballot', t),
+  ]
   return <p class="hint">{sentences.join(' ')}</p>
 }
 

@@ -217,6 +217,7 @@ function Candidacy({ client, vault, data, question: { item, question } }: Nomina
       <Refused refusal={refusal} />
       <div class="row">
         <MainButton
+          look={data.questions.filter((one) => one.nominees).length > 1 ? 'other' : 'main'}
           label={t(stands ? 'candidacy.save' : own ? 'candidacy.accept' : 'candidacy.stand')}
           onPress={isIdle && isChanged && !isTooLong ? (own ? stand : () => setComingForward(true)) : null}
         />

@@ -100,6 +100,7 @@ test("a door reads only these of another door's tables in schema plenum", () => 
       'association',
       'ban',
       'group_member',
+      'identity',
       'inherited_group',
       'invitation',
       'invited_guest',
@@ -143,6 +144,7 @@ test("a door reads only these of another door's tables in schema plenum", () => 
       'notice',
       'organiser',
       'post',
+      'provider',
     ],
   })
 })

@@ -49,6 +49,7 @@ import { turns } from './turns.ts'
 import { vote } from './vote.ts'
 import { groups } from './groups.ts'
 import { activity } from './activity.ts'
+import { signIn } from './sign-in.ts'
 
 /** The scenarios that run when none is named. */
 export const usualScenarios = (stress = defaultStress): Scenario[] => [
@@ -102,6 +103,7 @@ export const onlyNamed: readonly Scenario[] = [
   ...evenings,
   decisions,
   activity,
+  signIn,
   minutes,
   longVote,
   largeVote,

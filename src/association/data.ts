@@ -40,6 +40,8 @@ export type Overview = Readonly<{
   mailsOnly: boolean
   /** Set if people can sign in with an account. */
   provider?: ProviderData | undefined
+  /** Whether this organiser can come back that way. */
+  hasAccount?: true
   /** Set while the server's certificate is about to end. `reason` is for the operator, in English. */
   certificate?: Readonly<{ at: string; reason: string | null }>
 }>

@@ -59,8 +59,8 @@ suite('signing in by GitHub', async () => {
     ])
     assertRefused(await signIn(club, 'twin'), /fits more than one person/)
     const vote = await makeLongVote(club, { chair: ada })
-    const { counts } = await club.ok('GET', `/meetings/${vote.id}/invitations`)
-    assert.deepEqual([counts.all, counts.unsent, counts.toPrint], [5, 2, 2])
+    const { counts, convening } = await club.ok('GET', `/meetings/${vote.id}/invitations`)
+    assert.deepEqual([counts.all, counts.unsent, counts.toPrint, convening.unreached], [5, 2, 2, 2])
     await enterVote(club, await signIn(club, 'bo'), vote.id)
     const minutes = await endAndRead(vote)
     assert.match(minutes, /never got or used a link: 2\./)
@@ -144,7 +144,14 @@ suite('signing in by GitHub', async () => {
     const { organiser } = JSON.parse((await pat.ask('/organise/api/association')).text)
     assert.equal(organiser.name, 'Pat')
     assert.equal((await club.call('PUT', '/organisers/1/account', { account: 'Cy' })).status, 409)
+    const made = await pat.ask('/organise/api/tokens', {
+      method: 'POST',
+      body: '{"name":"Sync","mayWrite":false}',
+      headers: { origin: club.origin },
+    })
+    assert.equal(made.status, 200, made.text)
     await club.ok('PUT', `/organisers/${organiser.id}/account`, { account: 'hers' })
+    assert.deepEqual(await club.ok('GET', '/tokens'), [])
     assert.equal((await pat.ask('/organise/api/association')).status, 401)
     await pat.signIn('hers', '/sign-in?organiser')
     const { cookie } = club

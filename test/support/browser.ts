@@ -84,6 +84,8 @@ export async function servePages(
 }
 
 export type Visit = BrowserContextOptions & {
+  /** A further host that the page may go to, such as that of a provider. */
+  otherHost?: string
   /** The console messages that are allowed. */
   mayComplain?: RegExp
   /** The error of this device's clock in milliseconds. `setClock` changes it. */
@@ -104,7 +106,7 @@ export async function openPage(
   browser: Browser,
   plenum: Pick<Plenum, 'listen' | 'url'>,
   path: string,
-  { mayComplain, clockError, beforehand, ...options }: Visit = {},
+  { mayComplain, clockError, beforehand, otherHost, ...options }: Visit = {},
 ): Promise<Page> {
   const context = await browser.newContext({
     locale: 'en-GB',
@@ -126,7 +128,7 @@ export async function openPage(
   })
   page.on('request', (request) => {
     const { protocol, host } = new URL(request.url())
-    if (protocol !== 'data:' && host !== plenum.listen) complaints.push(`asked ${host}`)
+    if (protocol !== 'data:' && host !== plenum.listen && host !== otherHost) complaints.push(`asked ${host}`)
   })
   t.after(async () => {
     await context.close()

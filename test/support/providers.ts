@@ -46,11 +46,11 @@ export const newSigningKey = () => generateKeyPairSync('rsa', { modulusLength: 2
 export async function openOidcProvider(t: Ending) {
   const { default: Provider } = await import('oidc-provider')
   const key = newSigningKey()
-  const place = await serve(t, async (request, response) => {
+  const place = await serve(t, async (request, response): Promise<unknown> => {
     // As Nextcloud does.
     if (request.url === '/.well-known/openid-configuration')
       return response.writeHead(301, { location: `${request.url}?moved` }).end()
-    if (!request.url.startsWith('/interaction/')) return await answer(request, response)
+    if (!request.url?.startsWith('/interaction/')) return await answer(request, response)
     if (request.method === 'GET') return response.writeHead(200, html).end(loginForm)
     const accountId = new URLSearchParams(await text(request)).get('login')
     if (!accountId) return await provider.interactionFinished(request, response, { error: 'access_denied' })
@@ -92,7 +92,7 @@ export async function openOidcProvider(t: Ending) {
     features: { devInteractions: { enabled: false } },
     ttl: { Interaction: 600, Session: 600, Grant: 600, AccessToken: 600, IdToken: 600 },
     claims: { profile: ['preferred_username'], email: ['email', 'email_verified'] },
-    findAccount: (_context, sub: string) => ({
+    findAccount: (_context: unknown, sub: string) => ({
       accountId: sub,
       claims: () => ({ sub, preferred_username: sub, ...own.claims[sub] }),
     }),
@@ -101,7 +101,7 @@ export async function openOidcProvider(t: Ending) {
     await next()
     if (own.forgery && context.body?.id_token)
       context.body.id_token = await new SignJWT({
-        ...decodeJwt(context.body.id_token),
+        ...decodeJwt<object>(context.body.id_token),
         ...own.forgery.claims,
       })
         .setProtectedHeader({ alg: 'RS256' })
@@ -111,15 +111,27 @@ export async function openOidcProvider(t: Ending) {
   return own
 }
 
+type Sent = Record<
+  | 'client_id'
+  | 'client_secret'
+  | 'code'
+  | 'code_challenge'
+  | 'code_verifier'
+  | 'login'
+  | 'redirect_uri'
+  | 'scope'
+  | 'state',
+  string
+>
 type GithubUser = { id: number; emails?: { email: string; verified: boolean }[] }
 
 /** GitHub's web application flow, with the paths of GitHub Enterprise Server. An unknown user name gets a new id. */
 export async function openGithub(t: Ending) {
   const users = new Map<string, GithubUser>()
-  const codes = new Map<string, Record<string, string>>()
-  const tokens = new Map<string, Record<string, string>>()
+  const codes = new Map<string, Sent>()
+  const tokens = new Map<string | undefined, Sent>()
 
-  function redeem(sent: Record<string, string>): Record<string, string> {
+  function redeem(sent: Sent): Record<string, string> {
     const grant = codes.get(sent.code)
     codes.delete(sent.code)
     if (sent.client_id !== client.id || sent.client_secret !== client.secret)
@@ -133,8 +145,8 @@ export async function openGithub(t: Ending) {
   }
 
   const place = await serve(t, async (request, response) => {
-    const { pathname, searchParams } = new URL(request.url, place.url)
-    const sent = Object.fromEntries([...searchParams, ...new URLSearchParams(await text(request))])
+    const { pathname, searchParams } = new URL(request.url ?? '', place.url)
+    const sent = Object.fromEntries([...searchParams, ...new URLSearchParams(await text(request))]) as Sent
     const json = (status: number, body: unknown) =>
       response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body))
     if (pathname === '/login/oauth/authorize') {
@@ -152,7 +164,7 @@ export async function openGithub(t: Ending) {
     if (!request.headers['user-agent']) return json(403, {})
     const { login, scope } = tokens.get(request.headers.authorization) ?? {}
     if (!login) return json(401, {})
-    const { id, emails = [] } = users.get(login)
+    const { id, emails = [] } = users.get(login) ?? {}
     if (pathname === '/api/v3/user') return json(200, { id, login, email: emails[0]?.email ?? null })
     return pathname === '/api/v3/user/emails' && scope === 'user:email' ? json(200, emails) : json(404, {})
   })

@@ -17,8 +17,9 @@ export class Surfer {
   cookiesAt(url = this.origin): Map<string, string> {
     const { hostname } = new URL(url)
     assert.match(hostname, /^(?:localhost|127\.0\.0\.1)$/)
-    if (!this.#cookies.has(hostname)) this.#cookies.set(hostname, new Map())
-    return this.#cookies.get(hostname)
+    const cookies = this.#cookies.get(hostname) ?? new Map<string, string>()
+    this.#cookies.set(hostname, cookies)
+    return cookies
   }
 
   async ask(address: string, init: { method?: string; body?: string; headers?: object } = {}): Promise<Seen> {
@@ -28,7 +29,7 @@ export class Surfer {
     const response = await fetch(url, { ...init, headers: { cookie, ...init.headers }, redirect: 'manual' })
     const { status, headers } = response
     for (const line of headers.getSetCookie()) {
-      const [, name, value] = /^([^=]+)=([^;]*)/.exec(line)
+      const [, name = '', value] = /^([^=]+)=([^;]*)/.exec(line) ?? []
       if (value) cookies.set(name, value)
       else cookies.delete(name)
     }

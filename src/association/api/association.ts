@@ -59,6 +59,8 @@ export const associationRoutes = [
       const url = await baseUrl(sql, config)
       const certificate = certificateEnding()
       const { id, name, email } = caller
+      const [withAccount] =
+        await sql`select from plenum.organiser, plenum.provider where id = ${id} and account is not null`
       const organiser = { id, name: name === firstOrganiser ? '' : name, email }
       return {
         ...(await readSettings(sql)),
@@ -70,6 +72,7 @@ export const associationRoutes = [
         sender: (await describeMailServer(sql))?.sender ?? null,
         mailsOnly: await isMailsOnly(sql),
         provider: describeProvider(config),
+        ...(withAccount && { hasAccount: true }),
         ...(certificate && { certificate }),
       }
     },

@@ -6,6 +6,7 @@ import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'
 import type { Mismatch } from './members.ts'
 import { hasAccount, type Visitor } from './visitor.ts'
+import { revokeTokensOf } from '../tokens/store.ts'
 
 type Listed = Readonly<{ id: number; account: string | null; subject: string | null }>
 
@@ -29,13 +30,17 @@ export async function admitOrganiser(
   return { secret: await newSession(tx, found.id, 'provider') }
 }
 
-/** Whoever has signed in with the former account is signed out. */
+/** Whoever has signed in with the former account is signed out, and keeps no token. */
 export async function storeOrganiserAccount(tx: ISql, name: string, account: string | null): Promise<void> {
   await lockRoll(tx)
   const [taken] =
     await tx`select from plenum.organiser where lower(account collate "C") = ${accountKey(account)} and name <> ${name}`
   if (taken) throw new Refusal(409, 'organiserAccountTaken', 'another organiser has this account')
-  const [changed] = await tx<{ id: number }[]>`
-    update plenum.organiser set account = ${account} where name = ${name} and account is distinct from ${account} returning id`
-  if (changed) await endSignIns(tx, changed.id)
+  const [former] = await tx<
+    Pick<Listed, 'id' | 'account'>[]
+  >`select id, account from plenum.organiser where name = ${name}`
+  if (!former || former.account === account) return
+  await tx`update plenum.organiser set account = ${account} where id = ${former.id}`
+  await endSignIns(tx, former.id)
+  if (former.account !== null) await revokeTokensOf(tx, name)
 }

@@ -72,13 +72,15 @@ function clientOf(config: ProviderConfig): Promise<openid.Configuration> {
   return client
 }
 
-/** Discovers anew. Returns why that fails, or null. */
+/** Discovers anew, and no sign-in waits for that. Returns why it fails, or null. */
 export async function probeProvider(config: ProviderConfig): Promise<string | null> {
-  clients.delete(config)
-  return await clientOf(config).then(
-    () => null,
-    (error: unknown) => describeFailure(error).cause,
-  )
+  try {
+    clients.set(config, Promise.resolve(await configure(config)))
+    return null
+  } catch (error) {
+    clients.delete(config)
+    return describeFailure(error).cause
+  }
 }
 
 /** Where a sign-in begins. With `asksAgain` the provider does not take its own session for an answer. */

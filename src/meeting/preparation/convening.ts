@@ -1,6 +1,7 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { readRules } from './rules.ts'
 import type { Convening } from './convening-data.ts'
+import { comesBySignIn } from '../../secretariat/provider.ts'
 
 // The association door writes who was invited, and the meeting door needs it too.
 
@@ -30,7 +31,8 @@ const convening = (sql: ISql, meeting: number, noticeDays: number | null): Expre
     select version from planned join plenum.notice n on n.meeting_id = planned.id
     where (to_timestamp((n.told ->> 'begins')::bigint) at time zone zone)::date = day),
   roll as materialized (
-    select p.fullname, reached.* from planned join membership_membermeetingkey k on k.meeting_id = planned.id
+    select p.fullname, reached.*, planned.id in (select meeting_id from plenum.long_vote) and ${comesBySignIn(sql)} signs_in
+    from planned join membership_membermeetingkey k on k.meeting_id = planned.id
       join plenum.member e on e.member_id = k.member_id join membership_member p on p.user_id = k.member_id
       -- Looked up for each member: with the statistics of a new meeting, a join would compare everybody with everybody.
       cross join lateral (
@@ -42,8 +44,8 @@ const convening = (sql: ISql, meeting: number, noticeDays: number | null): Expre
     'members', (select count(*) from roll),
     'ways', (select coalesce(jsonb_agg(one order by one.first, one.members desc, one.way), '[]') from (
       select way, count(*) members, min(first) as first, max(first) as last from roll where way is not null group by way) one),
-    'unreached', (select count(*) from roll where way is null),
-    'unreachedNames', to_jsonb(array(select fullname from roll where way is null order by fullname limit 20)),
+    'unreached', (select count(*) from roll where way is null and not signs_in),
+    'unreachedNames', to_jsonb(array(select fullname from roll where way is null and not signs_in order by fullname limit 20)),
     'late', (select count(*) from roll where days is not null and way is not null and is_timely is not true),
     'outdated', (select count(*) from roll where version = any(array(select version from ${outdatedNotices(sql, sql`planned.id`)} old))))
   from planned)`

@@ -26,7 +26,7 @@ main { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; max-widt
 h1 { font-size: clamp(1.25rem, 6vw, 1.6rem); font-weight: 650; line-height: 1.2; }
 h2 { font-size: 1.1rem; }
 form { display: grid; gap: .6rem; }
-a.button { display: grid; place-items: center; text-align: center; }
+a.button { display: grid; place-items: center; padding: .4rem 1rem; border-radius: .6rem; background: var(--main); color: var(--on-main); font-weight: 550; text-align: center; text-decoration: none; }
 button, a.button { min-height: 3.25rem; font-size: 1.125rem; }
 #code { font: 600 1.35rem ui-monospace, monospace; text-transform: uppercase; }
 li { padding: .4rem 0; border-bottom: 1px solid var(--line); }

@@ -20,7 +20,7 @@ export type SignInRefusal = Readonly<{
 
 export function signInButton(config: AssociationConfig, t: InvitationTexts): Markup | null {
   if (!config.provider) return null
-  return markup`<a class="button main" href="${signInUrl(config)}">${textsIn(t.language)('button', { provider: config.provider.label })}</a>`
+  return markup`<a class="button" href="${signInUrl(config)}">${textsIn(t.language)('button', { provider: config.provider.label })}</a>`
 }
 
 /** Adds the button to a page at which a member would be stuck. */

@@ -62,9 +62,7 @@ function SignedIn({ place }: { place: string }): JSX.Element {
         type="button"
         class="quiet"
         onClick={() =>
-          (data.organiser.email && data.sender) || data.provider?.isOnlyWay
-            ? leaving.run(leave)
-            : setAsking(true)
+          (data.organiser.email && data.sender) || data.hasAccount ? leaving.run(leave) : setAsking(true)
         }
       >
         {t('signOut')}

@@ -41,7 +41,11 @@ function RoleSelect({ label, groups, chosen, onChoose }: RoleProps): JSX.Element
   )
 }
 
-export function Organisers({ association, onListed }: SectionProps & { onListed: () => void }): JSX.Element {
+export function Organisers({
+  association,
+  onChange,
+  onListed,
+}: SectionProps & { onListed: () => void }): JSX.Element {
   const { data: organisers, fault, reload } = useLoaded('/organisers')
   useEffect(onListed, [organisers])
   const [name, setName] = useState('')
@@ -112,7 +116,9 @@ export function Organisers({ association, onListed }: SectionProps & { onListed:
                   }
                 />
               )}
-              {provider && <ChangeAccount provider={provider} organiser={one} onDone={reload} />}
+              {provider && (
+                <ChangeAccount provider={provider} organiser={one} onDone={() => onChange().then(reload)} />
+              )}
               {hasLinks && (
                 <Asking
                   label={t('organisers.replace')}

@@ -17,7 +17,7 @@ suite('the privacy notice and the imprint', { skip: noChromium }, async () => {
   test('nothing links to a text that is not given, and too long a one is refused', async () => {
     const refused = await club.call('PUT', '/legal', { privacy: 'x'.repeat(20_001), imprint: '' })
     assert.equal(refused.json.values.field, 'privacy')
-    assert.equal((await get('/join/privacy')).status, 404)
+    assert.equal((await get('/help/privacy')).status, 404)
     assert.doesNotMatch((await get('/join')).text, /Privacy|Imprint/)
     await club.ok('PUT', '/legal', { privacy: '語'.repeat(20_000), imprint: '語'.repeat(20_000) })
   })
@@ -47,12 +47,12 @@ suite('the privacy notice and the imprint', { skip: noChromium }, async () => {
 
     for (const path of ['/join', `${own.replace('meeting', 'join')}/list`, '/result/1']) {
       const [, href] = /href="([^"]+)">Imprint/.exec((await get(path)).text)
-      assert.equal(new URL(href, `http://host/prefix${path}`).pathname, '/prefix/join/imprint')
+      assert.equal(new URL(href, `http://host/prefix${path}`).pathname, '/prefix/help/imprint')
     }
     await club.ok('POST', `/meetings/${vote.id}/invitations/mails`, { whom: 'toInvite' })
     assert.match(
       await mails(),
-      /bo@example.org: .*Privacy notice \S+\/join\/privacy Imprint \S+\/join\/imprint/,
+      /bo@example.org: .*Privacy notice \S+\/help\/privacy Imprint \S+\/help\/imprint/,
     )
   })
 })

@@ -14,7 +14,7 @@ import { link } from './body.ts'
 
 export async function withLegalLinks(sql: ISql, mail: Mail, base: string): Promise<Mail> {
   const t = helpTextsIn(mail.language)
-  const links = (await readLegalKinds(sql)).map((kind) => link(t(kind), `${base}/join/${kind}`))
+  const links = (await readLegalKinds(sql)).map((kind) => link(t(kind), `${base}/help/${kind}`))
   return { ...mail, body: [...mail.body, links] }
 }
 

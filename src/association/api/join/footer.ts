@@ -17,7 +17,7 @@ export function footerOf(c: Context, language: Language, help: string): Markup {
   const t = helpTextsIn(language)
   const root = '../'.repeat(c.req.path.split('/').length - 2)
   const legal = (legalKindsOf.get(c) ?? []).map(
-    (kind) => markup` <a href="${root}join/${kind}">${t(kind)}</a>`,
+    (kind) => markup` <a href="${root}help/${kind}">${t(kind)}</a>`,
   )
   return markup`<footer class="hint"><a href="${root}help?page=${help}" hreflang="en">${t('help')}</a>${legal}</footer>\n`
 }

@@ -12,12 +12,12 @@ import { withLinks } from '../../with-links.ts'
 export function legalPages({ sql }: ApiDeps, served: MiddlewareHandler, isServed: () => boolean): Hono {
   const app = new Hono()
   // The meeting's page asks on every server, and must get no error where the texts cannot be had.
-  app.get('/join/legal.json', async (c) => {
+  app.get('/help/legal.json', async (c) => {
     const kinds = isServed() ? await readLegalKinds(sql).catch(() => []) : []
     return c.json(kinds, 200, { 'cache-control': 'no-store' })
   })
   for (const kind of legalKinds)
-    app.get(`/join/${kind}`, served, async (c) => {
+    app.get(`/help/${kind}`, served, async (c) => {
       const text = (await readLegalTexts(sql))[kind]
       if (text === '') return await c.notFound()
       const { name, language } = await readSettings(sql)

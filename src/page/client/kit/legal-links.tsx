@@ -8,7 +8,7 @@ type Kinds = readonly ('privacy' | 'imprint')[]
 /** Links to the privacy notice and the imprint, if the association has given them. */
 export function LegalLinks(): JSX.Element | null {
   const [kinds, setKinds] = useState<Kinds>([])
-  const folder = `${serverPrefix() ?? ''}/join`
+  const folder = `${serverPrefix() ?? ''}/help`
   useEffect(() => {
     request(`${folder}/legal.json`, { credentials: 'omit' })
       .then((answer) => answer.json() as Promise<Kinds>)

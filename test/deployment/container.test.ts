@@ -266,10 +266,20 @@ suite('in a container', () => {
       t.after(() => rm(folder, { recursive: true, force: true }))
       // A test must not publish ports 80 and 443, so the container gets no network. Old versions cannot ask for that.
       const text = await readFile(file('deploy/compose.yaml'), 'utf8')
-      await writeFile(join(folder, 'compose.yaml'), text.replace(/ports:(\n +- .*)+/, 'network_mode: host'))
+      await writeFile(join(folder, 'compose.yaml'), text.replace(/ports:(\n +- .*)+/, ''))
       const standIn = `#!/bin/bash
-        if [[ $1 =~ ^(run|create)$ ]]; then set -- "$1" --timeout=240 ${limits.join(' ')} "\${@:2}"; fi
-        exec ${podman.command} "\${@/%host/none}"`
+        [[ $1 != network ]] || exit 0
+        words=()
+        while (($#)); do
+          case $1 in
+            run | create) words+=("$1"); ((\${#words[@]} > 1)) || words+=(--network=none --timeout=240 ${limits.join(' ')}) ;;
+            --net*=*) ;;
+            --net*) shift ;;
+            *) words+=("$1") ;;
+          esac
+          shift
+        done
+        exec ${podman.command} "\${words[@]}"`
       await writeFile(join(folder, 'podman'), standIn, { mode: 0o755 })
       await writeFile(join(folder, 'plenum.env'), 'PLENUM_LISTEN=:80\n')
       const compose = (...words: string[]) =>

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { after, test } from 'node:test'
 import { openAssociation } from '../support/association.ts'
+import { helpFor } from '../../src/page/client/organise/help-topics.ts'
 
 const club = await openAssociation({ after })
 const get = (query: string) => club.request('GET', `/help${query}`, {})
@@ -34,4 +35,14 @@ test('the search puts the fitting section first, and keeps what is typed as text
   assert.doesNotMatch(text, /<xyzzy/)
   assert.equal((await get(`?search=${'x'.repeat(101)}`)).status, 400)
   assert.equal((await get('?page=../README')).status, 404)
+})
+
+test('each section of the organiser’s page has a help topic of its own', () => {
+  const office = readFileSync(new URL('../../src/page/client/organise/office.tsx', import.meta.url), 'utf8')
+  const sections = Array.from(office.matchAll(/section === '(\w+)'/g), ([, name]) => name)
+  assert.ok(sections.length > 10)
+  assert.deepEqual(
+    sections.filter((name) => helpFor(name) === helpFor('unknown')),
+    [],
+  )
 })

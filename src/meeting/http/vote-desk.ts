@@ -206,7 +206,7 @@ export const deskRoutes = [
   }),
   voteChange({
     path: 'vote.announce',
-    summary: 'Announces a held result.',
+    summary: 'Announces a result that has waited for that.',
     allows: officers,
     log: 'announced',
     body: v.object({}),

@@ -3,11 +3,13 @@ import type { NeedKind } from '../../../association/home/data.ts'
 
 /** By a place's section and tab, by its tab, or by its section. */
 const screens: Readonly<Record<string, string>> = {
+  name: 'organiser/starting#from-the-list-to-the-invitations',
   home: 'organiser/starting#your-first-page',
   members: 'organiser/members',
   board: 'organiser/members#groups',
   group: 'organiser/members#groups',
-  kinds: 'organiser/votes#send-a-vote',
+  kinds: 'organiser/votes',
+  table: 'organiser/table#call-it',
   new: 'organiser/meetings#call-a-meeting',
   meeting: 'organiser/meetings',
   meetings: 'organiser/meetings',
@@ -22,8 +24,10 @@ const screens: Readonly<Record<string, string>> = {
   '/guests': 'chair/guests',
   '/advance': 'chair/advance#enter-the-forms',
   '/tellers': 'organiser/votes#hold-a-secret-vote',
-  '/paper': 'organiser/votes#follow-the-vote',
-  '/extend': 'organiser/votes#follow-the-vote',
+  '/apologies': 'organiser/meetings#apologies',
+  '/election': 'organiser/votes#elect-several-offices',
+  '/paper': 'organiser/votes#enter-a-paper-answer',
+  '/extend': 'organiser/votes#extend-the-time',
   '/add': 'organiser/incidents#voters-and-candidates',
   'vote/change': 'organiser/votes#choose-the-terms',
 }
@@ -35,6 +39,7 @@ export function helpFor(place: string): string {
 
 const server = 'organiser/starting#when-the-server-needs-care'
 const timedImport = 'organiser/members#when-the-server-imports-the-list'
+const heldCount = 'organiser/incidents#the-count-is-held'
 const outage = 'organiser/incidents#the-server-and-the-mail'
 
 export const needHelp: Readonly<Record<NeedKind, string>> = {
@@ -49,10 +54,10 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   providerDown: 'organiser/members#let-members-sign-in',
   unopened: outage,
   tellerRefused: 'organiser/incidents#a-secret-vote',
-  held: outage,
-  willHold: outage,
+  held: heldCount,
+  willHold: heldCount,
   tellers: 'organiser/incidents#a-secret-vote',
-  paper: 'organiser/votes#follow-the-vote',
+  paper: 'organiser/votes#enter-a-paper-answer',
   result: 'organiser/votes#get-the-result',
   uninvited: 'organiser/invitations',
   notice: 'organiser/invitations#before-you-invite',
@@ -69,5 +74,5 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   backups: 'organiser/starting#keep-a-backup',
   offsite: 'organiser/starting#keep-a-backup',
   noCopy: 'organiser/starting#keep-a-backup',
-  noAddress: 'organiser/starting#your-first-page',
+  noAddress: 'organiser/starting#share-the-work',
 }

@@ -2,11 +2,12 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { isBanned } from '../access/find-caller.ts'
 import { coversMeeting, groupOfMeeting, type Scope } from '../access/group-scope.ts'
-import { bodyOf, isConvened, readCheckCode, readLaterRounds } from '../meeting/api.ts'
+import { bodyOf, readCheckCode, readLaterRounds } from '../meeting/api.ts'
 import { lexemesOf } from '../secretariat/decision-search.ts'
 import { decisionTextsIn, hasWords } from '../secretariat/decisions.ts'
 import type { Language } from '../texts/languages.ts'
 import type { Decision, DecisionPage } from './data.ts'
+import { hasReachedMembers } from './outlines.ts'
 import { readSettings } from './settings.ts'
 
 /** With `member`, only what they may read is listed. A `limit` of null is none. */
@@ -15,6 +16,8 @@ type Wanted = Readonly<{
   limit: number | null
   search?: string
   from?: number
+  /** The `next` of the page before. */
+  cursor?: string | undefined
   member?: number
   scope?: Scope
 }>
@@ -22,7 +25,7 @@ type Wanted = Readonly<{
 /** SQL for a table of the keys, without those of meetings that have banned them, or of trials that they had no part in. */
 const readersKeys = (sql: ISql): PendingQuery<Row[]> => sql`(
   select * from membership_membermeetingkey k where not ${isBanned(sql)}
-    and (exists (select from plenum.long_vote where meeting_id = k.meeting_id) or ${isConvened(sql, sql`k.meeting_id`)}
+    and (exists (select from plenum.long_vote where meeting_id = k.meeting_id) or ${hasReachedMembers(sql, () => sql`k.meeting_id`)}
       or exists (select from plenum.stay where meeting_id = k.meeting_id and member_id = k.member_id)))`
 
 export const keysOf = (sql: ISql, member: number): PendingQuery<Row[]> =>
@@ -55,11 +58,29 @@ function erasureText({ by, code }: Erasure, t: ReturnType<typeof decisionTextsIn
   return code === null ? who : `${who} ${t('erased.code', { code })}`
 }
 
+/** A cursor has the time in microseconds, the meeting and the place of a decision, so it outlasts changes of the list. */
+export const cursorPattern = /^-?\d{1,18}_\d{1,9}_\d{1,9}$/
+
+const decidedAt = (sql: ISql): PendingQuery<Row[]> =>
+  sql`(extract(epoch from d.decided_at) * 1000000)::bigint`
+
+/** SQL for whether row `d`, with this meeting and negated place, is listed after the cursor. */
+function isAfter(sql: ISql, cursor: string | undefined, position: PendingQuery<Row[]>): PendingQuery<Row[]> {
+  if (cursor === undefined) return sql`true`
+  const [time = '', meeting, place] = cursor.split('_')
+  return sql`(${decidedAt(sql)}, ${position}) < (${time}::text::bigint, ${Number(meeting)}::int, ${-Number(place)}::int)`
+}
+
+export async function readDecisions(sql: ISql, wanted: Wanted): Promise<DecisionPage> {
+  const { decisions, next } = await readDecisionsWithCursor(sql, wanted)
+  return { decisions, hasMore: next !== null }
+}
+
 /** The newest meeting comes first, with its decisions in the order of its agenda. One that was opened again is left out. Only a search finds notes. */
-export async function readDecisions(
+export async function readDecisionsWithCursor(
   sql: ISql,
-  { language, limit, search = '', from = 0, member, scope = {} }: Wanted,
-): Promise<DecisionPage> {
+  { language, limit, search = '', from = 0, cursor, member, scope = {} }: Wanted,
+): Promise<Pick<DecisionPage, 'decisions'> & { next: string | null }> {
   const t = decisionTextsIn(language)
   const isShared = () => sql`d.meeting_id in (select meeting_id from plenum.shared_minutes)`
   const settings = await readSettings(sql)
@@ -69,6 +90,7 @@ export async function readDecisions(
       results: Record<string, string> & { en: string }
       score: string
       at: Date
+      micros: string
       erasure: Erasure | null
       group: string | null
       isOfAll: boolean
@@ -76,17 +98,18 @@ export async function readDecisions(
   >`
     (select m.id meeting, m.name title, m.allmembers "isOfAll", ${bodyOf(sql, sql`m.id`)} "group",
       ${isShared()} "isShared", d.place, to_json(d.day) as day,
-      d.is_corrected "isCorrected", d.subject, d.wording, d.verdict, d.score, d.result results, d.decided_at "at", null::json erasure
+      d.is_corrected "isCorrected", d.subject, d.wording, d.verdict, d.score, d.result results, d.decided_at "at", null::json erasure,
+      ${decidedAt(sql)}::text micros
     from plenum.decision d join membership_meeting m on m.id = d.meeting_id
     where m.state > 1 and ${hasWords(sql, search, settings.language)} and (d.verdict <> 'noted' or ${search !== ''})
       and ${member === undefined ? sql`true` : sql`(${isShared()} or d.meeting_id in (select meeting_id from ${keysOf(sql, member)} k))`}
-      and ${coversMeeting(sql, scope, sql`m.id`)}
+      and ${coversMeeting(sql, scope, sql`m.id`)} and ${isAfter(sql, cursor, sql`d.meeting_id, -d.place`)}
     order by d.decided_at desc, d.meeting_id desc, d.place limit ${fetched})
     union all select meeting::int, title, is_of_all, body, is_shared, 0, to_json(day), false, title, '', 'erased', '', '{}', decided_at,
-      json_build_object('by', erased_by, 'code', code)
+      json_build_object('by', erased_by, 'code', code), ${decidedAt(sql)}::text
     from plenum.erased_meeting d where ${hasWords(sql, search, settings.language)}
       and ${member === undefined ? sql`true` : sql`(is_shared or ${member} = any(readers))`}
-      and ${scope.group === undefined ? sql`true` : sql`of_group = ${scope.group}`}
+      and ${scope.group === undefined ? sql`true` : sql`of_group = ${scope.group}`} and ${isAfter(sql, cursor, sql`meeting, 0`)}
     order by "at" desc, meeting desc, place offset ${from} limit ${limit === null ? null : limit + 1}`
   const rounds = await readLaterRounds(
     sql,
@@ -98,7 +121,7 @@ export async function readDecisions(
   }
   const decisions = rows
     .slice(0, limit ?? rows.length)
-    .map(({ results, score, group, isOfAll, erasure, at: _at, ...row }) => ({
+    .map(({ results, score, group, isOfAll, erasure, at: _at, micros: _micros, ...row }) => ({
       ...row,
       result: erasure
         ? erasureText(erasure, t)
@@ -106,5 +129,6 @@ export async function readDecisions(
       outcome: `${t('verdict', { verdict: row.verdict })} ${score}`.trim(),
       body: group ?? t(isOfAll ? 'body.all' : 'body.some'),
     }))
-  return { decisions, hasMore: rows.length > decisions.length }
+  const last = rows.length > decisions.length ? rows[decisions.length - 1] : undefined
+  return { decisions, next: last ? [last.micros, last.meeting, last.place].join('_') : null }
 }

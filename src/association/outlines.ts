@@ -23,14 +23,20 @@ export const isForAll = (sql: ISql): PendingQuery<Row[]> => sql`(
     select m.id::bigint union select run_off_of::bigint from plenum.long_vote join rounds on meeting_id = rounds.id)
   select bool_or(allmembers) from membership_meeting join rounds using (id))`
 
-/** SQL for whether meeting `m` was opened although only its chairs were invited. Members with an account come without an invitation. */
+/** SQL for whether anybody but its chairs was invited to a meeting, or came with an account, which needs no invitation. */
+export const hasReachedMembers = (
+  sql: ISql,
+  meeting: () => PendingQuery<Row[]>,
+): PendingQuery<Row[]> => sql`(${isConvened(sql, meeting())}
+  or exists (select from plenum.stay came join plenum.member using (member_id) where meeting_id = ${meeting()} and account is not null
+    and member_id not in (select member_id from membership_meeting_meetingadmins where meeting_id = came.meeting_id)))`
+
+/** SQL for whether meeting `m` was opened although only its chairs knew of it. */
 export const isPractice = (
   sql: ISql,
-): PendingQuery<Row[]> => sql`(m.state > 0 and not ${isConvened(sql, sql`m.id`)}
+): PendingQuery<Row[]> => sql`(m.state > 0 and not ${hasReachedMembers(sql, () => sql`m.id`)}
   and not exists (select from plenum.long_vote where meeting_id = m.id)
-  and not exists (select from plenum.details where meeting_id = m.id and at_table)
-  and not exists (select from plenum.stay join plenum.member using (member_id) where meeting_id = m.id and account is not null
-    and member_id not in (select member_id from membership_meeting_meetingadmins where meeting_id = m.id)))`
+  and not exists (select from plenum.details where meeting_id = m.id and at_table))`
 
 type OutlineRow = Omit<MeetingOutline, 'opens' | 'until'> & { opens: Date; until: Date | null }
 

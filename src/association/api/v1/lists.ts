@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { everyToken } from '../../../access/caller.ts'
 import { languages } from '../../../texts/languages.ts'
 import { maxSearch } from '../../data.ts'
-import { readDecisions } from '../../decisions.ts'
+import { cursorPattern, readDecisionsWithCursor } from '../../decisions.ts'
 import { line } from '../../fields.ts'
 import { noMeeting } from '../../meetings.ts'
 import { readOutlines } from '../../outlines.ts'
@@ -15,9 +15,10 @@ const Instant = v.pipe(v.string(), v.isoTimestamp())
 const Digits = v.pipe(v.string(), v.regex(/^\d{1,9}$/), v.transform(Number))
 const language = v.optional(v.picklist(languages), 'en')
 
+const aboutCursor = 'The `next` of the page before.'
 const paging = {
   limit: described(v.optional(v.pipe(Digits, v.minValue(1), v.maxValue(100)), '50'), 'From 1 to 100.'),
-  cursor: described(v.optional(Digits), 'The `next` of the page before.'),
+  cursor: described(v.optional(Digits), aboutCursor),
 }
 const next = described(v.nullable(v.string()), 'The `cursor` of the next page, or null on the last.')
 const isPractice = described(v.boolean(), 'The meeting was opened although only its chairs were invited.')
@@ -122,10 +123,15 @@ export const listRoutes = [
     operationId: 'listDecisions',
     summary: 'Lists or searches the decisions, the newest first.',
     allows: everyToken,
-    query: v.strictObject({ ...paging, language, search: v.optional(line(maxSearch), '') }),
+    query: v.strictObject({
+      ...paging,
+      cursor: described(v.optional(v.pipe(v.string(), v.regex(cursorPattern))), aboutCursor),
+      language,
+      search: v.optional(line(maxSearch), ''),
+    }),
     answer: v.object({ decisions: v.array(DecisionFields), next }),
-    async handle({ sql, query: { cursor: from = 0, ...wanted } }) {
-      const page = await readDecisions(sql, { ...wanted, from })
+    async handle({ sql, query }) {
+      const page = await readDecisionsWithCursor(sql, query)
       const outlines = await readOutlines(
         sql,
         page.decisions.map(({ meeting }) => meeting),
@@ -134,7 +140,7 @@ export const listRoutes = [
         const outline = outlines.find(({ id }) => id === decision.meeting)
         return { ...decision, isForAll: outline?.isForAll ?? false, isPractice: outline?.isPractice ?? false }
       })
-      return { decisions, next: page.hasMore ? String(from + wanted.limit) : null }
+      return { decisions, next: page.next }
     },
   }),
 ] as const

@@ -1,4 +1,5 @@
 import type { ISql } from 'postgres'
+import { blurSignIns } from '../../../secretariat/blur-sign-ins.ts'
 import { blurUses } from '../../../secretariat/link-use.ts'
 import { forgetReceipts } from '../../../secretariat/post.ts'
 
@@ -13,6 +14,8 @@ export async function unlinkBallots(tx: ISql, meeting: number): Promise<void> {
       select code from plenum.election_credential where meeting_id = ${meeting} and code is not null order by code)
     where meeting_id = ${meeting} and codes is null`
   if (count === 0) return
+  // This takes the lock of the list, whose holder may be waiting for the rows below.
+  await blurSignIns(tx, meeting)
   await tx`
     with linked as (
       delete from plenum.election_credential where meeting_id = ${meeting} and member_id is not null returning *)

@@ -42,7 +42,7 @@ export function compareRights(members: readonly Known[], plan: Plan, today: stri
     for (const group of had) if (!has.includes(group)) namesFor(group).losing.push(after.name)
     for (const group of has) if (!had.includes(group)) namesFor(group).gaining.push(after.name)
   }
-  for (const { before, after } of [...plan.changed, ...plan.gone]) compare(before, after)
+  for (const { before, after } of [...plan.changed, ...plan.gone, ...plan.freed]) compare(before, after)
   for (const added of plan.added) compare(null, added)
   return {
     ...counts,

@@ -96,7 +96,7 @@ export async function planOf(sql: ISql, request: ImportRequest): Promise<Planned
   for (const member of before) hash.update(JSON.stringify(member))
   const touched = await touchedBy(
     sql,
-    [...plan.changed, ...plan.gone].map(({ after }) => after),
+    [...plan.changed, ...plan.gone, ...plan.freed].map(({ after }) => after),
   )
   return { plan, stamp: hash.digest('base64url'), touched, rights: compareRights(before, plan, today) }
 }

@@ -139,6 +139,8 @@ export const incidentKinds = {
   ballotReplaced: kind<object>({ keepsFormat: true }),
   seenLinkAnswer: kind<Member>({ shown: 'concerned', keepsFormat: true }),
   seenLinkBallot: kind<object>({ keepsFormat: true }),
+  sharedLinkAnswer: kind<Member>({ ...toConcerned, keepsFormat: true }),
+  sharedLinkBallot: kind<object>({ keepsFormat: true }),
   struck: kind<Member & Reasoned & { vote: 'none' | 'leftOut' | 'stays' }>({
     shown: 'concerned',
     mailed: ['concerned'],

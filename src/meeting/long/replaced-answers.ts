@@ -6,6 +6,7 @@ import { readIncidents, recordIncident } from '../incidents/store.ts'
 import type { MemberId } from '../model/member.ts'
 import type { StoredAnswer } from './data.ts'
 import { findElector, type Vote } from './read.ts'
+import { watchSharedLink } from './shared-links.ts'
 
 /**
  * Records and mails it if one of the `replaced` answers is older than the member's link. The archive of a secret vote
@@ -36,8 +37,9 @@ export async function watchReplacement(
     .filter(({ way }) => way === 'online')
     .map(({ at }) => at)
     .toSorted()
-  if (oldest && (await wasLinkSeenNeedlessly(tx, meeting, member, oldest)))
-    await tellOfSeenLink(tx, vote, member)
+  if (!oldest) return
+  if (await wasLinkSeenNeedlessly(tx, meeting, member, oldest)) await tellOfSeenLink(tx, vote, member)
+  else await watchSharedLink(tx, vote, member)
 }
 
 const hasSeenLinkAnswer = async (sql: ISql, meeting: number, member: MemberId): Promise<boolean> =>

@@ -1,7 +1,7 @@
 // What the activity log says about a meeting's voters and organisers. It is stored at the end, for the minutes.
 
 import type { ISql } from 'postgres'
-import { answeringOrganiser } from '../../../secretariat/activity/token-actor.ts'
+import { answeringOrganiser, concernsMeeting } from '../../../secretariat/activity/token-actor.ts'
 import { withoutDirections } from '../../../hub/text.ts'
 import { readAddressKeys } from '../../../secretariat/mail-address.ts'
 import { countUnreached } from '../../../secretariat/post.ts'
@@ -82,7 +82,7 @@ const readIssuers = (sql: ISql, meeting: number): Promise<Required<Circumstances
     select i.* from plenum.activity i join plenum.activity_change c on c.activity_id = i.id
     where i.act in ('organiserAdded', 'organiserInvited', 'organiserRelinked', 'organiserLinkMailed') and i.id < a.id
       and c.subject = 'organiser' and c.label = own.name and i.actor <> own.name order by i.id desc limit 1) issue
-  where a.meeting = ${meeting} and issue.actor_type = 'organiser' order by 1, 2, 3`
+  where ${concernsMeeting(sql, meeting)} and issue.actor_type = 'organiser' order by 1, 2, 3`
 
 const bareName = (name: string): string =>
   name

@@ -2,6 +2,7 @@
 
 import type { ISql } from 'postgres'
 import { withoutDirections } from '../../../hub/text.ts'
+import { answeringOrganiser, concernsMeeting } from '../../../secretariat/activity/token-actor.ts'
 import { comesBySignIn, readProvider } from '../../../secretariat/provider.ts'
 import { type Circumstances, lookBackDays, type SignInFacts } from '../../minutes/facts.ts'
 
@@ -27,11 +28,11 @@ export async function readSignInFacts(tx: ISql, meeting: number): Promise<Pick<C
       intersect select member_id from plenum.roll where meeting_id = ${meeting}) order by 1`
   // For each organiser who has acted here, whoever else had entered their account.
   const organisers = await tx<SignInFacts['organisers']>`
-    select distinct a.actor as name, entered.actor as by from plenum.activity a, lateral (
+    select distinct own.name, entered.actor as by from plenum.activity a, lateral (select ${answeringOrganiser(tx)} as name) own, lateral (
       select i.actor from plenum.activity i join plenum.activity_change c on c.activity_id = i.id
-      where i.act = 'organiserAccountChanged' and i.id < a.id and c.subject = 'organiser' and c.label = a.actor and i.actor <> a.actor
+      where i.act = 'organiserAccountChanged' and i.id < a.id and c.subject = 'organiser' and c.label = own.name and i.actor <> own.name
       order by i.id desc limit 1) entered
-    where a.meeting = ${meeting} and a.actor_type = 'organiser' order by 1, 2`
+    where ${concernsMeeting(tx, meeting)} order by 1, 2`
   return {
     signIn: {
       ...counts,

@@ -69,8 +69,10 @@ export function nameSearch(search: string): (name: string) => boolean {
   }
 }
 
+/** Names with the same words share one of these keys. */
+export const nameKeys = (name: string): string[] => readingsOf(name).map((words) => words.sort().join(' '))
+
 /** Whether two names have the same words, in any order and spelling. */
 export function isSameName(one: string, other: string): boolean {
-  const keysOf = (name: string): string[] => readingsOf(name).map((words) => words.sort().join(' '))
-  return keysOf(one).some((key) => keysOf(other).includes(key))
+  return nameKeys(one).some((key) => nameKeys(other).includes(key))
 }

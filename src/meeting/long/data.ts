@@ -492,6 +492,8 @@ export const voteFaults = {
   tooLarge: [413, 'The request has more than a mebibyte'],
   tooManyQuestions: [422, `A vote has at most ${longLimits.questions} questions`],
   sameQuestion: [422, 'Two questions have the same words'],
+  twoSpellings: [422, 'With one office each, a name must be spelt the same way in every election'],
+  sharedName: [422, 'With one office each, a name that several members have cannot be in two elections'],
   nominationsTooLate: [422, 'The nominations must end before the vote does'],
   endHasPassed: [409, 'The end of the vote has passed, or is not after its opening'],
   nobodyStands: [409, 'Nobody stands for election'],

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { ISql } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
+import { requireClearNames } from './candidate-names.ts'
 import { mayStand, requireMayStand } from './eligibility.ts'
 import { sha256 } from '../minutes/hashes.ts'
 import { foldText } from '../model/fields.ts'
@@ -141,6 +142,10 @@ export async function replaceCandidate(
     ...(after ? [after] : []),
   )
   if (!fitOnBallot(all, terms, vote.terms)) throw refused('tooManyNominees')
+  if (vote.terms.oneOffice && after?.user === null) {
+    const offices = vote.questions.map((one) => (one.item === item ? { ...one, candidates: all } : one))
+    await requireClearNames(tx, vote, offices)
+  }
   await storeCandidates(tx, vote.meeting, item, all)
 }
 

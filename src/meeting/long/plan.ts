@@ -8,6 +8,7 @@ import { refuse } from '../model/rejections.ts'
 import { storeRules } from '../store/assembly.ts'
 import { readIncidents, recordIncident } from '../incidents/store.ts'
 import { acceptUntil, longLimits, type PlannedQuestion, type VotePlan } from './data.ts'
+import { requireClearNames } from './candidate-names.ts'
 import { mailNominees } from './mails.ts'
 import { concernedWith, fitOnBallot, recordLeftOff } from './nominations.ts'
 import { type Question, readDraft, type Standing, withMajority } from './questions.ts'
@@ -178,6 +179,10 @@ export async function storePlan(tx: TransactionSql, vote: Vote, plan: VotePlan, 
       ...{ kind: draft.kind === 'choice' ? 'other' : draft.kind, text: planned.text, draft, candidates },
       closed: planned.nominees ? false : null,
     })
+  }
+  if (plan.terms.oneOffice) {
+    const offices = items.map((one) => ({ ...one, item: one.id, terms: one.draft, isClosed: one.closed }))
+    await requireClearNames(tx, vote, offices)
   }
   await writePlan(tx, meeting, { text: plan.text, terms: plan.terms, nominationsUntil, items })
   await resolveGroups(tx, meeting)

@@ -165,6 +165,10 @@ export type Circumstances = {
   issuers?: { name: string; by: string; isReplaced: boolean }[]
   /** Those of them whose name another organiser had first. */
   namesakes?: string[]
+  /** Round a table: the organiser `by` has had the link of the chair `name`. */
+  minuteTakers?: { name: string; by: string }[]
+  /** If the board's discharge is on the agenda: the voters who have lately been taken off the board. */
+  formerBoard?: string[]
   signIn?: SignInFacts
 }
 

@@ -29,6 +29,8 @@ export function circumstanceLines(
     returned = [],
     issuers = [],
     namesakes = [],
+    formerBoard = [],
+    minuteTakers = [],
     atOrganisers = 0,
     organisersAddresses = 0,
     mailRemovals,
@@ -60,10 +62,14 @@ export function circumstanceLines(
   const isCrowded = atOrganisers > organisersAddresses || circumstances.readdressed !== undefined
   return {
     weighty: [
+      ...minuteTakers.map((one) => t('circumstances.minuteTaker', one)),
       ...counted('reopened'),
       ...counted('uninvited'),
       ...counted('unreached'),
       ...(returned.length > 0 ? [t('circumstances.returned', { names: t.list(returned) })] : []),
+      ...(formerBoard.length > 0
+        ? [t('circumstances.formerBoard', { names: t.list(formerBoard), days: lookBackDays })]
+        : []),
       ...counted('readdressed'),
       ...(circumstances.signIn ? signInLines(circumstances.signIn, t) : []),
       ...(isCrowded ? counted('atOrganisers') : []),

@@ -8,6 +8,8 @@ import { countUnreached } from '../../../secretariat/post.ts'
 import { readUntold } from '../../incidents/store.ts'
 import { type Circumstances, lookBackDays, type MinutesFacts } from '../../minutes/facts.ts'
 import { groupUses } from '../../preparation/groups.ts'
+import { isBoardsDischarge } from '../../voting/item-kinds.ts'
+import { boardGroup } from '../../../secretariat/group-data.ts'
 import { countNeverInvited } from './uninvited.ts'
 import { readSignInFacts } from './sign-ins.ts'
 
@@ -16,7 +18,7 @@ const rightColumns = ['entitled', 'is_voteless', 'is_unlisted', 'left_on', 'join
 
 type Counts = Omit<
   Required<Circumstances>,
-  'untold' | 'unreached' | 'uninvited' | 'issuers' | 'namesakes' | 'signIn'
+  'untold' | 'unreached' | 'uninvited' | 'issuers' | 'namesakes' | 'minuteTakers' | 'formerBoard' | 'signIn'
 >
 
 async function countCircumstances(tx: ISql, meeting: number): Promise<Counts> {
@@ -84,6 +86,32 @@ const readIssuers = (sql: ISql, meeting: number): Promise<Required<Circumstances
       and c.subject = 'organiser' and c.label = own.name and i.actor <> own.name order by i.id desc limit 1) issue
   where ${concernsMeeting(sql, meeting)} and issue.actor_type = 'organiser' order by 1, 2, 3`
 
+type MinuteTakers = Required<Circumstances>['minuteTakers']
+
+/** The table's page is opened with a chair's link, so the record has that name for whatever an organiser enters. */
+async function readMinuteTakers(sql: ISql, meeting: number): Promise<MinuteTakers> {
+  const shown = await sql<MinuteTakers>`
+    select distinct fullname as name, organiser as by
+    from plenum.link_log join plenum.details using (meeting_id)
+      join membership_meeting_meetingadmins using (meeting_id, member_id) join membership_member on user_id = member_id
+    where meeting_id = ${meeting} and at_table and action = 'shown' and organiser is not null order by 1, 2`
+  return shown.flatMap(({ name, by }) => (name === by ? [] : { name: withoutDirections(name), by }))
+}
+
+/** A discharge bars only the present board, so these voters may have decided on their own. */
+async function readFormerBoard(sql: ISql, meeting: number): Promise<string[]> {
+  const items = await sql<{ title: string }[]>`
+    select title from plenum.item where meeting_id = ${meeting} and state <> 'withdrawn'`
+  if (!items.some(({ title }) => isBoardsDischarge(title))) return []
+  const former = await sql<{ name: string }[]>`
+    select name from plenum.roll where meeting_id = ${meeting} and not struck and member_id in (
+      select c.member from plenum.activity a join plenum.activity_change c on c.activity_id = a.id, plenum.assembly s
+      where s.meeting_id = ${meeting} and done_at > roll_fixed_at - make_interval(days => ${lookBackDays})
+        and subject = 'group_member' and key like ${`${boardGroup} %`} and after is null)
+    order by name`
+  return former.map(({ name }) => withoutDirections(name))
+}
+
 const bareName = (name: string): string =>
   name
     .normalize('NFKD')
@@ -126,6 +154,8 @@ export async function storeCircumstances(tx: ISql, meeting: number): Promise<voi
       meeting,
       issuers.map(({ name }) => name),
     ),
+    minuteTakers: await readMinuteTakers(tx, meeting),
+    formerBoard: await readFormerBoard(tx, meeting),
     untold: counts.mailRemovals > 0 ? await countUntold(tx, meeting) : 0,
     unreached: await countUnreached(tx, meeting),
     uninvited: await countNeverInvited(tx, meeting),

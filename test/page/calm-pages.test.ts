@@ -61,7 +61,8 @@ suite('calm pages', { skip: noChromium }, async () => {
     await settled(button(page, /^Remind/))
     await lookAt(page, 'calm-running')
     assert.equal(await page.evaluate('document.scrollingElement.scrollHeight'), laptop.height)
-    assert.equal(await page.locator('main :is(button, .button):visible').count(), 2)
+    assert.equal(await page.locator('main :is(button, .button):visible').count(), 3)
+    await assertInSight(link(page, 'Print 1 letter'), page.getByText('It ends when all have voted.').first())
     await press(button(page, 'More'))
     await lookAt(page, 'calm-more')
     await page.keyboard.press('Escape')
@@ -71,6 +72,13 @@ suite('calm pages', { skip: noChromium }, async () => {
     await pressInMore(button(page, 'Copy to a new vote'))
     await press(button(page.getByRole('dialog'), 'Copy to a new vote'))
     await assertInSight(page.getByRole('alert'), button(page, 'More').and(page.locator(':focus')))
+  })
+
+  test('a running vote says when it no longer ends early', async (t) => {
+    const shortened = await makeLongVote(club, { chair, terms })
+    await shortened.desk('elector', { member: di, entitled: false, reason: 'Has resigned' })
+    const page = await club.visit(t, browser, `vote/${shortened.id}`, { viewport: laptop })
+    await assertInSight(page.getByText('It no longer ends early'))
   })
 
   const ballots = {

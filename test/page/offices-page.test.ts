@@ -62,6 +62,7 @@ test(
     }
     const voter = await openPage(t, browser, club.plenum, `${await vote.pathOf(ada)}/vote`)
     await voter.getByText('Still needs a proposer.').waitFor()
+    assert.equal(await voter.getByText('Nominations are open until').count(), 1)
     await see(voter, 'offices-propose')
     await scrollAndPress(button(voter, 'Propose Ben'))
     await press(button(voter, 'Confirm'))

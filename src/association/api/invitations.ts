@@ -192,13 +192,15 @@ export const invitationRoutes = [
     async handle({ c, sql, config, transaction, caller, params, query }): Promise<Response> {
       const { group, member, from, ...layout } = query
       const notice = await readNotice(sql, params.meeting)
-      const { printedPages, printPolicy } = await import('../invitations/print.ts')
+      const { printedPages, printPolicy, reprintPage } = await import('../invitations/print.ts')
       const asking = {
         meeting: notice.id,
         whom: member === undefined ? group : { member },
         organiser: caller.name,
       }
       const cards = await transaction((tx) => printLinks(tx, layout.form, asking, from))
+      if (group === 'toPrint' && cards.length === 0)
+        return c.body(reprintPage(layout, notice), 200, documentHeaders(printPolicy))
       const pages = await printedPages(
         layout,
         notice,

@@ -1,13 +1,22 @@
 import type { ISql } from 'postgres'
 import { groupOfMeeting } from '../../access/group-scope.ts'
-import { isBoardOffice } from '../../meeting/api.ts'
-import { boardGroup } from '../../secretariat/group-data.ts'
+import { isBoardOffice, readDischarging } from '../../meeting/api.ts'
+import { boardGroup, boardNames } from '../../secretariat/group-data.ts'
 import type { Figures } from '../../secretariat/result-data.ts'
 import type { Need } from './data.ts'
 
 type Elected = { meeting: number; title: string; subject: string; figures: Figures | null }
 
 const askedDays = 30
+
+/** The board's own name, and the meeting that has yet to discharge it. The texts take `none` for neither. */
+async function describeBoard(sql: ISql): Promise<Record<'board' | 'discharge', string>> {
+  const [{ name }] = await sql<
+    [{ name: string }]
+  >`select name from plenum.member_group where id = ${boardGroup}`
+  const [discharge = 'none'] = await readDischarging(sql)
+  return { board: Object.values(boardNames).includes(name) ? 'none' : name, discharge }
+}
 
 /** The newest election by all members with a winner who is not on the board, unless the board was changed since. */
 export async function findNewBoard(sql: ISql): Promise<Need[]> {
@@ -24,7 +33,8 @@ export async function findNewBoard(sql: ISql): Promise<Need[]> {
     const missing = await sql`
       select from membership_member where fullname = any(${winners}::text[])
         and user_id not in (select member_id from plenum.group_member where group_id = ${boardGroup})`
-    if (missing.count > 0) return [{ kind: 'newBoard', meeting, values: { title } }]
+    if (missing.count > 0)
+      return [{ kind: 'newBoard', meeting, values: { title, ...(await describeBoard(sql)) } }]
   }
   return []
 }

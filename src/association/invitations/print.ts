@@ -57,7 +57,12 @@ function cardsFor(notice: Notice, base: string, t: InvitationTexts): (card: Card
 const sheet = (look: string, content: Markup | Markup[]): Markup =>
   markup`<section class="sheet ${look}">${content}</section>\n`
 
-function documentOf(title: string, about: string, sheets: readonly Markup[], t: InvitationTexts): string {
+function documentOf(
+  title: string,
+  about: string | Markup,
+  sheets: readonly Markup[],
+  t: InvitationTexts,
+): string {
   const body = markup`<header class="tools"><button type="button" class="main">${t('print.now')}</button>
 <p>${about}</p></header>\n<main>${sheets}</main>`
   return `${beginning(t.language, title, style)}${body.text}<script>${script}</script>\n${ending}`
@@ -102,6 +107,14 @@ export async function printedPages(
     sheets,
     t,
   )
+}
+
+/** Letters count as printed once they are opened, so a reload or a second press finds nobody who needs one. */
+export function reprintPage({ form, window, withForm }: Layout, notice: Notice): string {
+  const t = textsIn(notice.language)
+  const again = `?form=${form}&group=unmailed&window=${window}&withForm=${withForm}`
+  const about = markup`${t('print.done')} <a href="${again}">${t('print.again')}</a>`
+  return documentOf(notice.title, about, [], t)
 }
 
 export function proxyPage(notice: Notice, principal: Holder | null): string {

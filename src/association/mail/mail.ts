@@ -106,6 +106,7 @@ function meetingBody(notice: Notice, holder: Holder, occasion: Occasion, base: s
     mayGiveProxy(notice, holder)
       ? [`${proxyLimits(notice, t)} ${t('mail.proxy')}`, link(t('proxy.print'), `${join}/proxy`)]
       : [],
+    holder.isGuest ? '' : link(postTextsIn(notice.language)('apology.send'), `${join}#apologies`),
     [
       ...withoutPhone(notice, holder, t),
       holder.hasVote ? link(t('notice.guide'), base + guidePath(notice)) : '',

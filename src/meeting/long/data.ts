@@ -83,6 +83,15 @@ export const usualTerms: LongTerms = {
 export const mayEndEarly = (terms: LongTerms): boolean =>
   terms.endsWhenDecided || terms.endsWhenAllVoted === true
 
+export const needsWholePeriod = (
+  questions: readonly Pick<WrittenQuestion, 'changedAt'>[],
+  incidents: readonly { type: string }[],
+): boolean =>
+  // After a withdrawal voters may change even a final vote, so they get the whole period.
+  questions.some(({ changedAt }) => changedAt) ||
+  // Striking a voter off may be a slip. An end that followed from it could not be undone, and could show their vote.
+  incidents.some(({ type }) => type === 'struck')
+
 /** The yes of everybody on the voting list. */
 export const everybody: Majority = { base: 'entitled', need: [1, 1], atLeast: true, tie: 'fails' }
 

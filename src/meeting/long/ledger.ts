@@ -9,6 +9,7 @@ import { readAssembly } from '../store/assembly.ts'
 import { rollOf } from '../voting/roll.ts'
 import type { Question } from './questions.ts'
 import { type Vote, votersOf } from './read.ts'
+import { needsWholePeriod } from './data.ts'
 import { haveAllVoted, isDecided } from './decided.ts'
 import { type Answered, mayAnswer, type Putting, withAnswers } from './put.ts'
 import { maxCounted } from './limits.ts'
@@ -30,10 +31,7 @@ export async function readLedger(
 }
 
 export async function areAllDecided(sql: ISql, vote: Vote): Promise<boolean> {
-  // After a withdrawal voters may change even a final vote, so they get the whole period.
-  if (vote.questions.some(({ changedAt }) => changedAt)) return false
-  // Striking a voter off may be a slip. An end that followed from it could not be undone, and could show their vote.
-  if ((await readIncidents(sql, vote.meeting, 'struck')).length > 0) return false
+  if (needsWholePeriod(vote.questions, await readIncidents(sql, vote.meeting, 'struck'))) return false
   const roll = await readRoll(sql, vote.meeting)
   const isSettled = vote.terms.endsWhenDecided ? isDecided : haveAllVoted
   for (const question of vote.questions)

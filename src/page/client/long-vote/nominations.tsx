@@ -64,6 +64,8 @@ export function Nominations(props: NominationsProps): JSX.Element {
   const isAsked = !data.you.mayNotStand && (data.you.hasVote || data.terms.standingGroup !== undefined)
   const { nominees = [] } = question
   const rules = nominationRules(data.terms, words).join(' ')
+  // The deadline and the rules are the same for all offices.
+  const isFirst = data.questions.find((one) => one.nominees)?.item === question.item
   const backing = (nominee: Nominee): JSX.Element => (
     <>
       <Backers nominee={nominee} terms={data.terms} />
@@ -72,14 +74,14 @@ export function Nominations(props: NominationsProps): JSX.Element {
   )
   return (
     <>
-      {isOpen ? (
+      {!isFirst ? null : isOpen ? (
         <Deadline client={client} at={until} words={t('nominations.until', { until: endOf(until) })} />
       ) : mayAccept ? (
         <Deadline client={client} at={last} words={words('acceptUntil', { until: endOf(last) })} />
       ) : (
         <p class="hint">{t('nominations.over')}</p>
       )}
-      {rules !== '' && <p class="hint">{rules}</p>}
+      {isFirst && rules !== '' && <p class="hint">{rules}</p>}
       {nominees.length > 0 ? (
         <NomineeList nominees={nominees} below={backing} />
       ) : (

@@ -4,13 +4,13 @@ import type { MailServerData, Trouble } from '../../../association/mail/data.ts'
 import { importNoticeKinds } from '../../../association/members/data.ts'
 import english from '../../../texts/en/needs.json' with { type: 'json' }
 import { catalogue } from '../kit/texts.ts'
-import { addressOf, call, inNewTab, useAction, useLoaded } from './api.ts'
+import { call, inNewTab, useAction, useLoaded } from './api.ts'
 import { Asking, Fault } from './controls.tsx'
 import { troubleText } from './invitations/texts.ts'
 import { Download } from './upkeep.tsx'
 import { momentOf } from './when.ts'
 import type { Overview } from '../../../association/data.ts'
-import { queryOf, usualLayout } from './invitations/on-paper.tsx'
+import { dueLettersAddress } from './invitations/on-paper.tsx'
 import { HelpLink } from '../kit/help.tsx'
 import { needHelp } from './help-topics.ts'
 import { usePutOff } from './put-off.ts'
@@ -88,13 +88,7 @@ function Entry({
         </a>
       )}
       {kind === 'letters' && meeting !== undefined && (
-        <a
-          class="button"
-          {...inNewTab}
-          href={addressOf(
-            `/meetings/${meeting}/invitations/print?form=letters&group=toPrint&${queryOf(usualLayout(language))}`,
-          )}
-        >
+        <a class="button" {...inNewTab} href={dueLettersAddress(meeting, language)}>
           {label}
         </a>
       )}

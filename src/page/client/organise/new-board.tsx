@@ -5,6 +5,7 @@ import type { Winner } from '../../../secretariat/group-data.ts'
 import { isBoardOffice } from '../../../meeting/voting/item-kinds.ts'
 import { AskDialog } from '../kit/dialog.tsx'
 import { call, callWithPass, useAction, useLoaded } from './api.ts'
+import { useBoardName } from './board-name.ts'
 import { Fault } from './controls.tsx'
 import { DischargeWarning } from './members/discharge-warning.tsx'
 import { t } from './members/texts.ts'
@@ -39,11 +40,14 @@ export function NewBoard({ meeting }: { meeting: number }): JSX.Element | null {
   const [proposal, setProposal] = useState<Proposal | null>(null)
   const [news, tell] = useState('')
   const action = useAction(t)
+  const boardName = useBoardName()
+  const label = boardName === null ? t('newBoard') : t('newBoard.named', { name: boardName })
   if (useRole() === 'groupOrganiser' || !winners?.length) return null
   const store = async ({ people, chosen }: Proposal): Promise<void> => {
     await call('PUT', '/board', { members: chosen })
     tell(
-      t('newBoard.done', {
+      t(boardName === null ? 'newBoard.done' : 'newBoard.done.named', {
+        name: boardName ?? '',
         names: t.list(people.flatMap(({ id, name }) => (chosen.includes(id) ? name : []))),
       }),
     )
@@ -55,7 +59,7 @@ export function NewBoard({ meeting }: { meeting: number }): JSX.Element | null {
         aria-busy={action.isBusy}
         onClick={() => action.run(() => propose(meeting).then(setProposal))}
       >
-        {t('newBoard')}
+        {label}
       </button>
       <p role="status" dir="auto">
         {news || t('newBoard.elected', { names: t.list([...new Set(winners.map(({ name }) => name))]) })}
@@ -63,7 +67,7 @@ export function NewBoard({ meeting }: { meeting: number }): JSX.Element | null {
       <Fault>{action.fault}</Fault>
       {proposal && (
         <AskDialog
-          title={t('newBoard')}
+          title={label}
           yes={t('save')}
           no={t('cancel')}
           isHarmless

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { type Group, printedAtOnce } from '../../../../association/invitations/data.ts'
 import { addressOf, inNewTab } from '../api.ts'
+import { t as common } from '../texts.ts'
 import { GroupChoice } from './group-choice.tsx'
 import type { ListProps } from './send-button.tsx'
 import { t } from './texts.ts'
@@ -15,6 +16,23 @@ export const usualLayout = (language: string): Layout => ({
 })
 
 export const queryOf = ({ window, withForm }: Layout): string => `window=${window}&withForm=${withForm}`
+
+/** The letters of those whom e-mail does not reach, and who have none that is up to date. */
+export const dueLettersAddress = (meeting: number, language: string): string =>
+  addressOf(
+    `/meetings/${meeting}/invitations/print?form=letters&group=toPrint&${queryOf(usualLayout(language))}`,
+  )
+
+type DueProps = { meeting: number; language: string; count: number }
+
+export const LettersDue = ({ meeting, language, count }: DueProps): JSX.Element => (
+  <div class="caution spread">
+    <p>{t('lettersDue', { n: count })}</p>
+    <a class="button" {...inNewTab} href={dueLettersAddress(meeting, language)}>
+      {common('home.print', { n: count })}
+    </a>
+  </div>
+)
 
 type Props = ListProps & { layout: Layout; onLayout: (layout: Layout) => void }
 

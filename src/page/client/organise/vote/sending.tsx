@@ -8,6 +8,7 @@ import {
   Fault,
   Form,
   goTo,
+  LettersDue,
   MailProgress,
   SendForm,
   useAction,
@@ -38,14 +39,18 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
   )
   // Those who sign in are not among the unsent.
   const needsNoMail = provider !== undefined && list.server === null && list.counts.unsent === 0
-  const letters = !list.mailsOnly && list.counts.unsent > (list.server ? list.counts.toInvite : 0) && (
-    <a href={`#vote/${id}/invitations`}>{t('send.letters')}</a>
-  )
+  const lettersDue = list.server && !list.mailsOnly ? list.counts.toPrint : 0
+  const letters = !list.mailsOnly &&
+    lettersDue === 0 &&
+    list.counts.unsent > (list.server ? list.counts.toInvite : 0) && (
+      <a href={`#vote/${id}/invitations`}>{t('send.letters')}</a>
+    )
   if (!phaseHas(desk.phase, 'isHidden'))
     return (
       <>
         <Fault>{action.fault}</Fault>
         {!phaseHas(desk.phase, 'isFinished') && announcement}
+        {lettersDue > 0 && <LettersDue meeting={id} language={association.language} count={lettersDue} />}
         {needsNoMail ? (
           letters
         ) : (

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { DeskData } from '../../../../meeting/long/data.ts'
+import { type DeskData, mayEndEarly, needsWholePeriod } from '../../../../meeting/long/data.ts'
+import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
 import { Gauge } from '../../ballot/gauge.tsx'
 import { t } from './texts.ts'
 
@@ -25,6 +26,7 @@ export function Names({ lead, names }: { lead: string; names: readonly string[] 
 export function Turnout({ desk }: { desk: DeskData }): JSX.Element {
   const { voters, turnout, terms, meeting, actions } = desk
   const { shares } = turnout
+  const earlyEnd = terms.endsWhenDecided ? 'said.endsWhenDecided' : 'said.endsWhenAllVoted'
   const missing = new Set(turnout.missing)
   return (
     <section class="card stack close turnout">
@@ -32,6 +34,11 @@ export function Turnout({ desk }: { desk: DeskData }): JSX.Element {
         <h3 aria-live="polite">{t('turnout', { n: turnout.voted, of: turnout.voters })}</h3>
         <Gauge value={turnout.voted} of={turnout.voters} />
       </div>
+      {mayEndEarly(terms) && phaseHas(desk.phase, 'takesAnswers') && desk.holds.length === 0 && (
+        <p class="hint">
+          {t(needsWholePeriod(desk.questions, desk.incidents) ? 'turnout.wholePeriod' : earlyEnd)}
+        </p>
+      )}
       {shares && (
         <p class="hint">
           {t('turnout.shares', { shares: t.number(shares.voted), of: t.number(shares.voters) })}

@@ -1,0 +1,72 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { prepareMeeting, signedMinutes } from '../support/advance.ts'
+import { houseRules } from '../support/assembly.ts'
+import { election, makeLongVote } from '../support/long-vote.ts'
+import { openMailingClub } from '../support/mailing-club.ts'
+import { until } from '../support/until.ts'
+
+const { club, members, mails } = await openMailingClub()
+const [chair] = members
+const rules = { majorities: houseRules.majorities }
+
+test("the minutes of a table name the organiser who had the chair's link", async () => {
+  for (const isByOrganiser of [true, false]) {
+    const meeting = { table: { items: ['Fees'] } }
+    const { id, give, vote } = await prepareMeeting(club, { chair, items: [], rules, meeting })
+    await club.call('GET', `/meetings/${id}/visit?to=${isByOrganiser ? 'desk' : 'prepare'}`)
+    for (const type of ['open', 'finish']) await give({ type })
+    const { text } = await signedMinutes(vote)
+    assert.equal(text.includes('Olga had the link of the chair, Ada'), isByOrganiser)
+  }
+})
+
+test("Home asks for a new board by its name, and warns while the old one's discharge is ahead", async () => {
+  await club.ok('PUT', '/groups/1', { name: 'Committee', members: [chair] })
+  const vote = await makeLongVote(club, { chair, questions: [election('Treasurer', ['Bo', 'Cy'])] })
+  await vote.cast(chair, [1, 0])
+  await vote.end()
+  const need = async () => (await club.ok('GET', '/needs')).find(({ kind }) => kind === 'newBoard')
+  await until('Home asks for the board', async () => (await need()) !== undefined)
+  const items = [{ title: 'Discharge of the board', kind: 'motion' }]
+  const { give } = await prepareMeeting(club, { chair, items, rules })
+  assert.equal((await need()).values.discharge, 'Annual meeting')
+  for (const type of ['open', 'finish']) await give({ type })
+  assert.deepEqual((await need()).values, {
+    title: 'Circular resolution',
+    board: 'Committee',
+    discharge: 'none',
+  })
+})
+
+test('an invitation offers apologies', async () => {
+  const id = await club.schedule(chair)
+  await club.ok('POST', `/meetings/${id}/invitations/mails`, { whom: 'toInvite', insists: true })
+  assert.match(await mails(), /bo@.*Send apologies \S+#apologies/)
+})
+
+test('letters that were opened once lead to a second print', async () => {
+  await club.addMembers([{ name: 'Peg' }])
+  const path = `/meetings/${await club.schedule(chair)}/invitations/print`
+  const print = async (query = '?form=letters&group=toPrint') => (await club.call('GET', path + query)).text
+  assert.match(await print(), /Dear Peg/)
+  const [, again] = /href="(\?[^"]+)"/.exec(await print()) ?? assert.fail('there is no link')
+  assert.deepEqual((await print(again.replace(/&(amp|#38);/g, '&'))).match(/Dear \w+/g), ['Dear Peg'])
+})
+
+test('the minutes of a discharge name the voters who were taken off the board before it', async () => {
+  const [, bo, cy] = members
+  for (const board of [
+    [chair, bo],
+    [chair, cy],
+  ])
+    await club.ok('PUT', '/board', { members: board })
+  for (const [title, named] of [
+    ['Discharge of the board', 'Bo'],
+    ['Buy a boat', undefined],
+  ]) {
+    const { give, vote } = await prepareMeeting(club, { chair, items: [{ title, kind: 'motion' }], rules })
+    for (const type of ['open', 'finish']) await give({ type })
+    assert.equal(/taken off the board[^:]*: ([^.]+)/.exec((await signedMinutes(vote)).text)?.[1], named)
+  }
+})

@@ -63,6 +63,6 @@ test('members with like names stand as themselves, and each keeps their office',
     await vote.begin()
     await vote.cast(chair, [1], [1])
     const { results } = await vote.end()
-    assert.deepEqual([results![1].outcome!.election!.elected, results![1].passings], [[0], undefined])
+    assert.deepEqual([results![1].outcome.election!.elected, results![1].passings], [[0], undefined])
   }
 })

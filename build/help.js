@@ -38,20 +38,36 @@ function rendererFor(page, served) {
   return new Marked({ renderer })
 }
 
-/** Each heading with its text, for the search. */
-const sectionsOf = (markdown) =>
+const plainText = (markdown) =>
   markdown
-    .split(/^#+ /m)
-    .slice(1)
-    .map((section) => {
-      const [heading, ...lines] = section.split('\n')
-      const text = lines
-        .join(' ')
-        .replace(/<img[^>]*>|\]\([^)]*\)|[[_*`|]/g, '')
-        .replace(/\s+/g, ' ')
-        .trim()
-      return { anchor: anchorOf(heading), heading, text }
-    })
+    .replace(/<img[^>]*>|\]\([^)]*\)|[[_*`]|\|\s*$/g, '')
+    .replace(/\s+\|/g, ':')
+    .replace(/\s+/g, ' ')
+    .trim()
+
+/** Each heading with its paragraphs, items and rows. */
+function sectionsOf(page, markdown) {
+  const parts = markdown.split(/^#+ /m).slice(1)
+  const [title] = parts[0].split('\n')
+  return parts.map((part) => {
+    const [heading, ...blocks] = part.split(/\n\s*(?:-|\d+\.|\|) |\n\n/)
+    const passages = blocks.map(plainText).filter((text) => /\p{L}/u.test(text))
+    return { target: `${page}#${anchorOf(heading)}`, title, heading, passages }
+  })
+}
+
+/** A screen with many tasks links to the top of its page, so a long page lists its sections there. */
+function withSectionList(html) {
+  const items = Array.from(
+    html.matchAll(/<h2 id="([^"]+)">(.*)<\/h2>/g),
+    ([, anchor, heading]) => `<li><a href="#${anchor}">${heading}</a></li>`,
+  )
+  if (items.length < 4) return html
+  return html.replace(
+    '</h1>',
+    () => `</h1><ul class="sections" aria-label="On this page">${items.join('')}</ul>`,
+  )
+}
 
 /** Returns the pages by name, as gzipped JSON in Base64. The list of contents has the empty name. */
 export function buildHelp() {
@@ -62,11 +78,18 @@ export function buildHelp() {
   const contents = read('README').split('\n## Operators')[0]
   const pages = ['', ...served].map((page) => {
     const markdown = page === '' ? contents : read(page)
-    const sections = sectionsOf(markdown)
+    const sections = sectionsOf(page, markdown)
     const html = rendererFor(page, served)
       .parse(markdown)
       .replace(/<(table|pre)>/g, '<$1 tabindex="0">')
-    return [page, { title: sections[0].heading, html, sections: own.includes(page) ? sections : [] }]
+    return [
+      page,
+      {
+        title: sections[0].heading,
+        html: withSectionList(html),
+        sections: own.includes(page) ? sections : [],
+      },
+    ]
   })
   return gzipSync(JSON.stringify(pages)).toString('base64')
 }

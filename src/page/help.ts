@@ -6,22 +6,28 @@ import { commonStyle, documentHeaders, inlinePolicy } from '../edge/html/documen
 import { beginning, ending, saying } from '../edge/html/html.ts'
 import { Markup, markup } from '../edge/html/markup.ts'
 import { shortened } from '../edge/text/shortened.ts'
+import { type HelpSearch, type HelpSection, indexHelp } from './help-search.ts'
 
 /** The output of build/help.js. */
 declare const PLENUM_HELP: Readonly<{ packed: string }>
 
-type Section = Readonly<Record<'anchor' | 'heading' | 'text', string>>
-type Page = Readonly<{ title: string; html: string; sections: readonly Section[] }>
+type Page = Readonly<{ title: string; html: string; sections: readonly HelpSection[] }>
 
 const limits = { search: 100, results: 12, excerpt: 180 }
 
 const style = `${commonStyle}
 nav, main { max-width: 44rem; margin: 0 auto; padding: .75rem 1.25rem; }
+@media screen and (min-height: 30rem) {
+  html { scroll-padding-top: 5rem; }
+  nav { position: sticky; top: 0; background: var(--paper); }
+}
+.sections { columns: 16rem; }
+.sections li { margin-bottom: .3rem; }
 nav form { display: grid; grid-template-columns: auto minmax(0, 1fr) auto; gap: .6rem; align-items: center; }
 main { padding-bottom: 3rem; line-height: 1.55; }
 main > *, main li { margin-bottom: .7rem; }
 h1 { font-size: 1.6rem; line-height: 1.2; }
-h2, h3 { margin-top: 1.75rem; font-size: 1.2rem; scroll-margin: 1rem; }
+h2, h3 { margin-top: 1.75rem; font-size: 1.2rem; }
 ul, ol { padding-left: 1.5rem; list-style: revert; }
 em { font-weight: 600; }
 table, pre { display: block; overflow-x: auto; border-collapse: collapse; }
@@ -34,26 +40,16 @@ const pages = (): ReadonlyMap<string, Page> =>
     JSON.parse(gunzipSync(Buffer.from(PLENUM_HELP.packed, 'base64')).toString()) as [string, Page][],
   ))
 
-/** Sections with more of the words come first, and a word in the heading counts twice. */
+let searchHelp: HelpSearch | undefined
+
 function resultsFor(search: string): Markup {
-  const words = search.toLowerCase().match(/[\p{L}\d]{3,}/gu) ?? []
-  const hitsIn = (text: string): number => words.filter((word) => text.toLowerCase().includes(word)).length
-  const found = [...pages()]
-    .flatMap(([page, { title, sections }]) =>
-      sections.map((one) => ({
-        ...one,
-        page,
-        title,
-        hits: hitsIn(one.heading) + hitsIn(`${one.heading} ${one.text}`),
-      })),
-    )
-    .filter(({ hits }) => hits > 0)
-    .sort((a, b) => b.hits - a.hits)
+  searchHelp ??= indexHelp([...pages().values()].flatMap(({ sections }) => sections))
+  const found = searchHelp(search)
   if (found.length === 0)
     return saying('Nothing found', 'Try another English word, or look through the contents.')
-  const rows = found.slice(0, limits.results).map(({ page, anchor, heading, title, text }) => {
-    const [sentence = ''] = text.split(/(?<=\.) /).sort((a, b) => hitsIn(b) - hitsIn(a))
-    return markup`<li><a href="?page=${page}#${anchor}">${heading}</a>${heading === title ? null : ` · ${title}`}<br>${shortened(sentence, limits.excerpt)}</li>\n`
+  const rows = found.slice(0, limits.results).map(({ section, passage }) => {
+    const { target, heading, title } = section
+    return markup`<li><a href="?page=${target}">${heading}</a>${heading === title ? null : ` · ${title}`}<br>${shortened(passage, limits.excerpt)}</li>\n`
   })
   return markup`<h1>Best matches</h1><ol>${rows}</ol>`
 }

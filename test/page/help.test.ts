@@ -37,6 +37,23 @@ test('the search puts the fitting section first, and keeps what is typed as text
   assert.equal((await get('?page=../README')).status, 404)
 })
 
+test('the search takes everyday words and other endings, and quotes a passage without its markup', async () => {
+  for (const [question, target] of [
+    ['How do I cancel a vote?', 'organiser/votes#call-the-vote-off'],
+    ['inviting by email', 'organiser/invitations#invite-by-e-mail'],
+    ['wrong attachment', 'organiser/incidents#the-question'],
+  ]) {
+    const { text } = await get(`?search=${encodeURIComponent(question)}`)
+    assert.ok(linksIn(text).slice(0, 3).includes(target), question)
+  }
+  assert.match((await get('?search=request+for+a+lost+link')).text, /<br>a request for a lost link: a day/)
+})
+
+test('a long page lists its sections before the first of them', async () => {
+  const [top] = (await get('?page=organiser/votes')).text.split('<h2')
+  assert.match(top, /href="#get-the-result"/)
+})
+
 test('each section of the organiser’s page has a help topic of its own', () => {
   const office = readFileSync(new URL('../../src/page/client/organise/office.tsx', import.meta.url), 'utf8')
   const sections = Array.from(office.matchAll(/section === '(\w+)'/g), ([, name]) => name)

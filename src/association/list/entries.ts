@@ -88,8 +88,8 @@ export function entriesOf(sheet: Sheet, layout: Layout, note: Note): Entry[] {
     const cells = (role: Role): string[] =>
       places[role].map((column) => cellText(line[column] ?? missing[column] ?? '', role, isOwn))
     const address = needsName ? '' : cells('email').find((cell) => cell.includes('@'))
-    const name =
-      nameOf(cells) || address || bareAccount(cells('account').find((cell) => !isNothing(cell)) ?? '')
+    const account = bareAccount(cells('account').find((cell) => !isNothing(cell)) ?? '')
+    const name = nameOf(cells) || account || (address ?? '')
     const hasAddress = line.some((cell) => cell.includes('@'))
     const isMerged = (column: number): boolean => look?.merged.has(placeOf(at, column)) ?? false
     const isHeader = headings && line.every((cell, column) => cleaned(cell) === cleaned(headings[column]))

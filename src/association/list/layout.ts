@@ -104,6 +104,8 @@ const isAddressLike = (cell: string): boolean => /\S@\S/.test(cell)
 const isNameLike = (cell: string): boolean =>
   (/^[^<].*</.test(cell) && nameAndAddress(cell) !== null) || (/\p{L}/u.test(cell) && !/[@\d]/.test(cell))
 
+const heliosType = /^(?:password|google|github|gitlab|facebook|twitter|linkedin|yahoo|live|cas|ldap)$/i
+
 /** The columns of the voter lists of Helios and Belenios, which have no headings. */
 function ofVotingTool(rows: readonly Row[], isUneven: boolean): Columns | null {
   const width = Math.max(0, ...rows.map(({ cells }) => cells.findLastIndex(Boolean) + 1))
@@ -115,7 +117,8 @@ function ofVotingTool(rows: readonly Row[], isUneven: boolean): Columns | null {
   // A fifth cell in only some rows is the rest of a name with a comma.
   const rest = all(4, /./) ? null : 'name'
   // Helios has "type,login,address,name". Of somebody who signs in elsewhere, it knows only the login.
-  if (all(0, /^(?:password|google|github|gitlab|facebook|twitter|linkedin|yahoo|live|cas|ldap)$/i))
+  if (width === 2 && all(0, /^github$/i)) return [null, 'account']
+  if (all(0, heliosType))
     return ([null, all(2, /@/) ? null : 'organisation', 'email', 'name', rest] as const).slice(0, width)
   if (width !== 3) return null
   // Its older form is "login,address,name".
@@ -138,7 +141,7 @@ function byContent(known: Columns, rows: readonly Row[], headings: readonly stri
   const find = (test: (cell: string) => boolean): number =>
     columns.findIndex((_, column) => mostly(column, test))
   const isWord = (cell: string): boolean => isNameLike(cell) && !cell.includes(' ')
-  const hasAddresses = rows.some(({ cells }) => cells.some(isAddressLike))
+  const needsNoName = known.includes('account') || rows.some(({ cells }) => cells.some(isAddressLike))
   // A word that comes again and again is a group's, unless it is a family's name before the first names.
   const isLabel = (column: number): boolean =>
     isLabelHeading(headings[column] ?? '') ||
@@ -150,7 +153,7 @@ function byContent(known: Columns, rows: readonly Row[], headings: readonly stri
     ? -1
     : columns.findIndex(
         (_, column) =>
-          mostly(column, isNameLike) && !mostly(column, isSalutation) && !(hasAddresses && isLabel(column)),
+          mostly(column, isNameLike) && !mostly(column, isSalutation) && !(needsNoName && isLabel(column)),
       )
   if (name !== -1) {
     const isSplit =
@@ -187,6 +190,18 @@ function headerAboveDates(sample: readonly Row[]): number {
   return !headings.some((cell) => /\d/.test(cell)) && headings.some(isAboveDates) ? index : -1
 }
 
+/** Whether a row is the heading of a list of accounts. "GitHub" can also be a member, an employer, or the type of a voter in Helios. */
+function headsAccounts(sample: readonly Row[], index: number): boolean {
+  const { at, cells } = sample[index] ?? { at: 0, cells: [] }
+  const column = cells.findIndex((cell) => roleOf(cell)?.role === 'account')
+  const above = sample[index - 1]
+  const isAtTop = !above || above.at < at - 1 || above.cells[0]?.startsWith('#') === true
+  const isAfterPerson = cells.slice(0, column).some((cell) => /^\p{Lu}\S+ \p{Lu}/u.test(cell))
+  const isOfHelios =
+    sample.slice(index).every((row) => heliosType.test(row.cells[0] ?? '')) && cells.length > 1
+  return column !== -1 && isAtTop && !isAfterPerson && !isOfHelios
+}
+
 /** The place of the header in a sample, or -1. */
 function headerIn(sample: readonly Row[]): number {
   const addressAt = ({ cells }: Row): number => cells.findIndex(isAddressLike)
@@ -202,7 +217,7 @@ function headerIn(sample: readonly Row[]): number {
       ({ named, index }) =>
         named.size > ([...named].some(isParticular) && !hasName([...named]) ? 2 : 1) ||
         (index < (first === -1 ? 5 : first) &&
-          (hasName([...named]) || named.has('email') || (index === 0 && named.has('account')))),
+          (hasName([...named]) || named.has('email') || headsAccounts(sample, index))),
     )
     .sort((a, b) => b.named.size - a.named.size || filledOf(b.row) - filledOf(a.row))
   if (known) return known.index

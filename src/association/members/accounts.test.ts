@@ -66,3 +66,33 @@ test('a known name with another account is asked about, and so is the reverse', 
   const { doubts, gone } = plan('Name,GitHub\nAda Berg,ada\nCy Dahl,berg', { 3: false })
   assert.deepEqual([doubts[0]?.sign, gone[0]?.after.account], ['account', null])
 })
+
+test('the word GitHub in the first row of a list without headings costs no member', () => {
+  assert.deepEqual(accountsIn('github,ada\ngithub,bo'), ['ada=ada', 'bo=bo'])
+  assert.deepEqual(accountsIn('github,ada\npassword,bo,bo@example.org,Bo Li'), [
+    'ada=undefined',
+    'Bo Li=undefined',
+  ])
+  assert.deepEqual(accountsIn('Ada Berg,GitHub\nBo Li,Acme'), ['Ada Berg=undefined', 'Bo Li=undefined'])
+  assert.equal(accountsIn('Acme\nGitHub\nBolt').length, 3)
+})
+
+test('a title, remarks, addresses, bullets and links to profiles change neither names nor accounts', () => {
+  for (const text of [
+    'Voters\n\nGitHub\nada\nbo\ncy',
+    '# Exported today\nGitHub\nada\nbo\ncy',
+    'GitHub,Remarks\nada,checked\nbo,checked\ncy,checked',
+    'Account,Email\nada,a@example.org\nbo,b@example.org\ncy,',
+    'GitHub\n- ada\n* @bo\n• cy',
+    'GitHub\ngithub.com/ada\nhttp://github.com/bo\nhttps://www.github.com/cy/',
+  ])
+    assert.deepEqual(accountsIn(text), ['ada=ada', 'bo=bo', 'cy=cy'], text)
+})
+
+test('an id that a spreadsheet has rounded or grouped is named as unreadable', () => {
+  const { remarks } = read('Name;GitHub\nAda;1.23457E+11\nBo;583,231\nCy;1e5')
+  assert.deepEqual(
+    remarks.map(({ code, values }) => `${code} ${values['rows']}`),
+    ['badAccount 2, 3'],
+  )
+})

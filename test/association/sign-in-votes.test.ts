@@ -171,3 +171,12 @@ test('absent members find the decisions of a meeting to which others came by sig
 test('the page to which a webhook links offers to sign in', async () => {
   assert.ok((await new Surfer(club).ask('/join')).text.includes('Sign in with GitHub'))
 })
+
+test("a former member with a voter's id does not lock that voter out", async () => {
+  github.users.set('flo', { id: 556 })
+  await club.addMembers([
+    { name: 'Ghost', account: '556', entitled: false },
+    { name: 'Flo', account: 'flo' },
+  ])
+  assert.equal(headingOf(await signIn(club, 'flo')), 'Flo')
+})

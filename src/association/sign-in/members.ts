@@ -4,7 +4,7 @@ import { hashOf } from '../../edge/tokens/secret.ts'
 import { addressKey, readAddressKeys } from '../../secretariat/mail-address.ts'
 import { newKey } from '../../secretariat/site-tables.ts'
 import { accountKey } from '../list/accounts.ts'
-import { giveKeys, lockRoll } from '../roll.ts'
+import { giveKeys, isMemberOn, lockRoll } from '../roll.ts'
 import { today } from '../settings.ts'
 import { endBindings } from './bindings.ts'
 import { hasAccount, type Visitor } from './visitor.ts'
@@ -15,11 +15,14 @@ type Binding = Readonly<{ id: string; member: number }>
 /** `shared`: several people fit. `otherAccount`: the one who fits is bound to another. `taken`: it is another member's. */
 export type Mismatch = 'unknown' | 'shared' | 'otherAccount' | 'taken'
 
+/** Former members count only if no present one fits. No minutes name them, so such an entry could lock a voter out unseen. */
 async function findByAccount(tx: ISql, visitor: Visitor): Promise<number[]> {
-  const found = await tx<{ member: number; account: string }[]>`
-    select member_id member, account from plenum.member
+  const found = await tx<{ member: number; account: string; isPresent: boolean }[]>`
+    select member_id member, account, ${isMemberOn(tx, today(tx))} "isPresent" from plenum.member
     where account is not null and lower(account collate "C") = any(${visitor.accounts.map(accountKey)}::text[])`
-  return found.filter(({ account }) => hasAccount(visitor, account)).map(({ member }) => member)
+  const fitting = found.filter(({ account }) => hasAccount(visitor, account))
+  const present = fitting.filter(({ isPresent }) => isPresent)
+  return (present.length > 0 ? present : fitting).map(({ member }) => member)
 }
 
 async function matchByAddress(tx: ISql, { addresses }: Visitor): Promise<Match | Mismatch> {

@@ -3,7 +3,7 @@ import { after, suite, test } from 'node:test'
 import { freePort } from '../../demo/port.ts'
 import { newListLink } from '../../src/association/invitations/own-links.ts'
 import { Association, openAssociation } from '../support/association.ts'
-import { makeLongVote } from '../support/long-vote.ts'
+import { inHours, makeLongVote } from '../support/long-vote.ts'
 import { client, newSigningKey, openOidcProvider } from '../support/providers.ts'
 import { runPlenum } from '../support/server.ts'
 import { assertRefused, changeMember, enterVote, headingOf, signIn, Surfer } from '../support/sign-in.ts'
@@ -15,7 +15,7 @@ suite('signing in by OpenID Connect', async () => {
   provider.isDown = true
   const club = await openAssociation({ after }, flags)
   const { sql } = club.db
-  const [ada, bo, cy, di] = await club.addMembers([
+  const [ada, bo, cy, di, ed] = await club.addMembers([
     { name: 'Ada', account: 'ADA' },
     { name: 'Bo', email: 'bo@example.org' },
     { name: 'Cy', email: 'family@example.org' },
@@ -163,7 +163,7 @@ suite('signing in by OpenID Connect', async () => {
     assertRefused(await signIn(club, 'cy'), /fits more than one person/)
   })
 
-  test('an outage stops no link, and is on the first page and in the minutes', async () => {
+  test('an outage stops no link, is reported, and holds the count if it locks a voter out', async () => {
     const ending = await makeLongVote(club, { chair: ada })
     const lasting = await makeLongVote(club, { chair: ada })
     const isShown = async () => (await club.ok('GET', '/needs')).some(({ kind }) => kind === 'providerDown')
@@ -174,8 +174,17 @@ suite('signing in by OpenID Connect', async () => {
     await until('the outage is found without a sign-in', isShown, 30_000)
     assertRefused(await surfer.ask(returned), /cannot be reached/, 503)
     await ending.cast(di, 0)
+    for (const member of [ada, ed]) await lasting.cast(member, 0)
     await sql`update plenum.long_vote set opened_at = now() - interval '1 hour'`
     await sql`update plenum.provider set down_since = now() - interval '20 minutes'`
+    await ending.timeUp()
+    await ending.reaches('interrupted')
+    assert.deepEqual(
+      (await ending.desk()).holds.map(({ type }) => type),
+      ['providerDown'],
+    )
+    assert.deepEqual((await ending.desk('extension', { until: `${inHours(48)}:00.000Z` })).holds, [])
+    await ending.cast(ada, 0)
     await ending.end()
     provider.isDown = false
     await until('the provider is back', async () => !(await isShown()), 30_000)

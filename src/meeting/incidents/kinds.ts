@@ -82,7 +82,16 @@ export const incidentKinds = {
   restoredDraft: kind<Span>({ shown: 'all', mailed: ['chairs'] }),
   restoredMeeting: kind<Span>({ shown: 'all', mailed: ['all', 'chairs'] }),
   restoredComing: kind<Span>({ shown: 'all', mailed: ['all', 'chairs'] }),
-  providerDown: kind<Span & { provider: string }>({ shown: 'all', mailed: ['chairs'], keepsFormat: true }),
+  providerDown: kind<Span & { provider: string; locksOut: boolean }>({
+    shown: 'all',
+    mailed: ['chairs'],
+    keepsFormat: true,
+    holds: (all, period) =>
+      outagesHold(
+        all.filter(({ locksOut }) => locksOut),
+        period,
+      ),
+  }),
   slowInvitations: kind<{ count: number }>({ mailed: ['chairs'] }),
   unsent: kind<{ count: number; until: string }>({ shown: 'all', holds: true }),
   uninvited: kind<{ count: number }>({ shown: 'all' }),

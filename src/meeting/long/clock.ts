@@ -29,6 +29,7 @@ import {
   silenceSeconds,
 } from './phases.ts'
 import { leaveSign, recordOutage, runningSince } from './outages.ts'
+import { recordProviderOutage } from './provider-outage.ts'
 import { readShortfall } from './secret/least.ts'
 import { readElection } from './secret/read.ts'
 import { unwatched, watchTellers } from './secret/watch.ts'
@@ -228,6 +229,7 @@ async function closeIfDue(tx: TransactionSql, vote: Vote, pause: () => void): Pr
   if ((await holdForInvitations(tx, vote)) && !isDueToClose(vote)) return pause()
   if (isDueToClose(vote)) {
     if (await hasBacklog(tx, vote.until)) return
+    await recordProviderOutage(tx, vote.meeting)
     const shortfall = await readShortfall(tx, vote)
     if (shortfall) await recordIncident(tx, vote.meeting, shortfall)
   }

@@ -1,18 +1,32 @@
 import type { ISql } from 'postgres'
+import { comesBySignIn } from '../../secretariat/provider.ts'
 import { msBetween } from '../incidents/outages.ts'
 import { readIncidents, recordIncident } from '../incidents/store.ts'
+import { hasVoted } from '../store/turnout.ts'
 
 const shortestMs = 5 * 60_000
 
-/** Records for how much of a vote nobody could sign in. Call it when the provider is back, and when the vote ends. */
+/** Whether a voter whom no mail can reach has yet to vote. */
+async function isAnybodyLockedOut(sql: ISql, meeting: number): Promise<boolean> {
+  const { count } = await sql`
+    select from membership_membermeetingkey k where k.meeting_id = ${meeting} and ${comesBySignIn(sql)}
+      and k.member_id in (select member_id from plenum.roll where meeting_id = ${meeting} and not struck) is true
+      and ${hasVoted(sql, sql`k.meeting_id`, sql`k.member_id`)} is false limit 1`
+  return count > 0
+}
+
+/** Records for how much of a vote nobody could sign in. Call it when the provider is back, when the time is up, and when the vote ends. */
 export async function recordProviderOutage(tx: ISql, meeting: number): Promise<void> {
   const [gap] = await tx<{ since: Date; until: Date; provider: string }[]>`
-    select greatest(down_since, opened_at) since, least(now(), until) "until", label provider from plenum.provider, plenum.long_vote
+    select greatest(down_since, opened_at) since, least(clock_timestamp(), until) "until", label provider from plenum.provider, plenum.long_vote
     where meeting_id = ${meeting} and down_since is not null and opened_at is not null and ending is null`
   if (!gap) return
-  const from = new Date(gap.since).toISOString()
+  const since = new Date(gap.since).toISOString()
+  // An outage can go on after an extension.
+  const recordedUntil = (await readIncidents(tx, meeting, 'providerDown')).at(-1)?.until ?? since
+  const from = msBetween(since, recordedUntil) > 0 ? recordedUntil : since
   const until = new Date(gap.until).toISOString()
-  const isKnown = (await readIncidents(tx, meeting, 'providerDown')).some((one) => one.from === from)
-  if (!isKnown && msBetween(from, until) >= shortestMs)
-    await recordIncident(tx, meeting, { type: 'providerDown', from, until, provider: gap.provider })
+  if (msBetween(from, until) < shortestMs) return
+  const locksOut = await isAnybodyLockedOut(tx, meeting)
+  await recordIncident(tx, meeting, { type: 'providerDown', from, until, provider: gap.provider, locksOut })
 }

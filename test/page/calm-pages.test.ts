@@ -6,7 +6,7 @@ import { openAssociation } from '../support/association.ts'
 import { launchChromium, noChromium, openPage } from '../support/browser.ts'
 import { makeElection } from '../support/election.ts'
 import { assertInSight, button, laptop, press, settled, smallPhone } from '../support/in-sight.ts'
-import { makeLongVote } from '../support/long-vote.ts'
+import { answersOf, inHours, makeLongVote } from '../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../support/mail-server.ts'
 import { addressOf, link, mailTo } from '../support/organise-vote.ts'
 import { lookAt, pressInMore, radio, scrollAndPress } from '../support/preparing.ts'
@@ -76,8 +76,11 @@ suite('calm pages', { skip: noChromium }, async () => {
 
   test('a running vote says when it no longer ends early', async (t) => {
     const shortened = await makeLongVote(club, { chair, terms })
-    await shortened.desk('elector', { member: di, entitled: false, reason: 'Has resigned' })
+    const paper = { member: bo, receivedOn: inHours(0).slice(0, 10), answers: answersOf([0]) }
+    await shortened.desk('paper', { ...paper, defersEnd: true })
     const page = await club.visit(t, browser, `vote/${shortened.id}`, { viewport: laptop })
+    await assertInSight(page.getByText('does not end early for a day'))
+    await shortened.desk('elector', { member: di, entitled: false, reason: 'Has resigned' })
     await assertInSight(page.getByText('It no longer ends early'))
   })
 

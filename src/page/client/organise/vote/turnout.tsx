@@ -22,11 +22,17 @@ export function Names({ lead, names }: { lead: string; names: readonly string[] 
   )
 }
 
+function earlyEndText({ terms, questions, incidents }: DeskData): string {
+  if (needsWholePeriod(questions, incidents)) return t('turnout.wholePeriod')
+  const term = t(terms.endsWhenDecided ? 'said.endsWhenDecided' : 'said.endsWhenAllVoted')
+  const lastPaper = incidents.filter((one) => one.type === 'paper').at(-1)
+  return lastPaper?.defersEnd ? `${term} ${t('mayDecide')}` : term
+}
+
 /** How many have voted and who has not. */
 export function Turnout({ desk }: { desk: DeskData }): JSX.Element {
   const { voters, turnout, terms, meeting, actions } = desk
   const { shares } = turnout
-  const earlyEnd = terms.endsWhenDecided ? 'said.endsWhenDecided' : 'said.endsWhenAllVoted'
   const missing = new Set(turnout.missing)
   return (
     <section class="card stack close turnout">
@@ -35,9 +41,7 @@ export function Turnout({ desk }: { desk: DeskData }): JSX.Element {
         <Gauge value={turnout.voted} of={turnout.voters} />
       </div>
       {mayEndEarly(terms) && phaseHas(desk.phase, 'takesAnswers') && desk.holds.length === 0 && (
-        <p class="hint">
-          {t(needsWholePeriod(desk.questions, desk.incidents) ? 'turnout.wholePeriod' : earlyEnd)}
-        </p>
+        <p class="hint">{earlyEndText(desk)}</p>
       )}
       {shares && (
         <p class="hint">

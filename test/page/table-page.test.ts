@@ -41,7 +41,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
   async function call(items, ...commands) {
     const id = await club.schedule(ada, {
       title: 'Committee, 8 December',
-      when: '2020-12-08T19:00',
+      when: '2020-12-08T12:00',
       group,
       table: { items, quorum: 4 },
     })

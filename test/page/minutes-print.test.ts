@@ -132,6 +132,7 @@ test(
       assert.ok(!paper.includes(meeting.key(2)))
       const [download] = await Promise.all([own.waitForEvent('download'), reach('link', 'File for checking')])
       const saved = await readFile(await download.path(), 'utf8')
+      assert.ok(!(await own.content()).includes(meeting.key(2)), 'a saved page would have the key')
 
       const check = async (text: string, code = ''): Promise<void> => {
         const buffer = Buffer.from(text)

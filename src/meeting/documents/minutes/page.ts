@@ -18,13 +18,19 @@ import type { MinutesTexts } from './wording.ts'
 
 /**
  * A page that is made to be passed on takes the key out of the browser's address, and so out of its printed footer. What
- * stands there instead is the public page on which minutes are checked.
+ * stands there instead is the public page on which minutes are checked. Its links have the key only while they are
+ * followed, so that a saved page has none.
  */
 const script = `${printScript}
 addEventListener('DOMContentLoaded', () => {
   if (!document.querySelector('[data-keyless]')) return
-  for (const link of document.links) link.setAttribute('href', link.href)
-  for (const form of document.forms) form.setAttribute('action', form.action)
+  const base = location.href
+  const resolving = (element, name, relative = element.getAttribute(name) || '') => () => {
+    element.setAttribute(name, new URL(relative, base))
+    setTimeout(() => element.setAttribute(name, relative))
+  }
+  for (const link of document.links) link.onclick = link.onauxclick = resolving(link, 'href')
+  for (const form of document.forms) form.onsubmit = resolving(form, 'action')
   history.replaceState(null, '', '../check')
 })`
 

@@ -12,12 +12,13 @@ export async function prepareFooter(c: Context, sql: ISql): Promise<void> {
   legalKindsOf.set(c, await readLegalKinds(sql))
 }
 
-/** `help` is a page of the manual, perhaps with a section. */
-export function footerOf(c: Context, language: Language, help: string): Markup {
+/** `help` is a page of the manual, perhaps with a section, or null for a page that is not meant for members. */
+export function footerOf(c: Context, language: Language, help: string | null): Markup {
   const t = helpTextsIn(language)
   const root = '../'.repeat(c.req.path.split('/').length - 2)
   const legal = (legalKindsOf.get(c) ?? []).map(
     (kind) => markup` <a href="${root}help/${kind}">${t(kind)}</a>`,
   )
-  return markup`<footer class="hint"><a href="${root}help?page=${help}" hreflang="en">${t('help')}</a>${legal}</footer>\n`
+  const helpLink = help === null ? null : markup`<a href="${root}help?page=${help}" hreflang="en">${t('help')}</a>`
+  return markup`<footer class="hint">${helpLink}${legal}</footer>\n`
 }

@@ -46,7 +46,7 @@ footer a { display: grid; align-items: center; min-width: 44px; min-height: 44px
 .fault { color: var(--danger); font-weight: 600; }
 `
 
-export type Page = Readonly<{ title: string; body: Markup; help?: string }>
+export type Page = Readonly<{ title: string; body: Markup; help?: string | null }>
 
 export const heading = (association: string, title: string): Markup =>
   markup`<div><p class="soft" dir="auto">${association}</p><h1 dir="auto">${title}</h1></div>`

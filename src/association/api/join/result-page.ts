@@ -49,11 +49,12 @@ export function resultRoutes({ sql }: ApiDeps, served: MiddlewareHandler): Hono 
   const app = new Hono()
   app.get('/result/:meeting{[0-9]+}', served, async (c) => {
     const { t, result } = await find(c)
-    if (result) return showPage(c, t, 200, resultPage(result, t))
+    if (result) return showPage(c, t, 200, { ...resultPage(result, t), help: null })
     const d = decisionTextsIn(t.language)
     return showPage(c, t, 404, {
       title: d('public.none'),
       body: saying(d('public.none'), d('public.noneAbout')),
+      help: null,
     })
   })
   app.get('/result/:meeting{[0-9]+}/result.json', served, async (c) => {

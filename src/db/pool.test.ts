@@ -451,3 +451,9 @@ test('bytes are the same on a statement’s first use (as text) and on later use
     assert.deepEqual(row, { before: 7, bytes, after: 'é' })
   }
 })
+
+test('queries are not compiled, unless the address asks for it', async () => {
+  const jitOf = async (more: string) => [...(await open(pg.url('postgres') + more)`select setting, source from pg_settings where name = 'jit'`)]
+  assert.deepEqual(await jitOf(''), [{ setting: 'off', source: 'session' }])
+  assert.deepEqual(await jitOf('&jit=on'), [{ setting: 'on', source: 'session' }])
+})

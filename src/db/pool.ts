@@ -219,6 +219,8 @@ function sessionParameters(
     ['idle_in_transaction_session_timeout', limit],
   ]
   return new Map([
+    // PostgreSQL can take seconds to compile a query whose rows it overestimates, and which runs in milliseconds.
+    ['jit', 'off'],
     ...limits,
     ...Object.entries(parameters).map(([name, value]): [string, string] => [name.toLowerCase(), value]),
     ...(statementTimeoutMs === 0 ? limits : []),

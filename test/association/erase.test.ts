@@ -146,7 +146,7 @@ test('erasing a meeting leaves no row of it, nor an erased member’s name, and 
       'long_clock',
       'member',
       'member_group',
-      'migration',
+      'migration', 'operator_link',
       'organiser',
       'organiser_session',
     ].map((name) => `plenum.${name}`),

@@ -113,5 +113,5 @@ test('the secretary writes the reports up in signed versions, until the minutes 
   await give(0, { type: 'open' }, { type: 'item', item: 1, notes: 'good year\nThe roof leaks.' })
   const again = await finish()
   assert.equal((await verifyBoth(again)).status, 0)
-  assert.match(await read('minutes.txt'), /14 new members\.\n\nThe roof leaks\..*juniors/s)
+  assert.match(await read('minutes.txt'), /14 new members\.\n\n {8}The roof leaks\..*juniors/s)
 })

@@ -453,7 +453,9 @@ test('bytes are the same on a statement’s first use (as text) and on later use
 })
 
 test('queries are not compiled, unless the address asks for it', async () => {
-  const jitOf = async (more: string) => [...(await open(pg.url('postgres') + more)`select setting, source from pg_settings where name = 'jit'`)]
+  const jitOf = async (more: string) => [
+    ...(await open(pg.url('postgres') + more)`select setting, source from pg_settings where name = 'jit'`),
+  ]
   assert.deepEqual(await jitOf(''), [{ setting: 'off', source: 'session' }])
   assert.deepEqual(await jitOf('&jit=on'), [{ setting: 'on', source: 'session' }])
 })

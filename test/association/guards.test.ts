@@ -42,7 +42,13 @@ test('only the page and signing in and out lie outside the guarded API', () => {
   const open = own.filter((route) => !api.includes(route) && route.method !== 'ALL')
   assert.deepEqual(
     [...new Set(open.map(({ method, path }) => `${method} ${path}`))],
-    ['GET /organise', 'GET /organise/session', 'POST /organise/session', 'DELETE /organise/session', 'POST /organise/link'],
+    [
+      'GET /organise',
+      'GET /organise/session',
+      'POST /organise/session',
+      'DELETE /organise/session',
+      'POST /organise/link',
+    ],
   )
 })
 

@@ -67,7 +67,11 @@ test('opening a link changes nothing, and its button leads to the meeting', asyn
   assert.doesNotMatch(text, /<script|http-equiv/)
   // A mail scanner follows every link. They lead to the guide and the help, without the key.
   const guide = `/meeting/${id}/member-guide`
-  assert.deepEqual(text.match(/href="[^"]*"/g), ['href="data:,"', `href="../..${guide}"`, 'href="../../help?page=member/your-link"'])
+  assert.deepEqual(text.match(/href="[^"]*"/g), [
+    'href="data:,"',
+    `href="../..${guide}"`,
+    'href="../../help?page=member/your-link"',
+  ])
   assert.equal((await club.request('GET', guide, {})).status, 200)
   assert.equal((await club.request('HEAD', link, {})).status, 200)
   assert.equal(await progressOf(id, bo), 'none')

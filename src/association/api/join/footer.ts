@@ -19,6 +19,7 @@ export function footerOf(c: Context, language: Language, help: string | null): M
   const legal = (legalKindsOf.get(c) ?? []).map(
     (kind) => markup` <a href="${root}help/${kind}">${t(kind)}</a>`,
   )
-  const helpLink = help === null ? null : markup`<a href="${root}help?page=${help}" hreflang="en">${t('help')}</a>`
+  const helpLink =
+    help === null ? null : markup`<a href="${root}help?page=${help}" hreflang="en">${t('help')}</a>`
   return markup`<footer class="hint">${helpLink}${legal}</footer>\n`
 }

@@ -134,6 +134,7 @@ test("a door reads only these of another door's tables in schema plenum", () => 
       'attachment',
       'delivery',
       'group_member',
+      'identity',
       'invitation',
       'link_log',
       'link_log_said',

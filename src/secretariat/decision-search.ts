@@ -1,5 +1,5 @@
 // Turns a decision into the lexemes of its index, and a search into a query. PostgreSQL only stores and compares them, as
-// its own stemmers differ between versions. After a change here, a migration has to mark all minutes as unlisted.
+// its own stemmers differ between versions. After a change of lexemes, a migration has to mark all minutes as unlisted.
 import { stemmer as english } from '@orama/stemmers/english'
 import { stemmer as french } from '@orama/stemmers/french'
 import { stemmer as german } from '@orama/stemmers/german'
@@ -9,6 +9,8 @@ import { plain, spelled } from '../edge/text/search-text.ts'
 
 type Grammar = Readonly<{
   stemsOf: (word: string) => string[]
+  /** Forms of a word that have another stem. A search asks for them too. */
+  otherForms?: (word: string) => string[]
   /** Articles and the like, which a search does not require. */
   small: string
   /** Set if it writes compounds as one word, so that "Beitrag" has to find "Jahresbeitrag". */
@@ -29,6 +31,7 @@ const grammars: Readonly<Record<string, Grammar>> = {
   },
   es: {
     stemsOf: (word) => [spanish(word)],
+    otherForms: (word) => [word.replace(/z$/, 'ces'), word.replace(/(?<=..)ces$/, 'z')],
     small: 'a al con de del el en la las los para por sobre un una y',
   },
   sv: {
@@ -86,6 +89,12 @@ function sectionsOf(number: string): string[] {
   return [...sections.map((_, n) => sections.slice(0, n + 1).join('.')), ...years]
 }
 
+/** A date's month is written with or without a zero. `plainNumber` has dropped that of its day. */
+function numberForms(number: string): string[] {
+  const date = /^(\d\d?)\.0?(\d\.(?:\d\d){1,2})$/.exec(number)
+  return date ? [`${date[1]}.${date[2]}`, `${date[1]}.0${date[2]}`] : [number]
+}
+
 const endsOf = (word: string): string[] =>
   /^[a-zß-ÿ]{6,40}$/.test(word) ? Array.from(word, (_, n) => word.slice(n)).slice(3, -2) : []
 
@@ -102,14 +111,17 @@ export function lexemesOf(text: string, language: string): string[] {
   return [...new Set(lexemes)].filter(Boolean).slice(0, maxLexemes)
 }
 
+const quoted = (lexeme: string): string => `'${lexeme}'`
+
 /** The text of a tsquery for each word of `search`, in any form or as the beginning of a word. Null if it has none. */
 export function queryOf(search: string, language: string): string | null {
   const grammar = grammarOf(language)
   const matters = (word: string): boolean => !grammar.small.split(' ').includes(plain(word))
   const wordQuery = (word: string): string => {
-    if (isNumber(word)) return `'${word}'`
+    if (isNumber(word)) return `(${numberForms(word).map(quoted).join(' | ')})`
     const beginnings = spellingsOf(word).map((one) => `'${one}':*`)
-    return `(${[...beginnings, ...stemsOf(word, grammar).map((one) => `'${one}'`)].join(' | ')})`
+    const forms = [...stemsOf(word, grammar), ...(grammar.otherForms?.(plain(word)) ?? [])]
+    return `(${[...beginnings, ...forms.map(quoted)].join(' | ')})`
   }
   const termQuery = ({ whole, parts }: Term): string => {
     const apart = parts.filter(matters).map(wordQuery).join(' & ')
@@ -122,7 +134,7 @@ export function queryOf(search: string, language: string): string | null {
 
 /** Returns a test for whether a word of a text begins with one of `search`, or is the same number. */
 export function wordMarker(search: string): (text: string) => boolean {
-  const sought = lexemesOf(search, '')
+  const sought = lexemesOf(search, '').flatMap(numberForms)
   const isSought = (word: string): boolean =>
     sought.some((one) => (isNumber(one) ? word === one : word.startsWith(one)))
   return (text) => lexemesOf(text, '').some(isSought)

@@ -1,5 +1,5 @@
 // Finds the order of day, month and year in each column of dates, and whether another order would do as well.
-import { isZeroDate, readDate, type Readings } from './dates.ts'
+import { hasShortYear, isSixDigits, isZeroDate, readDate, type Readings } from './dates.ts'
 import { cleaned } from './cells.ts'
 import { type Column, type DateOrder, dateOrders, type ListSource } from './types.ts'
 
@@ -13,15 +13,28 @@ export type ColumnDates = Readonly<{
   isInDoubt: boolean
 }>
 
-/** `open` has each cell whose day depends on the order, and `short` those of them with a year of two digits. */
-type Evidence = Readonly<{ column: Column; open: DateExample[]; short: DateExample[] }>
+/**
+ * `open` has each cell whose day depends on the order, and `short` those of them with a year of two digits.
+ * `sixDigits` are kept apart, as they say nothing about dates that are written otherwise.
+ */
+type Evidence = Readonly<{
+  column: Column
+  open: DateExample[]
+  short: DateExample[]
+  sixDigits: DateExample[]
+}>
 
 function gatherEvidence(column: Column, { entries }: ListSource): Evidence {
-  const open = Array.from(new Set(entries.map(({ line }) => line[column.at])), (cell) => cleaned(cell))
+  const cells = Array.from(new Set(entries.map(({ line }) => line[column.at])), (cell) => cleaned(cell))
+  const sixDigits = cells
+    .filter(isSixDigits)
+    .map((cell) => ({ cell, ...readDate(cell) }))
+    .filter((date) => dateOrders.some((order) => date[order]))
+  const open = cells
     .filter((cell) => /^\d\d?[-/.]/.test(cell) && !isZeroDate(cell))
     .map((cell) => ({ cell, ...readDate(cell) }))
     .filter(({ dmy, mdy, ymd }) => dmy !== mdy || dmy !== ymd)
-  return { column, open, short: open.filter(({ cell }) => !/\d{4}/.test(cell)) }
+  return { column, open, short: open.filter(({ cell }) => hasShortYear(cell)), sixDigits }
 }
 
 /** The first date that is a day in only one of the two orders decides. */
@@ -52,7 +65,9 @@ export function findDateOrders(columns: readonly Column[], source: ListSource): 
   const isYearLikelier = countOddities(all, 'ymd', today) < countOddities(all, shared ?? 'dmy', today)
 
   function datesOf(evidence: Evidence): ColumnDates {
-    const { column, open, short } = evidence
+    const { column, short, sixDigits } = evidence
+    const goesBySixDigits = sixDigits.length > 0 && (column.role === 'end' || evidence.open.length === 0)
+    const open = goesBySixDigits ? sixDigits : evidence.open
     const countDays = (date: DateExample): number =>
       new Set(dateOrders.flatMap((one) => date[one] ?? [])).size
     const example =
@@ -62,6 +77,12 @@ export function findDateOrders(columns: readonly Column[], source: ListSource): 
     const kept = column.choice.remembered?.dates
     const given = column.choice.dates ?? choices.dates ?? (kept && fits(kept) ? kept : undefined)
     if (given || !example) return { order: given ?? null, example, isInDoubt: false }
+    if (goesBySixDigits) {
+      const [only = null, ...others] = dateOrders.filter(fits)
+      // A last day is always asked about: 991231 may stand for "never", and would take the vote away.
+      const isInDoubt = others.length > 0 || column.role === 'end' || kept !== undefined
+      return { order: isInDoubt ? null : only, example, isInDoubt }
+    }
     const mayBeYearFirst = short.length > 0 && countUnread(short, 'ymd') <= fewestUnread
     if (mayBeYearFirst && isYearLikelier) return { order: 'ymd', example, isInDoubt: true }
     const own = open.every(({ dmy, mdy }) => dmy === mdy) ? 'dmy' : dayOrMonthFirst(evidence)

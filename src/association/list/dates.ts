@@ -30,9 +30,15 @@ function monthOf(word: string): number {
 
 const sure = (date: string | null): Readings => ({ dmy: date, mdy: date, ymd: date })
 
+/** Whether a cell may be a date such as 270301, which has no mark to hint at its order. */
+export const isSixDigits = (cell: string): boolean => /^\d{6}$/.test(cell)
+
+export const hasShortYear = (cell: string): boolean => isSixDigits(cell) || !/\d{4}/.test(cell)
+
 /** Reads a date as spreadsheets and membership programs write it. A year alone stands for its last day. */
 export function readDate(cell: string, is1904 = false): Readings {
   if (cell.length > 60) return sure(null)
+  if (isSixDigits(cell)) return readDate(cell.replace(/(..)(..)/, '$1-$2-'))
   const text = cell.replace(/[ T,]+\d{1,2}:\d\d.*$/, '')
   const numbers = Array.from(text.matchAll(/\d+/g), ([digits]) => Number(digits))
   const [a = 0, b = 0, c = 0] = numbers

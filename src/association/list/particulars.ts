@@ -1,7 +1,7 @@
 // A member's date of birth, postal address, day of joining and groups. No list is refused for them: what cannot be read is named and left out.
 import { isError, isNothing } from './cells.ts'
 import type { ColumnReading } from './columns.ts'
-import { isZeroDate, readDate, readMonth } from './dates.ts'
+import { hasShortYear, isSixDigits, isZeroDate, readDate, readMonth } from './dates.ts'
 import { limits, type Note } from './remark.ts'
 import {
   addressParts,
@@ -34,8 +34,7 @@ function dayInNumber(cell: string): string {
 /** Nobody is born in the future, so a year of two digits is the last such one. */
 function inThePast(day: string | null, cell: string, today: string): string | null {
   if (day === null) return null
-  const isShort = !/\d{4}/.test(cell)
-  const past = isShort && day > today ? `${Number.parseInt(day) - 100}${day.slice(4)}` : day
+  const past = hasShortYear(cell) && day > today ? `${Number.parseInt(day) - 100}${day.slice(4)}` : day
   return past >= earliestBirth && past <= today ? past : null
 }
 
@@ -104,7 +103,8 @@ export function readDay(
 ): { day: string | null; needsOrder?: true; isVague?: true } {
   const text = role === 'born' ? dayInNumber(cell) : cell
   const readings = readDate(text, sheet.look?.is1904)
-  if (!order && readings.dmy !== readings.mdy) return { day: null, needsOrder: true }
+  const isOpen = readings.dmy !== readings.mdy || (isSixDigits(text) && Object.values(readings).some(Boolean))
+  if (!order && isOpen) return { day: null, needsOrder: true }
   const exact = readings[text === cell && order ? order : 'dmy']
   const isYear = /^\d{4}$/.test(text)
   // A year alone is no day of birth.
@@ -115,7 +115,7 @@ export function readDay(
   if ((isYear || !exact) && day?.startsWith(today.slice(0, isYear ? 4 : 7)))
     return { day: today, isVague: true }
   // A year of two digits is at most next year.
-  const yearsAhead = /\d{4}/.test(text) ? 10 : 1
+  const yearsAhead = hasShortYear(text) ? 1 : 10
   return { day: inThePast(day, text, `${Number.parseInt(today) + yearsAhead}-12-31`) }
 }
 

@@ -1,8 +1,9 @@
 import { isNothing } from './cells.ts'
 import type { ColumnReading } from './columns.ts'
-import { isZeroDate, readDate, readMonth } from './dates.ts'
+import type { ColumnDates } from './date-orders.ts'
+import { isSixDigits, isZeroDate, readDate, readMonth } from './dates.ts'
 import { ListError, type Note, shortened } from './remark.ts'
-import type { DateOrder, Entry, Listed, ListSource } from './types.ts'
+import type { Entry, Listed, ListSource } from './types.ts'
 import { isWordForDay, type ListedValue } from './values.ts'
 import { isGrace, isNo, isYes } from './words.ts'
 
@@ -14,7 +15,7 @@ export function standingsOf(
   columns: readonly ColumnReading[],
   note: Note,
 ): (entry: Entry) => Standing {
-  const orders = columns.filter(({ role }) => role === 'end').map(({ dates }) => dates?.order ?? null)
+  const endDates = columns.filter(({ role }) => role === 'end').map(({ dates }) => dates)
   const deciding = columns.flatMap(({ role, values }) => (role && values) ?? [])
   const valuesOf = (...roles: ColumnReading['role'][]): ListedValue[] =>
     columns.flatMap(({ role, values }) => (roles.includes(role) && values?.all) || [])
@@ -23,8 +24,14 @@ export function standingsOf(
     valuesOf('entitled', 'former').filter(({ isKnown, word }) => !isKnown && !isYes(word) && !isNo(word)),
   )
 
-  function endOf(cell: string, row: number, order: DateOrder | null): string {
+  function endOf(cell: string, row: number, dates: ColumnDates | null): string {
+    const order = dates?.order
     const readings = readDate(cell, sheet.look?.is1904)
+    if (isSixDigits(dates?.example?.cell ?? '')) {
+      // Among these, five digits are no count of days: a spreadsheet has dropped a zero.
+      if (/^\d{5}$/.test(cell)) throw new ListError('badDate', { row, value: cell })
+      if (!order && isSixDigits(cell)) throw new ListError('whichDateOrder', { row, value: cell })
+    }
     const { dmy, mdy } = readings
     const date = order ? readings[order] : (dmy ?? mdy)
     if (date === null) {
@@ -50,7 +57,7 @@ export function standingsOf(
     const { row } = entry
     const ends = entry.cells('end')
     const [left = null] = ends
-      .flatMap((cell, at) => (isDay(cell) ? endOf(cell, row, orders[at] ?? null) : []))
+      .flatMap((cell, at) => (isDay(cell) ? endOf(cell, row, endDates[at] ?? null) : []))
       .sort()
     const values = deciding.flatMap(({ inRow }) => inRow(entry))
     const unread = values.find((value) => unreadable.has(value))

@@ -1,6 +1,6 @@
 // Guesses what an unused column holds. Its values decide whether it is in doubt, and its heading only helps to suggest a role.
 import { addressIn, cleaned, isNothing } from './cells.ts'
-import { isZeroDate, readDate, readMonth } from './dates.ts'
+import { isSixDigits, isZeroDate, readDate, readMonth } from './dates.ts'
 import type { Column as ListColumn, ListSource, Role } from './types.ts'
 import { fewValues, type ListedValue } from './values.ts'
 import { amountOf } from './weights.ts'
@@ -39,7 +39,7 @@ function asYesOrNo(column: Column): Guess {
 
 /** Reads 240630, or a spreadsheet's count of days. That looks like a postcode, which most members would have. */
 function dayOfNumber(cell: string, { isSparse }: Column): string | null {
-  if (/^\d{6}$/.test(cell)) return readDate(cell.replace(/(..)(..)/, '$1-$2-')).ymd
+  if (isSixDigits(cell)) return readDate(cell).ymd
   return isSparse && /^[34]\d{4}$/.test(cell) ? readDate(cell).ymd : null
 }
 

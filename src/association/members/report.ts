@@ -21,9 +21,9 @@ const bare = (text: string): string => printable(text).slice(1, -1).replaceAll('
 const remedies: Partial<Record<Remark['code'], string>> = {
   noNames: 'Name the columns in their order, as in -columns number,last,first,skip,email.',
   noHeader: '-columns corrects them.',
-  whichDateOrder: 'Give -dates dmy or -dates mdy.',
-  birthOrder: 'Give -dates dmy or -dates mdy.',
-  joiningOrder: 'Give -dates dmy or -dates mdy.',
+  whichDateOrder: 'Give -dates dmy, mdy or ymd.',
+  birthOrder: 'Give -dates dmy, mdy or ymd.',
+  joiningOrder: 'Give -dates dmy, mdy or ymd.',
   whichDecimalMark: 'Give -decimal comma or -decimal point.',
   hiddenRow: '-no-member hidden leaves hidden rows out.',
   struckOut: '-no-member ROWS leaves rows out.',

@@ -101,6 +101,11 @@ test('a later meeting approves the very version that it had before it, and can a
   await until('the annulment is noted', async () => (await earlier.vote.minutes()).json.notes.length === 3)
   assert.match((await signedMinutes(earlier.vote)).text, /no longer stands/)
   assert.doesNotMatch(text, /opened again after/)
+  const { entries } = await club.ok('GET', `/activity?meeting=${later.id}`)
+  assert.deepEqual(
+    entries.filter(({ act }) => act === 'reopened').map(({ actor, title }) => [actor, title]),
+    [['Ada (with a member’s link)', 'April']],
+  )
   assert.match((await signedMinutes(later.vote)).text, /opened again after it had ended[^:]*: 1\..*Agenda/)
   assert.equal(await isUnapproved(earlier), true)
 })

@@ -70,6 +70,8 @@ export type Write = {
   /** The name of the organiser whose command it is, for the activity log. */
   organiser?: string
   state?: { from: MeetingState; to: MeetingState }
+  /** The name of the chair who opens a finished meeting again, for the activity log. */
+  reopenedBy?: string
   attend?: MemberId[]
   depart?: MemberId[]
   ban?: { member: MemberId; by: MemberId }

@@ -52,6 +52,17 @@ suite('roles and the activity log', { skip: noChromium }, async () => {
     await assertInSight(page.getByText('m1@example.org → pat@example.org'))
   })
 
+  test('what was done to links before the activity log began follows its oldest entry', async (t) => {
+    await club.db.sql`
+      insert into plenum.link_log (action, member_id, organiser, done_at)
+      select 'shown', ${ada}, 'Quin', '2020-01-01' from generate_series(1, 50)`
+    const page = await club.visit(t, browser, 'activity', { viewport: smallPhone })
+    await scrollAndPress(page.getByRole('button', { name: /^Older/ }))
+    await page.getByRole('button', { name: /^Older/ }).waitFor({ state: 'detached' })
+    await assertInSight(page.getByText('The link of Ada Berg was seen').first())
+    await see(page, 'activity-earlier')
+  })
+
   test('the organiser of a group holds its vote, and is offered nothing else', async (t) => {
     const own = await addOrganiser(club, { name: 'Ada Berg', role: 'groupOrganiser', group })
     const page = await own.visit(t, browser, 'home', { viewport: laptop, timezoneId: 'UTC' })

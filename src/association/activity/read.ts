@@ -36,7 +36,7 @@ export type ActivityFilter = Scope &
   >
 
 /** A meeting may keep the name of an erased member, but the log does not show it. */
-const memberName = (sql: ISql): PendingQuery<Row[]> => sql`
+export const memberName = (sql: ISql): PendingQuery<Row[]> => sql`
   case when member is not null then coalesce((select fullname from membership_member where user_id = member
     and (exists (select from plenum.member where member_id = user_id) or exists (select from plenum.invited_guest where member_id = user_id))), '') end`
 

@@ -3,6 +3,8 @@
 import type { ISql } from 'postgres'
 import { byteOrderMark, row } from '../../edge/files/csv.ts'
 import { differingFields } from '../../edge/text/differing.ts'
+import type { ShownEntry } from './data.ts'
+import { showEarlierEntries } from './earlier.ts'
 import {
   type ActivityFilter,
   readActivity,
@@ -57,4 +59,15 @@ export async function* activityTable(
     entries = await readActivity(sql, { ...filter, before: entries.at(-1)?.id ?? filter.before }, batch)
     for (const entry of entries) yield* rowsOf(sql, entry, filter, t)
   } while (entries.length === batch)
+  let earlier: ShownEntry[] = []
+  do {
+    earlier = await showEarlierEntries(
+      sql,
+      { ...filter, before: earlier.at(-1)?.id ?? filter.before },
+      batch,
+      t,
+    )
+    for (const { id, at, actor, act, sentence, title } of earlier)
+      yield row(id, at, actor, act, sentence, title ?? '', '', '', '', '', '')
+  } while (earlier.length === batch)
 }

@@ -1,15 +1,15 @@
 import * as v from 'valibot'
 import { everyRole } from '../../access/caller.ts'
 import { languages } from '../../texts/languages.ts'
-import { listActors } from '../activity/read.ts'
+import { listAllActors, showBothLogs } from '../activity/earlier.ts'
 import { activityTable } from '../activity/table.ts'
 import { activityTextsIn } from '../../secretariat/activity/field-words.ts'
-import { actorName, showActivity } from '../activity/words.ts'
+import { actorName } from '../activity/words.ts'
 import { Id, line } from '../fields.ts'
 import { csvHeaders, streamedAnswer } from './api.ts'
 import { route } from './route.ts'
 
-const Digits = v.optional(v.pipe(v.string(), v.regex(/^\d{1,15}$/), v.transform(Number)))
+const Digits = v.optional(v.pipe(v.string(), v.regex(/^-?\d{1,15}$/), v.transform(Number)))
 const LanguageFields = v.object({ language: v.optional(v.picklist(languages), 'en') })
 const FilterFields = v.object({
   ...LanguageFields.entries,
@@ -30,7 +30,7 @@ export const activityRoutes = [
     allows: everyRole,
     query: FilterFields,
     handle: ({ sql, caller, query }) =>
-      showActivity(sql, { ...query, ...caller }, pageSize, activityTextsIn(query.language)),
+      showBothLogs(sql, { ...query, ...caller }, pageSize, activityTextsIn(query.language)),
   }),
   route({
     method: 'GET',
@@ -40,7 +40,7 @@ export const activityRoutes = [
     query: LanguageFields,
     async handle({ sql, caller, query }) {
       const t = activityTextsIn(query.language)
-      return (await listActors(sql, caller)).map((one) => ({
+      return (await listAllActors(sql, caller)).map((one) => ({
         actor: `${one.type}:${one.name}`,
         name: actorName(one, t),
       }))

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { signedMinutes } from '../support/advance.ts'
+import { makeLongVote } from '../support/long-vote.ts'
 import { openMailingClub } from '../support/mailing-club.ts'
 
 const {
@@ -37,4 +39,16 @@ test('a member is told of apologies that somebody else enters', async () => {
 test('a name is found when it is typed as two words', async () => {
   await change(cy, { name: 'Cy McDonald' })
   assert.equal((await club.ok('GET', '/members?search=Mc+Donald')).found, 1)
+})
+
+test('the minutes connect the names of a member who is renamed during a vote, and keep their words afterwards', async () => {
+  const vote = await makeLongVote(club, { chair: ada })
+  await vote.cast(bo, 0)
+  for (const name of ['Bo Eck', 'Bo Ek']) await change(bo, { name })
+  await vote.end()
+  const { text } = await signedMinutes(vote)
+  assert.match(text, /The name of Bo Ek was changed/)
+  assert.deepEqual(text.match(/\w+ was renamed \w+ \w+/g), ['Bo was renamed Bo Eck', 'Bo was renamed Bo Ek'])
+  await change(bo, { name: 'Bo Dahl' })
+  assert.equal((await signedMinutes(vote)).text, text)
 })

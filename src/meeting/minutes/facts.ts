@@ -169,6 +169,8 @@ export type Circumstances = {
   minuteTakers?: { name: string; by: string }[]
   /** If the board's discharge is on the agenda: the voters who have lately been taken off the board. */
   formerBoard?: string[]
+  /** Members who were renamed after the opening. Votes have the voting list's `name`, but `links` and the record may have a `later` one. */
+  renamed?: { name: string; later: string }[]
   signIn?: SignInFacts
 }
 

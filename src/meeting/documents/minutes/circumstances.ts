@@ -31,6 +31,7 @@ export function circumstanceLines(
     namesakes = [],
     formerBoard = [],
     minuteTakers = [],
+    renamed = [],
     atOrganisers = 0,
     organisersAddresses = 0,
     mailRemovals,
@@ -80,6 +81,7 @@ export function circumstanceLines(
       ...(mailRemovals ? [t('circumstances.mailRemoved', { n: untold })] : []),
     ],
     ordinary: [
+      ...renamed.map((one) => t('circumstances.renamed', one)),
       ...counted('admitted'),
       ...counted('excluded'),
       ...counted('relisted'),

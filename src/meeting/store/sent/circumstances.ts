@@ -18,7 +18,15 @@ const rightColumns = ['entitled', 'is_voteless', 'is_unlisted', 'left_on', 'join
 
 type Counts = Omit<
   Required<Circumstances>,
-  'untold' | 'unreached' | 'uninvited' | 'issuers' | 'namesakes' | 'minuteTakers' | 'formerBoard' | 'signIn'
+  | 'untold'
+  | 'unreached'
+  | 'uninvited'
+  | 'issuers'
+  | 'namesakes'
+  | 'minuteTakers'
+  | 'formerBoard'
+  | 'renamed'
+  | 'signIn'
 >
 
 async function countCircumstances(tx: ISql, meeting: number): Promise<Counts> {
@@ -112,6 +120,20 @@ async function readFormerBoard(sql: ISql, meeting: number): Promise<string[]> {
   return former.map(({ name }) => withoutDirections(name))
 }
 
+type LaterNames = Required<Circumstances>['renamed']
+
+/** Each other name that somebody on the voting list has had since the opening. */
+async function readLaterNames(sql: ISql, meeting: number): Promise<LaterNames> {
+  const names = await sql<LaterNames>`
+    select r.name, c.after ->> 'fullname' later
+    from plenum.assembly s join plenum.activity a on a.done_at >= s.roll_fixed_at
+      join plenum.activity_change c on c.activity_id = a.id and c.subject = 'membership_member'
+      join plenum.roll r on r.meeting_id = s.meeting_id and r.member_id = c.member
+    where s.meeting_id = ${meeting} and c.after ->> 'fullname' <> r.name
+    group by 1, 2 order by 1, min(a.id)`
+  return names.map(({ name, later }) => ({ name: withoutDirections(name), later: withoutDirections(later) }))
+}
+
 const bareName = (name: string): string =>
   name
     .normalize('NFKD')
@@ -156,6 +178,7 @@ export async function storeCircumstances(tx: ISql, meeting: number): Promise<voi
     ),
     minuteTakers: await readMinuteTakers(tx, meeting),
     formerBoard: await readFormerBoard(tx, meeting),
+    renamed: await readLaterNames(tx, meeting),
     untold: counts.mailRemovals > 0 ? await countUntold(tx, meeting) : 0,
     unreached: await countUnreached(tx, meeting),
     uninvited: await countNeverInvited(tx, meeting),

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { setImmediate as turn } from 'node:timers/promises'
 import { casesOf, isQuick } from '../../test/support/long-form.ts'
 import { Random } from '../../test/support/random.ts'
-import { Client, open, patternOf, settled } from '../../test/support/topic-hub.ts'
+import { Client, open, patternOf, ScriptedSource, settled } from '../../test/support/topic-hub.ts'
 import { until } from '../../test/support/until.ts'
 import { matches, type Pattern } from './pattern.ts'
 import type { SourceMessage } from './source.ts'
@@ -402,4 +402,14 @@ test('a stream that is recreated before its backfill has ended reaches all reade
       client.heard().flatMap(({ type, body }) => (type === 'message' ? [body] : [])),
       [2],
     )
+})
+
+test('a bus that has never answered is told from one that went down, whatever the clock says', () => {
+  const source = new ScriptedSource(false)
+  const { hub } = open(null, { source, clock: () => 0 })
+  source.heard.down('refused')
+  assert.equal(hub.wasUp, false)
+  source.heard.up(null)
+  source.heard.down('lost')
+  assert.equal(hub.wasUp, true)
 })

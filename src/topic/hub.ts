@@ -122,6 +122,10 @@ export class TopicHub implements Topics {
     return this.#intake.downMs
   }
 
+  get wasUp(): boolean {
+    return this.#intake.wasUp
+  }
+
   /** Why the source is down; null while it is up, or has not failed yet. */
   get downReason(): string | null {
     return this.#intake.downReason

@@ -31,6 +31,7 @@ export class Intake implements SourceHandlers {
   #lastGap = 0
   #change = 1
   #downSince: number | null
+  #wasUp = false
   #downReason: string | null = null
   /** Null until the source is up for the first time. */
   #backfill: { end: number; movedAt: number; isRead: boolean } | null = null
@@ -63,6 +64,11 @@ export class Intake implements SourceHandlers {
   /** How long the source has been down, in milliseconds; 0 while it is up. */
   get downMs(): number {
     return this.#downSince === null ? 0 : this.#deps.clock() - this.#downSince
+  }
+
+  /** Whether the bus has answered at any time since the start. */
+  get wasUp(): boolean {
+    return this.#wasUp
   }
 
   get downReason(): string | null {
@@ -107,6 +113,7 @@ export class Intake implements SourceHandlers {
 
   up(stream: SourceStream | null): void {
     this.#downSince = this.#downReason = null
+    this.#wasUp = true
     this.#change++
     if (this.#deps.timeline.begin(stream, this.liveAfter)) this.#missing()
     if (!this.#backfill) this.#beginBackfill(stream?.end ?? 0)

@@ -102,6 +102,7 @@ export interface Topics {
   readonly source: SourceState
   /** How long the source has been down, in milliseconds; 0 while it is up. */
   readonly downMs: number
+  readonly wasUp: boolean
   stats(): TopicStats
 }
 

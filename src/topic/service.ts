@@ -74,18 +74,13 @@ export class TopicService implements DoorHub<TopicStats> {
 
   /** Whether the bus may still deliver messages from before this process started. */
   get isStarting(): boolean {
-    return this.topics.awaitsBackfill || (this.#wasNeverUp && this.#node.clock() - this.#begun < startMs)
+    return this.topics.awaitsBackfill || (!this.topics.wasUp && this.#node.clock() - this.#begun < startMs)
   }
 
   /** Whether load balancers should send clients here. */
   get isWell(): boolean {
-    const { awaitsBackfill, downMs } = this.topics
-    return !this.#isLeaving && !this.#wasNeverUp && !awaitsBackfill && downMs <= maxDownMs
-  }
-
-  get #wasNeverUp(): boolean {
-    const { downMs } = this.topics
-    return downMs > 0 && downMs >= this.#node.clock() - this.#begun
+    const { awaitsBackfill, downMs, wasUp } = this.topics
+    return !this.#isLeaving && wasUp && !awaitsBackfill && downMs <= maxDownMs
   }
 
   stats(): TopicStats {

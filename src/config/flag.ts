@@ -119,11 +119,18 @@ export const file = {
   },
 } as const
 
+/** People give a secret itself where its file is asked for, so only what looks like a path is quoted. */
+function describeUnreadable(path: string, host: Host): string {
+  if (/^[.~]*\/[^+=]*$|\.[a-z]{2,6}$/.test(path)) return cannotRead(path, host)
+  const reason = host.whyUnreadable?.(path)
+  return `a file of that name cannot be read${reason && !reason.includes(path) ? `: ${reason}` : ''}`
+}
+
 function readContents(text: string, { host, doubts }: FlagContext, as?: 'secret'): string | null {
   const path = file.parse(text)
   if (path === null) return null
   const found = withReason(() => host.readFile(path, as))
-  if (found === null) throw new Reason(cannotRead(path, host))
+  if (found === null) throw new Reason(describeUnreadable(path, host))
   if (found.trim() === '') doubts.push(`${path} is empty`)
   else if (
     as === 'secret' &&
@@ -137,12 +144,13 @@ function readContents(text: string, { host, doubts }: FlagContext, as?: 'secret'
 /** A file's text; null if unset. */
 export const contents = {
   ...file,
+  secret: true,
   parse: (text: string, context: FlagContext): string | null => readContents(text, context),
 } as const
 
 /** Like `contents`, for a file that is one secret: its line ends and bytes are taken as they are. */
 export const secretContents = {
-  ...file,
+  ...contents,
   parse: (text: string, context: FlagContext): string | null => readContents(text, context, 'secret'),
 } as const
 

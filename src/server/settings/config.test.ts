@@ -576,3 +576,12 @@ test('-domain refuses what is no name, and flags that contradict it', () => {
   assert.match(refusal([...domain, '-httplisten', ':443']), /different addresses/)
   assert.match(refusal([...domain, '-acme', 'http://ca.example/dir']), /^-acme takes the https address/)
 })
+
+test('a secret that is given in place of its file is not repeated, and a path is', () => {
+  for (const flag of ['-signin-secret', '-presence-jwtkey', '-presence-webhook-secret', '-bus-key']) {
+    for (const secret of ['s3cret', 'ab/s3cret', '/s3cret+x='])
+      assert.match(refusal(['-origin', '*', flag, secret]), /: a file of that name cannot be read$/)
+    for (const path of ['/etc/plenum/key', 'key.txt'])
+      assert.ok(refusal(['-origin', '*', flag, path]).endsWith(`: ${path} cannot be read`))
+  }
+})

@@ -199,7 +199,11 @@ function headsAccounts(sample: readonly Row[], index: number): boolean {
   const isAfterPerson = cells.slice(0, column).some((cell) => /^\p{Lu}\S+ \p{Lu}/u.test(cell))
   const isOfHelios =
     sample.slice(index).every((row) => heliosType.test(row.cells[0] ?? '')) && cells.length > 1
-  return column !== -1 && isAtTop && !isAfterPerson && !isOfHelios
+  const below = sample.slice(index + 1).flatMap((row) => row.cells[column] || [])
+  const isAmongFirms =
+    /^github$/i.test(cells[column] ?? '') &&
+    below.filter((cell) => /^\p{Lu}\D*$/u.test(cell)).length > below.length * 0.75
+  return column !== -1 && isAtTop && !isAfterPerson && !isOfHelios && !isAmongFirms
 }
 
 /** The place of the header in a sample, or -1. */

@@ -96,3 +96,18 @@ test('an id that a spreadsheet has rounded or grouped is named as unreadable', (
     ['badAccount 2, 3'],
   )
 })
+
+test('a list of firms may begin with GitHub', () => {
+  const names = ['GitHub', 'Acme Ltd', 'Bolt']
+  assert.deepEqual(
+    read(names.join('\n')).members.map(({ name }) => name),
+    names,
+  )
+})
+
+test('a member who is named by their address gains an account, without a question or a new name', () => {
+  const ada = { ...member(1, 'ada@example.org', null), email: 'ada@example.org' }
+  const { members } = read('E-mail,GitHub\nada@example.org,ada42')
+  const { doubts, changed } = planImport([ada], members, { answers: {}, keepsOthers: false, today })
+  assert.deepEqual([doubts, changed[0]?.after], [[], { ...ada, account: 'ada42' }])
+})

@@ -78,6 +78,8 @@ const accountOf = ({ account }: Person): string => accountKey(account)
 /** A list without names gives each member their account as one. */
 const isNamedByAccount = (person: Person): boolean => accountKey(person.name) === accountOf(person)
 
+const isNamedByAddress = (person: Person): boolean => addressKey(person.name) === emailOf(person)
+
 /** Another number or another account may be a namesake's. */
 const mayBeNamesake = (listed: Listed, member: Member): boolean =>
   isRenumbered(listed, member) ||
@@ -151,6 +153,10 @@ export function planImport(
   pair(
     (person) => `${nameOf(person)}\n${emailOf(person)}`,
     (listed, member) => (mayBeNamesake(listed, member) ? 'name' : null),
+  )
+  // A list without names may have named a member by their address before.
+  pair(emailOf, (listed, member) =>
+    isNamedByAccount(listed) && isNamedByAddress(member) && !mayBeNamesake(listed, member) ? null : 'apart',
   )
   pair(numberOf, (listed, member) =>
     isAlike(listed, member) || (fromSite?.has(member.id) && answers[listed.row] !== false) ? null : 'number',

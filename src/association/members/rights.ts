@@ -35,7 +35,9 @@ export function compareRights(members: readonly Known[], plan: Plan, today: stri
     const hadVote = before !== null && mayVote(before, today)
     const hasVote = mayVote(after, today)
     counts.members += Number(staysMember) - Number(wasMember)
-    if ((wasMember && !staysMember) || (hadVote && (!hasVote || isCutOff(before, after)))) counts.dropped++
+    // This also counts a member whose day of joining lies ahead, since a day that an earlier release stored may not delay their vote.
+    const losesRight = wasMember && before.entitled && (!after.entitled || isCutOff(before, after))
+    if ((wasMember && !staysMember) || (hadVote && !hasVote) || losesRight) counts.dropped++
     if (hadVote !== hasVote) vote[hasVote ? 'gaining' : 'losing'].push(after.name)
     const had = wasMember ? groupsIn(before.groups) : []
     const has = staysMember ? groupsIn(after.groups) : []

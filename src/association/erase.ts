@@ -90,7 +90,11 @@ async function requireDeleted(tx: ISql, id: number): Promise<0> {
 async function eraseFromSiteTables(tx: ISql, id: number): Promise<number> {
   await lockRoll(tx)
   if ((await lockMeeting(tx, id)) === open)
-    throw new Refusal(409, 'stillOpen', `meeting ${id} is open: its chair has to finish it first`)
+    throw new Refusal(
+      409,
+      'stillOpen',
+      `meeting ${id} is open: its chair has to finish it first, or to announce its result`,
+    )
   // These mails name no meeting, so that they outlast it.
   for (const [text, losing] of Object.entries({
     erased: losingAdvance,

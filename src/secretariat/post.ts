@@ -157,7 +157,7 @@ export async function readUnmailed(
   const isOwn =
     post.kind === 'incident' ? sql`occurrence = ${occurrence(sql, meeting, post)}` : sql`due_at is not null`
   const rows = await sql<{ name: string }[]>`
-    select fullname as name from (select user_id member_id, fullname from membership_member) k
+    select fullname as name from (select member_id, fullname from plenum.member join membership_member on user_id = member_id) k
     where (${recipients(sql, meeting, whom)}) is true
       and (${whom !== 'all'} or k.member_id in (select member_id from membership_membermeetingkey where meeting_id = ${meeting}))
       and k.member_id not in (

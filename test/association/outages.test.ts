@@ -122,6 +122,8 @@ test('a late opening is an incident, and after a tenth of the period the vote wa
   assert.match(await mailed('Notice about the vote: Little (Ada)'), /was to open on/)
   assert.match(await mailed('The vote needs a decision: Much (Ada)'), /was to open on/)
   assert.equal((await much.at(much.officers, 'count', { reason: 'why not' })).json.code, 'needsNewEnd')
+  const { code, text } = (await much.as(bo, 'answers', { answers: [{ item: 1, choice: 0 }] })).json
+  assert.deepEqual([code, text], ['voteOver', 'The vote waits for a new end'])
   await much.desk('extension', { until: `${inHours(336)}:00Z` })
   await much.cast(bo, 0)
   assert.deepEqual(typesOf((await much.end()).incidents), ['late', 'extended'])

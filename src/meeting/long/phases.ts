@@ -7,7 +7,8 @@ import type { Post, Recipients } from '../../secretariat/post.ts'
 import type { MemberId } from '../model/member.ts'
 import { acceptUntil, type Ending, type Instant, longLimits, type VoteHead } from './data.ts'
 import { type Happening, holdsAmong, type Incident } from '../incidents/kinds.ts'
-import { refused } from './refused.ts'
+import { reject } from '../../hub/rejection.ts'
+import { Refused, refused } from './refused.ts'
 import type { Stage } from './secret/data.ts'
 import { type Phase, phaseHas, phasesWith, wasSent } from '../voting/phase-kinds.ts'
 
@@ -60,6 +61,9 @@ export const castingTime = ({ now, until }: State): Instant =>
 
 export function requireOpen(vote: State, waitedMs = 0): void {
   if (isUnopened(vote)) throw refused('notOpenYet')
+  // Programs know this refusal by the code of a vote that is over.
+  if (vote.phase === 'interrupted' && isBefore(vote.now, vote.until))
+    throw new Refused(reject('The vote waits for a new end', { code: 'voteOver' }), 409)
   if (!phaseHas(vote.phase, 'takesAnswers') || !arrivedBefore(vote, waitedMs, vote.until))
     throw refused('voteOver')
 }

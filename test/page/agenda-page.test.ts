@@ -85,7 +85,7 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await chair.keyboard.insertText(
       '1. Änderung von § 5 der Satzung\n2. Amendment to Rule 4\n3. To elect the committee',
     )
-    const unsure = chair.getByText(/^Does this change the bylaws/)
+    const unsure = chair.getByText(/^Does this change the club rules/)
     await unsure.waitFor()
     assert.equal(await chair.getByLabel('Majority for “Änderung').inputValue(), 'statutes')
     await lookAt(chair, 'agenda-paste-majorities')

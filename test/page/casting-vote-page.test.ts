@@ -72,7 +72,7 @@ test(
     await unfold(page, 'terms')
     await write(field(page, 'What is proposed?'), 'Buy a boat?')
     await tick(page, 'In charge of the vote', 'Ada Müller')
-    await scrollAndPress(page.getByText('Majorities in your bylaws'))
+    await scrollAndPress(page.getByText('Majorities in your club rules'))
     await scrollAndPress(page.getByText('The chair has no vote of their own'))
     await see(page, 'casting-rule')
     await press(button(page, 'Preview the invitation'))

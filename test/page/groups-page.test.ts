@@ -81,7 +81,7 @@ suite('groups of members', { skip: noChromium }, async () => {
     await scrollAndPress(button(page, 'Make these the board'))
     await assertInSight(
       page.getByText(/Left out.*Otto Outside/),
-      page.getByText(/^Spring: those you tick cannot vote on the board’s discharge/),
+      page.getByText(/^Spring: those you tick cannot vote on the discharge/),
     )
     await tick(page, 'Who is in it?', 'Dia Ek')
     await see(page, 'groups-board')

@@ -45,16 +45,16 @@ suite('the organiser’s pages of a vote without a meeting', { skip }, async () 
     await write(field(question(1), 'What is proposed?'), 'Mend the roof?')
     await write(field(question(1), 'Who may not vote on this'), 'cem')
     await scrollAndPress(button(question(1), 'Cem Yılmaz'))
-    await scrollAndPress(page.getByText('Majorities in your bylaws'))
+    await scrollAndPress(page.getByText('Majorities in your club rules'))
     await pick(
       page
-        .getByRole('group', { name: /bylaws/i })
+        .getByRole('group', { name: /club rules/i })
         .last()
         .getByRole('combobox')
         .first(),
       'three quarters',
     )
-    await scrollAndPress(page.getByText(/bylaws: heads or shares/i))
+    await scrollAndPress(page.getByText(/club rules: heads or shares/i))
     await page.locator('details[open] > .prepare-body').getByRole('combobox').first().selectOption('shares')
     await field(question(1), 'Majority').selectOption('statutes')
 

@@ -17,6 +17,7 @@ import { prepareFooter } from './join/footer.ts'
 import { legalPages } from './join/legal-pages.ts'
 import { signInRoutes } from './join/sign-in.ts'
 import { describeProvider } from '../sign-in/upkeep.ts'
+import { describeMailServer } from '../mail/mail-server.ts'
 
 /** The organiser's page, and its API. */
 export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: () => boolean): Hono {
@@ -36,7 +37,9 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
   app.get('/organise', served, edge.page('organise'))
   for (const path of ['/organise/session', '/organise/link', '/organise/api/*'])
     app.use(path, served, keepPrivate, fromOwnPage(deps))
-  app.get('/organise/session', (c) => c.json({ provider: describeProvider(config) }))
+  app.get('/organise/session', async (c) =>
+    c.json({ provider: describeProvider(config), canMail: (await describeMailServer(edge.sql)) !== null }),
+  )
   app.post('/organise/session', (c) => signIn(c, deps))
   app.delete('/organise/session', (c) => signOut(c, deps))
   app.post('/organise/link', (c) => mailLink(c, deps))

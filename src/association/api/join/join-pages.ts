@@ -152,11 +152,16 @@ export const deadPage = (
   body: markup`${saying(t(`join.${why}`), t(`join.${why}About`))}${notes.map((note) => markup`<p>${note}</p>`)}${lostLink(lost, t)}`,
 })
 
-/** `hasVotes`: a code may be that of a long vote. */
-export type CodeForm = Readonly<{ association: string; hasVotes: boolean; lost: string | null }>
+/** `hasVotes`: a code may be that of a long vote. `signIn` is the button of a provider, which is then the main way in. */
+export type CodeForm = Readonly<{
+  association: string
+  hasVotes: boolean
+  lost: string | null
+  signIn: Markup | null
+}>
 
 export function codePage(
-  { association, hasVotes, lost }: CodeForm,
+  { association, hasVotes, lost, signIn }: CodeForm,
   typed: string,
   fault: string | null,
   t: InvitationTexts,
@@ -165,6 +170,6 @@ export function codePage(
 <form method="post" action="#invited"><label for="code">${t('code.label')}</label>
 <input id="code" name="code" value="${typed}" required autofocus autocomplete="off" autocapitalize="characters" spellcheck="false" placeholder="XXXX-XXXX-XXXX">
 ${fault === null ? null : markup`<p class="fault" role="alert">${fault}</p>`}
-<button class="main">${t(hasVotes ? 'code.enter' : 'join.enter')}</button></form>${lostLink(lost, t)}`
+<button class="${signIn ? '' : 'main'}">${t(hasVotes ? 'code.enter' : 'join.enter')}</button></form>${signIn}${lostLink(lost, t)}`
   return { title: t('code.title'), body }
 }

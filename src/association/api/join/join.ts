@@ -14,7 +14,7 @@ import { readHolders } from '../../invitations/list.ts'
 import { postTextsIn, readNotice } from '../../invitations/notice.ts'
 import { leadsToBallot, redirectToBallot } from './to-ballot.ts'
 import { ownRoutes } from './own-routes.ts'
-import { withSignIn } from './sign-in-pages.ts'
+import { signInButton } from './sign-in-pages.ts'
 import { mayGiveProxy } from '../../invitations/passages.ts'
 
 /** Where members' links and short codes lead. Mail scanners open links, so only a button goes on to the meeting. */
@@ -63,9 +63,13 @@ export function joinRoutes(deps: ApiDeps, served: MiddlewareHandler, isServed: (
     const { name, language } = await readSettings(sql)
     const t = textsFor(c, language)
     const hasVotes = (await sql`select from plenum.long_vote limit 1`).length > 0
-    const form = { association: name, hasVotes, lost: await lostAddress(sql, './') }
-    if (c.req.method !== 'POST')
-      return showPage(c, t, 200, withSignIn(codePage(form, '', null, t), deps.config, t))
+    const form = {
+      association: name,
+      hasVotes,
+      lost: await lostAddress(sql, './'),
+      signIn: signInButton(deps.config, t),
+    }
+    if (c.req.method !== 'POST') return showPage(c, t, 200, codePage(form, '', null, t))
     const typed = await readField(c, 'code')
     const code = readCode(typed)
     if (code === null) return showPage(c, t, 404, codePage(form, typed, t('code.malformed'), t))

@@ -1,7 +1,7 @@
 // What the page shares with its parts, so that they need not bring it a second time (kit/part.ts).
 
 export { call, callWithPass, explain, Refused, useAction, useLoaded } from './api.ts'
-export { useKindTitle } from './board-name.ts'
+export { useBoardName, useKindTitle } from './board-name.ts'
 export { Asking, Fault, Field, Form, Places } from './controls.tsx'
 export { ByMail, MailProgress } from './invitations/by-mail.tsx'
 export { Invitations, useList } from './invitations/index.tsx'

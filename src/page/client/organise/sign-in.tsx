@@ -12,7 +12,7 @@ export function SignIn({ link, onDone }: { link: string | null; onDone: () => vo
   const action = useAction()
   const { data, isLoading } = useAnswer(
     sessionAddress,
-    () => send('GET', sessionAddress) as Promise<Pick<Overview, 'provider'>>,
+    () => send('GET', sessionAddress) as Promise<Pick<Overview, 'provider'> & { canMail: boolean }>,
   )
   const provider = data?.provider
   const needsOtherWay = !isLoading && (link === null || action.fault !== null)
@@ -37,12 +37,18 @@ export function SignIn({ link, onDone }: { link: string | null; onDone: () => vo
           </a>
         </p>
       )}
-      {needsOtherWay && !provider?.isOnlyWay && <Lost />}
+      {needsOtherWay && !provider?.isOnlyWay && (
+        <>
+          {data?.canMail !== false && <AskForLink />}
+          <p class="hint">{t('signIn.lost')}</p>
+          <code>plenum organiser</code>
+        </>
+      )}
     </main>
   )
 }
 
-function Lost(): JSX.Element {
+function AskForLink(): JSX.Element {
   const [email, setEmail] = useState('')
   const [asked, setAsked] = useState<string | null>(null)
   const ask = (): Promise<void> =>
@@ -53,8 +59,6 @@ function Lost(): JSX.Element {
         <AddressField label={t('organisers.own')} value={email} onInput={setEmail} />
       </Form>
       <p role="status">{asked === email && t('signIn.asked')}</p>
-      <p class="hint">{t('signIn.lost')}</p>
-      <code>plenum organiser</code>
     </>
   )
 }

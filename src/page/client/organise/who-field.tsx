@@ -16,13 +16,24 @@ type Props = {
   people: readonly Person[]
   groups: readonly Group[]
   who: Who
+  /** Whether its numbers leave out the members without a vote. */
+  countsVoters?: boolean
   onChange: (who: Who) => void
 }
 
 /** Chooses whom a meeting or vote is for: all members, a group, or some by name. */
-export function WhoField({ label, listLabel, people, groups, who, onChange }: Props): JSX.Element {
+export function WhoField({
+  label,
+  listLabel,
+  people,
+  groups,
+  who,
+  countsVoters,
+  onChange,
+}: Props): JSX.Element {
   const isFree = useRole() !== 'groupOrganiser'
   const chosen = groups.find(({ id }) => id === who.group)
+  const uncounted = new Set(people.flatMap(({ id, hasVote }) => (countsVoters && !hasVote ? id : [])))
   const choose = (value: string): void => {
     const group = groups.find(({ id }) => String(id) === value)
     onChange({
@@ -37,13 +48,13 @@ export function WhoField({ label, listLabel, people, groups, who, onChange }: Pr
           value={who.group ?? (who.members ? 'some' : 'all')}
           onChange={(event) => choose(event.currentTarget.value)}
         >
-          {isFree && <option value="all">{t('meeting.all', { n: people.length })}</option>}
+          {isFree && <option value="all">{t('meeting.all', { n: people.length - uncounted.size })}</option>}
           {groups.map(({ id, name, members }) => (
             <option
               key={id}
               value={id}
               disabled={members.length === 0}
-            >{`${name} (${t.number(members.length)})`}</option>
+            >{`${name} (${t.number(members.filter((member) => !uncounted.has(member)).length)})`}</option>
           ))}
           {(isFree || !who.group) && <option value="some">{t('meeting.some')}</option>}
         </select>

@@ -9,7 +9,12 @@ import { ServerForm } from './server-form.tsx'
 import { t, troubleText } from './texts.ts'
 import { Pace } from './pace.tsx'
 
-export function ByMail(props: ListProps): JSX.Element {
+type Props = ListProps & {
+  /** Is told when the form for the mail server opens and closes. */
+  onSettingUp?: (isOpen: boolean) => void
+}
+
+export function ByMail({ onSettingUp, ...props }: Props): JSX.Element {
   const { server, isOver, isVote } = props.list
   const [isSettingUp, setSettingUp] = useState(false)
   const [tested, setTested] = useState<string | null>(null)
@@ -19,6 +24,7 @@ export function ByMail(props: ListProps): JSX.Element {
   useLayoutEffect(() => {
     if (isSettingUp || tested !== null) card.current?.scrollIntoView({ block: 'nearest' })
   }, [isSettingUp])
+  useLayoutEffect(() => onSettingUp?.(isSettingUp), [isSettingUp])
   return (
     <section class="card stack" ref={card}>
       <div class="spread">

@@ -12,7 +12,8 @@ import { Sending } from './sending.tsx'
 import { Tellers } from './tellers.tsx'
 import { termsSentences } from './terms-fields.tsx'
 import { t as voteText } from '../../ballot/texts.ts'
-import { presetText, t } from './texts.ts'
+import { usePresetTitle } from './preset-title.ts'
+import { t } from './texts.ts'
 import { Holds, Incidents, timesIn } from './incidents.tsx'
 import { Turnout } from './turnout.tsx'
 import { Comments } from './comments.tsx'
@@ -42,9 +43,10 @@ export function Overview(props: VoteProps): JSX.Element {
   const tellers = secret && !secret.isKeyLost && !desk.results && !isFinished && (
     <Tellers {...props} secret={secret} />
   )
+  const titleOf = usePresetTitle()
   const facts = [
     [t('time.nominationsUntil'), nominationsUntil && timesIn(desk).end(nominationsUntil)],
-    [t('preset'), isLongPreset(terms.preset) && presetText(terms.preset)],
+    [t('preset'), isLongPreset(terms.preset) && titleOf(terms.preset)],
     [t('terms'), [termsSentences(terms), ...eligibilitySentences(terms)].join(' ')],
     [
       t('who'),

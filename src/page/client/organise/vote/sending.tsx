@@ -31,6 +31,7 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
   const { data: list, fault, reload: reloadList } = useList(path)
   const action = useAction()
   const [isWriting, setWriting] = useState(false)
+  const [isSettingUp, setSettingUp] = useState(false)
   if (!list) return <Fault>{fault}</Fault>
   const mails = { path, url: association.url, list, onChange: reloadList }
   const { provider } = association
@@ -75,7 +76,9 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
   }
   const { toInvite } = list.counts
   const isAgain = wasSent(desk) && list.counts.sent > 0
-  const canMail = list.server !== null && (isAgain || toInvite > 0)
+  // The settings are stored before they are tested.
+  const hasServer = list.server !== null && !isSettingUp
+  const canMail = hasServer && (isAgain || toInvite > 0)
   const risk = !association.hasOffsite && <p class="hint">{common('offsite.none')}</p>
   const consequence =
     edited.when === null
@@ -141,7 +144,7 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
           others
         )}
       </section>
-      {list.server === null && !needsNoMail && <ByMail {...mails} />}
+      {!hasServer && !needsNoMail && <ByMail {...mails} onSettingUp={setSettingUp} />}
     </>
   )
 }

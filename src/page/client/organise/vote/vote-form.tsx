@@ -47,6 +47,7 @@ import { eveningAfter, wallNow } from './times.ts'
 import { boardGroup } from '../../../../secretariat/group-data.ts'
 import { EligibilityFields } from './eligibility-fields.tsx'
 import { useGroupTerms } from './group-terms.ts'
+import { usePresetTitle } from './preset-title.ts'
 
 type Props = {
   organiser: number
@@ -182,6 +183,7 @@ export function VoteForm({
           people={people}
           groups={groups}
           who={edited}
+          countsVoters
           onChange={change}
         />
         <TimeFields {...fields} />
@@ -258,6 +260,7 @@ export function VoteForm({
 }
 
 function PresetField({ edited, board, onChange }: FieldsProps & { board: readonly number[] }): JSX.Element {
+  const titleOf = usePresetTitle()
   return (
     <Field label={t('preset')}>
       <select
@@ -273,7 +276,7 @@ function PresetField({ edited, board, onChange }: FieldsProps & { board: readonl
         <option value="">{t('preset.none')}</option>
         {longPresetNames.map((one) => (
           <option key={one} value={one}>
-            {presetText(one)}
+            {titleOf(one)}
           </option>
         ))}
       </select>

@@ -7,6 +7,7 @@ import { dataFolder } from '../test/support/data-folder.ts'
 import { type Demo, newDemoFolder, startDemo } from '../test/support/demo.ts'
 import { goOn } from '../test/support/desk-page.ts'
 import { button } from '../test/support/in-sight.ts'
+import { pressInMore } from '../test/support/preparing.ts'
 import { runPlenum } from '../test/support/server.ts'
 import { scaledTimeout } from '../test/support/timeouts.ts'
 
@@ -201,8 +202,13 @@ async function vote(): Promise<void> {
   const page = await open(demo.organiser, office)
   const link = (name: string): Locator => page.getByRole('link', { name }).first()
   await button(page, 'Sign in').click()
+  // An organiser who is a member is in charge of their own votes.
+  await link('Settings').click()
+  await page.getByLabel('Your own name').fill('Zoë van den Berg')
+  await Promise.all([page.waitForResponse(/association$/), button(page, 'Save').first().click()])
+  await link('Home').click()
   await link('Annual General Meeting').click()
-  await link('Change').click()
+  await pressInMore(link('Change'))
   await page.getByLabel('Date and time').fill(nextSpring)
   await button(page, 'Save').click()
   await link('Overview').waitFor()
@@ -227,7 +233,6 @@ async function vote(): Promise<void> {
   const { stdout } = await runPlenum(['links', id, '-data', demo.folder])
   for (const [n, address] of (stdout.match(/http[^"]+/g) ?? []).slice(0, 5).entries()) {
     await member.goto(address)
-    await member.locator('button.main').click()
     await member.getByRole('radio', { name: 'Yes', exact: true }).check()
     if (n === 0) await take('member-vote', member)
     await button(member, /^Review/).click()

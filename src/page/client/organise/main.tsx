@@ -34,9 +34,7 @@ function App(): JSX.Element {
   }
   return (
     <>
-      <Header title={t('title')}>
-        <HelpLink to="organiser/starting" />
-      </Header>
+      <Header title={t('title')} tools={<HelpLink to="organiser/starting" />} />
       <SignIn key={fragment} link={isSecret(fragment) ? fragment : null} onDone={enter} />
     </>
   )

@@ -50,6 +50,27 @@ beforeEach(async () => {
   await setUp()
 })
 
+test('an erased member is not among those whom officers have to tell', async () => {
+  const [fay] = await club.addMembers([{ name: 'Fay' }])
+  const vote = await make()
+  const namesFay = async () => (await vote.desk()).untold.some(({ names }) => names.includes('Fay'))
+  await vote.desk('extension', { until: `${inHours(200)}:00Z` })
+  await vote.desk('elector', { member: fay, entitled: false, reason: 'Left' })
+  await vote.desk('calloff', { reason: 'A mistake' })
+  await vote.reaches('over')
+  assert.equal(await namesFay(), true)
+  await club.ok('PUT', `/members/${fay}`, {
+    name: 'Fay',
+    number: null,
+    email: null,
+    weight: '1',
+    left: null,
+    entitled: false,
+  })
+  await club.ok('DELETE', `/members/${fay}`)
+  assert.equal(await namesFay(), false)
+})
+
 test('a limit for the day is kept and foretold, the chair is warned, and invitations go before receipts', async () => {
   for (const perDay of [0, 1.5, '9', 100_001])
     assert.equal((await club.call('PUT', '/mail', { ...smtp.settings, perDay })).status, 400)

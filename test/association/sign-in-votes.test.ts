@@ -169,7 +169,9 @@ test('absent members find the decisions of a meeting to which others came by sig
 })
 
 test('the page to which a webhook links offers to sign in', async () => {
-  assert.ok((await new Surfer(club).ask('/join')).text.includes('Sign in with GitHub'))
+  const { text } = await new Surfer(club).ask('/join')
+  assert.ok(text.includes('Sign in with GitHub'))
+  assert.ok(!text.includes('<button class="main"'), 'that is its one main button')
 })
 
 test("a former member with a voter's id does not lock that voter out", async () => {

@@ -51,6 +51,7 @@ beforeEach(async () => {
 })
 
 test('an erased member is not among those whom officers have to tell', async () => {
+  await club.ok('DELETE', '/mail')
   const [fay] = await club.addMembers([{ name: 'Fay' }])
   const vote = await make()
   const namesFay = async () => (await vote.desk()).untold.some(({ names }) => names.includes('Fay'))

@@ -45,6 +45,6 @@ test(
     await page.reload()
     await chooseAnn()
     await page.getByText('The run-off put Dan and Cy first').waitFor()
-    assert.equal(await page.getByRole('button', { name: 'Confirm' }).isDisabled(), false)
+    await page.getByRole('button', { name: 'Confirm', disabled: false }).waitFor()
   },
 )

@@ -166,10 +166,10 @@ export function codePage(
   fault: string | null,
   t: InvitationTexts,
 ): Page {
-  const body = markup`${heading(association, t('code.title'))}
+  const body = markup`${signIn}${heading(association, t('code.title'))}
 <form method="post" action="#invited"><label for="code">${t('code.label')}</label>
 <input id="code" name="code" value="${typed}" required autofocus autocomplete="off" autocapitalize="characters" spellcheck="false" placeholder="XXXX-XXXX-XXXX">
 ${fault === null ? null : markup`<p class="fault" role="alert">${fault}</p>`}
-<button class="${signIn ? '' : 'main'}">${t(hasVotes ? 'code.enter' : 'join.enter')}</button></form>${signIn}${lostLink(lost, t)}`
+<button class="${signIn ? '' : 'main'}">${t(hasVotes ? 'code.enter' : 'join.enter')}</button></form>${lostLink(lost, t)}`
   return { title: t('code.title'), body }
 }

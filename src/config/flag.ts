@@ -36,6 +36,8 @@ export type Flag<T> = Readonly<{
   filled?: true
   /** The value is never echoed in messages. */
   secret?: true
+  /** If present, only a value that passes this is echoed. */
+  mayEcho?: (text: string) => boolean
   /** The flag names a file, which a data folder has under this name, and a backup holds. */
   inFolder?: Readonly<{ name: string; make: () => string }>
   /** Throws if `text` is invalid. A `Reason`'s message is shown; for other errors only `takes` is. */
@@ -120,8 +122,10 @@ export const file = {
 } as const
 
 /** People give a secret itself where its file is asked for, so only what looks like a path is quoted. */
+const looksLikePath = (text: string): boolean => /^[.~]*\/[^+=]*$|\.[a-z]{2,6}$/.test(text)
+
 function describeUnreadable(path: string, host: Host): string {
-  if (/^[.~]*\/[^+=]*$|\.[a-z]{2,6}$/.test(path)) return cannotRead(path, host)
+  if (looksLikePath(path)) return cannotRead(path, host)
   const reason = host.whyUnreadable?.(path)
   return `a file of that name cannot be read${reason && !reason.includes(path) ? `: ${reason}` : ''}`
 }
@@ -144,7 +148,7 @@ function readContents(text: string, { host, doubts }: FlagContext, as?: 'secret'
 /** A file's text; null if unset. */
 export const contents = {
   ...file,
-  secret: true,
+  mayEcho: looksLikePath,
   parse: (text: string, context: FlagContext): string | null => readContents(text, context),
 } as const
 

@@ -39,6 +39,7 @@ const real = {
 const copy = { ...onOff, help: 'this is a trial: no link makes it the real server' }
 const key: Omit<Flag<string | null>, 'meaning'> = {
   ...contents,
+  secret: true,
   takes: 'a file',
   help: 'the key of an off-site backup; without it, the key is asked for',
   parse(text, context) {

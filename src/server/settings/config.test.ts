@@ -582,6 +582,8 @@ test('a secret that is given in place of its file is not repeated, and a path is
     for (const secret of ['s3cret', 'ab/s3cret', '/s3cret+x='])
       assert.match(refusal(['-origin', '*', flag, secret]), /: a file of that name cannot be read$/)
     for (const path of ['/etc/plenum/key', 'key.txt'])
-      assert.ok(refusal(['-origin', '*', flag, path]).endsWith(`: ${path} cannot be read`))
+      assert.ok(
+        refusal(['-origin', '*', flag, path]).endsWith(`: ${path} cannot be read; "${path}" was given`),
+      )
   }
 })

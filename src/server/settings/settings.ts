@@ -149,7 +149,8 @@ function readSetting(
     const reason = error instanceof Reason ? `: ${error.message}` : ''
     // Command-line values are safe to echo, unless they look like a secret meant for another flag.
     const shown = given !== undefined && given !== '' && !flag.secret && !/@|pass/i.test(given)
-    const was = shown ? `; ${printable(given.slice(0, maxShown))} was given` : ''
+    const was =
+      shown && flag.mayEcho?.(given) !== false ? `; ${printable(given.slice(0, maxShown))} was given` : ''
     throw new UsageError(`-${name}${where} takes ${flag.takes}${reason}${was}`, { cause: error })
   }
 }

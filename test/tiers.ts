@@ -178,6 +178,7 @@ export const secondTier = {
     'test/page/engines',
     'test/page/filed-later',
     'test/page/first-screen',
+    'test/page/first-vote',
     'test/page/floor-page',
     'test/page/fonts',
     'test/page/foreign-name',

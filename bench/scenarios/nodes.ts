@@ -230,7 +230,8 @@ const manyRooms: Scenario = {
             .flatMap((meeting, room) => guestsOf(meeting, after[room], room))
             .filter(({ room, index }) => nodeOf(room, index) === n)
           const crowd = stage.crowd(targetOf(node))
-          await crowd.connect(guests.map((guest, index) => ({ ...guest, index })))
+          // A client knows its own lines by its index, so the crowds must not share any.
+          await crowd.connect(guests.map((guest, at) => ({ ...guest, index: at * count + n })))
           // Each meeting has one speaker, on any node.
           const speakers = guests.flatMap(({ index }, at) => (index === 0 ? [at] : []))
           return { crowd, speakers }

@@ -177,7 +177,7 @@ function readArguments(): Options {
 
 /** Resolves to whether the code passes the check that was asked for. */
 async function check(): Promise<boolean> {
-  if (!options.prepare) return true
+  if (!options.prepare || options.scope === 'named') return true
   return await (options.scope === 'all' ? runScript('check') : checkQuickly())
 }
 

@@ -12,7 +12,7 @@ export const oldestBrowsers = {
 
 const { safari_ios, safari, chrome, samsunginternet_android, firefox } = oldestBrowsers
 
-/** For esbuild, which lowers syntax and nothing else: test/page/compat.test.ts checks the rest. */
+/** For esbuild, which lowers syntax and nothing else: test/page/served/compat.test.ts checks the rest. */
 export const target = [`ios${safari_ios}`, `safari${safari}`, `chrome${chrome}`, `firefox${firefox}`]
 
 /** For people, in any language. */

@@ -30,7 +30,7 @@ const unknownSeconds = 1000
 const cpuSampleMs = 250
 
 /** These tests are about the program's file and its start, so they run it as users do. */
-const withoutCodeCache = /^test.(deployment.(profiles|signals|systemd)|operations.(bundle|log|demo))/
+const withoutCodeCache = /^test.(deployment.(profiles|signals|systemd)|build.bundle|server.log|demo)/
 
 // --prepare checks and builds first; `npm test` passes it. Arguments: [--prepare] [--rest | --all] [--runtime
 // node|deno|newest] [--long] [--seed N] [--pictures] [--concurrency N] [--record] [--strict] [part of a test

@@ -1,3 +1,4 @@
+// runner: deno
 // oidc-provider shares its author with Plenum's client. Glewlwyd is independent of both.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'

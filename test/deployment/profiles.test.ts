@@ -1,3 +1,4 @@
+// runner: deno
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { freePort } from '../../demo/port.ts'

@@ -1,3 +1,4 @@
+// runner: deno
 import assert from 'node:assert/strict'
 import { X509Certificate } from 'node:crypto'
 import { once } from 'node:events'

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { firstTier, quick, secondTier } from '../tiers.ts'
+import { basename, dirname, join } from 'node:path'
+import { folderTiers, runtimesFolder, type Tier } from '../tiers.ts'
 import type { Runtime } from './server.ts'
 
 /** What the server runs on. `newest` is a Node other than the one that runs the tests. */
@@ -36,9 +36,21 @@ const needsOwnProcess = /createCluster|mock\.timers|simulated-nodes/
 const mentions = (file: string, pattern: RegExp): boolean => pattern.test(readFileSync(file, 'utf8'))
 const isUnit = (file: string): boolean => file.startsWith('src/')
 
-/** Whether one of these entries of test/tiers.ts names the file, or a folder that holds it. */
-export const isListed = (entries: readonly string[], file: string): boolean =>
-  entries.some((entry) => (entry.endsWith('/') ? file.startsWith(entry) : file === `${entry}.test.ts`))
+/** The words of a first line such as `// runner: deno, newest`: further runtimes for the second tier, or `slow`. */
+export const marksOf = (file: string): string[] =>
+  /^\/\/ runner: (.+)/.exec(readFileSync(file, 'utf8'))?.[1].split(', ') ?? []
+
+function tierOfFolder(folder: string): Tier {
+  return folderTiers[folder] ?? folderTiers[`*/${basename(folder)}`] ?? tierOfFolder(dirname(folder))
+}
+
+/** The tier that runs this file with its server on this host, or null if none does. */
+export function tierOf(file: string, host: Host): Tier | null {
+  if (dirname(file) === runtimesFolder) return 'first'
+  if (host !== 'node') return marksOf(file).includes(host) ? 'second' : null
+  if (isUnit(file) && (marksOf(file).includes('slow') || mentions(file, needsPostgres))) return 'first'
+  return tierOfFolder(dirname(file))
+}
 
 export function testFiles(): string[] {
   return ['src', 'test']
@@ -76,23 +88,16 @@ export function listJobs(choice: Choice): Job[] {
 
 function isChosen(file: string, host: Host, { scope, patterns, runtime = 'node' }: Choice): boolean {
   if (isUnit(file) && host !== 'node') return false
+  if (scope === 'named') return host === runtime && patterns.some((pattern) => file.includes(pattern))
+  const tier = tierOf(file, host)
   switch (scope) {
-    case 'named':
-      return host === runtime && patterns.some((pattern) => file.includes(pattern))
     case 'quick':
-      return isInQuick(file, host)
+      return tier === 'quick'
     case 'rest':
-      return (
-        isListed(firstTier[host], file) && (!isInQuick(file, host) || mentions(file, hasFewerCasesWhenQuick))
-      )
+      return tier === 'first' || (tier === 'quick' && mentions(file, hasFewerCasesWhenQuick))
     case 'all':
-      return host === 'node' || isListed([...firstTier[host], ...secondTier[host]], file)
+      return tier !== null
   }
-}
-
-function isInQuick(file: string, host: Host): boolean {
-  if (host !== 'node' || !isListed(quick.node, file) || isListed(quick.except, file)) return false
-  return !(isUnit(file) && mentions(file, needsPostgres))
 }
 
 /** A job's name in the output and among the durations. */

@@ -1,3 +1,4 @@
+// runner: deno
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { jetstream, jetstreamManager } from '@nats-io/jetstream'

@@ -1,3 +1,4 @@
+// runner: deno
 import { fileURLToPath } from 'node:url'
 import { freePort } from '../../demo/port.ts'
 import { startBroker } from '../support/broker.ts'

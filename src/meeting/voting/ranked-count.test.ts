@@ -1,3 +1,4 @@
+// runner: slow
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { rankedMethods } from '../../counting/ranked-methods.ts'

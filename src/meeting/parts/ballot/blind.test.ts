@@ -1,3 +1,4 @@
+// runner: slow
 import assert from 'node:assert/strict'
 import { createPrivateKey } from 'node:crypto'
 import { test } from 'node:test'

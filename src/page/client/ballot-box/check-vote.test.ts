@@ -1,3 +1,4 @@
+// runner: slow
 import assert from 'node:assert/strict'
 import { test, type TestContext } from 'node:test'
 import { publish } from '../../../../test/support/ballots.ts'

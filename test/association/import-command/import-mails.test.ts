@@ -1,0 +1,49 @@
+import assert from 'node:assert/strict'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { after, test } from 'node:test'
+import { openMailingClub } from '../../support/mailing-club.ts'
+import { runPlenum } from '../../support/server.ts'
+import { until } from '../../support/until.ts'
+
+const { club, mails } = await openMailingClub()
+const folder = await mkdtemp(join(tmpdir(), 'plenum-import-'))
+after(() => rm(folder, { recursive: true }))
+await writeFile(join(folder, 'list.csv'), 'Name,Email,Town\nAda,ada@example.org,Bonn')
+
+const importFile = async (name: string) =>
+  (await runPlenum(['import', join(folder, name), '-dburl', club.db.url])).code
+
+test('an undone correction is mailed at once, and a failure when it has lasted, each once', async () => {
+  let received = ''
+  const awaitMail = (text: RegExp) =>
+    until(`the mail ${text}`, async () => text.test((received += `\n${await mails()}`)))
+  const [ada] = (await club.ok('GET', '/members')).members
+  await club.ok('PUT', `/members/${ada.id}`, { ...ada, town: 'Ulm' })
+  assert.equal(await importFile('list.csv'), 0)
+  await awaitMail(/^olga@example.org: .*undid corrections to 1 member.*Ada/m)
+
+  assert.notEqual(await importFile('missing.csv'), 0)
+  const notices = () => club.db.sql`select since from plenum.import_notice where kind = 'importFailed'`
+  const [first] = await notices()
+  assert.notEqual(await importFile('missing.csv'), 0)
+  assert.deepEqual([...(await notices())], [first])
+  assert.doesNotMatch(await mails(), /could not be imported/)
+
+  await club.db.sql`
+    update plenum.import_notice set since = since - interval '16 minutes' where kind = 'importFailed'`
+  await awaitMail(/^olga@example.org: .*could not be imported.*First failure: \d+ \w+ \d{4}/m)
+  assert.equal(received.match(/^olga@.*import/gm)?.length, 2)
+})
+
+test('organisers are told if a guess at the name of a group takes a vote away', async () => {
+  await writeFile(
+    join(folder, 'groups.csv'),
+    'Name;Email;Groupes\nAda;ada@example.org;Bureau, Anciens\nBo;bo@example.org;Bureau',
+  )
+  assert.equal(await importFile('groups.csv'), 0)
+  const notice = (await club.ok('GET', '/needs')).find(({ kind }) => kind === 'importAsks')
+  assert.deepEqual(notice?.values, { columns: 'Groupes' })
+  await until('it is mailed', async () => /^olga@example.org: .*had to guess.*Groupes/m.test(await mails()))
+})

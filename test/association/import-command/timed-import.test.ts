@@ -1,0 +1,144 @@
+import assert from 'node:assert/strict'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { after, test } from 'node:test'
+import { openAssociation } from '../../support/association.ts'
+import { fileOf } from '../../support/lists.ts'
+import { inHours, makeLongVote } from '../../support/long-vote.ts'
+import { runPlenum } from '../../support/server.ts'
+
+const club = await openAssociation({ after })
+const folder = await mkdtemp(join(tmpdir(), 'plenum-import-'))
+after(() => rm(folder, { recursive: true }))
+
+async function assertImport(
+  list: string | Buffer,
+  status: number,
+  says: RegExp,
+  ...flags: string[]
+): Promise<void> {
+  const file = join(folder, 'list.csv')
+  await writeFile(file, list)
+  const { code, stdout, stderr } = await runPlenum(['import', file, '-dburl', club.db.url, ...flags])
+  assert.match(stdout + stderr, says)
+  assert.equal(code, status)
+}
+
+const needs = async () => (await club.ok('GET', '/needs')).filter(({ kind }) => kind.startsWith('import'))
+const counts = async () => {
+  const { invited, entitled } = await club.ok('GET', '/association')
+  return [invited, entitled]
+}
+const listOf = (...categories: string[]): string =>
+  [
+    'ID,Name,Email,Category',
+    ...categories.map(
+      (one, at) => `${at + 1},${['Ada', 'Bo', 'Cy', 'Di'][at]} Berg,m${at}@example.org,${one}`,
+    ),
+  ].join('\n')
+const everybody = listOf('Full', 'Full', 'Full', 'Junior')
+
+test('the command names its doubts, and a dry run leaves no notice', async () => {
+  for (const [name, status, says] of [
+    ['type', 0, /^question: .*Membership type.*Resigned \(1\) = has left/m],
+    ['start-date', 0, /^question: .*Start date.*-columns name,email,joined;/m],
+    ['year-first', 0, /^question: .*Utträde.*2024-06-30 with -dates ymd/m],
+    ['level-id', 1, /"membership_id".*-columns email,first,last,skip/],
+  ] as const)
+    await assertImport(fileOf(`exports/${name}.csv`), status, says, '-dry-run')
+  assert.deepEqual(await needs(), [])
+})
+
+test('a column of few values is named, and a flag for one of them puts it to use', async () => {
+  await assertImport(everybody, 0, /^question: .*Category.*Full \(3\) · Junior \(1\)/m)
+  await assertImport(everybody, 0, /Di Berg – loses the vote/, '-no-vote', 'Junior')
+  assert.deepEqual(await counts(), [4, 3])
+})
+
+test('-max-gone refuses a list that drops many, and organisers see that until an import succeeds', async () => {
+  await assertImport(listOf('Full'), 1, /3 of 4 members/, '-max-gone', '50%')
+  await assertImport(everybody, 1, /3 of 4 members/, '-max-gone', '2', '-left', 'Full')
+  assert.deepEqual(await counts(), [4, 3])
+  assert.match((await needs())[0].values.reason, /-max-gone allows 2/)
+  await assertImport(everybody, 0, /4 unchanged/, '-max-gone', '0')
+  assert.deepEqual(await needs(), [])
+})
+
+test('-remembered reads as the page chose, and tells organisers of a new value', async () => {
+  const values = [
+    { key: 'full', meaning: 'votes', group: null },
+    { key: 'junior', meaning: 'voteless', group: 'Youth (8, 9)' },
+  ]
+  const choices = [{ heading: 'category', role: 'status', values, seen: [] }]
+  const request = {
+    members: [{ row: 2, name: 'Ada Berg', entitled: true }],
+    answers: {},
+    keepsOthers: true,
+    choices,
+  }
+  const { stamp } = await club.ok('POST', '/members/import', request)
+  assert.deepEqual(await club.ok('GET', '/import/choices'), [])
+  await club.ok('POST', '/members/import', { ...request, stamp })
+  await assertImport(
+    listOf('Full', 'Cadet', 'Junior', 'Junior'),
+    0,
+    /^question: .*guess: Cadet \(1\) = votes\./m,
+    '-remembered',
+  )
+  assert.deepEqual(await counts(), [4, 2])
+  assert.deepEqual(
+    (await club.ok('GET', '/groups')).map(({ name }) => name),
+    ['Board', 'Youth (8, 9)'],
+  )
+  assert.deepEqual((await needs())[0].values, { columns: 'Category' })
+  await assertImport(everybody, 0, /Cy Berg .*gets the vote/, '-remembered')
+  assert.deepEqual(await needs(), [])
+})
+
+test('a remembered group follows its renaming', async () => {
+  const [, youth] = await club.ok('GET', '/groups')
+  await club.ok('PUT', `/groups/${youth.id}`, { name: 'Cadets' })
+  assert.equal((await club.ok('GET', '/import/choices'))[0].values[1].group, 'Cadets')
+})
+
+test('an import that undoes a correction is shown until it is noted, and other changes are not', async () => {
+  const [ada, bo] = (await club.ok('GET', '/members')).members
+  await club.ok('PUT', `/members/${ada.id}`, { ...ada, email: 'right@example.org' })
+  await club.ok('PUT', `/members/${bo.id}`, { ...bo, town: 'Ulm' })
+  await assertImport(everybody.replace('m1@', 'bo@'), 0, /correction of "Ada Berg" is undone/)
+  assert.deepEqual((await needs())[0].values, { n: 1, names: 'Ada Berg' })
+  await club.ok('PUT', '/import/seen', { kind: 'importUndid' })
+  await assertImport(everybody.replace('m0@', 'ada@'), 0, /2 changed/)
+  assert.deepEqual(await needs(), [])
+})
+
+test('nobody votes before their day of joining', async () => {
+  const list = `Name,Joined\nAda Berg,2010-01-01\nBo Berg,${inHours(72).slice(0, 10)}\nCy Berg,`
+  await assertImport(list, 0, /the list is imported/)
+  const vote = await makeLongVote(club, { chair: 1 })
+  assert.deepEqual(
+    (await vote.desk()).voters.map(({ name }) => name),
+    ['Ada Berg', 'Cy Berg'],
+  )
+  assert.deepEqual(await counts(), [3, 2])
+  assert.equal((await club.ok('GET', '/association')).undated, 1)
+})
+
+test('-max-gone counts voters who lose their address or their whole share', async () => {
+  const flags = ['-columns', 'name,email,weight', '-same', 'all']
+  await assertImport(
+    'Name,Email,Shares\nAda Berg,a@example.org,2\nCy Berg,c@example.org,3',
+    0,
+    /is imported/,
+    ...flags,
+  )
+  await assertImport(
+    'Name,Email,Shares\nAda Berg,a@example.org,0\nCy Berg,,3',
+    1,
+    /2 of 2 members/,
+    ...flags,
+    '-max-gone',
+    '0',
+  )
+})

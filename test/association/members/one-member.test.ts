@@ -1,0 +1,70 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import type { ISql } from 'postgres'
+import { findKeyOwner } from '../../../src/access/find-caller.ts'
+import { readHolders } from '../../../src/association/invitations/list.ts'
+import { findElector, readVote } from '../../../src/meeting/long/read.ts'
+import { openAssociation } from '../../support/association.ts'
+import { makeLongVote } from '../../support/long-vote.ts'
+
+async function countRowsRead(tx: ISql): Promise<number> {
+  const [{ rows }] = await tx`
+    select sum(pg_stat_get_xact_tuples_returned(oid))::int as rows from pg_class
+    where relnamespace in ('public'::regnamespace, 'plenum'::regnamespace)`
+  return rows
+}
+
+test("one member's link, ballot and mail read no rows of the other members", async (t) => {
+  const club = await openAssociation(t)
+  const { sql } = club.db
+  const members = await club.addMembers(Array.from({ length: 2000 }, (_, n) => ({ name: `Member ${n}` })))
+  const member = members.at(-1)
+  const { id } = await makeLongVote(club, { chair: members[0], phase: 'waiting' })
+  const key = (await club.keys(id)).get(member)
+  const vote = await readVote(sql, id)
+  await sql`analyze`
+  const lookups = {
+    link: (tx: ISql) => findKeyOwner(tx, id, key),
+    ballot: (tx: ISql) => findElector(tx, vote, member),
+    mail: async (tx: ISql) => (await readHolders(tx, id, { member })).find(({ hasVote }) => hasVote),
+  }
+  const tooMany: string[] = []
+  await sql.begin(async (tx) => {
+    for (const plans of ['force_custom_plan', 'force_generic_plan'])
+      for (const [name, lookUp] of Object.entries(lookups)) {
+        await tx`select set_config('plan_cache_mode', ${plans}, true)`
+        const before = await countRowsRead(tx)
+        assert.equal(Number((await lookUp(tx))?.id), member)
+        const rows = (await countRowsRead(tx)) - before
+        if (rows > 100) tooMany.push(`${name}, ${plans}: ${rows} rows`)
+      }
+  })
+  assert.deepEqual(tooMany, [])
+})
+
+test('asking whether one member is invited agrees with the whole list', async (t) => {
+  const club = await openAssociation(t)
+  const { sql } = club.db
+  const members = await club.addMembers([
+    { name: 'Ada' },
+    { name: 'Bo' },
+    { name: 'Cy', entitled: false, isVoteless: true },
+    { name: 'Di', entitled: false },
+    { name: 'Ed', joined: new Date().toISOString().slice(0, 10) },
+  ])
+  const [ada, bo, cy, , ed] = members
+  for (const chosen of [null, [bo], [ada, cy, ed]])
+    for (const terms of [{}, { memberDays: 28 }]) {
+      const { id } = await makeLongVote(club, {
+        chair: ada,
+        terms,
+        meeting: { members: chosen },
+        phase: 'draft',
+      })
+      const all = await sql`select * from plenum.invited(${id}::bigint) order by 1`
+      const each =
+        await sql`select i.* from membership_member, plenum.invited(${id}::bigint, user_id) i order by 1`
+      assert.ok(all.length >= 2)
+      assert.deepEqual([...each], [...all])
+    }
+})

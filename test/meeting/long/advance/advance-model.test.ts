@@ -1,0 +1,285 @@
+// Each confirmed answer in advance is counted for the question that it was given to, or the minutes say why not and its
+// member was told. The model knows nothing of the server's code: it keeps what each member was shown.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { isDeepStrictEqual } from 'node:util'
+import { freePort } from '../../../../demo/port.ts'
+import { prepareMeeting, printedVersion, signedMinutes } from '../../../support/advance.ts'
+import { ask } from '../../../support/assembly.ts'
+import { Association, openAssociation } from '../../../support/association.ts'
+import { isLong } from '../../../support/long-form.ts'
+import { LongVote } from '../../../support/long-vote.ts'
+import { openMailServer, trustingMail } from '../../../support/mail-server.ts'
+import { Random, seed } from '../../../support/random.ts'
+import { backUp, restore } from '../../../support/restore.ts'
+import { until } from '../../../support/until.ts'
+
+const names = ['Ada', 'Ben', 'Cem', 'Dora', 'Eva', 'Finn', 'Gus']
+const amendedRules = ['lapse', 'yesLapses', 'stand']
+type Shown = { item: number; title: string; text: string; hasPaper: boolean; amended: string | null }
+type Answer = { member: number; choice: number; isOnPaper: boolean; shown: Shown }
+
+async function play(
+  nodes: Association[],
+  flags: string[],
+  smtp,
+  [chair, ...members]: number[],
+  random: Random,
+  seen: Set<string>,
+) {
+  const [club, far] = [nodes[0], nodes.at(-1)]
+  const items = ['Roof', 'Lift', 'Gate'].map((title) => ({ kind: 'motion', title, text: 'Spend 100.' }))
+  const first = random.pick(amendedRules)
+  const prepared = await prepareMeeting(club, { chair, items, advance: { amended: first } })
+  const { id } = prepared
+  let { vote } = prepared
+  const ways = nodes.map((node) => new LongVote(node, id, vote.officers))
+  const { rules } = await vote.desk()
+  const receivedOn = new Date().toISOString().slice(0, 10)
+  const mailsBefore = smtp.received.length
+  let desk = await far.join(id, chair)
+  let model = {
+    agenda: items.map(({ title, text }, n): Shown => ({
+      item: n + 1,
+      title,
+      text,
+      hasPaper: false,
+      amended: first,
+    })),
+    answers: [] as Answer[],
+    forms: [] as { form: string; agenda: Shown[] }[],
+    /** The incidents that the minutes must have, each with the member who must be mailed these words. */
+    owed: [] as { type: string; member?: number; words?: string }[],
+  }
+
+  const same = (one: Shown, other: Shown) => isDeepStrictEqual({ ...one, item: 0 }, { ...other, item: 0 })
+  const nowOf = ({ shown }: Answer) => model.agenda.find(({ item }) => item === shown.item)
+  function fateOf(answer: Answer): string {
+    const [{ shown }, now] = [answer, nowOf(answer)]
+    if (now?.title !== shown.title || now.amended !== shown.amended) return 'lapsed'
+    if (same(shown, now)) return 'same'
+    return shown.amended === 'lapse' ? 'lapsed' : `changed to ${now.text} ${now.hasPaper}`
+  }
+  const answerOf = (member, item) =>
+    model.answers.find((one) => one.member === member && one.shown.item === item)
+  function store(answer: Answer): void {
+    const before = answerOf(answer.member, answer.shown.item)
+    model.answers = [...model.answers.filter((one) => one !== before), structuredClone(answer)]
+  }
+
+  /** An act that concerns answers has to be refused with their number, and done once that is confirmed. */
+  async function act(inModel: () => unknown, send: (isKnown: boolean) => Promise<string>): Promise<void> {
+    const before = model.answers.map(fateOf)
+    inModel()
+    for (const { shown, member } of model.answers) {
+      const twin = shown.item === 0 && model.agenda.find((now) => same(shown, now))
+      if (twin && !answerOf(member, twin.item)) shown.item = twin.item
+    }
+    const votes = model.answers.filter((one, n) => ![before[n], 'same'].includes(fateOf(one))).length
+    if (votes > 0) assert.match(await send(false), new RegExp(`concerns ${votes} votes`))
+    assert.equal(await send(votes > 0), 'done')
+  }
+  const atDesk = (command: object) => (advanceKnown: boolean) => ask(desk, { ...command, advanceKnown })
+  const edit = (now: Shown, patch: object) =>
+    act(() => Object.assign(now, patch), atDesk({ type: 'item', item: now.item, ...patch }))
+  const setRule = (amended: string | null) =>
+    act(
+      () => model.agenda.forEach((one) => (one.amended = amended)),
+      atDesk({
+        type: 'rules',
+        rules: { ...rules, advance: amended ? { ...rules.advance, amended } : undefined },
+      }),
+    )
+
+  async function online(shown: Shown, member: number): Promise<void> {
+    const choice = random.below(3)
+    const { status, text } = await random
+      .pick(ways)
+      .as(member, 'answers', { answers: [{ item: shown.item, choice }] })
+    assert.equal(status, 200, text)
+    store({ member, choice, shown, isOnPaper: false })
+  }
+  async function onPaper(now: Shown, member: number): Promise<void> {
+    model.forms.push({ form: await printedVersion(vote, member), agenda: structuredClone(model.agenda) })
+    const { form, agenda } = random.pick(
+      model.forms.filter((one) => one.agenda.some(({ item }) => item === now.item)),
+    )
+    const [shown, choice] = [agenda.find(({ item }) => item === now.item), random.below(3)]
+    const { json } = await random
+      .pick(ways)
+      .at(vote.officers, 'paper', { member, receivedOn, form, answers: [{ item: now.item, choice }] })
+    const isRefused = answerOf(member, now.item)?.isOnPaper === false
+    assert.equal(json.code, isRefused ? 'votedOtherWay' : undefined)
+    if (!isRefused) store({ member, choice, shown, isOnPaper: true })
+  }
+  const events: Record<string, (now: Shown, member: number) => Promise<void>> = {
+    title: (now) => edit(now, { title: now.title.endsWith('.') ? now.title.slice(0, -1) : `${now.title}.` }),
+    text: (now) => edit(now, { text: `Spend ${random.pick([100, 500, 900])}.` }),
+    async rules() {
+      if (random.chance(0.5)) await setRule(null)
+      await setRule(random.pick([first, ...amendedRules]))
+    },
+    async paper(now) {
+      const paper = (await club.ok('GET', `/meetings/${id}`)).papers.find(({ item }) => item === now.item)
+      await act(
+        () => (now.hasPaper = !paper),
+        async (isKnown) => {
+          const { json } = paper
+            ? await club.call('DELETE', `/meetings/${id}/papers/${paper.id}?advanceKnown=${isKnown}`)
+            : await club.call(
+                'POST',
+                `/meetings/${id}/papers?name=offer.pdf&item=${now.item}&advanceKnown=${isKnown}`,
+                Buffer.from('%PDF-1.4'),
+              )
+          return json.message ?? 'done'
+        },
+      )
+    },
+    async retype(now) {
+      await act(
+        () => {
+          model.agenda = model.agenda.filter((one) => one !== now)
+          for (const { shown } of model.answers) if (shown.item === now.item) shown.item = 0
+        },
+        atDesk({ type: 'removeitem', item: now.item }),
+      )
+      const item = Math.max(...model.agenda.map((one) => one.item)) + 1
+      await act(
+        () => model.agenda.push({ ...now, item, hasPaper: false }),
+        atDesk({ type: 'item', kind: 'motion', title: now.title, text: now.text }),
+      )
+    },
+    async takeBack() {
+      const { member } = model.answers.find(({ isOnPaper }) => isOnPaper) ?? {}
+      if (!member) return
+      await vote.desk('paper', { member, receivedOn, answers: [], reason: 'The wrong member' })
+      model.answers = model.answers.filter((one) => one.member !== member || !one.isOnPaper)
+      model.owed.push({ type: 'paperTakenBack', member, words: 'The wrong member' })
+    },
+  }
+  const mailIsOut = () =>
+    until(
+      'the mail is out',
+      async () =>
+        (await club.db.sql`select from plenum.post where kind = 'incident' and due_at is not null`).count ===
+        0,
+      60_000,
+    )
+  async function outage(): Promise<void> {
+    await mailIsOut()
+    await Promise.all(nodes.map(({ plenum }) => plenum.kill()))
+    await club.db.sql`update plenum.long_clock set seen_at = seen_at - interval '1 hour'`
+    for (const node of nodes) await node.start(flags)
+    await until('the outage is known', async () =>
+      (await vote.desk()).incidents.some(({ type }) => type === 'outage'),
+    )
+    model.owed.push({ type: 'outage' })
+    desk = await far.join(id, chair)
+  }
+  async function loseAnswer(now: Shown, member: number): Promise<void> {
+    // A mail that is being sent during the backup would wait until its claim runs out.
+    await mailIsOut()
+    const [file, kept] = [await backUp(club), structuredClone(model)]
+    await online(now, member)
+    await restore(club, file, { flags, args: ['-real'], others: nodes.slice(1) })
+    club.cookie = await club.signIn()
+    vote = new LongVote(club, id, (await club.ok('POST', `/meetings/${id}/pass`)).path)
+    model = kept
+    model.owed.push({ type: 'restored', member, words: 'restored from a backup' })
+    desk = await far.join(id, chair)
+  }
+
+  const plan = [...Object.values(events), ...Object.values(events), outage, loseAnswer]
+  while (plan.length > 0)
+    for (const step of [online, online, onPaper, ...plan.splice(random.below(plan.length), 1)])
+      await step(random.pick(model.agenda), random.pick(members))
+
+  const give = async (command: object) => assert.equal(await atDesk(command)(true), 'done')
+  await give({ type: 'open' })
+  const put = model.agenda.slice(random.below(2))
+  for (const { item, title } of put)
+    for (const question of [...(random.chance(0.5) ? [`Postpone ${title}?`] : []), title]) {
+      await give({ type: 'newpoll', kind: 'motion', question, item, minutes: 5 })
+      await give({ type: 'endpoll' })
+    }
+  await give({ type: 'finish' })
+  const { polls, incidents } = (await signedMinutes(vote)).file.facts
+  const counts = (one: Answer) =>
+    put.includes(nowOf(one)) &&
+    fateOf(one) !== 'lapsed' &&
+    (fateOf(one) === 'same' || one.shown.amended === 'stand' || one.choice !== 0)
+  for (const { question, votes } of polls)
+    assert.deepEqual(
+      new Map(votes.map((one) => [one.id, one.answer])),
+      new Map(
+        model.answers
+          .filter((one) => counts(one) && one.shown.title === question)
+          .map((one) => [one.member, one.choice]),
+      ),
+      question,
+    )
+  for (const answer of model.answers) {
+    const { member, shown } = answer
+    seen.add(counts(answer) ? 'counted' : 'not counted')
+    if (counts(answer)) continue
+    const type =
+      fateOf(answer) !== 'lapsed' && put.includes(nowOf(answer)) ? 'advanceChanged' : 'advanceLapsed'
+    assert.ok(
+      incidents.some(
+        (one) => one.type === type && one.members.includes(member) && one.titles.includes(shown.title),
+      ),
+      JSON.stringify(answer),
+    )
+    model.owed.push({
+      type,
+      member,
+      words: `“${shown.title}”[^.]*(\\.”[^.]*)* ${type === 'advanceLapsed' ? 'lapsed' : 'answered an earlier'}`,
+    })
+  }
+  await mailIsOut()
+  for (const { type, member, words } of model.owed) {
+    assert.ok(
+      incidents.some((one) => one.type === type),
+      type,
+    )
+    if (!member) continue
+    const own = smtp.received
+      .slice(mailsBefore)
+      .filter(({ subject }) => subject.includes(names[members.indexOf(member) + 1]))
+    assert.match(
+      own
+        .map(({ text }) => text)
+        .join()
+        .replace(/\s+/g, ' '),
+      new RegExp(words),
+    )
+    assert.ok(
+      (await vote.as(member, 'json')).json.notices.some((one) => one.type === type),
+      type,
+    )
+  }
+}
+
+for (const count of [1, 2])
+  test(`each answer in advance counts for what was asked, or its member and the minutes are told: ${count} nodes`, async (t) => {
+    const flags = ['-rate', '0', ...(count > 1 ? ['-bus', 'postgres'] : [])]
+    const nodes: Association[] = []
+    t.after(() => nodes[1]?.plenum.kill())
+    const club = await openAssociation(t, flags, trustingMail)
+    nodes.push(club)
+    if (count > 1) {
+      nodes.push(
+        Object.assign(new Association(club.db, `http://127.0.0.1:${await freePort()}`, club.link), {
+          env: trustingMail,
+        }),
+      )
+      await nodes[1].start(flags)
+    }
+    const smtp = await openMailServer(t)
+    await club.ok('PUT', '/mail', smtp.settings)
+    const people = await club.addMembers(names.map((name) => ({ name, email: `${name}@example.org` })))
+    const seen = new Set<string>()
+    for (let round = 0; round < (isLong ? 20 : 1); round++)
+      await play(nodes, flags, smtp, people, new Random(seed * 100 + round * 2 + count), seen)
+    assert.equal(seen.size, 2, 'some answers are counted, and some are not')
+  })

@@ -1,0 +1,16 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { openAssociation } from '../../../support/association.ts'
+import { makeElection } from '../../../support/election.ts'
+import { verifyBoth } from '../../../support/verifiers.ts'
+
+test('the second proofs of a vote without tellers do not raise the format of its minutes', async (t) => {
+  const club = await openAssociation(t)
+  const members = await club.addMembers(['Ada', 'Bo', 'Cy', 'Di', 'Ed'].map((name) => ({ name })))
+  const people = await makeElection(club, { chair: members[0] })
+  for (const member of members) await people.cast(member, 0)
+  await people.vote.end()
+  const { json } = await people.vote.minutes()
+  assert.match(json.facts.long.archive.proofs.hash, /^[0-9a-f]{64}$/)
+  assert.deepEqual([json.format, (await verifyBoth(json)).status], ['plenum-minutes-3', 0])
+})

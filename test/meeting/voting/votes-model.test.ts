@@ -1,0 +1,605 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import type { Checker } from '../../../src/meeting/parts/ballot/check.ts'
+import { checkBallots } from '../../../src/meeting/parts/ballot/published.ts'
+import type { Ballot } from '../../../src/meeting/parts/ballot/texts.ts'
+import { ask, enroll } from '../../support/assembly.ts'
+import { fetch } from '../../support/fetch.ts'
+import { isLong } from '../../support/long-form.ts'
+import type { Member } from '../../support/meeting-client.ts'
+import { createMeetingFixture, type MeetingFixture } from '../../support/meeting-fixture.ts'
+import { moveTime } from '../../support/move-time.ts'
+import { NodesFixture, openNodes } from '../../support/nodes.ts'
+import { Random } from '../../support/random.ts'
+import { checkerOf, makePaper, secretPollOf, secretRules, stampOf } from '../../support/secret-vote.ts'
+import { openServerFixture } from '../../support/server-fixture.ts'
+import { currentRuntime, type Plenum } from '../../support/server.ts'
+import { until } from '../../support/until.ts'
+import { verifyBoth } from '../../support/verifiers.ts'
+
+// Members act only on what the server tells them, as pages do. The model knows nothing of the server's code: it follows
+// who is where, who holds whose proxy, and which votes were accepted.
+
+const seeds = Array.from({ length: isLong ? 40 : 2 }, (_, n) => n + 1)
+const stepsPerPhase = 16
+const everybody = [0, 1, 2, 3, 4, 5, 6, 7, 8]
+/** They are there when a question is put, and give no proxies. Member 0 is the chair. */
+const regulars = [0, 1, 2, 3, 4]
+/** They first come after the opening, if at all. */
+const latecomers = [5, 6, 7, 8]
+
+/** They have no device, and agree to be few on paper in the secret votes. */
+const onPaper = [9, 10]
+/** They are members without a vote: by their status, by their age, and by a future day of joining. They attend all the time. */
+const voteless = [12, 13, 14]
+/** They vote in advance. The last of them never comes. */
+const inAdvance = [4, 5, 6, 8, 11]
+const advanceAnswer = (one: number, item: number): number => (one + item) % 3
+/** The items that were answered in advance. */
+const items = { named: 1, secret: 2, hidden: 3, acclamation: 4 }
+/** Each member's weight, as a fraction. */
+const weights = [
+  [1n, 10n],
+  [1n, 5n],
+  [3n, 10n],
+  [25n, 2n],
+  [1n, 1_000_000n],
+  [7n, 1n],
+  [33n, 8n],
+  [0n, 1n],
+  [9n, 4n],
+  [101n, 20n],
+  [3n, 1n],
+  [2n, 1n],
+]
+const sharesOf = (members: number[]): bigint[] =>
+  members.reduce(([a, b], one) => [a * weights[one][1] + weights[one][0] * b, b * weights[one][1]], [0n, 1n])
+const compare = ([a, b]: bigint[], [c, d]: bigint[]): number => Math.sign(Number(a * d - c * b))
+function fractionOf(text: string): bigint[] {
+  const [whole, decimals = ''] = text.split('.')
+  return [BigInt(whole + decimals), 10n ** BigInt(decimals.length)]
+}
+/** More than two fifths of the electors' shares, and at least a third of the heads that vote. */
+const majority = {
+  ...{ base: 'present', need: [2, 5], atLeast: false, tie: 'fails', by: 'shares' },
+  and: { base: 'cast', need: [1, 3], atLeast: true },
+}
+
+type Mode = 'named' | 'hidden' | 'secret'
+type Use = { by: number; answer: number; paper?: Awaited<ReturnType<typeof makePaper>>; ballot?: Ballot }
+
+class Assembly {
+  readonly #house: NodesFixture
+  /** Whether attending replaces a vote in advance, or only voting again does. */
+  readonly #replacedBy: string
+  readonly #meeting: MeetingFixture
+  readonly #random: Random
+  /** How often each accident happened. */
+  readonly #seen: Map<string, number>
+  readonly #here = new Map<number, Member>()
+  readonly #lost = new Set<number>()
+  readonly #holders = new Map<number, number>()
+  /** Who has the role of chair, and who has given their proxy to whoever has it, the oldest first. */
+  #presiding = 0
+  readonly #forChair = new Set<number>()
+  /** The urn answers in batches, seconds apart, so nobody waits for a stamp. */
+  readonly #posted: Promise<string>[] = []
+  #poll = { id: 0, question: '', checker: null as Checker | null, isUrnOpen: false, isOver: true }
+  /** The members who could vote at some moment of the question, and the votes cast or papers drawn. */
+  #electors = new Set<number>()
+  #used = new Map<number, Use>()
+  /** The members who are not of the class that votes on the question. */
+  #outside: number[] = []
+
+  constructor(
+    house: NodesFixture,
+    replacedBy: string,
+    meeting: MeetingFixture,
+    random: Random,
+    seen: Map<string, number>,
+  ) {
+    this.#house = house
+    this.#replacedBy = replacedBy
+    this.#meeting = meeting
+    this.#random = random
+    this.#seen = seen
+  }
+
+  async play(): Promise<void> {
+    for (const one of regulars) await this.#come(one)
+    const given = weights.map(([a, b], one) => ({
+      user: this.#meeting.user(one),
+      weight: Number(a) / Number(b),
+    }))
+    const advance = {
+      days: null,
+      quorum: true,
+      replacedBy: this.#replacedBy,
+      byHolder: true,
+      amended: 'lapse',
+      otherNames: 'lapse',
+    }
+    const draft = { question: 'Which?', kind: 'choice', answers: ['A', 'B', 'C'], majority }
+    for (const command of [
+      { type: 'rules', rules: { ...secretRules, quorumBase: 'members', votingAge: 16, advance } },
+      { type: 'weights', weights: given },
+      ...Object.keys(items).map((title) => ({
+        type: 'item',
+        kind: 'motion',
+        title,
+        draft: { ...draft, question: `Which, ${title}?` },
+      })),
+    ])
+      await this.#chair(command)
+    for (const one of inAdvance) await this.#voteInAdvance(one)
+    await this.#chair({ type: 'open' })
+    for (const mode of ['named', 'secret', 'hidden'] as const) await this.#decide(mode)
+    await this.#acclaim()
+    await this.#decide('secret', ['Ann', 'Ben'])
+    await this.#chair({ type: 'annul', poll: this.#poll.id, reason: 'Ben had withdrawn' })
+    await this.#chair({ type: 'finish' })
+    const path = `/meeting/${this.#meeting.id}/${this.#meeting.key(0)}/minutes.json`
+    const { status, texts } = await verifyBoth(JSON.parse((await this.#node.get(path)).body))
+    assert.equal(status, 0, texts.join('\n'))
+    const [yes, no] = [0, 1].map((n) => [...this.#used.values()].filter(({ answer }) => answer === n).length)
+    for (const text of texts) assert.equal(/annulled by .*; elected: "Ann", "Ben"/.test(text), yes > no, text)
+    for (const member of this.#here.values()) await member.close()
+  }
+
+  get #node(): Plenum {
+    return this.#house.nodes.at(-1)
+  }
+
+  async #voteInAdvance(one: number): Promise<void> {
+    const answers = Object.values(items).map((item) => ({ item, choice: advanceAnswer(one, item) }))
+    const origin = `http://${this.#node.listen}`
+    const reply = await fetch(
+      `${origin}/meeting/${this.#meeting.id}/${this.#meeting.key(one)}/vote.answers`,
+      {
+        method: 'POST',
+        headers: { origin },
+        body: JSON.stringify({ answers }),
+      },
+    )
+    assert.equal(reply.status, 200, await reply.text())
+  }
+
+  /** Whoever has a vote can stop an acclamation. One that nobody stops elects without a count, and no vote in advance is in it. */
+  async #acclaim(): Promise<void> {
+    for (const one of [...regulars, ...voteless]) await this.#come(one)
+    for (const isObjected of [true, false]) {
+      const question = `Cem by acclamation, after ${this.#poll.id}?`
+      const terms = {
+        type: 'newpoll',
+        kind: 'motion',
+        manner: 'assent',
+        bloc: ['Cem'],
+        item: items.acclamation,
+        question,
+        minutes: 30,
+      }
+      assert.match(await ask(this.#page(0), terms), /^Votes in advance cannot count where nothing is counted/)
+      await this.#chair({ ...terms, advanceKnown: true })
+      const { id: poll } = await secretPollOf(this.#page(0), question)
+      this.#poll.id = poll
+      const late = latecomers[poll % latecomers.length]
+      await this.#come(late)
+      assert.notEqual(await ask(this.#page(1), { type: 'vote', question, vote: 1 }), 'done')
+      assert.notEqual(await ask(this.#page(voteless[0]), { type: 'object', poll }), 'done')
+      assert.equal(
+        await ask(this.#page(isObjected ? late : 0), { type: isObjected ? 'object' : 'adopt', poll }),
+        'done',
+      )
+      const { outcome } = (await this.#page(0).next('pollend', ({ data }) => data.id === poll)).data
+      assert.deepEqual(
+        [outcome?.assent, outcome?.carried, outcome?.advance],
+        isObjected ? [undefined, undefined, undefined] : [true, true, undefined],
+      )
+    }
+  }
+
+  /** Adds the votes in advance that have to count to those that were cast, and returns their members. */
+  #addAdvance(mode: Mode, atStart: number[]): number[] {
+    const standing = inAdvance.filter(
+      (one) =>
+        mode !== 'secret' &&
+        !this.#outside.includes(one) &&
+        !this.#used.has(one) &&
+        (this.#replacedBy === 'voting' || (!atStart.includes(one) && this.#voterOf(one) === undefined)),
+    )
+    for (const one of standing) {
+      this.#electors.add(one)
+      this.#used.set(one, { by: one, answer: advanceAnswer(one, items[mode]) })
+    }
+    return standing
+  }
+
+  async #decide(mode: Mode, bloc?: string[]): Promise<void> {
+    for (const one of [...regulars, ...voteless]) await this.#come(one)
+    await this.#passChair()
+    for (const _ of latecomers) await this.#changeProxy()
+    for (const one of onPaper)
+      await this.#chair({ type: 'checkin', user: this.#meeting.user(one), way: 'paper' })
+    const question = bloc ? 'Ann and Ben?' : `Which, ${mode}?`
+    this.#outside = mode === 'hidden' ? [1, 8] : []
+    const members = [...weights.keys()]
+      .filter((one) => !this.#outside.includes(one))
+      .map((one) => this.#meeting.user(one))
+    await this.#chair({
+      type: 'newpoll',
+      kind: 'choice',
+      answers: ['A', 'B', 'C'],
+      ...(bloc && { kind: 'motion', roles: ['yes', 'no', 'abstain'], bloc }),
+      ...(!bloc && { item: items[mode], advanceKnown: mode !== 'named' }),
+      mode,
+      question,
+      minutes: 30,
+      ...(mode === 'secret' ? { fewAgree: true } : { majority }),
+      ...(mode === 'hidden' && { class: { name: 'Rowers', members } }),
+    })
+    const told = await secretPollOf(this.#page(0), question)
+    const checker = mode === 'secret' ? await checkerOf(this.#meeting.id, told) : null
+    assert.deepEqual(
+      [told.census?.entitled, told.census?.members],
+      [members.length, mode === 'hidden' ? undefined : weights.length + voteless.length],
+    )
+    for (const one of [...voteless, ...this.#outside.slice(0, 1)])
+      assert.notEqual(await ask(this.#page(one), { type: 'vote', question, vote: 0 }), 'done')
+    this.#poll = { id: told.id, question, checker, isUrnOpen: false, isOver: false }
+    const atStart = inAdvance.filter((one) => this.#voterOf(one) !== undefined)
+    this.#electors = new Set()
+    this.#used = new Map()
+    await this.#countPapers()
+    await this.#settle()
+    await this.#playPhase()
+    if (checker) {
+      if (!this.#poll.isUrnOpen) await this.#chair({ type: 'openurn', poll: told.id })
+      await this.#settle()
+      await this.#playPhase()
+      assert.ok(
+        Array.from(this.#used.values()).every(({ by, ballot }) => ballot ?? onPaper.includes(by)),
+        'every paper could be cast',
+      )
+    } else if (!this.#poll.isOver) await this.#chair({ type: 'endpoll', poll: told.id, to: 'count' })
+    await this.#checkResult(this.#addAdvance(mode, atStart))
+  }
+
+  async #countPapers(): Promise<void> {
+    const { id: poll } = this.#poll
+    const votes = onPaper.map((one) => {
+      const answer = (poll + one) % 3
+      this.#electors.add(one)
+      this.#used.set(one, { by: one, answer })
+      return { member: this.#meeting.user(one), answer }
+    })
+    const tally = [0, 1, 2].map((n) => votes.filter(({ answer }) => answer === n).length)
+    const count = this.#poll.checker ? { totals: { papers: votes.length, tally } } : { votes }
+    await this.#chair({ type: 'papercount', poll, ...count })
+    await this.#chair({ type: 'confirmcount', poll, version: 1 })
+  }
+
+  #checkShares({ shares, thresholds, winner }, before: number[]): void {
+    const voters = [0, 1, 2].map((n) =>
+      [...this.#used].flatMap(([one, { answer }]) => (answer === n ? [one] : [])),
+    )
+    const assertShares = (told: string, members: number[]): void =>
+      assert.equal(
+        compare(fractionOf(told), sharesOf(members)),
+        0,
+        `${told} are the shares of ${members.join()}`,
+      )
+    for (const [n, members] of voters.entries()) {
+      assertShares(shares.tally[n], members)
+      assertShares(
+        shares.parts.paper[n],
+        members.filter((one) => onPaper.includes(one)),
+      )
+      assertShares(
+        shares.parts.advance[n],
+        members.filter((one) => before.includes(one)),
+      )
+    }
+    assertShares(shares.electors, [...this.#electors])
+    const [first, second] = voters.toSorted((one, other) => compare(sharesOf(other), sharesOf(one)))
+    const [all, per] = sharesOf([...this.#electors])
+    const met = [compare(sharesOf(first), [all * 2n, per * 5n]) > 0, first.length * 3 >= this.#used.size]
+    assert.deepEqual(
+      thresholds.map((one) => one.met),
+      met,
+    )
+    const isWon = !met.includes(false) && compare(sharesOf(first), sharesOf(second)) > 0
+    assert.equal(winner, isWon ? voters.indexOf(first) : null)
+  }
+
+  /** Accidents happen while people vote. Then those who are cut off, or have something to do, come back and do it. */
+  async #playPhase(): Promise<void> {
+    const random = this.#random
+    const restartAt = random.below(stepsPerPhase * 5)
+    for (let step = 0; step < stepsPerPhase && !this.#poll.isOver; step++) {
+      const one = 1 + random.below(everybody.length - 1)
+      if (step === restartAt) await this.#restart()
+      else if (random.chance(0.2)) await this.#changeProxy()
+      else if (!this.#here.has(one)) await this.#come(one)
+      else if (random.chance(0.6)) await this.#act(one, random.chance(0.3))
+      else await this.#go(one, random.chance(0.7) ? 'lost' : 'left')
+      await this.#settle()
+    }
+    const withPapers = Array.from(this.#used.values()).flatMap(({ by, paper, ballot }) =>
+      paper && !ballot ? [by] : [],
+    )
+    // Those who are here vote first, so the question has to wait for the others.
+    for (const one of new Set([...this.#here.keys(), ...regulars, ...this.#lost, ...withPapers])) {
+      if (this.#poll.isOver) break
+      await this.#come(one)
+      await this.#settle()
+      await this.#act(one, false)
+      await this.#settle()
+    }
+  }
+
+  /** Who can cast this member's vote now. */
+  #voterOf(member: number): number | undefined {
+    return [member, this.#holders.get(member)].find((one) => one !== undefined && this.#here.has(one))
+  }
+
+  /** Waits until everybody has been told everything, and checks what they were told. */
+  async #settle(): Promise<void> {
+    const poll = this.#poll
+    await this.#chair({ type: 'census' })
+    // Another node hears of it a little later.
+    const last = this.#page(0).lines().at(-1).id
+    for (const page of this.#here.values()) await until('the census', () => page.lines().at(-1)?.id >= last)
+    const [row] = await this.#house.fixture.db.sql<{ isOver: boolean; isUrnOpen: boolean }[]>`
+      select ended_at is not null "isOver", urn_opened_at is not null "isUrnOpen" from plenum.poll where id = ${poll.id}`
+    Object.assign(poll, row)
+    if (!poll.isUrnOpen && !poll.isOver)
+      for (const one of everybody)
+        if (this.#voterOf(one) !== undefined && !this.#outside.includes(one)) this.#electors.add(one)
+    const open = Array.from(this.#electors).filter((one) => !this.#used.has(one))
+    if (poll.isOver) {
+      const mayStillVote = (one: number): boolean =>
+        this.#voterOf(one) !== undefined ||
+        this.#lost.has(one) ||
+        this.#lost.has(this.#holders.get(one) ?? -1)
+      if (!poll.checker) assert.deepEqual(open.filter(mayStillVote), [], 'the question waits for these')
+      return
+    }
+    for (const [one, page] of this.#here) {
+      await page.caughtUp()
+      const due = open.filter((member) => this.#voterOf(member) === one)
+      assert.deepEqual(this.#listed(one, 'open'), due.toSorted(byNumber), `the open votes of ${one}`)
+      const used = everybody.filter((member) => this.#used.get(member)?.by === one)
+      assert.deepEqual(
+        this.#listed(one, poll.checker ? 'drawn' : 'cast'),
+        used,
+        `the votes that ${one} has used`,
+      )
+      if (used.some((member) => this.#voterOf(member) !== one))
+        this.#count(poll.checker ? 'paper outlives proxy' : 'vote outlives proxy')
+    }
+  }
+
+  #listed(one: number, state: string): number[] {
+    const told = this.#page(one).frames.findLast((frame) => frame.type === 'votes')?.data
+    const votes = told?.poll === this.#poll.id ? told.votes : []
+    return [...everybody, ...voteless].filter((member) =>
+      votes.some((vote) => vote.for === this.#meeting.user(member) && vote.state === state),
+    )
+  }
+
+  /** A member does all that their page offers. If `isCut`, the connection fails as the first command is sent. */
+  async #act(one: number, isCut: boolean): Promise<void> {
+    const { id: poll, question, checker, isUrnOpen, isOver } = this.#poll
+    if (isOver) return
+    if (isUrnOpen) return await this.#castPapers(one)
+    for (const member of this.#listed(one, 'open')) {
+      const use: Use = {
+        by: one,
+        answer: this.#random.below(3),
+        ...(checker && { paper: await makePaper(checker) }),
+      }
+      const asked = use.paper
+        ? { type: 'paper', blinded: use.paper.blinded }
+        : { type: 'vote', question, vote: use.answer }
+      const command = { ...asked, poll, for: this.#meeting.user(member) }
+      this.#used.set(member, use)
+      if (!isCut) {
+        assert.equal(await ask(this.#page(one), command), 'done')
+        continue
+      }
+      this.#count('answer lost')
+      const named = { ...command, id: `cut-${poll}-${member}` }
+      await new Promise((sent) => this.#page(one).ws.send(JSON.stringify(named), sent))
+      await this.#go(one, 'lost')
+      await this.#settle()
+      await this.#come(one)
+      // A page resends a command that had no answer. A paper has to reach it without that.
+      if (checker) return
+      const page = this.#page(one)
+      page.send(named)
+      await page.next('ack', ({ data }) => data.id === named.id)
+      return
+    }
+  }
+
+  async #castPapers(one: number): Promise<void> {
+    const { id } = this.#poll
+    for (const member of this.#listed(one, 'drawn')) {
+      const use = this.#used.get(member)
+      assert.ok(use?.paper)
+      const told = this.#page(one).frames.filter((frame) => frame.type === 'paper')
+      const paper = told.find(({ data }) => data.poll === id && data.for === this.#meeting.user(member))
+      assert.ok(paper, `${one} was sent the paper of ${member}`)
+      if (use.ballot) continue
+      use.ballot = await (await use.paper.unblind(paper.data.signed))(use.answer)
+      this.#posted.push(stampOf(this.#node, id, use.ballot))
+    }
+  }
+
+  async #checkResult(before: number[]): Promise<void> {
+    const { sql } = this.#house.fixture.db
+    await Promise.all(this.#posted)
+    const { id, checker } = this.#poll
+    const uses = Array.from(this.#used).sort(([one], [other]) => one - other)
+    const { data } = await this.#page(0).next('pollend', ({ data }) => data.id === id)
+    assert.deepEqual(
+      data.tally,
+      [0, 1, 2].map((n) => uses.filter(([, { answer }]) => answer === n).length),
+    )
+    assert.equal(data.outcome.advance?.cast ?? 0, before.length)
+    this.#poll.isOver = true
+    const user = (one: number): number => this.#meeting.user(one)
+    if (!checker) {
+      this.#checkShares(data.outcome, before)
+      const stored = await sql`
+        select member_id::int member, coalesce(by_id, member_id)::int by, answer from plenum.vote
+        where poll_id = ${id} order by member_id`
+      const expected = uses.map(([member, { by, answer }]) => ({
+        member: user(member),
+        by: user(by),
+        answer,
+      }))
+      return assert.deepEqual([...stored], expected)
+    }
+    const { body } = await this.#node.get(
+      `/meeting/${this.#meeting.id}/${this.#meeting.key(0)}/ballots/${id}.json`,
+    )
+    const { list } = (await checkBallots(body)) ?? {}
+    assert.deepEqual(data.outcome?.hall?.tally, [null, null, null])
+    const online = uses.filter(([member]) => !onPaper.includes(member))
+    assert.deepEqual(
+      list?.papers.map(({ id }) => id),
+      online.map(([member]) => user(member)),
+    )
+    assert.deepEqual(
+      new Map(list.ballots.map(({ pk, choice }) => [pk, choice])),
+      new Map(online.map(([, { ballot, answer }]) => [ballot?.pk, answer])),
+    )
+  }
+
+  /** The proxies for whoever chairs go to the next chair, as far as the rules let one member hold them. */
+  async #passChair(): Promise<void> {
+    const former = this.#presiding
+    this.#presiding = (former % 3) + 1
+    for (const one of [this.#presiding, former])
+      await this.#chair({
+        type: 'appoint',
+        role: 'chair',
+        user: this.#meeting.user(one),
+        appointed: one !== former,
+      })
+    for (const principal of this.#forChair) {
+      const held = [...this.#holders.values()].filter((holder) => holder === this.#presiding)
+      if (held.length < secretRules.mandates.perHolder) {
+        this.#holders.set(principal, this.#presiding)
+        this.#count('proxy follows chair')
+      } else {
+        this.#holders.delete(principal)
+        this.#forChair.delete(principal)
+      }
+    }
+  }
+
+  async #changeProxy(): Promise<void> {
+    const principal = this.#random.pick(latecomers)
+    const holder = this.#holders.has(principal) && this.#random.chance(0.6) ? null : 1 + this.#random.below(3)
+    const letter = { principal: this.#meeting.user(principal), holder: holder && this.#meeting.user(holder) }
+    const answer = await ask(this.#page(0), {
+      type: 'mandate',
+      ...letter,
+      ...(holder === this.#presiding && { holder: 'chair' }),
+    })
+    if (answer !== 'done') return assert.match(answer, / holds as many votes as the rules allow$/)
+    this.#count(holder === null ? 'proxy taken back' : 'proxy given')
+    if (holder === this.#presiding) this.#forChair.add(principal)
+    else this.#forChair.delete(principal)
+    if (holder === null) this.#holders.delete(principal)
+    else this.#holders.set(principal, holder)
+  }
+
+  async #come(one: number): Promise<void> {
+    if (this.#here.has(one)) return
+    this.#here.set(one, await this.#meeting.join(one, { protocols: ['plenum.v1'] }))
+    this.#lost.delete(one)
+  }
+
+  async #go(one: number, how: 'lost' | 'left'): Promise<void> {
+    const page = this.#page(one)
+    await (how === 'lost' ? page.reset() : page.close(1000))
+    this.#here.delete(one)
+    if (how === 'lost') this.#lost.add(one)
+    this.#count(how)
+    await this.#page(0).next('removeuser', ({ data }) => data.id === this.#meeting.user(one))
+  }
+
+  async #restart(): Promise<void> {
+    this.#count('restart')
+    await Promise.all(this.#posted)
+    const nodes = [...this.#house.nodes]
+    await Promise.all(nodes.map((node) => node.kill()))
+    for (const one of this.#here.keys()) this.#lost.add(one)
+    this.#here.clear()
+    for (const node of nodes) await this.#house.restart(node)
+    await until('all are given up', async () => {
+      const stayed = await this.#house.fixture.db.sql`
+        select from plenum.attendance where meeting_id = ${this.#meeting.id} and left_at is null`
+      return stayed.length === 0
+    })
+    await this.#come(0)
+  }
+
+  async #chair(command: object): Promise<void> {
+    assert.equal(await ask(this.#page(0), command), 'done')
+  }
+
+  #page(one: number): Member {
+    return this.#here.get(one) ?? assert.fail(`${one} is not here`)
+  }
+
+  #count(accident: string): void {
+    this.#seen.set(accident, (this.#seen.get(accident) ?? 0) + 1)
+  }
+}
+
+const byNumber = (one: number, other: number): number => one - other
+
+test('whatever accidents happen, each member is offered their votes, and each vote that is cast counts once', async (t) => {
+  // Without a grace period, every lost connection is one that lasts too long.
+  const alone = new NodesFixture(await openServerFixture(t, { grace: 0 }))
+  alone.nodes.push(await alone.fixture.start())
+  const pair = await openNodes(t, [currentRuntime(), currentRuntime()], { grace: 0 })
+  const seen = new Map<string, number>()
+  for (const seed of seeds) {
+    const house = seed % 2 === 0 ? pair : alone
+    const { fixture } = house
+    const meeting = await createMeetingFixture(fixture.db.sql, house, weights.length + voteless.length)
+    await moveTime(fixture.db.sql, meeting.id)`
+      update membership_meeting set dateandtime = now() + interval '10 minutes' where id = ${meeting.id}`
+    await enroll(fixture.db.sql, meeting, [...weights.keys(), ...voteless])
+    const [passive, child, newcomer] = voteless.map((one) => meeting.user(one))
+    await fixture.db.sql`update membership_member set paiduntil = null where user_id = ${passive}`
+    await fixture.db.sql`
+      insert into plenum.member (member_id, entitled, is_voteless, born_on, joined_on)
+      values (${passive}, false, true, null, null), (${child}, true, false, current_date, null),
+        (${newcomer}, true, false, null, current_date + 3)`
+    await new Assembly(house, seed % 4 < 2 ? 'attending' : 'voting', meeting, new Random(seed), seen)
+      .play()
+      .catch((cause: unknown) => {
+        throw new Error(`the assembly of seed ${seed} went wrong`, { cause })
+      })
+  }
+  t.diagnostic(JSON.stringify(Object.fromEntries(seen)))
+  assert.deepEqual(Array.from(seen.keys()).sort(), [
+    ...[
+      'answer lost',
+      'left',
+      'lost',
+      'paper outlives proxy',
+      'proxy follows chair',
+      'proxy given',
+      'proxy taken back',
+      'restart',
+    ],
+    'vote outlives proxy',
+  ])
+})

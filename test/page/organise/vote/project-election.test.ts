@@ -1,0 +1,141 @@
+// Each kind of act is done once on its page, and otherwise by requests.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import type { Page } from 'playwright-core'
+import { openAssociation } from '../../../support/association.ts'
+import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
+import { Electorate } from '../../../support/election.ts'
+import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
+import {
+  assertMinutes,
+  field,
+  link,
+  pick,
+  refresh,
+  see,
+  unfold,
+  voteOn,
+  write,
+} from '../../../support/organise-vote.ts'
+import { scrollAndPress } from '../../../support/preparing.ts'
+import { openGithub } from '../../../support/providers.ts'
+import { enterVote, signIn } from '../../../support/sign-in.ts'
+import { reach } from '../../../support/vote-page.ts'
+
+const accounts = ['ada', 'bo', ...Array.from({ length: 298 }, (_, n) => `dev-${n}`)]
+const candidates = ['Pia Lund', 'Quin Roy', 'Rae Silva', 'Sam Toth']
+
+async function signInAs(page: Page, login: string, label = 'Sign in with GitHub'): Promise<void> {
+  await press(link(page, label))
+  await field(page, 'User name').fill(login)
+  await button(page, 'Go on').click()
+  await page.waitForURL(/^http:..127/)
+}
+
+test(
+  'a project of 300 accounts elects its committee in secret, without a mail server',
+  { skip: noChromium },
+  async (t) => {
+    const github = await openGithub(t)
+    const club = await openAssociation(t, github.flags)
+    await club.ok('PUT', '/association', {
+      name: 'The Kite project',
+      language: 'en',
+      zone: 'UTC',
+      organiser: 'ada',
+    })
+    const browser = await launchChromium()
+    t.after(() => browser.close())
+    const visit = { otherHost: new URL(github.url).host, mayComplain: /status of 40[13]/, timezoneId: 'UTC' }
+
+    const desk = await club.visit(t, browser, 'members', { ...visit, viewport: laptop })
+    await write(field(desk, 'Or paste rows from a spreadsheet'), ['GitHub', ...accounts].join('\n'))
+    await press(button(desk, 'Read these rows'))
+    await button(desk, 'Import 300 members').waitFor()
+    await see(desk, 'project-1-import')
+    await press(button(desk, 'Import 300 members'))
+    await desk.getByText('Imported: 300 new').waitFor()
+
+    // The organiser enters her own account, and comes back with it.
+    await desk.goto(`${club.origin}/organise#settings`)
+    await scrollAndPress(button(desk, 'Account'))
+    const dialog = desk.getByRole('dialog')
+    await write(field(dialog, 'Account at GitHub'), '@ada')
+    await press(button(dialog, 'Save'))
+    await desk.getByText('· ada ·').waitFor()
+    await see(desk, 'project-2-organisers')
+    await press(button(desk, 'Sign out'))
+    await link(desk, 'Sign in with GitHub').waitFor()
+    await see(desk, 'project-3-signed-out')
+    await signInAs(desk, 'ada')
+
+    await press(link(desk, 'New…'))
+    await press(link(desk, 'An election'))
+    await write(field(desk, 'What is the election for?'), 'Steering committee')
+    await unfold(desk, 'question', 'terms')
+    await write(field(desk, 'Names, one per line'), candidates.join('\n'))
+    await pick(desk.locator('[id$=-seats]'), '2 seats')
+    await pick(desk.locator('[id$=-method]'), 'Ranked: Scottish STV')
+    await pick(desk.getByLabel('Open or secret'), 'Secret')
+    await pick(desk.getByLabel('Who holds the key'), 'The server alone holds the key')
+    await press(button(desk, 'Preview the invitation'))
+    const vote = await voteOn(club, desk)
+    await button(desk, 'Start without e-mail').waitFor()
+    await see(desk, 'project-4-draft')
+    await press(button(desk, 'Start without e-mail'))
+    await vote.reaches('open')
+    await refresh(desk)
+    await desk
+      .getByText(/0 of 300/)
+      .first()
+      .waitFor()
+    await see(desk, 'project-5-open')
+
+    // A contributor first tries the account of his employer.
+    const voter = await openPage(t, browser, club.plenum, '/', { ...visit, viewport: smallPhone })
+    await see(voter, 'project-6-front')
+    await signInAs(voter, 'bo-at-work')
+    await assertInSight(voter.getByText('No member was found for the account bo-at-work'))
+    await see(voter, 'project-7-refused')
+    await signInAs(voter, 'Bo', 'Use another account')
+    await see(voter, 'project-8-home')
+    const home = voter.url()
+    assert.deepEqual(await voter.context().cookies(), [])
+    await press(voter.locator('button.main'))
+    for (const name of ['Sam Toth', 'Rae Silva']) await reach(voter.getByRole('checkbox', { name }))
+    await press(button(voter, /^Review/))
+    await press(button(voter, 'Send my vote'))
+    await voter.getByText('Your vote is stored').waitFor()
+    await voter.goto(home)
+    await scrollAndPress(button(voter, 'Sign out'))
+    await assertInSight(voter.getByText('You have signed out'))
+
+    // The quota is 5, which Pia has. Rae passes Quin's 4 only with both of Sam's ballots, of which one is Bo's.
+    const people = new Electorate(vote)
+    const [{ answers }] = (await vote.desk()).questions
+    for (const [n, order] of 'P P P P P Q Q Q Q R R R SR'.split(' ').entries()) {
+      const path = await enterVote(club, await signIn(club, `dev-${n}`), vote.id)
+      vote.keys.set(n, path.split('/').at(-1))
+      await people.cast(
+        n,
+        answers.map(([initial]) => order.indexOf(initial) + 1),
+      )
+    }
+    await vote.end()
+    await refresh(desk)
+    await assertMinutes(desk, 'Open the minutes', `by signing in at ${github.url}: 14.`)
+    const minutes = (await vote.minutes('minutes.txt')).text.replace(/\s+/g, ' ')
+    assert.doesNotMatch(minutes, /no invitation|not reached|never got/i)
+
+    await scrollAndPress(link(desk, 'Public result'))
+    await press(button(desk, 'Publish'))
+    await desk.getByText(`/result/${vote.id}`).waitFor()
+    await voter.goto(`${club.origin}/result/${vote.id}`)
+    await see(voter, 'project-9-result')
+    await assertInSight(
+      voter.getByText('14 of 300 voted'),
+      voter.getByText('Pia Lund ✓'),
+      voter.getByText('Rae Silva ✓'),
+    )
+  },
+)

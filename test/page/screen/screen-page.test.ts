@@ -1,0 +1,84 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import type { Locator } from 'playwright-core'
+import { ask } from '../../support/assembly.ts'
+import { assertAccessible, noChromium, openPage, picture, servePages } from '../../support/browser.ts'
+import { suiteInEachFont } from '../../support/fonts.ts'
+import { assertInSight, laptop } from '../../support/in-sight.ts'
+import { stageAssembly, v1 } from '../../support/member-page.ts'
+import { currentRuntime } from '../../support/server.ts'
+
+const skip = noChromium || (currentRuntime() !== 'node' && 'the page is the same on both runtimes')
+
+suiteInEachFont('an assembly on the big screen', { skip }, async (font) => {
+  const served = await servePages(() => ['-rate', '0'], font)
+
+  test('it shows the agenda, the text under debate, the turnout, bars and the decisions', async (t) => {
+    const { meeting, chair, chairs } = await stageAssembly(t, served, 4)
+    const text = 'The annual fee rises from 96 to 120 euros from 1 January. Juniors go on paying half.'
+    const names = ['Åsa Lindström', 'Grete Müller-Weiß', 'Ivan Petrov', 'Łukasz Żółkiewski', 'Sean Smith']
+    await chairs({ type: 'item', kind: 'motion', title: 'Annual fee', text, mover: 'the board' })
+    for (const title of [
+      'The board',
+      'Accounts',
+      'Discharge',
+      'Boathouse',
+      'Budget',
+      'Regatta',
+      'Youth',
+      'Other business',
+    ])
+      await chairs({ type: 'item', title })
+    const voters = [chair, await meeting.join(1, v1), await meeting.join(2, v1)]
+    const page = await openPage(
+      t,
+      served.browser,
+      served.plenum,
+      `/meeting/${meeting.id}/${meeting.key(3)}/hall`,
+      { viewport: laptop },
+    )
+    const shown = (words: string | RegExp): Locator =>
+      page.locator('main, footer').getByText(words).filter({ visible: true }).last()
+    async function shows(name: string, ...words: (string | RegExp)[]): Promise<void> {
+      await assertInSight(...words.map(shown))
+      await picture(page, `screen-${name}`)
+    }
+    const vote = async (question: string, ...votes: unknown[]): Promise<void> => {
+      for (const one of votes) {
+        voters.push(voters.shift()!)
+        assert.equal(await ask(voters.at(-1)!, { type: 'vote', question, vote: one }), 'done')
+      }
+    }
+    await shows('before', '1 Annual fee', '9 Other business', /personal link/, /^3 here/)
+
+    await chairs({ type: 'open' }, { type: 'goto', item: 1 }, { type: 'call', user: meeting.user(1) })
+    await shows('debate', text, 'Moved by the board', meeting.name(1))
+
+    const question = 'Shall the annual fee be raised?'
+    await chairs({ type: 'endspeech' }, { type: 'newpoll', kind: 'motion', question, item: 1, minutes: 5 })
+    await vote(question, 0, 1)
+    await shows('vote', question, text, '2 of 3 have voted')
+    await vote(question, 0)
+    await shows('result', /^Carried$/, /^Abstain$/, /It needed 2/)
+    await assertAccessible(page, 'a result')
+
+    await chairs({ type: 'goto', item: 2 })
+    await page.getByRole('heading', { name: 'The board' }).waitFor()
+    assert.equal(await shown('Carried').count(), 0)
+    const electing = {
+      type: 'newpoll',
+      kind: 'election',
+      question: 'The board',
+      answers: names,
+      item: 2,
+      minutes: 5,
+    }
+    await chairs({ ...electing, election: { method: 'approval', seats: 2 } })
+    await shows('election', ...names, '0 of 3 have voted')
+    await vote('The board', [1, 1, 0, 0, 0], [1, 0, 1, 0, 0], [1, 1, 0, 0, 0])
+    await shows('elected', /^Elected: Åsa Lindström and Grete/, 'Sean Smith')
+
+    await chairs({ type: 'finish' })
+    await shows('end', 'Decisions', 'Carried', /Åsa Lindström and Grete/)
+  })
+})

@@ -51,7 +51,7 @@ export const associationDoor = {
     const webhooks =
       config.webhook && (await startWebhooks(node, config.webhook, await baseUrl(node.sql, config)))
     const sender = new Sender(node, config)
-    const provider = config.provider && watchProvider(node, config.provider)
+    const provider = config.provider && watchProvider(node, config, config.provider)
     const unwatch = watchNeeds(node)
     return {
       stats: () => null,

@@ -21,7 +21,7 @@ import { mailLimits, mailRefusals, organisersMail } from './mail/schema.ts'
 import { votesAsUses } from '../secretariat/link-use.ts'
 import { accountColumn, groupTables, importTables } from './members/schema.ts'
 import { printable } from '../edge/text/printable.ts'
-import { signInTables } from './sign-in/schema.ts'
+import { providerHealthColumns, signInTables } from './sign-in/schema.ts'
 
 // The site's tables are not referenced: this runs on a site's database too, where these tables stay empty.
 const tables = `
@@ -339,6 +339,7 @@ export const associationSchema: DoorSchema = {
     109: `
   alter table plenum.association add privacy text not null default '', add imprint text not null default ''`,
     111: signInTables,
+    114: providerHealthColumns,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

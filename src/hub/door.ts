@@ -308,7 +308,7 @@ export type Door<Config = unknown, Stats = unknown, Hub extends DoorHub<Stats> =
     /** Log entries that warn of exposures which the operator may not intend. `plenum check` prints their reasons. */
     exposures?(config: Config): readonly Readonly<{ event: string; reason: string }>[]
     /** Tries the other servers that it can start without. `plenum check` prints the lines. */
-    checkOutside?(config: Config): Promise<string[]>
+    checkOutside?(config: Config, sql: Sql | null): Promise<string[]>
     /** Whether it is served where nobody can be expected to keep status and metrics from the public in a proxy. */
     hidesStatus?: true
     /** Routes for the operator, served next to status and health. */

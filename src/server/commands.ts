@@ -109,9 +109,12 @@ export async function runCheck(
 ): Promise<Outcome> {
   const seen = await probe('the places to listen at', checkPlaces(config))
   if (seen.failures.length > 0) return { text: seen.failures.join('\n'), ok: false }
-  const { advice, exposures, copyWarning } = config.database
-    ? await withDatabase(config, (sql) => checkDatabase(sql, config, log))
-    : { advice: [], exposures: [], copyWarning: null }
+  const { advice, exposures, copyWarning, outside } = config.database
+    ? await withDatabase(config, async (sql) => ({
+        ...(await checkDatabase(sql, config, log)),
+        outside: await checkOutside(config, sql),
+      }))
+    : { advice: [], exposures: [], copyWarning: null, outside: await checkOutside(config, null) }
   // Each call to the authority has a limit of its own.
   const domain = await checkDomain(config, version)
   if (domain && !domain.ok) return domain
@@ -120,14 +123,11 @@ export async function runCheck(
     return { text: `-tlscert: the certificate has expired, ${certificate.validTo.toISOString()}`, ok: false }
   const advised = advice.map((statement) => `\nnot needed, but faster: ${statement}`).join('')
   const shown = brand ? [describeBrand(brand)] : []
-  const outside = servedDoors(config).map(
-    async ({ door, config: own }) => (await door.checkOutside?.(own)) ?? [],
-  )
   const notes = [
     ...shown,
     ...(domain ? [domain.text] : []),
     ...seen.notes,
-    ...(await Promise.all(outside)).flat(),
+    ...outside,
     ...noteOrigins(config, certificate),
   ]
     .map((note) => `\n${note}`)
@@ -151,6 +151,13 @@ export async function runCheck(
     text: `${describeVerdict(config, copyWarning)}${until}${advised}${warned}${notes}`,
     ok: true,
   }
+}
+
+async function checkOutside(config: Config, sql: Sql | null): Promise<string[]> {
+  const lines = servedDoors(config).map(
+    async ({ door, config: own }) => (await door.checkOutside?.(own, sql)) ?? [],
+  )
+  return (await Promise.all(lines)).flat()
 }
 
 /** A copy is not called fine, but passes: a script that restores, checks and starts has to reach the start. */

@@ -9,6 +9,7 @@ import { test } from 'node:test'
 import { openAssociation } from '../support/association.ts'
 import { type Broker, hasProgram, startBroker } from '../support/broker.ts'
 import { client, clientFlags, newSigningKey } from '../support/providers.ts'
+import { runPlenum } from '../support/server.ts'
 import { assertRefused, headingOf, Surfer } from '../support/sign-in.ts'
 
 /** The folder into which .ci/run unpacks Debian's packages. */
@@ -56,13 +57,8 @@ test(
     const glewlwyd = await startGlewlwyd()
     t.after(() => glewlwyd.stop())
     const api = `http://localhost:${glewlwyd.port}/api`
-    const club = await openAssociation(t, [
-      '-signin',
-      `${api}/oidc`,
-      '-signin-claim',
-      'username',
-      ...(await clientFlags(t)),
-    ])
+    const flags = ['-signin', `${api}/oidc`, '-signin-claim', 'username', ...(await clientFlags(t))]
+    const club = await openAssociation(t, flags)
     await club.addMembers([
       { name: 'Ada', account: 'ada' },
       { name: 'Bo', email: 'bo@example.org' },
@@ -124,5 +120,10 @@ test(
     }
     assert.equal(headingOf(await signInAs('ada')), 'Ada', JSON.stringify(club.plenum.logs.at(-1)))
     assertRefused(await signInAs('bo'), /No member was found for the account bo@example.org/)
+
+    const check = (...others: string[]) =>
+      runPlenum(['check', '-dburl', club.db.url, '-origin', club.origin, ...flags, ...others])
+    assert.match((await check()).stdout, /sign-in\/return\npages may connect/)
+    assert.match((await check('-signin-client', 'other')).stdout, /cannot be used: .* at its token endpoint/)
   },
 )

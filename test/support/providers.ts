@@ -20,12 +20,23 @@ export async function clientFlags(t: Ending): Promise<string[]> {
   return ['-signin-client', client.id, '-signin-secret', join(folder, 'secret')]
 }
 
-/** While it `isDown` it drops every connection. */
+export type Reply = readonly [status: number, error?: string]
+
+const sendError = (response: Parameters<RequestListener>[1], [status, error]: Reply) =>
+  response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify({ error }))
+
+/** While it `isDown` it drops every connection. `broken` replaces the answers of paths, and `asked` lists all paths. */
 async function serve(t: Ending, handle: (...given: Parameters<RequestListener>) => Promise<unknown>) {
-  const place = { url: '', isDown: false }
-  const server = createServer(
-    (request, response) => void (place.isDown ? request.socket.destroy() : handle(request, response)),
-  )
+  const broken: Record<string, Reply> = {}
+  const place = { url: '', isDown: false, broken, asked: [] as string[] }
+  const server = createServer((request, response) => {
+    const path = request.url ?? ''
+    const reply = place.broken[path]
+    place.asked.push(path)
+    if (place.isDown) request.socket.destroy()
+    else if (reply) sendError(response, reply)
+    else void handle(request, response)
+  })
   server.keepAliveTimeout = 0
   await once(server.listen(0, '127.0.0.1'), 'listening')
   t.after(async () => {
@@ -130,6 +141,8 @@ export async function openGithub(t: Ending) {
   const users = new Map<string, GithubUser>()
   const codes = new Map<string, Sent>()
   const tokens = new Map<string | undefined, Sent>()
+  /** `answer` may replace that of the token endpoint. */
+  const quirk: { answer?: (code: string | undefined, isReal: boolean) => Reply | false } = {}
 
   function redeem(sent: Sent): Record<string, string> {
     const grant = codes.get(sent.code)
@@ -157,6 +170,11 @@ export async function openGithub(t: Ending) {
       const query = new URLSearchParams({ code, state: sent.state, iss: `${place.url}/login/oauth` })
       return response.writeHead(302, { location: `${sent.redirect_uri}?${query.toString()}` }).end()
     }
+    const reply = pathname === '/login/oauth/access_token' && quirk.answer?.(sent.code, codes.has(sent.code))
+    if (reply) {
+      codes.delete(sent.code)
+      return sendError(response, reply)
+    }
     if (pathname === '/login/oauth/access_token')
       return request.headers.accept === 'application/json'
         ? json(200, redeem(sent))
@@ -170,6 +188,7 @@ export async function openGithub(t: Ending) {
   })
   return Object.assign(place, {
     users,
+    quirk,
     flags: ['-signin', 'github', '-signin-github', place.url, ...(await clientFlags(t))],
   })
 }

@@ -20,6 +20,7 @@ export function cookieAt({ url, ownUrl }: AssociationConfig, path = '/sign-in'):
   return { path: pathname, secure: protocol === 'https:', httpOnly: true, sameSite: 'Lax' }
 }
 
+const isSecret = (text: string): boolean => /^[\w-]{43}$/.test(text)
 const newSecret = (): string => randomBytes(32).toString('base64url')
 
 /** The cookie is named after the state, so that a second tab does not end the attempt of the first. */
@@ -36,11 +37,10 @@ export function beginAttempt(c: Context, config: AssociationConfig, purpose: Pur
 /** The attempt that this browser has begun with the request's state, or null. It can be taken once. */
 export function takeAttempt(c: Context, config: AssociationConfig): (Attempt & Purpose) | null {
   const state = c.req.query('state') ?? ''
-  const value = /^[\w-]{43}$/.test(state)
-    ? deleteCookie(c, attemptPrefix + state, cookieAt(config))
-    : undefined
+  const value = isSecret(state) ? deleteCookie(c, attemptPrefix + state, cookieAt(config)) : undefined
   const [nonce, verifier, isOrganiser, asksAddress, home = ''] = value?.split('.') ?? []
-  if (!nonce || !verifier) return null
+  // The verifier goes to the provider, and a visitor can write their own cookie.
+  if (!nonce || !verifier || !isSecret(verifier)) return null
   return {
     state,
     nonce,

@@ -1,9 +1,10 @@
 // Talks to the provider. It is loaded on demand, with its library.
 import * as openid from 'openid-client'
 import * as v from 'valibot'
-import { call, CallFailed } from '../../edge/http/outgoing.ts'
+import { type Call, call, CallFailed } from '../../edge/http/outgoing.ts'
 import { parseJson } from '../../edge/text/json.ts'
 import { type ProviderConfig, publicGithub } from '../provider-flags.ts'
+import { type Endpoint, ErrorFields, findFault, type ProviderAnswer, type ProviderFault } from './faults.ts'
 import { githubVisitor, oidcVisitor, type Visitor } from './visitor.ts'
 
 /** The secrets of one sign-in. `asksAddress`: some member can only be found by their address. */
@@ -11,19 +12,54 @@ export type Attempt = Readonly<{ state: string; nonce: string; verifier: string;
 
 const callLimits = { withinMs: 10_000, maxBytes: 1024 * 1024 }
 
-/** Throws `CallFailed` if the provider is down. Only discovery follows redirects: it carries no secret. */
-const fetchWithLimits: openid.CustomFetch = async (url, { method, headers, body }) => {
-  const maxRedirects = url.endsWith('/.well-known/openid-configuration') ? 3 : 0
-  const answer = await call(url, {
-    ...callLimits,
-    method,
-    headers,
-    maxRedirects,
-    ...(body instanceof URLSearchParams && { body }),
-  })
-  if (answer.status >= 500) throw new CallFailed(`status ${answer.status}`)
-  return new Response(answer.text || null, { status: answer.status, headers: answer.headers })
+class ProviderFailed extends Error {
+  readonly failure: Failure
+
+  constructor(fault: ProviderFault, askAgain?: Failure['askAgain']) {
+    super(fault.cause)
+    this.failure = { kind: 'down', cause: fault.cause, fault, askAgain }
+  }
 }
+
+/** Throws if the answer is a fault. Only discovery follows redirects: it carries no secret. */
+export async function askEndpoint(
+  endpoint: Endpoint,
+  url: string,
+  request: Pick<Call, 'method' | 'headers' | 'body'> = {},
+): Promise<ProviderAnswer> {
+  const ask = (): Promise<ProviderAnswer> =>
+    call(url, { ...callLimits, ...request, maxRedirects: endpoint === 'discovery' ? 3 : 0 })
+  const askAgain = endpoint === 'user' ? repeatWhileFailing(ask) : undefined
+  const answer = await ask().catch((error: unknown) => {
+    throw new ProviderFailed({ endpoint, type: 'failing', cause: describeFailure(error).cause }, askAgain)
+  })
+  const fault = findFault(endpoint, answer)
+  if (fault) throw new ProviderFailed(fault, askAgain)
+  return answer
+}
+
+/** Once its token is refused, a request can show nothing more. */
+function repeatWhileFailing(ask: () => Promise<ProviderAnswer>): () => Promise<boolean> {
+  let status: number | undefined
+  return async () => {
+    if (status !== 401) status = (await ask().catch(() => null))?.status
+    return status === 200
+  }
+}
+
+function endpointOf(url: string, method: string, metadata?: openid.ServerMetadata): Endpoint {
+  if (!metadata) return 'discovery'
+  if (method === 'POST') return 'token'
+  return metadata.jwks_uri && url === new URL(metadata.jwks_uri).href ? 'keys' : 'user'
+}
+
+const fetchWithLimits =
+  (metadata?: openid.ServerMetadata): openid.CustomFetch =>
+  async (url, { method, headers, body }) => {
+    const request = { method, headers, ...(body instanceof URLSearchParams && { body }) }
+    const answer = await askEndpoint(endpointOf(url, method, metadata), url, request)
+    return new Response(answer.text || null, { status: answer.status, headers: answer.headers })
+  }
 
 const isPlainHttp = ({ url }: ProviderConfig): boolean => new URL(url).protocol === 'http:'
 
@@ -39,20 +75,20 @@ async function discover(config: ProviderConfig): Promise<openid.ServerMetadata> 
     return { issuer, authorization_endpoint: `${issuer}/authorize`, token_endpoint: `${issuer}/access_token` }
   }
   const found = await openid.discovery(new URL(config.url), config.client, undefined, undefined, {
-    [openid.customFetch]: fetchWithLimits,
+    [openid.customFetch]: fetchWithLimits(),
     execute: isPlainHttp(config) ? [openid.allowInsecureRequests] : [],
   })
   return found.serverMetadata()
 }
 
-async function configure(config: ProviderConfig): Promise<openid.Configuration> {
+export async function configure(config: ProviderConfig): Promise<openid.Configuration> {
   const metadata = await discover(config)
   // Providers differ in how they decode Basic authentication, so the body is preferred.
   const takesBody =
     config.type === 'github' || metadata.token_endpoint_auth_methods_supported?.includes('client_secret_post')
   const authentication = takesBody ? openid.ClientSecretPost() : openid.ClientSecretBasic()
   const client = new openid.Configuration(metadata, config.client, config.secret, authentication)
-  client[openid.customFetch] = fetchWithLimits
+  client[openid.customFetch] = fetchWithLimits(metadata)
   if (isPlainHttp(config)) openid.allowInsecureRequests(client)
   if (config.type === 'oidc') openid.enableNonRepudiationChecks(client)
   return client
@@ -61,26 +97,34 @@ async function configure(config: ProviderConfig): Promise<openid.Configuration> 
 const clients = new WeakMap<ProviderConfig, Promise<openid.Configuration>>()
 
 /** Discovers at first use, and keeps no failure. */
-function clientOf(config: ProviderConfig): Promise<openid.Configuration> {
+export function clientOf(config: ProviderConfig): Promise<openid.Configuration> {
   const client =
     clients.get(config) ??
     configure(config).catch((error: unknown) => {
       clients.delete(config)
-      throw error
+      throw new ProviderFailed(discoveryFault(error))
     })
   clients.set(config, client)
   return client
 }
 
-/** Discovers anew, and no sign-in waits for that. Returns why it fails, or null. */
-export async function probeProvider(config: ProviderConfig): Promise<string | null> {
+/** Discovers anew, and no sign-in waits for that. */
+export async function renewClient(config: ProviderConfig): Promise<openid.Configuration> {
   try {
-    clients.set(config, Promise.resolve(await configure(config)))
-    return null
+    const client = await configure(config)
+    clients.set(config, Promise.resolve(client))
+    return client
   } catch (error) {
-    clients.delete(config)
-    return describeFailure(error).cause
+    // Without a client each visitor discovers, which would keep a rate limit used up.
+    if (discoveryFault(error).type !== 'rateLimited') clients.delete(config)
+    throw error
   }
+}
+
+/** A document that cannot be used is a fault too. */
+export function discoveryFault(error: unknown): ProviderFault {
+  const { fault, cause } = describeFailure(error)
+  return fault ?? { endpoint: 'discovery', type: 'failing', cause }
 }
 
 /** Where a sign-in begins. With `asksAgain` the provider does not take its own session for an answer. */
@@ -123,7 +167,7 @@ async function askGithub(config: ProviderConfig, token: string, { asksAddress }:
   return githubVisitor(user, v.is(GithubAddresses, addresses) ? addresses : [])
 }
 
-/** Redeems the code with which a browser has come back to `returned`. No token is kept. */
+/** Redeems the code with which a browser has come back to `returned`. No token is stored. */
 export async function identifyVisitor(
   config: ProviderConfig,
   attempt: Attempt,
@@ -144,13 +188,20 @@ export async function identifyVisitor(
   return oidcVisitor(claims.sub, [claims, info], config.claim)
 }
 
-export type Failure = Readonly<{ kind: 'down' | 'declined' | 'invalid'; cause: string }>
+export type Failure = Readonly<{
+  kind: 'down' | 'declined' | 'invalid'
+  cause: string
+  fault?: ProviderFault
+  /** Repeats a request to the user endpoint, and says whether it works now. */
+  askAgain?: (() => Promise<boolean>) | undefined
+}>
 
-const Coded = v.object({ error: v.pipe(v.string(), v.regex(/^\w{1,60}$/)) })
+const Coded = v.pick(ErrorFields, ['error'])
 
 /** The `cause` is for the log. It has the library's words and the provider's error code, and nothing of a token. */
 export function describeFailure(error: unknown): Failure {
   if (!(error instanceof Error)) return { kind: 'invalid', cause: 'unknown' }
+  if (error instanceof ProviderFailed) return error.failure
   if (error instanceof CallFailed) return { kind: 'down', cause: error.message }
   if (v.is(Coded, error))
     return { kind: error.error === 'access_denied' ? 'declined' : 'invalid', cause: error.error }

@@ -43,3 +43,15 @@ export const signInTables = `
   alter table plenum.organiser add account text;
   alter table plenum.organiser_session add by_sign_in boolean not null default false;
   alter table plenum.invitation add by_sign_in boolean not null default false`
+
+export const providerHealthColumns = `
+  -- evidence: what shows the outage. is_provoked: strangers have used up the provider's rate limit.
+  -- flooded_at: when most codes last let nobody in. usual_faults: what a probe gets while the provider works.
+  alter table plenum.provider
+    add down_cause text,
+    add evidence text not null default 'probe' check (evidence in ('probe', 'signIn', 'refuted')),
+    add is_provoked boolean not null default false,
+    add flooded_at timestamptz,
+    add usual_faults jsonb;
+  update plenum.provider set down_cause = 'no answer' where down_since is not null;
+  select plenum.watch_table('plenum.provider', '{one}', '{label,down_since,down_cause,evidence,is_provoked,flooded_at,usual_faults}')`

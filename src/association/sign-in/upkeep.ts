@@ -3,7 +3,6 @@ import type { ISql, Sql } from 'postgres'
 import { isUnavailable } from '../../db/failure.ts'
 import { stackOf } from '../../edge/log/log.ts'
 import type { Node } from '../../hub/door.ts'
-import { holdMeetingWrites, isOpenVote, recordProviderOutage } from '../../meeting/api.ts'
 import { commandLine } from '../../secretariat/activity/record.ts'
 import { readProvider } from '../../secretariat/provider.ts'
 import { performAct } from '../activity/tell.ts'
@@ -13,6 +12,9 @@ import type { ProviderConfig } from '../provider-flags.ts'
 import { lockRoll } from '../roll.ts'
 import { today } from '../settings.ts'
 import type { ProviderData } from '../data.ts'
+import { describeFault, unusualFaults } from './faults.ts'
+import { ProviderHealth } from './health.ts'
+import { readHealth } from './outage-store.ts'
 
 /** Links to it are absolute, because the cookie of an attempt has to be on the host to which the provider returns. */
 export const signInUrl = ({ url, ownUrl }: AssociationConfig): string => `${url ?? ownUrl}/sign-in`
@@ -45,6 +47,7 @@ export async function rememberProvider(sql: Sql, { provider }: AssociationConfig
       storeProvider(tx, provider),
     )
     if (isOther) {
+      await tx`update plenum.provider set evidence = default, usual_faults = null, flooded_at = null`
       await tx`delete from plenum.home_pass`
       await tx`delete from plenum.organiser_session where by_sign_in`
     }
@@ -53,50 +56,46 @@ export async function rememberProvider(sql: Sql, { provider }: AssociationConfig
   })
 }
 
-const probe = async (provider: ProviderConfig): Promise<string | null> =>
-  await (await import('./provider.ts')).probeProvider(provider)
-
-/** The lines for `plenum check`. */
-export async function checkProvider(config: AssociationConfig): Promise<string[]> {
+/** The lines for `plenum check`. A fault is only a remark, because the server runs without the provider. */
+export async function checkProvider(config: AssociationConfig, sql: ISql | null): Promise<string[]> {
   if (!config.provider) return []
-  const cause = await probe(config.provider)
+  const { probeProvider } = await import('./probe.ts')
+  const faults = await probeProvider(config.provider, returnUrl(config))
+  // A site's database need not have the association's tables.
+  const stored = sql && (await readHealth(sql).catch(() => null))
+  const causes = unusualFaults(faults, stored?.usual ?? null).map(describeFault)
+  if (stored?.evidence === 'signIn') causes.push(`a sign-in got ${stored.cause}, and none has worked since`)
   return [
     `the return address to register at the provider is ${returnUrl(config)}`,
-    ...(cause === null ? [] : [`but the provider of -signin cannot be used: ${cause}`]),
+    ...causes.map((cause) => `but the provider of -signin cannot be used: ${cause}`),
   ]
-}
-
-/** Only the watcher ends this, so a failed sign-in also makes it look. */
-export async function noteProviderDown(sql: ISql, log: Log, cause: string): Promise<void> {
-  const { count } = await sql`update plenum.provider set down_since = now() where down_since is null`
-  if (count > 0) log({ level: 'warn', event: 'providerFailed', cause })
 }
 
 const keptDays = 90
 
-/** Returns what is wrong with the provider. A browser that finds it down never comes back to say so, so it is asked while a vote is open. */
-async function lookAtProvider({ sql, log }: Node, provider: ProviderConfig): Promise<string | null> {
+async function forgetOldSignIns(sql: ISql): Promise<void> {
   await sql`delete from plenum.home_pass where expires_at < now()`
   await sql`delete from plenum.sign_in where day < ${today(sql)} - ${keptDays}::int`
-  const wasDown = Boolean((await readProvider(sql))?.downSince)
-  const votes = await sql<
-    { meeting: number }[]
-  >`select meeting_id::int meeting from plenum.long_vote v where ${isOpenVote(sql)}`
-  const cause = wasDown || votes.length > 0 ? await probe(provider) : null
-  if (cause !== null) await noteProviderDown(sql, log, cause)
-  else if (wasDown) {
-    for (const { meeting } of votes)
-      await sql.begin(async (tx) => {
-        await holdMeetingWrites(tx, meeting)
-        await recordProviderOutage(tx, meeting)
-      })
-    await sql`update plenum.provider set down_since = null`
-  }
-  return cause
+}
+
+const healthByProvider = new WeakMap<ProviderConfig, ProviderHealth>()
+
+/** The routes and the watcher share one. */
+export function healthOf(
+  { sql, log, clock }: Pick<Node, 'sql' | 'log' | 'clock'>,
+  config: AssociationConfig,
+  provider: ProviderConfig,
+): ProviderHealth {
+  const health =
+    healthByProvider.get(provider) ??
+    new ProviderHealth({ sql, log, clock, provider, returnUrl: returnUrl(config) })
+  healthByProvider.set(provider, health)
+  return health
 }
 
 export function watchProvider(
   node: Node,
+  config: AssociationConfig,
   provider: ProviderConfig,
 ): { worry: () => string | null; close: () => void } {
   const log: Log = node.log
@@ -104,7 +103,8 @@ export function watchProvider(
   let looking: Promise<void> | null = null
   async function look(): Promise<void> {
     try {
-      cause = await lookAtProvider(node, provider)
+      await forgetOldSignIns(node.sql)
+      cause = await healthOf(node, config, provider).look()
     } catch (error) {
       if (!isUnavailable(error))
         log({ level: 'error', event: 'unexpected', where: 'provider', error: stackOf(error) })

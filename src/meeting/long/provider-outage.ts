@@ -17,8 +17,9 @@ async function isAnybodyLockedOut(sql: ISql, meeting: number): Promise<boolean> 
 
 /** Records for how much of a vote nobody could sign in. Call it when the provider is back, when the time is up, and when the vote ends. */
 export async function recordProviderOutage(tx: ISql, meeting: number): Promise<void> {
-  const [gap] = await tx<{ since: Date; until: Date; provider: string }[]>`
-    select greatest(down_since, opened_at) since, least(clock_timestamp(), until) "until", label provider from plenum.provider, plenum.long_vote
+  const [gap] = await tx<{ since: Date; until: Date; provider: string; isProvoked: boolean }[]>`
+    select greatest(down_since, opened_at) since, least(clock_timestamp(), until) "until", label provider, is_provoked "isProvoked"
+    from plenum.provider, plenum.long_vote
     where meeting_id = ${meeting} and down_since is not null and opened_at is not null and ending is null`
   if (!gap) return
   const since = new Date(gap.since).toISOString()
@@ -27,6 +28,7 @@ export async function recordProviderOutage(tx: ISql, meeting: number): Promise<v
   const from = msBetween(since, recordedUntil) > 0 ? recordedUntil : since
   const until = new Date(gap.until).toISOString()
   if (msBetween(from, until) < shortestMs) return
-  const locksOut = await isAnybodyLockedOut(tx, meeting)
+  // Strangers must not be able to hold a count.
+  const locksOut = !gap.isProvoked && (await isAnybodyLockedOut(tx, meeting))
   await recordIncident(tx, meeting, { type: 'providerDown', from, until, provider: gap.provider, locksOut })
 }

@@ -13,7 +13,7 @@ import type { Page } from './join-pages.ts'
 const textsIn = catalogue('sign-in', english)
 
 export type SignInRefusal = Readonly<{
-  kind: Mismatch | Failure['kind'] | 'expired' | 'elsewhere'
+  kind: Mismatch | Failure['kind'] | 'expired' | 'elsewhere' | 'tooMany'
   account?: string
   isOrganiser?: boolean
 }>

@@ -10,7 +10,8 @@ import { lockRoll } from '../../roll.ts'
 import { baseUrl, readSettings } from '../../settings.ts'
 import { admitMember, isAddressNeeded } from '../../sign-in/members.ts'
 import { admitOrganiser } from '../../sign-in/organisers.ts'
-import { noteProviderDown, returnUrl, signInUrl } from '../../sign-in/upkeep.ts'
+import type { Attempt } from '../../sign-in/provider.ts'
+import { healthOf, returnUrl, signInUrl } from '../../sign-in/upkeep.ts'
 import type { Visitor } from '../../sign-in/visitor.ts'
 import type { ApiDeps } from '../api.ts'
 import { setProviderSession } from '../session.ts'
@@ -33,8 +34,7 @@ async function refuse(
   const { kind, cause = kind } = refusal
   const log: Log = deps.log
   const caller = deps.callerOf(c)
-  if (kind === 'down') await noteProviderDown(sql, log, cause)
-  else if (!(await deps.authThrottle.refused(caller.address)))
+  if (kind !== 'down' && !(await deps.authThrottle.refused(caller.address)))
     return refuseRequest(c, 429, 'too many wrong links')
   log({ level: 'info', event: 'signInRefused', cause, ...caller })
   const t = textsFor(c, (await readSettings(sql)).language)
@@ -42,7 +42,7 @@ async function refuse(
   return showPage(
     c,
     t,
-    kind === 'down' ? 503 : 403,
+    kind === 'down' ? 503 : kind === 'tooMany' ? 429 : 403,
     refusedPage(refusal, { provider: provider.label, url: signInUrl(config), lost }, t),
   )
 }
@@ -57,14 +57,17 @@ async function begin(c: Context, deps: Deps): Promise<Response> {
   const isFromHome = (c.req.header('sec-fetch-site') ?? 'same-origin') === 'same-origin'
   if (home !== '' && !(isFromHome && (await findConnecting(sql, home))))
     return await refuse(c, deps, { kind: 'expired' })
-  const { authorizationUrl, describeFailure } = await import('../../sign-in/provider.ts')
+  const { authorizationUrl, discoveryFault } = await import('../../sign-in/provider.ts')
   const asksAddress = provider.type === 'github' && !isOrganiser && (await isAddressNeeded(sql))
   const attempt = beginAttempt(c, config, { isOrganiser, home, asksAddress })
   const asksAgain = again !== undefined || home !== '' || hasSignedOut(c)
   try {
     return redirect(c, await authorizationUrl(provider, attempt, returnUrl(config), asksAgain))
   } catch (error) {
-    return await refuse(c, deps, { ...describeFailure(error), kind: 'down', isOrganiser })
+    const fault = discoveryFault(error)
+    const failure = { kind: 'down', cause: fault.cause, fault } as const
+    await healthOf(deps, config, provider).noteFailure(failure, deps.callerOf(c).address, '')
+    return await refuse(c, deps, { ...failure, isOrganiser })
   }
 }
 
@@ -89,19 +92,41 @@ async function admit(
   return member === null ? 'expired' : await admitMember(tx, issuer, visitor, member)
 }
 
+async function redeem(
+  c: Context,
+  deps: Deps,
+  attempt: Attempt & Purpose,
+): Promise<{ secret: string } | SignInRefusal> {
+  const { config, provider } = deps
+  const health = healthOf(deps, config, provider)
+  const { address } = deps.callerOf(c)
+  const { identifyVisitor, describeFailure } = await import('../../sign-in/provider.ts')
+  const returned = new URL(returnUrl(config) + new URL(c.req.url).search)
+  const visitor = await identifyVisitor(provider, attempt, returned).catch(describeFailure)
+  if ('kind' in visitor) {
+    await health.noteFailure(visitor, address, returned.searchParams.get('code') ?? '')
+    return visitor
+  }
+  await health.noteIdentified()
+  const admitted = await deps.transaction((tx) => admit(tx, provider.issuer, visitor, attempt))
+  if (typeof admitted === 'string') {
+    await health.noteWasted(address)
+    return { kind: admitted, account: visitor.shownAs }
+  }
+  health.allowance.note(address, 'admitted')
+  return admitted
+}
+
 async function finish(c: Context, deps: Deps): Promise<Response> {
   const { config, provider } = deps
   const log: Log = deps.log
   const attempt = takeAttempt(c, config)
   if (!attempt) return await refuse(c, deps, { kind: 'expired' })
   const { isOrganiser } = attempt
-  const { identifyVisitor, describeFailure } = await import('../../sign-in/provider.ts')
-  const returned = new URL(returnUrl(config) + new URL(c.req.url).search)
-  const visitor = await identifyVisitor(provider, attempt, returned).catch(describeFailure)
-  if ('kind' in visitor) return await refuse(c, deps, { ...visitor, isOrganiser })
-  const admitted = await deps.transaction((tx) => admit(tx, provider.issuer, visitor, attempt))
-  if (typeof admitted === 'string')
-    return await refuse(c, deps, { kind: admitted, account: visitor.shownAs, isOrganiser })
+  const { allowance } = healthOf(deps, config, provider)
+  const admitted = await allowance.run(deps.callerOf(c).address, () => redeem(c, deps, attempt))
+  if (!admitted) return await refuse(c, deps, { kind: 'tooMany', isOrganiser })
+  if ('kind' in admitted) return await refuse(c, deps, { ...admitted, isOrganiser })
   forgetSignedOut(c, config)
   // A member's sign-in is not logged: its time and address would be near those of their ballot.
   if (!isOrganiser) return redirect(c, `../join?list=${admitted.secret}`)

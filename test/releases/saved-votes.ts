@@ -9,16 +9,21 @@ import { Electorate } from '../support/election.ts'
 import { LongVote } from '../support/long-vote.ts'
 import { verifyBoth } from '../support/verifiers.ts'
 import type { Access } from './running-votes.ts'
+import { schema } from './last/release.ts'
 
 // Opens the associations that make-dump.ts has saved.
 
 const dumps = fileURLToPath(new URL('dumps/', import.meta.url))
 const read = (name: string): string => readFileSync(join(dumps, name), 'utf8')
 
-export function dumpsOf(kind: 'votes' | 'stages'): string[] {
-  const names = readdirSync(dumps).flatMap(
-    (file) => new RegExp(`^(${kind}-\\d+)\\.sql$`).exec(file)?.[1] ?? [],
-  )
+/** The dumps of the `last` release are played in the first tier, and `older` ones in the second. */
+export type DumpAge = 'last' | 'older'
+
+export function dumpsOf(kind: 'schema' | 'votes' | 'stages', age: DumpAge, ending = 'sql'): string[] {
+  const names = readdirSync(dumps).flatMap((file) => {
+    const [, name, version] = new RegExp(`^(${kind}-(\\d+))\\.${ending}$`).exec(file) ?? []
+    return name && age === (Number(version) < schema ? 'older' : 'last') ? [name] : []
+  })
   assert.notEqual(names.length, 0)
   return names
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8')
@@ -22,7 +22,9 @@ test("each frozen script is run, and imports none of today's code", () => {
     const text = read(`frozen/${name}`)
     for (const [, source] of text.matchAll(/\b(?:from |import ?\(?)'([^' ,]+)'/g))
       assert.match(source, /^(?:node:.+|ws|\.\/[\w-]+\.js)$/, name)
-    if (text.includes('export function run'))
-      assert.ok(read(`frozen-${name.replace(/js$/, 'test.ts')}`).includes(`'./frozen/${name}'`), name)
+    if (!text.includes('export function run')) continue
+    const runner = `frozen-${name.replace(/js$/, 'test.ts')}`
+    const path = existsSync(new URL(runner, import.meta.url)) ? runner : `older/${runner}`
+    assert.ok(read(path).includes(`./frozen/${name}'`), name)
   }
 })

@@ -1,6 +1,7 @@
 // The last release, whose own tests `npm run test:release` runs against today's build.
 
-export const commit = 'add7aeb2c7380373b618b702da3cc7ac283277a5'
+export const commit = '030a1b8ea73da989a89ec95de8639d364936c12f'
+export const schema = 111
 
 /** Parts of paths in that release. These files drive the built program, and need no browser or broker. */
 export const usualPatterns = [

@@ -4,13 +4,13 @@
 // from src/ stays the release's: its verifiers, its voters' and tellers' code, and fixtures that write to tables.
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { chmod, cp, mkdtemp, rm, symlink } from 'node:fs/promises'
+import { chmod, cp, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { compareRun } from './compare.ts'
-import list from './expected.json' with { type: 'json' }
+import { amend } from './amend.ts'
+import { amendments } from './amendments.ts'
 import { commit, usualPatterns } from './release.ts'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
@@ -24,25 +24,24 @@ async function checkOut(folder: string): Promise<void> {
     throw new Error(`this needs a git clone that has the commit ${commit}`, { cause })
   }
   execFileSync('tar', ['-xf', archive], { cwd: folder })
+  for (const amendment of amendments) {
+    const file = join(folder, amendment.file)
+    await writeFile(file, amend(await readFile(file, 'utf8'), amendment))
+    console.log(`amended ${amendment.file}: ${amendment.reason}`)
+  }
   await symlink(join(root, 'node_modules'), join(folder, 'node_modules'))
   await cp(join(root, 'dist'), join(folder, 'dist'), { recursive: true })
   // Under root, PostgreSQL runs as another user.
   await chmod(folder, 0o755)
 }
 
-/** Shows the runner's output, and returns it. */
-async function runTests(folder: string, args: string[]): Promise<string> {
+/** Returns the runner's exit status. */
+async function runTests(folder: string, args: string[]): Promise<number> {
   const env = { ...process.env, PLENUM_BUNDLE: join(folder, 'dist', 'plenum.js'), PLENUM_STRICT: '' }
-  const runner = spawn(process.execPath, ['test/run.js', ...args], { cwd: folder, env })
+  const runner = spawn(process.execPath, ['test/run.js', ...args], { cwd: folder, env, stdio: 'inherit' })
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => runner.kill(signal))
-  let output = ''
-  for (const stream of [runner.stdout, runner.stderr])
-    stream.setEncoding('utf8').on('data', (part: string) => {
-      output += part
-      process.stdout.write(part)
-    })
-  await once(runner, 'close')
-  return output
+  const [status] = (await once(runner, 'close')) as [number | null]
+  return status ?? 1
 }
 
 const { values, positionals } = parseArgs({
@@ -53,17 +52,7 @@ const patterns = positionals.length > 0 ? positionals : usualPatterns
 const folder = await mkdtemp(join(tmpdir(), 'plenum-release-'))
 try {
   await checkOut(folder)
-  const output = await runTests(folder, ['--concurrency', values.concurrency, ...patterns])
-  const { unexpected, expected, passing } = compareRun(output, list)
-  console.log(`\nThe tests of ${commit.slice(0, 8)}, held against test/releases/last/expected.json:`)
-  for (const { file, test, reason } of expected) console.log(`expected: ${file}: ${test}\n    ${reason}`)
-  for (const { file, test } of passing)
-    console.log(`NO LONGER FAILS, so take it off the list: ${file}: ${test}`)
-  for (const failure of unexpected) console.log(`UNEXPECTED: ${JSON.stringify(failure, null, 2)}`)
-  console.log(
-    `${expected.length} expected, ${unexpected.length} unexpected, ${passing.length} no longer failing`,
-  )
-  process.exitCode = unexpected.length + passing.length > 0 ? 1 : 0
+  process.exitCode = await runTests(folder, ['--concurrency', values.concurrency, ...patterns])
 } finally {
   await rm(folder, { recursive: true, force: true })
 }

@@ -1,0 +1,3 @@
+import { testDataDumps } from '../data-suite.ts'
+
+testDataDumps('older')

@@ -1,0 +1,3 @@
+import { testStageDumps } from '../stages-suite.ts'
+
+testStageDumps('older')

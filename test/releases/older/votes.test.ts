@@ -1,0 +1,3 @@
+import { testVoteDumps } from '../votes-suite.ts'
+
+testVoteDumps('older')

@@ -1,16 +1,25 @@
 import { createHash } from 'node:crypto'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { promisify } from 'node:util'
-import { brotliCompress } from 'node:zlib'
+import { brotliCompress, constants } from 'node:zlib'
 
 const folder = 'node_modules/.cache/brotli'
 const hashBytes = 32
+
+let isHasty = false
+
+/** From now on, speed counts for more than size. */
+export function compressHastily() {
+  isHasty = true
+}
 
 /**
  * Compresses by Brotli. That takes most of a build's time, so the last result for each `name` is kept for the next build,
  * behind a hash of itself and of what it was made from.
  */
 export async function compress(name, text, options = {}) {
+  if (isHasty)
+    return await promisify(brotliCompress)(text, { params: { [constants.BROTLI_PARAM_QUALITY]: 1 } })
   const how = JSON.stringify([process.versions.brotli, options])
   const hashOf = (bytes) => createHash('sha256').update(how).update(text).update(bytes).digest()
   const file = `${folder}/${encodeURIComponent(name)}`

@@ -20,15 +20,16 @@ const unready = languages.map((language) => {
  * Builds each page of src/page/client that has a main.tsx (its style.css beside it) into one HTML document that asks for
  * nothing but its texts and parts, compressed, with the Content-Security-Policy that lets its own script and style run and no others. `style` is
  * that of the documents which the server writes. `modules`: what applications load into pages of their own, with its types.
- * `parts`: what pages load once they need it, by the names of the files. `metafiles` say what is in them.
+ * `parts`: what pages load once they need it, by the names of the files. `metafiles` say what is in them. `reuse` may return
+ * an earlier result in place of building a piece again.
  */
-export async function buildPages() {
+export async function buildPages(reuse) {
   const names = foldersWith('main.tsx')
   const moduleNames = foldersWith('module/client.ts')
   const [style, modules, ...built] = await Promise.all([
     buildStyle(),
     Promise.all(moduleNames.map(buildModule)),
-    ...names.map(buildPage),
+    ...names.map((name) => reuse(`page ${name}`, () => buildPage(name, reuse))),
   ])
   return {
     style,
@@ -128,10 +129,12 @@ const onlyWhatIsUsed = {
  * do not. The name of the file has its content's hash, so that a page never gets a part of another version. A part that imports a style
  * brings it along.
  */
-async function buildParts(page, loaded) {
+async function buildParts(page, loaded, reuse) {
   const parts = `${folder}/${page}/parts`
   const sources = existsSync(parts) ? readdirSync(parts).filter((file) => /^[a-z]+\.tsx?$/.test(file)) : []
-  return (await Promise.all(sources.sort().map((source) => buildPart(page, source, loaded)))).flat()
+  const partOf = (source) =>
+    reuse(`part ${page} ${source} ${loaded.join()}`, () => buildPart(page, source, loaded))
+  return (await Promise.all(sources.sort().map(partOf))).flat()
 }
 
 /** `loaded` are the catalogues that the page has already. */
@@ -176,7 +179,7 @@ const adopting = (style) =>
 const withFallbacks = (style) =>
   style.replaceAll(/(?<=[{;])[a-z-]+:[^{};]*\ddvh[^{};]*/g, (one) => `${one.replaceAll('dvh', 'vh')};${one}`)
 
-async function buildPage(name) {
+async function buildPage(name, reuse) {
   const { outputFiles, metafile } = await build({
     ...script,
     entryPoints: { script: `${folder}/${name}/main.tsx`, style: `${folder}/${name}/style.css` },
@@ -187,7 +190,10 @@ async function buildPage(name) {
   const catalogues = cataloguesIn(metafile)
   const inside = selfContained.has(name) ? languages.map((one) => textsScript(one, catalogues)).join('') : ''
   const parts = (
-    await Promise.all([buildParts(name, catalogues), inside ? [] : buildTexts(name, 'page', catalogues)])
+    await Promise.all([
+      buildParts(name, catalogues, reuse),
+      inside ? [] : buildTexts(name, 'page', catalogues),
+    ])
   ).flat()
   const files = JSON.stringify(Object.fromEntries(parts.map(({ key, file }) => [key, file])))
   const textOf = (file) => outputFiles.find(({ path }) => path.endsWith(file)).text.trim()

@@ -59,8 +59,9 @@ export const translationsInside = {
   name: 'translations inside',
   setup({ onLoad }) {
     onLoad({ filter: /[\\/]src[\\/]texts[\\/]files\.ts$/ }, () => {
+      const names = onServer()
       const entries = languages.slice(1).flatMap((language) =>
-        onServer().map((name) => {
+        names.map((name) => {
           const messages = JSON.stringify(read(`${folder}/${language}/${name}.json`))
           return `'${language}/${name}': () => (${messages})`
         }),

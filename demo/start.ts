@@ -30,11 +30,14 @@ import { tether } from '../src/edge/process/tether.ts'
 import { readSettings } from '../src/association/settings.ts'
 import { type Language, languageOf } from '../src/texts/languages.ts'
 
-const usage = `usage: npm start -- [--lan] [--folder FOLDER]
+const usage = `usage: npm start -- [--lan] [--watch] [--folder FOLDER]
   --lan            phones and other devices of your network reach it too
+  --watch          build and restart whenever the source changes, as npm run dev does
   --folder FOLDER  where everything is kept (.demo)`
-const { lan: isOpen, folder } = options()
-const bundle = fileURLToPath(new URL('../dist/plenum.js', import.meta.url))
+const { lan: isOpen, watch: isWatching, folder } = options()
+const bundle = fileURLToPath(
+  new URL(isWatching ? '../dist/plenum-dev.js' : '../dist/plenum.js', import.meta.url),
+)
 const logFile = join(folder, 'plenum.log')
 const home = join(folder, 'links')
 // An in-process bus that everybody can read. Publishing needs the key.
@@ -64,11 +67,12 @@ try {
   }
 }
 
-function options(): { lan: boolean; folder: string } {
+function options(): { lan: boolean; watch: boolean; folder: string } {
   const ours = fileURLToPath(new URL('../.demo', import.meta.url))
   try {
     const options = {
       lan: { type: 'boolean', default: false },
+      watch: { type: 'boolean', default: false },
       folder: { type: 'string', default: ours },
     } as const
     return parseArgs({ options }).values
@@ -82,6 +86,8 @@ async function start(): Promise<void> {
   const host = isOpen ? lanAddress() : '127.0.0.1'
   if (host === null)
     throw new Error('--lan: this machine is in no network that another device could reach it by')
+  const builds = isWatching ? (await import('../build/watch.js')).watchBuilds(bundle) : null
+  await builds?.next()
   await mkdir(folder, { recursive: true, mode: 0o700 })
   const cluster = resolve(folder, 'postgres')
   await fetchFormerData(cluster)
@@ -101,10 +107,13 @@ async function start(): Promise<void> {
   const serverPort = await freePort(8199)
   const address = `http://${host}:${serverPort}`
   const presence = await preparePresence(folder, address, () => writeHome())
-  const child = launchServer(host, serverPort, presence.flags)
-  server = child
-  await untilReady(child)
-  child.once('exit', (code, signal) => void reportEnd(code ?? signal))
+  const serve = async (): Promise<void> => {
+    if (isStopping) return
+    server = launchServer(host, serverPort, presence.flags)
+    await untilReady(server)
+    server.once('exit', reportEnd)
+  }
+  await serve()
   const [sample, chat] = [await ensureSample(sql), await ensureChat(sql)]
   let language = languageOf([(await readSettings(sql)).language])
   const say: Say = (text) => inLanguage(language, text)
@@ -132,6 +141,18 @@ async function start(): Promise<void> {
   if (meeting) await seatMembers(meeting, { server: address, say, phone: entrance + phonePath }, signal)
   void tellBus(sql, { server: address, key: busKey }, telling.signal)
   if (!isStopping) showLinks(sample, address, entrance)
+  if (builds) await restartAfter(builds, serve)
+}
+
+/** A server that fails to start is reported, and the next build gets another try. */
+async function restartAfter(builds: AsyncIterable<number>, serve: () => Promise<void>): Promise<void> {
+  for await (const begun of builds) {
+    await stopServer()
+    await serve().then(
+      () => console.log(`Rebuilt and restarted in ${((performance.now() - begun) / 1000).toFixed(1)} s.`),
+      (error: unknown) => console.error(String(error)),
+    )
+  }
 }
 
 function launchServer(host: string, port: number, flags: readonly string[]): ChildProcess {
@@ -196,10 +217,11 @@ Ctrl-C stops everything.${sample.meeting ? ' The next start goes on with this me
 All data is in ${inside.startsWith('..') ? folder : inside}.`)
 }
 
-async function reportEnd(how: number | string | null): Promise<void> {
-  if (isStopping) return
-  console.error(`The server has ended (${how}). The end of ${logFile}:\n${await endOfLog()}`)
-  await stop(1)
+function reportEnd(code: number | null, signal: string | null): void {
+  void endOfLog().then(async (log) => {
+    console.error(`The server has ended (${code ?? signal}). The end of ${logFile}:\n${log}`)
+    if (!isWatching) await stop(1)
+  })
 }
 
 async function readLog(): Promise<string> {
@@ -211,16 +233,19 @@ async function endOfLog(): Promise<string> {
   return log.trimEnd().split('\n').slice(-10).join('\n')
 }
 
+async function stopServer(): Promise<void> {
+  if (!server || server.exitCode !== null || server.signalCode !== null) return
+  server.off('exit', reportEnd).kill('SIGTERM')
+  const timer = setTimeout(() => server?.kill('SIGKILL'), 12_000)
+  await once(server, 'exit')
+  clearTimeout(timer)
+}
+
 async function stop(code: number): Promise<void> {
   if (isStopping) return
   isStopping = true
   telling.abort()
-  if (server && server.exitCode === null && server.signalCode === null) {
-    server.kill('SIGTERM')
-    const timer = setTimeout(() => server?.kill('SIGKILL'), 12_000)
-    await once(server, 'exit')
-    clearTimeout(timer)
-  }
+  await stopServer()
   await database?.close()
   process.exit(code)
 }

@@ -1436,6 +1436,12 @@ CREATE TABLE plenum.suspended_key (
   PRIMARY KEY (meeting_id, member_id)
 );
 
+CREATE TABLE plenum.unswept_activity (
+  one boolean NOT NULL DEFAULT true,
+  PRIMARY KEY (one),
+  CHECK (one)
+);
+
 CREATE TABLE plenum.webhook (
   one boolean NOT NULL DEFAULT true,
   since timestamp with time zone NOT NULL DEFAULT now(),

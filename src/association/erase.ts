@@ -5,6 +5,7 @@ import {
   eraseAsMover,
   eraseComments,
   eraseFromNominations,
+  eraseNameFromComing,
   findColumns,
   holdMeetingWrites,
   holdNominations,
@@ -14,7 +15,7 @@ import {
   losingProxyOrMotion,
 } from '../meeting/api.ts'
 import { renameAct } from '../secretariat/activity/record.ts'
-import { forgetInActivity } from './activity/forget.ts'
+import { forgetNamesInActivity, readAllNames, readKeptNames, sweepActivity } from './activity/forget.ts'
 import { forgetInLog } from './link-log.ts'
 import { lockMeeting, open, pending } from './meetings.ts'
 import { noMember, notAllowed, Refusal } from './refusal.ts'
@@ -63,7 +64,9 @@ export async function eraseMeeting(tx: ISql, id: number, by?: Organiser): Promis
   if (isOurs) await addressGuestsNews(tx, id)
   rows += await deleteMeetingRows(tx, id)
   if (rows === 0) throw new Refusal(404, 'noMeeting', `Plenum holds nothing about a meeting ${id}`)
-  if (isOurs) await forgetNames(tx)
+  if (!isOurs) return
+  await sweepActivity(tx)
+  await forgetNames(tx)
 }
 
 /** Whether members may know of a meeting or vote. */
@@ -139,9 +142,24 @@ export async function eraseFromComing(tx: ISql, id: number): Promise<void> {
   for (const table of invitationTables) await tx`delete from ${tx(table)} where member_id = ${id}`
   await deleteFromComing(tx, { table: chairTable, column: 'member_id' }, id)
   await tx`update membership_member set paiduntil = null where user_id = ${id}`
-  await forgetInActivity(tx, id)
+  await eraseByName(tx, id)
+  await sweepActivity(tx)
   await tx`update plenum.erased_meeting set readers = array_remove(readers, ${id}::int) where ${id} = any(readers)`
   await forgetNames(tx)
+}
+
+/** Takes somebody out of the places that have only their name. A meeting keeps a name that may mean somebody else. */
+async function eraseByName(tx: ISql, id: number): Promise<void> {
+  const names = await readAllNames(tx, tx`select ${id}::int`)
+  await forgetNamesInActivity(tx, names)
+  const others = await readKeptNames(tx)
+  for (const { name } of await tx<{ name: string }[]>`select name from plenum.organiser`) others.add(name)
+  for (const name of names) {
+    if (others.has(name)) continue
+    await tx`update plenum.import_notice set reason = replace(reason, ${name}, '...')`
+    for (const line of await eraseNameFromComing(tx, name))
+      await tx`update membership_meetingmessagelog set message = ${line.text} where id = ${line.id}`
+  }
 }
 
 /** Removes the names of erased members whom no meeting mentions. */

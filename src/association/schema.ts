@@ -4,7 +4,7 @@ import { describeRestoredTokens } from './tokens/store.ts'
 import { describeWaitingEvents } from './webhooks/queue.ts'
 import { webhookTables } from './webhooks/schema.ts'
 import type { DoorSchema } from '../hub/door.ts'
-import { activityTables, watchSiteTables } from './activity/schema.ts'
+import { activityTables, unsweptActivity, watchSiteTables } from './activity/schema.ts'
 import { memberLookups } from './invitations/lookups.ts'
 import { withoutPassword } from './mail/mail-server.ts'
 import {
@@ -331,6 +331,7 @@ export const associationSchema: DoorSchema = {
     words tsvector not null
   )`,
     100: memberLookups,
+    117: unsweptActivity,
     110: `${tokenTables}; ${webhookTables}`,
     103: `
   alter table plenum.reading_pass add may_edit boolean not null default false`,

@@ -10,19 +10,8 @@ import { openAssembly, startSigning } from '../support/decided-meeting.ts'
 import { fetch } from '../support/fetch.ts'
 import { secretPollOf } from '../support/secret-vote.ts'
 import { runPlenum } from '../support/server.ts'
+import { contents } from '../support/table-contents.ts'
 import { until } from '../support/until.ts'
-
-/** Every row of these schemas as text, by table. Empty tables are left out. */
-async function contents(sql, ...schemas: string[]): Promise<Record<string, string>> {
-  const tables =
-    await sql`select schemaname || '.' || tablename as name from pg_tables where schemaname = any(${schemas}::text[])`
-  const all = {}
-  for (const { name } of tables) {
-    const [{ rows }] = await sql`select string_agg(t::text, ' ' order by t::text) as rows from ${sql(name)} t`
-    if (rows !== null) all[name] = rows
-  }
-  return all
-}
 
 async function holdMeeting(t) {
   const club = await openAssociation(t, ['-rate', '0'])
@@ -138,7 +127,6 @@ test('erasing a meeting leaves no row of it, nor an erased member’s name, and 
   assert.deepEqual(Object.keys(left).sort(), [
     ...[
       'activity',
-      'activity_change',
       'association',
       'cluster',
       'erased_meeting',

@@ -1,20 +1,97 @@
-import type { ISql } from 'postgres'
+// Takes what is erased out of the activity log. Each entry keeps its time and its act.
 
-/** Takes an erased member's values out of the log, and leaves the acts. Call it while their name is still stored. */
-export async function forgetInActivity(tx: ISql, member: number): Promise<void> {
-  const names = await tx<{ name: string }[]>`
-    select fullname as name from membership_member where user_id = ${member}
-    union select before ->> 'fullname' from plenum.activity_change where member = ${member} and before ? 'fullname'`
-  await tx`
-    update plenum.activity_change set before = case when before is not null then '{}'::jsonb end,
-      after = case when after is not null then '{}'::jsonb end
-    where member = ${member}`
-  await tx`update plenum.activity set reason = null where member = ${member}`
-  for (const { name } of names) {
+import type { ISql, PendingQuery, Row, Sql } from 'postgres'
+import { withoutDirections } from '../../hub/text.ts'
+import { type StoredNominee, withoutErasedPeople } from '../../meeting/api.ts'
+
+/** SQL for the ids of all members and guests who are not erased. */
+const keptPeople = (sql: ISql): PendingQuery<Row[]> =>
+  sql`select member_id from plenum.member union all select member_id from plenum.invited_guest`
+
+/** The present and former names of the people whose ids this query gives. */
+export async function readAllNames(sql: ISql, people: PendingQuery<Row[]>): Promise<Set<string>> {
+  const rows = await sql<{ name: string }[]>`
+    with people (id) as (${people})
+    select fullname as name from membership_member join people on id = user_id
+    union select before ->> 'fullname' from plenum.activity_change join people on id = member where before ? 'fullname'`
+  return new Set(rows.flatMap(({ name }) => [name, withoutDirections(name)]))
+}
+
+export const readKeptNames = (sql: ISql): Promise<Set<string>> => readAllNames(sql, keptPeople(sql))
+
+/** Takes these names out of the places where the log has no id beside them. */
+export async function forgetNamesInActivity(tx: ISql, names: Iterable<string>): Promise<void> {
+  for (const name of names) {
     await tx`update plenum.activity set name = '', reason = null where name = ${name}`
     // Questions have candidates and movers by name.
     await tx`
       update plenum.activity_change set before = plenum.without_text(before, ${name}), after = plenum.without_text(after, ${name})
       where subject = 'item' and strpos(concat(before, after), ${JSON.stringify(name)}) > 0`
   }
+}
+
+/** The entries of an erased meeting keep only the title that its stub has. */
+async function forgetErasedMeetings(tx: ISql): Promise<void> {
+  const isErased = (): PendingQuery<Row[]> =>
+    tx`meeting is not null and not exists (select from membership_meeting m where m.id = meeting)`
+  await tx`delete from plenum.activity_change where ${isErased()}`
+  await tx`
+    update plenum.activity a set reason = null, name = case when name is not null then '' end,
+      title = (select title from plenum.erased_meeting stub where stub.meeting = a.meeting),
+      changes = (select count(*) from plenum.activity_change where activity_id = a.id)
+    where ${isErased()}`
+}
+
+async function forgetErasedPeople(tx: ISql): Promise<void> {
+  const isErased = (): PendingQuery<Row[]> =>
+    tx`member is not null and not exists (select from (${keptPeople(tx)}) kept where member_id = member)`
+  await tx`
+    update plenum.activity_change set before = case when before is not null then '{}'::jsonb end,
+      after = case when after is not null then '{}'::jsonb end
+    where ${isErased()} and (before <> '{}' or after <> '{}')`
+  await tx`update plenum.activity set reason = null where reason is not null and ${isErased()}`
+}
+
+/** The log has only the name of a member who acts. That name stays as long as it is, or once was, somebody's. */
+async function forgetErasedActors(tx: ISql): Promise<void> {
+  const actors = await tx<{ actor: string }[]>`
+    select distinct actor from plenum.activity where actor_type = 'chair' and actor <> ''`
+  const kept = await readKeptNames(tx)
+  const erased = actors.map(({ actor }) => actor).filter((actor) => !kept.has(actor))
+  await tx`update plenum.activity set actor = '' where actor_type = 'chair' and actor = any(${erased}::text[])`
+}
+
+type LoggedItem = Readonly<{ candidates?: StoredNominee[] }> | null
+
+async function forgetErasedNominees(tx: ISql): Promise<void> {
+  const kept = new Set((await keptPeople(tx).values()).map(([id]) => Number(id)))
+  const cleared = (item: LoggedItem): LoggedItem =>
+    item?.candidates ? { ...item, candidates: withoutErasedPeople(item.candidates, kept) } : item
+  const rows = await tx<{ entry: string; key: string; before: LoggedItem; after: LoggedItem }[]>`
+    select activity_id::text entry, key, before, after from plenum.activity_change
+    where subject = 'item' and (before ? 'candidates' or after ? 'candidates')`
+  for (const row of rows)
+    for (const side of ['before', 'after'] as const) {
+      const json = JSON.stringify(cleared(row[side]))
+      if (json === JSON.stringify(row[side])) continue
+      await tx`
+        update plenum.activity_change set ${tx(side)} = ${json}::text::jsonb
+        where activity_id = ${row.entry} and subject = 'item' and key = ${row.key}`
+    }
+}
+
+/** Clears the log of all meetings and people that no longer exist, whenever they were erased. */
+export async function sweepActivity(tx: ISql): Promise<void> {
+  await forgetErasedMeetings(tx)
+  await forgetErasedPeople(tx)
+  await forgetErasedActors(tx)
+  await forgetErasedNominees(tx)
+}
+
+/** Sweeps a log that 0.4.0 has written, once. */
+export async function sweepUpgradedActivity(sql: Sql): Promise<void> {
+  await sql.begin(async (tx) => {
+    const { count } = await tx`delete from plenum.unswept_activity`
+    if (count > 0) await sweepActivity(tx)
+  })
 }

@@ -120,3 +120,8 @@ export const activityTables = `
 /** Follows the making of the site's tables. A backup's schema may be older than the log, and its migration then does this. */
 export const watchSiteTables = `
   do $$ begin if to_regproc('plenum.watch_site_tables') is not null then perform plenum.watch_site_tables(); end if; end $$`
+
+export const unsweptActivity = `
+  -- It has a row until the server has cleared the log of what was erased before this version.
+  create table plenum.unswept_activity (one boolean primary key default true check (one));
+  insert into plenum.unswept_activity select where exists (select from plenum.activity)`

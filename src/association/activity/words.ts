@@ -17,7 +17,8 @@ import {
 const shownChanges = 20
 const shownCharacters = 200
 
-export const actorName = (actor: ActivityActor, t: ActivityTexts): string => t('actor', actor)
+export const actorName = (actor: ActivityActor, t: ActivityTexts): string =>
+  t('actor', { ...actor, name: actor.name || t('erased') })
 
 export const sentenceOf = ({ act, name }: StoredEntry, t: ActivityTexts): string =>
   t(`act.${act}`, { name: name || t('somebody'), whom: name === null ? 'all' : 'one' })

@@ -31,6 +31,8 @@ export type SiteAssembly = {
   advanceVoters?: MemberId[] | null
   /** The members whom an association has told that their proxy is void, before the opening. */
   voided?: MemberId[] | null
+  /** Everybody whom a stored proxy names, ended or not, before the opening. Erasing somebody deletes their proxies. */
+  parties?: MemberId[] | null
 }
 
 /** What changes in an item when the organiser changes a group. */
@@ -54,12 +56,12 @@ export const planOf = ({ rules, mandates, agenda }: SiteAssembly): string =>
     ]),
   })
 
-/** The operator adds, removes and moves items, and changes no more of one than an import says. */
+/** The operator adds, removes and moves items, and changes no more of one than an import or an erasure says. */
 function followAgenda(planned: Agenda, stored: Agenda): Change | null {
   const after = stored.map((item) => {
     const known = itemOf(planned, item.id)
-    const isSame = (['title', 'text', 'label', 'state'] as const).every(
-      (field) => known?.[field] === item[field],
+    const isSame = (['title', 'text', 'label', 'state', 'mover', 'seconder'] as const).every(
+      (field) => (known?.[field] ?? '') === (item[field] ?? ''),
     )
     return known && isSame && isDeepStrictEqual(groupsOn(known), groupsOn(item)) ? known : item
   })
@@ -80,7 +82,7 @@ const isRollStale = ({ roll, isFixed, rules, mandates, valid }: Assembly, voided
  */
 export function followAssembly(
   { assembly }: Meeting,
-  { rules, mandates, agenda, details, guests, admins, advanceVoters, voided }: SiteAssembly,
+  { rules, mandates, agenda, details, guests, admins, advanceVoters, voided, parties }: SiteAssembly,
   asOf: number,
 ): Change | null {
   if (assembly && assembly.revision > asOf) return null
@@ -109,7 +111,7 @@ export function followAssembly(
     if (assembly && !assembly.isFixed && assembly.forChair.size > 0)
       facts.push({ type: 'rollRead', people: null, isFixed: false })
   }
-  const ofMandates = operatorsMandates({ given, ended })
+  const ofMandates = operatorsMandates({ given, ended }, parties)
   const ofRules = facts.length === 0 ? null : changeOf({ lines: [] }, ...facts)
   const ofDetails = followDetails(assembly?.parts.details, details ?? undefined)
   const ofGuests = followGuests(assembly?.parts.guests.invited, guests)
@@ -118,10 +120,16 @@ export function followAssembly(
 }
 
 /** Records the mandates that the operator gave or ended on the command line; null if there are none. */
-export function operatorsMandates({ given, ended }: MandateChanges): Change | null {
+export function operatorsMandates(
+  { given, ended }: MandateChanges,
+  parties?: readonly MemberId[] | null,
+): Change | null {
   if (given.length === 0 && ended.length === 0) return null
+  // A line about an erased proxy would store the erased name again.
+  const isStored = ({ principal, holder }: Mandate): boolean =>
+    !parties || (parties.includes(principal) && parties.includes(holder))
   const lines = [
-    ...ended.map((one) => systemLine('revocationByOperator', partiesOf(one))),
+    ...ended.filter(isStored).map((one) => systemLine('revocationByOperator', partiesOf(one))),
     ...given.map((one) => systemLine('proxyByOperator', partiesOf(one))),
   ]
   const said = [...given, ...ended].map(({ principal, holder }) => ({ principal, holder }))

@@ -154,6 +154,8 @@ function news(sql: ISql, watched: readonly Watched[]): PendingQuery<Row[]> {
             'advanceVoters', case when y.roll_fixed_at is null then ${advanceVoters(sql)} end,
             'voided', (select array(select principal_id from plenum.mandate where meeting_id = m.id and ended_at is null and told_void order by id)
               from plenum.association where y.roll_fixed_at is null),
+            'parties', (select array(select distinct unnest(array[principal_id, holder_id]) from plenum.mandate where meeting_id = m.id order by 1)
+              from plenum.association where y.roll_fixed_at is null),
             'agenda', case when m.state = ${codeOf('pending')} then ${agendaStore.stored(sql)} end)
           from plenum.assembly y where y.meeting_id = m.id)) details,
         case when m.state = ${codeOf('finished')} then to_json(${namedAdmins(sql)}) end finished_admins

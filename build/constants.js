@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { brotliDecompressSync } from 'node:zlib'
+import { checkMigrations } from './check-migrations.js'
 import { findCommit } from './commit.js'
 import { buildHelp } from './help.js'
 import { buildPages } from './pages.js'
@@ -13,6 +14,7 @@ export const htmlOf = ({ brotli }) => brotliDecompressSync(Buffer.from(brotli, '
 
 /** Builds all that the server has as constants. `define` has their code by name; for `reuse` see watch.js. */
 export async function buildConstants(reuse = (_name, make) => make()) {
+  checkMigrations()
   const commit = await reuse('commit', findCommit)
   // Scripts read the version and the runtime by their places, so the commit comes last.
   const commitNote = commit ? ` (commit ${commit})` : ''

@@ -138,7 +138,8 @@ export const echoDoor = {
   // Use the next free version, counted over all doors. A database that has it already would not get the table.
   schema: {
     migrations: {
-      24: 'create table plenum.echo (id bigint generated always as identity primary key, text text not null)',
+      // A real door takes the next free number.
+      9000: 'create table plenum.echo (id bigint generated always as identity primary key, text text not null)',
     },
   },
   events,

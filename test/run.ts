@@ -1,12 +1,11 @@
 import { execFile } from 'node:child_process'
-import { randomInt } from 'node:crypto'
 import { mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { run } from 'node:test'
 import { spec } from 'node:test/reporters'
 import { fileURLToPath } from 'node:url'
-import { parseArgs, promisify } from 'node:util'
+import { promisify } from 'node:util'
 import { folderOwner, openPostgres } from './support/postgres.ts'
 import { checkQuickly, runScript } from './support/check.ts'
 import { warmCodeCache } from './support/code-cache.ts'
@@ -14,7 +13,9 @@ import { compileTests, type Place } from './support/compile.ts'
 import { CpuMeter, seesAllProcesses, type Usage } from './support/cpu-time.ts'
 import { copyCluster, createTemplate, templateName } from './support/database.ts'
 import { readDurations, writeDurations } from './support/durations.ts'
-import { type Choice, hosts, type Job, listJobs, titleOf } from './support/jobs.ts'
+import { readArguments } from './support/arguments.ts'
+import { noteResults } from './support/failed.ts'
+import { type Job, listJobs, runNamesOf, shardOf, titleOf } from './support/jobs.ts'
 import { describeMachine } from './support/machine-speed.ts'
 import { runInPlaces } from './support/places.ts'
 import { builtBundle } from './support/server.ts'
@@ -32,21 +33,25 @@ const cpuSampleMs = 250
 /** These tests are about the program's file and its start, so they run it as users do. */
 const withoutCodeCache = /^test.(deployment.(profiles|signals|systemd)|build.bundle|server.log|demo)/
 
-// --prepare checks and builds first; `npm test` passes it. Arguments: [--prepare] [--rest | --all] [--runtime
-// node|deno|newest] [--long] [--seed N] [--pictures] [--concurrency N] [--record] [--strict] [part of a test
-// file's path ...]
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))
-const options = readArguments()
+const options = readArguments(process.argv.slice(2))
+const isTier = options.scope !== 'named' && options.scope !== 'failed'
 const durations = readDurations()
 const recorded = (job: Job): number => durations.get(titleOf(job))?.seconds ?? unknownSeconds
 // The longest jobs start first, so that none runs alone at the end.
-const jobs = listJobs(options).toSorted((a, b) => recorded(b) - recorded(a))
+const chosen = listJobs(options).toSorted((a, b) => recorded(b) - recorded(a))
+const jobs = shardOf(chosen, options.shard)
 if (jobs.length === 0) {
   console.error(`no test file matches these arguments: ${process.argv.slice(2).join(' ')}`)
-  process.exit(1)
+  process.exit(options.changed || options.scope === 'failed' || chosen.length > 0 ? 0 : 1)
+}
+if (options.list) {
+  const lines = `${jobs.flatMap(runNamesOf).toSorted().join('\n')}\n`
+  await new Promise((resolve) => process.stdout.write(lines, resolve))
+  process.exit(0)
 }
 
-const machine = describeMachine()
+const machine = isTier ? `\non ${describeMachine()}` : ''
 const meter = new CpuMeter()
 setInterval(() => meter.sample(), cpuSampleMs).unref()
 
@@ -93,11 +98,12 @@ Object.assign(process.env, {
   PLENUM_LONG: options.long ? '1' : '',
   ...(options.seed !== undefined && { PLENUM_SEED: options.seed }),
   PLENUM_QUICK: options.scope === 'quick' ? '1' : '',
-  PLENUM_ALL: options.scope === 'all' ? '1' : '',
+  PLENUM_ALL: options.all ? '1' : '',
   PLENUM_PICTURES: options.pictures ? '1' : '',
 })
 
 const tally = new Tally()
+const ended = new Set<Job>()
 let postgresSeconds = 0
 try {
   await createTemplate(cluster)
@@ -109,7 +115,9 @@ try {
   await copyCluster(cluster.folder, pristine)
   await cluster.start()
   if (await checked) {
-    if (jobs.some(({ name }) => name.startsWith('test'))) await warmCodeCache(join(folder, 'code-cache'))
+    // For a single file, making the cache costs more than it saves.
+    if (jobs.filter(({ name }) => name.startsWith('test')).length > 1)
+      await warmCodeCache(join(folder, 'code-cache'))
     const postgresPid = Number.parseInt(await readFile(join(folder, 'data', 'postmaster.pid'), 'utf8'), 10)
     await runJobs()
     meter.sample()
@@ -121,63 +129,25 @@ try {
 if (!(await checked)) process.exit(1)
 if (options.record && !interruption.signal.aborted)
   writeDurations(
-    new Map([...(options.scope === 'all' && !options.runtime ? [] : durations), ...tally.durations]),
+    new Map([
+      ...(options.scope === 'all' && !options.runtime && options.shard.count === 1 ? [] : durations),
+      ...tally.durations,
+    ]),
   )
 if (options.strict) tally.failUnexpectedSkips()
+noteResults(
+  jobs.flatMap(runNamesOf),
+  new Set(jobs.filter((job) => ended.has(job) && !tally.failedJobs.has(titleOf(job))).flatMap(runNamesOf)),
+)
 for (const line of tally.report()) console.log(line)
 if (options.seed !== undefined) console.log(`to repeat: --seed ${options.seed}`)
-console.log(`in ${(performance.now() / 60_000).toFixed(1)} minutes, ${describeCpu()}\non ${machine}`)
+console.log(`in ${(performance.now() / 60_000).toFixed(1)} minutes, ${describeCpu()}${machine}`)
 if (interruption.signal.aborted) console.error('interrupted')
 process.exit(tally.failed > 0 || interruption.signal.aborted ? 1 : 0)
 
-type Options = Choice & {
-  prepare: boolean
-  /** Whether to save what each job took. */
-  record: boolean
-  /** Whether a test that is skipped for a missing program fails the run. */
-  strict: boolean
-  long: boolean
-  /** Replaces the fixed seed of randomized tests. */
-  seed: string | undefined
-  /** Whether to take screenshots of pages during the tests, for people to review. */
-  pictures: boolean
-  /** How many jobs run at a time. */
-  concurrency: number
-}
-
-function readArguments(): Options {
-  const { values, positionals } = parseArgs({
-    allowPositionals: true,
-    options: {
-      prepare: { type: 'boolean', default: false },
-      rest: { type: 'boolean', default: false },
-      all: { type: 'boolean', default: false },
-      record: { type: 'boolean', default: false },
-      strict: { type: 'boolean', default: process.env['PLENUM_STRICT'] === '1' },
-      runtime: { type: 'string' },
-      long: { type: 'boolean', default: false },
-      seed: { type: 'string' },
-      pictures: { type: 'boolean', default: false },
-      concurrency: { type: 'string', default: '4' },
-    },
-  })
-  const { long } = values
-  const runtime = hosts.find((name) => name === values.runtime)
-  if (runtime !== values.runtime) throw new Error('--runtime takes node, deno or newest')
-  const seed = values.seed ?? (long ? String(randomInt(2 ** 31)) : undefined)
-  if (seed !== undefined && !/^\d+$/.test(seed)) throw new Error('--seed takes a number')
-  const concurrency = Number(values.concurrency)
-  if (!Number.isInteger(concurrency) || concurrency < 1) throw new Error('--concurrency takes a number')
-  let scope: Choice['scope'] = 'quick'
-  if (positionals.length > 0) scope = 'named'
-  else if (values.all) scope = 'all'
-  else if (values.rest) scope = 'rest'
-  return { ...values, scope, runtime, seed, concurrency, patterns: positionals }
-}
-
 /** Resolves to whether the code passes the check that was asked for. */
 async function check(): Promise<boolean> {
-  if (!options.prepare || options.scope === 'named') return true
+  if (!options.prepare || !isTier) return true
   return await (options.scope === 'all' ? runScript('check') : checkQuickly())
 }
 
@@ -197,7 +167,10 @@ async function runJobs(): Promise<void> {
     `\n${files} test files${long ? ' in their long form' : ''}, ${onDeno} of them with a server on Deno`,
   )
   if (options.seed !== undefined) console.log(`seed ${options.seed}`)
-  await runInPlaces(jobs, concurrency, runJob)
+  await runInPlaces(jobs, concurrency, async (job) => {
+    await runJob(job)
+    if (!interruption.signal.aborted) ended.add(job)
+  })
 }
 
 /** Runs a job and prints its output at the end, so that jobs do not interleave. */

@@ -1,6 +1,7 @@
-import { execFile, spawn } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { promisify } from 'node:util'
+import { existsSync } from 'node:fs'
+import { changedSince } from './changed.ts'
 
 /** Runs a package.json script, and resolves to whether it succeeded. */
 export async function runScript(name: string, ...args: string[]): Promise<boolean> {
@@ -10,12 +11,9 @@ export async function runScript(name: string, ...args: string[]): Promise<boolea
 }
 
 /** The source files that differ from the last commit; null outside a Git checkout. */
-async function changedFiles(): Promise<string[] | null> {
-  const list = async (...args: string[]): Promise<string[]> =>
-    (await promisify(execFile)('git', [...args, '-z', '--', '*.ts', '*.tsx'])).stdout.split('\0')
+function changedFiles(): string[] | null {
   try {
-    const changed = await list('diff', '--name-only', '--relative', '--diff-filter=d', 'HEAD')
-    return [...changed, ...(await list('ls-files', '--others', '--exclude-standard'))].filter(Boolean)
+    return changedSince('HEAD').filter((file) => /\.tsx?$/.test(file) && existsSync(file))
   } catch {
     return null
   }
@@ -26,7 +24,7 @@ async function changedFiles(): Promise<string[] | null> {
  * of the time, so here they check only the files that differ from the last commit.
  */
 export async function checkQuickly(): Promise<boolean> {
-  const changed = await changedFiles()
+  const changed = changedFiles()
   if (!(await runScript('check:basic'))) return false
   return changed?.length === 0 || (await runScript('check:typed', ...(changed ?? [])))
 }

@@ -8,8 +8,8 @@ export type Host = Runtime | 'newest'
 export const hosts: readonly Host[] = ['node', 'deno', 'newest']
 
 export type Choice = Readonly<{
-  /** `rest` is what `quick` leaves of the first tier. `named` is the files that have a pattern in their path. */
-  scope: 'quick' | 'rest' | 'all' | 'named'
+  /** `rest` is what `quick` leaves of the first tier. `named` is the files that have a pattern in their path. For `failed` the patterns are names of runs. */
+  scope: 'quick' | 'rest' | 'all' | 'named' | 'failed'
   patterns: readonly string[]
   runtime: Host | undefined
 }>
@@ -89,6 +89,7 @@ export function listJobs(choice: Choice): Job[] {
 function isChosen(file: string, host: Host, { scope, patterns, runtime = 'node' }: Choice): boolean {
   if (isUnit(file) && host !== 'node') return false
   if (scope === 'named') return host === runtime && patterns.some((pattern) => file.includes(pattern))
+  if (scope === 'failed') return patterns.includes(runName(file, host))
   const tier = tierOf(file, host)
   switch (scope) {
     case 'quick':
@@ -103,3 +104,13 @@ function isChosen(file: string, host: Host, { scope, patterns, runtime = 'node' 
 /** A job's name in the output and among the durations. */
 export const titleOf = ({ name, runtime }: Job): string =>
   `${name}, server on ${runtime === 'newest' ? 'the newest Node' : runtime}`
+
+const runName = (file: string, host: Host): string => `${file} on ${host}`
+
+export const runNamesOf = ({ files, runtime }: Job): string[] => files.map((file) => runName(file, runtime))
+
+export type Shard = Readonly<{ number: number; count: number }>
+
+/** Deals the jobs out in turn. If they are sorted by their durations, all shards take about as long. */
+export const shardOf = (jobs: readonly Job[], { number, count }: Shard): Job[] =>
+  jobs.filter((_, index) => index % count === number - 1)

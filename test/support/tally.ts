@@ -33,6 +33,10 @@ export class Tally {
   failed = 0
   /** What each job took, by its title. */
   readonly durations = new Map<string, Duration>()
+  /** The titles of the jobs in which something failed. */
+  readonly failedJobs = new Set<string>()
+  /** The job of each skipped test, by its name. */
+  readonly #skippedIn = new Map<string, string>()
   readonly #failures: string[] = []
   /** The names of skipped tests, by reason. */
   readonly #skipped = new Map<string, string[]>()
@@ -44,6 +48,7 @@ export class Tally {
     const { name, skip, todo, details } = data as Ended
     const isSuite = details.type === 'suite'
     if (skip === undefined) this.#played.add(name)
+    else this.#skippedIn.set(name, job)
     if (skip !== undefined) this.skip(name, typeof skip === 'string' ? skip : 'no reason is given')
     else if (type === 'test:fail' && !todo) {
       // A suite fails whenever its tests do, so it counts only if the suite itself failed.
@@ -52,7 +57,7 @@ export class Tally {
       // If files share a process, name the one that has the test.
       const { file: place = '' } = data as { file?: string }
       const named = place.endsWith('.test.ts') ? job.replace(/.*(?=, server on)/, relative('', place)) : job
-      this.fail(named, `${name}\n${reasonOf(cause)}`)
+      this.fail(named, `${name}\n${reasonOf(cause)}`, job)
     } else if (!isSuite) this.passed++
   }
 
@@ -60,9 +65,10 @@ export class Tally {
     this.#skipped.set(reason, [...(this.#skipped.get(reason) ?? []), name])
   }
 
-  fail(job: string, reason: string): void {
+  fail(place: string, reason: string, job = place): void {
     this.failed++
-    this.#failures.push(`${job}: ${reason}`)
+    this.failedJobs.add(job)
+    this.#failures.push(`${place}: ${reason}`)
   }
 
   /** Counts as failed what ran on no runtime, unless the machine cannot run it. */
@@ -70,7 +76,7 @@ export class Tally {
     for (const [reason, names] of this.#skipped)
       for (const name of names)
         if (!this.#played.has(name) && !machineLimits.includes(reason))
-          this.fail(name, `skipped, as ${reason}`)
+          this.fail(name, `skipped, as ${reason}`, this.#skippedIn.get(name))
   }
 
   /** The lines for the end of a run: the slowest files, what was skipped and why, what failed, and the numbers. */

@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process'
+import { randomInt } from 'node:crypto'
 import { mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -35,6 +36,7 @@ const withoutCodeCache = /^test.(deployment.(profiles|signals|systemd)|build.bun
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))
 const options = readArguments(process.argv.slice(2))
+if (options.long) options.seed ??= String(randomInt(2 ** 31))
 const isTier = options.scope !== 'named' && options.scope !== 'failed'
 const durations = readDurations()
 const recorded = (job: Job): number => durations.get(titleOf(job))?.seconds ?? unknownSeconds

@@ -1,4 +1,3 @@
-import { randomInt } from 'node:crypto'
 import { parseArgs } from 'node:util'
 import { changedSince, testsOf } from './changed.ts'
 import { readFailed } from './failed.ts'
@@ -53,10 +52,9 @@ export function readArguments(args: readonly string[]): Options {
       concurrency: { type: 'string', default: '4' },
     },
   })
-  const { long } = values
+  const { seed } = values
   const runtime = hosts.find((name) => name === values.runtime)
   if (runtime !== values.runtime) throw new Error('--runtime takes node, deno or newest')
-  const seed = values.seed ?? (long ? String(randomInt(2 ** 31)) : undefined)
   if (seed !== undefined && !/^\d+$/.test(seed)) throw new Error('--seed takes a number')
   const concurrency = Number(values.concurrency)
   if (!Number.isInteger(concurrency) || concurrency < 1) throw new Error('--concurrency takes a number')

@@ -1100,6 +1100,12 @@ CREATE TABLE plenum.import_column (
   PRIMARY KEY (heading)
 );
 
+CREATE TABLE plenum.import_left_out (
+  checksum bigint NOT NULL,
+  is_caption boolean NOT NULL,
+  PRIMARY KEY (checksum)
+);
+
 CREATE TABLE plenum.import_notice (
   kind text NOT NULL,
   since timestamp with time zone NOT NULL DEFAULT now(),

@@ -19,7 +19,7 @@ import { noteBackup } from './link-log.ts'
 import { isOwn, rememberedUrl } from './settings.ts'
 import { mailLimits, mailRefusals, organisersMail } from './mail/schema.ts'
 import { votesAsUses } from '../secretariat/link-use.ts'
-import { accountColumn, groupTables, importTables } from './members/schema.ts'
+import { accountColumn, groupTables, importTables, leftOutTable } from './members/schema.ts'
 import { printable } from '../edge/text/printable.ts'
 import { providerHealthColumns, signInTables } from './sign-in/schema.ts'
 
@@ -341,6 +341,7 @@ export const associationSchema: DoorSchema = {
   alter table plenum.association add privacy text not null default '', add imprint text not null default ''`,
     111: signInTables,
     114: providerHealthColumns,
+    115: leftOutTable,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

@@ -11,13 +11,18 @@ import { addMembers, giveKeys, lockRoll } from '../roll.ts'
 import { readSettings } from '../settings.ts'
 import { touchedBy } from '../members/touched.ts'
 import { importNoticeKinds, type Preview, someOf } from '../members/data.ts'
-import { readImportChoices, RememberedFields, storeImportChoices } from '../members/import-choices.ts'
+import {
+  LeftOutFields,
+  readImportChoices,
+  RememberedFields,
+  storeImportChoices,
+} from '../members/import-choices.ts'
 import { clearImportNotices } from '../members/import-notices.ts'
 import { accountKey } from '../list/accounts.ts'
 import { todayIn } from '../list/dates.ts'
 import { isAddress } from '../list/cells.ts'
 import { isDay } from '../list/dates.ts'
-import { earliestBirth } from '../list/particulars.ts'
+import { earliestBirth } from '../list/read-day.ts'
 import { limits, ListError } from '../list/remark.ts'
 import { readWeight } from '../list/weights.ts'
 import type { Known } from '../members/match.ts'
@@ -29,6 +34,7 @@ import {
   planOf,
   readMember,
   readMembers,
+  readStoredSample,
   updateMembers,
 } from '../members/store.ts'
 import { memberTable } from '../members/table.ts'
@@ -90,6 +96,7 @@ const ImportFields = v.object({
   answers: v.record(v.pipe(v.string(), v.digits()), v.boolean()),
   keepsOthers: v.boolean(),
   choices: v.optional(RememberedFields),
+  leftOut: v.optional(LeftOutFields),
   stamp: v.optional(v.string()),
 })
 
@@ -247,6 +254,14 @@ export const memberRoutes = [
     summary: 'Lists how the columns of earlier lists were read.',
     allows: wholeAssociation,
     handle: ({ sql }) => readImportChoices(sql),
+  }),
+  route({
+    method: 'GET',
+    path: '/import/sample',
+    summary: 'Lists the members and rows against which the page tries its guesses about a list.',
+    allows: wholeAssociation,
+    unlogged: 'The page reads this for every preview, and `GET /members` shows the same.',
+    handle: ({ sql }) => readStoredSample(sql),
   }),
   route({
     method: 'PUT',

@@ -89,11 +89,12 @@ async function tryImport(sql: Sql, asked: Asked): Promise<ImportOutcome> {
   const file = site ? 'the site' : printable(asked.file)
   try {
     const today = todayIn((await readSettings(sql)).zone)
-    const { members, lines, isOpen, inDoubt, guessesLoss }: Read = site
+    const { members, leftOut, lines, isOpen, inDoubt, guessesLoss, isOverruled }: Read = site
       ? { members: await readSite(site, today), lines: [], isOpen: false, inDoubt: [] }
       : await readFile(sql, asked, today)
     const request = {
       members,
+      leftOut,
       answers: answersOf(asked, members),
       keepsOthers: asked.keepsOthers,
       hasStableIds: site !== null,
@@ -101,7 +102,7 @@ async function tryImport(sql: Sql, asked: Asked): Promise<ImportOutcome> {
     const { plan, isMade, touched, effect, rights, undone }: Imported = asked.isDryRun
       ? { ...(await planOf(sql, request)), isMade: false, effect: null, undone: [] }
       : await sql.begin((tx) => storeList(tx, asked, request, today))
-    if (isMade && (asked.usesRemembered || (guessesLoss && rights.dropped > 0)))
+    if (isMade && (asked.usesRemembered || isOverruled || (guessesLoss && rights.dropped > 0)))
       await (inDoubt.length > 0
         ? leaveImportNotice(sql, 'importAsks', inDoubt.join(', '))
         : clearImportNotices(sql, 'importAsks'))
@@ -139,7 +140,7 @@ export const importCommand = onOwnDatabase<Asked>({
   name: 'import',
   args: 'FILE',
   help: 'import a list of members (-dry-run)',
-  manual: `Reads a list of members from an xlsx or CSV file, or from standard input if FILE is -, and prints the columns that it used and who is new, changed, gone or doubtful. Those who are gone are no longer invited, unless -add is given. The import is whole or not at all; with -dry-run nothing is changed. While a row is doubtful nothing is imported: -same ROWS and -different ROWS say whether those rows are the members whom they resemble. An unused column of dates, shares or few values is left out with a question, which -columns answers. Dates that can be read in two ways get a question too. With -remembered the columns and values are read as an organiser last chose on the page. With -max-gone 20 or -max-gone 10% nothing is imported if more members would lose their vote or be gone. Organisers see on their first page if an import fails, or undoes a correction of theirs. What it has guessed can be corrected: -sheet NAME; -columns with a word for each column (skip, ${roles.join(', ')}); -dates dmy, mdy or ymd; -decimal comma or point; -votes and -no-vote with the statuses or groups that give a vote or none, and -left with those of people who have left; -member ROWS and -no-member ROWS for rows that are members or not, and -no-member hidden for all that a workbook hides. With -site DBURL in place of FILE it reads the paid-up members of a pgeu-system database, whose user ids are their numbers and rows; an id that was imported before is the same member. It then imports nothing if there are none, or if more than a tenth are gone before their last day, unless -goneknown is given; and it exits with 1 after the import while a voter lacks an address or a day of joining.`,
+  manual: `Reads a list of members from an xlsx or CSV file, or from standard input if FILE is -, and prints the columns that it used and who is new, changed, gone or doubtful. Those who are gone are no longer invited, unless -add is given. The import is whole or not at all; with -dry-run nothing is changed. While a row is doubtful nothing is imported: -same ROWS and -different ROWS say whether those rows are the members whom they resemble. An unused column of dates, shares or few values is left out with a question, which -columns answers. Dates that can be read in two ways get a question too. Of several possible readings it takes the one that agrees with the stored members. With -remembered the columns and values are read as an organiser last chose on the page. With -max-gone 20 or -max-gone 10% nothing is imported if more members would lose their vote or be gone. Organisers see on their first page if an import fails, or undoes a correction of theirs. What it has guessed can be corrected: -sheet NAME; -header ROW or -header none; -columns with a word for each column (skip, ${roles.join(', ')}); -dates dmy, mdy or ymd; -decimal comma or point; -votes and -no-vote with the statuses or groups that give a vote or none, and -left with those of people who have left; -member ROWS and -no-member ROWS for rows that are members or not, and -no-member hidden for all that a workbook hides. With -site DBURL in place of FILE it reads the paid-up members of a pgeu-system database, whose user ids are their numbers and rows; an id that was imported before is the same member. It then imports nothing if there are none, or if more than a tenth are gone before their last day, unless -goneknown is given; and it exits with 1 after the import while a voter lacks an address or a day of joining.`,
   flags,
   parse,
   run,

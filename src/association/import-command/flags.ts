@@ -15,6 +15,8 @@ export type Asked = Readonly<{
   isAdvanceKnown: boolean | null
   keepsOthers: boolean
   sheet: string
+  /** The index of the row of headings, null for none, or undefined to guess. */
+  header: number | null | undefined
   columns: readonly (Role | null)[]
   choices: Choices
   same: readonly string[]
@@ -81,6 +83,16 @@ export const flags = {
     help: 'the sheet of a workbook',
     parse: (text: string) => text,
   },
+  header: {
+    value: 'row',
+    default: '',
+    takes: 'the number of a row, or none',
+    help: 'the row of headings',
+    parse(text: string) {
+      if (text !== '' && text !== 'none' && !isRow(text)) throw new UsageError()
+      return text
+    },
+  },
   columns: words(
     'roles',
     `a word for each column, with commas between them: skip, ${roles.join(', ')}`,
@@ -131,7 +143,18 @@ export const flags = {
   ...advanceFlag,
 }
 
-const ofFiles = ['sheet', 'columns', 'dates', 'decimal', 'votes', 'no-vote', 'left', 'member', 'no-member']
+const ofFiles = [
+  'sheet',
+  'header',
+  'columns',
+  'dates',
+  'decimal',
+  'votes',
+  'no-vote',
+  'left',
+  'member',
+  'no-member',
+]
 
 export function parse(
   [file = '', ...rest]: readonly string[],
@@ -151,6 +174,7 @@ export function parse(
   const listOf = (name: keyof typeof flags): string[] => given[name] as string[]
   const dates = dateOrders.find((order) => order === listOf('dates')[0])
   const [decimal] = listOf('decimal')
+  const header = given['header'] as string
   return {
     file,
     site,
@@ -161,6 +185,7 @@ export function parse(
     isAdvanceKnown: advanceKnownIn(given),
     keepsOthers: given['add'] === true,
     sheet: given['sheet'] as string,
+    header: header === '' ? undefined : header === 'none' ? null : Number(header) - 1,
     columns: listOf('columns').map((word) => roles.find((role) => role === word) ?? null),
     choices: {
       ...(dates ? { dates } : {}),

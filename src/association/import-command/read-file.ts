@@ -2,6 +2,7 @@ import type { Sql } from 'postgres'
 import { printable } from '../../edge/text/printable.ts'
 import { readBytes } from '../../edge/files/read-file.ts'
 import { mib } from '../../edge/files/text-file.ts'
+import { withKnownRows } from '../list/known-rows.ts'
 import { likeliestSheet } from '../list/layout.ts'
 import { type List, readList } from '../list/list.ts'
 import { limits, ListError } from '../list/remark.ts'
@@ -10,24 +11,34 @@ import { numberAdvice, questionLines, readingLines, remarkLine, valueLines } fro
 import { chooseRole } from '../list/choosing.ts'
 import { recallSetup } from '../list/remembered.ts'
 import { readImportChoices } from '../members/import-choices.ts'
+import { readStoredSample } from '../members/store.ts'
 import { Refusal } from '../refusal.ts'
 import type { Asked } from './flags.ts'
 
 /**
  * `isOpen`: an unused column very likely counts. `inDoubt` has the headings of all columns with a question.
- * `guessesLoss`: one of them has a value that gives no vote by a guess.
+ * `guessesLoss`: one of them has a value that gives no vote by a guess, or dates in a guessed order.
+ * `isOverruled`: one is read as the stored members have it, against the look of the list.
  */
 export type Read = Readonly<{
   members: Listed[]
+  leftOut?: List['leftOut']
   lines: string[]
   isOpen: boolean
   inDoubt: string[]
   guessesLoss?: boolean
+  isOverruled?: boolean
 }>
 
 /** The flags count before what is remembered. Whoever names the columns has answered the questions about their roles. */
 function setupOf(sheet: Sheet, asked: Asked, remembered: readonly RememberedColumn[]): ListSetup {
-  const recalled = recallSetup(sheet, remembered)
+  const recalled = recallSetup(sheet, remembered, asked.header)
+  if (typeof asked.header === 'number' && recalled.layout.header !== asked.header)
+    throw new Refusal(
+      409,
+      'noHeader',
+      `nothing is imported: -header ${asked.header + 1} is not one of the first 50 filled rows`,
+    )
   const choices = { ...recalled.choices, ...asked.choices }
   if (asked.columns.length === 0) return { ...recalled, choices }
   const columns = { ...choices.columns }
@@ -58,9 +69,10 @@ export async function readFile(sql: Sql, asked: Asked, today: string): Promise<R
   const bytes = readBytes(asked.file === '-' ? 0 : asked.file, limits.fileMegabytes * mib)
   // Its libraries are loaded only here, not at every start.
   const sheets = (await import('../list/sheets.ts')).readSheets(bytes)
-  const sheet =
+  const chosen =
     asked.sheet === '' ? sheets[likeliestSheet(sheets)] : sheets.find(({ name }) => name === asked.sheet)
-  if (!sheet) throw new ListError('noSuchSheet', { names: sheets.map(({ name }) => name).join(', ') })
+  if (!chosen) throw new ListError('noSuchSheet', { names: sheets.map(({ name }) => name).join(', ') })
+  const sheet = withKnownRows(chosen, await readStoredSample(sql))
   const setup = setupOf(sheet, asked, asked.usesRemembered ? await readImportChoices(sql) : [])
   try {
     const { list, layout } = readWithStatuses(sheet, setup, today)
@@ -69,8 +81,9 @@ export async function readFile(sql: Sql, asked: Asked, today: string): Promise<R
     const inDoubt = columns.filter(({ doubt }) => doubt !== null)
     return {
       members,
+      leftOut: list.leftOut,
       lines: [
-        ...readingLines(sheets, sheet, layout, list),
+        ...readingLines(sheets, chosen, layout, list),
         ...(isUnknown
           ? ['note: No choices are remembered for these headings. Import the list once on the page.']
           : []),
@@ -81,8 +94,13 @@ export async function readFile(sql: Sql, asked: Asked, today: string): Promise<R
         ...questionLines(columns, { sheet, layout, today }),
       ],
       isOpen: inDoubt.some(({ question }) => question?.needsAnswer),
-      guessesLoss: inDoubt.some(({ values }) =>
-        values?.all.some(({ isKnown, meaning }) => !isKnown && meaning !== 'votes'),
+      guessesLoss: inDoubt.some(
+        ({ values, doubt, role }) =>
+          (doubt === 'dates' && role !== 'born') ||
+          values?.all.some(({ isKnown, meaning }) => !isKnown && meaning !== 'votes'),
+      ),
+      isOverruled: inDoubt.some(
+        ({ dates, values }) => dates?.overruled ?? values?.all.some(({ isOverruled }) => isOverruled),
       ),
       inDoubt: inDoubt.map(({ heading, at }) => heading || `#${at + 1}`),
     }

@@ -1,8 +1,12 @@
 // Sums, captions and comments among the members, known by their shape. A row with an address is never one of them.
+import { nameKey, pickAgreeing } from './known-rows.ts'
 import { addSums } from './sums.ts'
-import type { Aside, Asides, Entry, Layout } from './types.ts'
-import { filledOf, isIdentified, type Usual, usualOf } from './usual.ts'
+import type { Aside, Asides, Entry, Layout, Sheet } from './types.ts'
+import { filledOf, hasAccount, isIdentified, type Usual, usualOf } from './usual.ts'
 import { isFormerStatus, isTotal, namesGroup, namesSum } from './words.ts'
+
+/** How many rows below a possible caption are compared with the stored members. */
+const sectionSample = 20
 
 /** What its words alone give away: "Total", or "Printed 1.12.2026". */
 function byWords(entry: Entry, usual: Usual): Aside | null {
@@ -61,12 +65,64 @@ function addCaptions(
   }
 }
 
+/** A login can be any word. One that is also written as a caption or a sum would be is named. */
+function keepLogins(asides: Asides, usual: Usual): void {
+  for (const entry of asides.keys()) {
+    const isCapitalised = /^[A-Z][A-Za-z-]+$/.test(entry.name)
+    const isLogin = hasAccount(entry)
+      ? usual.width <= 1 || filledOf(entry) > 1 || !isCapitalised
+      : usual.hasBareWords && !isCapitalised && /^[a-z][\w-]*$/i.test(entry.name)
+    if (!isLogin || (isTotal(entry.name) && isCapitalised && filledOf(entry) > 1)) continue
+    if (isCapitalised && byWords(entry, usual)) asides.set(entry, 'unsure')
+    else asides.delete(entry)
+  }
+}
+
+/** It stays the same when the amounts of a sum change. */
+export const rowChecksum = (entry: Entry): number =>
+  Array.from(entry.name).reduce(
+    (sum, letter) => (sum * 65_599 + (letter.codePointAt(0) ?? 0)) % 68_719_476_731,
+    filledOf(entry),
+  )
+
+function recallLeftOut(entries: readonly Entry[], asides: Asides, { known, leftOut = [] }: Sheet): void {
+  if (leftOut.length === 0) return
+  const kinds = new Map(
+    leftOut.map(({ checksum, isCaption }) => [checksum, isCaption ? 'caption' : 'sum'] as const),
+  )
+  for (const entry of entries) {
+    const kind = entry.hasAddress || known?.has(entry.row - 1) ? undefined : kinds.get(rowChecksum(entry))
+    if (kind) asides.set(entry, kind)
+  }
+}
+
+/** A stored member stays one, and a row in doubt is a caption if the members below it are stored as that would have it. */
+function settleAsides(entries: readonly Entry[], asides: Asides, { known }: Sheet): void {
+  if (!known) return
+  let caption = ''
+  for (const [at, entry] of entries.entries()) {
+    if (!asides.has(entry)) continue
+    const member = known.get(entry.row - 1)?.member
+    if (member && nameKey(member.name) === nameKey(entry.name)) asides.set(entry, 'unsure')
+    else if (!member && asides.get(entry) === 'unsure' && filledOf(entry) === 1) {
+      const next = entries.slice(at + 1, at + 1 + sectionSample)
+      const end = next.findIndex((one) => asides.get(one) === 'caption')
+      const below = next.slice(0, end === -1 ? undefined : end).flatMap(({ row }) => known.get(row - 1) ?? [])
+      const haveLeft = isFormerStatus(caption)
+      const agreeing = pickAgreeing(
+        below,
+        [haveLeft, isFormerStatus(entry.name)],
+        (hasLeft, row) => hasLeft !== row.member.entitled,
+      )
+      if (agreeing !== haveLeft) asides.set(entry, 'caption')
+    }
+    if (asides.get(entry) === 'caption') caption = entry.name || (entry.line[0] ?? '')
+  }
+}
+
 /** The rows that are no members, or may be none. */
-export function asidesOf(
-  entries: readonly Entry[],
-  layout: Layout,
-  prominentRows: ReadonlySet<number> = new Set(),
-): Asides {
+export function asidesOf(entries: readonly Entry[], layout: Layout, sheet: Sheet): Asides {
+  const prominentRows = sheet.look?.prominentRows ?? new Set()
   const usual = usualOf(entries)
   const asides: Asides = new Map()
   for (const entry of entries) {
@@ -81,5 +137,8 @@ export function asidesOf(
     entries.filter((one) => one !== last && (asides.get(one) ?? 'unsure') === 'unsure').length,
   )
   if (last && !last.hasAddress && last.cells('email').includes(count)) asides.set(last, 'sum')
+  keepLogins(asides, usual)
+  recallLeftOut(entries, asides, sheet)
+  settleAsides(entries, asides, sheet)
   return asides
 }

@@ -35,6 +35,11 @@ const address = /^[\p{L}\p{N}!#$%&'*+/=?^_`{|}~.-]+@[\p{L}\p{N}-]+(?:\.[\p{L}\p{
 
 export const isAddress = (text: string): boolean => text.length <= limits.email && address.test(text)
 
+export const isPhone = (cell: string): boolean =>
+  /^(?:\+|\(?0{1,2}[1-9])[\d ()/.-]{7,}$|^\(?\d{3}\)?[ .-]\d{3}[ .-]\d{4}$/.test(cell)
+
+export const isNumberLike = (cell: string): boolean => /^\p{L}{0,3}-?\d{1,8}$/u.test(cell)
+
 const isSound = (text: string): boolean => isAddress(text) && !/^\.|\.[.@]/.test(text)
 
 /** What stands between two addresses. */

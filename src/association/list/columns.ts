@@ -82,7 +82,9 @@ function findDoubt(column: Omit<ColumnReading, 'doubt'>): ColumnDoubt | null {
   }
   const unknown = values?.all.filter(({ isKnown }) => !isKnown) ?? []
   const isWorthAsking =
-    role !== 'groups' || unknown.length <= fewValues || unknown.some(({ meaning }) => meaning !== 'votes')
+    role !== 'groups' ||
+    unknown.length <= fewValues ||
+    unknown.some(({ meaning, isOverruled }) => meaning !== 'votes' || isOverruled)
   if ((unknown.length > 0 && isWorthAsking) || origin === 'proposed') return 'values'
   const isByContent = hasName([role]) && heading !== '' && roleOf(heading) === null
   return isByContent && !remembered && origin !== 'chosen' ? 'guessed' : null

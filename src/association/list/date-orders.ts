@@ -1,6 +1,8 @@
 // Finds the order of day, month and year in each column of dates, and whether another order would do as well.
 import { hasShortYear, isSixDigits, isZeroDate, readDate, type Readings } from './dates.ts'
 import { cleaned } from './cells.ts'
+import { knownRowsOf, pickAgreeing } from './known-rows.ts'
+import { readDay } from './read-day.ts'
 import { type Column, type DateOrder, dateOrders, type ListSource } from './types.ts'
 
 export type DateExample = Readings & Readonly<{ cell: string }>
@@ -11,7 +13,15 @@ export type ColumnDates = Readonly<{
   /** A cell whose day depends on the order, if there is one. */
   example: DateExample | null
   isInDoubt: boolean
+  /** The order that the list alone suggests, if the stored members have overruled it. */
+  overruled?: DateOrder
 }>
+
+/** A new cell that is no day in the stored members' order is read in the list's own. */
+export function orderOfCell(cell: string, dates: ColumnDates | null): DateOrder | null {
+  if (!dates?.order) return null
+  return dates.overruled && readDate(cell)[dates.order] === null ? dates.overruled : dates.order
+}
 
 /**
  * `open` has each cell whose day depends on the order, and `short` those of them with a year of two digits.
@@ -57,6 +67,29 @@ function countOddities(all: readonly Evidence[], order: DateOrder, today: string
   ).length
 }
 
+/** Takes the order that gives the stored days, unless a person has chosen one. */
+function settleOrder(guess: ColumnDates, { at, role, choice }: Column, source: ListSource): ColumnDates {
+  const chosen = choice.dates ?? source.choices.dates ?? choice.remembered?.dates
+  if (!role || !guess.example || (chosen === guess.order && !guess.isInDoubt)) return guess
+  const field = role === 'born' || role === 'joined' ? role : 'left'
+  const rows = knownRowsOf(source.sheet).filter(({ member }) => member[field])
+  function dayBy(order: DateOrder | null, cell: string): string | null {
+    if (order || field !== 'left') return readDay(cell, field === 'left' ? 'end' : field, order, source).day
+    // Without an order, the later of two last days is stored, as long as both decide alike.
+    const { dmy, mdy } = readDate(cell)
+    if (!dmy || !mdy || isSixDigits(cell) || dmy < source.today !== mdy < source.today) return null
+    return dmy > mdy ? dmy : mdy
+  }
+  const order = pickAgreeing(
+    rows,
+    [guess.order, ...dateOrders, null],
+    (one, { line, member }) => dayBy(one, cleaned(line[at])) === member[field],
+  )
+  // Days that were stored without an order are corrected once the list shows one.
+  if (order === null || order === guess.order) return guess
+  return { ...guess, order, isInDoubt: true, ...(guess.order && { overruled: guess.order }) }
+}
+
 /** `columns` are the list's columns of dates. They usually share one order, so each is evidence for the others. */
 export function findDateOrders(columns: readonly Column[], source: ListSource): Map<Column, ColumnDates> {
   const { today, choices } = source
@@ -91,5 +124,7 @@ export function findDateOrders(columns: readonly Column[], source: ListSource): 
     return { order, example, isInDoubt: own === null || mayBeYearFirst || kept !== undefined }
   }
 
-  return new Map(all.map((evidence) => [evidence.column, datesOf(evidence)]))
+  return new Map(
+    all.map((evidence) => [evidence.column, settleOrder(datesOf(evidence), evidence.column, source)]),
+  )
 }

@@ -1,6 +1,6 @@
 import { unguarded } from '../../edge/files/csv.ts'
 import { bareAccount } from './accounts.ts'
-import { cleaned, isNothing } from './cells.ts'
+import { cleaned, isAddress, isNothing } from './cells.ts'
 import { hasName } from './layout.ts'
 import { limits, ListError, type Note } from './remark.ts'
 import { type Entry, type Layout, placeOf, type Role, roles, type Sheet } from './types.ts'
@@ -74,9 +74,15 @@ export function entriesOf(sheet: Sheet, layout: Layout, note: Note): Entry[] {
   const needsName = header !== null && hasName(layout.columns)
   // Belenios ends a line early if its weight is 1.
   const missing = header === null && places.email[0] === 0 && places.weight[0] === 2 ? ['', '', '1'] : []
+  const fullWidth = Math.max(2, headings?.filter(cleaned).length ?? 0)
   const entries: Entry[] = []
   let isAfterGap = false
   for (const [at, whole] of rows.entries()) {
+    if (
+      at < (header ?? -1) &&
+      (whole.filter(cleaned).length >= fullWidth || sheet.known?.has(at) || whole.some(isAddress))
+    )
+      note('aboveHeadings', at + 1)
     if (at <= (header ?? -1)) continue
     if (whole.every((cell) => cellText(cell, null, isOwn) === '')) {
       isAfterGap = entries.length > 0

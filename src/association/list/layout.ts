@@ -1,6 +1,7 @@
-import { cleaned, isAddress, nameAndAddress } from './cells.ts'
+import { cleaned, isAddress, isNothing, isNumberLike, isPhone, nameAndAddress } from './cells.ts'
+import { areRepeating, settleColumns } from './known-columns.ts'
 import { limits } from './remark.ts'
-import { isParticular, kindOf, type Layout, type Role, type Rows, type Sheet } from './types.ts'
+import { isParticular, kindOf, type Layout, type Role, type Sheet } from './types.ts'
 import {
   isFormerStatus,
   isLabelHeading,
@@ -10,6 +11,7 @@ import {
   isYes,
   type Named,
   nameRoles,
+  namesGroup,
   roleOf,
 } from './words.ts'
 
@@ -17,22 +19,20 @@ import {
 const sampleRows = 50
 
 type Columns = (Role | null)[]
-type Row = Readonly<{ at: number; cells: readonly string[] }>
+type Row = Readonly<{ at: number; cells: readonly string[]; isKnown: boolean }>
 
 export const hasName = (columns: readonly (Role | null)[]): boolean =>
   columns.some((role) => nameRoles.some((one) => one === role))
 
-function sampleOf(rows: Rows): Row[] {
+function sampleOf({ rows, known }: Pick<Sheet, 'rows' | 'known'>): Row[] {
   const sample: Row[] = []
   for (const [at, row] of rows.entries()) {
     const cells = row.slice(0, limits.columns).map(cleaned)
-    if (cells.some((cell) => cell !== '') && sample.push({ at, cells }) === sampleRows) break
+    const isKnown = known?.has(at) === true
+    if (cells.some((cell) => cell !== '') && sample.push({ at, cells, isKnown }) === sampleRows) break
   }
   return sample
 }
-
-const isPhone = (cell: string): boolean =>
-  /^(?:\+|\(?0{1,2}[1-9])[\d ()/.-]{7,}$|^\(?\d{3}\)?[ .-]\d{3}[ .-]\d{4}$/.test(cell)
 
 /** Whether a column's cells, or its place, speak against the role that its heading names. */
 function belies({ role, doubt }: Named, cells: readonly string[], before: readonly string[]): boolean {
@@ -58,6 +58,10 @@ function asHouse({ role }: Named, cells: readonly string[], beside: readonly str
   return role === 'number' && isBesideStreet && !cells.some(isPhone) ? { role: 'house', doubt: 1 } : null
 }
 
+const areLabels = (cells: readonly string[]): boolean =>
+  areRepeating(cells.filter((cell) => !isNothing(cell))) ||
+  (cells.length > 0 && cells.every((cell) => isYes(cell) || isNo(cell)))
+
 function byHeadings(sheet: Sheet, header: readonly string[], below: readonly Row[]): Columns {
   const found = header.map((heading, column) => {
     const said = roleOf(heading)
@@ -67,6 +71,15 @@ function byHeadings(sheet: Sheet, header: readonly string[], below: readonly Row
     if (!named) return null
     // Beside other columns, a user name is likely that of another system. At the provider it would be a stranger's.
     if (named.role === 'account' && named.doubt === 2 && header.filter(Boolean).length > 1) return null
+    // An "Account" of "Paid" and "Owing" is nobody's own.
+    if (
+      named.role === 'account' &&
+      named.doubt === 1 &&
+      header.filter(Boolean).length > 1 &&
+      !sheet.isOwn &&
+      areLabels(cells)
+    )
+      return null
     // Exports have every column that their program knows, and an empty one must not win. Nor must a hidden one.
     const isEmpty = below.length > 0 && cells.length === 0
     const isHidden = sheet.look?.hiddenColumns.has(column) === true
@@ -145,7 +158,8 @@ function byContent(known: Columns, rows: readonly Row[], headings: readonly stri
   // A word that comes again and again is a group's, unless it is a family's name before the first names.
   const isLabel = (column: number): boolean =>
     isLabelHeading(headings[column] ?? '') ||
-    (new Set(cellsOf(column)).size < cellsOf(column).length && cellsOf(column).every(isPhrase)) ||
+    (new Set(cellsOf(column)).size < cellsOf(column).length &&
+      cellsOf(column).every((cell) => isPhrase(cell) || /^\p{Ll}+$/u.test(cell))) ||
     (cellsOf(column).every(isWord) &&
       new Set(cellsOf(column)).size * 2 < cellsOf(column).length &&
       !mostly(column + 1, isWord))
@@ -165,8 +179,7 @@ function byContent(known: Columns, rows: readonly Row[], headings: readonly stri
   // Beside headings that are understood, an address under another one may be anybody's.
   const email = columns.includes('email') || hasName(known) ? -1 : find(isAddressLike)
   if (email !== -1) columns[email] = 'email'
-  if (known.length === 0 && name === 1 && mostly(0, (cell) => /^\p{L}{0,3}-?\d{1,8}$/u.test(cell)))
-    columns[0] = 'number'
+  if (known.length === 0 && name === 1 && mostly(0, isNumberLike)) columns[0] = 'number'
   return columns
 }
 
@@ -185,7 +198,8 @@ function headerAboveDates(sample: readonly Row[]): number {
   const isAboveDates = (heading: string, column: number): boolean => {
     const below = sample.slice(index + 1).flatMap(({ cells }) => cells[column] || [])
     const isWord = /\p{L}{2}/u.test(heading) && !isMembersStatus(heading) && !isFormerStatus(heading)
-    return isWord && below.length > 1 && below.every((cell) => /^\d+[-/.] ?\d\d?[-/.] ?\d/.test(cell))
+    const dates = below.filter((cell) => /^\d+[-/.] ?\d\d?[-/.] ?\d/.test(cell))
+    return isWord && dates.length > 1 && dates.length * 2 >= below.length && !below.includes(heading)
   }
   return !headings.some((cell) => /\d/.test(cell)) && headings.some(isAboveDates) ? index : -1
 }
@@ -200,17 +214,46 @@ function headsAccounts(sample: readonly Row[], index: number): boolean {
   const isOfHelios =
     sample.slice(index).every((row) => heliosType.test(row.cells[0] ?? '')) && cells.length > 1
   const below = sample.slice(index + 1).flatMap((row) => row.cells[column] || [])
+  // A firm of that name would be stored with the others.
   const isAmongFirms =
+    !sample.some(({ isKnown }) => isKnown) &&
     /^github$/i.test(cells[column] ?? '') &&
-    below.filter((cell) => /^\p{Lu}\D*$/u.test(cell)).length > below.length * 0.75
+    below.filter((cell) => /^\p{Lu}.* /u.test(cell) && !namesGroup(cell)).length * 4 > below.length
   return column !== -1 && isAtTop && !isAfterPerson && !isOfHelios && !isAmongFirms
 }
 
-/** The place of the header in a sample, or -1. */
-function headerIn(sample: readonly Row[]): number {
-  const addressAt = ({ cells }: Row): number => cells.findIndex(isAddressLike)
-  const first = sample.findIndex((row) => addressAt(row) !== -1)
-  const [known] = sample
+/** How plainly a row consists of headings. A member's cells can be "Member", "Email" and "No", which gives 0. */
+function headingStrength({ cells }: Row, below: readonly Row[]): number {
+  const named = cells.map(roleOf)
+  const headsAddresses = named.some(
+    (one, column) =>
+      one?.role === 'email' && one.doubt < 2 && below.some((row) => isAddressLike(row.cells[column] ?? '')),
+  )
+  const areAllHeadings =
+    named.filter(Boolean).length > 1 && cells.every((cell, column) => !cell || named[column])
+  const headsNames = named.some(
+    (one) => one && one.role !== 'organisation' && hasName([one.role]) && one.doubt < 2,
+  )
+  return Number(headsAddresses) + Number(areAllHeadings) + Number(headsNames)
+}
+
+/** Whether a row is like those around it: it follows one as full, or its words for headings recur in their columns. */
+function isAmongMembers(sample: readonly Row[], row: Row): boolean {
+  const follows = sample.some(
+    (one) => one.at === row.at - 1 && (one.isKnown || filledOf(one) >= Math.max(2, filledOf(row))),
+  )
+  const others = sample.filter(
+    ({ cells }) => cells.join() !== row.cells.join() && cells.filter(Boolean).length > 1,
+  )
+  const recurs = row.cells.every(
+    (cell, column) => !roleOf(cell) || isNo(cell) || others.some(({ cells }) => cells[column] === cell),
+  )
+  return recurs || (follows && !row.cells.every((cell) => !cell || roleOf(cell)))
+}
+
+/** The row whose words are headings that Plenum knows. `first` is the place of the first row with an address. */
+function headerByWords(sample: readonly Row[], first: number): number | undefined {
+  const candidates = sample
     .map((row, index) => ({
       row,
       index,
@@ -223,19 +266,54 @@ function headerIn(sample: readonly Row[]): number {
         (index < (first === -1 ? 5 : first) &&
           (hasName([...named]) || named.has('email') || headsAccounts(sample, index))),
     )
-    .sort((a, b) => b.named.size - a.named.size || filledOf(b.row) - filledOf(a.row))
-  if (known) return known.index
-  if (first === -1) return headerAboveDates(sample)
-  // A header in a language that is not known has a word where the row below has an address.
-  const [above, below] = [sample[first - 1], sample[first]]
-  const isPerson = above?.cells.length === 1 && /^\p{Lu}\S+ (?:\S+ )?\p{Lu}/u.test(above.cells[0] ?? '')
-  const isHeader = above && below && !isPerson && /^[^@\d]{3,}$/.test(above.cells[addressAt(below)] ?? '')
-  return isHeader && sample.slice(0, first - 1).every((row) => filledOf(row) === 1) ? first - 1 : -1
+    .filter(({ row }) => !row.cells.some(isAddress))
+    .map((one) => ({ ...one, strength: headingStrength(one.row, sample.slice(one.index + 1)) }))
+    .filter(
+      ({ row, strength }) => (strength > 1 || !row.isKnown) && (strength > 0 || !isAmongMembers(sample, row)),
+    )
+  // A later row has to be plainer than an earlier one, or as plain and wider.
+  const unbeaten = candidates.filter(({ row, strength }, place) =>
+    candidates
+      .slice(0, place)
+      .every(
+        (earlier) =>
+          strength > earlier.strength ||
+          (filledOf(row) > filledOf(earlier.row) &&
+            (strength === earlier.strength || filledOf(row) > filledOf(earlier.row) + 1)),
+      ),
+  )
+  return unbeaten.sort((a, b) => b.named.size - a.named.size || filledOf(b.row) - filledOf(a.row))[0]?.index
+}
+
+/** A header in a language that is not known has a word where the rows below have addresses. */
+function headerAboveAddresses(sample: readonly Row[], first: number): number {
+  const wide = sample.slice(0, first).findIndex((row) => filledOf(row) > 1)
+  const index = wide === -1 ? first - 1 : wide
+  const { cells = [] } = sample[index] ?? {}
+  const column = sample[first]?.cells.findIndex(isAddressLike) ?? -1
+  const isPerson =
+    (cells.length === 1 || index < first - 1) && /^\p{Lu}\S+ (?:\S+ )?\p{Lu}/u.test(cells[0] ?? '')
+  return !isPerson && /^[^@\d]{3,}$/.test(cells[column] ?? '') ? index : -1
+}
+
+/** The place of the header in a sample, or -1. */
+function headerIn(sample: readonly Row[]): number {
+  const first = sample.findIndex(({ cells }) => cells.some(isAddressLike))
+  const worded = headerByWords(sample, first)
+  if (worded !== undefined) return worded
+  const shaped = [first === -1 ? -1 : headerAboveAddresses(sample, first), headerAboveDates(sample)]
+  return (
+    shaped.find((index) => sample[index]?.isKnown === false && !sample[index].cells.some(isAddressLike)) ?? -1
+  )
 }
 
 /** Guesses what each column holds, and the header row unless it is given. */
 export function guessLayout(sheet: Sheet, headerRow?: number | null): Layout {
-  const sample = sampleOf(sheet.rows)
+  return settleColumns(sheet, layoutByCells(sheet, headerRow))
+}
+
+function layoutByCells(sheet: Sheet, headerRow?: number | null): Layout {
+  const sample = sampleOf(sheet)
   const index = headerRow === undefined ? headerIn(sample) : sample.findIndex(({ at }) => at === headerRow)
   const [header, below] = [sample[index], sample.slice(index + 1)]
   if (header) {
@@ -246,12 +324,12 @@ export function guessLayout(sheet: Sheet, headerRow?: number | null): Layout {
     return { header: header.at, start: header.at + 1, columns }
   }
   // Single cells at the top, with an empty row below them, are a title.
-  const wide = sample.findIndex((row) => filledOf(row) > 1 || isAddress(row.cells[0] ?? ''))
+  const wide = sample.findIndex((row) => row.isKnown || filledOf(row) > 1 || isAddress(row.cells[0] ?? ''))
   const start =
     sample.slice(0, wide + 1).findLast(({ at }, place) => at > (sample[place - 1]?.at ?? at) + 1)?.at ?? 0
   const rows = sample.filter(({ at }) => at >= start)
   // The first weight may come late in the list.
-  const wider = sampleOf(sheet.rows.filter((row, at) => at >= start && row[2]))
+  const wider = sampleOf({ rows: sheet.rows.filter((row, at) => at >= start && row[2]) })
   const voters = [...rows.filter((row) => filledOf(row) > 1), ...wider.slice(0, 1)]
   const isUneven = rows.some(({ cells }) => cells.length < 3)
   return { header: null, start, columns: ofVotingTool(voters, isUneven) ?? byContent([], rows) }

@@ -1,7 +1,7 @@
 import { addressKey } from '../../secretariat/mail-address.ts'
 import { unsavedFormula } from '../../workbook/types.ts'
 import { accountKey, readAccount } from './accounts.ts'
-import { asidesOf } from './asides.ts'
+import { asidesOf, rowChecksum } from './asides.ts'
 import { addressIn, cleaned, isAddress, isError, isNotAvailable, isNothing, nameAndAddress } from './cells.ts'
 import { entriesOf } from './entries.ts'
 import { hasName } from './layout.ts'
@@ -16,6 +16,7 @@ import {
   type Choices,
   type Entry,
   type Layout,
+  type LeftOutRow,
   isParticular,
   type Listed,
   type ListSetup,
@@ -33,6 +34,7 @@ export type List = Readonly<{
   members: Listed[]
   remarks: Remark[]
   borderline: Borderline[]
+  leftOut: LeftOutRow[]
   hiddenRows: number
   columns: readonly ColumnReading[]
 }>
@@ -62,11 +64,11 @@ export function readRows(sheet: Sheet, { layout, choices }: ListSetup, today: st
     throw new ListError(sheet.rows.some((row) => row.some(cleaned)) ? 'noNames' : 'emptyList')
   const noted = new Map<Remark['code'], number[]>()
   const note: Note = (code, row) => void (noted.get(code)?.push(row) ?? noted.set(code, [row]))
-  const { entries, captions, borderline, hiddenRows } = memberRows(sheet, layout, choices, note)
+  const { entries, captions, borderline, leftOut, hiddenRows } = memberRows(sheet, layout, choices, note)
   if (entries.length === 0) throw new ListError('emptyList')
   if (entries.length > limits.members) throw new ListError('tooMany', { most: limits.members })
   if (!sheet.isOwn) for (const entry of entries) checkCells(entry, sheet, layout, note)
-  return { sheet, layout, choices, today, entries, captions, borderline, hiddenRows, note, noted }
+  return { sheet, layout, choices, today, entries, captions, borderline, leftOut, hiddenRows, note, noted }
 }
 
 /**
@@ -75,11 +77,11 @@ export function readRows(sheet: Sheet, { layout, choices }: ListSetup, today: st
  * @throws ListError
  */
 export function listMembers(source: ListRows, readings: readonly ColumnReading[]): List {
-  const { sheet, layout, choices, entries, borderline, hiddenRows, note, noted } = source
+  const { sheet, layout, entries, borderline, leftOut, hiddenRows, note, noted } = source
   const { columns } = layout
   const standings = entries.map(standingsOf(source, readings, note))
   const shares = columns.includes('weight')
-    ? sharesOf(entries, choices, (at) => standings[at]?.entitled === true)
+    ? sharesOf(source, (at) => standings[at]?.entitled === true)
     : null
   const particularsAt = particularsOf(source, readings, note)
   const listed = entries.map((entry, at): Listed => {
@@ -124,7 +126,7 @@ export function listMembers(source: ListRows, readings: readonly ColumnReading[]
       ({ word, count }) => ({ code: 'unknownStatus', values: { word: shortened(word), count } }) as const,
     ),
   ]
-  return { members, remarks, borderline, hiddenRows, columns: readings }
+  return { members, remarks, borderline, leftOut, hiddenRows, columns: readings }
 }
 
 const headingOf = ({ rows }: Sheet, { header }: Layout, column: number): string =>
@@ -134,6 +136,7 @@ type MemberRows = {
   entries: Entry[]
   captions: Map<Entry, string>
   borderline: Borderline[]
+  leftOut: LeftOutRow[]
   hiddenRows: number
 }
 
@@ -141,8 +144,8 @@ type MemberRows = {
 function memberRows(sheet: Sheet, layout: Layout, choices: Choices, note: Note): MemberRows {
   const { look, delimiter } = sheet
   const all = entriesOf(sheet, layout, note)
-  const asides = sheet.isOwn ? new Map<Entry, Aside>() : asidesOf(all, layout, look?.prominentRows)
-  const found: MemberRows = { entries: [], captions: new Map(), borderline: [], hiddenRows: 0 }
+  const asides = sheet.isOwn ? new Map<Entry, Aside>() : asidesOf(all, layout, sheet)
+  const found: MemberRows = { entries: [], captions: new Map(), borderline: [], leftOut: [], hiddenRows: 0 }
   let caption = ''
   for (const entry of all) {
     const { row, name, line } = entry
@@ -157,6 +160,8 @@ function memberRows(sheet: Sheet, layout: Layout, choices: Choices, note: Note):
     if (name !== '' && (aside || isStruck)) found.borderline.push({ row, name: shortened(name), isMember })
     if (!isMember) {
       note(isHidden ? 'hiddenSkipped' : 'skipped', row)
+      if (name !== '' && (aside === 'caption' || aside === 'sum') && found.leftOut.length < limits.leftOut)
+        found.leftOut.push({ checksum: rowChecksum(entry), isCaption: aside === 'caption' })
       if (aside === 'caption') caption = name || cleaned(line[0]) || caption
       continue
     }

@@ -1,11 +1,12 @@
 // A member's date of birth, postal address, day of joining and groups. No list is refused for them: what cannot be read is named and left out.
 import { isError, isNothing } from './cells.ts'
 import type { ColumnReading } from './columns.ts'
-import { hasShortYear, isSixDigits, isZeroDate, readDate, readMonth } from './dates.ts'
+import { orderOfCell } from './date-orders.ts'
+import { isZeroDate } from './dates.ts'
+import { readDay } from './read-day.ts'
 import { limits, type Note } from './remark.ts'
 import {
   addressParts,
-  type DateOrder,
   type Listed,
   type ListSource,
   type Entry,
@@ -19,24 +20,9 @@ import {
 import { groupsIn, groupsText } from './groups.ts'
 import { groupLimits } from '../../secretariat/group-data.ts'
 
-export const earliestBirth = '1900-01-01'
-
 /** The particulars that are given, without the absent ones. */
 export const particularsIn = (given: SomeParticulars): Partial<Particulars> =>
   Object.fromEntries(particulars.flatMap((one) => (given[one] === undefined ? [] : [[one, given[one]]])))
-
-/** A Swedish personal number begins with the day of birth. The rest is not read. */
-function dayInNumber(cell: string): string {
-  const [, year = '', month, date] = /^((?:19|20)?\d\d)(\d\d)(\d\d)[- ]?\d{4}$/.exec(cell) ?? []
-  return year === '' ? cell : `${date}.${month}.${year}`
-}
-
-/** Nobody is born in the future, so a year of two digits is the last such one. */
-function inThePast(day: string | null, cell: string, today: string): string | null {
-  if (day === null) return null
-  const past = hasShortYear(cell) && day > today ? `${Number.parseInt(day) - 100}${day.slice(4)}` : day
-  return past >= earliestBirth && past <= today ? past : null
-}
 
 const postcodeFirst =
   /^(?:(?<street>.+?)[, ]+)?(?<postcode>(?:[A-Z]{1,2}-)?(?:\d{4} ?[A-Z]{2}(?= )|\d{3} \d\d|\d{4,5})) (?<town>\p{L}[^,\d]*(?: \d\d?)?)(?:, (?<country>[^,\d]+))?$/u
@@ -94,31 +80,6 @@ function groupsOf(
   }
 }
 
-/** Reads a cell of a column of dates as its role does. A year or a month stands for its last day. */
-export function readDay(
-  cell: string,
-  role: Role,
-  order: DateOrder | null,
-  { sheet, today }: Pick<ListSource, 'sheet' | 'today'>,
-): { day: string | null; needsOrder?: true; isVague?: true } {
-  const text = role === 'born' ? dayInNumber(cell) : cell
-  const readings = readDate(text, sheet.look?.is1904)
-  const isOpen = readings.dmy !== readings.mdy || (isSixDigits(text) && Object.values(readings).some(Boolean))
-  if (!order && isOpen) return { day: null, needsOrder: true }
-  const exact = readings[text === cell && order ? order : 'dmy']
-  const isYear = /^\d{4}$/.test(text)
-  // A year alone is no day of birth.
-  if (role === 'born') return { day: isYear ? null : inThePast(exact, text, today) }
-  const day = exact ?? readMonth(text)
-  if (role !== 'joined') return { day }
-  // Somebody who is listed as having joined this year or month has joined by now.
-  if ((isYear || !exact) && day?.startsWith(today.slice(0, isYear ? 4 : 7)))
-    return { day: today, isVague: true }
-  // A year of two digits is at most next year.
-  const yearsAhead = hasShortYear(text) ? 1 : 10
-  return { day: inThePast(day, text, `${Number.parseInt(today) + yearsAhead}-12-31`) }
-}
-
 const dateRemarks = {
   born: { unordered: 'birthOrder', unread: 'badBirth' },
   joined: { unordered: 'joiningOrder', unread: 'badJoining' },
@@ -138,13 +99,13 @@ export function particularsOf(
     entries.filter(({ cells }) => /^\d{5}$/.test(cells('postcode')[0] ?? '')).length >= entries.length / 2
 
   function dayReader(role: 'born' | 'joined'): (entry: Entry) => ReturnType<typeof readDay> | undefined {
-    const order = columns.find((one) => one.role === role)?.dates?.order ?? null
+    const dates = columns.find((one) => one.role === role)?.dates ?? null
     const known = new Map<string, ReturnType<typeof readDay>>()
     return ({ row, cells }) => {
       const [cell] = cells(role)
       if (cell === undefined) return undefined
       if (isNothing(cell) || (!sheet.isOwn && isZeroDate(cell))) return { day: null }
-      const read = known.get(cell) ?? readDay(cell, role, order, source)
+      const read = known.get(cell) ?? readDay(cell, role, orderOfCell(cell, dates), source)
       known.set(cell, read)
       if (read.day !== null) return read
       note(dateRemarks[role][read.needsOrder ? 'unordered' : 'unread'], row)

@@ -21,6 +21,8 @@ export const limits = {
   fileMegabytes: 10,
   members: 100_000,
   columns: 500,
+  /** How many captions and sums are remembered. */
+  leftOut: 1000,
   /** How many values of a column are shown and remembered, and the length of one. */
   values: 250,
   value: 300,

@@ -1,5 +1,5 @@
 // Keeps an organiser's choices by heading, and applies them to the next list.
-import { cleaned } from './cells.ts'
+import { cleaned, isAddress } from './cells.ts'
 import { checksumOf, type ColumnReading, isBlankColumn } from './columns.ts'
 import { guessLayout, hasName } from './layout.ts'
 import { limits } from './remark.ts'
@@ -31,7 +31,8 @@ function headingKeys(row: readonly string[] = []): string[] {
 
 /** The row with the most remembered headings, if they are at least half of it and it beats the guess. */
 function findHeader(sheet: Sheet, known: ReadonlyMap<string, RememberedColumn>): number | undefined {
-  const scores = sheet.rows.slice(0, headerRows).map((row) => {
+  const scores = sheet.rows.slice(0, headerRows).map((row, index) => {
+    if (sheet.known?.has(index) || row.some((cell) => isAddress(cleaned(cell)))) return 0
     const keys = headingKeys(row).filter((_, at) => cleaned(row[at]) !== '')
     const found = keys.filter((key) => known.has(key)).length
     return found * 2 >= keys.length ? found : 0

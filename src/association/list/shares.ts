@@ -1,6 +1,7 @@
-import { isNothing } from './cells.ts'
+import { cleaned, isNothing } from './cells.ts'
+import { knownRowsOf, pickAgreeing } from './known-rows.ts'
 import { ListError, type Remark, shortened } from './remark.ts'
-import type { Choices, Entry } from './types.ts'
+import type { Entry, ListSource } from './types.ts'
 import { amountOf, fractionOf, type Mark, markOf, readWeight } from './weights.ts'
 
 /** The votes of each member who has any written, and what there is to say about how they were read. */
@@ -68,14 +69,27 @@ function wholeFactor(shares: readonly Share[]): number | null {
  * @throws ListError
  */
 export function sharesOf(
-  entries: readonly Entry[],
-  choices: Choices,
+  { entries, choices, sheet, layout }: ListSource,
   isEntitled: (at: number) => boolean,
 ): Shares {
   const marks = new Set(entries.map((entry) => markOf(fractionOf(cellOf(entry)).above)))
   const shown = marks.has(',') === marks.has('.') ? undefined : marks.has(',') ? ',' : '.'
+  const agreeing = pickAgreeing<Mark | undefined>(
+    knownRowsOf(sheet),
+    [shown, ',', '.'],
+    (mark, { line, member }) => {
+      const { above } = fractionOf(cleaned(line[layout.columns.indexOf('weight')]))
+      // A weight of 1 is also that of a member who has had none.
+      return (
+        mark !== undefined &&
+        markOf(above) === 'either' &&
+        member.weight !== '1' &&
+        readWeight(above, mark) === member.weight
+      )
+    },
+  )
   const all = entries.map((entry, at) =>
-    isNothing(cellOf(entry)) && !isEntitled(at) ? null : shareOf(entry, choices.decimal ?? shown),
+    isNothing(cellOf(entry)) && !isEntitled(at) ? null : shareOf(entry, choices.decimal ?? agreeing),
   )
   const shares = all.filter((share) => share !== null)
   const result = (weightOf: (share: Share) => string | null, ...remarks: Remark[]): Shares => ({

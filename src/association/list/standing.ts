@@ -1,6 +1,6 @@
 import { isNothing } from './cells.ts'
 import type { ColumnReading } from './columns.ts'
-import type { ColumnDates } from './date-orders.ts'
+import { type ColumnDates, orderOfCell } from './date-orders.ts'
 import { isSixDigits, isZeroDate, readDate, readMonth } from './dates.ts'
 import { ListError, type Note, shortened } from './remark.ts'
 import type { Entry, Listed, ListSource } from './types.ts'
@@ -25,7 +25,7 @@ export function standingsOf(
   )
 
   function endOf(cell: string, row: number, dates: ColumnDates | null): string {
-    const order = dates?.order
+    const order = orderOfCell(cell, dates)
     const readings = readDate(cell, sheet.look?.is1904)
     if (isSixDigits(dates?.example?.cell ?? '')) {
       // Among these, five digits are no count of days: a spreadsheet has dropped a zero.

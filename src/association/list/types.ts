@@ -11,6 +11,17 @@ export type Particulars = Readonly<Record<(typeof particulars)[number], string |
 /** What is absent stays as it is stored. */
 export type SomeParticulars = { readonly [Field in keyof Particulars]?: string | null | undefined }
 
+export type StoredMember = Omit<Listed, 'row'>
+
+/** The row of somebody who is stored already. `at` is its index in the sheet. */
+export type KnownRow = Readonly<{ at: number; line: readonly string[]; member: StoredMember }>
+
+/** A caption or a sum that an import has left out. Nothing else would tell it from a newcomer. */
+export type LeftOutRow = Readonly<{ checksum: number; isCaption: boolean }>
+
+/** What earlier imports have stored, to try guesses against. */
+export type StoredSample = Readonly<{ members: readonly StoredMember[]; leftOut: readonly LeftOutRow[] }>
+
 export type Sheet = Readonly<{
   name: string
   rows: Rows
@@ -21,6 +32,9 @@ export type Sheet = Readonly<{
   isWindows1252?: boolean
   /** Plenum has written it: each row is a member, and each cell means what it says. */
   isOwn?: boolean
+  /** Set by `withKnownRows`. */
+  known?: ReadonlyMap<number, KnownRow>
+  leftOut?: readonly LeftOutRow[]
 }>
 
 type RoleKind = Readonly<{

@@ -1,4 +1,5 @@
 // What the members of a list have in common, which tells them from its other rows.
+import { bareAccount } from './accounts.ts'
 import { cleaned } from './cells.ts'
 import type { Entry } from './types.ts'
 
@@ -6,6 +7,8 @@ export type Usual = Readonly<{
   hasAddresses: boolean
   /** How many cells nearly all members fill, besides an address. */
   width: number
+  /** Most rows are a single word, as in a list of logins. */
+  hasBareWords: boolean
   /** Whether a name is written as the members' are. "Total général", "Seniors" and "Block 2" are not, among full names. */
   isPersonLike: (entry: Entry) => boolean
 }>
@@ -28,9 +31,14 @@ export function usualOf(entries: readonly Entry[]): Usual {
   return {
     hasAddresses,
     width: widths[Math.floor(widths.length / (hasAddresses ? 10 : 2))] ?? 1,
+    hasBareWords:
+      sample.filter((one) => filledOf(one) === 1 && /^[\w-]+$/.test(one.name)).length > sample.length / 2,
     isPersonLike: ({ name }) => !rare.some((oddity) => oddity.test(name)),
   }
 }
+
+export const hasAccount = ({ cells }: Entry): boolean =>
+  cells('account').some((cell) => /^\w[\w.-]*$/.test(bareAccount(cell)) && /[a-z]/i.test(cell))
 
 /** Only a member has an address, a first name beside a last name, or a number beside a name. */
 export const isIdentified = ({ cells, name, hasAddress }: Entry): boolean =>

@@ -2,6 +2,7 @@
 import { isNothing } from './cells.ts'
 import { cellText } from './entries.ts'
 import { groupsIn } from './groups.ts'
+import { isInGroup, knownRowsOf, pickAgreeing } from './known-rows.ts'
 import {
   captionColumn,
   type Choices,
@@ -21,6 +22,8 @@ export type ListedValue = ValueChoice &
     isKnown: boolean
     /** It gives the vote even to a member who had none. */
     statesVote: boolean
+    /** Its word would take the vote away, but the stored members of this group have one. */
+    isOverruled?: boolean
   }>
 
 export type ColumnValues = Readonly<{
@@ -78,6 +81,26 @@ const isSystemGroup = (word: string): boolean => /^\* (?:myContacts|starred)$/.t
 
 type Counted = { word: string; count: number }
 
+/** Whether a column of groups has ticks under the name of one group. */
+function hasTicks(counted: readonly Counted[], { at, heading }: Column, { sheet }: ListSource): boolean {
+  const guess = counted.every(({ word }) => word === '' || isYes(word) || isNo(word))
+  return pickAgreeing(knownRowsOf(sheet), [guess, !guess], (areTicks, { line, member }) => {
+    const cell = cellText(line[at] ?? '', 'groups')
+    return isYes(cell) && isInGroup(member, areTicks ? heading : cell)
+  })
+}
+
+/** A group whose stored members vote takes no vote away, whatever it is called. Its meaning is then unknown. */
+function settleGroupMeaning(guess: Meaning | null, word: string, { sheet }: ListSource): Meaning | null {
+  if (guess === null || guess === 'votes') return guess
+  const inGroup = knownRowsOf(sheet).filter(({ member }) => isInGroup(member, word))
+  return pickAgreeing(inGroup, [guess, null], (meaning, { member }) => {
+    if (meaning === null) return member.entitled || (guess === 'left' && member.isVoteless === true)
+    // A word for having left is not stored as a group, so nobody in the group speaks for that.
+    return meaning === 'voteless' && member.isVoteless === true
+  })
+}
+
 /** A choice counts before a flag, that before what is remembered, and that before a guess. */
 function interpret(
   counted: readonly Counted[],
@@ -87,18 +110,20 @@ function interpret(
   const { role, heading, choice } = column
   const { isOwn } = source.sheet
   const kept = choice.remembered?.values ?? []
-  const areTicks =
-    role === 'groups' && !isOwn && counted.every(({ word }) => word === '' || isYes(word) || isNo(word))
+  const areTicks = role === 'groups' && !isOwn && hasTicks(counted, column, source)
   const guessGroup = (word: string, meaning: Meaning | null): string | null => {
     if (role !== 'groups') return null
-    if (areTicks) return (isYes(word) && heading) || null
+    if (areTicks && (isYes(word) || isNo(word))) return (isYes(word) && heading) || null
     return word === '' || meaning === 'left' || (!isOwn && isSystemGroup(word)) ? null : word
   }
   const read = counted.map(({ word, count }) => {
     const key = keyOf(word)
     const chosen = choice.values?.find((one) => one.key === key)
     const remembered = kept.find((one) => one.key === key)
-    const guessed = areTicks ? 'votes' : guessMeaning(word, column, source)
+    const isTick = areTicks && (isYes(word) || isNo(word))
+    const byWord = isTick ? 'votes' : guessMeaning(word, column, source)
+    const guessed = role === 'groups' ? settleGroupMeaning(byWord, word, source) : byWord
+    const isOverruled = guessed !== byWord
     const flagged = role === null ? undefined : flaggedMeaning(word, source.choices)
     const given = chosen?.meaning ?? flagged ?? remembered?.meaning
     const { group } = chosen ?? remembered ?? { group: guessGroup(word, guessed) }
@@ -107,7 +132,16 @@ function interpret(
     const isPlain = role === 'groups' ? guessed === 'votes' : guessed !== null
     const isNew = kept.length > 0 && (word !== '' || role === 'status')
     const isKnown = isSettled || (isPlain && !isNew)
-    return { key, word, count, group, meaning: given ?? guessed ?? 'votes', isKnown, isSettled }
+    return {
+      key,
+      word,
+      count,
+      group,
+      meaning: given ?? guessed ?? 'votes',
+      isKnown,
+      isSettled,
+      ...(isOverruled && !isSettled && { isOverruled }),
+    }
   })
   const inForce = [...read, ...kept.filter(({ key }) => !read.some((one) => one.key === key))]
   const decides = inForce.some(({ meaning }) => meaning !== 'votes')

@@ -1,6 +1,6 @@
 // What the API sends and takes about members. The page imports these types.
 import type { Touched } from '../data.ts'
-import type { Listed } from '../list/types.ts'
+import type { LeftOutRow, Listed } from '../list/types.ts'
 import type { Answers, Change, Doubt, Known, Member } from './match.ts'
 
 /** Some of the members that a search has found: those who may vote first, then by name. */
@@ -13,6 +13,8 @@ export type ImportRequest = Readonly<{
   keepsOthers: boolean
   /** The numbers are a site's ids, so the same number is the same member. */
   hasStableIds?: boolean
+  /** The file's captions and sums, which are remembered for the next import. */
+  leftOut?: readonly LeftOutRow[] | undefined
   stamp?: string | undefined
 }>
 

@@ -1,8 +1,15 @@
-// Stores how the columns of earlier lists were read.
+// Stores how the columns and rows of earlier lists were read.
 import type { ISql } from 'postgres'
 import * as v from 'valibot'
 import { limits } from '../list/remark.ts'
-import { dateOrders, meanings, type RememberedColumn, roles, type ValueChoice } from '../list/types.ts'
+import {
+  dateOrders,
+  type LeftOutRow,
+  meanings,
+  type RememberedColumn,
+  roles,
+  type ValueChoice,
+} from '../list/types.ts'
 
 const Text = v.pipe(
   v.string(),
@@ -53,4 +60,25 @@ export async function renameChosenGroup(tx: ISql, before: string, after: string)
       values: column.values.map((one) => (isRenamed(one) ? { ...one, group: after } : one)),
     }))
   if (renamed.length > 0) await storeImportChoices(tx, renamed)
+}
+
+export const LeftOutFields = v.pipe(
+  v.array(v.object({ checksum: v.pipe(v.number(), v.safeInteger()), isCaption: v.boolean() })),
+  v.maxLength(limits.leftOut),
+)
+
+export const readLeftOutRows = async (sql: ISql): Promise<LeftOutRow[]> =>
+  await sql<LeftOutRow[]>`select checksum::float8, is_caption "isCaption" from plenum.import_left_out`
+
+/** The rows of an addition are kept beside those of the whole list. */
+export async function storeLeftOutRows(
+  tx: ISql,
+  rows: readonly LeftOutRow[],
+  isAddition: boolean,
+): Promise<void> {
+  if (!isAddition) await tx`delete from plenum.import_left_out`
+  await tx`
+    insert into plenum.import_left_out
+    select * from json_to_recordset(${JSON.stringify(rows)}::text::json) as r (checksum bigint, "isCaption" boolean)
+    on conflict do nothing`
 }

@@ -75,6 +75,13 @@ const isRenumbered = (listed: Listed, member: Member): boolean =>
 
 const accountOf = ({ account }: Person): string => accountKey(account)
 
+function sharedAccounts(list: readonly Listed[]): Set<string> {
+  const seen = new Set<string>()
+  const shared = new Set<string>()
+  for (const account of list.map(accountOf)) (seen.has(account) ? shared : seen).add(account)
+  return shared
+}
+
 /** A list without names gives each member their account as one. */
 const isNamedByAccount = (person: Person): boolean => accountKey(person.name) === accountOf(person)
 
@@ -165,7 +172,9 @@ export function planImport(
     listed.email === undefined && rivals === 0 && !mayBeNamesake(listed, member) ? null : 'name',
   )
   pair(emailOf, (listed, member) => (isRenumbered(listed, member) || keepsOthers ? 'apart' : 'email'))
-  pair(accountOf, () => 'account')
+  // An account that several rows have is no sign of who somebody is.
+  const shared = sharedAccounts(list)
+  pair(accountOf, (listed) => (shared.has(accountOf(listed)) ? 'apart' : 'account'))
 
   const numbers = new Set(list.map(numberOf))
   const accounts = new Set(list.map(accountOf))

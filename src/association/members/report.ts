@@ -6,7 +6,7 @@ import { type Remark, shortened } from '../list/remark.ts'
 import { dateOrders, type Layout, type ListSource, type Sheet } from '../list/types.ts'
 import { withRole } from '../list/choosing.ts'
 import type { ColumnReading } from '../list/columns.ts'
-import { readDay } from '../list/particulars.ts'
+import { readDay } from '../list/read-day.ts'
 import type { Question } from '../list/unused.ts'
 import { fewValues, type ListedValue } from '../list/values.ts'
 import type { Plan } from './match.ts'
@@ -21,6 +21,7 @@ const bare = (text: string): string => printable(text).slice(1, -1).replaceAll('
 const remedies: Partial<Record<Remark['code'], string>> = {
   noNames: 'Name the columns in their order, as in -columns number,last,first,skip,email.',
   noHeader: '-columns corrects them.',
+  aboveHeadings: '-header ROW names the row of headings, and -header none says that there is none.',
   whichDateOrder: 'Give -dates dmy, mdy or ymd.',
   birthOrder: 'Give -dates dmy, mdy or ymd.',
   joiningOrder: 'Give -dates dmy, mdy or ymd.',

@@ -119,3 +119,10 @@ export const accountColumn = `
   -- Their name or id at the provider by which they sign in.
   alter table plenum.member add account text;
   create index member_account on plenum.member (lower(account collate "C")) where account is not null`
+
+export const leftOutTable = `
+  -- The captions and sums of the last imported file.
+  create table plenum.import_left_out (
+    checksum bigint primary key,
+    is_caption boolean not null
+  )`

@@ -7,6 +7,9 @@ import { addMembers, giveKeys, lockRoll } from '../roll.ts'
 import { findPeople, isFound } from '../../db/find-people.ts'
 import { readSettings } from '../settings.ts'
 import { todayIn } from '../list/dates.ts'
+import { groupsIn, groupsText } from '../list/groups.ts'
+import type { StoredSample } from '../list/types.ts'
+import { readLeftOutRows, storeLeftOutRows } from './import-choices.ts'
 import { logChanges, touchedBy } from './touched.ts'
 import type { Found, ImportRequest, RightsChange } from './data.ts'
 import { limits, ListError } from '../list/remark.ts'
@@ -30,6 +33,33 @@ export const readMembers = async (sql: ISql): Promise<Known[]> =>
 
 export const readMember = async (sql: ISql, id: number): Promise<Known | undefined> =>
   (await sql<Known[]>`${members(sql)} where m.member_id = ${id}`)[0]
+
+/**
+ * The members against whom the guesses about a list are tried. Of a large association these are the first and the
+ * latest, some of each group, some with a last day, and those who could pass for a caption. A renamed group has both its names.
+ */
+async function readMemberSample(sql: ISql): Promise<Known[]> {
+  const sample = await sql<Known[]>`
+    with listed as not materialized (select * from plenum.member where not is_unlisted)
+    ${members(sql)} where m.member_id = any(array(
+      (select member_id from listed order by member_id limit 1000)
+      union (select member_id from listed order by member_id desc limit 100)
+      union (select member_id from listed where left_on is not null order by member_id limit 200)
+      union (select member_id from listed join membership_member on user_id = member_id
+        where email is null and number is null and account is null order by fullname like '% %', member_id limit 1000)
+      union (select member_id from plenum.member_group g, lateral (
+        select member_id from plenum.group_member join listed using (member_id) where group_id = g.id and entitled limit 5) few)))`
+  const listedNames = new Map((await readGroupNames(sql)).map(({ name, listedAs }) => [name, listedAs]))
+  return sample.map((one) => ({
+    ...one,
+    groups: groupsText(groupsIn(one.groups).flatMap((name) => [name, listedNames.get(name) ?? name])),
+  }))
+}
+
+export const readStoredSample = async (sql: ISql): Promise<StoredSample> => ({
+  members: await readMemberSample(sql),
+  leftOut: await readLeftOutRows(sql),
+})
 
 const pageSize = 50
 
@@ -141,6 +171,7 @@ export async function importList(
     regrouped.push(...ids.map((id, n) => ({ id, groups: added[n]?.groups })).filter(({ groups }) => groups))
   }
   await storeListedGroups(tx, regrouped)
+  if (request.leftOut) await storeLeftOutRows(tx, request.leftOut, request.keepsOthers)
   if (request.hasStableIds) await confirmSiteIds(tx, request.members)
   await giveKeys(tx, organiser)
   return { ...planned, isMade: true }

@@ -142,3 +142,22 @@ test('-max-gone counts voters who lose their address or their whole share', asyn
     '0',
   )
 })
+
+test('a newcomer changes neither the order of dates nor a caption, and organisers are asked to look', async () => {
+  const year = new Date().getFullYear() - 2000
+  const rowOf = (name: string, joined: string): string =>
+    `${name} Lind,${name}@example.org,${joined},15-03-${year + 1}`
+  const rows = [rowOf('Eva', '01-06-19'), rowOf('Finn', '15-03-21')]
+  const top = ['Name,Email,Joined,Expires', 'Seniors']
+  await assertImport([...top, ...rows].join('\n'), 0, /2 new/, '-dates', 'dmy')
+  const grown = [...top, 'Hal Lind,,,', ...rows, rowOf('Gus', `01-01-${year + 1}`)].join('\n')
+  await assertImport(grown, 0, /2 new, 0 changed, 0 gone/)
+  assert.ok((await needs()).some(({ values }) => values.columns?.includes('Joined, Expires')))
+})
+
+test('-header names the row of headings', async () => {
+  const list = 'Nimi,Kotipaikka\nAino Koski,Oulu'
+  await assertImport(list, 0, /^1 new/m, '-dry-run', '-header', '1')
+  await assertImport(list, 0, /^2 new/m, '-dry-run', '-header', 'none')
+  await assertImport(list, 1, /-header 9 is not/, '-dry-run', '-header', '9')
+})

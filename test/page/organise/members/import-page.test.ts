@@ -170,6 +170,21 @@ suite('the columns of an import', { skip }, async () => {
       await assertInSight(page.getByText('Social (1) new'))
     })
 
+  for (const viewport of [smallPhone, laptop])
+    test(`dates are read as the stored members have them, at ${viewport.width} pixels`, async (t) => {
+      await club.addMembers([{ name: 'Ada Berg', joined: '2019-03-05' }])
+      const page = await club.visit(t, browser, 'members', { viewport })
+      await press(button(page, 'Import a list'))
+      await chooseList(page, ['Club,Rowing', 'Name,Since', 'Ada Berg,19-03-05', 'Bo Dahl,21-11-20'])
+      await answer(page, [['Since', right]])
+      await page.getByText('Row 1: above the headings').scrollIntoViewIfNeeded()
+      await picture(page, `import-stored-${viewport.width}`)
+      await press(button(page, 'Import 2 members'))
+      await page.getByText('Imported: 1 new, 0 changed.').waitFor()
+      await club.db.sql`truncate plenum.import_column`
+      assert.deepEqual(await storedMembers(), ['Ada Berg, votes, 2019-03-05', 'Bo Dahl, votes, 2021-11-20'])
+    })
+
   test('a long list shows the steps of its preview', async (t) => {
     const page = await club.visit(t, browser, 'members', { viewport: smallPhone })
     await page.evaluate(`window.steps = new Set()

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { cleaned } from '../../../../association/list/cells.ts'
 import { changeColumn, chooseRole } from '../../../../association/list/choosing.ts'
 import type { ColumnReading } from '../../../../association/list/columns.ts'
-import { readDay } from '../../../../association/list/particulars.ts'
+import { readDay } from '../../../../association/list/read-day.ts'
 import { shortened } from '../../../../association/list/remark.ts'
 import {
   captionColumn,

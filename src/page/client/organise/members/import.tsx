@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { ImportRequest, Preview } from '../../../../association/members/data.ts'
 import { todayIn } from '../../../../association/list/dates.ts'
+import { withKnownRows } from '../../../../association/list/known-rows.ts'
 import { likeliestSheet } from '../../../../association/list/layout.ts'
 import { choicesToRemember, recallSetup } from '../../../../association/list/remembered.ts'
 import type { RememberedColumn, Sheet } from '../../../../association/list/types.ts'
@@ -31,6 +32,13 @@ export function Import({ sheets, ...props }: Props): JSX.Element {
   const [chosen, choose] = useState(() => likeliestSheet(sheets))
   const remembered = useLoaded('/import/choices')
   const groups = useLoaded('/groups')
+  const sample = useLoaded('/import/sample')
+  // The sample is loaded again when the person returns to the tab, which must not change a reading that they have checked.
+  const sheet = useMemo(
+    () =>
+      sample.data && withKnownRows(sheets[chosen] ?? { name: '', rows: [], delimiter: null }, sample.data),
+    [sheets, chosen, sample.data === null],
+  )
   return (
     <section class="stack">
       <h2>{t('checkList')}</h2>
@@ -45,17 +53,17 @@ export function Import({ sheets, ...props }: Props): JSX.Element {
           </select>
         </Field>
       )}
-      {remembered.data ? (
+      {remembered.data && sheet ? (
         <SheetImport
           key={chosen}
-          sheet={sheets[chosen] ?? { name: '', rows: [], delimiter: null }}
+          sheet={sheet}
           remembered={remembered.data}
           groups={groups.data?.map(({ name }) => name) ?? []}
           {...props}
         />
       ) : (
         <Footer class="foot">
-          <Fault>{remembered.fault}</Fault>
+          <Fault>{remembered.fault ?? sample.fault}</Fault>
           <button type="button" onClick={props.onCancel}>
             {t('cancel')}
           </button>
@@ -95,7 +103,8 @@ function SheetImport({
   const { reading, step } = useReading({ sheet, setup, today, onProposal: setSetup })
   const { list = null, columns = [] } = reading ?? {}
   const request = useMemo(
-    (): ImportRequest | null => list && { members: list.members, answers, keepsOthers },
+    (): ImportRequest | null =>
+      list && { members: list.members, leftOut: list.leftOut, answers, keepsOthers },
     [list, answers, keepsOthers, attempt],
   )
   const [shown, show] = useState<{ of: ImportRequest; preview: Preview } | null>(null)

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { isAddress } from '../../../../association/list/cells.ts'
-import { earliestBirth } from '../../../../association/list/particulars.ts'
+import { earliestBirth } from '../../../../association/list/read-day.ts'
 import { todayIn } from '../../../../association/list/dates.ts'
 import { addressParts, type Meaning } from '../../../../association/list/types.ts'
 import { limits } from '../../../../association/list/remark.ts'

@@ -3,6 +3,7 @@
 import { fileURLToPath } from 'node:url'
 import { API, type Checker, type Project, type Type } from 'typescript/unstable/sync'
 import type { Route } from '../src/access/route.ts'
+import { pageTable } from '../src/association/api/join/table.ts'
 import { organiserTable } from '../src/association/api/table.ts'
 import { programTable } from '../src/association/api/v1/table.ts'
 import { meetingTable } from '../src/meeting/http/table.ts'
@@ -57,7 +58,7 @@ function fieldsOfSchema(schema: Schema | string | number, path: string): Field[]
   ]
 }
 
-const fieldsOfRequest = (schema: Route<never>['body']): Field[] =>
+export const fieldsOfRequest = (schema: Route<never>['body']): Field[] =>
   typeof schema === 'object' ? fieldsOfSchema(schema, '') : []
 
 /** `known` has each type's fields, relative to it. It also ends the walk through a type that contains itself. */
@@ -121,16 +122,18 @@ function describeTable(
         partOf(one, 'answer'),
       ]),
   )
-  return table.map((route) => ({
-    route,
-    name: `${route.method} ${route.path.replace(/\{.*\}/, '')}`,
-    query: fieldsOfRequest(route.query),
-    body: fieldsOfRequest(route.body),
-    answer: answers.get(`"${route.method}" "${route.path}"`) ?? [],
-  }))
+  return table.map((route) => describeRoute(route, answers.get(`"${route.method}" "${route.path}"`)))
 }
 
-export function describeRoutes(): Record<'organiser' | 'meeting' | 'program', DescribedRoute[]> {
+const describeRoute = (route: Route<never>, answer: Field[] = []): DescribedRoute => ({
+  route,
+  name: `${route.method} ${route.path.replace(/\{.*?\}(?=\/|$)/g, '')}`,
+  query: fieldsOfRequest(route.query),
+  body: fieldsOfRequest(route.body),
+  answer,
+})
+
+export function describeRoutes(): Record<'organiser' | 'meeting' | 'program' | 'page', DescribedRoute[]> {
   const api = new API({ cwd: fileOf('') })
   try {
     const [project] = api.updateSnapshot({ openProjects: [fileOf('tsconfig.source.json')] }).getProjects()
@@ -139,6 +142,7 @@ export function describeRoutes(): Record<'organiser' | 'meeting' | 'program', De
       organiser: describeTable(project, organiserTable, 'src/association/api/table.ts', 'OrganiserApi'),
       meeting: describeTable(project, meetingTable, 'src/meeting/http/table.ts', 'MeetingApi'),
       program: describeTable(project, programTable, 'src/association/api/v1/table.ts', 'ProgramApi'),
+      page: pageTable.map((route) => describeRoute(route)),
     }
   } finally {
     api.close()

@@ -1,7 +1,8 @@
 import type { CallerType } from '../src/access/caller.ts'
 import { type DescribedRoute, describeRoutes, type Field, splitAnswer } from './route-fields.ts'
 
-const callers: Record<Exclude<CallerType, 'homeOwner'>, string> = {
+const callers: Record<CallerType | 'anybody', string> = {
+  anybody: 'needs no credential',
   administrator: 'has the cookie of a session, and this role',
   organiser: 'has the cookie of a session, and this role',
   groupOrganiser:
@@ -14,6 +15,7 @@ const callers: Record<Exclude<CallerType, 'homeOwner'>, string> = {
   editingOrganiser:
     'has the pass of `GET /meetings/:meeting/visit?to=minutes.write`, which ends with its session',
   sharedReader: 'has opened shared minutes from their member page within the last hour',
+  homeOwner: 'has the secret of their member page in `list`, from a mail or from signing in',
   readingToken: 'is a program with a token that only reads',
   writingToken: 'is a program with a token that also writes',
 }
@@ -51,7 +53,7 @@ function sectionsOf(table: readonly DescribedRoute[]): string {
 
 /** docs/reference/routes.md */
 export function routesDocument(): string {
-  const { organiser, meeting, program } = describeRoutes()
+  const { organiser, meeting, program, page } = describeRoutes()
   return `# Routes
 
 \`npm run docs\` makes this page from the tables of routes. It names the outermost fields; a request may leave out those with a \`?\`.
@@ -80,5 +82,11 @@ ${sectionsOf(organiser)}
 [Written votes](../clients/long-votes.md) refuse with \`code\`, \`text\` and \`values\`, and documents in plain text. An unknown key gets 404.
 
 ${sectionsOf(meeting)}
+
+## Members' and public pages
+
+A body is an HTML form. \`/sign-in\` exists only with [a provider](../operator/sign-in.md).
+
+${sectionsOf(page)}
 `
 }

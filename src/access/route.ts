@@ -1,7 +1,7 @@
 // What every declared route says about itself. The guards, the pages' types, docs/reference/routes.md and the record of
 // the interface all follow from it.
 
-import type { Context, Hono } from 'hono'
+import type { Context, Hono, MiddlewareHandler } from 'hono'
 import type { GenericSchema } from 'valibot'
 import type { CallerType } from './caller.ts'
 
@@ -12,10 +12,10 @@ export type Signature = { method: Method; path: string; query: unknown; body: un
 
 export type Route<Deps, Types extends Signature = Signature> = Readonly<{
   method: Method
-  /** A parameter without a pattern, as in `/groups/:group`, is an id. */
+  /** A parameter without a pattern, as in `/groups/:group`, is an id. `/join?list` takes only requests whose query has that field. */
   path: string
   summary: string
-  allows: readonly CallerType[]
+  allows: readonly (CallerType | 'anybody')[]
   /** Its entry in the activity log, or why it has none. */
   log?: string | ((request: never) => string | null)
   unlogged?: string
@@ -31,7 +31,20 @@ export type Route<Deps, Types extends Signature = Signature> = Readonly<{
 /** The union of the signatures in a table of routes. */
 export type SignaturesOf<Table extends readonly Route<never>[]> = NonNullable<Table[number]['signature']>
 
-export function addRoutes<Deps>(app: Hono, prefix: string, table: readonly Route<Deps>[], deps: Deps): void {
-  for (const { method, path, serve } of table)
-    app.on(method, prefix + path.replace(/:\w+(?=\/|$)/g, '$&{[0-9]+}'), (c) => serve(c, deps))
+/** `before` runs ahead of each route, and may answer in its place. */
+export function addRoutes<Deps>(
+  app: Hono,
+  prefix: string,
+  table: readonly Route<Deps>[],
+  deps: Deps,
+  before?: MiddlewareHandler,
+): void {
+  for (const { method, path, serve } of table) {
+    const field = /\?(\w+)$/.exec(path)?.[1]
+    const pattern = prefix + path.replace(/\?\w+$/, '').replace(/:\w+(?=\/|$)/g, '$&{[0-9]+}')
+    if (before) app.on(method, pattern, before)
+    app.on(method, pattern, (c, next) =>
+      field && c.req.query(field) === undefined ? next() : serve(c, deps),
+    )
+  }
 }

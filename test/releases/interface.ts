@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises'
+import { pageTable } from '../../src/association/api/join/table.ts'
 import { closeCodes as chatCodes } from '../../src/chat/protocol.ts'
 import { commands } from '../../src/server/settings/commands.ts'
 import { flags } from '../../src/server/settings/flags.ts'
@@ -55,7 +56,10 @@ async function listRoutes(): Promise<string[]> {
   const { everyones, operators } = await allRoutes()
   // A parameter may be renamed, and its pattern widened.
   const plain = (path: string): string => path.replace(/:\w+(?:\{.*?\}(?=\/|$))?/g, '*')
-  return [...everyones, ...operators].map(({ method, path }) => `route ${method} ${plain(path)}`)
+  // Those for signing in are served only with a provider.
+  return [...everyones, ...operators, ...pageTable].map(
+    ({ method, path }) => `route ${method} ${plain(path)}`,
+  )
 }
 
 async function listStatuses({ url }: Database): Promise<string[]> {

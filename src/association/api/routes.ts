@@ -12,10 +12,10 @@ import { fromOwnPage, mailLink, requireOrganiser, signIn, signOut } from './sess
 import { copyNotice } from '../../secretariat/copy-notice.ts'
 import { addRoutes } from '../../access/route.ts'
 import { organiserTable } from './table.ts'
-import { resultRoutes } from './join/result-page.ts'
+import { resultTable } from './join/result-page.ts'
 import { prepareFooter } from './join/footer.ts'
 import { legalPages } from './join/legal-pages.ts'
-import { signInRoutes } from './join/sign-in.ts'
+import { signInTable } from './join/sign-in.ts'
 import { describeProvider } from '../sign-in/upkeep.ts'
 import { describeMailServer } from '../mail/mail-server.ts'
 
@@ -53,8 +53,8 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
     '/',
     joinRoutes(deps, async (c, next) => (await copyNotice(c, edge)) ?? (await withFooter(c, next)), isServed),
   )
-  app.route('/', signInRoutes(deps, withFooter))
-  app.route('/', resultRoutes(deps, withFooter))
+  if (config.provider) addRoutes(app, '', signInTable, { ...deps, provider: config.provider }, withFooter)
+  addRoutes(app, '', resultTable, deps, withFooter)
   app.use('/api/v1/*', served, keepPrivate)
   addProgramRoutes(app, deps)
   return app

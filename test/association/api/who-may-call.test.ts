@@ -1,10 +1,13 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, test } from 'node:test'
+import { pageTable } from '../../../src/association/api/join/table.ts'
 import { organiserTable } from '../../../src/association/api/table.ts'
 import { programTable } from '../../../src/association/api/v1/table.ts'
 import { hashOf } from '../../../src/edge/tokens/secret.ts'
 import { meetingTable } from '../../../src/meeting/http/table.ts'
+import invitationTexts from '../../../src/texts/en/invitations.json' with { type: 'json' }
+import signInTexts from '../../../src/texts/en/sign-in.json' with { type: 'json' }
 import { signingFlags } from '../../releases/evening.ts'
 import { ask } from '../../support/assembly.ts'
 import { openAssociation } from '../../support/association.ts'
@@ -12,6 +15,7 @@ import { decisionsOf, homeOf } from '../../support/decisions.ts'
 import { makeElection, tellersOf } from '../../support/election.ts'
 import { election } from '../../support/long-vote.ts'
 import { connect } from '../../support/meeting-client.ts'
+import { openGithub } from '../../support/providers.ts'
 import { allRoutes } from '../../support/routes.ts'
 import {
   checkerOf,
@@ -25,7 +29,8 @@ import {
 import { until } from '../../support/until.ts'
 import { changeMember } from '../../support/organisers.ts'
 
-const club = await openAssociation({ after }, ['-behindproxy', ...(await signingFlags())])
+const github = await openGithub({ after })
+const club = await openAssociation({ after }, ['-behindproxy', ...github.flags, ...(await signingFlags())])
 const { origin } = club
 const { sql } = club.db
 const names = 'Ada Bo Cy Di Eve Flo Gil Hal Ivo Jo'.split(' ')
@@ -227,7 +232,27 @@ async function whoIsLetIn(route, scenes): Promise<string> {
   return [...new Set((await Promise.all(tries)).flat())].join(' ') || 'nobody'
 }
 
-const nameOf = ({ method, path }): string => `${method} ${path.replace(/\{.*/, '')}`
+const plain = (path: string): string => path.replace(/\{.*?\}(?=\/|$)/g, '')
+const nameOf = ({ method, path }): string => `${method} ${plain(path)}`
+
+/** A page refuses by saying that the link has ended. It may have nothing to show to those whom it lets in. */
+async function whoOpens({ method, path }, { id, callers }): Promise<string> {
+  async function opens(secret: string): Promise<boolean> {
+    const address = plain(path)
+      .replace(':meeting', id)
+      .replace(':key', secret)
+      .replace('?list', `?list=${secret}`)
+    const { status, text } = await club.request(method, address, { origin, ...elsewhere() })
+    assert.ok(status < 500 && status !== 429 && text !== 'not found\n', `${method} ${path}: ${status}`)
+    return ![invitationTexts['join.ended'], invitationTexts['join.suspended'], signInTexts.ended].some(
+      (words) => text.includes(words),
+    )
+  }
+  if (await opens('x'.repeat(54))) return 'anybody'
+  const kinds = []
+  for (const [kind, secret] of Object.entries(callers)) if (await opens(secret)) kinds.push(kind)
+  return kinds.join(' ') || 'nobody'
+}
 
 test('each route lets in exactly those whom who-may-call.txt names', async () => {
   const found = []
@@ -236,6 +261,7 @@ test('each route lets in exactly those whom who-may-call.txt names', async () =>
   for (const route of meetingTable)
     found.push(`${nameOf(route)}: ${await whoIsLetIn(route, [vote, meeting])}`)
   for (const route of meetingTable) found.push(`held ${nameOf(route)}: ${await whoIsLetIn(route, [held])}`)
+  for (const route of pageTable) found.push(`page ${nameOf(route)}: ${await whoOpens(route, vote)}`)
   const listed = readFileSync(new URL('who-may-call.txt', import.meta.url), 'utf8').match(/^\w.*/gm) ?? []
   const differences = [
     ...listed.filter((line) => !found.includes(line)).map((line) => `- ${line}`),
@@ -297,14 +323,18 @@ test('a pass to a desk ends with its session, and no other pass opens a websocke
 })
 
 test('beside the tables there are only pages, which are the same for every key', async () => {
-  const plain = (path: string): string => path.replace(/\{.*?\}(?=\/|$)/g, '')
   const declared = new Set([
+    ...pageTable.map(nameOf),
     ...organiserTable.map(({ method, path }) => `${method} /organise/api${path}`),
     ...meetingTable.map(({ method, path }) => `${method} /meeting/:meeting/:key/${plain(path)}`),
   ])
   const others = (await allRoutes()).everyones
     .map(({ method, path }) => `${method} ${plain(path)}`)
-    .filter((route) => /^\w+ \/(organise\/api|meeting\/:meeting\/:key)\//.test(route) && !declared.has(route))
+    .filter(
+      (route) =>
+        /^\w+ \/(organise\/api\/|meeting\/:meeting\/:key\/|join|sign-in|result)/.test(route) &&
+        !declared.has(route),
+    )
   assert.deepEqual(
     others,
     ['', 'vote', 'teller', 'check', 'hall'].map((page) => `GET /meeting/:meeting/:key/${page}`),

@@ -1,4 +1,6 @@
-import { Hono, type MiddlewareHandler } from 'hono'
+import { type Context, Hono, type MiddlewareHandler } from 'hono'
+import { keyHolders } from '../../../access/caller.ts'
+import { addRoutes } from '../../../access/route.ts'
 import { isUnavailable } from '../../../db/failure.ts'
 import { documentHeaders } from '../../../edge/html/document.ts'
 import { refuseRequest } from '../../../edge/http/notice.ts'
@@ -13,77 +15,117 @@ import { ownerOf } from '../../invitations/links.ts'
 import { readHolders } from '../../invitations/list.ts'
 import { postTextsIn, readNotice } from '../../invitations/notice.ts'
 import { leadsToBallot, redirectToBallot } from './to-ballot.ts'
-import { ownRoutes } from './own-routes.ts'
+import { offerFrontPage, ownTable } from './own-routes.ts'
+import { pageRoutes } from './route.ts'
 import { signInButton } from './sign-in-pages.ts'
 import { mayGiveProxy } from '../../invitations/passages.ts'
 
-/** Where members' links and short codes lead. Mail scanners open links, so only a button goes on to the meeting. */
-export function joinRoutes(deps: ApiDeps, served: MiddlewareHandler, isServed: () => boolean): Hono {
+async function serveLink(c: Context, deps: ApiDeps): Promise<Response> {
+  const { sql } = deps
+  const [meeting, key] = [idOf(c, 'meeting'), c.req.param('key') ?? '']
+  const owner = await ownerOf(sql, meeting, key)
+  if (owner === null) return await turnAway(c, deps, '../../', meeting, key)
+  if (c.req.method === 'POST') return await enter(c, deps, '../../', meeting, key)
+  const notice = await readNotice(sql, meeting)
+  if (leadsToBallot(c, notice)) return redirectToBallot(c, meeting, key, owner.usedAt)
+  const t = textsFor(c, notice.language)
+  const [holder] = notice.vote ? [] : await readHolders(sql, meeting, { member: owner.id })
+  const invited = holder && {
+    ...holder,
+    ...(await readAbsence(sql, meeting, owner.id, postTextsIn(t.language))),
+  }
+  return showPage(c, t, 200, linkPage(notice, { ...owner, key }, t, invited))
+}
+
+async function servePrintedForm(c: Context, deps: ApiDeps): Promise<Response> {
+  const { sql } = deps
+  const [meeting, key] = [idOf(c, 'meeting'), c.req.param('key') ?? '']
+  const owner = await ownerOf(sql, meeting, key)
+  const [holder] = owner ? await readHolders(sql, meeting, { member: owner.id }) : []
+  if (!holder) return await turnAway(c, deps, '../../../', meeting, key)
+  const notice = await readNotice(sql, meeting)
+  const isProxy = c.req.path.endsWith('/proxy')
+  const form = !isProxy && holder.hasVote ? await readForm(sql, notice) : null
+  if (isProxy ? !mayGiveProxy(notice, holder) : !form) {
+    const t = textsFor(c, notice.language)
+    return showPage(c, t, 404, deadPage(isProxy ? 'noProxy' : 'noForm', t))
+  }
+  const { formPage, proxyPage, printPolicy } = await import('../../invitations/print.ts')
+  return c.body(form ? formPage(notice, form, holder) : proxyPage(notice, holder), 200, {
+    ...documentHeaders(printPolicy),
+    'cache-control': 'no-store',
+  })
+}
+
+async function serveCodeForm(c: Context, deps: ApiDeps): Promise<Response> {
   const { sql, transaction, authThrottle, callerOf } = deps
+  const { name, language } = await readSettings(sql)
+  const t = textsFor(c, language)
+  const hasVotes = (await sql`select from plenum.long_vote limit 1`).length > 0
+  const form = {
+    association: name,
+    hasVotes,
+    lost: await lostAddress(sql, './'),
+    signIn: signInButton(deps.config, t),
+  }
+  if (c.req.method !== 'POST') return showPage(c, t, 200, codePage(form, '', null, t))
+  const typed = await readField(c, 'code')
+  const code = readCode(typed)
+  if (code === null) return showPage(c, t, 404, codePage(form, typed, t('code.malformed'), t))
+  const { address } = callerOf(c)
+  if (authThrottle.lockedMs('code', address) !== null || !(await transaction(mayTry)))
+    return showPage(c, t, 429, codePage(form, typed, t('code.throttled'), t))
+  const found = await findCode(sql, code)
+  if (!found) {
+    authThrottle.failed('code', address)
+    return showPage(c, t, 404, codePage(form, typed, t('code.wrong'), t))
+  }
+  // Everybody in a hall has one address, and some of them mistype.
+  authThrottle.proven('code', address)
+  return await enter(c, deps, './', found.meeting, found.key)
+}
+
+/** Where members' links and short codes lead. Mail scanners open links, so only a button goes on to the meeting. */
+export const joinTable = [
+  ...pageRoutes({
+    path: linkPath,
+    methods: {
+      GET: 'Shows the invitation, or leads to the ballot.',
+      POST: 'Notes that the link is used, and leads to its meeting or vote.',
+    },
+    allows: keyHolders,
+    query: ['to'],
+    serve: serveLink,
+  }),
+  ...pageRoutes({
+    path: `${linkPath}/proxy`,
+    methods: { GET: 'Shows the form for a proxy, to be printed.' },
+    allows: keyHolders,
+    serve: servePrintedForm,
+  }),
+  ...pageRoutes({
+    path: `${linkPath}/form`,
+    methods: { GET: 'Shows the form for a vote on paper, to be printed.' },
+    allows: keyHolders,
+    serve: servePrintedForm,
+  }),
+  ...ownTable,
+  ...pageRoutes({
+    path: '/join',
+    methods: { GET: 'Asks for a short code.', POST: 'Leads to the meeting or vote of a short code.' },
+    allows: ['anybody'],
+    form: ['code'],
+    serve: serveCodeForm,
+  }),
+]
+
+export function joinRoutes(deps: ApiDeps, served: MiddlewareHandler, isServed: () => boolean): Hono {
   const app = new Hono()
   app.onError((error, c) => {
     if (!isUnavailable(error)) throw error
     return refuseRequest(c, 503, 'the database does not answer')
   })
-  app.on(['GET', 'POST'], linkPath, served, async (c) => {
-    const [meeting, key] = [idOf(c, 'meeting'), c.req.param('key')]
-    const owner = await ownerOf(sql, meeting, key)
-    if (owner === null) return await turnAway(c, deps, '../../', meeting, key)
-    if (c.req.method === 'POST') return await enter(c, deps, '../../', meeting, key)
-    const notice = await readNotice(sql, meeting)
-    if (leadsToBallot(c, notice)) return redirectToBallot(c, meeting, key, owner.usedAt)
-    const t = textsFor(c, notice.language)
-    const [holder] = notice.vote ? [] : await readHolders(sql, meeting, { member: owner.id })
-    const invited = holder && {
-      ...holder,
-      ...(await readAbsence(sql, meeting, owner.id, postTextsIn(t.language))),
-    }
-    return showPage(c, t, 200, linkPage(notice, { ...owner, key }, t, invited))
-  })
-  app.on('GET', [`${linkPath}/proxy`, `${linkPath}/form`], served, async (c) => {
-    const [meeting, key] = [idOf(c, 'meeting'), c.req.param('key')]
-    const owner = await ownerOf(sql, meeting, key)
-    const [holder] = owner ? await readHolders(sql, meeting, { member: owner.id }) : []
-    if (!holder) return await turnAway(c, deps, '../../../', meeting, key)
-    const notice = await readNotice(sql, meeting)
-    const isProxy = c.req.path.endsWith('/proxy')
-    const form = !isProxy && holder.hasVote ? await readForm(sql, notice) : null
-    if (isProxy ? !mayGiveProxy(notice, holder) : !form) {
-      const t = textsFor(c, notice.language)
-      return showPage(c, t, 404, deadPage(isProxy ? 'noProxy' : 'noForm', t))
-    }
-    const { formPage, proxyPage, printPolicy } = await import('../../invitations/print.ts')
-    return c.body(form ? formPage(notice, form, holder) : proxyPage(notice, holder), 200, {
-      ...documentHeaders(printPolicy),
-      'cache-control': 'no-store',
-    })
-  })
-  app.route('/', ownRoutes(deps, served, isServed))
-  app.on(['GET', 'POST'], '/join', served, async (c) => {
-    const { name, language } = await readSettings(sql)
-    const t = textsFor(c, language)
-    const hasVotes = (await sql`select from plenum.long_vote limit 1`).length > 0
-    const form = {
-      association: name,
-      hasVotes,
-      lost: await lostAddress(sql, './'),
-      signIn: signInButton(deps.config, t),
-    }
-    if (c.req.method !== 'POST') return showPage(c, t, 200, codePage(form, '', null, t))
-    const typed = await readField(c, 'code')
-    const code = readCode(typed)
-    if (code === null) return showPage(c, t, 404, codePage(form, typed, t('code.malformed'), t))
-    const { address } = callerOf(c)
-    if (authThrottle.lockedMs('code', address) !== null || !(await transaction(mayTry)))
-      return showPage(c, t, 429, codePage(form, typed, t('code.throttled'), t))
-    const found = await findCode(sql, code)
-    if (!found) {
-      authThrottle.failed('code', address)
-      return showPage(c, t, 404, codePage(form, typed, t('code.wrong'), t))
-    }
-    // Everybody in a hall has one address, and some of them mistype.
-    authThrottle.proven('code', address)
-    return await enter(c, deps, './', found.meeting, found.key)
-  })
+  addRoutes(app, '', joinTable, deps, served)
+  app.get('/', offerFrontPage(deps, isServed))
   return app
 }

@@ -1,5 +1,6 @@
-import { type Context, Hono, type MiddlewareHandler } from 'hono'
+import type { Context, MiddlewareHandler } from 'hono'
 import * as v from 'valibot'
+import { keyHolders } from '../../../access/caller.ts'
 import { setFrontPage } from '../../../edge/http/home.ts'
 import { isOwnForm } from '../../../edge/http/own-page.ts'
 import { isNavigation, refuseRequest } from '../../../edge/http/notice.ts'
@@ -15,71 +16,106 @@ import { Address, describeMailServer } from '../../mail/mail-server.ts'
 import { postTextsIn } from '../../invitations/notice.ts'
 import { answerPage, askListPage, frontPage, lostPage } from './own-pages.ts'
 import { prepareFooter } from './footer.ts'
+import { pageRoutes } from './route.ts'
 import { signInButton, withSignIn } from './sign-in-pages.ts'
 
 const refuseForeign = (c: Context) => refuseRequest(c, 403, 'the request comes from another site')
 
+/** Another site could otherwise have its visitors ask for mails, each within their own limit. */
+const isForeign = (c: Context, { config }: ApiDeps): boolean =>
+  c.req.method === 'POST' && !isOwnForm(c, config.url)
+
+async function settingsFor(c: Context, { sql }: ApiDeps) {
+  const { name, language } = await readSettings(sql)
+  const t = textsFor(c, language)
+  return { association: name, t, p: postTextsIn(t.language) }
+}
+
+async function serveLostForm(c: Context, deps: ApiDeps): Promise<Response> {
+  const { sql } = deps
+  if (isForeign(c, deps)) return refuseForeign(c)
+  const { association, t, p } = await settingsFor(c, deps)
+  if (!(await describeMailServer(sql)))
+    return showPage(c, t, 200, withSignIn(answerPage('noMail', p), deps.config, t))
+  if (c.req.method !== 'POST') return showPage(c, t, 200, lostPage(association, '', null, p))
+  const typed = await readField(c, 'address')
+  const address = v.safeParse(Address, typed)
+  if (!address.success) return showPage(c, t, 400, lostPage(association, typed, p('lost.malformed'), p))
+  const isTaken = await askForLinks(c, deps, { address: address.output })
+  return showPage(c, t, isTaken ? 200 : 429, answerPage(isTaken ? 'asked' : 'tooMany', p))
+}
+
+async function serveListForm(c: Context, deps: ApiDeps): Promise<Response> {
+  const { sql } = deps
+  if (isForeign(c, deps)) return refuseForeign(c)
+  const [meeting, key] = [idOf(c, 'meeting'), c.req.param('key') ?? '']
+  const owner = await ownerOf(sql, meeting, key)
+  const [holder] = owner ? await readHolders(sql, meeting, { member: owner.id }) : []
+  if (!holder) return await turnAway(c, deps, '../../../', meeting, key)
+  const { association, t, p } = await settingsFor(c, deps)
+  const obstacle = (await describeMailServer(sql)) ? 'noAddress' : 'noMail'
+  if (obstacle === 'noMail' || holder.email === null) {
+    const title = p('list.title')
+    return showPage(
+      c,
+      t,
+      200,
+      deps.config.provider
+        ? withSignIn({ title, body: heading(association, title) }, deps.config, t)
+        : answerPage(obstacle, p),
+    )
+  }
+  if (c.req.method !== 'POST')
+    return showPage(c, t, 200, withSignIn(askListPage(association, holder.name, p), deps.config, t))
+  const isTaken = await askForLinks(c, deps, { address: holder.email, member: holder.id })
+  return showPage(c, t, isTaken ? 200 : 429, answerPage(isTaken ? 'mailed' : 'tooMany', p))
+}
+
 /**
- * The front page, the pages on which a member asks for their links, and their home.
+ * The pages on which a member asks for their links, and their home.
  * These pages are told apart by their query, because a word beside the id of a meeting would need Hono's slower router.
  */
-export function ownRoutes(deps: ApiDeps, served: MiddlewareHandler, isServed: () => boolean): Hono {
+export const ownTable = [
+  ...pageRoutes({
+    path: '/join?lost',
+    methods: {
+      GET: 'Asks for an e-mail address.',
+      POST: 'Mails the link to their member page to whoever has this address.',
+    },
+    allows: ['anybody'],
+    form: ['address'],
+    serve: serveLostForm,
+  }),
+  ...pageRoutes({
+    path: `${linkPath}/list`,
+    methods: {
+      GET: 'Offers the way to the member page.',
+      POST: "Mails the link to the caller's member page.",
+    },
+    allows: keyHolders,
+    serve: serveListForm,
+  }),
+  ...pageRoutes({
+    path: '/join?list',
+    methods: {
+      GET: "Shows the member page. `data` downloads the member's data, and `minutes` leads to those of a meeting.",
+      POST: 'Leads to a meeting or vote. `to` may instead be `apologise`, `attend`, or `out` to sign out.',
+    },
+    allows: ['homeOwner'],
+    query: ['search', 'from', 'data', 'minutes', 'to'],
+    form: ['meeting'],
+    serve: async (c, deps) =>
+      isForeign(c, deps) ? refuseForeign(c) : await serveHome(c, deps, c.req.query('list') ?? ''),
+  }),
+]
+
+export function offerFrontPage(deps: ApiDeps, isServed: () => boolean): MiddlewareHandler {
   const { sql } = deps
-  // Another site could otherwise have its visitors ask for mails, each within their own limit.
-  const isForeign = (c: Context): boolean => c.req.method === 'POST' && !isOwnForm(c, deps.config.url)
-  const settingsFor = async (c: Context) => {
-    const { name, language } = await readSettings(sql)
-    const t = textsFor(c, language)
-    return { association: name, t, p: postTextsIn(t.language) }
-  }
-  const app = new Hono()
-  app.on(['GET', 'POST'], '/join', served, async (c, next) => {
-    if (c.req.query('lost') === undefined) return await next()
-    if (isForeign(c)) return refuseForeign(c)
-    const { association, t, p } = await settingsFor(c)
-    if (!(await describeMailServer(sql)))
-      return showPage(c, t, 200, withSignIn(answerPage('noMail', p), deps.config, t))
-    if (c.req.method !== 'POST') return showPage(c, t, 200, lostPage(association, '', null, p))
-    const typed = await readField(c, 'address')
-    const address = v.safeParse(Address, typed)
-    if (!address.success) return showPage(c, t, 400, lostPage(association, typed, p('lost.malformed'), p))
-    const isTaken = await askForLinks(c, deps, { address: address.output })
-    return showPage(c, t, isTaken ? 200 : 429, answerPage(isTaken ? 'asked' : 'tooMany', p))
-  })
-  app.on(['GET', 'POST'], `${linkPath}/list`, served, async (c) => {
-    if (isForeign(c)) return refuseForeign(c)
-    const [meeting, key] = [idOf(c, 'meeting'), c.req.param('key')]
-    const owner = await ownerOf(sql, meeting, key)
-    const [holder] = owner ? await readHolders(sql, meeting, { member: owner.id }) : []
-    if (!holder) return await turnAway(c, deps, '../../../', meeting, key)
-    const { association, t, p } = await settingsFor(c)
-    const obstacle = (await describeMailServer(sql)) ? 'noAddress' : 'noMail'
-    if (obstacle === 'noMail' || holder.email === null) {
-      const title = p('list.title')
-      return showPage(
-        c,
-        t,
-        200,
-        deps.config.provider
-          ? withSignIn({ title, body: heading(association, title) }, deps.config, t)
-          : answerPage(obstacle, p),
-      )
-    }
-    if (c.req.method !== 'POST')
-      return showPage(c, t, 200, withSignIn(askListPage(association, holder.name, p), deps.config, t))
-    const isTaken = await askForLinks(c, deps, { address: holder.email, member: holder.id })
-    return showPage(c, t, isTaken ? 200 : 429, answerPage(isTaken ? 'mailed' : 'tooMany', p))
-  })
-  app.on(['GET', 'POST'], '/join', served, async (c, next) => {
-    const secret = c.req.query('list')
-    if (secret === undefined) return await next()
-    return isForeign(c) ? refuseForeign(c) : await serveHome(c, deps, secret)
-  })
-  app.get('/', async (c, next) => {
+  return async (c, next) => {
     // The front page also answers without the database, and then names no association.
     const found =
       isServed() && isNavigation(c)
-        ? await Promise.all([settingsFor(c), describeMailServer(sql), prepareFooter(c, sql)]).catch(
+        ? await Promise.all([settingsFor(c, deps), describeMailServer(sql), prepareFooter(c, sql)]).catch(
             () => null,
           )
         : null
@@ -95,6 +131,5 @@ export function ownRoutes(deps: ApiDeps, served: MiddlewareHandler, isServed: ()
       )
     }
     await next()
-  })
-  return app
+  }
 }

@@ -1,5 +1,5 @@
 // A published result, as a page and as JSON. These addresses hold no key.
-import { type Context, Hono, type MiddlewareHandler } from 'hono'
+import type { Context } from 'hono'
 import { saying } from '../../../edge/html/html.ts'
 import { type Markup, markup } from '../../../edge/html/markup.ts'
 import { decisionTextsIn } from '../../../secretariat/decisions.ts'
@@ -10,6 +10,7 @@ import { readSettings } from '../../settings.ts'
 import { type ApiDeps, idOf } from '../api.ts'
 import { heading, type Page, showPage } from './join-pages.ts'
 import { textsFor } from './join-steps.ts'
+import { pageRoutes } from './route.ts'
 
 function questionOf(
   { subject, verdict, outcome, bars, remarks, runOff }: PublicQuestion,
@@ -41,25 +42,41 @@ const dataHeaders = {
   'x-content-type-options': 'nosniff',
 }
 
-export function resultRoutes({ sql }: ApiDeps, served: MiddlewareHandler): Hono {
-  async function find(c: Context): Promise<{ t: InvitationTexts; result: PublicResult | null }> {
-    const t = textsFor(c, (await readSettings(sql)).language)
-    return { t, result: await readPublished(sql, idOf(c, 'meeting'), t.language) }
-  }
-  const app = new Hono()
-  app.get('/result/:meeting{[0-9]+}', served, async (c) => {
-    const { t, result } = await find(c)
-    if (result) return showPage(c, t, 200, { ...resultPage(result, t), help: null })
-    const d = decisionTextsIn(t.language)
-    return showPage(c, t, 404, {
-      title: d('public.none'),
-      body: saying(d('public.none'), d('public.noneAbout')),
-      help: null,
-    })
-  })
-  app.get('/result/:meeting{[0-9]+}/result.json', served, async (c) => {
-    const { result } = await find(c)
-    return result ? c.json(result, 200, dataHeaders) : c.json({ code: 'notPublished' }, 404, dataHeaders)
-  })
-  return app
+async function find(
+  c: Context,
+  { sql }: ApiDeps,
+): Promise<{ t: InvitationTexts; result: PublicResult | null }> {
+  const t = textsFor(c, (await readSettings(sql)).language)
+  return { t, result: await readPublished(sql, idOf(c, 'meeting'), t.language) }
 }
+
+async function servePage(c: Context, deps: ApiDeps): Promise<Response> {
+  const { t, result } = await find(c, deps)
+  if (result) return showPage(c, t, 200, { ...resultPage(result, t), help: null })
+  const d = decisionTextsIn(t.language)
+  return showPage(c, t, 404, {
+    title: d('public.none'),
+    body: saying(d('public.none'), d('public.noneAbout')),
+    help: null,
+  })
+}
+
+async function serveData(c: Context, deps: ApiDeps): Promise<Response> {
+  const { result } = await find(c, deps)
+  return result ? c.json(result, 200, dataHeaders) : c.json({ code: 'notPublished' }, 404, dataHeaders)
+}
+
+export const resultTable = [
+  ...pageRoutes({
+    path: '/result/:meeting',
+    methods: { GET: 'Shows a published result.' },
+    allows: ['anybody'],
+    serve: servePage,
+  }),
+  ...pageRoutes({
+    path: '/result/:meeting/result.json',
+    methods: { GET: 'Gives a published result as JSON, to any origin.' },
+    allows: ['anybody'],
+    serve: serveData,
+  }),
+]

@@ -1,5 +1,5 @@
 // The way to the provider and back. It leads only to a member's page or to /organise, whatever a request names.
-import { type Context, Hono, type MiddlewareHandler } from 'hono'
+import type { Context } from 'hono'
 import { findHomeOwner } from '../../../access/find-caller.ts'
 import type { ISql } from 'postgres'
 import { privateHeaders } from '../../../edge/html/document.ts'
@@ -18,6 +18,7 @@ import { setProviderSession } from '../session.ts'
 import { beginAttempt, forgetSignedOut, hasSignedOut, type Purpose, takeAttempt } from '../sign-in-cookies.ts'
 import { showPage } from './join-pages.ts'
 import { lostAddress, textsFor } from './join-steps.ts'
+import { pageRoutes } from './route.ts'
 import { refusedPage, type SignInRefusal } from './sign-in-pages.ts'
 
 type Deps = ApiDeps & Readonly<{ provider: ProviderConfig }>
@@ -136,11 +137,21 @@ async function finish(c: Context, deps: Deps): Promise<Response> {
 }
 
 /** The return comes from another site, so these routes stand outside the guard of the organiser's page. */
-export function signInRoutes(deps: ApiDeps, served: MiddlewareHandler): Hono {
-  const { provider } = deps.config
-  const app = new Hono()
-  if (!provider) return app
-  app.get('/sign-in', served, (c) => begin(c, { ...deps, provider }))
-  app.get('/sign-in/return', served, (c) => finish(c, { ...deps, provider }))
-  return app
-}
+export const signInTable = [
+  ...pageRoutes({
+    path: '/sign-in',
+    methods: { GET: 'Leads to the provider.' },
+    allows: ['anybody'],
+    query: ['organiser', 'again', 'connect'],
+    serve: begin,
+  }),
+  ...pageRoutes({
+    path: '/sign-in/return',
+    methods: {
+      GET: 'Ends a sign-in that this browser has begun. Operators register this address with the provider.',
+    },
+    allows: ['anybody'],
+    query: ['state', 'code', 'iss', 'error'],
+    serve: finish,
+  }),
+]

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { JsonExcess, parseJson } from '../edge/text/json.ts'
+import { fieldBounds, JsonExcess, nameField, parseJson } from '../edge/text/json.ts'
 import { demand, Fault, Unknown } from './fault.ts'
 import { hexHash } from './hashes.ts'
 
@@ -39,7 +39,7 @@ export function parsed<Shape extends v.GenericSchema>(
 ): v.InferOutput<Shape> {
   let json: unknown
   try {
-    json = parseJson(text)
+    json = parseJson(text, fieldBounds(text))
   } catch (error) {
     throw new Fault(`${what} ${error instanceof JsonExcess ? error.message : 'is not JSON'}`)
   }
@@ -47,7 +47,7 @@ export function parsed<Shape extends v.GenericSchema>(
   if (success) return output
   const [issue] = issues
   const cause = issue.type === 'raw_transform' ? issue.message : 'is malformed'
-  throw new Fault(`${what} ${cause} at ${v.getDotPath(issue)?.slice(0, 100) ?? 'its top'}`)
+  throw new Fault(`${what} ${cause} at ${nameField(issue.path) ?? 'its top'}`)
 }
 
 function* filesIn(bytes: Uint8Array): Generator<{ name: string; body: Uint8Array }> {

@@ -1,10 +1,13 @@
 import * as v from 'valibot'
-import { tryJson } from '../edge/text/json.ts'
+import { type JsonBounds, nameField, tryJson } from '../edge/text/json.ts'
 import { isRejection, reject, type Rejection } from './rejection.ts'
 
 /** Parses a JSON object, or returns a rejection. */
-export function parseObject(text: string): Readonly<Record<string, unknown>> | Rejection {
-  const json = tryJson(text)
+export function parseObject(
+  text: string,
+  bounds?: JsonBounds,
+): Readonly<Record<string, unknown>> | Rejection {
+  const json = tryJson(text, bounds)
   if (json === undefined) return reject('Invalid JSON', { code: 'invalidJson' })
   if (typeof json !== 'object' || json === null || Array.isArray(json))
     return reject('A JSON object is expected', { code: 'notObject' })
@@ -45,7 +48,7 @@ export function asMessage(rejection: Rejection): string {
 const wordless = ''
 
 function rejectionOf(issue: v.BaseIssue<unknown>): Rejection {
-  const path = v.getDotPath(issue)
+  const path = nameField(issue.path)
   const field = path ?? 'fields'
   // A missing field is reported by the enclosing object, without a text of ours.
   if (path !== null && issue.type === 'object')

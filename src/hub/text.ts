@@ -1,6 +1,6 @@
 /** Whether `text` has at most `limit` code points; a surrogate pair counts as one. */
 export const isAtMost = (text: string, limit: number): boolean =>
-  text.length <= limit || Array.from(text).length <= limit
+  text.length <= limit || (text.length <= 2 * limit && Array.from(text).length <= limit)
 
 /**
  * Turns whatever ends a line into a newline, so that no words are joined. Removes the other control characters except

@@ -6,10 +6,12 @@ import { byteOrderMark } from '../../edge/files/csv.ts'
 import { streamOf } from '../../edge/http/body.ts'
 import { readBody, type Sender } from '../../edge/http/request-body.ts'
 import { stackOf } from '../../edge/log/log.ts'
-import { JsonExcess, parseJson } from '../../edge/text/json.ts'
+import { fieldBounds, JsonExcess, nameField, parseJson } from '../../edge/text/json.ts'
+import { findOversize } from '../../edge/text/oversize.ts'
 import type { Edge } from '../../hub/door.ts'
 import type { Log } from '../events.ts'
 import type { AssociationConfig } from '../flags.ts'
+import { limits } from '../list/remark.ts'
 import { Refusal } from '../refusal.ts'
 
 export type ApiDeps = Edge &
@@ -37,23 +39,33 @@ export async function readJson<Schema extends v.GenericSchema>(
   maxBytes: number,
   sender: Sender = 'stranger',
 ): Promise<v.InferOutput<Schema>> {
-  const text = (await readBytes(c, maxBytes, sender)).toString('utf8')
-  let input: unknown
+  return check(schema, parseBody(await readBytes(c, maxBytes, sender)))
+}
+
+/** The text is as large as what it holds, and is free again when this returns. */
+function parseBody(bytes: Buffer): unknown {
+  const text = bytes.toString('utf8')
   try {
-    input = parseJson(text)
+    return parseJson(text, fieldBounds(text))
   } catch (error) {
     const fault = error instanceof JsonExcess ? error.message : 'is not JSON'
     throw new Refusal(400, 'invalid', `the body ${fault}`, { field: '' })
   }
-  return check(schema, input)
 }
 
+/** No field of any route allows more. */
+const sizeBounds = { text: megabyte, list: limits.members }
+
+const invalidField = (field: string | null, fault: string): Refusal =>
+  new Refusal(400, 'invalid', `${field || 'the body'} ${fault}`, { field: field ?? '' })
+
 export function check<Schema extends v.GenericSchema>(schema: Schema, input: unknown): v.InferOutput<Schema> {
+  const oversize = findOversize(input, sizeBounds)
+  if (oversize) throw invalidField(nameField(oversize), 'is too long')
   const parsed = v.safeParse(schema, input, { abortEarly: true })
   if (parsed.success) return parsed.output
-  const field = v.getDotPath(parsed.issues[0]) ?? ''
   const fault = parsed.issues[0].expected === 'never' ? 'is not known' : 'is not valid'
-  throw new Refusal(400, 'invalid', `${field || 'the body'} ${fault}`, { field })
+  throw invalidField(nameField(parsed.issues[0].path), fault)
 }
 
 /** The id in a part of the path such as `:meeting{[0-9]+}`. One that no row can have becomes 0. */

@@ -18,6 +18,11 @@ export const groupsIn = (text: string | null | undefined): string[] =>
     .map((name) => name.trim())
     .filter(Boolean) ?? []
 
+/** Yields the names one by one, because a list can hold millions. */
+export function* namedGroups(list: readonly Listed[]): Generator<string> {
+  for (const { groups } of list) yield* groupsIn(groups)
+}
+
 export const groupsText = (names: readonly string[]): string | null =>
   [...new Set(names)].sort().join('; ') || null
 
@@ -33,7 +38,7 @@ export function regrouping(
   list: readonly Listed[],
 ): (listed: Listed, before?: string | null) => Listed {
   const spellings = new Map<string, string>()
-  for (const name of list.flatMap(({ groups }) => groupsIn(groups)))
+  for (const name of namedGroups(list))
     if (!spellings.has(name.toLowerCase()))
       spellings.set(name.toLowerCase(), findGroup(known, name)?.name ?? name)
   const governed = new Set([

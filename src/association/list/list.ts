@@ -1,3 +1,4 @@
+import { isAtMost } from '../../hub/text.ts'
 import { addressKey } from '../../secretariat/mail-address.ts'
 import { unsavedFormula } from '../../workbook/types.ts'
 import { accountKey, readAccount } from './accounts.ts'
@@ -200,8 +201,8 @@ function personOf(entry: Entry, sheet: Sheet, note: Note): Pick<Listed, 'name' |
     name: entry.name,
     email: isBare ? entry.name : undefined,
   }
-  if (Array.from(name).length > limits.name) throw new ListError('nameTooLong', { row, most: limits.name })
-  if (Array.from(number ?? '').length > limits.number)
+  if (!isAtMost(name, limits.name)) throw new ListError('nameTooLong', { row, most: limits.name })
+  if (!isAtMost(number ?? '', limits.number))
     throw new ListError('numberTooLong', { row, most: limits.number })
   if (!sheet.isOwn && /^\d(?:[.,]\d+)?E\+\d+$/i.test(number ?? ''))
     throw new ListError('numberRounded', { row, value: number ?? '' })

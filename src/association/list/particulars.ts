@@ -1,4 +1,5 @@
 // A member's date of birth, postal address, day of joining and groups. No list is refused for them: what cannot be read is named and left out.
+import { isAtMost } from '../../hub/text.ts'
 import { isError, isNothing } from './cells.ts'
 import type { ColumnReading } from './columns.ts'
 import { orderOfCell } from './date-orders.ts'
@@ -117,7 +118,7 @@ export function particularsOf(
 
   return (entry) => {
     const address = hasAddress ? addressOf(entry, layout, sheet.isOwn === true) : {}
-    const isTooLong = addressParts.some((part) => Array.from(address[part] ?? '').length > limits[part])
+    const isTooLong = addressParts.some((part) => !isAtMost(address[part] ?? '', limits[part]))
     if (isTooLong) note('longAddress', entry.row)
     else if (hasFiveDigits && !address.country && /^\d{4}$/.test(address.postcode ?? ''))
       note('shortPostcode', entry.row)

@@ -3,7 +3,9 @@ import { boardGroup, groupLimits } from '../../secretariat/group-data.ts'
 import { groupUses } from '../../meeting/api.ts'
 import type { GroupData, Person } from '../data.ts'
 import type { Actor } from '../../secretariat/keys/log.ts'
-import { findGroup, groupsIn, type KnownGroup } from '../list/groups.ts'
+import { findGroup, groupsIn, type KnownGroup, namedGroups } from '../list/groups.ts'
+import { limits } from '../list/remark.ts'
+import type { Listed } from '../list/types.ts'
 import { noGroup, Refusal } from '../refusal.ts'
 import { giveKeys, isMemberOn, lockRoll } from '../roll.ts'
 import { renameChosenGroup } from './import-choices.ts'
@@ -27,10 +29,20 @@ export const readBoard = async (sql: ISql): Promise<Person[]> =>
     from plenum.group_member join plenum.member using (member_id) join membership_member on user_id = member_id
     where group_id = ${boardGroup} order by fullname, user_id`
 
+function tooManyGroups(): Refusal {
+  const most = groupLimits.groups
+  return new Refusal(409, 'tooManyGroups', `an association has at most ${most} groups`, { most })
+}
+
+/** A preview may show more groups than can be stored, as from a wrong column, but not more than a list can have rows. */
+export function requirePlannableGroups(list: readonly Listed[]): void {
+  const names = new Set<string>()
+  for (const name of namedGroups(list)) if (names.add(name).size > limits.members) throw tooManyGroups()
+}
+
 async function requireLimits(tx: ISql): Promise<void> {
   const { groups, board } = groupLimits
-  if ((await readGroupNames(tx)).length > groups)
-    throw new Refusal(409, 'tooManyGroups', `an association has at most ${groups} groups`, { most: groups })
+  if ((await readGroupNames(tx)).length > groups) throw tooManyGroups()
   if ((await readBoard(tx)).length > board)
     throw new Refusal(409, 'board', `a board has at most ${board} members`)
 }

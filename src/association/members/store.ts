@@ -15,7 +15,7 @@ import type { Found, ImportRequest, RightsChange } from './data.ts'
 import { limits, ListError } from '../list/remark.ts'
 import { isInvited, type Known, type Plan, planImport } from './match.ts'
 import { compareRights } from './rights.ts'
-import { readGroupNames, type Regrouped, storeListedGroups } from './groups.ts'
+import { readGroupNames, type Regrouped, storeListedGroups, requirePlannableGroups } from './groups.ts'
 import { confirmSiteIds, readSiteMembers } from './site-ids.ts'
 import { endBindings, findEndingBindings } from '../sign-in/bindings.ts'
 
@@ -111,6 +111,7 @@ export type PlannedImport = Readonly<{ plan: Plan; stamp: string; touched: Touch
 
 /** What a list would change. `stamp` is another as soon as any member is. */
 export async function planOf(sql: ISql, request: ImportRequest): Promise<PlannedImport> {
+  requirePlannableGroups(request.members)
   const before = await readMembers(sql)
   const today = todayIn((await readSettings(sql)).zone)
   const fromSite = request.hasStableIds ? await readSiteMembers(sql) : undefined

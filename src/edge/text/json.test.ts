@@ -24,3 +24,22 @@ test('by default any flat mebibyte passes, and nesting ends at 1000', () => {
   assert.ok(tryJson(nested(1000)))
   assert.equal(tryJson(nested(1001)), undefined)
 })
+
+test('only keys that objects do not share count as rare', () => {
+  const boundOf = (keyAt: (n: number) => string) => {
+    const text = JSON.stringify(Array.from({ length: 100 }, (_, n) => ({ [keyAt(n)]: `${n}:` })))
+    return findExcess(text, { depth: 2, objects: 999, values: 999, rareKeys: 10 })?.bound
+  }
+  assert.equal(
+    boundOf((n) => `field${n % 60}`),
+    undefined,
+  )
+  assert.equal(
+    boundOf((n) => `field${n}`),
+    'rareKeys',
+  )
+  assert.equal(
+    boundOf(() => '7'),
+    'rareKeys',
+  )
+})

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { nameField } from '../../edge/text/json.ts'
 import type { Rejection } from '../../hub/rejection.ts'
 import { allMethods } from '../voting/methods.ts'
 import { FloorRules } from '../parts/floor/rules.ts'
@@ -193,7 +194,7 @@ export type Rules = v.InferOutput<typeof RulesFields>
 export function parseRules(input: unknown): Rules | Rejection {
   const parsed = v.safeParse(RulesFields, input, { abortEarly: true })
   if (parsed.success) return parsed.output
-  const place = v.getDotPath(parsed.issues[0])
+  const place = nameField(parsed.issues[0].path)
   if (place === null) return refuse('rulesNotObject')
   return refuse('invalidRules', { place })
 }

@@ -7,6 +7,7 @@ import type { CallerOf, MeetingCaller } from '../../access/caller.ts'
 import type { Method, Route } from '../../access/route.ts'
 import { allowSavedPage, isFromOwnPage, isOwnForm } from '../../edge/http/own-page.ts'
 import { sendingMs } from '../../edge/http/request-body.ts'
+import { fieldBounds } from '../../edge/text/json.ts'
 import { parseObject, readFields } from '../../hub/json.ts'
 import type { LoggingOf } from '../../secretariat/activity/record.ts'
 import { inBacklog } from '../long/backlog.ts'
@@ -85,7 +86,8 @@ export function voteRoute<
   async function readBody({ c, readers, caller }: KeyRequest, max?: number): Promise<v.InferOutput<Body>> {
     const bytes = await readers.readBody(c, declared, caller, max ?? usualMaxBytes)
     if (!bytes) throw max === undefined ? refused('tooLarge') : refused('bodyTooLarge', { max })
-    return schema && accepted(readFields(schema, accepted(parseObject(decoder.decode(bytes)))))
+    const text = decoder.decode(bytes)
+    return schema && accepted(readFields(schema, accepted(parseObject(text, fieldBounds(text)))))
   }
 
   async function answer(c: Context, deps: HttpDeps, waitedMs: () => number): Promise<Response> {

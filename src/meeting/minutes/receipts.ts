@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { nameField } from '../../edge/text/json.ts'
 import { isStamped, openChecker, sha256 } from '../parts/ballot/check.ts'
 import { hashOfKey } from './hashes.ts'
 import { BallotFields, bytes, der } from '../parts/ballot/fields.ts'
@@ -35,7 +36,7 @@ export async function checkReceipts(
 ): Promise<Finding[]> {
   const read = v.safeParse(Receipts, input, { abortEarly: true })
   if (!read.success)
-    return [{ check: 'form', ok: false, text: `The file is damaged: ${v.getDotPath(read.issues[0])}` }]
+    return [{ check: 'form', ok: false, text: `The file is damaged: ${nameField(read.issues[0].path)}` }]
   const findings: Finding[] = []
   const codes: string[] = []
   for (const receipt of read.output) {

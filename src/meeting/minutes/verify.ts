@@ -1,3 +1,4 @@
+import { nameField } from '../../edge/text/json.ts'
 import { atOnce } from '../../counting/ranked.ts'
 import * as v from 'valibot'
 import { printable } from '../../edge/text/printable.ts'
@@ -75,7 +76,7 @@ export async function checkMinutes(
     text: `The minutes are damaged: ${place}`,
   })
   const read = v.safeParse(MinutesFields, input, { abortEarly: true })
-  if (!read.success) return [damaged(v.getDotPath(read.issues[0]) ?? 'something is missing')]
+  if (!read.success) return [damaged(nameField(read.issues[0].path) ?? 'something is missing')]
   const minutes = read.output
   if (minutes.format !== fileFormat(minutes.facts, minutes.notes)) return [damaged('format')]
   if ((minutes.facts.version === 1) !== (minutes.facts.previous === null)) return [damaged('facts.version')]

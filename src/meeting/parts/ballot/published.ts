@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { nameField } from '../../../edge/text/json.ts'
 import { printable } from '../../../edge/text/printable.ts'
 import { allMethods } from '../../voting/methods.ts'
 import type { Read } from '../../model/secret.ts'
@@ -119,7 +120,7 @@ export async function checkBallots(text: string): Promise<Checked | null> {
   })
   const read = v.safeParse(PublishedFields, input, { abortEarly: true })
   if (!read.success)
-    return broken(`The list is damaged: ${v.getDotPath(read.issues[0]) ?? 'something is missing'}`)
+    return broken(`The list is damaged: ${nameField(read.issues[0].path) ?? 'something is missing'}`)
   const list = read.output
   if (list.format !== formatFor(list.election, list.perPaper)) return broken('The list is damaged: format')
   const { tellers, ...asked } = list

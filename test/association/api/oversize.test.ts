@@ -33,7 +33,13 @@ await until(
 const keys = await club.keys(id)
 const home = await homeOf(club, chair)
 const { token } = await club.ok('POST', '/tokens', { name: 'Register', mayWrite: true })
-const headers = { origin: club.origin, cookie: club.cookie, authorization: `Bearer ${token}` }
+// An idle connection could be closed while the next body is made.
+const headers = {
+  connection: 'close',
+  origin: club.origin,
+  cookie: club.cookie,
+  authorization: `Bearer ${token}`,
+}
 
 const tellerBytes = { 'teller.step': electionLimits.countBytes, 'teller.refusal': electionLimits.keyBytes }
 const maxBytesOf = (route): number => route.maxBytes ?? route.form?.maxBytes ?? tellerBytes[route.path] ?? mib
@@ -86,7 +92,9 @@ test('each route answers briefly to the longest field, key and list that fit', a
   assert.ok(routes.length > 50)
   for (const route of routes)
     for (const body of longestBodies(route)) {
-      const { status, text } = await club.request(route.method, addressOf(route), headers, body)
+      const { status, text } = await club
+        .request(route.method, addressOf(route), headers, body)
+        .catch((error) => assert.fail(`${route.path}: ${error.cause}`))
       const what = `${route.method} ${route.path}: ${status} ${text.slice(0, 200)}`
       // Most routes ignore a field that they do not know.
       assert.ok(status < 500 && status !== 413 && status !== 401 && text.length < 50_000, what)

@@ -824,14 +824,16 @@ function checkAnnulments({ facts, lines }) {
   }
 }
 
-/** Adds to the verdict of a count whom it elects as a bloc, and whether it is annulled. */
+/** Adds to the verdict of a count whom it elects as a bloc, which words it has put, and whether it is annulled. */
 function withEffects({ decision, annulled }, verdict) {
   const elected =
     decision?.bloc && decision.outcome?.carried ? `; elected: ${decision.bloc.map(quoted).join(', ')}` : ''
   const before = annulled
     ? `annulled by ${quoted(annulled.by)} (${quoted(annulled.reason)}); it had been `
     : ''
-  return before + verdict + elected
+  const { text, wordings, outcome } = decision ?? {}
+  const words = wordings ? outcome?.carried && wordings[outcome.winner] : text
+  return before + verdict + elected + (words ? `; on the words: ${quoted(words)}` : '')
 }
 
 function hasKeys({ key, stampKey, tellers = [] }, number, said) {

@@ -12,6 +12,7 @@ export {
   readIncidents,
   recordIncident,
 } from './incidents/store.ts'
+export { dismissRewording, listReworded } from './documents/minutes/rewording.ts'
 export { incidentAdvice, incidentText, type IncidentWording } from './incidents/words.ts'
 export { castingChair, soleChair } from './long/chair.ts'
 export { citeSource, copyVotePlan, hasTellers } from './long/copy.ts'

@@ -267,6 +267,13 @@ const migrations: Migrations = {
   -- What can be published of it. Null for a note, and if the minutes are not valid.
   alter table plenum.decision add figures jsonb;
   update plenum.minutes set is_listed = false`,
+  112: `
+  -- The words that a vote has put. Null if nobody has named them.
+  alter table plenum.poll add text text, add wordings text[];
+  -- Set for minutes that may have been printed with a text as resolved by a vote that had not put it.
+  alter table plenum.minutes add rewording text check (rewording in ('possible', 'found'));
+  update plenum.minutes set is_listed = false, rewording = 'possible' where meeting_id in (
+    select meeting_id from plenum.poll where item_id is not null group by meeting_id, item_id having count(distinct question) > 1)`,
 }
 
 const site: ForeignTables = {

@@ -154,6 +154,7 @@ export const organisersActs: Record<string, (scene: Scene) => Promise<unknown>> 
   'PUT /organisers/:organiser/role': withNewestOrganiser('PUT', '/role', { role: 'organiser' }),
   'PUT /organisers/:organiser/account': withNewestOrganiser('PUT', '/account', { account: 'hers' }),
   'DELETE /organisers/:organiser': withNewestOrganiser('DELETE', ''),
+  'DELETE /meetings/:meeting/rewording': (scene) => api(scene, 'DELETE', '/rewording'),
   'PUT /import/seen': ({ club }) => club.call('PUT', '/import/seen', { kind: 'importUndid' }),
   'PUT /activity/seen': ({ club }) => club.call('PUT', '/activity/seen', { entry: 1 }),
   'POST /meetings': async (scene) =>

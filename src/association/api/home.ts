@@ -5,6 +5,7 @@ import { findNeedsOf } from '../home/own-needs.ts'
 import { readUnderWay } from '../home/under-way.ts'
 import { Refusal } from '../refusal.ts'
 import { route } from './route.ts'
+import { dismissRewording } from '../../meeting/api.ts'
 
 export const homeRoutes = [
   route({
@@ -32,5 +33,13 @@ export const homeRoutes = [
       if (await transaction((tx) => remindTellers(tx, params.meeting))) return
       throw new Refusal(409, 'noReminder', 'no late teller can be mailed, or they were within the last hour')
     },
+  }),
+  route({
+    method: 'DELETE',
+    path: '/meetings/:meeting/rewording',
+    summary: 'Takes the notice that an upgrade has corrected the wording of its minutes off the first page.',
+    allows: everyRole,
+    unlogged: 'It changes nothing in the meeting or its minutes.',
+    handle: ({ transaction, params }) => transaction((tx) => dismissRewording(tx, params.meeting)),
   }),
 ] as const

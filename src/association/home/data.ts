@@ -44,6 +44,7 @@ const kinds = {
   importUndid: { place: 'activity', isMailed: true, isAboutMembers: true },
   importAsks: { place: 'members', isMailed: true, isAboutMembers: true },
   activity: { place: 'activity' },
+  reworded: { place: 'meeting/ID' },
   noChair: { place: 'meeting/ID/change' },
   newBoard: { place: 'meeting/ID', canWait: true },
   motion: { place: 'meeting/ID' },

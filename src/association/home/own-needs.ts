@@ -1,7 +1,7 @@
 import type { ISql } from 'postgres'
 import type { Organiser } from '../../access/caller.ts'
 import { keepCovered } from '../../access/group-scope.ts'
-import { countNeverInvited, countUninvited, phasesWith } from '../../meeting/api.ts'
+import { countNeverInvited, countUninvited, listReworded, phasesWith } from '../../meeting/api.ts'
 import type { ActivityActor } from '../../secretariat/activity/record.ts'
 import { actsOnHome } from '../activity/tell.ts'
 import { activityTextsIn } from '../../secretariat/activity/field-words.ts'
@@ -42,6 +42,9 @@ async function findUninvited(sql: ISql): Promise<Need[]> {
   return needs
 }
 
+const findReworded = async (sql: ISql): Promise<Need[]> =>
+  (await listReworded(sql)).map(({ meeting, title }) => ({ kind: 'reworded', meeting, values: { title } }))
+
 /** What one organiser finds on their first page. Only administrators are asked to look after the server. */
 export async function findNeedsOf(
   deps: Parameters<typeof findNeeds>[0],
@@ -56,6 +59,7 @@ export async function findNeedsOf(
     ...(await findNeeds(deps, organiser.id)),
     ...letters,
     ...uninvited,
+    ...(await findReworded(deps.sql)),
     ...(await findNewBoard(deps.sql)),
   ]
   const covered = await keepCovered(deps.sql, organiser, all, ({ meeting }) => meeting)

@@ -24,6 +24,7 @@ import type { ElectedOffice, OfficesData } from '../parts/office/data.ts'
 import type { Fraction, Majority, Rules } from './rules.ts'
 import type { CheckInData, HallData, Manner, PaperCountData } from '../parts/hall/data.ts'
 import type { HallSums } from '../voting/data.ts'
+import type { PutWords } from '../voting/words.ts'
 
 export type { Elected, Fraction, Majority, RankedCount, Rules, SealData, SettledTie, Stage }
 
@@ -166,7 +167,7 @@ export type Mode = 'named' | 'hidden' | 'secret'
 export type Kind = 'motion' | 'choice' | 'election'
 
 /** The terms that are fixed when a question is put. */
-export type QuestionTerms = {
+export type QuestionTerms = PutWords & {
   /** The question's sequence number within the meeting. */
   number: number
   kind: Kind

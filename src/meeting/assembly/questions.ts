@@ -27,6 +27,9 @@ import { electorsOf } from '../voting/right.ts'
 import { classIn, type Counted, withoutAdvance } from '../voting/franchise.ts'
 import { namesOn } from '../voting/marks.ts'
 import { type Basis, type Held, putQuestion } from '../voting/question.ts'
+import { wordsIn } from '../voting/words.ts'
+import { impliedWords } from '../voting/item-votes.ts'
+import { standing } from '../parts/agenda/outcome.ts'
 
 function quorumRefusal(census: Census): Rejection {
   const { entitled, needed, presentAlone } = census
@@ -108,14 +111,16 @@ function withAttendance(
   if (repeated === undefined) return refuse('invalid', { field: 'repeats' })
   const barredGuests = barred.filter((member) => !isEntitled(roll, member)).length
   const number = questions.size + 1
-  const common = { ...basis.terms, mode, repeats, ...(manner && { manner }) }
+  const onItem = itemOf(assembly.parts.agenda, item)
+  const implied = onItem && draft.kind === 'motion' && impliedWords(onItem, standing(onItem.counts), draft)
+  const common = { ...basis.terms, ...implied, ...wordsIn(draft), mode, repeats, ...(manner && { manner }) }
   const putting = {
     ...common,
     question: wording,
     answers,
     census: { ...assembly.census, ...basis.franchise },
   }
-  const advance = holdAdvance(meeting, itemOf(assembly.parts.agenda, item), {
+  const advance = holdAdvance(meeting, onItem, {
     ...putting,
     number,
     chosen: draft,

@@ -8,11 +8,12 @@ import { maxNames, namesOn, unrankedReadings } from '../voting/marks.ts'
 import { allMethods } from '../voting/methods.ts'
 import { isByPairs, isRanked } from '../voting/ranks.ts'
 import { withoutDirections } from '../../hub/text.ts'
-import { foldText, idField, textField } from '../model/fields.ts'
-import { ElectionFields, LongChoiceFields, PollFields } from '../voting/poll-fields.ts'
+import { atMost, foldText, idField, textField } from '../model/fields.ts'
+import { ElectionFields, LongChoiceFields, maxAnswers, PollFields } from '../voting/poll-fields.ts'
 import { MajorityChoice, OwnQuorum } from './rules.ts'
 import { fault, invalid } from '../model/rejections.ts'
 import { groupLimits } from '../../secretariat/group-data.ts'
+import { areWordsTooLong, maxWords } from '../voting/words.ts'
 
 const badRoles = fault('noYesAndNo')
 const badElection = invalid('election')
@@ -85,9 +86,28 @@ export const decisionFields = {
   ),
 }
 
+const words = (field: string) => v.pipe(textField(invalid(field)), v.trim(), atMost(maxWords))
+
+/** See `PutWords`. They do not make a plain poll a question. */
+const wordFields = {
+  text: v.exactOptional(words('text')),
+  wordings: v.exactOptional(
+    v.pipe(
+      v.array(v.unknown(), invalid('wordings')),
+      v.maxLength(maxAnswers, invalid('wordings')),
+      v.array(words('wordings')),
+      v.check((wordings) => !areWordsTooLong({ wordings }), invalid('wordings')),
+    ),
+  ),
+}
+
 const termsWith = ({ entries }: typeof PollFields, isLong = false) =>
   v.pipe(
-    v.object({ ...entries, ...decisionFields }),
+    v.object({ ...entries, ...decisionFields, ...wordFields }),
+    v.check(
+      ({ kind, answers, wordings }) => !wordings || (kind === 'choice' && wordings.length === answers.length),
+      invalid('wordings'),
+    ),
     v.check(
       ({ kind, election }) =>
         (kind === 'election') === (election !== undefined) &&

@@ -7,13 +7,14 @@ import type { Minutes } from '../minutes/facts.ts'
 import { readStoredMinutes } from '../store/minutes.ts'
 import { lacksTurnout, verdictOf } from '../voting/verdict.ts'
 import { electedIn } from './minutes/acceptance.ts'
-import { decisionRows } from './minutes/decisions.ts'
+import { decidedWords, decisionRows } from './minutes/decisions.ts'
 import { minutesTexts } from './minutes/document.ts'
 import { votesOf, type Vote } from './minutes/votes.ts'
 import { localIn } from './record/zone.ts'
 import { seatHolders } from '../voting/seats.ts'
 import { withReports } from '../minutes/versions.ts'
 import { figuresOf, repeatedRunOff } from './result-figures.ts'
+import { settleRewording } from './minutes/rewording.ts'
 
 /** `names` are the candidates or answers, by which a row is found too. */
 type Listed = {
@@ -23,7 +24,7 @@ type Listed = {
   verdict: string
   score?: string
   names?: readonly string[]
-  /** The text under a choice or an election. */
+  /** The text of its item. */
   about?: string
   vote?: Vote
 }
@@ -55,16 +56,15 @@ function rowsOf({ facts: signed, notes, wrong }: Minutes, language: Language): L
     if (!vote) return { subject, result, wording: '', verdict: facts.long ? 'nobody' : 'postponed' }
     const { poll, item, repeatedIn } = vote
     const outcome = outcomeOf(vote)
-    const isOnText = poll.item !== null && item?.kind === 'motion' && poll.decision?.kind === 'motion'
     // A further round of an election fills the other seats, and unseats nobody.
     const isReplaced = repeatedIn !== undefined && outcome.verdict !== 'elected'
     return {
       subject,
       result: repeats ? `${decisionTextsIn(language)('repetition', repeats)} ${result}` : result,
       vote,
-      wording: isOnText ? (poll.standing?.text ?? item.text) : '',
+      wording: decidedWords(vote),
       ...(isReplaced ? { verdict: 'repeated' } : outcome),
-      ...(!isOnText && poll.item !== null && item && { about: item.text }),
+      ...(poll.item !== null && item && { about: item.text }),
     }
   })
   const verdict = facts.long?.ending === 'calledOff' ? 'calledOff' : 'none'
@@ -92,6 +92,7 @@ export async function listDecisions(tx: ISql, meeting: number): Promise<void> {
   const minutes = count > 0 ? await readStoredMinutes(tx, meeting) : null
   if (!minutes) return
   const { facts } = minutes
+  await settleRewording(tx, meeting, facts)
   const [{ language }] = await tx<[{ language: string }]>`select language from plenum.association`
   const translated = languages.map((one) => [one, rowsOf(minutes, one)] as const)
   const decided = rowsOf(minutes, 'en').map(({ names = [], about, vote, ...row }, place) => ({

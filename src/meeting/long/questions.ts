@@ -31,7 +31,7 @@ export type Question = {
 }
 
 /** These need people in a room, or a vote before this one. */
-const ofSitting = ['manner', 'seal', 'signers', 'repeats', 'office']
+const ofSitting = ['manner', 'seal', 'signers', 'repeats', 'office', 'wordings']
 
 /** Until the nominations close, stand-ins fill the seats, so that the other terms can be checked. */
 function withStandIns(draft: Draft): Draft {
@@ -46,7 +46,7 @@ export function readDraft(draft: Draft, isNominating: boolean): Terms | Rejectio
   const field = ofSitting.find((name) => (draft[name] ?? false) !== false)
   if (field) return refuse('invalid', { field })
   if (isNominating && draft['kind'] !== 'election') return refuse('invalid', { field: 'kind' })
-  const { item: _item, signers: _signers, ...rest } = isNominating ? withStandIns(draft) : draft
+  const { item: _item, signers: _signers, text: _text, ...rest } = isNominating ? withStandIns(draft) : draft
   return readLongTerms({ ...rest, mode: 'hidden', minutes: 1 })
 }
 

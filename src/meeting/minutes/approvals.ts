@@ -1,17 +1,15 @@
 import type { AttachedMinutes, MinutesFacts } from './facts.ts'
+import { pollsOnWhole } from './item-polls.ts'
 
-/** The earlier minutes that a meeting has approved. An item's first question decides that, or its repeat: further ones are about something else. */
+/** The earlier minutes that a meeting has approved. */
 export function approvedMinutes({
   items,
   polls,
 }: Pick<MinutesFacts, 'items' | 'polls'>): (AttachedMinutes & { question: string })[] {
-  return items.flatMap(({ id, approves }) => {
+  return items.flatMap((item) => {
+    const { approves } = item
     if (!approves) return []
-    const standing = polls.filter(
-      ({ item, decision, annulled }) => item === id && decision?.outcome && !annulled,
-    )
-    const question = standing[0]?.question ?? ''
-    const { decision } = standing.findLast((one) => one.question === question) ?? {}
+    const { decision, question = '' } = pollsOnWhole(item, polls).at(-1) ?? {}
     return decision?.kind === 'motion' && decision.outcome?.carried ? [{ ...approves, question }] : []
   })
 }

@@ -61,7 +61,11 @@ export async function recount(poll: MinutesPoll, facts: MinutesFacts): Promise<M
   if (!isRight) return [found(false, 'the result is not that of the votes and the rule')]
   const { annulled } = poll
   const elects = outcome.carried && decision.bloc?.map((name) => printable(name)).join(', ')
-  const verdict = verdictText(answers, decision, outcome) + (elects ? `; elected: ${elects}` : '')
+  const words = decision.wordings ? outcome.carried && decision.wordings[outcome.winner ?? -1] : decision.text
+  const verdict =
+    verdictText(answers, decision, outcome) +
+    (elects ? `; elected: ${elects}` : '') +
+    (words ? `; on the words: ${printable(words)}` : '')
   const counted = { ...decision, answers, outcome: stored.at(-1) ?? outcome }
   const seats = await inSteps(() => checkSeats(counted, poll.item, facts.long?.incidents ?? []), pause)
   const isOldTie = !poll.standing && outcomes[0]?.tied !== (await by('deciding'))[0]?.tied

@@ -19,6 +19,7 @@ import type { Manner } from '../parts/hall/data.ts'
 import type { HallVote } from '../voting/data.ts'
 import type { ElectedOffice } from '../parts/office/data.ts'
 import { reviewProxies, tellOfProxy } from '../preparation/proxies.ts'
+import { wordsIn } from '../voting/words.ts'
 
 const json = (value: unknown): string => JSON.stringify(value)
 
@@ -189,6 +190,8 @@ export async function writeQuestion(
     manner = null,
     bloc = null,
     office = null,
+    text = null,
+    wordings = null,
   } = terms
   await requireOne(
     tx,
@@ -198,7 +201,7 @@ export async function writeQuestion(
         majority = ${majority && json(majority)}::text::jsonb, repeats = ${repeats}::int,
         census = ${json(census)}::text::jsonb, item_id = ${item}::int, minutes = ${minutes}::int,
         election = ${election ? json(election) : null}::text::jsonb, seal = ${seal}::text, manner = ${manner}::text,
-        bloc = ${bloc}::text[], office = ${office}::text,
+        bloc = ${bloc}::text[], office = ${office}::text, text = ${text}::text, wordings = ${wordings}::text[],
         signers = ${signers ? json(signers) : null}::text::jsonb, hall = ${hall ? json(hall) : null}::text::jsonb,
         held = ${held ? json(held) : null}::text::jsonb
       where id = ${poll}`,
@@ -320,7 +323,7 @@ export async function readAssembly(sql: ISql, meeting: number): Promise<StoredAs
 export const storedTerms = (sql: ISql): PendingQuery<Row[]> => sql`
   json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode, 'roles', o.roles, 'majority', o.majority,
     'repeats', o.repeats, 'census', o.census, 'outcome', o.outcome, 'item', o.item_id, 'election', o.election, 'seal', o.seal, 'signers', o.signers,
-    'bloc', o.bloc, 'office', o.office, 'annulled', o.annulled,
+    'bloc', o.bloc, 'office', o.office, 'text', o.text, 'wordings', o.wordings, 'annulled', o.annulled,
     'manner', o.manner, 'minutes', o.minutes, 'barred', coalesce((select json_agg(e.member_id) from plenum.elector e where e.poll_id = o.id and e.barred), '[]'))`
 
 /** SQL for the running question: its terms, its electors, and who has voted for others. */
@@ -347,8 +350,20 @@ export type StoredQuestion = {
 /** A question's terms as stored: the optional fields are null rather than absent. */
 export type StoredTerms = Omit<
   QuestionResult,
-  'item' | 'election' | 'seal' | 'signers' | 'minutes' | 'manner' | 'bloc' | 'office' | 'annulled'
+  | 'item'
+  | 'election'
+  | 'seal'
+  | 'signers'
+  | 'minutes'
+  | 'manner'
+  | 'bloc'
+  | 'office'
+  | 'annulled'
+  | 'text'
+  | 'wordings'
 > & {
+  text: string | null
+  wordings: string[] | null
   bloc: string[] | null
   office: ElectedOffice | null
   annulled: Annulment | null
@@ -369,6 +384,8 @@ export const termsFrom = ({
   manner,
   bloc,
   office,
+  text,
+  wordings,
   annulled,
   ...terms
 }: StoredTerms): QuestionResult => ({
@@ -380,6 +397,7 @@ export const termsFrom = ({
   ...(item !== null && { item }),
   ...(election && { election }),
   ...(bloc && { bloc }),
+  ...wordsIn({ text, wordings }),
   ...(office && { office }),
   ...(annulled && { annulled }),
 })

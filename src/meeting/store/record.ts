@@ -14,6 +14,7 @@ import type { MessageData } from '../model/lines.ts'
 import { saidOf, storedCode } from './line-codes.ts'
 import type { Manner } from '../parts/hall/data.ts'
 import { type LineOrder, orderLines } from './line-order.ts'
+import { wordsIn } from '../voting/words.ts'
 
 /** A moment in the zone of the record, in ISO 8601 with its offset: 2026-03-14T19:02:11+01:00. */
 export type Moment = string
@@ -289,19 +290,22 @@ async function readLines(
 }
 
 type Decision = Exclude<RecordPoll['decision'], undefined>
-type StoredDecision = Omit<Decision, 'election' | 'manner' | 'bloc'> & {
+type StoredDecision = Omit<Decision, 'election' | 'manner' | 'bloc' | 'text' | 'wordings'> & {
+  text: string | null
+  wordings: string[] | null
   bloc: string[] | null
   election: Election | null
   manner: Manner | null
 }
 
 /** Omits `election` if the question is not an election. */
-const decisionFrom = ({ election, manner, bloc, ...decision }: StoredDecision): Decision => ({
+const decisionFrom = ({ election, manner, bloc, text, wordings, ...decision }: StoredDecision): Decision => ({
   ...decision,
   outcome: decision.outcome && shownOutcome(decision.outcome),
   ...(election && { election }),
   ...(manner && { manner }),
   ...(bloc && { bloc: bloc.map(withoutDirections) }),
+  ...wordsIn({ text: text && withoutDirections(text), wordings: wordings?.map(withoutDirections) }),
 })
 
 /** Reads a page of the polls whose ids are above `after`. */
@@ -327,7 +331,7 @@ export async function readPolls(sql: ISql, meeting: number, after: number): Prom
       ${storedChoices(sql)} choices,
       case when o.number is not null then json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode,
         'roles', o.roles, 'majority', o.majority, 'census', o.census, 'outcome', o.outcome,
-        'election', o.election, 'manner', o.manner, 'bloc', o.bloc) end decision
+        'election', o.election, 'manner', o.manner, 'bloc', o.bloc, 'text', o.text, 'wordings', o.wordings) end decision
     from plenum.poll o left join membership_member p on p.user_id = o.opened_by
     where o.meeting_id = ${meeting} and o.id > ${after} order by o.id limit ${page.polls}`
   return rows.map(({ opened_by: id, opener: name, choices, decision, annulled, ...poll }) => ({

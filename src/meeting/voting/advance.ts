@@ -28,6 +28,7 @@ import {
   wordingOf,
 } from './asked.ts'
 import type { Happening } from '../incidents/kinds.ts'
+import { putsOtherWords } from './words.ts'
 
 /** `chosen` are the terms as the chair gave them, before the rules filled in what was left out. */
 type Putting = Pick<
@@ -74,7 +75,7 @@ function fitOf(
     isSameQuestion(item.title, own, question),
   )
   const isRunOff = election !== undefined && repeats !== null && change?.cause === 'answers'
-  if (putting.bloc || !(isOwn || isRunOff)) return 'question'
+  if (putting.bloc || putsOtherWords(chosen, item.text) || !(isOwn || isRunOff)) return 'question'
   if (change?.rule === 'lapse') return change.cause
   if (isLapsed) return 'lapsed'
   const places = placesOf(asked, now)

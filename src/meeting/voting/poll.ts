@@ -23,6 +23,7 @@ import { sum } from '../../counting/decimal.ts'
 import { hasFewOnPaper } from './secrecy.ts'
 import { shownOutcome } from './withheld.ts'
 import { papersInAll, papersInHall, perPaperIn } from './several-papers.ts'
+import { wordsIn } from './words.ts'
 
 const plain: PlainTerms = {
   number: 0,
@@ -97,6 +98,7 @@ export const termsOf = (question: QuestionTerms): QuestionTerms => {
     ...(seal && { seal }),
     ...(signers && { signers }),
     ...(question.manner && { manner: question.manner }),
+    ...wordsIn(question),
     ...(question.bloc && { bloc: question.bloc }),
     ...(question.office && { office: question.office }),
   }

@@ -40,9 +40,10 @@ export function runOffOf(terms: Terms, poll: number, outcome: Outcome): Terms | 
   if (election && found && found.answers.length === outcome.election?.runOff.length)
     return { ...repeatOf(terms, poll), answers: found.answers, election: { ...election, ...found.election } }
   const left = kind === 'choice' && !outcome.carried ? leadersIn(outcome) : []
-  return left.length > 0
-    ? { ...repeatOf(terms, poll), answers: answers.filter((_, n) => left.includes(n)) }
-    : null
+  if (left.length === 0) return null
+  const isLeft = (_: string, n: number): boolean => left.includes(n)
+  const wordings = terms.wordings?.filter(isLeft)
+  return { ...repeatOf(terms, poll), answers: answers.filter(isLeft), ...(wordings && { wordings }) }
 }
 
 /** The two answers with the most votes, and all that are level with the second. */

@@ -5,7 +5,7 @@ import { changesOf } from './changes.ts'
 import { adoptedText } from './decisions.ts'
 import { nominations } from './long.ts'
 import { voteBlocks } from './vote.ts'
-import { byItem, standing, type Vote } from './votes.ts'
+import { byItem, type Vote } from './votes.ts'
 import type { MinutesTexts, Wording } from './wording.ts'
 
 /**
@@ -94,7 +94,7 @@ function movedText(
 
 function amendedText(item: MinutesItem, votes: readonly Vote[], t: MinutesTexts): Block[] {
   if ((item.moved ?? item.text) === item.text) return []
-  const last = standing(votes).findLast(({ poll }) => poll.item === item.id && poll.decision?.outcome)?.poll
+  const last = votes.findLast(({ isOnWhole }) => isOnWhole)?.poll
   const isDecided =
     last?.decision?.outcome?.carried === true && (last.standing?.text ?? item.text) === item.text
   return written(t(isDecided ? 'asDecided' : 'asAmended'), item.text)

@@ -46,12 +46,23 @@ const isStep = ({ poll, item, repeatedIn }: Vote): boolean =>
 const placeOf = (item: MinutesItem | undefined, t: MinutesTexts): string[] =>
   item?.label ? [t('item', { label: item.label })] : []
 
-/** The text of a motion as it stood when it was carried. A vote that was taken again, or annulled, has not settled it. */
-export function adoptedText({ poll, item, repeatedIn }: Vote, ifEmpty = ''): string {
-  const isCarried = poll.decision?.kind === 'motion' && poll.decision.outcome?.carried === true
-  const isOnText = poll.item !== null && item?.kind === 'motion' && repeatedIn === undefined && !poll.annulled
-  return isCarried && isOnText ? (poll.standing?.text ?? item.text) || ifEmpty : ''
+/** The words that a vote has decided on: those of a motion, or the wording that was chosen. */
+export function decidedWords({ poll: { decision, standing }, item, isOnWhole }: Vote, ifEmpty = ''): string {
+  if (decision?.wordings && decision.outcome?.carried)
+    return decision.wordings[decision.outcome.winner ?? -1] ?? ''
+  if (decision?.kind !== 'motion') return ''
+  return isOnWhole && item?.kind === 'motion'
+    ? (standing?.text ?? item.text) || ifEmpty
+    : (decision.text ?? '')
 }
+
+/** Whether a vote was carried, and neither taken again nor annulled. */
+export const isAdopted = ({ poll, repeatedIn }: Vote): boolean =>
+  poll.decision?.outcome?.carried === true && repeatedIn === undefined && !poll.annulled
+
+/** The words that a vote has resolved. */
+export const adoptedText = (vote: Vote, ifEmpty = ''): string =>
+  isAdopted(vote) && !isStep(vote) ? decidedWords(vote, ifEmpty) : ''
 
 function rowOf(vote: Vote, t: MinutesTexts): Decision[] {
   const { poll, item, number, repeatedIn, isWritten } = vote
@@ -61,13 +72,16 @@ function rowOf(vote: Vote, t: MinutesTexts): Decision[] {
   const title = poll.item === null ? '' : (item?.title ?? '')
   // The title of a motion that has no text is all that was resolved.
   const adopted = adoptedText(vote, question === poll.question ? '' : question)
+  // The public page has the subject alone, and a bare title would stand for the whole motion.
+  const isPartial = question === title && poll.decision?.kind === 'motion' && !vote.isOnWhole
+  const subject = isPartial ? t('otherWords', { title }) : question
   const isNamed = question.toLowerCase().includes(title.toLowerCase())
   return [
     {
       place: isWritten
         ? [t('long.question', { label: item?.label ?? number })]
         : [t('vote', { number }), ...placeOf(item, t)],
-      subject: isNamed ? question : t('labelled', { label: title, text: question }),
+      subject: isNamed ? subject : t('labelled', { label: title, text: question }),
       wording: adopted && t('labelled', { label: t('resolved'), text: adopted }),
       result: [
         verdict,

@@ -28,9 +28,7 @@ export const voteHeading = ({ poll, number, item, isWritten }: Vote, t: MinutesT
 /** One vote: how it was held, who could take part, its numbers, and its result. */
 export function voteBlocks(vote: Vote, wording: Wording): Block[] {
   const { t } = wording
-  const { poll, item, isWritten } = vote
-  const { standing } = poll
-  const hadOtherText = standing && poll.item !== null && standing.text !== item?.text
+  const { poll, isWritten } = vote
   const terms = [
     ...(isWritten ? [] : howHeld(vote, wording)),
     ...rule(poll, t),
@@ -44,7 +42,7 @@ export function voteBlocks(vote: Vote, wording: Wording): Block[] {
   const result = resultOf(vote, t)
   return [
     ...(isWritten ? [] : [voteHeading(vote, t)]),
-    ...(hadOtherText ? written(t('asPut'), standing.text) : []),
+    ...wordsPut(vote, t),
     { type: 'lines', texts: [terms.join(' ')], look: 'terms' },
     ...partsTable(poll, t),
     ...counts(poll, t),
@@ -52,6 +50,15 @@ export function voteBlocks(vote: Vote, wording: Wording): Block[] {
     ...rankedBlocks(poll, t),
     ...(result === null ? [] : [{ type: 'lines', texts: [result], look: 'result' } satisfies Block]),
     ...lines(acceptanceText(vote, t)),
+  ]
+}
+
+/** The words of a vote, unless they are printed above it as its item's text. */
+function wordsPut({ poll, item }: Vote, t: MinutesTexts): Block[] {
+  const { text = poll.standing?.text ?? '', wordings = [] } = poll.decision ?? {}
+  return [
+    ...(text === item?.text ? [] : written(t('asPut'), text)),
+    ...wordings.flatMap((wording, n) => written(poll.answers[n] ?? '', wording)),
   ]
 }
 

@@ -2,6 +2,7 @@ import { isSameQuestion } from '../../voting/asked.ts'
 import type { Census } from '../../assembly/data.ts'
 import type { MinutesFacts, MinutesItem, MinutesPoll } from '../../minutes/facts.ts'
 import { type Passing, passingsOn } from '../../voting/seats.ts'
+import { pollsOnWhole } from '../../minutes/item-polls.ts'
 
 /** A poll with its place in the minutes. */
 export type Vote = Readonly<{
@@ -10,6 +11,8 @@ export type Vote = Readonly<{
   number: string
   /** The item that it was put on, or during. */
   item: MinutesItem | undefined
+  /** Whether it stands, and has put that item itself: not a part of it, other words or a side question. */
+  isOnWhole: boolean
   /** The attendance at the question before, or at the opening. */
   censusBefore: Census | null
   /** The numbers of the vote that this one takes up again, and of the one that takes this up. */
@@ -31,6 +34,7 @@ export function votesOf({ polls, items, opening, long }: MinutesFacts): Vote[] {
   )
   const numbers = new Map(polls.map(({ id, decision }) => [id, decision?.number]))
   const byId = new Map(items.map((item) => [item.id, item]))
+  const onWhole = new Set(items.flatMap((item) => pollsOnWhole(item, polls)))
   let census = opening
   return polls.map((poll, n) => {
     const { decision, item, standing } = poll
@@ -40,6 +44,7 @@ export function votesOf({ polls, items, opening, long }: MinutesFacts): Vote[] {
       poll,
       number: decision ? `${decision.number}` : `${n + 1}${taken.has(n + 1) ? 'a' : ''}`,
       item: byId.get(item ?? standing?.during ?? -1),
+      isOnWhole: onWhole.has(poll),
       censusBefore,
       repeats: numbers.get(decision?.repeats ?? -1),
       repeatedIn: repeats.get(poll.id),

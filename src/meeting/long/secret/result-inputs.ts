@@ -72,7 +72,8 @@ export function hasSignedWords(
   { name }: Counted,
   setup: Statement,
 ): boolean {
-  const areSigned = polls.map(({ item, standing }, at) => {
+  const areSigned = polls.map(({ item, standing, decision }, at) => {
+    if (decision?.text !== undefined || decision?.wordings) return false
     const { question, text } = setup.ballot.questions[at] ?? {}
     const printed = items.find(({ id }) => id === item)
     const texts = [printed?.text, printed?.moved ?? text, standing?.text ?? text]

@@ -51,6 +51,7 @@ import type { Agenda, Amending, Changed, Count, Item } from './types.ts'
 import { type SystemLine, systemLine } from '../../model/lines.ts'
 import { refuse } from '../../model/rejections.ts'
 import { isGuest } from '../../voting/names.ts'
+import { wordsIn } from '../../voting/words.ts'
 
 const notOpen = refuse('notOpen')
 const noTitle = refuse('noTitle')
@@ -221,9 +222,12 @@ function votedBy(fact: Fact, { result }: InAssembly): number | null {
 function lastCount({ result }: InAssembly): Count | null {
   if (!result?.kind || !result.outcome) return null
   const { carried, winner, election } = result.outcome
-  const { id: poll, kind, answers, bloc = null, office = null } = result
+  const { id: poll, kind, answers, question, repeats = null, bloc = null, office = null } = result
   return {
     poll,
+    question,
+    repeats,
+    ...wordsIn(result),
     kind,
     answers,
     carried,

@@ -5,7 +5,7 @@ import { type SystemLine, systemLine } from '../../model/lines.ts'
 import type { Attendee, InAssembly } from '../../model/view.ts'
 import { refuse } from '../../model/rejections.ts'
 import { itemOf, noItem, withCounts } from './items.ts'
-import { electedBy, standing } from './outcome.ts'
+import { carriesAmendment, electedBy, standing } from './outcome.ts'
 import type { Agenda, Annulling, Item } from './types.ts'
 
 /** The item as if this poll had not been held. Those whom only it had elected are asked anew if they are elected again. */
@@ -29,7 +29,7 @@ const asMoved = (motion: Item, agenda: Agenda): Item => ({
   ...motion,
   text: motion.original ?? motion.text,
   amended: agenda.some(
-    ({ parent, counts }) => parent === motion.id && standing(counts).some(({ carried }) => carried),
+    (one) => one.parent === motion.id && standing(one.counts).some((count) => carriesAmendment(one, count)),
   ),
 })
 
@@ -48,7 +48,9 @@ export function annul(
   const item = agenda.find(({ counts }) => counts?.some((count) => count.poll === poll))
   const parent = itemOf(agenda, item?.parent ?? null)
   if (parent?.voted) return refuse('motionDecided')
-  const motion = item?.counts?.some((count) => count.poll === poll && count.carried) ? parent : undefined
+  const motion = item?.counts?.some((count) => count.poll === poll && carriesAmendment(item, count))
+    ? parent
+    : undefined
   const undone = agenda.map((one) => (one === item ? without(one, poll) : one))
   const annulled = { by: withoutDirections(by.name), reason }
   const lines = [systemLine('annulled', { number }), systemLine('annulledFor', { number, ...annulled })]

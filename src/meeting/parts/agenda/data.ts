@@ -21,7 +21,8 @@ export type Candidate = {
 
 /** What the votes on an item have come to. `names` are those who are elected, or the answer that was chosen. */
 export type ItemOutcome = {
-  verdict: 'carried' | 'rejected' | 'tied' | 'chosen' | 'elected' | 'undecided' | 'annulled'
+  /** `voted`: its votes were on parts of it or on other words, and none on the whole. */
+  verdict: 'carried' | 'rejected' | 'tied' | 'chosen' | 'elected' | 'undecided' | 'annulled' | 'voted'
   names: readonly string[]
 }
 

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { MemberId } from '../../model/member.ts'
 import type { DeskData, ItemData, ItemNews, ItemState } from './data.ts'
-import { lessDeclined, outcomeOf, standing } from './outcome.ts'
+import { carriesAmendment, lessDeclined, outcomeOf, standing } from './outcome.ts'
 import type { Agenda, Changed, Count, Item } from './types.ts'
 import { refuse } from '../../model/rejections.ts'
 
@@ -264,14 +264,15 @@ export const withCounts = (item: Item, counts: readonly Count[]): Item => ({
   ...item,
   voted: standing(counts).length > 0,
   counts,
-  outcome: outcomeOf(counts),
+  outcome: outcomeOf(item, counts),
 })
 
 /** Returns the agenda after a vote on one item, or after its tie was decided. */
 export function votedOn(agenda: Agenda, id: number, count: Count | null): Agenda {
   const item = itemOf(agenda, id)
+  const amended = item && count && carriesAmendment(item, count) ? item.parent : null
   return agenda.map((one) => {
-    if (one !== item) return count?.carried && one.id === item?.parent ? { ...one, amended: true } : one
+    if (one !== item) return one.id === amended ? { ...one, amended: true } : one
     if (!count) return { ...one, voted: true }
     return withCounts(one, [...(one.counts ?? []).filter(({ poll }) => poll !== count.poll), count])
   })

@@ -1,6 +1,8 @@
 import type { Candidate, ItemOutcome } from './data.ts'
-import type { Count } from './types.ts'
+import type { Count, Item } from './types.ts'
 import { type Verdict, verdictOf } from '../../voting/verdict.ts'
+import { isProposal, putsOtherWords } from '../../voting/words.ts'
+import { votesOnWhole } from '../../voting/item-votes.ts'
 
 const decidedBy = ({ kind, bloc, carried, winner, elected }: Count): Verdict =>
   verdictOf({ kind, bloc: bloc ?? undefined }, { carried, winner, ...(elected && { election: { elected } }) })
@@ -15,9 +17,24 @@ export function electedBy(count: Count): readonly string[] {
 export const standing = (counts: readonly Count[] = []): Count[] =>
   counts.filter(({ isAnnulled }) => !isAnnulled)
 
+/** The counts that say what has become of an item. A side question does not. */
+function decidingCounts(item: Item, counts: readonly Count[]): Count[] {
+  const elections = counts.filter(({ kind, bloc }) => kind === 'election' || bloc)
+  if (elections.length > 0 && !isProposal(item)) return elections
+  const whole = votesOnWhole(item, counts)
+  return counts.filter((count) => whole.includes(count) || count.wordings)
+}
+
 /** What an item's counts, of which there is at least one, have come to. */
-export const outcomeOf = (counts: readonly Count[]): ItemOutcome =>
-  standing(counts).reduce(outcomeAfter, { verdict: 'annulled', names: [] })
+export function outcomeOf(item: Item, counts: readonly Count[]): ItemOutcome {
+  const valid = standing(counts)
+  const verdict = valid.length > 0 ? 'voted' : 'annulled'
+  return decidingCounts(item, valid).reduce<ItemOutcome>(outcomeAfter, { verdict, names: [] })
+}
+
+/** Whether a count changes the motion of this amendment. */
+export const carriesAmendment = ({ text }: Item, count: Count): boolean =>
+  count.carried === true && !putsOtherWords(count, text)
 
 /**
  * What an item has come to after one more count. An election keeps whoever was elected before and is not on this paper:

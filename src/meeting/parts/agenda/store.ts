@@ -14,10 +14,11 @@ export const agendaStore: PartStore<'agenda'> = {
         where q.meeting_id = m.id and q.item_id = i.id and q.ended_at is not null and q.ending <> 'aborted' and q.annulled is null),
       'amended', exists (select from plenum.item a join plenum.poll q on q.meeting_id = a.meeting_id and q.item_id = a.id
         where a.meeting_id = m.id and a.parent_id = i.id and q.ended_at > i.whole_at and (q.outcome ->> 'carried')::boolean
-          and q.annulled is null))
+          and q.annulled is null and coalesce(q.text, a.text) = a.text))
       || coalesce((select jsonb_build_object('counts', jsonb_agg(jsonb_build_object('poll', q.id, 'kind', q.kind, 'answers', q.answers,
-          'bloc', q.bloc, 'office', q.office, 'isAnnulled', q.annulled is not null,
+          'question', q.question, 'repeats', q.repeats, 'bloc', q.bloc, 'office', q.office, 'isAnnulled', q.annulled is not null,
           'carried', q.outcome -> 'carried', 'winner', q.outcome -> 'winner', 'elected', q.outcome #> '{election,elected}')
+          || jsonb_strip_nulls(jsonb_build_object('text', q.text, 'wordings', q.wordings))
           order by q.id))
         from plenum.poll q where q.meeting_id = m.id and q.item_id = i.id and q.outcome is not null having count(*) > 0), '{}')
       order by i.position)

@@ -9,6 +9,10 @@ export type Item = ItemData & DeskData & { by: MemberId | null; counts?: readonl
 /** What a counted question says about its item. `winner` and `elected` are indexes of `answers`. */
 export type Count = {
   poll: number
+  question: string
+  repeats: number | null
+  text?: string
+  wordings?: string[]
   kind: 'motion' | 'choice' | 'election'
   answers: readonly string[]
   carried: boolean | null

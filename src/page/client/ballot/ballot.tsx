@@ -12,6 +12,7 @@ import { ClippedText, fromFirstChange, Title, wordingOf } from './step.tsx'
 import { sealSentences } from './tellers.tsx'
 import { needsSentence } from './terms.ts'
 import { t } from './texts.ts'
+import { maxWords, textToShow } from '../../../meeting/voting/words.ts'
 
 type BallotProps = {
   state: State
@@ -37,7 +38,9 @@ export function Ballot({ state, poll, compact = false }: BallotProps): JSX.Eleme
 }
 
 /** The lines of an item's text for which a small phone has room beside the answers. */
-function linesFor({ answers, question, majority }: Poll): number {
+function linesFor({ answers, question, majority, wordings }: Poll): number {
+  // Rival wordings are not cut off, which would favour the first.
+  if (wordings) return maxWords
   if (answers.length > 3 || hasThresholds(majority)) return 1
   return question.length > 120 ? 2 : 3
 }
@@ -46,6 +49,7 @@ export function Question({ state, poll }: BallotProps): JSX.Element {
   const [isExplained, explain] = useState(false)
   const { mode = 'named', phase = 'urn' } = poll
   const item = state.agenda.find(({ id }) => id === poll.item)
+  const words = textToShow(poll, item)
   const hasVote = votesIn(state, poll).length > 0
   return (
     <>
@@ -71,12 +75,12 @@ export function Question({ state, poll }: BallotProps): JSX.Element {
         </ul>
       )}
       <Title>{poll.question}</Title>
-      {item && item.text !== '' && (
+      {words.text !== '' && (
         <ClippedText
           lines={linesFor(poll)}
-          excerpt={item.kind === 'amendment' ? fromFirstChange(item) : undefined}
+          excerpt={item?.kind === 'amendment' ? fromFirstChange(words) : undefined}
         >
-          {wordingOf(item)}
+          {wordingOf(words)}
         </ClippedText>
       )}
     </>

@@ -1,5 +1,6 @@
 import { maxNames } from '../../../meeting/voting/marks.ts'
 import type { Draft } from './protocol.ts'
+import { areWordsTooLong } from '../../../meeting/voting/words.ts'
 
 /** A poll that the chair has prepared. `held`: it was started once. */
 export type Prepared = Draft & { id: string; held: boolean }
@@ -78,6 +79,7 @@ export function faultOf(
   if (repeated !== -1) return { type: 'equal', index: repeated }
   if (excess(question, limits.question) > 0 || answers.some((text) => excess(text, limits.answer) > 0))
     return { type: 'long' }
+  if (areWordsTooLong(draft)) return { type: 'long' }
   if (!Number.isInteger(minutes) || minutes < 1 || minutes > limits.minutes) return { type: 'minutes' }
   return null
 }

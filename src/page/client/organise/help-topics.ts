@@ -67,6 +67,7 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   importFailed: timedImport,
   importUndid: timedImport,
   importAsks: timedImport,
+  reworded: 'chair/minutes#what-is-resolved',
   noChair: 'organiser/meetings#call-a-meeting',
   newBoard: 'organiser/members#groups',
   motion: 'chair/prepare#write-the-agenda',

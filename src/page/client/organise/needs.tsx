@@ -98,6 +98,9 @@ function Entry({
       {kind === 'activity' &&
         acting(t('activity.seen'), () => call('PUT', '/activity/seen', { entry: Number(values['entry']) }))}
       {importNotice && acting(t('activity.seen'), () => call('PUT', '/import/seen', { kind: importNotice }))}
+      {kind === 'reworded' &&
+        meeting !== undefined &&
+        acting(t('activity.seen'), () => call('DELETE', `/meetings/${meeting}/rewording`))}
       {kind === 'keyLost' && acting(label, () => call('POST', '/upkeep/key'))}
       {kind === 'restored' && acting(label, () => call('DELETE', '/upkeep/restored'))}
       {['backups', 'offsite', 'noCopy'].includes(kind) && <Download onMade={reload} />}

@@ -22,6 +22,7 @@ export const takesAmendments = (
 export function ItemBadge({ item: { state, proposed, outcome } }: { item: Item }): JSX.Element | null {
   if (outcome && state !== 'withdrawn' && state !== 'postponed') {
     const { verdict } = outcome
+    if (verdict === 'voted') return <span class="badge plain">{t('outcome.voted')}</span>
     const isWon = verdict === 'carried' || verdict === 'chosen' || verdict === 'elected'
     return <span class={isWon ? 'badge' : 'badge no'}>{t(`outcome.${verdict}`)}</span>
   }

@@ -20,6 +20,7 @@ import { Asked, Names } from './asked.tsx'
 import { t } from './texts.ts'
 import { t as ofVotes } from '../ballot/texts.ts'
 import { namesOn } from '../../../meeting/voting/marks.ts'
+import { textToShow } from '../../../meeting/voting/words.ts'
 
 /** The agenda before the opening and between items, or the decisions at the end. */
 export function Overview({ state: { agenda, meeting } }: { state: State }): JSX.Element {
@@ -39,8 +40,8 @@ export function Overview({ state: { agenda, meeting } }: { state: State }): JSX.
   )
 }
 
-const Wording = ({ item }: { item: Item | undefined }): JSX.Element | null =>
-  item && item.text !== '' ? (
+const Wording = ({ item }: { item: Pick<Item, 'text' | 'original'> }): JSX.Element | null =>
+  item.text !== '' ? (
     <p class="wording" dir="auto">
       {wordingOf(item)}
     </p>
@@ -70,7 +71,12 @@ export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element
     <section class="vote" aria-labelledby="question">
       <p class="eyebrow">{termsLine(poll)}</p>
       <Asked question={poll.question} />
-      <Wording item={state.agenda.find(({ id }) => id === poll.item)} />
+      <Wording
+        item={textToShow(
+          poll,
+          state.agenda.find(({ id }) => id === poll.item),
+        )}
+      />
       {(poll.kind !== 'motion' || poll.bloc) && <Names names={poll.bloc ?? poll.answers} />}
       <SoFar state={state} poll={poll} />
       <p class="ending">

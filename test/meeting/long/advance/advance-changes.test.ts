@@ -105,6 +105,7 @@ test('a question with the title in its words gets neither the votes nor their qu
   await give({ type: 'open' })
   const postpone = { ...onRoof, question: 'Postpone New roof to next year?' }
   assert.match(await ask(desk, postpone), /another question, and there are 3/)
+  assert.match(await ask(desk, { ...onRoof, text: 'Only the gutter.' }), /another question, and there are 3/)
   assert.match(await ask(desk, { ...postpone, advanceKnown: true }), /quorum/)
   assert.deepEqual(await decide(meeting, { ...postpone, advanceKnown: true, anyway: true }), [0, 1, 0])
   assert.deepEqual(await decide(meeting, onRoof), [3, 1, 0])

@@ -35,6 +35,8 @@ type FormProps = {
    * terms are those of a list of offices.
    */
   written?: { majority: string | undefined; isShared?: true }
+  /** The fields for the words that are put. */
+  words?: { belowQuestion: JSX.Element; belowAnswers: JSX.Element }
   onChange: (terms: Draft, isMethodChosen?: boolean) => void
 }
 
@@ -73,6 +75,7 @@ export function TermsForm(props: FormProps): JSX.Element | null {
       ) : (
         <Wording {...props} label={t('form.question')} />
       )}
+      {props.words?.belowQuestion}
       {isCounted && isInHall(props) && <MannerField {...props} />}
       {isCounted && !terms.manner && !written && <Modes {...props} hasSecret={rules.secretVotes === true} />}
       {election && (
@@ -123,6 +126,7 @@ export function TermsForm(props: FormProps): JSX.Element | null {
         />
       )}
       {hasAnswers && <Answers {...props} />}
+      {props.words?.belowAnswers}
       {election && item && <OfficeField id={id} terms={terms} onChange={onChange} />}
       {isCounted && mode === 'secret' && <Tellers terms={terms} onChange={onChange} />}
       {isDecided && kind !== 'motion' && <RareTerms {...props} />}

@@ -43,6 +43,23 @@ const anotherQuestion = (item: number | null): Action => ({
 
 const put = (state: State, item: Item): Partial<Local> => toReview({ ...termsOf(item, state), item: item.id })
 
+/** What can be asked after an item's vote. Only an item that proposes nothing takes further questions as its own. */
+function furtherQuestions(state: State, item: Item | undefined): Action[] {
+  if (item?.kind === 'report' || item?.kind === 'other') return [anotherQuestion(item.id)]
+  if (item?.kind !== 'motion' || item.text === '' || item.outcome?.verdict === 'carried')
+    return [anotherQuestion(null)]
+  const { majority = null, barred = [], class: voters } = termsOf(item, state)
+  const terms = {
+    ...blankTerms(),
+    majority,
+    barred,
+    ...(voters && { class: voters }),
+    item: item.id,
+    text: '',
+  }
+  return [anotherQuestion(null), { says: 'do.putMore', set: toReview(terms) }]
+}
+
 function goOn({ agenda }: State, now: Item | undefined): Action {
   const next = itemAfter(agenda, now)
   if (!next) return { says: 'do.toEnd', set: { isEnding: true } }
@@ -85,9 +102,9 @@ const annullingOn = (item: Item): Action[] => (item.voted ? [annulling({ item: i
 
 function atItem(state: State, item: Item): Actions {
   const { agenda } = state
-  const { kind, voted, id, text } = item
+  const { kind, voted, text } = item
   const [next, drop] = [goOn(state, item), dropping(state, item)]
-  if (voted) return { main: next, links: [anotherQuestion(id), ...annullingOn(item)] }
+  if (voted) return { main: next, links: [...furtherQuestions(state, item), ...annullingOn(item)] }
   // The report puts the vote's check code into the text.
   if (item.vote && !/([0-9a-f]{4}-){7}/.test(text))
     return { main: { says: 'do.report', reports: item }, links: [next, ...drop] }
@@ -279,7 +296,7 @@ function atResult(state: State, result: Result): Actions {
     next,
   ]
   const [main = next, ...later] = due
-  const others = [...refill.filter((one) => !due.includes(one)), ...again, anotherQuestion(now?.id ?? null)]
+  const others = [...refill.filter((one) => !due.includes(one)), ...again, ...furtherQuestions(state, now)]
   return { main, links: [...later.filter((one) => one !== awaited), ...others] }
 }
 

@@ -10,6 +10,7 @@ export function Standing({ item }: { item: Item }): JSX.Element | null {
   const { outcome, state, proposed, kind, draft } = item
   if (outcome && state !== 'withdrawn' && state !== 'postponed') {
     const { verdict, names } = outcome
+    if (verdict === 'voted') return <span class="badge plain">{t('verdict.voted')}</span>
     const isWon = verdict === 'carried' || names.length > 0
     return <span class={isWon ? 'badge' : 'badge no'}>{t(`verdict.${verdict}`, { n: names.length })}</span>
   }

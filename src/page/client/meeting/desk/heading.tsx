@@ -26,7 +26,11 @@ export function Heading({
 }
 
 /** An item's text, in which an amendment's changes are marked. */
-export function Wording({ item: { text, original } }: { item: Item }): JSX.Element | null {
+export function Wording({
+  item: { text, original },
+}: {
+  item: Pick<Item, 'text' | 'original'>
+}): JSX.Element | null {
   if (text === '' && !original) return null
   return (
     <p class="step-text" dir="auto">

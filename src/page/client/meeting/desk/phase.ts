@@ -9,7 +9,14 @@ import { itemAfter, itemNow, itemWith } from './order.ts'
  * A question under review. `asksEach`: whether an unopposed election asks yes or no for each name. `fewAgree`: whether
  * the chair has ticked that the few on paper agree. `together`: how an unopposed election is held as one question.
  */
-export type Review = { terms: Draft; asksEach: boolean; fewAgree?: boolean; together?: Together | undefined }
+export type Review = {
+  /** The wordings of a choice, by answer, so that none moves to another when the answers are edited. */
+  wordings?: Readonly<Record<string, string>>
+  terms: Draft
+  asksEach: boolean
+  fewAgree?: boolean
+  together?: Together | undefined
+}
 
 /** An amendment that the desk is writing. `known` is the highest item id when it began. */
 export type Amending = { text: string; mover: string; known: number }

@@ -15,6 +15,8 @@ import { TermsForm } from '../../forms/terms/terms-form.tsx'
 import { withMode } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { FewOnPaper } from './hall.tsx'
+import { textToShow } from '../../../../meeting/voting/words.ts'
+import { EditWordsLink, MotionWords, RivalWordings } from './words-fields.tsx'
 
 type ReviewProps = { state: State; item: Item | undefined; review: Review; onChange: Change }
 
@@ -23,6 +25,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
   const { terms, short, silent, isUnopposed, unfilled, amendments, lacksTeller, few, uncontested, together } =
     reviewed(state, review)
   const rules = state.assembly?.rules
+  const words = { state, item, review, terms, onChange: (changed: Review) => onChange({ review: changed }) }
   const now = itemNow(state.agenda)
   return (
     <>
@@ -101,6 +104,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
           terms={review.terms}
           isEach={(isUnopposed && review.asksEach) || together !== undefined}
           together={together}
+          words={{ belowQuestion: <MotionWords {...words} />, belowAnswers: <RivalWordings {...words} /> }}
           onChange={(changed, isMethodChosen) =>
             onChange({ review: { ...review, terms: changed, asksEach: review.asksEach && !isMethodChosen } })
           }
@@ -114,10 +118,11 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
           ) : (
             <>
               <h3 id="review-paper">{t('review.paper')}</h3>
-              <PaperPreview terms={terms} rules={rules} text={item?.text} />
+              <PaperPreview terms={terms} rules={rules} text={textToShow(terms, item).text} />
             </>
           )}
           {terms.election && !terms.repeats && isDrawn(rules) && <p class="hint">{t('review.drawn')}</p>}
+          <EditWordsLink {...words} />
         </section>
       </div>
     </>

@@ -10,6 +10,7 @@ import type { Review } from './phase.ts'
 import type { Together } from '../../forms/terms/terms.ts'
 import { blankTerms, electionOf, rolesOf, withMode } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
+import { proposedText, wordsIn } from '../../../../meeting/voting/words.ts'
 
 /** A question as it would start now, and what the chair should know first. */
 export type Reviewed = {
@@ -78,8 +79,32 @@ export const isSecretAgain = ({ result }: State, { repeats, answers }: Draft): b
 
 /** Whether the server has told the chair what this very question would do to the votes in advance. */
 export function isAdvanceTold({ refusals }: State, terms: Draft): boolean {
-  const gist = ({ item, question, answers, mode, manner, election, bloc, majority, barred }: Draft): string =>
-    JSON.stringify([item, question, answers.toSorted(), mode, manner, election, bloc, majority, barred])
+  const gist = ({
+    item,
+    question,
+    answers,
+    mode,
+    manner,
+    election,
+    bloc,
+    majority,
+    barred,
+    text,
+    wordings,
+  }: Draft): string =>
+    JSON.stringify([
+      item,
+      question,
+      answers.toSorted(),
+      mode,
+      manner,
+      election,
+      bloc,
+      majority,
+      barred,
+      text,
+      wordings,
+    ])
   return refusals.some(
     ({ code, command }) =>
       code?.startsWith('advance') && command?.type === 'newpoll' && gist(command) === gist(terms),
@@ -87,7 +112,11 @@ export function isAdvanceTold({ refusals }: State, terms: Draft): boolean {
 }
 
 /** The review of these terms. The form holds a bloc as the election that it is. */
-export function reviewOf({ bloc, ...terms }: Draft): Review {
+export function reviewOf({ bloc, wordings, ...terms }: Draft): Review {
+  if (wordings) {
+    const byAnswer = Object.fromEntries(terms.answers.map((answer, n) => [answer, wordings[n] ?? '']))
+    return { terms, asksEach: true, wordings: byAnswer }
+  }
   if (!bloc) return { terms, asksEach: true }
   const { manner, ...rest } = terms
   const election = { method: 'each', seats: bloc.length } as const
@@ -119,9 +148,17 @@ function asBloc(listing: Draft, together: Together, { assembly }: State): Draft 
   return together === 'bloc' ? motion : { ...withMode(motion, 'named'), manner: 'assent' }
 }
 
+/** The terms with the words that they put. A motion is put whole, unless the chair has typed other words. */
+function withWords({ text, ...terms }: Draft, item: Item | undefined, typed: Review['wordings'] = {}): Draft {
+  if (terms.kind === 'motion') return { ...terms, ...wordsIn({ text: text?.trim() ?? proposedText(item) }) }
+  const byAnswer = new Map(Object.entries(typed))
+  const wordings = terms.answers.map((answer) => byAnswer.get(answer)?.trim() ?? '')
+  return terms.kind === 'choice' && wordings.some(Boolean) ? { ...terms, wordings } : terms
+}
+
 export function reviewed(state: State, { terms: given, asksEach, fewAgree, ...review }: Review): Reviewed {
   const item = itemWith(state.agenda, given.item)
-  const tidied = tidy(given)
+  const tidied = withWords(tidy(given), item, review.wordings)
   const isFirst = tidied.election !== undefined && !tidied.repeats
   const listed = isFirst && item && item.candidates.length > 0 ? item : null
   const names = listed ? namesIn(listed) : tidied.answers

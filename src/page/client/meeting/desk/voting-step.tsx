@@ -12,6 +12,7 @@ import { missingNow } from './missing.ts'
 import { itemWith } from './order.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { AtBooth, HallCount } from './hall.tsx'
+import { textToShow } from '../../../../meeting/voting/words.ts'
 
 type VoteProps = { state: State; poll: Poll }
 
@@ -21,14 +22,15 @@ const shortText = 200
 /** A vote under way: the count, and beside it the user's own ballot. */
 export function VotingStep({ state, poll }: VoteProps): JSX.Element {
   const item = itemWith(state.agenda, poll.item)
-  const isShort = (item?.text.length ?? 0) <= shortText
+  const words = textToShow(poll, item)
+  const isShort = words.text.length <= shortText
   return (
     <>
       <Heading
         over={[item && t('item.label', { label: item.label }), termsLine(poll)]}
         title={poll.question}
       />
-      {item && isShort && <Wording item={item} />}
+      {isShort && <Wording item={words} />}
       {poll.manner && <Bloc terms={poll} />}
       {poll.manner === 'assent' && <p>{t('hall.ask')}</p>}
       {!poll.manner && (
@@ -38,7 +40,7 @@ export function VotingStep({ state, poll }: VoteProps): JSX.Element {
         </div>
       )}
       <HallCount state={state} poll={poll} />
-      {item && !isShort && <Wording item={item} />}
+      {!isShort && <Wording item={words} />}
     </>
   )
 }

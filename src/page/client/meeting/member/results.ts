@@ -4,6 +4,7 @@ import { begins, postedLine, type Test, wordsOf } from '../../../../meeting/minu
 import type { Item } from '../../live/assembly/items.ts'
 import type { Result } from '../../live/protocol.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
+import { putsOtherWords } from '../../../../meeting/voting/words.ts'
 
 export const plain = (text: string): string => text.replace(/\p{Bidi_Control}/gu, '')
 
@@ -68,7 +69,11 @@ function isTold(shown: Result, texts: readonly string[]): boolean {
 }
 
 /** Whether what the agenda says of an item follows from the results. Where the page has missed a vote, it cannot tell. */
-function isOutcomeOf({ id, outcome }: Item, results: readonly Result[], texts: readonly string[]): boolean {
+function isOutcomeOf(
+  { id, outcome, text: itemText }: Item,
+  results: readonly Result[],
+  texts: readonly string[],
+): boolean {
   if (!outcome) return true
   const isElected = (name: string): boolean =>
     texts.some(
@@ -76,16 +81,26 @@ function isOutcomeOf({ id, outcome }: Item, results: readonly Result[], texts: r
     )
   if (outcome.verdict === 'elected') return outcome.names.map(plain).every(isElected)
   const isAnnulled = ({ number }: Result): boolean => texts.includes(`Question ${number} is annulled`)
-  const last = results.findLast((one) => one.item === id && one.outcome && !isAnnulled(one))
+  const own = results.filter((one) => one.item === id && one.outcome && !isAnnulled(one))
+  // Unless a vote names the item's text, any of its questions may be the one that put it.
+  const onWhole = own.findLast((one) => one.wordings ?? (itemText !== '' && one.text === itemText))
   const seen = new Set(results.map(({ number }) => number))
   const isMissed = (text: string): boolean => {
     const number = Number(
       /^Question (\d+)(?:: \d+ of \d+ did not vote| is adopted without objection)$/.exec(text)?.[1],
     )
-    return number > (last?.number ?? 0) && !seen.has(number)
+    return number > (onWhole?.number ?? 0) && !seen.has(number)
   }
   if (texts.some(isMissed)) return true
-  if (!last?.outcome) return outcome.verdict === 'annulled'
+  if (own.length === 0) return outcome.verdict === 'annulled'
+  const possible = own.filter((one) => !putsOtherWords(one, itemText))
+  if (outcome.verdict === 'voted') return !onWhole && (own.length > 1 || possible.length === 0)
+  const lastOfEach = new Map(possible.map((one) => [one.question, one]))
+  return (onWhole ? [onWhole] : [...lastOfEach.values()]).some((one) => followsFrom(outcome, one))
+}
+
+function followsFrom(outcome: Required<Item>['outcome'], last: Result): boolean {
+  if (!last.outcome) return false
   const { carried, winner, election } = last.outcome
   // The page may have missed how a tie was decided, and whoever declines an election holds no seat.
   if (carried === null || election || last.bloc) return true

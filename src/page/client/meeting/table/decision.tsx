@@ -14,6 +14,7 @@ import { openAmendments } from '../desk/order.ts'
 import { countIn } from '../hall/duties.ts'
 import type { HandsRecorder } from './show-of-hands.ts'
 import { t } from './texts.ts'
+import { isProposal, proposedText, wordsIn } from '../../../../meeting/voting/words.ts'
 
 /** What has been typed for an item's next decision. */
 export type TypedDecision = Readonly<{ question?: string; mover?: string; seconder?: string }>
@@ -38,7 +39,7 @@ const isWorded = ({ kind, text, draft }: Item): boolean =>
   ((kind === 'motion' || kind === 'amendment') && text !== '') || Boolean(draft?.['question'])
 
 function questionOn(item: Item, typed: TypedDecision, state: State): Draft {
-  const terms = termsOf(item, state)
+  const { text = proposedText(item), ...terms } = termsOf(item, state)
   const usual = item.kind === 'motion' && !item.voted ? item.title : ''
   return {
     ...terms,
@@ -46,7 +47,8 @@ function questionOn(item: Item, typed: TypedDecision, state: State): Draft {
     roles: rolesOf(terms),
     manner: 'hands',
     // A further decision must not count as a second vote on the motion's text.
-    item: isWorded(item) && item.voted ? null : item.id,
+    item: (isWorded(item) || isProposal(item)) && item.voted ? null : item.id,
+    ...(!item.voted && wordsIn({ text })),
   }
 }
 

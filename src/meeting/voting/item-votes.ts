@@ -1,0 +1,52 @@
+// Tells the votes that decide an item from the other questions that were asked under it.
+
+import { isSameQuestion } from './asked.ts'
+import { isProposal, putsOtherWords, type PutWords } from './words.ts'
+
+type ItemVote = PutWords & {
+  poll: number
+  question: string
+  repeats: number | null
+  carried: boolean | null
+}
+
+type VotedItem = { kind: string; title: string; text: string }
+
+/** A repeat or a run-off asks what its first round asked, however it is worded. */
+function firstQuestion(vote: ItemVote, votes: readonly ItemVote[]): string {
+  const earlier = votes.find(({ poll }) => poll === vote.repeats && poll < vote.poll)
+  return earlier ? firstQuestion(earlier, votes) : vote.question
+}
+
+/**
+ * Those of an item's counted votes that have put the item itself: they name its text, or ask by its title. If none does,
+ * it is the first question, unless the item may have been taken clause by clause.
+ */
+export function votesOnWhole<Vote extends ItemVote>(item: VotedItem, votes: readonly Vote[]): Vote[] {
+  const possible = votes.filter((vote) => !putsOtherWords(vote, item.text))
+  const certain = possible.filter(
+    (vote) => Boolean(vote.text) || isSameQuestion(item.title, firstQuestion(vote, votes), null),
+  )
+  const [first] = votes
+  if (certain.length > 0 || !first) return certain
+  const others = votes.filter((vote) => firstQuestion(vote, votes) !== first.question)
+  const own = possible.filter((vote) => !others.includes(vote))
+  const isQuoted = item.text !== first.question && item.text.includes(first.question)
+  const isContested = own.some(({ carried }) => carried) && others.some(({ carried }) => !carried)
+  return others.length > 0 && (isQuoted || isContested) ? [] : own
+}
+
+/** The words of a motion whose sender has named none, where they are beyond doubt. `earlier` are the item's votes that stand. */
+export function impliedWords(
+  item: VotedItem & { draft: { question?: unknown } | null },
+  earlier: readonly ItemVote[],
+  { question, repeats }: Pick<ItemVote, 'question' | 'repeats'>,
+): PutWords {
+  if (!isProposal(item) || item.text === '') return {}
+  const same = earlier.findLast((vote) => vote.poll === repeats || vote.question === question)
+  if (same) return same.text === undefined ? {} : { text: same.text }
+  const isOwn =
+    [item.draft?.question, item.text].includes(question) || isSameQuestion(item.title, question, null)
+  if (isOwn) return { text: item.text }
+  return earlier.length > 0 ? { text: '' } : {}
+}

@@ -1,0 +1,46 @@
+// The words that a vote puts. Pages import this file, so it must import nothing server-only.
+
+/** In characters: a vote's text, or all of its wordings together. */
+export const maxWords = 10_000
+
+export type PutWords = {
+  /** What a motion resolves if it is carried. It is empty if the question says all, and absent if nobody has named it. */
+  text?: string
+  /** What each answer of a choice resolves if it is chosen. An empty one resolves nothing. */
+  wordings?: string[]
+}
+
+type StoredWords = { [Field in keyof PutWords]?: PutWords[Field] | null | undefined }
+
+/** Leaves out what a vote does not have, because its fingerprint covers each field that is there. */
+export const wordsIn = ({ text, wordings }: StoredWords): PutWords => ({
+  ...(typeof text === 'string' && { text }),
+  ...(wordings && { wordings }),
+})
+
+export const areWordsTooLong = ({ text = '', wordings = [] }: PutWords): boolean =>
+  Array.from(text + wordings.join('')).length > maxWords
+
+/** Whether an item's text is there to be decided. That of any other item only explains it. */
+export const isProposal = (item: { kind: string } | undefined): boolean =>
+  item?.kind === 'motion' || item?.kind === 'amendment'
+
+/** The words with which an item is put whole, if it has any. */
+export const proposedText = (item: { kind: string; text: string } | undefined): string | undefined =>
+  isProposal(item) && item?.text ? item.text : undefined
+
+/** Whether a vote says that it puts something else than this text. */
+export const putsOtherWords = ({ text, wordings }: PutWords, itemText: string): boolean =>
+  wordings !== undefined || (text ?? itemText) !== itemText
+
+type ShownText = { text: string; original?: string }
+
+/** The text that voters see under a question. Each rival wording follows its answer. */
+export function textToShow(
+  vote: PutWords & { answers: readonly string[] },
+  item: ShownText | undefined,
+): ShownText {
+  if (item && !putsOtherWords(vote, item.text)) return item
+  const rivals = (vote.wordings ?? []).map((wording, n) => wording && `${vote.answers[n]}: ${wording}`)
+  return { text: [vote.text, ...rivals].filter(Boolean).join('\n') }
+}

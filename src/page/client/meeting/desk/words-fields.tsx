@@ -1,0 +1,84 @@
+import type { JSX } from 'preact'
+import { areWordsTooLong, maxWords } from '../../../../meeting/voting/words.ts'
+import { Text } from '../../forms/terms/fields.tsx'
+import { termsOf } from '../../forms/terms/terms.ts'
+import { t } from '../../forms/terms/texts.ts'
+import type { Item } from '../../live/assembly/items.ts'
+import { fold } from '../../live/prepared.ts'
+import type { Draft } from '../../live/protocol.ts'
+import type { State } from '../../live/state.ts'
+import { Warning } from './heading.tsx'
+import type { Review } from './phase.ts'
+
+/** `terms` are those that would be put now. */
+type WordsProps = {
+  state: State
+  item: Item | undefined
+  review: Review
+  terms: Draft
+  onChange: (review: Review) => void
+}
+
+const lengthFault = (terms: Draft): string | null =>
+  areWordsTooLong(terms) ? t('fault.long', { max: maxWords }) : null
+
+const isReworded = ({ state, item, terms }: WordsProps): boolean =>
+  item !== undefined && terms.question !== fold(termsOf(item, state).question)
+
+/** A chair who rewords the question may mean only a part, and so gets the field unasked. */
+const isEditing = (props: WordsProps): boolean => isReworded(props) || props.review.terms.text !== undefined
+
+/** It stands below the ballot: a phone has no room for another row above that. */
+export function EditWordsLink(props: WordsProps): JSX.Element | null {
+  const { item, review, terms, onChange } = props
+  if (item?.kind !== 'motion' || terms.text === undefined || isEditing(props)) return null
+  const edit = (): void => {
+    onChange({ ...review, terms: { ...review.terms, text: item.text } })
+    requestAnimationFrame(() => document.getElementById('review-words')?.focus())
+  }
+  return (
+    <button type="button" class="link" onClick={edit}>
+      {t('words.change')}
+    </button>
+  )
+}
+
+export function MotionWords(props: WordsProps): JSX.Element | null {
+  const { item, review, terms, onChange } = props
+  if (item?.kind !== 'motion' || terms.text === undefined || !isEditing(props)) return null
+  return (
+    <>
+      <Text
+        id="review-words"
+        label={t('words.text')}
+        rows={3}
+        value={review.terms.text ?? item.text}
+        fault={lengthFault(terms)}
+        onWrite={(text) => onChange({ ...review, terms: { ...review.terms, text } })}
+      />
+      {isReworded(props) && terms.text === item.text && <Warning>{t('words.whole')}</Warning>}
+    </>
+  )
+}
+
+/** What each answer of a choice would resolve. */
+export function RivalWordings({ item, review, terms, onChange }: WordsProps): JSX.Element | null {
+  if (terms.kind !== 'choice' || terms.answers.length === 0) return null
+  const typed = new Map(Object.entries(review.wordings ?? {}))
+  return (
+    <details open={item?.kind === 'motion' || typed.size > 0 || undefined}>
+      <summary>{t('words.rivals')}</summary>
+      {terms.answers.map((answer, n) => (
+        <Text
+          key={n}
+          id={`review-wording-${n}`}
+          label={t('words.rival', { answer })}
+          rows={2}
+          value={typed.get(answer) ?? ''}
+          fault={lengthFault(terms)}
+          onWrite={(text) => onChange({ ...review, wordings: { ...review.wordings, [answer]: text } })}
+        />
+      ))}
+    </details>
+  )
+}

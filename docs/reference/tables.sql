@@ -513,7 +513,9 @@ CREATE TABLE plenum.minutes (
   signature text,
   made_at timestamp with time zone NOT NULL DEFAULT now(),
   is_listed boolean NOT NULL DEFAULT false,
-  PRIMARY KEY (meeting_id, version)
+  rewording text,
+  PRIMARY KEY (meeting_id, version),
+  CHECK (rewording = ANY (ARRAY['possible'::text, 'found'::text]))
 );
 CREATE INDEX minutes_made ON plenum.minutes (made_at);
 CREATE INDEX minutes_unlisted ON plenum.minutes (meeting_id) WHERE NOT is_listed;
@@ -595,6 +597,8 @@ CREATE TABLE plenum.poll (
   totals jsonb,
   held jsonb,
   advance jsonb,
+  text text,
+  wordings text[],
   PRIMARY KEY (id),
   CHECK ((ended_at IS NULL) = (ending IS NULL)),
   CHECK (ending = ANY (ARRAY['voted'::text, 'time'::text, 'ended'::text, 'finished'::text, 'aborted'::text])),

@@ -1,3 +1,5 @@
+import { withoutControls } from './controls.ts'
+
 /** Whether `text` has at most `limit` code points; a surrogate pair counts as one. */
 export const isAtMost = (text: string, limit: number): boolean =>
   text.length <= limit || (text.length <= 2 * limit && Array.from(text).length <= limit)
@@ -7,13 +9,7 @@ export const isAtMost = (text: string, limit: number): boolean =>
  * tab, and replaces lone surrogates: PostgreSQL stores neither NUL nor broken UTF-16.
  */
 export function cleanText(text: string): string {
-  // Word writes its non-breaking hyphen as U+001E.
-  const lines = text
-    .toWellFormed()
-    .replaceAll('\u001e', '-')
-    .replace(/\r\n?|[\v\f\u0085]/g, '\n')
-  // oxlint-disable-next-line no-control-regex -- control characters are what it is about
-  return lines.replace(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f]/g, '')
+  return withoutControls(text.toWellFormed())
 }
 
 /**

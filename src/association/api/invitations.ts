@@ -22,6 +22,7 @@ import { occasionOf, queueMails, stopMails } from '../mail/queue.ts'
 import { minutesToSend, readPace } from '../mail/pace.ts'
 import { storeWording } from '../../secretariat/wording.ts'
 import { withLegalLinks } from '../mail/write.ts'
+import { BaseField, requireSeenTexts } from './seen-texts.ts'
 
 const Digits = v.pipe(v.string(), v.regex(/^\d{1,9}$/), v.transform(Number))
 const Query = v.object({
@@ -47,6 +48,7 @@ const WordingFields = v.object({
   opening: passage(wordingLimits.opening),
   closing: passage(wordingLimits.closing),
   signature: passage(wordingLimits.signature),
+  base: BaseField,
 })
 
 export const invitationRoutes = [
@@ -94,6 +96,7 @@ export const invitationRoutes = [
     handle: ({ transaction, params: { meeting }, body }) =>
       transaction(async (tx) => {
         await lockMeeting(tx, meeting)
+        requireSeenTexts(body, (await readNotice(tx, meeting)).wording, body.base)
         await storeWording(tx, meeting, body)
       }),
   }),

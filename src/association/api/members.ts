@@ -200,6 +200,18 @@ export const memberRoutes = [
     },
   }),
   route({
+    method: 'GET',
+    path: '/members/:member',
+    summary: 'Gives a member.',
+    allows: wholeAssociation,
+    unlogged: 'It gives one row of the list of members, which the page shows at every visit.',
+    async handle({ sql, params }) {
+      const member = await readMember(sql, params.member)
+      if (!member) throw noMember()
+      return member
+    },
+  }),
+  route({
     method: 'PUT',
     path: '/members/:member',
     summary: 'Changes a member.',

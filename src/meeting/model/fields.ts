@@ -10,6 +10,10 @@ export const idField = (invalid: string) => v.pipe(v.number(invalid), v.safeInte
 /** A text, stripped of the characters that are not stored. */
 export const textField = (invalid: string) => v.pipe(v.string(invalid), v.transform(cleanText))
 
+/** See `BaseStamps`. */
+export const baseField = (invalid: string) =>
+  v.exactOptional(v.record(v.string(), v.number(invalid), invalid))
+
 /** Refuses longer texts; `limit` in characters. */
 export const atMost = (limit: number, message = fault('tooLong', { max: limit })) =>
   v.check<string, string>((text) => isAtMost(text, limit), message)

@@ -443,6 +443,10 @@ export const refusalCodes = {
     'An amendment needs its motion',
     '`item` of `kind` `amendment` needs a motion as `parent`; no other kind has a parent',
   ),
+  textChanged: forPeople(
+    'Somebody else has changed this text meanwhile',
+    '`item` or `details`, whose `base` is not that of the stored text',
+  ),
   motionChanged: forPeople(
     'The text of the motion has changed meanwhile',
     "`amend`, whose `original` is not the motion's text",

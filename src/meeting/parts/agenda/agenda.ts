@@ -52,6 +52,7 @@ import { type SystemLine, systemLine } from '../../model/lines.ts'
 import { refuse } from '../../model/rejections.ts'
 import { isGuest } from '../../voting/names.ts'
 import { wordsIn } from '../../voting/words.ts'
+import { erasesUnseen } from '../../../hub/base-stamps.ts'
 
 const notOpen = refuse('notOpen')
 const noTitle = refuse('noTitle')
@@ -89,7 +90,7 @@ function withOffices(
 
 function patchItem(
   { assembly, state, poll }: InAssembly,
-  { item: id, ...patch }: v.InferOutput<typeof ItemFields>,
+  { item: id, base, ...patch }: v.InferOutput<typeof ItemFields>,
 ): Change | Rejection {
   const before = assembly.parts.agenda
   const isFixed = state !== 'pending'
@@ -98,6 +99,7 @@ function patchItem(
   const after = changeItem(before, id, patch, { asked: poll?.item ?? null, isFixed })
   if (isRejection(after)) return after
   const [known, item] = [itemOf(before, id), itemOf(after, id)]
+  if (known && erasesUnseen(patch, known, base)) return refuse('textChanged')
   const lines: SystemLine[] = []
   // Planning before the opening is not recorded.
   if (known && item && isFixed && !known.proposed) {

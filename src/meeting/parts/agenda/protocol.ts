@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import { cleanText, withoutDirections } from '../../../hub/text.ts'
 import { wordingLimits } from '../../../hub/wording.ts'
-import { atMost, foldText, idField, textField } from '../../model/fields.ts'
+import { atMost, baseField, foldText, idField, textField } from '../../model/fields.ts'
 import { fault, invalid, missing } from '../../model/rejections.ts'
 import { maxReason } from './data.ts'
 
@@ -59,6 +59,7 @@ export const ItemFields = v.object({
   draft: v.exactOptional(v.nullable(Draft)),
   state: v.exactOptional(v.picklist(['planned', 'withdrawn', 'postponed'], invalid('state'))),
   closed: v.exactOptional(v.boolean(invalid('closed'))),
+  base: baseField(invalid('base')),
   before: v.exactOptional(v.nullable(id('before'))),
 })
 

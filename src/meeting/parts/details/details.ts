@@ -7,6 +7,7 @@ import { changeIn, type Part } from '../../model/part.ts'
 import { type Details, noDetails } from './data.ts'
 import { ConvenedFields, DetailsFields } from './protocol.ts'
 import { refuse } from '../../model/rejections.ts'
+import { erasesUnseen } from '../../../hub/base-stamps.ts'
 
 const isOver = refuse('detailsFixed')
 const notOpen = refuse('notOpen')
@@ -36,11 +37,13 @@ export const details: Part<'details'> = {
       const fact = { type: 'detailsChanged', details: { ...known, ...given } } as const
       return changeIn('details', [systemLine('convened', { name })], { ...given, by: name }, fact)
     }
-    const { register, seen, unseen = [], ...rest } = { ...known, ...given }
+    const { base, ...fields } = given
+    if (erasesUnseen(fields, known, base)) return refuse('textChanged')
+    const { register, seen, unseen = [], ...rest } = { ...known, ...fields }
     const left = unseen.filter((one) => one !== seen)
     const after = { ...rest, ...(register && { register }), ...(left.length > 0 && { unseen: left }) }
     if (isDeepStrictEqual(known, after)) return changeIn('details', [])
-    return changeIn('details', [], given, { type: 'detailsChanged', details: after })
+    return changeIn('details', [], fields, { type: 'detailsChanged', details: after })
   },
   build: (stored) => stored ?? noDetails,
   pack: (state) => state,

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { atMost, foldText, isDay, textField } from '../../model/fields.ts'
+import { atMost, baseField, foldText, isDay, textField } from '../../model/fields.ts'
 import { fault, invalid } from '../../model/rejections.ts'
 
 const maxLine = 200
@@ -21,6 +21,7 @@ const isWebAddress = (text: string): boolean => /^https?:\/\/\S+$/i.test(text) &
 
 export const DetailsFields = v.object({
   seen: v.exactOptional(v.literal('agenda', invalid('details'))),
+  base: baseField(invalid('base')),
   association: v.exactOptional(line(invalid('details'))),
   register: v.exactOptional(line(invalid('details'))),
   kind: v.exactOptional(line(invalid('details'))),

@@ -1,6 +1,6 @@
 import type { Details, Statement } from './data.ts'
 
-type Given = Partial<Omit<Details, 'convened'>> & { seen?: 'agenda' }
+type Given = Partial<Omit<Details, 'convened'>> & { seen?: 'agenda'; base?: Record<string, number> }
 
 export type DetailsTypes = {
   /** Omitted fields stay unchanged. */

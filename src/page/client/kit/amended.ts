@@ -2,7 +2,7 @@ import { piecesOf } from './edits.ts'
 
 type Edit = { from: number; to: number; added: string }
 
-function editsOf(before: string, after: string): Edit[] {
+export function editsOf(before: string, after: string): Edit[] {
   let to = 0
   return piecesOf(before, after).flatMap(({ kept, struck, added }) => {
     const from = to + kept.length

@@ -7,6 +7,7 @@ import { AddressField, Field, Form } from './controls.tsx'
 import type { SectionProps } from './section.ts'
 import { t } from './texts.ts'
 import { ownZone, ZoneField } from './zone-field.tsx'
+import { reconcile } from '../kit/reconcile.tsx'
 
 export function AssociationForm(
   props: SectionProps & { submit: string; isPlain?: boolean; onSaved: () => void },
@@ -19,16 +20,20 @@ export function AssociationForm(
   const isUnnamed = isAdministrator && association.organiser.name === ''
   const [organiser, setOrganiser] = useState('')
   const [email, setEmail] = useState(association.organiser.email ?? '')
+  const [seen, setSeen] = useState(association)
   const save = async (): Promise<void> => {
     if (!isAdministrator) await call('PUT', '/own-address', { email: email || null })
-    else
+    else {
+      const merged = await reconcile(seen, { name, language, zone }, await call('GET', '/association'))
+      if (!merged) return
       await call('PUT', '/association', {
-        name,
-        language: languages.find((one) => one === language) ?? 'en',
-        zone,
+        ...merged,
+        language: languages.find((one) => one === merged.language) ?? 'en',
         email: email || null,
         ...(isUnnamed && { organiser }),
       })
+    }
+    setSeen({ ...association, name, language, zone })
     await onChange()
     onSaved()
   }

@@ -9,6 +9,7 @@ import type { SectionProps } from './section.ts'
 import { t } from './texts.ts'
 import { ownZone, ZoneField } from './zone-field.tsx'
 import { WhoField } from './who-field.tsx'
+import { reconcile } from '../kit/reconcile.tsx'
 
 type Props = Pick<SectionProps, 'association'> & {
   /** Null for a new one. */
@@ -33,6 +34,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
     members: known?.members ?? null,
     group: known?.group ?? association.ownGroup,
   })
+  const [seen] = useState(plan)
   if (!people) return <Fault>{fault}</Fault>
   const lastOf = (name: string | null = null): MeetingSummary | undefined =>
     earlier.find(({ unseen, body }) => body === name && !unseen.includes('rules'))
@@ -49,7 +51,10 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
     // The chairs of a copied meeting may have left since, or have been its guests.
     const made = { ...plan, rulesOf, chairs: plan.chairs.filter((id) => people.some((one) => one.id === id)) }
     if (!meeting) return await onSaved((await call('POST', '/meetings', made)).id)
-    await call('PUT', `/meetings/${meeting.id}`, plan)
+    const stored = await call('GET', `/meetings/${meeting.id}`)
+    const merged = await reconcile(seen, plan, { ...stored, chairs: stored.chairs.map(({ id }) => id) })
+    if (!merged) return
+    await call('PUT', `/meetings/${meeting.id}`, merged)
     await onSaved(meeting.id)
   }
   const guests = (meeting?.guests ?? []).map(({ id, name }) => ({ id, name, number: t('guests.one') }))

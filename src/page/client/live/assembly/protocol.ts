@@ -36,6 +36,7 @@ export type {
 } from '../../../../meeting/assembly/data.ts'
 import type { DoorData, Way } from '../../../../meeting/parts/hall/data.ts'
 import type { Count } from '../../../../meeting/voting/data.ts'
+import type { BaseStamps } from '../../../../hub/base-stamps.ts'
 
 export type Base = Majority['base']
 export type Assembly = AssemblyData
@@ -78,6 +79,7 @@ export type ItemPatch = Partial<
   item?: number
   state?: 'planned' | 'postponed' | 'withdrawn'
   before?: number | null
+  base?: BaseStamps
 }
 
 /** The chair's options for deciding a question. `plain` is an ordinary poll, for which no rule is sent. */
@@ -121,7 +123,7 @@ export type AssemblyCommand =
   | { type: 'propose' | 'motion'; title: string; text: string }
   | { type: 'amend'; item: number; text: string; original: string; title?: string; mover?: string }
   | { type: 'removeitem' | 'unpropose'; item: number }
-  | ({ type: 'details'; seen?: 'agenda' } & Partial<Details>)
+  | ({ type: 'details'; seen?: 'agenda'; base?: BaseStamps } & Partial<Details>)
   | ({ type: 'convened' } & Required<Details>['convened'])
   | { type: 'nominate'; item: number; user?: number; name?: string }
   /** With `user` or `name`, the desk answers for somebody else. */

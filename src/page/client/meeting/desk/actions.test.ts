@@ -9,6 +9,7 @@ import { actionsOf } from './actions.ts'
 import { leftOpen } from './order.ts'
 import { type Local, momentOf, phaseOf } from './phase.ts'
 import { isSecretAgain } from './review.ts'
+import { withBase } from '../../../../hub/base-stamps.ts'
 
 const ada = { id: 1, name: 'Ada', color: '1' }
 const census = { entitled: 10, present: 6, represented: 0, needed: 5, quorate: true, call: 1 } as const
@@ -116,7 +117,7 @@ test('amendments come before their motion and lead back to it, with the carried 
   assert.deepEqual([desk(voted).main.says, desk(voted).give], ['do.toMotion', [{ type: 'goto', item: 1 }]])
   const amended = motion({ state: 'now', amended: true })
   const both = desk(stateOf([amended, amendment(2, less, carried), amendment(3, later, carried)]))
-  assert.deepEqual(both.give, [{ type: 'item', item: 1, text: 'Pay 110 in June' }])
+  assert.deepEqual(both.give, [{ type: 'item', item: 1, ...withBase({ text: 'Pay 110 in June' }, amended) }])
   const { phase } = desk(
     stateOf([amended, amendment(2, less, carried), amendment(3, 'Pay 90 in May', carried)]),
   )

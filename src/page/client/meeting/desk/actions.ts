@@ -11,6 +11,7 @@ import { blankTerms, termsOf } from '../../forms/terms/terms.ts'
 import { type Key, t } from '../../forms/terms/texts.ts'
 import { countIn, mayConfirm } from '../hall/duties.ts'
 import { onlyPrepares } from './who.ts'
+import { withBase } from '../../../../hub/base-stamps.ts'
 
 /** What a button says and does. With none of `give`, `set`, `opens`, `reports` and `annuls` it says what is awaited, and cannot be pressed. */
 export type Action = {
@@ -151,7 +152,7 @@ function atNominations(state: State, item: Item, seats: number | null): Actions 
 }
 
 function atAmended(state: State, item: Item, text: string): Actions {
-  const give: Command[] = [{ type: 'item', item: item.id, text }]
+  const give: Command[] = [{ type: 'item', item: item.id, ...withBase({ text }, item) }]
   const confirm: Action = { says: 'do.confirm', give }
   return openAmendments(state.agenda, item).length > 0 || !isChair(state)
     ? { main: confirm, links: [] }

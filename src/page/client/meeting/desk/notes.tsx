@@ -8,12 +8,15 @@ import type { State } from '../../live/state.ts'
 import { Text } from '../../forms/terms/fields.tsx'
 import { itemWith, nameOf } from './order.ts'
 import { t } from '../../forms/terms/texts.ts'
+import { asStored, type NoteDraft, rebaseDraft } from './note-draft.ts'
+import { withBase } from '../../../../hub/base-stamps.ts'
+import { useSteadyCaret } from '../../kit/steady-caret.ts'
 
 const pauseMs = 700
 const maxNotes = 20_000
 
 /** The words of an item that the server has not confirmed. */
-type Unsaved = Readonly<Record<number, string>>
+type Unsaved = Readonly<Record<number, NoteDraft | string>>
 
 export const unsavedNotes = (vault: Vault): Unsaved => vault.read('notes', {})
 
@@ -22,15 +25,15 @@ type NotesProps = { state: State; item: Item | undefined; isBrief?: boolean }
 
 /**
  * The notes for the minutes, on `item`. While they are being written they stay on their item, wherever the chair goes.
- * They are saved after each pause, and the browser keeps them until the server has them.
+ * They are saved after each pause, and the browser keeps them until the server has them. What somebody else writes is worked in at once.
  */
 export function Notes({ state, item: wanted, isBrief = false }: NotesProps): JSX.Element {
   const { client } = useTools()
   const { agenda, phase } = state
   const [unsaved, keep] = useKept<Unsaved>('notes', {})
   // What is in the field while it is in use: the server trims, which would swallow a space that was just typed.
-  const [inUse, use] = useState<{ id: number; text: string | null } | null>(null)
-  const sent = useRef(new Map<string, { text: string; command: string; isRefused: boolean }>())
+  const [inUse, use] = useState<{ id: number; draft: NoteDraft | null } | null>(null)
+  const sent = useRef(new Map<number, { notes: string; command: string; isRefused: boolean }>())
   const item = itemWith(agenda, inUse?.id) ?? wanted
   const isConnected = phase.type === 'in'
 
@@ -38,36 +41,54 @@ export function Notes({ state, item: wanted, isBrief = false }: NotesProps): JSX
   useLayoutEffect(() => {
     // The client's state is ahead of the one that is drawn.
     const { queue, refusals } = client.state
-    for (const one of sent.current.values()) one.isRefused ||= refusals.some(({ key }) => key === one.command)
-    const isStored = ([id, text]: [string, string]): boolean => {
-      const last = sent.current.get(id)
-      return last?.text === text && !last.isRefused && !queue.some((entry) => entry.id === last.command)
+    const isWaiting = (id: number): boolean =>
+      queue.some((entry) => entry.id === sent.current.get(id)?.command)
+    for (const one of sent.current.values())
+      one.isRefused ||= refusals.some(({ key, code }) => key === one.command && code !== 'textChanged')
+    // Such notes are sent again, with the newer text worked in.
+    for (const { key, code, command } of refusals)
+      if (code === 'textChanged' && command && 'notes' in command) client.dismissRefusal(key)
+    if (!isConnected || agenda !== client.state.agenda) return
+    const drafts = agenda.flatMap(({ id, notes }) => {
+      const kept = unsaved[id]
+      return kept === undefined || notes === undefined ? [] : [{ id, draft: rebaseDraft(kept, notes) }]
+    })
+    for (const { id, draft } of drafts) {
+      const isStored = asStored(draft.text) === draft.base && !isWaiting(id)
+      if (!isStored && draft === unsaved[id]) continue
+      if (inUse?.id === id) use({ id, draft: { text: draft.text, base: draft.base } })
+      const { [id]: _, ...others } = unsaved
+      return keep(isStored ? others : { ...others, [id]: draft })
     }
-    const entries = Object.entries(unsaved)
-    const left = entries.filter((entry) => !isStored(entry))
-    for (const [id] of entries.filter(isStored)) sent.current.delete(id)
-    if (left.length < entries.length) return keep(Object.fromEntries(left))
-    const due = left.filter(([id, text]) => sent.current.get(id)?.text !== text && text.length <= maxNotes)
-    if (!isConnected || due.length === 0) return
+    const due = drafts.find(({ id, draft: { text } }) => {
+      const last = sent.current.get(id)
+      return !isWaiting(id) && text.length <= maxNotes && !(last?.isRefused && last.notes === asStored(text))
+    })
+    if (!due) return
     const save = (): void => {
-      for (const [id, text] of due) {
-        const command = client.give({ type: 'item', item: Number(id), notes: text })
-        sent.current.set(id, { text, command, isRefused: false })
-      }
+      const { id, draft } = due
+      const notes = asStored(draft.text)
+      keep({ ...unsaved, [id]: { ...draft, sent: notes } })
+      const command = client.give({ type: 'item', item: id, ...withBase({ notes }, { notes: draft.base }) })
+      sent.current.set(id, { notes, command, isRefused: false })
     }
     const timer = setTimeout(save, inUse ? pauseMs : 0)
     return () => clearTimeout(timer)
-  }, [unsaved, state.queue, isConnected, inUse === null])
+  }, [unsaved, state.queue, agenda, isConnected, inUse === null])
+
+  const kept = item && (unsaved[item.id] ?? inUse?.draft)
+  const draft = kept === undefined || kept === null ? null : rebaseDraft(kept, item?.notes)
+  const text = draft?.text ?? item?.notes ?? ''
+  useSteadyCaret('desk-notes', text)
 
   if (!item) return <p class="hint">{t('notes.noItem')}</p>
   const { id } = item
-  const text = inUse?.text ?? unsaved[id] ?? item.notes ?? ''
   const saving =
     text === '' ? '' : t(id in unsaved ? (isConnected ? 'notes.saving' : 'notes.kept') : 'notes.saved')
   return (
     <div class="desk-notes">
       <div
-        onFocusIn={() => use(inUse ?? { id, text: null })}
+        onFocusIn={() => use(inUse ?? { id, draft: null })}
         // A field keeps the focus while another window is in front.
         onFocusOut={({ target }) => document.activeElement !== target && use(null)}
       >
@@ -78,8 +99,9 @@ export function Notes({ state, item: wanted, isBrief = false }: NotesProps): JSX
           value={text}
           fault={text.length > maxNotes ? t('fault.long', { max: maxNotes }) : null}
           onWrite={(typed) => {
-            use({ id, text: typed })
-            keep({ ...unsaved, [id]: typed })
+            const written = { base: item.notes ?? '', ...draft, text: typed }
+            use({ id, draft: written })
+            keep({ ...unsaved, [id]: written })
           }}
         />
       </div>

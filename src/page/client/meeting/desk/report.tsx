@@ -6,6 +6,7 @@ import { documentMs, request } from '../../kit/request.ts'
 import { reportAddress } from '../../live/addresses.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import { useTools } from '../../live/hooks.ts'
+import { withBase } from '../../../../hub/base-stamps.ts'
 
 /** Announces the long vote that an item reports, and shows its result to the meeting as the item's text. */
 export function ReportButton({ item, look }: { item: Item; look: string }): JSX.Element {
@@ -21,7 +22,8 @@ export function ReportButton({ item, look }: { item: Item; look: string }): JSX.
     const { code, text } = (await request(reportAddress, post, documentMs)
       .then((answer) => answer.json())
       .catch(() => ({ code: '' }))) as { code?: string; text: string }
-    if (code === undefined) client.give({ type: 'item', item: item.id, text: `${item.text}\n\n${text}` })
+    if (code === undefined)
+      client.give({ type: 'item', item: item.id, ...withBase({ text: `${item.text}\n\n${text}` }, item) })
     setFault(code ?? null)
     setBusy(false)
   }

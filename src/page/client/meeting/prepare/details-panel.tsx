@@ -4,6 +4,8 @@ import type { Details } from '../../live/assembly/protocol.ts'
 import { List, TextField } from '../../forms/rules/fields.tsx'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
 import { t } from '../../forms/rules/texts.ts'
+import { reconcile, useSeen } from '../../kit/reconcile.tsx'
+import { withBase } from '../../../../hub/base-stamps.ts'
 
 /** What the head of the minutes says about the meeting. */
 export function DetailsPanel({ state, onClose }: PanelProps): JSX.Element {
@@ -11,6 +13,11 @@ export function DetailsPanel({ state, onClose }: PanelProps): JSX.Element {
   // Only what was touched is sent, so that it overwrites nothing that an organiser has changed meanwhile.
   const [changed, change] = useState<Partial<Details>>({})
   const { send, isBusy } = useSend(state, onClose)
+  const seen = useSeen(details, changed)
+  const store = async (): Promise<void> => {
+    const merged = await reconcile(seen, changed, details)
+    if (merged) send({ type: 'details', ...withBase(merged, details) })
+  }
   const shown = {
     ...details,
     association: details.association || (assembly?.rules.association ?? ''),
@@ -39,7 +46,7 @@ export function DetailsPanel({ state, onClose }: PanelProps): JSX.Element {
       save={{
         label: t('details.save'),
         disabled: isBusy,
-        onPress: () => send({ type: 'details', ...changed }),
+        onPress: () => void store(),
       }}
     >
       <p class="hint">{t('details.more')}</p>

@@ -8,13 +8,15 @@ import type { ItemPatch } from '../../live/assembly/protocol.ts'
 import { TermsForm } from '../../forms/terms/terms-form.tsx'
 import { termsOf, usuallyBarred, usualQuestion } from '../../forms/terms/terms.ts'
 import { useTools } from '../../live/hooks.ts'
-import type { Command, Draft } from '../../live/protocol.ts'
+import type { Draft } from '../../live/protocol.ts'
 import { isChair, type State } from '../../live/state.ts'
 import { type Candidacy, CandidateList, commandOf } from './candidates.tsx'
 import { List, Pills, TextField, Tick } from '../../forms/rules/fields.tsx'
 import { hasVote, kinds } from './kinds.ts'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
 import { t } from '../../forms/rules/texts.ts'
+import { reconcile, useSeen } from '../../kit/reconcile.tsx'
+import { withBase } from '../../../../hub/base-stamps.ts'
 
 type ItemProps = PanelProps & { item: Item }
 type Changed = Omit<ItemPatch, 'item' | 'state'>
@@ -123,15 +125,20 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   }
   const terms = typed ?? termsOf(item, state)
   const isElection = kind === 'election' && item.state !== 'done'
-  const commands: Command[] = [
-    { type: 'item', item: id, ...changed },
-    ...(isElection ? candidacies.map((one) => commandOf(id, one)) : []),
-  ]
+  const seen = useSeen(known, changed)
+  const store = async (): Promise<void> => {
+    const merged = await reconcile(seen, changed, known)
+    if (!merged) return
+    send(
+      { type: 'item', item: id, ...withBase(merged, known) },
+      ...(isElection ? candidacies.map((one) => commandOf(id, one)) : []),
+    )
+  }
   const place = (
     <Place {...{ state, item }} before={changed.before} onChange={(before) => change({ before })} />
   )
   const title = known.label === '' ? known.title : t('item.named', { label: known.label, title: known.title })
-  const save = { label: t('item.save'), disabled: isBusy, onPress: () => send(...commands) }
+  const save = { label: t('item.save'), disabled: isBusy, onPress: () => void store() }
   if (known.voted)
     return (
       <Panel {...{ title, onClose, save }}>

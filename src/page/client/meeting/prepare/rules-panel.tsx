@@ -18,6 +18,7 @@ import { asOwn, fromPreset, presetOf, voidUnder } from '../../forms/rules/rules.
 import { Section } from './section.tsx'
 import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
 import { groupLimits } from '../../../../secretariat/group-data.ts'
+import { reconcile } from '../../kit/reconcile.tsx'
 
 const maxNamed = 10
 
@@ -125,6 +126,7 @@ export function RulesPanel({
   const known: Rules = state.assembly?.rules ?? usualRules
   const isFixed = state.meeting?.state !== 'pending' || state.assembly?.forecast === false
   const [edited, edit] = useState<Rules>(known)
+  const [seen] = useState(known)
   const rules = isFixed ? known : edited
   const [choice, choose] = useState(presetOf(known) ?? ('own' as const))
   // A look at a preset leaves these as they were typed.
@@ -141,7 +143,13 @@ export function RulesPanel({
   // The other presets fit on one screen, unless that text stands above their fields.
   const isOfOwners = choice === 'de-weg' || choice === 'fr-copro'
   const lost = voidUnder(rules, state.mandates)
-  const store = (): void => send({ type: 'rules', rules: choice === 'own' ? asOwn(rules) : rules })
+  // Rules depend on each other, so two people's are never mixed.
+  const store = (): void =>
+    void reconcile(
+      { rules: seen },
+      { rules: choice === 'own' ? asOwn(rules) : rules },
+      { rules: known },
+    ).then((merged) => merged && send({ type: 'rules', ...merged }))
   const save = {
     label: t('rules.save'),
     disabled: isBusy,

@@ -6,6 +6,8 @@ import { Period } from './period.tsx'
 import { Preview } from './preview.tsx'
 import type { ListProps } from './send-button.tsx'
 import { t } from './texts.ts'
+import { reconcile } from '../../kit/reconcile.tsx'
+import { withBase } from '../../../../hub/base-stamps.ts'
 
 const parts = ['opening', 'closing', 'signature'] as const
 
@@ -50,9 +52,13 @@ export function WordingForm({
   onDone,
 }: ListProps & { onDone: (isSaved: boolean) => void }): JSX.Element {
   const [wording, write] = useState(list.wording)
+  const [seen] = useState(wording)
   const action = useAction(t)
   const save = async (): Promise<void> => {
-    await call('PUT', `${path}/wording`, wording)
+    const stored = (await call('GET', path)).wording
+    const merged = await reconcile(seen, wording, stored)
+    if (!merged) return
+    await call('PUT', `${path}/wording`, withBase(merged, stored))
     await onChange()
     onDone(true)
   }

@@ -9,6 +9,7 @@ import { Asking, Fault, Field, Form } from '../controls.tsx'
 import { PeopleField } from '../people-field.tsx'
 import { DischargeWarning } from './discharge-warning.tsx'
 import { t } from './texts.ts'
+import { reconcile, useSeen } from '../../kit/reconcile.tsx'
 
 export function GroupLinks(): JSX.Element {
   const { data: groups, fault } = useLoaded('/groups')
@@ -32,12 +33,16 @@ export function GroupForm({ id, onDone }: { id: number; onDone: () => void }): J
   const people = useLoaded('/people')
   const groups = useLoaded('/groups')
   const [edited, edit] = useState<Partial<GroupData>>({})
+  const known = groups.data?.find((one) => one.id === id)
+  const seen = useSeen(known, edited)
   if (!people.data || !groups.data) return <Fault>{people.fault ?? groups.fault}</Fault>
-  const known = groups.data.find((one) => one.id === id)
   const { name = '', members = [], usedBy = [], listedAs } = { ...known, ...edited }
   const save = async (): Promise<void> => {
     if (groupsIn(name)[0] !== name.trim()) throw new Refused('groupName')
-    await call(known ? 'PUT' : 'POST', known ? `/groups/${id}` : '/groups', edited)
+    const stored = known && (await call('GET', '/groups')).find((one) => one.id === id)
+    const merged = stored ? await reconcile(seen, edited, stored) : edited
+    if (!merged) return
+    await call(known ? 'PUT' : 'POST', known ? `/groups/${id}` : '/groups', merged)
     onDone()
   }
   const remove = (): Promise<void> => call('DELETE', `/groups/${id}`).then(onDone)

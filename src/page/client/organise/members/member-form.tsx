@@ -14,6 +14,7 @@ import { EraseMember } from '../erase-member.tsx'
 import { Standing } from './standing.tsx'
 import { t } from './texts.ts'
 import { t as common } from '../texts.ts'
+import { reconcile } from '../../kit/reconcile.tsx'
 
 type Props = {
   /** Null for a new one. */
@@ -51,6 +52,7 @@ export function MemberForm({ member, hasWeights, hasProvider, onDone, onCancel }
     town: member?.town ?? '',
     country: member?.country ?? '',
   })
+  const [seen] = useState(member ?? {})
   const bound = (field: keyof typeof typed): Bound => ({
     value: typed[field],
     autocomplete: 'off',
@@ -81,7 +83,9 @@ export function MemberForm({ member, hasWeights, hasProvider, onDone, onCancel }
     }
     const name = typed.name.trim()
     if (!member) return await onDone(t('saved', { name }), (await call('POST', '/members', fields)).id)
-    const { touched } = await call('PUT', `/members/${member.id}`, fields)
+    const merged = await reconcile(seen, fields, await call('GET', `/members/${member.id}`))
+    if (!merged) return
+    const { touched } = await call('PUT', `/members/${member.id}`, merged)
     await onDone(t(touched.some(({ replaced }) => replaced > 0) ? 'savedReplaced' : 'saved', { name }))
   }
   const beside = (

@@ -62,6 +62,8 @@ export type Edited = {
   rules: Rules
   /** The meeting whose rules a new vote begins with. */
   rulesOf: number | null
+  /** A stored vote as it was when the editing began. */
+  seen?: Edited
 }
 
 const usualDays = 14

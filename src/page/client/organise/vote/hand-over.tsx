@@ -21,14 +21,16 @@ export function HandOver({
   reload: () => Promise<void>
 }): JSX.Element {
   const [chairs, setChairs] = useState<readonly number[]>([])
-  const { id, title, when, zone, place, members, group } = meeting
+  const { id, title } = meeting
   const store = async (): Promise<void> => {
+    const stored = await call('GET', `/meetings/${id}`)
+    const { title, when, zone, place, members, group } = stored
     await call('PUT', `/meetings/${id}`, {
       title,
       when,
       zone,
       place,
-      call: meeting.call,
+      call: stored.call,
       members: members && [...members],
       group,
       chairs: [...chairs],

@@ -109,9 +109,10 @@ function Nominated({
     return rosterOf((people ?? []).filter(({ id }) => invited?.has(id) ?? true))
   }, [people, meeting.members])
   const { item, nominees = [] } = question
-  const store = (nominations: Nominations): Promise<void> => {
-    const questions = desk.plan.questions.map((one) => (one.item === item ? { ...one, ...nominations } : one))
-    return askDesk(meeting.id, 'plan', { ...desk.plan, questions }).then(reload)
+  const store = async (nominations: Nominations): Promise<void> => {
+    const { plan } = await askDesk(meeting.id, 'desk')
+    const questions = plan.questions.map((one) => (one.item === item ? { ...one, ...nominations } : one))
+    await askDesk(meeting.id, 'plan', { ...plan, questions }).then(reload)
   }
   return (
     <>

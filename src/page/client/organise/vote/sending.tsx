@@ -64,8 +64,9 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
   const edited = editedOf(meeting, desk)
   const release = async (): Promise<void> => {
     // The draft may be days old, and the invitation names the time of the opening.
-    if (edited.when === null)
-      await call('PUT', `/meetings/${id}`, noticeOf({ ...edited, when: wallTimeOf(desk.now, edited.zone) }))
+    const stored = editedOf(await call('GET', `/meetings/${id}`), desk)
+    if (stored.when === null)
+      await call('PUT', `/meetings/${id}`, noticeOf({ ...stored, when: wallTimeOf(desk.now, stored.zone) }))
     await askDesk(id, 'release', {})
   }
   const sent = async (): Promise<void> => void (await Promise.all([reloadList(), reload(), onChange()]))

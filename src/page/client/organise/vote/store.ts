@@ -1,9 +1,31 @@
-import { call, Refused } from '../hooks.ts'
+import { call, reconcile, Refused } from '../hooks.ts'
 import { askDesk } from './desk.ts'
-import { type Edited, noticeOf, planOf } from './edited.ts'
+import { type Edited, editedOf, noticeOf, planOf } from './edited.ts'
 import { firstFault } from './faults.ts'
 
 const later = (one: string, other: string): string => (one > other ? one : other)
+
+/** Keys differ at each reading, and the server itself keeps the nominations that members have made. */
+const comparable = ({ title, text, terms, keys, rules, nominationsUntil, questions }: Edited) => ({
+  ...{ title, text, terms, keys, rules, nominationsUntil },
+  questions: questions.map(({ item, text, terms }) => ({ item, text, terms })),
+})
+
+/** The vote with what others have changed since the editing began. Null if it is not to be saved. */
+export async function withOthersChanges(edited: Edited): Promise<Edited | null> {
+  const { id, seen } = edited
+  if (id === null || !seen) return edited
+  const stored = editedOf(await call('GET', `/meetings/${id}`), await askDesk(id, 'desk'))
+  const typed = comparable(edited)
+  const merged = await reconcile(comparable(seen), typed, comparable(stored))
+  if (!merged) return null
+  if (merged.questions === typed.questions) return { ...edited, ...merged, questions: edited.questions }
+  const questions = stored.questions.map((question) => {
+    const own = edited.questions.find(({ item }) => item === question.item)?.nominations
+    return own && question.nominations ? { ...question, nominations: own } : question
+  })
+  return { ...edited, ...merged, questions }
+}
 
 /** Stores a vote at both doors, and returns its id. `onKnown` runs as soon as it has one, and before it can open. */
 export async function storeVote(edited: Edited, onKnown: (id: number) => Promise<void>): Promise<number> {

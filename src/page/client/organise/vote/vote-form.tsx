@@ -39,7 +39,7 @@ import { rosterOf } from './nominees.tsx'
 import { OneOfficeTerm } from './one-office-term.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { keySentence, namesOf, periodSentences } from './sentences.ts'
-import { storeVote } from './store.ts'
+import { storeVote, withOthersChanges } from './store.ts'
 import { Term, unfold } from './term.tsx'
 import { RulesFields, TermsFields, termsSentences } from './terms-fields.tsx'
 import { presetText, t } from './texts.ts'
@@ -80,7 +80,7 @@ export function VoteForm({
   const nameOf = (id: number | null): string => `vote ${id ?? first.madeAs}`
   const attachments = useAttachments(papers)
   const [kept] = useState(() => vault.read<Edited | null>(nameOf(first.id), null))
-  const [edited, set] = useState(kept ?? first)
+  const [edited, set] = useState(first.id === null ? (kept ?? first) : { seen: first, ...(kept ?? first) })
   const { terms, rules } = edited
   const body = groups.find(({ id }) => id === edited.group)
   const { members } = body ?? edited
@@ -106,7 +106,9 @@ export function VoteForm({
     history.replaceState(history.state, '', `#vote/${id}/change`)
   }
   const save = async (): Promise<void> => {
-    const id = await storeVote(edited, (known) => {
+    const merged = await withOthersChanges(edited)
+    if (!merged) return
+    const id = await storeVote(merged, (known) => {
       if (edited.id === null) remember(known)
       return attachments.store(known)
     })

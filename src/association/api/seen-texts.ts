@@ -1,0 +1,11 @@
+import * as v from 'valibot'
+import { erasesUnseen } from '../../hub/base-stamps.ts'
+import { Refusal } from '../refusal.ts'
+
+export const BaseField = v.optional(v.record(v.string(), v.number()))
+
+/** The caller has locked what is stored. */
+export function requireSeenTexts(...save: Parameters<typeof erasesUnseen>): void {
+  if (erasesUnseen(...save))
+    throw new Refusal(409, 'textChanged', 'somebody else has changed this text meanwhile')
+}

@@ -1,0 +1,7 @@
+/** Makes each line break a newline, and removes the other control characters except tab. Pages import this file. */
+export function withoutControls(text: string): string {
+  // Word writes its non-breaking hyphen as U+001E.
+  const lines = text.replaceAll('\u001e', '-').replace(/\r\n?|[\v\f\u0085]/g, '\n')
+  // oxlint-disable-next-line no-control-regex -- control characters are what it is about
+  return lines.replace(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f]/g, '')
+}

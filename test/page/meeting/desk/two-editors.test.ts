@@ -1,0 +1,129 @@
+import assert from 'node:assert/strict'
+import { after, suite, test } from 'node:test'
+import { withBase } from '../../../../src/hub/base-stamps.ts'
+import { ask } from '../../../support/assembly.ts'
+import { openAssociation } from '../../../support/association.ts'
+import { launchChromium, noChromium, openPage, picture } from '../../../support/browser.ts'
+import { askAll, confirm } from '../../../support/desk-page.ts'
+import { button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
+import { until } from '../../../support/until.ts'
+import { makeLongVote } from '../../../support/long-vote.ts'
+
+suite('two people edit one text', { skip: noChromium }, async () => {
+  const club = await openAssociation({ after })
+  await club.ok('PUT', '/association', { name: 'Rowers', language: 'en', zone: 'UTC' })
+  const [ada, bo] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }])
+  const browser = await launchChromium()
+  after(() => browser.close())
+
+  test('notes keep both, also if two saves cross', async (t) => {
+    const id = await club.schedule(ada, { chairs: [ada, bo] })
+    const other = await club.join(id, bo)
+    await askAll(other, { type: 'item', title: 'Roof' }, { type: 'open' }, { type: 'goto', item: 1 })
+    const write = (notes: string) => askAll(other, { type: 'item', item: 1, notes })
+    const stored = (notes: string) =>
+      until(notes, async () => (await club.db.sql`select from plenum.item where notes = ${notes}`).count > 0)
+    let crossing: string | null = null
+    const chair = await openPage(
+      t,
+      browser,
+      club.plenum,
+      `/meeting/${id}/${(await club.keys(id)).get(ada)}`,
+      {
+        viewport: laptop,
+        beforehand: (page) =>
+          page.routeWebSocket(/ws/, (socket) => {
+            const server = socket.connectToServer()
+            socket.onMessage(async (frame) => {
+              if (crossing && frame.includes('"notes"')) {
+                await write(crossing)
+                crossing = null
+              }
+              server.send(frame)
+            })
+          }),
+      },
+    )
+    await press(chair.getByText('Notes for the minutes', { exact: true }))
+    const field = chair.locator('#desk-notes')
+    await field.fill('Roof leaks. ')
+    await stored('Roof leaks.')
+    await write('Roof leaks.\nThree quotes.')
+    await until('the chair sees it', async () => (await field.inputValue()).includes('quotes'))
+    crossing = 'Roof leaks.\nThree quotes.\nAsk Cy.'
+    await chair.keyboard.type('Urgent.')
+    await stored('Roof leaks. Urgent.\nThree quotes.\nAsk Cy.')
+    await chair.getByText('Saved ·').waitFor()
+    assert.equal(await chair.getByText('Not saved').count(), 0)
+  })
+
+  test('a save over an unseen text is refused, unless it names no base', async () => {
+    const id = await club.schedule(ada)
+    const desk = await club.join(id, ada)
+    await askAll(desk, { type: 'item', title: 'Roof' })
+    for (const [command, field] of [
+      ...['title', 'text', 'mover', 'seconder', 'notes'].map(
+        (one) => [{ type: 'item', item: 1 }, one] as const,
+      ),
+      [{ type: 'details' }, 'place'] as const,
+    ]) {
+      const save = (seen: string) =>
+        ask(desk, { ...command, ...withBase({ [field]: 'Mine' }, { [field]: seen }) })
+      await askAll(desk, { ...command, [field]: 'Theirs' })
+      assert.match(await save(''), /Somebody else has changed/, field)
+      assert.equal(await save('Theirs'), 'done')
+    }
+    for (const [path, theirs, mine] of [
+      ['/legal', { privacy: 'Theirs', imprint: '' }, { privacy: 'Mine' }],
+      [
+        `/meetings/${id}/invitations/wording`,
+        { opening: 'Theirs', closing: '', signature: '' },
+        { opening: 'Mine' },
+      ],
+    ] as const) {
+      await club.ok('PUT', path, theirs)
+      assert.equal(
+        (await club.call('PUT', path, withBase({ ...theirs, ...mine }, {}))).json.error,
+        'textChanged',
+      )
+      await club.ok('PUT', path, withBase({ ...theirs, ...mine }, theirs))
+    }
+  })
+
+  test('a vote’s form keeps the text that another has written', async (t) => {
+    const vote = await makeLongVote(club, { chair: ada, phase: 'draft' })
+    const page = await club.visit(t, browser, `vote/${vote.id}/change`, { viewport: laptop })
+    await page.getByLabel('What is proposed?').fill('Buy two boats?')
+    const stored = async () => (await vote.desk('desk')).plan
+    await vote.desk('plan', { ...(await stored()), text: 'Their reasons' })
+    await press(page.locator('button[type=submit].main'))
+    await until('it is saved', async () => (await stored()).questions[0].draft.question === 'Buy two boats?')
+    assert.equal((await stored()).text, 'Their reasons')
+  })
+
+  test('a form keeps the field that another has changed, and shows their text before it replaces one', async (t) => {
+    const id = await club.schedule(ada)
+    const path = `/meetings/${id}`
+    const page = await club.visit(t, browser, `meeting/${id}/change`, { viewport: smallPhone })
+    await page.getByLabel('Title').fill('My title')
+    const { when, zone } = await club.ok('GET', path)
+    await club.ok('PUT', path, {
+      title: 'Their title',
+      place: 'Their hall',
+      when,
+      zone,
+      call: '',
+      chairs: [ada],
+      members: null,
+    })
+    await press(button(page, 'Save'))
+    assert.equal(await page.getByRole('dialog').getByRole('textbox').inputValue(), 'Their title')
+    await picture(page, 'two-editors')
+    await confirm(page, 'Back to my form')
+    assert.equal((await club.ok('GET', path)).title, 'Their title')
+    await press(button(page, 'Save'))
+    await confirm(page, 'Replace it')
+    await until('it is saved', async () => (await club.ok('GET', path)).title === 'My title')
+    assert.equal((await club.ok('GET', path)).place, 'Their hall')
+  })
+})

@@ -184,7 +184,8 @@ function routeHome(app: Hono, { home, log, clock }: AppDeps): void {
   })
 }
 
-function routeOperators(admin: Hono, deps: AppDeps): void {
+/** nginx.conf passes on whatever it does not name, so a new path here begins with `/status` or `/__`. */
+export function routeOperators(admin: Hono, deps: AppDeps): void {
   const { doors, serving, about } = deps
   const operators = new Hono()
   operators.route(

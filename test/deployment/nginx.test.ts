@@ -193,6 +193,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
       '/healthz',
       '/metrics',
       '/ws',
+      ...['/%6detrics', '/%256detrics', '//metrics', '/./metrics', '/metrics?x', '/x/../metrics'],
     ])
       assert.equal(await statusOf(nginx, path), 404, path)
     assert.equal(await statusOf(nginx, '/'), 200)

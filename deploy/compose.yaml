@@ -23,9 +23,20 @@ services:
       - /tmp
     cap_drop:
       - ALL
-    restart: unless-stopped
+    # Podman starts only such containers at boot.
+    restart: always
+    # Docker keeps logs without a limit otherwise.
+    logging:
+      driver: json-file
+      options:
+        max-size: 50m
     # A stop makes a backup.
     stop_grace_period: 600s
+
+# Without IPv6 here, all IPv6 visitors would have the gateway's address, and share its limits.
+networks:
+  default:
+    enable_ipv6: true
 
 volumes:
   plenum-data:

@@ -253,7 +253,7 @@ suite('in a container', () => {
 
   const lacksCompose = spawnSync('which', ['podman-compose']).status !== 0 && 'there is no podman-compose'
   test(
-    'the compose file serves on a low port, and keeps the association when it is taken down',
+    'the compose file serves on a low port, and keeps the association when it is taken down or restored',
     { skip: skip || lacksCompose || (!debians && "there is no PostgreSQL of Debian's") },
     async (t) => {
       const podman = found.podman!
@@ -298,6 +298,25 @@ suite('in a container', () => {
       assert.equal((await podman.ask('container', 'exists', 'plenum')).code, 1)
       await up()
       assert.match((await plenum('members')).stdout, /Ada Berg/)
+      // podman-restart.service starts the containers with this policy at boot.
+      const policy = await podman.ask('inspect', '--format={{.HostConfig.RestartPolicy.Name}}', 'plenum')
+      assert.equal(policy.stdout.trim(), 'always')
+
+      const backup = join(folder, 'club.plenum')
+      await plenum('backup', '/data/club.plenum')
+      await podman.must('cp', 'plenum:/data/club.plenum', backup)
+      await podman.must(
+        'exec',
+        'plenum',
+        'sh',
+        '-c',
+        'printf "Name\nAda Berg\nBo Lind\n" | node /plenum.js import -',
+      )
+      await promisify(execFile)(file('deploy/plenum-restore.sh'), [backup, '-real'], {
+        env: { ...process.env, ENGINE: join(folder, 'podman') },
+      })
+      await until('it is healthy again', async () => (await plenum('health')).code === 0, 90_000)
+      assert.deepEqual((await plenum('members')).stdout.match(/Ada Berg|Bo Lind/g), ['Ada Berg'])
     },
   )
 })

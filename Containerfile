@@ -19,7 +19,7 @@ COPY package.json package-lock.json ./
 COPY test/api-client/package.json ./test/api-client/
 # No install scripts: the build needs only our own, and the others only prepare things for tests.
 RUN ["npm", "ci", "--ignore-scripts", "--prefer-offline", "--no-audit", "--no-fund"]
-COPY tsconfig.json ./
+COPY LICENSE tsconfig.json ./
 COPY build ./build
 COPY docs ./docs
 COPY patches ./patches

@@ -1,7 +1,8 @@
 import { chmod, mkdir, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
+import { tsImport } from 'tsx/esm/api'
 import { buildConstants, htmlOf, oldestNode } from './constants.js'
-import { buildProgram } from './program.js'
+import { buildProgram, withComment } from './program.js'
 import { checkPatches } from './check-patches.js'
 
 // Arguments: [bundle file [file to write the list of its contents to]]
@@ -10,9 +11,11 @@ const [, , bundle = 'dist/plenum.js', contents] = process.argv
 checkPatches()
 const { define, pages, parts, pageHash, metafiles } = await buildConstants()
 const { script, sourceMap, metafile } = await buildProgram({ oldestNode, define })
+const inside = inOneFile([metafile, ...metafiles])
+const { licencesOfBundle } = await tsImport('./licences.ts', import.meta.url)
 
 await mkdir(dirname(bundle), { recursive: true })
-await writeFile(bundle, script)
+await writeFile(bundle, withComment(script, await licencesOfBundle(inside)))
 await writeFile(`${bundle}.map`, sourceMap)
 await chmod(bundle, 0o755)
 if (contents) {
@@ -20,7 +23,7 @@ if (contents) {
   await writeFile(
     contents,
     JSON.stringify({
-      ...inOneFile([metafile, ...metafiles]),
+      ...inside,
       pageHash,
       checkPage,
       tellerPage: htmlOf(pages.teller).toString(),

@@ -22,6 +22,15 @@ const require = (await import('node:module')).createRequire('file:///')
 const inAscii = (script) =>
   script.replace(/[\u0080-\uffff]/g, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`)
 
+/** Puts a text at the end of the script, above the line that names its source map. */
+export function withComment(script, text) {
+  const lines = inAscii(text)
+    .split(/\r\n?|\n/)
+    .map((line) => `// ${line}`.trimEnd())
+  const end = script.lastIndexOf('//# sourceMappingURL')
+  return `${script.slice(0, end)}${lines.join('\n')}\n${script.slice(end)}`
+}
+
 /** Builds the server into one script. `metafile` is esbuild's word on what is in it. */
 export async function buildProgram({ define, oldestNode }) {
   const { outputFiles, metafile } = await build({

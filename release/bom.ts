@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { BundledPackage, Contents } from './packages.ts'
+import type { BundledPackage, Contents } from '../build/packages.ts'
 
 export type Product = Readonly<{
   name: string

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
-import { thirdPartyLicences } from './licences.ts'
-import type { BundledPackage } from './packages.ts'
+import { thirdPartyLicences } from '../build/licences.ts'
+import type { BundledPackage } from '../build/packages.ts'
 
 const run = promisify(execFile)
 const compress = promisify(gzip)
@@ -86,6 +86,10 @@ async function packageEntries(contents: PackageContents): Promise<Entry[]> {
       mode: 0o755,
     },
     { path: 'usr/share/man/man1/plenum.1.gz', content: await compress(manual, { level: 9 }) },
+    {
+      path: 'usr/share/doc/plenum/CHANGELOG.md',
+      content: await readFile(new URL('../CHANGELOG.md', deploy)),
+    },
     { path: 'usr/share/doc/plenum/changelog.gz', content: await compress(changelog, { level: 9 }) },
     {
       path: 'usr/share/doc/plenum/copyright',

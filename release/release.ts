@@ -9,9 +9,9 @@ import { promisify } from 'node:util'
 import type { Metafile } from 'esbuild'
 import { billOfMaterials } from './bom.ts'
 import { debianVersion, makePackage } from './deb.ts'
-import { thirdPartyLicences } from './licences.ts'
+import { thirdPartyLicences } from '../build/licences.ts'
 import { manual } from './manual.ts'
-import { bundledPackages } from './packages.ts'
+import { bundledPackages } from '../build/packages.ts'
 
 // Arguments: [folder, dist if not given]
 const run = promisify(execFile)

@@ -21,7 +21,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url))
  * Copies the server's source to a separate folder, adds the door of echo-door.ts, and builds it.
  */
 async function buildWithDoor(folder: string): Promise<string> {
-  for (const part of ['src', 'build', 'docs', 'patches', 'package.json'])
+  for (const part of ['src', 'build', 'docs', 'patches', 'package.json', 'package-lock.json', 'LICENSE'])
     await cp(join(root, part), join(folder, part), { recursive: true })
   await symlink(join(root, 'node_modules'), join(folder, 'node_modules'))
   const example = await readFile(join(root, 'test/build/echo-door.ts'), 'utf8')

@@ -51,6 +51,18 @@ suite('the bundle', { concurrency: 4 }, () => {
     },
   )
 
+  test('it has the licence of each library inside it', async () => {
+    const text = await readFile(builtBundle, 'latin1')
+    const { inlined } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8'))
+    const named = Array.from(text.matchAll(/^\/\/ -{78}\n\/\/ (\S+)/gm), ([, name]) => name)
+    assert.deepEqual(
+      inlined.filter((name) => !named.includes(name)),
+      [],
+    )
+    for (const words of ['Einar Otto Stangvik', 'Neither the name of the Snowball project'])
+      assert.ok(text.includes(words), words)
+  })
+
   test('the build refuses an unpatched package', { skip: isDeno && 'it is built with Node' }, async (t) => {
     const base = await folder(t)
     // patch-package names its files scope+name+1.2.3.patch.

@@ -9,7 +9,7 @@ import { after, before, suite, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import type { Metafile } from 'esbuild'
-import { bundledPackages } from '../../release/packages.ts'
+import { bundledPackages } from '../../build/packages.ts'
 import { commands } from '../../src/server/settings/commands.ts'
 import { flags } from '../../src/server/settings/flags.ts'
 import { DebianMachine, noDebianMachine } from '../support/debian-machine.ts'
@@ -192,7 +192,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       assert.ok(text.includes(`\n${name} ${one.version} (${one.licenses[0]?.license.id})\n`), name)
       const folder = join(root, 'node_modules', name)
       const own = (await readdir(folder)).find((file) => /^licen[cs]e/i.test(file))
-      const from = own ? join(folder, own) : join(root, 'release/licences', `${name.replace('/', '__')}.txt`)
+      const from = own ? join(folder, own) : join(root, 'build/licences', `${name.replace('/', '__')}.txt`)
       assert.ok(text.includes((await readFile(from, 'utf8')).replaceAll('\r\n', '\n').trimEnd()), name)
     }
   })
@@ -290,6 +290,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       ['-rw-r--r--', 'root/root', './usr/lib/systemd/system/plenum.socket'],
       ['-rw-r--r--', 'root/root', './usr/lib/systemd/system/plenum@.service'],
       ['-rwxr-xr-x', 'root/root', './usr/lib/systemd/system-generators/plenum-generator'],
+      ['-rw-r--r--', 'root/root', './usr/share/doc/plenum/CHANGELOG.md'],
       ['-rw-r--r--', 'root/root', './usr/share/doc/plenum/changelog.gz'],
       ['-rw-r--r--', 'root/root', './usr/share/doc/plenum/copyright'],
       ...manual.map(([, , path]) => ['-rw-r--r--', 'root/root', path]),

@@ -125,7 +125,8 @@ suite('log sink', () => {
   })
 
   test('output that cannot be stored is a failure; output that nobody reads is not', (t) => {
-    assert.equal(print(openSync('/dev/full', 'w'), 'word\n'), 'ENOSPC')
+    // macOS has no such device.
+    if (process.platform !== 'darwin') assert.equal(print(openSync('/dev/full', 'w'), 'word\n'), 'ENOSPC')
     const folder = mkdtempSync(join(tmpdir(), 'plenum-print-'))
     t.after(() => rmSync(folder, { recursive: true }))
     const path = join(folder, 'pipe')

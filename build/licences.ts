@@ -1,4 +1,6 @@
-import type { BundledPackage } from './packages.ts'
+import { readFile } from 'node:fs/promises'
+import type { Metafile } from 'esbuild'
+import { type BundledPackage, bundledPackages } from './packages.ts'
 
 const rule = '-'.repeat(78)
 
@@ -13,4 +15,10 @@ export function thirdPartyLicences(
     return [head, textOf(one), ...(notice ? [notice] : [])].join('\n\n')
   })
   return `plenum.js contains the following packages, each under the licence that is printed with it.\n\n${sections.join('\n\n')}\n`
+}
+
+/** The licences ask for their text with each copy, so the bundle ends with Plenum's own and those of its packages. */
+export async function licencesOfBundle(metafile: Metafile): Promise<string> {
+  const { packages } = await bundledPackages(metafile, '.')
+  return `${await readFile('LICENSE', 'utf8')}\n${thirdPartyLicences(packages)}`
 }

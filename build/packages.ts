@@ -105,7 +105,7 @@ async function describePackage(folder: string): Promise<Omit<BundledPackage, 'in
   const licenceText = (await readSupplied(name)) ?? (await readTexts(folder, /^(?:un)?licen[cs]e|^copying/i))
   if (licenceText === null)
     throw new Error(
-      `${name} comes without the text of its licence: release/licences/${suppliedFile(name)} would have it`,
+      `${name} comes without the text of its licence: build/licences/${suppliedFile(name)} would have it`,
     )
   if (!words.test(licenceText))
     throw new Error(`${name} ${version} says that its licence is ${license}, but the text is another`)

@@ -1,6 +1,7 @@
 // Tells those whom an act concerns. That follows from the rows which it has changed, so no route can forget it.
 
 import type { ISql } from 'postgres'
+import type { OrganiserRole } from '../../access/caller.ts'
 import { type Act, type NewEntry, recordAct } from '../../secretariat/activity/record.ts'
 import type { Memo } from '../../secretariat/memos.ts'
 import { languageOf } from '../../texts/languages.ts'
@@ -18,7 +19,7 @@ export const actsOnHome: readonly Act[] = [
   'writingTokenMade',
 ]
 
-const mailedActs: readonly Act[] = [...actsOnHome, 'readingTokenMade', 'tokenRevoked']
+export const mailedActs: readonly Act[] = [...actsOnHome, 'readingTokenMade', 'tokenRevoked']
 
 /** Notices are kept for this long after a mail server was removed, and go when there is one again. */
 const keptDays = 60
@@ -63,6 +64,16 @@ async function noticesOfAccounts(tx: ISql, id: string, by: string): Promise<Noti
   })
 }
 
+type ToldOrganiser = Readonly<{ role: OrganiserRole; group: number | null }>
+type ToldAct = Readonly<{ act: Act; group: number | null; meeting: string | null }>
+
+/** A group's organiser learns nothing of other groups, or of their meetings. */
+export function mayBeTold(organiser: ToldOrganiser, { act, group, meeting }: ToldAct): boolean {
+  if (organiser.role !== 'groupOrganiser') return true
+  if (meeting === null && act !== 'groupRemoved') return true
+  return group !== null && organiser.group === group
+}
+
 /** They go to all other organisers, and to every address that an organiser has just lost. */
 async function noticesToOrganisers(
   tx: ISql,
@@ -75,7 +86,7 @@ async function noticesToOrganisers(
   >`
     select label as name, before ->> 'email' address, before is null "isNew", before ->> 'name' "formerName"
     from plenum.activity_change where activity_id = ${id} and subject = 'organiser'`
-  const [{ act, group, meeting }] = await tx<[{ act: Act; group: number | null; meeting: string | null }]>`
+  const [{ act, group, meeting }] = await tx<[ToldAct]>`
     select act, of_group "group", meeting from plenum.activity where id = ${id}`
   if (changed.length === 0 && !mailedActs.includes(act)) return []
   const knowsIt = (name: string): boolean => {
@@ -84,9 +95,9 @@ async function noticesToOrganisers(
       change?.isNew === true || (actor.type === 'organiser' && actor.name === (change?.formerName ?? name))
     )
   }
-  const present = await tx<{ name: string; address: string | null }[]>`
-    select name, email address from plenum.organiser
-    where role <> 'groupOrganiser' or ${meeting === null && act !== 'groupRemoved'} or group_id = ${group} order by id`
+  const all = await tx<(ToldOrganiser & { name: string; address: string | null })[]>`
+    select name, email address, role, group_id "group" from plenum.organiser order by id`
+  const present = all.filter((organiser) => mayBeTold(organiser, { act, group, meeting }))
   const [entry] = (await showActivity(tx, { entry: Number(id) }, 1, t)).entries
   if (!entry) return []
   const memo = {

@@ -23,7 +23,7 @@ async function hasNeutralOrganiser(sql: ISql, meeting: number): Promise<boolean>
   return all.some(({ name }) => standing.every((one) => one.name !== name))
 }
 
-function touchesContest(incident: Incident, officer: Officer): boolean {
+export function touchesContest(incident: Incident, officer: Officer): boolean {
   if (incident.type === 'withdrew' || incident.type === 'leftOff') return incident.name !== officer.name
   if (incident.type === 'nominationEntered') return incident.reason !== undefined
   return ['added', 'struck', 'putBack', 'standsAgain', 'paperTakenBack'].includes(incident.type)

@@ -35,7 +35,7 @@ export const layers = {
     ['sign-in'],
     ['roll.ts'],
     ['activity', 'decisions.ts', 'precedents.ts', 'published.ts', 'link-log.ts', 'own-command.ts'],
-    ['fields.ts', 'legal.ts', 'organisers.ts', 'outlines.ts', 'settings.ts'],
+    ['fields.ts', 'legal.ts', 'member-sql.ts', 'organisers.ts', 'outlines.ts', 'settings.ts'],
     ['list', 'search.ts', 'tokens'],
     ['data.ts', 'events.ts', 'flags.ts', 'refusal.ts', 'with-links.ts'],
     ['provider-flags.ts', 'webhook-flags.ts'],

@@ -3,6 +3,7 @@ import type { Actor } from '../secretariat/keys/log.ts'
 import type { SomeParticulars } from './list/types.ts'
 import { lockRoll } from '../secretariat/keys/roll-lock.ts'
 import { groupUses, settleMeeting } from '../meeting/api.ts'
+import { fieldList, storedFields } from './member-sql.ts'
 import { Refusal } from './refusal.ts'
 
 export { lockRoll }
@@ -27,27 +28,26 @@ export type NewMember = Readonly<{
 
 /** Stores new members and returns their ids, in order. Call `giveKeys` before the commit. */
 export async function addMembers(tx: ISql, members: readonly NewMember[]): Promise<number[]> {
+  const given = members.map((one) => ({
+    ...one,
+    left: one.leftOn,
+    weight: one.weight ?? '1',
+    entitled: one.entitled ?? true,
+  }))
+  const filled = storedFields.filter(({ name }) => name === 'weight' || given.some((one) => one[name]))
   const added = await tx<{ id: number }[]>`
     with given as materialized (
-      select nextval(pg_get_serial_sequence('auth_user', 'id'))::int id, name, number, email,
-        coalesce(entitled, true) entitled, "leftOn" left_on, coalesce(weight, 1) weight,
-        joined, born, street, postcode, town, country, coalesce("isVoteless" and not entitled, false) is_voteless
-      from json_to_recordset(${JSON.stringify(members)}::text::json)
-        as m (name text, number text, email text, entitled boolean, "leftOn" date, weight numeric,
-          joined date, born date, street text, postcode text, town text, country text, "isVoteless" boolean)),
+      select nextval(pg_get_serial_sequence('auth_user', 'id'))::int id, m.*, "left" left_on
+      from json_to_recordset(${JSON.stringify(given)}::text::json)
+        as m (name text, entitled boolean, "isVoteless" boolean, ${fieldList(tx, 'record')})),
     users as (insert into auth_user (id, username) select id, id::text from given),
     people as (
       insert into membership_member (user_id, fullname, country_id, paiduntil)
       select id, name, ${noCountry}, ${paidUntil(tx)} from given)
-    insert into plenum.member (member_id, number, email, entitled, left_on, weight, joined_on, born_on, street, postcode, town, country, is_voteless)
-    select id, number, email, entitled, left_on, weight, joined, born, street, postcode, town, country, is_voteless from given
+    insert into plenum.member (member_id, entitled, is_voteless, ${fieldList(tx, 'columns', filled)})
+    select id, entitled, coalesce("isVoteless" and not entitled, false), ${fieldList(tx, 'values', filled)} from given g
     returning member_id id`
-  const ids = added.map(({ id }) => id).sort((one, other) => one - other)
-  if (members.some(({ account }) => account))
-    await tx`
-      update plenum.member set account = given.account
-      from unnest(${ids}::int[], ${members.map(({ account }) => account ?? null)}::text[]) given (id, account) where member_id = given.id`
-  return ids
+  return added.map(({ id }) => id).sort((one, other) => one - other)
 }
 
 /** SQL for whether a row of `plenum.member` has not left by this day. `plenum.invited` asks the same. */

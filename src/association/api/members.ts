@@ -23,6 +23,7 @@ import { todayIn } from '../list/dates.ts'
 import { isAddress } from '../list/cells.ts'
 import { isDay } from '../list/dates.ts'
 import { earliestBirth } from '../list/read-day.ts'
+import { editedFields, mapFields, memberFields } from '../list/member-fields.ts'
 import { limits, ListError } from '../list/remark.ts'
 import { readWeight } from '../list/weights.ts'
 import type { Known } from '../members/match.ts'
@@ -43,31 +44,35 @@ import { groupLimits } from '../../secretariat/group-data.ts'
 
 const Day = v.pipe(v.string(), v.check(isDay))
 
-export const MemberFields = v.object({
-  name: filledLine(limits.name),
-  number: v.nullable(filledLine(limits.number)),
-  email: v.nullable(v.pipe(v.string(), v.check(isAddress))),
-  account: v.nullish(Account),
-  entitled: v.boolean(),
-  isVoteless: v.optional(v.boolean()),
-  left: v.nullable(Day),
+const kindSchemas = {
+  email: v.pipe(v.string(), v.check(isAddress)),
+  account: Account,
+  day: Day,
+  birthday: v.pipe(
+    Day,
+    v.minValue(earliestBirth),
+    v.check((day) => Date.parse(day) <= Date.now() + 86_400_000),
+  ),
   weight: v.pipe(
     v.string(),
     v.maxLength(20),
     v.check((weight) => readWeight(weight, '.') === weight),
   ),
-  born: v.nullish(
-    v.pipe(
-      Day,
-      v.minValue(earliestBirth),
-      v.check((day) => Date.parse(day) <= Date.now() + 86_400_000),
-    ),
-  ),
-  joined: v.nullish(Day),
-  street: v.nullish(filledLine(limits.street)),
-  postcode: v.nullish(filledLine(limits.postcode)),
-  town: v.nullish(filledLine(limits.town)),
-  country: v.nullish(filledLine(limits.country)),
+}
+
+function fieldSchema(name: (typeof editedFields)[number]): v.GenericSchema<string> {
+  const field = memberFields[name]
+  return field.kind === 'text' ? filledLine(field.limit) : kindSchemas[field.kind]
+}
+
+export const MemberFields = v.object({
+  // A refusal names the first field that is wrong, which for an empty body is the name.
+  ...mapFields(['name', ...editedFields], (name) => v.nullish(fieldSchema(name))),
+  // Only these have to be sent, so that a new field breaks no program.
+  ...mapFields(['name', 'weight'], fieldSchema),
+  ...mapFields(['number', 'email', 'left'], (name) => v.nullable(fieldSchema(name))),
+  entitled: v.boolean(),
+  isVoteless: v.optional(v.boolean()),
 })
 
 const ListedFields = v.object({

@@ -4,6 +4,7 @@ import { isError, isNothing } from './cells.ts'
 import type { ColumnReading } from './columns.ts'
 import { orderOfCell } from './date-orders.ts'
 import { isZeroDate } from './dates.ts'
+import { describeField, mapFields, type Particular, particulars } from './member-fields.ts'
 import { readDay } from './read-day.ts'
 import { limits, type Note } from './remark.ts'
 import {
@@ -14,7 +15,7 @@ import {
   isParticular,
   type Layout,
   type Particulars,
-  particulars,
+  plainParticulars,
   type Role,
   type SomeParticulars,
 } from './types.ts'
@@ -56,6 +57,21 @@ function addressOf({ cells }: Entry, { columns }: Layout, isOwn: boolean): SomeP
   const whole = split(street)
   // The one column holds the whole address, so the former town does not stay beside a new street.
   return { ...given, postcode: null, town: null, ...(whole?.street ? whole : {}) }
+}
+
+function plainText(
+  name: Particular,
+  { row, cells }: Entry,
+  isOwn: boolean,
+  note: Note,
+): string | null | undefined {
+  const [cell] = cells(name)
+  if (cell === undefined) return undefined
+  if (isOwn ? cell === '' : isNothing(cell) || isError(cell)) return null
+  const field = describeField(name)
+  if ('limit' in field && Array.from(cell).length <= field.limit) return cell
+  note('longText', row)
+  return undefined
 }
 
 /** Returns the reader of a row's groups. */
@@ -126,6 +142,7 @@ export function particularsOf(
     const joined = joinedOf(entry)
     if (joined?.day && joined.day > today) note('joinsLater', entry.row)
     const read = particularsIn({
+      ...mapFields(plainParticulars, (name) => plainText(name, entry, sheet.isOwn === true, note)),
       born: born?.day,
       joined: joined?.day,
       groups: groupsAt(entry),

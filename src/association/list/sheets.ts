@@ -4,11 +4,16 @@ import { isArchive, unpackedMegabytes, WorkbookError } from '../../workbook/type
 import { readWorkbook } from '../../workbook/workbook.ts'
 import { withoutColours } from './cells.ts'
 import { mailboxesOf } from './mailboxes.ts'
+import { exportColumns } from './member-fields.ts'
 import { limits, ListError } from './remark.ts'
 import type { Rows, Sheet } from './types.ts'
 
 const maxBytes = limits.fileMegabytes * mib
 const delimiters = ['\t', ';', ',', '|']
+
+const optionalHeadings = exportColumns.slice(exportColumns.indexOf('left') + 1).map((name) => `(?:,${name})?`)
+/** How Plenum's own lists of members and of links begin. */
+const ownStart = new RegExp(`^number,name,email,(?:entitled,left${optionalHeadings.join('')}|link)\n"`)
 
 /** @throws ListError if a file of this size is not read */
 export function checkFileSize(bytes: number): void {
@@ -63,10 +68,7 @@ export function sheetOfText(whole: string): Sheet {
   const people = named === undefined && mailboxesOf(text)
   if (people) return { name: '', rows: people, delimiter: '\t' }
   // A spreadsheet that has saved the file again has dropped the quotes.
-  const isOwn =
-    /^number,name,email,(?:entitled,left(?:,weight)?(?:,born,street,postcode,town,country)?(?:,former)?(?:,joined)?(?:,groups)?(?:,account)?|link)\n"/.test(
-      text,
-    ) && !/\n[^"\n]/.test(text)
+  const isOwn = ownStart.test(text) && !/\n[^"\n]/.test(text)
   const delimiter = isOwn ? ',' : (named ?? delimiterOf(text))
   const rows: string[][] = []
   let filled = 0

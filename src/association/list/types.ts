@@ -1,12 +1,12 @@
 import type { Look, Rows } from '../../workbook/types.ts'
+import { type Particular, particulars } from './member-fields.ts'
 
 export { type Look, placeOf, type Rows } from '../../workbook/types.ts'
 
 export const addressParts = ['street', 'postcode', 'town', 'country'] as const
-export const particulars = ['born', ...addressParts, 'joined', 'groups'] as const
 
 /** `born` and `joined` are YYYY-MM-DD. `street` has the house number, and `town` is the place of residence. */
-export type Particulars = Readonly<Record<(typeof particulars)[number], string | null>>
+export type Particulars = Readonly<Record<Particular, string | null>>
 
 /** What is absent stays as it is stored. */
 export type SomeParticulars = { readonly [Field in keyof Particulars]?: string | null | undefined }
@@ -75,9 +75,13 @@ const roleKinds = {
   account: { isSingle: true },
 } satisfies Record<string, RoleKind>
 
-export type Role = keyof typeof roleKinds
-export const roles = Object.keys(roleKinds) as readonly Role[]
-export const kindOf = (role: Role | null): RoleKind => (role ? roleKinds[role] : {})
+export type Role = keyof typeof roleKinds | Particular
+export const roles = [...new Set([...Object.keys(roleKinds), ...particulars])] as readonly Role[]
+export const kindOf = (role: Role | null): RoleKind =>
+  role ? ((roleKinds as Partial<Record<Role, RoleKind>>)[role] ?? { isSingle: true }) : {}
+
+/** The particulars that have no kind above, and no reader of their own. Each is the text of one cell. */
+export const plainParticulars = particulars.filter((name) => !(name in roleKinds))
 
 export const isParticular = (role: Role | null): boolean =>
   role === 'house' || particulars.some((one) => one === role)

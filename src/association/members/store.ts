@@ -4,6 +4,7 @@ import { keptSpelling } from '../../secretariat/mail-address.ts'
 import type { Touched } from '../data.ts'
 import type { Actor } from '../../secretariat/keys/log.ts'
 import { addMembers, giveKeys, lockRoll } from '../roll.ts'
+import { fieldList } from '../member-sql.ts'
 import { findPeople, isFound } from '../../db/find-people.ts'
 import { readSettings } from '../settings.ts'
 import { todayIn } from '../list/dates.ts'
@@ -20,9 +21,8 @@ import { confirmSiteIds, readSiteMembers } from './site-ids.ts'
 import { endBindings, findEndingBindings } from '../sign-in/bindings.ts'
 
 const members = (sql: ISql): PendingQuery<Row[]> => sql`
-  select m.member_id id, m.number, p.fullname as name, m.email, m.account, m.entitled, m.left_on::text "left",
-    trim_scale(m.weight)::text weight, m.born_on::text born, m.street, m.postcode, m.town, m.country,
-    m.is_voteless "isVoteless", m.is_unlisted "isUnlisted", m.joined_on::text joined,
+  select m.member_id id, p.fullname as name, ${fieldList(sql, 'selected')},
+    m.entitled, m.is_voteless "isVoteless", m.is_unlisted "isUnlisted",
     (select string_agg(name, '; ' order by name) from plenum.group_member join plenum.member_group on id = group_id
       where member_id = m.member_id) "groups"
   from plenum.member m join membership_member p on p.user_id = m.member_id`
@@ -95,13 +95,11 @@ export async function updateMembers(tx: ISql, given: readonly Known[], organiser
   await tx`
     with given as materialized (
       select * from json_to_recordset(${JSON.stringify(changed)}::text::json)
-        as g (id int, number text, name text, email text, account text, entitled boolean, "left" date, weight numeric,
-          "isUnlisted" boolean, "isVoteless" boolean, joined date, born date, street text, postcode text, town text, country text)),
+        as g (id int, name text, entitled boolean, "isUnlisted" boolean, "isVoteless" boolean, ${fieldList(tx, 'record')})),
     named as (
       update membership_member p set fullname = g.name from given g where p.user_id = g.id and p.fullname <> g.name)
     update plenum.member m
-    set number = g.number, email = g.email, account = g.account, entitled = g.entitled, left_on = g."left", weight = g.weight,
-      joined_on = g.joined, born_on = g.born, street = g.street, postcode = g.postcode, town = g.town, country = g.country,
+    set (${fieldList(tx, 'columns')}) = (${fieldList(tx, 'values')}), entitled = g.entitled,
       is_voteless = not g.entitled and coalesce(g."isVoteless", false),
       is_unlisted = not g.entitled and coalesce(g."isUnlisted", m.is_unlisted)
     from given g where m.member_id = g.id`

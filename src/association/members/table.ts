@@ -1,37 +1,30 @@
 import { row } from '../../edge/files/csv.ts'
-import { addressParts } from '../list/types.ts'
+import { describeField, type ExportColumn, exportColumns, fieldNames } from '../list/member-fields.ts'
 import { isInvited, type Known } from './match.ts'
+
+function isExported(column: ExportColumn, members: readonly Known[], today: string): boolean {
+  if (column === 'entitled') return true
+  // It tells members without a vote from those who have left without a last day.
+  if (column === 'former') return members.some(({ entitled, left }) => !entitled && (left ?? today) >= today)
+  if (column === 'weight') return members.some(({ weight }) => weight !== '1')
+  const { exported } = describeField(column)
+  const together = exported
+    ? fieldNames.filter((name) => describeField(name).exported === exported)
+    : [column]
+  return exported === 'always' || members.some((member) => together.some((name) => member[name]))
+}
+
+function cellOf(column: ExportColumn, member: Known, today: string): string {
+  if (column === 'entitled') return String(member.entitled && (member.left ?? today) >= today)
+  if (column === 'former') return String(!isInvited(member))
+  // With a fourth decimal nobody takes 1.234 for thousands.
+  if (column === 'weight') return member.weight.replace(/\.\d{3}$/, '$&0')
+  return member[column] ?? ''
+}
 
 /** The members as CSV, which the reader of lists takes back. Weights and particulars appear only if somebody has any. */
 export function memberTable(members: readonly Known[], today: string): string {
-  const hasWeights = members.some(({ weight }) => weight !== '1')
-  const personal = ['born', ...addressParts] as const
-  const more = members.some((member) => personal.some((field) => member[field])) ? personal : []
-  const last = (['joined', 'groups', 'account'] as const).filter((field) =>
-    members.some((member) => member[field]),
-  )
-  // It tells members without a vote from those who have left without a last day.
-  const hasFormer = members.some(({ entitled, left }) => !entitled && (left === null || left >= today))
-  const lines = members.map(({ number, name, email, entitled, left, weight, ...rest }) =>
-    row(
-      number ?? '',
-      name,
-      email ?? '',
-      String(entitled && (left === null || left >= today)),
-      left ?? '',
-      // With a fourth decimal nobody takes 1.234 for thousands.
-      ...(hasWeights ? [weight.replace(/\.\d{3}$/, '$&0')] : []),
-      ...more.map((field) => rest[field] ?? ''),
-      ...(hasFormer ? [String(!isInvited({ ...rest, entitled }))] : []),
-      ...last.map((field) => rest[field] ?? ''),
-    ),
-  )
-  const headings = [
-    'number,name,email,entitled,left',
-    ...(hasWeights ? ['weight'] : []),
-    ...more,
-    ...(hasFormer ? ['former'] : []),
-    ...last,
-  ]
-  return `${headings.join()}\r\n${lines.join('')}`
+  const columns = exportColumns.filter((column) => isExported(column, members, today))
+  const lines = members.map((member) => row(...columns.map((column) => cellOf(column, member, today))))
+  return `${columns.join()}\r\n${lines.join('')}`
 }

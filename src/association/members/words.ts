@@ -1,6 +1,7 @@
 import type english from '../../texts/en/members.json'
 import type { Texts } from '../../texts/texts.ts'
-import { captionColumn, type Column, type Listed, particulars } from '../list/types.ts'
+import { captionColumn, type Column, type Listed } from '../list/types.ts'
+import { fieldLabel, mainFields, particulars } from '../list/member-fields.ts'
 import { shortened } from '../list/remark.ts'
 import { type Change, type Doubt, isInvited } from './match.ts'
 
@@ -19,12 +20,9 @@ export function personLine({
 
 /** What changes about a member, field by field. */
 export function changeLine({ before, after }: Change, t: MembersTexts): string {
-  const fields = (['name', 'number', 'email', 'account', 'weight', 'left', ...particulars] as const)
+  const fields = [...mainFields, ...particulars]
     .filter((field) => before[field] !== after[field])
-    .map(
-      (field) =>
-        `${t(field === 'left' ? 'role.end' : `role.${field}`)}: ${before[field] ?? '–'} → ${after[field] ?? '–'}`,
-    )
+    .map((field) => `${t(fieldLabel(field))}: ${before[field] ?? '–'} → ${after[field] ?? '–'}`)
   const vote = before.entitled === after.entitled ? [] : [t(after.entitled ? 'getsVote' : 'losesVote')]
   const invitation =
     isInvited(before) === isInvited(after) ? [] : [t(isInvited(after) ? 'isInvited' : 'notInvited')]

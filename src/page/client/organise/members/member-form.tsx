@@ -3,8 +3,14 @@ import { useState } from 'preact/hooks'
 import { isAddress } from '../../../../association/list/cells.ts'
 import { earliestBirth } from '../../../../association/list/read-day.ts'
 import { todayIn } from '../../../../association/list/dates.ts'
-import { addressParts, type Meaning } from '../../../../association/list/types.ts'
-import { limits } from '../../../../association/list/remark.ts'
+import type { Meaning } from '../../../../association/list/types.ts'
+import {
+  describeField,
+  editedFields,
+  fieldLabel,
+  type FieldName,
+  mapFields,
+} from '../../../../association/list/member-fields.ts'
 import { readWeight } from '../../../../association/list/weights.ts'
 import { isInvited, type Known } from '../../../../association/members/match.ts'
 import { LimitedInput } from '../../kit/limited.tsx'
@@ -32,6 +38,32 @@ type Bound = {
   onInput: (event: { currentTarget: HTMLInputElement }) => void
 }
 
+const placeOf = (name: FieldName): number => describeField(name).formPlace ?? 0
+const upperFields = editedFields.filter(placeOf).sort((a, b) => placeOf(a) - placeOf(b))
+const lowerFields = editedFields.filter((name) => !placeOf(name))
+
+function fieldInput(name: FieldName, bound: Bound): JSX.Element {
+  const field = describeField(name)
+  if (field.kind === 'weight') return <input inputMode="decimal" {...bound} />
+  if (!('limit' in field))
+    return (
+      <input
+        type="date"
+        min={earliestBirth}
+        max={field.kind === 'birthday' ? todayIn(null) : '9999-12-31'}
+        {...bound}
+      />
+    )
+  return (
+    <LimitedInput
+      limit={field.limit}
+      {...(name === 'name' && { required: true, pattern: '.*\\S.*' })}
+      {...(field.kind === 'email' && { inputMode: 'email' })}
+      {...bound}
+    />
+  )
+}
+
 /** Adds or changes one member. */
 export function MemberForm({ member, hasWeights, hasProvider, onDone, onCancel }: Props): JSX.Element {
   const action = useAction(t)
@@ -39,18 +71,8 @@ export function MemberForm({ member, hasWeights, hasProvider, onDone, onCancel }
     !member || member.entitled ? 'votes' : isInvited(member) ? 'voteless' : 'left',
   )
   const [typed, setTyped] = useState({
-    name: member?.name ?? '',
-    email: member?.email ?? '',
-    account: member?.account ?? '',
-    number: member?.number ?? '',
-    left: member?.left ?? '',
+    ...mapFields(editedFields, (name) => member?.[name] ?? ''),
     weight: member?.weight ?? '1',
-    joined: member?.joined ?? '',
-    born: member?.born ?? '',
-    street: member?.street ?? '',
-    postcode: member?.postcode ?? '',
-    town: member?.town ?? '',
-    country: member?.country ?? '',
   })
   const [seen] = useState(member ?? {})
   const bound = (field: keyof typeof typed): Bound => ({
@@ -66,20 +88,12 @@ export function MemberForm({ member, hasWeights, hasProvider, onDone, onCancel }
     if (email !== null && !isAddress(email)) throw new Refused('address')
     if (weight === null) throw new Refused('weight')
     const fields = {
+      ...mapFields(editedFields, (name) => typed[name].trim() || null),
       name: typed.name,
-      number: typed.number.trim() || null,
-      left: typed.left || null,
-      email,
       weight,
       entitled: standing === 'votes',
       // Whom a list has only lacked stays as they were.
       ...((standing !== 'left' || !member?.isUnlisted) && { isVoteless: standing === 'voteless' }),
-      ...Object.fromEntries(
-        (['account', 'joined', 'born', ...addressParts] as const).map((field) => [
-          field,
-          typed[field].trim() || null,
-        ]),
-      ),
     }
     const name = typed.name.trim()
     if (!member) return await onDone(t('saved', { name }), (await call('POST', '/members', fields)).id)
@@ -88,6 +102,19 @@ export function MemberForm({ member, hasWeights, hasProvider, onDone, onCancel }
     const { touched } = await call('PUT', `/members/${member.id}`, merged)
     await onDone(t(touched.some(({ replaced }) => replaced > 0) ? 'savedReplaced' : 'saved', { name }))
   }
+  const isHidden: Partial<Record<FieldName, boolean>> = {
+    account: !hasProvider && !member?.account,
+    left: !member,
+    weight: !hasWeights,
+  }
+  const inputsOf = (names: typeof editedFields): JSX.Element[] =>
+    names
+      .filter((name) => !isHidden[name])
+      .map((name) => (
+        <Field key={name} label={t(fieldLabel(name))}>
+          {fieldInput(name, bound(name))}
+        </Field>
+      ))
   const beside = (
     <>
       <button type="button" onClick={onCancel}>
@@ -101,46 +128,9 @@ export function MemberForm({ member, hasWeights, hasProvider, onDone, onCancel }
   return (
     <Form action={action} submit={t('save')} onSubmit={save} beside={beside}>
       <h2 dir="auto">{member?.name ?? t('addOne')}</h2>
-      <div class="pair">
-        <Field label={t('role.name')}>
-          <LimitedInput required pattern=".*\S.*" limit={limits.name} {...bound('name')} />
-        </Field>
-        <Field label={t('role.email')}>
-          <LimitedInput inputMode="email" limit={limits.email} {...bound('email')} />
-        </Field>
-        {(hasProvider || member?.account) && (
-          <Field label={t('role.account')}>
-            <LimitedInput limit={limits.account} {...bound('account')} />
-          </Field>
-        )}
-        <Field label={t('role.number')}>
-          <LimitedInput limit={limits.number} {...bound('number')} />
-        </Field>
-        <Field label={t('role.joined')}>
-          <input type="date" min={earliestBirth} max="9999-12-31" {...bound('joined')} />
-        </Field>
-        {member && (
-          <Field label={t('role.end')}>
-            <input type="date" min="1900-01-01" max="9999-12-31" {...bound('left')} />
-          </Field>
-        )}
-        {hasWeights && (
-          <Field label={t('role.weight')}>
-            <input inputMode="decimal" {...bound('weight')} />
-          </Field>
-        )}
-      </div>
+      <div class="pair">{inputsOf(upperFields)}</div>
       <Standing label={t('role.status')} value={standing} onChange={setStanding} />
-      <div class="pair">
-        <Field label={t('role.born')}>
-          <input type="date" min={earliestBirth} max={todayIn(null)} {...bound('born')} />
-        </Field>
-        {addressParts.map((part) => (
-          <Field key={part} label={t(`role.${part}`)}>
-            <LimitedInput limit={limits[part]} {...bound(part)} />
-          </Field>
-        ))}
-      </div>
+      <div class="pair">{inputsOf(lowerFields)}</div>
       {member && (
         <p class="row">
           <a href={`#activity/${member.id}`}>{common('activity')}</a>

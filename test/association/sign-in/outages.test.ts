@@ -107,7 +107,7 @@ suite('outages of GitHub', async () => {
 
   test('a refusal of the client with status 200 is an outage', async () => {
     quirk.answer = () => [200, 'incorrect_client_credentials']
-    await scene.begins()
+    assert.equal(await scene.isShownAfterProbe(), true)
     repair()
     await scene.ends()
   })

@@ -153,7 +153,7 @@ export const boundaries = [
       'meeting/parts/agenda/invitation/*',
       'meeting/parts/ballot/{blind,check,published,root,sealed,texts}.ts',
       'meeting/voting/{data,marks,needed,parts,ranked-count,ranks,reasons,repeat,verdict}.ts',
-      'meeting/voting/{item-kinds,reason-words,seats,uncontested,usual-rules,words}.ts',
+      'meeting/voting/{answer-roles,item-kinds,reason-words,seats,uncontested,usual-rules,words}.ts',
       'meeting/incidents/{kinds,words}.ts',
       'meeting/voting/{phase-kinds,term-kinds,term-words}.ts',
       'meeting/long/participation/nomination-words.ts',

@@ -1,6 +1,6 @@
 // Results that anybody may read. They come from the list of decisions, which has no held result and follows changes of seats.
 import type { ISql } from 'postgres'
-import { answerText, minutesTexts, readLaterRounds } from '../meeting/api.ts'
+import { answerText, minutesTexts, readLaterRounds, reasonText, reasonTexts } from '../meeting/api.ts'
 import { decisionTextsIn } from '../secretariat/decisions.ts'
 import type { Figures, PublicQuestion, PublicResult } from '../secretariat/result-data.ts'
 import type { Language } from '../texts/languages.ts'
@@ -24,7 +24,7 @@ function questionOf(
   language: Language,
 ): PublicQuestion {
   const t = decisionTextsIn(language)
-  const { unit, bars, hasRunOff, repeats, otherOffices = [] } = figures
+  const { unit, bars, hasRunOff, repeats, otherOffices = [], crossed = [] } = figures
   const out = bars
     .filter(({ isOut, name }) => isOut && otherOffices.every((one) => one.name !== name))
     .map(({ name }) => name)
@@ -35,6 +35,7 @@ function questionOf(
     unit,
     bars: bars.map((bar) => ({ ...bar, name: answerText(bar.name, minutesTexts(language)) })),
     remarks: [
+      ...crossed.map((one) => reasonText(one, reasonTexts(language))),
       ...(repeats ? [t('repetition', repeats)] : []),
       ...(unit === 'votes' ? [] : [t('public.unit', { unit })]),
       ...(out.length > 0 ? [t('public.out', { names: t.list(out) })] : []),

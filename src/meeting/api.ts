@@ -110,6 +110,8 @@ export { type MemberColumns, readMeetingData, readMemberRows } from './store/mem
 export { hasVoted, readTurnout } from './store/turnout.ts'
 export { formTextsIn } from './voting/form-texts.ts'
 export { type Phase, phaseHas, phasesWith } from './voting/phase-kinds.ts'
+export { answerLabel } from './voting/answer-roles.ts'
+export { reasonTexts } from './voting/reason-texts.ts'
 export { reasonText } from './voting/reason-words.ts'
 export { termsAbout } from './voting/term-kinds.ts'
 export { nominationRules, termSentences } from './voting/term-words.ts'

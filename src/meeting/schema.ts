@@ -274,6 +274,9 @@ const migrations: Migrations = {
   alter table plenum.minutes add rewording text check (rewording in ('possible', 'found'));
   update plenum.minutes set is_listed = false, rewording = 'possible' where meeting_id in (
     select meeting_id from plenum.poll where item_id is not null group by meeting_id, item_id having count(distinct question) > 1)`,
+  116: `
+  -- The clock lists these again, and says where a usual word was counted as something else.
+  update plenum.minutes set is_listed = false where meeting_id in (select meeting_id from plenum.poll where roles is not null)`,
 }
 
 const site: ForeignTables = {

@@ -10,7 +10,13 @@ import type { Reason } from '../meeting/voting/reason-words.ts'
 export type ToldAnswer = Readonly<{
   label: string
   question: string
-  marks: readonly Readonly<{ answer: string; mark: number | 'chosen' | 'yes' | 'no' }>[] | null
+  marks:
+    | readonly Readonly<{
+        answer: string
+        mark: number | 'chosen' | 'yes' | 'no'
+        role?: 'yes' | 'no' | 'abstain' | undefined
+      }>[]
+    | null
   isOnPaper: boolean
 }>
 

@@ -1,4 +1,5 @@
 // What may be published of a result. It names candidates and answers, and never a voter. Pages import this file.
+import type { Reason } from '../meeting/voting/reason-words.ts'
 
 /** `count` is a decimal, or null where the rules withhold it. `isOut`: the candidate withdrew, declined or was passed over. */
 export type ResultBar = Readonly<{ name: string; count: string | null; hasWon: boolean; isOut: boolean }>
@@ -16,6 +17,8 @@ export type Figures = Readonly<{
   hasRunOff: boolean
   /** Those who were passed over because they hold another office. */
   otherOffices?: { name: string; office: string }[]
+  /** The usual words that were counted as something else. */
+  crossed?: Reason[]
   /** The erased run-off that this vote has repeated, and whose result stands. */
   repeats?: { title: string; code: string }
 }>

@@ -1,4 +1,4 @@
-import { type AskedItem, type formTextsIn, isMarked } from '../../meeting/api.ts'
+import { answerLabel, type AskedItem, type formTextsIn, isMarked, reasonTexts } from '../../meeting/api.ts'
 import { type Markup, markup } from '../../edge/html/markup.ts'
 import type { Holder } from './list.ts'
 import { itemLine } from './notice.ts'
@@ -30,7 +30,9 @@ function choicesOf({ draft }: AskedItem, f: FormTexts, byRoles: boolean): Markup
   const { answers = usual, election, roles } = draft
   if (!election)
     return boxes(
-      byRoles && roles ? roles.map((role) => usual[['yes', 'no'].indexOf(role)] ?? f('abstain')) : answers,
+      byRoles && roles
+        ? roles.map((role) => usual[['yes', 'no'].indexOf(role)] ?? f('abstain'))
+        : answers.map((answer, n) => answerLabel(answer, roles?.[n], reasonTexts(f.language))),
     )
   const { method, seats } = election
   const names = answers.map((name) =>

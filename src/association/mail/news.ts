@@ -1,15 +1,16 @@
 // The words of the mails that are no invitation: receipts, results, calls to tellers, nominees and chairs, and lost links.
 import {
+  answerLabel,
   incidentAdvice,
   incidentText,
   type IncidentWording,
   nominationRules,
   reasonText,
+  reasonTexts,
   typesWhere,
 } from '../../meeting/api.ts'
 import { catalogue } from '../../texts/catalogue.ts'
 import incidentsInEnglish from '../../texts/en/incidents.json' with { type: 'json' }
-import reasonsInEnglish from '../../texts/en/reasons.json' with { type: 'json' }
 import type { ToldAnswer, ToldResult } from '../../secretariat/post.ts'
 import type { Settings } from '../settings.ts'
 import type { IncidentNews, News } from './claims.ts'
@@ -33,11 +34,14 @@ import { type Entry, entryTime } from '../invitations/own-links.ts'
 import { castingVoteOf } from '../invitations/passages.ts'
 
 function answerLines({ label, question, marks, isOnPaper }: ToldAnswer, p: PostTexts): Body[number] {
-  const lines = marks?.map(({ answer, mark }) => {
+  const lines = marks?.map(({ answer, mark, role }) => {
     // The three usual answers are stored in English.
     const usual = `answer.${answer}`
     if (typeof mark === 'number') return `${mark}. ${answer}`
-    return p('receipt.mark', { answer: p.has(usual) ? p(usual) : answer, mark })
+    return p('receipt.mark', {
+      answer: answerLabel(p.has(usual) ? p(usual) : answer, role, reasonTexts(p.language)),
+      mark,
+    })
   }) ?? [p('receipt.withheld')]
   return [
     strong(itemLine({ label, title: question })),
@@ -45,8 +49,6 @@ function answerLines({ label, question, marks, isOnPaper }: ToldAnswer, p: PostT
     ...(isOnPaper ? [indented(p('receipt.paper'))] : []),
   ]
 }
-
-const reasonTextsIn = catalogue('reasons', reasonsInEnglish)
 
 export function resultLines(
   { item, verdict, names, votes, reasons = [], vacancy }: ToldResult,
@@ -58,7 +60,7 @@ export function resultLines(
     ...(vacancy ? [vacancy] : agenda.filter(({ id }) => id === item)).map((one) => strong(itemLine(one))),
     indented(p('result.verdict', { verdict, names: p.list(names) })),
     ...(votes ? [indented(p('result.votes', { yes, no, abstain }))] : []),
-    ...reasons.map((one) => indented(reasonText(one, reasonTextsIn(p.language)))),
+    ...reasons.map((one) => indented(reasonText(one, reasonTexts(p.language)))),
   ]
 }
 

@@ -7,6 +7,7 @@ import { runOffIn, seatHolders } from '../voting/seats.ts'
 import { electedIn } from './minutes/acceptance.ts'
 import { votersIn } from './minutes/long.ts'
 import type { Vote } from './minutes/votes.ts'
+import { crossedReasons } from '../voting/answer-roles.ts'
 
 function turnoutOf(facts: MinutesFacts): Figures['turnout'] {
   const { long, opening } = facts
@@ -54,6 +55,7 @@ export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
     isOut: out.has(name),
   })
   const otherOffices = passings.flatMap(({ name, office }) => (office === undefined ? [] : { name, office }))
+  const crossed = outcome.assent ? [] : crossedReasons({ ...poll.decision, answers })
   const [unit, counts] = countsOf(outcome)
   const counted = outcome.assent
     ? []
@@ -65,6 +67,7 @@ export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
     unit,
     bars: [...bloc.map((name) => barOf(name)), ...counted],
     ...(otherOffices.length > 0 && { otherOffices }),
+    ...(crossed.length > 0 && { crossed }),
     hasRunOff: isWritten && runOffIn({ answers, election, outcome, passings }) !== null,
   }
 }

@@ -15,8 +15,9 @@ import { shownOutcome } from '../voting/withheld.ts'
 import { holdersOf, type Passing, passingsOn } from '../voting/seats.ts'
 import { phaseHas } from '../voting/phase-kinds.ts'
 
-function marksOf({ terms: { answers, election } }: Question, choice: Choice): ToldAnswer['marks'] {
-  if (typeof choice === 'number') return [{ answer: answers[choice] ?? '', mark: 'chosen' }]
+function marksOf({ terms: { answers, election, roles } }: Question, choice: Choice): ToldAnswer['marks'] {
+  if (typeof choice === 'number')
+    return [{ answer: answers[choice] ?? '', mark: 'chosen', role: roles?.[choice] }]
   const marked = answers
     .map((answer, n) => ({ answer, mark: choice[n] ?? 0 }))
     .filter(({ mark }) => mark !== 0)

@@ -342,3 +342,14 @@ test('in a show of hands each member counts once, after any series of check-ins,
     }),
   )
 })
+
+test('a stored No that had the role of a yes counts as no, unless its ballot said otherwise', () => {
+  const answers = ['Non', 'Oui', 'Abstention']
+  const terms = { answers, roles: ['no', 'yes', 'abstain'] }
+  const meeting = opened([[5, 0]], { asked: { ...roof, answers } })
+  assert.equal(put(meeting, terms), 'done')
+  const { yes, no } = end(meeting).outcome
+  assert.deepEqual([yes, no], [0, 1])
+  const asked = { ...roof, answers, showsRoles: true }
+  assert.equal(put(opened([[5, 0]], { asked }), terms), 'advanceChanged')
+})

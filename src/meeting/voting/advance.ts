@@ -21,6 +21,7 @@ import type { Draft } from '../preparation/advance/items.ts'
 import {
   type Cause,
   type Change,
+  asUnderstood,
   changeOf,
   isSameQuestion,
   placesOf,
@@ -81,7 +82,9 @@ function fitOf(
   const places = placesOf(asked, now)
   const read = (choice: Choice): Choice | null => {
     if (typeof choice === 'number')
-      return change?.rule === 'yesLapses' && asked.roles?.[choice] === 'yes' ? null : (places[choice] ?? null)
+      return change?.rule === 'yesLapses' && asUnderstood(asked, now).roles?.[choice] === 'yes'
+        ? null
+        : (places[choice] ?? null)
     const left = now.answers.map((_, n) => choice[places.indexOf(n)] ?? 0)
     const marks = isRanked(election?.method) ? [...withoutGaps(left)] : left
     // A paper must not turn blank because its names have gone.

@@ -9,6 +9,7 @@ import type { AskedItem, Draft } from '../preparation/advance/items.ts'
 import { guess, majorityOn } from './item-kinds.ts'
 import { formTextsIn } from './form-texts.ts'
 import type { AdvanceRules, Rules } from '../assembly/rules.ts'
+import { hasCrossedAnswer, usualRoles } from './answer-roles.ts'
 
 type Role = 'yes' | 'no' | 'abstain'
 
@@ -26,12 +27,17 @@ export type Asked = {
   answers: string[]
   roles: Role[] | null
   election?: { method: string; seats: number; reopen?: boolean }
+  /** The ballot said what its crossed answers count as. Those of earlier releases did not. */
+  showsRoles?: true
   papers?: string[]
   terms?: AskedTerms
   needs?: { majority: object | null; by: string | null }
 }
 
-export type Wording = { version: string; asked: Required<Omit<Asked, 'election'>> & Pick<Asked, 'election'> }
+export type Wording = {
+  version: string
+  asked: Required<Omit<Asked, 'election' | 'showsRoles'>> & Pick<Asked, 'election' | 'showsRoles'>
+}
 
 export type RulesInAdvance = Pick<Rules, 'majorities'> & { advance: AdvanceRules }
 
@@ -67,8 +73,17 @@ export function wordingOf(item: Omit<AskedItem, 'item' | 'label'>, rules: RulesI
       by: election?.by ?? null,
     },
   }
-  return { version: hashOf(JSON.stringify(asked)).slice(0, 32), asked }
+  return {
+    version: hashOf(JSON.stringify(asked)).slice(0, 32),
+    asked: hasCrossedAnswer(asked) ? { ...asked, showsRoles: true } : asked,
+  }
 }
+
+/** A member who was not told of a crossed answer meant the word. Once the question has no such answer, that counts. */
+export const asUnderstood = (asked: Asked, now: Asked): Asked =>
+  !asked.showsRoles && hasCrossedAnswer(asked) && !hasCrossedAnswer(now)
+    ? { ...asked, roles: usualRoles(asked.answers) }
+    : asked
 
 /** Each desk puts a title to the vote by a fixed phrase of its own language. All other words have to be equal. */
 export function isSameQuestion(title: string, one: string | null, other: string | null): boolean {
@@ -88,7 +103,8 @@ const answerKeys = ({ answers, roles, election }: Asked): string[] =>
   })
 
 /** Where each answer that was offered stands now, or -1. Those of a motion keep their roles if they are reworded. */
-export function placesOf(asked: Asked, now: Asked): number[] {
+export function placesOf(stored: Asked, now: Asked): number[] {
+  const asked = asUnderstood(stored, now)
   const keys = answerKeys(now)
   return answerKeys(asked).map((key, n) => {
     const role = asked.roles?.[n]
@@ -101,7 +117,7 @@ export type Change = { cause: Cause; rule: AskedTerms['ifChanged'] }
 
 /** What has changed, and what the terms that the member was shown make of the answer. Null if nothing has but the order. */
 export function changeOf(stored: Asked, now: Wording['asked']): Change | null {
-  const asked = { papers: now.papers, terms: now.terms, needs: now.needs, ...stored }
+  const asked = { papers: now.papers, terms: now.terms, needs: now.needs, ...asUnderstood(stored, now) }
   const differs = (part: keyof Asked): boolean => !isDeepStrictEqual(asked[part], now[part])
   const places = placesOf(asked, now)
   // A Borda ballot has to rank every name, and none has a rank for a new one.

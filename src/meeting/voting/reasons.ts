@@ -1,16 +1,18 @@
 // Why a question came out as it did. Pages, mails and minutes all take this from here, so it imports nothing server-only.
 
 import type { Reason } from './reason-words.ts'
-import type { Election, Majority, Outcome } from '../assembly/data.ts'
+import type { Election, Majority, Outcome, Role } from '../assembly/data.ts'
 import type { ThresholdResult } from './data.ts'
 import { namesOn } from './marks.ts'
 import { lacksTurnout } from './verdict.ts'
 import { isByPoints, isRanked } from './ranks.ts'
 import { type Passing, passingReasons } from './seats.ts'
+import { crossedReasons } from './answer-roles.ts'
 
 type Asked = Readonly<{
   kind?: string | undefined
   answers: readonly string[]
+  roles?: readonly Role[] | null | undefined
   election?: Election | undefined
   /** The winners who were passed over after the count. */
   passings?: readonly Passing[] | undefined
@@ -40,6 +42,7 @@ export function reasonsFor(asked: Asked, outcome: Outcome): Reason[] {
       ...asked.passings.flatMap(passingReasons),
     ]
   return [
+    ...crossedReasons(asked),
     ...(lacksTurnout(outcome) ? quorumReasons(outcome) : explain(asked, outcome)),
     ...seatReasons(asked, outcome),
   ]

@@ -5,6 +5,7 @@ import { moreThanHalf } from '../../../src/meeting/voting/needed.ts'
 import { reasonsOf } from '../../../src/page/client/ballot/verdict.ts'
 import { lastMinute, lastMoment } from '../../../src/secretariat/last-moment.ts'
 import { openAssociation } from '../../support/association.ts'
+import { decisionsOf } from '../../support/decisions.ts'
 import { election, inHours, type LongVote, makeLongVote, motion } from '../../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../../support/mail-server.ts'
 import { until } from '../../support/until.ts'
@@ -202,4 +203,24 @@ test('an end at midnight names the day before in mails, on paper, in an incident
   )
   assert.equal(lastMoment('2027-01-16T00:00:00.000Z', 'Europe/Berlin'), '2027-01-16T00:00:00.000Z')
   assert.equal(lastMinute('2027-01-01T00:00'), '2026-12-31T23:59')
+})
+
+test('where a program makes No the yes, the form, the receipt and every result say so', async () => {
+  const terms = { answers: ['No', 'Yes', 'Abstain'], roles: ['yes', 'no', 'abstain'] }
+  const vote = await make({ questions: [motion('Sell the boat?', terms)] })
+  await invite(vote)
+  const label = /No \(counts as yes\)/
+  assert.match(await printed(vote, 'letters&withForm=true'), label)
+  for (const [n, member] of members.slice(0, 6).entries()) await vote.cast(member, n < 5 ? 0 : 1)
+  await until('the receipt has come', () => smtp.received.some(({ text }) => label.test(text)), 30_000)
+  const sentence = /The answer “No” was counted as yes\. The answer “Yes” was counted as no\./
+  const { minutes } = await assertReasons(vote, [sentence])
+  assert.match(minutes, /No\W+5\W+Yes\W+1/)
+  assert.match(JSON.stringify(await decisionsOf(club)), sentence)
+  assert.match(
+    JSON.stringify(await club.ok('GET', `/meetings/${vote.id}/published`)),
+    /“No” was counted as yes/,
+  )
+  assert.match((await vote.minutes('minutes.questions.csv')).text, sentence)
+  assert.match((await vote.minutes('record')).text, label)
 })

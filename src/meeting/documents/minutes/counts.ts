@@ -5,6 +5,7 @@ import type { MinutesPoll } from '../../minutes/facts.ts'
 import { type Block, lines, table } from './block.ts'
 import { answerText, isUsualAnswer } from './verdict.ts'
 import type { MinutesTexts } from './wording.ts'
+import { hasCrossedAnswer } from '../../voting/answer-roles.ts'
 
 type Column = readonly [head: string, cell: (answer: number) => number | null | undefined]
 
@@ -15,7 +16,8 @@ export function counts(poll: MinutesPoll, t: MinutesTexts): Block[] {
   // Beside points, first preferences would look like a second result.
   if (outcome?.assent || outcome?.election?.ranked?.points) return []
   if (outcome?.shares) return sharesTable(poll, t)
-  if (roles && majority && outcome && answers.every(isUsualAnswer)) return []
+  if (roles && majority && outcome && answers.every(isUsualAnswer) && !hasCrossedAnswer({ answers, roles }))
+    return []
   if (tally === null) return lines(election ? [t.list(answers)] : [])
   const each = outcome?.election?.counts
   const columns: Column[] = [[t(isRanked(election?.method) ? 'firsts' : 'votes'), (n) => tally[n]]]

@@ -4,6 +4,9 @@ import type { Minutes, MinutesFacts } from '../../minutes/facts.ts'
 import { seatHolders } from '../../voting/seats.ts'
 import { withReports } from '../../minutes/versions.ts'
 import { votesOf } from './votes.ts'
+import { crossedReasons } from '../../voting/answer-roles.ts'
+import { reasonText } from '../../voting/reason-words.ts'
+import { reasonTexts } from './wording.ts'
 
 /** The attendance as CSV (docs/clients/record.md), with a row for each stay. */
 export const attendanceTable = ({ attendance }: MinutesFacts): string =>
@@ -49,6 +52,9 @@ export const questionTable = ({ facts, notes, wrong }: Minutes): string =>
       const { question, answers, tally, ended, decision, present, annulled } = poll
       const { number = '', kind = 'plain', mode = 'named', outcome } = decision ?? {}
       const { election, blank = '', notVoted = '' } = outcome ?? {}
+      const warnings = crossedReasons({ ...decision, answers }).map((one) =>
+        reasonText(one, reasonTexts('en')),
+      )
       return answers.map((answer, n) => {
         const count = election?.counts[n]
         const isElected = election?.elected.includes(n)
@@ -80,7 +86,7 @@ export const questionTable = ({ facts, notes, wrong }: Minutes): string =>
           ...[
             outcome ? (outcome.unread ?? 0) : '',
             notVoted,
-            wrong.length > 0 ? 'These minutes are not valid' : '',
+            wrong.length > 0 ? 'These minutes are not valid' : warnings.join(' '),
             ...(hasShares(facts) ? [outcome?.shares?.tally[n] ?? ''] : []),
           ],
         )

@@ -1,5 +1,3 @@
-import { catalogue } from '../../../texts/catalogue.ts'
-import reasons from '../../../texts/en/reasons.json' with { type: 'json' }
 import type english from '../../../texts/en/minutes.json'
 import type { Texts } from '../../../texts/texts.ts'
 import type { Times } from './times.ts'
@@ -9,4 +7,4 @@ export type MinutesTexts = Texts<typeof english>
 /** How one set of minutes is put into one language. */
 export type Wording = Readonly<{ t: MinutesTexts; times: Times }>
 
-export const reasonTexts = catalogue('reasons', reasons)
+export { reasonTexts } from '../../voting/reason-texts.ts'

@@ -21,6 +21,8 @@ import { style } from './style.ts'
 import { lineWordsIn, type Words } from './words.ts'
 import { localIn } from './zone.ts'
 import { systemLine as lineOf } from '../../model/lines.ts'
+import { answerLabel } from '../../voting/answer-roles.ts'
+import { reasonTexts } from '../../voting/reason-texts.ts'
 
 /** The print button stays hidden unless this script runs. */
 export const printScript = `const print = document.getElementById('print')
@@ -180,13 +182,19 @@ function decisionOf({ decision, answers, annulled }: RecordPoll, words: Words): 
 }
 
 const answerList = (poll: RecordPoll, words: Words): Markup => markup`<ul class="answers" lang="">
-${poll.answers.map((answer) => markup`<li dir="auto">${answerIn(poll.decision, answer, words)}</li>\n`)}</ul>
+${poll.answers.map((_, index) => markup`<li dir="auto">${answerIn(poll, index, words)}</li>\n`)}</ul>
 `
 
 /** The three usual answers are in the reader's language, as in the lines. */
-function answerIn(decision: RecordPoll['decision'], answer: string, { language }: Words): string {
+function answerIn(
+  { answers, decision }: Pick<RecordPoll, 'answers' | 'decision'>,
+  index: number,
+  { language }: Words,
+): string {
   const t = lineWordsIn(language)
-  return !decision?.election && t.has(`answer.${answer}`) ? t(`answer.${answer}`) : answer
+  const answer = answers[index] ?? ''
+  const word = !decision?.election && t.has(`answer.${answer}`) ? t(`answer.${answer}`) : answer
+  return answerLabel(word, decision?.roles?.[index], reasonTexts(language))
 }
 
 /** The bars are decorative: the cells hold the same information. */
@@ -205,14 +213,14 @@ function resultTable(
   // Under an assembly's rules a plurality may not be enough, so no answer is highlighted.
   const leads = (votes: number): boolean => !decision && votes > 0 && votes === maxVotes
   const leading = ended === null ? null : tally.filter(leads).length > 1 ? words('tied') : words('most')
-  const rows = answers.map((answer, index) => {
+  const rows = answers.map((_, index) => {
     const votes = tally[index] ?? 0
     // A decision's own sentence stands below the table, and does not round up.
     const share = all === 0 ? 0 : decision ? percent(votes, all) / 100 : votes / all
     const mark = leads(votes) ? new Markup(' class="most"') : null
     const said = leads(votes) && leading !== null ? markup` <span class="leading">${leading}</span>` : null
     const [sum, part] = shown[index] === null ? ['–', '–'] : [formats.number(votes), formats.percent(share)]
-    return markup`<tr${mark}><th scope="row"><span lang="" dir="auto">${answerIn(decision, answer, words)}</span>${said}${bar(share)}</th><td>${sum}</td><td>${part}</td></tr>
+    return markup`<tr${mark}><th scope="row"><span lang="" dir="auto">${answerIn({ answers, ...(decision && { decision }) }, index, words)}</span>${said}${bar(share)}</th><td>${sum}</td><td>${part}</td></tr>
 `
   })
   return markup`<table>

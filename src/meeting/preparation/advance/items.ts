@@ -4,6 +4,7 @@ import { isUncontested, onEachName } from '../../voting/uncontested.ts'
 import { formTextsIn } from '../../voting/form-texts.ts'
 import type { AdvanceRules } from '../../assembly/rules.ts'
 import type { Terms } from '../../assembly/terms.ts'
+import { usualRoles } from '../../voting/answer-roles.ts'
 
 // What members can vote on before a meeting. The meeting door takes their answers, and the association door prints the forms.
 
@@ -80,7 +81,8 @@ function draftOn(item: StoredItem, f: ReturnType<typeof formTextsIn>): Draft | n
   if (item.kind === 'election') return null
   if (draft.kind !== 'motion') return Array.isArray(draft.answers) ? draft : null
   const answers = Array.isArray(draft.answers) ? draft.answers : [f('yes'), f('no'), f('abstain')]
-  const roles = answers.map((_, n) => (['yes', 'no'] as const)[n] ?? 'abstain')
+  if (answers.some((answer) => typeof answer !== 'string')) return null
+  const roles = usualRoles(answers)
   return {
     ...draft,
     answers,

@@ -16,11 +16,18 @@ test('the usual answers are translated, and no others', () => {
   assert.deepEqual(answersOf(motion), ['Yes', 'No', 'Abstain'])
   for (const other of [
     { ...motion, answers: ['Ja, ab Mai', 'Nein', 'Enthaltung'] },
-    { ...motion, roles: ['no', 'yes', 'abstain'] },
     { question: '?', answers: ['Ja', 'Oui'] },
     { question: '?', answers: ['Ja', 'Non'], election: { method: 'single', seats: 1 } },
   ] satisfies Asked[])
     assert.deepEqual(answersOf(other), other.answers)
+})
+
+test('a usual word with another role says what it counts as', () => {
+  assert.deepEqual(answersOf({ ...motion, roles: ['no', 'yes', 'abstain'] }), [
+    'Ja (counts as no)',
+    'Nein (counts as yes)',
+    'Enthaltung',
+  ])
 })
 
 test('a ballot names the share that is needed, and what it is counted of', () => {

@@ -13,8 +13,9 @@ import type {
   Role,
   Rules,
 } from '../live/assembly/protocol.ts'
-import { t } from './texts.ts'
+import { reasonTexts, t } from './texts.ts'
 import type { Manner } from '../../../meeting/parts/hall/data.ts'
+import { answerLabel } from '../../../meeting/voting/answer-roles.ts'
 
 /** What a prepared question, a vote under way and a result have in common. Without a kind it is a plain poll. */
 export type Asked = Readonly<{
@@ -45,7 +46,9 @@ export function answersOf({ answers, roles, election }: Asked): readonly string[
       word.test(answer) && (roles?.[index] ?? role) === role ? [role] : [],
     ),
   )
-  return new Set(usual).size === answers.length ? usual.map((role) => t(`answer.${role}`)) : answers
+  return new Set(usual).size === answers.length
+    ? usual.map((role) => t(`answer.${role}`))
+    : answers.map((answer, n) => answerLabel(answer, roles?.[n], reasonTexts))
 }
 
 /** The majority of a question; null if the most votes decide. Without rules the terms must spell it out. */

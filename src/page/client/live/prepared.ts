@@ -1,6 +1,7 @@
 import { maxNames } from '../../../meeting/voting/marks.ts'
 import type { Draft } from './protocol.ts'
 import { areWordsTooLong } from '../../../meeting/voting/words.ts'
+import { hasCrossedAnswer, usualRoles } from '../../../meeting/voting/answer-roles.ts'
 
 /** A poll that the chair has prepared. `held`: it was started once. */
 export type Prepared = Draft & { id: string; held: boolean }
@@ -29,7 +30,9 @@ export const remove = (polls: PreparedPolls, id: string): PreparedPolls =>
  * A reason why the server would refuse a draft. `index` is the answer at which it is shown. Excess length is always
  * shown at its field: see `excess`.
  */
-export type Fault = { type: 'question' | 'minutes' | 'long' } | { type: 'answers' | 'equal'; index: number }
+export type Fault =
+  | { type: 'question' | 'minutes' | 'long' | 'roles' }
+  | { type: 'answers' | 'equal'; index: number }
 
 /** Whether both polls ask the same thing. */
 export const isSame = (
@@ -80,6 +83,8 @@ export function faultOf(
   if (excess(question, limits.question) > 0 || answers.some((text) => excess(text, limits.answer) > 0))
     return { type: 'long' }
   if (areWordsTooLong(draft)) return { type: 'long' }
+  if (draft.kind === 'motion' && !draft.roles && hasCrossedAnswer({ answers, roles: usualRoles(answers) }))
+    return { type: 'roles' }
   if (!Number.isInteger(minutes) || minutes < 1 || minutes > limits.minutes) return { type: 'minutes' }
   return null
 }

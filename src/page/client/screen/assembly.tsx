@@ -14,13 +14,14 @@ import { AnswerTallies } from '../ballot/result-tallies.tsx'
 import { sharesHere, Thresholds } from '../ballot/shares.tsx'
 import { SoFar } from '../ballot/standing.tsx'
 import { wordingOf } from '../ballot/step.tsx'
-import { termsLine } from '../ballot/terms.ts'
+import { answersOf, termsLine } from '../ballot/terms.ts'
 import { reasonsOf, turnoutOf, verdictOf } from '../ballot/verdict.ts'
 import { Asked, Names } from './asked.tsx'
 import { t } from './texts.ts'
 import { t as ofVotes } from '../ballot/texts.ts'
 import { namesOn } from '../../../meeting/voting/marks.ts'
 import { textToShow } from '../../../meeting/voting/words.ts'
+import { hasCrossedAnswer } from '../../../meeting/voting/answer-roles.ts'
 
 /** The agenda before the opening and between items, or the decisions at the end. */
 export function Overview({ state: { agenda, meeting } }: { state: State }): JSX.Element {
@@ -78,6 +79,7 @@ export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element
         )}
       />
       {(poll.kind !== 'motion' || poll.bloc) && <Names names={poll.bloc ?? poll.answers} />}
+      {hasCrossedAnswer(poll) && <Names names={answersOf(poll)} />}
       <SoFar state={state} poll={poll} />
       <p class="ending">
         {poll.manner

@@ -51,7 +51,7 @@ const answersWithRoles = (question: Decided): string[] =>
   answersOf(question).map((answer, at) => {
     const role = question.roles?.[at]
     const word = role ? voteText(`answer.${role}`) : answer
-    return word === answer ? answer : `${answer} (${word})`
+    return word === answer ? answer : `${question.answers[at] ?? ''} (${word})`
   })
 
 function sharesText({ unit, total, least, greatest }: StatedShares): string {

@@ -182,7 +182,7 @@ function faultInAnswers(terms: Draft, limits: FormState['limits']): string | nul
   const fault = faultOf({ ...terms, question: '?', minutes: 1 }, limits)
   if (!fault || terms.answers.every((text) => text.trim() === '')) return null
   if (fault.type === 'long') return t('fault.long', { max: limits.answer })
-  if (fault.type === 'equal') return t('fault.equal')
+  if (fault.type === 'equal' || fault.type === 'roles') return t(`fault.${fault.type}`)
   const [min, max] = terms.election ? [1, maxNames] : [2, limits.answers]
   return t('fault.count', { min, max })
 }

@@ -10,6 +10,7 @@ import type { State } from '../../live/state.ts'
 import { t } from './texts.ts'
 import { countsShares, moreThanHalf, usesShares } from '../../../../meeting/voting/needed.ts'
 import { officeIn } from './office.ts'
+import { usualRoles } from '../../../../meeting/voting/answer-roles.ts'
 
 export type Kind = Exclude<Draft['kind'], undefined>
 
@@ -147,12 +148,9 @@ export function electionOf(terms: Draft, rules: Rules | undefined): Election | u
   return by && (chosen || by === 'shares') ? { ...election, by } : election
 }
 
-/** Unless the terms say otherwise, a motion's first answer is yes, and its second is no. */
 export function rolesOf({ kind, answers, roles }: Draft): Role[] | null {
   if (kind !== 'motion') return null
-  return roles?.length === answers.length
-    ? roles
-    : answers.map((_, n) => (['yes', 'no'] as const)[n] ?? 'abstain')
+  return roles?.length === answers.length ? roles : usualRoles(answers)
 }
 
 /** Only a secret ballot has a box that can be sealed. */

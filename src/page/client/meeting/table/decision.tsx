@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { termsLine } from '../../ballot/terms.ts'
+import { answersOf, termsLine } from '../../ballot/terms.ts'
 import { Text } from '../../forms/terms/fields.tsx'
 import { rolesOf, termsOf } from '../../forms/terms/terms.ts'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
@@ -44,7 +44,7 @@ function questionOn(item: Item, typed: TypedDecision, state: State): Draft {
   return {
     ...terms,
     question: isWorded(item) && !item.voted ? terms.question : (typed.question ?? usual),
-    roles: rolesOf(terms),
+    roles: rolesOf(tidy(terms)),
     manner: 'hands',
     // A further decision must not count as a second vote on the motion's text.
     item: (isWorded(item) || isProposal(item)) && item.voted ? null : item.id,
@@ -100,7 +100,8 @@ export function Decision({ state, item, typed, recorder, onType }: DecisionProps
       {terms.majority && <p class="hint">{termsLine(terms, assembly?.rules)}</p>}
       {isCounting ? (
         <HandCount
-          {...{ answers, votes, isOff }}
+          {...{ votes, isOff }}
+          answers={answersOf({ question, answers, roles })}
           onCount={(tally) => record(tally, false)}
           onBack={() => setCounting(false)}
         />

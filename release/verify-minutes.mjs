@@ -35,7 +35,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
   if (minutes?.format === 'plenum-extract-1') return checkExtract(minutes, digest, { key, code })
   const format = isText(minutes?.format) && /^plenum-minutes-([1-9]\d*)$/.exec(minutes.format)?.[1]
   if (!format) return { status: 2, lines: ['there are no minutes in it'] }
-  if (Number(format) > 5)
+  if (Number(format) > 6)
     return {
       status: 2,
       lines: ['its minutes are of a newer format: check it with a newer release of this script'],
@@ -46,10 +46,17 @@ export function checkMinutes(text, digest, { key, code } = {}) {
     const supplements = minutes.notes.flatMap(({ incident }) => incident ?? [])
     const formatOfNote = ({ incident }) =>
       incident ? ((incident.unavailable ?? incident.byRunOff) ? 5 : 4) : 1
-    const least = Math.max(minutes.notes.some(isWriteUp) ? 3 : 1, ...minutes.notes.map(formatOfNote))
+    const passings = [...(facts.long?.incidents ?? []), ...supplements].filter(isSeatChange)
+    const has = (field) => passings.some((one) => one[field] !== undefined)
+    const isSixth = has('hadNoSeat') || (has('runOff') && has('heldIn'))
+    const least = Math.max(
+      isSixth ? 6 : 1,
+      minutes.notes.some(isWriteUp) ? 3 : 1,
+      ...minutes.notes.map(formatOfNote),
+    )
     const due = `plenum-minutes-${Math.max(least, Number(String(facts.format).at(-1)))}`
     need(
-      due === minutes.format && /^plenum-minutes-[1-5]$/.test(facts.format),
+      due === minutes.format && /^plenum-minutes-[1-6]$/.test(facts.format),
       'the facts are of another format',
     )
     checkRecord(minutes)
@@ -1561,14 +1568,16 @@ function checkSeats({ polls }, counted, incidents) {
     const { election, tied } = decision.outcome
     const wrong = `in ${quoted(question)} a seat was not passed on by the rule`
     const placed = (names) => names.map((name) => answers.indexOf(name))
-    const states = [{ seated: election.elected, gone: [], tied: tied ? election.runOff : [] }]
+    const states = [{ seated: election.elected, gone: [], skipped: [], tied: tied ? election.runOff : [] }]
     for (const change of changes.filter((one) => one.item === item)) {
       const [before, name] = [states.at(-1), answers.indexOf(change.name)]
       if (change.type === 'reinstated') {
         need(states.pop().gone.at(-1) === name, wrong)
         continue
       }
-      need([...before.seated, ...before.tied].includes(name), wrong)
+      need(name >= 0 && !before.gone.includes(name), wrong)
+      need([...before.seated, ...before.tied].includes(name) === !change.hadNoSeat, wrong)
+      need(!change.hadNoSeat || !change.byRunOff, wrong)
       const [seated, gone] = [before.seated.filter((n) => n !== name), [...before.gone, name]]
       const byRunOff = placed(change.byRunOff ?? [])
       const holders = [...seated, ...byRunOff]
@@ -1578,17 +1587,24 @@ function checkSeats({ polls }, counted, incidents) {
         holders.length <= decision.election.seats && new Set(holders.filter(stands)).size === holders.length,
         wrong,
       )
-      const found = refill(polls[at], counted[at].choices, {
-        seated: holders,
-        gone: out,
-        picks: placed(change.lots),
-      })
+      const found = change.hadNoSeat
+        ? { successors: [], tied: before.tied, lots: [] }
+        : refill(polls[at], counted[at].choices, {
+            seated: holders,
+            gone: out,
+            picks: placed(change.lots),
+          })
       found.successors.unshift(...byRunOff)
+      const skipped = [...before.skipped, ...out]
+      if (change.runOff) {
+        need(seated.length + found.successors.length + found.tied.length === 0, wrong)
+        found.runOff = bestOfRest(polls[at], counted[at].choices, change.hadNoSeat ? skipped : out)
+      }
       need(
         Object.entries(found).every(([field, names]) => same(names, placed(change[field]))),
         wrong,
       )
-      states.push({ seated: [...seated, ...found.successors], gone, tied: found.tied })
+      states.push({ seated: [...seated, ...found.successors], gone, skipped, tied: found.tied })
     }
     const names = states.at(-1).seated.map((n) => quoted(answers[n]))
     return `${quoted(question)}: after passing over, the seats are held by ${names.join(', ') || 'nobody'}`
@@ -1624,7 +1640,7 @@ function checkOneOffice({ polls, long }, incidents) {
       continue
     }
     offices[at].passed.push(change)
-    offices[at].hadTie ||= change.tied.length > 0
+    offices[at].hadTie ||= (change.runOff ?? change.tied).length > 0
     if (change.cause !== 'otherOffice') continue
     need(
       long.terms.oneOffice,
@@ -1650,6 +1666,20 @@ function checkOneOffice({ polls, long }, incidents) {
         `Not shown by these minutes: that ${quoted(name)} holds the office ${quoted(office)}`,
     ),
   ]
+}
+
+/** Who is in the run-off for a single seat, without those who are `out`. */
+function bestOfRest(poll, choices, out) {
+  const { method, seats, reopen, dropsLast, withdrawn = [] } = poll.decision.election
+  if (seats !== 1 || !['single', 'limited'].includes(method)) return []
+  const [all] = decideAll(poll, choices, {}, false)
+  const votes = all.tally.map((heads, n) =>
+    amountOf(String(all.election.thresholds?.[n][0].yes ?? all.shares?.tally[n] ?? heads)),
+  )
+  const rest = [...votes.keys()].filter((n) => !out.includes(n) && !withdrawn.includes(n))
+  const aheadOf = (n) => rest.filter((other) => votes[other] > votes[n]).length
+  if (reopen && aheadOf(votes.length - 1) === 0) return []
+  return rest.filter((n) => aheadOf(n) < 2 || (dropsLast && rest.some((other) => votes[other] < votes[n])))
 }
 
 /** Fills the free seats with the next in line. `picks` are the lots that the minutes state. */

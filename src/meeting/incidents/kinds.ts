@@ -48,9 +48,25 @@ type LeftOff = { item: number; nominee: number | null; proposer: number | null; 
 /** What a count cannot know: who can no longer take a seat, and to whom a run-off gives one. Each is set only if it has mattered. */
 export type LaterFacts = { unavailable?: string[]; byRunOff?: string[] }
 /** Who takes the free seats, who is still tied for one, and whom each lot on the way has picked. */
-export type Succession = LaterFacts & { successors: string[]; tied: string[]; lots: string[] }
+export type Succession = LaterFacts & {
+  successors: string[]
+  tied: string[]
+  lots: string[]
+  /** Who is in a run-off, as nobody has enough votes. */
+  runOff?: string[]
+  /** The name neither held a seat nor was tied for one. */
+  hadNoSeat?: true
+}
 /** `isHeld`: it would give a held result away, so members learn of it only with that result. */
-type Seat = Reasoned & { item: number; question: string; name: string; isHeld?: true; isByCandidate?: true }
+type Seat = Reasoned & {
+  item: number
+  question: string
+  name: string
+  isHeld?: true
+  isByCandidate?: true
+  /** Plenum takes an officer's entry back or repeats it, to fill the seats afresh. The entry stays in force. */
+  isRedone?: true
+}
 /** Set by the term `oneOffice`: the question of the seat that is held, and its vote if that is another round. */
 type OtherOffice = { office?: string; heldIn?: number }
 /** What the opening is compared with: an invitation, or the vote of which this is a copy or a run-off. */

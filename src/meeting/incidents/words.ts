@@ -34,14 +34,15 @@ function valuesOf(incident: Happening, { t, time, end, day }: IncidentWording): 
 }
 
 /** What the term `oneOffice` does has no officer and no typed reason. */
-const keyOf = (incident: Happening): keyof typeof english =>
-  'cause' in incident && incident.cause === 'otherOffice' && 'successors' in incident
-    ? `${incident.type}.otherOffice`
-    : incident.type
+function keyOf(incident: Happening): keyof typeof english {
+  if (!('successors' in incident)) return incident.type
+  if (incident.cause === 'otherOffice') return `${incident.type}.otherOffice`
+  return incident.isRedone ? `${incident.type}.redone` : incident.type
+}
 
 export const incidentText = (incident: Happening, wording: IncidentWording): string =>
   wording.t(keyOf(incident), valuesOf(incident, wording)) +
-  (['unavailable', 'byRunOff'] as const)
+  (['unavailable', 'byRunOff', 'runOff'] as const)
     .map((field) =>
       field in incident ? ` ${wording.t(`passedOver.${field}`, valuesOf(incident, wording))}` : '',
     )

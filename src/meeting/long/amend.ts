@@ -113,7 +113,7 @@ export async function readStruck(sql: ISql, { meeting }: Vote): Promise<DeskData
 }
 
 /** SQL for whether the member `e` has left the association. */
-export const hasDeparted = (sql: ISql, zone: string): PendingQuery<Row[]> =>
+const hasDeparted = (sql: ISql, zone: string): PendingQuery<Row[]> =>
   sql`(e.left_on < (now() at time zone ${zone})::date or not (e.entitled or (e.is_voteless and not e.is_unlisted)))`
 
 export async function readDeparted(

@@ -17,7 +17,7 @@ import { lockVote } from './read.ts'
 import { completion, holding } from './phases.ts'
 import { takeStep } from './steps.ts'
 import { endRecord } from './result/announce.ts'
-import { settleAtCount, settleOtherRounds } from './result/one-office.ts'
+import { settleAtCount, settleOtherRounds } from './result/settle.ts'
 
 export type FinishDeps = Readonly<{ sql: Sql; retry: Retry; signer: Signer | null; log: Log }>
 

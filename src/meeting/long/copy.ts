@@ -12,6 +12,7 @@ import type { Standing } from './questions.ts'
 import type { RunOffItem } from './run-offs.ts'
 import { type PlanItem, type StoredPlan, writePlan } from './stored-plan.ts'
 import { addDays } from '../../edge/text/zone-time.ts'
+import { onEachName } from '../voting/uncontested.ts'
 
 export const hasTellers = async (sql: ISql, meeting: number): Promise<boolean> =>
   (await sql`select from plenum.election where meeting_id = ${meeting} and tellers > 0`).count > 0
@@ -87,7 +88,7 @@ function copiedPlan(source: Source): StoredPlan {
   }
 }
 
-/** It follows no group, so that the question keeps the voters of its first round. */
+/** It follows no group, so that the question keeps the voters of its first round. A single name gets a yes or a no. */
 function runOffDraft(
   { barredGroup: _barredGroup, ...draft }: PlanItem['draft'],
   { answers, election }: RunOffItem,
@@ -95,7 +96,9 @@ function runOffDraft(
   return {
     ...draft,
     answers,
-    ...(draft.election && { election: { ...draft.election, ...election } }),
+    ...(draft.election && {
+      election: answers.length === 1 ? onEachName(draft.election) : { ...draft.election, ...election },
+    }),
     ...(draft.class && { class: { name: draft.class.name, members: draft.class.members } }),
   }
 }

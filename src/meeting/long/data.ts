@@ -223,7 +223,7 @@ export type Successor = Succession & {
   seen: number
   /** A running run-off will not settle this tie, though its count would if the name were passed over after it. */
   awaitsRunOff?: true
-  /** What the term `oneOffice` would then change. */
+  /** What would then change besides, in this election or by the term `oneOffice`. */
   follows?: SeatChange[]
 }
 

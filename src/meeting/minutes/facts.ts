@@ -207,6 +207,7 @@ export const formats = [
   'plenum-minutes-3',
   'plenum-minutes-4',
   'plenum-minutes-5',
+  'plenum-minutes-6',
 ] as const
 
 /**

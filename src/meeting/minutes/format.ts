@@ -73,11 +73,21 @@ const sinceFourth: readonly ((facts: Content) => boolean)[] = [
 const hasLaterFacts = (incident?: Happening): boolean =>
   incident?.type === 'passedOver' && (incident.unavailable ?? incident.byRunOff) !== undefined
 
+/** A verifier of the fifth format passes over only winners and the tied, and knows no later round after any other passing. */
+function needsSixth(incidents: readonly Happening[]): boolean {
+  const passings = incidents.filter((one) => one.type === 'passedOver')
+  return (
+    passings.some(({ hadNoSeat }) => hadNoSeat) ||
+    (passings.some(({ runOff }) => runOff) && passings.some(({ heldIn }) => heldIn !== undefined))
+  )
+}
+
 function hasTermOf(format: number, { long }: Content): boolean {
   return termNames.some((name) => termKinds[name].format === format && long?.terms[name])
 }
 
 function oldestFormat(facts: Content): MinutesFacts['format'] {
+  if (needsSixth(facts.long?.incidents ?? [])) return 'plenum-minutes-6'
   if (hasTermOf(5, facts) || facts.long?.incidents.some(hasLaterFacts)) return 'plenum-minutes-5'
   if (sinceFourth.some((isUsed) => isUsed(facts))) return 'plenum-minutes-4'
   return sinceThird.some((isUsed) => isUsed(facts)) ? 'plenum-minutes-3' : 'plenum-minutes-2'
@@ -88,9 +98,11 @@ export const withFormat = (facts: Content): MinutesFacts => ({ format: oldestFor
 
 /** The format of the whole file. Facts keep theirs, as they are signed, when reports are written up later. */
 export function fileFormat(
-  { format }: Pick<MinutesFacts, 'format'>,
+  { format, long }: Pick<MinutesFacts, 'format'> & { long?: { incidents: readonly Happening[] } },
   notes: readonly Pick<Note, 'kind' | 'incident'>[],
 ): MinutesFacts['format'] {
+  const incidents = [...(long?.incidents ?? []), ...notes.flatMap(({ incident }) => incident ?? [])]
+  if (format === 'plenum-minutes-6' || needsSixth(incidents)) return 'plenum-minutes-6'
   if (format === 'plenum-minutes-5' || notes.some(({ incident }) => hasLaterFacts(incident)))
     return 'plenum-minutes-5'
   if (format === 'plenum-minutes-4' || notes.some(({ kind }) => kind === 'supplement'))

@@ -2,7 +2,14 @@
 
 import { printable } from '../../edge/text/printable.ts'
 import type { Happening } from '../incidents/kinds.ts'
-import { holdersOf, isSameCandidate, type Passing, passingsOn, runOffIn } from '../voting/seats.ts'
+import {
+  contendersAfter,
+  holdersOf,
+  isSameCandidate,
+  type Passing,
+  passingsOn,
+  runOffIn,
+} from '../voting/seats.ts'
 import type { MinutesFacts } from './facts.ts'
 
 type OfficeCheck = { check: 'votes'; ok: boolean | null; text: string }
@@ -40,7 +47,9 @@ export function checkOneOffice({ long, polls }: MinutesFacts): OfficeCheck[] {
     before(item).some(
       (office) =>
         runOffIn(office) !== null ||
-        known.some((one) => one.type === 'passedOver' && one.item === office.item && one.tied.length > 0),
+        known.some(
+          (one) => one.type === 'passedOver' && one.item === office.item && contendersAfter(one).length > 0,
+        ),
     )
   for (const one of byTerm) {
     const known = incidents.slice(0, incidents.indexOf(one))

@@ -34,11 +34,11 @@ test('minutes of the first format verify under its rule on ties, and what they d
   for (const name of ['ballots-1', 'ballots-1-sealed']) assert.equal((await verify(released(name))).status, 0)
 })
 
-test('the third to fifth formats are checked, and a later one is refused as newer', async () => {
+test('the third to sixth formats are checked, and a later one is refused as newer', async () => {
   const as = (format) => signedAgain(minutes, (file) => (file.format = file.facts.format = format))
-  for (const format of ['plenum-minutes-3', 'plenum-minutes-4', 'plenum-minutes-5'])
+  for (const format of ['plenum-minutes-3', 'plenum-minutes-4', 'plenum-minutes-5', 'plenum-minutes-6'])
     for (const text of (await verifyBoth(as(format))).texts) assert.match(text, /"Raise the fee\?"/)
-  const later = await verifyBoth(as('plenum-minutes-6'))
+  const later = await verifyBoth(as('plenum-minutes-7'))
   assert.equal(later.status, 2)
   for (const text of later.texts) assert.match(text, /newer format/)
 })

@@ -15,6 +15,7 @@ import { checkSecret, recount } from './recount.ts'
 import { checkSeals } from './seals.ts'
 import { faultOfVersions, isWriteUp, newestCode, versionCodes, withReports } from './versions.ts'
 import { canonical, hashOfKey, isSignedBy, sha256 } from './hashes.ts'
+import type { Happening } from '../incidents/kinds.ts'
 import { checkOneOffice } from './one-office.ts'
 import { isSeatChange, type SeatChange } from '../voting/seats.ts'
 
@@ -34,6 +35,7 @@ const MinutesFields = v.strictObject({
     previous: v.nullable(v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/))),
     key: text,
     polls: v.array(v.looseObject({ id, answers: v.array(v.string()) })),
+    long: v.exactOptional(v.looseObject({ incidents: v.array(v.custom<Happening>(Boolean)) })),
     seals: v.array(v.strictObject({ line: id, hash: v.string(), isChanged: v.boolean() })),
   }),
   signature: v.nullable(Signature),

@@ -38,8 +38,10 @@ export function reasonsFor(asked: Asked, outcome: Outcome): Reason[] {
   if (asked.passings?.length)
     return [
       { type: 'firstCount', values: { n: elected.length }, names: elected },
-      ...reasonsFor({ ...asked, passings: [] }, outcome).filter(({ type }) => type !== 'empty'),
-      ...asked.passings.flatMap(passingReasons),
+      ...reasonsFor({ ...asked, passings: [] }, outcome).filter(
+        ({ type }) => type !== 'empty' && type !== 'runOff',
+      ),
+      ...passingReasons(asked.passings),
     ]
   return [
     ...crossedReasons(asked),

@@ -17,15 +17,32 @@ export function passingsOn(item: number | null, incidents: readonly Happening[])
   return passings
 }
 
-/** The one that an officer can take back. Those by the term `oneOffice` that came after it go with it. */
-export const lastByOfficer = (passings: readonly Passing[] = []): Passing | undefined =>
-  passings.findLast(({ cause }) => cause !== 'otherOffice')
+export const isByOfficer = ({ cause, isRedone }: SeatChange): boolean => cause !== 'otherOffice' && !isRedone
+
+/** What officers have entered among these changes and not taken back, in the order of entry. */
+export function enteredByOfficers(changes: readonly SeatChange[]): Passing[] {
+  const entered = new Map<string, Passing>()
+  for (const one of changes.filter(isByOfficer))
+    if (one.type === 'passedOver') entered.set(one.name, one)
+    else entered.delete(one.name)
+  return [...entered.values()]
+}
+
+/** The one of an item's passings that an officer can take back. */
+export function lastByOfficer(
+  passings: readonly Passing[],
+  incidents: readonly Happening[],
+): Passing | undefined {
+  const changes = incidents.filter(isSeatChange).filter(({ item }) => item === passings[0]?.item)
+  const last = enteredByOfficers(changes).at(-1)
+  return passings.find(({ name }) => name === last?.name)
+}
 
 /** Across elections a candidate is known by their name on the ballot, which has the number of a namesake. */
 export const isSameCandidate = (one: string, other: string): boolean =>
   one.toLowerCase() === other.toLowerCase()
 
-export type Passed = Pick<Passing, 'name' | 'successors' | 'tied' | 'unavailable'>
+export type Passed = Pick<Passing, 'name' | 'successors' | 'tied' | 'unavailable' | 'runOff' | 'hadNoSeat'>
 type Outcome = { tied: boolean; election?: { elected: readonly number[]; runOff: readonly number[] } }
 
 /** The final winners. `elected` are those of the count. */
@@ -53,9 +70,12 @@ export const passable = (
   ...(passings.at(-1)?.tied ?? (outcome.tied ? named(answers, outcome.election?.runOff) : [])),
 ]
 
+/** Between whom a passing leaves a seat undecided. */
+export const contendersAfter = ({ tied, runOff }: Passed): string[] => runOff ?? tied
+
 /** What has become of a seat, in sentences. */
-export const successionReasons = ({ successors, tied, lots }: Succession): Reason[] => [
-  ...(tied.length > 0 && successors.length === 0
+export const successionReasons = ({ successors, tied, lots, runOff, hadNoSeat }: Succession): Reason[] => [
+  ...(runOff || hadNoSeat || (tied.length > 0 && successors.length === 0)
     ? []
     : [
         {
@@ -64,13 +84,16 @@ export const successionReasons = ({ successors, tied, lots }: Succession): Reaso
           names: successors,
         } as const,
       ]),
-  ...(tied.length > 0 ? [{ type: 'equal', names: tied } as const] : []),
+  ...(runOff ? [{ type: 'restRunOff', names: runOff } as const] : []),
+  ...(tied.length > 0 && !hadNoSeat ? [{ type: 'equal', names: tied } as const] : []),
 ]
 
-export const passingReasons = (passing: Passing): Reason[] => [
-  { type: 'seatFreed', values: { name: passing.name, cause: passing.cause, office: passing.office ?? '' } },
-  ...successionReasons(passing),
-]
+/** Of several `passings`, only the last one says who is in the run-off. */
+export const passingReasons = (passings: readonly Passing[]): Reason[] =>
+  passings.flatMap((one): Reason[] => [
+    { type: 'seatFreed', values: { name: one.name, cause: one.cause, office: one.office ?? '' } },
+    ...successionReasons(one).filter(({ type }) => type !== 'restRunOff' || one === passings.at(-1)),
+  ])
 
 type Stage = Readonly<{ step: string; candidate: number | null }>
 
@@ -95,14 +118,15 @@ export type RunOff = { answers: string[]; election: { seats: number; reopen?: fa
 export function runOffIn({ answers, election, outcome, passings = [] }: Counted): RunOff | null {
   if (!election || !outcome.election) return null
   const { runOff, ranked } = outcome.election
-  const tied = passings.at(-1)?.tied ?? runOff.map((n) => answers[n])
+  const last = passings.at(-1)
+  const tied = last ? contendersAfter(last) : runOff.map((n) => answers[n])
   const holders = holdersOf(answers, outcome, passings)
   const seats = election.seats - holders.length
   if (tied.length === 0) return null
   // Those who are tied in the middle of a ranked count need not be the only ones who can still win.
   const isMidway =
     ranked && (ranked.stages.length > 0 || (ranked.tie && ranked.tie.for !== 'seat') || tied.length <= seats)
-  const stages = passings.length === 0 ? (ranked?.stages ?? []) : []
+  const stages = passings.every(({ hadNoSeat }) => hadNoSeat) ? (ranked?.stages ?? []) : []
   const isOut = (name: string, n: number): boolean =>
     [...holders, ...passings.flatMap((one) => [one.name, ...(one.unavailable ?? [])])].includes(name) ||
     election.withdrawn?.includes(n) === true ||

@@ -21,6 +21,12 @@ export type Lot = (among: string[], n: number) => string | undefined
 /** Those with the same `level` are tied. */
 type InLine = { name: number; level: unknown }
 
+/** A name's votes, in the measure of the first threshold. */
+const votesFor = ({ election, shares }: Outcome, name: number): bigint =>
+  millionths(
+    election?.thresholds?.[name]?.[0]?.yes ?? shares?.tally[name] ?? String(election?.counts[name]?.yes ?? 0),
+  )
+
 /** The names that have the needed majority, by their votes. The answer that keeps a seat vacant needs no majority. */
 function byVotes(counted: Counted, vacant: number): InLine[] {
   const { majority, outcome } = counted
@@ -29,11 +35,43 @@ function byVotes(counted: Counted, vacant: number): InLine[] {
   return counts
     .flatMap((count, name) => {
       const [{ yes = 0, needed = 0 }, fared] = [count ?? {}, thresholds?.[name]]
-      const level = millionths(fared?.[0]?.yes ?? outcome.shares?.tally[name] ?? String(yes))
+      const level = votesFor(outcome, name)
       const isEnough = level > 0n && yes >= least && (fared?.every(({ met }) => met) ?? yes >= needed)
       return isEnough || name === vacant ? [{ name, level }] : []
     })
     .sort((one, other) => Number(other.level - one.level))
+}
+
+/**
+ * Where a ballot has one mark, those who chose a name that is `out` had no say among the rest. So if the seat is neither
+ * `taken` nor tied for, the best of the rest have a run-off, unless re-opening the nominations leads them.
+ */
+function runOffAmongRest(
+  { answers, election, outcome }: Counted,
+  taken: readonly string[],
+  out: readonly string[],
+): Pick<Succession, 'runOff'> {
+  if (taken.length > 0 || election?.seats !== 1 || !['single', 'limited'].includes(election.method)) return {}
+  const rest = answers
+    .map((name, n) => ({ name, votes: votesFor(outcome, n) }))
+    .filter(({ name }, n) => !out.includes(name) && !election.withdrawn?.includes(n))
+  const levels = rest.map(({ votes }) => votes).sort((one, other) => Number(other - one))
+  const [most, second = 0n] = levels
+  if (most === undefined || (election.reopen && rest.at(-1)?.votes === most)) return {}
+  const least = levels.at(-1) ?? 0n
+  const best = rest.filter(({ votes }) => votes >= second || (election.dropsLast && votes > least))
+  return { runOff: best.map(({ name }) => name) }
+}
+
+/** Takes out a candidate who neither holds a seat nor is tied for one. Returns null for any other name. */
+export function withoutSeat(counted: Counted, earlier: readonly Passed[], name: string): Succession | null {
+  const { answers, outcome } = counted
+  const taken = passable(answers, outcome, earlier)
+  const passed = earlier.map((one) => one.name)
+  if (!answers.includes(name) || taken.includes(name) || passed.includes(name)) return null
+  const tied = taken.slice(holdersOf(answers, outcome, earlier).length)
+  const out = [...passed, name, ...earlier.flatMap(({ unavailable = [] }) => unavailable)]
+  return { successors: [], tied, lots: [], hadNoSeat: true, ...runOffAmongRest(counted, taken, out) }
 }
 
 /**
@@ -57,7 +95,9 @@ export function successionOf(
     new Set(holders).size === holders.length &&
     holders.every((one) => standing.includes(one))
   const found = arePossible && fillSeats(counted, { holders, out }, lot)
-  return found ? { ...found, successors: [...byRunOff, ...found.successors] } : null
+  if (!found) return null
+  const taken = [...holders, ...found.successors, ...found.tied]
+  return { ...found, successors: [...byRunOff, ...found.successors], ...runOffAmongRest(counted, taken, out) }
 }
 
 /** Fills the seats that `holders` leave free, with nobody who is `out`. */

@@ -466,8 +466,11 @@ class Model {
         return holdersOf(names, outcome, (await vote.desk()).results![item - 1].passings)
       }
       const after = await change('passover', 'passedOver')
+      // A method that counts again finds all successors afresh.
+      const isRecounted = ['schulze', 'scottish', 'meek'].includes(this.questions[item - 1].election.method)
+      const safe = isRecounted ? [sent.name, ...holdersOf(names, outcome)] : before
       assert.deepEqual(
-        before.filter((name) => !after.includes(name)),
+        before.filter((name) => safe.includes(name) && !after.includes(name)),
         [sent.name],
       )
       assert.ok(after.length <= this.questions[item - 1].election.seats)
@@ -523,7 +526,9 @@ class Model {
     assert.ok(finished)
     assert.deepEqual([polls.length, entitled], [this.questions.length, this.roll.size])
     assert.deepEqual(
-      long.incidents.filter(({ cause }) => cause !== 'otherOffice').map(({ type }) => type),
+      long.incidents
+        .filter(({ cause, isRedone }) => cause !== 'otherOffice' && !isRedone)
+        .map(({ type }) => type),
       this.incidents,
     )
     assert.equal(

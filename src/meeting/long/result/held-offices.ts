@@ -5,6 +5,7 @@ import { withoutDirections } from '../../../hub/text.ts'
 import { readKeptWinners } from '../../store/elected.ts'
 import { lockVote, type Vote } from '../read.ts'
 import { holdersIn, readSeats, type Seats } from './seats.ts'
+import { contendersAfter } from '../../voting/seats.ts'
 
 /** One counted election of one round. */
 export type Contest = Readonly<{ vote: Vote; item: number; seats: Seats }>
@@ -51,7 +52,7 @@ export async function readElectionRounds(tx: ISql, own: Vote): Promise<ElectionR
 
 const hadTie = ({ outcome, changes }: Seats): boolean =>
   Boolean(outcome.election?.runOff.length) ||
-  changes.some((one) => one.type === 'passedOver' && one.tied.length > 0)
+  changes.some((one) => one.type === 'passedOver' && contendersAfter(one).length > 0)
 
 const seatsOf = ({ vote: { meeting }, item, seats }: Contest): HeldSeat[] =>
   holdersIn(seats).map((name) => ({ meeting, item, office: withoutDirections(seats.question), name }))

@@ -2,13 +2,14 @@
 
 import type { ISql } from 'postgres'
 import { type Officer, storedIdOf } from '../../../access/caller.ts'
-import { lastByOfficer, type Passing, type SeatChange } from '../../voting/seats.ts'
+import { isByOfficer, lastByOfficer, type Passing, type SeatChange } from '../../voting/seats.ts'
 import type { Successor } from '../data.ts'
 import { isCandidate, readStandingOrganisers } from '../organising.ts'
 import type { Vote } from '../read.ts'
 import { refused } from '../refused.ts'
 import { readMadeRunOffs, wholeRunOffFor } from '../run-offs.ts'
-import { foretellOffices, settleAfterOfficer, undoingOf } from './one-office.ts'
+import { undoingOf } from './seat-plan.ts'
+import { foretellSeats, settleAfterOfficer } from './settle.ts'
 import {
   hasRoomForRunOff,
   holdersIn,
@@ -36,7 +37,7 @@ export async function findSuccessor(
   const runOff = wholeRunOffFor(await readMadeRunOffs(tx, vote.meeting), item)
   const awaitsRunOff = runOff?.state === 'running' && found.tied.length > 0 && holdersIn(seats).includes(name)
   const supposed = { type: 'passedOver', cause: 'declined', by: '', reason: '' } as const
-  const follows = await foretellOffices(tx, vote, {
+  const follows = await foretellSeats(tx, vote, {
     ...supposed,
     item,
     name,
@@ -69,7 +70,7 @@ async function record(
   const isByCandidate = (await readStandingOrganisers(tx, meeting)).some(({ name }) => name === by.name)
   for (const one of undone) await storeSeatChange(acting, one)
   await storeSeatChange(acting, { ...change, ...(isByCandidate && { isByCandidate }) }, storedIdOf(by))
-  await settleAfterOfficer(acting)
+  await settleAfterOfficer(acting, change.item)
 }
 
 export async function passOver(
@@ -88,12 +89,12 @@ export async function passOver(
   await record(acting, seats, { type: 'passedOver', ...sent, ...found, question, by: acting.by.name })
 }
 
-/** Only the last one who was passed over can return, because later successors depend on earlier ones. */
+/** Takes the officers' last entry back. */
 export async function reinstate(acting: Acting, { seen, ...sent }: Sent): Promise<void> {
   const seats = await readSeats(acting.tx, acting.vote, sent.item)
   const { question, passings, changes } = seats
-  const last = lastByOfficer(passings)
-  const change = changes.findLast(({ cause }) => cause !== 'otherOffice')
+  const last = lastByOfficer(passings, changes)
+  const change = changes.findLast(isByOfficer)
   // The same request again.
   if (change?.type === 'reinstated' && change.name === sent.name) return
   if (passings.some(({ name, cause }) => name === sent.name && cause === 'otherOffice'))

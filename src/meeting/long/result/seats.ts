@@ -14,7 +14,7 @@ import { type Counted, fillSeats, type Lot, successionOf } from '../../voting/su
 import { drawOrder } from '../nominations.ts'
 import { readVote, type Vote } from '../read.ts'
 import { refused } from '../refused.ts'
-import { readDepartedNames, readRunOffDropouts } from './candidates-out.ts'
+import { readRunOffDropouts } from './candidates-out.ts'
 import { drawsLots } from '../ties.ts'
 import { requireCounted } from '../phases.ts'
 import { readKeptWinners } from '../../store/elected.ts'
@@ -50,7 +50,7 @@ export const holdersIn = ({ answers, outcome, passings }: Seats): string[] =>
   holdersOf(answers, outcome, passings)
 
 /** The announced run-off of an election, and who can take none of its seats. Of an erased one only the winners are `kept`. */
-type Rounds = Readonly<{ runOff: Seats | null; kept: string[]; out: string[] }>
+export type Rounds = Readonly<{ runOff: Seats | null; kept: string[]; out: string[] }>
 
 async function readRound(tx: ISql, meeting: number | undefined, item: number): Promise<Seats | null> {
   const vote = meeting === undefined ? null : await readVote(tx, meeting)
@@ -69,7 +69,6 @@ export async function readRounds(tx: ISql, vote: Vote, item: number): Promise<Ro
     kept: kept.filter((one) => one.item === item).map(({ name }) => name),
     runOff: made?.state === 'held' ? await readRound(tx, made.meeting, item) : null,
     out: [
-      ...(await readDepartedNames(tx, vote, item)),
       ...(await readRunOffDropouts(tx, meeting, item)),
       // In a run-off: who has got a seat from the first round meanwhile, or declined one.
       ...(first ? [...holdersIn(first), ...first.passings.map(({ name }) => name)] : []),
@@ -105,7 +104,7 @@ export async function succeed(seats: Seats, name: string, rounds: Rounds, lot?: 
   for (;;) {
     const found = await inSteps(() => successionOf(seats, seats.passings, name, lot, later), inSlices())
     if (!found) throw refused('noSeat')
-    const out = [...found.successors, ...found.tied].filter(
+    const out = [...found.successors, ...found.tied, ...(found.runOff ?? [])].filter(
       (one) => rounds.out.includes(one) && !chosen.includes(one),
     )
     if (out.length > 0) later.unavailable = [...(later.unavailable ?? []), ...out]
@@ -162,7 +161,7 @@ export async function storeSeatChange(
     meeting,
     kind: 'supplement',
     text: '',
-    by: { id: author, name: incident.by },
+    by: { id: author, name: incident.isRedone ? 'Plenum' : incident.by },
     incident,
     seen: undefined,
   } as const

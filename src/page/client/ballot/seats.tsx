@@ -18,7 +18,7 @@ export function Seats({ answers, result: { outcome, passings = [] }, children }:
       tied.length + lots.length === 0 &&
       successors.every((one) => names.includes(one)),
   )
-  const reasons = passings.filter((one) => !plain.includes(one)).flatMap(passingReasons)
+  const reasons = passingReasons(passings.filter((one) => !plain.includes(one)))
   return (
     <div class="decided">
       <ul class="seats">

@@ -101,7 +101,7 @@ test('a tie that the run-off leaves gets one run-off of its own', async () => {
   await verified(vote)
 })
 
-test('it skips a nominee who was erased', async () => {
+test('a nominee who was erased gets it, until an officer passes them over', async () => {
   const order = ['Fay', 'Gus', 'Hal']
   const nominees = await club.addMembers(order.map((name) => ({ name })))
   const vote = await makeLongVote(club, {
@@ -118,11 +118,12 @@ test('it skips a nominee who was erased', async () => {
   )
   await leave(nominees[1], 'Gus')
   await club.ok('DELETE', `/members/${nominees[1]}`)
-  assert.deepEqual(await passOver(vote, 'Fay'), [['Hal'], []])
+  assert.deepEqual(await passOver(vote, 'Fay'), [['Gus'], []])
+  assert.deepEqual(await passOver(vote, 'Gus'), [['Hal'], []])
   await verified(vote)
 })
 
-test('it skips a typed name whose member has left, and both verifiers check what the minutes say of that', async () => {
+test('it goes to a member who has left, and both verifiers check minutes that have skipped one', async () => {
   const [ivo] = await club.addMembers([{ name: 'Ivo' }])
   const questions = [election('Chair', ['Ann', 'Ivo', 'Cy'], 'scottish')]
   const vote = await makeLongVote(club, { chair, questions, terms: { holdDays: 7 } })
@@ -130,7 +131,11 @@ test('it skips a typed name whose member has left, and both verifiers check what
   await vote.timeUp()
   await vote.reaches('counted')
   await leave(ivo, 'Ivo')
-  assert.deepEqual(await passOver(vote, 'Ann'), [['Cy'], []])
+  assert.deepEqual(await passOver(vote, 'Ann'), [['Ivo'], []])
+  // As version 0.4.0 stored it.
+  await club.db.sql`
+    update plenum.long_incident set incident = incident || '{"successors": ["Cy"], "unavailable": ["Ivo"]}'
+    where meeting_id = ${vote.id} and incident ->> 'type' = 'passedOver'`
   await vote.desk('announce', {})
   await vote.reaches('over')
   const file = await verified(vote)

@@ -242,3 +242,75 @@ test('somebody who comes forward needs a proposer besides the seconder', async (
     /nominated and seconded/,
   )
 })
+
+/** Each office has the initials that the voters mark, one each. */
+async function markOne(method: string, offices: string[], answers = names): Promise<LongVote> {
+  const questions = offices.map((_, n) => election(titles[n], answers, method))
+  const vote = await makeLongVote(club, { chair, questions, terms: { oneOffice: true } })
+  for (const [n, voter] of voters.entries())
+    await vote.cast(
+      voter,
+      ...offices.map((marks) => answers.map(([initial]) => Number(initial === marks[n]))),
+    )
+  return vote
+}
+
+test('a tick in the list of members chooses no winner', async () => {
+  const vote = await markOne('limited', ['AAAA', 'AAAQ'], ['Ann', 'Quin', 'Cy'])
+  const tick = (entitled: boolean) =>
+    club.ok('PUT', `/members/${voters[1]}`, {
+      name: 'Quin',
+      number: null,
+      email: null,
+      left: null,
+      weight: '1',
+      entitled,
+    })
+  await tick(false)
+  await count(vote)
+  await tick(true)
+  assert.deepEqual(await seats(vote), ['Ann', 'Quin'])
+})
+
+test('a seat returns though its successor has declined meanwhile, and that entry stays in force', async () => {
+  const vote = await elect([['ADBC', 'ABCD']])
+  for (const [route, item, name, expected] of [
+    ['passover', 2, 'Ben', ['Ann', 'Cy']],
+    ['passover', 1, 'Ann', ['Dan', 'Ann']],
+    ['passover', 2, 'Ann', ['Dan', 'Cy']],
+    ['reinstate', 2, 'Ann', ['Dan', 'Ann']],
+    ['reinstate', 1, 'Ann', ['Ann', 'Cy']],
+    ['reinstate', 2, 'Ben', ['Ann', 'Ben']],
+  ] as const) {
+    await vote.desk(route, declining(item, name))
+    assert.deepEqual(await seats(vote), expected, `${route} ${item} ${name}`)
+  }
+})
+
+test('where nobody else has enough, the rest have a run-off without those who hold an office', async () => {
+  const vote = await count(await markOne('single', ['AAAA', 'AAAB', 'AABC']))
+  assert.deepEqual(await seats(vote), ['Ann', '', ''])
+  const runOff = await runOffOf(vote)
+  assert.deepEqual(
+    (await runOff.desk()).questions.map(({ answers }) => answers.join()),
+    ['Ben,Cy,Dan', 'Ben,Cy'],
+  )
+  await runOff.cast(chair, null, [1, 0, 0], [0, 1])
+  assert.deepEqual(await seats(await count(runOff)), ['Ben', 'Cy'])
+  const { json } = await vote.minutes()
+  assert.equal(json.format, 'plenum-minutes-6')
+  for (const change of [{ runOff: ['Ben', 'Dan'] }, { successors: ['Ben'] }])
+    await assertForged(
+      json,
+      (long) => Object.assign(long.incidents.at(-1), change),
+      /not passed on by the rule/,
+    )
+})
+
+test('a single name that is left gets a yes or a no, and then gives up a later office', async () => {
+  const vote = await count(await markOne('single', ['AAAA', 'AAAB', 'BBBB'], ['Ann', 'Ben']))
+  const runOff = await runOffOf(vote)
+  assert.equal((await runOff.desk()).questions[0].election.method, 'each')
+  await runOff.cast(chair, null, [1])
+  assert.deepEqual([await seats(await count(runOff)), await seats(vote)], [['Ben'], ['Ann', '', '']])
+})

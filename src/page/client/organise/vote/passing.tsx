@@ -44,10 +44,10 @@ const successorWords = (found: Successor): string =>
 
 const followingWords = (change: SeatChange): string =>
   change.type === 'passedOver'
-    ? passingReasons(change)
+    ? passingReasons([change])
         .map((one) => reasonText(one, reasonTexts))
         .join(' ')
-    : t('passOver.returns', {
+    : t(change.isRedone ? 'passOver.afresh' : 'passOver.returns', {
         name: change.name,
         n: change.successors.length,
         names: t.list(change.successors),
@@ -78,7 +78,7 @@ export function PassingOver({
   }
   const send = (sent: Promise<unknown>): Promise<void> =>
     sent.then(() => [pick, setReason].forEach((set) => set(''))).finally(() => void reload())
-  const [names, last] = [passable(answers, outcome, passings), lastByOfficer(passings)]
+  const [names, last] = [passable(answers, outcome, passings), lastByOfficer(passings ?? [], desk.incidents)]
   const unseated = names.filter(
     (one) =>
       last && passings?.slice(passings.indexOf(last)).some(({ successors }) => successors.includes(one)),

@@ -6,7 +6,8 @@ import { isatty } from 'node:tty'
 import { AutoBackups } from './server/auto-backups.ts'
 import { filesOf, runBackup, runRestore } from './server/backup.ts'
 import { runCheck, runHealth, runMigrate } from './server/commands.ts'
-import { type Config, type Invocation, parseInvocation, usage } from './server/settings/config.ts'
+import { type Config, type Invocation, parseInvocation } from './server/settings/config.ts'
+import { usage } from './server/settings/usage.ts'
 import { UsageError } from './config/flag.ts'
 import type { Settings } from './server/settings/settings.ts'
 import { type DataFolder, initialiseFolder, openFolder, runRebuild } from './server/data-folder.ts'
@@ -274,7 +275,7 @@ async function run(prepared: Prepared): Promise<void> {
     case 'version':
       return say(`plenum ${PLENUM_VERSION} (${runtimeName()})${PLENUM_COMMIT_NOTE}\n`)
     case 'help':
-      return say(usage())
+      return say(usage(invocation.subject))
     case 'local':
       return show(await runOneShot(invocation, localFiles))
     case 'staged':

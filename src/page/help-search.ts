@@ -22,6 +22,9 @@ const synonyms: readonly (readonly [RegExp, string])[] = [
   [/\be-?mail/g, 'mail'],
   [/\bcall(s|ed|ing)? (it |the vote )?off\b/g, '$& cancel'],
   [/\bdelet/g, 'eras'],
+  [/\b(agm|egm|(annual )?general (meeting|assembly))s?\b/g, 'call meeting'],
+  [/\b(postal|absentee) (vot|ballot)\w*|\bvot\w+ by (post|letter)\b/g, 'paper answer'],
+  [/\bnew (secretary|treasurer)\b/g, 'add organiser'],
   [/\bsomeone\b/g, 'somebody'],
   [/\badmins?\b/g, 'administrator'],
 ]

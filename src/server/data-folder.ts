@@ -34,7 +34,7 @@ import type { Config } from './settings/config.ts'
 import { backupsName, folderFiles, postgresName, settingsName } from './settings/folder-defaults.ts'
 import { hasOrganisers, type Known } from './restored.ts'
 
-const firstSettings = `# Plenum's settings: one NAME=value a line. "plenum help" lists the variables. Restart Plenum after a change.
+const firstSettings = `# Plenum's settings: one NAME=value a line. "plenum help all" lists the variables. Restart Plenum after a change.
 # Where it listens. :8199 lets the other devices of your network in:
 #PLENUM_LISTEN=127.0.0.1:8199
 # Then keep the status pages, which show members' names, to this machine:

@@ -73,7 +73,7 @@ suite(
     }
 
     test("the door's flag appears in the usage text and in error messages", async () => {
-      const { stdout } = await runPlenum(['help'], { bundle })
+      const { stdout } = await runPlenum(['help', 'echo'], { bundle })
       assert.match(stdout, /\n {2}-echo N {2}\(PLENUM_ECHO, default 0\)\n {8}serve an echo at/)
       const { code, stderr } = await runPlenum(['check', '-origin', '*', '-echo', 'loud'], { bundle })
       assert.deepEqual(

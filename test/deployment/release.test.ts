@@ -239,7 +239,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       'SEE ALSO',
     ])
     for (const { name } of commands) assert.match(page, new RegExp(`^\\.TP\n\\\\fB${name}\\\\fR`, 'm'))
-    const { stdout: usage } = await run(process.execPath, [builtBundle, '--help'])
+    const { stdout: usage } = await run(process.execPath, [builtBundle, 'help', 'all'])
     const [ofServer = '', ...ofCommands] = usage.split(/^\w+ has these besides:$/m)
     const namedIn = (text: string) => Array.from(text.matchAll(/^ {2}-([\w-]+)/gm), ([, name]) => name)
     assert.deepEqual(

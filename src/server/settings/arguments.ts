@@ -50,5 +50,5 @@ function unknownFlag(name: string, known: readonly string[]): string {
   // Do not echo anything else: it may be a misplaced password.
   if (!/^[a-z][\w-]{0,30}$/i.test(name)) return 'an argument that begins with - is not a flag'
   const meant = nearest(name, known)
-  return `-${name} is not a flag: ${meant ? `did you mean -${meant}?` : '"plenum help" lists them'}`
+  return `-${name} is not a flag: ${meant ? `did you mean -${meant}?` : '"plenum help all" lists them'}`
 }

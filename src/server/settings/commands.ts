@@ -126,5 +126,11 @@ export const commands: readonly Command[] = [
     help: 'print the version',
     manual: 'Prints the version, the runtime, and the commit that was built.',
   },
-  { name: 'help', args: '', help: 'print the usage text', manual: 'Prints the usage text.' },
+  {
+    name: 'help',
+    args: '[SUBJECT]',
+    help: 'print the usage text',
+    manual:
+      'Prints the usual ways to start, and names the subjects. With a command or a subject it prints their flags, and with "all" every flag.',
+  },
 ]

@@ -2,7 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Env } from '../../edge/network/place.ts'
 import { anonymousDocuments } from '../../document/flags.ts'
-import { type Config, type Invocation, parseInvocation, usage } from './config.ts'
+import { type Config, type Invocation, parseInvocation } from './config.ts'
+import { usage } from './usage.ts'
 import { UsageError } from '../../config/flag.ts'
 import { flags } from './flags.ts'
 import { compareSettings, type Settings } from './settings.ts'
@@ -235,7 +236,7 @@ test('passwords are never echoed', () => {
 test('unknown flags and surplus arguments are refused', () => {
   assert.equal(refusal(['-orign', '*']), '-orign is not a flag: did you mean -origin?')
   assert.equal(refusal(['--adminlistn=1']), '-adminlistn is not a flag: did you mean -adminlisten?')
-  assert.equal(refusal(['--unknown=1']), '-unknown is not a flag: "plenum help" lists them')
+  assert.equal(refusal(['--unknown=1']), '-unknown is not a flag: "plenum help all" lists them')
   assert.match(refusal(['chek']), /; "chek" was given: did you mean check\?$/)
   for (const odd of ['---origin', '-=1', '--=1', '-?'])
     assert.equal(refusal([odd]), 'an argument that begins with - is not a flag')
@@ -297,16 +298,13 @@ test('unban takes a meeting and a member, before or after the flags', () => {
 test('version and help can be requested in all the usual ways, even if other settings are missing', () => {
   for (const args of [['version'], ['-version'], ['--version'], ['serve', '--version']])
     assert.deepEqual(parse(args), { command: 'version' })
-  for (const args of [
-    ['help'],
-    ['-h'],
-    ['--h'],
-    ['-help'],
-    ['--help'],
-    ['migrate', '-h'],
-    ['-grace', '1', '-h'],
-  ])
+  for (const args of [['help'], ['-h'], ['--h'], ['-help'], ['--help'], ['-grace', '1', '-h']])
     assert.deepEqual(parse(args), { command: 'help' })
+  for (const args of [
+    ['migrate', '-h'],
+    ['help', 'migrate'],
+  ])
+    assert.deepEqual(parse(args), { command: 'help', subject: 'migrate' })
   assert.match(refusal(['--', '-h'], { PLENUM_ORIGIN: '*' }), /only flags/)
 })
 
@@ -456,8 +454,16 @@ test('the chat is served on request, from the named schema', () => {
   assert.match(refusal(['-chat', '-chat-schema', 'plenum']), /-chat-schema.*this one is taken/)
 })
 
+test('the overview has at most 45 lines, and its subjects lead to every flag', () => {
+  assert.ok(usage().split('\n').length <= 45)
+  const subjects = /the flags of: (.+)/.exec(usage())[1].split(', ')
+  const shown = subjects.map((subject) => usage(subject)).join('')
+  for (const { env } of flags) assert.ok(shown.includes(`(${env}`), env)
+  assert.match(usage('import'), /^plenum import FILE.*\n {2}-dry-run/s)
+})
+
 test('the usage text lists every flag with its environment variable and its default', () => {
-  const text = usage()
+  const text = usage('all')
   for (const { name, env, value, default: normal, help } of flags) {
     assert.equal(env, `PLENUM_${name.toUpperCase().replaceAll('-', '_')}`)
     assert.ok(text.includes(`\n  -${name}${value === null ? '' : ` ${value}`}  (${env}`), name)

@@ -6,7 +6,7 @@ import { doors } from '../../doors.ts'
 import type { Door, DoorCommand, LocalCommand } from '../../hub/door.ts'
 import type { Known } from '../restored.ts'
 import { splitArguments } from './arguments.ts'
-import { backupCommands, type Command, commands, doorCommands, localCommands } from './commands.ts'
+import { backupCommands, commands, doorCommands, localCommands } from './commands.ts'
 import { UsageError, type Values } from '../../config/flag.ts'
 import { folderFiles } from './folder-defaults.ts'
 import { flags } from './flags.ts'
@@ -76,7 +76,7 @@ export type Invocation =
   | { command: 'local'; local: LocalInvocation }
   | { command: 'staged'; staged: Staged; config: Config; settings: Settings }
   | { command: 'version' }
-  | { command: 'help' }
+  | { command: 'help'; subject?: string }
 
 /**
  * Reads the command line, the environment and the file of -config (docs/reference/flags.md).
@@ -98,7 +98,11 @@ export function parseInvocation(args: readonly string[], env: Env, host: Host): 
   const split = splitArguments(given ? args.slice(1) : args, own)
   const { texts, positional, asked } = split
   const told = asked ?? name
-  if (told === 'version' || told === 'help') return { command: told }
+  if (told === 'version') return { command: told }
+  if (told === 'help') {
+    const subject = name === 'help' || name === 'serve' ? positional[0] : name
+    return { command: told, ...(subject && { subject }) }
+  }
   const ownValue = (flag: string): unknown => readOwnFlags(own ?? {}, texts, host)[flag]
   const claims = (['real', 'copy'] as const).filter((flag) => texts.has(flag) && ownValue(flag))
   if (claims.length > 1) throw new UsageError('give either -real or -copy')
@@ -135,41 +139,6 @@ export function parseInvocation(args: readonly string[], env: Env, host: Host): 
   return command
     ? { command, input, config, settings }
     : { command: told as 'serve' | 'migrate' | 'check' | 'health', config, settings }
-}
-
-/** The text of `plenum --help`. */
-export function usage(): string {
-  const lines = flags.flatMap(({ name, env, value, default: normal, help }) => {
-    const twin = `${env}${normal === null ? ', required by serve and check' : normal === '' ? '' : `, default ${normal}`}`
-    return [`  -${name}${value === null ? '' : ` ${value}`}  (${twin})`, `        ${help}`]
-  })
-  const width = 40
-  const summary = commands
-    .filter(({ name }) => name !== 'version' && name !== 'help')
-    .map(({ name, args, help }) => {
-      const origin = needsOrigin(name) ? ' -origin ORIGIN' : ''
-      const flags = localCommands.some((local) => local.name === name) ? '' : ' [flags]'
-      const called = `plenum ${name === 'serve' ? `[${name}]` : name}${args && ` ${args}`}${origin}${flags}`
-      return called.length < width
-        ? `${called.padEnd(width)}${help}`
-        : `${called}\n${' '.repeat(7 + width)}${help}`
-    })
-  return `usage: ${[...summary, 'plenum version | help'].join('\n       ')}
-
-Flags take one dash or two, and their value after a space or =. In parentheses is the environment
-variable that counts when the flag is not given.
-
-${lines.join('\n')}
-${commands.flatMap(ownUsage).join('\n')}
-`
-}
-
-function ownUsage({ name, flags = {} }: Command): string[] {
-  const lines = Object.entries(flags).flatMap(([flag, { value, default: normal, help }]) => [
-    `  -${flag}${value === null ? '' : ` ${value}`}${normal && value !== null ? `  (default ${normal})` : ''}`,
-    `        ${help}`,
-  ])
-  return lines.length === 0 ? [] : [`\n${name} has these besides:\n`, ...lines]
 }
 
 function toConfig(command: string, settings: Settings): Config {

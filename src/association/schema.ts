@@ -331,7 +331,7 @@ export const associationSchema: DoorSchema = {
     words tsvector not null
   )`,
     100: memberLookups,
-    117: unsweptActivity,
+    113: unsweptActivity,
     110: `${tokenTables}; ${webhookTables}`,
     103: `
   alter table plenum.reading_pass add may_edit boolean not null default false`,

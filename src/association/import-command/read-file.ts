@@ -3,9 +3,10 @@ import { printable } from '../../edge/text/printable.ts'
 import { readBytes } from '../../edge/files/read-file.ts'
 import { mib } from '../../edge/files/text-file.ts'
 import { withKnownRows } from '../list/known-rows.ts'
-import { likeliestSheet } from '../list/layout.ts'
+import { guessLayout, likeliestSheet } from '../list/layout.ts'
 import { type List, readList } from '../list/list.ts'
 import { limits, ListError } from '../list/remark.ts'
+import { findMarkDoubt } from '../list/shares.ts'
 import type { Choices, Listed, ListSetup, RememberedColumn, Sheet } from '../list/types.ts'
 import { numberAdvice, questionLines, readingLines, remarkLine, valueLines } from '../members/report.ts'
 import { chooseRole } from '../list/choosing.ts'
@@ -78,7 +79,10 @@ export async function readFile(sql: Sql, asked: Asked, today: string): Promise<R
     const { list, layout } = readWithStatuses(sheet, setup, today)
     const { members, columns } = list
     const isUnknown = asked.usesRemembered && !columns.some(({ choice }) => choice.remembered)
-    const inDoubt = columns.filter(({ doubt }) => doubt !== null)
+    const hasMarkDoubt = findMarkDoubt(list.remarks) !== undefined
+    const inDoubt = columns.filter(({ doubt, role }) => doubt !== null || (hasMarkDoubt && role === 'weight'))
+    const ownRoles = guessLayout(chosen, layout.header).columns
+    const isPassedOver = inDoubt.some(({ role, at }) => role === null && ownRoles[at])
     return {
       members,
       leftOut: list.leftOut,
@@ -99,9 +103,12 @@ export async function readFile(sql: Sql, asked: Asked, today: string): Promise<R
           (doubt === 'dates' && role !== 'born') ||
           values?.all.some(({ isKnown, meaning }) => !isKnown && meaning !== 'votes'),
       ),
-      isOverruled: inDoubt.some(
-        ({ dates, values }) => dates?.overruled ?? values?.all.some(({ isOverruled }) => isOverruled),
-      ),
+      isOverruled:
+        hasMarkDoubt ||
+        isPassedOver ||
+        inDoubt.some(
+          ({ dates, values }) => dates?.overruled ?? values?.all.some(({ isOverruled }) => isOverruled),
+        ),
       inDoubt: inDoubt.map(({ heading, at }) => heading || `#${at + 1}`),
     }
   } catch (error) {

@@ -3,6 +3,7 @@ import { nameKey, pickAgreeing } from './known-rows.ts'
 import { addSums } from './sums.ts'
 import type { Aside, Asides, Entry, Layout, Sheet } from './types.ts'
 import { filledOf, hasAccount, isIdentified, type Usual, usualOf } from './usual.ts'
+import { amountOf, type Mark } from './weights.ts'
 import { isFormerStatus, isTotal, namesGroup, namesSum } from './words.ts'
 
 /** How many rows below a possible caption are compared with the stored members. */
@@ -85,14 +86,27 @@ export const rowChecksum = (entry: Entry): number =>
     filledOf(entry),
   )
 
+const shareIn = (entry: Entry | undefined, mark: Mark): number =>
+  amountOf(entry?.cells('weight')[0] ?? '', mark)?.amount ?? 0
+
+/** A sum is no less than the row that it follows or leads. So a member who once passed for one is not left out for good. */
+function isBelowNeighbours(entries: readonly Entry[], at: number): boolean {
+  const neighbours = [entries[at - 1], entries[at + 1]]
+  return ([',', '.'] as const).every((mark) => {
+    const own = shareIn(entries[at], mark)
+    const others = neighbours.map((one) => shareIn(one, mark)).filter((share) => share > 0)
+    return own > 0 && others.length > 0 && others.every((share) => own < share)
+  })
+}
+
 function recallLeftOut(entries: readonly Entry[], asides: Asides, { known, leftOut = [] }: Sheet): void {
   if (leftOut.length === 0) return
   const kinds = new Map(
     leftOut.map(({ checksum, isCaption }) => [checksum, isCaption ? 'caption' : 'sum'] as const),
   )
-  for (const entry of entries) {
+  for (const [at, entry] of entries.entries()) {
     const kind = entry.hasAddress || known?.has(entry.row - 1) ? undefined : kinds.get(rowChecksum(entry))
-    if (kind) asides.set(entry, kind)
+    if (kind && !isBelowNeighbours(entries, at)) asides.set(entry, kind)
   }
 }
 

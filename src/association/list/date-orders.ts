@@ -3,7 +3,7 @@ import { hasShortYear, isSixDigits, isZeroDate, readDate, type Readings } from '
 import { cleaned } from './cells.ts'
 import { knownRowsOf, pickAgreeing } from './known-rows.ts'
 import { readDay } from './read-day.ts'
-import { type Column, type DateOrder, dateOrders, type ListSource } from './types.ts'
+import { type Column, type DateOrder, dateOrders, type KnownRow, type ListSource } from './types.ts'
 
 export type DateExample = Readings & Readonly<{ cell: string }>
 
@@ -80,11 +80,14 @@ function settleOrder(guess: ColumnDates, { at, role, choice }: Column, source: L
     if (!dmy || !mdy || isSixDigits(cell) || dmy < source.today !== mdy < source.today) return null
     return dmy > mdy ? dmy : mdy
   }
-  const order = pickAgreeing(
-    rows,
-    [guess.order, ...dateOrders, null],
-    (one, { line, member }) => dayBy(one, cleaned(line[at])) === member[field],
-  )
+  const agrees = (one: DateOrder | null, { line, member }: KnownRow): boolean =>
+    dayBy(one, cleaned(line[at])) === member[field]
+  const order = pickAgreeing(rows, [guess.order, ...dateOrders, null], agrees)
+  // When all renew, one new day can be the stored one in another order, as 26/03/27 is 27/03/26.
+  const agreeing = rows.filter((row) => agrees(order, row))
+  const isChance =
+    new Set(agreeing.map(({ line }) => line[at])).size === 1 && agreeing.length * 2 < rows.length
+  if (guess.order && isChance) return guess
   // Days that were stored without an order are corrected once the list shows one.
   if (order === null || order === guess.order) return guess
   return { ...guess, order, isInDoubt: true, ...(guess.order && { overruled: guess.order }) }

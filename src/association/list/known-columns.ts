@@ -74,7 +74,7 @@ function mayHold(table: KnownTable, at: number, role: ComparedRole): boolean {
     role === 'email'
       ? !named.some((one) => one?.role === role || isNamePart(one?.role))
       : named.length === 0 && ['number', 'account', 'weight'].includes(role)
-  return isByContent && table.rows.some((row) => hasStoredValue(row, at, role))
+  return isByContent
 }
 
 /** Everybody has a weight of 1 unless a list says otherwise, so that is no sign of a column. */
@@ -97,6 +97,24 @@ function mayBeUnused(table: KnownTable, at: number, role: ComparedRole): boolean
   return areOftenOdd(cells, (cell) => /^\p{Lu}\p{Ll}+$|^[\dA-Z./-]+$|\s/u.test(cell))
 }
 
+/**
+ * Whether the stored values may have come from this column, and still should. One with a worse heading than the guess
+ * needs a stored value that no plain heading replaces: being as empty as the stored members is no sign.
+ */
+function isStoredSource(
+  table: KnownTable,
+  at: number,
+  role: ComparedRole,
+  guess: readonly number[],
+): boolean {
+  const { rows, named } = table
+  const doubtAt = (place: number): number => named[place]?.doubt ?? Infinity
+  const outranks = (other: number): boolean => (doubtAt(at) - doubtAt(other) || at - other) < 0
+  if (named[at] && guess.length > 0 && guess.every(outranks)) return true
+  const plainer = guess.filter((one) => doubtAt(one) === 0 && doubtAt(at) > 0)
+  return rows.some((row) => hasStoredValue(row, at, role) && plainer.every((one) => cellAt(row, one) === ''))
+}
+
 function settleRole(table: KnownTable, columns: Columns, role: ComparedRole): Columns {
   const guess = placesWhere(columns, (one) => one === role)
   // These count beside whichever column is the main one.
@@ -104,10 +122,10 @@ function settleRole(table: KnownTable, columns: Columns, role: ComparedRole): Co
     const doubt = table.named[at]?.doubt ?? Infinity
     return (role === 'email' && doubt < 2) || (role === 'street' && doubt === 2)
   })
-  const rivals = placesWhere(columns, (one, at) => one === null && mayHold(table, at, role)).map((at) => [
-    at,
-    ...further,
-  ])
+  const rivals = placesWhere(
+    columns,
+    (one, at) => one === null && mayHold(table, at, role) && isStoredSource(table, at, role, guess),
+  ).map((at) => [at, ...further])
   const hasEmptyMain = role === 'email' && further.length > 0 && further.length < guess.length
   if (hasEmptyMain || guess.some((at) => mayBeUnused(table, at, role))) rivals.push(further)
   const chosen = pickAgreeing(table.rows, [guess, ...rivals], (places, row) => {
@@ -160,7 +178,7 @@ function settleGroups(table: KnownTable, columns: Columns): Columns {
     const couldGiveGroup = cells.every(isTick) ? isYes : (cell: string): boolean => cell !== ''
     const ticked = table.rows.filter((row) => couldGiveGroup(cellAt(row, at)))
     if (!areOftenOdd(cells, (cell) => isTick(cell) && couldGiveGroup(cell))) return role
-    const isStored = ticked.some((row) =>
+    const isStored = table.rows.some((row) =>
       [table.headings[at] ?? '', ...groupsIn(cellAt(row, at))].some((name) => isInGroup(row.member, name)),
     )
     // A single tick that is not stored is the first of its group.

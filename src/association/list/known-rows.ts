@@ -88,5 +88,9 @@ export function withKnownRows(sheet: Sheet, { members, leftOut }: StoredSample):
     const member = findMember(line)
     if (member) known.set(at, { at, line, member })
   }
+  // A login can be the word of its heading. The member's own row is then the later one.
+  const [first, ...later] = known.values()
+  const isHeading = first?.line.map(cleaned).every((cell) => cell === '' || roleOf(cell))
+  if (first && isHeading && later.some(({ member }) => member === first.member)) known.delete(first.at)
   return { ...sheet, known, leftOut }
 }

@@ -24,6 +24,18 @@ const cellOf = ({ cells }: Entry): string => cells('weight')[0] ?? ''
 const badWeight = (entry: Entry): ListError =>
   new ListError('badWeight', { row: entry.row, value: shortened(cellOf(entry)) })
 
+/** The question about the first number that the list's own decimal mark would read otherwise. */
+function askAboutMark(entries: readonly Entry[]): Remark[] {
+  const entry = entries.find((one) => markOf(fractionOf(cellOf(one)).above) === 'either')
+  return entry
+    ? [{ code: 'whichDecimalMark', values: { row: entry.row, value: shortened(cellOf(entry)) } }]
+    : []
+}
+
+/** Finds the remark that the stored shares have overruled the list's decimal mark. */
+export const findMarkDoubt = (remarks: readonly Remark[]): Remark | undefined =>
+  remarks.find(({ code }) => code === 'whichDecimalMark')
+
 function shareOf(entry: Entry, usual: Mark | undefined): Share {
   const { above, below } = fractionOf(cellOf(entry))
   const own = markOf(above)
@@ -88,6 +100,7 @@ export function sharesOf(
       )
     },
   )
+  const isOverruled = !choices.decimal && shown !== undefined && agreeing !== shown
   const all = entries.map((entry, at) =>
     isNothing(cellOf(entry)) && !isEntitled(at) ? null : shareOf(entry, choices.decimal ?? agreeing),
   )
@@ -98,7 +111,7 @@ export function sharesOf(
       if (share && weight === null) throw badWeight(share.entry)
       return weight ?? undefined
     }),
-    remarks,
+    remarks: isOverruled ? [...askAboutMark(entries), ...remarks] : remarks,
   })
   const rounded = (amount: number): string | null => readWeight(amount.toFixed(6), '.')
   const common = commonDenominator(shares)

@@ -107,3 +107,44 @@ test('a real change is not explained away', () => {
     ['Bo Lind'],
   )
 })
+
+const people = ['Ines Moreau', 'Karl Weber', 'Lena Novak', 'Omar Haddad', 'Pia Sund']
+const listOf = (headings: string, ...cells: string[]): string =>
+  [`Name;${headings}`, ...cells.map((cell, at) => `${people[at]};${cell}`)].join('\n')
+
+for (const [change, before, after] of [
+  [
+    'a column comes beside an empty rival',
+    listOf('Town', 'Ulm', 'Pau'),
+    listOf('Member number;ID', '1;', '2;'),
+  ],
+  [
+    'accounts come beside a sparse rival',
+    listOf('Town', 'Ulm', 'Pau'),
+    listOf('GitHub;Account', 'ines;x1', 'karl;'),
+  ],
+  [
+    'a plain heading replaces a doubtful one',
+    listOf('Account', 'u1', 'u2'),
+    listOf('Account;GitHub', 'u1;ines', 'u2;karl'),
+  ],
+  [
+    'a whole committee is replaced',
+    listOf('Committee', 'Yes', 'Yes', 'No', 'No', 'No'),
+    listOf('Committee', 'No', 'No', 'Yes', 'Yes', 'No'),
+  ],
+  [
+    'all renew, and one day fits another order',
+    listOf('Expires', '27/03/26', '15/04/26', '20/05/26'),
+    listOf('Expires', '26/03/27', '14/04/27', '19/05/27'),
+  ],
+  [
+    'a share that passed for a sum is corrected',
+    `${listOf('Shares', '20', '30', '10')}\nBauhaus;60`,
+    `${listOf('Shares', '20', '30', '10')}\nBauhaus;6`,
+  ],
+  ['a login is the word of the heading', 'GitHub\nines\ngithub\nkarl', 'GitHub\nines\ngithub\nkarl\npia'],
+] as const)
+  test(`the stored members do not overrule the list when ${change}`, () => {
+    assert.deepEqual(again(before, after).list.members, importText(after).list.members)
+  })

@@ -161,3 +161,16 @@ test('-header names the row of headings', async () => {
   await assertImport(list, 0, /^2 new/m, '-dry-run', '-header', 'none')
   await assertImport(list, 1, /-header 9 is not/, '-dry-run', '-header', '9')
 })
+
+test('organisers are asked when stored shares overrule the decimal mark or the column', async () => {
+  const list = 'Name;Shares\nIda Roos;1.5\nJan Roos;1,250'
+  await assertImport(list, 0, /2 new/)
+  for (const [next, says, heading] of [
+    [list.replace('1.5', '1,5'), /1,250 in row 3 .* -decimal/, 'Shares'],
+    ['Name;Votes;Shares\nIda Roos;2;1.5\nJan Roos;3;1250', /question: .*Votes/, 'Votes'],
+  ] as const) {
+    await club.ok('PUT', '/import/seen', { kind: 'importAsks' })
+    await assertImport(next, 0, says)
+    assert.ok((await needs()).some(({ values }) => values.columns === heading))
+  }
+})

@@ -3,6 +3,7 @@ import { proposeStatuses } from '../../../../association/list/choosing.ts'
 import { type ColumnReading, listColumns, readColumns } from '../../../../association/list/columns.ts'
 import { type List, listMembers, readRows } from '../../../../association/list/list.ts'
 import { ListError } from '../../../../association/list/remark.ts'
+import { findMarkDoubt } from '../../../../association/list/shares.ts'
 import type { ListSetup, Sheet } from '../../../../association/list/types.ts'
 
 export const previewSteps = ['rows', 'columns', 'members', 'comparing'] as const
@@ -60,7 +61,11 @@ export function useReading({ sheet, setup, today, onProposal }: Options): {
         const statuses = columns.filter(looksLikeStatuses)
         if (statuses.length > 0) return onProposal(proposeStatuses(setup, statuses))
         if (!(await begin('members'))) return
-        setReading({ of: setup, columns, list: listMembers(rows, columns), error: null })
+        const list = listMembers(rows, columns)
+        // A command goes on with the stored mark. A person can say which is right.
+        const doubt = findMarkDoubt(list.remarks)
+        if (doubt) throw new ListError(doubt.code, doubt.values)
+        setReading({ of: setup, columns, list, error: null })
         setStep('comparing')
       } catch (error) {
         columns ??= listColumns(sheet, setup.layout, setup.choices)

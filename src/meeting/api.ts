@@ -64,7 +64,11 @@ export { readApologies, storeApology } from './preparation/apologies.ts'
 export { seatAtTable } from './store/table-meeting.ts'
 export { maxAtTable } from './parts/hall/data.ts'
 export { isBoardOffice, kindOf } from './voting/item-kinds.ts'
-export { eraseNameFromComing, type StoredNominee, withoutErasedPeople } from './long/erased-names.ts'
+export {
+  eraseNameFromComing,
+  type StoredNominee,
+  withoutErasedPeople,
+} from './long/erased-names.ts'
 export { keepLongForm } from './store/sent/forms.ts'
 export { tellOfLostVotes } from './store/sent/lost-votes.ts'
 export { keepSent, keepSentEarlier } from './store/sent/snapshot.ts'
@@ -120,4 +124,4 @@ export { unlistDecisions } from './documents/decision-list.ts'
 export { answerText } from './documents/minutes/verdict.ts'
 export { linkEntryText } from './documents/minutes/links.ts'
 export { minutesTexts } from './documents/minutes/document.ts'
-export { recordProviderOutage } from './long/provider-outage.ts'
+export { recordProviderOutage, recordSignInLimit } from './long/provider-outage.ts'

@@ -28,7 +28,7 @@ const kinds = {
   certificate: { isEverywhere: true, isMailed: true },
   diskLow: { isEverywhere: true, isMailed: true },
   mailStuck: { place: 'settings', isForEveryRole: true },
-  providerDown: { isMailed: true, isForEveryRole: true },
+  providerDown: { isEverywhere: true, isMailed: true, isForEveryRole: true },
   unopened: { place: 'vote/ID', isMailed: true },
   tellerRefused: { place: 'vote/ID', isMailed: true },
   held: { place: 'vote/ID', isMailed: true },

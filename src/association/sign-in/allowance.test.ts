@@ -27,3 +27,12 @@ test('in a flood each network wastes one code, and a full hall still signs in', 
   for (let n = 0; n < 4; n++) assert.equal(await bringCodes(allowance, '192.0.2.3', 'admitted'), 100)
   assert.equal(allowance.isFlooded, false)
 })
+
+test("a proxy's own address is never turned away, as all members come from it", async () => {
+  const allowance = new CodeAllowance(() => 0)
+  for (const address of ['127.0.0.1', '::1', 'unix', '172.18.0.2', '10.0.0.2', '192.168.1.2', 'fd00::2']) {
+    await bringCodes(allowance, address, 'wasted')
+    assert.equal(allowance.isFlooded, true)
+    assert.notEqual(await allowance.run(address, () => Promise.resolve()), null, address)
+  }
+})

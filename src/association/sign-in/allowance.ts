@@ -1,4 +1,5 @@
 // Each code that Plenum redeems counts against its rate limit at the provider, and anybody can bring one.
+import { BlockList, isIPv4 } from 'node:net'
 import pLimit, { type LimitFunction } from 'p-limit'
 import { clientNetwork } from '../../edge/http/remote.ts'
 
@@ -17,6 +18,16 @@ export const allowanceLimits = {
 
 const maxNetworks = 10_000
 const maxOutcomes = 2000
+
+const privateRanges = new BlockList()
+privateRanges.addSubnet('10.0.0.0', 8)
+privateRanges.addSubnet('172.16.0.0', 12)
+privateRanges.addSubnet('192.168.0.0', 16)
+privateRanges.addSubnet('fc00::', 7, 'ipv6')
+
+/** Without -behindproxy all members come from such an address, so turning it away would protect nobody. */
+const mayBeProxy = (address: string): boolean =>
+  clientNetwork(address) === null || privateRanges.check(address, isIPv4(address) ? 'ipv4' : 'ipv6')
 
 /** `clearAt` is when it will have earned all its wasted codes back. */
 type Network = { clearAt: number; inTurn: LimitFunction }
@@ -37,7 +48,7 @@ export class CodeAllowance {
     return await network.inTurn(() => {
       const allowed = this.#lastHour().wasted > allowanceLimits.perHour ? 1 : allowanceLimits.perNetwork
       const owed = Math.ceil((network.clearAt - this.#clock()) / minuteMs)
-      return owed < allowed ? redeem() : null
+      return owed < allowed || mayBeProxy(address) ? redeem() : null
     })
   }
 

@@ -15,6 +15,7 @@ import {
   readOpenVotes,
   type StoredHealth,
   storeFlood,
+  storeTurnedAway,
   storeUsualFaults,
 } from './outage-store.ts'
 import type { Failure } from './provider.ts'
@@ -30,6 +31,9 @@ type HealthDeps = Readonly<{
 /** Fewer failed codes in a row may be chance, and no probe could end the outage that they would begin. */
 const failuresInRow = 3
 
+/** A flood must not take the locks of all open votes with each request. */
+const recordEveryMs = 10_000
+
 /** Whether strangers have used up the rate limit. Such an outage holds no count. */
 const isProvoked = ({ type }: ProviderFault, stored: StoredHealth): boolean =>
   type === 'rateLimited' && (stored.isFlooded || stored.isProvoked)
@@ -42,6 +46,7 @@ export class ProviderHealth {
   readonly allowance: CodeAllowance
   readonly #deps: HealthDeps
   #failedCodes = 0
+  #turnedAwayAt = -Infinity
   #askUserAgain: Failure['askAgain']
   /** It is asked once, because a provider may lock a client out after many wrong secrets. */
   #checksSecretFirst: Promise<boolean> | undefined
@@ -60,6 +65,14 @@ export class ProviderHealth {
   async noteWasted(address: string): Promise<void> {
     this.allowance.note(address, 'wasted')
     if (this.allowance.isFlooded) await storeFlood(this.#deps.sql)
+  }
+
+  /** Members may share the network that has used up its allowance. */
+  async noteTurnedAway(): Promise<void> {
+    const { sql, clock } = this.#deps
+    if (clock() - this.#turnedAwayAt < recordEveryMs) return
+    this.#turnedAwayAt = clock()
+    await storeTurnedAway(sql)
   }
 
   /** Begins an outage if the failure is the provider's, and otherwise counts it against the visitor. */

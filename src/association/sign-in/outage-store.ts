@@ -1,6 +1,6 @@
 // Stores whether the provider is down, for all nodes.
 import type { ISql, Sql } from 'postgres'
-import { holdMeetingWrites, isOpenVote, recordProviderOutage } from '../../meeting/api.ts'
+import { holdMeetingWrites, isOpenVote, recordProviderOutage, recordSignInLimit } from '../../meeting/api.ts'
 
 /** What shows an outage. It is `refuted` once a sign-in has worked, until the next probe. */
 export type Evidence = 'probe' | 'signIn' | 'refuted'
@@ -40,12 +40,21 @@ export async function forgetOutage(sql: ISql): Promise<void> {
   await sql`update plenum.provider set down_since = null, down_cause = null, evidence = default, is_provoked = default`
 }
 
-export async function endOutage(sql: Sql): Promise<void> {
+async function recordInOpenVotes(
+  sql: Sql,
+  record: (tx: ISql, meeting: number) => Promise<void>,
+): Promise<void> {
   for (const meeting of await readOpenVotes(sql))
     await sql.begin(async (tx) => {
       await holdMeetingWrites(tx, meeting)
-      await recordProviderOutage(tx, meeting)
+      await record(tx, meeting)
     })
+}
+
+export const storeTurnedAway = (sql: Sql): Promise<void> => recordInOpenVotes(sql, recordSignInLimit)
+
+export async function endOutage(sql: Sql): Promise<void> {
+  await recordInOpenVotes(sql, recordProviderOutage)
   await forgetOutage(sql)
 }
 

@@ -14,7 +14,7 @@ import { today } from '../settings.ts'
 import type { ProviderData } from '../data.ts'
 import { describeFault, unusualFaults } from './faults.ts'
 import { ProviderHealth } from './health.ts'
-import { readHealth } from './outage-store.ts'
+import { endOutage, readHealth } from './outage-store.ts'
 
 /** Links to it are absolute, because the cookie of an attempt has to be on the host to which the provider returns. */
 export const signInUrl = ({ url, ownUrl }: AssociationConfig): string => `${url ?? ownUrl}/sign-in`
@@ -38,6 +38,8 @@ async function storeProvider(tx: ISql, provider: ProviderConfig | undefined): Pr
 /** Whoever chooses the provider can be anybody, so a change is in the activity log and in the minutes. */
 export async function rememberProvider(sql: Sql, { provider }: AssociationConfig): Promise<void> {
   if (!provider && !(await readProvider(sql))) return
+  // An outage is stored with its provider, and would be deleted with it.
+  if (!provider) await endOutage(sql)
   await sql.begin(async (tx) => {
     await lockRoll(tx)
     const stored = await readProvider(tx)

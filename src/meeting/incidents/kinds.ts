@@ -108,6 +108,7 @@ export const incidentKinds = {
         period,
       ),
   }),
+  signInLimited: kind<{ from: string }>({ shown: 'all', mailed: ['chairs'], keepsFormat: true }),
   slowInvitations: kind<{ count: number }>({ mailed: ['chairs'] }),
   unsent: kind<{ count: number; until: string }>({ shown: 'all', holds: true }),
   uninvited: kind<{ count: number }>({ shown: 'all' }),

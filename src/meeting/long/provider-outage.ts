@@ -32,3 +32,11 @@ export async function recordProviderOutage(tx: ISql, meeting: number): Promise<v
   const locksOut = !gap.isProvoked && (await isAnybodyLockedOut(tx, meeting))
   await recordIncident(tx, meeting, { type: 'providerDown', from, until, provider: gap.provider, locksOut })
 }
+
+/** Records that a network was turned away from signing in. A stranger can cause that, so a vote says it only once. */
+export async function recordSignInLimit(tx: ISql, meeting: number): Promise<void> {
+  const [open] = await tx<{ now: Date }[]>`
+    select now() from plenum.long_vote where meeting_id = ${meeting} and ending is null and until > now()`
+  if (!open || (await readIncidents(tx, meeting, 'signInLimited')).length > 0) return
+  await recordIncident(tx, meeting, { type: 'signInLimited', from: new Date(open.now).toISOString() })
+}

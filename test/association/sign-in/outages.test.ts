@@ -13,11 +13,13 @@ async function openScene(provider) {
   const club = await openAssociation({ after }, [...provider.flags, '-behindproxy', '-poll', '0.1'])
   const { sql } = club.db
   const [chair] = await club.addMembers([{ name: 'Ada', account: 'ada' }])
-  await makeLongVote(club, { chair })
+  const openVote = await makeLongVote(club, { chair })
   const isShown = async () => (await club.ok('GET', '/needs')).some(({ kind }) => kind === 'providerDown')
   const countProbes = () => provider.asked.filter((path) => /(?:rate_limit|configuration)$/.test(path)).length
   return {
     club,
+    openVote,
+    addVote: () => makeLongVote(club, { chair }),
     isShown,
     begins: () => until('the outage is shown', isShown),
     ends: () => until('the outage is over', async () => !(await isShown())),
@@ -80,6 +82,18 @@ suite('outages of an OpenID provider', async () => {
       provider.broken = {}
       await scene.ends()
     })
+
+  test('a restart without the provider keeps its outage in the vote', async () => {
+    const { club, openVote } = scene
+    provider.broken = { '/token': [503] }
+    await scene.begins()
+    await club.plenum.stop()
+    await club.db
+      .sql`update plenum.long_vote set opened_at = now() - interval '1 hour' where meeting_id = ${openVote.id}`
+    await club.db.sql`update plenum.provider set down_since = now() - interval '20 minutes'`
+    await club.start([])
+    assert.ok((await openVote.desk()).incidents.some(({ type }) => type === 'providerDown'))
+  })
 })
 
 suite('outages of GitHub', async () => {
@@ -164,6 +178,11 @@ suite('outages of GitHub', async () => {
       /Too many sign-ins from your network/,
       429,
     )
+    // Members may share that network, so the vote says it once, and is counted.
+    const { incidents } = await scene.openVote.end()
+    assert.equal(incidents.filter(({ type }) => type === 'signInLimited').length, 1)
+    assert.match((await scene.openVote.minutes('minutes.txt')).text, /turned\s+away/)
+    await scene.addVote()
     await scene.works()
     quirk.answer = () => [429]
     await scene.begins()

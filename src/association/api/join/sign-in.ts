@@ -124,9 +124,12 @@ async function finish(c: Context, deps: Deps): Promise<Response> {
   const attempt = takeAttempt(c, config)
   if (!attempt) return await refuse(c, deps, { kind: 'expired' })
   const { isOrganiser } = attempt
-  const { allowance } = healthOf(deps, config, provider)
-  const admitted = await allowance.run(deps.callerOf(c).address, () => redeem(c, deps, attempt))
-  if (!admitted) return await refuse(c, deps, { kind: 'tooMany', isOrganiser })
+  const health = healthOf(deps, config, provider)
+  const admitted = await health.allowance.run(deps.callerOf(c).address, () => redeem(c, deps, attempt))
+  if (!admitted) {
+    await health.noteTurnedAway()
+    return await refuse(c, deps, { kind: 'tooMany', isOrganiser })
+  }
   if ('kind' in admitted) return await refuse(c, deps, { ...admitted, isOrganiser })
   forgetSignedOut(c, config)
   // A member's sign-in is not logged: its time and address would be near those of their ballot.

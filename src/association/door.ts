@@ -1,8 +1,8 @@
 import type { Door, DoorHub } from '../hub/door.ts'
 import { keepSentEarlier } from '../meeting/api.ts'
 import { initCommand, organiserCommand } from './access-commands.ts'
-import { sweepUpgradedActivity } from './activity/forget.ts'
 import { organiseRoutes } from './api/routes.ts'
+import { finishEarlierErasures } from './erase.ts'
 import { associationEvents, associationMetrics, type Log } from './events.ts'
 import { type AssociationConfig, associationFlags } from './flags.ts'
 import { watchNeeds } from './home/watch.ts'
@@ -49,7 +49,7 @@ export const associationDoor = {
     await rememberUrl(node.sql, config)
     await rememberProvider(node.sql, config)
     await keepSentEarlier(node.sql)
-    await sweepUpgradedActivity(node.sql)
+    await finishEarlierErasures(node.sql)
     const webhooks =
       config.webhook && (await startWebhooks(node, config.webhook, await baseUrl(node.sql, config)))
     const sender = new Sender(node, config)

@@ -1,4 +1,4 @@
-import type { ISql } from 'postgres'
+import type { ISql, Sql } from 'postgres'
 import {
   deleteFromComing,
   deleteMeetingRows,
@@ -13,6 +13,7 @@ import {
   losingAdvance,
   losingNomination,
   losingProxyOrMotion,
+  readProxyNames,
 } from '../meeting/api.ts'
 import { renameAct } from '../secretariat/activity/record.ts'
 import { forgetNamesInActivity, readAllNames, readKeptNames, sweepActivity } from './activity/forget.ts'
@@ -148,10 +149,34 @@ export async function eraseFromComing(tx: ISql, id: number): Promise<void> {
   await forgetNames(tx)
 }
 
-/** Takes somebody out of the places that have only their name. A meeting keeps a name that may mean somebody else. */
+/** Takes somebody out of the places that have only their name. */
 async function eraseByName(tx: ISql, id: number): Promise<void> {
   const names = await readAllNames(tx, tx`select ${id}::int`)
   await forgetNamesInActivity(tx, names)
+  await eraseUnusedNames(tx, names)
+}
+
+/** Finishes the erasures that 0.4.0 has made, once. They have left no list of names, so it goes by those that only a member can have had. */
+export async function finishEarlierErasures(sql: Sql): Promise<void> {
+  await sql.begin(async (tx) => {
+    const { count } = await tx`delete from plenum.unswept_activity`
+    if (count === 0) return
+    const members = await tx<{ name: string }[]>`
+      select actor as name from plenum.activity where actor_type = 'chair' and actor <> ''
+      union select fullname from membership_member where user_id not in (select member_id from plenum.member)`
+    // Before the log began, an unknown name may be that of a member who was renamed.
+    const [log] = await tx<{ since: Date }[]>`
+      select min(done_at) since from plenum.activity having bool_or(act = 'memberErased')`
+    if (log) {
+      const parties = await readProxyNames(tx, log.since)
+      await eraseUnusedNames(tx, new Set([...members.map(({ name }) => name), ...parties]))
+    }
+    await sweepActivity(tx)
+  })
+}
+
+/** A planned meeting keeps a name that may mean somebody else. */
+async function eraseUnusedNames(tx: ISql, names: ReadonlySet<string>): Promise<void> {
   const others = await readKeptNames(tx)
   for (const { name } of await tx<{ name: string }[]>`select name from plenum.organiser`) others.add(name)
   for (const name of names) {

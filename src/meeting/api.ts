@@ -66,6 +66,7 @@ export { maxAtTable } from './parts/hall/data.ts'
 export { isBoardOffice, kindOf } from './voting/item-kinds.ts'
 export {
   eraseNameFromComing,
+  readProxyNames,
   type StoredNominee,
   withoutErasedPeople,
 } from './long/erased-names.ts'

@@ -116,3 +116,50 @@ test('a planned meeting and the notice of an import lose an erased name, unless 
   const [{ mover }] = await club.db.sql`select mover from plenum.item where meeting_id = ${id} and id = 1`
   assert.equal(mover, 'Cy')
 })
+
+test('erasing somebody who is named after a text takes that text out of no incident', async (t) => {
+  const club = await openAssociation(t)
+  const text = 'The boat costs nothing'
+  const [chair, decoy] = await club.addMembers([{ name: 'Ada' }, { name: text }])
+  const vote = await makeLongVote(club, { chair, phase: 'waiting' })
+  const { incidents } = await vote.desk('notice', { text })
+  await eraseMembers(club, decoy)
+  assert.deepEqual((await vote.desk()).incidents, incidents)
+})
+
+test('the first start after the upgrade takes earlier erased names out of planned meetings', async (t) => {
+  const club = await openAssociation(t)
+  const { sql } = club.db
+  const [ada, principal, officer] = await club.addMembers(
+    ['Ada', 'Privateprincipal', 'Privateofficer'].map((name) => ({ name })),
+  )
+  const { give } = await prepareMeeting(club, { chair: ada })
+  await give({ type: 'mandate', principal, holder: ada })
+  const vote = await makeLongVote(club, { chair: officer, phase: 'waiting' })
+  await vote.as(officer, 'notice', { text: 'Hurry' })
+  const tables = ['plenum.activity', 'plenum.long_incident', 'plenum.line', 'membership_meetingmessagelog']
+  await sql`create schema saved`
+  for (const [n, table] of tables.entries()) await sql.unsafe(`create table saved.t${n} as table ${table}`)
+  await eraseMembers(club, principal, officer)
+  await club.plenum.stop()
+  await sql.unsafe(`
+    update plenum.activity a set actor = s.actor from saved.t0 s where s.id = a.id;
+    update plenum.long_incident a set incident = s.incident from saved.t1 s where s.id = a.id;
+    update plenum.line a set "values" = s."values" from saved.t2 s where s.line_id = a.line_id;
+    update membership_meetingmessagelog a set message = s.message from saved.t3 s where s.id = a.id;
+    drop table plenum.unswept_activity; ${unsweptActivity}`)
+  assert.ok((await traces(club)).includes('plenum.line: Privateprincipal'))
+  await club.start([])
+  assert.deepEqual(await traces(club), [])
+  assert.equal((await traces(club, /\.\.\. gave Ada a proxy/g)).length, 1)
+})
+
+test('an opening that was taken back keeps no erased name in its list of proxies', async (t) => {
+  const club = await openAssociation(t)
+  const [ada, principal] = await club.addMembers([{ name: 'Ada' }, { name: 'Privateprincipal' }])
+  const { give } = await prepareMeeting(club, { chair: ada })
+  await give({ type: 'mandate', principal, holder: ada })
+  for (const type of ['open', 'unopen']) await give({ type })
+  await eraseMembers(club, principal)
+  assert.deepEqual(await traces(club), [])
+})

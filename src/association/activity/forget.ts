@@ -1,6 +1,6 @@
 // Takes what is erased out of the activity log. Each entry keeps its time and its act.
 
-import type { ISql, PendingQuery, Row, Sql } from 'postgres'
+import type { ISql, PendingQuery, Row } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
 import { type StoredNominee, withoutErasedPeople } from '../../meeting/api.ts'
 
@@ -86,12 +86,4 @@ export async function sweepActivity(tx: ISql): Promise<void> {
   await forgetErasedPeople(tx)
   await forgetErasedActors(tx)
   await forgetErasedNominees(tx)
-}
-
-/** Sweeps a log that 0.4.0 has written, once. */
-export async function sweepUpgradedActivity(sql: Sql): Promise<void> {
-  await sql.begin(async (tx) => {
-    const { count } = await tx`delete from plenum.unswept_activity`
-    if (count > 0) await sweepActivity(tx)
-  })
 }

@@ -28,6 +28,25 @@ export function withoutErasedPeople(
   })
 }
 
+type Fields = Readonly<Record<string, unknown>>
+
+const nameFields = new Set(['name', 'by', 'backer', 'principal', 'holder', 'proxy', 'for'])
+const nameLists = new Set(['names', 'former', 'people'])
+
+/** Changes only the fields that name people. An organiser can call a member anything, such as the text of a notice. */
+function withoutName(fields: Fields, name: string): Fields {
+  function cleared(value: unknown): unknown {
+    if (typeof value === 'object' && value !== null) return withoutName(value as Fields, name)
+    return value === name ? erasedName : value
+  }
+  const entries = Object.entries(fields).map(([field, value]): [string, unknown] => {
+    if (Array.isArray(value)) return [field, nameLists.has(field) ? value.map(cleared) : value]
+    const isName = nameFields.has(field) || (field === 'former' && fields['type'] === 'candidateRenamed')
+    return [field, isName ? cleared(value) : value]
+  })
+  return Object.fromEntries(entries)
+}
+
 type LineText = Readonly<{ id: string; text: string }>
 
 /**
@@ -40,13 +59,33 @@ export async function eraseNameFromComing(tx: ISql, name: string): Promise<LineT
   )
   for (const role of ['mover', 'seconder'])
     await tx`update plenum.item set ${tx(role)} = '' where meeting_id = any(${coming}::int[]) and ${tx(role)} = ${name}`
-  await tx`
-    update plenum.long_incident
-    set incident = plenum.without_text(incident, ${name}) || jsonb_build_object('type', incident -> 'type')
+  const incidents = await tx<{ id: number; meeting: string; incident: Fields }[]>`
+    select id, meeting_id::text meeting, incident from plenum.long_incident
     where meeting_id = any(${coming}::int[]) and strpos(incident::text, ${JSON.stringify(name)}) > 0`
-  const lines = await tx<(Said & { id: string })[]>`
-    update plenum.line set "values" = plenum.without_text("values"::jsonb, ${name})
-    where meeting_id = any(${coming}::int[]) and strpos("values"::text, ${JSON.stringify(name)}) > 0
-    returning line_id::text id, code, "values"`
-  return lines.map((line) => ({ id: line.id, text: englishOf(line) }))
+  for (const { id, meeting, incident } of incidents)
+    await tx`
+      update plenum.long_incident set incident = ${JSON.stringify(withoutName(incident, name))}::text::jsonb
+      where meeting_id = ${meeting} and id = ${id}`
+  const lines = await tx<(Said & { id: string; meeting: string })[]>`
+    select line_id::text id, meeting_id::text meeting, code, "values" from plenum.line
+    where meeting_id = any(${coming}::int[]) and strpos("values"::text, ${JSON.stringify(name)}) > 0`
+  const texts: LineText[] = []
+  for (const { id, meeting, code, values } of lines) {
+    const said = { code, values: withoutName(values, name) } as Said
+    await tx`
+      update plenum.line set "values" = ${JSON.stringify(said.values)}::text::json
+      where meeting_id = ${meeting} and line_id = ${id}`
+    texts.push({ id, text: englishOf(said) })
+  }
+  return texts
+}
+
+/** The names in the proxies that planned meetings have recorded since this time. */
+export async function readProxyNames(sql: ISql, since: Date): Promise<string[]> {
+  const lines = await sql<{ values: { principal?: string; holder?: string } }[]>`
+    select "values" from plenum.line l join membership_meetingmessagelog said on said.id = l.line_id
+    where l.meeting_id in (select id from membership_meeting where state = 0) and said.t >= ${since}`
+  return lines.flatMap(({ values: { principal, holder } }) =>
+    principal && holder ? [principal, holder] : [],
+  )
 }

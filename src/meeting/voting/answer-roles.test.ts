@@ -31,3 +31,23 @@ test('answers that do not make one yes and one no are crossed', () => {
   ])
     assert.ok(hasCrossedAnswer({ answers, roles: usualRoles(answers) }), answers.join())
 })
+
+test('a usual word keeps its meaning after a number, before a translation, and in a stock phrase', () => {
+  for (const answers of [
+    ['Nein / No', 'Ja / Yes'],
+    ['1. No', '2. Yes'],
+    ['(a) No', '(b) Yes'],
+    ['No. Keep it', 'Yes. Sell it'],
+    ['No thanks', 'Yes please'],
+    ['Against the motion', 'For the motion'],
+    ['I disagree', 'I agree'],
+    ['Rejected', 'Approved'],
+    ['Nein-Stimme', 'Ja-Stimme'],
+    ['Ich stimme nicht zu', 'Ich stimme zu'],
+    ['Je vote contre', 'Je vote pour'],
+    ['Nej tack', 'Ja tack'],
+    ['Voto en contra', 'Voto a favor'],
+  ])
+    assert.deepEqual(usualRoles(answers), ['no', 'yes'], answers.join())
+  assert.deepEqual(usualRoles(['Yes', 'I abstain', 'Keep it']), ['yes', 'abstain', 'no'])
+})

@@ -7,23 +7,23 @@ import type { Reason, ReasonTexts } from './reason-words.ts'
 /** A row for each language, in lower case and without accents. */
 const usualWords: Readonly<Record<Role, readonly string[]>> = {
   yes: [
-    'yes, aye, yea, for, in favour, in favor, approve, accept, agree, adopt',
-    'ja, dafur, fur, zustimmung, zustimmen, annahme, annehmen',
+    'yes, aye, yea, for, in favour, in favor, approve, accept, agree, adopt, approved, accepted, agreed',
+    'ja, dafur, fur, zustimmung, zustimmen, annahme, annehmen, stimme zu, einverstanden',
     'oui, pour, favorable, approuver, accepter, adopter',
     'ja, for, bifall, bifaller',
     'si, a favor, de acuerdo, aprobar, aceptar',
   ],
   no: [
-    'no, nay, against, oppose, opposed, reject, disagree',
-    'nein, dagegen, gegen, ablehnung, ablehnen',
+    'no, nay, against, oppose, opposed, reject, disagree, rejected, do not agree',
+    'nein, dagegen, gegen, ablehnung, ablehnen, stimme nicht zu, lehne ab, nicht einverstanden',
     'non, contre, defavorable, rejeter, refuser',
     'nej, emot, mot, avslag, avslar',
     'no, en contra, contra, en desacuerdo, rechazar',
   ],
   abstain: [
     'abstain, abstention, abstentions, blank, no opinion',
-    'enthaltung, enthaltungen, enthalten, stimmenthaltung',
-    'abstention, blanc, vote blanc, sans avis',
+    'enthaltung, enthaltungen, enthalten, stimmenthaltung, enthalte mich',
+    'abstention, blanc, vote blanc, sans avis, m abstiens',
     'avstar, avsta, blank, blankt, nedlagd',
     'abstencion, abstenerse, me abstengo, en blanco',
   ],
@@ -35,14 +35,21 @@ const roleByWord = new Map(
   ),
 )
 
+/** What can stand around a usual word without changing it, as in "2. I vote against the motion". */
+const numbering = /^\W*(\d+|[a-z])[.)]/
+const stockOpening = /^(i vote|i|ich stimme(?! (nicht )?zu)|ich|je vote|je|jag rostar|jag|voto) /
+const stockEnding =
+  / (please|thanks|the (motion|proposal)|bitte|danke|stimmen?|den antrag|merci|la (motion|proposition)|tack|forslaget|gracias|la (mocion|propuesta))$/
+
 /** What an answer means by itself. An explanation may follow the word, as in "No, keep the fee". */
 export function meaningOf(answer: string): Role | undefined {
   const plain = answer
     .normalize('NFKD')
     .replace(/[\p{M}\p{Cf}]/gu, '')
     .toLowerCase()
-  const [lead = ''] = plain.split(/[,:;!(–—]|\s-\s/)
-  return roleByWord.get(lead.replace(/[^\p{L}\p{N}]+/gu, ' ').trim())
+  const [lead = ''] = plain.replace(numbering, '').split(/[,:;!(/|–—]|\s-\s|\.\s+\p{L}/u)
+  const words = lead.replace(/[^\p{L}\p{N}]+/gu, ' ').trim()
+  return roleByWord.get(words.replace(stockOpening, '').replace(stockEnding, ''))
 }
 
 /**

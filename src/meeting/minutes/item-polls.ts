@@ -6,10 +6,11 @@ import type { MinutesItem, MinutesPoll } from './facts.ts'
 export function pollsOnWhole(item: MinutesItem, polls: readonly MinutesPoll[]): MinutesPoll[] {
   const votes = polls.flatMap((source) => {
     const { id: poll, question, decision, annulled } = source
-    if (source.item !== item.id || !decision?.outcome || annulled) return []
+    if (source.item !== item.id || !decision?.outcome) return []
     const { repeats, outcome } = decision
-    return [{ source, poll, question, repeats, carried: outcome.carried, ...wordsIn(decision) }]
+    const isAnnulled = Boolean(annulled)
+    return [{ source, poll, question, repeats, isAnnulled, carried: outcome.carried, ...wordsIn(decision) }]
   })
-  const text = votes[0]?.source.standing?.text ?? item.text
+  const text = votes.find(({ isAnnulled }) => !isAnnulled)?.source.standing?.text ?? item.text
   return votesOnWhole({ ...item, text }, votes).map(({ source }) => source)
 }

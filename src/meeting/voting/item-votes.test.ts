@@ -5,6 +5,7 @@ import { seed } from '../../../test/support/random.ts'
 import { SeededAssembly } from '../../../test/support/seeded-assembly.ts'
 import { adoptedText } from '../documents/minutes/decisions.ts'
 import { votesOf } from '../documents/minutes/votes.ts'
+import { approvedMinutes } from '../minutes/approvals.ts'
 import { votesOnWhole } from './item-votes.ts'
 import { textToShow } from './words.ts'
 
@@ -38,6 +39,42 @@ test('of votes that name no words, only those that put the motion get its text',
       questions.join(),
     )
   }
+})
+
+/** Minutes of one item, whose votes name no words. A question begins with + if it was carried, and with ! if it is annulled. */
+function storedFacts(item: object, questions: readonly string[]): never {
+  const polls = questions.map((one, id) => ({
+    id,
+    item: 1,
+    question: one.slice(1),
+    decision: { kind: 'motion', number: id + 1, repeats: null, outcome: { carried: one[0] === '+' } },
+    ...(one[0] === '!' && { annulled: { by: 'Ada', reason: 'Miscounted' } }),
+  }))
+  return { polls, items: [{ id: 1, ...item }] } as never
+}
+
+test('a side question does not inherit the motion when the vote on that is annulled', () => {
+  for (const [questions, expected] of [
+    [['!Travel: do you agree?', '+A break?'], []],
+    [['!Adopt it?', '+A break?', '-Adopt it?'], []],
+    [['!Adopt it?', '+A break?', '+Adopt it?'], [2]],
+    [['!Travel', '+Travel'], [1]],
+    [['!Adpot it?', '+Adopt it?'], [1]],
+  ] as const) {
+    const resolving = votesOf(storedFacts(motion, questions)).filter((vote) => adoptedText(vote) !== '')
+    assert.deepEqual(
+      resolving.map(({ poll }) => poll.id),
+      expected,
+      questions.join(),
+    )
+  }
+})
+
+test('minutes stay approved when a further question under their item fails', () => {
+  const item = { kind: 'motion', title: 'The last minutes', text: '', approves: { meeting: 7 } }
+  assert.deepEqual(approvedMinutes(storedFacts(item, ['+Approve them?', '-Publish them?'])), [
+    { meeting: 7, question: 'Approve them?' },
+  ])
 })
 
 const seen = new Set<string>()

@@ -1,16 +1,17 @@
 // Tells the votes that decide an item from the other questions that were asked under it.
 
 import { isSameQuestion } from './asked.ts'
-import { isProposal, putsOtherWords, type PutWords } from './words.ts'
+import { isProposal, proposedText, putsOtherWords, type PutWords } from './words.ts'
 
 type ItemVote = PutWords & {
   poll: number
   question: string
   repeats: number | null
   carried: boolean | null
+  isAnnulled?: boolean
 }
 
-type VotedItem = { kind: string; title: string; text: string }
+type VotedItem = { kind: string; title: string; text: string; approves?: unknown }
 
 /** A repeat or a run-off asks what its first round asked, however it is worded. */
 function firstQuestion(vote: ItemVote, votes: readonly ItemVote[]): string {
@@ -22,7 +23,7 @@ function firstQuestion(vote: ItemVote, votes: readonly ItemVote[]): string {
  * Those of an item's counted votes that have put the item itself: they name its text, or ask by its title. If none does,
  * it is the first question, unless the item may have been taken clause by clause.
  */
-export function votesOnWhole<Vote extends ItemVote>(item: VotedItem, votes: readonly Vote[]): Vote[] {
+function findOnWhole<Vote extends ItemVote>(item: VotedItem, votes: readonly Vote[]): Vote[] {
   const possible = votes.filter((vote) => !putsOtherWords(vote, item.text))
   const certain = possible.filter(
     (vote) => Boolean(vote.text) || isSameQuestion(item.title, firstQuestion(vote, votes), null),
@@ -31,9 +32,23 @@ export function votesOnWhole<Vote extends ItemVote>(item: VotedItem, votes: read
   if (certain.length > 0 || !first) return certain
   const others = votes.filter((vote) => firstQuestion(vote, votes) !== first.question)
   const own = possible.filter((vote) => !others.includes(vote))
+  // A bare approval of minutes has no clauses.
+  if (item.approves && proposedText(item) === undefined) return own
   const isQuoted = item.text !== first.question && item.text.includes(first.question)
   const isContested = own.some(({ carried }) => carried) && others.some(({ carried }) => !carried)
   return others.length > 0 && (isQuoted || isContested) ? [] : own
+}
+
+/** The votes that stand and have put the item itself. An annulled one can still show that another question was a side question. */
+export function votesOnWhole<Vote extends ItemVote>(item: VotedItem, votes: readonly Vote[]): Vote[] {
+  const standing = votes.filter(({ isAnnulled }) => !isAnnulled)
+  const isTelling = ({ text, question }: Vote, place: number): boolean =>
+    place === 0 &&
+    text === undefined &&
+    proposedText(item) !== undefined &&
+    (isSameQuestion(item.title, question, null) || standing.some((vote) => vote.question === question))
+  const known = votes.filter((vote, place) => !vote.isAnnulled || isTelling(vote, place))
+  return findOnWhole(item, known).filter(({ isAnnulled }) => !isAnnulled)
 }
 
 /** The words of a motion whose sender has named none, where they are beyond doubt. `earlier` are the item's votes that stand. */

@@ -79,6 +79,7 @@ test('a clause and a chosen wording are resolved, and cannot be changed unnotice
   await meeting.decide('How?', 1, rivals)
   const listed = await meeting.finish()
   assert.equal(listed[0].subject, 'Travel (a part, or another wording)')
+  assert.equal(listed[1].subject, 'Travel: Clause 2 (a part, or another wording)')
   assert.deepEqual(
     listed.map(({ wording }) => wording),
     ['200 euros are set aside.', 'All go by train.', 'All go by boat.'],

@@ -72,16 +72,17 @@ function rowOf(vote: Vote, t: MinutesTexts): Decision[] {
   const title = poll.item === null ? '' : (item?.title ?? '')
   // The title of a motion that has no text is all that was resolved.
   const adopted = adoptedText(vote, question === poll.question ? '' : question)
-  // The public page has the subject alone, and a bare title would stand for the whole motion.
-  const isPartial = question === title && poll.decision?.kind === 'motion' && !vote.isOnWhole
-  const subject = isPartial ? t('otherWords', { title }) : question
+  // The public page has the subject alone, which could stand for the whole motion.
+  const hasOwnWords = poll.item !== null && item?.kind === 'motion' && Boolean(poll.decision?.text)
+  const isPartial = (question === title || hasOwnWords) && poll.decision?.kind === 'motion' && !vote.isOnWhole
+  const subject = isPartial ? t('otherWords', { title: question }) : question
   const isNamed = question.toLowerCase().includes(title.toLowerCase())
   return [
     {
       place: isWritten
         ? [t('long.question', { label: item?.label ?? number })]
         : [t('vote', { number }), ...placeOf(item, t)],
-      subject: isNamed ? subject : t('labelled', { label: title, text: question }),
+      subject: isNamed ? subject : t('labelled', { label: title, text: subject }),
       wording: adopted && t('labelled', { label: t('resolved'), text: adopted }),
       result: [
         verdict,

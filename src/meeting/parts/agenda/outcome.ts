@@ -19,17 +19,16 @@ export const standing = (counts: readonly Count[] = []): Count[] =>
 
 /** The counts that say what has become of an item. A side question does not. */
 function decidingCounts(item: Item, counts: readonly Count[]): Count[] {
-  const elections = counts.filter(({ kind, bloc }) => kind === 'election' || bloc)
+  const elections = standing(counts).filter(({ kind, bloc }) => kind === 'election' || bloc)
   if (elections.length > 0 && !isProposal(item)) return elections
   const whole = votesOnWhole(item, counts)
-  return counts.filter((count) => whole.includes(count) || count.wordings)
+  return standing(counts).filter((count) => whole.includes(count) || count.wordings)
 }
 
 /** What an item's counts, of which there is at least one, have come to. */
 export function outcomeOf(item: Item, counts: readonly Count[]): ItemOutcome {
-  const valid = standing(counts)
-  const verdict = valid.length > 0 ? 'voted' : 'annulled'
-  return decidingCounts(item, valid).reduce<ItemOutcome>(outcomeAfter, { verdict, names: [] })
+  const verdict = standing(counts).length > 0 ? 'voted' : 'annulled'
+  return decidingCounts(item, counts).reduce<ItemOutcome>(outcomeAfter, { verdict, names: [] })
 }
 
 /** Whether a count changes the motion of this amendment. */

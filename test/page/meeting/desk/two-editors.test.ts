@@ -7,7 +7,7 @@ import { launchChromium, noChromium, openPage, picture } from '../../../support/
 import { askAll, confirm } from '../../../support/desk-page.ts'
 import { button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { until } from '../../../support/until.ts'
-import { makeLongVote } from '../../../support/long-vote.ts'
+import { inHours, makeLongVote } from '../../../support/long-vote.ts'
 
 suite('two people edit one text', { skip: noChromium }, async () => {
   const club = await openAssociation({ after })
@@ -90,15 +90,24 @@ suite('two people edit one text', { skip: noChromium }, async () => {
     }
   })
 
-  test('a vote’s form keeps the text that another has written', async (t) => {
+  test('a vote’s form keeps the text, voters, chair and end that another has set', async (t) => {
     const vote = await makeLongVote(club, { chair: ada, phase: 'draft' })
     const page = await club.visit(t, browser, `vote/${vote.id}/change`, { viewport: laptop })
     await page.getByLabel('What is proposed?').fill('Buy two boats?')
     const stored = async () => (await vote.desk('desk')).plan
     await vote.desk('plan', { ...(await stored()), text: 'Their reasons' })
+    const path = `/meetings/${vote.id}`
+    const { title, when, zone } = await club.ok('GET', path)
+    const theirs = { chairs: [bo], members: [bo], until: inHours(100) }
+    await club.ok('PUT', path, { title, when, zone, place: '', call: '', ...theirs })
     await press(page.locator('button[type=submit].main'))
     await until('it is saved', async () => (await stored()).questions[0].draft.question === 'Buy two boats?')
     assert.equal((await stored()).text, 'Their reasons')
+    const saved = await club.ok('GET', path)
+    assert.deepEqual(
+      { chairs: saved.chairs.map(({ id }) => id), members: saved.members, until: saved.until },
+      theirs,
+    )
   })
 
   test('a form keeps the field that another has changed, and shows their text before it replaces one', async (t) => {

@@ -6,10 +6,17 @@ import { firstFault } from './faults.ts'
 const later = (one: string, other: string): string => (one > other ? one : other)
 
 /** Keys differ at each reading, and the server itself keeps the nominations that members have made. */
-const comparable = ({ title, text, terms, keys, rules, nominationsUntil, questions }: Edited) => ({
-  ...{ title, text, terms, keys, rules, nominationsUntil },
-  questions: questions.map(({ item, text, terms }) => ({ item, text, terms })),
-})
+function comparable(edited: Edited) {
+  const { title, text, terms, keys, rules, chairs, questions } = edited
+  const { zone, when, until, nominationsUntil, group, members } = edited
+  return {
+    ...{ title, text, terms, keys, rules, chairs },
+    // These fields make sense only together.
+    times: { zone, when, until, nominationsUntil },
+    voters: { group, members },
+    questions: questions.map(({ item, text, terms }) => ({ item, text, terms })),
+  }
+}
 
 /** The vote with what others have changed since the editing began. Null if it is not to be saved. */
 export async function withOthersChanges(edited: Edited): Promise<Edited | null> {
@@ -19,12 +26,14 @@ export async function withOthersChanges(edited: Edited): Promise<Edited | null> 
   const typed = comparable(edited)
   const merged = await reconcile(comparable(seen), typed, comparable(stored))
   if (!merged) return null
-  if (merged.questions === typed.questions) return { ...edited, ...merged, questions: edited.questions }
+  const { times, voters, ...fields } = merged
+  const whole = { ...edited, ...fields, ...times, ...voters }
+  if (merged.questions === typed.questions) return { ...whole, questions: edited.questions }
   const questions = stored.questions.map((question) => {
     const own = edited.questions.find(({ item }) => item === question.item)?.nominations
     return own && question.nominations ? { ...question, nominations: own } : question
   })
-  return { ...edited, ...merged, questions }
+  return { ...whole, questions }
 }
 
 /** Stores a vote at both doors, and returns its id. `onKnown` runs as soon as it has one, and before it can open. */

@@ -10,10 +10,12 @@ export {
   readHolds,
   readIncident,
   readIncidents,
+  readRefilledSeats,
   recordIncident,
 } from './incidents/store.ts'
 export { dismissRewording, listReworded } from './documents/minutes/rewording.ts'
-export { incidentAdvice, incidentText, type IncidentWording } from './incidents/words.ts'
+export { incidentAdvice, incidentText, type IncidentWording, refilledText } from './incidents/words.ts'
+export type { RefilledSeats } from './voting/seats.ts'
 export { castingChair, soleChair } from './long/chair.ts'
 export { citeSource, copyVotePlan, hasTellers } from './long/copy.ts'
 export { type LongTerms, usualTerms } from './long/data.ts'

@@ -11,8 +11,10 @@ import {
   readHolds,
   readIncident,
   readOwnBallot,
+  readRefilledSeats,
   readReplacement,
   readUnmailedComments,
+  type RefilledSeats,
 } from '../../meeting/api.ts'
 import type { Memo } from '../../secretariat/memos.ts'
 import type { Post } from '../../secretariat/post.ts'
@@ -27,6 +29,7 @@ export const claimSeconds = 15
 /** `holds` are the incidents that hold the count now. `isWaiting`: the vote stands still until an officer decides. */
 export type IncidentNews = Extract<Post, { kind: 'incident' }> & {
   incident: Incident
+  refilled: RefilledSeats | null
   holds: Incident[]
   isWaiting: boolean
 }
@@ -135,7 +138,8 @@ async function errandOfIncident(
     where meeting_id = ${mail.meeting} and phase in ${phasesWith(tx, 'isRunning')} and ${post.reader === 'officer'}`
   const holds = running ? await readHolds(tx, mail.meeting, running) : []
   if (!incident) return null
-  const news = { ...post, incident, holds, isWaiting: running?.isWaiting === true }
+  const refilled = await readRefilledSeats(tx, mail.meeting, incident)
+  const news = { ...post, incident, refilled, holds, isWaiting: running?.isWaiting === true }
   const errand = mail.isBanned ? null : await errandOf(tx, mail, news)
   // A member who is banned or no longer invited still learns what has become of their vote.
   if (errand || !concernedBy(incident).includes(mail.member)) return errand

@@ -1,6 +1,6 @@
 import type { ISql } from 'postgres'
 import { isBanned } from '../../access/find-caller.ts'
-import { incidentText, readIncident } from '../../meeting/api.ts'
+import { incidentText, readIncident, readRefilledSeats, refilledText } from '../../meeting/api.ts'
 import type { Memo } from '../../secretariat/memos.ts'
 import type { Post } from '../../secretariat/post.ts'
 import { type Notice, postTextsIn, readNotice } from '../invitations/notice.ts'
@@ -17,7 +17,12 @@ async function lastingNews(sql: ISql, notice: Notice, post: Post): Promise<Body>
       ...post.results.map((result) => resultLines(result, notice, p)),
     ]
   const incident = post.kind === 'incident' && (await readIncident(sql, notice.id, post.id))
-  return incident ? [incidentText(incident, wordingFor(notice))] : []
+  if (!incident) return []
+  const wording = wordingFor(notice)
+  return [
+    incidentText(incident, wording),
+    refilledText(await readRefilledSeats(sql, notice.id, incident), wording),
+  ]
 }
 
 /** Puts the waiting notices of a meeting into words now, and without links, so that they go after it is erased. */

@@ -7,6 +7,7 @@ import {
   nominationRules,
   reasonText,
   reasonTexts,
+  refilledText,
   typesWhere,
 } from '../../meeting/api.ts'
 import { catalogue } from '../../texts/catalogue.ts'
@@ -81,11 +82,15 @@ const isOfMeeting = ({ vote }: Notice, { type }: IncidentNews['incident']): bool
   type === 'restoredComing' ||
   (!vote && typesWhere((one) => one.isDifference === true).includes(type))
 
-function incidentParagraphs(notice: Notice, { incident, reader, holds, isWaiting }: IncidentNews): string[] {
+function incidentParagraphs(
+  notice: Notice,
+  { incident, refilled, reader, holds, isWaiting }: IncidentNews,
+): string[] {
   const [p, wording] = [postTextsIn(notice.language), wordingFor(notice)]
   return [
     p(isOfMeeting(notice, incident) ? 'incident.meeting' : 'incident', { title: notice.title }),
     ...new Set([...holds, incident].map((one) => incidentText(one, wording))),
+    refilledText(refilled, wording),
     incidentAdvice(incident, reader, wording),
     holds.length > 0 ? p(isWaiting ? 'incident.waits' : 'incident.holds') : '',
   ]

@@ -12,15 +12,19 @@ import {
 } from './kinds.ts'
 import type { Period } from './outages.ts'
 import { askForMail, type Post, readUnmailed } from '../../secretariat/post.ts'
-import type { SeatChange } from '../voting/seats.ts'
+import { isSeatChange, type RefilledSeats, refilledSeats, type SeatChange } from '../voting/seats.ts'
 
 export function concernedBy(incident: Happening): readonly number[] {
   const { member, members } = incident as { member?: number | null; members?: readonly number[] }
   return members ?? (typeof member === 'number' ? [member] : [])
 }
 
+/** Such a step only clears the way for the next ones, whose mails say how the seats end up. */
+const isInterim = (incident: Happening): boolean =>
+  incident.type === 'reinstated' && incident.isRedone === true
+
 const audiencesOf = (incident: Happening): readonly Audience[] =>
-  'isHeld' in incident ? [] : (kindOf(incident.type).mailed ?? [])
+  'isHeld' in incident || isInterim(incident) ? [] : (kindOf(incident.type).mailed ?? [])
 
 /** Two kinds are told by repeating the invitation, which has the link and the period. */
 function postOf({ type }: Happening, id: number, audience: Audience): Post {
@@ -69,6 +73,13 @@ export async function readIncidents<Type extends IncidentType>(
 
 export const readSeatChanges = async (sql: ISql, meeting: number): Promise<SeatChange[]> =>
   (await readWhere(sql, meeting, isOf(sql, ['passedOver', 'reinstated']))) as SeatChange[]
+
+export const readRefilledSeats = async (
+  sql: ISql,
+  meeting: number,
+  incident: Happening,
+): Promise<RefilledSeats | null> =>
+  isSeatChange(incident) ? refilledSeats(incident.item, await readSeatChanges(sql, meeting)) : null
 
 export const readIncident = async (sql: ISql, meeting: number, id: number): Promise<Incident | undefined> =>
   (await readWhere(sql, meeting, sql`id = ${id}`))[0]

@@ -2,6 +2,7 @@
 
 import type english from '../../texts/en/incidents.json'
 import type { Texts, Values } from '../../texts/texts.ts'
+import type { RefilledSeats } from '../voting/seats.ts'
 import type { Happening } from './kinds.ts'
 
 /** `time`, `end` (a closing time) and `day` write those as the reader's document does. */
@@ -57,4 +58,12 @@ export function incidentAdvice(
 ): string {
   const key = `${incident.type}.${reader}`
   return wording.t.has(key) ? wording.t(key, valuesOf(incident, wording)) : ''
+}
+
+export function refilledText(seats: RefilledSeats | null, { t }: IncidentWording): string {
+  if (!seats) return ''
+  return (['seated', 'unseated'] as const)
+    .filter((field) => seats[field].length > 0)
+    .map((field) => t(`passedOver.${field}`, { names: t.list(seats[field]) }))
+    .join(' ')
 }

@@ -51,6 +51,18 @@ export const seatHolders = (elected: readonly string[], passings: readonly Passe
     passings.every((one) => one.name !== name),
   )
 
+/** Who has the freed seats of an election now, and who was named for one on the way and has none. */
+export type RefilledSeats = { seated: string[]; unseated: string[] }
+
+/** Null unless the seats were filled afresh: otherwise each change speaks for itself. */
+export function refilledSeats(item: number, changes: readonly SeatChange[]): RefilledSeats | null {
+  const own = changes.filter((one) => one.item === item)
+  if (!own.some(({ isRedone }) => isRedone)) return null
+  const seated = seatHolders([], passingsOn(item, own))
+  const everNamed = new Set(own.flatMap(({ successors }) => successors))
+  return { seated, unseated: [...everNamed].filter((name) => !seated.includes(name)) }
+}
+
 const named = (answers: readonly string[], some: readonly number[] = []): string[] =>
   some.map((n) => answers[n] ?? '')
 

@@ -70,7 +70,7 @@ async function record(
   const isByCandidate = (await readStandingOrganisers(tx, meeting)).some(({ name }) => name === by.name)
   for (const one of undone) await storeSeatChange(acting, one)
   await storeSeatChange(acting, { ...change, ...(isByCandidate && { isByCandidate }) }, storedIdOf(by))
-  await settleAfterOfficer(acting, change.item)
+  await settleAfterOfficer(acting, change.item, seats)
 }
 
 export async function passOver(

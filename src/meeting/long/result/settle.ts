@@ -16,6 +16,7 @@ import {
   lotOf,
   readRounds,
   readSeats,
+  type Seats,
   type SeatWriter,
   storeSeatChange,
 } from './seats.ts'
@@ -139,6 +140,20 @@ async function readAffected(
   }
 }
 
+/**
+ * The office holders that each other election knew `before` a change of `own`. Only a difference reopens its seats, which an
+ * earlier release may have filled otherwise. An election in which somebody holds a second office is not settled.
+ */
+function settledBefore(rounds: ElectionRounds, own: Contest, before: Seats): Map<Contest, Exclusion[]> {
+  const contests = rounds.contests.map((one) => (one === own ? { ...own, seats: before } : one))
+  const settled = new Map<Contest, Exclusion[]>()
+  for (const contest of rounds.contests.filter((one) => one !== own)) {
+    const holders = officeHolders({ ...rounds, contests }, contest)
+    if (holders.every(({ name }) => !holdersIn(contest.seats).includes(name))) settled.set(contest, holders)
+  }
+  return settled
+}
+
 /** Settles a vote that has just been counted. Members learn of the changes with its result. */
 export async function settleAtCount(tx: ISql, counting: Vote): Promise<void> {
   if (!counting.terms.oneOffice) return
@@ -156,14 +171,18 @@ export async function settleAtCount(tx: ISql, counting: Vote): Promise<void> {
 }
 
 /** Throws if the officer's change would alter seats for which a run-off is still to be decided. */
-export async function settleAfterOfficer({ tx, vote, signer }: SeatWriter, item: number): Promise<void> {
-  const { rounds, contests } = await readAffected(tx, vote, item)
+export async function settleAfterOfficer(
+  { tx, vote, signer }: SeatWriter,
+  item: number,
+  before: Seats,
+): Promise<void> {
+  const { rounds, own, contests } = await readAffected(tx, vote, item)
   const store = async (contest: Contest, change: SeatChange): Promise<void> => {
     const runOff = wholeRunOffFor(await readMadeRunOffs(tx, contest.vote.meeting), contest.item)
     if (runOff && runOff.state !== 'held') throw refused('hasRunOff')
     await storeSeatChange({ tx, vote: contest.vote, signer }, change)
   }
-  await settle({ tx, rounds, drawsLots: true, store }, contests)
+  await settle({ tx, rounds, drawsLots: true, store }, contests, settledBefore(rounds, own, before))
 }
 
 /** Carries an announced run-off over to the other rounds. It ends even if their minutes take no supplement. */
@@ -192,11 +211,13 @@ export async function settleOtherRounds(
 /** What would follow from a change. It stores nothing, draws no lot, and tells nothing of another round that is held. */
 export async function foretellSeats(tx: ISql, vote: Vote, supposed: SeatChange): Promise<SeatChange[]> {
   const { rounds, own, contests } = await readAffected(tx, vote, supposed.item)
+  const settledFor = settledBefore(rounds, own, own.seats)
   applyChange(own, supposed)
   const follows: SeatChange[] = []
   await settle(
     { tx, rounds, drawsLots: false, store: (_, change) => void follows.push(change) },
     contests.filter((one) => one.vote === vote || one.vote.phase === 'over'),
+    settledFor,
   )
   return follows
 }

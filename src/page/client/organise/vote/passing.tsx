@@ -79,10 +79,9 @@ export function PassingOver({
   const send = (sent: Promise<unknown>): Promise<void> =>
     sent.then(() => [pick, setReason].forEach((set) => set(''))).finally(() => void reload())
   const [names, last] = [passable(answers, outcome, passings), lastByOfficer(passings ?? [], desk.incidents)]
-  const unseated = names.filter(
-    (one) =>
-      last && passings?.slice(passings.indexOf(last)).some(({ successors }) => successors.includes(one)),
-  )
+  // Other steps are then taken again, and may seat the same people or others.
+  const fillsAfresh = last?.isRedone === true || last !== passings?.at(-1)
+  const unseated = fillsAfresh ? [] : (last?.successors ?? [])
   const seen = typeof found === 'string' || found.awaitsRunOff ? undefined : found.seen
   const why = (
     <Field label={t('passOver.reason')} hint={t('passOver.told', { phase: desk.phase })}>
@@ -141,6 +140,7 @@ export function PassingOver({
           onYes={() => send(askDesk(desk.meeting, 'reinstate', { item, reason, name: last.name }))}
         >
           <p dir="auto">
+            {fillsAfresh && `${t('reinstate.afresh')} `}
             {t('reinstate.about', { n: unseated.length, names: t.list(unseated) })}{' '}
             {desk.terms.oneOffice && t('reinstate.offices')}
           </p>

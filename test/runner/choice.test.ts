@@ -30,7 +30,7 @@ for (const [file, ...names] of [
   ['test/support/mailing-club.ts', 'test/association/api/join/own-matters'],
   ['test/association/api/who-may-call.txt', 'test/association/api/who-may-call'],
   ['test/releases/dumps/votes-111.sql', 'test/releases/votes'],
-  ['src/meeting/long/result/one-office.ts', 'test/page/organise/vote/offices-page'],
+  ['src/meeting/long/result/held-offices.ts', 'test/page/organise/vote/offices-page'],
   ['src/meeting/store/seals.ts', 'test/meeting/minutes/minutes'],
   ['README.md', 'test/docs/docs-pages'],
   ['nginx.conf', 'test/deployment/nginx'],

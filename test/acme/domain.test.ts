@@ -237,7 +237,10 @@ test(
       trusted,
       await Promise.all([trustingMail, authority.env].map(({ DENO_CERT }) => readFile(DENO_CERT))),
     )
-    authority.intercept = ({ path }) => void (path.startsWith('/certZ') && (authority.intercept = down))
+    // Pebble refuses some nonces at random, so the download of the certificate may be repeated.
+    const downOtherwise = ({ path }) => (path.startsWith('/certZ') ? undefined : down())
+    authority.intercept = ({ path }) =>
+      void (path.startsWith('/certZ') && (authority.intercept = downOtherwise))
     const plenum = (club.plenum = await startPlenum({
       database: club.db.url,
       flags: authority.flags(domain),

@@ -29,7 +29,8 @@ async function checkOut(folder: string): Promise<void> {
     await writeFile(file, amend(await readFile(file, 'utf8'), amendment))
     console.log(`amended ${amendment.file}: ${amendment.reason}`)
   }
-  await symlink(join(root, 'node_modules'), join(folder, 'node_modules'))
+  for (const packages of ['node_modules', 'test/api-client/node_modules'])
+    await symlink(join(root, packages), join(folder, packages))
   await cp(join(root, 'dist'), join(folder, 'dist'), { recursive: true })
   // Under root, PostgreSQL runs as another user.
   await chmod(folder, 0o755)

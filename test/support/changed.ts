@@ -105,7 +105,9 @@ export function testsOf(
     for (const user of importers.get(file) ?? []) {
       // The tests' helpers import much of the source, and would bring every test.
       const isHelper = file.startsWith('src/') && !user.startsWith('src/')
-      if (isTest(user) || (!own && !isHelper)) reached.add(user)
+      // A file may act on other folders only through its neighbours.
+      const isNeighbour = dirname(user) === dirname(file)
+      if (isTest(user) || isNeighbour || (!own && !isHelper)) reached.add(user)
       else if (own && !isHelper && !user.startsWith(pages)) sourceFolders.add(dirname(user))
     }
   }

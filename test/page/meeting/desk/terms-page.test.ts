@@ -365,6 +365,7 @@ suite('the terms of a question at the desk', { skip }, async () => {
       items.some(({ text, mover }) => text === 'The fee is 100.' && mover === 'Ivan'),
     )
     await mainButton(chair, 'Vote on the amendment').waitFor()
+    await press(chair.getByText('More actions'))
     await press(button(chair, 'Withdraw'))
     await confirm(chair, 'Withdraw')
     await mainButton(chair, 'Put to the vote').waitFor()

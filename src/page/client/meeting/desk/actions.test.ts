@@ -5,6 +5,7 @@ import type { Item } from '../../live/assembly/items.ts'
 import type { Outcome } from '../../live/assembly/protocol.ts'
 import type { Command, Draft, Poll, Result } from '../../live/protocol.ts'
 import { firstState, type State } from '../../live/state.ts'
+import { foldLinks } from './fold.ts'
 import { actionsOf } from './actions.ts'
 import { leftOpen } from './order.ts'
 import { type Local, momentOf, phaseOf } from './phase.ts'
@@ -98,6 +99,27 @@ test('a motion is reviewed before it starts, with its prepared terms and a quest
     assembly: { ...census, present: 4, quorate: false, rules: presets.sv, forecast: false },
   }
   assert.deepEqual([desk(short, 1).main.says, pollIn(desk(short, 1).give).anyway], ['do.startShort', true])
+})
+
+test('no state has more than three acts in view beside the main button, and none is lost', () => {
+  const kinds = ['report', 'motion', 'amendment', 'election', 'other'] as const
+  const stages = [{}, { amended: true }, carried, { closed: true, candidates: standing('Bo') }]
+  const results = [
+    null,
+    ...[null, {}, { carried: false }, { carried: null, tied: true }].map((one) => resultOf(one)),
+  ]
+  const locals = [{}, { picked: 2 }, { isResultClosed: true }, { isEnding: true }]
+  const items = kinds.flatMap((kind) => stages.map((stage) => motion({ ...stage, kind, state: 'now' })))
+  const agendas = items.flatMap((first) => [[first], [first, amendment(2, 'Pay 110 in May')]])
+  const states = agendas.flatMap((agenda) => results.map((result) => stateOf(agenda, { result })))
+  for (const state of states.flatMap((one) => [one, { ...one, you: { ...ada, id: 2 } }]))
+    for (const actions of locals.flatMap((local) => [desk(state, 0, local), desk(state, 1, local)])) {
+      const { inView, folded } = foldLinks(actions)
+      assert.ok(inView.length + (actions.beside ? 1 : 0) <= 3, actions.is.join())
+      assert.deepEqual(new Set([...inView, ...folded]), new Set(actions.links))
+    }
+  const { folded } = foldLinks(desk(stateOf([motion({ state: 'now' })])))
+  assert.ok(folded.some(({ says }) => says === 'do.withdraw'))
 })
 
 test('a review ends when the meeting goes on', () => {

@@ -9,9 +9,10 @@ import { usePrepare } from '../prepare/index.ts'
 import { ballotKey } from '../../live/results.ts'
 import { isChair, type State } from '../../live/state.ts'
 import { Recounts } from '../question/index.ts'
-import { actionsOf, undoOpening } from './actions.ts'
+import { type Action, actionsOf, undoOpening } from './actions.ts'
 import { AgendaColumn } from './agenda-column.tsx'
 import { ActionButton, type Change } from './buttons.tsx'
+import { foldLinks } from './fold.ts'
 import { AskAboutAdvance, MainButtons, Refusals, type Tab, Tabs } from './foot.tsx'
 import { Asleep, isCalling } from './asleep.tsx'
 import { Head } from './head.tsx'
@@ -88,6 +89,10 @@ export function Desk({ state, settings, connection, Talk, onTable }: DeskProps):
   const undo = phase.type === 'between' && undoOpening(state)
   const editable =
     'item' in phase && ['item', 'amendment', 'picked', 'nominations'].includes(phase.type) && phase.item
+  const { inView, folded } = foldLinks(actions)
+  const link = (action: Action): JSX.Element => (
+    <ActionButton key={action.says} action={action} state={state} onChange={change} look="link" />
+  )
   const hasNotes = meeting?.state === 'open'
   // It is offered after the opening, and once more before the end.
   const isUnstated =
@@ -141,16 +146,22 @@ export function Desk({ state, settings, connection, Talk, onTable }: DeskProps):
             )}
             {isChair(state) && isCalling(phase) && <Asleep state={state} />}
             <div class="step-links">
-              {actions.links.map((action) => (
-                <ActionButton key={action.says} action={action} state={state} onChange={change} look="link" />
-              ))}
-              {editable && (
-                <button type="button" class="link" onClick={() => open(editable.id)}>
-                  {t('do.edit')}
-                </button>
-              )}
-              {undo && <ActionButton action={undo} state={state} onChange={change} look="link" />}
+              {inView.map(link)}
+              {undo && link(undo)}
             </div>
+            {(folded.length > 0 || editable) && (
+              <details key={step} class="desk-more-acts">
+                <summary>{t('more.acts')}</summary>
+                <div class="step-links">
+                  {folded.map(link)}
+                  {editable && (
+                    <button type="button" class="link" onClick={() => open(editable.id)}>
+                      {t('do.edit')}
+                    </button>
+                  )}
+                </div>
+              </details>
+            )}
             {isUnstated && (
               <button type="button" class="desk-convened" onClick={() => open('convened')}>
                 {t('do.convened')}

@@ -151,6 +151,7 @@ export const boundaries = [
       'meeting/model/{last-name,line-codes,refusal-codes,secret}.ts',
       'meeting/parts/{agenda,details,floor,hall,office}/data.ts',
       'meeting/parts/agenda/invitation/*',
+      'meeting/parts/agenda/tree.ts',
       'meeting/parts/ballot/{blind,check,published,root,sealed,texts}.ts',
       'meeting/voting/{data,marks,needed,parts,ranked-count,ranks,reasons,repeat,verdict}.ts',
       'meeting/voting/{answer-roles,item-kinds,reason-words,seats,uncontested,usual-rules,words}.ts',

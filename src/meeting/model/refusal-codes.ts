@@ -418,6 +418,14 @@ export const refusalCodes = {
     'This item has been voted on and cannot be changed',
     '`item`; its notes and its position can still be changed',
   ),
+  itemCircle: forPeople(
+    'An item cannot stand under itself, or under one of its own sub-items',
+    '`item` with such a `parent`',
+  ),
+  itemTooDeep: forPeople(
+    'The agenda has at most {max:n} levels',
+    '`item`, `items`: the limit is 3, and amendments do not count',
+  ),
   tooManyItems: forPeople('Too many items, at most {max:n}', '`item`, `propose`: the limit is 200'),
   textsTooLong: forPeople(
     'The texts of all items are too long together, at most {max:n} characters',
@@ -441,7 +449,7 @@ export const refusalCodes = {
   ),
   noMotion: forPeople(
     'An amendment needs its motion',
-    '`item` of `kind` `amendment` needs a motion as `parent`; no other kind has a parent',
+    '`item` of `kind` `amendment` needs a motion as `parent`',
   ),
   textChanged: forPeople(
     'Somebody else has changed this text meanwhile',

@@ -42,12 +42,18 @@ export async function copyAgenda(tx: ISql, from: number, meeting: number): Promi
     update plenum.details new set kind = old.kind
     from plenum.details old where old.meeting_id = ${from} and new.meeting_id = ${meeting}`
   const { count } = await tx`
-    insert into plenum.item (meeting_id, id, position, label, kind, title, text, mover, draft)
-    select ${meeting}, n, n, n::text, kind, title, coalesce(moved_text, original_text, text), mover,
+    with recursive lasting as (
+      select *, row_number() over (partition by parent_id order by position)::text place from plenum.item
+      where meeting_id = ${from} and kind <> 'amendment' and proposed_by is null and vote_id is null and approves is null and state <> 'withdrawn'),
+    tree as (
+      select *, place path from lasting where parent_id is null
+      union all select lasting.*, tree.path || '.' || lasting.place from lasting join tree on tree.id = lasting.parent_id),
+    item as (select *, row_number() over (order by position) n from tree)
+    insert into plenum.item (meeting_id, id, position, label, parent_id, kind, title, text, mover, draft)
+    select ${meeting}, n, n, path, (select n from item above where above.id = item.parent_id),
+      kind, title, coalesce(moved_text, original_text, text), mover,
       case when kind = 'election' then draft - 'barred' - 'answers' else draft - 'barred' end
-    from (
-      select *, row_number() over (order by position) n from plenum.item
-      where meeting_id = ${from} and parent_id is null and proposed_by is null and vote_id is null and approves is null and state <> 'withdrawn') item`
+    from item`
   if (count > 0)
     await tx`update plenum.details set unseen = array_append(unseen, 'agenda') where meeting_id = ${meeting}`
 }

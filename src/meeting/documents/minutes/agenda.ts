@@ -7,9 +7,10 @@ import { nominations } from './long.ts'
 import { voteBlocks } from './vote.ts'
 import { byItem, type Vote } from './votes.ts'
 import type { MinutesTexts, Wording } from './wording.ts'
+import { amendedMotion, descendantsOf, subItemsOf } from '../../parts/agenda/tree.ts'
 
 /**
- * Each item as it was dealt with: as moved, each amendment and its vote, as decided, its vote, the notes. `others` are
+ * Each item as it was dealt with: as moved, each amendment and its vote, as decided, its vote, the notes, its sub-items. `others` are
  * the votes of no item.
  */
 export function agenda(
@@ -23,11 +24,14 @@ export function agenda(
   const items = printedItems(facts)
   const blocksOf = (item: MinutesItem): Block[] => {
     const own = votesOn.get(item) ?? []
-    const amendments = items.filter(({ parent }) => parent === item.id).flatMap(blocksOf)
+    const amendments = items.filter((one) => amendedMotion(one) === item.id).flatMap(blocksOf)
+    const isTakenInParts = descendantsOf(items, item.id).some(
+      (one) => one.kind === item.kind && votesOn.has(one),
+    )
     const decided = [
       ...amendedText(item, own, t),
       ...own.flatMap((vote) => voteBlocks(vote, wording)),
-      ...lines(fateOf(item, own, facts.finished !== null, t)),
+      ...lines(fateOf(item, own, facts.finished !== null && !isTakenInParts, t)),
       ...written(t('notes'), item.notes),
     ]
     const back: Block = { type: 'part', number: t('backTo', { label: item.label }), title: item.title }
@@ -47,6 +51,7 @@ export function agenda(
       ...amendments,
       ...(amendments.length > 0 && decided.length > 0 ? [back] : []),
       ...decided,
+      ...subItemsOf(items, item.id).flatMap(blocksOf),
     ]
   }
   return {

@@ -18,6 +18,7 @@ import { textOf } from './text.ts'
 import { timesOf } from './times.ts'
 import { type Vote, votesOf } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
+import { ancestorsOf } from '../../parts/agenda/tree.ts'
 
 /** Stands for the votes outside the agenda, among the ids of items. */
 export const outside = 0
@@ -87,7 +88,9 @@ function bodyOf(
   const wording = { t, times: timesOf(whole, formatsOf(t)) }
   const main = new Set(mainItems(whole))
   const isChosen = (item: MinutesItem | undefined): boolean =>
-    chosen.has((item && !main.has(item) ? item.parent : item?.id) ?? (item ? -1 : outside))
+    item
+      ? [item, ...ancestorsOf(whole.items, item)].some((one) => main.has(one) && chosen.has(one.id))
+      : chosen.has(outside)
   const facts = { ...whole, items: whole.items.filter(isChosen) }
   // The attendance is stated where it has changed, which may have been at a vote that is left out. Who used the booth
   // is a list of names.

@@ -60,6 +60,64 @@ function voteOn(meeting: InAssembly, item: number, carried: boolean, ending: Pol
   apply(meeting, { type: 'pollEnded', ending, ...(outcome && { outcome }) }, 0)
 }
 
+test('items hold items three levels deep, and a motion there can be amended', () => {
+  const { meeting, ask } = agendaOf('pending')
+  ask(add('Statutes'))
+  ask(add('Other'))
+  ask(add('Fees', { parent: 1, kind: 'motion' }))
+  ask(add('Juniors', { parent: 3, kind: 'motion', text: 'Five.' }))
+  ask({ type: 'amend', item: 4, text: 'Six.', title: 'Six' })
+  ask({ type: 'item', item: 1, notes: 'It keeps its place.' })
+  const tree = ['1 Statutes', '1.1 Fees', '1.1.1 Juniors', '1.1.1.1 Six', '2 Other']
+  assert.deepEqual(listed(meeting), tree)
+  for (const deeper of [
+    { title: 'Babies', parent: 4 },
+    { item: 1, parent: 2 },
+    { item: 5, kind: 'motion' },
+  ])
+    assert.equal(ask({ type: 'item', ...deeper }), 'The agenda has at most 3 levels')
+  for (const parent of [1, 3, 4]) assert.match(String(ask({ type: 'item', item: 1, parent })), /under itself/)
+  assert.equal(ask({ type: 'item', item: 2, parent: 99 }), 'There is no such item')
+  ask({ type: 'item', item: 1, state: 'withdrawn' })
+  assert.equal(putRefusal(meeting.assembly.parts.agenda, 3)?.text, 'There is no such item')
+  ask({ type: 'item', item: 1, state: 'planned' })
+  assert.deepEqual(listed(meeting), tree)
+  ask({ type: 'removeitem', item: 1 })
+  assert.deepEqual(listed(meeting), ['1 Other'])
+})
+
+test('a sub-item is no amendment, and the last one closes its item', () => {
+  const { meeting, ask } = agendaOf('open')
+  ask(add('Shelves', { kind: 'motion', text: 'Shelves.' }))
+  ask(add('Buy', { parent: 1, kind: 'motion' }))
+  ask(add('Other'))
+  assert.equal(putRefusal(meeting.assembly.parts.agenda, 1), null)
+  for (const item of [1, 2]) ask({ type: 'goto', item })
+  voteOn(meeting, 2, true)
+  assert.equal(putRefusal(meeting.assembly.parts.agenda, 1), null)
+  assert.deepEqual(listed(meeting), ['1 Shelves', '1.1 Buy now', '2 Other'])
+  ask({ type: 'goto', item: 3 })
+  ask({ type: 'item', item: 3, parent: 1 })
+  ask(add('Late'))
+  assert.deepEqual(listed(meeting), ['1 Shelves done', '1.1 Buy done', '2 Other now', '3 Late'])
+})
+
+test('an import keeps its levels, and one without levels leaves sub-items alone', () => {
+  const { meeting, ask } = agendaOf('pending')
+  const entries = (text: string): object[] =>
+    text.split(' ').map(([title, level]) => ({ title, level: Number(level) }))
+  ask({ type: 'items', items: entries('A1 B2 C3 D2 E1') })
+  assert.deepEqual(listed(meeting), ['1 A', '1.1 B', '1.1.1 C', '1.2 D', '2 E'])
+  ask({ type: 'items', replace: true, items: entries('E1 B2 A1 F2 D2') })
+  assert.deepEqual(listed(meeting), ['1 E', '1.1 B', '2 A', '2.1 F', '2.2 D'])
+  assert.deepEqual(
+    meeting.assembly.parts.agenda.map(({ id }) => id),
+    [5, 6, 1, 7, 4],
+  )
+  ask({ type: 'items', replace: true, items: [{ title: 'A' }] })
+  assert.deepEqual(listed(meeting), ['1 A', '1.1 F', '1.2 D'])
+})
+
 test('items are numbered in order before the opening, and keep their numbers afterwards', () => {
   const { meeting, ask } = agendaOf('pending')
   for (const title of ['Accounts', 'Budget', 'Elections']) assert.deepEqual(ask(add(title)), [])

@@ -7,6 +7,7 @@ import { refuse } from '../../model/rejections.ts'
 import { itemOf, noItem, withCounts } from './items.ts'
 import { carriesAmendment, electedBy, standing } from './outcome.ts'
 import type { Agenda, Annulling, Item } from './types.ts'
+import { amendedMotion } from './tree.ts'
 
 /** The item as if this poll had not been held. Those whom only it had elected are asked anew if they are elected again. */
 function without(item: Item, poll: number): Item {
@@ -29,7 +30,8 @@ const asMoved = (motion: Item, agenda: Agenda): Item => ({
   ...motion,
   text: motion.original ?? motion.text,
   amended: agenda.some(
-    (one) => one.parent === motion.id && standing(one.counts).some((count) => carriesAmendment(one, count)),
+    (one) =>
+      amendedMotion(one) === motion.id && standing(one.counts).some((count) => carriesAmendment(one, count)),
   ),
 })
 
@@ -46,7 +48,7 @@ export function annul(
   const number = assembly.questions.get(poll)
   if (number === undefined || !assembly.decided.has(poll)) return refuse('nothingToAnnul')
   const item = agenda.find(({ counts }) => counts?.some((count) => count.poll === poll))
-  const parent = itemOf(agenda, item?.parent ?? null)
+  const parent = itemOf(agenda, amendedMotion(item))
   if (parent?.voted) return refuse('motionDecided')
   const motion = item?.counts?.some((count) => count.poll === poll && carriesAmendment(item, count))
     ? parent

@@ -33,7 +33,7 @@ export type ItemData = {
   /** The displayed number, such as 3 or 3.1. It is empty while the item is only proposed. */
   label: string
   kind: ItemKind
-  /** The motion that an amendment would change. */
+  /** The item that it stands under. For an amendment, that is the motion that it would change. */
   parent: number | null
   title: string
   text: string

@@ -1,9 +1,17 @@
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import { addItem, changeItem } from './items.ts'
-import { isKept, pairUp } from './invitation/replace.ts'
+import { keptItems, pairUp } from './invitation/replace.ts'
 import type { Agenda, Item } from './types.ts'
+import { parentIndexes } from './tree.ts'
 
-export type Imported = Readonly<{ title: string; text: string; kind?: Item['kind']; draft?: Item['draft'] }>
+/** An item stands under the last one before it that has a lower `level`. */
+export type Imported = Readonly<{
+  title: string
+  text: string
+  kind?: Item['kind']
+  draft?: Item['draft']
+  level?: number
+}>
 
 /** Adds items to the end of the agenda: all, or none. */
 export function appendItems(
@@ -12,8 +20,10 @@ export function appendItems(
   isFixed: boolean,
 ): Agenda | Rejection {
   let after = agenda
-  for (const item of items) {
-    const added = addItem(after, item, null, isFixed)
+  const firstId = Math.max(0, ...agenda.map(({ id }) => id)) + 1
+  const parents = parentIndexes(items).map((index) => (index === -1 ? null : firstId + index))
+  for (const [at, { level: _, ...item }] of items.entries()) {
+    const added = addItem(after, { ...item, parent: parents[at] ?? null }, null, isFixed, firstId + at)
     if (isRejection(added)) return added
     after = added
   }
@@ -26,16 +36,23 @@ export function appendItems(
  */
 export function replaceItems(agenda: Agenda, items: readonly Imported[]): Agenda | Rejection {
   const twins = pairUp(agenda, items)
-  let after: Agenda = agenda.filter((item) => isKept(item, twins))
+  let after: Agenda = keptItems(agenda, items)
   // A new item must not take the id of one that goes: a command for that one may be under way.
   let lastId = Math.max(0, ...agenda.map(({ id }) => id))
+  const ids = twins.map((twin) => twin?.id ?? ++lastId)
+  const parents = parentIndexes(items).map((index) => ids[index] ?? null)
   const waiting = after.find(({ proposed, parent }) => proposed && parent === null)?.id ?? null
   for (const [at, { title, text, kind = 'other', draft = null }] of items.entries()) {
     const twin: Item | undefined = twins[at]
-    const patch = { title, text: text || (twin?.text ?? ''), state: 'planned', before: waiting } as const
+    const patch = {
+      title,
+      text: text || (twin?.text ?? ''),
+      state: 'planned',
+      before: parents[at] ? null : waiting,
+    } as const
     const changed = twin
       ? changeItem(after, twin.id, patch, { asked: null, isFixed: false })
-      : addItem(after, { ...patch, kind, draft }, null, false, ++lastId)
+      : addItem(after, { ...patch, kind, draft, parent: parents[at] ?? null }, null, false, ids[at])
     if (isRejection(changed)) return changed
     after = changed
   }

@@ -6,6 +6,15 @@ import type { DeskData, ItemData, ItemNews, ItemState } from './data.ts'
 import { carriesAmendment, lessDeclined, outcomeOf, standing } from './outcome.ts'
 import type { Agenda, Changed, Count, Item } from './types.ts'
 import { refuse } from '../../model/rejections.ts'
+import {
+  amendedMotion,
+  ancestorsOf,
+  descendantsOf,
+  isAmendment,
+  levelOf,
+  maxLevels,
+  subItemsOf,
+} from './tree.ts'
 
 /** A requested change to an item. Omitted fields stay unchanged. */
 export type Patch = Partial<
@@ -86,23 +95,22 @@ export function difference(before: Agenda, after: Agenda): Changed {
 export const changedBy = (agenda: Agenda, { items, order }: Pick<Changed, 'items' | 'order'>): Agenda =>
   order.flatMap((id) => itemOf(items, id) ?? itemOf(agenda, id) ?? [])
 
-/** Places an item before another one or at the end, and each amendment after its motion. */
+/** Places an item before another one or at the end, and each item after the one that it stands under. */
 function placed(agenda: Agenda, item: Item, before: number | null): Agenda {
   const others = agenda.filter(({ id }) => id !== item.id)
   const at = others.findIndex(({ id }) => id === before)
   const all = at === -1 ? [...others, item] : others.toSpliced(at, 0, item)
-  return all
-    .filter(({ parent }) => parent === null)
-    .flatMap((one) => [one, ...all.filter(({ parent }) => parent === one.id)])
+  return descendantsOf(all, null)
 }
 
 /** Numbers the items. Moving renumbers them only before the opening; afterwards new items get the next number. */
 function labelled(agenda: Agenda, isFixed: boolean): Agenda {
   const counts = new Map<number | null, number>()
   const labels = new Map<number, string>()
+  // It goes by labels, since an item that was moved under another has kept its own.
   const last = (parent: number | null): number =>
     agenda
-      .filter((item) => item.parent === parent)
+      .filter(({ label }) => label.replace(/\.?\d+$/, '') === (parent === null ? '' : labels.get(parent)))
       .reduce((max, { label }) => Math.max(max, Number(label.split('.').at(-1))), 0)
   return agenda.map((item) => {
     const { id, parent } = item
@@ -145,7 +153,9 @@ export function hasProposedLittle(agenda: Agenda, member: MemberId): boolean {
 
 /** Accepted motions and reports of votes go before this item. */
 export const lastBusinessOf = (agenda: Agenda): Item | undefined =>
-  agenda.find(({ by, state, title }) => by === null && state === 'planned' && isLastBusiness(title))
+  subItemsOf(agenda, null).find(
+    ({ by, state, title }) => by === null && state === 'planned' && isLastBusiness(title),
+  )
 
 /** Adds an item to the end, or before another one. */
 export function addItem(
@@ -173,7 +183,7 @@ export function changeItem(
   const isOther = [kind, parent, title, text, mover, seconder, state].some((field) => field !== undefined)
   if (isOther && asked === id) return underVote
   if (isOther && known.voted) return wasVotedOn
-  if (known.proposed && state === 'planned' && known.parent !== null) {
+  if (known.proposed && state === 'planned' && isAmendment(known)) {
     if (asked === known.parent) return underVote
     if (itemOf(agenda, known.parent)?.voted) return wasVotedOn
   }
@@ -187,34 +197,77 @@ export function changeItem(
   }
   const isAccepted = known.proposed && known.kind === 'motion' && state === 'planned'
   const last = lastBusinessOf(agenda)
-  const next = (isAccepted && last ? last : agenda[agenda.indexOf(known) + 1])?.id ?? null
-  return checked(agenda, item, before === undefined ? next : before, isFixed)
+  const sibling = agenda.slice(agenda.indexOf(known) + 1).find((one) => one.parent === item.parent)
+  const next = (isAccepted && last ? last : sibling)?.id ?? null
+  const followers = followersOf(agenda, known, item.state)
+  if (followers.some((one) => one.id === asked)) return underVote
+  const followed = agenda.map((one) => (followers.includes(one) ? { ...one, state: item.state } : one))
+  return checked(followed, item, before === undefined ? next : before, isFixed)
 }
 
-/** Takes an item off an agenda that is still being planned, and its amendments with it. */
+const isDropped = (state: ItemState): boolean => state === 'withdrawn' || state === 'postponed'
+
+/** The sub-items that are withdrawn, postponed or brought back with an item: those that were not dealt with. */
+function followersOf(agenda: Agenda, item: Item, state: ItemState): Item[] {
+  if (state === item.state || ![state, item.state].some(isDropped)) return []
+  const following = isDropped(item.state) ? [item.state] : ['planned', 'now']
+  return descendantsOf(agenda, item.id).filter(
+    (one) => !isAmendment(one) && !one.voted && following.includes(one.state),
+  )
+}
+
+/** Takes an item off an agenda that is still being planned, and all that stands under it. */
 export function removeItem(agenda: Agenda, id: number): Agenda | Rejection {
   if (!itemOf(agenda, id)) return noItem
+  const below = descendantsOf(agenda, id)
   return labelled(
-    agenda.filter((item) => item.id !== id && item.parent !== id),
+    agenda.filter((item) => item.id !== id && !below.includes(item)),
     false,
   )
 }
 
+/** Returns why an item cannot stand under its parent, or null. */
+function parentRefusal(agenda: Agenda, item: Item): Rejection | null {
+  const above = ancestorsOf(agenda, item)
+  const [parent] = above
+  if (isAmendment(item) && parent?.kind !== 'motion') return noMotion
+  if (item.kind !== 'motion' && agenda.some((one) => amendedMotion(one) === item.id)) return noMotion
+  if (above.some(({ id }) => id === item.id)) return refuse('itemCircle')
+  if (item.parent === null || isAmendment(item)) return null
+  const known = itemOf(agenda, item.id)
+  const isArriving = item.parent !== known?.parent || (isOn(item) && !isOn(known))
+  return isArriving && !(parent && isOn(parent)) ? noItem : null
+}
+
 /** Returns the agenda with this item placed, or a rejection. */
 function checked(agenda: Agenda, item: Item, before: number | null, isFixed: boolean): Agenda | Rejection {
-  const motion = item.parent === null ? undefined : itemOf(agenda, item.parent)
-  if ((item.kind === 'amendment') !== (motion?.kind === 'motion')) return noMotion
-  if (item.kind !== 'motion' && agenda.some(({ parent }) => parent === item.id)) return noMotion
+  const misplaced = parentRefusal(agenda, item)
+  if (misplaced) return misplaced
   const all = placed(agenda, item, before)
+  if (all.some((one) => !isAmendment(one) && levelOf(all, one) > maxLevels))
+    return refuse('itemTooDeep', { max: maxLevels })
   const isTooLong = (lengthOf: (item: Item) => number, max: number): boolean =>
     sumOf(all, lengthOf) > Math.max(max, sumOf(agenda, lengthOf))
   if (isTooLong(textOf, maxTexts)) return tooLong
   return isTooLong(notesOf, maxNotes) ? notesTooLong : labelled(all, isFixed)
 }
 
+const isToCome = (item: Item): boolean => item.state === 'planned' && isOn(item) && !isAmendment(item)
+
+/** Closes what ends with the item that was left: the sub-items that it has decided, and the items whose last it was. */
+function closeAround(agenda: Agenda, left: Item, stillOpen: readonly Item[]): Agenda {
+  const closing = new Set(descendantsOf(agenda, left.id).filter((one) => isToCome(one) && one.voted))
+  for (const above of isAmendment(left) ? [] : ancestorsOf(agenda, left)) {
+    const waiting = descendantsOf(agenda, above.id).filter((one) => isToCome(one) && !closing.has(one))
+    if (isToCome(above) && waiting.every(({ voted }) => voted))
+      for (const one of [above, ...waiting]) closing.add(one)
+  }
+  return agenda.map((one) => (closing.has(one) && !stillOpen.includes(one) ? { ...one, state: 'done' } : one))
+}
+
 /**
- * Moves on to an item, or to none. The previous item is closed, unless it is the motion that the new one
- * amends, or the chair goes back from it before any vote.
+ * Moves on to an item, or to none. The previous item is closed, unless the new one stands
+ * under it, or the chair goes back from it before any vote.
  */
 export function goTo(agenda: Agenda, id: number | null, isAsking: boolean): Agenda | Rejection {
   const next = itemOf(agenda, id)
@@ -222,17 +275,19 @@ export function goTo(agenda: Agenda, id: number | null, isAsking: boolean): Agen
   if (isAsking) return underVote
   const at = agenda.findIndex(({ state }) => state === 'now')
   // From the last item, an earlier one that was skipped is the way on.
+  const now = agenda[at]
+  const scope = next && ancestorsOf(agenda, now).includes(next) ? descendantsOf(agenda, next.id) : agenda
   const isWayOn =
-    next?.state === 'planned' &&
-    !agenda.slice(at).some((one) => one.state === 'planned' && isOn(one) && one.parent === null)
+    next?.state === 'planned' && !agenda.slice(at).some((one) => isToCome(one) && scope.includes(one))
   const isBack = next !== undefined && agenda.indexOf(next) < at && !isWayOn
   const moved = agenda.map((item): Item => {
     if (item.id === id) return { ...item, state: 'now', proposed: false }
     if (item.state !== 'now') return item
-    const isLeftOpen = item.id === next?.parent || (isBack && !item.voted && item.parent === null)
+    const isLeftOpen =
+      ancestorsOf(agenda, next).includes(item) || (isBack && !item.voted && !isAmendment(item))
     return { ...item, state: isLeftOpen ? 'planned' : 'done' }
   })
-  return labelled(moved, true)
+  return labelled(now ? closeAround(moved, now, ancestorsOf(moved, next)) : moved, true)
 }
 
 /**
@@ -256,7 +311,7 @@ export function putRefusal(agenda: Agenda, id: number, names: readonly string[] 
   const absent = item.candidates.length > 0 && names.find((name) => !standing.includes(name))
   if (absent) return refuse('noCandidate', { name: absent })
   const isOpen = (one: Item): boolean => isOn(one) && !one.voted && one.state !== 'postponed'
-  return agenda.some((one) => one.parent === id && isOpen(one)) ? amendmentsFirst : null
+  return agenda.some((one) => amendedMotion(one) === id && isOpen(one)) ? amendmentsFirst : null
 }
 
 /** An item with these counts, and what they have come to. */
@@ -270,7 +325,7 @@ export const withCounts = (item: Item, counts: readonly Count[]): Item => ({
 /** Returns the agenda after a vote on one item, or after its tie was decided. */
 export function votedOn(agenda: Agenda, id: number, count: Count | null): Agenda {
   const item = itemOf(agenda, id)
-  const amended = item && count && carriesAmendment(item, count) ? item.parent : null
+  const amended = item && count && carriesAmendment(item, count) ? amendedMotion(item) : null
   return agenda.map((one) => {
     if (one !== item) return one.id === amended ? { ...one, amended: true } : one
     if (!count) return { ...one, voted: true }

@@ -4,6 +4,7 @@ import { wordingLimits } from '../../../hub/wording.ts'
 import { atMost, baseField, foldText, idField, textField } from '../../model/fields.ts'
 import { fault, invalid, missing } from '../../model/rejections.ts'
 import { maxReason } from './data.ts'
+import { maxLevels } from './tree.ts'
 
 const maxTitle = 200
 const maxText = 10_000
@@ -83,6 +84,14 @@ const ImportedFields = v.object(
     ...ProposalFields.entries,
     kind: v.exactOptional(v.picklist(['report', 'motion', 'election', 'other'], invalid('kind'))),
     draft: v.exactOptional(Draft),
+    level: v.exactOptional(
+      v.pipe(
+        v.number(invalid('level')),
+        v.integer(invalid('level')),
+        v.minValue(1, invalid('level')),
+        v.maxValue(maxLevels, fault('itemTooDeep', { max: maxLevels })),
+      ),
+    ),
   },
   ProposalFields.message,
 )

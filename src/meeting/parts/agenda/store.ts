@@ -13,7 +13,7 @@ export const agendaStore: PartStore<'agenda'> = {
       'voted', exists (select from plenum.poll q
         where q.meeting_id = m.id and q.item_id = i.id and q.ended_at is not null and q.ending <> 'aborted' and q.annulled is null),
       'amended', exists (select from plenum.item a join plenum.poll q on q.meeting_id = a.meeting_id and q.item_id = a.id
-        where a.meeting_id = m.id and a.parent_id = i.id and q.ended_at > i.whole_at and (q.outcome ->> 'carried')::boolean
+        where a.meeting_id = m.id and a.parent_id = i.id and a.kind = 'amendment' and q.ended_at > i.whole_at and (q.outcome ->> 'carried')::boolean
           and q.annulled is null and coalesce(q.text, a.text) = a.text))
       || coalesce((select jsonb_build_object('counts', jsonb_agg(jsonb_build_object('poll', q.id, 'kind', q.kind, 'answers', q.answers,
           'question', q.question, 'repeats', q.repeats, 'bloc', q.bloc, 'office', q.office, 'isAnnulled', q.annulled is not null,

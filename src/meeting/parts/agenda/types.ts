@@ -23,7 +23,7 @@ export type Count = {
   isAnnulled: boolean
 }
 
-/** All items in order. Amendments follow their motion. */
+/** All items in order. Each is followed by those under it. */
 export type Agenda = readonly Item[]
 
 /** The changed items and the order of all items. */

@@ -8,7 +8,7 @@ import {
 } from '../../../../meeting/parts/agenda/invitation/invitation.ts'
 import { guess, type Kind, majorityOn } from '../../../../meeting/voting/item-kinds.ts'
 import { letterOf } from '../../../../meeting/parts/agenda/invitation/letter.ts'
-import { isKept, pairUp } from '../../../../meeting/parts/agenda/invitation/replace.ts'
+import { keptItems, pairUp } from '../../../../meeting/parts/agenda/invitation/replace.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { List, TextField, Tick } from '../../forms/rules/fields.tsx'
 import { kinds } from './kinds.ts'
@@ -84,7 +84,8 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
   const mayReplace = isPending && agenda.some(({ proposed }) => !proposed)
   const replace = wantsReplace && mayReplace
   const twins = replace ? pairUp(agenda, items) : []
-  const gone = replace ? agenda.filter((item) => !isKept(item, twins)) : []
+  const kept = replace ? keptItems(agenda, items) : agenda
+  const gone = agenda.filter((item) => !kept.includes(item))
   const first = replace ? 1 : Math.max(0, ...agenda.map(({ label }) => Math.trunc(Number(label)))) + 1
   const { majorities = {} } = state.assembly?.rules ?? {}
   const planned = items.map((item) => ({ ...item, ...planOf(item, majorities, corrected.get(item.title)) }))

@@ -72,7 +72,7 @@ export const layers = {
     ['record'],
   ],
   'meeting/parts/': [
-    ['booth', 'floor', 'link-log'],
+    ['booth', 'floor', 'link-log', 'visitors'],
     ['agenda', 'hall'],
     ['ballot', 'details', 'guests', 'lobby', 'office', 'shares'],
   ],
@@ -149,7 +149,7 @@ export const boundaries = [
       'meeting/long/secret/{data,outcome,questions}.ts',
       'meeting/minutes/{canonical,check-file,facts,hashes,words}.ts',
       'meeting/model/{last-name,line-codes,refusal-codes,secret}.ts',
-      'meeting/parts/{agenda,details,floor,hall,office}/data.ts',
+      'meeting/parts/{agenda,details,floor,hall,office,visitors}/data.ts',
       'meeting/parts/agenda/invitation/*',
       'meeting/parts/agenda/tree.ts',
       'meeting/parts/ballot/{blind,check,published,root,sealed,texts}.ts',

@@ -1748,9 +1748,14 @@ function verdictOf(answers, { election, winner, carried, tiebreak, thresholds, y
 }
 
 /** Checks that a proxy holder who is no member had no votes but those that were given to them. */
-function checkGuestHolder({ id, name, principals }, { rules, polls, mandates }) {
+function checkGuestHolder({ id, name, principals }, { rules, polls, mandates, incidents = [] }) {
   const who = `${quoted(name)} is no member, and`
-  need(rules.mandates.guests === true, `${who} the rules let only members hold proxies`)
+  const isExcepted =
+    principals.length > 0 &&
+    principals.every((principal) =>
+      incidents.some((one) => one.type === 'proxyException' && one.member === principal.id),
+    )
+  need(rules.mandates.guests === true || isExcepted, `${who} the rules let only members hold proxies`)
   const needProxy = (member) =>
     need(
       mandates.some(({ principal, holder }) => holder === name && principal === member.name),

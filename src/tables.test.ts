@@ -136,6 +136,7 @@ test("a door reads only these of another door's tables in schema plenum", () => 
       'group_member',
       'identity',
       'invitation',
+      'invited_guest',
       'link_log',
       'link_log_said',
       'mail_server',

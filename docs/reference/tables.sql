@@ -496,13 +496,16 @@ CREATE TABLE plenum.mandate (
   unsaid boolean NOT NULL DEFAULT false,
   told_void boolean NOT NULL DEFAULT false,
   to_chair boolean NOT NULL DEFAULT false,
+  is_exception boolean NOT NULL DEFAULT false,
+  is_resting boolean NOT NULL DEFAULT false,
   PRIMARY KEY (id),
   CHECK (source = ANY (ARRAY['self'::text, 'chair'::text, 'operator'::text]))
 );
+CREATE INDEX mandate_resting ON plenum.mandate (meeting_id) WHERE is_resting;
 CREATE UNIQUE INDEX mandate_valid ON plenum.mandate (meeting_id, principal_id) WHERE ended_at IS NULL;
-CREATE TRIGGER note_delete AFTER DELETE ON plenum.mandate REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{granted_by,ended_by,unsaid,told_void}');
-CREATE TRIGGER note_insert AFTER INSERT ON plenum.mandate REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{granted_by,ended_by,unsaid,told_void}');
-CREATE TRIGGER note_update AFTER UPDATE ON plenum.mandate REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{granted_by,ended_by,unsaid,told_void}');
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.mandate REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{granted_by,ended_by,unsaid,told_void,is_exception,is_resting}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.mandate REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{granted_by,ended_by,unsaid,told_void,is_exception,is_resting}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.mandate REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{granted_by,ended_by,unsaid,told_void,is_exception,is_resting}');
 
 CREATE TABLE plenum.minutes (
   meeting_id bigint NOT NULL,
@@ -678,6 +681,13 @@ CREATE TABLE plenum.sent_plan (
 );
 CREATE INDEX sent_plan_meeting ON plenum.sent_plan (meeting_id, id);
 
+CREATE TABLE plenum.short_outage (
+  meeting_id bigint NOT NULL,
+  since timestamp with time zone NOT NULL,
+  until timestamp with time zone NOT NULL,
+  PRIMARY KEY (meeting_id, since)
+);
+
 CREATE TABLE plenum.stay (
   meeting_id bigint NOT NULL,
   member_id bigint NOT NULL,
@@ -711,6 +721,13 @@ CREATE TABLE plenum.urn (
   body bytea NOT NULL,
   PRIMARY KEY (poll_id, hash),
   FOREIGN KEY (poll_id) REFERENCES plenum.poll(id) ON DELETE CASCADE
+);
+
+CREATE TABLE plenum.visitor (
+  meeting_id bigint NOT NULL,
+  name text NOT NULL,
+  came timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
+  PRIMARY KEY (meeting_id, name)
 );
 
 CREATE TABLE plenum.vote (

@@ -277,6 +277,24 @@ const migrations: Migrations = {
   116: `
   -- The clock lists these again, and says where a usual word was counted as something else.
   update plenum.minutes set is_listed = false where meeting_id in (select meeting_id from plenum.poll where roles is not null)`,
+  117: `
+  -- A proxy that rests has ended, but follows the next chair who may hold it.
+  alter table plenum.mandate add is_exception boolean not null default false, add is_resting boolean not null default false;
+  create index mandate_resting on plenum.mandate (meeting_id) where is_resting;
+  select plenum.watch_table('plenum.mandate', '{id}', '{granted_by,ended_by,unsaid,told_void,is_exception,is_resting}');
+  create table plenum.visitor (
+    meeting_id bigint not null,
+    name text not null,
+    came timestamptz not null default clock_timestamp(),
+    primary key (meeting_id, name)
+  );
+  -- Outages of the sign-in that are too short for an incident, until they add up to one.
+  create table plenum.short_outage (
+    meeting_id bigint not null,
+    since timestamptz not null,
+    until timestamptz not null,
+    primary key (meeting_id, since)
+  )`,
 }
 
 const site: ForeignTables = {

@@ -10,7 +10,7 @@ import type { Meeting } from '../model/view.ts'
 import type { MandateWrite } from '../model/writes.ts'
 import { representedBy } from '../voting/census.ts'
 import { heldVotes } from '../voting/lines.ts'
-import { changeMandate, holdsAll } from '../voting/mandate.ts'
+import { type AskedMandate, changeMandate, holdsAll } from '../voting/mandate.ts'
 import { nameIn } from '../voting/names.ts'
 import { isEntitled } from '../voting/roll.ts'
 import type { Mandate } from './data.ts'
@@ -28,7 +28,7 @@ function presentChair({ state, attendees }: Meeting, assembly: Assembly): Member
   return (state === 'open' ? chairs.find(isThere) : undefined) ?? chairs[0]
 }
 
-type Appointment = Omit<MandateWrite, 'holder'> & { holder: MemberId | 'chair' | null }
+type Appointment = Omit<AskedMandate, 'holder'> & { holder: MemberId | 'chair' | null }
 
 export function appointHolder(
   meeting: Meeting,
@@ -38,34 +38,62 @@ export function appointHolder(
   if (holder !== 'chair') return changeMandate(meeting, assembly, { ...asked, holder })
   const chair = presentChair(meeting, assembly)
   if (chair === undefined) return refuse('noMember')
-  return changeMandate(meeting, assembly, { ...asked, holder: chair, toChair: true })
+  // An exception is made for one holder, and does not follow the chair.
+  return changeMandate(meeting, assembly, {
+    ...asked,
+    holder: chair,
+    ...(!asked.waiver && { toChair: true }),
+  })
+}
+
+/** Whether a chair who has just taken `taken` proxies may take another. */
+function mayTake(meeting: Meeting, { rules, roll, mandates }: Assembly, chair: MemberId, taken = 0): boolean {
+  const name = nameIn(meeting, chair)
+  if (name === undefined || !roll || !(rules.mandates.guests || isEntitled(roll, chair))) return false
+  const held = mandates.heldBy(chair).length + representedBy(meeting.attendees, name).length
+  return !holdsAll(rules.mandates, held + taken)
+}
+
+export function isChairFull(meeting: Meeting, assembly: Assembly): boolean {
+  const chair = presentChair(meeting, assembly)
+  return chair === undefined || !mayTake(meeting, assembly, chair)
 }
 
 /**
  * Passes these proxies to a new chair, the oldest first; null if there is nothing to pass. One that the new chair may not
- * hold ends, unless its holder is still one of the chairs. Nothing moves during a vote.
+ * hold rests, unless its holder is still one of the chairs. Nothing moves during a vote.
  */
 export function followChair(meeting: Meeting, assembly: Assembly): Change | null {
-  const { forChair, mandates, rules, roll } = assembly
-  if (forChair.size === 0 || !roll || meeting.poll || meeting.state === 'finished') return null
+  const { forChair, resting, mandates, roll } = assembly
+  const count = forChair.size + resting.size
+  if (count === 0 || !roll || meeting.poll || meeting.state === 'finished') return null
   const chair = presentChair(meeting, assembly)
-  if (chair === undefined || forChair.heldBy(chair).length === forChair.size) return null
+  if (chair === undefined || forChair.heldBy(chair).length === count) return null
 
-  const holderName = nameIn(meeting, chair)
-  const mayHold = holderName !== undefined && (rules.mandates.guests === true || isEntitled(roll, chair))
-  const held = mandates.heldBy(chair).length + representedBy(meeting.attendees, holderName ?? '').length
   const chairs = possibleChairs(assembly)
   const moving: Mandate[] = []
   const lapsed: Mandate[] = []
+  const fits = ({ principal }: Mandate): boolean =>
+    principal !== chair && mayTake(meeting, assembly, chair, moving.length)
   for (const mandate of forChair.values()) {
     if (mandate.holder === chair) continue
-    if (mayHold && mandate.principal !== chair && !holdsAll(rules.mandates, held + moving.length))
-      moving.push(mandate)
+    if (fits(mandate)) moving.push(mandate)
     else if (!chairs.includes(mandate.holder)) lapsed.push(mandate)
   }
+  for (const mandate of resting.values())
+    if (mandates.heldBy(mandate.principal).length === 0 && fits(mandate)) moving.push(mandate)
   if (moving.length + lapsed.length === 0) return null
 
-  const given = moving.map((mandate) => ({ ...mandate, holder: chair, holderName: holderName ?? '' }))
+  const holderName = nameIn(meeting, chair) ?? ''
+  const given = moving.map(({ principal, principalName, source }): Mandate => ({
+    principal,
+    principalName,
+    holder: chair,
+    holderName,
+    source,
+    toChair: true,
+  }))
+  const paused = lapsed.map((mandate): Mandate => ({ ...mandate, isResting: true }))
   const writes = [
     ...given.map(({ principal, source }): MandateWrite => ({
       principal,
@@ -81,14 +109,15 @@ export function followChair(meeting: Meeting, assembly: Assembly): Change | null
       source: 'operator',
       note: '',
       by: 0,
+      isResting: true,
     })),
   ]
   const lines = [
     ...listLines(heldVotes(given), (people) => systemLine('proxies', { people })),
-    ...listLines(heldVotes(lapsed), (people) => systemLine('proxiesEnded', { people })),
+    ...listLines(heldVotes(lapsed), (people) => systemLine('proxiesResting', { people })),
   ]
   return changeOf(
     { lines, assembly: { mandates: writes } },
-    { type: 'mandated', given, ended: [...moving, ...lapsed] },
+    { type: 'mandated', given: [...given, ...paused], ended: [...moving, ...lapsed] },
   )
 }

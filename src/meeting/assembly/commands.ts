@@ -32,7 +32,12 @@ export type AssemblyCommand =
   | { type: 'decline'; principal: MemberId }
   | {
       type: 'mandate'
-      mandate: Checked<{ principal: MemberId; holder: MemberId | 'chair' | null; note: string }>
+      mandate: Checked<{
+        principal: MemberId
+        holder: MemberId | 'chair' | null
+        note: string
+        waiver?: string
+      }>
     }
   | { type: 'breakTie'; tiebreak: Checked<{ poll: number; answer: number; by: Tiebreak['by'] }> }
 

@@ -1,6 +1,7 @@
 // The assembly data sent to `plenum.v1` clients (docs/clients/assembly-protocol.md). Pages import these types, so this file
 // must import nothing server-only.
 
+import type { VisitorsData } from '../parts/visitors/data.ts'
 import type { BoothData } from '../parts/booth/data.ts'
 import type { RankedCount, SettledTie, Stage } from '../../counting/ranked.ts'
 import type {
@@ -69,6 +70,10 @@ export type Mandate = {
   source: 'self' | 'chair' | 'operator'
   /** Set if it was given to whoever chairs. `holder` then follows the chair. */
   toChair?: true
+  /** Set while the chair may not hold it. `holder` held it last. */
+  isResting?: true
+  /** Set if a chair has recorded it against the rules. */
+  isException?: true
 }
 
 /** How a tie was broken, by whom, and for which answer (its index). */
@@ -296,6 +301,7 @@ export type PartEvents = {
   offices: OfficesData
   hall: HallData
   checkin: CheckInData
+  visitors: VisitorsData
   booth: BoothData
   papercount: PaperCountData
   agenda: AgendaData

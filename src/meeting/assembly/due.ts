@@ -7,7 +7,7 @@ import { urnDue, urnDueAt } from '../parts/ballot/rules.ts'
 import { followChair } from './chair-proxies.ts'
 import { recordCensus } from './commands.ts'
 import { heldVotes } from '../voting/lines.ts'
-import { endInvalid } from '../voting/mandate.ts'
+import { endInvalid, storedMandates } from '../voting/mandate.ts'
 import { dueInParts } from './parts.ts'
 import { operatorsMandates, planOf } from './site.ts'
 import { expelProxies } from './site-proxies.ts'
@@ -36,7 +36,7 @@ export function assemblyDue(meeting: Meeting, now: Millis): Change | null {
   if (state === 'open' && !isFixed) {
     const planned = planOf({
       rules: assembly.rules,
-      mandates: Array.from(assembly.mandates.values()),
+      mandates: storedMandates(assembly),
       agenda: assembly.parts.agenda,
     })
     return changeOf({ lines: [], assembly: { readRoll: 'fixed', planned } })

@@ -12,10 +12,11 @@ import { peopleIn, standingOf } from '../voting/census.ts'
 import type { AssemblyData, Mandate, MandatesData, QuestionData, VotesData } from './data.ts'
 import { termsOf, tally, namelessIn } from '../voting/poll.ts'
 import { papersIn } from '../voting/totals.ts'
+import { storedMandates } from '../voting/mandate.ts'
 import { rightTo } from '../voting/right.ts'
 import { votesUsedBy } from '../voting/ledger.ts'
 
-const none = { mandates: mandatesOf<Mandate>() }
+const none = { mandates: mandatesOf<Mandate>(), resting: new Map<MemberId, Mandate>() }
 
 /**
  * Returns the tally shown during voting. A hidden vote shows only the total: `isV1` clients have a field for it, and
@@ -69,9 +70,11 @@ export function mandatesIn(meeting: Meeting): (member: MemberId | 'all') => Mand
   const { mandates } = meeting.assembly ?? none
   const people = peopleIn(meeting)
   const ownOf = (member: MemberId): Mandate[] =>
-    [member, ...mandates.heldBy(member)].flatMap((principal) => mandates.get(principal) ?? [])
+    [member, ...mandates.heldBy(member)].flatMap(
+      (principal) => mandates.get(principal) ?? meeting.assembly?.resting.get(principal) ?? [],
+    )
   return (member) =>
-    (member === 'all' ? Array.from(mandates.values()) : ownOf(member)).map((mandate) => ({
+    (member === 'all' ? storedMandates(meeting.assembly ?? none) : ownOf(member)).map((mandate) => ({
       ...mandate,
       counts: standingOf(people, mandate.principal) === mandate.holder,
       ...(meeting.state === 'pending' &&

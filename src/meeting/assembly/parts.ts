@@ -2,6 +2,7 @@ import type { Rejection } from '../../hub/rejection.ts'
 import { isRejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import { agenda } from '../parts/agenda/agenda.ts'
+import { visitors } from '../parts/visitors/visitors.ts'
 import { booth } from '../parts/booth/booth.ts'
 import { details } from '../parts/details/details.ts'
 import { floor } from '../parts/floor/floor.ts'
@@ -17,7 +18,19 @@ import type { Fact } from '../model/facts.ts'
 import type { Due, Part, Right } from '../model/part.ts'
 import { hall } from '../parts/hall/hall.ts'
 
-export const parts: Parts = { office, hall, booth, agenda, floor, guests, minutes, lobby, details, linkLog }
+export const parts: Parts = {
+  office,
+  hall,
+  visitors,
+  booth,
+  agenda,
+  floor,
+  guests,
+  minutes,
+  lobby,
+  details,
+  linkLog,
+}
 
 type Parts = { readonly [Name in PartName]: Part<Name> }
 

@@ -42,6 +42,7 @@ const fields = {
     principal: idField(missing('principal')),
     holder,
     note: v.optional(note(invalid('note')), ''),
+    waiver: v.exactOptional(note(invalid('waiver'))),
   }),
   extendpoll: v.object({
     minutes: v.pipe(

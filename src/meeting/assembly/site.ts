@@ -16,6 +16,7 @@ import type { AssemblyFact } from '../model/facts.ts'
 import { changeIn } from '../model/part.ts'
 import type { Rules } from './rules.ts'
 import { partiesOf } from '../voting/lines.ts'
+import { storedMandates } from '../voting/mandate.ts'
 import { isEntitled } from '../voting/roll.ts'
 
 /** The state that an operator can change on the command line while the meeting is served. */
@@ -77,6 +78,9 @@ const isRollStale = ({ roll, isFixed, rules, mandates, valid }: Assembly, voided
   !rules.mandates.guests &&
   Array.from(mandates.keys()).some((one) => isEntitled(roll, one) && valid.has(one) === voided.includes(one))
 
+const isSameMandate = (one: Mandate, other: Mandate | undefined): boolean =>
+  one.holder === other?.holder && one.isResting === other.isResting
+
 /**
  * Returns the change that syncs the view with the database, except for local changes since `asOf`; null if they agree.
  */
@@ -87,12 +91,10 @@ export function followAssembly(
 ): Change | null {
   if (assembly && assembly.revision > asOf) return null
   const ofAgenda = assembly && agenda ? followAgenda(assembly.parts.agenda, agenda) : null
-  const known = assembly?.mandates ?? new Map<number, Mandate>()
+  const known = new Map(assembly ? storedMandates(assembly).map((one) => [one.principal, one]) : [])
   const valid = new Map(mandates.map((mandate) => [mandate.principal, mandate]))
-  const given = mandates.filter(({ principal, holder }) => known.get(principal)?.holder !== holder)
-  const ended = Array.from(known.values()).filter(
-    ({ principal, holder }) => valid.get(principal)?.holder !== holder,
-  )
+  const given = mandates.filter((one) => !isSameMandate(one, known.get(one.principal)))
+  const ended = Array.from(known.values()).filter((one) => !isSameMandate(one, valid.get(one.principal)))
   const facts: AssemblyFact[] = []
   // The rules cannot change once the roll is fixed.
   if (!assembly?.isFixed && !isDeepStrictEqual(assembly?.rules, rules))
@@ -108,7 +110,7 @@ export function followAssembly(
   if (admins && !isDeepStrictEqual(admins, assembly?.admins)) {
     facts.push({ type: 'adminsRead', admins })
     // A new chair may be new on the roll too.
-    if (assembly && !assembly.isFixed && assembly.forChair.size > 0)
+    if (assembly && !assembly.isFixed && assembly.forChair.size + assembly.resting.size > 0)
       facts.push({ type: 'rollRead', people: null, isFixed: false })
   }
   const ofMandates = operatorsMandates({ given, ended }, parties)

@@ -13,7 +13,7 @@ import type { Millis } from '../../hub/telling.ts'
 import { withSignature } from '../parts/ballot/countersign.ts'
 import { censusOf } from '../voting/census.ts'
 import { lookAtAll, lookAtSome, noStandings } from '../voting/standings.ts'
-import { allowedMandates } from '../voting/mandate.ts'
+import { allowedMandates, storedMandates } from '../voting/mandate.ts'
 import { buildParts, packParts } from './parts.ts'
 import { enrolled, isEntitled, type PackedRoll, packRoll, rollOf } from '../voting/roll.ts'
 import { votersOnline, enterDrawn, enter } from '../voting/ledger.ts'
@@ -36,13 +36,15 @@ const advanceOf = (stored: StoredAdvance | null = null): Assembly['advance'] => 
 })
 
 export function buildAssembly(stored: StoredAssembly, revision: number, now: Millis): Assembly {
-  const { rules, isFixed, recorded, roll, mandates, questions } = stored
+  const { rules, isFixed, recorded, roll, questions } = stored
+  const mandates = stored.mandates.filter(({ isResting }) => !isResting)
   const assembly = {
     ...{ rules, isFixed, recorded, revision },
     ...(stored.wasFinished && { wasFinished: true }),
     roll: roll && rollOf(roll),
     mandates: mandatesOf(mandates),
     forChair: mandatesOf(mandates.filter(({ toChair }) => toChair)),
+    resting: new Map(stored.mandates.filter(({ isResting }) => isResting).map((one) => [one.principal, one])),
     admins: stored.admins ?? [],
     unsaid: stored.unsaid ?? { given: [], ended: [] },
     questions: new Map(questions),
@@ -65,12 +67,12 @@ export function buildAssembly(stored: StoredAssembly, revision: number, now: Mil
 export type PackedAssembly = StoredAssembly & Pick<Assembly, 'census' | 'told'>
 
 export function packAssembly(assembly: Assembly, now: Millis): PackedAssembly {
-  const { rules, isFixed, recorded, roll, mandates, questions, census, told, advance } = assembly
+  const { rules, isFixed, recorded, roll, questions, census, told, advance } = assembly
   return {
     ...{ rules, isFixed, recorded, census, told },
     ...(assembly.wasFinished && { wasFinished: true }),
     roll: roll && packRoll(roll),
-    mandates: Array.from(mandates.values()),
+    mandates: storedMandates(assembly),
     ...(assembly.admins.length > 0 && { admins: assembly.admins }),
     questions: Array.from(questions),
     decided: Array.from(assembly.decided),
@@ -195,6 +197,14 @@ function changeRoll(
   countAssembly(meeting, now, judgeMandates(assembly, [member]))
 }
 
+function keepMandate({ mandates, forChair, resting }: Assembly, mandate: Mandate): void {
+  if (mandate.isResting) resting.set(mandate.principal, mandate)
+  else {
+    mandates.set(mandate.principal, mandate)
+    if (mandate.toChair) forChair.set(mandate.principal, mandate)
+  }
+}
+
 /** Applies an assembly fact to the view. */
 export function applyToAssembly(meeting: Meeting, fact: AssemblyFact, now: Millis): void {
   if (fact.type === 'rulesSet') {
@@ -233,10 +243,9 @@ export function applyToAssembly(meeting: Meeting, fact: AssemblyFact, now: Milli
     case 'rollChanged':
       return changeRoll(meeting, assembly, fact, now)
     case 'mandated': {
-      for (const { principal } of fact.ended) assembly.mandates.delete(principal)
-      for (const mandate of fact.given) assembly.mandates.set(mandate.principal, mandate)
-      for (const { principal } of fact.ended) assembly.forChair.delete(principal)
-      for (const mandate of fact.given) if (mandate.toChair) assembly.forChair.set(mandate.principal, mandate)
+      for (const kept of [assembly.mandates, assembly.forChair, assembly.resting])
+        for (const { principal } of fact.ended) kept.delete(principal)
+      for (const mandate of fact.given) keepMandate(assembly, mandate)
       for (const { holder } of [...fact.given, ...fact.ended]) assembly.untold.add(holder)
       assembly.revision = ++meeting.revision
       const principals = [...fact.ended, ...fact.given].map(({ principal }) => principal)

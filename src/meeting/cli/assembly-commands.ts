@@ -115,7 +115,7 @@ async function runMandate(sql: Sql, { meeting, words }: Given): Promise<Outcome>
   const parties = assembly.rules.mandates.guests ? [giver] : [giver, taker]
   const stranger = roll && parties.find(({ id }) => !isEntitled(roll, id))
   if (stranger) return failed(`${printable(stranger.name)} is not on the roll`)
-  const mandates = mandatesOf(assembly.mandates)
+  const mandates = mandatesOf(assembly.mandates.filter(({ isResting }) => !isResting))
   const refused = mandateRefusal(assembly.rules.mandates, mandates, {
     ...{ principal: giver.id, holder: taker.id, holderName: taker.name },
   })

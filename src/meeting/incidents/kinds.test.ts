@@ -36,3 +36,14 @@ test('an extension has to leave a day, or as much time as was lost', () => {
     [true, false],
   )
 })
+
+test('short outages of the sign-in count with their own lengths, and not with the time between them', () => {
+  const short = (from) => ({
+    ...down(from, from + 2),
+    type: 'providerDown',
+    locksOut: true,
+    gaps: [down(from, from + 0.06), down(from + 1.94, from + 2)],
+  })
+  const nine = Array.from({ length: 9 }, (_, n) => short(277 + 2 * n))
+  assert.deepEqual([isHeld(...nine.slice(1)), isHeld(...nine)], [false, true])
+})

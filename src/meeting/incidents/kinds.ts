@@ -98,13 +98,14 @@ export const incidentKinds = {
   restoredDraft: kind<Span>({ shown: 'all', mailed: ['chairs'] }),
   restoredMeeting: kind<Span>({ shown: 'all', mailed: ['all', 'chairs'] }),
   restoredComing: kind<Span>({ shown: 'all', mailed: ['all', 'chairs'] }),
-  providerDown: kind<Span & { provider: string; locksOut: boolean }>({
+  // `gaps` are several short outages within the span.
+  providerDown: kind<Span & { provider: string; locksOut: boolean; gaps?: Span[] }>({
     shown: 'all',
     mailed: ['chairs'],
     keepsFormat: true,
     holds: (all, period) =>
       outagesHold(
-        all.filter(({ locksOut }) => locksOut),
+        all.filter(({ locksOut }) => locksOut).flatMap((one) => one.gaps ?? [one]),
         period,
       ),
   }),
@@ -172,6 +173,7 @@ export const incidentKinds = {
     mailed: ['concerned'],
   }),
   putBack: kind<Member & Reasoned>({ shown: 'concerned', mailed: ['concerned'] }),
+  proxyException: kind<Member & Reasoned & { holder: string }>(toConcerned),
 
   // Votes in advance
   advanceLapsed: kind<Answers & { cause: string }>(toConcerned),

@@ -36,6 +36,7 @@ function valuesOf(incident: Happening, { t, time, end, day }: IncidentWording): 
 
 /** What the term `oneOffice` does has no officer and no typed reason. */
 function keyOf(incident: Happening): keyof typeof english {
+  if ('gaps' in incident) return 'providerDown.atTimes'
   if (!('successors' in incident)) return incident.type
   if (incident.cause === 'otherOffice') return `${incident.type}.otherOffice`
   return incident.isRedone ? `${incident.type}.redone` : incident.type

@@ -6,6 +6,7 @@ import { readCode } from '../../edge/tokens/typed-code.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { asleepIn } from '../model/asleep.ts'
 import type { Client } from './client.ts'
+import { isChairFull } from '../assembly/chair-proxies.ts'
 import { noRules } from '../assembly/commands.ts'
 import { missingIn } from '../assembly/missing.ts'
 import { findMembers } from '../voting/roll.ts'
@@ -116,8 +117,11 @@ export class Questions {
     }
     if (question.type === 'askHolders' || question.type === 'askNominees') {
       const find = question.type === 'askHolders' ? findHolders : findNominees
-      const found = meeting && isInAssembly(meeting) ? find(meeting, client.member, question.search) : noRules
-      return isRejection(found) ? found : eventFrame('members', found)
+      if (!meeting || !isInAssembly(meeting)) return noRules
+      const found = find(meeting, client.member, question.search)
+      if (isRejection(found)) return found
+      const isFull = question.type === 'askHolders' && isChairFull(meeting, meeting.assembly)
+      return eventFrame('members', { ...found, ...(isFull && { isChairFull: true }) })
     }
     // A secretary names candidates and barred members, too.
     const isForSecretary =
@@ -129,7 +133,8 @@ export class Questions {
     if (question.type === 'askMembers') {
       const { assembly, attendees, departed } = meeting
       if (!assembly) return noRules
-      const others = [...invitedTo(assembly), ...departed, ...attendees].filter(([id]) => !isOrganiser(id))
+      const guests = assembly.rules.mandates.guests ? invitedTo(assembly) : []
+      const others = [...guests, ...departed, ...attendees].filter(([id]) => !isOrganiser(id))
       const found = findMembers(assembly.roll, others, question.search, usesShares(assembly.rules))
       if (this.#searches.pendingCount >= maxSearches) return busy
       const all = await this.#searches(async () =>

@@ -1,6 +1,6 @@
 import type { ISql } from 'postgres'
 import { comesBySignIn } from '../../secretariat/provider.ts'
-import { msBetween } from '../incidents/outages.ts'
+import { msBetween, type Span } from '../incidents/outages.ts'
 import { readIncidents, recordIncident } from '../incidents/store.ts'
 import { hasVoted } from '../store/turnout.ts'
 
@@ -15,6 +15,17 @@ async function isAnybodyLockedOut(sql: ISql, meeting: number): Promise<boolean> 
   return count > 0
 }
 
+/** Keeps a short outage. Returns all that are kept once they add up to an incident, and none before. */
+async function collectShortOutage(tx: ISql, meeting: number, { from, until }: Span): Promise<Span[]> {
+  await tx`
+    insert into plenum.short_outage values (${meeting}, ${from}::text::timestamptz, ${until}::text::timestamptz)`
+  const gaps = await tx<Span[]>`
+    select to_json(since) "from", to_json(until) "until" from plenum.short_outage where meeting_id = ${meeting} order by since`
+  if (gaps.reduce((sum, gap) => sum + msBetween(gap.from, gap.until), 0) < shortestMs) return []
+  await tx`delete from plenum.short_outage where meeting_id = ${meeting}`
+  return [...gaps]
+}
+
 /** Records for how much of a vote nobody could sign in. Call it when the provider is back, when the time is up, and when the vote ends. */
 export async function recordProviderOutage(tx: ISql, meeting: number): Promise<void> {
   const [gap] = await tx<{ since: Date; until: Date; provider: string; isProvoked: boolean }[]>`
@@ -27,10 +38,22 @@ export async function recordProviderOutage(tx: ISql, meeting: number): Promise<v
   const recordedUntil = (await readIncidents(tx, meeting, 'providerDown')).at(-1)?.until ?? since
   const from = msBetween(since, recordedUntil) > 0 ? recordedUntil : since
   const until = new Date(gap.until).toISOString()
-  if (msBetween(from, until) < shortestMs) return
+  const isShort = msBetween(from, until) < shortestMs
+  if (msBetween(from, until) <= 0 || (isShort && gap.isProvoked)) return
+  // It may have been kept as a short one when the time was up.
+  await tx`delete from plenum.short_outage where meeting_id = ${meeting} and since = ${from}::text::timestamptz`
+  const gaps = isShort ? await collectShortOutage(tx, meeting, { from, until }) : [{ from, until }]
+  if (!gaps[0]) return
   // Strangers must not be able to hold a count.
   const locksOut = !gap.isProvoked && (await isAnybodyLockedOut(tx, meeting))
-  await recordIncident(tx, meeting, { type: 'providerDown', from, until, provider: gap.provider, locksOut })
+  await recordIncident(tx, meeting, {
+    type: 'providerDown',
+    from: gaps[0].from,
+    until,
+    provider: gap.provider,
+    locksOut,
+    ...(isShort && { gaps }),
+  })
 }
 
 /** Records that a network was turned away from signing in. A stranger can cause that, so a vote says it only once. */

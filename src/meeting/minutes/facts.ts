@@ -234,6 +234,8 @@ export type MinutesFacts = {
   namesakes?: Namesake[]
   /** The guests in the hall who had the floor; absent if none had. Guests with a key are in `attendance`. */
   guestSpeakers?: string[]
+  /** The guests who were marked present by name alone; absent if none was. */
+  visitors?: string[]
   /** Those who were given proxies and were never on the roll; absent if there are none, or the rules allow none. */
   guestHolders?: { id: number; name: string; principals: { id: number; name: string }[] }[]
   /** Those who sent apologies and did not attend; absent if nobody did. */

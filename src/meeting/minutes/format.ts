@@ -88,6 +88,7 @@ function hasTermOf(format: number, { long }: Content): boolean {
 
 function oldestFormat(facts: Content): MinutesFacts['format'] {
   if (needsSixth(facts.long?.incidents ?? [])) return 'plenum-minutes-6'
+  if (facts.incidents?.some(({ type }) => type === 'proxyException')) return 'plenum-minutes-6'
   if (hasTermOf(5, facts) || facts.long?.incidents.some(hasLaterFacts)) return 'plenum-minutes-5'
   if (sinceFourth.some((isUsed) => isUsed(facts))) return 'plenum-minutes-4'
   return sinceThird.some((isUsed) => isUsed(facts)) ? 'plenum-minutes-3' : 'plenum-minutes-2'

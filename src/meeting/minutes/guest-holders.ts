@@ -7,13 +7,19 @@ export function checkGuestHolders({
   rules,
   polls,
   mandates,
+  incidents = [],
 }: MinutesFacts): MinutesCheck[] {
   return guestHolders.map(({ id, name, principals }): MinutesCheck => {
     const found = (ok: boolean, text: string): MinutesCheck => ({
       ...{ check: 'votes', ok },
       text: `${printable(name)} is no member, and ${text}`,
     })
-    if (!rules.mandates.guests) return found(false, 'the rules let only members hold proxies')
+    const isExcepted =
+      principals.length > 0 &&
+      principals.every((principal) =>
+        incidents.some((one) => one.type === 'proxyException' && one.member === principal.id),
+      )
+    if (!rules.mandates.guests && !isExcepted) return found(false, 'the rules let only members hold proxies')
     if (polls.some(({ electors }) => electors?.some((one) => one.id === id)))
       return found(false, 'had a vote of their own')
     // Votes name their holder, and a member may have the same name.

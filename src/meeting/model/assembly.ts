@@ -47,6 +47,8 @@ export type Assembly = {
   mandates: ByHolder<Mandate>
   /** Those of them that were given to whoever chairs. */
   forChair: ByHolder<Mandate>
+  /** Those that the chair may not hold, by principal. They are not among `mandates`. */
+  resting: Map<MemberId, Mandate>
   /** The meeting's admins, present or not, in the order in which they were named. */
   admins: readonly MemberId[]
   /** The mandates that the rules and the roll allow. Only these count. */

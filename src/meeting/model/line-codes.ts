@@ -209,6 +209,8 @@ export const lineCodes = {
 
   proxies: poll('Proxies: {people:list}'),
   proxiesEnded: notice('Proxies that ended, as the rules or the roll do not allow them: {people:list}'),
+  proxiesResting: notice('Proxies that rest, as the rules do not let this chair hold them: {people:list}'),
+  proxyException: notice('{by} recorded a proxy of {principal} for {holder} against the rules: {reason}'),
   proxyGiven: notice('{principal} gave {holder} a proxy'),
   proxyRecorded: notice('{principal} gave {holder} a proxy (recorded by {by})'),
   proxyNoted: notice('{principal} gave {holder} a proxy (recorded by {by}: {note})'),
@@ -257,6 +259,8 @@ export const lineCodes = {
   boothSetUp: proof('The booth was set up by {by}'),
   boothOpened: poll('Question {number:n}: the booth was opened for {name} by {by}'),
   checkedOut: presence('Member {name} was checked out by {by}'),
+  visitorListed: notice('{by} listed a guest as present: {name}'),
+  visitorUnlisted: notice('{by} took a guest off the list of those present: {name}'),
   heldInHall: poll('Question {number:n} is decided {manner:phrase}'),
   onPaper: poll('Question {number:n}: voting on paper: {people:list}'),
   fewAgreed: notice(

@@ -1,5 +1,6 @@
 import type { Rejection } from '../../hub/rejection.ts'
 import type { AgendaTypes } from '../parts/agenda/types.ts'
+import type { VisitorsTypes } from '../parts/visitors/types.ts'
 import type { BoothTypes } from '../parts/booth/types.ts'
 import type { DetailsTypes } from '../parts/details/types.ts'
 import type { FloorTypes } from '../parts/floor/types.ts'
@@ -14,6 +15,7 @@ import type { HallTypes } from '../parts/hall/types.ts'
 export type PartTypes = {
   office: OfficeTypes
   hall: HallTypes
+  visitors: VisitorsTypes
   booth: BoothTypes
   agenda: AgendaTypes
   floor: FloorTypes

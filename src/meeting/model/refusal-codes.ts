@@ -504,6 +504,11 @@ export const refusalCodes = {
     '`message`, if the rules say so',
   ),
   tooManyOfficers: forPeople('Too many have an office, at most {max:n}', '`appoint`: the limit is 50'),
+  tooManyVisitors: forPeople(
+    'Too many guests are listed by name, at most {max:n}',
+    '`visitor`: the limit is 200',
+  ),
+  visitorOnRoll: forPeople('{name} is on the roll, and is checked in as a member', '`visitor`'),
   notWaiting: forPeople('This member is not waiting', '`admit`'),
   unavailable: forPeople(
     'The meeting database is not available, please try again',

@@ -36,6 +36,10 @@ export type MandateWrite = {
   holder: MemberId | null
   source: Mandate['source']
   toChair?: true
+  /** With no holder: the mandate rests, and is not revoked. */
+  isResting?: true
+  /** The incident of a mandate against the rules. */
+  exception?: { name: string; holder: string; by: string; reason: string }
   note: string
   by: MemberId
 }

@@ -13,6 +13,7 @@ type Change = Readonly<{
   source: string
   by: number
   toChair?: true | undefined
+  isResting?: true | undefined
 }>
 
 /** A member who keeps choosing others must not be able to mail the whole association. */
@@ -28,7 +29,7 @@ export const losingProxyOrMotion = (sql: ISql): PendingQuery<Row[]> => sql`
 export async function tellOfProxy(
   tx: ISql,
   meeting: number,
-  { principal, holder, source, by, toChair }: Change,
+  { principal, holder, source, by, toChair, isResting }: Change,
 ): Promise<void> {
   const [known] = await tx<{ former: number | null; recent: number; names: Record<number, string> }[]>`
     select former::int, recent::int,
@@ -51,7 +52,7 @@ export async function tellOfProxy(
       kind: 'memo',
       item: `proxy ${principal}`,
       text,
-      values: { ...common, holder: names[about] ?? '' },
+      values: { ...common, ...(isResting && { by: 'rules' }), holder: names[about] ?? '' },
     })
   if (former !== null && recent <= holdersPerDay) await tell(former, 'proxyEnded', former)
   if (holder !== null && recent < holdersPerDay) await tell(holder, 'proxyHeld', holder)
@@ -59,7 +60,13 @@ export async function tellOfProxy(
   else if (former !== null) await tell(principal, 'proxyEnded', former)
 }
 
-type StoredProxy = Readonly<{ id: number; principal: number; holder: number; hasLink: boolean }>
+type StoredProxy = Readonly<{
+  id: number
+  principal: number
+  holder: number
+  hasLink: boolean
+  isException: boolean
+}>
 
 /** Which of the voters' proxies would be void if the meeting opened now. So is one whose holder has no link to come by. */
 async function judgeProxies(
@@ -70,7 +77,7 @@ async function judgeProxies(
   const invited = await sql<{ id: number; struck: boolean }[]>`
     select member_id id, is_voteless struck from plenum.invited(${meeting}::bigint)`
   const proxies = await sql<StoredProxy[]>`
-    select id, principal_id principal, holder_id holder,
+    select id, principal_id principal, holder_id holder, is_exception "isException",
       holder_id in (select member_id from membership_membermeetingkey where meeting_id = ${meeting}) "hasLink"
     from plenum.mandate where meeting_id = ${meeting} and ended_at is null order by id`
   const roll = new Map(invited.map((one) => [one.id, one]))

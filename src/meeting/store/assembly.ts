@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
+import { recordIncident } from '../incidents/store.ts'
 import { entitledWithWeights, storeWeights } from '../parts/shares/store.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Annulment, Election, Mandate, QuestionResult } from '../assembly/data.ts'
@@ -137,22 +138,25 @@ export async function storeRules(tx: ISql, meeting: number, rules: unknown, by: 
 export async function storeMandate(
   tx: ISql,
   meeting: number,
-  { principal, holder, source, note, by, toChair }: MandateWrite,
+  { principal, holder, source, note, by, toChair, isResting, exception }: MandateWrite,
   isSaid = true,
 ): Promise<void> {
-  await tellOfProxy(tx, meeting, { principal, holder, source, by, toChair })
+  await tellOfProxy(tx, meeting, { principal, holder, source, by, toChair, isResting })
+  if (exception)
+    await recordIncident(tx, meeting, { type: 'proxyException', member: principal, ...exception })
   // A mandate that is revoked before it was announced needs no line.
   await tx`
     update plenum.mandate set ended_by = coalesce(ended_by, ${by}), ended_at = coalesce(ended_at, now()),
-      unsaid = ${!isSaid} and not unsaid
-    where meeting_id = ${meeting} and principal_id = ${principal} and (ended_at is null or (${isSaid} and unsaid))`
+      unsaid = ${!isSaid} and not unsaid, is_resting = ${isResting === true} and ended_at is null
+    where meeting_id = ${meeting} and principal_id = ${principal} and (ended_at is null or is_resting or (${isSaid} and unsaid))`
   if (holder === null) return
   await requireOne(
     tx,
     'plenum.mandate',
     await tx`
-      insert into plenum.mandate (meeting_id, principal_id, holder_id, source, note, granted_by, unsaid, to_chair)
-      values (${meeting}, ${principal}, ${holder}, ${source}, ${note || null}, ${by}, ${!isSaid}, ${toChair === true})`,
+      insert into plenum.mandate (meeting_id, principal_id, holder_id, source, note, granted_by, unsaid, to_chair, is_exception)
+      values (${meeting}, ${principal}, ${holder}, ${source}, ${note || null}, ${by}, ${!isSaid}, ${toChair === true},
+        ${exception !== undefined})`,
   )
 }
 
@@ -302,12 +306,14 @@ export const storedAssembly = (sql: ISql): PendingQuery<Row[]> => sql`(
 export const namedAdmins = (sql: ISql): PendingQuery<Row[]> =>
   sql`array(select member_id from membership_meeting_meetingadmins where meeting_id = m.id order by id)`
 
-/** SQL for the active mandates of meeting `m` as JSON, oldest first. */
-export const validMandates = (sql: ISql): PendingQuery<Row[]> => mandatesWhere(sql, sql`d.ended_at is null`)
+/** SQL for the active and resting mandates of meeting `m` as JSON, oldest first. */
+export const validMandates = (sql: ISql): PendingQuery<Row[]> =>
+  mandatesWhere(sql, sql`(d.ended_at is null or d.is_resting)`)
 
 const mandatesWhere = (sql: ISql, condition: PendingQuery<Row[]>): PendingQuery<Row[]> => sql`coalesce((
   select json_agg(json_strip_nulls(json_build_object('principal', d.principal_id, 'principalName', p.fullname,
-    'holder', d.holder_id, 'holderName', h.fullname, 'source', d.source, 'toChair', nullif(d.to_chair, false))) order by d.id)
+    'holder', d.holder_id, 'holderName', h.fullname, 'source', d.source, 'toChair', nullif(d.to_chair, false),
+    'isResting', nullif(d.is_resting, false), 'isException', nullif(d.is_exception, false))) order by d.id)
   from plenum.mandate d join membership_member p on p.user_id = d.principal_id
     join membership_member h on h.user_id = d.holder_id
   where d.meeting_id = m.id and ${condition}), '[]')`

@@ -22,7 +22,7 @@ import { readNamesakes } from '../parts/hall/store.ts'
 import { togetherWith } from '../parts/hall/together.ts'
 import { bodyOf } from '../preparation/groups.ts'
 
-type GuestFacts = Pick<MinutesFacts, 'guestSpeakers' | 'guestHolders'>
+type GuestFacts = Pick<MinutesFacts, 'guestSpeakers' | 'guestHolders' | 'visitors'>
 type PeopleRow = Pick<
   MinutesFacts,
   'entitled' | 'chairs' | 'officers' | 'offices' | 'items' | 'rollChanges' | 'attendance' | 'mandates'
@@ -151,11 +151,12 @@ async function readGuests(sql: ISql, meeting: number): Promise<GuestFacts> {
       'guestSpeakers', (select json_agg(g.name order by g.member_id desc) from plenum.guest g
         where g.meeting_id = ${meeting} and g.member_id < 0 and exists (select from plenum.request r
           where r.meeting_id = g.meeting_id and r.member_id = g.member_id and r.called_at is not null)),
+      'visitors', (select json_agg(name order by came) from plenum.visitor where meeting_id = ${meeting}),
       'guestHolders', (select json_agg(h order by h.id) from (
         select d.holder_id id, ${nameOf(sql, sql`d.holder_id`)} as name, json_agg(json_build_object('id', d.principal_id,
           'name', ${nameOf(sql, sql`d.principal_id`)}) order by d.principal_id) principals
         from (select distinct holder_id, principal_id from plenum.mandate join plenum.assembly using (meeting_id)
-          where meeting_id = ${meeting} and rules #>> '{mandates,guests}' = 'true'
+          where meeting_id = ${meeting} and (rules #>> '{mandates,guests}' = 'true' or is_exception)
             and coalesce(ended_at, 'infinity') > roll_fixed_at) d
         where not exists (select from plenum.roll r where r.meeting_id = ${meeting} and r.member_id = d.holder_id)
         group by d.holder_id) h))) guests`

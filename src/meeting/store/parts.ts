@@ -1,5 +1,6 @@
 import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
 import { agendaStore } from '../parts/agenda/store.ts'
+import { visitorsStore } from '../parts/visitors/store.ts'
 import { boothStore } from '../parts/booth/store.ts'
 import { detailsStore } from '../parts/details/store.ts'
 import { floorStore } from '../parts/floor/store.ts'
@@ -15,6 +16,7 @@ import { hallStore } from '../parts/hall/store.ts'
 const stores: { readonly [Name in PartName]: PartStore<Name> } = {
   office: officeStore,
   hall: hallStore,
+  visitors: visitorsStore,
   booth: boothStore,
   agenda: agendaStore,
   floor: floorStore,

@@ -16,6 +16,17 @@ import { refuse } from '../model/rejections.ts'
 import { votesUsedBy } from './ledger.ts'
 import { isOrganiser } from '../../secretariat/organiser-id.ts'
 
+/** `waiver` is a chair's reason for recording the mandate even against the rules. */
+export type AskedMandate = MandateWrite & { waiver?: string }
+
+/** What holds for an exception. Chains stay forbidden, as a vote would get lost in one. */
+const waivedRules = { allowed: true, perHolder: null, guests: true, until: 'end' } as const
+
+export const storedMandates = ({ mandates, resting }: Pick<Assembly, 'mandates' | 'resting'>): Mandate[] => [
+  ...mandates.values(),
+  ...resting.values(),
+]
+
 /** Whether somebody with so many votes of others may take no more. */
 export const holdsAll = ({ allowed, perHolder }: Rules['mandates'], held: number): boolean =>
   !allowed || (perHolder !== null && held >= perHolder)
@@ -42,7 +53,7 @@ export function mandateRefusal(
  * Returns the mandates that the rules and the roll allow, preferring the oldest. The rules may have changed since they
  * were given, and the roll is not final before the opening.
  */
-export function allowedMandates<Given extends Pick<Mandate, 'holder'>>(
+export function allowedMandates<Given extends { holder: MemberId; isException?: boolean }>(
   rules: Rules['mandates'],
   roll: Entitlements | null,
   mandates: ReadonlyMap<MemberId, Given>,
@@ -52,6 +63,10 @@ export function allowedMandates<Given extends Pick<Mandate, 'holder'>>(
   const held = new Map<MemberId, number>()
   for (const [principal, mandate] of mandates) {
     const { holder } = mandate
+    if (mandate.isException) {
+      if (isEntitled(roll, principal)) valid.set(principal, mandate)
+      continue
+    }
     const others = held.get(holder) ?? 0
     if (
       holdsAll(rules, others) ||
@@ -98,15 +113,38 @@ export function findHolders(
   return findFew(fit, search)
 }
 
+/** Why these rules do not let a mandate be given now; null if they do. */
+function refusalByRules(
+  { state, attendees, poll }: Meeting,
+  { roll, mandates }: Assembly,
+  rules: Rules['mandates'],
+  mandate: Mandate,
+): Rejection | null {
+  const { holder, holderName } = mandate
+  if (!rules.guests && !(roll && isEntitled(roll, holder)))
+    return refuse('holderNotOnRoll', { name: holderName })
+  const besides = [...(poll ? votesUsedBy(poll, holder) : []), ...representedBy(attendees, holderName)]
+  const isLate = state === 'finished' || (state === 'open' && rules.until === 'opening')
+  return mandateRefusal(rules, mandates, mandate, besides) ?? (isLate ? refuse('proxyTooLate') : null)
+}
+
+/** An exception is made in everybody's sight, and not once votes are coming in. */
+function exceptionRefusal(meeting: Meeting, assembly: Assembly, mandate: Mandate): Rejection | null {
+  if (meeting.state !== 'open') return refuse('notOpen')
+  if (meeting.poll) return refuse('pollUnderWay')
+  return refusalByRules(meeting, assembly, { ...assembly.rules.mandates, ...waivedRules }, mandate)
+}
+
 /** Gives a mandate, replacing any older one, or revokes it. */
 export function changeMandate(
   meeting: Meeting,
-  { rules, roll, mandates }: Assembly,
-  asked: MandateWrite,
+  assembly: Assembly,
+  { waiver, ...asked }: AskedMandate,
 ): Change | Rejection {
-  const { state, attendees, poll } = meeting
+  const { rules, roll, mandates, resting } = assembly
+  const { attendees } = meeting
   const { principal, holder, source, note, by, toChair } = asked
-  const before = mandates.get(principal)
+  const before = mandates.get(principal) ?? resting.get(principal)
   const principalName = roll?.get(principal)?.name
   const lineOf = (what: 'proxy' | 'revocation', parties: ReturnType<typeof partiesOf>): SystemLine => {
     if (source === 'self' && by !== principal) return systemLine('proxyDeclined', parties)
@@ -129,19 +167,26 @@ export function changeMandate(
   if (principalName === undefined || !isEntitled(roll, principal))
     return source === 'self' ? refuse('notOnRoll') : refuse('noMember')
   if (holderName === undefined) return refuse('noMember')
-  if (!rules.mandates.guests && !isEntitled(roll, holder))
-    return refuse('holderNotOnRoll', { name: holderName })
-  if (before?.holder === holder && before.toChair === toChair) return changeOf({ lines: [] })
-  const refused = mandateRefusal(rules.mandates, mandates, { principal, holder, holderName }, [
-    ...(poll ? votesUsedBy(poll, holder) : []),
-    ...representedBy(attendees, holderName),
-  ])
+  const mandate = { principal, principalName, holder, holderName, source, ...(toChair && { toChair }) }
+  const breach = refusalByRules(meeting, assembly, rules.mandates, mandate)
+  const isKnown = before?.holder === holder && before.toChair === toChair && !before.isResting
+  if (isKnown && (before.isException || breach?.code !== 'holderNotOnRoll')) return changeOf({ lines: [] })
+  const refused = breach && waiver ? exceptionRefusal(meeting, assembly, mandate) : breach
   if (refused) return refused
-  if (state === 'finished' || (state === 'open' && rules.mandates.until === 'opening'))
-    return refuse('proxyTooLate')
   if (attendees.get(principal)?.proxyName)
     return source === 'self' ? refuse('ownSiteProxy') : refuse('siteProxy', { name: principalName })
-  const mandate = { principal, principalName, holder, holderName, source, ...(toChair && { toChair }) }
+  if (breach && waiver) {
+    const reasoned = { by: attendees.get(by)?.name ?? '', reason: waiver }
+    return changeOf(
+      {
+        lines: [systemLine('proxyException', { ...partiesOf(mandate), ...reasoned })],
+        assembly: {
+          mandates: [{ ...asked, exception: { name: principalName, holder: holderName, ...reasoned } }],
+        },
+      },
+      { type: 'mandated', given: [{ ...mandate, isException: true }], ended: before ? [before] : [] },
+    )
+  }
   // The minutes have no line from before the opening, so the note names the organiser.
   const signed = isOrganiser(by) ? [note, attendees.get(by)?.name].filter(Boolean).join(' – ') : note
   return changeOf(
@@ -160,7 +205,7 @@ export function changeMandate(
 export function revokeOnJoin({ assembly, attendees }: Meeting, joining: readonly MemberId[]): Change | null {
   if (assembly?.rules.mandates.presence !== 'revokes') return null
   const ended = joining.flatMap((member) =>
-    attendees.has(member) ? [] : (assembly.mandates.get(member) ?? []),
+    attendees.has(member) ? [] : (assembly.mandates.get(member) ?? assembly.resting.get(member) ?? []),
   )
   if (ended.length === 0) return null
   return changeOf(

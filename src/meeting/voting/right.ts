@@ -167,7 +167,9 @@ export function voteRefusal(view: Attendance, poll: Poll, by: MemberId, member: 
   }
   if (!isOwn) {
     if (voter !== by) return refuse(poll.barred.includes(by) ? 'mayNotVote' : 'notHeld')
-    if (holdsAll(assembly.rules.mandates, votesUsedBy(poll, by).filter((one) => one !== member).length))
+    const isByRules = (one: MemberId): boolean => !assembly.mandates.get(one)?.isException
+    const others = votesUsedBy(poll, by).filter((one) => one !== member && isByRules(one))
+    if (isByRules(member) && holdsAll(assembly.rules.mandates, others.length))
       return refuse('tooManyProxies', { name: nameOf(by) })
   }
   return state === 'none' || state === 'due' ? refuse('mayNotVote') : null

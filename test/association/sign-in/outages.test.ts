@@ -83,6 +83,25 @@ suite('outages of an OpenID provider', async () => {
       await scene.ends()
     })
 
+  test('short outages add up to one incident', async () => {
+    const { sql } = scene.club.db
+    const vote = await scene.addVote()
+    await sql`update plenum.long_vote set opened_at = now() - interval '1 hour' where meeting_id = ${vote.id}`
+    for (const expected of [[], [2]]) {
+      await sql`update plenum.short_outage set since = since - interval '20 minutes', until = until - interval '20 minutes'`
+      provider.broken = { '/token': [503] }
+      await scene.begins()
+      await sql`update plenum.provider set down_since = now() - interval '3 minutes'`
+      provider.broken = {}
+      await scene.ends()
+      const outages = (await vote.desk()).incidents.filter(({ type }) => type === 'providerDown')
+      assert.deepEqual(
+        outages.map(({ gaps }) => gaps.length),
+        expected,
+      )
+    }
+  })
+
   test('a restart without the provider keeps its outage in the vote', async () => {
     const { club, openVote } = scene
     provider.broken = { '/token': [503] }

@@ -82,6 +82,8 @@ class Assembly {
   /** Who has the role of chair, and who has given their proxy to whoever has it, the oldest first. */
   #presiding = 0
   readonly #forChair = new Set<number>()
+  /** Their proxies wait for a chair who may hold them. */
+  readonly #resting = new Set<number>()
   /** The urn answers in batches, seconds apart, so nobody waits for a stamp. */
   readonly #posted: Promise<string>[] = []
   #poll = { id: 0, question: '', checker: null as Checker | null, isUrnOpen: false, isOver: true }
@@ -216,6 +218,7 @@ class Assembly {
 
   async #decide(mode: Mode, bloc?: string[]): Promise<void> {
     for (const one of [...regulars, ...voteless]) await this.#come(one)
+    if (mode === 'hidden') await this.#overloadNextChair()
     await this.#passChair()
     for (const _ of latecomers) await this.#changeProxy()
     for (const one of onPaper)
@@ -477,8 +480,29 @@ class Assembly {
     )
   }
 
+  /** The next chair gets more proxies than the rules allow, so that one for whoever chairs has to rest. */
+  async #overloadNextChair(): Promise<void> {
+    const [first, ...others] = latecomers
+    const next = (this.#presiding % 3) + 1
+    const record = (one: number, holder, more = {}) =>
+      this.#chair({ type: 'mandate', principal: this.#meeting.user(one), holder, ...more })
+    assert.ok(others.length > secretRules.mandates.perHolder)
+    for (const one of latecomers) await record(one, null)
+    this.#forChair.clear()
+    this.#resting.clear()
+    await record(first, 'chair')
+    this.#holders.set(first, this.#presiding)
+    this.#forChair.add(first)
+    for (const one of others) {
+      await record(one, this.#meeting.user(next), { waiver: 'The meeting agreed' })
+      this.#holders.set(one, next)
+    }
+    await this.#chair({ type: 'visitor', name: 'The manager' })
+  }
+
   /** The proxies for whoever chairs go to the next chair, as far as the rules let one member hold them. */
   async #passChair(): Promise<void> {
+    this.#followChair()
     const former = this.#presiding
     this.#presiding = (former % 3) + 1
     for (const one of [this.#presiding, former])
@@ -488,14 +512,23 @@ class Assembly {
         user: this.#meeting.user(one),
         appointed: one !== former,
       })
-    for (const principal of this.#forChair) {
+    this.#followChair()
+  }
+
+  #followChair(): void {
+    for (const principal of [...this.#forChair, ...this.#resting]) {
+      if (this.#holders.get(principal) === this.#presiding) continue
       const held = [...this.#holders.values()].filter((holder) => holder === this.#presiding)
       if (held.length < secretRules.mandates.perHolder) {
         this.#holders.set(principal, this.#presiding)
         this.#count('proxy follows chair')
+        this.#resting.delete(principal)
+        this.#forChair.add(principal)
       } else {
         this.#holders.delete(principal)
         this.#forChair.delete(principal)
+        this.#resting.add(principal)
+        this.#count('proxy rests')
       }
     }
   }
@@ -515,6 +548,8 @@ class Assembly {
     else this.#forChair.delete(principal)
     if (holder === null) this.#holders.delete(principal)
     else this.#holders.set(principal, holder)
+    this.#resting.delete(principal)
+    if (this.#poll.isOver) this.#followChair()
   }
 
   async #come(one: number): Promise<void> {
@@ -597,6 +632,7 @@ test('whatever accidents happen, each member is offered their votes, and each vo
       'paper outlives proxy',
       'proxy follows chair',
       'proxy given',
+      'proxy rests',
       'proxy taken back',
       'restart',
     ],

@@ -2,7 +2,7 @@ import { sortedByLastName } from '../../model/last-name.ts'
 import type { Attendee, MinutesFacts } from '../../minutes/facts.ts'
 import { advanceVoters } from './advance.ts'
 import { type Block, table, written } from './block.ts'
-import { isGuestIn } from './guests.ts'
+import { isGuestIn, visitorsIn } from './guests.ts'
 import { paperAnswers } from './long.ts'
 import { namingIn } from './namesakes.ts'
 import { spanText } from './times.ts'
@@ -94,6 +94,7 @@ function guests(facts: MinutesFacts, wording: Wording): Block[] {
       ...attendance
         .filter((one) => isGuestIn(facts, one))
         .map((one) => [one.name, votesOf(one), staysText(one, facts, wording)]),
+      ...visitorsIn(facts).map((name) => [name, t('no'), t('yes')]),
       ...guestSpeakers.map((name) => [name, t('no'), t('guest.spoke')]),
     ],
   )

@@ -10,6 +10,10 @@ export const isGuestIn = (
   !isVoteless &&
   !rollChanges.some((change) => (change.id === undefined ? change.name === name : change.id === id))
 
+/** The guests who were marked present by name, and are not known in another way too. */
+export const visitorsIn = ({ visitors = [], guestSpeakers = [], attendance }: MinutesFacts): string[] =>
+  visitors.filter((name) => !guestSpeakers.includes(name) && !attendance.some((one) => one.name === name))
+
 const maxNamed = 10
 
 /** The guests for the first page, each with the votes that they held. The annex names a crowd of them. */
@@ -21,6 +25,6 @@ export function guestsText(facts: MinutesFacts, t: MinutesTexts): string {
       const count = guestHolders.find((holder) => holder.id === id)?.principals.length
       return count === undefined ? name : t('guest.holding', { name, count })
     })
-  const all = [...names, ...guestSpeakers]
+  const all = [...names, ...visitorsIn(facts), ...guestSpeakers]
   return all.length > maxNamed ? t.number(all.length) : all.join(', ')
 }

@@ -1,6 +1,6 @@
 import type { MemberId } from '../../model/member.ts'
 
-/** Those who have a key and are not on the roll, present or not. They are only read if the rules let them hold proxies. */
+/** Those who have a key and are not on the roll, present or not. Unless the rules let them hold proxies, these are only an association's invited guests. */
 export type Invited = readonly (readonly [id: MemberId, name: string])[]
 
 export type GuestsTypes = {

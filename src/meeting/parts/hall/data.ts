@@ -48,6 +48,8 @@ export type DoorData = {
   count: number
   /** Absent if no two have the same name. */
   namesakes?: Namesake[]
+  /** The first invited guests who hold no proxy, whatever is looked for; absent if there are none. */
+  guests?: { id: MemberId; name: string; isPresent: boolean }[]
   people: {
     id: MemberId
     name: string

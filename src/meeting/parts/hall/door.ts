@@ -13,7 +13,7 @@ import { type DoorData, maxAtTable, type Way } from './data.ts'
 import { agreedLines, wouldBeExposed } from './few.ts'
 import type { HallCommand } from './types.ts'
 import { lastNameOf } from '../../model/last-name.ts'
-import { nameIn } from '../../voting/names.ts'
+import { invitedTo, nameIn } from '../../voting/names.ts'
 import { minVoters } from '../../voting/secrecy.ts'
 import { boundTo, hallVoteOf } from '../../voting/ledger.ts'
 import { rightTo, takesPaper } from '../../voting/right.ts'
@@ -50,7 +50,11 @@ export function checkIn(
   const agreed = isExposed && fewAgree && by.admin && poll ? recordAgreed(meeting, poll, by, member) : null
   const ofVote = agreed ?? (way || wasMistake ? correctHands(meeting, member, way) : null)
   if (before === way) return ofVote ?? changeIn('hall', [])
-  const belongs = isEntitled(roll, member) || isVoteless(roll, member) || holdersIn(meeting).includes(member)
+  const belongs =
+    isEntitled(roll, member) ||
+    isVoteless(roll, member) ||
+    holdersIn(meeting).includes(member) ||
+    new Map(invitedTo(assembly)).has(member)
   if (way && (!belongs || banned.has(member))) return refuse('cannotCheckIn', { name })
   if (isExposed && !agreed) return refuse('fewOnPaperNow', { min: minVoters })
   if (way === 'booth' && parts.booth.key === null) return refuse('noBooth')
@@ -112,6 +116,12 @@ export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]
   const { assembly, attendees, poll } = meeting
   const { roll, parts } = assembly
   const known = new Set([...(roll?.keys() ?? []), ...holdersIn(meeting), ...parts.hall.keys()])
+  const holders = new Set(holdersIn(meeting))
+  const guests = invitedTo(assembly)
+    .filter(([id]) => !holders.has(id) && !roll?.has(id))
+    .slice(0, maxAtTable)
+    .map(([id, { name }]) => ({ id, name, isPresent: parts.hall.has(id) }))
+  for (const { id } of guests) known.delete(id)
   const [search, ids] =
     typeof wanted === 'string' ? [wanted, known] : ['', wanted.filter((id) => known.has(id))]
   const named = Array.from(ids, (id) => [id, { name: nameIn(meeting, id) ?? '' }] as const)
@@ -125,6 +135,7 @@ export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]
   }
   return {
     count,
+    ...(guests.length > 0 && { guests }),
     people: people.slice(0, maxAtTable).map(({ id, name }) => {
       const [way = null, thisVote] = [parts.hall.get(id), fixedWay(id)]
       return {

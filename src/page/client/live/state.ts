@@ -72,6 +72,8 @@ export const pendingIn = ({ queue, refusals }: State): string[] => [
 export type Members = Readonly<{
   people: ReadonlyMap<number, Absent['people'][number]>
   isPart: boolean
+  /** Set if whoever chairs can take no further proxy. */
+  isChairFull?: true
   groups?: readonly Group[] | undefined
 }>
 
@@ -315,6 +317,7 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
     case 'door':
     case 'booth':
     case 'visit':
+    case 'visitors':
     case 'details':
     case 'guest':
       return receiveOfAssembly(state, frame, now)

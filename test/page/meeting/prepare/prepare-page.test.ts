@@ -126,6 +126,29 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     assert.deepEqual(await stored(), own)
   })
 
+  test('a proxy against the rules is recorded with a reason, and a guest by name at the door', async (t) => {
+    const { meeting, other, chair } = await begin(t, {
+      ...houseRules,
+      mandates: { ...houseRules.mandates, allowed: false },
+    })
+    assert.equal(await ask(other, { type: 'open' }), 'done')
+    await more(chair, 'Proxies')
+    await typeIn(chair.getByLabel('Who is represented'), meeting.name(5))
+    await press(button(chair, meeting.name(5)))
+    await typeIn(chair.getByLabel('Who votes for them'), meeting.name(1))
+    await press(button(chair, meeting.name(1)).first())
+    await typeIn(chair.getByLabel('Reason for this exception'), 'The meeting agreed')
+    await lookAt(chair, 'prepare-exception')
+    await press(button(chair, 'Record the proxy').last())
+    await chair.getByText('Counts now').waitFor()
+    await press(button(chair, 'Close'))
+    await more(chair, 'Check-in at the door')
+    await scrollAndPress(button(chair, 'Add a guest'))
+    await chair.keyboard.type('Ida Penn\n')
+    await button(chair, 'Ida Penn (guest)').waitFor()
+    await lookAt(chair, 'prepare-guest')
+  })
+
   test('among many members a proxy is recorded by name, and rules that make it void say so', async (t) => {
     const elections = { method: 'limited', order: 'name', showAll: false }
     const { meeting, stored, chair } = await begin(

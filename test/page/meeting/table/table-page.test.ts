@@ -65,6 +65,18 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await link(page, 'Open the minutes').waitFor()
   }
 
+  test('a guest is marked present by name', async (t) => {
+    const id = await call(['Roof'], { type: 'open' })
+    const page = await open(t, `/meeting/${await keyPath(id, ada)}`)
+    await press(button(page, 'Add a guest'))
+    await page.keyboard.type('Ida Penn')
+    await lookAt(page, 'table-guest')
+    await press(button(page, 'Mark as present'))
+    await button(page, 'Ida Penn (guest)').waitFor()
+    await finish(page)
+    assert.match((await minutesOf(id)).text, /Guests\W+Ida Penn/)
+  })
+
   test('calling a meeting and holding it with three decisions takes at most 20 clicks', async (t) => {
     const december = await call([], { type: 'open' }, { type: 'finish' })
     await minutesOf(december)

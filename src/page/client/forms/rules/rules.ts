@@ -44,7 +44,8 @@ export function voidUnder(
   mandates: readonly Mandate[],
 ): Mandate[] {
   const held = new Map<number, number>()
-  return mandates.filter(({ holder }) => {
+  return mandates.filter(({ holder, isException, isResting }) => {
+    if (isException || isResting) return false
     const count = (held.get(holder) ?? 0) + 1
     held.set(holder, count)
     return !allowed || count > (perHolder ?? Infinity)

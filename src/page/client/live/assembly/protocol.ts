@@ -65,7 +65,7 @@ export type Hall = {
   [
     Frame in Extract<
       AssemblyFrame,
-      { type: 'hall' | 'checkin' | 'papercount' | 'door' | 'booth' | 'visit' }
+      { type: 'hall' | 'checkin' | 'papercount' | 'door' | 'booth' | 'visit' | 'visitors' }
     > as Frame['type']
   ]?: Frame['data']
 }
@@ -97,7 +97,8 @@ export type AssemblyCommand =
   | { type: 'census' | 'unopen' }
   | { type: 'delegate'; holder: number | 'chair' | null }
   | { type: 'decline'; principal: number }
-  | { type: 'mandate'; principal: number; holder: number | 'chair' | null; note: string }
+  | { type: 'mandate'; principal: number; holder: number | 'chair' | null; note: string; waiver?: string }
+  | { type: 'visitor'; name: string; present: boolean }
   | { type: 'extendpoll'; poll: number; minutes: number }
   | { type: 'endpoll'; poll: number; to: 'count' | 'giveup' }
   | { type: 'admit'; user: number }
@@ -141,7 +142,11 @@ export type AssemblyCommand =
   | FloorCommand
 
 /** A search result: the number of matches, and the first few by name. */
-export type Found = { count: number; people: { id: number; name: string; weight?: string }[] }
+export type Found = {
+  count: number
+  isChairFull?: true
+  people: { id: number; name: string; weight?: string }[]
+}
 
 export type AssemblyFrame =
   | { type: 'assembly'; data: Assembly | null }

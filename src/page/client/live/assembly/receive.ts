@@ -45,6 +45,7 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
     case 'door':
     case 'booth':
     case 'visit':
+    case 'visitors':
       return state.joining
         ? {
             ...state,
@@ -65,9 +66,10 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
 
 const withFound = (
   { people, isPart, groups: known }: Members,
-  { count, people: found, groups = known }: Found & Pick<Members, 'groups'>,
+  { count, people: found, groups = known, isChairFull }: Found & Pick<Members, 'groups'>,
 ): Members => ({
   ...(groups && { groups }),
+  ...(isChairFull && { isChairFull }),
   people: new Map([...people, ...found.map((one) => [one.id, one] as const)]),
   isPart: isPart || count > found.length,
 })

@@ -6,6 +6,7 @@ import { useGive } from '../../live/send.ts'
 import { isChair, type State } from '../../live/state.ts'
 import { BoothQueue, BoothSetUp, isForBooth } from './booth.tsx'
 import { Camera, canScan } from './camera.tsx'
+import { GuestButtons } from './guests.tsx'
 import { labelOf } from './label.ts'
 import { t } from './texts.ts'
 
@@ -100,6 +101,9 @@ export function Door({ state }: { state: State }): JSX.Element {
         {count > people.length && t('door.more', { n: count - people.length })}
         {door && count === 0 && t(card === null ? 'door.none' : 'door.noCard')}
       </p>
+      <div class="hall-choices hall-guests">
+        <GuestButtons state={state} />
+      </div>
     </section>
   )
 }

@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
-import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { asAmended } from '../../kit/amended.ts'
 import { Changes } from '../../kit/changes.tsx'
 import type { Item } from '../../live/assembly/items.ts'
@@ -211,6 +211,11 @@ function ProxyForm(props: FormProps): JSX.Element {
   const { advance } = props.state.assembly?.rules ?? {}
   const [holder, choose] = useState<Person | 'chair' | null>(null)
   const isForChair = holder === 'chair'
+  const { client } = useTools()
+  const canGive = canGiveProxy(props.state)
+  useEffect(() => {
+    if (canGive) client.askMembers('', 'holders')
+  }, [canGive])
   return (
     <Frame
       {...props}
@@ -225,16 +230,18 @@ function ProxyForm(props: FormProps): JSX.Element {
       command={holder && { type: 'delegate', holder: isForChair ? holder : holder.id }}
     >
       <Proxies state={props.state} />
-      {canGiveProxy(props.state) ? (
+      {canGive ? (
         <>
           <p class="hint">
             {s('proxy.more')} {props.state.meeting?.state === 'open' && s('proxy.leave')}{' '}
             {advance && s('proxy.advance', { advance: advance.byHolder ? advance.replacedBy : 'kept' })}
           </p>
-          <label class="pick">
-            <input type="radio" name="person" checked={isForChair} onChange={() => choose('chair')} />
-            {s('proxy.chair')}
-          </label>
+          {!props.state.members.isChairFull && (
+            <label class="pick">
+              <input type="radio" name="person" checked={isForChair} onChange={() => choose('chair')} />
+              {s('proxy.chair')}
+            </label>
+          )}
           <PersonPicker
             state={props.state}
             among="holders"

@@ -7,7 +7,7 @@ import { t } from '../../proceedings/texts.ts'
 
 /** The proxies that the user holds. */
 export const proxiesOf = ({ mandates, you }: State): Mandate[] =>
-  mandates.filter(({ holder }) => holder === you?.id)
+  mandates.filter(({ holder, isResting }) => holder === you?.id && !isResting)
 
 export const givenBy = ({ mandates, you }: State): Mandate | undefined =>
   mandates.find(({ principal }) => principal === you?.id)
@@ -23,6 +23,16 @@ export function canGiveProxy(state: State): boolean {
     (meeting?.state === 'pending' || meeting?.state === 'open') &&
     (until === 'end' || assembly.forecast)
   )
+}
+
+function stateKey({
+  isResting,
+  isVoid,
+  toChair,
+}: Mandate): `proxy.${'paused' | 'void' | 'withChair' | 'given'}` {
+  if (isResting) return 'proxy.paused'
+  if (isVoid) return 'proxy.void'
+  return toChair ? 'proxy.withChair' : 'proxy.given'
 }
 
 /** For whom the user votes, if at all, and who votes for them. */
@@ -58,7 +68,7 @@ export function Proxies({ state }: { state: State }): JSX.Element {
         ))}
       {given && (
         <p dir="auto">
-          {t(given.isVoid ? 'proxy.void' : given.toChair ? 'proxy.withChair' : 'proxy.given', {
+          {t(stateKey(given), {
             name: given.holderName,
           })}{' '}
           <Link onPress={() => give({ type: 'delegate', holder: null })?.()}>{t('proxy.takeBack')}</Link>

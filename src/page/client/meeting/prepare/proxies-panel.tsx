@@ -15,29 +15,53 @@ import { t } from '../../forms/rules/texts.ts'
 
 const maxListed = 50
 
+function isFull({ assembly, mandates }: State, holder: number | undefined): boolean {
+  const held = mandates.filter((one) => one.holder === holder && !one.isResting)
+  return held.length >= (assembly?.rules.mandates.perHolder ?? Infinity)
+}
+
+/** Whether an open meeting takes a proxy for this holder only as an exception. Only the server knows who has no vote. */
+function needsWaiver(state: State, holder: number | undefined, wasRefused: boolean): boolean {
+  const rules = state.assembly?.rules.mandates
+  if (!rules || state.meeting?.state !== 'open') return false
+  return wasRefused || !rules.allowed || rules.until === 'opening' || isFull(state, holder)
+}
+
 /** The form for a proxy on paper. `record` is there once it is filled in. */
 function useLetter(state: State): { form: JSX.Element; record: Main | null } {
   const [principal, setPrincipal] = useState<Named | null>(null)
   const [holder, setHolder] = useState<Named | null>(null)
   const [isForChair, setForChair] = useState(false)
   const [note, write] = useState('')
+  const [sentFor, setSentFor] = useState<number | 'chair' | null>(null)
   const { send, isBusy } = useSend(state, () => {
+    setSentFor(null)
     setPrincipal(null)
     setHolder(null)
     setForChair(false)
     write('')
   })
   const chosen = isForChair ? 'chair' : holder?.id
+  const isException = needsWaiver(state, holder?.id, !isBusy && sentFor === chosen)
+  const isChairFull = isFull(state, state.mandates.find((one) => one.toChair && !one.isResting)?.holder)
   const record =
     !principal || chosen === undefined
       ? null
       : {
           label: t('proxies.record'),
-          disabled: isBusy,
-          onPress: () =>
-            send({ type: 'mandate', principal: principal.id, holder: chosen, note: note.trim() }),
+          disabled: isBusy || (isException && note.trim() === ''),
+          onPress() {
+            setSentFor(chosen)
+            send({
+              type: 'mandate',
+              principal: principal.id,
+              holder: chosen,
+              note: note.trim(),
+              ...(isException && { waiver: note.trim() }),
+            })
+          },
         }
-  const canRecord = record !== null && !isBusy
+  const canRecord = record !== null && !record.disabled
   const form = (
     <form
       class="prepare-body"
@@ -64,14 +88,17 @@ function useLetter(state: State): { form: JSX.Element; record: Main | null } {
           onChoose={setHolder}
         />
       )}
-      {!holder && <Tick label={t('proxies.toChair')} value={isForChair} onChange={setForChair} />}
+      {!holder && (isForChair || !(isChairFull || isException)) && (
+        <Tick label={t('proxies.toChair')} value={isForChair} onChange={setForChair} />
+      )}
       <TextField
-        label={t('proxies.note')}
-        placeholder={t('proxies.noteExample')}
+        label={t(isException ? 'proxies.waiver' : 'proxies.note')}
+        placeholder={isException ? '' : t('proxies.noteExample')}
         value={note}
         limit={500}
         onChange={write}
       />
+      {isException && <p class="hint">{t('proxies.waiverMore')}</p>}
       <button aria-disabled={!canRecord}>{t('proxies.record')}</button>
     </form>
   )
@@ -79,7 +106,8 @@ function useLetter(state: State): { form: JSX.Element; record: Main | null } {
 }
 
 /** Why a proxy that the rules allow counts or not. Of a crowd the page does not know everybody who is here. */
-function standingOf({ counts, principal, holder }: Mandate, { people, here }: State): string {
+function standingOf({ counts, principal, holder, isResting }: Mandate, { people, here }: State): string {
+  if (isResting) return t('proxies.paused')
   if (counts) return t('proxies.counts')
   if (people.has(principal)) return t('proxies.inPerson')
   return here === 0 && !people.has(holder) ? t('proxies.waits') : t('proxies.rests')
@@ -99,7 +127,7 @@ export function ProxiesPanel({ state, onClose }: PanelProps): JSX.Element {
     <Panel title={t('proxies')} onClose={onClose} {...(record && { instead: record })}>
       <p class="hint">{isAllowed ? t('proxies.more') : t('proxies.forbidden')}</p>
       <div class="prepare-columns">
-        {isAllowed && form}
+        {(isAllowed || state.meeting?.state === 'open') && form}
         <div class="prepare-body">
           <h3>{t('proxies.given', { n: mandates.length })}</h3>
           {(mandates.length > maxListed || search !== '') && (
@@ -110,7 +138,7 @@ export function ProxiesPanel({ state, onClose }: PanelProps): JSX.Element {
               <li key={one.principal}>
                 <div>
                   <p>{t('proxies.votesFor', { holder: one.holderName, principal: one.principalName })}</p>
-                  {one.isVoid || lost.has(one) ? (
+                  {(one.isVoid && !one.isResting) || lost.has(one) ? (
                     <p class="fault">{t('proxies.void')}</p>
                   ) : (
                     <p class="hint">{standingOf(one, state)}</p>

@@ -6,6 +6,7 @@ import { pagePath } from '../../live/addresses.ts'
 import { useKept, useNow, useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
 import { isUnderWay, type State } from '../../live/state.ts'
+import { GuestButtons } from '../hall/guests.tsx'
 import { useFetched } from './fetched.ts'
 import { t } from './texts.ts'
 
@@ -124,6 +125,7 @@ export function Attendance({ state, seating }: { state: State; seating: Seating 
             </button>
           )
         })}
+        <GuestButtons state={state} />
       </div>
       {hasFailed && (
         <p class="fault" role="alert">

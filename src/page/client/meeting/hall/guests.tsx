@@ -1,0 +1,69 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { visitorLimits } from '../../../../meeting/parts/visitors/data.ts'
+import { LimitedInput } from '../../kit/limited.tsx'
+import { useTools } from '../../live/hooks.ts'
+import type { State } from '../../live/state.ts'
+import { t } from './texts.ts'
+
+function GuestForm({ onDone }: { onDone: () => void }): JSX.Element {
+  const { client } = useTools()
+  const [name, setName] = useState('')
+  function submit(event: Event): void {
+    event.preventDefault()
+    if (name.trim() !== '') client.give({ type: 'visitor', name, present: true })
+    onDone()
+  }
+  return (
+    <form class="row" onSubmit={submit}>
+      <LimitedInput
+        takesFocus={name === ''}
+        aria-label={t('guest.name')}
+        placeholder={t('guest.name')}
+        limit={visitorLimits.characters}
+        value={name}
+        onInput={({ currentTarget }) => setName(currentTarget.value)}
+      />
+      <button>{t('guest.mark')}</button>
+    </form>
+  )
+}
+
+/** A button for each guest, which is pressed while they are present, and one that adds a guest by name. */
+export function GuestButtons({ state: { hall } }: { state: State }): JSX.Element {
+  const { client } = useTools()
+  const [isAdding, setAdding] = useState(false)
+  return (
+    <>
+      {hall.door?.guests?.map(({ id, name, isPresent }) => (
+        <button
+          key={id}
+          type="button"
+          dir="auto"
+          aria-pressed={isPresent}
+          onClick={() => client.give({ type: 'checkin', user: id, way: isPresent ? null : 'paper' })}
+        >
+          {t('guest.seat', { name })}
+        </button>
+      ))}
+      {hall.visitors?.map((name) => (
+        <button
+          key={name}
+          type="button"
+          dir="auto"
+          aria-pressed
+          onClick={() => client.give({ type: 'visitor', name, present: false })}
+        >
+          {t('guest.seat', { name })}
+        </button>
+      ))}
+      {isAdding ? (
+        <GuestForm onDone={() => setAdding(false)} />
+      ) : (
+        <button type="button" onClick={() => setAdding(true)}>
+          {t('guest.add')}
+        </button>
+      )}
+    </>
+  )
+}

@@ -405,6 +405,10 @@ CREATE TABLE plenum.item (
   seconder text,
   approves bigint,
   moved_title text,
+  is_task boolean,
+  follow_up jsonb,
+  followed_up_at timestamp with time zone,
+  origin jsonb,
   PRIMARY KEY (meeting_id, id),
   CHECK (kind = ANY (ARRAY['report'::text, 'motion'::text, 'amendment'::text, 'election'::text, 'other'::text])),
   CHECK (state = ANY (ARRAY['planned'::text, 'now'::text, 'done'::text, 'withdrawn'::text, 'postponed'::text]))
@@ -706,6 +710,20 @@ CREATE TABLE plenum.teller_key (
   signing_key text,
   PRIMARY KEY (poll_id, member_id),
   FOREIGN KEY (poll_id) REFERENCES plenum.poll(id) ON DELETE CASCADE
+);
+
+CREATE TABLE plenum.timed_note (
+  meeting_id bigint NOT NULL,
+  id integer NOT NULL,
+  item_id integer,
+  text text NOT NULL,
+  hands jsonb,
+  noted_by text NOT NULL,
+  noted_at timestamp with time zone NOT NULL DEFAULT now(),
+  corrected_by text,
+  after_item integer,
+  after_poll bigint,
+  PRIMARY KEY (meeting_id, id)
 );
 
 CREATE TABLE plenum.told_loss (

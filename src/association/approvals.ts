@@ -7,10 +7,12 @@ import { dayText, postTextsIn, readNotice, textsIn } from './invitations/notice.
 import { lockMeeting, pending } from './meetings.ts'
 import { Refusal } from './refusal.ts'
 
+export const agendaFull = (): Refusal => new Refusal(409, 'agendaFull', 'the agenda has no room for this')
+
 /** Adds items to a meeting that has not been opened, and returns their ids. */
 export async function addItems(...given: Parameters<typeof planItems>): Promise<number[]> {
   const added = await planItems(...given)
-  if (isRejection(added)) throw new Refusal(409, 'agendaFull', 'the agenda has no room for this')
+  if (isRejection(added)) throw agendaFull()
   return added
 }
 

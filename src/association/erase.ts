@@ -7,6 +7,7 @@ import {
   eraseFromNominations,
   eraseNameFromComing,
   findColumns,
+  forgetErasedOwners,
   holdMeetingWrites,
   holdNominations,
   keepSettledTies,
@@ -143,6 +144,7 @@ export async function eraseFromComing(tx: ISql, id: number): Promise<void> {
   for (const table of invitationTables) await tx`delete from ${tx(table)} where member_id = ${id}`
   await deleteFromComing(tx, { table: chairTable, column: 'member_id' }, id)
   await tx`update membership_member set paiduntil = null where user_id = ${id}`
+  await forgetErasedOwners(tx)
   await eraseByName(tx, id)
   await sweepActivity(tx)
   await tx`update plenum.erased_meeting set readers = array_remove(readers, ${id}::int) where ${id} = any(readers)`

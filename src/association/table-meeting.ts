@@ -2,6 +2,7 @@ import type { TransactionSql } from 'postgres'
 import * as v from 'valibot'
 import { holdMeetingWrites, kindOf, maxAtTable, seatAtTable } from '../meeting/api.ts'
 import { addItems, planApproval } from './approvals.ts'
+import { Matters, takeUpMatters } from './open-items.ts'
 import { filledLine, Id } from './fields.ts'
 import { readMeeting } from './meetings.ts'
 import { Refusal } from './refusal.ts'
@@ -11,12 +12,13 @@ export const TableFields = v.object({
   items: v.pipe(v.array(filledLine(200)), v.maxLength(100)),
   quorum: v.nullish(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(maxAtTable)), null),
   minutesOf: v.nullish(Id, null),
+  matters: v.optional(Matters, []),
 })
 
 export async function planTable(
   tx: TransactionSql,
   meeting: number,
-  { items, quorum, minutesOf }: v.InferOutput<typeof TableFields>,
+  { items, quorum, minutesOf, matters }: v.InferOutput<typeof TableFields>,
 ): Promise<void> {
   const { until, invited } = await readMeeting(tx, meeting)
   if (until !== null || invited > maxAtTable)
@@ -34,5 +36,6 @@ export async function planTable(
     items.map((title) => ({ title, kind: kindOf(title) })),
     'last',
   )
+  await takeUpMatters(tx, meeting, matters)
   if (minutesOf !== null) await planApproval(tx, meeting, minutesOf)
 }

@@ -62,6 +62,14 @@ export {
   remindTellers,
 } from './long/secret/progress.ts'
 export { attachMinutes, listUnapproved, planItems } from './store/planned-items.ts'
+export {
+  describeOpenItem,
+  forgetErasedOwners,
+  type OpenItem,
+  planOpenItems,
+  readOffered,
+  readOwnedItems,
+} from './store/open-items.ts'
 export { readApologies, storeApology } from './preparation/apologies.ts'
 export { seatAtTable } from './store/table-meeting.ts'
 export { maxAtTable } from './parts/hall/data.ts'

@@ -13,6 +13,7 @@ import { itemCandidates, itemNominations, itemOriginal, itemTables } from './par
 import { countersignedPapers, lastCalls, sealedUrns } from './parts/ballot/schema.ts'
 import { assemblyTables, unsaidMandates } from './assembly/schema.ts'
 import { floorTables } from './parts/floor/schema.ts'
+import { timedNoteTable } from './parts/timed-notes/schema.ts'
 import {
   decisionTable,
   electedTable,
@@ -295,6 +296,10 @@ const migrations: Migrations = {
     until timestamptz not null,
     primary key (meeting_id, since)
   )`,
+  118: `
+  -- follow_up: whether an item stays open, with its owner and day. origin: the earlier meeting's item that it takes up.
+  alter table plenum.item add is_task boolean, add follow_up jsonb, add followed_up_at timestamptz, add origin jsonb;
+  ${timedNoteTable}`,
 }
 
 const site: ForeignTables = {

@@ -30,6 +30,18 @@ export const assemblyCommands: Readonly<Record<string, (random: Random, known: K
   goto: (random) => ({ item: random.chance(0.8) ? item(random) : null }),
   propose: (random) => ({ title: `Proposal ${random.below(1e6)}`, text: 'A text' }),
   amend: (random) => ({ item: item(random), text: `Text ${random.below(1e6)}`, mover: 'Somebody' }),
+  task: (random, { users }) => ({
+    parent: item(random),
+    title: 'A task',
+    user: random.pick(users),
+    due: '2099-01-31',
+  }),
+  keepopen: (random) => ({
+    item: item(random),
+    status: random.pick(['open', 'reading', 'done', null]),
+    owner: 'Somebody',
+  }),
+  minute: (random) => random.pick<Values>([{ text: 'A recess' }, { note: 1, text: '' }, { hands: true }]),
   removeitem: (random) => ({ item: item(random) }),
   unpropose: (random) => ({ item: item(random) }),
   weights: (random, { users }) => ({

@@ -173,6 +173,8 @@ export const organisersActs: Record<string, (scene: Scene) => Promise<unknown>> 
   'POST /meetings/:meeting/invited': (scene) => api(scene, 'POST', '/invited', { member: scene.outsider }),
   'POST /meetings/:meeting/approval': (scene) =>
     api(scene, 'POST', '/approval', { minutesOf: scene.vote.id }),
+  'POST /meetings/:meeting/open-items': (scene) =>
+    api(scene, 'POST', '/open-items', { matters: [`${scene.vote.id}.1`] }),
   'PUT /meetings/:meeting/apologies': (scene) =>
     api(scene, 'PUT', '/apologies', { member: scene.victim, isSent: true }),
   'POST /meetings/:meeting/guests': (scene) => api(scene, 'POST', '/guests', { name: 'A guest' }),

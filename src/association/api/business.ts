@@ -1,11 +1,18 @@
-// The usual first business of a meeting: apologies, and the minutes of the last one.
+// The usual first business of a meeting: apologies, the minutes of the last one, and what that has left open.
 
 import * as v from 'valibot'
 import { everyRole } from '../../access/caller.ts'
-import { keepCovered } from '../../access/group-scope.ts'
-import { listUnapproved, readApologies, storeApology } from '../../meeting/api.ts'
+import { coversGroup, keepCovered } from '../../access/group-scope.ts'
+import {
+  describeOpenItem,
+  listUnapproved,
+  readApologies,
+  readOffered,
+  storeApology,
+} from '../../meeting/api.ts'
 import { planApproval } from '../approvals.ts'
 import { Id } from '../fields.ts'
+import { Matters, takeUpMatters } from '../open-items.ts'
 import { listMeetings } from '../meetings.ts'
 import { Refusal } from '../refusal.ts'
 import { requireOwnMeeting } from './group-scope.ts'
@@ -33,6 +40,33 @@ export const businessRoutes = [
         await requireOwnMeeting(tx, caller, body.minutesOf)
         await planApproval(tx, params.meeting, body.minutesOf)
       }),
+  }),
+  route({
+    method: 'GET',
+    path: '/groups/:group/open-items',
+    summary: "Lists the items that a group's meetings have left open.",
+    allows: everyRole,
+    handle: async ({ sql, caller, params: { group } }) =>
+      coversGroup(caller, group) ? (await readOffered(sql, { group })).map(describeOpenItem) : [],
+  }),
+  route({
+    method: 'GET',
+    path: '/meetings/:meeting/open-items',
+    summary: 'Lists the items that meetings of the same body have left open.',
+    allows: everyRole,
+    handle: async ({ sql, params: { meeting } }) =>
+      (await readOffered(sql, { meeting })).map(describeOpenItem),
+  }),
+  route({
+    method: 'POST',
+    path: '/meetings/:meeting/open-items',
+    summary: 'Puts such items on the agenda.',
+    allows: everyRole,
+    log: 'itemsTakenUp',
+    body: v.object({ matters: Matters }),
+    guardsAdvance: true,
+    handle: ({ transaction, params, body }) =>
+      transaction((tx) => takeUpMatters(tx, params.meeting, body.matters)),
   }),
   route({
     method: 'GET',

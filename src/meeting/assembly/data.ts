@@ -18,6 +18,7 @@ import type { RankedMethodName } from '../../counting/ranked-methods.ts'
 import type { MemberId } from '../model/member.ts'
 import type { AgendaData } from '../parts/agenda/data.ts'
 import type { Details } from '../parts/details/data.ts'
+import type { TimedNote } from '../parts/timed-notes/data.ts'
 import type { FloorData } from '../parts/floor/data.ts'
 import type { LobbyData } from '../parts/lobby/data.ts'
 import type { SealData } from '../minutes/data.ts'
@@ -305,6 +306,7 @@ export type PartEvents = {
   booth: BoothData
   papercount: PaperCountData
   agenda: AgendaData
+  minuted: readonly TimedNote[]
   floor: FloorData
   guest: { isGuest: boolean; isVoteless?: true }
   seal: SealData

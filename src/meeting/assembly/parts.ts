@@ -9,6 +9,7 @@ import { floor } from '../parts/floor/floor.ts'
 import { guests } from '../parts/guests/guests.ts'
 import { linkLog } from '../parts/link-log/link-log.ts'
 import { lobby } from '../parts/lobby/lobby.ts'
+import { timedNotes } from '../parts/timed-notes/timed-notes.ts'
 import { minutes } from '../minutes/minutes.ts'
 import type { Change } from '../model/change.ts'
 import type { PartCommand, PartName, PartStates, PartTypes, StoredParts } from '../model/parts.ts'
@@ -25,6 +26,7 @@ export const parts: Parts = {
   booth,
   agenda,
   floor,
+  timedNotes,
   guests,
   minutes,
   lobby,

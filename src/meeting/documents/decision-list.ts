@@ -7,7 +7,7 @@ import type { Minutes } from '../minutes/facts.ts'
 import { readStoredMinutes } from '../store/minutes.ts'
 import { lacksTurnout, verdictOf } from '../voting/verdict.ts'
 import { electedIn } from './minutes/acceptance.ts'
-import { decidedWords, decisionRows } from './minutes/decisions.ts'
+import { decidedWords, decisionRows, isFirstReading } from './minutes/decisions.ts'
 import { minutesTexts } from './minutes/document.ts'
 import { votesOf, type Vote } from './minutes/votes.ts'
 import { localIn } from './record/zone.ts'
@@ -64,6 +64,7 @@ function rowsOf({ facts: signed, notes, wrong }: Minutes, language: Language): L
       vote,
       wording: decidedWords(vote),
       ...(isReplaced ? { verdict: 'repeated' } : outcome),
+      ...(isFirstReading(vote) && { verdict: 'firstReading' }),
       ...(poll.item !== null && item && { about: item.text }),
     }
   })
@@ -76,6 +77,8 @@ function notesOf({ facts, notes, wrong }: Minutes): Pick<Listed, 'subject' | 'wo
   if (wrong.length > 0) return []
   return [
     ...withReports(facts, notes).items.map((item) => ({ subject: item.title, wording: item.notes })),
+    ...facts.items.flatMap(({ isTask, title }) => (isTask ? { subject: '', wording: title } : [])),
+    ...(facts.timedNotes ?? []).map(({ text }) => ({ subject: '', wording: text })),
     ...notes.filter(({ kind }) => kind === 'correction').map(({ text }) => ({ subject: '', wording: text })),
   ].filter(({ wording }) => wording !== '')
 }

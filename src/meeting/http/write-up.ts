@@ -8,6 +8,7 @@ import { correctionForm, formPage, minutesPolicy } from '../documents/minutes/pa
 import type { MinutesTexts } from '../documents/minutes/wording.ts'
 import { maxReport, writeUpForm } from '../documents/minutes/write-up.ts'
 import type { Minutes, MinutesItem } from '../minutes/facts.ts'
+import { trimAroundCells } from '../../hub/controls.ts'
 import { sha256 } from '../minutes/hashes.ts'
 import { isApproved, isWriteUp, newestCode, versionCodes, withReports } from '../minutes/versions.ts'
 import { addEditorsNote, addressFor } from './editing.ts'
@@ -21,7 +22,7 @@ import type { Opened } from './shelf.ts'
 type Typed = ReadonlyMap<number, string>
 type Fault = Unadded | 'long'
 
-const tidy = (text: string): string => withoutDirections(cleanText(text)).trim()
+const tidy = (text: string): string => trimAroundCells(withoutDirections(cleanText(text)))
 
 /** The texts that the writer has changed in the version that they had before them, unless they are stored by now. */
 function changesIn(

@@ -5,6 +5,7 @@ import type { Convened } from '../parts/details/data.ts'
 import type { SealData } from './data.ts'
 import type { RollMark } from './roll.ts'
 import type { Officer } from '../parts/office/data.ts'
+import type { TimedNote } from '../parts/timed-notes/data.ts'
 import type { Moment, RecordPoll } from '../store/record.ts'
 import type { Backing, Ending, LongTerms } from '../long/data.ts'
 import type { Incident } from '../incidents/kinds.ts'
@@ -66,11 +67,24 @@ export type MinutesItem = Pick<ItemData, 'id' | 'label' | 'kind' | 'title' | 'te
   original?: string
   /** What the elected have said to their election; absent if nobody was asked. */
   acceptances?: { name: string; accepts: boolean }[]
+  isTask?: true
+  followUp?: ItemData['followUp'] & { at: Moment }
+  origin?: ItemData['origin']
   /** Whether a member proposed it. */
   isProposal?: boolean
   seconder?: string
   /** The minutes that it puts for approval. */
   approves?: AttachedMinutes
+}
+
+/** `afterItem` and `afterPoll` had ended last when it was made. */
+export type MinutedNote = Omit<TimedNote, 'item'> & {
+  item?: number
+  at: Moment
+  by: string
+  correctedBy?: string
+  afterItem?: number
+  afterPoll?: number
 }
 
 /** How things stood when a poll ended. `text` is that of its item. */
@@ -248,6 +262,8 @@ export type MinutesFacts = {
   advanceVoters?: AdvanceVoter[]
   /** Those of a meeting; absent if it had none. A long vote has them in `long`. */
   incidents?: Incident[]
+  /** Absent if there are none. Those that were struck out are only in the record. */
+  timedNotes?: MinutedNote[]
   circumstances?: Circumstances
   opened: Moment
   finished: Moment | null

@@ -5,6 +5,7 @@ import type { BoothTypes } from '../parts/booth/types.ts'
 import type { DetailsTypes } from '../parts/details/types.ts'
 import type { FloorTypes } from '../parts/floor/types.ts'
 import type { GuestsTypes } from '../parts/guests/types.ts'
+import type { TimedNoteTypes } from '../parts/timed-notes/types.ts'
 import type { LinkLogTypes } from '../parts/link-log/types.ts'
 import type { LobbyTypes } from '../parts/lobby/types.ts'
 import type { MinutesTypes } from '../minutes/types.ts'
@@ -19,6 +20,7 @@ export type PartTypes = {
   booth: BoothTypes
   agenda: AgendaTypes
   floor: FloorTypes
+  timedNotes: TimedNoteTypes
   guests: GuestsTypes
   minutes: MinutesTypes
   lobby: LobbyTypes

@@ -431,6 +431,12 @@ export const refusalCodes = {
     'The texts of all items are too long together, at most {max:n} characters',
     '`item`, `propose`: the limit is 100,000',
   ),
+  cannotStayOpen: forPeople(
+    'An amendment, or an item that is not on the agenda, cannot stay open',
+    '`keepopen`',
+  ),
+  noFirstReading: forPeople('Only a proposal that was carried can need a second meeting', '`keepopen`'),
+  tooManyTimedNotes: forPeople('Too many notes with a time, at most {max:n}', '`minute`: the limit is 200'),
   notesTooLong: forPeople(
     'The notes of all items are too long together, at most {max:n} characters',
     '`item`: the limit is 200,000, and prepared questions count too',

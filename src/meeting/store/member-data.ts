@@ -77,6 +77,10 @@ export async function readMeetingData(sql: ISql, member: number): Promise<Record
       from plenum.item i join membership_meeting m on m.id = meeting_id, jsonb_array_elements(i.candidates) one
       where one ->> 'user' = ${String(member)} and not exists (select from plenum.long_vote where meeting_id = m.id and phase in ${phasesWith(sql, 'isHidden')})
       order by m.id, i.id`,
+    openItems: await sql`
+      select m.name meeting, i.title, i.text, follow_up ->> 'due' due from plenum.item i join membership_meeting m on m.id = meeting_id
+      where follow_up ->> 'user' = ${String(member)} and m.state > ${codeOf('pending')}
+        and exists (select from membership_membermeetingkey where meeting_id = m.id and member_id = ${member}) order by m.id, i.id`,
     messages: await sql`
       select m.name meeting, l.t as at, l.message from membership_meetingmessagelog l join membership_meeting m on m.id = meeting_id
       where sender_id = ${member} order by l.id`,

@@ -83,6 +83,7 @@ async function readPeople(
           'moved', i.moved_text, 'isProposal', i.proposed_by is not null)::jsonb || jsonb_strip_nulls(jsonb_build_object(
           'original', case when i.kind = 'amendment' then i.original_text end, 'seconder', nullif(i.seconder, ''),
           'movedTitle', nullif(i.moved_title, i.title),
+          'isTask', i.is_task, 'origin', i.origin, 'followUp', i.follow_up || jsonb_build_object('at', ${moment(sql, 'i.followed_up_at')}),
           'submitter', (select nullif(fullname, i.mover) from membership_member where user_id = i.proposed_by
             and (i.mover <> '' or exists (select from plenum.roll where meeting_id = i.meeting_id and member_id = user_id))),
           'acceptances', (select jsonb_agg(jsonb_build_object('name', c -> 'name', 'accepts', c -> 'accepts') order by n)
@@ -161,6 +162,14 @@ async function readGuests(sql: ISql, meeting: number): Promise<GuestFacts> {
         where not exists (select from plenum.roll r where r.meeting_id = ${meeting} and r.member_id = d.holder_id)
         group by d.holder_id) h))) guests`
   return bare(guests)
+}
+
+async function readTimedNotes(sql: ISql, meeting: number): Promise<Pick<MinutesFacts, 'timedNotes'>> {
+  const [{ timedNotes }] = await sql<[Pick<MinutesFacts, 'timedNotes'>]>`
+    select json_agg(json_strip_nulls(json_build_object('id', id, 'item', item_id, 'text', text, 'hands', hands, 'at', ${moment(sql, 'n.noted_at')},
+      'by', noted_by, 'correctedBy', corrected_by, 'afterItem', after_item, 'afterPoll', after_poll)) order by id) "timedNotes"
+    from plenum.timed_note n where meeting_id = ${meeting} and text <> ''`
+  return timedNotes ? { timedNotes: bare(timedNotes) } : {}
 }
 
 async function readAdvanceVoters(sql: ISql, meeting: number): Promise<AdvanceVoter[]> {
@@ -383,6 +392,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
       advanceVoters: usesShares(rules) ? advanceVoters.map(basis.weighed) : advanceVoters,
     }),
     ...(await read(() => readCircumstances(sql, id))),
+    ...(await read(() => readTimedNotes(sql, id))),
     ...(namesakes.length > 0 && { namesakes }),
     ...(await read(() => readLinkLog(sql, id, finished))),
     ...{ opened, finished, rules, opening, roll, ...people, polls, seals },

@@ -6,6 +6,7 @@ import { detailsStore } from '../parts/details/store.ts'
 import { floorStore } from '../parts/floor/store.ts'
 import { guestsStore } from '../parts/guests/store.ts'
 import { lobbyStore } from './lobby.ts'
+import { timedNoteStore } from '../parts/timed-notes/store.ts'
 import { minutesStore } from '../minutes/store.ts'
 import type { PartName, PartTypes, PartWrites } from '../model/parts.ts'
 import { officeStore } from '../parts/office/store.ts'
@@ -20,6 +21,7 @@ const stores: { readonly [Name in PartName]: PartStore<Name> } = {
   booth: boothStore,
   agenda: agendaStore,
   floor: floorStore,
+  timedNotes: timedNoteStore,
   guests: guestsStore,
   minutes: minutesStore,
   lobby: lobbyStore,

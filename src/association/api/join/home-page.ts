@@ -1,6 +1,6 @@
 // A member's home: what they can do now, what is coming, and what was decided. It holds no key: a button gets one.
 import { type Markup, markup } from '../../../edge/html/markup.ts'
-import { formTextsIn } from '../../../meeting/api.ts'
+import { formTextsIn, minutesTexts, type OpenItem } from '../../../meeting/api.ts'
 import { wordMarker } from '../../../secretariat/decision-search.ts'
 import { decisionTextsIn } from '../../../secretariat/decisions.ts'
 import type { ShownEntry } from '../../activity/data.ts'
@@ -33,6 +33,7 @@ type Home = Readonly<{
   name: string
   secret: string
   cards: readonly Card[]
+  openItems: readonly OpenItem[]
   past: Past | null
   zone: string
   /** The last acts that concern this member. */
@@ -68,6 +69,12 @@ function cardOf(card: Card, link: Link, t: InvitationTexts): Markup {
   ].flatMap((line) => (line === '' ? [] : [markup`<p class="hint">${line}</p>`]))
   return markup`<form method="post" class="card"><div><h3 dir="auto">${title}</h3>${facts}${before?.own.map((line) => markup`<p dir="auto">${line}</p>`) ?? null}
 ${card.hasVoted ? markup`<p>✓ ${p('list.voted')}</p>` : null}</div>${ways ?? null}${enter}</form>\n`
+}
+
+function openItemCard({ title, text, due, meetingTitle }: OpenItem, t: InvitationTexts): Markup {
+  const day = due && minutesTexts(t.language)('open.due', { day: dayText(new Date(due), { zone: 'UTC' }, t) })
+  const wording = markup`<details><summary>${decisionTextsIn(t.language)('wording')}</summary><p dir="auto">${text}</p></details>`
+  return markup`<div class="card"><div><h3 dir="auto">${title}</h3><p class="hint"><bdi>${meetingTitle}</bdi>${day && ` · ${day}`}</p>${text && wording}</div></div>\n`
 }
 
 /** Sets in bold the words that begin with one of the search. */
@@ -123,8 +130,9 @@ export function homePage(home: Home, t: InvitationTexts): Page {
     const own = cards.filter(
       ({ task, hasBegun }) => part === (task ? 'toDo' : hasBegun ? 'underWay' : 'coming'),
     )
-    if (own.length === 0) return part === 'toDo' ? markup`<p>${d('nothingToDo')}</p>` : null
-    return markup`<h2 class="part">${d(part)}</h2>${own.map((card) => cardOf(card, link, t))}`
+    const items = part === 'toDo' ? home.openItems.map((item) => openItemCard(item, t)) : []
+    if (own.length + items.length === 0) return part === 'toDo' ? markup`<p>${d('nothingToDo')}</p>` : null
+    return markup`<h2 class="part">${d(part)}</h2>${own.map((card) => cardOf(card, link, t))}${items}`
   })
   return {
     title: postTextsIn(t.language)('list.title'),

@@ -12,6 +12,7 @@ import { readHolders } from '../../invitations/list.ts'
 import { type PostTexts, postTextsIn, readNotice } from '../../invitations/notice.ts'
 import { type Entry, listOwner, readEntries } from '../../invitations/own-links.ts'
 import { memberData, memberDataHeaders } from '../../members/member-data.ts'
+import { readOwnItems } from '../../open-items.ts'
 import { lockRoll } from '../../roll.ts'
 import { readSettings } from '../../settings.ts'
 import type { ApiDeps } from '../api.ts'
@@ -128,6 +129,7 @@ export async function serveHome(c: Context, deps: ApiDeps, secret: string): Prom
     name: owner.name,
     secret,
     cards: await readCards(sql, owner.id, postTextsIn(t.language)),
+    openItems: owner.isMember ? await readOwnItems(sql, owner.id) : [],
     past,
     signIns: ownSignIns(
       { ...(await readOwnSignIns(sql, owner.id)), secret, isSignedIn: owner.address === null },

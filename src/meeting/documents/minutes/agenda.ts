@@ -2,8 +2,10 @@ import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { digestText } from '../../parts/ballot/texts.ts'
 import { type Block, type Heading, lines, written } from './block.ts'
 import { changesOf } from './changes.ts'
-import { adoptedText } from './decisions.ts'
+import { adoptedText, isFirstReading } from './decisions.ts'
 import { nominations } from './long.ts'
+import { followUpBlocks, originBlocks, taskBlocks } from './follow-up.ts'
+import { amongVotes, isBefore, noteBlock, notesAfter, notesOn } from './timed-notes.ts'
 import { voteBlocks } from './vote.ts'
 import { byItem, type Vote } from './votes.ts'
 import type { MinutesTexts, Wording } from './wording.ts'
@@ -22,17 +24,33 @@ export function agenda(
   const { long } = facts
   const votesOn = byItem(votes)
   const items = printedItems(facts)
+  const between = (item: MinutesItem | null): Block[] =>
+    notesAfter(facts, items, item).map((note) => noteBlock(note, wording))
   const blocksOf = (item: MinutesItem): Block[] => {
     const own = votesOn.get(item) ?? []
+    const notes = notesOn(facts, item)
+    const firstVote = votes.find((vote) => vote.item === item || vote.item?.parent === item.id)
+    const early = notes.filter((note) => !firstVote || isBefore(note, firstVote))
+    const later = notes.slice(early.length)
+    const children = items.filter(({ parent }) => parent === item.id)
+    if (item.isTask && own.length === 0)
+      return [
+        ...taskBlocks(item, t),
+        ...notes.map((note) => noteBlock(note, wording)),
+        ...children.flatMap(blocksOf),
+        ...between(item),
+      ]
     const amendments = items.filter((one) => amendedMotion(one) === item.id).flatMap(blocksOf)
     const isTakenInParts = descendantsOf(items, item.id).some(
       (one) => one.kind === item.kind && votesOn.has(one),
     )
     const decided = [
       ...amendedText(item, own, t),
-      ...own.flatMap((vote) => voteBlocks(vote, wording)),
+      ...amongVotes(later, own, (vote) => voteBlocks(vote, wording), wording),
       ...lines(fateOf(item, own, facts.finished !== null && !isTakenInParts, t)),
+      ...followUpBlocks(item, own.some(isFirstReading), t),
       ...written(t('notes'), item.notes),
+      ...children.filter(({ isTask }) => isTask).flatMap(blocksOf),
     ]
     const back: Block = { type: 'part', number: t('backTo', { label: item.label }), title: item.title }
     return [
@@ -40,6 +58,7 @@ export function agenda(
       ...lines(item.mover === '' ? [] : [t('labelled', { label: t('mover'), text: item.mover })]),
       ...lines(item.submitter ? [t('labelled', { label: t('submitter'), text: item.submitter })] : []),
       ...lines(item.seconder ? [t('labelled', { label: t('seconder'), text: item.seconder })] : []),
+      ...originBlocks(item, t),
       ...written(t('movedTitle'), item.movedTitle ?? ''),
       ...movedText(item, own, t),
       ...lines(
@@ -48,14 +67,16 @@ export function agenda(
           : [],
       ),
       ...(long ? nominations(long, item, wording) : []),
+      ...early.map((note) => noteBlock(note, wording)),
       ...amendments,
       ...(amendments.length > 0 && decided.length > 0 ? [back] : []),
       ...decided,
       ...subItemsOf(items, item.id).flatMap(blocksOf),
+      ...between(item),
     ]
   }
   return {
-    items: [...written('', long?.text ?? ''), ...mainItems(facts).flatMap(blocksOf)],
+    items: [...written('', long?.text ?? ''), ...between(null), ...mainItems(facts).flatMap(blocksOf)],
     others: (votesOn.get(undefined) ?? []).flatMap((vote) => voteBlocks(vote, wording)),
   }
 }

@@ -1,3 +1,5 @@
+import { pastedBlocks } from './pasted.ts'
+
 /** A piece of a text in which a change is marked. */
 export type Piece = Readonly<{ text: string; mark: 'same' | 'removed' | 'added' }>
 
@@ -19,8 +21,10 @@ export type Block =
   | { type: 'decisions'; head: string[]; rows: Decision[] }
   /** `result` is the outcome of a vote, and `terms` how it was held. */
   | { type: 'lines'; texts: string[]; look?: 'result' | 'terms' }
-  /** What people have written, such as a motion. */
-  | { type: 'text'; label: string; pieces: Piece[] }
+  /** What people have written, such as a motion. It `isContinued` after a table; `aside` follows it in grey. */
+  | { type: 'text'; label: string; pieces: Piece[]; isContinued?: true; aside?: string }
+  /** A table within such a text. Its first row need not be a heading. */
+  | { type: 'grid'; rows: string[][] }
   /** `wide` marks columns of numbers, which must not be broken to fit a narrow screen. */
   | { type: 'table'; head: string[]; rows: string[][]; look?: 'counts' | 'wide' }
   /** A page or file beside the minutes. A file comes with the command that reads it. */
@@ -37,7 +41,7 @@ export const facts = (rows: readonly Fact[]): Block[] =>
     : []
 
 export const written = (label: string, text: string): Block[] =>
-  text === '' ? [] : [{ type: 'text', label, pieces: [{ text, mark: 'same' }] }]
+  text === '' ? [] : pastedBlocks(label, text)
 
 export const table = (head: string[], rows: string[][], look?: 'counts'): Block[] =>
   rows.length === 0 ? [] : [{ type: 'table', head, rows, ...(look && { look }) }]

@@ -33,7 +33,15 @@ export function decisionRows(
         },
       ]
     }
-    if (item?.state !== 'postponed' || item.label === '' || item.kind === 'amendment') return own
+    if (!item || item.isTask || item.label === '' || item.kind === 'amendment') return own
+    if (item.state !== 'postponed' && item.followUp?.status !== 'open') return own
+    // The vote after which an item was put off is the same decision.
+    const last = own.at(-1)
+    if (last && (isAdopted(last.vote) || last.vote.poll.item !== null))
+      return own.with(own.length - 1, {
+        ...last,
+        result: `${last.result} ${t('open.stays', { title: item.title })}`,
+      })
     return [...own, { place: placeOf(item, t), subject: item.title, wording: '', result: t('postponed') }]
   })
 }
@@ -59,6 +67,16 @@ export function decidedWords({ poll: { decision, standing }, item, isOnWhole }: 
 /** Whether a vote was carried, and neither taken again nor annulled. */
 export const isAdopted = ({ poll, repeatedIn }: Vote): boolean =>
   poll.decision?.outcome?.carried === true && repeatedIn === undefined && !poll.annulled
+
+/** Whether a vote has carried what needs a second meeting. A side question on a motion has not. */
+export function isFirstReading(vote: Vote): boolean {
+  const { item, poll, isOnWhole } = vote
+  return (
+    item?.followUp?.status === 'reading' &&
+    isAdopted(vote) &&
+    (isOnWhole || poll.decision?.wordings !== undefined)
+  )
+}
 
 /** The words that a vote has resolved. */
 export const adoptedText = (vote: Vote, ifEmpty = ''): string =>
@@ -87,6 +105,7 @@ function rowOf(vote: Vote, t: MinutesTexts): Decision[] {
       result: [
         verdict,
         ...acceptanceText(vote, t),
+        ...(isFirstReading(vote) ? [t('open.reading')] : []),
         ...(repeatedIn === undefined ? [] : [t('repeated', { number: repeatedIn })]),
       ].join(' '),
     },

@@ -9,6 +9,7 @@ import { agenda, headingOf, mainItems } from './agenda.ts'
 import { type Block, lines, section } from './block.ts'
 import { decisions } from './decisions.ts'
 import { particulars } from './elected.ts'
+import { notesOn } from './timed-notes.ts'
 import { head } from './head.ts'
 import { checkCode, versionCode } from './proof.ts'
 import { papersSection } from './papers.ts'
@@ -91,7 +92,8 @@ function bodyOf(
     item
       ? [item, ...ancestorsOf(whole.items, item)].some((one) => main.has(one) && chosen.has(one.id))
       : chosen.has(outside)
-  const facts = { ...whole, items: whole.items.filter(isChosen) }
+  const shown = whole.items.filter(isChosen)
+  const facts = { ...whole, items: shown, timedNotes: shown.flatMap((item) => notesOn(whole, item)) }
   // The attendance is stated where it has changed, which may have been at a vote that is left out. Who used the booth
   // is a list of names.
   const votes = votesOf(whole)

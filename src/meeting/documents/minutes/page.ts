@@ -208,7 +208,14 @@ function blockMarkup(block: Block, hasItems: boolean, t: MinutesTexts): Markup {
     case 'text': {
       const label =
         block.label === '' ? null : markup`<b>${t('labelled', { label: block.label, text: '' })}</b>`
-      return markup`<p class="written">${label}<bdi lang="">${block.pieces.map(pieceMarkup)}</bdi></p>\n`
+      const aside = block.aside ? markup` <bdi class="terms">${block.aside}</bdi>` : null
+      return markup`<p class="written">${label}<bdi lang="">${block.pieces.map(pieceMarkup)}</bdi>${aside}</p>\n`
+    }
+    case 'grid': {
+      const rows = block.rows.map(
+        (row) => markup`<tr>${row.map((cell) => markup`<td dir="auto">${cell}</td>`)}</tr>\n`,
+      )
+      return markup`<div class="pasted" tabindex="0"><table lang="">${rows}</table></div>\n`
     }
     case 'decisions':
       return markup`<table class="decisions">

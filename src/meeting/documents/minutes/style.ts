@@ -31,7 +31,9 @@ ins { background: var(--accent-soft); font-weight: 650; }
 .minutes :is(.counts, .wide) :is(thead th + th, td) { text-align: end; }
 .minutes .wide :is(thead th + th, td) { white-space: nowrap; }
 .minutes .wide tbody th { min-width: 7rem; }
-.wide { overflow-x: auto; }
+.wide, .pasted { overflow-x: auto; }
+.minutes .pasted table { width: auto; }
+.minutes .pasted td { padding-inline: 0 1.2em; overflow-wrap: normal; }
 .beside a { display: inline-block; padding: .4rem 0; }
 .beside code { display: block; color: var(--soft); font-size: .8125rem; }
 .signatures { display: grid; grid-template-columns: repeat(auto-fill, minmax(15rem, 1fr)); gap: 3.5rem 2rem; margin-top: 3.5rem; }
@@ -93,6 +95,7 @@ details.add button { margin: .8rem 0; }
   .minutes .counts thead th { font-size: 7.5pt; }
   .minutes .terms + .counts + .result { clear: left; }
   .minutes .decisions td { padding-inline-start: 8pt; }
+  .minutes .pasted td { overflow-wrap: anywhere; }
   .minutes section { display: flow-root; }
   .signatures { grid-template-columns: repeat(3, 1fr); gap: 34pt 16pt; margin-top: 34pt; }
   .signatures li { font-size: 8.5pt; }

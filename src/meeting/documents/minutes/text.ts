@@ -3,6 +3,7 @@ import type { MinutesTexts } from './wording.ts'
 
 const underline = (title: string, line: string): string =>
   `\n${title}\n${line.repeat(Array.from(title).length)}\n`
+const indent = ' '.repeat(8)
 const blank = '_'.repeat(40)
 
 /** Renders minutes as plain text, headed by their `title` and the meeting's `name`. */
@@ -29,8 +30,12 @@ function blockText(block: Block, t: MinutesTexts): string {
       return underline(labelled(block.number, oneLine(block.title)), block.type === 'item' ? '-' : '.')
     case 'lines':
       return block.texts.map((text) => `${text}\n`).join('')
-    case 'text':
-      return `${labelled(block.label, indentRest(block.pieces.map(pieceText).join('')))}\n`
+    case 'text': {
+      const text = labelled(block.label, indentRest(block.pieces.map(pieceText).join('')))
+      return `${block.isContinued ? indent : ''}${text}${block.aside ? ` ${block.aside}` : ''}\n`
+    }
+    case 'grid':
+      return tableText(block.rows, indent)
     case 'decisions':
       return block.rows
         .map(({ place, subject, wording, result }) => {
@@ -48,17 +53,17 @@ function blockText(block: Block, t: MinutesTexts): string {
 }
 
 /** No line that people have written can then pass for a heading or a result. */
-const indentRest = (text: string): string => text.replaceAll(/[\n\u2028\u2029](?=.)/g, '\n        ')
+const indentRest = (text: string): string => text.replaceAll(/[\n\u2028\u2029](?=.)/g, `\n${indent}`)
 
 const oneLine = (text: string): string => text.replaceAll(/\s+/gu, ' ')
 
 /** Pads all columns but the last to the width of their contents. */
-function tableText(rows: readonly (readonly string[])[]): string {
+function tableText(rows: readonly (readonly string[])[], margin = '  '): string {
   const cells = rows.map((row) => row.map(oneLine))
   const widths = (cells[0] ?? []).map((_, n) =>
     Math.max(...cells.map((row) => Array.from(row[n] ?? '').length)),
   )
   const pad = (cell: string, n: number): string =>
     cell + ' '.repeat((widths[n] ?? 0) - Array.from(cell).length)
-  return cells.map((row) => `  ${row.map(pad).join('  ').trimEnd()}\n`).join('')
+  return cells.map((row) => `${margin}${row.map(pad).join('  ').trimEnd()}\n`).join('')
 }

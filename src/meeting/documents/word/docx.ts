@@ -16,6 +16,7 @@ import {
 } from 'docx'
 import { cleanText } from '../../../hub/text.ts'
 import type { Block, Piece } from '../minutes/block.ts'
+import { withPlainSigns } from '../minutes/pasted.ts'
 import { blank, fillRows } from './docx-rows.ts'
 import type { MinutesTexts } from '../minutes/wording.ts'
 
@@ -31,7 +32,8 @@ const heading = (size: number, before: number, outlineLevel: number) => ({
 })
 
 /** XML cannot hold control characters, nor these two. A file with one would not open. */
-const writable = (text: string): string => cleanText(text).replace(/[\ufffe\uffff]/g, '\ufffd')
+const writable = (text: string): string =>
+  withPlainSigns(cleanText(text)).replace(/[\ufffe\uffff]/g, '\ufffd')
 
 /** A run ends after each brace, because the library fills in some names that it finds between braces. */
 const runs = (text: string, look: IRunOptions = {}): TextRun[] =>
@@ -121,7 +123,8 @@ function contentOf(block: Block, isKept: boolean, t: MinutesTexts): (Paragraph |
     case 'text': {
       const label = block.label === '' ? '' : t('labelled', { label: block.label, text: '' })
       const pieces = block.pieces.flatMap(({ text, mark }) => runs(text, marks[mark]))
-      return [new Paragraph({ children: [...runs(label, { bold: true, color: grey }), ...pieces] })]
+      const aside = runs(block.aside ? ` ${block.aside}` : '', { color: grey })
+      return [new Paragraph({ children: [...runs(label, { bold: true, color: grey }), ...pieces, ...aside] })]
     }
     case 'decisions': {
       const rows = block.rows.map(({ place, subject, wording, result }) => [
@@ -137,6 +140,10 @@ function contentOf(block: Block, isKept: boolean, t: MinutesTexts): (Paragraph |
       const keepNext = block.look === 'counts'
       const model = block.head.map(() => [new Paragraph({ keepNext, children: [new TextRun(blank)] })])
       return [table(sharesOf([block.head, ...block.rows]), block.head, [model])]
+    }
+    case 'grid': {
+      const shares = sharesOf(block.rows)
+      return [table(shares, null, [shares.map(() => [new Paragraph({ children: [new TextRun(blank)] })])])]
     }
     case 'link':
       return []
@@ -193,7 +200,7 @@ export async function docxOf(
     ],
   })
   const tables = blocks.flatMap((block) =>
-    block.type === 'table' ? [block.rows.map((row) => row.map(writable))] : [],
+    block.type === 'table' || block.type === 'grid' ? [block.rows.map((row) => row.map(writable))] : [],
   )
   return await fillRows(new Uint8Array(await Packer.toArrayBuffer(document)), tables)
 }

@@ -12,6 +12,7 @@ import type { Fact } from '../../model/facts.ts'
 import type { MemberId } from '../../model/member.ts'
 import { recordAcceptance } from './acceptance.ts'
 import { amendmentOf } from './amendment.ts'
+import { followUp } from './follow-up.ts'
 import { changeCandidates } from './candidates.ts'
 import { appendItems, replaceItems } from './import.ts'
 import {
@@ -21,10 +22,12 @@ import {
   GotoFields,
   ItemFields,
   ItemsFields,
+  KeepOpenFields,
   NominateFields,
   ProposalFields,
   RemoveFields,
   StandFields,
+  TaskFields,
 } from './protocol.ts'
 import {
   addItem,
@@ -169,7 +172,9 @@ export function closeItem(meeting: InAssembly, by: Attendee): Change {
 /** Makes the items that were begun planned again. */
 export function rewind(before: Agenda): Change {
   const after = before.map((item) =>
-    item.state === 'now' || item.state === 'done' ? { ...item, state: 'planned' as const } : item,
+    item.state === 'now' || (item.state === 'done' && !item.isTask)
+      ? { ...item, state: 'planned' as const }
+      : item,
   )
   const rewound = become(before, after)
   return isRejection(rewound) ? changeIn('agenda', []) : rewound
@@ -209,8 +214,11 @@ function amend(meeting: InAssembly, by: Attendee, moved: Amending): Change | Rej
 }
 
 /** The attendees who see notes and prepared questions. */
-const atDesk = (meeting: InAssembly): MemberId[] =>
+export const atDesk = (meeting: InAssembly): MemberId[] =>
   Array.from(meeting.attendees.values()).flatMap((one) => (isAtDesk(meeting, one) ? [one.id] : []))
+
+export const mayChangeDesk = (fact: Fact): boolean =>
+  fact.type === 'attendeesChanged' || (fact.type === 'part' && fact.part === 'office')
 
 const eventOf = (data: AgendaData) => ({ type: 'agenda', data }) as const
 
@@ -258,9 +266,7 @@ function tell(meeting: InAssembly, fact: Fact): PartTelling[] {
     const concerned = agenda.filter((one) => one === item || one.id === item.parent)
     return [{ to: 'everyone', event: eventOf({ items: concerned.map(itemData) }) }]
   }
-  // The set of people who may see notes and prepared questions may have changed.
-  const isNewDesk = fact.type === 'attendeesChanged' || (fact.type === 'part' && fact.part === 'office')
-  return isNewDesk && agenda.length > 0
+  return mayChangeDesk(fact) && agenda.length > 0
     ? [{ to: atDesk(meeting), event: eventOf({ items: agenda.map(deskData) }) }]
     : []
 }
@@ -271,6 +277,8 @@ export const agenda: Part<'agenda'> = {
     item: { for: 'secretary', read: reading(ItemFields, (fields) => ({ type: 'item', fields })) },
     items: { for: 'secretary', read: reading(ItemsFields, (fields) => ({ type: 'items', ...fields })) },
     goto: { for: 'secretary', read: reading(GotoFields, ({ item }) => ({ type: 'goto', item })) },
+    task: { for: 'secretary', read: reading(TaskFields, (task) => ({ type: 'task', ...task })) },
+    keepopen: { for: 'secretary', read: reading(KeepOpenFields, (kept) => ({ type: 'keepopen', ...kept })) },
     propose: {
       for: 'everybody',
       read: reading(ProposalFields, (proposal) => ({ type: 'propose', ...proposal })),
@@ -298,6 +306,12 @@ export const agenda: Part<'agenda'> = {
         return importItems(meeting, command)
       case 'goto':
         return go(meeting, by, command.item)
+      case 'task':
+      case 'keepopen': {
+        const changed = meeting.state === 'open' ? followUp(meeting, by, command) : notOpen
+        if (isRejection(changed)) return changed
+        return become(meeting.assembly.parts.agenda, changed.agenda, changed.lines)
+      }
       case 'propose':
         return propose(meeting, by, { title: command.title, text: command.text })
       case 'motion':

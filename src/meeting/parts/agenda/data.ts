@@ -26,6 +26,29 @@ export type ItemOutcome = {
   names: readonly string[]
 }
 
+/** What a meeting has said about an item's future. `isStillOpen` has the rule. */
+export type FollowUp = {
+  /** `reading`: it was carried, and needs a second meeting. */
+  status?: 'open' | 'reading' | 'done'
+  owner?: string
+  /** Set if the owner is a member. */
+  user?: MemberId
+  /** YYYY-MM-DD. */
+  due?: string
+  /** The officer who entered this; absent if it is as an earlier meeting left it. */
+  by?: string
+}
+
+/** Where an item was left open. */
+export type Origin = {
+  /** The ids of the first meeting and its item, such as 12.3. It stays the same from meeting to meeting. */
+  matter: string
+  /** The title of the meeting that had it last. */
+  meeting: string
+  /** The words that an earlier meeting has carried, if this is their second reading. */
+  carried?: string
+}
+
 /** An item's public fields. */
 export type ItemData = {
   /** Unique within the meeting; everything else refers to the item by it. */
@@ -61,6 +84,10 @@ export type ItemData = {
   candidates: readonly Candidate[]
   /** Whether nominations are closed; absent until that is said. */
   closed?: boolean
+  /** A task is listed under its item, and is never called. */
+  isTask?: true
+  followUp?: FollowUp
+  origin?: Origin
   /** The long vote whose result it reports. */
   vote?: number
   /** The earlier meeting whose minutes it attaches for approval. */

@@ -18,7 +18,7 @@ export const standing = (counts: readonly Count[] = []): Count[] =>
   counts.filter(({ isAnnulled }) => !isAnnulled)
 
 /** The counts that say what has become of an item. A side question does not. */
-function decidingCounts(item: Item, counts: readonly Count[]): Count[] {
+export function decidingCounts(item: Item, counts: readonly Count[]): Count[] {
   const elections = standing(counts).filter(({ kind, bloc }) => kind === 'election' || bloc)
   if (elections.length > 0 && !isProposal(item)) return elections
   const whole = votesOnWhole(item, counts)

@@ -1,7 +1,8 @@
 import * as v from 'valibot'
 import { cleanText, withoutDirections } from '../../../hub/text.ts'
 import { wordingLimits } from '../../../hub/wording.ts'
-import { atMost, baseField, foldText, idField, textField } from '../../model/fields.ts'
+import { atMost, baseField, foldText, idField, isDay, textField } from '../../model/fields.ts'
+import { trimAroundCells } from '../../../hub/controls.ts'
 import { fault, invalid, missing } from '../../model/rejections.ts'
 import { maxReason } from './data.ts'
 import { maxLevels } from './tree.ts'
@@ -11,7 +12,8 @@ const maxText = 10_000
 const maxNotes = 20_000
 const maxDraft = 10_000
 
-const text = (name: string, limit: number) => v.pipe(textField(missing(name)), v.trim(), atMost(limit))
+const text = (name: string, limit: number) =>
+  v.pipe(textField(missing(name)), v.transform(trimAroundCells), atMost(limit))
 
 /** The text is folded into one line, as in the record. */
 const line = (name: string) =>
@@ -65,6 +67,26 @@ export const ItemFields = v.object({
 })
 
 export const GotoFields = v.object({ item: v.nullable(id('item')) })
+
+/** `user` is a member, and `owner` any name. */
+const ownerAndDay = {
+  user: v.exactOptional(id('user')),
+  owner: v.exactOptional(line('owner')),
+  due: v.exactOptional(v.nullable(v.pipe(v.string(invalid('due')), v.check(isDay, invalid('due'))))),
+}
+
+export const TaskFields = v.object({
+  parent: v.exactOptional(v.nullable(id('parent'))),
+  title,
+  text: v.optional(text('text', maxText), ''),
+  ...ownerAndDay,
+})
+
+export const KeepOpenFields = v.object({
+  item: id('item'),
+  status: v.optional(v.nullable(v.picklist(['open', 'reading', 'done'], invalid('status'))), 'open'),
+  ...ownerAndDay,
+})
 
 export const ProposalFields = v.object({ title, text: v.optional(text('text', maxText), '') })
 

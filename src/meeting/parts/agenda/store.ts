@@ -7,7 +7,7 @@ import { storeWording } from '../../../secretariat/wording.ts'
 export const agendaStore: PartStore<'agenda'> = {
   stored: (sql) => sql`coalesce((
     select json_agg(jsonb_strip_nulls(jsonb_build_object('original', i.original_text, 'closed', i.nominations_closed, 'vote', i.vote_id,
-        'seconder', i.seconder, 'approves', i.approves)) || jsonb_build_object('id', i.id, 'label', i.label, 'kind', i.kind, 'parent', i.parent_id, 'title', i.title,
+        'seconder', i.seconder, 'approves', i.approves, 'isTask', i.is_task, 'followUp', i.follow_up, 'origin', i.origin)) || jsonb_build_object('id', i.id, 'label', i.label, 'kind', i.kind, 'parent', i.parent_id, 'title', i.title,
       'text', i.text, 'mover', i.mover, 'by', i.proposed_by, 'proposed', i.proposed, 'draft', i.draft, 'state', i.state, 'notes', i.notes,
       'candidates', i.candidates,
       'voted', exists (select from plenum.poll q
@@ -60,6 +60,12 @@ export const agendaStore: PartStore<'agenda'> = {
             where a.meeting_id = known.meeting_id and known.id in (a.id, a.parent_id))) then known.text end),
         ended_at = case when excluded.state = 'now' then null when known.state = 'now' then now() else known.ended_at end`
     await tx`select plenum.require_rows('plenum.item', ${written.count}, ${items.length})`
+    const followed = items.filter(({ followUp }) => followUp)
+    if (followed.length > 0)
+      await tx`
+        update plenum.item known set is_task = i."isTask", follow_up = i."followUp", origin = i.origin, followed_up_at = now()
+        from jsonb_to_recordset(${JSON.stringify(followed)}::text::jsonb) i(id integer, "isTask" boolean, "followUp" jsonb, origin jsonb)
+        where known.meeting_id = ${meeting} and known.id = i.id and known.follow_up is distinct from i."followUp"`
     const whole = items.filter(({ amended }) => !amended).map(({ id }) => id)
     await tx`
       update plenum.item set position = array_position(${order as number[]}::int[], id),

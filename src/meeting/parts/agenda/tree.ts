@@ -3,7 +3,7 @@
 /** An amendment is no level: a motion at the deepest one can still be amended. */
 export const maxLevels = 3
 
-export type TreeItem = { id: number; kind: string; parent?: number | null }
+export type TreeItem = { id: number; kind: string; parent?: number | null; isTask?: true }
 
 export const isAmendment = ({ kind }: Pick<TreeItem, 'kind'>): boolean => kind === 'amendment'
 
@@ -11,9 +11,9 @@ export const isAmendment = ({ kind }: Pick<TreeItem, 'kind'>): boolean => kind =
 export const amendedMotion = (item: TreeItem | undefined): number | null =>
   item && isAmendment(item) ? (item.parent ?? null) : null
 
-/** The items directly under one, or with null the main items. Amendments are not among them. */
+/** The items directly under one, or with null the main items. Amendments and tasks are not among them. */
 export const subItemsOf = <Item extends TreeItem>(items: readonly Item[], id: number | null): Item[] =>
-  items.filter((item) => (item.parent ?? null) === id && !isAmendment(item))
+  items.filter((item) => (item.parent ?? null) === id && !isAmendment(item) && !item.isTask)
 
 /** The items above one, nearest first. In a circle, it ends once it has gone round. */
 export function ancestorsOf<Item extends TreeItem>(

@@ -1,7 +1,14 @@
 import type * as v from 'valibot'
 import type { MemberId } from '../../model/member.ts'
 import type { DeskData, ItemData, ItemNews } from './data.ts'
-import type { AmendFields, AnnulFields, ItemFields, ItemsFields } from './protocol.ts'
+import type {
+  AmendFields,
+  AnnulFields,
+  ItemFields,
+  ItemsFields,
+  KeepOpenFields,
+  TaskFields,
+} from './protocol.ts'
 
 /** `by` is the member who proposed the item. `counts` are those of its questions, oldest first. */
 export type Item = ItemData & DeskData & { by: MemberId | null; counts?: readonly Count[] }
@@ -45,6 +52,10 @@ export type CandidateCommand = { item: number; user: MemberId | null; name: stri
   | { type: 'stand'; accept: boolean }
 )
 
+export type FollowUpCommand =
+  | ({ type: 'task' } & v.InferOutput<typeof TaskFields>)
+  | ({ type: 'keepopen' } & v.InferOutput<typeof KeepOpenFields>)
+
 export type Amending = v.InferOutput<typeof AmendFields>
 
 export type Annulling = v.InferOutput<typeof AnnulFields>
@@ -59,6 +70,7 @@ export type AgendaTypes = {
     | { type: 'propose' | 'motion'; title: string; text: string }
     | ({ type: 'amend' } & Amending)
     | { type: 'removeitem' | 'unpropose'; item: number }
+    | FollowUpCommand
     | CandidateCommand
     | Acceptance
     | ({ type: 'annul' } & Annulling)

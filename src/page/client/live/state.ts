@@ -20,6 +20,7 @@ import type {
 } from './assembly/protocol.ts'
 import { noDetails, receiveOfAssembly } from './assembly/receive.ts'
 import type { Floor } from './assembly/floor.ts'
+import type { TimedNote } from '../../../meeting/parts/timed-notes/data.ts'
 import type { Item } from './assembly/items.ts'
 import { takeEarlier, takeLines } from './lines.ts'
 import { enqueue, freshFor, givenBy, lateVotes } from './command-queue.ts'
@@ -94,6 +95,7 @@ export type State = Reading &
     wasIn: boolean
     /** The poll and proxies received during a join, held until it completes. */
     joining: Joining | null
+    timedNotes?: readonly TimedNote[]
     people: ReadonlyMap<number, Person>
     /** The absent members at the last query; null before the first. */
     absent: Absent | null
@@ -311,6 +313,7 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
     case 'agenda':
     case 'offices':
     case 'lobby':
+    case 'minuted':
     case 'hall':
     case 'checkin':
     case 'papercount':

@@ -33,6 +33,8 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
       return { ...state, unsigned: [...(state.unsigned ?? []), frame.data] }
     case 'agenda':
       return { ...state, agenda: takeItems(state.agenda, frame.data) }
+    case 'minuted':
+      return { ...state, timedNotes: frame.data }
     case 'lobby':
       return { ...state, lobby: frame.data }
     case 'details':

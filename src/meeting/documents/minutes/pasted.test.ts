@@ -1,0 +1,56 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { trimAroundCells } from '../../../hub/controls.ts'
+import { cleanText } from '../../../hub/text.ts'
+import { minutesTexts } from './document.ts'
+import { maxColumns, pastedBlocks } from './pasted.ts'
+import { textOf } from './text.ts'
+
+const printed = (text: string) =>
+  pastedBlocks('', trimAroundCells(cleanText(text))).map((block) =>
+    block.type === 'grid' ? block.rows : block.pieces[0].text,
+  )
+
+test('bullets, line breaks and empty cells survive, whatever ends the lines', () => {
+  const lines = [
+    '\uf0b7\tFees',
+    '\uf0a7\tAudit',
+    'Lot 4\u2028500 planks',
+    '',
+    'Item\tBudget\tSpent',
+    'Oars\t\t300',
+    'Noted.',
+  ]
+  for (const end of ['\n', '\r\n', '\r', '\u2029'])
+    assert.deepEqual(printed(lines.join(end) + end), [
+      '•\tFees\n•\tAudit\nLot 4\n500 planks',
+      [
+        ['Item', 'Budget', 'Spent'],
+        ['Oars', '', '300'],
+      ],
+      'Noted.',
+    ])
+})
+
+test('a table keeps its empty corners, also when it is stored again', () => {
+  const stored = trimAroundCells('\n\t2026\t2027\nOars\t1\t2\nSails\t\t\n')
+  assert.equal(trimAroundCells(stored), stored)
+  assert.deepEqual(printed(stored)[1], [
+    ['', '2026', '2027'],
+    ['Oars', '1', '2'],
+    ['Sails', '', ''],
+  ])
+})
+
+test('lists, indented lines and what is too wide stay text', () => {
+  const wide = `${'x\t'.repeat(maxColumns)}x`
+  for (const text of ['1.\tOne\n2.\tTwo', 'So:\n\tOne\n\tTwo', 'One\ttab', `${wide}\n${wide}`])
+    assert.deepEqual(printed(text), [text])
+})
+
+test('in plain text, no line after a table can pass for a result', () => {
+  assert.doesNotMatch(
+    textOf('', pastedBlocks('Notes', 'a\tb\nc\td\nCarried.'), minutesTexts('en')),
+    /^Carried/m,
+  )
+})

@@ -1,0 +1,130 @@
+// Finds what meetings have left open. Nothing is ticked off in an earlier meeting: the last one that had a matter decides.
+
+import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
+import { groupOfMeeting } from '../../access/group-scope.ts'
+import { isRejection, type Rejection } from '../../hub/rejection.ts'
+import { agenda as agendaPart } from '../parts/agenda/agenda.ts'
+import { difference, lastBusinessOf } from '../parts/agenda/items.ts'
+import { isStillOpen, type OpenReason } from '../parts/agenda/still-open.ts'
+import { agendaStore } from '../parts/agenda/store.ts'
+import { firstReadingOf, type LeftOpen, takeUp } from '../parts/agenda/take-up.ts'
+import type { Agenda } from '../parts/agenda/types.ts'
+import { readAssembly } from './assembly.ts'
+import { attachMinutes, listUnapproved } from './planned-items.ts'
+import { codeOf } from './states.ts'
+
+type Fragment = PendingQuery<Row[]>
+
+/** `isComing`: it has not been opened, and its day has not passed. */
+type MeetingRow = { meeting: number; meetingTitle: string; state: number; isComing: boolean; agenda: Agenda }
+type Appearance = LeftOpen & MeetingRow
+
+export type OpenItem = Readonly<{
+  matter: string
+  meeting: number
+  meetingTitle: string
+  reason: OpenReason
+  title: string
+  text: string
+  owner: string | null
+  due: string | null
+}>
+
+/** SQL for the matter of item `i`. */
+const matterOf = (sql: ISql): Fragment => sql`coalesce(i.origin ->> 'matter', i.meeting_id || '.' || i.id)`
+
+/** SQL that is equal for meetings `m` of one body: a group, all members, or the very same people. */
+const bodyKey = (sql: ISql): Fragment => sql`coalesce('group ' || ${groupOfMeeting(sql, sql`m.id`)},
+  case when m.allmembers then 'all' end,
+  (select string_agg(member_id::text, ' ' order by member_id) from membership_meeting_members where meeting_id = m.id))`
+
+/** The items of the meetings `m` that `condition` picks, in the order in which those were opened. */
+async function readAppearances(sql: ISql, condition: Fragment): Promise<Appearance[]> {
+  const rows = await sql<MeetingRow[]>`
+    select m.id meeting, m.name "meetingTitle", m.state, ${agendaStore.stored(sql)} agenda,
+      m.state = ${codeOf('pending')} and m.dateandtime > now() - interval '1 day' "isComing"
+    from membership_meeting m left join plenum.assembly y on y.meeting_id = m.id
+    where m.id in (select meeting_id from plenum.item where state = 'postponed' or follow_up is not null)
+      and not exists (select from plenum.long_vote where meeting_id = m.id) and ${condition}
+    order by y.roll_fixed_at, m.id`
+  return rows.flatMap((row) => {
+    const agenda = agendaPart.build(row.agenda, 0)
+    return agenda.map((item) => ({
+      ...row,
+      agenda,
+      item,
+      matter: item.origin?.matter ?? `${row.meeting}.${item.id}`,
+    }))
+  })
+}
+
+const wasOpened = ({ state }: Appearance): boolean => state !== codeOf('pending')
+
+function lastIfOpen(all: readonly Appearance[]): Appearance[] {
+  const last = new Map(all.map((one) => [one.matter, one]))
+  return all.filter((one) => last.get(one.matter) === one && isStillOpen(one.item, one.agenda))
+}
+
+/** What the body of a meeting, or a group, has left open, and has on no coming agenda. */
+export async function readOffered(
+  sql: ISql,
+  to: { meeting: number } | { group: number },
+): Promise<Appearance[]> {
+  const meeting = 'meeting' in to ? to.meeting : null
+  const body =
+    'group' in to
+      ? sql`${`group ${to.group}`}`
+      : sql`(select ${bodyKey(sql)} from membership_meeting m where m.id = ${meeting})`
+  const all = await readAppearances(sql, sql`${bodyKey(sql)} = ${body}`)
+  const unapproved = await listUnapproved(sql)
+  return lastIfOpen(all.filter((one) => wasOpened(one) || one.isComing || one.meeting === meeting)).filter(
+    ({ state, item: { approves } }) =>
+      state > codeOf('open') && (approves === undefined || unapproved.includes(approves)),
+  )
+}
+
+export function describeOpenItem({ matter, meeting, meetingTitle, item }: Appearance): OpenItem {
+  const { owner = null, due = null } = item.followUp ?? {}
+  const carried = firstReadingOf(item)
+  const reason = item.isTask ? 'task' : carried === undefined ? 'postponed' : 'reading'
+  return { matter, meeting, meetingTitle, reason, title: item.title, text: carried ?? item.text, owner, due }
+}
+
+/** The open items that a member looks after. */
+export async function readOwnedItems(sql: ISql, member: number): Promise<OpenItem[]> {
+  const all = await readAppearances(
+    sql,
+    sql`m.id in (select meeting_id from plenum.item i where follow_up is not null and ${matterOf(sql)} in (
+      select ${matterOf(sql)} from plenum.item i where follow_up ->> 'user' = ${String(member)}))`,
+  )
+  return lastIfOpen(all.filter(wasOpened))
+    .filter(({ item }) => item.followUp?.user === member)
+    .map(describeOpenItem)
+}
+
+/** Adds these to a meeting that has not been opened. Call `holdMeetingWrites` first. */
+export async function planOpenItems(
+  tx: TransactionSql,
+  meeting: number,
+  matters: readonly LeftOpen[],
+  tasksTitle: string,
+): Promise<Rejection | null> {
+  const known = (await readAssembly(tx, meeting))?.parts?.agenda ?? []
+  const agenda = takeUp(known, matters, { tasksTitle, before: lastBusinessOf(known)?.id ?? null })
+  if (isRejection(agenda)) return agenda
+  await agendaStore.write(tx, meeting, difference(known, agenda))
+  for (const { id, origin } of agenda) {
+    const approves = matters.find(({ matter }) => matter === origin?.matter)?.item.approves
+    if (approves !== undefined) await attachMinutes(tx, meeting, [id], approves)
+  }
+  await forgetErasedOwners(tx)
+  return null
+}
+
+/** In meetings that have not been opened, the items of erased members have no owner. */
+export async function forgetErasedOwners(tx: ISql): Promise<void> {
+  await tx`
+    update plenum.item set follow_up = follow_up - 'user' - 'owner'
+    where meeting_id in (select id from membership_meeting where state = ${codeOf('pending')}) and (follow_up ->> 'user')::bigint > 0
+      and (follow_up ->> 'user')::bigint not in (select member_id from plenum.member)`
+}

@@ -25,7 +25,7 @@ export const layers = {
     ['door.ts'],
     ['api', 'schema.ts'],
     ['home', 'import-command', 'member-commands.ts'],
-    ['guests.ts', 'meeting-commands.ts', 'table-meeting.ts'],
+    ['desk-passes.ts', 'guests.ts', 'meeting-commands.ts', 'table-meeting.ts'],
     ['open-items.ts'],
     ['approvals.ts', 'erase.ts', 'hand-over.ts'],
     ['webhooks'],

@@ -102,7 +102,7 @@ async function organiser(): Promise<void> {
   await page.getByLabel('Place').fill('The boathouse')
   await button(page, 'Create the meeting').click()
 
-  const desk = await openTab(link('Open the desk as'))
+  const desk = await openTab(link('Open the desk'))
   await desk.setViewportSize(laptop)
   await goOn(desk, 'Check the rules')
   await button(desk, 'Use these rules').waitFor()

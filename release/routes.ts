@@ -12,6 +12,7 @@ const callers: Record<CallerType | 'anybody', string> = {
   chair: 'is such a member, and chairs the meeting or is in charge of the vote',
   actingOrganiser: 'has the pass of `POST /meetings/:meeting/pass`, which ends with its session',
   readingOrganiser: 'has the pass of `GET /meetings/:meeting/visit`, which ends with its session',
+  clerk: 'has the pass of `GET /meetings/:meeting/visit?to=run`, which ends with its session',
   editingOrganiser:
     'has the pass of `GET /meetings/:meeting/visit?to=minutes.write`, which ends with its session',
   sharedReader: 'has opened shared minutes from their member page within the last hour',

@@ -22,6 +22,7 @@ export type KeyHolder = HolderOf<'member'> | HolderOf<'secretary'> | HolderOf<'c
 export type PassHolder =
   | (Scope & Readonly<{ type: 'actingOrganiser'; meeting: number; name: string }>)
   | Readonly<{ type: 'readingOrganiser'; meeting: number; name: string }>
+  | Readonly<{ type: 'clerk'; meeting: number; name: string }>
   | Readonly<{ type: 'editingOrganiser'; meeting: number; name: string }>
   | Readonly<{ type: 'sharedReader'; meeting: number }>
 
@@ -46,13 +47,16 @@ export type CallerOf<Type extends CallerType> = { [One in Caller as One['type']]
 export const keyHolders = ['member', 'secretary', 'chair'] as const
 
 /** Everybody who may follow a meeting or a vote while it runs. */
-export const participants = [...keyHolders, 'actingOrganiser', 'readingOrganiser'] as const
+export const participants = [...keyHolders, 'actingOrganiser', 'readingOrganiser', 'clerk'] as const
 
 /** Everybody who may read the minutes, and what they rest on. */
 export const minutesReaders = [...participants, 'sharedReader'] as const
 
 /** They add to the minutes, and read the birth dates and residences of those elected. */
 export const minutesWriters = ['chair', 'secretary'] as const
+
+/** They have the desk or the table of a meeting. */
+export const deskUsers = [...minutesWriters, 'clerk'] as const
 
 /** They edit and correct the minutes. An organiser's pass for that opens nothing else. */
 export const minutesEditors = [...minutesWriters, 'editingOrganiser'] as const

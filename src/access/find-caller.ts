@@ -32,6 +32,11 @@ export const unexpired = (sql: ISql, table: ExpiringTable): Fragment =>
 export const isBanned = (sql: ISql): Fragment =>
   sql`exists (select from plenum.ban b where b.meeting_id = k.meeting_id and b.member_id = k.member_id)`
 
+/** SQL for a table of the members who have a chair's powers: those who were named, and those whom their meeting has elected. */
+export const chairsWithDesk = (sql: ISql): Fragment => sql`(
+  select meeting_id, member_id from membership_meeting_meetingadmins
+  union all select meeting_id, member_id from plenum.office where role = 'chair' and replaced is not null and to_at is null)`
+
 /** SQL for a table of the organisers who are signed in, with a row for each session. */
 const sessions = (sql: ISql): Fragment => sql`(
   select o.id, o.name, o.email, o.role, o.group_id, s.hash session
@@ -89,7 +94,7 @@ export async function findKeyOwner(sql: ISql, meeting: number, key: string): Pro
   // The subquery hides the id from the planner, which would take a new meeting to be empty, and read all its keys.
   const [owner = null] = await sql<KeyOwner[]>`
     select k.member_id id, p.fullname as name, ${isBanned(sql)} "isBanned",
-      exists (select from membership_meeting_meetingadmins a where a.meeting_id = k.meeting_id and a.member_id = k.member_id) "isChair",
+      exists (select from ${chairsWithDesk(sql)} a where a.meeting_id = k.meeting_id and a.member_id = k.member_id) "isChair",
       exists (select from plenum.office o where o.meeting_id = k.meeting_id and o.member_id = k.member_id
         and o.role in ('chair', 'secretary') and o.to_at is null) "hasOffice"
     from (select * from membership_membermeetingkey where meeting_id = (select ${meeting}::bigint) and key = ${key} limit 1) k
@@ -126,9 +131,15 @@ function typeOfOwner({ isChair, hasOffice }: KeyOwner): KeyHolder['type'] {
 }
 
 async function findOrganisersPass(sql: ISql, meeting: number, pass: string): Promise<PassHolder | null> {
-  const [found] = await sql<(SessionRow & { may_act: boolean; may_edit: boolean })[]>`
+  const [found] = await sql<
+    (SessionRow & { may_act: boolean; may_edit: boolean; member_id: number | null })[]
+  >`
     select * from ${passes(sql)} p where hash = ${hashOf(pass)} and meeting_id = ${meeting}`
   if (!found) return null
+  if (found.may_act && found.member_id !== null) {
+    const [opensDesk] = await sql`select from ${deskPasses(sql)} d where key = ${hashOf(pass)}`
+    return opensDesk ? { type: 'clerk', meeting, name: found.name } : null
+  }
   if (found.may_edit) return { type: 'editingOrganiser', meeting, name: found.name }
   return {
     type: found.may_act ? 'actingOrganiser' : 'readingOrganiser',
@@ -164,12 +175,12 @@ export async function findMeetingCaller(
 /** A pass to a desk begins with this, so that other unknown keys cost a websocket no second query. */
 export const deskPrefix = 'desk-'
 
-/** SQL for a table of the passes that open a desk now. `key` is the hash of the secret. */
+/** SQL for a table of the passes that open a desk now. `key` is the hash of the secret. Only a clerk's, which `may_act`, outlasts the opening. */
 export const deskPasses = (sql: ISql): Fragment => sql`(
-  select p.meeting_id meeting, p.member_id member, p.hash as key, p.name
-  from ${passes(sql)} p
-  where p.member_id is not null and not (select mails_only from plenum.association)
-    and (select state from membership_meeting where id = p.meeting_id) = 0)`
+  select k.meeting_id meeting, k.member_id member, k.hash as key, k.name, k.id organiser
+  from ${passes(sql)} k
+  where k.member_id is not null and not (select mails_only from plenum.association) and not ${isBanned(sql)}
+    and (k.may_act or (select state from membership_meeting where id = k.meeting_id) = 0))`
 
 export async function findProgram(sql: ISql, token: string): Promise<Program | null> {
   const [found = null] = await sql<Program[]>`

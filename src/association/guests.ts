@@ -1,15 +1,10 @@
 import type { ISql } from 'postgres'
-import type { Organiser } from '../access/caller.ts'
-import { deskPrefix } from '../access/find-caller.ts'
 import { newKey } from '../secretariat/site-tables.ts'
 import { eraseFromComing } from './erase.ts'
 import { type Actor, logLinks } from '../secretariat/keys/log.ts'
 import { lockMeeting, open, pending } from './meetings.ts'
 import { Refusal } from './refusal.ts'
 import { lockRoll, noCountry } from './roll.ts'
-import { deskIdOf } from '../secretariat/organiser-id.ts'
-import { hashOf } from '../edge/tokens/secret.ts'
-import { requireShowable } from './invitations/mails-only.ts'
 import { reviewProxies } from '../meeting/api.ts'
 
 export type NewGuest = Readonly<{ name: string; email: string | null; isChair: boolean }>
@@ -64,31 +59,4 @@ export async function removeGuest(tx: ISql, meeting: number, id: number): Promis
   await tx`delete from membership_membermeetingkey where member_id = ${id}`
   await reviewProxies(tx, meeting)
   await eraseFromComing(tx, id)
-}
-
-/** Lets an organiser in at the desk under their own name. Returns the secret, which ends their earlier one to this desk. */
-export async function giveDeskPass(
-  tx: ISql,
-  meeting: number,
-  { id, name, session }: Organiser,
-): Promise<string> {
-  await lockRoll(tx)
-  // An association that keeps links from its organisers must not let them enter proxies either.
-  await requireShowable(tx, [])
-  const [isVote] = await tx`select from plenum.long_vote where meeting_id = ${meeting}`
-  if ((await lockMeeting(tx, meeting)) !== pending || isVote)
-    throw new Refusal(
-      409,
-      'notPlanned',
-      'an organiser has the desk only for a meeting that has not been opened',
-    )
-  const [person, pass] = [deskIdOf(id), deskPrefix + newKey().slice(deskPrefix.length)]
-  await tx`insert into auth_user (id, username) values (${person}, ${String(person)}) on conflict do nothing`
-  await tx`
-    insert into membership_member (user_id, fullname, country_id) values (${person}, ${name}, ${noCountry})
-    on conflict (user_id) do update set fullname = excluded.fullname`
-  await tx`
-    insert into plenum.reading_pass (hash, meeting_id, session, member_id) values (${hashOf(pass)}, ${meeting}, ${session}, ${person})
-    on conflict (meeting_id, member_id) do update set hash = excluded.hash, session = excluded.session`
-  return pass
 }

@@ -21,7 +21,7 @@ import {
   minutesTables,
   minutesWriteUps,
 } from './minutes/schema.ts'
-import { officeTables } from './parts/office/schema.ts'
+import { officeTables, electedRoles } from './parts/office/schema.ts'
 import { conveningColumns, detailsTable } from './parts/details/schema.ts'
 import { zoneFunctions } from './parts/details/zones.ts'
 import { blocAndAnnulment, electionColumns } from './assembly/election-schema.ts'
@@ -300,6 +300,7 @@ const migrations: Migrations = {
   -- follow_up: whether an item stays open, with its owner and day. origin: the earlier meeting's item that it takes up.
   alter table plenum.item add is_task boolean, add follow_up jsonb, add followed_up_at timestamptz, add origin jsonb;
   ${timedNoteTable}`,
+  119: electedRoles,
 }
 
 const site: ForeignTables = {

@@ -23,9 +23,10 @@ import { planTable, TableFields } from '../table-meeting.ts'
 import { admitPlan, inheritGroup, requireOwnMeeting, requireOwnMembers } from './group-scope.ts'
 import { route } from './route.ts'
 import { copyVote, makeRunOff } from '../copy-vote.ts'
-import { giveDeskPass } from '../guests.ts'
+import { giveClerksPass, giveDeskPass } from '../desk-passes.ts'
 import { handOver } from '../hand-over.ts'
 import { readPrecedents } from '../precedents.ts'
+import { sessionSecret } from './session.ts'
 
 const NewFields = v.object({
   ...PlanFields.entries,
@@ -39,6 +40,7 @@ const VisitFields = v.object({
     v.picklist([
       'desk',
       'prepare',
+      'run',
       'minutes',
       'minutes.json',
       'minutes.write',
@@ -201,12 +203,13 @@ export const meetingRoutes = [
     }): Promise<Response> {
       const key = await transaction(async (tx) => {
         if (to === 'prepare') return await giveDeskPass(tx, meeting, caller)
+        if (to === 'run') return await giveClerksPass(tx, meeting, caller, sessionSecret(c))
         if (to === 'desk') return await showChairsKey(tx, meeting, chair, caller.name)
         await lockMeeting(tx, meeting)
         return await givePass(tx, meeting, caller, to === 'minutes.write' ? 'edit' : 'read')
       })
       return c.redirect(
-        `${await baseUrl(sql, config)}/meeting/${meeting}/${key}${to === 'desk' || to === 'prepare' ? '' : `/${to}`}`,
+        `${await baseUrl(sql, config)}/meeting/${meeting}/${key}${['desk', 'prepare', 'run'].includes(to) ? '' : `/${to}`}`,
         303,
       )
     },

@@ -36,6 +36,8 @@ export async function requireOrganiser(c: Context, deps: ApiDeps): Promise<Organ
   throw new Refusal(401, 'signedOut', "sign in with an organiser's link")
 }
 
+export const sessionSecret = (c: Context): string => getCookie(c, cookie) ?? ''
+
 /** Exchanges a link for a cookie. */
 export async function signIn(c: Context, deps: ApiDeps): Promise<Response> {
   const log: Log = deps.log
@@ -76,7 +78,7 @@ export async function mailLink(c: Context, deps: ApiDeps): Promise<Response> {
 }
 
 export async function signOut(c: Context, { transaction, config }: ApiDeps): Promise<Response> {
-  await transaction((tx) => endSession(tx, getCookie(c, cookie) ?? ''))
+  await transaction((tx) => endSession(tx, sessionSecret(c)))
   deleteCookie(c, cookie, cookieOptions(c))
   noteSignedOut(c, config)
   return c.json({})

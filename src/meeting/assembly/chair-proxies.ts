@@ -14,18 +14,11 @@ import { type AskedMandate, changeMandate, holdsAll } from '../voting/mandate.ts
 import { nameIn } from '../voting/names.ts'
 import { isEntitled } from '../voting/roll.ts'
 import type { Mandate } from './data.ts'
+import { possibleChairs, presidingIn } from '../parts/office/presiding.ts'
 
-/** Those who hold the role of chair, or else the meeting's admins. */
-function possibleChairs({ parts, admins }: Assembly): readonly MemberId[] {
-  const appointed = parts.office.flatMap(({ user, role }) => (role === 'chair' ? [user] : []))
-  return appointed.length > 0 ? appointed : admins
-}
-
-/** The first of them; in an open meeting, the first who is there. */
-function presentChair({ state, attendees }: Meeting, assembly: Assembly): MemberId | undefined {
-  const chairs = possibleChairs(assembly)
-  const isThere = (chair: MemberId): boolean => attendees.has(chair) || assembly.parts.hall.has(chair)
-  return (state === 'open' ? chairs.find(isThere) : undefined) ?? chairs[0]
+/** The first possible chair; in an open meeting, the first who is there. */
+function presentChair(meeting: Meeting, assembly: Assembly): MemberId | undefined {
+  return (meeting.state === 'open' ? presidingIn(meeting)?.id : undefined) ?? possibleChairs(assembly)[0]
 }
 
 type Appointment = Omit<AskedMandate, 'holder'> & { holder: MemberId | 'chair' | null }

@@ -17,6 +17,8 @@ import { refuse } from '../model/rejections.ts'
 import { verdictOf } from '../voting/verdict.ts'
 import { questionOf } from '../model/poll.ts'
 import { isOrganiser } from '../../secretariat/organiser-id.ts'
+import { chairBehind } from '../parts/office/presiding.ts'
+import type { Presiding } from '../parts/office/data.ts'
 
 type Checked<Fields> = Fields | Rejection
 type RollChange = { member: MemberId; entitled: boolean; reason: string; weight?: string }
@@ -170,21 +172,32 @@ export function recordCensus(census: Census, opening: readonly SystemLine[] | nu
   )
 }
 
+/** Whose casting vote somebody at the desk would enter: the chair's, or their own if the chair is barred. A clerk has none. */
+function castingVoter(meeting: Meeting, by: Attendee): Presiding | null {
+  const barred = meeting.result?.barred ?? []
+  if (barred.includes(by.id)) return null
+  const chair = chairBehind(meeting, by)
+  if (chair && !barred.includes(chair.id)) return chair
+  return by.isOrganiser ? null : by
+}
+
 /** Whether the last question is tied, and somebody present may break the tie. */
-export function isTieOpen({ result, attendees }: Meeting): boolean {
-  const { kind, outcome, majority, barred = [], annulled } = result ?? {}
+export function isTieOpen(meeting: Meeting): boolean {
+  const { result, attendees } = meeting
+  const { kind, outcome, majority, annulled } = result ?? {}
   // A tied election can also be decided by a new vote.
   if (!kind || !outcome || verdictOf({ kind, annulled }, outcome).type !== 'tied') return false
-  const isOpenTo = ({ id, admin }: Attendee): boolean => admin && !barred.includes(id)
+  const isOpenTo = (one: Attendee): boolean => one.admin && castingVoter(meeting, one) !== null
   return majority?.tie === 'lot' || Array.from(attendees.values()).some(isOpenTo)
 }
 
 function decideTie(
-  { result, poll }: Meeting,
+  meeting: Meeting,
   by: Attendee,
   asked: Checked<{ poll: number; answer: number; by: Tiebreak['by'] }>,
 ): Change | Rejection {
   if (isRejection(asked)) return asked
+  const { result, poll } = meeting
   const { outcome, roles } = result ?? {}
   if (result?.id !== asked.poll || !outcome?.tied || outcome.tiebreak || result.annulled)
     return refuse('notTied')
@@ -201,10 +214,19 @@ function decideTie(
     const role = roles?.[asked.answer]
     if (role !== 'yes' && role !== 'no') return refuse('invalid', { field: 'vote' })
   }
-  const tiebreak = { answer: asked.answer, by: asked.by, name: by.name }
+  const decider = asked.by === 'chair' ? castingVoter(meeting, by) : by
+  if (!decider) return refuse('noCastingVoter')
+  const isOwn = decider.id === by.id
+  const tiebreak = {
+    answer: asked.answer,
+    by: asked.by,
+    name: decider.name,
+    ...(!isOwn && { enteredBy: by.name }),
+  }
+  const entered = isOwn ? [] : [systemLine('castingVoteEntered', { by: by.name, name: decider.name })]
   const { outcome: decided, lines } = afterTiebreak(result, outcome, tiebreak)
   return changeOf(
-    { lines, assembly: { outcome: { poll: asked.poll, outcome: decided } } },
+    { lines: [...entered, ...lines], assembly: { outcome: { poll: asked.poll, outcome: decided } } },
     { type: 'tieBroken', outcome: decided },
   )
 }

@@ -22,7 +22,7 @@ import type { TimedNote } from '../parts/timed-notes/data.ts'
 import type { FloorData } from '../parts/floor/data.ts'
 import type { LobbyData } from '../parts/lobby/data.ts'
 import type { SealData } from '../minutes/data.ts'
-import type { ElectedOffice, OfficesData } from '../parts/office/data.ts'
+import type { ElectedOffice, OfficesData, Presiding } from '../parts/office/data.ts'
 import type { Fraction, Majority, Rules } from './rules.ts'
 import type { CheckInData, HallData, Manner, PaperCountData } from '../parts/hall/data.ts'
 import type { HallSums } from '../voting/data.ts'
@@ -78,7 +78,7 @@ export type Mandate = {
 }
 
 /** How a tie was broken, by whom, and for which answer (its index). */
-export type Tiebreak = { answer: number; by: 'chair' | 'lot'; name: string }
+export type Tiebreak = { answer: number; by: 'chair' | 'lot'; name: string; enteredBy?: string }
 
 /** The outcome of a question decided by rules. It holds only numbers, from which each page builds its sentences. */
 export type Outcome = {
@@ -300,6 +300,7 @@ export type MissingData = {
 /** The data of the parts' events, by event name. */
 export type PartEvents = {
   offices: OfficesData
+  presiding: { chair: Presiding | null }
   hall: HallData
   checkin: CheckInData
   visitors: VisitorsData

@@ -30,6 +30,7 @@ import { type Basis, type Held, putQuestion } from '../voting/question.ts'
 import { wordsIn } from '../voting/words.ts'
 import { impliedWords } from '../voting/item-votes.ts'
 import { standing } from '../parts/agenda/outcome.ts'
+import { presidingIn } from '../parts/office/presiding.ts'
 
 function quorumRefusal(census: Census): Rejection {
   const { entitled, needed, presentAlone } = census
@@ -69,7 +70,8 @@ export function putToMeeting(
   const whole = { ...meeting.assembly, roll, census }
   const draft = { ...given, ...asked }
   const holders = new Map(Array.from(valid.values(), ({ holder }) => [holder, nameIn(meeting, holder) ?? '']))
-  const put = putQuestion({ rules, roll, draft, chair: chairOf(whole, by.id), holders }, (basis) =>
+  const putBy = by.isOrganiser ? (presidingIn(meeting)?.id ?? by.id) : by.id
+  const put = putQuestion({ rules, roll, draft, chair: chairOf(whole, putBy), holders }, (basis) =>
     withAttendance({ meeting, by, assembly: draft.class ? classIn(whole, basis.roll) : whole }, draft, basis),
   )
   if (isRejection(put)) return put

@@ -14,6 +14,7 @@ import { MajorityChoice, OwnQuorum } from './rules.ts'
 import { fault, invalid } from '../model/rejections.ts'
 import { groupLimits } from '../../secretariat/group-data.ts'
 import { areWordsTooLong, maxWords } from '../voting/words.ts'
+import { OfficeField } from '../parts/office/protocol.ts'
 
 const badRoles = fault('noYesAndNo')
 const badElection = invalid('election')
@@ -68,7 +69,7 @@ export const decisionFields = {
   manner: v.exactOptional(v.picklist(['hands', 'paper', 'assent'], invalid('manner'))),
   /** The names that a motion elects together. */
   bloc: v.exactOptional(v.pipe(v.array(v.unknown(), invalid('bloc')), ElectionFields.entries.answers)),
-  office: v.exactOptional(v.picklist(['chair', 'secretary'], invalid('office'))),
+  office: v.exactOptional(OfficeField),
   election: v.exactOptional(
     v.object(
       {

@@ -5,6 +5,7 @@ import type { Fact, Joined } from '../model/facts.ts'
 import { type LineDraft, systemLine } from '../model/lines.ts'
 import { type Attendee, type Meeting, type MeetingState, type Person, subscriberOf } from '../model/view.ts'
 import { depart, leftLine } from '../model/departure.ts'
+import { onlyPrepares } from './organisers.ts'
 
 /** The database's data about a member who wants to join. */
 export type Credential = Person & {
@@ -12,8 +13,9 @@ export type Credential = Person & {
   /** The key's hash; null if it is unknown after a takeover by another node. */
   key: string | null
   admin: boolean
-  /** Set for the holder of an organiser's pass, who only prepares the meeting. */
+  /** Set for the holder of an organiser's pass. */
   isOrganiser?: true
+  ownMember?: number
   proxyName: string | null
   allowRejoin: boolean
   /** Set in a meeting with rules for a member without `allowRejoin`: whether they need a chair to let them in. */
@@ -55,7 +57,7 @@ export function refusal(
   const states = [credential.state, meeting?.state]
   if (states.includes('closed')) return disconnects.finished
   if (credential.isProxyForbidden) return disconnects.proxyForbidden
-  if (credential.isOrganiser && meeting && meeting.state !== 'pending') return disconnects.inProgress
+  if (onlyPrepares(credential) && meeting && meeting.state !== 'pending') return disconnects.inProgress
   if (credential.admin) return null
   if (states.includes('open') && !credential.allowRejoin && credential.late !== 'enters')
     return credential.late ? disconnects.waiting : disconnects.inProgress
@@ -102,12 +104,14 @@ export function join(meeting: Meeting, joining: readonly Joining[]): Change {
         : 'joined'
     const previous = known === subscriber ? null : known
     const isOrganiser = credential.isOrganiser ?? before?.isOrganiser
+    const ownMember = credential.ownMember ?? before?.ownMember
     people.push({
       id,
       name,
       color,
       admin,
       ...(isOrganiser && { isOrganiser }),
+      ...(ownMember !== undefined && { ownMember }),
       proxyName,
       key,
       remote,

@@ -37,6 +37,7 @@ import type { CommandJob, JoinJob, ScreenJob, Job, Answer } from './jobs.ts'
 import { saidIn } from '../model/uncoded.ts'
 import { checkOut } from '../parts/hall/door.ts'
 import { isAtDesk } from '../parts/agenda/agenda.ts'
+import { withOrganiser } from './organisers.ts'
 
 export type MeetingDecision = Decision<Write, Fact, Answer>
 
@@ -320,8 +321,7 @@ function carryOut(
         ? isAtDesk(meeting, first.attendee) && command.advanceKnown
         : undefined
       if (advanceKnown !== undefined) decided.write.advanceKnown = advanceKnown
-      const { isOrganiser, name } = first.attendee
-      const signed = isOrganiser ? { ...decided, write: { ...decided.write, organiser: name } } : decided
+      const signed = withOrganiser(meeting, first.attendee, decided)
       return { outcomes: [null], made: remember(signed, keysOf([first])) }
     }
   }

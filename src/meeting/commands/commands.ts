@@ -30,6 +30,8 @@ import { castVote, endingLines, sameQuestionMs, type Vote } from './poll.ts'
 import { depart } from '../model/departure.ts'
 import { closingLines } from '../voting/question.ts'
 import { outcomeOf } from '../voting/poll.ts'
+import { onlyPrepares } from './organisers.ts'
+import { isClerk } from '../../secretariat/organiser-id.ts'
 
 /** A command about the running poll may name it: it is then refused if that poll is over. */
 export type OfPoll = { poll?: number }
@@ -67,7 +69,8 @@ export function authorise(
   { assembly }: Pick<Meeting, 'assembly'> = {},
 ): Rejection | null {
   const isOfficer = (role: Role): boolean => hasOffice(assembly?.parts.office ?? [], attendee.id, role)
-  if (attendee.isOrganiser && !isPreparing(command)) return notPermitted
+  if (onlyPrepares(attendee) && !isPreparing(command)) return notPermitted
+  if (isClerk(attendee.id) && command.type === 'part' && command.wire === 'raise') return notPermitted
   switch (command.type) {
     case 'say':
     case 'vote':
@@ -115,6 +118,10 @@ export function vote(
   for (const one of votes) {
     const { by, for: member = by } = one
     if (voters.has(member)) break
+    if (isClerk(by)) {
+      answers.push(notPermitted)
+      continue
+    }
     const outcome = castVote(poll, one, meeting.attendees.get(by)?.name ?? nameIn(meeting, by) ?? '', now, {
       principal: member === by ? null : (meeting.assembly?.roll?.get(member)?.name ?? ''),
       refusal: () => (poll?.secret ? voteElsewhere : poll && voteRefusal(meeting, poll, by, member)),
@@ -176,7 +183,7 @@ function open({ state, attendees }: Meeting, by: Attendee): Change | Rejection {
     { type: 'stateChanged', state: 'open' },
   )
   const organisers = Array.from(attendees.values())
-    .filter(({ isOrganiser }) => isOrganiser)
+    .filter(onlyPrepares)
     .map((attendee) => ({ attendee, told: disconnects.inProgress, lost: false }))
   return organisers.length === 0 ? opened : both(depart(organisers, []), opened)
 }

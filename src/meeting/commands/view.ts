@@ -100,6 +100,7 @@ export function buildView(
     view.attendees.set(person.id, {
       proxyName,
       ...person,
+      ...(known?.ownMember !== undefined && { ownMember: known.ownMember }),
       key: known?.key ?? null,
       remote,
       // The grace time starts now: nobody could reconnect while the database was down.

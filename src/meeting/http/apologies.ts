@@ -1,4 +1,4 @@
-import { keyHolders, minutesWriters } from '../../access/caller.ts'
+import { keyHolders, deskUsers } from '../../access/caller.ts'
 import { recordReading } from '../../secretariat/activity/record.ts'
 import { noteUse } from '../../secretariat/link-use.ts'
 import { readApologies, storeApology } from '../preparation/apologies.ts'
@@ -42,7 +42,7 @@ export const apologyRoutes = [
     method: 'GET',
     path: 'apologies',
     summary: 'Lists those who have sent apologies.',
-    allows: minutesWriters,
+    allows: deskUsers,
     unknown,
     forbidden,
     handle: ({ sql, read, caller }) => read(() => readApologies(sql, caller.meeting)),
@@ -51,12 +51,12 @@ export const apologyRoutes = [
     method: 'POST',
     path: 'apologies',
     summary: "Records a member's apologies, or takes them back.",
-    allows: minutesWriters,
+    allows: deskUsers,
     log: 'apologyEntered',
     unknown,
     forbidden,
     form,
-    async handle({ c, sql, read, caller: { meeting, name } }, body): Promise<Response> {
+    async handle({ c, sql, read, caller: { type, meeting, name } }, body): Promise<Response> {
       const fields = new URLSearchParams(body.toString())
       const isSent = readIsSent(fields)
       const member = Number(fields.get('member') ?? NaN)
@@ -66,7 +66,12 @@ export const apologyRoutes = [
       const isStored = await read(() =>
         sql.begin(async (tx) => {
           if (!(await storeApology(tx, meeting, { member, isSent }, name))) return false
-          await recordReading(tx, { actor: { type: 'chair', name }, act, meeting, member })
+          await recordReading(tx, {
+            actor: { type: type === 'clerk' ? 'organiser' : 'chair', name },
+            act,
+            meeting,
+            member,
+          })
           return true
         }),
       )

@@ -1,6 +1,6 @@
 import type { HttpBindings } from '@hono/node-server'
 import { create as contentDisposition } from 'content-disposition'
-import { minutesReaders, minutesWriters } from '../../access/caller.ts'
+import { minutesReaders, deskUsers } from '../../access/caller.ts'
 import { readConvening } from '../preparation/convening.ts'
 import { listPapers, readPaper } from '../../secretariat/papers.ts'
 import { streamOf } from '../../edge/http/body.ts'
@@ -42,7 +42,7 @@ export const detailRoutes = [
     method: 'GET',
     path: 'convening.json',
     summary: "Says who was invited when and how; null on a site's database.",
-    allows: minutesWriters,
+    allows: deskUsers,
     unknown: 'There is no such meeting',
     forbidden: () => 'Only who chairs the meeting and its secretary may read this',
     handle: async ({ c, sql, read, caller }) =>

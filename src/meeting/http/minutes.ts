@@ -36,7 +36,9 @@ const page: Write = async function* (
 ) {
   const isSigned = minutes.text !== null && minutes.wrong.length === 0
   const mayAdd = isSigned && isOneOf(caller, minutesWriters)
-  const mayEdit = mayAdd ? !isApproved(minutes.notes) : isSigned && caller.type === 'readingOrganiser'
+  const mayEdit = mayAdd
+    ? !isApproved(minutes.notes)
+    : isSigned && isOneOf(caller, ['readingOrganiser', 'clerk'])
   const editAddress = mayEdit ? addressFor(caller, 'minutes.write') : null
   const adding = mayAdd
     ? { hasApproved: await read(() => hasApproved(sql, caller.meeting, minutes.facts.version, caller.id)) }

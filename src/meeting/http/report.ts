@@ -1,4 +1,4 @@
-import { minutesWriters } from '../../access/caller.ts'
+import { deskUsers } from '../../access/caller.ts'
 import { readIncidents, recordIncident } from '../incidents/store.ts'
 import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import { announcementOf } from '../documents/announcement.ts'
@@ -18,7 +18,7 @@ import { voteRoute } from './vote-route.ts'
  * Reports the long vote of the item that is under way, and announces its result if that is held. The meeting's minutes
  * get the vote's check code. Returns the result in words, which the desk makes the item's text.
  */
-async function reportVote(request: KeyRequest<'chair' | 'secretary'>): Promise<{ text: string }> {
+async function reportVote(request: KeyRequest<(typeof deskUsers)[number]>): Promise<{ text: string }> {
   const { c, sql, shelf, caller } = request
   const { meeting, name: by } = caller
   const retry = request.retrier()
@@ -53,7 +53,7 @@ export const reportRoute = voteRoute({
   method: 'POST',
   path: 'item.report',
   summary: 'Reports the written vote of the item that is under way.',
-  allows: minutesWriters,
+  allows: deskUsers,
   unlogged: 'The signed minutes keep it, with its author.',
   handle: reportVote,
 })

@@ -181,6 +181,7 @@ export function joinAgain(meeting: Meeting, attendee: Attendee, subscriber: numb
     credential: {
       ...{ id, name, color, admin, proxyName, key, meeting: meeting.id },
       ...(attendee.isOrganiser && { isOrganiser: true }),
+      ...(attendee.ownMember !== undefined && { ownMember: attendee.ownMember }),
       ...{ allowRejoin: true, attends: true, banned: false, state: meeting.state, startsInMs: 0 },
     },
   }

@@ -269,6 +269,10 @@ export type MinutesFacts = {
   finished: Moment | null
   /** Who held the office; else the admins who put questions; else those who were there. */
   chairs: string[]
+  /** The organisers who ran the desk, in the order of their last acts; absent if none did. */
+  clerks?: string[]
+  /** The day of the meeting `rules.firstCall`, as YYYY-MM-DD; absent if the rules give the day. */
+  firstCallDate?: string
   /** The officers at the end of the meeting. */
   officers: Pick<Officer, 'name' | 'role'>[]
   /** Each term of office. `to` is null if it lasted to the end. */

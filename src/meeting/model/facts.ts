@@ -16,6 +16,7 @@ export type Arrival = 'joined' | 'rejoined' | 'returned' | 'tookOver'
 export type Joined = Person & {
   admin: boolean
   isOrganiser?: true
+  ownMember?: MemberId
   proxyName: string | null
   /** The key's hash, if known. */
   key: string | null

@@ -90,7 +90,14 @@ export const phrases = {
     lot: 'by lot',
     order: 'by the order of the paper, which changes no seat',
   },
-  role: { chair: 'chair', secretary: 'secretary', teller: 'teller', checker: 'checker', usher: 'usher' },
+  role: {
+    chair: 'chair',
+    secretary: 'secretary',
+    teller: 'teller',
+    checker: 'checker',
+    usher: 'usher',
+    signer: 'signer',
+  },
   manner: {
     hands: 'by show of hands',
     paper: 'on ballot papers in the hall',
@@ -350,6 +357,7 @@ export const lineCodes = {
   convened: notice('{name} states that the meeting was duly convened'),
   appointed: notice('{name} is {role:phrase}'),
   dismissed: notice('{name} is {role:phrase} no more'),
+  castingVoteEntered: notice('{by} entered the casting vote of {name}'),
   floorGiven: notice('{name} has the floor'),
   pointOfOrder: notice('{name} raised a point of order'),
   pointOfOrderOn: notice('{name} raised a point of order: {note}'),

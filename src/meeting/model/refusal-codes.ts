@@ -256,6 +256,7 @@ export const refusalCodes = {
   tooFewNames: forPeople('There are fewer names than seats', '`newpoll`'),
   notTied: forPeople('This question is not tied', '`tiebreak`'),
   chairDecides: forPeople('By the rules the chair decides this tie', '`tiebreak` with another `by`'),
+  noCastingVoter: forPeople('No chair is present who may decide this tie', '`tiebreak` by an organiser'),
   lotDecides: forPeople('By the rules the lot decides this tie', '`tiebreak` with another `by`'),
   tieFirst: forPeople('The tie has to be decided first', '`newpoll`, `finish`'),
   voteUnderWay: forPeople(

@@ -53,6 +53,8 @@ export type Presence = { type: 'here'; subscriber: number } | { type: 'away'; un
 export type Attendee = Person & {
   admin: boolean
   isOrganiser?: true
+  /** For a clerk who is also invited: their id as a member. It gives them none of that member's rights. */
+  ownMember?: MemberId
   proxyName: string | null
   /** A hash of the key with which they joined; null after a restart, until they are back. */
   key: string | null

@@ -73,6 +73,8 @@ export type Write = {
   lines: LineDraft[]
   /** The name of the organiser whose command it is, for the activity log. */
   organiser?: string
+  /** The clerk whose command it is, from the opening on. */
+  clerk?: MemberId
   state?: { from: MeetingState; to: MeetingState }
   /** The name of the chair who opens a finished meeting again, for the activity log. */
   reopenedBy?: string

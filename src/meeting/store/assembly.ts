@@ -205,7 +205,7 @@ export async function writeQuestion(
         majority = ${majority && json(majority)}::text::jsonb, repeats = ${repeats}::int,
         census = ${json(census)}::text::jsonb, item_id = ${item}::int, minutes = ${minutes}::int,
         election = ${election ? json(election) : null}::text::jsonb, seal = ${seal}::text, manner = ${manner}::text,
-        bloc = ${bloc}::text[], office = ${office}::text, text = ${text}::text, wordings = ${wordings}::text[],
+        bloc = ${bloc}::text[], office = ${office && JSON.stringify(office)}::text::jsonb, text = ${text}::text, wordings = ${wordings}::text[],
         signers = ${signers ? json(signers) : null}::text::jsonb, hall = ${hall ? json(hall) : null}::text::jsonb,
         held = ${held ? json(held) : null}::text::jsonb
       where id = ${poll}`,

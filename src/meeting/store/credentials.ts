@@ -1,11 +1,13 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { deskPasses, deskPrefix, hasPowerEnded, isBanned } from '../../access/find-caller.ts'
+import { deskPasses, deskPrefix, hasPowerEnded, isBanned, chairsWithDesk } from '../../access/find-caller.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { hashOfKey } from './keys.ts'
 import type { Credential } from '../commands/attendance.ts'
 import type { MemberId } from '../model/member.ts'
 import { codeOf, stateOf } from './states.ts'
 import { hashOf } from '../../edge/tokens/secret.ts'
+import { findOwnMember } from './clerks.ts'
+import { isClerk } from '../../secretariat/organiser-id.ts'
 
 /** The digit that determines a member's color everywhere: the last digit of their key row's id. */
 const colorOf = (keyId: number): string => String(keyId % 10)
@@ -79,7 +81,7 @@ export async function findCredentials(
       k.allowrejoin, m.state, extract(epoch from m.dateandtime - now())::float8 starts_in,
       ${late(sql)} late, ${isProxyForbidden(sql)} forbidden,
       exists (select from plenum.long_vote l where l.meeting_id = k.meeting_id) is_long,
-      exists (select from membership_meeting_meetingadmins a
+      exists (select from ${chairsWithDesk(sql)} a
         where a.meeting_id = k.meeting_id and a.member_id = k.member_id) as admin,
       exists (select from plenum.attendance a
         where a.meeting_id = k.meeting_id and a.member_id = k.member_id and a.left_at is null) attends,
@@ -129,19 +131,33 @@ export async function findVisitors(
   const wanted = hashes.filter((hash) => hash !== null)
   if (wanted.length === 0) return found
   const others = await sql<
-    { meeting: number; id: number; key: string; name: string; state: number; admin: boolean }[]
+    {
+      meeting: number
+      id: number
+      key: string
+      name: string
+      state: number
+      admin: boolean
+      organiser: number
+    }[]
   >`
-    select meeting, member id, key, other.name, m.state, admin
-    from (select *, true as admin from ${deskPasses(sql)} p union all select meeting_id, ${nobody}::int, key_hash, '', false from plenum.booth) other
+    select meeting, member id, key, other.name, m.state, admin, organiser
+    from (select *, true as admin from ${deskPasses(sql)} p union all select meeting_id, ${nobody}::int, key_hash, '', 0, false from plenum.booth) other
       join membership_meeting m on m.id = meeting where key = any(${wanted}::text[])`
+  const ownMembers = new Map<string, MemberId | undefined>()
+  for (const { id, key, meeting, organiser } of others)
+    if (isClerk(id)) ownMembers.set(key, await findOwnMember(sql, meeting, organiser))
   return requests.map(({ meeting, client }, n) => {
     const admin = client.booth === undefined
     const other = others.find(
       (one) => one.meeting === meeting && one.key === hashes[n] && one.admin === admin,
     )
     if (!other) return admin ? (found[n] ?? null) : null
+    const { organiser: _, ...visitor } = other
+    const ownMember = ownMembers.get(other.key)
     return {
-      ...other,
+      ...visitor,
+      ...(ownMember !== undefined && { ownMember }),
       ...(admin && { isOrganiser: true }),
       color: admin ? '0' : '',
       proxyName: null,

@@ -21,6 +21,7 @@ import { stateOf } from './states.ts'
 import { type StoredChoices, storedChoices } from './votes.ts'
 import { marks } from '../model/marks.ts'
 import { rememberedMs } from '../model/view.ts'
+import { chairsWithDesk } from '../../access/find-caller.ts'
 
 /**
  * A write's fencing token: the lease's epoch, the generation of the view that it was decided on, and the
@@ -81,7 +82,7 @@ export async function readMeeting(sql: ISql, meeting: number): Promise<StoredMee
     select m.name, m.state, l.id last_id, l.t::text last_time, l.is_begun,
       (select json_agg(json_build_object('id', a.member_id, 'name', p.fullname, 'present', a.left_at is null,
           'color', coalesce(k.id, a.member_id) % 10 || '', 'proxyName', k.proxyname,
-          'admin', exists (select from membership_meeting_meetingadmins d
+          'admin', exists (select from ${chairsWithDesk(sql)} d
             where d.meeting_id = m.id and d.member_id = a.member_id)) order by a.entered_at, a.member_id)
         from plenum.attendance a
           join membership_member p on p.user_id = a.member_id
@@ -123,7 +124,7 @@ const fromRow = (row: MeetingRow): StoredMeeting => ({
   attendance: (row.attendance ?? []).map(({ name, proxyName, ...person }) => ({
     ...person,
     name: withoutDirections(name),
-    ...(isOrganiser(person.id) && { isOrganiser: true }),
+    ...(isOrganiser(person.id) && { isOrganiser: true, admin: true }),
     proxyName: proxyName && withoutDirections(proxyName),
   })),
   banned: row.banned ?? [],

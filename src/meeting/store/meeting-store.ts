@@ -27,6 +27,7 @@ import { readKicked } from './follow.ts'
 import { type Fence, nextGeneration, type Owner, readMeeting, serverStart } from './load.ts'
 import { insertCodes } from './line-codes.ts'
 import { tellOfLostVotes } from './sent/lost-votes.ts'
+import { noteClerksAct } from './clerks.ts'
 
 /** The values that a commit produces. `endsInMs` is relative to when it returned. */
 export type Committed = {
@@ -215,8 +216,10 @@ export async function commit(
     return { lines: stored ?? (await insertLines(sql, said)), poll: null }
   }
   return await sql.begin(async (tx) => {
-    const store = (): ReturnType<typeof writeChanges> =>
-      writeChanges(tx, meeting, write, { clock, keys, isAssembly })
+    const store = async (): ReturnType<typeof writeChanges> => {
+      if (write.clerk !== undefined) await noteClerksAct(tx, meeting, write.clerk)
+      return await writeChanges(tx, meeting, write, { clock, keys, isAssembly })
+    }
     const change: typeof store =
       organiser === undefined
         ? store

@@ -21,11 +21,12 @@ import type { HallVote } from '../voting/data.ts'
 import { readNamesakes } from '../parts/hall/store.ts'
 import { togetherWith } from '../parts/hall/together.ts'
 import { bodyOf } from '../preparation/groups.ts'
+import { namesOfChairs, type ChairEvidence } from '../minutes/chairs.ts'
 
 type GuestFacts = Pick<MinutesFacts, 'guestSpeakers' | 'guestHolders' | 'visitors'>
 type PeopleRow = Pick<
   MinutesFacts,
-  'entitled' | 'chairs' | 'officers' | 'offices' | 'items' | 'rollChanges' | 'attendance' | 'mandates'
+  'entitled' | 'officers' | 'offices' | 'items' | 'rollChanges' | 'attendance' | 'mandates'
 >
 
 /**
@@ -62,17 +63,6 @@ async function readPeople(
     ${withNames(sql, meeting)}
     select
       (select count(*)::int from plenum.roll r where r.meeting_id = y.meeting_id and not r.struck) entitled,
-      coalesce(
-        (select json_agg(${nameOf(sql, sql`a.member_id`)} order by a.member_id)
-          from ${chairsOfVote(sql, meeting)} a),
-        (select json_agg(c.name order by c.first) from (select f.name, min(f.from_at) as first from plenum.office f
-          where f.meeting_id = y.meeting_id and f.role = 'chair' and ${heldSince} group by f.member_id, f.name) c),
-        (select json_agg(c.name order by c.name) from (select distinct o.opened_by, ${nameOf(sql, sql`o.opened_by`)} as name
-          from plenum.poll o where o.meeting_id = y.meeting_id) c),
-        (select json_agg(c.name order by c.name) from (
-          select distinct a.member_id, ${nameOf(sql, sql`a.member_id`)} as name from membership_meeting_meetingadmins a
-            join plenum.stay s on s.meeting_id = a.meeting_id and s.member_id = a.member_id
-          where a.meeting_id = y.meeting_id) c), '[]') chairs,
       coalesce((select json_agg(json_build_object('name', f.name, 'role', f.role, 'from', ${moment(sql, 'f.from_at')},
           'to', ${moment(sql, 'f.to_at')}) order by f.from_at, f.member_id)
         from plenum.office f where f.meeting_id = y.meeting_id and ${heldSince}), '[]') offices,
@@ -112,6 +102,47 @@ async function readPeople(
         from plenum.mandate d where d.meeting_id = y.meeting_id), '[]') mandates
     from plenum.assembly y where y.meeting_id = ${meeting}`
   return row ? bare(row) : null
+}
+
+async function readChairs(
+  sql: ISql,
+  meeting: number,
+  opened: string,
+): Promise<Pick<MinutesFacts, 'chairs' | 'clerks'>> {
+  const name = nameOf(sql, sql`a.member_id`)
+  const person = sql`json_build_object('id', a.member_id, 'name', ${name})`
+  const since = sql`${opened}::text::timestamptz`
+  const [row] = await sql<
+    [Omit<ChairEvidence, 'hasClerk'> & { inCharge: string[] | null; clerks: string[] | null }]
+  >`
+    ${withNames(sql, meeting)},
+    terms as (select * from plenum.office where meeting_id = ${meeting} and role = 'chair' and coalesce(to_at, 'infinity') >= ${since})
+    select (select json_agg(${name} order by a.member_id) from ${chairsOfVote(sql, meeting)} a) "inCharge",
+      (select json_agg(${name} order by a.acted_at) from plenum.attendance a
+        where a.meeting_id = ${meeting} and a.acted_at is not null) clerks,
+      to_json(array(select json_build_object('id', member_id, 'name', name) from terms group by member_id, name order by min(from_at))) holders,
+      exists (select from terms where to_at is null) "isHeldAtEnd",
+      to_json(array(select ${person} from (select distinct opened_by member_id from plenum.poll o
+        where o.meeting_id = ${meeting} and (o.office is null or not exists (select from terms))
+          and not exists (select from terms where o.opened_at between from_at and coalesce(to_at, 'infinity'))) a order by ${name})) askers,
+      to_json(array(select ${person} from membership_meeting_meetingadmins a where a.meeting_id = ${meeting} and exists (
+        select from (select meeting_id, member_id, went from plenum.stay union all select meeting_id, member_id, went from plenum.check_in) s
+        where s.meeting_id = a.meeting_id and s.member_id = a.member_id and coalesce(s.went, 'infinity') >= ${since}) order by a.id)) admins`
+  const { inCharge, clerks, ...evidence } = bare(row)
+  return {
+    chairs: inCharge ?? namesOfChairs({ ...evidence, hasClerk: clerks !== null }),
+    ...(clerks && { clerks }),
+  }
+}
+
+async function readFirstCall(
+  sql: ISql,
+  { call, firstCall, firstCallDate }: MinutesFacts['rules'],
+): Promise<Pick<MinutesFacts, 'firstCallDate'>> {
+  if (call !== 2 || !firstCall || firstCallDate) return {}
+  const [found] = await sql<{ firstCallDate: string }[]>`
+    select to_char(plenum.meeting_day(id), 'YYYY-MM-DD') "firstCallDate" from membership_meeting where id = ${firstCall}::bigint`
+  return found ?? {}
 }
 
 /** The link to the video call is left out: it may hold a password, and minutes are given away. */
@@ -384,6 +415,8 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     meeting: { id, name, scheduled, timezone },
     ...(await read(() => readDetails(sql, id))),
     ...(await read(() => readPapers(sql, id, opened))),
+    ...(await read(() => readChairs(sql, id, opened))),
+    ...(await read(() => readFirstCall(sql, rules))),
     ...(await read(() => readGuests(sql, id))),
     ...(apologies.length > 0 && { apologies }),
     ...(long && { long }),

@@ -219,7 +219,7 @@ export async function readHead(
 
 /**
  * Whether row `a` of plenum.attendance was present between two times; `to` may be null. The row has only the last stay,
- * so `attended_at` identifies members who came back after the end. Organisers, whose ids are negative, only prepare.
+ * so `attended_at` identifies members who came back after the end. Organisers, whose ids are negative, do not count.
  */
 const attended = (
   sql: ISql,

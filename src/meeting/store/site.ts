@@ -1,5 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { deskPasses, hasPowerEnded } from '../../access/find-caller.ts'
+import { deskPasses, hasPowerEnded, chairsWithDesk } from '../../access/find-caller.ts'
 import { agendaStore } from '../parts/agenda/store.ts'
 import type { Agenda } from '../parts/agenda/types.ts'
 import type { Details } from '../parts/details/data.ts'
@@ -137,7 +137,7 @@ function news(sql: ISql, watched: readonly Watched[]): PendingQuery<Row[]> {
     left join lateral (
       select json_build_object('name', m.name, 'state', m.state,
         'admins', coalesce((select json_agg(a.member_id order by a.member_id)
-          from membership_meeting_meetingadmins a where a.meeting_id = m.id), '[]'),
+          from ${chairsWithDesk(sql)} a where a.meeting_id = m.id), '[]'),
         'organisers', array(select json_build_object('member', o.member, 'key', o.key, 'name', o.name)
           from ${deskPasses(sql)} o where o.meeting = m.id order by o.member),
         'banned', coalesce((select json_agg(b.member_id order by b.member_id)
@@ -158,7 +158,8 @@ function news(sql: ISql, watched: readonly Watched[]): PendingQuery<Row[]> {
               from plenum.association where y.roll_fixed_at is null),
             'agenda', case when m.state = ${codeOf('pending')} then ${agendaStore.stored(sql)} end)
           from plenum.assembly y where y.meeting_id = m.id)) details,
-        case when m.state = ${codeOf('finished')} then to_json(${namedAdmins(sql)}) end finished_admins
+        case when m.state = ${codeOf('finished')} then to_json(array(
+          select member_id from ${chairsWithDesk(sql)} a where a.meeting_id = m.id order by 1)) end finished_admins
       from membership_meeting m where m.id = w.id and m.meetingtype = 1 limit 1) d on true
     cross join lateral (select coalesce(md5(d.details::text), 'gone') fingerprint) f`
 }

@@ -72,7 +72,13 @@ function majorityReasons(asked: Asked, outcome: Outcome): Reason[] {
 }
 
 function tieReasons(asked: Asked, { tiebreak, carried, yes, no, needed, shares, tally }: Outcome): Reason[] {
-  if (tiebreak) return [{ type: 'tiebreak', values: { by: tiebreak.by, name: tiebreak.name } }]
+  if (tiebreak)
+    return [
+      { type: 'tiebreak', values: { by: tiebreak.by, name: tiebreak.name } },
+      ...(tiebreak.enteredBy
+        ? [{ type: 'tiebreak.entered', values: { name: tiebreak.enteredBy } } as const]
+        : []),
+    ]
   if (carried) return []
   if (carried === null && asked.awaited) return [{ type: asked.awaited === 'lot' ? 'tie.lot' : 'tie.chair' }]
   if (carried === null) return [{ type: 'tie.unbroken' }]

@@ -14,6 +14,7 @@ import { votesUsedBy, hallVoteOf } from './ledger.ts'
 import { areFew } from './secrecy.ts'
 import type { Census } from '../assembly/data.ts'
 import { isLeftOut } from './franchise.ts'
+import { isOrganiser } from '../../secretariat/organiser-id.ts'
 
 /**
  * What can be done with a member's vote now. `voter` is who is there for it: the member, their holder, or nobody. `by` is
@@ -51,7 +52,7 @@ export function rightTo(
   const entry = poll.ledger.entries.get(member)
   const by = entry?.by ?? null
   if (poll.kind === 'plain') {
-    const voter = view.attendees.has(member) ? member : null
+    const voter = view.attendees.has(member) && !isOrganiser(member) ? member : null
     return { state: entry ? 'cast' : voter === null ? 'none' : 'open', voter, by }
   }
   const advance = poll.ledger.held.has(member) ? view.assembly?.rules.advance : undefined

@@ -42,7 +42,9 @@ export function defaultMajority(
   { kind, election, bloc, office }: Asking,
 ): 'ordinary' | 'toBeElected' | null {
   if (election && !isMarked(election.method)) return null
-  if ((election ?? bloc) && 'toBeElected' in majorities) return office ? 'ordinary' : 'toBeElected'
+  // A board that signs the minutes is still elected as a board.
+  const isOwnOffice = [office ?? []].flat().some((role) => role !== 'signer')
+  if ((election ?? bloc) && 'toBeElected' in majorities) return isOwnOffice ? 'ordinary' : 'toBeElected'
   return kind === 'motion' || election?.method === 'each' ? 'ordinary' : null
 }
 

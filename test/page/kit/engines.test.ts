@@ -125,7 +125,7 @@ for (const { name, skip, open, phone } of engines)
       const chair = await club.join(meeting, ada)
       await askAll(chair, { type: 'rules', rules: secretRules }, { type: 'item', title: 'Accounts' })
       await press(browser, 'Overview')
-      await press(browser, 'Open the desk as Ada Müller')
+      await press(browser, 'Open the desk')
       await browser.inNewTab(() => look('Accounts', 'desk'))
 
       await askAll(await club.join(meeting, ada), { type: 'open' }, { type: 'finish' })

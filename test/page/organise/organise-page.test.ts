@@ -101,12 +101,12 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await desk.getByRole('heading', { name: 'Prepare the meeting' }).waitFor()
       assert.ok(!desk.url().includes((await club.keys(1)).get(ada)))
       await desk.close()
-      const [chairsDesk] = await Promise.all([
+      const [clerksDesk] = await Promise.all([
         page.context().waitForEvent('page'),
-        scrollAndPress(link('Open the desk as Ada Müller')),
+        scrollAndPress(link('Open the desk')),
       ])
-      await chairsDesk.waitForURL(`${club.origin}/meeting/1/${(await club.keys(1)).get(ada)}`)
-      await chairsDesk.close()
+      await clerksDesk.waitForURL(`${club.origin}/meeting/1/desk-*`)
+      await clerksDesk.close()
 
       await club.db
         .sql`insert into plenum.item (meeting_id, id, position, label, kind, title) values (1, 1, 1, '1', 'report', 'Accounts')`

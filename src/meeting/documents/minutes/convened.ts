@@ -31,3 +31,11 @@ export function convening({ convened }: MinutesFacts, t: MinutesTexts): Fact[] {
     [t('convened'), t('convened.by', { name })],
   ]
 }
+
+export function firstCall(
+  { rules, firstCallDate = rules.firstCallDate }: MinutesFacts,
+  t: MinutesTexts,
+): Fact[] {
+  if (rules.call !== 2 || !firstCallDate) return []
+  return [[t('firstCall'), t('firstCall.failed', { day: formatsOf(t).date(firstCallDate) })]]
+}

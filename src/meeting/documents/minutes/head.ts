@@ -1,16 +1,16 @@
 import type { MinutesFacts } from '../../minutes/facts.ts'
-import type { Officer } from '../../parts/office/data.ts'
 import { type Block, type Fact, facts as factBlocks } from './block.ts'
 import { censusText, quorumText } from './census.ts'
-import { convening } from './convened.ts'
+import { convening, firstCall } from './convened.ts'
 import { longHead } from './long.ts'
 import { spanText } from './times.ts'
 import type { Wording } from './wording.ts'
+import { officerFacts } from './officers.ts'
 
 /** Whose meeting it was, when and where, who led it, and whether it could decide. */
 export function head(facts: MinutesFacts, wording: Wording, more: readonly Fact[]): Block[] {
   const { t, times } = wording
-  const { opened, finished, chairs, rules, entitled, opening, meeting, details } = facts
+  const { opened, finished, rules, entitled, opening, meeting, details } = facts
   const first = opening?.entitled ?? entitled
   const hours = {
     span: spanText(times, opened, finished, '…'),
@@ -31,10 +31,8 @@ export function head(facts: MinutesFacts, wording: Wording, more: readonly Fact[
     [t('place'), details?.place ?? ''],
     [t('held'), facts.convened ? t(`held.${facts.convened.held}`) : ''],
     [t('participation'), rules.participation ?? ''],
-    [t('role.chair'), holdersOf(facts, 'chair', wording) || chairs.join(', ')],
-    ...(['secretary', 'teller', 'usher', 'checker'] as const).map(
-      (role) => [t(`role.${role}`), holdersOf(facts, role, wording)] as const,
-    ),
+    ...officerFacts(facts, wording),
+    ...firstCall(facts, t),
     ...convening(facts, t),
     [
       t('votingList'),
@@ -53,20 +51,3 @@ const votelessText = ({ voteless, attendance }: MinutesFacts, { t }: Wording): s
   voteless
     ? t('voteless.count', { count: voteless, there: attendance.filter((one) => one.isVoteless).length })
     : ''
-
-/** Names who held an office, with their times unless they held it throughout. */
-function holdersOf(
-  { offices, officers, opened }: MinutesFacts,
-  role: Officer['role'],
-  { t, times }: Wording,
-): string {
-  const terms = offices ?? officers.map((one) => ({ ...one, from: opened, to: null }))
-  return terms
-    .filter((term) => term.role === role)
-    .map(({ name, from, to }) =>
-      to === null && (!offices || Date.parse(from) < Date.parse(opened))
-        ? name
-        : `${name} (${spanText(times, from, to, t('untilEnd'))})`,
-    )
-    .join(', ')
-}

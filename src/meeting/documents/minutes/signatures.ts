@@ -4,6 +4,8 @@ import { type Block, type Fact, lines, written } from './block.ts'
 import { draftText } from './long.ts'
 import { checkCode, versionCode } from './proof.ts'
 import type { MinutesTexts, Wording } from './wording.ts'
+import { signingAs } from './officers.ts'
+import { allRoles, type Role } from '../../parts/office/data.ts'
 
 /** What the first page says of the time after the meeting: the version, and whether there are corrections. */
 export function laterChanges({ facts, notes }: Minutes, { t, times }: Wording): Fact[] {
@@ -53,14 +55,16 @@ export const signatures = (minutes: Minutes, t: MinutesTexts): Block[] => [
   { type: 'signatures', roles: signers(minutes.facts, t) },
 ]
 
-/** The roles that must sign, each with a name if it is known. */
-export function signers({ rules, chairs, officers, long }: MinutesFacts, t: MinutesTexts): string[] {
-  const names = new Map<string, string[]>()
-  for (const { role, name } of officers) names.set(role, [...(names.get(role) ?? []), name])
-  if (!names.has('chair') && chairs.length === 1) names.set('chair', [...chairs])
-  return (rules.signatures ?? ['chair', 'secretary']).map((role) =>
-    [t(`role.${long && role === 'chair' ? 'inCharge' : role}`), names.get(role)?.shift()]
-      .filter(Boolean)
-      .join(', '),
+/** The roles that must sign, each with a name if it is known. Every checker and signer has a line, whatever the rules ask for. */
+export function signers(facts: MinutesFacts, t: MinutesTexts): string[] {
+  const waiting = new Map(allRoles.map((role) => [role, [...signingAs(facts, role)]]))
+  const lineOf = (role: Role, name: string | undefined): string =>
+    [t(`role.${facts.long && role === 'chair' ? 'inCharge' : role}`), name].filter(Boolean).join(', ')
+  const byRules = (facts.rules.signatures ?? ['chair', 'secretary']).map((role) =>
+    lineOf(role, waiting.get(role)?.shift()),
   )
+  const further = (['checker', 'signer'] as const).flatMap((role) =>
+    (waiting.get(role) ?? []).map((name) => lineOf(role, name)),
+  )
+  return [...byRules, ...further]
 }

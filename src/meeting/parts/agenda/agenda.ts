@@ -88,7 +88,7 @@ function withOffices(
   const { parts } = meeting.assembly
   const changed = become(parts.agenda, agenda, lines)
   if (isRejection(changed)) return changed
-  return both(changed, changeOffices(parts.office, officersAfter(meeting, agenda), by.id))
+  return both(changed, changeOffices(meeting, officersAfter(meeting, agenda), by.id))
 }
 
 function patchItem(

@@ -112,3 +112,5 @@ export type AgendaData = { items: readonly ItemNews[]; order?: readonly number[]
 export const maxReason = 500
 
 export { wordingLimits } from '../../../hub/wording.ts'
+
+export type { ElectedOffice } from '../office/data.ts'

@@ -1,6 +1,6 @@
 import type * as v from 'valibot'
 import type { MemberId } from '../../model/member.ts'
-import type { DeskData, ItemData, ItemNews } from './data.ts'
+import type { DeskData, ElectedOffice, ItemData, ItemNews } from './data.ts'
 import type {
   AmendFields,
   AnnulFields,
@@ -26,7 +26,7 @@ export type Count = {
   winner: number | null
   elected: readonly number[] | null
   bloc: readonly string[] | null
-  office: 'chair' | 'secretary' | null
+  office: ElectedOffice | null
   isAnnulled: boolean
 }
 

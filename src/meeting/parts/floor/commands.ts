@@ -86,6 +86,7 @@ export function decideFloor(
     }
     case 'showHand': {
       if (!floor.hands) return refuse('noHands')
+      if (by.isOrganiser) return notPermitted
       const hand = { user: by.id, isYes: command.isYes }
       if (floor.hands.shown.get(by.id) === hand.isYes) return nothing
       return done({ hand }, [{ type: 'handShown', ...hand }])

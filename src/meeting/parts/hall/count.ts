@@ -71,13 +71,20 @@ const holdsVote = ({ assembly }: InAssembly, { ledger, barred }: Question, membe
     ({ principal, holder }) => holder === member && ledger.entries.has(principal),
   )
 
-function enter(question: Question, { id, name }: Attendee, given: Count): Change | Rejection {
+/** A clerk who is also a member is one person, on whichever device. */
+const personOf = ({ id, ownMember }: Attendee): MemberId => ownMember ?? id
+
+function enter(question: Question, by: Attendee, given: Count): Change | Rejection {
   const count = checked(question, given)
   if (isRejection(count)) return count
   if (given.invalid) count.invalid = given.invalid
   const { outdated = 0, ...hall } = hallVoteOf(question)
   const version = (hall.entered?.version ?? outdated) + 1
-  return changeVote(question.id, { ...hall, count, entered: { member: id, name, version } })
+  return changeVote(question.id, {
+    ...hall,
+    count,
+    entered: { member: personOf(by), name: by.name, version },
+  })
 }
 
 /** Returns the count as it is stored, or why it cannot be right. */
@@ -113,8 +120,10 @@ function confirm(meeting: InAssembly, question: Question, by: Attendee, version:
   if (!hall.count || !hall.entered) return refuse('nothingEntered')
   const { voters, count, entered } = hall
   if (entered.version !== version) return refuse('countChanged')
-  if (entered.member === by.id && !by.admin) return refuse('ownCount')
-  if (entered.member === by.id && meeting.assembly.rules.countedByTwo) return refuse('countedByTwo')
+  const isOwn = entered.member === personOf(by)
+  if (isOwn && !by.admin) return refuse('ownCount')
+  if (isOwn && meeting.assembly.rules.countedByTwo) return refuse('countedByTwo')
+  const confirmedBy = isOwn ? entered.name : by.name
   const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
   const cast = (count.votes ?? []).map((vote) => {
     const holder = voters[vote.member] ?? vote.member
@@ -125,10 +134,10 @@ function confirm(meeting: InAssembly, question: Question, by: Attendee, version:
     ...listLines(Object.keys(voters).map(Number).map(nameOf), (people) =>
       systemLine('onPaper', { number, people }),
     ),
-    systemLine('hallCounted', { ...sums, name: entered.name, by: by.name }),
+    systemLine('hallCounted', { ...sums, name: entered.name, by: confirmedBy }),
     ...(mode === 'named' ? votersLines(answers, namedIn(cast, nameOf), election) : []),
   ]
-  const confirmed = changeVote(id, { ...hall, confirmedBy: by.name }, lines)
+  const confirmed = changeVote(id, { ...hall, confirmedBy }, lines)
   if (cast.length === 0) return confirmed
   return both(confirmed, change({ lines: [], votes: { poll: id, cast } }, { type: 'voted', votes: cast }))
 }

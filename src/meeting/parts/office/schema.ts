@@ -10,3 +10,11 @@ export const officeTables = `
     to_at timestamptz
   );
   create unique index office_held on plenum.office (meeting_id, member_id, role) where to_at is null`
+
+export const electedRoles = `
+  alter table plenum.office drop constraint office_role_check,
+    add constraint office_role_check check (role in ('chair', 'secretary', 'teller', 'checker', 'usher', 'signer'));
+  -- One role, or a list of them.
+  alter table plenum.poll drop constraint poll_office_check, alter office type jsonb using to_jsonb(office);
+  -- For an organiser: their last command since the opening.
+  alter table plenum.attendance add acted_at timestamptz`

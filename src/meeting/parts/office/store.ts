@@ -11,7 +11,8 @@ export const officeStore: PartStore<'office'> = {
       const rows = appointed
         ? await tx`
           insert into plenum.office (meeting_id, member_id, name, role, appointed_by, replaced)
-          values (${meeting}, ${user}, ${name}, ${role}, ${by}, ${replaced ? JSON.stringify(replaced) : null}::text::jsonb) returning member_id`
+          values (${meeting}, ${user}, ${name}, ${role}, ${by}, ${replaced ? JSON.stringify(replaced) : null}::text::jsonb)
+          on conflict (meeting_id, member_id, role) where to_at is null do update set replaced = excluded.replaced returning member_id`
         : await tx`
           update plenum.office set to_at = now()
           where meeting_id = ${meeting} and member_id = ${user} and role = ${role} and to_at is null returning member_id`

@@ -40,6 +40,7 @@ import type {
 } from './protocol.ts'
 import type { Values } from '../../../texts/texts.ts'
 import type { Group } from '../../../secretariat/group-data.ts'
+import type { Presiding } from '../../../meeting/parts/office/data.ts'
 
 /** The connection's state. */
 export type Phase =
@@ -139,6 +140,8 @@ export type State = Reading &
     spoke: ReadonlyMap<number, number>
     agenda: readonly Item[]
     offices: readonly Officer[]
+    /** Only a clerk is told who is in the chair. It is null if none is there. */
+    presiding?: Presiding | null
     details: Details
     hall: Hall
     isGuest: boolean
@@ -312,6 +315,7 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
     case 'floor':
     case 'agenda':
     case 'offices':
+    case 'presiding':
     case 'lobby':
     case 'minuted':
     case 'hall':

@@ -37,7 +37,7 @@ export function Standing({ meeting }: { meeting: MeetingSummary }): JSX.Element 
 type VisitProps = {
   meeting: MeetingSummary
   to:
-    | 'desk'
+    | 'run'
     | 'prepare'
     | 'minutes'
     | 'minutes.json'
@@ -45,20 +45,15 @@ type VisitProps = {
     | 'vote'
     | 'election.bel'
     | 'election.proofs.json'
-  chair?: number
   isMain?: boolean
   children: string
 }
 
-/** Opens one of the meeting's own pages; the desk with a chair's link. */
-export function Visit({ meeting, to, chair, isMain, children }: VisitProps): JSX.Element {
-  const address = addressOf(`/meetings/${meeting.id}/visit?to=${to}${chair ? `&chair=${chair}` : ''}`)
+/** Opens one of the meeting's own pages, under the organiser's name. */
+export function Visit({ meeting, to, isMain, children }: VisitProps): JSX.Element {
+  const address = addressOf(`/meetings/${meeting.id}/visit?to=${to}`)
   return (
-    <a
-      class={isMain ? 'button main' : 'button'}
-      href={to === 'desk' && meeting.isAtTable ? `${address}#organiser` : address}
-      {...inNewTab}
-    >
+    <a class={isMain ? 'button main' : 'button'} href={address} {...inNewTab}>
       {children}
     </a>
   )

@@ -132,19 +132,11 @@ function Overview({
               {t('desk.prepare', { n: meeting.motions })}
             </Visit>
           )}
-          {state !== 'over' &&
-            !mailsOnly &&
-            chairs.map((chair, at) => (
-              <Visit
-                key={chair.id}
-                meeting={meeting}
-                to="desk"
-                chair={chair.id}
-                isMain={at === 0 && isToHold}
-              >
-                {t(isAtTable ? 'table.open' : 'desk.open', { name: chair.name })}
-              </Visit>
-            ))}
+          {state !== 'over' && !mailsOnly && (
+            <Visit meeting={meeting} to="run" isMain={isToHold}>
+              {t(isAtTable ? 'table.open' : 'desk.open')}
+            </Visit>
+          )}
           {hasMinutes && (
             <Visit meeting={meeting} to="minutes" isMain={state === 'over'}>
               {t('minutes.open')}
@@ -159,7 +151,7 @@ function Overview({
         {state !== 'over' && (
           <p class="hint">
             {open.length > 0 && !mailsOnly && `${t('desk.comeBack')} `}
-            {t(mailsOnly ? 'desk.byMail' : 'desk.logged')}
+            {t(mailsOnly ? 'desk.byMail' : 'desk.ownName')}
           </p>
         )}
       </section>

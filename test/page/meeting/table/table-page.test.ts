@@ -112,9 +112,9 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await lookAt(gus, 'table-attached')
 
     await scrollAndPress(link(office, 'Overview'))
-    await link(office, 'Take the minutes as Ada').waitFor()
+    await link(office, 'Take the minutes').waitFor()
     await lookAt(office, 'table-overview')
-    const page = await openTab(link(office, 'Take the minutes as Ada'))
+    const page = await openTab(link(office, 'Take the minutes'))
     await button(page, 'Gus: apologies').waitFor()
     const tableClicks = await countClicks(page)
     await lookAt(page, 'table-before')
@@ -144,6 +144,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
       'Keep the mooring fees for 2027. 6,0,0',
       'Mend the <b>pontoon</b>. 4,1,1',
     ])
+    assert.match(text, /Chair: Ada Secretary: Olga.*entered by Olga/)
     assert.match(text, /Costs are the same as last year.*Apologies\W+Gus/)
     assert.match((await minutesOf(december)).text, /Approved at “Board, /)
 

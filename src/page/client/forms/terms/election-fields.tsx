@@ -7,6 +7,8 @@ import type { Draft } from '../../live/protocol.ts'
 import { List, Text, Tick } from './fields.tsx'
 import { measureOf, methodKey, withMethod, withSeats } from './terms.ts'
 import { t } from './texts.ts'
+import { allRoles, type Role, rolesIn } from '../../../../meeting/parts/office/data.ts'
+import { officeOf } from './office.ts'
 
 const methods = ['single', 'limited', 'approval', 'each', 'scottish', 'meek', 'schulze', 'borda'] as const
 
@@ -137,7 +139,7 @@ export function RareElectionFields({
   )
 }
 
-/** The role in this meeting that the elected get. Few elections give one, so it is folded away unless this one does. */
+/** The roles in this meeting that the elected get. Few elections give one, so it is folded away unless this one does. */
 export function OfficeField({
   id,
   terms,
@@ -145,17 +147,23 @@ export function OfficeField({
 }: Pick<FieldsProps, 'id' | 'terms' | 'onChange'>): JSX.Element {
   const { office, ...rest } = terms
   const [isOpen] = useState(office !== undefined)
+  const roles = rolesIn(office)
+  const tick = (role: Role, isOn: boolean): void => {
+    const chosen = officeOf(allRoles.filter((one) => (one === role ? isOn : roles.includes(one))))
+    onChange(chosen ? { ...rest, office: chosen } : rest)
+  }
   return (
     <details open={isOpen || undefined}>
       <summary>{t('form.officeTitle')}</summary>
-      <List
-        id={`${id}-office`}
-        label={t('form.office')}
-        chosen={office ?? 'none'}
-        options={(['none', 'chair', 'secretary'] as const).map((one) => [one, t(`office.${one}`)])}
-        onChoose={(chosen) => onChange(chosen === 'none' ? rest : { ...rest, office: chosen })}
-      />
-      {office === 'chair' && <p class="hint">{t('form.officeChair')}</p>}
+      <div role="group" aria-labelledby={`${id}-office`}>
+        <p id={`${id}-office`}>{t('form.office')}</p>
+        {allRoles.map((role) => (
+          <Tick key={role} isOn={roles.includes(role)} onTick={(isOn) => tick(role, isOn)}>
+            {t(`office.${role}`)}
+          </Tick>
+        ))}
+      </div>
+      {roles.includes('chair') && <p class="hint">{t('form.officeChair')}</p>}
     </details>
   )
 }

@@ -1,4 +1,5 @@
 import type { Draft } from '../../live/protocol.ts'
+import type { Role } from '../../../../meeting/parts/office/data.ts'
 
 /** The offices of the meeting itself. Those of the association, such as its chair, give no role here. */
 const words = {
@@ -6,10 +7,19 @@ const words = {
     /chair\w* (of|for) the meeting|meeting(’s|'s)? chair|(versammlungs|sitzungs|tagungs)leit|présiden\S* de (la )?séance|mötesordförande|ordförande för \S*(mötet|stämman)|presiden\S* de la (mesa|asamblea)/i,
   secretary:
     /secretary (of|for) the meeting|meeting(’s|'s)? secretary|minute.?taker|protokoll(führ|ant)|secrétaire de (la )?séance|mötessekreterare|sekreterare för \S*(mötet|stämman)|secretar\S* de (la mesa|la asamblea|actas)/i,
+  teller:
+    /\btellers?\b|returning officer|scrutineer|wahlleit|stimm(en)?zähl|zählkommission|scrutat(eur|rice)|rösträknare|escrutador/i,
+  checker:
+    /minutes? checker|check(ers? of)? the minutes|protokollprüf|vérificat\S* du procès-verbal|justerare|justerings(m[aä]n|person)|(interventor|revisor)\S* del acta/i,
 }
 
-/** The role that an election with this title gives, if it names exactly one. */
+export const officeOf = (roles: Role[]): Draft['office'] => (roles.length > 1 ? roles : roles[0])
+
+/** The roles that an election with this title gives. A chair or secretary beside another role means several elections. */
 export function officeIn(title: string): Draft['office'] {
-  const [office, other] = (['chair', 'secretary'] as const).filter((role) => words[role].test(title))
-  return other ? undefined : office
+  const roles = (['chair', 'secretary', 'teller', 'checker'] as const).filter((role) =>
+    words[role].test(title),
+  )
+  const isSeveral = roles.length > 1 && (roles.includes('chair') || roles.includes('secretary'))
+  return isSeveral ? undefined : officeOf(roles)
 }

@@ -56,6 +56,8 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
         : { ...state, hall: { ...state.hall, [frame.type]: frame.data } }
     case 'guest':
       return { ...state, isGuest: frame.data.isGuest, isVoteless: frame.data.isVoteless === true }
+    case 'presiding':
+      return { ...state, presiding: frame.data.chair }
     case 'offices':
       return { ...state, offices: frame.data }
     case 'floor': {

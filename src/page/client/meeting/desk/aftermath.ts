@@ -6,6 +6,7 @@ import { itemWith } from './order.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
 import { verdictOf } from '../../../../meeting/voting/verdict.ts'
+import { mayBreakTie } from './who.ts'
 
 /** What a result leaves to do. */
 export type Aftermath = {
@@ -31,7 +32,7 @@ function tieOf(
 ): Aftermath['tie'] {
   if (!outcome?.tied || outcome.tiebreak) return null
   const by = election || majority?.tie === 'lot' ? 'lot' : 'chair'
-  const mayDecide = isChair(state) && (by === 'lot' || !barred.includes(state.you?.id ?? 0))
+  const mayDecide = isChair(state) && (by === 'lot' || mayBreakTie(state, state.you?.id ?? 0, barred))
   const among =
     outcome.election?.runOff ?? (roles ?? []).flatMap((role, n) => (role === 'abstain' ? [] : [n]))
   return { by, among: mayDecide ? among : [] }

@@ -25,6 +25,7 @@ import { Speakers } from './speakers.tsx'
 import { t } from '../../forms/terms/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
 import { takeLinkedSheet } from '../member/sheets.ts'
+import { NoChair } from './no-chair.tsx'
 
 /** `onTable` is null unless the meeting can be held on one page. */
 type DeskProps = Common & { state: State; onTable: (() => void) | null }
@@ -144,6 +145,7 @@ export function Desk({ state, settings, connection, Talk, onTable }: DeskProps):
                 onCheckIn={() => open('checkIn')}
               />
             )}
+            <NoChair state={state} />
             {isChair(state) && isCalling(phase) && <Asleep state={state} />}
             <div class="step-links">
               {inView.map(link)}

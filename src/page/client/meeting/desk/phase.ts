@@ -4,6 +4,7 @@ import { carriedAmendments, type Item } from '../../live/assembly/items.ts'
 import type { Draft, Poll, Result } from '../../live/protocol.ts'
 import { currentResult, isChair, type State } from '../../live/state.ts'
 import { itemAfter, itemNow, itemWith } from './order.ts'
+import { mayBreakTie } from './who.ts'
 
 /**
  * A question under review. `asksEach`: whether an unopposed election asks yes or no for each name. `fewAgree`: whether
@@ -60,11 +61,13 @@ export function localNow(state: State, local: Local): Local {
 }
 
 /** Whether the last motion is tied and somebody here can decide that. Until then the server lets no other vote begin. */
-export function isTieOpen({ result, meeting, people }: State): boolean {
+export function isTieOpen(state: State): boolean {
+  const { result, meeting, people } = state
   const { outcome, majority, barred = [] } = result ?? {}
   if (!outcome?.tied || outcome.tiebreak || outcome.election || result?.annulled) return false
   return (
-    majority?.tie === 'lot' || (meeting?.admins ?? []).some((id) => people.has(id) && !barred.includes(id))
+    majority?.tie === 'lot' ||
+    (meeting?.admins ?? []).some((id) => people.has(id) && mayBreakTie(state, id, barred))
   )
 }
 

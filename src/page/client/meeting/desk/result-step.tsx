@@ -8,6 +8,7 @@ import { ActionButton, type Change, GiveButton } from './buttons.tsx'
 import { Heading, Warning } from './heading.tsx'
 import { itemWith } from './order.ts'
 import { t } from '../../forms/terms/texts.ts'
+import { WithoutRole } from './without-role.tsx'
 
 type ResultProps = { state: State; result: Ended; onChange: Change }
 
@@ -25,6 +26,7 @@ export function ResultStep({ state, result, onChange }: ResultProps): JSX.Elemen
       <div class="desk-result">
         <Result result={result} />
         {item && elected.length > 0 && <Acceptance state={state} item={item.id} elected={elected} />}
+        {item && <WithoutRole state={state} item={item.id} office={result.office} elected={elected} />}
       </div>
     </>
   )

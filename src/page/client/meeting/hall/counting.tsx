@@ -9,7 +9,7 @@ import type { Poll } from '../../live/protocol.ts'
 import { isChair, type State } from '../../live/state.ts'
 import { choiceText } from '../../ballot/paper.tsx'
 import { Link, MainButton } from '../../ballot/step.tsx'
-import { mayConfirm } from './duties.ts'
+import { mayConfirm, isOwnEntry } from './duties.ts'
 import { papersIn } from './entry.ts'
 import { NamesEntry, RankingsEntry, voterText, voteText } from './papers.tsx'
 import { t } from './texts.ts'
@@ -30,7 +30,7 @@ export function Counting(props: CountingProps): JSX.Element {
   const isWriting =
     confirmedBy === undefined &&
     (isWanted ?? (!count && (!isAtDesk || !hasTellers || poll.manner !== undefined)))
-  const isOwn = entered?.member === state.you?.id
+  const isOwn = entered ? isOwnEntry(state, entered) : false
   return (
     <section class={isAtDesk ? 'step hall-count at-desk' : 'step hall-count'} aria-label={t('count.title')}>
       <p class="spread">

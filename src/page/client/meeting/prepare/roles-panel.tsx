@@ -9,7 +9,7 @@ import { Panel, type PanelProps } from './panel.tsx'
 import { Section } from './section.tsx'
 import { t } from '../../forms/rules/texts.ts'
 
-const roles = ['secretary', 'teller', 'usher', 'checker', 'chair'] as const
+const roles = ['secretary', 'teller', 'usher', 'checker', 'signer', 'chair'] as const
 
 export function RolesPanel({ state, onClose }: PanelProps): JSX.Element {
   const { client } = useTools()

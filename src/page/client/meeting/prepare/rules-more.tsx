@@ -79,11 +79,11 @@ function Reconvened({ rules, onChange }: RulesProps): JSX.Element {
           onChange={(days) => setDays(min, days ?? 0)}
         />
       </div>
-      {rules.call === 2 && rules.secondCall && (
+      {rules.call === 2 && (
         <TextField
           label={t('again.date')}
           type="date"
-          isRequired
+          isRequired={Boolean(rules.secondCall)}
           value={rules.firstCallDate ?? ''}
           onChange={(date) => onChange({ ...rules, firstCallDate: date || undefined })}
         />

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
-import { minutesAddress, pagePath } from '../../live/addresses.ts'
+import { minutesAddress } from '../../live/addresses.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import { useKept, useTools } from '../../live/hooks.ts'
 import { fold } from '../../live/prepared.ts'
@@ -26,6 +26,7 @@ import { AddItem, Decided, ItemRow } from './items.tsx'
 import { useShowOfHands } from './show-of-hands.ts'
 import { t } from './texts.ts'
 import { HelpLink } from '../../kit/help.tsx'
+import { NoChair } from '../desk/no-chair.tsx'
 import './table.css'
 
 type TableProps = { state: State; connection: ComponentChildren; onDesk: () => void }
@@ -33,12 +34,6 @@ type TypedByItem = Readonly<Record<number, TypedDecision>>
 
 const nothingTyped: TypedByItem = {}
 const ignore = (): void => undefined
-
-/** An organiser has this page by the chair's link, but goes on to the minutes under their own name. */
-const minutesFor = ({ meeting }: State): string =>
-  location.hash === '#organiser'
-    ? `${pagePath}/../../../organise/api/meetings/${meeting?.id}/visit?to=minutes`
-    : minutesAddress
 
 /** One page for whoever takes the minutes of a meeting round a table. */
 export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
@@ -70,7 +65,7 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
               {t('finish')}
             </button>
           ) : (
-            <a class="table-minutes" href={minutesFor(state)} target="_blank" rel="noopener">
+            <a class="table-minutes" href={minutesAddress} target="_blank" rel="noopener">
               {ofDesk('do.minutes')}
             </a>
           )}
@@ -84,6 +79,7 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
         {isPending || isOpen ? (
           <>
             <Attendance state={state} seating={seating} />
+            <NoChair state={state} />
             <Business state={state} typed={typed} onType={keepTyped} onDesk={onDesk} />
           </>
         ) : (

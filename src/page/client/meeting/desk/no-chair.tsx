@@ -1,0 +1,30 @@
+import type { JSX } from 'preact'
+import { MemberPicker } from '../../forms/member-picker.tsx'
+import { t as ofRules } from '../../forms/rules/texts.ts'
+import { t } from '../../forms/terms/texts.ts'
+import { useTools } from '../../live/hooks.ts'
+import type { State } from '../../live/state.ts'
+
+/** Asks a clerk who chairs, while the chair is not there. The minutes would name nobody. */
+export function NoChair({ state }: { state: State }): JSX.Element | null {
+  const { client } = useTools()
+  if (state.presiding !== null || state.meeting?.state !== 'open' || state.poll) return null
+  const handOver = (to: number): void => {
+    for (const { user, role } of state.offices)
+      if (role === 'chair' && user !== to) client.give({ type: 'appoint', user, role, appointed: false })
+    client.give({ type: 'appoint', user: to, role: 'chair', appointed: true })
+  }
+  return (
+    <section>
+      <p class="fault" role="status">
+        {t('noChair')}
+      </p>
+      <MemberPicker
+        state={state}
+        label={ofRules('role.chair.who')}
+        but={[]}
+        onPick={({ id }) => handOver(id)}
+      />
+    </section>
+  )
+}

@@ -9,7 +9,6 @@ import type { MeetingClient } from './client.ts'
 
 // Parts take these from here, so that they need not bring the table of all lines a second time.
 export { announcedKeys } from './announced.ts'
-export { belongsInTalk } from './log.ts'
 // The build gives parts these in place of the modules themselves: see `passedOn` in build/pages.js.
 export * from '../kit/brand.tsx'
 export * from '../kit/contained.tsx'

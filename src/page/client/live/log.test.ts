@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { WallClock, zoneOf } from '../kit/zone.ts'
 import { emptyLog, lastSaid, linesAfter, runsOf } from '../kit/talk/log.ts'
 import type { Log } from '../kit/talk/log.ts'
-import { addEarlier, addLines, belongsInTalk, comingsOf, talliesOf, votersOf } from './log.ts'
+import { addEarlier, addLines, isAnnounced, comingsOf, talliesOf, votersOf } from './log.ts'
 import type { Line } from './protocol.ts'
 import { saidIn } from '../../../meeting/model/uncoded.ts'
 import { announcedKeys } from './announced.ts'
@@ -225,7 +225,7 @@ test('an assembly’s talk has one line for a vote, and an item whatever its tit
   )
   assert.deepEqual(
     all(add(emptyLog, lines))
-      .filter(belongsInTalk)
+      .filter(isAnnounced)
       .map(({ text }) => text),
     kept,
   )

@@ -63,8 +63,8 @@ export function kindOf(line: LogLine): Kind | 'said' {
   return said ? lineCodes[said.code].kind : line.kind === 'said' ? 'said' : 'notice'
 }
 
-/** Whether an assembly's talk shows this line. It has one line for each vote; the transcript has the rest. */
-export const belongsInTalk = (line: LogLine): boolean =>
+/** Whether a screen reader hears this line in an assembly: what others see happen on their pages. */
+export const isAnnounced = (line: LogLine): boolean =>
   ['said', 'milestone', 'notice', 'asked'].includes(kindOf(line))
 
 /** Whether a chair has ended this secret vote, and has given no more time since. Only a line says so. */

@@ -1,7 +1,7 @@
 import { linesAfter } from '../kit/talk/log.ts'
 import type { LogLine } from '../kit/talk/log.ts'
 import type { Entry } from './command-queue.ts'
-import { belongsInTalk } from './log.ts'
+import { isAnnounced } from './log.ts'
 import type { Poll, Result } from './protocol.ts'
 import { blockedEntries } from './state.ts'
 import type { State } from './state.ts'
@@ -34,7 +34,7 @@ export function noticesOf(before: State, after: State): Notice[] {
       (line) =>
         line.from !== after.you?.id &&
         !['vote', 'poll', 'tally'].includes(line.kind) &&
-        (!after.assembly || belongsInTalk(line)),
+        (!after.assembly || isAnnounced(line)),
     )
     if (lines.length > 0) notices.push({ type: 'lines', lines })
   }

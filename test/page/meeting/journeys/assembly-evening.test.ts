@@ -410,10 +410,10 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
     assert.ok(from > 0, `the minutes lack “${text}” at its place`)
   }
 
-  // The talk has what was said and one line for each of the six votes. Keys and check codes are in the transcript.
+  // The talk has only what was said. Votes, keys and check codes are in the transcript.
   for (const page of [desk, secretary]) {
     const talk = await page.locator('.log .line .text').allTextContents()
-    assert.equal(talk.filter((line) => /do you agree|^New vote/.test(line)).length, 6)
+    assert.equal(talk.filter((line) => /do you agree|^New vote/.test(line)).length, 0)
     assert.doesNotMatch(talk.join('\n'), /[\da-f]{4}-[\da-f]{4}|check code|KEY| voted|is closed|stands for/i)
   }
 

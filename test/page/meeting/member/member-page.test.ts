@@ -139,7 +139,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
       `${base}/check#code=${code}`,
     )
     const talk = await page.locator('.log .line').allTextContents()
-    assert.equal(talk.filter((line) => line.includes(question)).length, 1)
+    assert.equal(talk.filter((line) => line.includes(question)).length, 0)
     assert.doesNotMatch(talk.join('\n'), /KEY|[\da-f]{4}-[\da-f]{4}|voted/)
 
     // A finished meeting lets nobody in again.

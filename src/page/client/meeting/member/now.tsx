@@ -41,7 +41,7 @@ export function Now({ state, open }: NowProps): JSX.Element {
   }, [meeting?.state, item?.id, result?.id, isTurn])
   if (meeting?.state === 'pending') return <Before state={state} open={open} />
   if (meeting?.state !== 'open') return <Closing state={state} />
-  if (floor && isTurn) return <Turn state={state} floor={floor} item={item} />
+  if (floor && isTurn) return <Turn state={state} open={open} floor={floor} item={item} />
   if (result && result.id !== closed)
     return <Decided state={state} open={open} result={result} item={item} onClose={() => close(result.id)} />
   return <Debate state={state} open={open} item={item} />
@@ -54,15 +54,19 @@ const Wording = ({ item }: { item: Item | undefined }): JSX.Element | null =>
     </p>
   ) : null
 
+/** While an amendment is debated, a further one is to its motion. */
+function AmendLink({ state, open, item }: NowProps & { item: Item | undefined }): JSX.Element | null {
+  const motion = item?.kind === 'amendment' ? state.agenda.find(({ id }) => id === item.parent) : item
+  if (!motion || !takesAmendments(motion, state)) return null
+  return <Link onPress={() => open({ type: 'amend', item: motion.id })}>{t('amend.title')}</Link>
+}
+
 const Turn = ({
   state,
+  open,
   floor,
   item,
-}: {
-  state: State
-  floor: Floor
-  item: Item | undefined
-}): JSX.Element => (
+}: NowProps & { floor: Floor; item: Item | undefined }): JSX.Element => (
   <section class="step">
     <p class="step-over" dir="auto">
       {item && nameOf(item)}
@@ -75,6 +79,9 @@ const Turn = ({
     </div>
     <Wording item={item} />
     <Footer class="step-foot">
+      <p class="step-links">
+        <AmendLink state={state} open={open} item={item} />
+      </p>
       <HandButton state={state} floor={floor} />
     </Footer>
   </section>
@@ -164,9 +171,7 @@ function Debate({ state, open, item }: NowProps & { item: Item | undefined }): J
         open={open}
         links={
           <>
-            {motion && takesAmendments(motion, state) && (
-              <Link onPress={() => open({ type: 'amend', item: motion.id })}>{t('amend.title')}</Link>
-            )}
+            <AmendLink state={state} open={open} item={item} />
             {isNominating && <CandidacyLinks item={item} state={state} open={open} offersStand={false} />}
           </>
         }

@@ -1,6 +1,5 @@
 import { useMemo, useRef } from 'preact/hooks'
 import { type Chunk, linesAfter, type Log } from '../../kit/talk/log.ts'
-import { belongsInTalk } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
 
 /** Chunks never change, so each is filtered once, and the log does not draw it again. */
@@ -12,7 +11,7 @@ function spokenIn(chunk: Chunk): Chunk {
   let isNewDay = false
   const lines = chunk.lines.flatMap((line) => {
     isNewDay ||= line.newDay
-    if (!belongsInTalk(line)) return []
+    if (line.kind !== 'said') return []
     const kept = { ...line, newDay: isNewDay }
     isNewDay = false
     return [kept]
@@ -27,18 +26,14 @@ function talkIn({ chunks, last }: Log): Log {
   return { chunks: kept, last, count: kept.reduce((sum, { lines }) => sum + lines.length, 0) }
 }
 
-/** The state as an assembly's talk shows it: what people say and one line a vote. The transcript has the rest. */
+/** The state as an assembly's talk shows it: what people say. The transcript has the rest. */
 export function useTalk(state: State): State {
   const log = useMemo(() => talkIn(state.log), [state.log])
   const first = useRef(state.log.last)
   const { looking, seen, you } = state
   const unseen = useMemo(
     () =>
-      looking
-        ? 0
-        : linesAfter(log, seen ?? first.current).filter(
-            ({ kind, from }) => kind === 'said' && from !== you?.id,
-          ).length,
+      looking ? 0 : linesAfter(log, seen ?? first.current).filter(({ from }) => from !== you?.id).length,
     [log, looking, seen],
   )
   return {

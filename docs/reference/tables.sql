@@ -117,6 +117,7 @@ CREATE TABLE plenum.attendance (
   entered_at timestamp with time zone NOT NULL DEFAULT now(),
   left_at timestamp with time zone,
   attended_at timestamp with time zone,
+  acted_at timestamp with time zone,
   PRIMARY KEY (meeting_id, member_id)
 );
 CREATE INDEX attendance_present ON plenum.attendance (meeting_id) WHERE left_at IS NULL;
@@ -552,7 +553,7 @@ CREATE TABLE plenum.office (
   from_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
   to_at timestamp with time zone,
   replaced jsonb,
-  CHECK (role = ANY (ARRAY['chair'::text, 'secretary'::text, 'teller'::text, 'checker'::text, 'usher'::text]))
+  CHECK (role = ANY (ARRAY['chair'::text, 'secretary'::text, 'teller'::text, 'checker'::text, 'usher'::text, 'signer'::text]))
 );
 CREATE UNIQUE INDEX office_held ON plenum.office (meeting_id, member_id, role) WHERE to_at IS NULL;
 
@@ -599,7 +600,7 @@ CREATE TABLE plenum.poll (
   manner text,
   hall jsonb,
   bloc text[],
-  office text,
+  office jsonb,
   annulled jsonb,
   totals jsonb,
   held jsonb,
@@ -612,7 +613,6 @@ CREATE TABLE plenum.poll (
   CHECK (kind = ANY (ARRAY['plain'::text, 'motion'::text, 'choice'::text, 'election'::text])),
   CHECK (manner = ANY (ARRAY['hands'::text, 'paper'::text, 'assent'::text])),
   CHECK (mode = ANY (ARRAY['named'::text, 'hidden'::text, 'secret'::text])),
-  CHECK (office = ANY (ARRAY['chair'::text, 'secretary'::text])),
   CHECK (seal = 'tellers'::text)
 );
 CREATE INDEX poll_meeting ON plenum.poll (meeting_id, ended_at);

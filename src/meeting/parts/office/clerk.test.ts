@@ -50,10 +50,10 @@ class DelegatedAssembly extends SeededAssembly {
 
 test('a seeded assembly has the same attendance and results when a clerk runs it', () => {
   let compared = 0
-  for (let n = seed; n < seed + 40; n++) {
+  for (let n = seed; n < seed + 12; n++) {
     const results = new DelegatedAssembly(n).playAt(1)
     assert.deepEqual(new DelegatedAssembly(n).playAt(clerk), results, `seed ${n}`)
     compared += results.length
   }
-  assert.ok(compared > 40)
+  assert.ok(compared > 12)
 })

@@ -1,0 +1,93 @@
+import assert from 'node:assert/strict'
+import { after, suite, test } from 'node:test'
+import { houseRules } from '../../../support/assembly.ts'
+import { openAssociation } from '../../../support/association.ts'
+import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
+import { button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
+import { tab } from '../../../support/member-page.ts'
+import { give, openAsClerk, putInHall } from '../../../support/officers.ts'
+import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
+import { goOn } from '../../../support/desk-page.ts'
+
+suite('the officers’ pages', { skip: noChromium }, async () => {
+  const club = await openAssociation({ after }, ['-rate', '0'])
+  const [ada, bo] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo Ek' }])
+  const browser = await launchChromium()
+  after(() => browser.close())
+
+  async function openMeeting(...items: object[]) {
+    const id = await club.schedule(ada)
+    const { desk, path } = await openAsClerk(club, id)
+    await give(
+      desk,
+      { type: 'rules', rules: houseRules },
+      { type: 'items', items, replace: true },
+      { type: 'open' },
+    )
+    await desk.line('Members on the roll: 2')
+    await give(desk, { type: 'goto', item: 1 })
+    return { id, desk, path }
+  }
+
+  test('an organiser is asked who chairs, and an election offers the roles in its title', async (t) => {
+    const { desk, path } = await openMeeting({
+      title: 'Election of minutes checkers and tellers',
+      kind: 'election',
+    })
+    await give(
+      desk,
+      { type: 'checkin', user: bo, way: 'paper' },
+      { type: 'nominate', item: 1, user: bo },
+      { type: 'stand', item: 1, user: bo },
+    )
+    const page = await openPage(t, browser, club.plenum, path, { viewport: laptop })
+    const warning = page.getByText('The chair is not present')
+    await warning.waitFor()
+    await lookAt(page, 'clerk-no-chair')
+    await page.getByLabel('Who do the minutes name as chair?').first().fill('Bo')
+    await scrollAndPress(
+      page.locator('section', { has: warning }).last().getByRole('button', { name: 'Bo Ek' }),
+    )
+    await warning.waitFor({ state: 'detached' })
+    await goOn(page, 'Close nominations')
+    for (const role of ['Checking the minutes', 'Counting votes'])
+      assert.ok(await page.getByLabel(role).isChecked())
+    await scrollAndPress(page.getByLabel('Checking people in'))
+    await lookAt(page, 'elected-roles')
+    await goOn(page, 'Start the vote')
+    await page.locator('.desk-page.at-voting').waitFor()
+    const [{ office }] = await club.db.sql`select office from plenum.poll`
+    assert.deepEqual(office, ['teller', 'checker', 'usher'])
+  })
+
+  test('a speaker can move an amendment, the talk has only what was said, and an elected chair gets the desk', async (t) => {
+    const { id, desk } = await openMeeting(
+      { title: 'Fee', kind: 'motion', text: 'It rises.' },
+      { title: 'Chair', kind: 'election' },
+    )
+    const page = await openPage(t, browser, club.plenum, `/meeting/${id}/${(await club.keys(id)).get(bo)}`, {
+      viewport: smallPhone,
+    })
+    await press(button(page, 'Raise hand'))
+    await button(page, 'Lower hand').waitFor()
+    await give(desk, { type: 'call', user: bo }, { type: 'message', message: 'Welcome' })
+    await button(page, 'I have finished').waitFor()
+    await lookAt(page, 'speaker-amends')
+    await page.setViewportSize(smallPhone)
+    await press(tab(page, 'Talk'))
+    await page.getByRole('log').getByText('Welcome').waitFor()
+    assert.deepEqual(await page.locator('.log .line .text').allTextContents(), ['Welcome'])
+    await press(tab(page, 'Now'))
+    await press(button(page, 'Move an amendment'))
+    await page.getByRole('heading', { name: 'Move an amendment' }).waitFor()
+
+    await give(desk, { type: 'goto', item: 2 })
+    const bloc = ['Bo Ek', 'Zed']
+    const poll = await putInHall(desk, 'Who chairs?', { item: 2, bloc, office: 'chair', manner: 'assent' })
+    await give(desk, { type: 'adopt', poll })
+    await desk.next('pollend')
+    await give(desk, ...bloc.map((name) => ({ type: 'accept', item: 2, name, accepts: true })))
+    await page.locator('.desk-page').getByText('who is meant by Zed.').waitFor()
+    await lookAt(page, 'elected-chair')
+  })
+})

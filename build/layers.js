@@ -153,7 +153,7 @@ export const boundaries = [
       'meeting/parts/{agenda,details,floor,hall,office,timed-notes,visitors}/data.ts',
       'meeting/parts/agenda/still-open.ts',
       'meeting/parts/agenda/invitation/*',
-      'meeting/parts/agenda/tree.ts',
+      'meeting/parts/agenda/{joint-words,tree}.ts',
       'meeting/parts/ballot/{blind,check,published,root,sealed,texts}.ts',
       'meeting/voting/{data,marks,needed,parts,ranked-count,ranks,reasons,repeat,verdict}.ts',
       'meeting/voting/{answer-roles,item-kinds,reason-words,seats,uncontested,usual-rules,words}.ts',

@@ -63,6 +63,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
     const changes = checkSeals(minutes)
     const signed = checkSignatures(minutes, key)
     const versions = checkVersions(minutes)
+    checkJointVotes(facts)
     const covered = checkFingerprints(minutes)
     const counted = facts.polls.map((poll) => checkPoll(poll, facts))
     checkWords(minutes, covered)
@@ -815,6 +816,22 @@ function blocWords({ number, bloc, outcome }) {
   const named = `Question ${number} elects, if it is carried: ${bloc.join(', ')}`
   if (!outcome?.carried) return [named]
   return [named, ...bloc.map((name) => `Elected: ${name}, by the decision on question ${number}`)]
+}
+
+/** Checks that a vote on several items has put their words. After an annulment they may have changed. */
+function checkJointVotes({ polls, items }) {
+  const motionOf = ({ kind, text }) => (kind === 'motion' ? text : '')
+  const lineOf = (item) => `${item.label} ${item.title}${motionOf(item) && `: ${item.text}`}`
+  for (const { question, decision, annulled } of polls) {
+    if (!decision?.items || !decision.outcome || annulled) continue
+    const taken = decision.items.map((id) => items.find((item) => item.id === id))
+    const isRival = (words, n) => words === (taken[n] ? motionOf(taken[n]) || taken[n].title : '')
+    need(
+      taken.every(Boolean) &&
+        (decision.wordings?.every(isRival) ?? decision.text === taken.map(lineOf).join('\n')),
+      `the words of ${quoted(question)} are not those of its items`,
+    )
+  }
 }
 
 /** Checks that the record annuls the same questions as the facts, for the same reasons. A draft's record may end earlier. */

@@ -420,6 +420,16 @@ CREATE TRIGGER note_delete AFTER DELETE ON plenum.item REFERENCING OLD TABLE AS 
 CREATE TRIGGER note_insert AFTER INSERT ON plenum.item REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id,id}', '{started_at,ended_at,whole_at,label}');
 CREATE TRIGGER note_update AFTER UPDATE ON plenum.item REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id,id}', '{started_at,ended_at,whole_at,label}');
 
+CREATE TABLE plenum.item_act (
+  meeting_id bigint NOT NULL,
+  item_id integer NOT NULL,
+  id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  member_id bigint,
+  act jsonb NOT NULL,
+  acted_at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (meeting_id, item_id, id)
+);
+
 CREATE TABLE plenum.line (
   meeting_id bigint NOT NULL,
   line_id bigint NOT NULL,
@@ -607,6 +617,7 @@ CREATE TABLE plenum.poll (
   advance jsonb,
   text text,
   wordings text[],
+  items integer[],
   PRIMARY KEY (id),
   CHECK ((ended_at IS NULL) = (ending IS NULL)),
   CHECK (ending = ANY (ARRAY['voted'::text, 'time'::text, 'ended'::text, 'finished'::text, 'aborted'::text])),

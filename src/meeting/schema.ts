@@ -9,7 +9,7 @@ import { sentTables, toldLosses } from './store/sent/schema.ts'
 import { ballotExposure } from './store/ballot.ts'
 import type { Trial } from '../db/trial.ts'
 import type { DoorSchema } from '../hub/door.ts'
-import { itemCandidates, itemNominations, itemOriginal, itemTables } from './parts/agenda/schema.ts'
+import { itemActs, itemCandidates, itemNominations, itemOriginal, itemTables } from './parts/agenda/schema.ts'
 import { countersignedPapers, lastCalls, sealedUrns } from './parts/ballot/schema.ts'
 import { assemblyTables, unsaidMandates } from './assembly/schema.ts'
 import { floorTables } from './parts/floor/schema.ts'
@@ -301,6 +301,7 @@ const migrations: Migrations = {
   alter table plenum.item add is_task boolean, add follow_up jsonb, add followed_up_at timestamptz, add origin jsonb;
   ${timedNoteTable}`,
   119: electedRoles,
+  120: itemActs,
 }
 
 const site: ForeignTables = {

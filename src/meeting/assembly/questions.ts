@@ -31,6 +31,7 @@ import { wordsIn } from '../voting/words.ts'
 import { impliedWords } from '../voting/item-votes.ts'
 import { standing } from '../parts/agenda/outcome.ts'
 import { presidingIn } from '../parts/office/presiding.ts'
+import { putJointly } from '../parts/agenda/joint-vote.ts'
 
 function quorumRefusal(census: Census): Rejection {
   const { entitled, needed, presentAlone } = census
@@ -106,6 +107,8 @@ function withAttendance(
   const notNow =
     item === null ? null : putRefusal(assembly.parts.agenda, item, draft.election ? namesOn(draft) : bloc)
   if (notNow) return notNow
+  const joint = putJointly(assembly, item, draft)
+  if (isRejection(joint)) return joint
   // The role comes with the acceptance, which is recorded on an item.
   if (office && item === null) return refuse('invalid', { field: 'office' })
   if ((mode === 'secret' || manner === 'paper') && !rules.secretVotes) return refuse('noSecretVotes')
@@ -115,7 +118,14 @@ function withAttendance(
   const number = questions.size + 1
   const onItem = itemOf(assembly.parts.agenda, item)
   const implied = onItem && draft.kind === 'motion' && impliedWords(onItem, standing(onItem.counts), draft)
-  const common = { ...basis.terms, ...implied, ...wordsIn(draft), mode, repeats, ...(manner && { manner }) }
+  const common = {
+    ...basis.terms,
+    ...implied,
+    ...wordsIn({ ...draft, ...joint.words }),
+    mode,
+    repeats,
+    ...(manner && { manner }),
+  }
   const putting = {
     ...common,
     question: wording,
@@ -125,7 +135,7 @@ function withAttendance(
   const advance = holdAdvance(meeting, onItem, {
     ...putting,
     number,
-    chosen: draft,
+    chosen: { ...draft, ...joint.words },
   })
   const unknown = !draft.advanceKnown && advance?.notice
   const held = advance?.held ?? []
@@ -184,6 +194,7 @@ function withAttendance(
     lines: [
       ...(mode === 'secret' ? signingLines(terms) : []),
       ...mannerLines(terms),
+      ...listLines(joint.titles, (people) => systemLine('takesItems', { number, people })),
       ...agreedLines(meeting, by, number, agreed),
       ...(repeated === null ? [] : [systemLine('repeats', { number, earlier: repeated })]),
     ],

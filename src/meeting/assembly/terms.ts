@@ -91,6 +91,9 @@ const words = (field: string) => v.pipe(textField(invalid(field)), v.trim(), atM
 
 /** See `PutWords`. They do not make a plain poll a question. */
 const wordFields = {
+  items: v.exactOptional(
+    v.pipe(v.array(idField(invalid('items')), invalid('items')), v.nonEmpty(invalid('items'))),
+  ),
   text: v.exactOptional(words('text')),
   wordings: v.exactOptional(
     v.pipe(

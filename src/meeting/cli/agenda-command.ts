@@ -27,8 +27,17 @@ import { readAssembly } from '../store/assembly.ts'
 import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import { guardAdvance } from '../preparation/advance/guard.ts'
 import { advanceFlag, advanceKnownIn, askFirst, withAdvanceWarning } from '../preparation/advance/flag.ts'
+import { withInheritedTerms } from '../parts/agenda/inherited-terms.ts'
+import { withGuesses, withLevels } from '../parts/agenda/invitation/levels.ts'
 
-type Asked = { meeting: number; file: string; replace: boolean; preview: boolean; isKnown: boolean | null }
+type Asked = {
+  meeting: number
+  file: string
+  replace: boolean
+  preview: boolean
+  levels: boolean
+  isKnown: boolean | null
+}
 type Read = { invitation: Invitation; items: Imported[]; encoding: string }
 
 const failed = (text: string): Outcome => ({ text, ok: false })
@@ -47,7 +56,7 @@ function explain({ doubt, lines }: Doubt): string {
 }
 
 /** Returns the items of a file, or the end of a sentence about it. */
-function readItems(file: string): Read | string {
+function readItems(file: string, levels: boolean): Read | string {
   let decoded
   try {
     decoded = decodeText(readBytes(file, maxInvitationBytes), { maxBytes: maxInvitationBytes })
@@ -55,15 +64,16 @@ function readItems(file: string): Read | string {
     if (error instanceof FileError) return error.message
     throw error
   }
-  const invitation = readInvitation(decoded.text)
-  if ('doubt' in invitation) return explain(invitation)
+  const flat = readInvitation(decoded.text)
+  if ('doubt' in flat) return explain(flat)
+  const invitation: Invitation = levels ? { ...flat, items: withLevels(decoded.text, flat) } : flat
   if (invitation.items.length > maxItems)
     return `has ${invitation.items.length} items, and may have ${maxItems}`
   const items: Imported[] = []
-  for (const item of invitation.items) {
+  for (const item of withGuesses(invitation.items)) {
     const fields = readFields(ProposalFields, item)
     if (isRejection(fields)) return `has an item in line ${item.line} that cannot be taken: ${fields.text}`
-    items.push({ ...fields, kind: guess(item).kind })
+    items.push({ ...fields, kind: item.kind, ...(item.level && { level: item.level }) })
   }
   return { invitation, items, encoding: decoded.encoding }
 }
@@ -130,8 +140,8 @@ function describe(
   ].join('\n')
 }
 
-async function run(sql: Sql, { meeting, file, replace, preview, isKnown }: Asked): Promise<Outcome> {
-  const read = readItems(file)
+async function run(sql: Sql, { meeting, file, replace, preview, levels, isKnown }: Asked): Promise<Outcome> {
+  const read = readItems(file, levels)
   if (typeof read === 'string') return failed(`nothing is imported: ${printable(file)} ${read}`)
   return await sql.begin(async (tx): Promise<Outcome> => {
     // The lock makes the meeting's server write after this transaction, so that it sees the new items.
@@ -144,7 +154,11 @@ async function run(sql: Sql, { meeting, file, replace, preview, isKnown }: Asked
       return failed(`meeting ${meeting} has been opened: its agenda is changed on its page`)
     if (!assembly) return failed(`meeting ${meeting} has no rules: "plenum rules" sets them`)
     const before: Agenda = assembly.parts?.agenda ?? []
-    const after = replace ? replaceItems(before, read.items) : appendItems(before, read.items, false)
+    const imported = replace ? replaceItems(before, read.items) : appendItems(before, read.items, false)
+    const after = withInheritedTerms(before, imported, {
+      ...assembly.rules,
+      board: assembly.parts?.details?.board,
+    })
     if (isRejection(after)) return failed(`nothing is imported: ${after.text}`)
     const aside = describe(read, before, after, replace, assembly.rules)
     if (preview) return { text: `${aside}\nthis is a preview: nothing is changed`, ok: true }
@@ -164,10 +178,11 @@ export const agendaCommand: DoorCommand<Asked> = {
   args: 'MEETING FILE',
   help: 'import the agenda (-preview, -replace)',
   manual:
-    "Finds the agenda in an invitation, which is plain text or Markdown, and adds its items to a meeting's agenda: the entries of its list with their sub-items, or its headings with the text under them. It shows them on standard error, each with the kind and the majority that its title suggests, and imports nothing if the text is ambiguous. With -preview it only prints them. With -replace the file becomes the whole agenda: items with the same title keep what was prepared for them, proposals that wait for the chair stay, and all others are removed. The meeting must have rules and must not be open yet. A running server picks up the items within seconds.",
+    "Finds the agenda in an invitation, which is plain text or Markdown, and adds its items to a meeting's agenda: the entries of its list with their sub-items, or its headings with the text under them. It shows them on standard error, each with the kind and the majority that its title suggests, and imports nothing if the text is ambiguous. With -levels sub-items become items of their own, and not their item's text. With -preview it only prints them. With -replace the file becomes the whole agenda: items with the same title keep what was prepared for them, proposals that wait for the chair stay, and all others are removed. The meeting must have rules and must not be open yet. A running server picks up the items within seconds.",
   flags: {
     replace: { ...onOff, help: 'make the file the whole agenda' },
     preview: { ...onOff, help: 'print the items, and change nothing' },
+    levels: { ...onOff, help: 'make sub-items items of their own' },
     ...advanceFlag,
   },
   parse([meeting = '', file, ...rest], flags) {
@@ -180,6 +195,7 @@ export const agendaCommand: DoorCommand<Asked> = {
       file,
       replace: flags['replace'] === true,
       preview: flags['preview'] === true,
+      levels: flags['levels'] === true,
       isKnown: advanceKnownIn(flags),
     }
   },

@@ -61,6 +61,10 @@ export async function eraseNameFromComing(tx: ISql, name: string): Promise<LineT
     await tx`update plenum.item set ${tx(role)} = '' where meeting_id = any(${coming}::int[]) and ${tx(role)} = ${name}`
   for (const role of ['owner', 'by'])
     await tx`update plenum.item set follow_up = follow_up - ${role}::text where meeting_id = any(${coming}::int[]) and follow_up ->> ${role}::text = ${name}`
+  for (const field of ['name', 'by', 'proposer', 'seconder'])
+    await tx`
+      update plenum.item_act set act = act || jsonb_build_object(${field}::text, ${erasedName}::text)
+      where meeting_id = any(${coming}::int[]) and act ->> ${field}::text = ${name}`
   const incidents = await tx<{ id: number; meeting: string; incident: Fields }[]>`
     select id, meeting_id::text meeting, incident from plenum.long_incident
     where meeting_id = any(${coming}::int[]) and strpos(incident::text, ${JSON.stringify(name)}) > 0`

@@ -1,4 +1,4 @@
-import type { ItemData } from '../parts/agenda/data.ts'
+import type { ItemAct, ItemData } from '../parts/agenda/data.ts'
 import type { Census, Choice, Mandate, Outcome, QuestionResult, Rules } from '../assembly/data.ts'
 import type { Published } from '../parts/ballot/published.ts'
 import type { Convened } from '../parts/details/data.ts'
@@ -53,10 +53,13 @@ export type AdvanceFacts = Record<'voters' | 'lapsed' | 'replaced', number[]>
 /** The minutes of an earlier meeting. `code` is that of their version. */
 export type AttachedMinutes = { meeting: number; title: string; code: string }
 
+export type TimedItemAct = ItemAct & { at: Moment }
+
 /** An agenda item. `notes` are the secretary's notes. */
 export type MinutesItem = Pick<ItemData, 'id' | 'label' | 'kind' | 'title' | 'text' | 'mover' | 'state'> & {
   notes: string
   parent?: number | null
+  acts?: TimedItemAct[]
   /** The text as it was moved; null if `text` is still that. */
   moved?: string | null
   /** The title that a member gave their motion, if it has another now. */

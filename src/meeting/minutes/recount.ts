@@ -29,6 +29,7 @@ import { sum } from '../../counting/decimal.ts'
 import { lacksTurnout, verdictOf } from '../voting/verdict.ts'
 import { isNameless } from '../voting/secrecy.ts'
 import { checkSeats } from './seats.ts'
+import { hasWordsOfItems } from './recount-joint.ts'
 
 type Decision = Exclude<MinutesPoll['decision'], undefined>
 
@@ -45,6 +46,7 @@ export async function recount(poll: MinutesPoll, facts: MinutesFacts): Promise<M
     return (ending && tally) || decision?.outcome
       ? [found(false, 'it has a result, although it was not counted')]
       : [found(null, ending ? 'aborted, without a result' : 'still under way')]
+  if (!hasWordsOfItems(poll, facts.items)) return [found(false, 'its words are not those of its items')]
   const weighed = poll.totals ? countTotals(poll) : await countVotes(poll)
   if (typeof weighed === 'string') return [found(false, weighed)]
   if (!decision?.outcome || !weighed) return [found(true, 'counted')]

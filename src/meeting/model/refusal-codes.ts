@@ -419,6 +419,18 @@ export const refusalCodes = {
     'This item has been voted on and cannot be changed',
     '`item`; its notes and its position can still be changed',
   ),
+  itemSettled: forPeople(
+    'Item {item} is carried or postponed already: leave it out',
+    '`newpoll` with `items`',
+  ),
+  ownVoteNeeded: forPeople(
+    'Item {item} needs a vote of its own: leave it out',
+    '`newpoll` with `items`: an election, an amendment, minutes to approve, or an item with votes in advance or other prepared terms',
+  ),
+  jointTooLong: forPeople(
+    'These items are too long for one vote, at most {max:n} characters',
+    '`newpoll` with `items`: the limit is 10,000',
+  ),
   itemCircle: forPeople(
     'An item cannot stand under itself, or under one of its own sub-items',
     '`item` with such a `parent`',

@@ -196,6 +196,7 @@ export async function writeQuestion(
     office = null,
     text = null,
     wordings = null,
+    items = null,
   } = terms
   await requireOne(
     tx,
@@ -207,7 +208,7 @@ export async function writeQuestion(
         election = ${election ? json(election) : null}::text::jsonb, seal = ${seal}::text, manner = ${manner}::text,
         bloc = ${bloc}::text[], office = ${office && JSON.stringify(office)}::text::jsonb, text = ${text}::text, wordings = ${wordings}::text[],
         signers = ${signers ? json(signers) : null}::text::jsonb, hall = ${hall ? json(hall) : null}::text::jsonb,
-        held = ${held ? json(held) : null}::text::jsonb
+        items = ${items}::int[], held = ${held ? json(held) : null}::text::jsonb
       where id = ${poll}`,
   )
   await insertElectors(tx, poll, electors)
@@ -329,7 +330,7 @@ export async function readAssembly(sql: ISql, meeting: number): Promise<StoredAs
 export const storedTerms = (sql: ISql): PendingQuery<Row[]> => sql`
   json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode, 'roles', o.roles, 'majority', o.majority,
     'repeats', o.repeats, 'census', o.census, 'outcome', o.outcome, 'item', o.item_id, 'election', o.election, 'seal', o.seal, 'signers', o.signers,
-    'bloc', o.bloc, 'office', o.office, 'text', o.text, 'wordings', o.wordings, 'annulled', o.annulled,
+    'bloc', o.bloc, 'office', o.office, 'text', o.text, 'wordings', o.wordings, 'items', o.items, 'annulled', o.annulled,
     'manner', o.manner, 'minutes', o.minutes, 'barred', coalesce((select json_agg(e.member_id) from plenum.elector e where e.poll_id = o.id and e.barred), '[]'))`
 
 /** SQL for the running question: its terms, its electors, and who has voted for others. */
@@ -367,9 +368,11 @@ export type StoredTerms = Omit<
   | 'annulled'
   | 'text'
   | 'wordings'
+  | 'items'
 > & {
   text: string | null
   wordings: string[] | null
+  items: number[] | null
   bloc: string[] | null
   office: ElectedOffice | null
   annulled: Annulment | null
@@ -392,6 +395,7 @@ export const termsFrom = ({
   office,
   text,
   wordings,
+  items,
   annulled,
   ...terms
 }: StoredTerms): QuestionResult => ({
@@ -403,7 +407,7 @@ export const termsFrom = ({
   ...(item !== null && { item }),
   ...(election && { election }),
   ...(bloc && { bloc }),
-  ...wordsIn({ text, wordings }),
+  ...wordsIn({ text, wordings, items }),
   ...(office && { office }),
   ...(annulled && { annulled }),
 })

@@ -26,6 +26,7 @@ export const meetingColumns: MemberColumns = {
   'plenum.paper': ['poll_id'],
   'plenum.request': ['meeting_id', 'kind', 'note', 'asked_at', 'called_at'],
   'plenum.roll': ['meeting_id', 'name', 'weight', 'is_voteless', 'struck', 'reason'],
+  'plenum.item_act': ['meeting_id', 'act', 'acted_at'],
   'plenum.roll_change': ['meeting_id', 'entitled', 'reason', 'changed_at'],
   'plenum.stay': ['meeting_id', 'via', 'came', 'went'],
   'plenum.teller_key': ['poll_id'],

@@ -22,6 +22,7 @@ import { readNamesakes } from '../parts/hall/store.ts'
 import { togetherWith } from '../parts/hall/together.ts'
 import { bodyOf } from '../preparation/groups.ts'
 import { namesOfChairs, type ChairEvidence } from '../minutes/chairs.ts'
+import { withItemActs } from './item-acts.ts'
 
 type GuestFacts = Pick<MinutesFacts, 'guestSpeakers' | 'guestHolders' | 'visitors'>
 type PeopleRow = Pick<
@@ -393,6 +394,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
   const named = new Set(long?.incidents.flatMap((one) => ('member' in one ? [one.member] : [])))
   const attended = new Set(people.attendance.map((one) => one.id))
   const apologies = bare(await read(() => readApologies(sql, id))).filter((one) => !attended.has(one.id))
+  people.items = bare(await read(() => withItemActs(sql, id, people.items)))
   const attached = await read(() => readAttachedVersions(sql, id))
   for (const item of people.items) {
     const approves = attached.get(item.id)

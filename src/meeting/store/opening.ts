@@ -1,5 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { followGroupsAgain } from '../preparation/settle.ts'
+import { forgetLateChanges } from '../parts/agenda/act-store.ts'
 
 /** SQL for the id of the line after which a meeting's record may begin. An opening before it was taken back. */
 export const recordAfter = (sql: ISql, meeting: number): PendingQuery<Row[]> =>
@@ -12,6 +13,7 @@ export async function forgetOpening(tx: ISql, meeting: number, by: string): Prom
     update plenum.assembly set roll_fixed_at = null, quorate = null, opening = null,
       record_after = (select coalesce(max(id), 0) from membership_meetingmessagelog where meeting_id = ${meeting})
     where meeting_id = ${meeting}`
+  await forgetLateChanges(tx, meeting)
   for (const table of ['plenum.seal', 'plenum.roll', 'plenum.roll_change'])
     await tx`delete from ${tx(table)} where meeting_id = ${meeting}`
   await tx`delete from plenum.guest where meeting_id = ${meeting} and member_id > 0`

@@ -2,26 +2,33 @@
 
 import type { ISql, TransactionSql } from 'postgres'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
-import { addItem, difference, itemOf, type Patch } from '../parts/agenda/items.ts'
+import { difference, itemOf, type Patch } from '../parts/agenda/items.ts'
 import { agendaStore } from '../parts/agenda/store.ts'
-import type { Agenda } from '../parts/agenda/types.ts'
 import { readAssembly } from './assembly.ts'
+import { withInheritedTerms } from '../parts/agenda/inherited-terms.ts'
+import { appendItems } from '../parts/agenda/import.ts'
 
 /** Adds items at the start or the end of the agenda, and returns their ids. Call `holdMeetingWrites` first. */
 export async function planItems(
   tx: TransactionSql,
   meeting: number,
-  items: readonly Pick<Patch, 'title' | 'text' | 'kind'>[],
+  items: readonly (Pick<Patch, 'title' | 'text' | 'kind'> & { level?: number })[],
   place: 'first' | 'last',
 ): Promise<number[] | Rejection> {
-  const known = (await readAssembly(tx, meeting))?.parts?.agenda ?? []
+  const assembly = await readAssembly(tx, meeting)
+  const setting = { majorities: assembly?.rules.majorities ?? {}, board: assembly?.parts?.details?.board }
+  const known = assembly?.parts?.agenda ?? []
   const before = place === 'first' ? (known[0]?.id ?? null) : null
-  let agenda: Agenda = known
-  for (const item of items) {
-    const added = addItem(agenda, { ...item, before }, null, false)
-    if (isRejection(added)) return added
-    agenda = added
-  }
+  const agenda = withInheritedTerms(
+    known,
+    appendItems(
+      known,
+      items.map((item) => ({ ...item, before })),
+      false,
+    ),
+    setting,
+  )
+  if (isRejection(agenda)) return agenda
   await agendaStore.write(tx, meeting, difference(known, agenda))
   return agenda.flatMap(({ id }) => (itemOf(known, id) ? [] : [id]))
 }

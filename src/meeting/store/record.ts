@@ -290,22 +290,31 @@ async function readLines(
 }
 
 type Decision = Exclude<RecordPoll['decision'], undefined>
-type StoredDecision = Omit<Decision, 'election' | 'manner' | 'bloc' | 'text' | 'wordings'> & {
+type StoredDecision = Omit<Decision, 'election' | 'manner' | 'bloc' | 'text' | 'wordings' | 'items'> & {
   text: string | null
   wordings: string[] | null
+  items: number[] | null
   bloc: string[] | null
   election: Election | null
   manner: Manner | null
 }
 
 /** Omits `election` if the question is not an election. */
-const decisionFrom = ({ election, manner, bloc, text, wordings, ...decision }: StoredDecision): Decision => ({
+const decisionFrom = ({
+  election,
+  manner,
+  bloc,
+  text,
+  wordings,
+  items,
+  ...decision
+}: StoredDecision): Decision => ({
   ...decision,
   outcome: decision.outcome && shownOutcome(decision.outcome),
   ...(election && { election }),
   ...(manner && { manner }),
   ...(bloc && { bloc: bloc.map(withoutDirections) }),
-  ...wordsIn({ text: text && withoutDirections(text), wordings: wordings?.map(withoutDirections) }),
+  ...wordsIn({ text: text && withoutDirections(text), wordings: wordings?.map(withoutDirections), items }),
 })
 
 /** Reads a page of the polls whose ids are above `after`. */
@@ -331,7 +340,7 @@ export async function readPolls(sql: ISql, meeting: number, after: number): Prom
       ${storedChoices(sql)} choices,
       case when o.number is not null then json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode,
         'roles', o.roles, 'majority', o.majority, 'census', o.census, 'outcome', o.outcome,
-        'election', o.election, 'manner', o.manner, 'bloc', o.bloc, 'text', o.text, 'wordings', o.wordings) end decision
+        'election', o.election, 'manner', o.manner, 'bloc', o.bloc, 'text', o.text, 'wordings', o.wordings, 'items', o.items) end decision
     from plenum.poll o left join membership_member p on p.user_id = o.opened_by
     where o.meeting_id = ${meeting} and o.id > ${after} order by o.id limit ${page.polls}`
   return rows.map(({ opened_by: id, opener: name, choices, decision, annulled, ...poll }) => ({

@@ -41,9 +41,16 @@ export function runOffOf(terms: Terms, poll: number, outcome: Outcome): Terms | 
     return { ...repeatOf(terms, poll), answers: found.answers, election: { ...election, ...found.election } }
   const left = kind === 'choice' && !outcome.carried ? leadersIn(outcome) : []
   if (left.length === 0) return null
-  const isLeft = (_: string, n: number): boolean => left.includes(n)
+  const isLeft = (_: unknown, n: number): boolean => left.includes(n)
   const wordings = terms.wordings?.filter(isLeft)
-  return { ...repeatOf(terms, poll), answers: answers.filter(isLeft), ...(wordings && { wordings }) }
+  const { items: all = [], ...repeated } = repeatOf(terms, poll)
+  const items = all.filter(isLeft)
+  return {
+    ...repeated,
+    answers: answers.filter(isLeft),
+    ...(wordings && { wordings }),
+    ...(items.length > 0 && { items }),
+  }
 }
 
 /** The two answers with the most votes, and all that are level with the second. */

@@ -8,14 +8,17 @@ export type PutWords = {
   text?: string
   /** What each answer of a choice resolves if it is chosen. An empty one resolves nothing. */
   wordings?: string[]
+  /** The sub-items whose words these are. In a choice, they go with the first answers. */
+  items?: number[]
 }
 
 type StoredWords = { [Field in keyof PutWords]?: PutWords[Field] | null | undefined }
 
 /** Leaves out what a vote does not have, because its fingerprint covers each field that is there. */
-export const wordsIn = ({ text, wordings }: StoredWords): PutWords => ({
+export const wordsIn = ({ text, wordings, items }: StoredWords): PutWords => ({
   ...(typeof text === 'string' && { text }),
   ...(wordings && { wordings }),
+  ...(items && { items }),
 })
 
 export const areWordsTooLong = ({ text = '', wordings = [] }: PutWords): boolean =>

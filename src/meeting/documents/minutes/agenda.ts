@@ -10,6 +10,9 @@ import { voteBlocks } from './vote.ts'
 import { byItem, type Vote } from './votes.ts'
 import type { MinutesTexts, Wording } from './wording.ts'
 import { amendedMotion, descendantsOf, subItemsOf } from '../../parts/agenda/tree.ts'
+import { announcement } from './announced.ts'
+import { jointOutcomes } from './joint.ts'
+import { nominees } from './nominees.ts'
 
 /**
  * Each item as it was dealt with: as moved, each amendment and its vote, as decided, its vote, the notes, its sub-items. `others` are
@@ -44,10 +47,12 @@ export function agenda(
     const isTakenInParts = descendantsOf(items, item.id).some(
       (one) => one.kind === item.kind && votesOn.has(one),
     )
+    const joint = jointOutcomes(item, votes, t)
     const decided = [
       ...amendedText(item, own, t),
+      ...lines(joint),
       ...amongVotes(later, own, (vote) => voteBlocks(vote, wording), wording),
-      ...lines(fateOf(item, own, facts.finished !== null && !isTakenInParts, t)),
+      ...lines(fateOf(item, own, facts.finished !== null && !isTakenInParts && joint.length === 0, t)),
       ...followUpBlocks(item, own.some(isFirstReading), t),
       ...written(t('notes'), item.notes),
       ...children.filter(({ isTask }) => isTask).flatMap(blocksOf),
@@ -55,6 +60,7 @@ export function agenda(
     const back: Block = { type: 'part', number: t('backTo', { label: item.label }), title: item.title }
     return [
       headingOf(facts, item, t),
+      ...announcement(items, item, votes, t),
       ...lines(item.mover === '' ? [] : [t('labelled', { label: t('mover'), text: item.mover })]),
       ...lines(item.submitter ? [t('labelled', { label: t('submitter'), text: item.submitter })] : []),
       ...lines(item.seconder ? [t('labelled', { label: t('seconder'), text: item.seconder })] : []),
@@ -66,7 +72,7 @@ export function agenda(
           ? [t('attached.minutes', { title: item.approves.title, code: digestText(item.approves.code) })]
           : [],
       ),
-      ...(long ? nominations(long, item, wording) : []),
+      ...(long ? nominations(long, item, wording) : nominees(item, own, t)),
       ...early.map((note) => noteBlock(note, wording)),
       ...amendments,
       ...(amendments.length > 0 && decided.length > 0 ? [back] : []),

@@ -86,6 +86,18 @@ test('items hold items three levels deep, and a motion there can be amended', ()
   assert.deepEqual(listed(meeting), ['1 Other'])
 })
 
+test('a clause begins with the terms of the item above it', () => {
+  const { meeting, ask } = agendaOf('pending')
+  ask(add('Sale', { draft: { question: 'Sell?', majority: 'statutes', mode: 'secret', barred: [2] } }))
+  ask(add('Boat', { parent: 1, kind: 'motion' }))
+  assert.deepEqual(meeting.assembly.parts.agenda[1]?.draft, {
+    question: '',
+    majority: 'statutes',
+    mode: 'secret',
+    barred: [2],
+  })
+})
+
 test('a sub-item is no amendment, and the last one closes its item', () => {
   const { meeting, ask } = agendaOf('open')
   ask(add('Shelves', { kind: 'motion', text: 'Shelves.' }))

@@ -37,6 +37,7 @@ import {
   difference,
   goTo,
   hasProposedLittle,
+  itemAsked,
   itemData,
   itemNow,
   itemOf,
@@ -56,6 +57,8 @@ import { refuse } from '../../model/rejections.ts'
 import { isGuest } from '../../voting/names.ts'
 import { wordsIn } from '../../voting/words.ts'
 import { erasesUnseen } from '../../../hub/base-stamps.ts'
+import { notingLateChanges, withActs } from './acts.ts'
+import { withInheritedTerms } from './inherited-terms.ts'
 
 const notOpen = refuse('notOpen')
 const noTitle = refuse('noTitle')
@@ -91,6 +94,12 @@ function withOffices(
   return both(changed, changeOffices(meeting, officersAfter(meeting, agenda), by.id))
 }
 
+const inheriting = (
+  { parts, rules }: InAssembly['assembly'],
+  after: Agenda | Rejection,
+): Agenda | Rejection =>
+  withInheritedTerms(parts.agenda, after, { majorities: rules.majorities, board: parts.details.board })
+
 function patchItem(
   { assembly, state, poll }: InAssembly,
   { item: id, base, ...patch }: v.InferOutput<typeof ItemFields>,
@@ -98,8 +107,10 @@ function patchItem(
   const before = assembly.parts.agenda
   const isFixed = state !== 'pending'
   if (id === null)
-    return patch.title === undefined ? noTitle : become(before, addItem(before, patch, null, isFixed))
-  const after = changeItem(before, id, patch, { asked: poll?.item ?? null, isFixed })
+    return patch.title === undefined
+      ? noTitle
+      : become(before, inheriting(assembly, addItem(before, patch, null, isFixed)))
+  const after = changeItem(before, id, patch, { asked: itemAsked(before, poll, id), isFixed })
   if (isRejection(after)) return after
   const [known, item] = [itemOf(before, id), itemOf(after, id)]
   if (known && erasesUnseen(patch, known, base)) return refuse('textChanged')
@@ -118,8 +129,11 @@ function importItems(
   { items, replace, wording }: v.InferOutput<typeof ItemsFields>,
 ): Change | Rejection {
   const before = assembly.parts.agenda
-  if (!replace) return become(before, appendItems(before, items, state !== 'pending'), [], wording)
-  return state !== 'pending' ? isOpened : become(before, replaceItems(before, items), [], wording)
+  if (!replace)
+    return become(before, inheriting(assembly, appendItems(before, items, state !== 'pending')), [], wording)
+  return state !== 'pending'
+    ? isOpened
+    : become(before, inheriting(assembly, replaceItems(before, items)), [], wording)
 }
 
 /** The line that lists the candidates so far: none was recorded before the opening. */
@@ -207,7 +221,7 @@ export const isAtDesk = ({ assembly }: Meeting, { id, admin }: Attendee): boolea
 function amend(meeting: InAssembly, by: Attendee, moved: Amending): Change | Rejection {
   const { assembly, poll, state } = meeting
   const before = assembly.parts.agenda
-  const fields = amendmentOf(before, moved, poll?.item ?? null)
+  const fields = amendmentOf(before, moved, itemAsked(before, poll, moved.item))
   if (isRejection(fields)) return fields
   if (!isAtDesk(meeting, by)) return propose(meeting, by, fields)
   return become(before, addItem(before, { ...fields, mover: moved.mover ?? '' }, null, state !== 'pending'))
@@ -263,7 +277,9 @@ function tell(meeting: InAssembly, fact: Fact): PartTelling[] {
   if (fact.type === 'part' && fact.part === 'agenda') return tellItems(meeting, fact.fact)
   const item = itemOf(agenda, votedBy(fact, meeting))
   if (item) {
-    const concerned = agenda.filter((one) => one === item || one.id === item.parent)
+    const concerned = agenda.filter(
+      (one) => one === item || one.id === item.parent || meeting.result?.items?.includes(one.id),
+    )
     return [{ to: 'everyone', event: eventOf({ items: concerned.map(itemData) }) }]
   }
   return mayChangeDesk(fact) && agenda.length > 0
@@ -298,7 +314,7 @@ export const agenda: Part<'agenda'> = {
     accept: { for: 'secretary', read: reading(AcceptFields, (answer) => ({ type: 'accept', ...answer })) },
     annul: { for: 'chair', read: reading(AnnulFields, (asked) => ({ type: 'annul', ...asked })) },
   },
-  decide(meeting, by, command) {
+  decide: notingLateChanges((meeting, by, command) => {
     switch (command.type) {
       case 'item':
         return patchItem(meeting, command.fields)
@@ -342,10 +358,10 @@ export const agenda: Part<'agenda'> = {
       case 'stand': {
         const changed = changeCandidates(meeting, by, command, isAtDesk(meeting, by))
         if (isRejection(changed)) return changed
-        return become(meeting.assembly.parts.agenda, changed.agenda, changed.lines)
+        return withActs(become(meeting.assembly.parts.agenda, changed.agenda, changed.lines), changed.acts)
       }
     }
-  },
+  }),
   build: (stored = []) => stored.map(({ counts, ...item }) => (counts ? withCounts(item, counts) : item)),
   pack: (items) => items,
   apply(meeting, fact) {

@@ -47,13 +47,14 @@ export function annul(
   const poll = named.poll ?? standing(itemOf(agenda, named.item ?? null)?.counts).at(-1)?.poll ?? 0
   const number = assembly.questions.get(poll)
   if (number === undefined || !assembly.decided.has(poll)) return refuse('nothingToAnnul')
-  const item = agenda.find(({ counts }) => counts?.some((count) => count.poll === poll))
+  const decided = agenda.filter(({ counts }) => counts?.some((count) => count.poll === poll))
+  const [item] = decided
   const parent = itemOf(agenda, amendedMotion(item))
   if (parent?.voted) return refuse('motionDecided')
   const motion = item?.counts?.some((count) => count.poll === poll && carriesAmendment(item, count))
     ? parent
     : undefined
-  const undone = agenda.map((one) => (one === item ? without(one, poll) : one))
+  const undone = agenda.map((one) => (decided.includes(one) ? without(one, poll) : one))
   const annulled = { by: withoutDirections(by.name), reason }
   const lines = [systemLine('annulled', { number }), systemLine('annulledFor', { number, ...annulled })]
   return {

@@ -6,9 +6,9 @@ import type { Attendee, InAssembly } from '../../model/view.ts'
 import { maxAnswer } from '../../voting/poll-fields.ts'
 import { notPermitted, refuse } from '../../model/rejections.ts'
 import type { MemberId } from '../../model/member.ts'
-import type { Candidate } from './data.ts'
+import type { Candidate, NomineeAct } from './data.ts'
 import { isOn, itemOf, noItem, underVote } from './items.ts'
-import type { Agenda, CandidateCommand, Item } from './types.ts'
+import type { ActOnItem, Agenda, CandidateCommand, Item } from './types.ts'
 import { type SystemLine, systemLine } from '../../model/lines.ts'
 import { isOrganiser } from '../../../secretariat/organiser-id.ts'
 
@@ -100,6 +100,22 @@ const without = (candidates: Candidates, person: Person): Candidates =>
     ? candidates.filter((one) => !isSame(one, person))
     : candidates
 
+type Backers = Pick<NomineeAct, 'proposer' | 'seconder'>
+
+/** A member proposes whom they nominate. The desk only takes down what others say, so it names them or nobody. */
+function backersIn({ type, proposer, seconder }: CandidateCommand, by: Attendee, atDesk: boolean): Backers {
+  if (atDesk) return { ...(proposer && { proposer }), ...(seconder && { seconder }) }
+  return type === 'nominate' ? { proposer: by.name } : {}
+}
+
+const backerLines = (
+  { proposer, seconder }: Backers,
+  named: { by: string; name: string; item: string },
+): SystemLine[] => [
+  ...(proposer ? [systemLine('proposerRecorded', { ...named, backer: proposer })] : []),
+  ...(seconder ? [systemLine('seconderRecorded', { ...named, backer: seconder })] : []),
+]
+
 /**
  * Nominates somebody, or records whether they stand; only standing candidates are on the paper. Anybody may nominate an
  * attendee and answer for themselves. Chairs and secretaries (`atDesk`) may also answer for others.
@@ -109,7 +125,7 @@ export function changeCandidates(
   by: Attendee,
   command: CandidateCommand,
   atDesk: boolean,
-): { agenda: Agenda; lines: SystemLine[] } | Rejection {
+): { agenda: Agenda; lines: SystemLine[]; acts: ActOnItem[] } | Rejection {
   const { agenda } = meeting.assembly.parts
   const item = electionIn(meeting, command.item)
   if (isRejection(item)) return item
@@ -120,19 +136,33 @@ export function changeCandidates(
   if (command.type === 'stand' && !isOwn && !atDesk) return notPermitted
   const leaves = command.type === 'stand' && !command.accept
   if (item.closed && !atDesk && !leaves && !candidates.some((one) => isSame(one, person))) return closed
-  // Nominating oneself counts as accepting.
-  const stands = command.type === 'stand' || isOwn
+  // Nominating oneself counts as accepting, unless the desk takes down that another has done it.
+  const backers = backersIn(command, by, atDesk)
+  const typed = atDesk ? backerLines(backers, { by: by.name, name: person.name, item: label }) : []
+  const stands = command.type === 'stand' || (isOwn && typed.length === 0)
   const after = leaves ? without(candidates, person) : withCandidate(candidates, person, stands)
   if (isRejection(after)) return after
-  if (after === candidates) return { agenda, lines: [] }
+  if (after === candidates && typed.length === 0) return { agenda, lines: [], acts: [] }
   const named = { name: person.name, item: label }
   const answer = leaves ? 'declines' : 'stands'
-  const line = isOwn
-    ? systemLine(answer, named)
-    : systemLine(stands ? `${answer}Recorded` : 'nominated', { by: by.name, ...named })
+  const line =
+    isOwn && stands
+      ? systemLine(answer, named)
+      : systemLine(stands ? `${answer}Recorded` : 'nominated', { by: by.name, ...named })
+  const isTold = after !== candidates && (stands || typed.length === 0)
+  const known = candidates.find((one) => isSame(one, person))
+  const leaving = known?.stands ? 'withdrew' : 'declined'
+  const act: NomineeAct = {
+    type: leaves ? leaving : stands ? 'stood' : 'nominated',
+    by: by.name,
+    name: person.name,
+    ...(isOwn && { isOwn }),
+    ...((atDesk || !isOwn) && backers),
+  }
   return {
+    acts: [{ item: item.id, member: person.user ?? known?.user ?? null, act }],
     agenda: agenda.map((one) => (one === item ? { ...one, candidates: after } : one)),
     // Planning before the opening is not recorded.
-    lines: meeting.state === 'open' ? [line] : [],
+    lines: meeting.state === 'open' ? [...typed, ...(isTold ? [line] : [])] : [],
   }
 }

@@ -94,6 +94,22 @@ export type ItemData = {
   approves?: number
 }
 
+/** A step of somebody's candidacy. `isOwn`: they took it themselves. */
+export type NomineeAct = {
+  type: 'nominated' | 'stood' | 'declined' | 'withdrew'
+  by: string
+  name: string
+  isOwn?: true
+  proposer?: string
+  seconder?: string
+}
+
+/** What the minutes keep beside an item's last state. `reworded` has the words that it had at the opening. */
+export type ItemAct =
+  | NomineeAct
+  | { type: 'added'; by: string }
+  | { type: 'reworded'; by: string; title: string; text: string }
+
 /** The fields that only chairs and secretaries see. */
 export type DeskData = {
   id: number

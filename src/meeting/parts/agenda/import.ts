@@ -1,5 +1,5 @@
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
-import { addItem, changeItem } from './items.ts'
+import { addItem, changeItem, type Patch } from './items.ts'
 import { keptItems, pairUp } from './invitation/replace.ts'
 import type { Agenda, Item } from './types.ts'
 import { parentIndexes } from './tree.ts'
@@ -16,7 +16,7 @@ export type Imported = Readonly<{
 /** Adds items to the end of the agenda: all, or none. */
 export function appendItems(
   agenda: Agenda,
-  items: readonly Imported[],
+  items: readonly (Patch & { level?: number })[],
   isFixed: boolean,
 ): Agenda | Rejection {
   let after = agenda

@@ -15,6 +15,7 @@ import {
   maxLevels,
   subItemsOf,
 } from './tree.ts'
+import { carriesPlace } from './joint-words.ts'
 
 /** A requested change to an item. Omitted fields stay unchanged. */
 export type Patch = Partial<
@@ -246,10 +247,15 @@ function checked(agenda: Agenda, item: Item, before: number | null, isFixed: boo
   const all = placed(agenda, item, before)
   if (all.some((one) => !isAmendment(one) && levelOf(all, one) > maxLevels))
     return refuse('itemTooDeep', { max: maxLevels })
+  return lengthRefusal(agenda, all) ?? labelled(all, isFixed)
+}
+
+/** Returns why an agenda cannot grow to `all`, or null. */
+export function lengthRefusal(agenda: Agenda, all: Agenda): Rejection | null {
   const isTooLong = (lengthOf: (item: Item) => number, max: number): boolean =>
     sumOf(all, lengthOf) > Math.max(max, sumOf(agenda, lengthOf))
   if (isTooLong(textOf, maxTexts)) return tooLong
-  return isTooLong(notesOf, maxNotes) ? notesTooLong : labelled(all, isFixed)
+  return isTooLong(notesOf, maxNotes) ? notesTooLong : null
 }
 
 const isToCome = (item: Item): boolean => item.state === 'planned' && isOn(item) && !isAmendment(item)
@@ -314,12 +320,35 @@ export function putRefusal(agenda: Agenda, id: number, names: readonly string[] 
   return agenda.some((one) => amendedMotion(one) === id && isOpen(one)) ? amendmentsFirst : null
 }
 
+/** A vote on several items, as if it had been on this one alone. */
+function asOwnCount({ id, title, text }: Item, count: Count): Count {
+  const { items = [], wordings: _, ...shared } = count
+  if (!items.includes(id)) return count
+  const carried = carriesPlace(count, items.indexOf(id))
+  const own = { ...shared, question: title, text }
+  return carried === null ? own : { ...own, kind: 'motion', carried, winner: null }
+}
+
+/** The item of a running vote that stands in the way of changing item `id`. */
+export function itemAsked(
+  agenda: Agenda,
+  poll: { item?: number | null; items?: number[] } | null,
+  id: number,
+): number | null {
+  const concerned = [id, amendedMotion(itemOf(agenda, id)), ...descendantsOf(agenda, id).map((one) => one.id)]
+  const asked = [poll?.item, ...(poll?.items ?? [])]
+  return concerned.find((one) => one !== null && asked.includes(one)) ?? null
+}
+
 /** An item with these counts, and what they have come to. */
 export const withCounts = (item: Item, counts: readonly Count[]): Item => ({
   ...item,
   voted: standing(counts).length > 0,
   counts,
-  outcome: outcomeOf(item, counts),
+  outcome: outcomeOf(
+    item,
+    counts.map((count) => asOwnCount(item, count)),
+  ),
 })
 
 /** Returns the agenda after a vote on one item, or after its tie was decided. */
@@ -327,7 +356,8 @@ export function votedOn(agenda: Agenda, id: number, count: Count | null): Agenda
   const item = itemOf(agenda, id)
   const amended = item && count && carriesAmendment(item, count) ? amendedMotion(item) : null
   return agenda.map((one) => {
-    if (one !== item) return one.id === amended ? { ...one, amended: true } : one
+    if (one !== item && !count?.items?.includes(one.id))
+      return one.id === amended ? { ...one, amended: true } : one
     if (!count) return { ...one, voted: true }
     return withCounts(one, [...(one.counts ?? []).filter(({ poll }) => poll !== count.poll), count])
   })

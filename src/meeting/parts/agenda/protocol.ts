@@ -101,7 +101,7 @@ export const AmendFields = v.object({
 
 export const RemoveFields = v.object({ item: id('item') })
 
-const ImportedFields = v.object(
+export const ImportedFields = v.object(
   {
     ...ProposalFields.entries,
     kind: v.exactOptional(v.picklist(['report', 'motion', 'election', 'other'], invalid('kind'))),
@@ -141,6 +141,8 @@ const person = {
   item: id('item'),
   user: v.optional(v.nullable(idField(noOne)), null),
   name: v.optional(v.nullable(v.pipe(line('name'), v.nonEmpty(missing('name')))), null),
+  proposer: v.exactOptional(line('proposer')),
+  seconder: v.exactOptional(line('seconder')),
 }
 
 export const NominateFields = v.pipe(

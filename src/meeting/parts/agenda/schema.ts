@@ -39,3 +39,18 @@ export const itemOriginal = 'alter table plenum.item add column original_text te
 
 /** Adds whether an election's nominations are closed; null until a chair has said so. */
 export const itemNominations = 'alter table plenum.item add column nominations_closed boolean'
+
+/** Adds votes on several sub-items, and the acts that minutes tell under an item. */
+export const itemActs = `
+  -- The sub-items that a vote has taken together, or chosen among.
+  alter table plenum.poll add items integer[];
+  -- Nominations, and what was added or reworded after the opening. The member is the nominee.
+  create table plenum.item_act (
+    meeting_id bigint not null,
+    item_id integer not null,
+    id bigint generated always as identity,
+    member_id bigint,
+    act jsonb not null,
+    acted_at timestamptz not null default now(),
+    primary key (meeting_id, item_id, id)
+  )`

@@ -3,6 +3,7 @@ import type { PartStore } from '../../store/part-store.ts'
 import { followGroups, withOfferedGroups } from '../../preparation/groups.ts'
 import { readMotions, tellOfMotions } from '../../preparation/motions.ts'
 import { storeWording } from '../../../secretariat/wording.ts'
+import { writeItemActs } from './act-store.ts'
 
 export const agendaStore: PartStore<'agenda'> = {
   stored: (sql) => sql`coalesce((
@@ -11,20 +12,20 @@ export const agendaStore: PartStore<'agenda'> = {
       'text', i.text, 'mover', i.mover, 'by', i.proposed_by, 'proposed', i.proposed, 'draft', i.draft, 'state', i.state, 'notes', i.notes,
       'candidates', i.candidates,
       'voted', exists (select from plenum.poll q
-        where q.meeting_id = m.id and q.item_id = i.id and q.ended_at is not null and q.ending <> 'aborted' and q.annulled is null),
+        where q.meeting_id = m.id and i.id = any(q.item_id || q.items) and q.ended_at is not null and q.ending <> 'aborted' and q.annulled is null),
       'amended', exists (select from plenum.item a join plenum.poll q on q.meeting_id = a.meeting_id and q.item_id = a.id
         where a.meeting_id = m.id and a.parent_id = i.id and a.kind = 'amendment' and q.ended_at > i.whole_at and (q.outcome ->> 'carried')::boolean
           and q.annulled is null and coalesce(q.text, a.text) = a.text))
       || coalesce((select jsonb_build_object('counts', jsonb_agg(jsonb_build_object('poll', q.id, 'kind', q.kind, 'answers', q.answers,
           'question', q.question, 'repeats', q.repeats, 'bloc', q.bloc, 'office', q.office, 'isAnnulled', q.annulled is not null,
           'carried', q.outcome -> 'carried', 'winner', q.outcome -> 'winner', 'elected', q.outcome #> '{election,elected}')
-          || jsonb_strip_nulls(jsonb_build_object('text', q.text, 'wordings', q.wordings))
+          || jsonb_strip_nulls(jsonb_build_object('text', q.text, 'wordings', q.wordings, 'items', q.items))
           order by q.id))
-        from plenum.poll q where q.meeting_id = m.id and q.item_id = i.id and q.outcome is not null having count(*) > 0), '{}')
+        from plenum.poll q where q.meeting_id = m.id and i.id = any(q.item_id || q.items) and q.outcome is not null having count(*) > 0), '{}')
       order by i.position)
     from plenum.item i where i.meeting_id = m.id), '[]')`,
 
-  async write(tx, meeting, { known, items, order, wording }) {
+  async write(tx, meeting, { known, items, order, wording, acts = [] }) {
     // The operator may have added or replaced items on the command line.
     await tx`select from plenum.assembly where meeting_id = ${meeting} for update`
     const stored = await tx<{ id: number }[]>`
@@ -39,7 +40,9 @@ export const agendaStore: PartStore<'agenda'> = {
       const { count } =
         await tx`delete from plenum.item where meeting_id = ${meeting} and id = any(${gone}::int[])`
       await tx`select plenum.require_rows('plenum.item', ${count}, ${gone.length})`
+      await tx`delete from plenum.item_act where meeting_id = ${meeting} and item_id = any(${gone}::int[])`
     }
+    await writeItemActs(tx, meeting, acts)
     const namesGroups = items.some(({ draft }) => draft?.['class'] ?? draft?.['barredGroup'])
     const allowed = namesGroups ? await withOfferedGroups(tx, meeting, items) : items
     const written = await tx`

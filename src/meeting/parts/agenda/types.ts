@@ -1,6 +1,6 @@
 import type * as v from 'valibot'
 import type { MemberId } from '../../model/member.ts'
-import type { DeskData, ElectedOffice, ItemData, ItemNews } from './data.ts'
+import type { DeskData, ElectedOffice, ItemAct, ItemData, ItemNews } from './data.ts'
 import type {
   AmendFields,
   AnnulFields,
@@ -20,6 +20,7 @@ export type Count = {
   repeats: number | null
   text?: string
   wordings?: string[]
+  items?: number[]
   kind: 'motion' | 'choice' | 'election'
   answers: readonly string[]
   carried: boolean | null
@@ -46,7 +47,13 @@ export type Changed = {
 }
 
 /** `user` or `name` identifies the candidate; without either it is the sender. */
-export type CandidateCommand = { item: number; user: MemberId | null; name: string | null } & (
+export type CandidateCommand = {
+  item: number
+  user: MemberId | null
+  name: string | null
+  proposer?: string
+  seconder?: string
+} & (
   | { type: 'nominate' }
   /** Accepts, or declines and withdraws. */
   | { type: 'stand'; accept: boolean }
@@ -55,6 +62,9 @@ export type CandidateCommand = { item: number; user: MemberId | null; name: stri
 export type FollowUpCommand =
   | ({ type: 'task' } & v.InferOutput<typeof TaskFields>)
   | ({ type: 'keepopen' } & v.InferOutput<typeof KeepOpenFields>)
+
+/** `member` is the nominee. */
+export type ActOnItem = { item: number; member: MemberId | null; act: ItemAct }
 
 export type Amending = v.InferOutput<typeof AmendFields>
 
@@ -78,5 +88,6 @@ export type AgendaTypes = {
   state: Agenda
   /** The database has an item's counts, and not its outcome. */
   stored: Agenda
-  write: Pick<Changed, 'known' | 'items' | 'order'> & Pick<v.InferOutput<typeof ItemsFields>, 'wording'>
+  write: Pick<Changed, 'known' | 'items' | 'order'> &
+    Pick<v.InferOutput<typeof ItemsFields>, 'wording'> & { acts?: readonly ActOnItem[] }
 }

@@ -3,7 +3,7 @@ import { isWrapped, type List } from './lists.ts'
 import { isAnnex, isBusiness } from './words.ts'
 
 /** An item as the invitation has it. `number` is its number there, if it has one; `line` is where it begins. */
-export type Invited = { title: string; text: string; number: number | null; line: number }
+export type Invited = { title: string; text: string; number: number | null; line: number; level?: number }
 
 /** `end` is the number of the last line that the items were taken from. */
 export type Found = { items: Invited[]; end: number }
@@ -12,7 +12,7 @@ export type Found = { items: Invited[]; end: number }
 export const maxTitle = 200
 
 /** A title that is too long is cut, and stands in full in the text. */
-function itemOf(line: Line, whole: string, texts: readonly string[], number: number | null): Invited {
+export function itemOf(line: Line, whole: string, texts: readonly string[], number: number | null): Invited {
   const full = whole.replaceAll('\t', ' – ').replace(/ ?[:,;]$/, '')
   const isLong = full.length > maxTitle
   const start = full.slice(0, maxTitle - 2)
@@ -25,7 +25,7 @@ function itemOf(line: Line, whole: string, texts: readonly string[], number: num
 const below = (lines: readonly Line[], line: Line, end: number): Line[] => lines.slice(line.number, end)
 
 /** Joins wrapped lines, and the halves of a word that was divided. In "Kassen- und Prüfbericht" none was. */
-const unwrapped = (lines: readonly string[]): string =>
+export const unwrapped = (lines: readonly string[]): string =>
   lines
     .join('\n')
     .replace(

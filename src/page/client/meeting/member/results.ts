@@ -5,6 +5,7 @@ import type { Item } from '../../live/assembly/items.ts'
 import type { Result } from '../../live/protocol.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
 import { putsOtherWords } from '../../../../meeting/voting/words.ts'
+import { carriesPlace } from '../../../../meeting/parts/agenda/joint-words.ts'
 
 export const plain = (text: string): string => text.replace(/\p{Bidi_Control}/gu, '')
 
@@ -81,9 +82,13 @@ function isOutcomeOf(
     )
   if (outcome.verdict === 'elected') return outcome.names.map(plain).every(isElected)
   const isAnnulled = ({ number }: Result): boolean => texts.includes(`Question ${number} is annulled`)
-  const own = results.filter((one) => one.item === id && one.outcome && !isAnnulled(one))
+  const own = results.filter(
+    (one) => (one.item === id || one.items?.includes(id)) && one.outcome && !isAnnulled(one),
+  )
   // Unless a vote names the item's text, any of its questions may be the one that put it.
-  const onWhole = own.findLast((one) => one.wordings ?? (itemText !== '' && one.text === itemText))
+  const onWhole = own.findLast(
+    (one) => one.item !== id || (one.wordings ?? (itemText !== '' && one.text === itemText)),
+  )
   const seen = new Set(results.map(({ number }) => number))
   const isMissed = (text: string): boolean => {
     const number = Number(
@@ -93,6 +98,17 @@ function isOutcomeOf(
   }
   if (texts.some(isMissed)) return true
   if (own.length === 0) return outcome.verdict === 'annulled'
+  const place = onWhole?.items?.indexOf(id) ?? -1
+  if (onWhole?.kind && onWhole.outcome && place !== -1) {
+    const carried =
+      onWhole.kind === 'choice' ? carriesPlace({ ...onWhole.outcome, kind: 'choice' }, place) : null
+    const isJoint =
+      carried === null
+        ? followsFrom(outcome, onWhole)
+        : outcome.verdict === (carried ? 'carried' : 'rejected')
+    // An item without a text may have been put again by its title.
+    return isJoint || own.slice(own.indexOf(onWhole) + 1).some((one) => followsFrom(outcome, one))
+  }
   const possible = own.filter((one) => !putsOtherWords(one, itemText))
   if (outcome.verdict === 'voted') return !onWhole && (own.length > 1 || possible.length === 0)
   const lastOfEach = new Map(possible.map((one) => [one.question, one]))

@@ -1,0 +1,25 @@
+import type { ISql } from 'postgres'
+import type { ActOnItem } from './types.ts'
+
+/**
+ * Of an item's late changes only the first of each type is kept. A nominee's repeated step takes the place of its
+ * earlier twin, so that nobody can fill the minutes by standing and withdrawing.
+ */
+export async function writeItemActs(tx: ISql, meeting: number, acts: readonly ActOnItem[]): Promise<void> {
+  for (const { item, member, act } of acts) {
+    const json = JSON.stringify(act)
+    const isStep = 'name' in act
+    if (isStep)
+      await tx`delete from plenum.item_act where meeting_id = ${meeting} and item_id = ${item} and act = ${json}::text::jsonb`
+    await tx`
+      insert into plenum.item_act (meeting_id, item_id, member_id, act)
+      select ${meeting}::bigint, ${item}::int, ${member}::bigint, ${json}::text::jsonb
+      where ${isStep} or not exists (
+        select from plenum.item_act where meeting_id = ${meeting} and item_id = ${item} and act ->> 'type' = ${act.type})`
+  }
+}
+
+/** An opening that is taken back has made nothing late. */
+export async function forgetLateChanges(tx: ISql, meeting: number): Promise<void> {
+  await tx`delete from plenum.item_act where meeting_id = ${meeting} and act ->> 'type' in ('added', 'reworded')`
+}

@@ -1,0 +1,38 @@
+// Adds to a change of the agenda what the minutes have to tell of it.
+
+import { isRejection, type Rejection } from '../../../hub/rejection.ts'
+import type { Change } from '../../model/change.ts'
+import type { Part } from '../../model/part.ts'
+import type { ItemAct } from './data.ts'
+import { itemOf } from './items.ts'
+import type { ActOnItem, Item } from './types.ts'
+
+type Decide = Part<'agenda'>['decide']
+
+export function withActs(change: Change | Rejection, acts: readonly ActOnItem[]): Change | Rejection {
+  if (isRejection(change) || acts.length === 0) return change
+  const { parts } = change.write
+  if (!parts?.agenda) return change
+  const agenda = { ...parts.agenda, acts: [...(parts.agenda.acts ?? []), ...acts] }
+  return { ...change, write: { ...change.write, parts: { ...parts, agenda } } }
+}
+
+/** An item is on the agenda once it has a number. A proposal that waited at the opening had none. */
+function lateChangeOf(known: Item | undefined, item: Item, by: string): ItemAct | null {
+  if (!known?.label) return item.label === '' ? null : { type: 'added', by }
+  const { title, text } = known
+  return title === item.title && text === item.text ? null : { type: 'reworded', by, title, text }
+}
+
+/** Records each item that any command adds or rewords after the opening. */
+export const notingLateChanges =
+  (decide: Decide): Decide =>
+  (meeting, by, ...rest) => {
+    const change = decide(meeting, by, ...rest)
+    if (isRejection(change) || meeting.state === 'pending') return change
+    const acts = (change.write.parts?.agenda?.items ?? []).flatMap((item): ActOnItem[] => {
+      const act = lateChangeOf(itemOf(meeting.assembly.parts.agenda, item.id), item, by.name)
+      return act ? [{ item: item.id, member: null, act }] : []
+    })
+    return withActs(change, acts)
+  }

@@ -1,0 +1,66 @@
+// Checks a vote on several sub-items, and gives it their words.
+
+import { isDeepStrictEqual } from 'node:util'
+import type { Rejection } from '../../../hub/rejection.ts'
+import type { Assembly } from '../../model/assembly.ts'
+import type { QuestionDraft } from '../../model/question.ts'
+import { refuse } from '../../model/rejections.ts'
+import { areWordsTooLong, maxWords, type PutWords } from '../../voting/words.ts'
+import { itemOf, noItem, putRefusal } from './items.ts'
+import { canBeJoined, differsFrom, jointWords, numberedTitle } from './joint-words.ts'
+import { standing } from './outcome.ts'
+import { descendantsOf } from './tree.ts'
+import type { Item } from './types.ts'
+
+type JointDraft = QuestionDraft & { answers: readonly string[] }
+type Setting = Pick<Assembly, 'parts' | 'rules' | 'advance'>
+
+const isSecret = ({ mode, manner }: { mode?: unknown; manner?: unknown }): boolean =>
+  mode === 'secret' || manner === 'paper'
+
+/** Whether this vote would pass over the majority, the secrecy or the voters that were prepared for an item. */
+function hasOtherTerms({ rules }: Setting, { draft: prepared }: Item, draft: JointDraft): boolean {
+  if (!prepared) return false
+  const spelledOut = (majority: unknown): unknown =>
+    typeof majority === 'string' ? rules.majorities[majority] : majority
+  const { majority, barred, class: voters, kind = 'motion' } = prepared
+  return (
+    kind !== 'motion' ||
+    (isSecret(prepared) && !isSecret(draft)) ||
+    (Boolean(majority) &&
+      !isDeepStrictEqual(spelledOut(majority), spelledOut(draft.majority ?? 'ordinary'))) ||
+    (Array.isArray(barred) && barred.some((member: number) => !draft.barred.includes(member))) ||
+    (Boolean(voters) && !isDeepStrictEqual(voters, draft.class))
+  )
+}
+
+function joinRefusal(assembly: Setting, item: Item, draft: JointDraft): Rejection | null {
+  const named = { item: item.label }
+  const isRepeated = standing(item.counts).at(-1)?.poll === draft.repeats
+  if (item.state === 'postponed' || (item.outcome?.verdict === 'carried' && !isRepeated))
+    return refuse('itemSettled', named)
+  const hasAdvanceVotes = assembly.advance.given.some((given) => given.item === item.id)
+  if (!canBeJoined(item) || hasAdvanceVotes || hasOtherTerms(assembly, item, draft))
+    return refuse('ownVoteNeeded', named)
+  return putRefusal(assembly.parts.agenda, item.id)
+}
+
+/** The words of a vote on item `parent` that takes some of its sub-items, and their `titles` for the record. */
+export function putJointly(
+  assembly: Setting,
+  parent: number | null,
+  draft: JointDraft,
+): { words: PutWords; titles: string[] } | Rejection {
+  const { items: ids, kind, bloc, answers } = draft
+  if (!ids) return { words: {}, titles: [] }
+  const fits = kind === 'choice' ? ids.length <= answers.length : kind === 'motion' && !bloc
+  if (parent === null || !fits || new Set(ids).size < ids.length) return refuse('invalid', { field: 'items' })
+  const below = descendantsOf(assembly.parts.agenda, parent)
+  const items = ids.flatMap((id) => itemOf(below, id) ?? [])
+  if (items.length < ids.length) return noItem
+  const [refusal] = items.flatMap((item) => joinRefusal(assembly, item, draft) ?? [])
+  if (refusal) return refusal
+  const words = jointWords(draft, items)
+  if (areWordsTooLong(words)) return refuse('jointTooLong', { max: maxWords })
+  return differsFrom(words, draft) ? refuse('motionChanged') : { words, titles: items.map(numberedTitle) }
+}

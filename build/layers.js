@@ -73,7 +73,7 @@ export const layers = {
     ['record'],
   ],
   'meeting/parts/': [
-    ['booth', 'floor', 'link-log', 'timed-notes', 'visitors'],
+    ['booth', 'declared', 'floor', 'link-log', 'timed-notes', 'visitors'],
     ['agenda', 'hall'],
     ['ballot', 'details', 'guests', 'lobby', 'office', 'shares'],
   ],
@@ -155,7 +155,7 @@ export const boundaries = [
       'meeting/parts/agenda/invitation/*',
       'meeting/parts/agenda/{joint-words,tree}.ts',
       'meeting/parts/ballot/{blind,check,published,root,sealed,texts}.ts',
-      'meeting/voting/{data,marks,needed,parts,ranked-count,ranks,reasons,repeat,verdict}.ts',
+      'meeting/voting/{data,declaration,marks,needed,parts,ranked-count,ranks,reasons,repeat,verdict}.ts',
       'meeting/voting/{answer-roles,item-kinds,reason-words,seats,uncontested,usual-rules,words}.ts',
       'meeting/incidents/{kinds,words}.ts',
       'meeting/voting/{phase-kinds,term-kinds,term-words}.ts',

@@ -69,6 +69,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
     checkWords(minutes, covered)
     checkRoots(minutes)
     checkAnnulments(minutes)
+    checkDemands(minutes)
     const lists = counted.filter(({ list }) => list)
     return {
       status: 0,
@@ -327,7 +328,7 @@ function checkFingerprints({ facts, lines }) {
     lines.length > 1 && lines.at(-1).text === 'This meeting is now finished' && isClosing(lines.at(-2))
   for (const poll of polls.filter(({ standing }) => standing)) {
     const { decision, superseded } = poll
-    const fixed = without(poll, 'opened', 'closes', 'ended', 'annulled', 'superseded')
+    const fixed = without(poll, 'opened', 'closes', 'ended', 'annulled', 'demands', 'superseded')
     const stages = decision
       ? [...superseded, decision.outcome].map((outcome) => ({ ...fixed, decision: { ...decision, outcome } }))
       : [fixed]
@@ -767,6 +768,7 @@ function checkRoots({ facts, lines }) {
 
 function wordsOf({ answers, tally, decision, superseded = [], hall }) {
   if (decision?.outcome?.assent) return [`Question ${decision.number} is adopted without objection`]
+  if (decision?.outcome?.declared) return declaredWords(decision.number, answers, decision.outcome.declared)
   const counts = tally === null || tally.includes(null) ? [] : tally
   const told = counts.map((votes, n) => `Answer "${answers[n]}": ${votes} vote${votes === 1 ? '' : 's'}`)
   if (!decision?.outcome) return told
@@ -812,6 +814,82 @@ function wordsOf({ answers, tally, decision, superseded = [], hall }) {
   return tiebreak ? [...told, tie(tiebreak.by, tiebreak.answer)] : told
 }
 
+const declaredText = (result) =>
+  ({ accepted: 'accepted by the mover', disposed: 'disposed of' })[result] ?? result
+
+const declaredWords = (number, answers, { result, words, winners = [] }) => [
+  `Question ${number} is declared without a count: ${declaredText(result)}`,
+  ...(words ? [`Question ${number}: in the words of the chair: "${words}"`] : []),
+  ...winners.map((n) =>
+    result === 'elected'
+      ? `Elected: ${answers[n]}, by the decision on question ${number}`
+      : `Question ${number}: the answer is "${answers[n]}"`,
+  ),
+]
+
+/** Checks that a declared outcome has no figures, and that those present could have decided so. Returns it in words. */
+function checkDeclared(poll, of) {
+  const { answers, decision, electors, votes } = poll
+  const { kind, election, roles, bloc, manner, outcome } = decision
+  const wrong = `${of}the result is not what was declared`
+  need(manner === 'declared' && outcome?.declared, wrong)
+  need(
+    poll.voters === 0 && votes?.length === 0 && !(poll.hall ?? poll.ballots ?? poll.advance ?? poll.totals),
+    wrong,
+  )
+  const { result, winners = [], words } = outcome.declared
+  const ofMotion = ['carried', 'rejected', ...(bloc ? [] : ['accepted', words && 'disposed'])]
+  need({ motion: ofMotion, choice: ['chosen'], election: ['elected'] }[kind].includes(result), wrong)
+  const names = answers.slice(0, election?.reopen ? -1 : undefined).filter((_, n) => winners.includes(n))
+  need(names.length === winners.length && names.length <= (election?.seats ?? 1), wrong)
+  need((kind === 'motion') === (names.length === 0), wrong)
+  const tally = answers.map(() => null)
+  const expected = {
+    ...{ declared: outcome.declared, electors: electors.length, tally },
+    carried: election ? winners.length === election.seats : !['rejected', 'disposed'].includes(result),
+    winner: result === 'chosen' ? winners[0] : null,
+    ...(election && { election: { elected: winners, drawn: [], runOff: [], counts: tally } }),
+    ...{ tied: false, tiebreak: null, base: null, need: null, atLeast: false, minimum: null },
+    ...{ yes: 0, no: 0, abstain: 0, blank: 0, notVoted: 0, of: 0, needed: 0 },
+  }
+  need(same([expected, tally], [outcome, poll.tally]), wrong)
+  const tooFew = `${of}too few were there to decide what was declared`
+  if (isRanked(election)) need(electors.length >= leastCastOf(decision), tooFew)
+  else if (['carried', 'chosen', 'elected'].includes(result)) {
+    const paper = election
+      ? answers.map((_, n) => Number(winners.includes(n)))
+      : (winners[0] ?? roles.indexOf('yes'))
+    const [ifAllAgree] = decideAll(
+      { ...poll, votes: electors },
+      electors.map(() => paper),
+      {},
+      false,
+    )
+    need(election ? ifAllAgree.election.elected.length === winners.length : ifAllAgree.carried, tooFew)
+  }
+  return [
+    `only declared by the chair, and not counted: ${declaredText(result)}`,
+    names.length > 0 ? ` (${names.map(quoted).join(', ')})` : '',
+    words ? `; in the chair's words: ${quoted(words)}` : '',
+    poll.demands ? '; a count was demanded' : '',
+  ].join('')
+}
+
+/** Checks that the record has each demand for a count. A draft's record may end earlier. */
+function checkDemands({ facts, lines }) {
+  if (facts.finished === null) return
+  for (const { question, decision, demands = [] } of facts.polls)
+    for (const { name, recordedBy } of demands) {
+      const who =
+        recordedBy === null ? `by "${name}"` : `in the hall by "${name}", as recorded by "${recordedBy}"`
+      const line = `Question ${decision?.number}: a count is demanded ${who}`
+      need(
+        lines.some(({ sender, text }) => sender === null && text === line),
+        `who demanded a count of ${quoted(question)} is not what the record says`,
+      )
+    }
+}
+
 function blocWords({ number, bloc, outcome }) {
   const named = `Question ${number} elects, if it is carried: ${bloc.join(', ')}`
   if (!outcome?.carried) return [named]
@@ -840,7 +918,9 @@ function checkAnnulments({ facts, lines }) {
   for (const { question, decision, annulled } of facts.polls) {
     const at = said.indexOf(`Question ${decision?.number} is annulled`)
     if (at < 0 && (!annulled || facts.finished === null)) continue
-    const reason = `Reason for annulling question ${decision?.number}, given by ${annulled?.by}: ${annulled?.reason}`
+    const reason = annulled?.replacedBy
+      ? `Question ${decision?.number} is replaced by the count of question ${annulled.replacedBy}`
+      : `Reason for annulling question ${decision?.number}, given by ${annulled?.by}: ${annulled?.reason}`
     need(
       at >= 0 && annulled && said[at + 1] === reason,
       `whether and why ${quoted(question)} is annulled is not what the record says`,
@@ -852,9 +932,11 @@ function checkAnnulments({ facts, lines }) {
 function withEffects({ decision, annulled }, verdict) {
   const elected =
     decision?.bloc && decision.outcome?.carried ? `; elected: ${decision.bloc.map(quoted).join(', ')}` : ''
-  const before = annulled
-    ? `annulled by ${quoted(annulled.by)} (${quoted(annulled.reason)}); it had been `
-    : ''
+  const before = annulled?.replacedBy
+    ? `replaced by the count of question ${annulled.replacedBy}; it had been `
+    : annulled
+      ? `annulled by ${quoted(annulled.by)} (${quoted(annulled.reason)}); it had been `
+      : ''
   const { text, wordings, outcome } = decision ?? {}
   const words = wordings ? outcome?.carried && wordings[outcome.winner] : text
   return before + verdict + elected + (words ? `; on the words: ${quoted(words)}` : '')
@@ -883,6 +965,7 @@ function checkPoll(poll, { meeting, rules }) {
     need(!outcome && (ending === null || tally === null), `${of}there is a result, but no count`)
     return { verdict: ending ? 'aborted, without a result' : 'still under way' }
   }
+  if (decision?.manner === 'declared' || outcome?.declared) return { verdict: checkDeclared(poll, of) }
   const isSecret = decision?.mode === 'secret'
   const { totals } = poll
   need(
@@ -1232,7 +1315,19 @@ function decideAll(poll, choices, rules, isLevel) {
     ...(asksForVotes(decision) && { leastCast: { cast, needed: fewest, met: cast >= fewest } }),
     ...(leastShares && { leastShares }),
   }
-  const count = { answers, read, each, papers, howMany, tallyOf, weigh, common, isLevel, hasTurnout }
+  const count = {
+    superseded: poll.superseded,
+    answers,
+    read,
+    each,
+    papers,
+    howMany,
+    tallyOf,
+    weigh,
+    common,
+    isLevel,
+    hasTurnout,
+  }
   if (!election) {
     const decided =
       majority?.by === 'shares' || majority?.and
@@ -1428,7 +1523,7 @@ function decideByThresholds(poll, count) {
 
 function elect(
   { majority, election, outcome },
-  { answers, read, papers, howMany, tallyOf, weigh, common, isLevel, hasTurnout, heads, shares },
+  { answers, read, papers, howMany, tallyOf, weigh, common, isLevel, hasTurnout, heads, shares, superseded },
   rules,
 ) {
   const { method, seats, reopen, dropsLast } = election
@@ -1498,22 +1593,35 @@ function elect(
   const withheld = withheldOf(rules, yes, papers, [...elected, ...runOff])
   const shown = (all) => all.map((one, n) => (withheld.includes(n) ? null : one))
   const counts = shown(weighed.map(({ of, needed }, n) => ({ yes: yes[n], no: no[n], of, needed })))
-  const stage = (drawn) => ({
+  let [drawn, stoodDown] = [[], []]
+  const stage = () => ({
     ...{ ...common, tied, carried: elected.length === seats, tally: shown(yes), of: papers },
     ...{ yes: marked, no: 0, abstain: 0, blank: papers - marked, needed: 0, minimum: null },
     election: {
       ...{ elected, drawn, runOff, counts, ...(withheld.length > 0 && { withheld }) },
       ...(reopened && { reopened }),
+      ...(stoodDown.length > 0 && { stoodDown }),
       ...((majority?.by === 'shares' || majority?.and) && { thresholds: shown(thresholds) }),
     },
   })
-  const stages = [stage([])]
-  for (const name of outcome.election.drawn) {
-    if (!tied || !runOff.includes(name)) break
-    elected = [...elected, name]
+  const stages = [stage()]
+  while (tied) {
+    // The next stored stage tells whether a lot or a withdrawal came next.
+    const next = (superseded?.[stages.length] ?? outcome).election
+    const isLot = next.drawn.length > drawn.length
+    const name = isLot ? next.drawn[drawn.length] : next.stoodDown?.[stoodDown.length]
+    if (!runOff.includes(name)) break
+    runOff = runOff.filter((n) => n !== name)
+    if (isLot)
+      [elected, drawn] = [
+        [...elected, name],
+        [...drawn, name],
+      ]
+    else stoodDown = [...stoodDown, name]
+    if (!isLot && elected.length + runOff.length <= seats) elected = [...elected, ...runOff]
     tied = elected.length < seats
-    runOff = tied ? runOff.filter((n) => n !== name) : []
-    stages.push(stage([...stages.at(-1).election.drawn, name]))
+    if (!tied) runOff = []
+    stages.push(stage())
   }
   return stages
 }
@@ -1754,8 +1862,9 @@ function verdictOf(answers, { election, winner, carried, tiebreak, thresholds, y
     const names = election.elected.map(
       (n) => `${quoted(answers[n])}${election.drawn.includes(n) ? ' (by lot)' : ''}`,
     )
+    const gone = election.stoodDown?.map((n) => quoted(answers[n])).join(', ')
     return names.length > 0
-      ? `elected: ${names.join(', ')}${carried ? '' : '; not every seat is filled'}`
+      ? `elected: ${names.join(', ')}${gone ? `; withdrew after a tie: ${gone}` : ''}${carried ? '' : '; not every seat is filled'}`
       : 'nobody is elected'
   }
   if (winner !== null) return `chosen: ${quoted(answers[winner])}`
@@ -1852,6 +1961,7 @@ function findDigest({ facts, lines }, covered, digest, versions) {
     later,
     !isCovered('opening') && 'rules and roll',
     facts.polls.some(({ annulled }) => annulled) && 'annulments',
+    facts.polls.some(({ decision }) => decision?.outcome?.declared) && 'demands for a count',
     'agenda, attendance, offices and times',
   ].filter(Boolean)
   return [

@@ -216,6 +216,19 @@ CREATE TABLE plenum.comment (
 );
 CREATE INDEX comment_meeting ON plenum.comment (meeting_id);
 
+CREATE TABLE plenum.count_demand (
+  id integer NOT NULL GENERATED ALWAYS AS IDENTITY,
+  meeting_id bigint NOT NULL,
+  poll_id integer NOT NULL,
+  member_id bigint,
+  name text NOT NULL,
+  recorded_by text,
+  demanded_at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (id),
+  FOREIGN KEY (poll_id) REFERENCES plenum.poll(id) ON DELETE CASCADE
+);
+CREATE INDEX count_demand_poll ON plenum.count_demand (poll_id);
+
 CREATE TABLE plenum.decision (
   meeting_id bigint NOT NULL,
   version integer NOT NULL,
@@ -618,11 +631,13 @@ CREATE TABLE plenum.poll (
   text text,
   wordings text[],
   items integer[],
+  declared jsonb,
+  demands_closed_at timestamp with time zone,
   PRIMARY KEY (id),
   CHECK ((ended_at IS NULL) = (ending IS NULL)),
   CHECK (ending = ANY (ARRAY['voted'::text, 'time'::text, 'ended'::text, 'finished'::text, 'aborted'::text])),
   CHECK (kind = ANY (ARRAY['plain'::text, 'motion'::text, 'choice'::text, 'election'::text])),
-  CHECK (manner = ANY (ARRAY['hands'::text, 'paper'::text, 'assent'::text])),
+  CHECK (manner = ANY (ARRAY['hands'::text, 'paper'::text, 'assent'::text, 'declared'::text])),
   CHECK (mode = ANY (ARRAY['named'::text, 'hidden'::text, 'secret'::text])),
   CHECK (seal = 'tellers'::text)
 );

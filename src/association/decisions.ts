@@ -5,6 +5,7 @@ import { coversMeeting, groupOfMeeting, type Scope } from '../access/group-scope
 import { bodyOf, readCheckCode, readLaterRounds } from '../meeting/api.ts'
 import { lexemesOf } from '../secretariat/decision-search.ts'
 import { decisionTextsIn, hasWords } from '../secretariat/decisions.ts'
+import type { Figures } from '../secretariat/result-data.ts'
 import type { Language } from '../texts/languages.ts'
 import type { Decision, DecisionPage } from './data.ts'
 import { hasReachedMembers } from './outlines.ts'
@@ -94,19 +95,20 @@ export async function readDecisionsWithCursor(
       erasure: Erasure | null
       group: string | null
       isOfAll: boolean
+      figures: Figures | null
     })[]
   >`
     (select m.id meeting, m.name title, m.allmembers "isOfAll", ${bodyOf(sql, sql`m.id`)} "group",
       ${isShared()} "isShared", d.place, to_json(d.day) as day,
       d.is_corrected "isCorrected", d.subject, d.wording, d.verdict, d.score, d.result results, d.decided_at "at", null::json erasure,
-      ${decidedAt(sql)}::text micros
+      ${decidedAt(sql)}::text micros, d.figures
     from plenum.decision d join membership_meeting m on m.id = d.meeting_id
     where m.state > 1 and ${hasWords(sql, search, settings.language)} and (d.verdict <> 'noted' or ${search !== ''})
       and ${member === undefined ? sql`true` : sql`(${isShared()} or d.meeting_id in (select meeting_id from ${keysOf(sql, member)} k))`}
       and ${coversMeeting(sql, scope, sql`m.id`)} and ${isAfter(sql, cursor, sql`d.meeting_id, -d.place`)}
     order by d.decided_at desc, d.meeting_id desc, d.place limit ${fetched})
     union all select meeting::int, title, is_of_all, body, is_shared, 0, to_json(day), false, title, '', 'erased', '', '{}', decided_at,
-      json_build_object('by', erased_by, 'code', code), ${decidedAt(sql)}::text
+      json_build_object('by', erased_by, 'code', code), ${decidedAt(sql)}::text, null
     from plenum.erased_meeting d where ${hasWords(sql, search, settings.language)}
       and ${member === undefined ? sql`true` : sql`(is_shared or ${member} = any(readers))`}
       and ${scope.group === undefined ? sql`true` : sql`of_group = ${scope.group}`} and ${isAfter(sql, cursor, sql`meeting, 0`)}
@@ -121,12 +123,14 @@ export async function readDecisionsWithCursor(
   }
   const decisions = rows
     .slice(0, limit ?? rows.length)
-    .map(({ results, score, group, isOfAll, erasure, at: _at, micros: _micros, ...row }) => ({
+    .map(({ results, score, group, isOfAll, figures, erasure, at: _at, micros: _micros, ...row }) => ({
       ...row,
       result: erasure
         ? erasureText(erasure, t)
         : (results[language] ?? results.en) + sequelOf(row) + (row.isCorrected ? ` ${t('corrected')}` : ''),
-      outcome: `${t('verdict', { verdict: row.verdict })} ${score}`.trim(),
+      outcome: figures?.declared
+        ? t('declared', { outcome: t('verdict', { verdict: row.verdict }) })
+        : `${t('verdict', { verdict: row.verdict })} ${score}`.trim(),
       body: group ?? t(isOfAll ? 'body.all' : 'body.some'),
     }))
   const last = rows.length > decisions.length ? rows[decisions.length - 1] : undefined

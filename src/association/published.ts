@@ -24,18 +24,19 @@ function questionOf(
   language: Language,
 ): PublicQuestion {
   const t = decisionTextsIn(language)
-  const { unit, bars, hasRunOff, repeats, otherOffices = [], crossed = [] } = figures
+  const { unit, bars, hasRunOff, repeats, otherOffices = [], crossed = [], declared = [] } = figures
   const out = bars
     .filter(({ isOut, name }) => isOut && otherOffices.every((one) => one.name !== name))
     .map(({ name }) => name)
+  const outcome = t('verdict', { verdict })
   return {
     subject,
     verdict,
-    outcome: t('verdict', { verdict }),
+    outcome: declared.length > 0 ? t('declared', { outcome }) : outcome,
     unit,
     bars: bars.map((bar) => ({ ...bar, name: answerText(bar.name, minutesTexts(language)) })),
     remarks: [
-      ...crossed.map((one) => reasonText(one, reasonTexts(language))),
+      ...[...declared, ...crossed].map((one) => reasonText(one, reasonTexts(language))),
       ...(repeats ? [t('repetition', repeats)] : []),
       ...(unit === 'votes' ? [] : [t('public.unit', { unit })]),
       ...(out.length > 0 ? [t('public.out', { names: t.list(out) })] : []),

@@ -14,6 +14,7 @@ import { countersignedPapers, lastCalls, sealedUrns } from './parts/ballot/schem
 import { assemblyTables, unsaidMandates } from './assembly/schema.ts'
 import { floorTables } from './parts/floor/schema.ts'
 import { timedNoteTable } from './parts/timed-notes/schema.ts'
+import { declaredMigration } from './parts/declared/schema.ts'
 import {
   decisionTable,
   electedTable,
@@ -302,6 +303,7 @@ const migrations: Migrations = {
   ${timedNoteTable}`,
   119: electedRoles,
   120: itemActs,
+  121: declaredMigration,
 }
 
 const site: ForeignTables = {

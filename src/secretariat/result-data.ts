@@ -19,6 +19,8 @@ export type Figures = Readonly<{
   otherOffices?: { name: string; office: string }[]
   /** The usual words that were counted as something else. */
   crossed?: Reason[]
+  /** Says that it was only declared, and whether a count was demanded. */
+  declared?: Reason[]
   /** The erased run-off that this vote has repeated, and whose result stands. */
   repeats?: { title: string; code: string }
 }>

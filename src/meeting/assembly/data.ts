@@ -9,6 +9,7 @@ import type {
   AdvanceTerms,
   CensusShares,
   Decimal,
+  Declaration,
   SharesCast,
   ThresholdResult,
 } from '../voting/data.ts'
@@ -19,6 +20,7 @@ import type { MemberId } from '../model/member.ts'
 import type { AgendaData } from '../parts/agenda/data.ts'
 import type { Details } from '../parts/details/data.ts'
 import type { TimedNote } from '../parts/timed-notes/data.ts'
+import type { DeclarationsData } from '../parts/declared/data.ts'
 import type { FloorData } from '../parts/floor/data.ts'
 import type { LobbyData } from '../parts/lobby/data.ts'
 import type { SealData } from '../minutes/data.ts'
@@ -28,7 +30,7 @@ import type { CheckInData, HallData, Manner, PaperCountData } from '../parts/hal
 import type { HallSums } from '../voting/data.ts'
 import type { PutWords } from '../voting/words.ts'
 
-export type { Elected, Fraction, Majority, RankedCount, Rules, SealData, SettledTie, Stage }
+export type { Declaration, Elected, Fraction, Majority, RankedCount, Rules, SealData, SettledTie, Stage }
 
 /** Counts of the people who could vote at one moment; each person on the roll counts once. */
 export type Census = {
@@ -121,6 +123,8 @@ export type Outcome = {
   election?: Elected & {
     /** Set if the majority counts shares or has two thresholds: how each name has fared, or null if that is withheld. */
     thresholds?: (ThresholdResult[] | null)[]
+    /** The tied candidates who withdrew after the count, in that order. */
+    stoodDown?: number[]
   }
   /** The part of these numbers that was counted in the hall. */
   hall?: HallSums
@@ -128,6 +132,8 @@ export type Outcome = {
   advance?: AdvanceSums
   /** Set if it was adopted without objection, and so without a count. */
   assent?: true
+  /** Set if the chair has declared it. Nothing was counted. */
+  declared?: Declaration
 }
 
 /**
@@ -195,6 +201,8 @@ export type QuestionTerms = PutWords & {
   signers?: readonly Signer[]
   /** Set if nobody votes online. `mode` is then `hidden`. */
   manner?: Manner
+  /** Set with the `manner` `declared`. */
+  declared?: Declaration
   /** The people whom a motion elects if it is carried: en bloc, or by acclamation if the `manner` is `assent`. */
   bloc?: string[]
   /** The role in this meeting that the elected get when they accept. */
@@ -202,7 +210,12 @@ export type QuestionTerms = PutWords & {
 }
 
 /** Who annulled a question, and why. Its outcome stays as it was counted, and decides nothing. */
-export type Annulment = { by: string; reason: string }
+export type Annulment = {
+  by: string
+  reason: string
+  /** The number of the question whose count has replaced a declaration. `by` and `reason` are then empty. */
+  replacedBy?: number
+}
 
 /** A teller who countersigns the papers of a secret vote. */
 export type Signer = { member: MemberId; name: string }
@@ -305,6 +318,7 @@ export type PartEvents = {
   checkin: CheckInData
   visitors: VisitorsData
   booth: BoothData
+  declarations: DeclarationsData
   papercount: PaperCountData
   agenda: AgendaData
   minuted: readonly TimedNote[]

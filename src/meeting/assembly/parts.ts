@@ -10,6 +10,7 @@ import { guests } from '../parts/guests/guests.ts'
 import { linkLog } from '../parts/link-log/link-log.ts'
 import { lobby } from '../parts/lobby/lobby.ts'
 import { timedNotes } from '../parts/timed-notes/timed-notes.ts'
+import { declared } from '../parts/declared/declared.ts'
 import { minutes } from '../minutes/minutes.ts'
 import type { Change } from '../model/change.ts'
 import type { PartCommand, PartName, PartStates, PartTypes, StoredParts } from '../model/parts.ts'
@@ -25,6 +26,7 @@ export const parts: Parts = {
   visitors,
   booth,
   agenda,
+  declared,
   floor,
   timedNotes,
   guests,

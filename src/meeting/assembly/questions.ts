@@ -15,6 +15,9 @@ import { noRules } from './commands.ts'
 import { censusLine, heldVotes } from '../voting/lines.ts'
 import { quorumFor } from '../voting/needed.ts'
 import { nameIn } from '../voting/names.ts'
+import { declarationRefusal, findReplaced } from '../parts/declared/put.ts'
+import { subjectIn } from '../parts/declared/subjects.ts'
+import { wordLines } from '../voting/word-lines.ts'
 import { isEntitled } from '../voting/roll.ts'
 import type { Listed } from '../model/wording.ts'
 import { refuse } from '../model/rejections.ts'
@@ -101,7 +104,7 @@ function withAttendance(
 ): (Put & Held) | Rejection {
   const { rules, roll, questions } = assembly
   const { majority, barred } = basis.terms
-  const { question: wording, answers, minutes, repeats, anyway, manner, bloc, office } = draft
+  const { question: wording, answers, minutes, declared, anyway, manner, bloc, office } = draft
   const mode = manner ? 'hidden' : draft.mode
   const { item = defaultItem(assembly.parts.agenda) } = draft
   const notNow =
@@ -112,12 +115,16 @@ function withAttendance(
   // The role comes with the acceptance, which is recorded on an item.
   if (office && item === null) return refuse('invalid', { field: 'office' })
   if ((mode === 'secret' || manner === 'paper') && !rules.secretVotes) return refuse('noSecretVotes')
-  const repeated = repeats === null ? null : questions.get(repeats)
-  if (repeated === undefined) return refuse('invalid', { field: 'repeats' })
   const barredGuests = barred.filter((member) => !isEntitled(roll, member)).length
   const number = questions.size + 1
   const onItem = itemOf(assembly.parts.agenda, item)
   const implied = onItem && draft.kind === 'motion' && impliedWords(onItem, standing(onItem.counts), draft)
+  const subject = subjectIn({ ...implied, ...draft, ...joint.words, item })
+  const notDeclared = declarationRefusal(assembly, subject)
+  if (notDeclared) return notDeclared
+  const repeats = findReplaced(assembly, subject)?.poll ?? draft.repeats
+  const repeated = repeats === null ? null : questions.get(repeats)
+  if (repeated === undefined) return refuse('invalid', { field: 'repeats' })
   const common = {
     ...basis.terms,
     ...implied,
@@ -169,6 +176,7 @@ function withAttendance(
     },
     ...(item !== null && { item }),
     ...ofSecret,
+    ...(declared && { declared }),
     ...(office && { office }),
   }
   const question = { ...terms, answers, electors: new Set(electors.map(({ member }) => member)) }
@@ -195,6 +203,7 @@ function withAttendance(
       ...(mode === 'secret' ? signingLines(terms) : []),
       ...mannerLines(terms),
       ...listLines(joint.titles, (people) => systemLine('takesItems', { number, people })),
+      ...wordLines(number, draft),
       ...agreedLines(meeting, by, number, agreed),
       ...(repeated === null ? [] : [systemLine('repeats', { number, earlier: repeated })]),
     ],

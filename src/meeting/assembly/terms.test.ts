@@ -125,6 +125,11 @@ test('random terms go through an item, a repeat and a run-off, and every one is 
     const due = answers.filter((_, name) => (tally[name] ?? 0) >= fewest && !elected.includes(name))
     assert.deepEqual(runOff.answers, due)
   }
+  // Only a declaration is not found again: it is repeated in order to count it.
+  const declared = put(meeting, { declared: { result: 'rejected' } }).question.terms
+  for (const field of Object.keys(declared)) seen.add(field)
+  const again = termsPut({ ...declared, id: 7, question: 'Q', answers: [] }, 9)
+  assert.deepEqual([again.declared, again.manner, again.minutes], [undefined, undefined, 9])
   assert.ok(runOffs > 50, String(runOffs))
   assert.deepEqual(
     Object.keys(decisionFields).filter((field) => !seen.has(field)),

@@ -8,6 +8,7 @@ import { maxNames, namesOn, unrankedReadings } from '../voting/marks.ts'
 import { allMethods } from '../voting/methods.ts'
 import { isByPairs, isRanked } from '../voting/ranks.ts'
 import { withoutDirections } from '../../hub/text.ts'
+import { declaredResults, fitsQuestion, maxDeclaredWords } from '../voting/declaration.ts'
 import { atMost, foldText, idField, textField } from '../model/fields.ts'
 import { ElectionFields, LongChoiceFields, maxAnswers, PollFields } from '../voting/poll-fields.ts'
 import { MajorityChoice, OwnQuorum } from './rules.ts'
@@ -38,6 +39,22 @@ const someMembers = (bad: string) =>
     v.check(({ members, group }) => group !== undefined || members.length <= groupLimits.classInMeeting, bad),
   )
 
+const badDeclaration = invalid('declared')
+const DeclarationFields = v.object(
+  {
+    result: v.picklist(declaredResults, badDeclaration),
+    winners: v.exactOptional(v.array(idField(badDeclaration), badDeclaration)),
+    words: v.exactOptional(
+      v.pipe(
+        textField(badDeclaration),
+        v.transform((given) => foldText(withoutDirections(given))),
+        atMost(maxDeclaredWords),
+      ),
+    ),
+  },
+  badDeclaration,
+)
+
 /** What a question has beyond a plain poll. */
 export const decisionFields = {
   kind: v.picklist(['motion', 'choice', 'election'], invalid('kind')),
@@ -66,7 +83,8 @@ export const decisionFields = {
   /** Whether the tellers countersign the papers of a sealed vote. */
   signers: v.exactOptional(v.boolean(invalid('signers'))),
   /** Set for a vote that is held wholly in the hall. */
-  manner: v.exactOptional(v.picklist(['hands', 'paper', 'assent'], invalid('manner'))),
+  manner: v.exactOptional(v.picklist(['hands', 'paper', 'assent', 'declared'], invalid('manner'))),
+  declared: v.exactOptional(DeclarationFields),
   /** The names that a motion elects together. */
   bloc: v.exactOptional(v.pipe(v.array(v.unknown(), invalid('bloc')), ElectionFields.entries.answers)),
   office: v.exactOptional(OfficeField),
@@ -131,6 +149,8 @@ const termsWith = ({ entries }: typeof PollFields, isLong = false) =>
         !manner || (mode !== 'secret' && (manner !== 'assent' || kind === 'motion')),
       invalid('manner'),
     ),
+    v.check(({ manner, declared }) => (manner === 'declared') === (declared !== undefined), badDeclaration),
+    v.check((terms) => !terms.declared || fitsQuestion(terms.declared, terms), badDeclaration),
     v.check(({ kind, bloc }) => !bloc || kind === 'motion', invalid('bloc')),
     v.check(({ office, election, bloc }) => !office || Boolean(election ?? bloc), invalid('office')),
     v.check(({ signers, seal }) => !signers || seal !== undefined, invalid('signers')),
@@ -163,7 +183,8 @@ const usualMotion = { answers: ['Yes', 'No', 'Abstain'], roles: ['yes', 'no', 'a
 
 export function readTerms(json: Readonly<Record<string, unknown>>): Terms | Rejection {
   const isUsual = json['kind'] === 'motion' && json['answers'] === undefined
-  return readFields(Terms, isUsual ? { ...json, ...usualMotion } : json)
+  const implied = json['declared'] !== undefined && { manner: 'declared', minutes: 1 }
+  return readFields(Terms, { ...implied, ...json, ...(isUsual && usualMotion) })
 }
 
 const [longChoice, longElection] = [termsWith(LongChoiceFields), termsWith(ElectionFields, true)]

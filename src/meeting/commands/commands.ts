@@ -222,7 +222,10 @@ function openPoll(
   if (poll) return refuse('pollUnderWay')
   if (isTieOpen(meeting)) return tieFirst
   const endedAt = endedPolls.get(draft.question)
-  if (endedAt !== undefined && now < endedAt + sameQuestionMs) return refuse('justAsked')
+  // No vote can be on its way to a declaration.
+  const last = meeting.assembly?.parts.declared.findLast(({ question }) => question === draft.question)
+  const takesVotes = !draft.assembly?.declared && !last?.declared
+  if (takesVotes && endedAt !== undefined && now < endedAt + sameQuestionMs) return refuse('justAsked')
   const lines = [systemLine('pollOpened', { question: draft.question })]
   const { assembly, ...plain } = draft
   if (!assembly) return change({ lines, openPoll: { ...plain, by: by.id } })

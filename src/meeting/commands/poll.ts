@@ -72,6 +72,6 @@ function textOf({ answers, election }: Poll, choice: Choice | null): string | Re
 export function endingLines(poll: Poll, ending: PollEnding, outcome?: Outcome): SystemLine[] {
   if (ending === 'aborted') return [systemLine('pollAborted')]
   // In a secret vote all issued papers may be in while some attendees never drew one.
-  const isByAll = ending === 'voted' && !poll.secret && !poll.hall
+  const isByAll = ending === 'voted' && !poll.secret && !poll.hall && !poll.declared
   return [systemLine(isByAll ? 'allVoted' : 'pollEnded'), ...tallyLines(poll.answers, tally(poll), outcome)]
 }

@@ -32,7 +32,7 @@ type Listed = {
 function outcomeOf({ poll, passings }: Vote): Pick<Listed, 'verdict' | 'score' | 'names'> {
   const { decision, answers } = poll
   if (!decision?.outcome || lacksTurnout(decision.outcome)) return { verdict: 'none' }
-  const { yes, no, shares } = decision.outcome
+  const { yes, no, shares, declared } = decision.outcome
   const { type } = verdictOf(decision, decision.outcome)
   if (type === 'elected' || type === 'bloc')
     return {
@@ -42,7 +42,7 @@ function outcomeOf({ poll, passings }: Vote): Pick<Listed, 'verdict' | 'score' |
   if (type === 'assented') return { verdict: 'carried' }
   if (decision.kind !== 'motion') return { verdict: type, names: answers }
   // Heads alone would mislead where shares decide.
-  return { verdict: type, score: shares ? '' : `${yes}–${no}` }
+  return { verdict: type, score: shares || declared ? '' : `${yes}–${no}` }
 }
 
 /** Minutes without a decision get one row all the same, so that the list leads to all minutes. */

@@ -4,6 +4,7 @@ import type { Outcome } from '../assembly/data.ts'
 import type { MinutesFacts } from '../minutes/facts.ts'
 import { digestText } from '../parts/ballot/texts.ts'
 import { runOffIn, seatHolders } from '../voting/seats.ts'
+import { declaredReason, isUncounted } from '../voting/declaration.ts'
 import { electedIn } from './minutes/acceptance.ts'
 import { votersIn } from './minutes/long.ts'
 import type { Vote } from './minutes/votes.ts'
@@ -55,11 +56,12 @@ export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
     isOut: out.has(name),
   })
   const otherOffices = passings.flatMap(({ name, office }) => (office === undefined ? [] : { name, office }))
-  const crossed = outcome.assent ? [] : crossedReasons({ ...poll.decision, answers })
+  const crossed = isUncounted(outcome) ? [] : crossedReasons({ ...poll.decision, answers })
   const [unit, counts] = countsOf(outcome)
-  const counted = outcome.assent
-    ? []
-    : answers.map((name, n) => barOf(name, outcome.tally[n] === null ? null : counts[n]))
+  const counted =
+    isUncounted(outcome) && !outcome.declared?.winners
+      ? []
+      : answers.map((name, n) => barOf(name, outcome.tally[n] === null ? null : counts[n]))
   if (election)
     counted.sort((a, b) => Number(b.hasWon) - Number(a.hasWon) || Number(b.count) - Number(a.count))
   return {
@@ -68,6 +70,9 @@ export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
     bars: [...bloc.map((name) => barOf(name)), ...counted],
     ...(otherOffices.length > 0 && { otherOffices }),
     ...(crossed.length > 0 && { crossed }),
+    ...(outcome.declared && {
+      declared: [declaredReason(outcome.declared), ...(poll.demands ? [{ type: 'demanded' } as const] : [])],
+    }),
     hasRunOff: isWritten && runOffIn({ answers, election, outcome, passings }) !== null,
   }
 }

@@ -6,6 +6,7 @@ import { marks } from '../model/marks.ts'
 import type { ChainLine } from './chain.ts'
 import type { MinutesFacts, MinutesPoll } from './facts.ts'
 import { closingLine, isClosingLine, isFingerprint, openingLine, pollLines } from './fingerprints.ts'
+import { faultsOfDemands } from './declarations.ts'
 import { hashOfKey, sha256 } from './hashes.ts'
 import { faultOfIncidents, faultOfNominations, faultOfWritten } from './long.ts'
 import { isOpeningRight, isQuorumRight, startOf } from './quorum.ts'
@@ -82,7 +83,7 @@ function compareWords(
   const texts = said.map(({ text }) => withoutDirections(text))
   const firstFingerprint = texts.findIndex(isFingerprint)
   const wrong = isOpeningRight(facts) ? [] : ['The quorum at the opening is not that of the rules']
-  wrong.push(...faultsOfAnnulments(facts, texts))
+  wrong.push(...faultsOfAnnulments(facts, texts), ...faultsOfDemands(facts, texts))
   let next = 0
   for (const poll of polls) {
     const isBeforeRecord = !poll.decision && Date.parse(poll.opened) < Date.parse(opened)

@@ -11,8 +11,9 @@ export function faultsOfAnnulments({ polls, finished }: MinutesFacts, texts: rea
   )
   return polls.flatMap(({ question, decision, annulled }) => {
     const number = Number(decision?.number)
-    const told =
-      annulled && `Reason for annulling question ${number}, given by ${annulled.by}: ${annulled.reason}`
+    const told = annulled?.replacedBy
+      ? `Question ${number} is replaced by the count of question ${annulled.replacedBy}`
+      : annulled && `Reason for annulling question ${number}, given by ${annulled.by}: ${annulled.reason}`
     // The sealed record of a meeting under way may end before an annulment.
     const isRight = reasons.has(number)
       ? annulled && told === reasons.get(number)

@@ -6,6 +6,7 @@ import type { SealData } from './data.ts'
 import type { RollMark } from './roll.ts'
 import type { Officer } from '../parts/office/data.ts'
 import type { TimedNote } from '../parts/timed-notes/data.ts'
+import type { MinutedDemand } from '../parts/declared/data.ts'
 import type { Moment, RecordPoll } from '../store/record.ts'
 import type { Backing, Ending, LongTerms } from '../long/data.ts'
 import type { Incident } from '../incidents/kinds.ts'
@@ -113,6 +114,8 @@ export type MinutesPoll = Omit<RecordPoll, 'decision'> & {
   standing?: Standing
   /** The outcomes before each casting vote or lot. */
   superseded?: Outcome[]
+  /** The demands for a count of a declared outcome. They follow its fingerprint, and have lines of their own. */
+  demands?: MinutedDemand[]
   votes: { id?: number; name: string; answer: Choice; by: string | null }[] | null
   /** In a long vote that names no voters, this takes the place of `electors` and `votes`. */
   totals?: Pooled

@@ -28,10 +28,11 @@ export const openingLine = ({
 
 /**
  * A line for the end of a poll, and one for each casting vote or lot. Times are left out: they are written in the
- * server's zone, which may change before the meeting ends. An annulment comes later, and has its own lines.
+ * server's zone, which may change before the meeting ends. Annulments and demands come later, with own lines.
  */
 export function* pollLines({ meeting, rules }: Meeting, poll: MinutesPoll): Steps<SystemLine[]> {
   const { opened: _, closes: __, ended: ___, annulled: ____, superseded = [], decision, ...fixed } = poll
+  delete fixed.demands
   if (!poll.standing) return []
   const lines: SystemLine[] = []
   for (const outcome of [...superseded, decision?.outcome]) {

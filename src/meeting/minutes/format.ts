@@ -87,6 +87,12 @@ function hasTermOf(format: number, { long }: Content): boolean {
 }
 
 function oldestFormat(facts: Content): MinutesFacts['format'] {
+  if (
+    facts.polls.some(
+      ({ decision }) => decision?.manner === 'declared' || decision?.outcome?.election?.stoodDown,
+    )
+  )
+    return 'plenum-minutes-6'
   if (needsSixth(facts.long?.incidents ?? [])) return 'plenum-minutes-6'
   if (facts.incidents?.some(({ type }) => type === 'proxyException')) return 'plenum-minutes-6'
   if (hasTermOf(5, facts) || facts.long?.incidents.some(hasLaterFacts)) return 'plenum-minutes-5'

@@ -14,10 +14,11 @@ import {
 } from '../voting/outcome.ts'
 import { checkBallots, countBallots, readChoices } from '../parts/ballot/published.ts'
 import { hasRoots, rootsIn } from '../parts/ballot/root.ts'
-import { drawFor } from '../voting/lots.ts'
+import { canStandDown, drawFor, standDown } from '../voting/lots.ts'
 import { lotsIn } from '../voting/ranks.ts'
 import { shownOf, shownOutcome } from '../voting/withheld.ts'
 import type { Read } from '../model/secret.ts'
+import { checkDeclared } from './declarations.ts'
 import type { MinutesCheck, MinutesFacts, MinutesPoll } from './facts.ts'
 import { canonical } from './hashes.ts'
 import { isAdvanceRight } from './recount-advance.ts'
@@ -47,6 +48,7 @@ export async function recount(poll: MinutesPoll, facts: MinutesFacts): Promise<M
       ? [found(false, 'it has a result, although it was not counted')]
       : [found(null, ending ? 'aborted, without a result' : 'still under way')]
   if (!hasWordsOfItems(poll, facts.items)) return [found(false, 'its words are not those of its items')]
+  if (decision?.manner === 'declared' || decision?.outcome?.declared) return [found(...checkDeclared(poll))]
   const weighed = poll.totals ? countTotals(poll) : await countVotes(poll)
   if (typeof weighed === 'string') return [found(false, weighed)]
   if (!decision?.outcome || !weighed) return [found(true, 'counted')]
@@ -213,9 +215,18 @@ function outcomesOf(
   }
   let last = first
   const outcomes = [last]
-  for (const name of elected?.ranked ? lotsIn(elected.ranked) : (elected?.drawn ?? []))
-    if (last.tied && last.election?.runOff.includes(name))
-      outcomes.push((last = drawFor(last, election, name)))
+  const lots = [...(elected?.ranked ? lotsIn(elected.ranked) : (elected?.drawn ?? []))]
+  const gone = [...(elected?.stoodDown ?? [])]
+  while (lots.length + gone.length > 0) {
+    // Only the stored stages tell in which order lots and withdrawals came.
+    const next = poll.superseded?.[outcomes.length]?.election ?? elected
+    const isWithdrawal =
+      gone.length > 0 && (lots.length === 0 || next?.drawn.length === last.election?.drawn.length)
+    const name = (isWithdrawal ? gone : lots).shift() ?? -1
+    if (isWithdrawal ? !canStandDown(last, name) : !last.tied || !last.election?.runOff.includes(name)) break
+    last = (isWithdrawal ? standDown : drawFor)(last, election, name)
+    outcomes.push(last)
+  }
   return outcomes
 }
 
@@ -234,7 +245,10 @@ function verdictText(answers: readonly string[], decision: Decision, outcome: Ou
     const reopened = election?.reopened ? '; the nominations are re-opened' : tooFew
     if (names.length === 0) return `nobody is elected${reopened}`
     const isFull = names.length === decision.election?.seats
-    return `elected by its rule: ${names.join(', ')}${isFull ? '' : '; not every seat is filled'}${reopened}`
+    const gone = election?.stoodDown
+      ? `; withdrew after a tie: ${election.stoodDown.map(named).join(', ')}`
+      : ''
+    return `elected by its rule: ${names.join(', ')}${gone}${isFull ? '' : '; not every seat is filled'}${reopened}`
   }
   const result = verdict.type === 'tied' || verdict.type === 'carried' ? verdict.type : 'not carried'
   const tie = tiebreak ? `, the tie decided by ${tiebreak.by === 'lot' ? 'lot' : 'the chair'}` : ''

@@ -283,6 +283,7 @@ function findDigest(
     ...(later.length > 0 ? [questionsOf(later)] : []),
     ...(isCovered(agreement.opening) ? [] : ['rules and roll']),
     ...(facts.polls.some(({ annulled }) => annulled) ? ['annulments'] : []),
+    ...(facts.polls.some(({ decision }) => decision?.outcome?.declared) ? ['demands for a count'] : []),
     'agenda, attendance, offices and times',
   ]
   return [

@@ -1,6 +1,6 @@
 // The lines that tell a poll's result. The meeting page imports this file, so it must import nothing server-only.
 
-import type { Outcome, QuestionResult } from '../assembly/data.ts'
+import type { Declaration, Outcome, QuestionResult } from '../assembly/data.ts'
 import type { HallFacts } from '../parts/hall/data.ts'
 import { lotsIn } from '../voting/ranks.ts'
 
@@ -28,11 +28,26 @@ export const begins =
   (line) =>
     line.startsWith(expected)
 
+export const declaredText = ({ result }: Declaration): string =>
+  result === 'accepted' ? 'accepted by the mover' : result === 'disposed' ? 'disposed of' : result
+
+const declaredWords = (number: number, answers: readonly string[], declared: Declaration): string[] => [
+  `Question ${number} is declared without a count: ${declaredText(declared)}`,
+  ...(declared.words ? [`Question ${number}: in the words of the chair: "${declared.words}"`] : []),
+  ...(declared.winners ?? []).map((n) =>
+    declared.result === 'elected'
+      ? `Elected: ${answers[n]}, by the decision on question ${number}`
+      : `Question ${number}: the answer is "${answers[n]}"`,
+  ),
+]
+
 /** The lines that tell a poll. Stored records have them in these words, so they do not follow the code that writes them. */
 export function wordsOf(poll: Told): Test[] {
   const { answers, tally, decision } = poll
   if (decision?.outcome?.assent)
     return [postedLine(poll), `Question ${decision.number} is adopted without objection`].map(is)
+  if (decision?.outcome?.declared)
+    return [postedLine(poll), ...declaredWords(decision.number, answers, decision.outcome.declared)].map(is)
   const counts = tally?.includes(null) ? [] : (tally ?? [])
   const told = [
     postedLine(poll),

@@ -6,6 +6,7 @@ import type { DetailsTypes } from '../parts/details/types.ts'
 import type { FloorTypes } from '../parts/floor/types.ts'
 import type { GuestsTypes } from '../parts/guests/types.ts'
 import type { TimedNoteTypes } from '../parts/timed-notes/types.ts'
+import type { DeclaredTypes } from '../parts/declared/types.ts'
 import type { LinkLogTypes } from '../parts/link-log/types.ts'
 import type { LobbyTypes } from '../parts/lobby/types.ts'
 import type { MinutesTypes } from '../minutes/types.ts'
@@ -19,6 +20,7 @@ export type PartTypes = {
   visitors: VisitorsTypes
   booth: BoothTypes
   agenda: AgendaTypes
+  declared: DeclaredTypes
   floor: FloorTypes
   timedNotes: TimedNoteTypes
   guests: GuestsTypes

@@ -332,9 +332,33 @@ export const refusalCodes = {
     'The motion was voted on with this amendment settled: annul that vote first',
     '`annul`, for the vote on an amendment',
   ),
+  countedBefore: forPeople(
+    'This was put to a count, or a count was demanded, so only a count can decide it',
+    '`newpoll` with `declared`, also if that vote was annulled or cancelled',
+  ),
+  decidedBefore: forPeople(
+    'This is decided already: annul that decision first',
+    '`newpoll` with `declared`, or a count on only a part of what was declared',
+  ),
+  secretPrepared: forPeople(
+    'A secret ballot is prepared for this item, so its outcome cannot be declared',
+    '`newpoll` with `declared`',
+  ),
+  advanceToCount: forPeople(
+    'Members have voted on this in advance, so it has to be counted',
+    '`newpoll` with `declared`, even with `advanceKnown`',
+  ),
+  nothingDeclared: forPeople(
+    'A count can only be demanded of a declared outcome, until the next item begins',
+    '`demandcount`',
+  ),
+  enoughDemands: forPeople(
+    'A count has been demanded, and the minutes take no more names',
+    '`demandcount`, after 100 demands on one declaration',
+  ),
   tooFewToAssent: forPeople(
     'Too few are here to carry this motion, even if all agree',
-    '`newpoll` with `manner: "assent"`',
+    '`newpoll` with `manner: "assent"` or `declared`',
   ),
   tooFewOnline: forPeople(
     'A secret ballot needs at least {min:n} voters with a device: hold it on ballot papers',
@@ -604,6 +628,8 @@ export const invalidFields: Readonly<Record<string, string>> = {
     "`paper`: `blinded` is not a 256-byte number that is at least 1 and below the key's modulus; or `countersign` does not have one such number for each teller who signs papers; or `more` does not have one for each further paper of that vote",
   to: '`to` of `endpoll` is neither `count` nor `giveup`',
   by: '`tiebreak`',
+  declared:
+    '`newpoll`: its `result` or `winners` do not fit the question, `disposed` has no `words`, or `accepted` is not of a whole amendment',
 }
 
 /** When a field is refused with the code `missing`. */

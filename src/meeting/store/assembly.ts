@@ -2,7 +2,7 @@ import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
 import { recordIncident } from '../incidents/store.ts'
 import { entitledWithWeights, storeWeights } from '../parts/shares/store.ts'
 import type { MemberId } from '../model/member.ts'
-import type { Annulment, Election, Mandate, QuestionResult } from '../assembly/data.ts'
+import type { Annulment, Declaration, Election, Mandate, QuestionResult } from '../assembly/data.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { Conflict } from '../../hub/room-rules.ts'
 import { compareWithSent } from './sent/compare.ts'
@@ -208,6 +208,7 @@ export async function writeQuestion(
         election = ${election ? json(election) : null}::text::jsonb, seal = ${seal}::text, manner = ${manner}::text,
         bloc = ${bloc}::text[], office = ${office && JSON.stringify(office)}::text::jsonb, text = ${text}::text, wordings = ${wordings}::text[],
         signers = ${signers ? json(signers) : null}::text::jsonb, hall = ${hall ? json(hall) : null}::text::jsonb,
+        declared = ${terms.declared ? json(terms.declared) : null}::text::jsonb,
         items = ${items}::int[], held = ${held ? json(held) : null}::text::jsonb
       where id = ${poll}`,
   )
@@ -331,7 +332,7 @@ export const storedTerms = (sql: ISql): PendingQuery<Row[]> => sql`
   json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode, 'roles', o.roles, 'majority', o.majority,
     'repeats', o.repeats, 'census', o.census, 'outcome', o.outcome, 'item', o.item_id, 'election', o.election, 'seal', o.seal, 'signers', o.signers,
     'bloc', o.bloc, 'office', o.office, 'text', o.text, 'wordings', o.wordings, 'items', o.items, 'annulled', o.annulled,
-    'manner', o.manner, 'minutes', o.minutes, 'barred', coalesce((select json_agg(e.member_id) from plenum.elector e where e.poll_id = o.id and e.barred), '[]'))`
+    'declared', o.declared, 'manner', o.manner, 'minutes', o.minutes, 'barred', coalesce((select json_agg(e.member_id) from plenum.elector e where e.poll_id = o.id and e.barred), '[]'))`
 
 /** SQL for the running question: its terms, its electors, and who has voted for others. */
 export const storedQuestion = (sql: ISql): PendingQuery<Row[]> => sql`
@@ -363,6 +364,7 @@ export type StoredTerms = Omit<
   | 'signers'
   | 'minutes'
   | 'manner'
+  | 'declared'
   | 'bloc'
   | 'office'
   | 'annulled'
@@ -382,6 +384,7 @@ export type StoredTerms = Omit<
   election: Election | null
   seal: 'tellers' | null
   manner: Manner | null
+  declared: Declaration | null
 }
 
 export const termsFrom = ({
@@ -391,6 +394,7 @@ export const termsFrom = ({
   signers,
   minutes,
   manner,
+  declared,
   bloc,
   office,
   text,
@@ -403,6 +407,7 @@ export const termsFrom = ({
   ...(minutes !== null && { minutes }),
   ...(seal && { seal }),
   ...(manner && { manner }),
+  ...(declared && { declared }),
   ...(signers && { signers }),
   ...(item !== null && { item }),
   ...(election && { election }),

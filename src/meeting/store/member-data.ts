@@ -16,6 +16,7 @@ export const meetingColumns: MemberColumns = {
   'plenum.check_in': ['meeting_id', 'way', 'came', 'went'],
   'plenum.command': 'It only keeps a request from being done twice.',
   'plenum.comment': ['meeting_id', 'text', 'written_at'],
+  'plenum.count_demand': ['meeting_id', 'poll_id', 'name', 'demanded_at'],
   'plenum.election_credential': 'It ties a member to a secret ballot.',
   'plenum.election_teller': ['meeting_id', 'place'],
   'plenum.elector': ['poll_id', 'barred'],

@@ -265,6 +265,7 @@ type VotesRow = Required<Pick<MinutesPoll, 'votes' | 'item' | 'electors'>> & {
   hall: HallVote | null
   advance: AdvanceFacts | null
   booth: Required<MinutesPoll>['booth'] | null
+  demands: Required<MinutesPoll>['demands'] | null
   barred: string[]
   repeats: number | null
   superseded: Outcome[]
@@ -278,6 +279,8 @@ const readVotes = (sql: ISql, meeting: number, poll: number): PendingQuery<Votes
     case when o.outcome is not null then o.hall end hall,
     (select json_agg(json_build_object('name', ${nameOf(sql, sql`b.member_id`)}, 'by', ${nameOf(sql, sql`b.opened_by`)})
       order by b.id) from plenum.booth_visit b where b.poll_id = o.id) booth,
+    (select json_agg(json_build_object('name', d.name, 'recordedBy', d.recorded_by, 'at', ${moment(sql, 'd.demanded_at')})
+      order by d.id) from plenum.count_demand d where d.poll_id = o.id) demands,
     case when o.ended_at is not null and o.ending <> 'aborted' and o.mode <> 'secret' and o.totals is null then coalesce((
       select json_agg(json_build_object('id', v.member_id, 'name', ${nameOf(sql, sql`v.member_id`)},
         'answer', coalesce(to_json(v.answer), to_json(v.choices)),
@@ -331,6 +334,7 @@ async function completePoll(
     standing,
     hall,
     booth,
+    demands,
     totals,
     advance,
   } = bare(row)
@@ -355,6 +359,7 @@ async function completePoll(
     }),
     ...(await hallFacts(hall, decision?.outcome?.hall?.isHidden ? ballots : null)),
     ...(booth && { booth }),
+    ...(demands && { demands }),
     ...(advance && { advance }),
     ballots,
   }

@@ -7,6 +7,7 @@ import { floorStore } from '../parts/floor/store.ts'
 import { guestsStore } from '../parts/guests/store.ts'
 import { lobbyStore } from './lobby.ts'
 import { timedNoteStore } from '../parts/timed-notes/store.ts'
+import { declaredStore } from '../parts/declared/store.ts'
 import { minutesStore } from '../minutes/store.ts'
 import type { PartName, PartTypes, PartWrites } from '../model/parts.ts'
 import { officeStore } from '../parts/office/store.ts'
@@ -20,6 +21,7 @@ const stores: { readonly [Name in PartName]: PartStore<Name> } = {
   visitors: visitorsStore,
   booth: boothStore,
   agenda: agendaStore,
+  declared: declaredStore,
   floor: floorStore,
   timedNotes: timedNoteStore,
   guests: guestsStore,

@@ -213,6 +213,11 @@ test('a question that cannot take them is put only once the chair knows, and the
   }
 })
 
+test('no declaration passes over them, whatever the chair knows', () => {
+  const terms = { declared: { result: 'carried' }, advanceKnown: true }
+  assert.equal(put(opened([[9, 1]]), terms), 'advanceToCount')
+})
+
 test('each further vote on the motion has them again, and a further question on its item does not', () => {
   const meeting = opened([[5, 0]])
   put(meeting)

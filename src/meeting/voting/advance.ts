@@ -65,7 +65,7 @@ function fitOf(
   const { mode, manner, repeats, election, question, chosen } = putting
   // Votes with names would show in a secret result, and an adoption has no count that could hold them.
   if (mode === 'secret' || manner === 'paper') return 'secret'
-  if (manner === 'assent') return 'uncounted'
+  if (manner === 'assent' || manner === 'declared') return 'uncounted'
   const now = wordingOf({ ...item, papers, draft: chosen }, rules).asked
   // The terms allow a second vote by another majority. An election that named no measure leaves that to the chair.
   if (asked.needs)

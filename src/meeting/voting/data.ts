@@ -102,3 +102,12 @@ export type HallSums = {
   /** The papers of a ranked vote that name nobody, so that pages can repeat its count. */
   rankings?: number[][]
 }
+
+/** What the chair declares. `accepted` is an amendment that the motion's mover accepts. */
+export type Declaration = {
+  result: 'carried' | 'rejected' | 'accepted' | 'disposed' | 'chosen' | 'elected'
+  /** The indexes of the answer that is chosen, or of those who are elected. */
+  winners?: number[]
+  /** The chair's own words, such as "unanimously". `disposed` needs them. */
+  words?: string
+}

@@ -1,5 +1,14 @@
 import { sharesCensusLine, thresholdLines } from './threshold-lines.ts'
-import type { Census, Choice, Election, Mandate, Outcome, Tiebreak, QuestionTerms } from '../assembly/data.ts'
+import type {
+  Annulment,
+  Census,
+  Choice,
+  Election,
+  Mandate,
+  Outcome,
+  Tiebreak,
+  QuestionTerms,
+} from '../assembly/data.ts'
 import { markedIn } from './marks.ts'
 import { isRanked, rankingText } from './ranks.ts'
 import type { MemberId } from '../model/member.ts'
@@ -13,6 +22,12 @@ import type { CastVote } from '../model/facts.ts'
 
 export const tieLine = ({ name, by, answer }: Tiebreak, answers: readonly string[]): SystemLine =>
   systemLine('tieDecided', { by: name, how: by, answer: answers[answer] ?? '' })
+
+/** The line that says why a question is annulled. */
+export const annulmentLine = (number: number, { by, reason, replacedBy }: Annulment): SystemLine =>
+  replacedBy
+    ? systemLine('declarationReplaced', { number, later: replacedBy })
+    : systemLine('annulledFor', { number, by, reason })
 
 /** A percentage, truncated to one decimal: two thirds are not 66.7 %. */
 export const percent = (part: number, of: number): number =>

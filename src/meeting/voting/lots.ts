@@ -24,6 +24,25 @@ export function drawFor(outcome: Outcome, election: Election, name: number): Out
   return { ...outcome, tied, carried: elected.elected.length === seats, election: elected }
 }
 
+/** Whether this candidate's withdrawal would narrow or end a tie. A tie in a ranked count needs a lot. */
+export const canStandDown = ({ tied, election }: Outcome, name: number): boolean =>
+  tied && election !== undefined && !election.ranked && election.runOff.includes(name)
+
+/** The outcome after a tied candidate has withdrawn. The others are elected once there is a seat for each. */
+export function standDown(outcome: Outcome, { seats }: Election, name: number): Outcome {
+  if (!outcome.election) return outcome
+  const { elected, runOff, stoodDown = [] } = outcome.election
+  const left = runOff.filter((one) => one !== name)
+  const tied = elected.length + left.length > seats
+  const seated = tied ? { runOff: left } : { elected: [...elected, ...left], runOff: [] }
+  return {
+    ...outcome,
+    tied,
+    carried: !tied,
+    election: { ...outcome.election, ...seated, stoodDown: [...stoodDown, name] },
+  }
+}
+
 type Tied = Partial<Pick<QuestionTerms, 'number' | 'roles' | 'election' | 'bloc'>> & {
   answers: readonly string[]
 }

@@ -2,7 +2,15 @@
 
 import type { Fared, Measure, Ties } from '../../counting/majority.ts'
 import type { Decision, Sums } from '../../counting/method.ts'
-import type { Census, Choice, Outcome, QuestionTerms, Rules, Tiebreak } from '../assembly/data.ts'
+import type {
+  Census,
+  Choice,
+  Declaration,
+  Outcome,
+  QuestionTerms,
+  Rules,
+  Tiebreak,
+} from '../assembly/data.ts'
 import type { Channel } from '../model/ledger.ts'
 import type { Read } from '../model/secret.ts'
 import { type Asked, methodOf, layoutOf } from './method.ts'
@@ -160,13 +168,29 @@ const partOf = ({ election }: Deciding, { heads }: Counts): AdvanceSums => ({
   blank: Number(heads.blank),
 })
 
-/** Whether a motion would be carried if all electors voted for it. Only then can it be adopted without a count. */
-export function couldCarry(terms: Deciding, electorate: Electorate): boolean {
-  const paper = terms.roles?.indexOf('yes') ?? 0
+/** Whether it would be carried if all electors voted for it, or for its `winners`. Only then can it pass without a count. */
+export function couldCarry(
+  terms: Deciding,
+  electorate: Electorate,
+  winners: readonly number[] = [],
+): boolean {
+  const { roles, election, answers } = terms
+  const marks = Array.from({ length: answers.length }, (_, name) => Number(winners.includes(name)))
+  const paper = election ? marks : (winners[0] ?? roles?.indexOf('yes') ?? 0)
+  // Ranks have no majority to reach.
+  if (isRanked(election?.method)) return electorate.heads >= (leastCastIn(terms) ?? 0)
   const all = (weight: bigint): Sums => methodOf(terms).count(layoutOf(terms), [{ paper, weight }])
   const counts = { heads: all(BigInt(electorate.heads)), shares: all(electorate.shares) }
-  return decisionOn(terms, counts, electorate, 'deciding').carried === true
+  const decision = decisionOn(terms, counts, electorate, 'deciding')
+  return decision.election ? decision.election.elected.length === winners.length : decision.carried === true
 }
+
+/** Whether those who are there could have decided what is declared. */
+export const couldDeclare = (
+  { result, winners }: Declaration,
+  terms: Deciding,
+  electorate: Electorate,
+): boolean => ['rejected', 'accepted', 'disposed'].includes(result) || couldCarry(terms, electorate, winners)
 
 function thresholdResult({ by, base, need, atLeast, yes, of, needed, met }: Fared): ThresholdResult {
   const written = by === 'shares' ? inShares : String

@@ -16,6 +16,7 @@ import type { PackedQuestion } from '../model/question.ts'
 import type { QuestionTerms, Choice, Outcome } from '../assembly/data.ts'
 import { namelessOf } from './totals.ts'
 import { type Ballot, decide } from './outcome.ts'
+import { declaredOutcome } from './declaration.ts'
 import type { Entry } from '../model/ledger.ts'
 import { countChoices } from './method.ts'
 import type { Rules } from '../assembly/rules.ts'
@@ -97,6 +98,7 @@ export const termsOf = (question: QuestionTerms): QuestionTerms => {
     ...(election && { election }),
     ...(seal && { seal }),
     ...(signers && { signers }),
+    ...(question.declared && { declared: question.declared }),
     ...(question.manner && { manner: question.manner }),
     ...wordsIn(question),
     ...(question.bloc && { bloc: question.bloc }),
@@ -139,6 +141,7 @@ export const tally = (poll: Poll): number[] =>
 /** Counts and decides a question as it stands. */
 export function outcomeOf(question: Question, rules?: Pick<Rules, 'elections'>): Outcome {
   const { ledger, hall } = question
+  if (question.declared) return declaredOutcome(question.declared, question, ledger.entries.size)
   const shares = sum(Array.from(ledger.entries.values(), ({ weight }) => weight))
   const inHall = {
     voters: papersInHall(question),
@@ -156,7 +159,7 @@ export function outcomeOf(question: Question, rules?: Pick<Rules, 'elections'>):
 /** `outcome` is given if the assembly's rules decided the poll. */
 export function resultOf(poll: Poll, ending: PollEnding, outcome?: Outcome): PollResult {
   const { id, question, answers } = poll
-  const counted = outcome?.advance ? outcome.tally : tally(poll)
+  const counted = outcome?.advance || outcome?.declared ? outcome.tally : tally(poll)
   const result = { id, question, answers, tally: ending === 'aborted' ? null : counted, ending }
   return poll.kind === 'plain' ? result : { ...result, ...termsOf(poll), outcome: outcome ?? null }
 }

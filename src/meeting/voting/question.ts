@@ -8,6 +8,7 @@ import type { MemberId } from '../model/member.ts'
 import type { Question } from '../model/poll.ts'
 import type { Elector, QuestionDraft } from '../model/question.ts'
 import { refuse } from '../model/rejections.ts'
+import { isUncounted } from './declaration.ts'
 import { isLeftOut, rollOfClass } from './franchise.ts'
 import { castIn } from './ledger.ts'
 import { namedIn, votersLines } from './lines.ts'
@@ -105,7 +106,7 @@ export const tallyLines = (
   counts: readonly (number | null)[],
   outcome?: Outcome,
 ): SystemLine[] =>
-  outcome?.election?.withheld || outcome?.assent
+  outcome?.election?.withheld || isUncounted(outcome)
     ? []
     : answers.map((answer, index) => systemLine('tally', { answer, votes: counts[index] ?? 0 }))
 

@@ -5,6 +5,7 @@ import type { Election, Majority, Outcome, Role } from '../assembly/data.ts'
 import type { ThresholdResult } from './data.ts'
 import { namesOn } from './marks.ts'
 import { lacksTurnout } from './verdict.ts'
+import { declaredReason } from './declaration.ts'
 import { isByPoints, isRanked } from './ranks.ts'
 import { type Passing, passingReasons } from './seats.ts'
 import { crossedReasons } from './answer-roles.ts'
@@ -33,6 +34,7 @@ export const thresholdReason = ({ by, yes, of, reach, limit, met }: ThresholdRes
 
 export function reasonsFor(asked: Asked, outcome: Outcome): Reason[] {
   if (outcome.assent) return []
+  if (outcome.declared) return [declaredReason(outcome.declared), ...seatReasons(asked, outcome)]
   const explain = outcome.election ? electionReasons : majorityReasons
   const elected = namesAt(asked, outcome.election?.elected ?? [])
   if (asked.passings?.length)
@@ -90,7 +92,7 @@ function tieReasons(asked: Asked, { tiebreak, carried, yes, no, needed, shares, 
 
 function electionReasons(asked: Asked, { election, tied, base, of, blank }: Outcome): Reason[] {
   if (!election) return []
-  const { elected, drawn, runOff, ranked, counts, thresholds } = election
+  const { elected, drawn, runOff, ranked, counts, thresholds, stoodDown = [] } = election
   if (of === blank) return [{ type: 'nobodyVoted' }]
   if (ranked) {
     const lots = ranked.settled
@@ -113,6 +115,7 @@ function electionReasons(asked: Asked, { election, tied, base, of, blank }: Outc
   const isShort = !tied && losers.length > 0 && elected.length < (asked.election?.seats ?? 0)
   return [
     ...when(isShort, { type: 'short', values: { needed }, names: namesAt(asked, losers) }),
+    ...when(stoodDown.length > 0, { type: 'stoodDown', names: namesAt(asked, stoodDown) }),
     ...when(drawn.length > 0, { type: 'byLot', names: namesAt(asked, drawn) }),
     ...when(runOff.length > 0, { type: tied ? 'equal' : 'runOff', names: namesAt(asked, runOff) }),
   ]

@@ -23,9 +23,11 @@ type Ended = QuestionTerms &
  */
 export function termsPut(result: Ended, minutes: number): Terms {
   const { id: _id, number: _number, census, outcome: _outcome, annulled: _annulled, ...rest } = result
-  const { tally: _tally, ending: _ending, present: _present, item = null, signers, ...terms } = rest
+  const { tally: _tally, ending: _ending, present: _present, item = null, signers, declared, ...terms } = rest
+  // What was declared is put again in order to count it.
+  if (declared) delete terms.manner
   const only = census.class && { class: { members: [], ...census.class } }
-  return { minutes, ...terms, item, ...(signers && { signers: true }), ...only }
+  return { minutes, ...terms, ...(declared && { minutes }), item, ...(signers && { signers: true }), ...only }
 }
 
 /** The terms for voting once more on what `poll` asked. */

@@ -1,4 +1,4 @@
-import type { Election, Majority, Outcome, QuestionTerms } from '../assembly/data.ts'
+import type { Declaration, Election, Majority, Outcome, QuestionTerms } from '../assembly/data.ts'
 import { type Base, outcomeLines, percent, ruleLines, turnoutLine } from './lines.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
 import { countingLines, rankedLines } from './ranked-lines.ts'
@@ -83,10 +83,24 @@ const leastSharesLines = ({ number }: Decided, { leastShares }: Outcome): System
       ]
     : []
 
+function declaredLines(number: number, answers: readonly string[], declared: Declaration): SystemLine[] {
+  const { result, winners = [], words } = declared
+  return [
+    systemLine('declared', { number, result }),
+    ...(words ? [systemLine('declaredWords', { number, words })] : []),
+    ...winners.map((index) =>
+      result === 'elected'
+        ? systemLine('electedInBloc', { name: answers[index] ?? '', number })
+        : systemLine('declaredChosen', { answer: answers[index] ?? '', number }),
+    ),
+  ]
+}
+
 function decisionLines(question: Decided, answers: readonly string[], outcome: Outcome): SystemLine[] {
   const { election, majority, number } = question
   const { election: result, tied } = outcome
   if (outcome.assent) return [systemLine('assented', { number })]
+  if (outcome.declared) return declaredLines(number, answers, outcome.declared)
   if (!election || !result) return outcomeLines(question, answers, outcome)
   const { elected, runOff, counts, drawn, withheld, ranked } = result
   const sums = [
@@ -131,6 +145,7 @@ function decisionLines(question: Decided, answers: readonly string[], outcome: O
         ? systemLine('notElectedWithheld', { name: nameOf(index) })
         : lineOf('notElected', index),
     ),
+    ...(result.stoodDown ?? []).map((index) => systemLine('stoodDown', { number, name: nameOf(index) })),
     ...listLines(runOff.map(nameOf), (people) => systemLine(tied ? 'lastSeatTied' : 'runOff', { people })),
     ...(result.reopened ? [systemLine('nominationsReopened')] : []),
     ...(empty > 0 ? [systemLine('seatsEmpty', { seats: empty })] : []),

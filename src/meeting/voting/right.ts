@@ -197,4 +197,6 @@ export function newOnPaper(view: Attendance, poll: Poll): [member: MemberId, by:
 
 /** Whether a poll waits for the hall. Until that is confirmed it can only be aborted. */
 export const awaitsHall = (view: Attendance, poll: Poll): boolean =>
-  poll.hall?.confirmedBy === undefined && (poll.ledger.inHall > 0 || newOnPaper(view, poll).length > 0)
+  !poll.declared &&
+  poll.hall?.confirmedBy === undefined &&
+  (poll.ledger.inHall > 0 || newOnPaper(view, poll).length > 0)

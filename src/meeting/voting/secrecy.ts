@@ -18,4 +18,4 @@ export const hasFewOnPaper = (poll: Poll, more: readonly MemberId[] = []): boole
 
 /** Whether votes are counted without their voters' names. */
 export const isNameless = ({ mode, manner }: Partial<Pick<Poll, 'mode' | 'manner'>>): boolean =>
-  manner ? manner !== 'assent' : mode === 'secret'
+  manner ? manner === 'hands' || manner === 'paper' : mode === 'secret'

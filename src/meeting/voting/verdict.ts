@@ -7,23 +7,26 @@ import type { Annulment, Kind, Outcome } from '../assembly/data.ts'
  * and so may a motion that elects a bloc.
  */
 export type Verdict =
-  | { type: 'carried' | 'rejected' | 'tied' | 'assented' | 'none' | 'annulled' }
+  | { type: 'carried' | 'rejected' | 'tied' | 'assented' | 'disposed' | 'none' | 'annulled' }
   | { type: 'bloc'; elected: readonly string[] }
   | { type: 'chosen'; answer: number }
   | { type: 'elected'; names: readonly number[] }
 
-type Decided = Pick<Outcome, 'carried' | 'winner' | 'assent'> & { election?: { elected: readonly number[] } }
+type Decided = Pick<Outcome, 'carried' | 'winner' | 'assent' | 'declared'> & {
+  election?: { elected: readonly number[] }
+}
 
 type Asked = { kind: Kind; bloc?: readonly string[] | undefined; annulled?: Annulment | undefined }
 
 /** Reads the verdict out of an outcome, as it is stored and sent. */
 export function verdictOf(
   { kind, bloc, annulled }: Asked,
-  { carried, winner, election, assent }: Decided,
+  { carried, winner, election, assent, declared }: Decided,
 ): Verdict {
   if (annulled) return { type: 'annulled' }
   if (bloc && carried !== null) return { type: 'bloc', elected: carried ? bloc : [] }
   if (election) return { type: 'elected', names: election.elected }
+  if (declared?.result === 'disposed') return { type: 'disposed' }
   if (assent) return { type: 'assented' }
   if (winner !== null) return { type: 'chosen', answer: winner }
   if (kind !== 'motion') return { type: 'none' }

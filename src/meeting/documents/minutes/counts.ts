@@ -3,6 +3,7 @@ import { isRanked } from '../../voting/ranks.ts'
 import { sharesTable } from './shares.ts'
 import type { MinutesPoll } from '../../minutes/facts.ts'
 import { type Block, lines, table } from './block.ts'
+import { isUncounted } from '../../voting/declaration.ts'
 import { answerText, isUsualAnswer } from './verdict.ts'
 import type { MinutesTexts } from './wording.ts'
 import { hasCrossedAnswer } from '../../voting/answer-roles.ts'
@@ -14,7 +15,7 @@ export function counts(poll: MinutesPoll, t: MinutesTexts): Block[] {
   const { answers, tally, decision } = poll
   const { election, majority, roles, outcome } = decision ?? {}
   // Beside points, first preferences would look like a second result.
-  if (outcome?.assent || outcome?.election?.ranked?.points) return []
+  if (isUncounted(outcome) || outcome?.election?.ranked?.points) return []
   if (outcome?.shares) return sharesTable(poll, t)
   if (roles && majority && outcome && answers.every(isUsualAnswer) && !hasCrossedAnswer({ answers, roles }))
     return []

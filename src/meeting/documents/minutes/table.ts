@@ -3,6 +3,7 @@ import { plainTime } from '../record/table.ts'
 import type { Minutes, MinutesFacts } from '../../minutes/facts.ts'
 import { seatHolders } from '../../voting/seats.ts'
 import { withReports } from '../../minutes/versions.ts'
+import { declaredReason } from '../../voting/declaration.ts'
 import { votesOf } from './votes.ts'
 import { crossedReasons } from '../../voting/answer-roles.ts'
 import { reasonText } from '../../voting/reason-words.ts'
@@ -51,13 +52,14 @@ export const questionTable = ({ facts, notes, wrong }: Minutes): string =>
     ...votesOf(withReports(facts, notes)).flatMap(({ poll, passings }) => {
       const { question, answers, tally, ended, decision, present, annulled } = poll
       const { number = '', kind = 'plain', mode = 'named', outcome } = decision ?? {}
-      const { election, blank = '', notVoted = '' } = outcome ?? {}
-      const warnings = crossedReasons({ ...decision, answers }).map((one) =>
-        reasonText(one, reasonTexts('en')),
-      )
+      const { election, declared } = outcome ?? {}
+      const counted = declared ? null : outcome
+      const { blank = '', notVoted = '' } = counted ?? {}
+      const reasons = declared ? [declaredReason(declared)] : crossedReasons({ ...decision, answers })
+      const warnings = reasons.map((one) => reasonText(one, reasonTexts('en')))
       return answers.map((answer, n) => {
         const count = election?.counts[n]
-        const isElected = election?.elected.includes(n)
+        const isElected = (election?.elected ?? declared?.winners)?.includes(n)
         const later = passings.some(({ name }) => name === answer)
           ? 'passed over'
           : seatHolders([], passings).includes(answer) && 'successor'
@@ -73,7 +75,7 @@ export const questionTable = ({ facts, notes, wrong }: Minutes): string =>
           ...[
             election?.ranked || decision?.majority?.by === 'shares'
               ? ''
-              : ((election ? count : outcome)?.needed ?? ''),
+              : ((election ? count : counted)?.needed ?? ''),
             outcome?.electors ?? present ?? '',
             answer,
             outcome?.assent ? '' : (tally?.[n] ?? ''),
@@ -84,7 +86,7 @@ export const questionTable = ({ facts, notes, wrong }: Minutes): string =>
             blank,
           ],
           ...[
-            outcome ? (outcome.unread ?? 0) : '',
+            counted ? (counted.unread ?? 0) : '',
             notVoted,
             wrong.length > 0 ? 'These minutes are not valid' : warnings.join(' '),
             ...(hasShares(facts) ? [outcome?.shares?.tally[n] ?? ''] : []),

@@ -10,7 +10,7 @@ import { reasonText, type ReasonTexts } from '../../voting/reason-words.ts'
 import { holdersOf, type Passing } from '../../voting/seats.ts'
 
 type MinutesTexts = Texts<typeof english>
-type Asked = Pick<MinutesPoll, 'answers' | 'decision' | 'annulled'>
+type Asked = Pick<MinutesPoll, 'answers' | 'decision' | 'annulled' | 'demands'>
 
 const usual = { Yes: 'answer.yes', No: 'answer.no', Abstain: 'answer.abstain' } as const
 
@@ -31,6 +31,9 @@ export function verdictText(
   if (!decision?.outcome) return null
   const { outcome, census } = decision
   const { leastCast: heads, leastShares: shares } = outcome
+  const demanders = poll.demands?.map(({ name, recordedBy: by }) =>
+    by ? t('declared.recorded', { name, by }) : name,
+  )
   const result = [
     decidedText(answers, decision, outcome, t, passings),
     ...reasonsFor({ ...decision, answers, passings }, outcome).map((one) => reasonText(one, r)),
@@ -39,7 +42,9 @@ export function verdictText(
       ? [t('sharesCast', { cast: t.number(shares.cast), needed: t.number(shares.needed) })]
       : []),
     ...(census.class ? [t('ofClass', { name: census.class.name })] : []),
+    ...(demanders ? [t('declared.demanded', { names: t.list(demanders) })] : []),
   ].join(' ')
+  if (annulled?.replacedBy) return t('declared.replaced', { number: annulled.replacedBy, result })
   return annulled ? t('annulled', { ...annulled, result }) : result
 }
 
@@ -52,6 +57,13 @@ function decidedText(
 ): string {
   const { yes, no, abstain } = outcome
   const verdict = verdictOf(decision, outcome)
+  if (outcome.declared && verdict.type === 'bloc')
+    return outcome.carried ? t('elected', { names: t.list(verdict.elected) }) : t('noneElected')
+  if (outcome.declared && verdict.type !== 'elected')
+    return t('declared', {
+      result: outcome.declared.result,
+      answer: answerText(answers[outcome.winner ?? -1] ?? '', t),
+    })
   if (verdict.type === 'assented') return t('assented')
   if (verdict.type === 'none') return t('noneChosen')
   if (verdict.type === 'chosen')

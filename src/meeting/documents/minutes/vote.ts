@@ -8,6 +8,7 @@ import { type Block, lines, written } from './block.ts'
 import { censusText, quorumText } from './census.ts'
 import { counts } from './counts.ts'
 import { rankedBlocks } from './ranked.ts'
+import { isUncounted } from '../../voting/declaration.ts'
 import { type Base, membersText, needsText } from './share.ts'
 import { spanText } from './times.ts'
 import { verdictText } from './verdict.ts'
@@ -64,9 +65,13 @@ function wordsPut({ poll, item }: Vote, t: MinutesTexts): Block[] {
 
 function howHeld({ poll, repeats }: Vote, { t, times }: Wording): string[] {
   const { decision, ballots, by, opened, ended } = poll
+  const manner = decision?.manner
+    ? t('manner', { manner: decision.manner })
+    : t(`mode.${decision?.mode ?? 'plain'}`)
   const tellers = ballots?.tellers?.map(({ name }) => name) ?? []
   return [
-    decision?.manner ? t('manner', { manner: decision.manner }) : t(`mode.${decision?.mode ?? 'plain'}`),
+    // The result says that it was declared.
+    ...(decision?.manner === 'declared' ? [] : [manner]),
     ...(tellers.length > 0 ? [t('sealedBy', { names: t.list(tellers) })] : []),
     t('putBy', { name: by.name ?? t('someone'), span: spanText(times, opened, ended, '…') }),
     ...(repeats === undefined ? [] : [t('repeats', { number: repeats })]),
@@ -78,9 +83,17 @@ function baseOf({ base }: Pick<Majority, 'base'>, election: Election | undefined
   return base === 'decided' ? 'marked' : base === 'cast' ? 'papers' : base
 }
 
-function rule({ decision }: MinutesPoll, t: MinutesTexts): string[] {
+function rule({ decision, answers }: MinutesPoll, t: MinutesTexts): string[] {
   if (!decision) return []
   const { majority, election } = decision
+  if (decision.manner === 'declared') {
+    const names = decision.bloc ?? (decision.kind === 'motion' || decision.wordings ? [] : answers)
+    const isUsual = !majority || (majority.base === 'decided' && majority.need[0] * 2 === majority.need[1])
+    return [
+      ...(names.length > 0 ? [t('declared.among', { names: t.list(names) })] : []),
+      ...(isUsual ? [] : needsText(majority, majority.base, t, majority.and?.base)),
+    ]
+  }
   const paper = election ? [t('election', { seats: election.seats, method: election.method })] : []
   if (decision.bloc) paper.push(t('blocOf', { names: t.list(decision.bloc) }))
   if (election && isRanked(election.method)) {
@@ -137,7 +150,7 @@ function electorate(
 /** Accounts for each vote that is not in the result. */
 function turnout({ poll, isWritten }: Vote, t: MinutesTexts): string[] {
   const { voters, present, ending, decision, ballots } = poll
-  if (ending === null || ending === 'aborted' || decision?.outcome?.assent) return []
+  if (ending === null || ending === 'aborted' || isUncounted(decision?.outcome)) return []
   const { blank = 0, unread = 0 } = decision?.outcome ?? {}
   const notCast = ballots ? ballots.papers.length - ballots.ballots.length : 0
   return [

@@ -3,11 +3,12 @@ import { brandingStyle, documentHeader, noticeHeader } from '../../../edge/brand
 import { inlinePolicy } from '../../../edge/html/document.ts'
 import { beginning, ending, saying } from '../../../edge/html/html.ts'
 import { Markup, markup } from '../../../edge/html/markup.ts'
-import { censusLine, percent } from '../../voting/lines.ts'
+import { annulmentLine, censusLine, percent } from '../../voting/lines.ts'
 import { resultLines } from '../../voting/result-lines.ts'
 import type { Said } from '../../model/line-codes.ts'
 import { baseName } from './file-name.ts'
 import { clockOf, dayOf, type Formats, formatsOf, minuteOf, timeOf } from './formats.ts'
+import { isUncounted } from '../../voting/declaration.ts'
 import { lineWords } from './line-words.ts'
 import type {
   MeetingRecord,
@@ -20,7 +21,6 @@ import type {
 import { style } from './style.ts'
 import { lineWordsIn, type Words } from './words.ts'
 import { localIn } from './zone.ts'
-import { systemLine as lineOf } from '../../model/lines.ts'
 import { answerLabel } from '../../voting/answer-roles.ts'
 import { reasonTexts } from '../../voting/reason-texts.ts'
 
@@ -152,8 +152,8 @@ async function* pollSection(record: MeetingRecord, words: Words, formats: Format
 function pollFigure(poll: RecordPoll, number: number, words: Words, formats: Formats): Markup {
   const present = poll.decision?.outcome?.electors ?? poll.present
   const { question, voters, by, opened, ended, ending } = poll
-  const isAssent = poll.decision?.outcome?.assent
-  const tally = isAssent ? null : poll.tally
+  const hasNoCount = isUncounted(poll.decision?.outcome)
+  const tally = hasNoCount ? null : poll.tally
   // Show seconds if start and end are in the same minute.
   const [clock, moment] =
     ended !== null && minuteOf(ended) === minuteOf(opened)
@@ -163,7 +163,7 @@ function pollFigure(poll: RecordPoll, number: number, words: Words, formats: For
   const until = ended !== null && dayOf(ended) === dayOf(opened) ? clock(ended) : ended && moment(ended)
   return markup`<figure>
 <figcaption><p class="number">${words('poll', { number: formats.number(poll.decision?.number ?? number) })}</p><h3 lang="" dir="auto">${question}</h3></figcaption>
-${isAssent ? null : tally === null ? answerList(poll, words) : resultTable(poll, tally, words, formats)}<p class="${ending === 'aborted' ? 'aborted' : 'how'}">${isAssent ? null : words(`endings.${ending ?? (tally === null ? 'hidden' : 'underWay')}`)}${
+${hasNoCount ? null : tally === null ? answerList(poll, words) : resultTable(poll, tally, words, formats)}<p class="${ending === 'aborted' ? 'aborted' : 'how'}">${hasNoCount ? null : words(`endings.${ending ?? (tally === null ? 'hidden' : 'underWay')}`)}${
     tally === null
       ? null
       : ` ${present === null ? words('voters', { n: voters }) : words('votersOf', { n: voters, present })}`
@@ -177,7 +177,7 @@ ${decisionOf(poll, words)}<p class="when">${until === null ? words('from', { ope
 function decisionOf({ decision, answers, annulled }: RecordPoll, words: Words): Markup | null {
   if (!decision?.outcome) return null
   const lines = [censusLine(decision.census), ...resultLines(decision, answers, decision.outcome)]
-  if (annulled) lines.push(lineOf('annulledFor', { number: decision.number, ...annulled }))
+  if (annulled) lines.push(annulmentLine(decision.number, annulled))
   return markup`<div class="decision">${lines.map((line) => systemLine(line, words))}</div>\n`
 }
 

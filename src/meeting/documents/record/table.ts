@@ -30,7 +30,7 @@ export async function* pollTable({ polls }: MeetingRecord): AsyncGenerator<strin
               ended === null ? '' : plainTime(ended),
               ending ?? '',
               by.name ?? '',
-              voters,
+              decision?.outcome?.declared ? '' : voters,
               answer,
               decision?.outcome?.assent ? '' : (tally?.[index] ?? ''),
             ),

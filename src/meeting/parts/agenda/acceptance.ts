@@ -14,7 +14,7 @@ const notElected = refuse('notElected')
 /** Who would take the seats that were declined in the last count. A tie is left to the meeting. */
 function nextInLine(result: InAssembly['result'], candidates: readonly Candidate[]): string[] {
   const { outcome, census, majority = null, barred = [] } = result ?? {}
-  if (!result || !outcome || !census) return []
+  if (!result || !outcome || outcome.declared || !census) return []
   const passed: Passed[] = []
   for (const { name } of candidates.filter(({ accepts }) => accepts === false)) {
     const found = successionOf({ ...result, outcome, census, majority, barred }, passed, name)

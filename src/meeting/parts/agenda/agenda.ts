@@ -13,6 +13,7 @@ import type { MemberId } from '../../model/member.ts'
 import { recordAcceptance } from './acceptance.ts'
 import { amendmentOf } from './amendment.ts'
 import { followUp } from './follow-up.ts'
+import { withTieEnded } from './tie-withdrawal.ts'
 import { changeCandidates } from './candidates.ts'
 import { appendItems, replaceItems } from './import.ts'
 import {
@@ -68,7 +69,7 @@ const isFixedItem = refuse('itemFixed')
 const maxProposals = 3
 
 /** Returns the change that turns the agenda into `after` and adds `lines` to the record. */
-function become(
+export function become(
   before: Agenda,
   after: Agenda | Rejection,
   lines: readonly SystemLine[] = [],
@@ -83,9 +84,9 @@ function become(
 }
 
 /** Like `become`, and gives or takes the roles that follow from the elections on the agenda. */
-function withOffices(
+export function withOffices(
   meeting: InAssembly,
-  by: Attendee,
+  by: Pick<Attendee, 'id'>,
   { agenda, lines }: { agenda: Agenda; lines: SystemLine[] },
 ): Change | Rejection {
   const { parts } = meeting.assembly
@@ -174,7 +175,10 @@ function go({ assembly, state, poll }: InAssembly, by: Attendee, id: number | nu
       : []),
   ])
   const left = leaveDebate(assembly.parts.floor, by, next !== undefined)
-  return isRejection(gone) || !left ? gone : both(gone, left)
+  if (isRejection(gone)) return gone
+  const moved = left ? both(gone, left) : gone
+  if (!next || !assembly.parts.declared.some(({ openTo }) => openTo)) return moved
+  return both(moved, changeIn('declared', [], { type: 'demandsClosed' }, { type: 'demandsClosed' }))
 }
 
 /** Closes the current item when the meeting is finished. */
@@ -252,6 +256,7 @@ function lastCount({ result }: InAssembly): Count | null {
     question,
     repeats,
     ...wordsIn(result),
+    ...(result.declared && { declared: result.declared }),
     kind,
     answers,
     carried,
@@ -358,7 +363,13 @@ export const agenda: Part<'agenda'> = {
       case 'stand': {
         const changed = changeCandidates(meeting, by, command, isAtDesk(meeting, by))
         if (isRejection(changed)) return changed
-        return withActs(become(meeting.assembly.parts.agenda, changed.agenda, changed.lines), changed.acts)
+        const change = withActs(
+          become(meeting.assembly.parts.agenda, changed.agenda, changed.lines),
+          changed.acts,
+        )
+        return isRejection(change)
+          ? change
+          : withTieEnded(meeting, command, { after: changed.agenda, change })
       }
     }
   }),

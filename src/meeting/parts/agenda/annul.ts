@@ -4,6 +4,8 @@ import { type Change, changeOf } from '../../model/change.ts'
 import { type SystemLine, systemLine } from '../../model/lines.ts'
 import type { Attendee, InAssembly } from '../../model/view.ts'
 import { refuse } from '../../model/rejections.ts'
+import type { Annulment } from '../../assembly/data.ts'
+import { annulmentLine } from '../../voting/lines.ts'
 import { itemOf, noItem, withCounts } from './items.ts'
 import { carriesAmendment, electedBy, standing } from './outcome.ts'
 import type { Agenda, Annulling, Item } from './types.ts'
@@ -35,16 +37,27 @@ const asMoved = (motion: Item, agenda: Agenda): Item => ({
   ),
 })
 
+type UndoneResult = { change: Change; agenda: Agenda; lines: SystemLine[] }
+
 /** Annuls a question's result, and undoes what it has done to the agenda. `lines` follow those of `change`. */
 export function annul(
-  { assembly, poll: running }: InAssembly,
+  meeting: InAssembly,
   by: Attendee,
   { reason, ...named }: Annulling,
-): { change: Change; agenda: Agenda; lines: SystemLine[] } | Rejection {
-  const { agenda } = assembly.parts
-  if (running) return refuse('pollUnderWay')
+): UndoneResult | Rejection {
+  const { agenda } = meeting.assembly.parts
+  if (meeting.poll) return refuse('pollUnderWay')
   if (named.item !== undefined && !itemOf(agenda, named.item)) return noItem
   const poll = named.poll ?? standing(itemOf(agenda, named.item ?? null)?.counts).at(-1)?.poll ?? 0
+  return undoResult(meeting, poll, { by: withoutDirections(by.name), reason })
+}
+
+export function undoResult(
+  { assembly }: InAssembly,
+  poll: number,
+  annulled: Annulment,
+): UndoneResult | Rejection {
+  const { agenda } = assembly.parts
   const number = assembly.questions.get(poll)
   if (number === undefined || !assembly.decided.has(poll)) return refuse('nothingToAnnul')
   const decided = agenda.filter(({ counts }) => counts?.some((count) => count.poll === poll))
@@ -55,8 +68,7 @@ export function annul(
     ? parent
     : undefined
   const undone = agenda.map((one) => (decided.includes(one) ? without(one, poll) : one))
-  const annulled = { by: withoutDirections(by.name), reason }
-  const lines = [systemLine('annulled', { number }), systemLine('annulledFor', { number, ...annulled })]
+  const lines = [systemLine('annulled', { number }), annulmentLine(number, annulled)]
   return {
     change: changeOf(
       { lines, assembly: { annul: { poll, annulled, motion: motion?.id ?? null } } },

@@ -22,8 +22,19 @@ export type Candidate = {
 /** What the votes on an item have come to. `names` are those who are elected, or the answer that was chosen. */
 export type ItemOutcome = {
   /** `voted`: its votes were on parts of it or on other words, and none on the whole. */
-  verdict: 'carried' | 'rejected' | 'tied' | 'chosen' | 'elected' | 'undecided' | 'annulled' | 'voted'
+  verdict:
+    | 'carried'
+    | 'rejected'
+    | 'tied'
+    | 'chosen'
+    | 'elected'
+    | 'undecided'
+    | 'annulled'
+    | 'voted'
+    | 'disposed'
   names: readonly string[]
+  /** Set if the chair has declared it, or a part of it, without a count. */
+  isDeclared?: true
 }
 
 /** What a meeting has said about an item's future. `isStillOpen` has the rule. */

@@ -4,8 +4,11 @@ import { type Verdict, verdictOf } from '../../voting/verdict.ts'
 import { isProposal, putsOtherWords } from '../../voting/words.ts'
 import { votesOnWhole } from '../../voting/item-votes.ts'
 
-const decidedBy = ({ kind, bloc, carried, winner, elected }: Count): Verdict =>
-  verdictOf({ kind, bloc: bloc ?? undefined }, { carried, winner, ...(elected && { election: { elected } }) })
+const decidedBy = ({ kind, bloc, carried, winner, elected, declared }: Count): Verdict =>
+  verdictOf(
+    { kind, bloc: bloc ?? undefined },
+    { carried, winner, ...(declared && { declared }), ...(elected && { election: { elected } }) },
+  )
 
 /** Those whom one count has elected. */
 export function electedBy(count: Count): readonly string[] {
@@ -28,7 +31,9 @@ export function decidingCounts(item: Item, counts: readonly Count[]): Count[] {
 /** What an item's counts, of which there is at least one, have come to. */
 export function outcomeOf(item: Item, counts: readonly Count[]): ItemOutcome {
   const verdict = standing(counts).length > 0 ? 'voted' : 'annulled'
-  return decidingCounts(item, counts).reduce<ItemOutcome>(outcomeAfter, { verdict, names: [] })
+  const deciding = decidingCounts(item, counts)
+  const outcome = deciding.reduce<ItemOutcome>(outcomeAfter, { verdict, names: [] })
+  return deciding.some(({ declared }) => declared) ? { ...outcome, isDeclared: true } : outcome
 }
 
 /** Whether a count changes the motion of this amendment. */
@@ -58,6 +63,7 @@ function outcomeAfter(before: ItemOutcome, count: Count): ItemOutcome {
     case 'carried':
     case 'rejected':
     case 'tied':
+    case 'disposed':
     case 'annulled':
       return { verdict: verdict.type, names: [] }
   }
@@ -68,5 +74,5 @@ export function lessDeclined(outcome: ItemOutcome, candidates: readonly Candidat
   if (outcome.verdict !== 'elected') return outcome
   const declined = candidates.flatMap(({ name, accepts }) => (accepts === false ? [name] : []))
   const names = outcome.names.filter((name) => !declined.includes(name))
-  return { verdict: names.length > 0 ? 'elected' : 'undecided', names }
+  return { ...outcome, verdict: names.length > 0 ? 'elected' : 'undecided', names }
 }

@@ -19,7 +19,7 @@ export const agendaStore: PartStore<'agenda'> = {
       || coalesce((select jsonb_build_object('counts', jsonb_agg(jsonb_build_object('poll', q.id, 'kind', q.kind, 'answers', q.answers,
           'question', q.question, 'repeats', q.repeats, 'bloc', q.bloc, 'office', q.office, 'isAnnulled', q.annulled is not null,
           'carried', q.outcome -> 'carried', 'winner', q.outcome -> 'winner', 'elected', q.outcome #> '{election,elected}')
-          || jsonb_strip_nulls(jsonb_build_object('text', q.text, 'wordings', q.wordings, 'items', q.items))
+          || jsonb_strip_nulls(jsonb_build_object('text', q.text, 'wordings', q.wordings, 'items', q.items, 'declared', q.declared))
           order by q.id))
         from plenum.poll q where q.meeting_id = m.id and i.id = any(q.item_id || q.items) and q.outcome is not null having count(*) > 0), '{}')
       order by i.position)

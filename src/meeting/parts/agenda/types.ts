@@ -9,6 +9,7 @@ import type {
   KeepOpenFields,
   TaskFields,
 } from './protocol.ts'
+import type { Declaration } from '../../voting/data.ts'
 
 /** `by` is the member who proposed the item. `counts` are those of its questions, oldest first. */
 export type Item = ItemData & DeskData & { by: MemberId | null; counts?: readonly Count[] }
@@ -21,6 +22,7 @@ export type Count = {
   text?: string
   wordings?: string[]
   items?: number[]
+  declared?: Declaration
   kind: 'motion' | 'choice' | 'election'
   answers: readonly string[]
   carried: boolean | null

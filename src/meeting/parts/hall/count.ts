@@ -47,7 +47,7 @@ export function decideCount(
   if (question.hall?.confirmedBy !== undefined) return refuse('countConfirmed')
   const isAssent = question.manner === 'assent'
   if (command.type === 'papercount' || command.type === 'confirmcount') {
-    if (isAssent || question.ledger.inHall === 0) return refuse('nothingToCount')
+    if (isAssent || question.declared || question.ledger.inHall === 0) return refuse('nothingToCount')
     return command.type === 'papercount'
       ? enter(question, by, command)
       : confirm(meeting, question, by, command.version)

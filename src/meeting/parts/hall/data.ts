@@ -7,7 +7,7 @@ import type { Count, HallVote } from '../../voting/data.ts'
 export type Way = 'device' | 'booth' | 'paper'
 
 /** How a vote is held wholly in the hall: by show of hands, on ballot papers, or by asking for objections. */
-export type Manner = 'hands' | 'paper' | 'assent'
+export type Manner = 'hands' | 'paper' | 'assent' | 'declared'
 
 export type Form = 'votes' | 'totals' | 'rankings'
 

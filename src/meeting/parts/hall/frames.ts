@@ -22,7 +22,8 @@ function sumsOf({ assembly }: InAssembly): PartEvent {
 /** Null unless the running vote has something for tellers to count. */
 function countOf(meeting: InAssembly): PartEvent | null {
   const question = questionOf(meeting.poll)
-  if (!question || question.manner === 'assent' || question.ledger.inHall === 0) return null
+  if (!question || question.manner === 'assent' || question.declared || question.ledger.inHall === 0)
+    return null
   const { voters, agreed: _, ...entry } = hallVoteOf(question)
   const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
   const listed = Object.entries(voters).map(([id, by]) => {

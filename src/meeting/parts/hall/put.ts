@@ -5,7 +5,7 @@ import { type SystemLine, systemLine } from '../../model/lines.ts'
 import type { MemberId } from '../../model/member.ts'
 import type { InAssembly } from '../../model/view.ts'
 import { refuse } from '../../model/rejections.ts'
-import { couldCarry } from '../../voting/outcome.ts'
+import { couldCarry, couldDeclare } from '../../voting/outcome.ts'
 import { electorateOf } from '../../voting/weights.ts'
 import { minVoters, areFew } from '../../voting/secrecy.ts'
 
@@ -23,6 +23,8 @@ export function hallRefusal(
   const isAnyOnPaper = Array.from(people).some((member) => parts.hall.get(member) === 'paper')
   if (mode === 'secret' && isAnyOnPaper && question.census.shares?.perPaper) return refuse('papersOneWay')
   if (mode === 'secret' && online < minVoters) return refuse('tooFewOnline', { min: minVoters })
+  if (question.declared && !couldDeclare(question.declared, question, electorateOf(roll, electors)))
+    return refuse('tooFewToAssent')
   if (manner !== 'assent') return null
   return couldCarry(question, electorateOf(roll, electors)) ? null : refuse('tooFewToAssent')
 }

@@ -3,6 +3,7 @@ import type { Result } from '../live/protocol.ts'
 import { Elected } from './result-elected.tsx'
 import { Points } from './result-points.tsx'
 import { AnswerTallies } from './result-tallies.tsx'
+import { isUncounted } from '../../../meeting/voting/declaration.ts'
 import { Thresholds } from './shares.tsx'
 import { reasonsOf, turnoutOf, verdictOf } from './verdict.ts'
 import { reasonTexts } from './texts.ts'
@@ -16,7 +17,8 @@ type DecidedProps = { result: Result; isFinal?: boolean; children: ComponentChil
 /** The verdict of a vote and the numbers of its method. Stages and pairs are left to `children`, which come last. */
 export function Decided({ result, isFinal, children }: DecidedProps): JSX.Element {
   // The numbers of an annulled vote are in the minutes, and would mislead here.
-  const { outcome, tally } = result.annulled ? { outcome: null, tally: null } : result
+  const { outcome, tally } =
+    result.annulled || isUncounted(result.outcome) ? { outcome: null, tally: null } : result
   const { word, isWon } = verdictOf(result)
   const counted = outcome?.election
   const reasons = reasonsOf(result, isFinal).join(' ')
@@ -29,13 +31,11 @@ export function Decided({ result, isFinal, children }: DecidedProps): JSX.Elemen
         </p>
       )}
       <Thresholds outcome={outcome} />
-      {tally && !counted && !outcome?.assent && (
-        <AnswerTallies terms={result} tally={tally} outcome={outcome} />
-      )}
+      {tally && !counted && <AnswerTallies terms={result} tally={tally} outcome={outcome} />}
       {reasons !== '' && <p dir="auto">{reasons}</p>}
       {counted && !counted.ranked && <Elected result={result} counted={counted} />}
       {counted && <Points result={result} />}
-      {outcome && !outcome.assent && <p class="hint">{turnoutOf(outcome, result)}</p>}
+      {outcome && <p class="hint">{turnoutOf(outcome, result)}</p>}
       {children}
     </div>
   )

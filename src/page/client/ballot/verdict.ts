@@ -3,6 +3,7 @@ import type { Outcome } from '../live/assembly/protocol.ts'
 import type { Result } from '../live/protocol.ts'
 import { sumOf } from '../live/results.ts'
 import { sharesTurnout, thresholdSentence } from './shares.tsx'
+import { isUncounted } from '../../../meeting/voting/declaration.ts'
 import { answersOf, onlySentences } from './terms.ts'
 import { reasonTexts, t } from './texts.ts'
 import { reasonsFor } from '../../../meeting/voting/reasons.ts'
@@ -36,7 +37,12 @@ export function verdictOf(result: Result): Verdict {
       return { word: t('verdict.chosen', { answer: answersOf(result)[verdict.answer] ?? '' }), isWon: true }
     case 'carried':
     case 'assented':
-      return { word: t('verdict.carried'), isWon: true }
+      return {
+        word: t(outcome.declared?.result === 'accepted' ? 'verdict.accepted' : 'verdict.carried'),
+        isWon: true,
+      }
+    case 'disposed':
+      return lost(t('verdict.disposed'))
     case 'rejected':
       return lost(t(lacksTurnout(outcome) ? 'verdict.undecided' : 'verdict.rejected'))
     case 'tied':
@@ -83,7 +89,8 @@ export function spokenResult(result: Result): string | null {
   const { outcome } = result
   if (!outcome) return null
   if (outcome.assent && !result.bloc && !result.annulled) return t('result.assent')
-  if (outcome.assent || result.annulled) return [`${verdictOf(result).word}.`, ...reasonsOf(result)].join(' ')
+  if (isUncounted(outcome) || result.annulled)
+    return [`${verdictOf(result).word}.`, ...reasonsOf(result)].join(' ')
   const sums = outcome.election
     ? []
     : answersOf(result).map((answer, index) => `${answer} ${outcome.tally[index] ?? 0}.`)

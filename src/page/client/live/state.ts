@@ -21,6 +21,7 @@ import type {
 import { noDetails, receiveOfAssembly } from './assembly/receive.ts'
 import type { Floor } from './assembly/floor.ts'
 import type { TimedNote } from '../../../meeting/parts/timed-notes/data.ts'
+import type { PartEvents } from '../../../meeting/assembly/data.ts'
 import type { Item } from './assembly/items.ts'
 import { takeEarlier, takeLines } from './lines.ts'
 import { enqueue, freshFor, givenBy, lateVotes } from './command-queue.ts'
@@ -148,6 +149,7 @@ export type State = Reading &
     isVoteless: boolean
     /** The latecomers whom a chair has to let in. */
     lobby: readonly Waiting[]
+    declarations: PartEvents['declarations']
     limits: Limits
     rememberedMs: number
     /** An upper bound on how far the page's monotonic clock is ahead of the server's clock. */
@@ -204,6 +206,7 @@ export function firstState({ queue, refusals, seen, looking }: Given): State {
     details: noDetails,
     hall: {},
     lobby: [],
+    declarations: [],
     isGuest: false,
     isVoteless: false,
     limits: usualLimits,
@@ -238,6 +241,7 @@ function welcome(state: State, data: Welcome, now: number): State {
     result,
     results: withResult(state.results, result),
     lobby: [],
+    declarations: [],
     isGuest: false,
     isVoteless: false,
     limits,
@@ -277,7 +281,8 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
       return isChair(state) && !isChair(next) ? { ...next, wasInCrowd: true } : next
     }
     case 'poll':
-      return takePoll(state, frame.data, now)
+      // A declaration takes no votes, and its result follows at once.
+      return takePoll(state, frame.data?.declared ? null : frame.data, now)
     case 'pollend': {
       const present = state.here || state.people.size
       const endedDuring = { poll: frame.data.id, item: itemUnderWay(state) }
@@ -318,6 +323,7 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
     case 'presiding':
     case 'lobby':
     case 'minuted':
+    case 'declarations':
     case 'hall':
     case 'checkin':
     case 'papercount':

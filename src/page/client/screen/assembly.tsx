@@ -11,6 +11,7 @@ import { Elected } from '../ballot/result-elected.tsx'
 import { Points } from '../ballot/result-points.tsx'
 import { Stages } from '../ballot/result-stages.tsx'
 import { AnswerTallies } from '../ballot/result-tallies.tsx'
+import { isUncounted } from '../../../meeting/voting/declaration.ts'
 import { sharesHere, Thresholds } from '../ballot/shares.tsx'
 import { SoFar } from '../ballot/standing.tsx'
 import { wordingOf } from '../ballot/step.tsx'
@@ -93,7 +94,8 @@ export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element
 /** Of a transferable vote it shows the last stage: members have them all on their pages. */
 export function Decided({ result }: { result: Result }): JSX.Element {
   const { question, answers, bloc } = result
-  const { outcome, tally } = result.annulled ? { outcome: null, tally: null } : result
+  const { outcome, tally } =
+    result.annulled || isUncounted(result.outcome) ? { outcome: null, tally: null } : result
   const { word, isWon } = verdictOf(result)
   const counted = outcome?.election
   const ranked = counted?.ranked
@@ -104,16 +106,12 @@ export function Decided({ result }: { result: Result }): JSX.Element {
         {word}
       </p>
       <Thresholds outcome={outcome} />
-      {tally && !counted && !outcome?.assent && (
-        <AnswerTallies terms={result} tally={tally} outcome={outcome} />
-      )}
+      {tally && !counted && <AnswerTallies terms={result} tally={tally} outcome={outcome} />}
       {counted && !ranked && <Elected result={result} counted={counted} />}
       {ranked && <Points result={result} />}
       {ranked && <Stages answers={answers} count={ranked} people={namesOn(result).length} />}
       <p class="ending" dir="auto">
-        {[...(outcome && !outcome.assent ? [turnoutOf(outcome, result)] : []), ...reasonsOf(result)].join(
-          ' ',
-        )}
+        {[...(outcome ? [turnoutOf(outcome, result)] : []), ...reasonsOf(result)].join(' ')}
       </p>
     </section>
   )

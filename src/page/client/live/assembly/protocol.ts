@@ -136,6 +136,7 @@ export type AssemblyCommand =
   | ({ type: 'papercount'; poll: number } & Count)
   | { type: 'confirmcount'; poll: number; version: number }
   | { type: 'adopt' | 'object'; poll: number }
+  | { type: 'demandcount'; poll: number; name?: string }
   | { type: 'setbooth'; key: string }
   | { type: 'openbooth' | 'closebooth'; user: number; anyway?: true }
   | { type: 'leavebooth' }

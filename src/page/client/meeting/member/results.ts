@@ -3,6 +3,7 @@
 import { begins, postedLine, type Test, wordsOf } from '../../../../meeting/minutes/words.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import type { Result } from '../../live/protocol.ts'
+import { declaredOutcome } from '../../../../meeting/voting/declaration.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
 import { putsOtherWords } from '../../../../meeting/voting/words.ts'
 import { carriesPlace } from '../../../../meeting/parts/agenda/joint-words.ts'
@@ -14,11 +15,18 @@ const aborted = 'The current poll has been aborted'
 const endings = new Set([aborted, 'Poll has completed', 'All attendees have voted, poll has completed.'])
 
 /** Whether the numbers of a result fit each other, so that those in the record vouch for the rest. */
-function isConsistent({ tally, outcome, roles, ending }: Result): boolean {
+function isConsistent(result: Result): boolean {
+  const { tally, outcome, roles, ending } = result
   if (tally === null || ending === 'aborted') return tally === null && ending === 'aborted' && !outcome
   if (!outcome) return !tally.includes(null)
   const { election, tiebreak, carried, tied, yes, no, abstain } = outcome
   if (String(outcome.tally) !== String(tally)) return false
+  if (outcome.declared) {
+    const declared = declaredOutcome(outcome.declared, result, outcome.electors)
+    const gist = (one: typeof outcome): string =>
+      JSON.stringify([one.carried, one.winner, one.election?.elected])
+    return gist(outcome) === gist(declared)
+  }
   if (election) return tally.every((votes, n) => votes === (election.counts[n]?.yes ?? null))
   const sumOf = (role: string): number =>
     tally.reduce<number>((sum, votes, n) => sum + (roles?.[n] === role ? (votes ?? 0) : 0), 0)
@@ -33,13 +41,19 @@ function isConsistent({ tally, outcome, roles, ending }: Result): boolean {
 /** The lines on each name of an election. A verifier has no need of them, since it counts the votes again. */
 function namesOf(result: Result): Test[] {
   const { outcome } = result
-  if (!outcome?.election) return []
+  if (!outcome?.election || outcome.declared) return []
   const { elected, drawn, counts, ranked } = outcome.election
   if (ranked?.tie) return [begins('The count waits for a lot; ')]
   return namesOn(result).map((name, n) => {
     const count = counts[n]
     const verdict = `${elected.includes(n) && (ranked || !drawn.includes(n)) ? 'Elected' : 'Not elected'}: ${name}`
     if (ranked) return (line) => line === verdict || line === `${verdict}, by the ranks`
+    // Whoever was elected by a withdrawal was not yet when the count was told.
+    if (outcome.election?.stoodDown && count)
+      return (line) =>
+        ['Elected', 'Not elected'].some((word) =>
+          line.startsWith(`${word}: ${name}, by ${count.yes} of ${count.of} `),
+        )
     return begins(count ? `${verdict}, by ${count.yes} of ${count.of} ` : `${verdict}; `)
   })
 }
@@ -92,7 +106,9 @@ function isOutcomeOf(
   const seen = new Set(results.map(({ number }) => number))
   const isMissed = (text: string): boolean => {
     const number = Number(
-      /^Question (\d+)(?:: \d+ of \d+ did not vote| is adopted without objection)$/.exec(text)?.[1],
+      /^Question (\d+)(?:: \d+ of \d+ did not vote| is adopted without objection| is declared without a count: .*)$/.exec(
+        text,
+      )?.[1],
     )
     return number > (onWhole?.number ?? 0) && !seen.has(number)
   }
@@ -120,6 +136,7 @@ function followsFrom(outcome: Required<Item>['outcome'], last: Result): boolean 
   const { carried, winner, election } = last.outcome
   // The page may have missed how a tie was decided, and whoever declines an election holds no seat.
   if (carried === null || election || last.bloc) return true
+  if (last.outcome.declared?.result === 'disposed') return outcome.verdict === 'disposed'
   if (last.kind === 'motion') return outcome.verdict === (carried ? 'carried' : 'rejected')
   return winner === null ? outcome.verdict === 'undecided' : outcome.names.join() === last.answers[winner]
 }

@@ -1,0 +1,50 @@
+import type { Rejection } from '../../../hub/rejection.ts'
+import type { Assembly } from '../../model/assembly.ts'
+import { refuse } from '../../model/rejections.ts'
+import { itemOf } from '../agenda/items.ts'
+import { amendedMotion } from '../agenda/tree.ts'
+import { asksAgain, couldOverrule, idsDecided, isByCount, itemsTouched } from './subjects.ts'
+import type { EndedQuestion, QuestionSubject } from './types.ts'
+
+type KnownVotes = Pick<Assembly, 'parts' | 'decided' | 'advance'>
+
+/** The declaration that a count on this subject would replace. */
+export function findReplaced(
+  { parts, decided }: KnownVotes,
+  subject: QuestionSubject,
+): EndedQuestion | undefined {
+  if (!isByCount(subject)) return undefined
+  return parts.declared.findLast(
+    (one) => one.declared && decided.has(one.poll) && asksAgain(parts.agenda, one, subject),
+  )
+}
+
+/** Why this cannot be declared, or cannot be counted in place of a declaration; otherwise null. */
+export function declarationRefusal(assembly: KnownVotes, subject: QuestionSubject): Rejection | null {
+  const { agenda, declared: ended } = assembly.parts
+  const item = itemOf(agenda, subject.item)
+  const motion = itemOf(agenda, amendedMotion(item))
+  const replaced = findReplaced(assembly, subject)
+  if (replaced && replaced.item !== null && idsDecided(replaced).join() !== idsDecided(subject).join())
+    return refuse('decidedBefore')
+  if ((replaced ?? subject.declared) && motion?.voted) return refuse('motionDecided')
+  if (!subject.declared) return null
+  if (subject.declared.result === 'accepted') {
+    if (!motion || (subject.text ?? item?.text) !== item?.text)
+      return refuse('invalid', { field: 'declared' })
+    if (motion.amended) return refuse('textUnconfirmed')
+  }
+  const touched = itemsTouched(agenda, subject)
+  if (touched.some(({ draft }) => draft?.['mode'] === 'secret' || draft?.['manner'] === 'paper'))
+    return refuse('secretPrepared')
+  if (
+    assembly.advance.given.some(
+      (given) => given.votes.length > 0 && touched.some(({ id }) => id === given.item),
+    )
+  )
+    return refuse('advanceToCount')
+  const counts = ended.filter((one) => isByCount(one) || one.demands.length > 0)
+  if (counts.some((one) => couldOverrule(agenda, one, subject))) return refuse('countedBefore')
+  const isDecided = ended.some((one) => assembly.decided.has(one.poll) && asksAgain(agenda, one, subject))
+  return isDecided ? refuse('decidedBefore') : null
+}

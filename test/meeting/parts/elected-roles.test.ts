@@ -89,3 +89,20 @@ test('a reconvened meeting gives the day of its first call, wherever that was he
     assert.match((await finishedMinutes(club, id, desk)).text, /First call: 7 June 2021, without a quorum/)
   }
 })
+
+test('a tied election gives its role once the lot is drawn', async () => {
+  const { desk } = await openMeeting()
+  await give(desk, ...[ada, bo].map((user) => ({ type: 'checkin', user, way: 'paper' })))
+  const terms = { kind: 'election', answers: ['Dag', 'Eli'], election: { method: 'single', seats: 1 } }
+  const poll = await putInHall(desk, 'Who?', { ...terms, item: 1, office: 'usher' })
+  await give(
+    desk,
+    { type: 'papercount', poll, totals: { papers: 2, tally: [1, 1], blank: 0 } },
+    { type: 'confirmcount', poll, version: 1 },
+  )
+  await desk.next('pollend')
+  const accept = { type: 'accept', item: 1, name: 'Eli', accepts: true }
+  assert.notEqual(await ask(desk, accept), 'done')
+  await give(desk, { type: 'tiebreak', poll, answer: 1, by: 'lot' }, accept)
+  await desk.line('Eli is usher')
+})

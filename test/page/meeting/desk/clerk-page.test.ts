@@ -87,7 +87,7 @@ suite('the officers’ pages', { skip: noChromium }, async () => {
     await give(desk, { type: 'adopt', poll })
     await desk.next('pollend')
     await give(desk, ...bloc.map((name) => ({ type: 'accept', item: 2, name, accepts: true })))
-    await page.locator('.desk-page').getByText('who is meant by Zed.').waitFor()
+    await page.locator('.desk-page').getByText('without the role: Zed.').waitFor()
     await lookAt(page, 'elected-chair')
   })
 })

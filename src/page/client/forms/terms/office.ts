@@ -13,6 +13,9 @@ const words = {
     /minutes? checker|check(ers? of)? the minutes|protokollprüf|vérificat\S* du procès-verbal|justerare|justerings(m[aä]n|person)|(interventor|revisor)\S* del acta/i,
 }
 
+/** A deputy would take the role from its holder. */
+const deputy = /deputy|\bvice|stellv|adjoint|suppl[ée]ant|suplente|ersättare/i
+
 export const officeOf = (roles: Role[]): Draft['office'] => (roles.length > 1 ? roles : roles[0])
 
 /** The roles that an election with this title gives. A chair or secretary beside another role means several elections. */
@@ -21,5 +24,5 @@ export function officeIn(title: string): Draft['office'] {
     words[role].test(title),
   )
   const isSeveral = roles.length > 1 && (roles.includes('chair') || roles.includes('secretary'))
-  return isSeveral ? undefined : officeOf(roles)
+  return isSeveral || deputy.test(title) ? undefined : officeOf(roles)
 }

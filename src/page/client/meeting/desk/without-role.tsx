@@ -3,6 +3,7 @@ import { type ElectedOffice, rolesIn } from '../../../../meeting/parts/office/da
 import { t } from '../../forms/terms/texts.ts'
 import type { State } from '../../live/state.ts'
 import { itemWith } from './order.ts'
+import type { Candidate } from '../../../../meeting/parts/agenda/data.ts'
 
 type WithoutRoleProps = {
   state: State
@@ -11,13 +12,14 @@ type WithoutRoleProps = {
   elected: readonly { name: string }[]
 }
 
-/** A typed name gets its role only if exactly one person has it. */
+/** Names the winners who got no role: their name is not exactly one person's, or they had accepted before this vote. */
 export function WithoutRole({ state, item, office, elected }: WithoutRoleProps): JSX.Element | null {
-  const lacksRole = (name: string): boolean =>
-    rolesIn(office).some((role) => !state.offices.some((one) => one.role === role && one.name === name))
+  const lacksRole = ({ user, name }: Candidate): boolean =>
+    rolesIn(office).some(
+      (role) => !state.offices.some((one) => one.role === role && (one.user === user || one.name === name)),
+    )
   const names = (itemWith(state.agenda, item)?.candidates ?? [])
-    .filter(({ user, accepts }) => user === null && accepts)
+    .filter((one) => one.accepts && elected.some(({ name }) => name === one.name) && lacksRole(one))
     .map(({ name }) => name)
-    .filter((name) => elected.some((one) => one.name === name) && lacksRole(name))
   return names.length > 0 ? <p class="fault">{t('withoutRole', { names: t.list(names) })}</p> : null
 }

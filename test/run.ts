@@ -137,10 +137,12 @@ if (options.record && !interruption.signal.aborted)
     ]),
   )
 if (options.strict) tally.failUnexpectedSkips()
-noteResults(
-  jobs.flatMap(runNamesOf),
-  new Set(jobs.filter((job) => ended.has(job) && !tally.failedJobs.has(titleOf(job))).flatMap(runNamesOf)),
-)
+// A part of a file says nothing about its other tests.
+if (options.title === undefined)
+  noteResults(
+    jobs.flatMap(runNamesOf),
+    new Set(jobs.filter((job) => ended.has(job) && !tally.failedJobs.has(titleOf(job))).flatMap(runNamesOf)),
+  )
 for (const line of tally.report()) console.log(line)
 if (options.seed !== undefined) console.log(`to repeat: --seed ${options.seed}`)
 console.log(`in ${(performance.now() / 60_000).toFixed(1)} minutes, ${describeCpu()}${machine}`)
@@ -193,7 +195,11 @@ async function runJob(job: Job): Promise<void> {
   let text = ''
   reporter.setEncoding('utf8').on('data', (part: string) => (text += part))
   const { starter, cpuFile } = await writeStarter(job)
-  for await (const event of run({ files: [starter], signal: interrupted.signal })) {
+  for await (const event of run({
+    files: [starter],
+    signal: interrupted.signal,
+    testNamePatterns: options.title,
+  })) {
     const { data } = event as { data?: Partial<Place> }
     if (data?.file) Object.assign(data, await compiled.source({ line: 1, column: 1, ...data } as Place))
     watchdog.see(event)

@@ -48,6 +48,7 @@ export function readArguments(args: readonly string[]): Options {
       runtime: { type: 'string' },
       long: { type: 'boolean', default: false },
       seed: { type: 'string' },
+      title: { type: 'string' },
       pictures: { type: 'boolean', default: false },
       concurrency: { type: 'string', default: '4' },
     },

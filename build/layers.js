@@ -16,7 +16,7 @@ export const layers = {
     doors.filter((door) => door !== 'association'),
     ['acme', 'secretariat'],
     ['access'],
-    ['hub'],
+    ['activity', 'hub'],
     ['belenios', 'config', 'db', 'workbook'],
     ['edge'],
     ['counting', 'texts'],
@@ -87,7 +87,7 @@ export const layers = {
   ],
 }
 
-const shared = ['{access,hub,db,edge,texts}/**', 'config/flag.ts']
+const shared = ['{access,activity,hub,db,edge,texts}/**', 'config/flag.ts']
 const ofAssociations = ['{secretariat,counting,belenios,workbook}/**']
 const alsoAllowed = {
   association: [...ofAssociations, 'meeting/api.ts'],
@@ -108,11 +108,13 @@ export const boundaries = [
     reason:
       'A door imports the shared folders, never another door or the app. The association may import meeting/api.ts.',
   })),
-  ...['access', 'acme', 'config', 'db', 'edge', 'hub', 'secretariat', 'texts', 'workbook'].map((folder) => ({
-    files: `${folder}/**`,
-    allowed: [`${folder}/**`, ...shared, ...(alsoAllowed[folder] ?? [])],
-    reason: 'A shared folder knows neither a door nor the app.',
-  })),
+  ...['access', 'acme', 'activity', 'config', 'db', 'edge', 'hub', 'secretariat', 'texts', 'workbook'].map(
+    (folder) => ({
+      files: `${folder}/**`,
+      allowed: [`${folder}/**`, ...shared, ...(alsoAllowed[folder] ?? [])],
+      reason: 'A shared folder knows neither a door nor the app.',
+    }),
+  ),
   {
     files: 'belenios/**',
     allowed: ['belenios/**', 'edge/text/json.ts', 'edge/tokens/typed-code.ts'],

@@ -93,9 +93,8 @@ test("a door reads only these of another door's tables in schema plenum", () => 
   const readAcross = (source: Source): string[] =>
     found(source.code, /\bplenum\.(\w+)/g).filter((name) => isOfOtherDoor(`plenum.${name}`, source))
   assert.deepEqual(byFolder(readAcross), {
+    activity: ['activity', 'activity_change'],
     access: [
-      'activity',
-      'activity_change',
       'api_token',
       'association',
       'ban',
@@ -176,4 +175,13 @@ test("SQL outside the meeting takes the meeting's JSON whole, so that the compil
     "association/schema.ts: incident ->> 'type'",
     "association/schema.ts: rules ->> 'votingAge')::int",
   ])
+})
+
+test('only one module looks into the rows of the activity log by key', () => {
+  const byKey = /\b(?:before|after)(?:, '\{\}')?\)*\s*(?:->|#>|@>|\?[|&]|\? (?:'|\$\{))/
+  const readers = sources.filter(({ code }) => code.includes('plenum.activity_change') && byKey.test(code))
+  assert.deepEqual(
+    readers.map(({ path }) => path),
+    ['activity/changes.ts'],
+  )
 })

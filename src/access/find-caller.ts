@@ -2,6 +2,7 @@
 // another meeting. Queries about many people take those conditions from here as SQL.
 
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { isReplaced, readLoggedChanges } from '../activity/changes.ts'
 import { hashOf } from '../edge/tokens/secret.ts'
 import { withoutDirections } from '../hub/text.ts'
 import type {
@@ -108,21 +109,28 @@ export async function findKeyOwner(sql: ISql, meeting: number, key: string): Pro
  * mailbox that is somebody else's by now. A meeting under way keeps its chair.
  */
 export async function hasPowerEnded(sql: ISql, meeting: number, member: number): Promise<boolean> {
-  const [found] = await sql<{ hasLeft: boolean | null; wentElsewhere: boolean | null; hasMoved: boolean }[]>`
+  const [found] = await sql<
+    { hasLeft: boolean | null; wentElsewhere: boolean | null; bySignIn: boolean | null }[]
+  >`
     select e.left_on < (now() at time zone coalesce(plenum.known_zone(a.zone), current_setting('timezone')))::date
         or not (e.entitled or (e.is_voteless and not e.is_unlisted)) "hasLeft",
       i.address is not null and lower(i.address) is distinct from lower(e.email) "wentElsewhere",
-      exists (select from plenum.activity_change c join plenum.activity act on act.id = c.activity_id
-        where c.member = e.member_id and c.subject = 'member' and (c.before ? 'email'
-          and lower(c.before ->> 'email') is distinct from lower(c.after ->> 'email')
-          or i.by_sign_in and lower(c.before ->> 'account') is distinct from lower(c.after ->> 'account'))
-          and act.done_at > (select max(made_at) from plenum.minutes where meeting_id = m.id)
-          and not exists (select from plenum.link_log l
-            where l.meeting_id = m.id and l.member_id = e.member_id and l.action = 'replaced' and l.done_at >= act.done_at)) "hasMoved"
+      i.by_sign_in "bySignIn"
     from plenum.association a, plenum.member e join membership_membermeetingkey k using (member_id)
       join membership_meeting m on m.id = k.meeting_id left join plenum.invitation i on i.key_id = k.id
     where m.id = ${meeting} and e.member_id = ${member}::bigint and (m.state > 1 or m.id in (select meeting_id from plenum.long_vote))`
-  return found !== undefined && [found.hasLeft, found.wentElsewhere, found.hasMoved].includes(true)
+  if (!found) return false
+  if (found.hasLeft || found.wentElsewhere) return true
+  // The act that has replaced the link does not count.
+  const since = sql`
+    select greatest(max(made_at), (select max(done_at) from plenum.link_log
+      where meeting_id = ${meeting} and member_id = ${member}::bigint and action = 'replaced')) + interval '1 microsecond'
+    from plenum.minutes where meeting_id = ${meeting} having count(*) > 0`
+  const changes = await readLoggedChanges(sql, { subjects: ['member'], members: [member], since })
+  return changes.some(
+    (one) =>
+      (one.before?.email && isReplaced(one, 'email')) || (found.bySignIn && isReplaced(one, 'account')),
+  )
 }
 
 function typeOfOwner({ isChair, hasOffice }: KeyOwner): KeyHolder['type'] {

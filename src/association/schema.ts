@@ -342,6 +342,7 @@ export const associationSchema: DoorSchema = {
     111: signInTables,
     114: providerHealthColumns,
     115: leftOutTable,
+    122: 'alter table plenum.activity add actor_id bigint',
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

@@ -1,5 +1,6 @@
 // Finds that a member's link is another than before, and reaches them at the addresses that they had.
 import type { ISql } from 'postgres'
+import { readLoggedChanges } from '../activity/changes.ts'
 import type { Memo } from './memos.ts'
 
 /**
@@ -33,6 +34,12 @@ export async function wasLinkReplaced(
 
 /** Mails each address that a member has had since a vote was made. The rows name neither of them once the mails have gone. */
 export async function mailEveryAddress(tx: ISql, meeting: number, member: number, memo: Memo): Promise<void> {
+  const changes = await readLoggedChanges(tx, {
+    subjects: ['member'],
+    members: [member],
+    afterEntry: tx`select coalesce(min(id), 0) from plenum.activity where meeting = ${meeting}`,
+  })
+  const former = changes.flatMap(({ before }) => before?.email ?? [])
   await tx`
     insert into plenum.post (kind, details, due_at)
     select distinct on (lower(address)) 'memo',
@@ -40,7 +47,6 @@ export async function mailEveryAddress(tx: ISql, meeting: number, member: number
     from membership_member, (
       select email address from plenum.member where member_id = ${member}
       union select address from plenum.delivery where meeting_id = ${meeting} and member_id = ${member} and way = 'mail'
-      union select before ->> 'email' from plenum.activity_change where member = ${member} and subject = 'member'
-        and activity_id > coalesce((select min(id) from plenum.activity where meeting = ${meeting}), 0)) known
+      union select unnest(${former}::text[])) known
     where user_id = ${member} and address <> '' and exists (select from plenum.mail_server)`
 }

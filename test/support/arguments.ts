@@ -18,6 +18,8 @@ type Options = Choice & {
   long: boolean
   /** Replaces the fixed seed of randomized tests. */
   seed: string | undefined
+  /** A pattern for the titles of the tests to run. */
+  title?: string
   /** Whether to take screenshots of pages during the tests, for people to review. */
   pictures: boolean
   /** How many jobs run at a time. */

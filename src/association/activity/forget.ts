@@ -1,6 +1,7 @@
 // Takes what is erased out of the activity log. Each entry keeps its time and its act.
 
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { readLoggedChanges } from '../../activity/changes.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { type StoredNominee, withoutErasedPeople } from '../../meeting/api.ts'
 
@@ -10,11 +11,16 @@ const keptPeople = (sql: ISql): PendingQuery<Row[]> =>
 
 /** The present and former names of the people whose ids this query gives. */
 export async function readAllNames(sql: ISql, people: PendingQuery<Row[]>): Promise<Set<string>> {
-  const rows = await sql<{ name: string }[]>`
-    with people (id) as (${people})
-    select fullname as name from membership_member join people on id = user_id
-    union select before ->> 'fullname' from plenum.activity_change join people on id = member where before ? 'fullname'`
-  return new Set(rows.flatMap(({ name }) => [name, withoutDirections(name)]))
+  const present = await sql<{ id: number | null; name: string }[]>`
+    select user_id id, fullname as name from membership_member where user_id in (${people})`
+  const ids = new Set(present.map(({ id }) => id))
+  const renamings = await readLoggedChanges(sql, { subjects: ['membership_member'], altered: ['fullname'] })
+  const former = renamings
+    .filter(({ member }) => ids.has(member))
+    .flatMap(({ before }) => before?.fullname ?? [])
+  return new Set(
+    [...present.map(({ name }) => name), ...former].flatMap((name) => [name, withoutDirections(name)]),
+  )
 }
 
 export const readKeptNames = (sql: ISql): Promise<Set<string>> => readAllNames(sql, keptPeople(sql))
@@ -52,8 +58,11 @@ async function forgetErasedPeople(tx: ISql): Promise<void> {
   await tx`update plenum.activity set reason = null where reason is not null and ${isErased()}`
 }
 
-/** The log has only the name of a member who acts. That name stays as long as it is, or once was, somebody's. */
+/** A member's name without an id stays as long as it is, or once was, somebody's. */
 async function forgetErasedActors(tx: ISql): Promise<void> {
+  await tx`
+    update plenum.activity set actor = ''
+    where actor_type = 'chair' and actor <> '' and actor_id not in (${keptPeople(tx)})`
   const actors = await tx<{ actor: string }[]>`
     select distinct actor from plenum.activity where actor_type = 'chair' and actor <> ''`
   const kept = await readKeptNames(tx)
@@ -67,12 +76,9 @@ async function forgetErasedNominees(tx: ISql): Promise<void> {
   const kept = new Set((await keptPeople(tx).values()).map(([id]) => Number(id)))
   const cleared = (item: LoggedItem): LoggedItem =>
     item?.candidates ? { ...item, candidates: withoutErasedPeople(item.candidates, kept) } : item
-  const rows = await tx<{ entry: string; key: string; before: LoggedItem; after: LoggedItem }[]>`
-    select activity_id::text entry, key, before, after from plenum.activity_change
-    where subject = 'item' and (before ? 'candidates' or after ? 'candidates')`
-  for (const row of rows)
+  for (const row of await readLoggedChanges(tx, { subjects: ['item'] }))
     for (const side of ['before', 'after'] as const) {
-      const json = JSON.stringify(cleared(row[side]))
+      const json = JSON.stringify(cleared(row[side] as LoggedItem))
       if (json === JSON.stringify(row[side])) continue
       await tx`
         update plenum.activity_change set ${tx(side)} = ${json}::text::jsonb

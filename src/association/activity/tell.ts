@@ -1,6 +1,7 @@
 // Tells those whom an act concerns. That follows from the rows which it has changed, so no route can forget it.
 
 import type { ISql } from 'postgres'
+import { isReplaced, readLoggedChanges } from '../../activity/changes.ts'
 import type { OrganiserRole } from '../../access/caller.ts'
 import { type Act, type NewEntry, recordAct } from '../../secretariat/activity/record.ts'
 import type { Memo } from '../../secretariat/memos.ts'
@@ -33,34 +34,30 @@ export function maskAddress(address: string): string {
   return `${initial(local)}@${initial(domain)}${/\.[^.]+$/.exec(domain)?.[0] ?? ''}`
 }
 
-async function noticesToMembers(tx: ISql, id: string, by: string): Promise<Notice[]> {
-  const moved = await tx<{ member: number; name: string; former: string; present: string | null }[]>`
-    select member::int, (select fullname from membership_member where user_id = member) as name, before ->> 'email' former, after ->> 'email' present
-    from plenum.activity_change where activity_id = ${id} and subject = 'member' and before ? 'email' and after is not null`
-  return moved
-    .filter(({ former, present }) => former.toLowerCase() !== present?.toLowerCase())
-    .map(({ member, name, former, present }) => ({
-      member,
-      memo: {
-        text: present === null ? 'addressRemoved' : 'addressChanged',
-        values: { by, address: present === null ? '' : maskAddress(present) },
-        to: { name, address: former },
-      },
-    }))
-}
-
 /** They go to the address that the member had before the act. Without a provider, an account opens nothing. */
-async function noticesOfAccounts(tx: ISql, id: string, by: string): Promise<Notice[]> {
-  const changed = await tx<
-    { member: number; name: string; address: string | null; former: string | null; account: string | null }[]
-  >`
-    select member_id member, fullname as name, coalesce(before ->> 'email', email) address, before ->> 'account' former, account
-    from plenum.activity_change join plenum.member on member_id = member join membership_member on user_id = member_id, plenum.provider
-    where activity_id = ${id} and subject = 'member' and (before || after) ? 'account'`
-  return changed.flatMap(({ member, name, address, former, account }): Notice[] => {
-    if (address === null || accountKey(former) === accountKey(account)) return []
-    const values = { by, account: account ?? '–' }
-    return [{ member, memo: { text: 'accountChanged', values, to: { name, address } } }]
+async function noticesToMembers(tx: ISql, entry: string, by: string): Promise<Notice[]> {
+  const changes = await readLoggedChanges(tx, { subjects: ['member'], altered: ['email', 'account'], entry })
+  if (changes.length === 0) return []
+  const rows = await tx<{ id: number | null; name: string; email: string | null }[]>`
+    select member_id id, fullname as name, email from plenum.member join membership_member on user_id = member_id
+    where member_id = any(${changes.map(({ member }) => member)}::bigint[])`
+  const people = new Map(rows.map((row) => [row.id, row]))
+  const [provider] = await tx`select from plenum.provider`
+  return changes.flatMap(({ member, before, after }) => {
+    const person = people.get(member)
+    const address = before?.email ?? person?.email
+    if (!person || !address || !before || !after) return []
+    const to = { name: person.name, address }
+    const memos: Memo[] = []
+    if (before.email && isReplaced({ before, after }, 'email'))
+      memos.push({
+        text: after.email ? 'addressChanged' : 'addressRemoved',
+        values: { by, address: after.email ? maskAddress(after.email) : '' },
+        to,
+      })
+    if (provider && accountKey(before.account ?? null) !== accountKey(after.account ?? null))
+      memos.push({ text: 'accountChanged', values: { by, account: after.account ?? '–' }, to })
+    return memos.map((memo) => ({ member, memo }))
   })
 }
 
@@ -81,11 +78,14 @@ async function noticesToOrganisers(
   { actor }: NewEntry,
   t: ActivityTexts,
 ): Promise<Notice[]> {
-  const changed = await tx<
-    { name: string; address: string | null; isNew: boolean; formerName: string | null }[]
-  >`
-    select label as name, before ->> 'email' address, before is null "isNew", before ->> 'name' "formerName"
-    from plenum.activity_change where activity_id = ${id} and subject = 'organiser'`
+  const changed = (await readLoggedChanges(tx, { subjects: ['organiser'], entry: id })).map(
+    ({ label, before }) => ({
+      name: label ?? '',
+      address: before?.email ?? null,
+      isNew: before === null,
+      formerName: before?.name,
+    }),
+  )
   const [{ act, group, meeting }] = await tx<[ToldAct]>`
     select act, of_group "group", meeting from plenum.activity where id = ${id}`
   if (changed.length === 0 && !mailedActs.includes(act)) return []
@@ -119,7 +119,6 @@ async function tellConcerned(tx: ISql, id: string, entry: NewEntry): Promise<voi
   const t = activityTextsIn(languageOf([language]))
   const notices = [
     ...(await noticesToMembers(tx, id, actorName(entry.actor, t))),
-    ...(await noticesOfAccounts(tx, id, actorName(entry.actor, t))),
     ...(await noticesToOrganisers(tx, id, entry, t)),
   ]
   if (notices.length === 0) return

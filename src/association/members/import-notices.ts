@@ -1,5 +1,6 @@
 // Nobody watches an import on a timer, so the command leaves notices for the organisers' first page.
 import type { ISql } from 'postgres'
+import { isReplaced, type LoggedChange, readLoggedChanges } from '../../activity/changes.ts'
 import type { ImportNoticeKind } from './data.ts'
 
 export type ImportNotice = Readonly<{
@@ -29,41 +30,38 @@ export async function clearImportNotices(sql: ISql, ...kinds: ImportNoticeKind[]
   await sql`delete from plenum.import_notice where kind = any(${kinds}::text[])`
 }
 
-/** `fields` is empty for the membership of a group. */
-type LoggedChange = Readonly<{
-  member: number
-  row: string
-  fields: string[]
-  isByHand: boolean
-  isNow: boolean
-}>
+const subjects = ['member', 'membership_member', 'group_member'] as const
+type MemberChange = LoggedChange<(typeof subjects)[number]>
 
-/** The members of whom the last import has changed a value that was last set by hand. `history` has the oldest first. */
-function findUndone(history: readonly LoggedChange[]): number[] {
+function changedFields(change: MemberChange): string[] {
+  if (change.subject === 'group_member') return [change.subject]
+  const fields = Object.keys({ ...change.before, ...change.after })
+  return fields.filter((field) => field !== 'email' || isReplaced(change as LoggedChange<'member'>, field))
+}
+
+/** The members of whom an import has changed a value that was last set by hand. `history` has the oldest first. */
+function findUndone(history: readonly MemberChange[], imported: number): number[] {
   const setByHand = new Map<string, boolean>()
   const undone = new Set<number>()
-  for (const { member, row, fields, isByHand, isNow } of history)
-    for (const field of row.startsWith('group_member') ? [''] : fields) {
-      if (isNow && setByHand.get(`${row} ${field}`)) undone.add(member)
-      setByHand.set(`${row} ${field}`, isByHand)
+  for (const change of history) {
+    const { member, subject, key, entry, act, actor } = change
+    for (const field of changedFields(change)) {
+      const place = `${subject} ${key} ${field}`
+      if (entry === imported && member !== null && setByHand.get(place)) undone.add(member)
+      setByHand.set(place, actor.type === 'organiser' && act !== 'imported')
     }
+  }
   return [...undone]
 }
 
 /** Call it in the import's transaction, after its entry in the activity log is finished. Returns the members' ids. */
 export async function noteUndoneCorrections(tx: ISql): Promise<number[]> {
-  const history = await tx<LoggedChange[]>`
-    with by_hand as materialized (select id from plenum.activity where actor_type = 'organiser' and act <> 'imported')
-    select member::float8, subject || ' ' || key "row", activity_id in (select id from by_hand) "isByHand",
-      activity_id = current_setting('plenum.entry')::bigint "isNow",
-      to_json(array(select field from jsonb_object_keys(coalesce(before, '{}') || coalesce(after, '{}')) field
-        where field <> 'email' or lower(before ->> field) is distinct from lower(after ->> field))) fields
-    from plenum.activity_change
-    where subject in ('member', 'membership_member', 'group_member') and member = any(array(
-      select member from plenum.activity_change where activity_id = any(array(select id from by_hand))
-      intersect select member from plenum.activity_change where activity_id = current_setting('plenum.entry')::bigint))
-    order by activity_id`
-  const members = findUndone(history)
+  const [{ entry, edited }] = await tx<[{ entry: number; edited: number[] }]>`
+    select current_setting('plenum.entry')::float8 entry, to_json(array(
+      select member from plenum.activity_change where member is not null
+        and activity_id = any(array(select id from plenum.activity where actor_type = 'organiser' and act <> 'imported'))
+      intersect select member from plenum.activity_change where activity_id = current_setting('plenum.entry')::bigint)) edited`
+  const members = findUndone(await readLoggedChanges(tx, { subjects, members: edited }), entry)
   if (members.length > 0)
     await tx`
       insert into plenum.import_notice as n (kind, members) values ('importUndid', ${members}::bigint[])

@@ -16,7 +16,7 @@ export function addEditorsNote(
   const { meeting, name } = caller
   const isOrganiser = caller.type === 'editingOrganiser'
   const by = { id: isOrganiser ? 0 : caller.id, name }
-  const actor: ActivityActor = { type: isOrganiser ? 'organiser' : 'chair', name }
+  const actor: ActivityActor = isOrganiser ? { type: 'organiser', name } : { type: 'chair', ...by }
   return read(() =>
     sql.begin(async (tx) => {
       const result = await appendNote(tx, { ...note, meeting, by }, signer)

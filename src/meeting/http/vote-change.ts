@@ -64,7 +64,9 @@ function logged<Result>(
   work: () => Promise<Result>,
 ): Promise<Result> {
   if (act === null || caller.type === 'sharedReader') return work()
-  const actor = { type: isOneOf(caller, keyHolders) ? 'chair' : 'organiser', name: caller.name } as const
+  const actor = isOneOf(caller, keyHolders)
+    ? ({ type: 'chair', name: caller.name, id: caller.id } as const)
+    : ({ type: 'organiser', name: caller.name } as const)
   const { name } = (sent ?? {}) as { name?: string }
   return recordAct(tx, { actor, act, meeting: caller.meeting, name, ...aboutOf(sent) }, work, (id) =>
     tellOfLostVotes(tx, id),

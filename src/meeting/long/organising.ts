@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { readLoggedChanges } from '../../activity/changes.ts'
 import { readAddressKeys } from '../../secretariat/mail-address.ts'
 import { hasIncident, recordIncident } from '../incidents/store.ts'
 import { maxVoteDays } from './limits.ts'
@@ -140,26 +141,39 @@ export const isCandidate = async (
 ): Promise<boolean> =>
   (await sql`select where ${isOnBallot(sql, meeting, sql`${id}`, sql`${name}`)}`).count > 0
 
-/** SQL for a table of the addresses and accounts that organisers or members have had since a vote opened, with their present ones. */
-const addressesSinceOpening = (sql: ISql, meeting: number, table: 'organiser' | 'member'): Expression => sql`(
-  select ${sql(table === 'member' ? 'member_id' : 'id')} as id, email, account from plenum.${sql(table)}
-  union all select ${sql(`${table}_id`)}, null, subject from plenum.identity where ${sql(`${table}_id`)} is not null
-  union all select coalesce(c.member, o.id), c.before ->> 'email', c.before ->> 'account'
-  from plenum.activity_change c join plenum.activity a on a.id = c.activity_id
-    left join plenum.organiser o on c.subject = 'organiser' and c.key = o.id::text
-  where c.subject = ${table} and c.before ?| '{email,account}'
-    and a.done_at >= (select opened_at from plenum.long_vote where meeting_id = ${meeting}))`
+/** Returns SQL for a table of the addresses and accounts that organisers or members have had since a vote opened, with their present ones. */
+async function addressesSinceOpening(
+  sql: ISql,
+  meeting: number,
+  table: 'organiser' | 'member',
+): Promise<() => Expression> {
+  const changes = await readLoggedChanges(sql, {
+    subjects: [table],
+    altered: ['email', 'account'],
+    since: sql`select opened_at from plenum.long_vote where meeting_id = ${meeting}`,
+  })
+  const former = JSON.stringify(
+    changes.map(({ key, before }) => ({ id: key, email: before?.email, account: before?.account })),
+  )
+  return () => sql`(
+    select ${sql(table === 'member' ? 'member_id' : 'id')} as id, email, account from plenum.${sql(table)}
+    union all select ${sql(`${table}_id`)}, null, subject from plenum.identity where ${sql(`${table}_id`)} is not null
+    union all select * from json_to_recordset(${former}::text::json) former (id bigint, email text, account text))`
+}
 
 /** An organiser is not tied to a member, so this goes by their name, address and account. They can change the last two, so former ones count. */
-export async function readStandingOrganisers(sql: ISql, meeting: number): Promise<{ name: string }[]> {
-  const organisers = (): Expression => addressesSinceOpening(sql, meeting, 'organiser')
-  const members = (): Expression => addressesSinceOpening(sql, meeting, 'member')
+export async function readStandingOrganisers(
+  sql: ISql,
+  meeting: number,
+): Promise<{ id: number; name: string }[]> {
+  const organisers = await addressesSinceOpening(sql, meeting, 'organiser')
+  const members = await addressesSinceOpening(sql, meeting, 'member')
   const keyOf = await readAddressKeys(
     sql,
     sql`select email from ${organisers()} own union all select email from ${members()} e`,
   )
   return await sql`
-  select distinct o.name from plenum.organiser o join ${organisers()} own using (id) left join (
+  select distinct o.name, o.id from plenum.organiser o join ${organisers()} own using (id) left join (
       select own.id organiser, e.id from ${organisers()} own join ${members()} e on ${keyOf(sql`e.email`)} = ${keyOf(sql`own.email`)}
       union select own.id, e.id from ${organisers()} own join ${members()} e on lower(e.account collate "C") = lower(own.account collate "C")
     ) e on e.organiser = o.id

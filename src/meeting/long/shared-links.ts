@@ -1,8 +1,9 @@
 // A member's account and their address lead to the same link. An organiser who enters one of them can vote over an answer
 // that came by the other, and the member's link goes on working.
 import type { ISql } from 'postgres'
+import { readLoggedChanges } from '../../activity/changes.ts'
 import { readIncidents, recordIncident } from '../incidents/store.ts'
-import { lookBackDays } from '../minutes/facts.ts'
+import { lookBackStart } from '../store/sent/period.ts'
 import type { MemberId } from '../model/member.ts'
 import { findElector, type Vote } from './read.ts'
 
@@ -10,12 +11,15 @@ import { findElector, type Vote } from './read.ts'
 async function mayLinkBeShared(sql: ISql, meeting: number, member: MemberId): Promise<boolean> {
   const { count } = await sql`
     select from membership_membermeetingkey k join plenum.invitation i on i.key_id = k.id
-      left join plenum.assembly y on y.meeting_id = k.meeting_id
-    where k.meeting_id = ${meeting} and k.member_id = ${member} and by_sign_in and address is not null and exists (
-      select from plenum.activity_change c join plenum.activity a on a.id = c.activity_id
-      where c.member = k.member_id and subject = 'member' and before is not null and after ?| '{email,account}'
-        and done_at > coalesce(roll_fixed_at, now()) - make_interval(days => ${lookBackDays}))`
-  return count > 0
+    where k.meeting_id = ${meeting} and k.member_id = ${member} and by_sign_in and address is not null`
+  if (count === 0) return false
+  const changes = await readLoggedChanges(sql, {
+    subjects: ['member'],
+    altered: ['email', 'account'],
+    members: [member],
+    since: lookBackStart(sql, meeting),
+  })
+  return changes.some(({ after }) => after?.email ?? after?.account)
 }
 
 /** Call it when an answer is replaced. The incident is not repeated, and in a secret vote it names nobody. */

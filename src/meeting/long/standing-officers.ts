@@ -1,6 +1,8 @@
 // An officer who stands for election must not decide it from the desk.
 import type { ISql } from 'postgres'
-import { answeringOrganiser } from '../../secretariat/activity/token-actor.ts'
+import { answersFor } from '../../activity/actor.ts'
+import { readLoggedChanges } from '../../activity/changes.ts'
+import { entryAtSending } from '../store/sent/period.ts'
 import type { Officer } from '../../access/caller.ts'
 import { groupOfMeeting } from '../../access/group-scope.ts'
 import type { Incident } from '../incidents/kinds.ts'
@@ -71,13 +73,22 @@ export async function watchEditedRivals(tx: ISql, { meeting, questions }: Vote):
     return isAffected ? concernedBy(one).filter((member) => standing.includes(member)) : []
   })
   if (rivals.length === 0) return
-  for (const { name } of await readStandingOrganisers(tx, meeting)) {
-    const edits = await tx`
-      select from plenum.activity_change c join plenum.activity a on a.id = c.activity_id left join membership_member on user_id = c.member
-      where ${answeringOrganiser(tx)} = ${name} and coalesce(a.meeting = ${meeting}, true)
-        and (c.member = any(${rivals}::bigint[]) and fullname is distinct from ${name} or c.before ? 'allmembers')
-        and a.id > (select min(last_entry) from plenum.sent_plan where meeting_id = ${meeting}) limit 1`
-    if (edits.count > 0)
+  const period = { meeting, afterEntry: entryAtSending(tx, meeting) }
+  const edits = [
+    ...(await readLoggedChanges(tx, { ...period, members: rivals })),
+    ...(await readLoggedChanges(tx, {
+      ...period,
+      subjects: ['membership_meeting'],
+      altered: ['allmembers'],
+    })),
+  ]
+  const people = await tx<{ id: number; name: string }[]>`
+    select user_id id, fullname as name from membership_member where user_id = any(${rivals}::bigint[])`
+  for (const organiser of await readStandingOrganisers(tx, meeting)) {
+    const { name } = organiser
+    const isOwn = (member: number | null): boolean =>
+      people.some((one) => one.id === member && one.name === name)
+    if (edits.some(({ actor, member }) => answersFor(organiser, actor) && !isOwn(member)))
       await recordIncident(tx, meeting, {
         type: 'candidateActed',
         by: name,

@@ -2,18 +2,10 @@
 
 import type { ISql } from 'postgres'
 import { groupOfMeeting } from '../../access/group-scope.ts'
-import type english from '../../texts/en/activity.json'
+import { type ActivityActor, answeringName } from '../../activity/actor.ts'
+import type { Act } from '../../activity/changes.ts'
 
-type NameIn<Key> = Key extends `act.${infer Name}` ? Name : never
-
-/** Its sentence is `act.NAME` in the catalogue `activity`. */
-export type Act = NameIn<keyof typeof english>
-
-/** A `chair` is a member who acts with their own link, as the person in charge or the secretary. */
-export type ActivityActor = Readonly<{
-  type: 'organiser' | 'chair' | 'command' | 'siteImport' | 'token'
-  name: string
-}>
+export type { Act, ActivityActor }
 
 export const commandLine: ActivityActor = { type: 'command', name: '' }
 
@@ -75,10 +67,13 @@ async function beginEntry(
   tx: ISql,
   { actor, act, meeting, member, name, reason }: NewEntry,
 ): Promise<string | null> {
+  // A command also logs the backup before an upgrade, when the table may lack this column.
+  const isPerson = actor.type !== 'command'
+  const actorId = tx`coalesce(${actor.id ?? null}::bigint, (select id from plenum.organiser where name = ${answeringName(actor)}))`
   const [entry] = await tx<{ id: string }[]>`
-    insert into plenum.activity (actor_type, actor, act, meeting, title, of_group, member, name, reason)
+    insert into plenum.activity (actor_type, actor, act, meeting, title, of_group, member, name, reason${isPerson ? tx`, actor_id` : tx``})
     select ${actor.type}, ${actor.name}, ${act}, m.id, m.name, ${groupOfMeeting(tx, tx`m.id`)},
-      ${member ?? null}::bigint, ${name ?? null}::text, ${reason ?? null}::text
+      ${member ?? null}::bigint, ${name ?? null}::text, ${reason ?? null}::text${isPerson ? tx`, ${actorId}` : tx``}
     from plenum.association left join membership_meeting m on m.id = ${meeting ?? null}::bigint
     returning id::text, set_config('plenum.activity', case when ${erasures.has(act)} then '' else id::text end, true),
       set_config('plenum.entry', id::text, true)`

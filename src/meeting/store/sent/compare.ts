@@ -1,6 +1,7 @@
 // At the opening, records each difference from what was sent as an incident.
 
 import type { ISql } from 'postgres'
+import { readLoggedChanges } from '../../../activity/changes.ts'
 import { withoutDirections } from '../../../hub/text.ts'
 import type { Happening, LossCause, Since } from '../../incidents/kinds.ts'
 import { readIncidents, recordIncident } from '../../incidents/store.ts'
@@ -18,6 +19,7 @@ import { hasOutdatedForms } from './forms.ts'
 import { readPresent } from './snapshot.ts'
 import { activityTextsIn, readAssociationLanguage } from '../../../secretariat/activity/field-words.ts'
 import { entitledWithWeights } from '../../parts/shares/store.ts'
+import { entryAtSending } from './period.ts'
 
 type Sent = Snapshot & Readonly<{ since: Since; lastEntry: string }>
 type Person = Readonly<{ id: MemberId; name: string; cause: LossCause }>
@@ -81,15 +83,18 @@ async function movedTimes(
   now: WholePlan,
 ): Promise<Happening[]> {
   const moved: Happening[] = []
-  for (const [edge, column] of [
-    ['opens', 'dateandtime'],
-    ['until', 'until'],
-  ] as const) {
+  const period = { meeting, afterEntry: lastEntry }
+  for (const edge of ['opens', 'until'] as const) {
     const [from, until] = [plan[edge], now[edge]].map((time) => time && new Date(time).toISOString())
     if (since === 'source' || !from || !until || from === until) continue
-    const [act] = await sql`
-      select from plenum.activity a join plenum.activity_change c on c.activity_id = a.id
-      where a.meeting = ${meeting} and a.id > ${lastEntry} and c.before ? ${column} limit 1`
+    const [act] =
+      edge === 'opens'
+        ? await readLoggedChanges(sql, {
+            ...period,
+            subjects: ['membership_meeting'],
+            altered: ['dateandtime'],
+          })
+        : await readLoggedChanges(sql, { ...period, subjects: ['long_vote'], altered: ['until'] })
     if (act) moved.push({ type: 'timeMoved', edge, from, until })
   }
   return moved
@@ -107,11 +112,20 @@ async function renamedCandidates(sql: ISql, meeting: number, { items }: WholePla
   const found: Happening[] = []
   for (const { title: question, candidates } of items.filter(({ isNominated }) => isNominated)) {
     const standing = candidates.flatMap(({ user, stands }) => (stands && user !== null ? [user] : []))
-    const renamed = await sql<{ member: MemberId; former: string; name: string }[]>`
-      select distinct on (member) member::int, before ->> 'fullname' former, fullname as name
-      from plenum.activity_change join membership_member on user_id = member
-      where member = any(${standing}::bigint[]) and before ->> 'fullname' <> fullname
-        and activity_id > (select min(last_entry) from plenum.sent_plan where meeting_id = ${meeting}) order by member, activity_id`
+    const renamings = await readLoggedChanges(sql, {
+      subjects: ['membership_member'],
+      members: standing,
+      afterEntry: entryAtSending(sql, meeting),
+    })
+    const people = await sql<{ member: MemberId; name: string }[]>`
+      select user_id member, fullname as name from membership_member where user_id = any(${standing}::bigint[]) order by 1`
+    const renamed = people.flatMap(({ member, name }) => {
+      const names = renamings
+        .filter((one) => one.member === member)
+        .flatMap(({ before }) => before?.fullname ?? [])
+      const former = names.find((one) => one !== name)
+      return former === undefined ? [] : { member, former, name }
+    })
     for (const { member, former, name } of renamed)
       found.push({
         type: 'candidateRenamed',

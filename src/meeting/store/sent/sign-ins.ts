@@ -1,10 +1,12 @@
 // What the minutes say about signing in. They have no subjects, and no times.
 
 import type { ISql } from 'postgres'
+import { isReplaced, readLoggedChanges } from '../../../activity/changes.ts'
 import { withoutDirections } from '../../../hub/text.ts'
-import { answeringOrganiser, concernsMeeting } from '../../../secretariat/activity/token-actor.ts'
 import { comesBySignIn, readProvider } from '../../../secretariat/provider.ts'
 import { type Circumstances, lookBackDays, type SignInFacts } from '../../minutes/facts.ts'
+import { readEnablers, sortedDistinct } from './enablers.ts'
+import { lookBackStart } from './period.ts'
 
 /** Nothing, unless there was a provider at some time in the period that the minutes look at. */
 export async function readSignInFacts(tx: ISql, meeting: number): Promise<Pick<Circumstances, 'signIn'>> {
@@ -20,26 +22,23 @@ export async function readSignInFacts(tx: ISql, meeting: number): Promise<Pick<C
     select (select count(distinct member_id)::int from plenum.invitation where meeting_id = ${meeting} and by_sign_in) fetched,
       (select count(*)::int from membership_membermeetingkey k join plenum.long_vote using (meeting_id)
         where meeting_id = ${meeting} and ${comesBySignIn(tx)}) unmailed`
+  const edits = await readLoggedChanges(tx, {
+    subjects: ['member'],
+    altered: ['account'],
+    since: lookBackStart(tx, meeting),
+  })
+  const moved = edits.filter((one) => isReplaced(one, 'account')).map(({ member }) => member)
   const changed = await tx<{ name: string }[]>`
-    select fullname as name from membership_member where user_id in (
-      select c.member from plenum.activity a join plenum.activity_change c on c.activity_id = a.id, plenum.assembly
-      where meeting_id = ${meeting} and done_at > roll_fixed_at - make_interval(days => ${lookBackDays}) and subject = 'member' and before is not null
-        and lower(before ->> 'account' collate "C") is distinct from lower(after ->> 'account' collate "C")
-      intersect select member_id from plenum.roll where meeting_id = ${meeting}) order by 1`
-  // For each organiser who has acted here, whoever else had entered their account.
-  const organisers = await tx<SignInFacts['organisers']>`
-    select distinct own.name, entered.actor as by from plenum.activity a, lateral (select ${answeringOrganiser(tx)} as name) own, lateral (
-      select i.actor from plenum.activity i join plenum.activity_change c on c.activity_id = i.id
-      where i.act = 'organiserAccountChanged' and i.id < a.id and c.subject = 'organiser' and c.label = own.name and i.actor <> own.name
-      order by i.id desc limit 1) entered
-    where ${concernsMeeting(tx, meeting)} order by 1, 2`
+    select fullname as name from membership_member join plenum.roll on member_id = user_id
+    where meeting_id = ${meeting} and user_id = any(${moved}::bigint[]) order by 1`
+  const enablers = await readEnablers(tx, meeting, ['organiserAccountChanged'])
   return {
     signIn: {
       ...counts,
       provider,
       changes: changes.map(({ issuer, isRemoval }) => ({ issuer, isRemoval })),
       changedAccounts: changed.map(({ name }) => withoutDirections(name)),
-      organisers: [...organisers],
+      organisers: sortedDistinct(enablers.map(({ name, actor }) => ({ name, by: actor.name }))),
     },
   }
 }

@@ -5,6 +5,7 @@ import { LimitedInput } from '../../kit/limited.tsx'
 import { useTools } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
 import { t } from './texts.ts'
+import './guests.css'
 
 function GuestForm({ onDone }: { onDone: () => void }): JSX.Element {
   const { client } = useTools()
@@ -15,7 +16,7 @@ function GuestForm({ onDone }: { onDone: () => void }): JSX.Element {
     onDone()
   }
   return (
-    <form class="row" onSubmit={submit}>
+    <form class="guest-form" onSubmit={submit}>
       <LimitedInput
         takesFocus={name === ''}
         aria-label={t('guest.name')}

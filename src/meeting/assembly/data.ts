@@ -225,6 +225,8 @@ export type QuestionResult = QuestionTerms & {
   /** This is null if the question was aborted. */
   outcome: Outcome | null
   annulled?: Annulment
+  /** The spoilt papers in the hall, which `outcome` counts as not cast; absent if none, or if the hall's part is hidden. */
+  invalid?: number
 }
 
 /** The `assembly` event is sent after `welcome`, and whenever its numbers change. */

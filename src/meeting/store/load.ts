@@ -6,6 +6,7 @@ import type { StoredAssembly } from '../assembly/state.ts'
 import { foldText } from '../model/fields.ts'
 import { sameQuestionMs } from '../commands/poll.ts'
 import type { StoredMeeting } from '../commands/view.ts'
+import { invalidIn } from '../voting/poll.ts'
 import {
   assemblyFrom,
   questionFrom,
@@ -71,7 +72,7 @@ type MeetingRow = {
   banned: number[] | null
   poll: (Omit<Exclude<StoredMeeting['poll'], null>, 'assembly'> & { asked: StoredQuestion | null }) | null
   ended_polls: StoredMeeting['endedPolls'] | null
-  last_poll: (LastPoll & { terms: StoredTerms | null; choices: StoredChoices }) | null
+  last_poll: (LastPoll & { terms: StoredTerms | null; choices: StoredChoices; invalid: number | null }) | null
   done: StoredMeeting['done'] | null
   assembly: StoredAssembly | null
 }
@@ -99,7 +100,7 @@ export async function readMeeting(sql: ISql, meeting: number): Promise<StoredMee
         from plenum.poll o
         where o.meeting_id = m.id and o.ended_at > now() - ${sameQuestionMs} * interval '1 ms') ended_polls,
       (select json_build_object('id', o.id, 'question', o.question, 'answers', o.answers, 'ending', o.ending,
-          'choices', ${storedChoices(sql)},
+          'choices', ${storedChoices(sql)}, 'invalid', o.hall #> '{count,invalid}',
           'terms', case when o.number is not null then ${storedTerms(sql)} end)
         from plenum.poll o where o.meeting_id = m.id and o.ended_at is not null
         order by o.ended_at desc, o.id desc limit 1) last_poll,
@@ -148,10 +149,12 @@ const pollFrom = ({
 const lastPollFrom = ({
   terms,
   choices,
+  invalid,
   ...poll
 }: Exclude<MeetingRow['last_poll'], null>): StoredMeeting['lastPoll'] => ({
   ...folded(poll),
   ...(terms && termsFrom(terms)),
+  ...invalidIn(terms?.outcome, invalid),
   // A secret vote has no vote rows: its tally comes from the ballots.
   tally:
     terms?.outcome?.tally ??

@@ -161,8 +161,20 @@ export function resultOf(poll: Poll, ending: PollEnding, outcome?: Outcome): Pol
   const { id, question, answers } = poll
   const counted = outcome?.advance || outcome?.declared ? outcome.tally : tally(poll)
   const result = { id, question, answers, tally: ending === 'aborted' ? null : counted, ending }
-  return poll.kind === 'plain' ? result : { ...result, ...termsOf(poll), outcome: outcome ?? null }
+  return poll.kind === 'plain'
+    ? result
+    : {
+        ...result,
+        ...termsOf(poll),
+        outcome: outcome ?? null,
+        ...invalidIn(outcome, poll.hall?.count?.invalid),
+      }
 }
+
+export const invalidIn = (
+  outcome: Outcome | null | undefined,
+  invalid?: number | null,
+): Pick<PollResult, 'invalid'> => (invalid && outcome?.hall && !outcome.hall.isHidden ? { invalid } : {})
 
 /** A result as it is sent to clients. */
 export function shownResult(result: PollResult): PollResult {

@@ -10,7 +10,7 @@ export type { Terms }
 /** A question that has ended. `tally` and `ending` are there because every poll's result has them. */
 type Ended = QuestionTerms &
   Pick<Terms, 'question' | 'answers'> &
-  Partial<Pick<QuestionResult, 'outcome' | 'annulled'>> & {
+  Partial<Pick<QuestionResult, 'outcome' | 'annulled' | 'invalid'>> & {
     id: number
     tally?: unknown
     ending?: unknown
@@ -22,7 +22,15 @@ type Ended = QuestionTerms &
  * default can replace it. `minutes` serves for a result that does not say for how long it was put.
  */
 export function termsPut(result: Ended, minutes: number): Terms {
-  const { id: _id, number: _number, census, outcome: _outcome, annulled: _annulled, ...rest } = result
+  const {
+    id: _id,
+    number: _number,
+    census,
+    outcome: _outcome,
+    annulled: _annulled,
+    invalid: _invalid,
+    ...rest
+  } = result
   const { tally: _tally, ending: _ending, present: _present, item = null, signers, declared, ...terms } = rest
   // What was declared is put again in order to count it.
   if (declared) delete terms.manner

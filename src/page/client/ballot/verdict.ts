@@ -67,12 +67,16 @@ export function reasonsOf(result: Result, isFinal = false): string[] {
   ]
 }
 
+/** The words of a declared outcome, which no ballot has shown. */
+export const declaredWording = ({ outcome, text = '', wordings }: Result): string =>
+  outcome?.declared ? (wordings?.[outcome.winner ?? -1] ?? text) : ''
+
 export const turnoutOf = (
   { electors, notVoted, blank, unread = 0, ...outcome }: Outcome,
-  { mode, manner }: Result,
+  { mode, manner, invalid = 0 }: Result,
 ): string =>
   [
-    t('result.turnout', { n: electors - notVoted, of: electors }),
+    t('result.turnout', { n: electors - notVoted + invalid, of: electors }),
     ...(blank > 0
       ? [
           t(outcome.hall && mode !== 'secret' && manner !== 'paper' ? 'result.abstained' : 'result.blank', {
@@ -80,7 +84,7 @@ export const turnoutOf = (
           }),
         ]
       : []),
-    ...(unread > 0 ? [t('result.void', { n: unread })] : []),
+    ...(unread + invalid > 0 ? [t('result.void', { n: unread + invalid })] : []),
     ...sharesTurnout(outcome),
   ].join(' ')
 

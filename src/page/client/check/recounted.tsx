@@ -35,15 +35,27 @@ function listLines({ answers, tally, against, blank, unread = 0, election, onPap
 /** The results of a file whose numbers the check has computed too. */
 export function Recounted({ findings: { facts, list } }: { findings: Findings }): JSX.Element | null {
   const votes = list
-    ? [{ question: list.question, lines: listLines(list) }]
+    ? [{ isDeclared: false, question: list.question, lines: listLines(list) }]
     : (facts?.polls ?? []).map((poll) => ({
+        isDeclared: poll.decision?.manner === 'declared',
         question: poll.question,
         lines: [pollText(poll, passingsOn(poll.item, facts?.long?.incidents ?? []))],
       }))
+  return (
+    <>
+      <VoteList title={t('recounted')} votes={votes.filter(({ isDeclared }) => !isDeclared)} />
+      <VoteList title={t('onlyDeclared')} votes={votes.filter(({ isDeclared }) => isDeclared)} />
+    </>
+  )
+}
+
+type VoteListProps = { title: string; votes: readonly { question: string; lines: string[] }[] }
+
+function VoteList({ title, votes }: VoteListProps): JSX.Element | null {
   if (votes.length === 0) return null
   return (
     <section>
-      <h2>{t('recounted')}</h2>
+      <h2>{title}</h2>
       <ul class="recounted">
         {votes.map(({ question, lines }, n) => (
           <li key={n}>

@@ -23,8 +23,13 @@ export function ItemBadge({ item: { state, proposed, outcome } }: { item: Item }
   if (outcome && state !== 'withdrawn' && state !== 'postponed') {
     const { verdict } = outcome
     if (verdict === 'voted') return <span class="badge plain">{t('outcome.voted')}</span>
+    const word = t(`outcome.${verdict}`)
     const isWon = verdict === 'carried' || verdict === 'chosen' || verdict === 'elected'
-    return <span class={isWon ? 'badge' : 'badge no'}>{t(`outcome.${verdict}`)}</span>
+    return (
+      <span class={isWon ? 'badge' : 'badge no'}>
+        {outcome.isDeclared ? t('outcome.declared', { outcome: word }) : word}
+      </span>
+    )
   }
   if (state === 'planned') return proposed ? <span class="badge plain">{t('item.proposed')}</span> : null
   return <span class={state === 'now' ? 'badge' : 'badge plain'}>{t(`item.${state}`)}</span>

@@ -19,7 +19,7 @@ import { answersOf, termsLine } from '../ballot/terms.ts'
 import { reasonsOf, turnoutOf, verdictOf } from '../ballot/verdict.ts'
 import { Asked, Names } from './asked.tsx'
 import { t } from './texts.ts'
-import { t as ofVotes } from '../ballot/texts.ts'
+import { reasonTexts, t as ofVotes } from '../ballot/texts.ts'
 import { namesOn } from '../../../meeting/voting/marks.ts'
 import { textToShow } from '../../../meeting/voting/words.ts'
 import { hasCrossedAnswer } from '../../../meeting/voting/answer-roles.ts'
@@ -92,7 +92,7 @@ export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element
 }
 
 /** Of a transferable vote it shows the last stage: members have them all on their pages. */
-export function Decided({ result }: { result: Result }): JSX.Element {
+export function Decided({ result, isDemanded }: { result: Result; isDemanded: boolean }): JSX.Element {
   const { question, answers, bloc } = result
   const { outcome, tally } =
     result.annulled || isUncounted(result.outcome) ? { outcome: null, tally: null } : result
@@ -111,7 +111,11 @@ export function Decided({ result }: { result: Result }): JSX.Element {
       {ranked && <Points result={result} />}
       {ranked && <Stages answers={answers} count={ranked} people={namesOn(result).length} />}
       <p class="ending" dir="auto">
-        {[...(outcome ? [turnoutOf(outcome, result)] : []), ...reasonsOf(result)].join(' ')}
+        {[
+          ...(outcome ? [turnoutOf(outcome, result)] : []),
+          ...reasonsOf(result),
+          ...(isDemanded ? [reasonTexts('demanded')] : []),
+        ].join(' ')}
       </p>
     </section>
   )

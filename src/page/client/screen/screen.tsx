@@ -38,13 +38,24 @@ export function Screen(): JSX.Element {
   const speaker = floor?.speaker ?? null
   const isSpeechNewer = useSince(speaker?.number, result?.id)
   const stage = useRef<HTMLElement>(null)
-  useFit(stage, [phase.type, meeting, poll, result, floor, isSpeechNewer, agenda, assembly])
+  useFit(stage, [
+    phase.type,
+    meeting,
+    poll,
+    result,
+    floor,
+    isSpeechNewer,
+    agenda,
+    assembly,
+    state.declarations,
+  ])
   const isOver = phase.type === 'ended'
   // The last result stays visible until the next question, item or speech.
   const last = poll || floor?.hands || isSpeechNewer ? null : result
   // The text under debate counts for more than the speaker, who then stands below it.
   const isSpeakerLarge = !poll && !floor?.hands && !last && !(item && hasMatter(item))
   const isPlain = poll ? !poll.kind : last !== null && !last.kind
+  const isDemanded = state.declarations.some((one) => one.poll === last?.id && one.demandedBy.length > 0)
   const tally = poll?.tally ?? last?.tally
   const votes = isPlain ? (poll?.cast ?? (tally ? sumOf(tally) : null)) : null
 
@@ -62,7 +73,8 @@ export function Screen(): JSX.Element {
       )
     if (poll) return isPlain ? <PlainPoll poll={poll} /> : <Vote state={state} poll={poll} />
     if (floor?.hands) return <HandsView hands={floor.hands} />
-    if (last) return isPlain ? <PlainResult result={last} /> : <Decided result={last} />
+    if (last)
+      return isPlain ? <PlainResult result={last} /> : <Decided result={last} isDemanded={isDemanded} />
     if (floor && speaker && isSpeakerLarge) return <SpeakerView floor={floor} speaker={speaker} />
     if (item) return <Debate item={asDebated(agenda, item)} />
     const hasOverview = agenda.some(({ outcome }) => outcome || isOpen || meeting.state === 'pending')

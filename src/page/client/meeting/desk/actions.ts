@@ -13,7 +13,7 @@ import { countIn, mayConfirm } from '../hall/duties.ts'
 import { onlyPrepares } from './who.ts'
 import { withBase } from '../../../../hub/base-stamps.ts'
 
-/** What a button says and does. With none of `give`, `set`, `opens`, `reports` and `annuls` it says what is awaited, and cannot be pressed. */
+/** What a button says and does. With none of `give`, `set`, `opens`, `declares`, `reports` and `annuls` it says what is awaited, and cannot be pressed. */
 export type Action = {
   says: Key
   values?: Record<string, string | number>
@@ -22,6 +22,8 @@ export type Action = {
   opens?: 'minutes'
   /** The item whose long vote it announces. */
   reports?: Item
+  /** The question whose outcome it asks for. */
+  declares?: Draft
   /** The vote that is annulled first, for a reason that `ask` asks for. An item stands for its last vote. */
   annuls?: { poll: number } | { item: number }
   /** Whether the user may let that vote stand instead: some laws give a rejected motion a second vote. */
@@ -43,6 +45,36 @@ const anotherQuestion = (item: number | null): Action => ({
 })
 
 const put = (state: State, item: Item): Partial<Local> => toReview({ ...termsOf(item, state), item: item.id })
+
+/** Whatever could be put to a count can be declared instead, unless it repeats one. */
+function declaring(state: State, review: Review | null | undefined): Action[] {
+  if (!review) return []
+  const { terms, fault, amendments } = reviewed(state, review)
+  const isPossible = !fault && (terms.kind ?? 'plain') !== 'plain' && amendments.length === 0
+  const repeatsCount = Boolean(terms.repeats) && state.result?.manner !== 'assent'
+  return isPossible && !repeatsCount ? [{ says: 'do.declare', declares: terms }] : []
+}
+
+/** The count that replaces a declaration. */
+function counting(state: State, result: Result): Action[] {
+  const { repeat } = aftermathOf(state, result)
+  return repeat && result.declared && !result.annulled
+    ? [{ says: 'do.holdCount', set: toReview(repeat) }]
+    : []
+}
+
+/** Once a count is demanded, it is the next step. */
+function withDemanded(state: State, actions: Actions): Actions {
+  const demanded = state.declarations.find(({ demandedBy }) => demandedBy.length > 0)
+  const result = demanded && [state.result, ...state.results].find((one) => one?.id === demanded.poll)
+  const [count] = result && !isTieOpen(state) ? counting(state, result) : []
+  if (!count) return actions
+  return {
+    ...actions,
+    main: count,
+    links: [actions.main, ...actions.links.filter(({ says }) => says !== count.says)],
+  }
+}
 
 /** What can be asked after an item's vote. Only an item that proposes nothing takes further questions as its own. */
 function furtherQuestions(state: State, item: Item | undefined): Action[] {
@@ -118,8 +150,10 @@ function atItem(state: State, item: Item): Actions {
   return {
     main: amendment ? toItem(amendment) : vote,
     links: [
-      ...(kind === 'motion' ? [amend, { ...next, says: 'do.skip' } as const] : []),
+      ...declaring(state, vote.set?.review),
+      ...(kind === 'motion' ? [amend] : []),
       anotherQuestion(null),
+      ...(kind === 'motion' ? [{ ...next, says: 'do.skip' } as const] : []),
       ...drop,
     ],
   }
@@ -175,7 +209,7 @@ function atReview(state: State, review: Review): Actions {
   const { terms } = reviewed(state, review)
   const main = start(state, review)
   const back: Action = { says: 'do.back', set: { review: null } }
-  if (!isAdvanceTold(state, terms)) return { main, beside: back, links: [] }
+  if (!isAdvanceTold(state, terms)) return { main, beside: back, links: declaring(state, review) }
   const give: Command[] = [{ type: 'newpoll', ...draftOf(terms), advanceKnown: true }]
   return { main, beside: { says: 'do.startAllTheSame', give }, links: [back] }
 }
@@ -250,7 +284,10 @@ function atResult(state: State, result: Result): Actions {
     mayStand: result.kind === 'motion' && result.outcome?.carried === false,
     ask: { title: 'ask.repeat', more: 'ask.annulMore', yes: 'do.annulAndRepeat' } as const,
   }
-  const again: Action[] = repeat ? [{ ...first, says: 'do.repeat', set: toReview(repeat) }, ...annul] : []
+  const [count] = counting(state, result)
+  const again: Action[] = repeat
+    ? [count ?? { ...first, says: 'do.repeat', set: toReview(repeat) }, ...annul]
+    : []
   // A side question, or a vote without a result, leaves the item where it was.
   if (now && (result.item !== now.id || !result.outcome || result.annulled))
     return {
@@ -355,7 +392,7 @@ function forChair(state: State, phase: Phase): Actions {
         : { main: goOn(state, now), links: [anotherQuestion(null)] }
     case 'item':
     case 'amendment':
-      return atItem(state, phase.item)
+      return withDemanded(state, atItem(state, phase.item))
     case 'picked':
       return atPicked(state, phase.item)
     case 'nominations':
@@ -378,7 +415,7 @@ function forChair(state: State, phase: Phase): Actions {
     case 'voting':
       return atVote(state, phase.poll)
     case 'result':
-      return atResult(state, phase.result)
+      return withDemanded(state, atResult(state, phase.result))
     case 'end':
       return {
         main: { says: 'do.finish', give: [{ type: 'finish', advanceKnown: false }] },

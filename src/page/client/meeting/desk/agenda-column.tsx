@@ -11,8 +11,13 @@ export function Standing({ item }: { item: Item }): JSX.Element | null {
   if (outcome && state !== 'withdrawn' && state !== 'postponed') {
     const { verdict, names } = outcome
     if (verdict === 'voted') return <span class="badge plain">{t('verdict.voted')}</span>
+    const word = t(`verdict.${verdict}`, { n: names.length })
     const isWon = verdict === 'carried' || names.length > 0
-    return <span class={isWon ? 'badge' : 'badge no'}>{t(`verdict.${verdict}`, { n: names.length })}</span>
+    return (
+      <span class={isWon ? 'badge' : 'badge no'}>
+        {outcome.isDeclared ? t('verdict.declared', { outcome: word }) : word}
+      </span>
+    )
   }
   if (proposed && state === 'planned') return <span class="badge no">{t('state.proposed')}</span>
   if (state !== 'planned' && state !== 'now') return <span class="hint">{t(`state.${state}`)}</span>

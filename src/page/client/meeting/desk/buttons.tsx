@@ -7,6 +7,7 @@ import { useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
 import { isUnderWay, type State } from '../../live/state.ts'
 import type { Action } from './actions.ts'
+import { DeclareButton } from './declare.tsx'
 import type { Local } from './phase.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
@@ -49,6 +50,15 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
     letStand(false)
   }, [says, JSON.stringify([give, action.annuls])])
   if (action.reports) return <ReportButton item={action.reports} look={look} />
+  if (action.declares)
+    return (
+      <DeclareButton
+        key={action.declares.item}
+        {...{ state, look, isHeld }}
+        terms={action.declares}
+        onDeclare={(command) => client.give(command)}
+      />
+    )
   if (opens)
     return (
       <a class={look} href={minutesAddress} target="_blank" rel="noopener">

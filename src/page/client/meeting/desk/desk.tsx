@@ -13,6 +13,7 @@ import { type Action, actionsOf, undoOpening } from './actions.ts'
 import { AgendaColumn } from './agenda-column.tsx'
 import { ActionButton, type Change } from './buttons.tsx'
 import { foldLinks } from './fold.ts'
+import { Demanded, RecordDemand } from './demands.tsx'
 import { AskAboutAdvance, MainButtons, Refusals, type Tab, Tabs } from './foot.tsx'
 import { Asleep, isCalling } from './asleep.tsx'
 import { Head } from './head.tsx'
@@ -94,6 +95,7 @@ export function Desk({ state, settings, connection, Talk, onTable }: DeskProps):
   const link = (action: Action): JSX.Element => (
     <ActionButton key={action.says} action={action} state={state} onChange={change} look="link" />
   )
+  const takesDemands = meeting?.state === 'open' && !poll && state.declarations.length > 0
   const hasNotes = meeting?.state === 'open'
   // It is offered after the opening, and once more before the end.
   const isUnstated =
@@ -112,6 +114,7 @@ export function Desk({ state, settings, connection, Talk, onTable }: DeskProps):
       <main class="desk-middle">
         <div class="desk-stage" {...pane('now')}>
           <Recounts state={state} />
+          {takesDemands && <Demanded state={state} />}
           {panel !== null && (
             <div class="step" hidden={!isPanelShown}>
               <More
@@ -151,11 +154,12 @@ export function Desk({ state, settings, connection, Talk, onTable }: DeskProps):
               {inView.map(link)}
               {undo && link(undo)}
             </div>
-            {(folded.length > 0 || editable) && (
+            {(folded.length > 0 || takesDemands || editable) && (
               <details key={step} class="desk-more-acts">
                 <summary>{t('more.acts')}</summary>
                 <div class="step-links">
                   {folded.map(link)}
+                  {takesDemands && <RecordDemand state={state} />}
                   {editable && (
                     <button type="button" class="link" onClick={() => open(editable.id)}>
                       {t('do.edit')}

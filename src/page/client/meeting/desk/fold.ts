@@ -8,7 +8,15 @@ const usualActs: ReadonlySet<Action['says']> = new Set([
   ...(['do.next', 'do.nextAmendment', 'do.toMotion', 'do.toEnd', 'do.back', 'do.backTo'] as const),
   ...(['do.amend', 'do.confirm', 'do.question', 'do.skip', 'do.putMore', 'do.takeUp'] as const),
   ...(['do.reopenNominations', 'do.accept', 'do.runnerUp', 'do.runOff', 'do.refill'] as const),
-  ...(['do.extend', 'do.abort', 'do.giveUp', 'do.repeat', 'do.reopen'] as const),
+  ...([
+    'do.extend',
+    'do.abort',
+    'do.giveUp',
+    'do.repeat',
+    'do.reopen',
+    'do.declare',
+    'do.holdCount',
+  ] as const),
 ])
 
 /** Divides a step's links into those in view and those under "More". */

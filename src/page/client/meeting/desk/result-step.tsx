@@ -4,6 +4,8 @@ import type { Result as Ended } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { answersOf, Result, termsLine } from '../question/index.ts'
 import { type Aftermath, aftermathOf } from './aftermath.ts'
+import type { Item } from '../../live/assembly/items.ts'
+import type { Action } from './actions.ts'
 import { ActionButton, type Change, GiveButton } from './buttons.tsx'
 import { Heading, Warning } from './heading.tsx'
 import { itemWith } from './order.ts'
@@ -32,6 +34,16 @@ export function ResultStep({ state, result, onChange }: ResultProps): JSX.Elemen
   )
 }
 
+function withdrawal({ id, candidates }: Item, name: string): Action {
+  const user = candidates.find((one) => one.name === name)?.user ?? null
+  return {
+    says: 'tie.withdraws',
+    values: { name },
+    give: [{ type: 'stand', item: id, accept: false, ...(user === null ? { name } : { user }) }],
+    ask: { title: 'tie.withdraws', more: 'tie.withdrawsMore', yes: 'tie.withdraws' },
+  }
+}
+
 export function Tie({
   state,
   result,
@@ -39,6 +51,7 @@ export function Tie({
   onChange,
 }: ResultProps & { tie: NonNullable<Aftermath['tie']> }): JSX.Element {
   const { by, among } = tie
+  const item = itemWith(state.agenda, result.item)
   const ranked = result.outcome?.election?.ranked?.tie
   const answers = answersOf(result)
   const how = ranked && !isByPoints(result.election?.method) ? ranked.for : result.election ? 'election' : by
@@ -61,6 +74,19 @@ export function Tie({
           />
         ))}
       </div>
+      {item && result.election && !ranked && (
+        <div class="step-links">
+          {among.map((answer) => (
+            <ActionButton
+              key={answer}
+              state={state}
+              onChange={onChange}
+              look="link"
+              action={withdrawal(item, result.answers[answer] ?? '')}
+            />
+          ))}
+        </div>
+      )}
     </Warning>
   )
 }

@@ -10,6 +10,8 @@ import { Result } from '../question/result.tsx'
 import { Link, MainButton, Title, wordingOf } from '../../ballot/step.tsx'
 import { Before } from './before.tsx'
 import { CandidacyLinks, candidacyOf, Candidates, takesNames } from './candidates.tsx'
+import { DemandLinks } from './demand.tsx'
+import { declaredWording } from '../../ballot/verdict.ts'
 import { Closing } from './closing.tsx'
 import { CallLink } from './details.tsx'
 import { HandButton, hasFloor, requestsIn, Speaking } from './floor.tsx'
@@ -77,6 +79,7 @@ const Turn = ({
         <TimeLeft floor={floor} />
       </p>
     </div>
+    <DemandLinks state={state} />
     <Wording item={item} />
     <Footer class="step-foot">
       <p class="step-links">
@@ -120,6 +123,12 @@ function Decided({ state, open, result, item, onClose }: DecidedProps): JSX.Elem
       <p class="step-over">{label === '' ? t('result') : t('result.of', { label })}</p>
       <Title>{result.question}</Title>
       <Result result={result} />
+      <DemandLinks state={state} shown={result.id} />
+      {declaredWording(result) && (
+        <p class="step-text" dir="auto">
+          {declaredWording(result)}
+        </p>
+      )}
       <Foot state={state} open={open} links={item && <Link onPress={onClose}>{t('result.back')}</Link>} />
     </section>
   )
@@ -150,6 +159,7 @@ function Debate({ state, open, item }: NowProps & { item: Item | undefined }): J
       {item && item.mover !== '' && <p class="hint">{t('item.mover', { name: item.mover })}</p>}
       {item?.seconder && <p class="hint">{t('item.seconder', { name: item.seconder })}</p>}
       {item?.outcome && <ItemLine item={item} />}
+      <DemandLinks state={state} />
       {item?.kind === 'election' && (
         <>
           <h3>{item.seats === undefined ? t('names.title') : t('names.seats', { n: item.seats })}</h3>

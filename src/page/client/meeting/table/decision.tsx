@@ -7,6 +7,8 @@ import { t as ofDesk } from '../../forms/terms/texts.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import { excess, tidy } from '../../live/prepared.ts'
 import type { Command, Draft } from '../../live/protocol.ts'
+import { DeclareButton } from '../desk/declare.tsx'
+import { Demanded, RecordDemand } from '../desk/demands.tsx'
 import { sumOf } from '../../live/results.ts'
 import type { State } from '../../live/state.ts'
 import { GiveButton } from '../desk/buttons.tsx'
@@ -71,17 +73,22 @@ export function Decision({ state, item, typed, recorder, onType }: DecisionProps
   const isOff = question === '' || isTooLong || isBusy || state.phase.type !== 'in'
   const isWaiting = poll !== null && !isBusy
 
-  function record(tally: number[], isOfAll: boolean): void {
+  function record(
+    tally: number[],
+    isOfAll: boolean,
+    put: Command = { type: 'newpoll', ...tidy(terms) },
+  ): void {
     const { question: _, ...names } = typed
     const steps: Command[] = [{ type: 'goto', item: item.id }]
     if (!item.voted && Object.keys(names).length > 0) steps.push({ type: 'item', item: item.id, ...names })
-    steps.push({ type: 'newpoll', ...tidy(terms) })
+    steps.push(put)
     recorder.record({ question, tally, isOfAll }, poll ? [] : steps)
   }
   const allInFavour = answers.map((_, n) => (n === roles?.indexOf('yes') ? votes : 0))
 
   return (
     <div class="table-decision" aria-busy={isBusy && state.phase.type === 'in'}>
+      <Demanded state={state} />
       {isWaiting ? (
         <p role="status" dir="auto">
           <b>{question}</b> {t('waiting', { n: votes })}
@@ -119,6 +126,17 @@ export function Decision({ state, item, typed, recorder, onType }: DecisionProps
           <button type="button" aria-disabled={isOff} onClick={() => setCounting(!isOff)}>
             {t('countHands')}
           </button>
+          {!poll && (
+            <DeclareButton
+              key={state.result?.id}
+              state={state}
+              terms={tidy(terms)}
+              look="link"
+              isHeld={isOff}
+              onDeclare={(declaration) => record([], false, declaration)}
+            />
+          )}
+          {item.state === 'now' && <RecordDemand state={state} />}
           {isWaiting && (
             <GiveButton
               state={state}

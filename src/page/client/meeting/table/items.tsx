@@ -42,13 +42,15 @@ export function Decided({ state, item, polls }: DecidedProps): JSX.Element {
     <>
       {own.map(({ id, question, decision }) => {
         if (decision?.kind !== 'motion' || !decision.outcome) return null
-        const { carried, yes, no, assent } = decision.outcome
+        const { carried, yes, no, assent, declared } = decision.outcome
         const verdict = carried === null ? 'tied' : carried ? 'carried' : 'rejected'
+        const word = ofDesk(`verdict.${declared?.result === 'disposed' ? 'disposed' : verdict}`)
         return (
           <p key={id} class="row">
             <bdi>{question}</bdi>
             <b>
-              {ofDesk(`verdict.${verdict}`)} {!assent && `${yes}–${no}`}
+              {declared ? ofDesk('verdict.declared', { outcome: word }) : word}{' '}
+              {!assent && !declared && `${yes}–${no}`}
             </b>
             <ActionButton
               action={annulling({ poll: id }, question)}

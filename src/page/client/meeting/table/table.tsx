@@ -142,6 +142,8 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
     if (!isNew || !result?.outcome || !decided) return
     const { question = result.question } = typed[decided.id] ?? {}
     if (fold(question) === result.question) onType({ ...typed, [decided.id]: {} })
+    // The next item would end the time to demand a count.
+    if (result.declared) return
     // Somebody who is writing is not moved.
     if (result.outcome.carried && decided === shown && !document.activeElement?.matches('textarea'))
       unfold(itemAfter(agenda, decided))

@@ -144,3 +144,26 @@ test('what she says and does outlasts a restart, and her desk ends when she sign
   await club.request('DELETE', '/organise/session', { origin: club.origin, cookie })
   await again.next('disconnect')
 })
+
+test('a declared election bears her name, and gives its role', async () => {
+  const { id, desk } = await openMeeting([ada, bo])
+  await give(desk, { type: 'item', title: 'Chair', kind: 'election' })
+  const item = (await toldOf(desk, 'agenda', ({ items }) => items.at(-1)?.title === 'Chair')).items.at(-1).id
+  const terms = {
+    kind: 'election',
+    answers: ['Ada', 'Bo'],
+    election: { method: 'single', seats: 1 },
+    office: 'chair',
+  }
+  await give(desk, {
+    type: 'newpoll',
+    question: 'Who?',
+    item,
+    ...terms,
+    declared: { result: 'elected', winners: [1] },
+  })
+  await desk.next('pollend')
+  await give(desk, { type: 'accept', item, name: 'Bo', accepts: true })
+  await toldOf(desk, 'presiding', ({ chair }) => chair?.name === 'Bo')
+  assert.match((await finishedMinutes(club, id, desk)).text, /Chair: Bo .*Entered by Sue.*Chair, Bo/)
+})

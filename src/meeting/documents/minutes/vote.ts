@@ -17,6 +17,7 @@ import { type MinutesTexts, reasonTexts, type Wording } from './wording.ts'
 import { boothTexts, hallTexts, isByHand } from './hall.ts'
 import { partsTable } from './parts.ts'
 import { nameThresholds } from './shares.ts'
+import { isClerk } from '../../../secretariat/organiser-id.ts'
 
 export const voteHeading = ({ poll, number, item, isWritten }: Vote, t: MinutesTexts): Block => ({
   type: 'part',
@@ -73,7 +74,10 @@ function howHeld({ poll, repeats }: Vote, { t, times }: Wording): string[] {
     // The result says that it was declared.
     ...(decision?.manner === 'declared' ? [] : [manner]),
     ...(tellers.length > 0 ? [t('sealedBy', { names: t.list(tellers) })] : []),
-    t('putBy', { name: by.name ?? t('someone'), span: spanText(times, opened, ended, '…') }),
+    t(isClerk(by.id) ? 'putByClerk' : 'putBy', {
+      name: by.name ?? t('someone'),
+      span: spanText(times, opened, ended, '…'),
+    }),
     ...(repeats === undefined ? [] : [t('repeats', { number: repeats })]),
   ]
 }

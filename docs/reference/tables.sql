@@ -999,6 +999,7 @@ CREATE TABLE plenum.activity (
   changes integer NOT NULL DEFAULT 0,
   told integer NOT NULL DEFAULT 0,
   untold integer NOT NULL DEFAULT 0,
+  actor_id bigint,
   PRIMARY KEY (id)
 );
 CREATE INDEX activity_act ON plenum.activity (act, id);

@@ -150,3 +150,21 @@ test('a held result is listed once it is announced, and a winner who declines af
   await vote.desk('passover', { item: 1, name: 'Pia', reason: 'By letter', cause: 'declined' })
   assert.match(await result(), /^Elected: Quin\./)
 })
+
+test('a declared outcome is marked, has no figures in the list or in public, and is erased with its demand', async () => {
+  const { id, give } = await holdMeeting(club, ada)
+  await give({ type: 'open' })
+  await give({ type: 'newpoll', kind: 'motion', question: 'Buy a boat', declared: { result: 'rejected' } })
+  const [{ poll }] = await club.db.sql`select id poll from plenum.poll where declared is not null`
+  await give({ type: 'demandcount', poll })
+  await give({ type: 'finish' })
+  await until('it is listed', async () => (await subjects('boat')).length > 0)
+  assert.equal((await decisionsOf(club, { search: 'boat' }))[0].outcome, 'Not carried (declared)')
+  const { bars, remarks } = (await club.ok('GET', `/meetings/${id}/published`)).result.questions.at(-1)
+  assert.deepEqual(
+    [bars, remarks],
+    [[], ['Declared by the chair, without a count.', 'A count was demanded.']],
+  )
+  await club.ok('DELETE', `/meetings/${id}`)
+  assert.equal((await club.db.sql`select from plenum.count_demand`).length, 0)
+})

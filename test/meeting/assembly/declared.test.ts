@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { ask, enroll } from '../../support/assembly.ts'
 import { askAll, v1 } from '../../support/desk-page.ts'
 import { createMeetingFixture } from '../../support/meeting-fixture.ts'
+import { areTold } from '../../../src/page/client/meeting/member/results.ts'
 import { secretRules } from '../../support/secret-vote.ts'
 import { openServerFixture } from '../../support/server-fixture.ts'
 import { sealedAgain, verifyBoth } from '../../support/verifiers.ts'
@@ -62,10 +63,16 @@ test('declared outcomes, and ties that a withdrawal ends', async (t) => {
         assert.deepEqual(await told(), before)
       },
       finish: async () => {
+        const shown = await told()
         await chair({ type: 'finish' })
         const minutes = JSON.parse(await get('minutes.json'))
         const { status, texts } = await verifyBoth(minutes)
         assert.deepEqual([minutes.format, status], ['plenum-minutes-6', 0], texts.join('\n'))
+        const said = minutes.lines.map(({ text }) => text)
+        assert.ok(
+          areTold([shown.result], [shown.items[shown.result.item]], said),
+          "a member's page accepts the record",
+        )
         return { minutes, texts, text: (await get('minutes.txt')).replace(/\s+/g, ' ') }
       },
     }

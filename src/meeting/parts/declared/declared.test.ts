@@ -1,3 +1,4 @@
+// runner: slow
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { seed } from '../../../../test/support/random.ts'

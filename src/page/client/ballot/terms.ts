@@ -131,6 +131,7 @@ export const onlySentences = ({
 export function termsLine(terms: Asked, rules?: Rules): string {
   const { kind = 'plain', mode = 'named', election } = terms
   if (kind === 'plain') return t('mode.plain')
+  if (terms.manner === 'declared') return t('mode.declared')
   if (terms.bloc && terms.manner === 'assent') return t('short.acclamation')
   const majority = majorityOf(terms, rules)
   const needs = isRanked(election?.method)

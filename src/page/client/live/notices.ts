@@ -25,7 +25,8 @@ export function noticesOf(before: State, after: State): Notice[] {
       if (!known.has(entry.id)) notices.push({ type: 'trouble', entry })
   }
   if (!before.wasIn) return notices
-  const isDecided = ({ result }: State): boolean => Boolean(result?.outcome?.tiebreak)
+  const isDecided = ({ result }: State): boolean =>
+    Boolean(result?.outcome?.tiebreak ?? (result?.outcome?.election?.stoodDown && !result.outcome.tied))
   if (after.result && (after.result.id !== before.result?.id || isDecided(after) !== isDecided(before)))
     notices.push({ type: 'pollEnded', result: after.result })
   if (after.log.last > before.log.last) {

@@ -35,6 +35,7 @@ suite('outcomes without a further count', { skip }, async () => {
     const { meeting, members, chair } = await atDesk(t, served, opened(fee, ...election(2)))
     const phone = await visit(t, served.browser, served.plenum, meeting, 6, { viewport: smallPhone })
     await lookAt(chair, 'declare-motion')
+    await press(phone.getByRole('tab', { name: 'People' }))
     await declare(chair, 'Carried')
     await assertInSight(phone.locator('.decided').getByText('Declared by the chair, without a count.'))
     await picture(phone, 'declare-member')
@@ -68,6 +69,9 @@ suite('outcomes without a further count', { skip }, async () => {
       chair.locator('b', { hasText: /^Rejected \(declared\)\s*$/ }),
     )
     await lookAt(chair, 'declare-table')
+    await press(button(chair, 'Hold a count'))
+    await press(button(chair, 'All 6 in favour'))
+    await assertInSight(chair.getByText('Carried 6–0'))
   })
 
   test('the desk accounts for an invalid paper, and a withdrawal ends the tie', async (t) => {

@@ -63,10 +63,15 @@ function counting(state: State, result: Result): Action[] {
     : []
 }
 
+/** The first declaration of which a count is demanded, if this page knows its terms. */
+export function demandedResult({ declarations, result, results }: State): Result | null {
+  const demanded = declarations.find(({ demandedBy }) => demandedBy.length > 0)
+  return (demanded && [result, ...results].find((one) => one?.id === demanded.poll)) ?? null
+}
+
 /** Once a count is demanded, it is the next step. */
 function withDemanded(state: State, actions: Actions): Actions {
-  const demanded = state.declarations.find(({ demandedBy }) => demandedBy.length > 0)
-  const result = demanded && [state.result, ...state.results].find((one) => one?.id === demanded.poll)
+  const result = demandedResult(state)
   const [count] = result && !isTieOpen(state) ? counting(state, result) : []
   if (!count) return actions
   return {

@@ -59,6 +59,12 @@ export function MemberPage({
   useStepBack(sheet ? () => open(null) : tab === 'now' ? null : () => show('now'))
   const isToVote = useIsToVote(state)
   useFront(state, isToVote, () => show('now'))
+  const declared = state.result?.declared && state.result.id
+  useLayoutEffect(() => {
+    // The time to demand a count is short. Somebody who is writing, or on duty in the hall, is not moved.
+    const isBusy = asked !== null || tab === 'hall' || document.activeElement?.matches('textarea, input')
+    if (declared && !isBusy) show('now')
+  }, [declared])
   const isTurn = hasFloor(state)
   useLayoutEffect(() => {
     // Whoever is called in a written debate needs the talk.

@@ -8,6 +8,8 @@ import type { Item } from '../../live/assembly/items.ts'
 import { excess, tidy } from '../../live/prepared.ts'
 import type { Command, Draft } from '../../live/protocol.ts'
 import { DeclareButton } from '../desk/declare.tsx'
+import { demandedResult } from '../desk/actions.ts'
+import { aftermathOf } from '../desk/aftermath.ts'
 import { Demanded, RecordDemand } from '../desk/demands.tsx'
 import { sumOf } from '../../live/results.ts'
 import type { State } from '../../live/state.ts'
@@ -84,11 +86,20 @@ export function Decision({ state, item, typed, recorder, onType }: DecisionProps
     steps.push(put)
     recorder.record({ question, tally, isOfAll }, poll ? [] : steps)
   }
+  const demanded = poll ? null : demandedResult(state)
+  const count = demanded && aftermathOf(state, demanded).repeat
   const allInFavour = answers.map((_, n) => (n === roles?.indexOf('yes') ? votes : 0))
 
   return (
     <div class="table-decision" aria-busy={isBusy && state.phase.type === 'in'}>
       <Demanded state={state} />
+      {count?.kind === 'motion' && (
+        <GiveButton
+          state={state}
+          command={{ type: 'newpoll', ...count, manner: 'hands' }}
+          says={ofDesk('do.holdCount')}
+        />
+      )}
       {isWaiting ? (
         <p role="status" dir="auto">
           <b>{question}</b> {t('waiting', { n: votes })}
@@ -131,7 +142,7 @@ export function Decision({ state, item, typed, recorder, onType }: DecisionProps
               key={state.result?.id}
               state={state}
               terms={tidy(terms)}
-              look="link"
+              look=""
               isHeld={isOff}
               onDeclare={(declaration) => record([], false, declaration)}
             />

@@ -22,9 +22,16 @@ export const differsFrom = (words: PutWords, { text, wordings }: PutWords): bool
   (text !== undefined && text !== words.text) ||
   wordings?.some((one, n) => one !== words.wordings?.[n]) === true
 
-/** An election has its candidates, an amendment changes its motion, and approved minutes get a note: each needs its own vote. */
-export const canBeJoined = ({ kind, approves }: { kind: string; approves?: unknown }): boolean =>
-  kind !== 'election' && kind !== 'amendment' && approves === undefined
+/** An election has its candidates, an amendment changes its motion, and approved minutes get a note: each needs its own vote. A task needs none. */
+export const canBeJoined = ({
+  kind,
+  approves,
+  isTask,
+}: {
+  kind: string
+  isTask?: boolean
+  approves?: unknown
+}): boolean => kind !== 'election' && kind !== 'amendment' && approves === undefined && !isTask
 
 /** Whether a vote on several items has carried the one at this place. Null if it has decided nothing. */
 export function carriesPlace(

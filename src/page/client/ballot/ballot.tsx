@@ -38,9 +38,9 @@ export function Ballot({ state, poll, compact = false }: BallotProps): JSX.Eleme
 }
 
 /** The lines of an item's text for which a small phone has room beside the answers. */
-function linesFor({ answers, question, majority, wordings }: Poll): number {
-  // Rival wordings are not cut off, which would favour the first.
-  if (wordings) return maxWords
+function linesFor({ answers, question, majority, wordings, items }: Poll): number {
+  // Rival wordings and several items are not cut off, which would favour the first.
+  if (wordings ?? items) return maxWords
   if (answers.length > 3 || hasThresholds(majority)) return 1
   return question.length > 120 ? 2 : 3
 }

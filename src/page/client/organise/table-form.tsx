@@ -1,7 +1,7 @@
 // One form calls a committee's meeting. It begins with what the group's last one had.
 
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useMemo, useState } from 'preact/hooks'
 import type { GroupData, MeetingSummary, Person } from '../../../association/data.ts'
 import { maxAtTable } from '../../../meeting/parts/hall/data.ts'
 import { boardGroup } from '../../../secretariat/group-data.ts'
@@ -11,8 +11,8 @@ import { Fault, Field, Form } from './controls.tsx'
 import { goTo, type SectionProps } from './section.ts'
 import { t } from './texts.ts'
 import { ownZone } from './zone-field.tsx'
-
-const maxTitle = 200
+import { withGuesses } from '../../../meeting/parts/agenda/invitation/levels.ts'
+import { AgendaPreview, readTypedAgenda } from './agenda-preview.tsx'
 
 /** `wanted` is a group's id, or 0 for the first that fits. */
 async function readPrecedent(wanted: number): Promise<Precedent | null> {
@@ -78,13 +78,6 @@ export function NewTable({ group, ...props }: SectionProps & { group: number }):
   )
 }
 
-/** The lines of a typed agenda, without their numbers or bullets. */
-const titlesIn = (agenda: string): string[] =>
-  agenda
-    .split('\n')
-    .map((line) => line.replace(/^\s*(?:\d{1,2}[.)]|[-*•])\s+/u, '').trim())
-    .filter(Boolean)
-
 type FormProps = SectionProps & Precedent & { agenda: string; onAgenda: (agenda: string) => void }
 
 function TableForm({
@@ -100,6 +93,7 @@ function TableForm({
   onAgenda,
 }: FormProps): JSX.Element {
   const action = useAction()
+  const read = useMemo(() => readTypedAgenda(agenda), [agenda])
   const [approves, setApproves] = useState(true)
   const [plan, setPlan] = useState({
     when: '',
@@ -114,8 +108,7 @@ function TableForm({
   })
 
   async function save(): Promise<void> {
-    const items = titlesIn(agenda)
-    if (items.some((title) => title.length > maxTitle)) throw new Refused('longItem', { max: maxTitle })
+    if (!read) throw new Refused('unclearAgenda')
     const locale = association.language === 'en' ? 'en-GB' : association.language
     const day = new Date(`${plan.when}Z`).toLocaleDateString(locale, {
       day: 'numeric',
@@ -133,7 +126,8 @@ function TableForm({
       group: group.id,
       rulesOf: last?.id ?? null,
       table: {
-        items,
+        items: [],
+        agenda: withGuesses(read.items).map(({ title, text, kind, level }) => ({ title, text, kind, level })),
         quorum: quorum === null ? null : Number(plan.quorum),
         minutesOf: approves ? toApprove?.id : null,
       },
@@ -188,6 +182,7 @@ function TableForm({
           onInput={({ currentTarget }) => onAgenda(currentTarget.value)}
         />
       </Field>
+      <AgendaPreview agenda={read} first={toApprove && approves ? 2 : 1} />
       {quorum !== null && (
         <Field label={t('table.quorum')} hint={last ? '' : t('table.majority')}>
           <input required class="short" type="number" min={0} max={members.length} {...typed('quorum')} />

@@ -1,7 +1,8 @@
 import type { JSX } from 'preact'
-import type { Item } from '../live/assembly/items.ts'
+import { indentOf, type Item } from '../live/assembly/items.ts'
 import type { State } from '../live/state.ts'
 import { t } from './texts.ts'
+import { subItemsOf } from '../../../meeting/parts/agenda/tree.ts'
 
 export const nameOf = ({ label, title }: Item): string => (label === '' ? title : `${label} ${title}`)
 
@@ -16,6 +17,7 @@ export const takesAmendments = (
   !proposed &&
   state !== 'withdrawn' &&
   poll?.item !== id &&
+  !poll?.items?.includes(id) &&
   (meeting?.state === 'pending' || meeting?.state === 'open')
 
 /** What has become of an item, in a word. */
@@ -48,9 +50,14 @@ export const ItemLine = ({ item }: { item: Item }): JSX.Element => (
 export const ItemList = ({ items }: { items: readonly Item[] }): JSX.Element => (
   <ol class="entries">
     {items.map((item) => (
-      <li key={item.id} class={item.parent === null ? '' : 'under'}>
+      <li key={item.id} class={indentOf(items, item)}>
         <ItemLine item={item} />
       </li>
     ))}
   </ol>
 )
+
+export function SubItemList({ agenda, item }: { agenda: readonly Item[]; item: Item }): JSX.Element | null {
+  const items = subItemsOf(agenda, item.id).filter(({ label }) => label !== '')
+  return items.length > 0 ? <ItemList items={items} /> : null
+}

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import type { Item } from '../live/assembly/items.ts'
 import type { Assembly } from '../live/assembly/protocol.ts'
 import { candidatesOf } from '../live/assembly/candidates.ts'
-import { ItemList } from '../proceedings/items.tsx'
+import { ItemList, SubItemList } from '../proceedings/items.tsx'
 import { QuorumBadge } from '../proceedings/quorum.tsx'
 import { t as ofMembers } from '../proceedings/texts.ts'
 import type { Poll, Result } from '../live/protocol.ts'
@@ -55,7 +55,7 @@ const standingFor = (item: Item): readonly string[] =>
 /** Whether an item has more to show than its title. */
 export const hasMatter = (item: Item): boolean => item.text !== '' || standingFor(item).length > 0
 
-export function Debate({ item }: { item: Item }): JSX.Element {
+export function Debate({ agenda, item }: { agenda: readonly Item[]; item: Item }): JSX.Element {
   const candidates = standingFor(item)
   return (
     <section aria-labelledby="question">
@@ -63,6 +63,7 @@ export function Debate({ item }: { item: Item }): JSX.Element {
       {candidates.length > 0 && <p class="eyebrow">{ofMembers('names.title')}</p>}
       <Asked question={item.title} />
       <Wording item={item} />
+      <SubItemList agenda={agenda} item={item} />
       {candidates.length > 0 && <Names names={candidates} />}
     </section>
   )

@@ -76,7 +76,7 @@ export function Screen(): JSX.Element {
     if (last)
       return isPlain ? <PlainResult result={last} /> : <Decided result={last} isDemanded={isDemanded} />
     if (floor && speaker && isSpeakerLarge) return <SpeakerView floor={floor} speaker={speaker} />
-    if (item) return <Debate item={asDebated(agenda, item)} />
+    if (item) return <Debate agenda={agenda} item={asDebated(agenda, item)} />
     const hasOverview = agenda.some(({ outcome }) => outcome || isOpen || meeting.state === 'pending')
     return hasOverview ? <Overview state={state} /> : <Standing>{t(`standing.${meeting.state}`)}</Standing>
   }

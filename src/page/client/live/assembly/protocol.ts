@@ -117,7 +117,7 @@ export type AssemblyCommand =
   | ({ type: 'item' } & ItemPatch)
   | {
       type: 'items'
-      items: { title: string; text: string; kind?: Item['kind']; draft?: object }[]
+      items: { title: string; text: string; kind?: Item['kind']; draft?: object; level?: number }[]
       replace: boolean
     }
   | { type: 'goto'; item: number | null }
@@ -126,7 +126,7 @@ export type AssemblyCommand =
   | { type: 'removeitem' | 'unpropose'; item: number }
   | ({ type: 'details'; seen?: 'agenda'; base?: BaseStamps } & Partial<Details>)
   | ({ type: 'convened' } & Required<Details>['convened'])
-  | { type: 'nominate'; item: number; user?: number; name?: string }
+  | { type: 'nominate'; item: number; user?: number; name?: string; proposer?: string; seconder?: string }
   /** With `user` or `name`, the desk answers for somebody else. */
   | { type: 'stand'; item: number; accept: boolean; user?: number; name?: string }
   | { type: 'accept'; item: number; name: string; accepts: boolean }

@@ -4,7 +4,7 @@ import { draftOf } from '../../live/prepared.ts'
 import type { Command, Draft, Poll, Result } from '../../live/protocol.ts'
 import { isAsked, isChair, type State } from '../../live/state.ts'
 import { aftermathOf } from './aftermath.ts'
-import { itemAfter, itemNow, nameOf, openAmendments } from './order.ts'
+import { itemAfter, itemNow, nameOf, nextPartOf, openAmendments } from './order.ts'
 import { isTieOpen, type Local, type Phase, type Review } from './phase.ts'
 import { isAdvanceTold, namesIn, reviewed, reviewOf } from './review.ts'
 import { blankTerms, termsOf } from '../../forms/terms/terms.ts'
@@ -12,6 +12,8 @@ import { type Key, t } from '../../forms/terms/texts.ts'
 import { countIn, mayConfirm } from '../hall/duties.ts'
 import { onlyPrepares } from './who.ts'
 import { withBase } from '../../../../hub/base-stamps.ts'
+import { amendedMotion, descendantsOf } from '../../../../meeting/parts/agenda/tree.ts'
+import { jointTerms } from './joint.ts'
 
 /** What a button says and does. With none of `give`, `set`, `opens`, `declares`, `reports` and `annuls` it says what is awaited, and cannot be pressed. */
 export type Action = {
@@ -101,7 +103,7 @@ function furtherQuestions(state: State, item: Item | undefined): Action[] {
 function goOn({ agenda }: State, now: Item | undefined): Action {
   const next = itemAfter(agenda, now)
   if (!next) return { says: 'do.toEnd', set: { isEnding: true } }
-  if (next.id === now?.parent) return { says: 'do.toMotion', ...begin(next) }
+  if (next.id === amendedMotion(now)) return { says: 'do.toMotion', ...begin(next) }
   return toItem(next)
 }
 
@@ -114,7 +116,9 @@ const toItem = (item: Item): Action => ({
 /** Postponing and withdrawing. If the item is under way, the meeting goes on to the next one. */
 function dropping(state: State, item: Item): Action[] {
   if (item.voted) return []
-  const onward = item.state === 'now' ? (goOn(state, item).give ?? []) : []
+  const below = descendantsOf(state.agenda, item.id)
+  const agenda = state.agenda.filter((one) => !below.includes(one))
+  const onward = item.state === 'now' ? (goOn({ ...state, agenda }, item).give ?? []) : []
   const ways = [
     ['postponed', 'postpone'],
     ['withdrawn', 'withdraw'],
@@ -162,6 +166,19 @@ function atItem(state: State, item: Item): Actions {
       ...drop,
     ],
   }
+}
+
+/** An item with parts leads on to them, and its sub-items can be taken in one vote. */
+function withSubItems(state: State, item: Item, actions: Actions): Actions {
+  const { main, links } = actions
+  const joint = (['motion', 'choice'] as const).flatMap((kind): Action[] => {
+    const terms = jointTerms(state, item, kind)
+    return terms ? [{ says: kind === 'motion' ? 'do.together' : 'do.chooseAmong', set: toReview(terms) }] : []
+  })
+  const part = (main.says === 'do.put' || main.says === 'wait.candidate') && nextPartOf(state.agenda, item)
+  if (!part) return { ...actions, links: [...joint, ...links] }
+  const others = links.filter(({ says }) => says !== 'do.skip' && says !== 'do.next')
+  return { main: toItem(part), beside: main.set && main, links: [...joint, ...others] }
 }
 
 const nominations = ({ id }: Item, closed: boolean): Pick<Action, 'give'> => ({
@@ -397,11 +414,11 @@ function forChair(state: State, phase: Phase): Actions {
         : { main: goOn(state, now), links: [anotherQuestion(null)] }
     case 'item':
     case 'amendment':
-      return withDemanded(state, atItem(state, phase.item))
+      return withDemanded(state, withSubItems(state, phase.item, atItem(state, phase.item)))
     case 'picked':
       return atPicked(state, phase.item)
     case 'nominations':
-      return atNominations(state, phase.item, phase.seats)
+      return withSubItems(state, phase.item, atNominations(state, phase.item, phase.seats))
     case 'amending': {
       const { item, amending } = phase
       const { text, mover } = amending

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import { memo } from '../../kit/memo.ts'
-import type { Item } from '../../live/assembly/items.ts'
+import { indentOf, type Item } from '../../live/assembly/items.ts'
 import { nameOf } from './order.ts'
 import { t } from '../../forms/terms/texts.ts'
 
@@ -42,18 +42,24 @@ export const AgendaColumn = memo(function AgendaColumn({ agenda, picked, onPick 
   return (
     <ol ref={list}>
       {agenda.map((item) => (
-        <Line key={item.id} item={item} isPicked={item.id === picked} onPick={onPick} />
+        <Line
+          key={item.id}
+          item={item}
+          indent={indentOf(agenda, item)}
+          isPicked={item.id === picked}
+          onPick={onPick}
+        />
       ))}
     </ol>
   )
 })
 
-type LineProps = { item: Item; isPicked: boolean; onPick: (item: number) => void }
+type LineProps = { item: Item; indent: string; isPicked: boolean; onPick: (item: number) => void }
 
-const Line = memo(function Line({ item, isPicked, onPick }: LineProps): JSX.Element {
+const Line = memo(function Line({ item, indent, isPicked, onPick }: LineProps): JSX.Element {
   const names = item.outcome?.names ?? []
   return (
-    <li class={item.parent === null ? '' : 'under'}>
+    <li class={indent}>
       <button
         type="button"
         class={isPicked ? 'picked' : ''}

@@ -18,7 +18,7 @@ import { AskAboutAdvance, MainButtons, Refusals, type Tab, Tabs } from './foot.t
 import { Asleep, isCalling } from './asleep.tsx'
 import { Head } from './head.tsx'
 import { Middle } from './middle.tsx'
-import { More, needsWayBack, type Panel } from './more.tsx'
+import { More, needsWayBack, subItemPanel, type Panel } from './more.tsx'
 import { Notes } from './notes.tsx'
 import { itemNow, itemWith } from './order.ts'
 import { type Local, localNow, phaseOf } from './phase.ts'
@@ -27,6 +27,7 @@ import { t } from '../../forms/terms/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
 import { takeLinkedSheet } from '../member/sheets.ts'
 import { NoChair } from './no-chair.tsx'
+import { takesSubItems } from '../../live/assembly/items.ts'
 
 /** `onTable` is null unless the meeting can be held on one page. */
 type DeskProps = Common & { state: State; onTable: (() => void) | null }
@@ -91,6 +92,7 @@ export function Desk({ state, settings, connection, Talk, onTable }: DeskProps):
   const undo = phase.type === 'between' && undoOpening(state)
   const editable =
     'item' in phase && ['item', 'amendment', 'picked', 'nominations'].includes(phase.type) && phase.item
+  const parent = phase.type === 'result' ? itemNow(agenda) : editable
   const { inView, folded } = foldLinks(actions)
   const link = (action: Action): JSX.Element => (
     <ActionButton key={action.says} action={action} state={state} onChange={change} look="link" />
@@ -160,6 +162,11 @@ export function Desk({ state, settings, connection, Talk, onTable }: DeskProps):
                 <div class="step-links">
                   {folded.map(link)}
                   {takesDemands && <RecordDemand state={state} />}
+                  {parent && takesSubItems(agenda, parent) && (
+                    <button type="button" class="link" onClick={() => open(subItemPanel(parent.id))}>
+                      {t('do.addSubItem')}
+                    </button>
+                  )}
                   {editable && (
                     <button type="button" class="link" onClick={() => open(editable.id)}>
                       {t('do.edit')}

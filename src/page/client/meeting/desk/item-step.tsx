@@ -12,17 +12,21 @@ import { itemWith, nameOf, openAmendments } from './order.ts'
 import type { Amending, Phase } from './phase.ts'
 import { termsOf } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
+import { amendedMotion, ancestorsOf } from '../../../../meeting/parts/agenda/tree.ts'
+import { SubItemList } from '../../proceedings/items.tsx'
 
 type ItemProps = { state: State; item: Item }
 
 /** Which item this is, and the terms of its vote. */
 export function ItemHeading({ state, item }: ItemProps): JSX.Element {
-  const { label, kind, draft, voted, original, parent, proposed, title } = item
-  const motion = itemWith(state.agenda, parent)
+  const { label, kind, draft, voted, original, proposed, title } = item
+  const motion = itemWith(state.agenda, amendedMotion(item))
+  const [above] = motion ? [] : ancestorsOf(state.agenda, item)
   const terms = termsOf(item, state)
   const isToPut = !voted && (Boolean(draft) || (kind !== 'report' && kind !== 'other'))
   const barred = terms.barred?.length ?? 0
   const over = [
+    above !== undefined && nameOf(above),
     motion
       ? t('item.amends', { item: nameOf(motion) })
       : proposed
@@ -51,6 +55,7 @@ export function ItemStep({ state, item }: ItemProps): JSX.Element {
           <Standing item={item} /> {t.list(outcome?.names ?? [])}
         </p>
       )}
+      <SubItemList agenda={state.agenda} item={item} />
       {amendments.length > 0 && <h3>{t('item.amendments', { n: amendments.length })}</h3>}
       {amendments.length > 1 && <p class="hint">{t('item.order')}</p>}
       <ul class="desk-rows">

@@ -2,7 +2,7 @@ import { type ComponentChildren, type JSX, toChildArray } from 'preact'
 import { hallAddress, minutesAddress, recordAddress } from '../../live/addresses.ts'
 import { Form } from '../member/forms.tsx'
 import { canGiveProxy, Proxies } from '../member/proxies.tsx'
-import { GuideLinks, ItemForm, morePanels } from '../prepare/index.ts'
+import { GuideLinks, ItemForm, morePanels, SubItemForm } from '../prepare/index.ts'
 import { isChair, type State } from '../../live/state.ts'
 import { undoOpening } from './actions.ts'
 import { ActionButton } from './buttons.tsx'
@@ -17,6 +17,8 @@ import { HelpLink } from '../../kit/help.tsx'
 
 /** The name of a panel, or the id of the item that is being edited. */
 export type Panel = string | number
+
+export const subItemPanel = (parent: number): Panel => `under ${parent}`
 
 type MoreProps = {
   state: State
@@ -50,6 +52,8 @@ export function More({ state, panel, settings, onOpen, onFinish, onTable }: More
   const common = { state, onClose: () => onOpen(null) }
   if (View) return <View {...common} />
   if (item) return <ItemForm key={item.id} {...common} item={item} />
+  const parent = state.agenda.find(({ id }) => subItemPanel(id) === panel)
+  if (parent) return <SubItemForm {...common} parent={parent} />
   if (panel === 'checkIn') return <CheckIn state={state} />
   if (panel === 'proxy' || panel === 'motion') return <Form {...common} sheet={{ type: panel }} />
   if (panel === 'door')

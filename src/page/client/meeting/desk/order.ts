@@ -1,4 +1,10 @@
 import type { Item } from '../../live/assembly/items.ts'
+import {
+  amendedMotion,
+  ancestorsOf,
+  descendantsOf,
+  isAmendment,
+} from '../../../../meeting/parts/agenda/tree.ts'
 
 // In which order an agenda is dealt with.
 
@@ -15,26 +21,50 @@ const isDropped = ({ state }: Item): boolean => state === 'withdrawn' || state =
 
 /** A motion's amendments that have had no vote, members' that nobody has taken up among them. */
 export const openAmendments = (agenda: Agenda, motion: Item): Item[] =>
-  agenda.filter((item) => item.parent === motion.id && !item.voted && !isDropped(item))
+  agenda.filter((item) => amendedMotion(item) === motion.id && !item.voted && !isDropped(item))
+
+/** The clauses of a motion, or the offices of an election. They are put in its place. */
+const partsOf = (agenda: Agenda, item: Item): Item[] =>
+  descendantsOf(agenda, item.id).filter((one) => one.kind === item.kind && !one.proposed && !isDropped(one))
+
+const awaitsVote = (agenda: Agenda, item: Item): boolean =>
+  (item.kind === 'motion' || item.kind === 'election') &&
+  !item.voted &&
+  !partsOf(agenda, item).some(({ voted }) => voted)
+
+/** A heading whose sub-items were all decided from above is dealt with too. */
+function isAhead(agenda: Agenda, item: Item): boolean {
+  if (isAmendment(item) || item.isTask || item.state !== 'planned' || item.proposed) return false
+  if (item.parent === null) return true
+  const below = descendantsOf(agenda, item.id).filter((one) => !isAmendment(one) && !isDropped(one))
+  return !item.voted && (below.length === 0 || awaitsVote(agenda, item) || below.some(({ voted }) => !voted))
+}
+
+export const nextPartOf = (agenda: Agenda, item: Item): Item | undefined =>
+  partsOf(agenda, item).some((one) => isAhead(agenda, one)) ? itemAfter(agenda, item) : undefined
 
 /** The item that follows `now`. An amendment leads back to its motion, and the last item to those that were skipped. */
 export function itemAfter(agenda: Agenda, now: Item | undefined): Item | undefined {
-  const motion = itemWith(agenda, now?.parent)
+  const motion = itemWith(agenda, amendedMotion(now))
   if (motion && !motion.voted && !isDropped(motion)) {
     const other = openAmendments(agenda, motion).find((item) => item !== now)
     return motion.amended ? motion : (other ?? motion)
   }
-  const isToCome = ({ parent, state, proposed }: Item): boolean =>
-    parent === null && state === 'planned' && !proposed
-  const at = now ? agenda.indexOf(now) : -1
-  return agenda.find((item, index) => index > at && isToCome(item)) ?? agenda.find(isToCome)
+  const above = ancestorsOf(agenda, now)
+  const isToCome = (item: Item): boolean => isAhead(agenda, item) && !above.includes(item)
+  // A sub-item of an amendment's motion may stand before that amendment.
+  const from = motion ?? now
+  const next = agenda.slice(from ? agenda.indexOf(from) + 1 : 0).find(isToCome)
+  const left = above.filter((item) => item.state === 'planned' && !ancestorsOf(agenda, next).includes(item))
+  return left.find((item) => awaitsVote(agenda, item)) ?? next ?? agenda.find(isToCome)
 }
 
 /** The items that were never begun, and those that were there to be decided and were not. */
 export const leftOpen = (agenda: Agenda): Item[] =>
   agenda.filter((item) => {
-    const { parent, proposed, state, kind, voted, outcome } = item
-    if (parent !== null || proposed || isDropped(item)) return false
+    const { proposed, voted, outcome } = item
+    if (isAmendment(item) || proposed || isDropped(item)) return false
     if (outcome && voted) return outcome.verdict === 'tied' || outcome.verdict === 'undecided'
-    return !voted && (state === 'planned' || kind === 'motion' || kind === 'election')
+    const isBegun = ancestorsOf(agenda, itemNow(agenda)).includes(item)
+    return awaitsVote(agenda, item) || (!voted && !isBegun && isAhead(agenda, item))
   })

@@ -17,6 +17,8 @@ import { t } from '../../forms/terms/texts.ts'
 import { FewOnPaper } from './hall.tsx'
 import { textToShow } from '../../../../meeting/voting/words.ts'
 import { EditWordsLink, MotionWords, RivalWordings } from './words-fields.tsx'
+import { withItems } from './joint.ts'
+import { JointTicks } from './joint-ticks.tsx'
 
 type ReviewProps = { state: State; item: Item | undefined; review: Review; onChange: Change }
 
@@ -26,6 +28,13 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
     reviewed(state, review)
   const rules = state.assembly?.rules
   const words = { state, item, review, terms, onChange: (changed: Review) => onChange({ review: changed }) }
+  const ticks = (
+    <JointTicks
+      state={state}
+      terms={terms}
+      onChange={(ids) => words.onChange({ ...review, terms: withItems(state, review.terms, ids) })}
+    />
+  )
   const now = itemNow(state.agenda)
   return (
     <>
@@ -104,7 +113,11 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
           terms={review.terms}
           isEach={(isUnopposed && review.asksEach) || together !== undefined}
           together={together}
-          words={{ belowQuestion: <MotionWords {...words} />, belowAnswers: <RivalWordings {...words} /> }}
+          words={
+            terms.items
+              ? { belowQuestion: ticks, belowAnswers: null }
+              : { belowQuestion: <MotionWords {...words} />, belowAnswers: <RivalWordings {...words} /> }
+          }
           onChange={(changed, isMethodChosen) =>
             onChange({ review: { ...review, terms: changed, asksEach: review.asksEach && !isMethodChosen } })
           }
@@ -122,7 +135,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
             </>
           )}
           {terms.election && !terms.repeats && isDrawn(rules) && <p class="hint">{t('review.drawn')}</p>}
-          <EditWordsLink {...words} />
+          {!terms.items && <EditWordsLink {...words} />}
         </section>
       </div>
     </>

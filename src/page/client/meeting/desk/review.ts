@@ -11,6 +11,7 @@ import type { Together } from '../../forms/terms/terms.ts'
 import { blankTerms, electionOf, rolesOf, withMode } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { proposedText, wordsIn } from '../../../../meeting/voting/words.ts'
+import { withItems } from './joint.ts'
 
 /** A question as it would start now, and what the chair should know first. */
 export type Reviewed = {
@@ -158,7 +159,9 @@ function withWords({ text, ...terms }: Draft, item: Item | undefined, typed: Rev
 
 export function reviewed(state: State, { terms: given, asksEach, fewAgree, ...review }: Review): Reviewed {
   const item = itemWith(state.agenda, given.item)
-  const tidied = withWords(tidy(given), item, review.wordings)
+  const tidied = given.items
+    ? withItems(state, tidy(given), given.items)
+    : withWords(tidy(given), item, review.wordings)
   const isFirst = tidied.election !== undefined && !tidied.repeats
   const listed = isFirst && item && item.candidates.length > 0 ? item : null
   const names = listed ? namesIn(listed) : tidied.answers

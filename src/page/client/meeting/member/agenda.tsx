@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Item } from '../../live/assembly/items.ts'
+import { indentOf, type Item } from '../../live/assembly/items.ts'
 import { Papers } from '../papers.tsx'
 import type { State } from '../../live/state.ts'
 import { Link, MainButton, Title, wordingOf } from '../../ballot/step.tsx'
@@ -28,7 +28,7 @@ export function Agenda({ state, open, instead }: AgendaProps): JSX.Element {
         {agenda.map((item) => (
           <li
             key={item.id}
-            class={item.parent === null ? '' : 'under'}
+            class={indentOf(agenda, item)}
             aria-current={item.state === 'now' ? 'step' : undefined}
           >
             <Entry item={item} state={state} open={open} />

@@ -15,13 +15,14 @@ import { declaredWording } from '../../ballot/verdict.ts'
 import { Closing } from './closing.tsx'
 import { CallLink } from './details.tsx'
 import { HandButton, hasFloor, requestsIn, Speaking } from './floor.tsx'
-import { ItemLine, nameOf, takesAmendments } from '../../proceedings/items.tsx'
+import { ItemLine, nameOf, SubItemList, takesAmendments } from '../../proceedings/items.tsx'
 import { QuorumBadge } from '../../proceedings/quorum.tsx'
 import { useGive } from '../../live/send.ts'
 import type { Open } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
 import { TimeLeft } from '../../proceedings/time-left.tsx'
 import { Footer } from '../../ballot/footer.tsx'
+import { amendedMotion, ancestorsOf } from '../../../../meeting/parts/agenda/tree.ts'
 
 type NowProps = { state: State; open: Open }
 
@@ -137,15 +138,18 @@ function Decided({ state, open, result, item, onClose }: DecidedProps): JSX.Elem
 function Debate({ state, open, item }: NowProps & { item: Item | undefined }): JSX.Element {
   const give = useGive(state)
   const { agenda, assembly } = state
-  const motion = agenda.find(({ id }) => id === item?.parent) ?? item
-  const amendments = agenda.filter((one) => one.parent === item?.id && one.state !== 'withdrawn')
+  const motion = agenda.find(({ id }) => id === amendedMotion(item)) ?? item
+  const amendments = agenda.filter((one) => amendedMotion(one) === item?.id && one.state !== 'withdrawn')
   const isNominating = item !== undefined && takesNames(item, state)
+  const [above] = ancestorsOf(agenda, item)
   const next = agenda.find((one) => one.state === 'planned' && !one.proposed)
   const of = agenda.filter(({ parent, label }) => parent === null && label !== '').length
   const place = (one: Item): string =>
     motion && motion !== one
       ? t('item.amends', { label: one.label, title: motion.title })
-      : t('item.place', { label: one.label, of })
+      : above
+        ? `${nameOf(above)} · ${one.label}`
+        : t('item.place', { label: one.label, of })
   return (
     <section class="step">
       <p class="step-over">
@@ -166,6 +170,7 @@ function Debate({ state, open, item }: NowProps & { item: Item | undefined }): J
           <Candidates item={item} state={state} />
         </>
       )}
+      {item && <SubItemList agenda={agenda} item={item} />}
       {amendments.length > 0 && <h3>{t('amend.list')}</h3>}
       {amendments.map((one) => (
         <details key={one.id} class="amendment">

@@ -16,6 +16,9 @@ import { byOffice } from './offices.ts'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
 import { majorityName, shareName } from '../../forms/rules/rules-words.ts'
 import { t } from '../../forms/rules/texts.ts'
+import { labelsOf, withGuesses, withLevels } from '../../../../meeting/parts/agenda/invitation/levels.ts'
+import type { Invited } from '../../../../meeting/parts/agenda/invitation/items.ts'
+import { maxLevels, parentIndexes } from '../../../../meeting/parts/agenda/tree.ts'
 
 /** The items travel in one frame, and a larger one ends the connection. */
 const maxCommandBytes = 60_000
@@ -47,11 +50,10 @@ type Corrected = Readonly<{ kind?: Kind; majority?: string }>
 
 /** An item's kind and majority. `isOwn`: the majority is not the one that its title suggests, and so has to be stored. */
 function planOf(
-  item: { title: string; text: string },
+  { kind, matter, isUnsure }: ReturnType<typeof guess>,
   majorities: object,
   corrected: Corrected = {},
 ): { kind: Kind; majority: string; isOwn: boolean; isUnsure: boolean } {
-  const { kind, matter, isUnsure } = guess(item)
   const suggested = majorityOn(matter, majorities) ?? 'ordinary'
   const { majority = suggested } = corrected
   const isDoubtful = isUnsure || (matter !== null && suggested === 'ordinary')
@@ -68,6 +70,7 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
   const [corrected, correct] = useState<ReadonlyMap<string, Corrected>>(new Map())
   const [wantsReplace, setReplace] = useState(false)
   const [isByOffice, setByOffice] = useState(true)
+  const [keepsLevels, setKeepsLevels] = useState(true)
   const [keepsWording, setKeepsWording] = useState(true)
   const [isAsking, setAsking] = useState(false)
   const { send, isBusy } = useSend(state, onClose)
@@ -80,23 +83,39 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
   )
   const wording = keepsWording ? offered : null
   const apart = invited.flatMap(byOffice)
-  const items = isByOffice ? apart : invited
+  const levelled = useMemo(() => (typeof read === 'string' ? [] : withLevels(text, read)), [read])
+  const items = invited.flatMap((item, at): Invited[] => {
+    const offices = byOffice(item)
+    const own = levelled.filter(({ line }) => line >= item.line && line < (invited[at + 1]?.line ?? Infinity))
+    const level = (keepsLevels && own[0]?.level) || 1
+    if (offices.length === 1) return keepsLevels ? own : [{ ...item, level }]
+    if (!isByOffice) return [{ ...item, level }]
+    const heading = keepsLevels && level < maxLevels ? [{ ...item, text: '', level }] : []
+    return [...heading, ...offices.map((office) => ({ ...office, level: level + heading.length }))]
+  })
   const mayReplace = isPending && agenda.some(({ proposed }) => !proposed)
   const replace = wantsReplace && mayReplace
   const twins = replace ? pairUp(agenda, items) : []
   const kept = replace ? keptItems(agenda, items) : agenda
   const gone = agenda.filter((item) => !kept.includes(item))
-  const first = replace ? 1 : Math.max(0, ...agenda.map(({ label }) => Math.trunc(Number(label)))) + 1
+  const first = replace ? 1 : Math.max(0, ...agenda.map(({ label }) => Number(label.split('.')[0]))) + 1
+  const labels = labelsOf(items, first)
   const { majorities = {} } = state.assembly?.rules ?? {}
-  const planned = items.map((item) => ({ ...item, ...planOf(item, majorities, corrected.get(item.title)) }))
-  const choose = (title: string, chosen: Corrected): void =>
-    correct(new Map(corrected).set(title, { ...corrected.get(title), ...chosen }))
+  // Sub-items of different items often have the same title.
+  const parents = parentIndexes(items)
+  const keyAt = (at: number): string => (at === -1 ? '' : `${keyAt(parents[at] ?? -1)}\n${items[at]?.title}`)
+  const planned = withGuesses(items).map((item, at) => ({
+    ...item,
+    ...planOf(item, majorities, corrected.get(keyAt(at))),
+  }))
+  const choose = (at: number, chosen: Corrected): void =>
+    correct(new Map(corrected).set(keyAt(at), { ...corrected.get(keyAt(at)), ...chosen }))
   const isUnread = items.length > 2 && items.every((item) => guess(item).kind === 'other')
   const store = (): void =>
     send({
       type: 'items',
-      items: planned.map(({ title, text, kind, majority, isOwn }) => ({
-        ...{ title, text, kind },
+      items: planned.map(({ title, text, kind, level = 1, majority, isOwn }) => ({
+        ...{ title, text, kind, level },
         ...(kind === 'motion' && isOwn && { draft: { question: '', majority } }),
       })),
       replace,
@@ -127,6 +146,9 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
           {apart.length > invited.length && (
             <Tick label={t('paste.byOffice')} value={isByOffice} onChange={setByOffice} />
           )}
+          {(apart.length > invited.length || levelled.some(({ level }) => level > 1)) && (
+            <Tick label={t('paste.levels')} value={keepsLevels} onChange={setKeepsLevels} />
+          )}
           {offered && <Tick label={t('paste.wording')} value={keepsWording} onChange={setKeepsWording} />}
           {mayReplace && <Tick label={t('paste.instead')} value={replace} onChange={setReplace} />}
         </div>
@@ -139,10 +161,10 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
             <ol class="prepare-found" aria-label={found}>
               {planned.map(({ title, text, number, kind, majority, isUnsure }, at) => (
                 <li key={at}>
-                  <span class="hint">{first + at}</span>
+                  <span class="hint">{labels[at]}</span>
                   <div>
                     <bdi>{title}</bdi>
-                    {number !== null && number !== first + at && (
+                    {number !== null && String(number) !== labels[at]?.split('.')[0] && (
                       <span class="hint"> {t('paste.otherNumber', { number })}</span>
                     )}
                     {text !== '' && (
@@ -159,7 +181,7 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
                       isLabelHidden
                       value={kind}
                       options={kinds.map((kind) => [kind, t(`kind.${kind}`)])}
-                      onChange={(kind) => choose(title, { kind })}
+                      onChange={(kind) => choose(at, { kind })}
                     />
                   )}
                   {!twins[at] && isUnsure && <p class="prepare-found-more fault">{t('paste.unsure')}</p>}
@@ -173,7 +195,7 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
                           name,
                           `${majorityName(name)}: ${shareName(one)}`,
                         ])}
-                        onChange={(majority) => choose(title, { majority })}
+                        onChange={(majority) => choose(at, { majority })}
                       />
                     </div>
                   )}

@@ -4,7 +4,7 @@ import { majorityFor } from '../../../../meeting/voting/needed.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import { Down, Up } from '../../kit/icons.tsx'
 import { memo } from '../../kit/memo.ts'
-import type { Item } from '../../live/assembly/items.ts'
+import { indentOf, type Item } from '../../live/assembly/items.ts'
 import type { Assembly } from '../../live/assembly/protocol.ts'
 import { termsOf } from '../../forms/terms/terms.ts'
 import { useTools } from '../../live/hooks.ts'
@@ -16,6 +16,7 @@ import { t } from '../../forms/rules/texts.ts'
 
 type RowProps = {
   item: Item
+  indent: string
   /** What its vote needs, in words. It is no object, so that a row is drawn again only when it changes. */
   needs: string
   barred: number
@@ -37,6 +38,7 @@ function needsOf(
 
 const Row = memo(function Row({
   item,
+  indent,
   needs,
   barred,
   isFirst,
@@ -63,7 +65,7 @@ const Row = memo(function Row({
     </button>
   )
   return (
-    <tr class={item.parent === null ? '' : 'under'}>
+    <tr class={indent}>
       <th scope="row">
         <button type="button" id={`edit-item-${id}`} onClick={() => onEdit(id)}>
           {item.label} <bdi>{title}</bdi>
@@ -89,7 +91,7 @@ const Row = memo(function Row({
 
 const isListed = ({ proposed }: Item): boolean => !proposed
 
-/** The agenda with what each vote will be like. A motion takes its amendments along when it is moved. */
+/** The agenda with what each vote will be like. An item takes all under it along when it is moved. */
 export function AgendaTable({ state, onEdit }: { state: State; onEdit: RowProps['onEdit'] }): JSX.Element {
   const { client } = useTools()
   const { assembly } = state
@@ -124,6 +126,7 @@ export function AgendaTable({ state, onEdit }: { state: State; onEdit: RowProps[
           <Row
             key={item.id}
             {...{ item, onEdit, onMove }}
+            indent={indentOf(items, item)}
             barred={termsOf(item, state).barred?.length ?? 0}
             needs={assembly && hasVote(item) ? needsOf(termsOf(item, state), assembly) : ''}
             isFirst={siblings.get(item.parent)?.first === item}

@@ -9,6 +9,7 @@ import { Chip } from './chip.tsx'
 import { Tick } from '../../forms/rules/fields.tsx'
 import { MemberPicker } from '../../forms/member-picker.tsx'
 import { t } from '../../forms/rules/texts.ts'
+import { Backers } from './backers.tsx'
 
 /** Somebody is added, or accepts; or `leaves`. */
 export type Candidacy = Candidate & { leaves?: true }
@@ -67,11 +68,14 @@ export function CandidateList({ state, candidates, onChange, canNominate }: List
 export function Candidates({ state, item }: { state: State; item: Item }): JSX.Element {
   const { client } = useTools()
   return (
-    <CandidateList
-      state={state}
-      candidates={item.candidates}
-      canNominate
-      onChange={(change) => state.phase.type === 'in' && client.give(commandOf(item.id, change))}
-    />
+    <>
+      <CandidateList
+        state={state}
+        candidates={item.candidates}
+        canNominate
+        onChange={(change) => state.phase.type === 'in' && client.give(commandOf(item.id, change))}
+      />
+      <Backers key={item.id} state={state} item={item} />
+    </>
   )
 }

@@ -18,6 +18,7 @@ export { usePrepare } from './checklist.tsx'
 export { GuideLinks } from './guides.tsx'
 export { ItemForm } from './item-form.tsx'
 export { MemberPicker } from '../../forms/member-picker.tsx'
+export { SubItemForm } from './sub-item-form.tsx'
 export { PlainHttp } from './plain-http.tsx'
 
 type PanelName =

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks'
 import type { Candidate } from '../../../../meeting/parts/agenda/data.ts'
 import { Changes } from '../../kit/changes.tsx'
 import { AskDialog } from '../../kit/dialog.tsx'
-import type { Item } from '../../live/assembly/items.ts'
+import { type Item, takesSubItems } from '../../live/assembly/items.ts'
 import type { ItemPatch } from '../../live/assembly/protocol.ts'
 import { TermsForm } from '../../forms/terms/terms-form.tsx'
 import { termsOf, usuallyBarred, usualQuestion } from '../../forms/terms/terms.ts'
@@ -17,6 +17,9 @@ import { Panel, type PanelProps, useSend } from './panel.tsx'
 import { t } from '../../forms/rules/texts.ts'
 import { reconcile, useSeen } from '../../kit/reconcile.tsx'
 import { withBase } from '../../../../hub/base-stamps.ts'
+import { t as ofDesk } from '../../forms/terms/texts.ts'
+import { SubItemList } from '../../proceedings/items.tsx'
+import { ParentField, SubItemForm } from './sub-item-form.tsx'
 
 type ItemProps = PanelProps & { item: Item }
 type Changed = Omit<ItemPatch, 'item' | 'state'>
@@ -79,7 +82,7 @@ type PlaceProps = {
 
 function Place({ state, item, before, onChange }: PlaceProps): JSX.Element {
   const like = state.agenda.filter(
-    ({ parent, label, id }) => parent === item.parent && (label !== '' || id === item.id),
+    ({ parent, label, id }) => id === item.id || (parent === item.parent && label !== ''),
   )
   const next = like[like.findIndex(({ id }) => id === item.id) + 1]?.id ?? null
   return (
@@ -115,6 +118,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   const [changed, setChanged] = useState<Changed>({})
   // As they are typed: the stored form fills in a question that is empty.
   const [typed, setTyped] = useState<Draft | null>(null)
+  const [isAdding, setAdding] = useState(false)
   const [candidacies, setCandidacies] = useState<readonly Candidacy[]>([])
   const { send, isBusy } = useSend(state, onClose)
   const item: Item = { ...known, ...changed, candidates: candidatesAfter(known.candidates, candidacies) }
@@ -139,11 +143,21 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   )
   const title = known.label === '' ? known.title : t('item.named', { label: known.label, title: known.title })
   const save = { label: t('item.save'), disabled: isBusy, onPress: () => void store() }
+  const subItems = takesSubItems(state.agenda, known) && (
+    <div>
+      <SubItemList agenda={state.agenda} item={known} />
+      <button type="button" class="link" onClick={() => setAdding(true)}>
+        {ofDesk('do.addSubItem')}
+      </button>
+    </div>
+  )
+  if (isAdding) return <SubItemForm state={state} parent={known} onClose={() => setAdding(false)} />
   if (known.voted)
     return (
       <Panel {...{ title, onClose, save }}>
         <p class="hint">{t('item.isVoted')}</p>
         {place}
+        {subItems}
       </Panel>
     )
   return (
@@ -195,6 +209,14 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
             />
           )}
           {place}
+          {kind !== 'amendment' && state.meeting?.state === 'pending' && (
+            <ParentField
+              agenda={state.agenda}
+              item={item}
+              onChange={(parent) => change({ parent, before: null })}
+            />
+          )}
+          {subItems}
         </div>
         <div class="prepare-body" role="group" aria-label={t('item.vote')}>
           {!hasVote({ kind, draft: null }) && (

@@ -203,7 +203,7 @@ function withAttendance(
       ...(mode === 'secret' ? signingLines(terms) : []),
       ...mannerLines(terms),
       ...listLines(joint.titles, (people) => systemLine('takesItems', { number, people })),
-      ...wordLines(number, draft),
+      ...wordLines(number, { ...draft, ...joint.words }),
       ...agreedLines(meeting, by, number, agreed),
       ...(repeated === null ? [] : [systemLine('repeats', { number, earlier: repeated })]),
     ],

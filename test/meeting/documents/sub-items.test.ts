@@ -98,6 +98,37 @@ test('one vote takes several sub-items, or chooses among them, and resolves only
   )
 })
 
+test('several can be declared, counted in its place, and need a second meeting', async () => {
+  const pair = [motion('One', 'First.'), motion('Two', 'Second.')]
+  const rivals = [motion('Red', 'Red.'), motion('Blue', 'Blue.')]
+  const meeting = await planMeeting([{ title: 'Both' }, ...pair, { title: 'Either' }, ...rivals])
+  await meeting.give({ type: 'open' })
+  assert.equal(
+    await meeting.put({ items: [2, 3], manner: 'declared', declared: { result: 'carried' } }),
+    'done',
+  )
+  assert.equal(await meeting.put({ items: [2, 3], question: 'Counted?' }), 'done')
+  await meeting.vote(0, 'Counted?')
+  const choice = { kind: 'choice', question: 'Which?', answers: ['Red', 'Blue'], item: 4, items: [5, 6] }
+  assert.equal(
+    await meeting.put({ ...choice, manner: 'declared', declared: { result: 'chosen', winners: [1] } }),
+    'done',
+  )
+  for (const item of [3, 6]) await meeting.give({ type: 'keepopen', item, status: 'reading' })
+  assert.equal(await meeting.restart(), 'voted carried carried chosen rejected carried')
+  await meeting.give({ type: 'finish' })
+  const text = await meeting.read('minutes.txt')
+  assert.deepEqual(text.match(/.*: see vote \d/g), [
+    'Carried: see vote 2',
+    'Carried: see vote 2',
+    'Declared not carried: see vote 3',
+    'Declared carried: see vote 3',
+  ])
+  assert.match(text, /Item 1.2: .*second meeting/)
+  assert.match(text, /Declared carried: see vote 3.\s+.*second meeting/)
+  assert.equal((await verifyBoth(JSON.parse(await meeting.read('minutes.json')))).status, 0)
+})
+
 test('what was not announced is marked, wherever the chair puts it', async () => {
   const text = '1. We paint the boat.\n2. We do not sell the boat.'
   const { give, read } = await planMeeting([{ title: 'Boat', kind: 'motion', text }])

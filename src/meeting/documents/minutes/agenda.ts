@@ -2,7 +2,7 @@ import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { digestText } from '../../parts/ballot/texts.ts'
 import { type Block, type Heading, lines, written } from './block.ts'
 import { changesOf } from './changes.ts'
-import { adoptedText, isFirstReading } from './decisions.ts'
+import { adoptedText, isFirstReading, itemsToReadAgain } from './decisions.ts'
 import { nominations } from './long.ts'
 import { followUpBlocks, originBlocks, taskBlocks } from './follow-up.ts'
 import { amongVotes, isBefore, noteBlock, notesAfter, notesOn } from './timed-notes.ts'
@@ -53,7 +53,7 @@ export function agenda(
       ...lines(joint),
       ...amongVotes(later, own, (vote) => voteBlocks(vote, wording), wording),
       ...lines(fateOf(item, own, facts.finished !== null && !isTakenInParts && joint.length === 0, t)),
-      ...followUpBlocks(item, own.some(isFirstReading), t),
+      ...followUpBlocks(item, own.some(isFirstReading) || votes.flatMap(itemsToReadAgain).includes(item), t),
       ...written(t('notes'), item.notes),
       ...children.filter(({ isTask }) => isTask).flatMap(blocksOf),
     ]

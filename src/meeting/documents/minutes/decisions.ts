@@ -70,13 +70,18 @@ export const isAdopted = ({ poll, repeatedIn }: Vote): boolean =>
 
 /** Whether a vote has carried what needs a second meeting. A side question on a motion has not. */
 export function isFirstReading(vote: Vote): boolean {
-  const { item, poll, isOnWhole } = vote
+  const { item, poll, isOnWhole, carriedItems } = vote
+  if (carriedItems.length > 0 && itemsToReadAgain(vote).length === carriedItems.length) return true
   return (
     item?.followUp?.status === 'reading' &&
     isAdopted(vote) &&
     (isOnWhole || poll.decision?.wordings !== undefined)
   )
 }
+
+/** Those of a vote's several items that it has carried, and that need a second meeting. */
+export const itemsToReadAgain = (vote: Vote): MinutesItem[] =>
+  isAdopted(vote) ? vote.carriedItems.filter(({ followUp }) => followUp?.status === 'reading') : []
 
 /** The words that a vote has resolved. */
 export const adoptedText = (vote: Vote, ifEmpty = ''): string =>
@@ -105,7 +110,11 @@ function rowOf(vote: Vote, t: MinutesTexts): Decision[] {
       result: [
         verdict,
         ...acceptanceText(vote, t),
-        ...(isFirstReading(vote) ? [t('open.reading')] : []),
+        ...(isFirstReading(vote)
+          ? [t('open.reading')]
+          : itemsToReadAgain(vote).map(({ label }) =>
+              t('labelled', { label: t('item', { label }), text: t('open.reading') }),
+            )),
         ...(repeatedIn === undefined ? [] : [t('repeated', { number: repeatedIn })]),
       ].join(' '),
     },

@@ -15,7 +15,9 @@ export function jointOutcomes(item: MinutesItem, votes: readonly Vote[], t: Minu
       if (!decision?.outcome) return []
       const { kind, items = [], outcome } = decision
       const carried = carriesPlace({ ...outcome, kind }, items.indexOf(item.id))
-      if (carried === null || repeatedIn !== undefined) return [t('joint.put', { number })]
-      return [t(carried ? 'joint.carried' : 'joint.lost', { number })]
+      if (carried === null || outcome.declared?.result === 'disposed' || repeatedIn !== undefined)
+        return [t('joint.put', { number })]
+      const verdict = carried ? 'carried' : 'lost'
+      return [t(outcome.declared ? `joint.${verdict}Declared` : `joint.${verdict}`, { number })]
     })
 }

@@ -3,6 +3,7 @@ import type { Census } from '../../assembly/data.ts'
 import type { MinutesFacts, MinutesItem, MinutesPoll } from '../../minutes/facts.ts'
 import { type Passing, passingsOn } from '../../voting/seats.ts'
 import { pollsOnWhole } from '../../minutes/item-polls.ts'
+import { carriesPlace } from '../../parts/agenda/joint-words.ts'
 
 /** A poll with its place in the minutes. */
 export type Vote = Readonly<{
@@ -13,6 +14,8 @@ export type Vote = Readonly<{
   item: MinutesItem | undefined
   /** Whether it stands, and has put that item itself: not a part of it, other words or a side question. */
   isOnWhole: boolean
+  /** Those of its several items that its count has carried. */
+  carriedItems: readonly MinutesItem[]
   /** The attendance at the question before, or at the opening. */
   censusBefore: Census | null
   /** The numbers of the vote that this one takes up again, and of the one that takes this up. */
@@ -45,6 +48,11 @@ export function votesOf({ polls, items, opening, long }: MinutesFacts): Vote[] {
       number: decision ? `${decision.number}` : `${n + 1}${taken.has(n + 1) ? 'a' : ''}`,
       item: byId.get(item ?? standing?.during ?? -1),
       isOnWhole: onWhole.has(poll),
+      carriedItems: (decision?.items ?? []).flatMap((id, place) =>
+        decision?.outcome && carriesPlace({ ...decision.outcome, kind: decision.kind }, place)
+          ? (byId.get(id) ?? [])
+          : [],
+      ),
       censusBefore,
       repeats: numbers.get(decision?.repeats ?? -1),
       repeatedIn: repeats.get(poll.id),

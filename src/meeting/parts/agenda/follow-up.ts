@@ -5,7 +5,7 @@ import { type SystemLine, systemLine } from '../../model/lines.ts'
 import { refuse } from '../../model/rejections.ts'
 import type { Attendee, InAssembly } from '../../model/view.ts'
 import type { FollowUp } from './data.ts'
-import { addItem, changeItem, itemNow, itemOf, noItem, underVote } from './items.ts'
+import { addItem, changeItem, itemAsked, itemNow, itemOf, noItem, underVote } from './items.ts'
 import { canBeReadAgain, canStayOpen, isStillOpen, keptOpenAs } from './still-open.ts'
 import type { Agenda, FollowUpCommand, Item } from './types.ts'
 
@@ -90,7 +90,7 @@ function itemFor({ assembly, poll }: InAssembly, command: FollowUpCommand): Chan
   const item = itemOf(agenda, command.item)
   if (!item) return noItem
   if (!canStayOpen(item)) return refuse('cannotStayOpen')
-  if (poll?.item === item.id) return underVote
+  if (poll?.item === item.id || poll?.items?.includes(item.id)) return underVote
   if (command.status === 'reading' && !canBeReadAgain(item)) return refuse('noFirstReading')
   return { agenda, item }
 }
@@ -105,6 +105,11 @@ export function followUp(
   const fields = ownerAndDay(meeting, command, found.item.followUp)
   if (isRejection(fields)) return fields
   const status = command.type === 'task' ? 'open' : command.status
-  const changed = withStatus(found, status, { ...fields, by: by.name }, meeting.poll?.item ?? null)
+  const changed = withStatus(
+    found,
+    status,
+    { ...fields, by: by.name },
+    itemAsked(found.agenda, meeting.poll, found.item.id),
+  )
   return isRejection(changed) ? changed : { agenda: changed.agenda, lines: linesOf(changed, by.name) }
 }

@@ -36,7 +36,8 @@ function hasOtherTerms({ rules }: Setting, { draft: prepared }: Item, draft: Joi
 
 function joinRefusal(assembly: Setting, item: Item, draft: JointDraft): Rejection | null {
   const named = { item: item.label }
-  const isRepeated = standing(item.counts).at(-1)?.poll === draft.repeats
+  // A count takes the place of a declaration without naming it.
+  const isRepeated = item.outcome?.isDeclared === true || standing(item.counts).at(-1)?.poll === draft.repeats
   if (item.state === 'postponed' || (item.outcome?.verdict === 'carried' && !isRepeated))
     return refuse('itemSettled', named)
   const hasAdvanceVotes = assembly.advance.given.some((given) => given.item === item.id)

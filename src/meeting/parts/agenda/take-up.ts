@@ -3,9 +3,10 @@
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { Origin } from './data.ts'
 import { addItem, itemOf } from './items.ts'
-import { decidingCounts } from './outcome.ts'
+import { decidingCounts, standing } from './outcome.ts'
 import { keptOpenAs } from './still-open.ts'
 import type { Agenda, Item } from './types.ts'
+import { proposedText } from '../../voting/words.ts'
 
 /** An item, with the agenda and the title of its meeting. */
 export type LeftOpen = Readonly<{ matter: string; meetingTitle: string; item: Item; agenda: Agenda }>
@@ -13,6 +14,7 @@ export type LeftOpen = Readonly<{ matter: string; meetingTitle: string; item: It
 /** The words that await their second reading, if any. */
 export function firstReadingOf(item: Item): string | undefined {
   if (keptOpenAs(item) !== 'reading') return item.origin?.carried
+  if (standing(item.counts).at(-1)?.items?.includes(item.id)) return proposedText(item) ?? item.title
   const last = decidingCounts(item, item.counts ?? []).at(-1)
   if (item.outcome?.verdict === 'chosen')
     return last?.wordings?.[last.winner ?? -1] ?? item.outcome.names.join()

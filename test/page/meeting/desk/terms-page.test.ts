@@ -228,11 +228,17 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await press(chair.getByLabel('One election for each office'))
     await mainButton(chair, 'Add 3 items').waitFor()
     await press(chair.getByLabel('One election for each office'))
-    await goOn(chair, 'Add 4 items')
+    await goOn(chair, 'Add 5 items')
     const { items } = await toldOf(member, 'agenda', (told) => told.items.length > 0)
     assert.deepEqual(
       items.map(({ title, kind }) => `${title} ${kind}`),
-      ['Begrüßung other', 'Neuwahlen: Vorsitz election', 'Neuwahlen: Kasse election', 'Verschiedenes other'],
+      [
+        'Begrüßung other',
+        'Neuwahlen other',
+        'Neuwahlen: Vorsitz election',
+        'Neuwahlen: Kasse election',
+        'Verschiedenes other',
+      ],
     )
   })
 

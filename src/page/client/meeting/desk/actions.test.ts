@@ -308,3 +308,19 @@ test('the chair is warned before a secret vote with a published result is put ag
     [false, false, false, false],
   )
 })
+
+test('the main button walks through sub-items, and returns only to a motion that they have not decided', () => {
+  const nextOf = (...agenda: Item[]) => {
+    const state = stateOf(agenda)
+    return actionsOf(state, phaseOf(state, { at: '' })).main.give?.[0]?.['item']
+  }
+  const clause = (id: number, more: Partial<Item> = {}): Item => motion({ id, parent: 1, ...more })
+  const decided = { ...carried, state: 'now' } as const
+  assert.equal(nextOf(motion({ state: 'now' }), clause(2), item(9)), 2)
+  assert.equal(nextOf(motion(), clause(2, decided), clause(3), item(9)), 3)
+  assert.equal(nextOf(motion(), clause(2, decided), item(9)), 9)
+  assert.equal(nextOf(motion(), item(2, { parent: 1, state: 'now' }), item(9)), 1)
+  assert.equal(nextOf(item(1, decided), clause(2, { voted: true }), clause(3)), 3)
+  assert.equal(nextOf(item(1), clause(2, decided)), undefined)
+  assert.deepEqual(leftOpen([motion(), clause(2, decided), clause(3)]), [clause(3)])
+})

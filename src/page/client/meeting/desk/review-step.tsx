@@ -115,7 +115,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
           together={together}
           words={
             terms.items
-              ? { belowQuestion: ticks, belowAnswers: null }
+              ? { belowQuestion: ticks, belowAnswers: <></> }
               : { belowQuestion: <MotionWords {...words} />, belowAnswers: <RivalWordings {...words} /> }
           }
           onChange={(changed, isMethodChosen) =>

@@ -1,0 +1,85 @@
+import type { JSX } from 'preact'
+import { useLayoutEffect, useState } from 'preact/hooks'
+import { maxTitle } from '../../../../meeting/parts/agenda/invitation/items.ts'
+import { Text } from '../../forms/terms/fields.tsx'
+import { t as ofDesk } from '../../forms/terms/texts.ts'
+import { type Item, takesSubItems } from '../../live/assembly/items.ts'
+import { fold } from '../../live/prepared.ts'
+import type { Draft } from '../../live/protocol.ts'
+import { useSend } from '../../live/send.ts'
+import type { State } from '../../live/state.ts'
+import { JointTicks } from '../desk/joint-ticks.tsx'
+import { joinableItems, jointTerms, withItems } from '../desk/joint.ts'
+import { t } from './texts.ts'
+
+/** The terms of one vote on those of the ticked sub-items that are still open; null if there are none. */
+export function tickedTerms(state: State, item: Item, ticked: readonly number[] = []): Draft | null {
+  if (ticked.length === 0) return null
+  const ids = joinableItems(state, item).flatMap(({ id }) => (ticked.includes(id) ? id : []))
+  const terms = jointAtTable(state, item)
+  return terms && ids.length > 0 ? withItems(state, terms, ids) : null
+}
+
+/** What was prepared as secret needs the desk. */
+function jointAtTable(state: State, item: Item): Draft | null {
+  const terms = jointTerms(state, item, 'motion')
+  return terms?.mode === 'secret' || terms?.manner === 'paper' ? null : terms
+}
+
+type TogetherProps = { state: State; item: Item; terms: Draft; onChange: (items: number[]) => void }
+
+export function TakeTogether({ state, item, terms, onChange }: TogetherProps): JSX.Element | null {
+  const all = jointAtTable(state, item)?.items
+  if (!all || state.poll) return null
+  return (
+    <div>
+      <button
+        type="button"
+        class="link"
+        aria-expanded={terms.items !== undefined}
+        onClick={() => onChange(terms.items ? [] : all)}
+      >
+        {ofDesk('do.together')}
+      </button>
+      <JointTicks {...{ state, terms, onChange }} />
+    </div>
+  )
+}
+
+type FurtherProps = {
+  state: State
+  item: Item
+  words: string
+  onWrite: (words: string) => void
+  onAdded: (item: Item) => void
+}
+
+/** Makes a further decision a motion under the decided item, or beside it at the deepest level. */
+export function FurtherDecision({ state, item, words, onWrite, onAdded }: FurtherProps): JSX.Element {
+  const { agenda } = state
+  const [lastKnown, setLastKnown] = useState(Infinity)
+  const send = useSend(state, () => undefined)
+  const letters = Array.from(fold(words))
+  const isLong = letters.length > maxTitle
+  const title = isLong ? `${letters.slice(0, maxTitle / 2).join('')}…` : letters.join('')
+  const parent = takesSubItems(agenda, item) ? item.id : item.parent
+  const added = agenda.find((one) => one.id > lastKnown && one.parent === parent && one.kind === 'motion')
+  useLayoutEffect(() => {
+    if (!added) return
+    onWrite('')
+    onAdded(added)
+  }, [added?.id])
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault()
+        if (title === '' || !send) return
+        setLastKnown(Math.max(...agenda.map(({ id }) => id)))
+        send({ type: 'item', kind: 'motion', parent, title, text: isLong ? words : '' })
+      }}
+    >
+      <Text id="table-question" label={t('further')} value={words} onWrite={onWrite} />
+      <button aria-disabled={title === '' || !send}>{ofDesk('do.put')}</button>
+    </form>
+  )
+}

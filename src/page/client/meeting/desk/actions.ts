@@ -168,13 +168,17 @@ function atItem(state: State, item: Item): Actions {
   }
 }
 
+function jointActions(state: State, item: Item | undefined): Action[] {
+  return (['motion', 'choice'] as const).flatMap((kind): Action[] => {
+    const terms = item && jointTerms(state, item, kind)
+    return terms ? [{ says: kind === 'motion' ? 'do.together' : 'do.chooseAmong', set: toReview(terms) }] : []
+  })
+}
+
 /** An item with parts leads on to them, and its sub-items can be taken in one vote. */
 function withSubItems(state: State, item: Item, actions: Actions): Actions {
   const { main, links } = actions
-  const joint = (['motion', 'choice'] as const).flatMap((kind): Action[] => {
-    const terms = jointTerms(state, item, kind)
-    return terms ? [{ says: kind === 'motion' ? 'do.together' : 'do.chooseAmong', set: toReview(terms) }] : []
-  })
+  const joint = jointActions(state, item)
   const part = (main.says === 'do.put' || main.says === 'wait.candidate') && nextPartOf(state.agenda, item)
   if (!part) return { ...actions, links: [...joint, ...links] }
   const others = links.filter(({ says }) => says !== 'do.skip' && says !== 'do.next')
@@ -356,7 +360,12 @@ function atResult(state: State, result: Result): Actions {
     next,
   ]
   const [main = next, ...later] = due
-  const others = [...refill.filter((one) => !due.includes(one)), ...again, ...furtherQuestions(state, now)]
+  const others = [
+    ...refill.filter((one) => !due.includes(one)),
+    ...again,
+    ...furtherQuestions(state, now),
+    ...jointActions(state, now),
+  ]
   return { main, links: [...later.filter((one) => one !== awaited), ...others] }
 }
 

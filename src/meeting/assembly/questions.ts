@@ -119,7 +119,7 @@ function withAttendance(
   const number = questions.size + 1
   const onItem = itemOf(assembly.parts.agenda, item)
   const implied = onItem && draft.kind === 'motion' && impliedWords(onItem, standing(onItem.counts), draft)
-  const subject = subjectIn({ ...implied, ...draft, ...joint.words, item })
+  const subject = subjectIn({ ...implied, ...draft, ...joint, item })
   const notDeclared = declarationRefusal(assembly, subject)
   if (notDeclared) return notDeclared
   const repeats = findReplaced(assembly, subject)?.poll ?? draft.repeats
@@ -128,7 +128,7 @@ function withAttendance(
   const common = {
     ...basis.terms,
     ...implied,
-    ...wordsIn({ ...draft, ...joint.words }),
+    ...wordsIn({ ...draft, ...joint }),
     mode,
     repeats,
     ...(manner && { manner }),
@@ -142,7 +142,7 @@ function withAttendance(
   const advance = holdAdvance(meeting, onItem, {
     ...putting,
     number,
-    chosen: { ...draft, ...joint.words },
+    chosen: { ...draft, ...joint },
   })
   const unknown = !draft.advanceKnown && advance?.notice
   const held = advance?.held ?? []
@@ -202,8 +202,7 @@ function withAttendance(
     lines: [
       ...(mode === 'secret' ? signingLines(terms) : []),
       ...mannerLines(terms),
-      ...listLines(joint.titles, (people) => systemLine('takesItems', { number, people })),
-      ...wordLines(number, { ...draft, ...joint.words }),
+      ...wordLines(number, { ...draft, ...joint }),
       ...agreedLines(meeting, by, number, agreed),
       ...(repeated === null ? [] : [systemLine('repeats', { number, earlier: repeated })]),
     ],

@@ -359,7 +359,6 @@ export const lineCodes = {
   itemAmended: step('The text of item {item:label} is confirmed as amended'),
   itemRestored: step('The text of item {item:label} is again as it was moved'),
   candidates: step('Candidates on item {item:label}: {people:list}'),
-  takesItems: step('Question {number:n} is on the items: {people:list}'),
   proposerRecorded: step('{by} recorded that {backer} proposed {name} on item {item:label}'),
   seconderRecorded: step('{by} recorded that {backer} seconded {name} on item {item:label}'),
   nominated: step('{by} nominated {name} on item {item:label}'),

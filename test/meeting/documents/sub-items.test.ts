@@ -3,6 +3,7 @@ import { after, test } from 'node:test'
 import { ask } from '../../support/assembly.ts'
 import { openAssociation } from '../../support/association.ts'
 import { verifyBoth } from '../../support/verifiers.ts'
+import { areTold } from '../../../src/page/client/meeting/member/results.ts'
 
 const club = await openAssociation({ after })
 const [ada, bo] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }])
@@ -25,13 +26,28 @@ async function planMeeting(items: object[]) {
       ...terms,
     })
   const read = async (name: string) => (await club.request('GET', `/meeting/${id}/${key}/${name}`, {})).text
+  const results = []
   await give({ type: 'items', items })
   return {
     ...{ id, give, put, read },
     ask: (command: object) => ask(desk, command),
     async vote(vote: number, question = 'All?') {
       await give({ type: 'vote', question, vote })
-      await desk.next('pollend', ({ data }) => data.question === question)
+      results.push((await desk.next('pollend', ({ data }) => data.question === question)).data)
+    },
+    /** Whether a member's page would find these outcomes to follow from the results that it was sent. */
+    async agreesWith(verdicts: Record<number, string>) {
+      const { lines } = JSON.parse(await read('minutes.json'))
+      const agenda = Object.entries(verdicts).map(([id, verdict]) => ({
+        id: Number(id),
+        text: '',
+        outcome: { verdict, names: [] },
+      }))
+      return areTold(
+        results,
+        agenda as never,
+        lines.map(({ text }) => text),
+      )
     },
     async restart() {
       await club.plenum.kill()
@@ -72,6 +88,8 @@ test('one vote takes several sub-items, or chooses among them, and resolves only
   await meeting.vote(1, 'Which?')
   assert.equal(await meeting.restart(), 'voted carried carried - chosen rejected carried')
   await meeting.give({ type: 'finish' })
+  assert.equal(await meeting.agreesWith({ 1: 'voted', 2: 'carried', 6: 'rejected', 7: 'carried' }), true)
+  assert.equal(await meeting.agreesWith({ 6: 'carried' }), false)
   const extract = await meeting.read('minutes.extract?item=1&item=5')
   assert.deepEqual(
     Array.from(extract.matchAll(/Resolved: ([^<]*)/g), ([, words]) => words),

@@ -5,7 +5,7 @@ import { ancestorsOf } from '../../parts/agenda/tree.ts'
 import { proposedText } from '../../voting/words.ts'
 import { type Block, lines, written } from './block.ts'
 import { isPutIn } from './joint.ts'
-import type { Vote } from './votes.ts'
+import { subjectOf, type Vote } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
 
 const isLate = ({ acts = [] }: MinutesItem): boolean => acts.some(({ type }) => type === 'added')
@@ -44,10 +44,13 @@ function lateTexts(
   if (above.length > 0 && !decides) return []
   const announced = above.find((one) => !isLate(one))
   if (!announced) return [t('late.item')]
+  // Without a text, it is the question that is decided.
+  const putsOwnWords = (vote: Vote): boolean =>
+    vote.isOnWhole && (proposedText(item) !== undefined || subjectOf(vote) === item.title)
   const isClause =
     announced.kind === 'motion' &&
     isClauseOf(announced, proposedText(item) ?? item.title) &&
-    own.every(({ isOnWhole, poll }) => isOnWhole || poll.annulled || !poll.decision?.outcome)
+    own.every((vote) => putsOwnWords(vote) || vote.poll.annulled || !vote.poll.decision?.outcome)
   return isClause ? [] : [t('late.subItem', { label: announced.label })]
 }
 

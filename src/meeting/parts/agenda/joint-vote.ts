@@ -7,7 +7,7 @@ import type { QuestionDraft } from '../../model/question.ts'
 import { refuse } from '../../model/rejections.ts'
 import { areWordsTooLong, maxWords, type PutWords } from '../../voting/words.ts'
 import { itemOf, noItem, putRefusal } from './items.ts'
-import { canBeJoined, differsFrom, jointWords, numberedTitle } from './joint-words.ts'
+import { canBeJoined, differsFrom, jointWords } from './joint-words.ts'
 import { standing } from './outcome.ts'
 import { descendantsOf } from './tree.ts'
 import type { Item } from './types.ts'
@@ -46,14 +46,14 @@ function joinRefusal(assembly: Setting, item: Item, draft: JointDraft): Rejectio
   return putRefusal(assembly.parts.agenda, item.id)
 }
 
-/** The words of a vote on item `parent` that takes some of its sub-items, and their `titles` for the record. */
+/** The words of a vote on item `parent` that takes some of its sub-items. */
 export function putJointly(
   assembly: Setting,
   parent: number | null,
   draft: JointDraft,
-): { words: PutWords; titles: string[] } | Rejection {
+): PutWords | Rejection {
   const { items: ids, kind, bloc, answers } = draft
-  if (!ids) return { words: {}, titles: [] }
+  if (!ids) return {}
   const fits = kind === 'choice' ? ids.length <= answers.length : kind === 'motion' && !bloc
   if (parent === null || !fits || new Set(ids).size < ids.length) return refuse('invalid', { field: 'items' })
   const below = descendantsOf(assembly.parts.agenda, parent)
@@ -63,5 +63,5 @@ export function putJointly(
   if (refusal) return refusal
   const words = jointWords(draft, items)
   if (areWordsTooLong(words)) return refuse('jointTooLong', { max: maxWords })
-  return differsFrom(words, draft) ? refuse('motionChanged') : { words, titles: items.map(numberedTitle) }
+  return differsFrom(words, draft) ? refuse('motionChanged') : words
 }

@@ -4,7 +4,7 @@ import { proposedText, type PutWords } from '../../voting/words.ts'
 
 type WordedItem = { label: string; kind: string; title: string; text: string }
 
-export const numberedTitle = ({ label, title }: WordedItem): string => `${label} ${title}`
+const numberedTitle = ({ label, title }: WordedItem): string => `${label} ${title}`
 
 /** A motion puts them all. In a choice each is one answer, and further answers resolve nothing. Sealed minutes depend on this form. */
 export function jointWords(

@@ -1,7 +1,6 @@
-import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { noChromium, openPage, picture, servePages, visit } from '../../../support/browser.ts'
-import { atDesk, castAll, goOn, mainButton, pollOf } from '../../../support/desk-page.ts'
+import { atDesk, castAll, goOn, mainButton } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
 import { secretRules } from '../../../support/secret-vote.ts'
@@ -36,7 +35,7 @@ suite('sub-items at the desk', { skip: noChromium }, async () => {
       motion('Oil', 'We oil them.'),
       motion('Hall', 'They go into the hall.'),
     ]
-    const { meeting, members, member, chair } = await atDesk(t, served, [
+    const { meeting, members, chair } = await atDesk(t, served, [
       rules,
       { type: 'items', items },
       ...underWay,
@@ -74,11 +73,7 @@ suite('sub-items at the desk', { skip: noChromium }, async () => {
     await scrollAndPress(chair.getByText('More actions'))
     await scrollAndPress(button(chair, 'Choose among the sub-items'))
     await goOn(chair, 'Start the vote')
-    assert.deepEqual((await pollOf(member, /which/))['wordings'], [
-      'They go into the hall.',
-      'They go into the attic.',
-      '',
-    ])
+    await assertInSight(voter.getByText(/into the hall.\s1.4 Attic: They go into the attic/).first())
     await carry(/which/)
     await assertInSight(button(chair, '1.3 Hall Carried'), button(chair, '1.4 Attic Rejected'))
   })

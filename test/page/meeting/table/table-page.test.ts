@@ -156,6 +156,44 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await lookAt(minutes, 'table-minutes')
   })
 
+  test('sub-items from Word are taken together, and a further decision has its own mover', async (t) => {
+    await call([], { type: 'open' }, { type: 'finish' })
+    const office = await club.visit(t, browser, `table/${group}`, { viewport: laptop })
+    await write(field(office, 'Date and time'), '2098-01-01T19:00')
+    await write(
+      office.getByLabel('Agenda, one item'),
+      'Agenda\n1.\tFinance\na.\tAccounts\nb.\tBudget\nc.\tThe bar\n2.\tThe pontoon',
+    )
+    await office.getByText(/^\d\.2 Budget/).waitFor()
+    await lookAt(office, 'sub-items-table-form')
+    await press(button(office, 'Create the meeting'))
+    await office.waitForURL(/invitations/)
+    const id = Number(/meeting\/(\d+)/.exec(office.url())[1])
+    const page = await open(t, `/meeting/${await keyPath(id, ada)}`)
+    await press(button(page, 'Open the meeting'))
+    await confirm(page, 'Open it today')
+    await button(page, 'Finish the minutes').waitFor()
+    await scrollAndPress(button(page, /Finance/))
+    await scrollAndPress(button(page, 'Take sub-items together'))
+    await scrollAndPress(page.getByRole('checkbox', { name: 'The bar' }))
+    await lookAt(page, 'sub-items-table')
+    await scrollAndPress(button(page, 'All 7 in favour'))
+    await unfolded(page, 'The bar')
+    await scrollAndPress(button(page, /Budget Carried/))
+    await write(field(page, 'A further decision'), 'Ask for three quotes.')
+    await lookAt(page, 'sub-items-further')
+    await scrollAndPress(button(page, 'Put to the vote'))
+    await unfolded(page, 'three quotes')
+    await scrollAndPress(page.getByText('Mover and seconder'))
+    await write(field(page, 'Moved by'), 'Di')
+    await scrollAndPress(button(page, 'All 7 in favour'))
+    await unfolded(page, 'The bar')
+    await finish(page)
+    const { text } = await minutesOf(id)
+    assert.match(text, /Resolved: \d.1 Accounts\s+\d.2 Budget\s+Carried/)
+    assert.match(text, /Item \d.2.1: Ask for three quotes\W+Not announced.*Moved by: Di/)
+  })
+
   test('what is typed survives a reload and a lost connection, and a slip can be annulled', async (t) => {
     const id = await call(['Fees', 'Regatta'])
     // The server is killed, perhaps in the middle of a request.

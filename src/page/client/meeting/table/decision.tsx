@@ -18,10 +18,16 @@ import { openAmendments } from '../desk/order.ts'
 import { countIn } from '../hall/duties.ts'
 import type { HandsRecorder } from './show-of-hands.ts'
 import { t } from './texts.ts'
-import { isProposal, proposedText, wordsIn } from '../../../../meeting/voting/words.ts'
+import { proposedText, wordsIn } from '../../../../meeting/voting/words.ts'
+import { FurtherDecision, TakeTogether, tickedTerms } from './sub-items.tsx'
 
 /** What has been typed for an item's next decision. */
-export type TypedDecision = Readonly<{ question?: string; mover?: string; seconder?: string }>
+export type TypedDecision = Readonly<{
+  items?: number[]
+  question?: string
+  mover?: string
+  seconder?: string
+}>
 
 /** Whether an item takes more than a show of hands on a motion. */
 export function needsDesk(item: Item, state: State): boolean {
@@ -43,16 +49,17 @@ const isWorded = ({ kind, text, draft }: Item): boolean =>
   ((kind === 'motion' || kind === 'amendment') && text !== '') || Boolean(draft?.['question'])
 
 function questionOn(item: Item, typed: TypedDecision, state: State): Draft {
+  const joint = tickedTerms(state, item, typed.items)
+  if (joint) return { ...joint, roles: rolesOf(tidy(joint)), manner: 'hands' }
   const { text = proposedText(item), ...terms } = termsOf(item, state)
-  const usual = item.kind === 'motion' && !item.voted ? item.title : ''
+  const usual = item.kind === 'motion' ? item.title : ''
   return {
     ...terms,
-    question: isWorded(item) && !item.voted ? terms.question : (typed.question ?? usual),
+    question: isWorded(item) ? terms.question : (typed.question ?? usual),
     roles: rolesOf(tidy(terms)),
     manner: 'hands',
-    // A further decision must not count as a second vote on the motion's text.
-    item: (isWorded(item) || isProposal(item)) && item.voted ? null : item.id,
-    ...(!item.voted && wordsIn({ text })),
+    item: item.id,
+    ...wordsIn({ text }),
   }
 }
 
@@ -62,9 +69,10 @@ type DecisionProps = {
   typed: TypedDecision
   recorder: HandsRecorder
   onType: (typed: TypedDecision) => void
+  onAdded: (item: Item) => void
 }
 
-export function Decision({ state, item, typed, recorder, onType }: DecisionProps): JSX.Element {
+export function Decision({ state, item, typed, recorder, onType, onAdded }: DecisionProps): JSX.Element {
   const { poll, assembly, limits } = state
   const [isCounting, setCounting] = useState(false)
   const terms = questionOn(item, typed, state)
@@ -89,9 +97,8 @@ export function Decision({ state, item, typed, recorder, onType }: DecisionProps
   const demanded = poll ? null : demandedResult(state)
   const count = demanded && aftermathOf(state, demanded).repeat
   const allInFavour = answers.map((_, n) => (n === roles?.indexOf('yes') ? votes : 0))
-
-  return (
-    <div class="table-decision" aria-busy={isBusy && state.phase.type === 'in'}>
+  const demands = (
+    <>
       <Demanded state={state} />
       {count?.kind === 'motion' && (
         <GiveButton
@@ -100,16 +107,39 @@ export function Decision({ state, item, typed, recorder, onType }: DecisionProps
           says={ofDesk('do.holdCount')}
         />
       )}
+    </>
+  )
+  const together = (
+    <TakeTogether {...{ state, item, terms }} onChange={(items) => onType({ ...typed, items })} />
+  )
+
+  if (item.voted && !poll && !terms.items)
+    return (
+      <div class="table-decision">
+        {demands}
+        <FurtherDecision
+          {...{ state, item, onAdded }}
+          words={typed.question ?? ''}
+          onWrite={(words) => onType({ question: words })}
+        />
+        {item.state === 'now' && <RecordDemand state={state} />}
+        {together}
+      </div>
+    )
+  return (
+    <div class="table-decision" aria-busy={isBusy && state.phase.type === 'in'}>
+      {demands}
+      {together}
       {isWaiting ? (
         <p role="status" dir="auto">
           <b>{question}</b> {t('waiting', { n: votes })}
         </p>
-      ) : isWorded(item) && !item.voted ? (
+      ) : terms.items ? null : isWorded(item) ? (
         Boolean(item.draft?.['question']) && <p dir="auto">{question}</p>
       ) : (
         <Text
           id="table-question"
-          label={t(item.voted ? 'further' : 'decision')}
+          label={t('decision')}
           value={terms.question}
           fault={isTooLong ? ofDesk('fault.long', { max: limits.question }) : null}
           onWrite={(text) => onType({ ...typed, question: text })}

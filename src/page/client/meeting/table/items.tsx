@@ -11,16 +11,22 @@ import { Standing } from '../desk/agenda-column.tsx'
 import { ActionButton } from '../desk/buttons.tsx'
 import { t } from './texts.ts'
 
-type RowProps = { item: Item; isOpen: boolean; onOpen: () => void; children: ComponentChildren }
+type RowProps = {
+  item: Item
+  indent: string
+  isOpen: boolean
+  onOpen: () => void
+  children: ComponentChildren
+}
 
-export function ItemRow({ item, isOpen, onOpen, children }: RowProps): JSX.Element {
+export function ItemRow({ item, indent, isOpen, onOpen, children }: RowProps): JSX.Element {
   const { label, title, outcome, approves, state, proposed } = item
   const isNotable = outcome !== undefined || proposed || state === 'withdrawn' || state === 'postponed'
   return (
-    <li>
+    <li class={indent}>
       <h2>
         <button type="button" aria-expanded={isOpen} onClick={onOpen}>
-          <bdi>{label === '' ? title : `${label}. ${title}`}</bdi>{' '}
+          <bdi>{label === '' ? title : `${label}${label.includes('.') ? '' : '.'} ${title}`}</bdi>{' '}
           {approves && outcome?.verdict === 'carried' ? (
             <span class="badge">{t('approved')}</span>
           ) : (
@@ -65,17 +71,21 @@ export function Decided({ state, item, polls }: DecidedProps): JSX.Element {
   )
 }
 
-export function AddItem({ state, onAdded }: { state: State; onAdded: () => void }): JSX.Element {
+type AddProps = { state: State; parent?: number | null; onAdded: () => void }
+
+export function AddItem({ state, parent = null, onAdded }: AddProps): JSX.Element {
+  const says = parent === null ? t('addItem') : ofDesk('do.addSubItem')
+  const id = `table-title-${parent}`
   const [title, write] = useState<string | null>(null)
   const send = useSend(state, () => {
     write(null)
     onAdded()
   })
-  useLayoutEffect(() => document.getElementById('table-title')?.focus(), [title === null])
+  useLayoutEffect(() => document.getElementById(id)?.focus(), [title === null])
   if (title === null)
     return (
       <button type="button" class="link" onClick={() => write('')}>
-        {t('addItem')}
+        {says}
       </button>
     )
   return (
@@ -83,12 +93,12 @@ export function AddItem({ state, onAdded }: { state: State; onAdded: () => void 
       class="table-decision"
       onSubmit={(event) => {
         event.preventDefault()
-        send?.({ type: 'item', title })
+        send?.({ type: 'item', title, parent })
       }}
     >
-      <Text id="table-title" label={t('newItem')} value={title} onWrite={write} />
+      <Text id={id} label={t('newItem')} value={title} onWrite={write} />
       <div class="row">
-        <button aria-disabled={!send}>{t('addItem')}</button>
+        <button aria-disabled={!send}>{says}</button>
         <button type="button" onClick={() => write(null)}>
           {ofDesk('do.back')}
         </button>

@@ -2,7 +2,7 @@ import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { minutesAddress } from '../../live/addresses.ts'
-import type { Item } from '../../live/assembly/items.ts'
+import { indentOf, type Item, takesSubItems } from '../../live/assembly/items.ts'
 import { useKept, useTools } from '../../live/hooks.ts'
 import { fold } from '../../live/prepared.ts'
 import type { State } from '../../live/state.ts'
@@ -144,9 +144,13 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
     if (fold(question) === result.question) onType({ ...typed, [decided.id]: {} })
     // The next item would end the time to demand a count.
     if (result.declared) return
+    // The agenda hears of a result a moment later.
+    const known = agenda.map((item) =>
+      item.id === result.item || result.items?.includes(item.id) ? { ...item, voted: true } : item,
+    )
     // Somebody who is writing is not moved.
     if (result.outcome.carried && decided === shown && !document.activeElement?.matches('textarea'))
-      unfold(itemAfter(agenda, decided))
+      unfold(itemAfter(known, itemWith(known, decided.id)))
   }, [result?.id, poll?.id])
 
   function decisionOn(item: Item): JSX.Element {
@@ -163,6 +167,7 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
         key={result?.id}
         {...{ state, item, recorder }}
         typed={typed[item.id] ?? {}}
+        onAdded={unfold}
         onType={(next) => onType({ ...typed, [item.id]: next })}
       />
     )
@@ -174,6 +179,7 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
         <ItemRow
           key={item.id}
           item={item}
+          indent={indentOf(agenda, item)}
           isOpen={item === shown}
           onOpen={() => (recorder.isBusy && isConnected) || unfold(item)}
         >
@@ -182,6 +188,11 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
           <Notes state={state} item={item} isBrief />
           <Decided state={state} item={item} polls={draft?.facts.polls ?? []} />
           {isOpen && item === shown && decisionOn(item)}
+          {takesSubItems(agenda, item) && (
+            <div>
+              <AddItem state={state} parent={item.id} onAdded={ignore} />
+            </div>
+          )}
         </ItemRow>
       ))}
       <li class="table-add">

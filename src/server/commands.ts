@@ -30,6 +30,7 @@ import {
   makeTables,
   requireDoorsMigrated,
   tryDoors,
+  refuseWrongDatabase,
   withoutAbsent,
 } from './setup.ts'
 import { describeCopy } from './restored.ts'
@@ -175,6 +176,7 @@ async function checkDatabase(
   log: Log,
 ): Promise<{ advice: string[]; exposures: string[]; copyWarning: string | null }> {
   await probe('whether the database can be written', checkWritable(sql))
+  await probe("the database's tables", refuseWrongDatabase(sql, asked))
   // A migration takes as long as the data needs.
   await migrateDoors(sql, asked, log)
   const { config, reasons } = await probe("the database's tables", withoutAbsent(sql, asked))

@@ -10,7 +10,7 @@ import type { Door, DoorHub } from '../hub/door.ts'
 import type { Nodes } from '../hub/nodes/nodes.ts'
 import { joinNodes, type Membership, type NodeSelf, type ServedDatabase } from './cluster.ts'
 import { OwnedDoors, type ServedDoor } from './owned-doors.ts'
-import { checkDoors, checkTables, makeTables, withoutAbsent } from './setup.ts'
+import { checkDoors, checkTables, makeTables, refuseWrongDatabase, withoutAbsent } from './setup.ts'
 import { migrateDoors } from './upgrade.ts'
 
 const retryMs = 1000
@@ -175,6 +175,7 @@ export class Serving {
 
   async #setUp({ control }: ServedDatabase): Promise<void> {
     const { log } = this.#deps
+    await refuseWrongDatabase(control, this.#deps.config)
     const steps = await migrateDoors(control, this.#deps.config, this.#logProgress)
     this.#isUpgrading = false
     if (steps > 0) log({ level: 'info', event: 'migrated', steps })

@@ -38,6 +38,14 @@ export async function withoutAbsent(
   return { config: { ...config, doors: { ...config.doors, ...off } }, reasons }
 }
 
+/** Throws `SetupError` if no door could be served here. Call it before the migrations, which would leave tables behind. */
+export async function refuseWrongDatabase(sql: Sql, config: Config): Promise<void> {
+  // A door that belongs only to some databases stands on the tables of another door.
+  const schemas = servedDoors(config).flatMap(({ door }) => (door.schema.belongs ? [] : door.schema))
+  for (const { foreign } of schemas) if (!foreign || !(await lacksAll(sql, foreign))) return
+  if (schemas.length > 0) await checkDoors(sql, config)
+}
+
 /** Throws `SetupError` listing the privileges that the role lacks on external tables and on our own. */
 export async function checkDoors(sql: Sql, config: Config): Promise<void> {
   await checkRights(

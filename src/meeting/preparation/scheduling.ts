@@ -35,7 +35,7 @@ export async function renameInComingMeetings(sql: ISql, name: string): Promise<v
 
 /**
  * Gives a new meeting the kind and the agenda of another. What belonged to that day stays behind: amendments, members'
- * proposals, withdrawn items, tasks, what it took up, candidates, notes, and who could not vote.
+ * proposals, withdrawn items, late sub-items, tasks, what it took up, candidates, notes, and who could not vote.
  */
 export async function copyAgenda(tx: ISql, from: number, meeting: number): Promise<void> {
   await tx`
@@ -45,6 +45,7 @@ export async function copyAgenda(tx: ISql, from: number, meeting: number): Promi
     with recursive lasting as (
       select *, row_number() over (partition by parent_id order by position)::text place from plenum.item
       where meeting_id = ${from} and kind <> 'amendment' and proposed_by is null and vote_id is null and approves is null
+        and (parent_id is null or id not in (select item_id from plenum.item_act where meeting_id = ${from} and act ->> 'type' = 'added'))
         and is_task is null and origin is null and state <> 'withdrawn'),
     tree as (
       select *, place path from lasting where parent_id is null

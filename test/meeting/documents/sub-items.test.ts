@@ -178,6 +178,7 @@ test('the minutes have every nominee, their backers, and who left', async () => 
   const { id, give, read } = await planMeeting([{ title: 'Bosun', kind: 'election' }])
   const member = await club.join(id, bo)
   await give({ type: 'stand', item: 1, name: 'Eli', proposer: 'Fya' })
+  for (const accept of [true, false]) await give({ type: 'stand', item: 1, name: 'A slip', accept })
   await give({ type: 'open' })
   await give({ type: 'nominate', item: 1, name: 'Eli', proposer: 'Fay', seconder: 'Gus' })
   await give({ type: 'stand', item: 1, name: 'Eli', accept: false })

@@ -1,14 +1,25 @@
 import type { ISql } from 'postgres'
 import type { ActOnItem } from './types.ts'
+import type { NomineeAct } from './data.ts'
+
+/** A name that only the desk has typed may be a slip, and is no withdrawal. Returns whether it was such a name. */
+async function forgetTypedName(tx: ISql, meeting: number, item: number, name: string): Promise<boolean> {
+  const steps = await tx<{ act: NomineeAct }[]>`
+    select act from plenum.item_act where meeting_id = ${meeting} and item_id = ${item} and act ->> 'name' = ${name}`
+  if (steps.length === 0 || steps.some(({ act }) => act.isOwn ?? act.proposer)) return false
+  await tx`delete from plenum.item_act where meeting_id = ${meeting} and item_id = ${item} and act ->> 'name' = ${name}`
+  return true
+}
 
 /**
  * Of an item's late changes only the first of each type is kept. A nominee's repeated step takes the place of its
  * earlier twin, so that nobody can fill the minutes by standing and withdrawing.
  */
 export async function writeItemActs(tx: ISql, meeting: number, acts: readonly ActOnItem[]): Promise<void> {
-  for (const { item, member, act } of acts) {
+  for (const { item, member, act, isPlanning } of acts) {
     const json = JSON.stringify(act)
     const isStep = 'name' in act
+    if (isStep && isPlanning && (await forgetTypedName(tx, meeting, item, act.name))) continue
     if (isStep)
       await tx`delete from plenum.item_act where meeting_id = ${meeting} and item_id = ${item} and act = ${json}::text::jsonb`
     await tx`

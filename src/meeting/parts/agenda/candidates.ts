@@ -160,7 +160,14 @@ export function changeCandidates(
     ...((atDesk || !isOwn) && backers),
   }
   return {
-    acts: [{ item: item.id, member: person.user ?? known?.user ?? null, act }],
+    acts: [
+      {
+        item: item.id,
+        member: person.user ?? known?.user ?? null,
+        act,
+        isPlanning: leaves && !isOwn && meeting.state === 'pending',
+      },
+    ],
     agenda: agenda.map((one) => (one === item ? { ...one, candidates: after } : one)),
     // Planning before the opening is not recorded.
     lines: meeting.state === 'open' ? [...typed, ...(isTold ? [line] : [])] : [],

@@ -65,8 +65,8 @@ export type FollowUpCommand =
   | ({ type: 'task' } & v.InferOutput<typeof TaskFields>)
   | ({ type: 'keepopen' } & v.InferOutput<typeof KeepOpenFields>)
 
-/** `member` is the nominee. */
-export type ActOnItem = { item: number; member: MemberId | null; act: ItemAct }
+/** `member` is the nominee. `isPlanning`: the desk takes them off the list before the opening. */
+export type ActOnItem = { item: number; member: MemberId | null; act: ItemAct; isPlanning?: boolean }
 
 export type Amending = v.InferOutput<typeof AmendFields>
 

@@ -46,6 +46,8 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await field.fill(
       'Dear all,\n\nAgenda\n1. Welcome\n2. Reports\n   a. Board\n   b. Auditors\n3. Fees\n4. Election of the board\n\nYours, Ann',
     )
+    await chair.getByRole('list', { name: '6 items were found.' }).waitFor()
+    await press(chair.getByLabel('Make sub-items of the lists'))
     const preview = chair.getByRole('list', { name: '4 items were found.' })
     await preview.getByText('a. Board\nb. Auditors').waitFor()
     await preview.getByLabel('Kind of “Fees”').selectOption('Motion')

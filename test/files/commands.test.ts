@@ -33,6 +33,7 @@ test('an import shows its items, is added again or replaced, and a running serve
   const shown =
     /^ {2}1 {2}Opening\n {2}2 {2}Reports\n +a\. Board\n {2}3 {2}Fees {2}\(but 4 in the invitation\)$/m
   assert.match((await agenda(invitation, '-preview')).stdout, shown)
+  assert.match((await agenda(invitation, '-preview', '-levels')).stdout, /Reports\n2\.1 {2}Board\n/)
   assert.match(
     (await agenda('1. Neufassung der Satzung\n2. Amend Rule 4\n3. To elect a chair', '-preview')).stdout,
     /^item 1: motion; at least 2\/3 \(statutes\)\nitem 2: motion; .*CHECK .*\nitem 3: election$/m,

@@ -14,8 +14,8 @@ import { compileTests, type Place } from './support/compile.ts'
 import { CpuMeter, seesAllProcesses, type Usage } from './support/cpu-time.ts'
 import { copyCluster, createTemplate, templateName } from './support/database.ts'
 import { readDurations, writeDurations } from './support/durations.ts'
-import { readArguments } from './support/arguments.ts'
-import { noteResults } from './support/failed.ts'
+import { type Options, readArguments } from './support/arguments.ts'
+import { forgetMissingRuns, noteResults } from './support/failed.ts'
 import { type Job, listJobs, runNamesOf, shardOf, titleOf } from './support/jobs.ts'
 import { describeMachine } from './support/machine-speed.ts'
 import { runInPlaces } from './support/places.ts'
@@ -35,7 +35,7 @@ const cpuSampleMs = 250
 const withoutCodeCache = /^test.(deployment.(profiles|signals|systemd)|build.bundle|server.log|demo)/
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))
-const options = readArguments(process.argv.slice(2))
+const options = readOptions()
 if (options.long) options.seed ??= String(randomInt(2 ** 31))
 const isTier = options.scope !== 'named' && options.scope !== 'failed'
 const durations = readDurations()
@@ -52,6 +52,9 @@ if (options.list) {
   await new Promise((resolve) => process.stdout.write(lines, resolve))
   process.exit(0)
 }
+
+// Until they pass, so that `--failed` also follows a run that was killed, or whose build failed.
+if (options.title === undefined) noteResults(jobs.flatMap(runNamesOf), new Set())
 
 const machine = isTier ? `\non ${describeMachine()}` : ''
 const meter = new CpuMeter()
@@ -104,7 +107,7 @@ Object.assign(process.env, {
   PLENUM_PICTURES: options.pictures ? '1' : '',
 })
 
-const tally = new Tally()
+const tally = new Tally(options.title)
 const ended = new Set<Job>()
 let postgresSeconds = 0
 try {
@@ -137,17 +140,27 @@ if (options.record && !interruption.signal.aborted)
     ]),
   )
 if (options.strict) tally.failUnexpectedSkips()
-// A part of a file says nothing about its other tests.
-if (options.title === undefined)
-  noteResults(
-    jobs.flatMap(runNamesOf),
-    new Set(jobs.filter((job) => ended.has(job) && !tally.failedJobs.has(titleOf(job))).flatMap(runNamesOf)),
-  )
+if (!interruption.signal.aborted) tally.failEmptyRun()
+const failedJobs = jobs.filter((job) => tally.failedJobs.has(titleOf(job)))
+// That a part of a file passes says nothing about its other tests.
+const passedJobs = options.title === undefined ? [...ended].filter((job) => !failedJobs.includes(job)) : []
+noteResults(failedJobs.flatMap(runNamesOf), new Set(passedJobs.flatMap(runNamesOf)))
 for (const line of tally.report()) console.log(line)
 if (options.seed !== undefined) console.log(`to repeat: --seed ${options.seed}`)
 console.log(`in ${(performance.now() / 60_000).toFixed(1)} minutes, ${describeCpu()}${machine}`)
 if (interruption.signal.aborted) console.error('interrupted')
 process.exit(tally.failed > 0 || interruption.signal.aborted ? 1 : 0)
+
+function readOptions(): Options {
+  try {
+    const given = readArguments(process.argv.slice(2))
+    if (given.scope === 'failed' && !given.list) forgetMissingRuns(listJobs(given).flatMap(runNamesOf))
+    return given
+  } catch (error) {
+    console.error((error as Error).message.trim())
+    return process.exit(1)
+  }
+}
 
 /** Resolves to whether the code passes the check that was asked for. */
 async function check(): Promise<boolean> {
@@ -207,6 +220,7 @@ async function runJob(job: Job): Promise<void> {
     if (!interrupted.signal.aborted) tally.count(event, title)
     if (!isSummary(event)) reporter.write(event)
   }
+  if (!interrupted.signal.aborted) tally.endJob(title)
   reporter.end()
   await new Promise((resolve) => reporter.once('end', resolve))
   watchdog.stop()

@@ -1,9 +1,9 @@
 import { parseArgs } from 'node:util'
 import { changedSince, testsOf } from './changed.ts'
 import { readFailed } from './failed.ts'
-import { type Choice, hosts, type Shard, testFiles } from './jobs.ts'
+import { type Choice, hosts, listJobs, type Shard, testFiles } from './jobs.ts'
 
-type Options = Choice & {
+export type Options = Choice & {
   /** Whether to build first, and before a tier to check the code. `npm test` passes it. */
   prepare: boolean
   all: boolean
@@ -30,6 +30,13 @@ function parseShard(text: string): Shard {
   const [number, count] = /^(\d+)\/(\d+)$/.exec(text)?.slice(1).map(Number) ?? [0, 0]
   if (number < 1 || number > count) throw new Error('--shard takes a part and the number of parts, as in 1/3')
   return { number, count }
+}
+
+/** Among several names, a mistyped one would otherwise leave its tests out in silence. */
+function checkName(name: string, runtime: Choice['runtime']): void {
+  if (name === '') throw new Error('the name of a test file is empty')
+  if (listJobs({ scope: 'named', patterns: [name], runtime }).length === 0)
+    throw new Error(`no test file has "${name}" in its path${runtime ? ` and runs on ${runtime}` : ''}`)
 }
 
 /** Reads the runner's options, which CONTRIBUTING.md explains. */
@@ -61,9 +68,15 @@ export function readArguments(args: readonly string[]): Options {
   if (seed !== undefined && !/^\d+$/.test(seed)) throw new Error('--seed takes a number')
   const concurrency = Number(values.concurrency)
   if (!Number.isInteger(concurrency) || concurrency < 1) throw new Error('--concurrency takes a number')
+  if (values.title !== undefined) {
+    // This throws for a faulty pattern, before anything is built.
+    RegExp(values.title)
+    if (values.record) throw new Error('--record times whole files, so it takes no --title')
+  }
   const common = { ...values, runtime, seed, concurrency, shard: parseShard(values.shard) }
   if (values.failed) {
-    if (values.changed || positionals.length > 0) throw new Error('--failed takes no other choice of files')
+    if (values.changed || runtime || positionals.length > 0)
+      throw new Error('--failed takes no other choice of files')
     return { ...common, scope: 'failed', patterns: readFailed() }
   }
   if (values.changed) {
@@ -74,6 +87,7 @@ export function readArguments(args: readonly string[]): Options {
       patterns: testsOf(changedSince(positionals[0] ?? 'HEAD'), testFiles()),
     }
   }
+  for (const name of positionals) checkName(name, runtime)
   let scope: Choice['scope'] = 'quick'
   if (positionals.length > 0) scope = 'named'
   else if (values.all) scope = 'all'

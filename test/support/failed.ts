@@ -14,3 +14,11 @@ export function noteResults(chosen: readonly string[], passed: ReadonlySet<strin
   mkdirSync(dirname(file), { recursive: true })
   writeFileSync(file, JSON.stringify(failed))
 }
+
+/** Throws once for failed files that are gone, as they may still fail under another name. */
+export function forgetMissingRuns(present: readonly string[], file = usualFile): void {
+  const missing = readFailed(file).filter((run) => !present.includes(run))
+  if (missing.length === 0) return
+  noteResults([], new Set(missing), file)
+  throw new Error(`These failed and are gone. Run any that has moved by its new name:\n${missing.join('\n')}`)
+}

@@ -1,4 +1,4 @@
-import { relative } from 'node:path'
+import { isAbsolute, relative } from 'node:path'
 import type { EventData } from 'node:test'
 import type { Duration } from './durations.ts'
 
@@ -8,6 +8,8 @@ type Ended = EventData.TestPass | EventData.TestFail
 
 const slowestShown = 10
 const reasonLines = 12
+/** Node 20 reports the tests that `--title` leaves out as skipped for this reason. */
+const otherTitle = 'test name does not match pattern'
 
 /** Reasons to skip that CI's machine may have, whatever it installs. */
 const machineLimits = [
@@ -42,20 +44,59 @@ export class Tally {
   readonly #skipped = new Map<string, string[]>()
   /** The names of the tests and suites that ran, on any runtime. */
   readonly #played = new Set<string>()
+  /** The names of the tests that are declared and have not ended, by job. */
+  readonly #pending = new Map<string, Set<string>>()
+  readonly #title: string | undefined
+
+  /** `title` is the pattern of `--title`. */
+  constructor(title?: string) {
+    this.#title = title
+  }
 
   count({ type, data }: TestEvent, job: string): void {
-    if (type !== 'test:pass' && type !== 'test:fail') return
-    const { name, skip, todo, details } = data as Ended
+    if (!['test:enqueue', 'test:pass', 'test:fail'].includes(type)) return
+    const { name } = data as Ended
+    // Node reports the file that starts the job like a test, which passes if there was no other.
+    const isStarter = isAbsolute(name) && name.endsWith('.mjs')
+    if (isStarter && type !== 'test:fail') return
+    const pending = this.#pending.get(job) ?? new Set()
+    this.#pending.set(job, pending)
+    if (type === 'test:enqueue') pending.add(name)
+    else {
+      pending.delete(name)
+      this.#countResult(type, data as Ended, job)
+    }
+  }
+
+  /** A process that exits with 0 before its tests have ended reports no failure itself. */
+  endJob(job: string): void {
+    if (this.failedJobs.has(job)) return
+    const pending = this.#pending.get(job)
+    const [first] = pending ?? []
+    if (first !== undefined) this.fail(job, `its process ended before "${first}" did`)
+    else if (!pending && this.#title === undefined) this.fail(job, 'its process ended without a test')
+  }
+
+  failEmptyRun(): void {
+    if (this.passed + this.failed > 0) return
+    const which = this.#title === undefined ? '' : ` with the title "${this.#title}"`
+    this.fail('the run', `no test${which} has run`)
+  }
+
+  #countResult(type: string, data: Ended, job: string): void {
+    const { name, todo, details } = data
+    const skip = todo ? 'it is marked as to do' : data.skip
+    if (skip === otherTitle) return
     const isSuite = details.type === 'suite'
     if (skip === undefined) this.#played.add(name)
     else this.#skippedIn.set(name, job)
     if (skip !== undefined) this.skip(name, typeof skip === 'string' ? skip : 'no reason is given')
-    else if (type === 'test:fail' && !todo) {
+    else if (type === 'test:fail') {
       // A suite fails whenever its tests do, so it counts only if the suite itself failed.
       const cause = (details as EventData.TestFail['details']).error as Error & { failureType?: string }
       if (isSuite && cause.failureType === 'subtestsFailed') return
       // If files share a process, name the one that has the test.
-      const { file: place = '' } = data as { file?: string }
+      const { file: place = '' } = data
       const named = place.endsWith('.test.ts') ? job.replace(/.*(?=, server on)/, relative('', place)) : job
       this.fail(named, `${name}\n${reasonOf(cause)}`, job)
     } else if (!isSuite) this.passed++

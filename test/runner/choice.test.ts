@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
@@ -32,6 +32,9 @@ for (const [file, ...names] of [
   ['test/releases/dumps/votes-111.sql', 'test/releases/votes'],
   ['src/meeting/long/result/held-offices.ts', 'test/page/organise/vote/offices-page'],
   ['src/meeting/store/seals.ts', 'test/meeting/minutes/minutes'],
+  ['src/association/sign-in/schema.ts', 'test/releases/data', 'src/tables', 'src/doors'],
+  ['test/build/echo-door.ts', 'test/build/add-door'],
+  ['test/support/compile.ts', 'test/runner/runner'],
   ['README.md', 'test/docs/docs-pages'],
   ['nginx.conf', 'test/deployment/nginx'],
 ])
@@ -40,6 +43,16 @@ for (const [file, ...names] of [
     for (const name of names) assert.ok(chosen.includes(`${name}.test.ts`), name)
     assert.ok(!chosen.includes('test/topic/redis.test.ts'))
   })
+
+test('--changed finds a test for every file of test/support', () => {
+  const files = readdirSync('test/support', { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.includes('.'))
+    .map((name) => join('test/support', name))
+  assert.deepEqual(
+    files.filter((file) => testsOf([file], tests, importers).length === 0),
+    [],
+  )
+})
 
 test('a changed test brings only itself', () => {
   assert.deepEqual(testsOf([tests[0]], tests, importers), [tests[0]])

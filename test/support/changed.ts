@@ -25,10 +25,18 @@ const otherTests: Readonly<Record<string, readonly string[]>> = {
   'nginx.conf': ['test/deployment'],
   Containerfile: ['test/deployment'],
   'test/run.': ['test/runner'],
+  'test/support/shared-process.ts': ['src'],
+  'test/support/fonts/': ['test/page'],
   'package-lock.json': ['src', 'test'],
   'package.json': ['test/build', 'test/docs'],
   'patches/': ['src', 'test'],
 }
+
+/** What a migration can break, wherever its door is. */
+const migrationTests = ['src/doors.test.ts', 'src/tables.test.ts', 'test/releases/data.test.ts']
+
+/** A relative path, a neighbour's name in `new URL()`, or a test's helper by its path in the checkout. */
+const namedFile = /'(\.\.?\/[\w./-]+)'|new URL\('([\w.-]+)'|join\(root, '(test\/[\w./-]+)'/g
 
 const pages = 'src/page/client/'
 const isTest = (file: string): boolean => file.endsWith('.test.ts')
@@ -43,15 +51,15 @@ export function changedSince(commit: string): string[] {
   ]
 }
 
-/** For each file, those that name it by a relative path, as an import does. */
+/** For each file, those that name it, as an import does. */
 export function readImporters(): Map<string, string[]> {
   const importers = new Map<string, string[]>()
   for (const root of ['src', 'test', 'demo', 'bench', 'release'])
     for (const path of readdirSync(root, { recursive: true, encoding: 'utf8' })) {
       if (!/\.(tsx?|js|css)$/.test(path) || path.includes('node_modules')) continue
       const file = join(root, path)
-      for (const [, relative] of readFileSync(file, 'utf8').matchAll(/'(\.\.?\/[\w./-]+)'/g)) {
-        const target = join(dirname(file), relative)
+      for (const [, relative, neighbour, fromRoot] of readFileSync(file, 'utf8').matchAll(namedFile)) {
+        const target = fromRoot ?? join(dirname(file), relative ?? neighbour)
         importers.set(target, [...(importers.get(target) ?? []), file])
       }
     }
@@ -86,6 +94,7 @@ export function testsOf(
     for (const [start, some] of Object.entries(otherTests))
       if (file.startsWith(start)) for (const folder of some) trees.add(folder)
     if (file.endsWith('.md')) trees.add('test/docs')
+    if (/^src\/.*schema\.ts$/.test(file)) for (const test of migrationTests) reached.add(test)
     // Tests read their data by computed paths.
     if (file.startsWith('test/') && !/\.[jt]s$/.test(file)) {
       const name = dirname(file).split('/').slice(-2).join('/')
@@ -111,6 +120,8 @@ export function testsOf(
       else if (own && !isHelper && !user.startsWith(pages)) sourceFolders.add(dirname(user))
     }
   }
+
+  if (reached.has('test/run.ts')) trees.add('test/runner')
 
   for (const [target, users] of importers)
     if (sourceFolders.has(dirname(target)))

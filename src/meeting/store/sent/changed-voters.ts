@@ -28,12 +28,21 @@ async function votersAmong(
   return new Set(ids)
 }
 
-/** The first list of members is no change of it. Returns 0 if the log does not begin with one. */
+/** The first list of members is no change of it. Returns 0 if the log does not begin with one, or a member is older than it. */
 async function readFirstImport(sql: ISql): Promise<number> {
   const [first] = await sql<{ id: number; act: string; hasEdits: boolean }[]>`
     select id::float8, act, exists (select from plenum.activity_change where activity_id = id and before is not null) "hasEdits"
     from (select id, act from plenum.activity where act in ('imported', 'memberAdded') order by id limit 1) first`
-  return first?.act === 'imported' && !first.hasEdits ? first.id : 0
+  if (first?.act !== 'imported' || first.hasEdits) return 0
+  const added = await readChangedMembers(sql, {
+    subjects: ['member'],
+    fate: 'added',
+    entry: String(first.id),
+  })
+  const [{ oldest }] = await sql<
+    [{ oldest: number }]
+  >`select coalesce(min(member_id), 0)::float8 oldest from plenum.member`
+  return added.some((member) => member <= oldest) ? first.id : 0
 }
 
 /** The members who were added before the opening, or whose right or group was changed. */

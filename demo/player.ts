@@ -3,6 +3,7 @@ import type { AgendaData, ItemData } from '../src/meeting/parts/agenda/data.ts'
 import type { FloorData } from '../src/meeting/parts/floor/data.ts'
 import { Attendee, type AttendeeDeps } from '../src/meeting/cli/rehearsal/attendee.ts'
 import { Fault } from '../src/meeting/cli/rehearsal/fault.ts'
+import { Refused } from '../src/meeting/cli/rehearsal/front.ts'
 import { castOne } from '../src/meeting/cli/rehearsal/secret.ts'
 import { agenda, type SampleItem } from './agenda.ts'
 import type { Seat } from './association.ts'
@@ -21,6 +22,7 @@ type Frame =
 export type Script = Readonly<{ say: Say; phone: string }>
 
 const speechSeconds = 7
+const retrySeconds = 0.5
 
 const scriptOf = (item: ItemData | undefined): SampleItem | undefined =>
   agenda.find(({ title }) => item && title === inLanguage('en', item.title))
@@ -69,7 +71,20 @@ export class Player {
   }
 
   async join(): Promise<void> {
-    await this.#attendee.join().catch((error: unknown) => this.#report(error))
+    await this.#joinOnceServed().catch((error: unknown) => this.#report(error))
+  }
+
+  /** `npm run dev` may be restarting the server. */
+  async #joinOnceServed(): Promise<void> {
+    for (;;) {
+      try {
+        return await this.#attendee.join()
+      } catch (error) {
+        const isAway = error instanceof Refused && (error.status === null || error.status === 503)
+        if (!isAway) throw error
+        await this.#wait(retrySeconds)
+      }
+    }
   }
 
   #take(frame: Frame): void {

@@ -191,3 +191,5 @@ export const maxPaperMegabytes = 20
 export const legalKinds = ['privacy', 'imprint'] as const
 export type LegalKind = (typeof legalKinds)[number]
 export const maxLegalText = 20_000
+
+export type { OpenItem } from '../meeting/api.ts'

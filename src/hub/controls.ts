@@ -15,3 +15,7 @@ export function trimAroundCells(text: string): string {
   const endsWithCell = lines.at(-2)?.includes('\t') && text[start + trimmed.length] === '\t'
   return (before ?? '').replace(/[^\t]/g, '') + trimmed + (endsWithCell ? '\t' : '')
 }
+
+/** Word's bullets are letters of a symbol font, which other fonts show as empty boxes. */
+export const withPlainSigns = (text: string): string =>
+  text.replace(/[\u2028\u2029]/g, '\n').replace(/^([ \t]*)[\uf000-\uf0ff](?=\s)/gm, '$1•')

@@ -300,6 +300,7 @@ const migrations: Migrations = {
   118: `
   -- follow_up: whether an item stays open, with its owner and day. origin: the earlier meeting's item that it takes up.
   alter table plenum.item add is_task boolean, add follow_up jsonb, add followed_up_at timestamptz, add origin jsonb;
+  select plenum.watch_table('plenum.item', '{meeting_id,id}', '{started_at,ended_at,whole_at,label,is_task,follow_up,followed_up_at,origin}');
   ${timedNoteTable}`,
   119: electedRoles,
   120: itemActs,

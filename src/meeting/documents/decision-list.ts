@@ -64,7 +64,7 @@ function rowsOf({ facts: signed, notes, wrong }: Minutes, language: Language): L
       vote,
       wording: decidedWords(vote),
       ...(isReplaced ? { verdict: 'repeated' } : outcome),
-      ...(isFirstReading(vote) && { verdict: 'firstReading' }),
+      ...(isFirstReading(vote) && { verdict: 'firstReading', score: '' }),
       ...(poll.item !== null && item && { about: item.text }),
     }
   })

@@ -95,7 +95,19 @@ test('tasks, postponements and second readings reach each meeting of the body un
   await hold(idle)
   assert.deepEqual(await titlesIn(group), all)
 
-  const other = await prepare(await newGroup('Garden'), 'Another body')
+  const garden = await newGroup('Garden')
+  const { link } = await club.ok('POST', '/organisers', {
+    name: 'Gil',
+    role: 'groupOrganiser',
+    group: garden,
+  })
+  const headers = { origin: club.origin, cookie: await club.signIn(link) }
+  for (const path of [`groups/${group}`, `meetings/${january.id}`])
+    assert.doesNotMatch(
+      (await club.request('GET', `/organise/api/${path}/open-items`, headers)).text,
+      /Bonfires/,
+    )
+  const other = await prepare(garden, 'Another body')
   assert.deepEqual(await offeredTo(other), [])
   const refused = await club.call('POST', `/meetings/${other.id}/open-items`, {
     matters: [`${january.id}.3`],
@@ -135,6 +147,19 @@ test('postponed minutes stay attached, items keep their levels, and an erased ow
   await club.ok('DELETE', `/members/${flo}`)
   const [minutes, reports, boats] = await takeAll(await prepare(group, 'August'))
   assert.deepEqual([minutes.approves, reports.followUp, boats.parent], [june.id, {}, reports.id])
+})
+
+test('one of several items in a vote can need a second meeting, and only its words go there', async () => {
+  const group = await newGroup('Statutes')
+  const clauses = ['One.', 'Two.'].map((text) => ({ title: 'Clause', kind: 'motion', text, parent: 1 }))
+  const meeting = await prepare(group, 'First', [{ title: 'Changes' }, ...clauses])
+  const [put, vote] = carry(1, 'Both?')
+  await hold(meeting, { ...put, items: [2, 3] }, vote, { type: 'keepopen', item: 3, status: 'reading' })
+  assert.match((await decisionsOf(meeting))[0].result, /\. Item 1\.2: It needs a second meeting/)
+  assert.deepEqual(
+    (await club.ok('GET', `/groups/${group}/open-items`)).map(({ text }) => text),
+    ['Two.'],
+  )
 })
 
 test('notes with a time stand among the votes, can be corrected, and decide nothing', async () => {

@@ -7,6 +7,7 @@ import type { Minutes } from '../../minutes/facts.ts'
 import { sha256 } from '../../minutes/hashes.ts'
 import { newestCode } from '../../minutes/versions.ts'
 import { baseName } from '../record/file-name.ts'
+import { withPlainSigns } from '../../../hub/controls.ts'
 import { printScript, styleFor, tools } from '../record/page.ts'
 import type { RecordHead } from '../../store/record.ts'
 import type { Words } from '../record/words.ts'
@@ -186,7 +187,8 @@ const headMarkup = (cells: readonly string[]): Markup =>
 
 function decisionMarkup({ place, subject, wording, result }: Decision): Markup {
   const asked = markup`<p class="${wording === '' ? '' : 'terms'}" lang="" dir="auto">${subject}</p>`
-  const adopted = wording === '' ? null : markup`<p class="written" lang="" dir="auto">${wording}</p>`
+  const adopted =
+    wording === '' ? null : markup`<p class="written" lang="" dir="auto">${withPlainSigns(wording)}</p>`
   return markup`<tr><th scope="row">${place.map((one) => markup`<span>${one}</span> `)}</th><td>${asked}${adopted}</td><td dir="auto">${result}</td></tr>\n`
 }
 

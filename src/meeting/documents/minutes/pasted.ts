@@ -1,15 +1,13 @@
 // Prints what was pasted from a word processor or a spreadsheet. The stored text stays as it is, since it is sealed.
 
+import { withPlainSigns } from '../../../hub/controls.ts'
+
 export type PastedBlock =
   | { type: 'text'; label: string; pieces: { text: string; mark: 'same' }[]; isContinued?: true }
   | { type: 'grid'; rows: string[][] }
 
 /** More would not fit on a sheet, so such lines stay text. */
 export const maxColumns = 12
-
-/** Word's bullets are letters of a symbol font, which other fonts show as empty boxes. */
-export const withPlainSigns = (text: string): string =>
-  text.replace(/[\u2028\u2029]/g, '\n').replace(/^([ \t]*)[\uf000-\uf0ff](?=\s)/gm, '$1•')
 
 const listEntry = /^\s*(?:[•◦▪■●·➢✓§o*–-]|\(?(?:\d{1,2}|[a-z]|[ivx]{1,4})[.)])\t[^\t]*$/u
 

@@ -16,7 +16,7 @@ import {
 } from 'docx'
 import { cleanText } from '../../../hub/text.ts'
 import type { Block, Piece } from '../minutes/block.ts'
-import { withPlainSigns } from '../minutes/pasted.ts'
+import { withPlainSigns } from '../../../hub/controls.ts'
 import { blank, fillRows } from './docx-rows.ts'
 import type { MinutesTexts } from '../minutes/wording.ts'
 

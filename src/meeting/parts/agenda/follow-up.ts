@@ -90,7 +90,7 @@ function itemFor({ assembly, poll }: InAssembly, command: FollowUpCommand): Chan
   const item = itemOf(agenda, command.item)
   if (!item) return noItem
   if (!canStayOpen(item)) return refuse('cannotStayOpen')
-  if (poll?.item === item.id || poll?.items?.includes(item.id)) return underVote
+  if (itemAsked(agenda, poll, item.id) === item.id) return underVote
   if (command.status === 'reading' && !canBeReadAgain(item)) return refuse('noFirstReading')
   return { agenda, item }
 }

@@ -8,7 +8,7 @@ import type { Agenda, Item } from './types.ts'
 
 type Setting = Pick<Rules, 'majorities'> & { board?: readonly MemberId[] | undefined }
 
-const handedDown = ['majority', 'mode', 'manner', 'seal', 'signers', 'barred', 'barredGroup', 'class']
+export const handedDown = ['majority', 'mode', 'manner', 'seal', 'signers', 'barred', 'barredGroup', 'class']
 
 /** The terms that were prepared for an item, after those that its title suggests. */
 function specialTerms({ kind, title, draft }: Item, { majorities, board }: Setting): [string, unknown][] {

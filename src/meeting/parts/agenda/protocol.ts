@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { cleanText, withoutDirections } from '../../../hub/text.ts'
 import { wordingLimits } from '../../../hub/wording.ts'
 import { atMost, baseField, foldText, idField, isDay, textField } from '../../model/fields.ts'
-import { trimAroundCells } from '../../../hub/controls.ts'
+import { trimAroundCells, withPlainSigns } from '../../../hub/controls.ts'
 import { fault, invalid, missing } from '../../model/rejections.ts'
 import { maxReason } from './data.ts'
 import { maxLevels } from './tree.ts'
@@ -13,7 +13,7 @@ const maxNotes = 20_000
 const maxDraft = 10_000
 
 const text = (name: string, limit: number) =>
-  v.pipe(textField(missing(name)), v.transform(trimAroundCells), atMost(limit))
+  v.pipe(textField(missing(name)), v.transform(withPlainSigns), v.transform(trimAroundCells), atMost(limit))
 
 /** The text is folded into one line, as in the record. */
 const line = (name: string) =>

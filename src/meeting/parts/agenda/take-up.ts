@@ -4,6 +4,7 @@ import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { Origin } from './data.ts'
 import { addItem, itemOf } from './items.ts'
 import { decidingCounts, standing } from './outcome.ts'
+import { handedDown } from './inherited-terms.ts'
 import { keptOpenAs } from './still-open.ts'
 import type { Agenda, Item } from './types.ts'
 import { proposedText } from '../../voting/words.ts'
@@ -24,17 +25,17 @@ export function firstReadingOf(item: Item): string | undefined {
 /** Notes, candidates and those who could not vote belong to the earlier day. */
 function copiedFields(item: Item): Partial<Item> {
   const { kind, title, text, mover, draft } = item
+  const { barred: _, items: __, answers, ...terms } = draft ?? {}
   if (keptOpenAs(item) === 'reading') {
-    const majority = draft?.['majority']
+    const kept = Object.entries(terms).filter(([field]) => handedDown.includes(field))
     return {
       kind: 'motion',
       title,
       mover,
       text: firstReadingOf(item) ?? text,
-      draft: majority ? { question: title, kind: 'motion', majority } : null,
+      draft: kept.length > 0 ? { question: '', ...Object.fromEntries(kept) } : null,
     }
   }
-  const { barred: _, answers, ...terms } = draft ?? {}
   return { kind, title, text, mover, draft: draft && (kind === 'election' ? terms : { ...terms, answers }) }
 }
 

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks'
+import { useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { isSameName, nameSearch } from '../../../edge/text/search-text.ts'
 import { everyone, labelsOf, type Roster } from '../live/assembly/names.ts'
 import { useSearch, useTools } from '../live/hooks.ts'
@@ -21,6 +21,8 @@ type PickerProps = {
   /** Whether names are offered before anything is typed. */
   isListed?: boolean
   isFirst?: boolean
+  /** Keeps its form from being sent while a typed name is not chosen. */
+  mustPick?: boolean
 }
 
 const maxShown = 12
@@ -55,6 +57,8 @@ export function MemberPicker(props: PickerProps): JSX.Element {
   const found = fitting.filter((one) => !but.includes(one.id))
   const labelOf = labelsOf(fitting)
   const isFree = onName !== undefined && name !== '' && !fitting.some((one) => isSameName(one.name, name))
+  const isUnpicked = props.mustPick === true && name !== ''
+  useLayoutEffect(() => field.current?.setCustomValidity(isUnpicked ? t('pick.first') : ''), [isUnpicked])
   const take = (person: Named | undefined): void => {
     type('')
     // The pressed name goes. Only a keyboard needs the focus back; on a phone it would open one.

@@ -8,6 +8,7 @@ import { Asking, Fault, Places } from './controls.tsx'
 import { Guests } from './guests.tsx'
 import { Invitations, MailsDue, useList } from './invitations/index.tsx'
 import { MeetingForm } from './meeting-form.tsx'
+import { OpenItems } from './open-items.tsx'
 import { Standing, Visit } from './meeting-parts.tsx'
 import { Papers } from './papers.tsx'
 import { goTo, type SectionProps } from './section.ts'
@@ -90,7 +91,10 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
           <Invitations {...props} meeting={id} />
         </>
       ) : (
-        <Overview {...props} meeting={meeting} />
+        <>
+          {meeting.state === 'pending' && <OpenItems meeting={meeting} onChange={reload} />}
+          <Overview {...props} meeting={meeting} />
+        </>
       )}
     </>
   )

@@ -2,10 +2,11 @@
 
 import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
-import type { GroupData, MeetingSummary, Person } from '../../../association/data.ts'
+import type { GroupData, MeetingSummary, OpenItem, Person } from '../../../association/data.ts'
 import { maxAtTable } from '../../../meeting/parts/hall/data.ts'
 import { boardGroup } from '../../../secretariat/group-data.ts'
 import { LimitedInput } from '../kit/limited.tsx'
+import { useOpenItemTicks } from './open-items.tsx'
 import { call, Refused, useAction, useLoaded } from './api.ts'
 import { Fault, Field, Form } from './controls.tsx'
 import { goTo, type SectionProps } from './section.ts'
@@ -39,6 +40,7 @@ async function readPrecedent(wanted: number): Promise<Precedent | null> {
     members,
     last,
     quorum: rules?.quorum?.need ? null : quorum,
+    openItems: await call('GET', `/groups/${group.id}/open-items`),
     toApprove: unapproved.find(({ id }) => id === held?.id),
   }
 }
@@ -50,6 +52,7 @@ type Precedent = Readonly<{
   members: readonly Person[]
   last: MeetingSummary | undefined
   quorum: number | null
+  openItems: readonly OpenItem[]
   toApprove: MeetingSummary | undefined
 }>
 
@@ -89,11 +92,13 @@ function TableForm({
   last,
   quorum,
   toApprove,
+  openItems,
   agenda,
   onAgenda,
 }: FormProps): JSX.Element {
   const action = useAction()
   const read = useMemo(() => readTypedAgenda(agenda), [agenda])
+  const { ticks, matters } = useOpenItemTicks(openItems)
   const [approves, setApproves] = useState(true)
   const [plan, setPlan] = useState({
     when: '',
@@ -129,6 +134,7 @@ function TableForm({
         items: [],
         agenda: withGuesses(read.items).map(({ title, text, kind, level }) => ({ title, text, kind, level })),
         quorum: quorum === null ? null : Number(plan.quorum),
+        matters,
         minutesOf: approves ? toApprove?.id : null,
       },
     })
@@ -174,6 +180,7 @@ function TableForm({
           {t('table.approve', { title: toApprove.title })}
         </label>
       )}
+      {ticks}
       <Field label={t('table.agenda')}>
         <textarea
           rows={4}

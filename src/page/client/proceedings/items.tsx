@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { indentOf, type Item } from '../live/assembly/items.ts'
 import type { State } from '../live/state.ts'
+import { openBadge, OwnerLine } from './open-badge.tsx'
 import { t } from './texts.ts'
 import { subItemsOf } from '../../../meeting/parts/agenda/tree.ts'
 
@@ -21,7 +22,10 @@ export const takesAmendments = (
   (meeting?.state === 'pending' || meeting?.state === 'open')
 
 /** What has become of an item, in a word. */
-export function ItemBadge({ item: { state, proposed, outcome } }: { item: Item }): JSX.Element | null {
+export function ItemBadge({ item }: { item: Item }): JSX.Element | null {
+  const { state, proposed, outcome } = item
+  const open = openBadge(item)
+  if (open) return open
   if (outcome && state !== 'withdrawn' && state !== 'postponed') {
     const { verdict } = outcome
     if (verdict === 'voted') return <span class="badge plain">{t('outcome.voted')}</span>
@@ -43,6 +47,7 @@ export const ItemLine = ({ item }: { item: Item }): JSX.Element => (
     <span class="spread">
       <bdi>{nameOf(item)}</bdi> <ItemBadge item={item} />
     </span>{' '}
+    <OwnerLine item={item} />
     {item.outcome && item.outcome.names.length > 0 && <b dir="auto">{t.list(item.outcome.names)}</b>}
   </span>
 )

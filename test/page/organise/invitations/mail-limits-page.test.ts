@@ -41,6 +41,20 @@ suite('what the organiser sees of mails that do not reach members', { skip: noCh
     assert.match((await mailTo(smtp, 'Dan', /^Change/)).text, /the end of the nominations/)
   })
 
+  test('the form keeps what another administrator has saved, and asks if both have changed a field', async (t) => {
+    const page = await club.visit(t, browser, 'settings', { viewport: smallPhone })
+    await scrollAndPress(page.getByText('More settings'))
+    await write(page.getByLabel('Maximum e-mails per day'), '700')
+    await club.ok('PUT', '/mail', { ...smtp.settings, perHour: 300_000, perDay: 800 })
+    await scrollAndPress(button(page, 'Save and send a test to me'))
+    assert.equal(await page.locator('dialog textarea').inputValue(), '800')
+    await press(button(page, 'Replace it'))
+    await page.getByText('The test was sent').waitFor()
+    const { server } = await club.ok('GET', '/mail')
+    assert.deepEqual([server.perHour, server.perDay], [300_000, 700])
+    await club.ok('PUT', '/mail', smtp.settings)
+  })
+
   test('a limit for the day is set, and its consequences are shown before and after sending', async (t) => {
     const vote = await makeLongVote(club, { chair: ada, meeting: { until: inHours(72) }, phase: 'draft' })
     const page = await club.visit(t, browser, 'settings', { viewport: smallPhone })

@@ -34,6 +34,7 @@ export type {
   Role,
   Rules,
 } from '../../../../meeting/assembly/data.ts'
+import type { FollowUp } from '../../../../meeting/parts/agenda/data.ts'
 import type { DoorData, Way } from '../../../../meeting/parts/hall/data.ts'
 import type { Count } from '../../../../meeting/voting/data.ts'
 import type { BaseStamps } from '../../../../hub/base-stamps.ts'
@@ -90,6 +91,8 @@ export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes' | 'ki
   advanceKnown?: boolean
 }
 
+export type OwnerAndDay = { user?: number; owner?: string; due?: string | null }
+
 export type AssemblyCommand =
   | { type: 'rules'; rules: Rules }
   | { type: 'roll'; user: number; entitled: boolean; reason: string; weight?: string }
@@ -120,6 +123,10 @@ export type AssemblyCommand =
       items: { title: string; text: string; kind?: Item['kind']; draft?: object; level?: number }[]
       replace: boolean
     }
+  | ({ type: 'task'; parent: number | null; title: string } & OwnerAndDay)
+  | ({ type: 'keepopen'; item: number; status: Required<FollowUp>['status'] | null } & OwnerAndDay)
+  | { type: 'minute'; text: string; item?: number | null; note?: number; base?: BaseStamps }
+  | { type: 'minute'; hands: true }
   | { type: 'goto'; item: number | null }
   | { type: 'propose' | 'motion'; title: string; text: string }
   | { type: 'amend'; item: number; text: string; original: string; title?: string; mover?: string }

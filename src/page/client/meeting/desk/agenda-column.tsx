@@ -2,12 +2,15 @@ import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import { memo } from '../../kit/memo.ts'
 import { indentOf, type Item } from '../../live/assembly/items.ts'
+import { openBadge } from '../../proceedings/open-badge.tsx'
 import { nameOf } from './order.ts'
 import { t } from '../../forms/terms/texts.ts'
 
 /** What has become of an item or, before that, what is special about it. */
 export function Standing({ item }: { item: Item }): JSX.Element | null {
   const { outcome, state, proposed, kind, draft } = item
+  const open = openBadge(item)
+  if (open) return open
   if (outcome && state !== 'withdrawn' && state !== 'postponed') {
     const { verdict, names } = outcome
     if (verdict === 'voted') return <span class="badge plain">{t('verdict.voted')}</span>

@@ -14,6 +14,7 @@ import { AgendaColumn } from './agenda-column.tsx'
 import { ActionButton, type Change } from './buttons.tsx'
 import { foldLinks } from './fold.ts'
 import { Demanded, RecordDemand } from './demands.tsx'
+import { StepTasks } from './follow-ups.tsx'
 import { AskAboutAdvance, MainButtons, Refusals, type Tab, Tabs } from './foot.tsx'
 import { Asleep, isCalling } from './asleep.tsx'
 import { Head } from './head.tsx'
@@ -151,6 +152,7 @@ export function Desk({ state, settings, connection, Talk, onTable }: DeskProps):
               />
             )}
             <NoChair state={state} />
+            {editable && <StepTasks state={state} item={editable} />}
             {isChair(state) && isCalling(phase) && <Asleep state={state} />}
             <div class="step-links">
               {inView.map(link)}

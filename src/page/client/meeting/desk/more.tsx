@@ -7,6 +7,7 @@ import { isChair, type State } from '../../live/state.ts'
 import { undoOpening } from './actions.ts'
 import { ActionButton } from './buttons.tsx'
 import { Door } from './head.tsx'
+import { FollowUpPanel } from './follow-ups.tsx'
 import { itemWith } from './order.ts'
 import { AllSpeakers } from './speakers.tsx'
 import { t } from '../../forms/terms/texts.ts'
@@ -31,7 +32,7 @@ type MoreProps = {
 
 /** The other panels are forms, which bring their own buttons. */
 export const needsWayBack = (panel: Panel | null): boolean =>
-  panel === 'menu' || panel === 'checkIn' || panel === 'door' || panel === 'speakers'
+  panel === 'menu' || panel === 'followUps' || panel === 'checkIn' || panel === 'door' || panel === 'speakers'
 
 const ofPeople: readonly Panel[] = ['people', 'roll', 'shares', 'proxies']
 
@@ -54,6 +55,7 @@ export function More({ state, panel, settings, onOpen, onFinish, onTable }: More
   if (item) return <ItemForm key={item.id} {...common} item={item} />
   const parent = state.agenda.find(({ id }) => subItemPanel(id) === panel)
   if (parent) return <SubItemForm {...common} parent={parent} />
+  if (panel === 'followUps') return <FollowUpPanel state={state} />
   if (panel === 'checkIn') return <CheckIn state={state} />
   if (panel === 'proxy' || panel === 'motion') return <Form {...common} sheet={{ type: panel }} />
   if (panel === 'door')
@@ -93,6 +95,7 @@ export function More({ state, panel, settings, onOpen, onFinish, onTable }: More
       </Group>
       <Group title={t('more.meeting')}>
         {panels.flatMap(({ id, title }) => (ofPeople.includes(id) ? [] : opener(id, title())))}
+        {isOpen && opener('followUps', t('follow.title'))}
         {onTable && (
           <button type="button" onClick={onTable}>
             {t('more.table')}

@@ -1,4 +1,4 @@
-import { trimAroundCells, withoutControls } from '../../../../hub/controls.ts'
+import { trimAroundCells, withoutControls, withPlainSigns } from '../../../../hub/controls.ts'
 import { mergeText } from '../../kit/merge-text.ts'
 
 /** Notes as they are typed. `base` is the stored text that they include, and `sent` one that may have been stored since. */
@@ -6,7 +6,7 @@ export type NoteDraft = { text: string; base: string; sent?: string }
 
 /** A text that the server stores unchanged, so that the page knows it again. */
 export const asStored = (text: string): string =>
-  trimAroundCells(withoutControls(text).replace(/\p{Cs}/gu, '\ufffd'))
+  trimAroundCells(withPlainSigns(withoutControls(text)).replace(/\p{Cs}/gu, '\ufffd'))
 
 /** The draft with what has been stored meanwhile. Earlier releases kept the text alone. */
 export function rebaseDraft(draft: NoteDraft | string, stored: string | undefined): NoteDraft {

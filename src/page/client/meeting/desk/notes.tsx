@@ -5,6 +5,7 @@ import { minutesAddress } from '../../live/addresses.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import { useKept, useTools } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
+import { withPlainSigns } from '../../../../hub/controls.ts'
 import { Text } from '../../forms/terms/fields.tsx'
 import { itemWith, nameOf } from './order.ts'
 import { t } from '../../forms/terms/texts.ts'
@@ -13,6 +14,8 @@ import { withBase } from '../../../../hub/base-stamps.ts'
 import { useSteadyCaret } from '../../kit/steady-caret.ts'
 
 const pauseMs = 700
+/** Whoever has typed nothing for so long is done with an item. Within a sentence they get longer. */
+const followAfterMs = (typed: string): number => (/[.!?\n] ?$/.test(typed) ? 10_000 : 30_000)
 const maxNotes = 20_000
 
 /** The words of an item that the server has not confirmed. */
@@ -24,7 +27,7 @@ export const unsavedNotes = (vault: Vault): Unsaved => vault.read('notes', {})
 type NotesProps = { state: State; item: Item | undefined; isBrief?: boolean }
 
 /**
- * The notes for the minutes, on `item`. While they are being written they stay on their item, wherever the chair goes.
+ * The notes for the minutes, on `item`. While they are being written they stay on their item, and after a pause they follow the chair.
  * They are saved after each pause, and the browser keeps them until the server has them. What somebody else writes is worked in at once.
  */
 export function Notes({ state, item: wanted, isBrief = false }: NotesProps): JSX.Element {
@@ -76,6 +79,15 @@ export function Notes({ state, item: wanted, isBrief = false }: NotesProps): JSX
     return () => clearTimeout(timer)
   }, [unsaved, state.queue, agenda, isConnected, inUse === null])
 
+  const heldUntil = useRef(-Infinity)
+  const ahead = wanted && wanted.id !== item?.id ? wanted : null
+  useLayoutEffect(() => {
+    if (!ahead) return
+    const wait = Math.max(0, heldUntil.current - performance.now())
+    const timer = setTimeout(() => use({ id: ahead.id, draft: null }), wait)
+    return () => clearTimeout(timer)
+  }, [ahead?.id, inUse])
+
   const kept = item && (unsaved[item.id] ?? inUse?.draft)
   const draft = kept === undefined || kept === null ? null : rebaseDraft(kept, item?.notes)
   const text = draft?.text ?? item?.notes ?? ''
@@ -86,7 +98,7 @@ export function Notes({ state, item: wanted, isBrief = false }: NotesProps): JSX
   const saving =
     text === '' ? '' : t(id in unsaved ? (isConnected ? 'notes.saving' : 'notes.kept') : 'notes.saved')
   return (
-    <div class="desk-notes">
+    <div class={ahead ? 'desk-notes behind' : 'desk-notes'}>
       <div
         onFocusIn={() => use(inUse ?? { id, draft: null })}
         // A field keeps the focus while another window is in front.
@@ -99,7 +111,8 @@ export function Notes({ state, item: wanted, isBrief = false }: NotesProps): JSX
           value={text}
           fault={text.length > maxNotes ? t('fault.long', { max: maxNotes }) : null}
           onWrite={(typed) => {
-            const written = { base: item.notes ?? '', ...draft, text: typed }
+            const written = { base: item.notes ?? '', ...draft, text: withPlainSigns(typed) }
+            heldUntil.current = performance.now() + followAfterMs(typed)
             use({ id, draft: written })
             keep({ ...unsaved, [id]: written })
           }}
@@ -109,9 +122,7 @@ export function Notes({ state, item: wanted, isBrief = false }: NotesProps): JSX
         <p class="desk-saving hint">{saving}</p>
       ) : (
         <p class="spread hint">
-          <span role="status">
-            {wanted && wanted.id !== id && t('notes.behind', { item: nameOf(wanted) })}
-          </span>
+          <span role="status">{ahead && t('notes.behind', { item: nameOf(ahead) })}</span>
           <span>
             {text !== '' && `${saving} · `}
             <a href={minutesAddress} target="_blank" rel="noopener">

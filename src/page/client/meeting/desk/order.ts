@@ -64,6 +64,7 @@ export const leftOpen = (agenda: Agenda): Item[] =>
   agenda.filter((item) => {
     const { proposed, voted, outcome } = item
     if (isAmendment(item) || proposed || isDropped(item)) return false
+    if (item.followUp?.status) return false
     if (outcome && voted) return outcome.verdict === 'tied' || outcome.verdict === 'undecided'
     const isBegun = ancestorsOf(agenda, itemNow(agenda)).includes(item)
     return awaitsVote(agenda, item) || (!voted && !isBegun && isAhead(agenda, item))

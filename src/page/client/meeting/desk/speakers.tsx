@@ -4,6 +4,7 @@ import { Cross } from '../../kit/icons.tsx'
 import { type Floor, handsWritten, isInHall, type Request } from '../../live/assembly/floor.ts'
 import { useTools } from '../../live/hooks.ts'
 import { type Person, PersonPicker } from '../member/person-picker.tsx'
+import { MinuteHands } from './follow-ups.tsx'
 import { TimeLeft } from '../../proceedings/time-left.tsx'
 import { isChair, type State } from '../../live/state.ts'
 import { GiveButton } from './buttons.tsx'
@@ -154,6 +155,7 @@ function Hands({ state, floor, hands }: FloorProps & { hands: NonNullable<Floor[
             {t(yes ? 'answer.yes' : 'answer.no')}
           </button>
         ))}
+        <MinuteHands state={state} />
         {isChair(state) && (
           <GiveButton state={state} command={{ type: 'hands', question: null }} says={t('hands.end')} />
         )}

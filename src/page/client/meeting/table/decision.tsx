@@ -11,6 +11,7 @@ import { DeclareButton } from '../desk/declare.tsx'
 import { demandedResult } from '../desk/actions.ts'
 import { aftermathOf } from '../desk/aftermath.ts'
 import { Demanded, RecordDemand } from '../desk/demands.tsx'
+import { moverCommands, type TypedMovers } from './movers.ts'
 import { sumOf } from '../../live/results.ts'
 import type { State } from '../../live/state.ts'
 import { GiveButton } from '../desk/buttons.tsx'
@@ -22,12 +23,7 @@ import { proposedText, wordsIn } from '../../../../meeting/voting/words.ts'
 import { FurtherDecision, TakeTogether, tickedTerms } from './sub-items.tsx'
 
 /** What has been typed for an item's next decision. */
-export type TypedDecision = Readonly<{
-  items?: number[]
-  question?: string
-  mover?: string
-  seconder?: string
-}>
+export type TypedDecision = TypedMovers & Readonly<{ items?: number[]; question?: string }>
 
 /** Whether an item takes more than a show of hands on a motion. */
 export function needsDesk(item: Item, state: State): boolean {
@@ -83,15 +79,14 @@ export function Decision({ state, item, typed, recorder, onType, onAdded }: Deci
   const isOff = question === '' || isTooLong || isBusy || state.phase.type !== 'in'
   const isWaiting = poll !== null && !isBusy
 
-  function record(
+  async function record(
     tally: number[],
     isOfAll: boolean,
     put: Command = { type: 'newpoll', ...tidy(terms) },
-  ): void {
-    const { question: _, ...names } = typed
-    const steps: Command[] = [{ type: 'goto', item: item.id }]
-    if (!item.voted && Object.keys(names).length > 0) steps.push({ type: 'item', item: item.id, ...names })
-    steps.push(put)
+  ): Promise<void> {
+    const movers = poll ? [] : await moverCommands(item, typed)
+    if (!movers) return
+    const steps: Command[] = [{ type: 'goto', item: item.id }, ...movers, put]
     recorder.record({ question, tally, isOfAll }, poll ? [] : steps)
   }
   const demanded = poll ? null : demandedResult(state)
@@ -150,7 +145,7 @@ export function Decision({ state, item, typed, recorder, onType, onAdded }: Deci
         <HandCount
           {...{ votes, isOff }}
           answers={answersOf({ question, answers, roles })}
-          onCount={(tally) => record(tally, false)}
+          onCount={(tally) => void record(tally, false)}
           onBack={() => setCounting(false)}
         />
       ) : (
@@ -160,7 +155,7 @@ export function Decision({ state, item, typed, recorder, onType, onAdded }: Deci
             class="main"
             aria-disabled={isOff}
             // The next item's button may be in the same place by the second click of a double click.
-            onClick={({ detail }) => !isOff && detail < 2 && record(allInFavour, true)}
+            onClick={({ detail }) => !isOff && detail < 2 && void record(allInFavour, true)}
           >
             {t('allInFavour', { n: votes })}
           </button>
@@ -174,7 +169,7 @@ export function Decision({ state, item, typed, recorder, onType, onAdded }: Deci
               terms={tidy(terms)}
               look=""
               isHeld={isOff}
-              onDeclare={(declaration) => record([], false, declaration)}
+              onDeclare={(declaration) => void record([], false, declaration)}
             />
           )}
           {item.state === 'now' && <RecordDemand state={state} />}
@@ -197,7 +192,9 @@ export function Decision({ state, item, typed, recorder, onType, onAdded }: Deci
               id={`table-${field}`}
               label={t(field)}
               value={typed[field] ?? item[field] ?? ''}
-              onWrite={(name) => onType({ ...typed, [field]: name })}
+              onWrite={(name) =>
+                onType({ ...typed, [field]: name, seen: { [field]: item[field] ?? '', ...typed.seen } })
+              }
             />
           ))}
         </details>

@@ -5,7 +5,7 @@ import { minutesAddress } from '../../live/addresses.ts'
 import { indentOf, type Item, takesSubItems } from '../../live/assembly/items.ts'
 import { useKept, useTools } from '../../live/hooks.ts'
 import { fold } from '../../live/prepared.ts'
-import type { State } from '../../live/state.ts'
+import { isUnderWay, type State } from '../../live/state.ts'
 import { opening } from '../desk/actions.ts'
 import { aftermathOf } from '../desk/aftermath.ts'
 import { ActionButton } from '../desk/buttons.tsx'
@@ -13,6 +13,7 @@ import { EndStep } from '../desk/end-step.tsx'
 import { AskAboutAdvance, Refusals } from '../desk/foot.tsx'
 import { Door } from '../desk/head.tsx'
 import { Warning, Wording } from '../desk/heading.tsx'
+import { FollowUps } from '../desk/follow-ups.tsx'
 import { Notes } from '../desk/notes.tsx'
 import { itemAfter, itemNow, itemWith } from '../desk/order.ts'
 import { isTieOpen } from '../desk/phase.ts'
@@ -33,6 +34,7 @@ type TableProps = { state: State; connection: ComponentChildren; onDesk: () => v
 type TypedByItem = Readonly<Record<number, TypedDecision>>
 
 const nothingTyped: TypedByItem = {}
+const noItems: readonly number[] = []
 const ignore = (): void => undefined
 
 /** One page for whoever takes the minutes of a meeting round a table. */
@@ -132,6 +134,17 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
     requestAnimationFrame(() => document.getElementById('desk-notes')?.focus())
   }
 
+  // The first item is unfolded without being begun, and so is any while the connection is lost.
+  const [written, keepWritten] = useKept('table.written', noItems)
+  useLayoutEffect(() => {
+    if (written.length === 0 || !isOpen || !isConnected || poll || isUnderWay(client.state, 'goto')) return
+    for (const id of written) {
+      const item = itemWith(agenda, id)
+      if (item?.state === 'planned' && !item.proposed) client.give({ type: 'goto', item: id })
+    }
+    keepWritten(noItems)
+  }, [written, isConnected, poll?.id, state.queue])
+
   const seenResult = useRef(result?.id)
   useLayoutEffect(() => {
     // A result arrives a moment before its vote goes.
@@ -149,13 +162,18 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
       item.id === result.item || result.items?.includes(item.id) ? { ...item, voted: true } : item,
     )
     // Somebody who is writing is not moved.
-    if (result.outcome.carried && decided === shown && !document.activeElement?.matches('textarea'))
+    if (
+      result.outcome.carried &&
+      decided === shown &&
+      !document.activeElement?.matches('textarea, .follow-ups input')
+    )
       unfold(itemAfter(known, itemWith(known, decided.id)))
   }, [result?.id, poll?.id])
 
   function decisionOn(item: Item): JSX.Element {
     const tie = result && isTieOpen(state) && aftermathOf(state, result).tie
     if (tie) return <Tie tie={tie} state={state} result={result} onChange={ignore} />
+    if (!poll && (item.isTask || item.state === 'postponed')) return <></>
     if (!poll && needsDesk(item, state))
       return (
         <button type="button" class="link" onClick={onDesk}>
@@ -175,26 +193,28 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
 
   return (
     <ol class="table-items" aria-busy={isConnected && result !== null && !draft}>
-      {agenda.map((item) => (
-        <ItemRow
-          key={item.id}
-          item={item}
-          indent={indentOf(agenda, item)}
-          isOpen={item === shown}
-          onOpen={() => (recorder.isBusy && isConnected) || unfold(item)}
-        >
-          <Wording item={item} />
-          <Papers state={state} item={item.id} />
-          <Notes state={state} item={item} isBrief />
-          <Decided state={state} item={item} polls={draft?.facts.polls ?? []} />
-          {isOpen && item === shown && decisionOn(item)}
-          {takesSubItems(agenda, item) && (
-            <div>
-              <AddItem state={state} parent={item.id} onAdded={ignore} />
+      {agenda
+        .filter((item) => !item.isTask || item.parent === null || item === shown)
+        .map((item) => (
+          <ItemRow
+            key={item.id}
+            item={item}
+            indent={indentOf(agenda, item)}
+            isOpen={item === shown}
+            onOpen={() => (recorder.isBusy && isConnected) || unfold(item)}
+          >
+            <Wording item={item} />
+            <Papers state={state} item={item.id} />
+            <div onInput={() => isOpen && !written.includes(item.id) && keepWritten([...written, item.id])}>
+              <Notes state={state} item={item} isBrief />
             </div>
-          )}
-        </ItemRow>
-      ))}
+            <Decided state={state} item={item} polls={draft?.facts.polls ?? []} />
+            {isOpen && item === shown && decisionOn(item)}
+            <FollowUps state={state} item={item}>
+              {takesSubItems(agenda, item) && <AddItem state={state} parent={item.id} onAdded={ignore} />}
+            </FollowUps>
+          </ItemRow>
+        ))}
       <li class="table-add">
         <AddItem state={state} onAdded={() => unfold(client.state.agenda.at(-1))} />
       </li>

@@ -7,6 +7,7 @@ import {
   usualPorts,
 } from '../../../../association/mail/data.ts'
 import { LimitedInput } from '../../kit/limited.tsx'
+import { reconcile } from '../../kit/reconcile.tsx'
 import { call, useAction } from '../api.ts'
 import { Field, Form } from '../controls.tsx'
 import { t, troubleText } from './texts.ts'
@@ -22,18 +23,26 @@ type Props = {
 type Security = MailServerData['security']
 const securities = Object.keys(usualPorts) as Security[]
 
-export function ServerForm({ server, onSaved, onWorks, beside }: Props): JSX.Element {
-  const [security, setSecurity] = useState(server?.security ?? 'starttls')
-  const [typed, setTyped] = useState({
+/** The account is merged as one field, so that nobody's password goes to a server that another has entered. */
+const fieldsOf = (server: MailServerData | null) => ({
+  account: {
     sender: server?.sender ?? '',
     host: server?.host ?? '',
     port: String(server?.port ?? usualPorts.starttls),
     username: server?.username ?? '',
-    perHour: String(server?.perHour ?? usualPerHour),
-    perDay: String(server?.perDay ?? ''),
+    security: server?.security ?? 'starttls',
     password: '',
-    to: '',
-  })
+  },
+  perHour: String(server?.perHour ?? usualPerHour),
+  perDay: String(server?.perDay ?? ''),
+})
+
+const readStored = async () => fieldsOf((await call('GET', '/mail')).server)
+
+export function ServerForm({ server, onSaved, onWorks, beside }: Props): JSX.Element {
+  const [seen, setSeen] = useState(fieldsOf(server))
+  const [typed, setTyped] = useState({ ...seen.account, perHour: seen.perHour, perDay: seen.perDay, to: '' })
+  const { security } = typed
   const [trouble, setTrouble] = useState(server?.trouble ? troubleText(server.trouble, server) : null)
   const action = useAction(t)
   const bound = (name: keyof typeof typed) => ({
@@ -45,16 +54,20 @@ export function ServerForm({ server, onSaved, onWorks, beside }: Props): JSX.Ele
   })
   const test = async (): Promise<void> => {
     setTrouble(null)
-    const { to: other, ...fields } = typed
+    const { to: other, perHour: hourly, perDay: daily, ...account } = typed
+    const merged = await reconcile(seen, { account, perHour: hourly, perDay: daily }, await readStored())
+    if (!merged) return
+    const fields = { ...merged.account, perHour: merged.perHour, perDay: merged.perDay }
     // Providers name a server as smtp.example.org:465.
     const [, host = fields.host, port = fields.port] = /^([^:]+):(\d+)$/.exec(fields.host.trim()) ?? []
-    setTyped({ ...typed, host, port })
-    const password = security === 'none' ? '' : fields.password || null
-    const given = { ...fields, host, security, password, port: Number(port), perHour: Number(fields.perHour) }
+    setTyped({ ...fields, to: other, host, port })
+    const password = fields.security === 'none' ? '' : fields.password || null
+    const given = { ...fields, host, password, port: Number(port), perHour: Number(fields.perHour) }
     // What is no number becomes 0, which is refused.
     const perDay =
       fields.perDay.trim() === '' ? null : /^\s*\d+\s*$/.test(fields.perDay) ? Number(fields.perDay) : 0
     await call('PUT', '/mail', { ...given, perDay })
+    setSeen(await readStored())
     const to = other || fields.sender
     const answer = await call('POST', '/mail/test', { to })
     await onSaved()
@@ -91,9 +104,9 @@ export function ServerForm({ server, onSaved, onWorks, beside }: Props): JSX.Ele
             value={security}
             onChange={({ currentTarget }) => {
               const chosen = currentTarget.value as Security
-              if (Number(typed.port) === usualPorts[security])
-                setTyped({ ...typed, port: String(usualPorts[chosen]) })
-              setSecurity(chosen)
+              const port =
+                Number(typed.port) === usualPorts[security] ? String(usualPorts[chosen]) : typed.port
+              setTyped({ ...typed, port, security: chosen })
             }}
           >
             {securities.map((one) => (

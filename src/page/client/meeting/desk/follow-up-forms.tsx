@@ -1,0 +1,177 @@
+import type { ComponentChildren, JSX } from 'preact'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { withBase } from '../../../../hub/base-stamps.ts'
+import { canBeReadAgain } from '../../../../meeting/parts/agenda/still-open.ts'
+import type { TimedNote } from '../../../../meeting/parts/timed-notes/data.ts'
+import { MemberPicker } from '../../forms/member-picker.tsx'
+import { Text } from '../../forms/terms/fields.tsx'
+import { t } from '../../forms/terms/texts.ts'
+import { reconcile } from '../../kit/reconcile.tsx'
+import type { Item } from '../../live/assembly/items.ts'
+import type { OwnerAndDay } from '../../live/assembly/protocol.ts'
+import type { Command } from '../../live/protocol.ts'
+import { type PanelProps, useSend } from '../prepare/panel.tsx'
+
+type FormProps = PanelProps & {
+  /** Null while the form is incomplete. It gives no commands if the writer has gone back. */
+  commands: (() => Command[] | Promise<Command[]>) | null
+  strike?: Command | undefined
+  children: ComponentChildren
+}
+
+function SmallForm({ state, onClose, commands, strike, children }: FormProps): JSX.Element {
+  const { send, isBusy } = useSend(state, onClose)
+  const form = useRef<HTMLFormElement>(null)
+  useLayoutEffect(() => {
+    form.current?.scrollIntoView({ block: 'nearest' })
+    form.current?.querySelector('input')?.focus()
+  }, [])
+  async function save(): Promise<void> {
+    const given = isBusy || !commands ? [] : await commands()
+    if (given.length > 0) send(...given)
+  }
+  return (
+    <form
+      ref={form}
+      class="follow-ups"
+      onSubmit={(event) => {
+        event.preventDefault()
+        void save()
+      }}
+    >
+      {children}
+      <div class="row">
+        <button aria-disabled={isBusy || !commands}>{t('follow.save')}</button>
+        <button type="button" onClick={onClose}>
+          {t('do.back')}
+        </button>
+        {strike && (
+          <button type="button" class="link" onClick={() => isBusy || send(strike)}>
+            {t('follow.strike')}
+          </button>
+        )}
+      </div>
+    </form>
+  )
+}
+
+type OwnerProps = Pick<PanelProps, 'state'> & {
+  item: Item | undefined
+  changed: OwnerAndDay
+  onChange: (changed: OwnerAndDay) => void
+}
+
+/** Only what is `changed` is sent, so that the rest stays as another officer may have saved it. */
+function OwnerFields({ state, item, changed, onChange }: OwnerProps): JSX.Element {
+  const { owner, due } = { ...item?.followUp, ...changed }
+  const { user: _, ...withoutUser } = changed
+  return (
+    <>
+      {owner ? (
+        <p class="row">
+          {t('follow.owner')}
+          <button
+            type="button"
+            aria-label={t('follow.noOwner', { name: owner })}
+            onClick={() => onChange({ ...withoutUser, owner: '' })}
+          >
+            <bdi>{owner}</bdi> ×
+          </button>
+        </p>
+      ) : (
+        <MemberPicker
+          state={state}
+          label={t('follow.owner')}
+          mustPick
+          onPick={({ id, name }) => onChange({ ...changed, user: id, owner: name })}
+          onName={(name) => onChange({ ...withoutUser, owner: name })}
+        />
+      )}
+      <div class="field">
+        <label for="follow-due">{t('follow.due')}</label>
+        <input
+          id="follow-due"
+          type="date"
+          max="2999-12-31"
+          value={due ?? ''}
+          onInput={({ currentTarget }) => onChange({ ...changed, due: currentTarget.value || null })}
+        />
+      </div>
+    </>
+  )
+}
+
+export function TaskForm({
+  parent,
+  task,
+  ...panel
+}: PanelProps & { parent: number | null; task?: Item }): JSX.Element {
+  const [seen] = useState({ title: task?.title ?? '' })
+  const [title, write] = useState(seen.title)
+  const [changed, change] = useState<OwnerAndDay>({})
+  async function commands(): Promise<Command[]> {
+    if (!task) return [{ type: 'task', parent, title, ...changed }]
+    const merged = await reconcile(seen, { title }, task)
+    if (!merged) return []
+    return [
+      { type: 'item', item: task.id, ...withBase(merged, task) },
+      { type: 'keepopen', item: task.id, status: task.followUp?.status ?? 'open', ...changed },
+    ]
+  }
+  return (
+    <SmallForm
+      {...panel}
+      commands={title.trim() === '' ? null : commands}
+      strike={task && { type: 'item', item: task.id, state: 'withdrawn' }}
+    >
+      <Text id="follow-task" label={t('follow.task')} value={title} onWrite={write} />
+      <OwnerFields state={panel.state} item={task} changed={changed} onChange={change} />
+    </SmallForm>
+  )
+}
+
+export function KeepOpenForm({ item, ...panel }: PanelProps & { item: Item }): JSX.Element {
+  const [chosen, choose] = useState(item.followUp?.status ?? 'open')
+  const [changed, change] = useState<OwnerAndDay>({})
+  const choices = (['open', 'reading', 'done'] as const).filter(
+    (one) => one !== 'reading' || canBeReadAgain(item),
+  )
+  // An item that began in this meeting needs no mark to be closed.
+  const status = chosen === 'done' && !item.origin ? null : chosen
+  return (
+    <SmallForm {...panel} commands={() => [{ type: 'keepopen', item: item.id, status, ...changed }]}>
+      {choices.map((one) => (
+        <label key={one} class="choice">
+          <input type="radio" name="status" checked={one === chosen} onChange={() => choose(one)} />
+          {t(`follow.${one}`)}
+        </label>
+      ))}
+      {chosen !== 'done' && (
+        <OwnerFields state={panel.state} item={item} changed={changed} onChange={change} />
+      )}
+    </SmallForm>
+  )
+}
+
+export function NoteForm({
+  item,
+  note,
+  ...panel
+}: PanelProps & { item: number | null; note?: TimedNote }): JSX.Element {
+  const [seen] = useState({ text: note?.text ?? '' })
+  const [text, write] = useState(seen.text)
+  async function commands(): Promise<Command[]> {
+    if (!note) return [{ type: 'minute', item, text }]
+    const merged = await reconcile(seen, { text }, note)
+    return merged ? [{ type: 'minute', note: note.id, ...withBase(merged, note) }] : []
+  }
+  return (
+    <SmallForm
+      {...panel}
+      commands={text.trim() === '' ? null : commands}
+      strike={note && { type: 'minute', note: note.id, ...withBase({ text: '' }, seen) }}
+    >
+      <Text id="follow-note" label={t('follow.note')} value={text} onWrite={write} />
+    </SmallForm>
+  )
+}

@@ -1,0 +1,56 @@
+// What the body's earlier meetings have left open.
+
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { MeetingData, OpenItem } from '../../../association/data.ts'
+import { dayText } from '../kit/day-text.ts'
+import { call, useAction, useLoaded } from './api.ts'
+import { Fault, Form } from './controls.tsx'
+import { t } from './texts.ts'
+
+/** A tick for each item, set at first, and the matters that are ticked. */
+export function useOpenItemTicks(offered: readonly OpenItem[]): { ticks: JSX.Element[]; matters: string[] } {
+  const [skipped, skip] = useState<Readonly<Record<string, boolean>>>({})
+  const ticks = offered.map(({ matter, reason, title, owner, due, meetingTitle }) => (
+    <label key={matter} class="choice">
+      <input
+        type="checkbox"
+        checked={!skipped[matter]}
+        onChange={() => skip({ ...skipped, [matter]: !skipped[matter] })}
+      />
+      <span>
+        <bdi>{t(`open.${reason}`, { title })}</bdi>{' '}
+        <bdi class="hint">
+          {[owner, due && dayText(due, t.language), meetingTitle].filter(Boolean).join(' · ')}
+        </bdi>
+      </span>
+    </label>
+  ))
+  return { ticks, matters: offered.map(({ matter }) => matter).filter((matter) => !skipped[matter]) }
+}
+
+export function OpenItems({
+  meeting,
+  onChange,
+}: {
+  meeting: MeetingData
+  onChange: () => Promise<void>
+}): JSX.Element | null {
+  const path = `/meetings/${meeting.id}/open-items` as const
+  const { data, fault, reload } = useLoaded(path)
+  const { ticks, matters } = useOpenItemTicks(data ?? [])
+  const action = useAction()
+  if (ticks.length === 0) return fault ? <Fault>{fault}</Fault> : null
+  const takeUp = async (): Promise<void> => {
+    await call('POST', path, { matters })
+    await Promise.all([onChange(), reload()])
+  }
+  return (
+    <section class="card stack">
+      <h3>{t('open.title')}</h3>
+      <Form action={action} submit={t('open.add')} onSubmit={takeUp} isPlain>
+        {ticks}
+      </Form>
+    </section>
+  )
+}

@@ -50,6 +50,7 @@ suite('the officers’ pages', { skip: noChromium }, async () => {
     )
     await warning.waitFor({ state: 'detached' })
     await goOn(page, 'Close nominations')
+    await scrollAndPress(page.getByText(/^A role in this meeting · /))
     for (const role of ['Checking the minutes', 'Counting votes'])
       assert.ok(await page.getByLabel(role).isChecked())
     await scrollAndPress(page.getByLabel('Checking people in'))

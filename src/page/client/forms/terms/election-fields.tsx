@@ -1,5 +1,4 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { isByPairs, isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Election, Rules } from '../../live/assembly/protocol.ts'
@@ -146,15 +145,14 @@ export function OfficeField({
   onChange,
 }: Pick<FieldsProps, 'id' | 'terms' | 'onChange'>): JSX.Element {
   const { office, ...rest } = terms
-  const [isOpen] = useState(office !== undefined)
   const roles = rolesIn(office)
   const tick = (role: Role, isOn: boolean): void => {
     const chosen = officeOf(allRoles.filter((one) => (one === role ? isOn : roles.includes(one))))
     onChange(chosen ? { ...rest, office: chosen } : rest)
   }
   return (
-    <details open={isOpen || undefined}>
-      <summary>{t('form.officeTitle')}</summary>
+    <details>
+      <summary>{[t('form.officeTitle'), ...roles.map((role) => t(`office.${role}`))].join(' · ')}</summary>
       <div role="group" aria-labelledby={`${id}-office`}>
         <p id={`${id}-office`}>{t('form.office')}</p>
         {allRoles.map((role) => (

@@ -4,7 +4,7 @@ import { ask } from '../../support/assembly.ts'
 import { openAssociation } from '../../support/association.ts'
 import { decisionsOf, holdMeeting } from '../../support/decisions.ts'
 import { until } from '../../support/until.ts'
-import { signedAgain, verifyBoth } from '../../support/verifiers.ts'
+import { verifyBoth } from '../../support/verifiers.ts'
 
 const club = await openAssociation({ after })
 const [ada] = await club.addMembers([{ name: 'Ada' }])
@@ -88,8 +88,10 @@ test('a clause and a chosen wording are resolved, and cannot be changed unnotice
     assert.deepEqual(resolvedIn(await meeting.read(name)), ['200 euros are set aside.', 'All go by boat.'])
   const file = JSON.parse(await meeting.read('minutes.json'))
   for (const said of (await verifyBoth(file)).texts) assert.match(said, /on the words: "?All go by boat/)
-  const forged = await verifyBoth(signedAgain(file, ({ facts }) => (facts.polls[0].decision.text = text)))
+  file.facts.polls[0].decision.text = text
+  const forged = await verifyBoth(file)
   assert.equal(forged.status, 1)
+  assert.match(forged.texts[0], /not what the record has sealed/)
 })
 
 test('after the upgrade organisers are told of the minutes that read differently, until one has seen it', async () => {

@@ -32,9 +32,24 @@ import { namesOn } from '../voting/marks.ts'
 import { type Basis, type Held, putQuestion } from '../voting/question.ts'
 import { wordsIn } from '../voting/words.ts'
 import { impliedWords } from '../voting/item-votes.ts'
-import { standing } from '../parts/agenda/outcome.ts'
+import { decidingCounts, standing } from '../parts/agenda/outcome.ts'
 import { presidingIn } from '../parts/office/presiding.ts'
 import { putJointly } from '../parts/agenda/joint-vote.ts'
+import { ancestorsOf, isAmendment } from '../parts/agenda/tree.ts'
+import type { Item } from '../parts/agenda/types.ts'
+
+/** The undecided motion whose votes in advance a vote on this sub-item would pass over. */
+function motionAnsweredAbove(
+  { parts, advance }: Pick<Assembly, 'parts' | 'advance'>,
+  item: Item | undefined,
+): Item | undefined {
+  const isAnswered = ({ id }: Item): boolean => advance.given.some((given) => given.item === id)
+  if (!item || isAmendment(item) || isAnswered(item)) return undefined
+  return ancestorsOf(parts.agenda, item).find(
+    (above) =>
+      above.kind === 'motion' && isAnswered(above) && decidingCounts(above, above.counts ?? []).length === 0,
+  )
+}
 
 function quorumRefusal(census: Census): Rejection {
   const { entitled, needed, presentAlone } = census
@@ -139,10 +154,12 @@ function withAttendance(
     answers,
     census: { ...assembly.census, ...basis.franchise },
   }
-  const advance = holdAdvance(meeting, onItem, {
+  const wholeMotion = motionAnsweredAbove(assembly, onItem)
+  const advance = holdAdvance(meeting, wholeMotion ?? onItem, {
     ...putting,
     number,
     chosen: { ...draft, ...joint },
+    isOnClause: wholeMotion !== undefined,
   })
   const unknown = !draft.advanceKnown && advance?.notice
   const held = advance?.held ?? []

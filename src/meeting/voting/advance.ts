@@ -31,7 +31,7 @@ import {
 import type { Happening } from '../incidents/kinds.ts'
 import { putsOtherWords } from './words.ts'
 
-/** `chosen` are the terms as the chair gave them, before the rules filled in what was left out. */
+/** `chosen` are the terms as the chair gave them, before the rules filled in what was left out. `isOnClause`: it is put on a sub-item. */
 type Putting = Pick<
   Question,
   | 'number'
@@ -46,7 +46,7 @@ type Putting = Pick<
   | 'manner'
   | 'barred'
   | 'census'
-> & { chosen: Draft }
+> & { chosen: Draft; isOnClause?: boolean }
 
 type OnItem = { id: number; title: string; text: string; draft: { question?: string } | null }
 
@@ -76,7 +76,8 @@ function fitOf(
     isSameQuestion(item.title, own, question),
   )
   const isRunOff = election !== undefined && repeats !== null && change?.cause === 'answers'
-  if (putting.bloc || putsOtherWords(chosen, item.text) || !(isOwn || isRunOff)) return 'question'
+  if (putting.bloc || putting.isOnClause || putsOtherWords(chosen, item.text) || !(isOwn || isRunOff))
+    return 'question'
   if (change?.rule === 'lapse') return change.cause
   if (isLapsed) return 'lapsed'
   const places = placesOf(asked, now)

@@ -3,29 +3,11 @@
 import type { MinutesItem } from '../../minutes/facts.ts'
 import { ancestorsOf } from '../../parts/agenda/tree.ts'
 import { proposedText } from '../../voting/words.ts'
+import { announcedWords, isClauseOf, isLate } from './announced-words.ts'
 import { type Block, lines, written } from './block.ts'
 import { isPutIn } from './joint.ts'
 import { subjectOf, type Vote } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
-
-const isLate = ({ acts = [] }: MinutesItem): boolean => acts.some(({ type }) => type === 'added')
-
-const announcedWords = ({ acts = [], title, moved, text }: MinutesItem): { title: string; text: string } =>
-  acts.find((act) => act.type === 'reworded') ?? { title, text: moved ?? text }
-
-/** Without their numbers, bullets and closing marks. */
-const sentencesIn = (text: string): string[] =>
-  text
-    .replace(/^ *(?:\(?(?:\d{1,2}|[a-z])[.)]|[-*•])\s/gm, '')
-    .split(/[.;](?:\s|$)|\n/)
-    .map((sentence) => sentence.trim())
-    .filter(Boolean)
-
-/** Only whole sentences count, in their order: a part of one can say the opposite. */
-function isClauseOf(parent: MinutesItem, words: string): boolean {
-  const linesOf = (text: string): string => `\n${sentencesIn(text).join('\n')}\n`
-  return sentencesIn(words).length > 0 && linesOf(announcedWords(parent).text).includes(linesOf(words))
-}
 
 /** A late sub-item needs no notice if it decides nothing, as a task or a report, or only a clause of an announced motion. */
 function lateTexts(
@@ -60,10 +42,29 @@ export function announcement(
   votes: readonly Vote[],
   t: MinutesTexts,
 ): Block[] {
+  // One under a withdrawn or proposed item has no number, and can be put all the same.
+  if (item.label === '' && votes.some(({ poll }) => poll.item === item.id)) return lines([t('late.words')])
   if (isLate(item)) return lines(lateTexts(items, item, votes, t))
   const { title, text } = announcedWords(item)
   return [
     ...([item.title, item.movedTitle].includes(title) ? [] : written(t('late.title'), title)),
     ...([item.text, item.moved].includes(text) ? [] : written(t('late.text'), text)),
   ]
+}
+
+/** The marks of a vote and of its items, for the list of decisions. */
+export function announcementMarks(
+  items: readonly MinutesItem[],
+  vote: Vote,
+  votes: readonly Vote[],
+  t: MinutesTexts,
+): string[] {
+  const text = t('late.words')
+  const isMarked = (item: MinutesItem): boolean => announcement(items, item, votes, t).length > 0
+  if (vote.isUnannounced || vote.item?.label === '') return [text]
+  if (vote.poll.decision?.items)
+    return items
+      .filter((item) => isPutIn(vote, item) && isMarked(item))
+      .map(({ label }) => t('labelled', { label: t('item', { label }), text }))
+  return vote.poll.item !== null && vote.item && isMarked(vote.item) ? [text] : []
 }

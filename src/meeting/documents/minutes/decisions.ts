@@ -1,5 +1,9 @@
 import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { acceptanceText, electedIn } from './acceptance.ts'
+import { announcementMarks } from './announced.ts'
+import { isPutIn } from './joint.ts'
+import { subItemsOf } from '../../parts/agenda/tree.ts'
+import { proposedText } from '../../voting/words.ts'
 import { type Block, type Decision, lines } from './block.ts'
 import { verdictText } from './verdict.ts'
 import { byItem, standing, subjectOf, type Vote } from './votes.ts'
@@ -20,7 +24,9 @@ export function decisionRows(
 ): (Decision & { vote?: Vote })[] {
   const decided = byItem(standing(votes).filter((vote) => !isStep(vote)))
   return [...items, undefined].flatMap((item): Decision[] => {
-    const own = (decided.get(item) ?? []).flatMap((vote) => rowOf(vote, t).map((row) => ({ ...row, vote })))
+    const own = (decided.get(item) ?? []).flatMap((vote) =>
+      rowOf(items, vote, votes, t).map((row) => ({ ...row, vote })),
+    )
     if (long && item?.state === 'withdrawn') {
       const place = [t('long.question', { label: item.label })]
       const seats = long.nominations?.items.find((one) => one.item === item.id)?.emptySeats ?? 0
@@ -87,7 +93,18 @@ export const itemsToReadAgain = (vote: Vote): MinutesItem[] =>
 export const adoptedText = (vote: Vote, ifEmpty = ''): string =>
   isAdopted(vote) && !isStep(vote) ? decidedWords(vote, ifEmpty) : ''
 
-function rowOf(vote: Vote, t: MinutesTexts): Decision[] {
+/** Whether a joint vote has put all that stands under a mere heading. */
+const takesAllSubItems = (items: readonly MinutesItem[], vote: Vote): boolean =>
+  vote.poll.decision?.items !== undefined &&
+  proposedText(vote.item) === undefined &&
+  subItemsOf(items, vote.poll.item).every((item) => isPutIn(vote, item))
+
+function rowOf(
+  items: readonly MinutesItem[],
+  vote: Vote,
+  votes: readonly Vote[],
+  t: MinutesTexts,
+): Decision[] {
   const { poll, item, number, repeatedIn, isWritten } = vote
   const verdict = verdictText(poll, t, reasonTexts(t.language), vote.passings)
   if (verdict === null) return []
@@ -98,7 +115,8 @@ function rowOf(vote: Vote, t: MinutesTexts): Decision[] {
   // The public page has the subject alone, which could stand for the whole motion.
   const hasOwnWords = poll.item !== null && item?.kind === 'motion' && Boolean(poll.decision?.text)
   const isPartial = (question === title || hasOwnWords) && poll.decision?.kind === 'motion' && !vote.isOnWhole
-  const subject = isPartial ? t('otherWords', { title: question }) : question
+  const subject =
+    isPartial && !takesAllSubItems(items, vote) ? t('otherWords', { title: question }) : question
   const isNamed = question.toLowerCase().includes(title.toLowerCase())
   return [
     {
@@ -115,7 +133,16 @@ function rowOf(vote: Vote, t: MinutesTexts): Decision[] {
           : itemsToReadAgain(vote).map(({ label }) =>
               t('labelled', { label: t('item', { label }), text: t('open.reading') }),
             )),
+        ...vote.putAgain
+          .filter((again) => again.number !== repeatedIn)
+          .map((again) =>
+            t('labelled', {
+              label: t('item', { label: again.item.label }),
+              text: t('repeated', { number: again.number }),
+            }),
+          ),
         ...(repeatedIn === undefined ? [] : [t('repeated', { number: repeatedIn })]),
+        ...(isWritten ? [] : announcementMarks(items, vote, votes, t)),
       ].join(' '),
     },
   ]

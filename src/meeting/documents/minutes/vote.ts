@@ -44,6 +44,8 @@ export function voteBlocks(vote: Vote, wording: Wording): Block[] {
   const result = resultOf(vote, t)
   return [
     ...(isWritten ? [] : [voteHeading(vote, t)]),
+    // A vote of no item stands under a heading that says so.
+    ...lines(vote.isUnannounced && vote.item ? [t('late.words')] : []),
     ...wordsPut(vote, t),
     { type: 'lines', texts: [terms.join(' ')], look: 'terms' },
     ...partsTable(poll, t),

@@ -4,6 +4,7 @@ import type { MinutesFacts, MinutesItem, MinutesPoll } from '../../minutes/facts
 import { type Passing, passingsOn } from '../../voting/seats.ts'
 import { pollsOnWhole } from '../../minutes/item-polls.ts'
 import { carriesPlace } from '../../parts/agenda/joint-words.ts'
+import { isBeyondAgenda } from './announced-words.ts'
 
 /** A poll with its place in the minutes. */
 export type Vote = Readonly<{
@@ -21,6 +22,10 @@ export type Vote = Readonly<{
   /** The numbers of the vote that this one takes up again, and of the one that takes this up. */
   repeats: number | undefined
   repeatedIn: number | undefined
+  /** The items that a later vote has put again, where one of the two took several. */
+  putAgain: readonly { item: MinutesItem; number: number }[]
+  /** Whether its words go beyond what was announced. */
+  isUnannounced: boolean
   /** Whether it is a question of a long vote, which is its item's only vote and has no attendance. */
   isWritten: boolean
   /** Its winners who were passed over. */
@@ -39,7 +44,7 @@ export function votesOf({ polls, items, opening, long }: MinutesFacts): Vote[] {
   const byId = new Map(items.map((item) => [item.id, item]))
   const onWhole = new Set(items.flatMap((item) => pollsOnWhole(item, polls)))
   let census = opening
-  return polls.map((poll, n) => {
+  const votes = polls.map((poll, n): Vote => {
     const { decision, item, standing } = poll
     const censusBefore = census
     census = decision?.census ?? census
@@ -56,10 +61,34 @@ export function votesOf({ polls, items, opening, long }: MinutesFacts): Vote[] {
       censusBefore,
       repeats: numbers.get(decision?.repeats ?? -1),
       repeatedIn: repeats.get(poll.id),
+      putAgain: [],
+      isUnannounced: !long && isBeyondAgenda(items, poll, onWhole.has(poll)),
       isWritten: long !== undefined,
       passings: passingsOn(item, long?.incidents ?? []),
     }
   })
+  if (!decisions.some((decision) => decision.items)) return votes
+  return votes.map((vote, n) => withLaterVotes(vote, votes.slice(n + 1), items))
+}
+
+function decidesItem({ poll: { decision, annulled }, item, isOnWhole }: Vote, { id }: MinutesItem): boolean {
+  if (!decision?.outcome || annulled) return false
+  return decision.items?.includes(id) ?? (isOnWhole && item?.id === id)
+}
+
+/** A vote counts as repeated once all that it has carried, or else all that it has put, was put again. */
+function withLaterVotes(vote: Vote, later: readonly Vote[], items: readonly MinutesItem[]): Vote {
+  const rivals = later.filter(({ poll }) => poll.decision?.items ?? vote.poll.decision?.items)
+  const decided = items.filter((item) => decidesItem(vote, item))
+  const putAgain = decided.flatMap((item) => {
+    const number = rivals.find((one) => decidesItem(one, item))?.poll.decision?.number
+    return number === undefined ? [] : [{ item, number }]
+  })
+  if (putAgain.length === 0) return vote
+  const deciding = vote.carriedItems.length > 0 ? vote.carriedItems : decided
+  const numbers = putAgain.filter(({ item }) => deciding.includes(item)).map(({ number }) => number)
+  const last = numbers.length === deciding.length ? Math.max(...numbers) : undefined
+  return { ...vote, putAgain, repeatedIn: vote.repeatedIn ?? last }
 }
 
 /** The votes of each item. Those of none are under `undefined`. */

@@ -24,7 +24,17 @@ function questionOf(
   language: Language,
 ): PublicQuestion {
   const t = decisionTextsIn(language)
-  const { unit, bars, hasRunOff, repeats, otherOffices = [], crossed = [], declared = [] } = figures
+  const {
+    unit,
+    bars,
+    hasRunOff,
+    repeats,
+    otherOffices = [],
+    crossed = [],
+    declared = [],
+    toReadAgain = [],
+  } = figures
+  const minutes = minutesTexts(language)
   const out = bars
     .filter(({ isOut, name }) => isOut && otherOffices.every((one) => one.name !== name))
     .map(({ name }) => name)
@@ -34,9 +44,10 @@ function questionOf(
     verdict,
     outcome: declared.length > 0 ? t('declared', { outcome }) : outcome,
     unit,
-    bars: bars.map((bar) => ({ ...bar, name: answerText(bar.name, minutesTexts(language)) })),
+    bars: bars.map((bar) => ({ ...bar, name: answerText(bar.name, minutes) })),
     remarks: [
       ...[...declared, ...crossed].map((one) => reasonText(one, reasonTexts(language))),
+      ...toReadAgain.map((label) => minutes('labelled', { label, text: minutes('open.reading') })),
       ...(repeats ? [t('repetition', repeats)] : []),
       ...(unit === 'votes' ? [] : [t('public.unit', { unit })]),
       ...(out.length > 0 ? [t('public.out', { names: t.list(out) })] : []),

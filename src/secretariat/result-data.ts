@@ -21,6 +21,8 @@ export type Figures = Readonly<{
   crossed?: Reason[]
   /** Says that it was only declared, and whether a count was demanded. */
   declared?: Reason[]
+  /** The titles of those sub-items of a joint vote that need a second meeting. */
+  toReadAgain?: string[]
   /** The erased run-off that this vote has repeated, and whose result stands. */
   repeats?: { title: string; code: string }
 }>

@@ -1,11 +1,13 @@
 // Takes from minutes the few numbers that an organiser can publish.
 import type { Figures } from '../../secretariat/result-data.ts'
-import type { Outcome } from '../assembly/data.ts'
+import type { Declaration, Outcome } from '../assembly/data.ts'
 import type { MinutesFacts } from '../minutes/facts.ts'
 import { digestText } from '../parts/ballot/texts.ts'
 import { runOffIn, seatHolders } from '../voting/seats.ts'
 import { declaredReason, isUncounted } from '../voting/declaration.ts'
 import { electedIn } from './minutes/acceptance.ts'
+import { isFirstReading, itemsToReadAgain } from './minutes/decisions.ts'
+import type { Reason } from '../voting/reason-words.ts'
 import { votersIn } from './minutes/long.ts'
 import type { Vote } from './minutes/votes.ts'
 import { crossedReasons } from '../voting/answer-roles.ts'
@@ -31,6 +33,10 @@ function countsOf({ election, shares, tally }: Outcome): [Figures['unit'], Count
   return shares ? ['shares', shares.tally] : ['votes', tally]
 }
 
+/** The chair's words can name voters, as in "with Bo against". They are public only where they are the outcome itself. */
+const publicReason = (declared: Declaration): Reason =>
+  declaredReason(declared.result === 'disposed' ? declared : { result: declared.result })
+
 /** `vote` is missing for a row on which none was taken. */
 export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
   const repeats = repeatedRunOff(facts)
@@ -45,7 +51,7 @@ export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
   const { answers } = poll
   const out = new Set([
     ...[...passings, ...(item?.acceptances ?? []).filter(({ accepts }) => !accepts)].map(({ name }) => name),
-    ...(election?.withdrawn ?? []).map((n) => answers[n]),
+    ...[...(election?.withdrawn ?? []), ...(outcome.election?.stoodDown ?? [])].map((n) => answers[n]),
   ])
   const chosen = outcome.carried && outcome.winner !== null ? [answers[outcome.winner]] : []
   const winners = election || bloc.length > 0 ? seatHolders(electedIn(poll), passings) : chosen
@@ -57,6 +63,7 @@ export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
   })
   const otherOffices = passings.flatMap(({ name, office }) => (office === undefined ? [] : { name, office }))
   const crossed = isUncounted(outcome) ? [] : crossedReasons({ ...poll.decision, answers })
+  const toReadAgain = isFirstReading(vote) ? [] : itemsToReadAgain(vote).map(({ title }) => title)
   const [unit, counts] = countsOf(outcome)
   const counted =
     isUncounted(outcome) && !outcome.declared?.winners
@@ -69,9 +76,10 @@ export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
     unit,
     bars: [...bloc.map((name) => barOf(name)), ...counted],
     ...(otherOffices.length > 0 && { otherOffices }),
+    ...(toReadAgain.length > 0 && { toReadAgain }),
     ...(crossed.length > 0 && { crossed }),
     ...(outcome.declared && {
-      declared: [declaredReason(outcome.declared), ...(poll.demands ? [{ type: 'demanded' } as const] : [])],
+      declared: [publicReason(outcome.declared), ...(poll.demands ? [{ type: 'demanded' } as const] : [])],
     }),
     hasRunOff: isWritten && runOffIn({ answers, election, outcome, passings }) !== null,
   }

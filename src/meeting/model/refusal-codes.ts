@@ -334,11 +334,11 @@ export const refusalCodes = {
   ),
   countedBefore: forPeople(
     'This was put to a count, or a count was demanded, so only a count can decide it',
-    '`newpoll` with `declared`, also if that vote was annulled or cancelled',
+    '`newpoll` with `declared`, also if that vote was annulled or cancelled; with `manner: "assent"` after a demand',
   ),
   decidedBefore: forPeople(
     'This is decided already: annul that decision first',
-    '`newpoll` with `declared`, or a count on only a part of what was declared',
+    '`newpoll` with `declared`; a count on only a part of what was declared, or `manner: "assent"` on it',
   ),
   secretPrepared: forPeople(
     'A secret ballot is prepared for this item, so its outcome cannot be declared',

@@ -19,8 +19,16 @@ export function findReplaced(
   )
 }
 
+/** Asking for objections is no count, so it neither replaces a declaration nor answers a demand. */
+function assentRefusal({ parts, decided }: KnownVotes, subject: QuestionSubject): Rejection | null {
+  const earlier = parts.declared.filter((one) => one.declared && asksAgain(parts.agenda, one, subject))
+  if (earlier.some(({ demands }) => demands.length > 0)) return refuse('countedBefore')
+  return earlier.some(({ poll }) => decided.has(poll)) ? refuse('decidedBefore') : null
+}
+
 /** Why this cannot be declared, or cannot be counted in place of a declaration; otherwise null. */
 export function declarationRefusal(assembly: KnownVotes, subject: QuestionSubject): Rejection | null {
+  if (subject.manner === 'assent') return assentRefusal(assembly, subject)
   const { agenda, declared: ended } = assembly.parts
   const item = itemOf(agenda, subject.item)
   const motion = itemOf(agenda, amendedMotion(item))

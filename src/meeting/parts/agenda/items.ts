@@ -234,10 +234,7 @@ function parentRefusal(agenda: Agenda, item: Item): Rejection | null {
   if (isAmendment(item) && parent?.kind !== 'motion') return noMotion
   if (item.kind !== 'motion' && agenda.some((one) => amendedMotion(one) === item.id)) return noMotion
   if (above.some(({ id }) => id === item.id)) return refuse('itemCircle')
-  if (item.parent === null || isAmendment(item)) return null
-  const known = itemOf(agenda, item.id)
-  const isArriving = item.parent !== known?.parent || (isOn(item) && !isOn(known))
-  return isArriving && !(parent && isOn(parent)) ? noItem : null
+  return item.parent === null || parent ? null : noItem
 }
 
 /** Returns the agenda with this item placed, or a rejection. */

@@ -1,7 +1,5 @@
-import type { Rejection } from '../../../hub/rejection.ts'
 import { both, type Change, changeOf } from '../../model/change.ts'
 import { systemLine } from '../../model/lines.ts'
-import { refuse } from '../../model/rejections.ts'
 import type { InAssembly } from '../../model/view.ts'
 import { canStandDown, standDown } from '../../voting/lots.ts'
 import { itemOf } from './items.ts'
@@ -12,8 +10,8 @@ export function withTieEnded(
   { assembly, result, poll }: InAssembly,
   command: CandidateCommand,
   { after, change }: { after: Agenda; change: Change },
-): Change | Rejection {
-  if (command.type !== 'stand' || command.accept || result?.item !== command.item) return change
+): Change {
+  if (poll || command.type !== 'stand' || command.accept || result?.item !== command.item) return change
   const { id, number = 0, answers, election, outcome: tied, annulled } = result
   const standingIn = (agenda: Agenda): string[] =>
     (itemOf(agenda, command.item)?.candidates ?? []).flatMap(({ name, stands }) => (stands ? [name] : []))
@@ -22,7 +20,6 @@ export function withTieEnded(
   const name =
     standingIn(assembly.parts.agenda).find((one) => !standingIn(after).includes(one)) ?? typed ?? ''
   if (!election || !tied || annulled || !canStandDown(tied, answers.indexOf(name))) return change
-  if (poll) return refuse('pollUnderWay')
   const outcome = standDown(tied, election, answers.indexOf(name))
   const elected = outcome.election?.elected.slice(tied.election?.elected.length) ?? []
   const lines = [

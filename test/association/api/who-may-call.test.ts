@@ -68,6 +68,7 @@ async function finishedMeeting() {
   const id = await club.schedule(chair)
   const present = await Promise.all(members.slice(0, 5).map((one) => club.join(id, one)))
   const [desk] = present
+  const clerk = await visit(club.cookie, id, 'run')
   for (const command of [{ type: 'rules', rules: secretRules }, { type: 'open' }, secretMotion])
     assert.equal(await ask(desk, command), 'done')
   const poll = await secretPollOf(desk, secretMotion.question)
@@ -77,7 +78,7 @@ async function finishedMeeting() {
   for (const write of papers) await stampOf(club.plenum, poll.id, await write(0))
   await rootOf(desk, 1)
   assert.equal(await ask(desk, { type: 'finish' }), 'done')
-  return { id, poll: poll.id }
+  return { id, poll: poll.id, clerk }
 }
 
 async function heldElection() {
@@ -171,6 +172,7 @@ async function callersAt(id: number): Promise<Record<string, string>> {
 }
 
 for (const scene of [vote, meeting, held]) scene.callers = await callersAt(scene.id)
+meeting.callers.clerk = meeting.clerk
 
 /** Secrets that once opened this meeting, or that open the other. */
 async function spoiltAt({ id }, other): Promise<Record<string, string>> {
@@ -187,6 +189,7 @@ async function spoiltAt({ id }, other): Promise<Record<string, string>> {
   }
   for (const kind of ['chair', 'actingOrganiser', 'readingOrganiser', 'editingOrganiser', 'sharedReader'])
     spoilt[`${kind} of another meeting`] = other.callers[kind]
+  if (other.clerk) spoilt['clerk of another meeting'] = other.clerk
   for (const [how, end] of Object.entries(endings)) {
     const session = await newSession()
     const secrets = { organiser: secretOf(session.cookie), ...(await passesOf(session.cookie, id)) }
@@ -257,7 +260,9 @@ async function whoOpens({ method, path }, { id, callers }): Promise<string> {
 test('each route lets in exactly those whom who-may-call.txt names', async () => {
   const found = []
   for (const route of [...organiserTable, ...programTable])
-    found.push(`${nameOf(route)}: ${await whoIsLetIn(route, [vote])}`)
+    found.push(
+      `${nameOf(route)}: ${await whoIsLetIn(route, [vote, { ...meeting, callers: { clerk: meeting.clerk } }])}`,
+    )
   for (const route of meetingTable)
     found.push(`${nameOf(route)}: ${await whoIsLetIn(route, [vote, meeting])}`)
   for (const route of meetingTable) found.push(`held ${nameOf(route)}: ${await whoIsLetIn(route, [held])}`)
@@ -312,11 +317,16 @@ test('a pass to a desk ends with its session, and no other pass opens a websocke
   const other = await club.schedule(chair)
   for (const [how, end] of Object.entries(endings)) {
     const session = await newSession()
-    const pass = await visit(session.cookie, planned, 'prepare')
-    assert.equal(await firstFrame(planned, pass), 'welcome')
-    assert.equal(await firstFrame(other, pass), 'disconnect')
+    const passes = [
+      await visit(session.cookie, planned, 'prepare'),
+      await visit(session.cookie, planned, 'run'),
+    ]
+    for (const pass of passes) {
+      assert.equal(await firstFrame(planned, pass), 'welcome')
+      assert.equal(await firstFrame(other, pass), 'disconnect')
+    }
     await end(session)
-    assert.equal(await firstFrame(planned, pass), 'disconnect', how)
+    for (const pass of passes) assert.equal(await firstFrame(planned, pass), 'disconnect', how)
   }
   for (const pass of Object.values(await passesOf(club.cookie, planned)))
     assert.equal(await firstFrame(planned, pass), 'disconnect')

@@ -92,6 +92,7 @@ class Assembly {
   #used = new Map<number, Use>()
   /** The members who are not of the class that votes on the question. */
   #outside: number[] = []
+  #lastItem = Object.keys(items).length
 
   constructor(
     house: NodesFixture,
@@ -219,7 +220,7 @@ class Assembly {
   async #decide(mode: Mode, bloc?: string[]): Promise<void> {
     for (const one of [...regulars, ...voteless]) await this.#come(one)
     if (mode === 'hidden') await this.#overloadNextChair()
-    await this.#passChair()
+    await this.#passChair(mode === 'hidden' || bloc ? 'elected' : 'appointed')
     for (const _ of latecomers) await this.#changeProxy()
     for (const one of onPaper)
       await this.#chair({ type: 'checkin', user: this.#meeting.user(one), way: 'paper' })
@@ -501,18 +502,45 @@ class Assembly {
   }
 
   /** The proxies for whoever chairs go to the next chair, as far as the rules let one member hold them. */
-  async #passChair(): Promise<void> {
+  async #passChair(way: 'elected' | 'appointed'): Promise<void> {
     this.#followChair()
     const former = this.#presiding
     this.#presiding = (former % 3) + 1
-    for (const one of [this.#presiding, former])
-      await this.#chair({
-        type: 'appoint',
-        role: 'chair',
-        user: this.#meeting.user(one),
-        appointed: one !== former,
-      })
+    if (way === 'elected') await this.#electChair()
+    else
+      for (const one of [this.#presiding, former])
+        await this.#chair({
+          type: 'appoint',
+          role: 'chair',
+          user: this.#meeting.user(one),
+          appointed: one !== former,
+        })
     this.#followChair()
+  }
+
+  /** The role and the desk come with the acceptance, and the former chair loses both. */
+  async #electChair(): Promise<void> {
+    const item = ++this.#lastItem
+    const name = this.#meeting.name(this.#presiding)
+    const question = `${name} in the chair?`
+    await this.#chair({ type: 'item', kind: 'election', title: question })
+    await this.#chair({
+      type: 'newpoll',
+      kind: 'motion',
+      item,
+      question,
+      bloc: [name],
+      office: 'chair',
+      declared: { result: 'carried' },
+    })
+    await this.#page(0).next('pollend', ({ data }) => data.question === question)
+    assert.equal(await ask(this.#page(this.#presiding), { type: 'census' }), 'Permission denied')
+    await this.#chair({ type: 'accept', item, name, accepts: true })
+    for (const one of regulars.slice(1))
+      assert.equal(
+        await ask(this.#page(one), { type: 'census' }),
+        one === this.#presiding ? 'done' : 'Permission denied',
+      )
   }
 
   #followChair(): void {

@@ -5,6 +5,7 @@ import type { State } from '../../live/state.ts'
 import { Standing } from './agenda-column.tsx'
 import { Heading, Warning } from './heading.tsx'
 import { leftOpen, nameOf } from './order.ts'
+import { UnsavedWarning } from './unsaved-entries.tsx'
 import { t } from '../../forms/terms/texts.ts'
 
 const fewItems = 8
@@ -23,6 +24,7 @@ export function EndStep({ state }: { state: State }): JSX.Element {
         title={t(isOver ? 'end.over' : 'end.title')}
       />
       {open.length > 0 && <Warning>{t('end.open', { n: open.length, items })}</Warning>}
+      {!isOver && <UnsavedWarning state={state} />}
       {!isOver && <p class="hint">{t('end.more')}</p>}
       <ul class="desk-rows">
         {decided.map((item) => (

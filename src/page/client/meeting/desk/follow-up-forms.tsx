@@ -9,23 +9,36 @@ import { t } from '../../forms/terms/texts.ts'
 import { reconcile } from '../../kit/reconcile.tsx'
 import type { Item } from '../../live/assembly/items.ts'
 import type { OwnerAndDay } from '../../live/assembly/protocol.ts'
+import { useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
 import { type PanelProps, useSend } from '../prepare/panel.tsx'
+import { keepUnsaved, readUnsaved, type UnsavedEntry } from './unsaved-entries.tsx'
 
 type FormProps = PanelProps & {
   /** Null while the form is incomplete. It gives no commands if the writer has gone back. */
   commands: (() => Command[] | Promise<Command[]>) | null
   strike?: Command | undefined
+  /** What is typed for a new entry. It is kept until it is sent or given up. */
+  unsaved?: { item: number | null; entry: UnsavedEntry }
   children: ComponentChildren
 }
 
-function SmallForm({ state, onClose, commands, strike, children }: FormProps): JSX.Element {
-  const { send, isBusy } = useSend(state, onClose)
+function SmallForm({ state, onClose, commands, strike, unsaved, children }: FormProps): JSX.Element {
+  const { vault } = useTools()
+  const { send, isBusy, isSent } = useSend(state, close)
   const form = useRef<HTMLFormElement>(null)
   useLayoutEffect(() => {
     form.current?.scrollIntoView({ block: 'nearest' })
     form.current?.querySelector('input')?.focus()
   }, [])
+  const keep = (isKept: boolean): void =>
+    unsaved && keepUnsaved(vault, unsaved.item, isKept ? unsaved.entry : null)
+  // What is under way would be entered twice if it were offered again.
+  useLayoutEffect(() => keep(!isSent), [unsaved?.entry.text, unsaved?.entry.owner, isSent])
+  function close(): void {
+    keep(false)
+    onClose()
+  }
   async function save(): Promise<void> {
     const given = isBusy || !commands ? [] : await commands()
     if (given.length > 0) send(...given)
@@ -42,7 +55,7 @@ function SmallForm({ state, onClose, commands, strike, children }: FormProps): J
       {children}
       <div class="row">
         <button aria-disabled={isBusy || !commands}>{t('follow.save')}</button>
-        <button type="button" onClick={onClose}>
+        <button type="button" onClick={close}>
           {t('do.back')}
         </button>
         {strike && (
@@ -107,8 +120,10 @@ export function TaskForm({
   ...panel
 }: PanelProps & { parent: number | null; task?: Item }): JSX.Element {
   const [seen] = useState({ title: task?.title ?? '' })
-  const [title, write] = useState(seen.title)
-  const [changed, change] = useState<OwnerAndDay>({})
+  const { vault } = useTools()
+  const [kept] = useState(() => (task ? null : readUnsaved(vault, parent)))
+  const [title, write] = useState(kept?.text ?? seen.title)
+  const [changed, change] = useState<OwnerAndDay>(kept?.owner ?? {})
   async function commands(): Promise<Command[]> {
     if (!task) return [{ type: 'task', parent, title, ...changed }]
     const merged = await reconcile(seen, { title }, task)
@@ -121,6 +136,7 @@ export function TaskForm({
   return (
     <SmallForm
       {...panel}
+      {...(!task && { unsaved: { item: parent, entry: { form: 'task', text: title, owner: changed } } })}
       commands={title.trim() === '' ? null : commands}
       strike={task && { type: 'item', item: task.id, state: 'withdrawn' }}
     >
@@ -159,7 +175,8 @@ export function NoteForm({
   ...panel
 }: PanelProps & { item: number | null; note?: TimedNote }): JSX.Element {
   const [seen] = useState({ text: note?.text ?? '' })
-  const [text, write] = useState(seen.text)
+  const { vault } = useTools()
+  const [text, write] = useState(() => (note ?? readUnsaved(vault, item))?.text ?? '')
   async function commands(): Promise<Command[]> {
     if (!note) return [{ type: 'minute', item, text }]
     const merged = await reconcile(seen, { text }, note)
@@ -168,6 +185,7 @@ export function NoteForm({
   return (
     <SmallForm
       {...panel}
+      {...(!note && { unsaved: { item, entry: { form: 'note', text } } })}
       commands={text.trim() === '' ? null : commands}
       strike={note && { type: 'minute', note: note.id, ...withBase({ text: '' }, seen) }}
     >

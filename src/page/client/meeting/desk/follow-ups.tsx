@@ -11,6 +11,7 @@ import { OwnerLine } from '../../proceedings/open-badge.tsx'
 import { GiveButton } from './buttons.tsx'
 import { KeepOpenForm, NoteForm, TaskForm } from './follow-up-forms.tsx'
 import { itemNow, itemWith, nameOf } from './order.ts'
+import { readUnsaved } from './unsaved-entries.tsx'
 import './follow-ups.css'
 
 /** Without an `item` they are those between items. `children` join the row of links. */
@@ -48,8 +49,9 @@ export const StepTasks = ({ state, item }: { state: State; item: Item }): JSX.El
 )
 
 export function FollowUps({ state, item, children }: FollowUpProps): JSX.Element {
-  const [form, showForm] = useState<string | null>(null)
+  const { vault } = useTools()
   const id = item?.id ?? null
+  const [form, showForm] = useState<string | null>(() => readUnsaved(vault, id)?.form ?? null)
   const panel = { state, onClose: () => showForm(null) }
   const notes = (state.timedNotes ?? []).filter((note) => note.item === id && note.text !== '')
   const mayAct = form === null && state.meeting?.state === 'open'

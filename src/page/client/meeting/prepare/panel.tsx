@@ -87,7 +87,7 @@ export function Panel({ title, children, tools, onClose, save, instead }: Props)
 export function useSend(
   { queue, refusals, phase }: State,
   onDone: () => void,
-): { send: (...commands: Command[]) => void; isBusy: boolean } {
+): { send: (...commands: Command[]) => void; isBusy: boolean; isSent: boolean } {
   const { client } = useTools()
   const [sent, setSent] = useState<readonly string[] | null>(null)
   useEffect(() => {
@@ -97,6 +97,7 @@ export function useSend(
   }, [sent, queue, refusals])
   return {
     send: (...commands) => setSent(commands.map((command) => client.give(command))),
+    isSent: sent !== null,
     isBusy: sent !== null || phase.type !== 'in',
   }
 }

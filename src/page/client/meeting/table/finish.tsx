@@ -5,6 +5,7 @@ import { useNow, useTools } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
 import { unsavedNotes } from '../desk/notes.tsx'
 import { leftOpen, nameOf } from '../desk/order.ts'
+import { UnsavedWarning } from '../desk/unsaved-entries.tsx'
 import type { TypedDecision } from './decision.tsx'
 import { t } from './texts.ts'
 
@@ -29,6 +30,7 @@ export function AskToFinish({ state, typed, onClose }: FinishProps): JSX.Element
       onClose={onClose}
     >
       <p>{t('finish.about')}</p>
+      <UnsavedWarning state={state} />
       {undecided.length > 0 && (
         <p class="fault" dir="auto">
           {t('finish.undecided', { items: t.list(undecided.map(nameOf)) })}

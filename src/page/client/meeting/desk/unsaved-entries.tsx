@@ -1,0 +1,29 @@
+// New tasks and timed notes that are typed but not saved. The browser keeps one for each item.
+
+import type { JSX } from 'preact'
+import { t } from '../../forms/terms/texts.ts'
+import type { Vault } from '../../kit/vault.ts'
+import type { OwnerAndDay } from '../../live/assembly/protocol.ts'
+import { useTools } from '../../live/hooks.ts'
+import type { State } from '../../live/state.ts'
+import { Warning } from './heading.tsx'
+import { nameOf } from './order.ts'
+
+export type UnsavedEntry = { form: 'task' | 'note'; text: string; owner?: OwnerAndDay }
+
+const storedName = (item: number | null): string => `entry.${item ?? 'between'}`
+
+export const readUnsaved = (vault: Vault, item: number | null): UnsavedEntry | null =>
+  vault.read(storedName(item), null)
+
+export function keepUnsaved(vault: Vault, item: number | null, entry: UnsavedEntry | null): void {
+  vault.write(storedName(item), entry?.text.trim() ? entry : null)
+}
+
+/** Says before the end of a meeting where an entry would be lost. */
+export function UnsavedWarning({ state: { agenda } }: { state: State }): JSX.Element | null {
+  const { vault } = useTools()
+  const places = agenda.filter(({ id }) => readUnsaved(vault, id)).map(nameOf)
+  if (readUnsaved(vault, null)) places.push(t('follow.between'))
+  return places.length > 0 ? <Warning>{t('follow.unsaved', { items: t.list(places) })}</Warning> : null
+}

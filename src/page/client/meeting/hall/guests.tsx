@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { visitorLimits } from '../../../../meeting/parts/visitors/data.ts'
+import { AskDialog } from '../../kit/dialog.tsx'
 import { LimitedInput } from '../../kit/limited.tsx'
 import { useTools } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
@@ -34,6 +35,7 @@ function GuestForm({ onDone }: { onDone: () => void }): JSX.Element {
 export function GuestButtons({ state: { hall } }: { state: State }): JSX.Element {
   const { client } = useTools()
   const [isAdding, setAdding] = useState(false)
+  const [struck, strike] = useState<string | null>(null)
   return (
     <>
       {hall.door?.guests?.map(({ id, name, isPresent }) => (
@@ -48,16 +50,21 @@ export function GuestButtons({ state: { hall } }: { state: State }): JSX.Element
         </button>
       ))}
       {hall.visitors?.map((name) => (
-        <button
-          key={name}
-          type="button"
-          dir="auto"
-          aria-pressed
-          onClick={() => client.give({ type: 'visitor', name, present: false })}
-        >
+        <button key={name} type="button" dir="auto" aria-pressed onClick={() => strike(name)}>
           {t('guest.seat', { name })}
         </button>
       ))}
+      {struck !== null && (
+        <AskDialog
+          title={t('guest.seat', { name: struck })}
+          yes={t('guest.strike')}
+          no={t('count.cancel')}
+          onYes={() => client.give({ type: 'visitor', name: struck, present: false })}
+          onClose={() => strike(null)}
+        >
+          <p>{t('guest.strikeMore')}</p>
+        </AskDialog>
+      )}
       {isAdding ? (
         <GuestForm onDone={() => setAdding(false)} />
       ) : (

@@ -28,6 +28,9 @@ export function Backers({ state, item }: { state: State; item: Item }): JSX.Elem
     choose(name)
     setTyped({ ...typed, ...names })
   }
+  const record = (): void => {
+    if (isReady) send({ type: 'nominate', item: item.id, ...(user === null ? { name } : { user }), ...typed })
+  }
   return (
     <details onToggle={({ currentTarget }) => unfold(currentTarget.open)}>
       <summary>{t('backers.title')}</summary>
@@ -36,8 +39,12 @@ export function Backers({ state, item }: { state: State; item: Item }): JSX.Elem
           class="prepare prepare-body"
           onSubmit={(event) => {
             event.preventDefault()
-            if (isReady)
-              send({ type: 'nominate', item: item.id, ...(user === null ? { name } : { user }), ...typed })
+            record()
+          }}
+          // Going on to the next nominee, or to the vote, must not lose the names.
+          onFocusOut={({ currentTarget, relatedTarget: next }) => {
+            if (next instanceof Element && next.matches('button, input') && !currentTarget.contains(next))
+              record()
           }}
         >
           <List

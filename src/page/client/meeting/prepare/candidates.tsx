@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Candidate } from '../../../../meeting/parts/agenda/data.ts'
+import { AskDialog } from '../../kit/dialog.tsx'
 import type { Item } from '../../live/assembly/items.ts'
 import { useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
@@ -31,12 +32,16 @@ type ListProps = {
 
 export function CandidateList({ state, candidates, onChange, canNominate }: ListProps): JSX.Element {
   const [isAsked, setAsked] = useState(false)
+  const [leaving, setLeaving] = useState<Candidate | null>(null)
+  const remove = (one: Candidate): void => onChange({ ...one, leaves: true })
+  const isMinuted = (one: Candidate): boolean =>
+    state.meeting?.state === 'open' && state.agenda.some((item) => item.candidates.includes(one))
   return (
     <div class="candidates-desk" role="group" aria-label={t('candidates')}>
       <ul class="prepare-chips">
         {candidates.map((one) => (
           <li key={`${one.user} ${one.name}`} class={one.stands ? '' : 'waits'}>
-            <Chip name={one.name} onRemove={() => onChange({ ...one, leaves: true })} />
+            <Chip name={one.name} onRemove={() => (isMinuted(one) ? setLeaving(one) : remove(one))} />
             {!one.stands && (
               <>
                 <span class="hint">{t('candidates.silent')}</span>
@@ -60,6 +65,17 @@ export function CandidateList({ state, candidates, onChange, canNominate }: List
         onName={(name) => onChange({ user: null, name, stands: !isAsked })}
       />
       {canNominate && <Tick label={t('candidates.ask')} value={isAsked} onChange={setAsked} />}
+      {leaving && (
+        <AskDialog
+          title={t('remove', { name: leaving.name })}
+          yes={t(leaving.stands ? 'candidates.withdraws' : 'candidates.declines', { name: leaving.name })}
+          no={t('cancel')}
+          onYes={() => remove(leaving)}
+          onClose={() => setLeaving(null)}
+        >
+          <p>{t('candidates.minuted')}</p>
+        </AskDialog>
+      )}
     </div>
   )
 }

@@ -30,13 +30,13 @@ import { takeLinkedSheet } from '../member/sheets.ts'
 import { NoChair } from './no-chair.tsx'
 import { takesSubItems } from '../../live/assembly/items.ts'
 
-/** `onTable` is null unless the meeting can be held on one page. */
-type DeskProps = Common & { state: State; onTable: (() => void) | null }
+/** `onTable` is null unless the meeting can be held on one page. `broughtItem` is the item for which that page was left. */
+type DeskProps = Common & { state: State; onTable: (() => void) | null; broughtItem: number | null }
 
 const nowhere: Local = { at: '' }
 
 /** The page of a chair or a secretary: the agenda, the step under way, the speakers, and one main button. */
-export function Desk({ state, settings, connection, Talk, onTable }: DeskProps): JSX.Element {
+export function Desk({ state, settings, connection, Talk, onTable, broughtItem }: DeskProps): JSX.Element {
   const { assembly, agenda, floor, meeting, poll } = state
   const [kept, keep] = useKept('desk', nowhere)
   const [tab, showTab] = useState<Tab>('now')
@@ -65,6 +65,9 @@ export function Desk({ state, settings, connection, Talk, onTable }: DeskProps):
   const pick = useCallback((picked: number) => {
     latest.current.change({ picked })
     latest.current.open(null)
+  }, [])
+  useLayoutEffect(() => {
+    if (broughtItem !== null) pick(broughtItem)
   }, [])
   useLayoutEffect(() => {
     if (!poll) return

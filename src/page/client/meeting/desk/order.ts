@@ -66,6 +66,6 @@ export const leftOpen = (agenda: Agenda): Item[] =>
     if (isAmendment(item) || proposed || isDropped(item)) return false
     if (item.followUp?.status) return false
     if (outcome && voted) return outcome.verdict === 'tied' || outcome.verdict === 'undecided'
-    const isBegun = ancestorsOf(agenda, itemNow(agenda)).includes(item)
+    const isBegun = descendantsOf(agenda, item.id).some(({ state }) => state === 'now' || state === 'done')
     return awaitsVote(agenda, item) || (!voted && !isBegun && isAhead(agenda, item))
   })

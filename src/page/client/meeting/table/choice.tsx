@@ -1,12 +1,12 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { maxAtTable } from '../../../../meeting/parts/hall/data.ts'
-import { useKept } from '../../live/hooks.ts'
+import { useKept, useTools } from '../../live/hooks.ts'
 import { isChair, type State } from '../../live/state.ts'
 import { Desk } from '../desk/desk.tsx'
 import { onlyPrepares } from '../desk/who.ts'
 import type { Common } from '../member/page.tsx'
-import { Table } from './table.tsx'
+import { Table, unfoldedItemKey } from './table.tsx'
 
 function fitsTable(state: State): boolean {
   const { entitled = 0, voteless = 0 } = state.assembly ?? {}
@@ -17,6 +17,8 @@ function fitsTable(state: State): boolean {
 export function DeskOrTable(props: Common & { state: State }): JSX.Element {
   const { state, connection } = props
   const { poll, details, agenda } = state
+  const { vault } = useTools()
+  const [broughtItem, bringItem] = useState<number | null>(null)
   const [chosen, choose] = useKept<boolean | null>('table', null)
   const [isFormLinked, setFormLinked] = useState(() => ['#proxy', '#motion'].includes(location.hash))
   const wantsTable = !isFormLinked && (chosen ?? details.isAtTable === true)
@@ -28,11 +30,18 @@ export function DeskOrTable(props: Common & { state: State }): JSX.Element {
   const mayUseTable = fitsTable(state) && !isOtherVote
   const toTable = (): void => {
     setFormLinked(false)
+    bringItem(null)
+    // The meeting may have gone on at the desk.
+    vault.write(unfoldedItemKey, null)
     choose(true)
   }
+  const toDesk = (item: number | null): void => {
+    bringItem(item)
+    choose(false)
+  }
   return wantsTable && mayUseTable ? (
-    <Table state={state} connection={connection} onDesk={() => choose(false)} />
+    <Table state={state} connection={connection} onDesk={toDesk} />
   ) : (
-    <Desk {...props} onTable={mayUseTable ? toTable : null} />
+    <Desk {...props} broughtItem={broughtItem} onTable={mayUseTable ? toTable : null} />
   )
 }

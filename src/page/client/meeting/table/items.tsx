@@ -46,6 +46,7 @@ export function Decided({ state, item, polls }: DecidedProps): JSX.Element {
   const own = polls.filter((poll) => (poll.item ?? poll.standing?.during) === item.id && !poll.annulled)
   return (
     <>
+      {item.outcome?.verdict === 'elected' && <b dir="auto">{t.list(item.outcome.names)}</b>}
       {own.map(({ id, question, decision }) => {
         if (decision?.kind !== 'motion' || !decision.outcome) return null
         const { carried, yes, no, assent, declared } = decision.outcome

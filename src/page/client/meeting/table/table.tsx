@@ -30,8 +30,10 @@ import { HelpLink } from '../../kit/help.tsx'
 import { NoChair } from '../desk/no-chair.tsx'
 import './table.css'
 
-type TableProps = { state: State; connection: ComponentChildren; onDesk: () => void }
+type TableProps = { state: State; connection: ComponentChildren; onDesk: (item: number | null) => void }
 type TypedByItem = Readonly<Record<number, TypedDecision>>
+
+export const unfoldedItemKey = 'table.item'
 
 const nothingTyped: TypedByItem = {}
 const noItems: readonly number[] = []
@@ -51,7 +53,7 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
         <div class="desk-head">
           <h1 dir="auto">{meeting?.name}</h1>
           <HelpLink to="organiser/table" />
-          <button type="button" class="link" onClick={onDesk}>
+          <button type="button" class="link" onClick={() => onDesk(null)}>
             {t('toDesk')}
           </button>
           {isPending ? (
@@ -119,7 +121,7 @@ type BusinessProps = Pick<TableProps, 'state' | 'onDesk'> & {
 function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element {
   const { client } = useTools()
   const { agenda, poll, result } = state
-  const [picked, pick] = useKept<number | null>('table.item', null)
+  const [picked, pick] = useKept<number | null>(unfoldedItemKey, null)
   const recorder = useShowOfHands(state)
   const isOpen = state.meeting?.state === 'open'
   const isConnected = state.phase.type === 'in'
@@ -176,8 +178,8 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
     if (!poll && (item.isTask || item.state === 'postponed')) return <></>
     if (!poll && needsDesk(item, state))
       return (
-        <button type="button" class="link" onClick={onDesk}>
-          {t('needsDesk')}
+        <button type="button" class="link" onClick={() => onDesk(item.id)}>
+          {t(item.voted ? 'seeAtDesk' : 'needsDesk')}
         </button>
       )
     return (

@@ -136,6 +136,9 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
         {steps && (
           <p class="row others">
             {association.firstMeeting !== null && <a href="#home">{t('home')}</a>}
+            {association.firstMeeting !== null && section === 'home' && (
+              <a href="#decisions">{t('decisions')}</a>
+            )}
             <a href="#settings">{t('settings')}</a>
           </p>
         )}

@@ -106,6 +106,7 @@ export function Decided({ result, isDemanded }: { result: Result; isDemanded: bo
       <p class={`verdict${isWon ? '' : ' no'}${(counted ?? bloc) ? ' names' : ''}`} dir="auto">
         {word}
       </p>
+      {result.declared && !result.annulled && <Wording item={{ text: result.text ?? '' }} />}
       <Thresholds outcome={outcome} />
       {tally && !counted && <AnswerTallies terms={result} tally={tally} outcome={outcome} />}
       {counted && !ranked && <Elected result={result} counted={counted} />}

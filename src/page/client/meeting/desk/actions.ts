@@ -53,7 +53,8 @@ function declaring(state: State, review: Review | null | undefined): Action[] {
   if (!review) return []
   const { terms, fault, amendments } = reviewed(state, review)
   const isPossible = !fault && (terms.kind ?? 'plain') !== 'plain' && amendments.length === 0
-  const repeatsCount = Boolean(terms.repeats) && state.result?.manner !== 'assent'
+  const wasSlip = state.result?.declared && state.result.annulled
+  const repeatsCount = Boolean(terms.repeats) && state.result?.manner !== 'assent' && !wasSlip
   return isPossible && !repeatsCount ? [{ says: 'do.declare', declares: terms }] : []
 }
 

@@ -12,7 +12,8 @@ export function noTotals({ answers, election }: Poll): Totals {
 }
 
 /** Where a paper can have several marks, the number of papers does not follow from the totals. */
-const hasManyMarks = ({ election }: Poll): boolean => election !== undefined && election.method !== 'single'
+const hasManyMarks = ({ election, answers }: Poll): boolean =>
+  election !== undefined && election.method !== 'single' && answers.length > 1
 
 type Row = readonly [label: string, value: number, changed: (value: number) => Partial<Totals>]
 
@@ -42,7 +43,8 @@ export function TotalsEntry({ poll, entry, onChange }: EntryProps): JSX.Element 
   const totals = entry.totals ?? noTotals(poll)
   const change = (changes: Partial<Totals>): void => {
     const next = { ...totals, ...changes }
-    onChange({ totals: hasManyMarks(poll) ? next : { ...next, papers: sumOf(next.tally) + next.blank } })
+    const papers = sumOf(next.tally) + sumOf(next.against ?? []) + next.blank
+    onChange({ totals: hasManyMarks(poll) ? next : { ...next, papers } })
   }
   return (
     <div class="hall-totals">

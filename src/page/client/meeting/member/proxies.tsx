@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { isOrganiser } from '../../../../secretariat/organiser-id.ts'
 import type { Mandate } from '../../live/assembly/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { Link } from '../../ballot/step.tsx'
@@ -46,7 +47,7 @@ export function Proxies({ state }: { state: State }): JSX.Element {
   const [counting, resting] = [namesOf(true), namesOf(false)]
   return (
     <>
-      {state.isGuest && <p>{t('youAreGuest')}</p>}
+      {state.isGuest && !(state.you && isOrganiser(state.you.id)) && <p>{t('youAreGuest')}</p>}
       {state.isVoteless && <p>{t('youAreVoteless')}</p>}
       {counting.length > 0 && (
         <p dir="auto">

@@ -1,3 +1,4 @@
+import { isClerk } from '../../../../secretariat/organiser-id.ts'
 import type { State } from '../../live/state.ts'
 import { quorumWords } from '../../forms/rules/rules-words.ts'
 import { t } from '../../forms/rules/texts.ts'
@@ -10,10 +11,11 @@ export type Step = { name: StepName; isDone: boolean; says: string }
 
 /** `seen`: the steps that this chair has looked at, or skipped. What a meeting was made with waits until somebody has looked at it. */
 export function stepsOf(state: State, seen: readonly StepName[]): Step[] {
-  const { assembly, agenda, details, offices, mandates } = state
+  const { assembly, agenda, details, offices, mandates, you } = state
   const { rules, shares } = assembly ?? {}
   const items = agenda.filter(({ label, parent }) => label !== '' && parent === null).length
-  const secretary = offices.find(({ role }) => role === 'secretary')
+  const clerk = you && isClerk(you.id) ? you : null
+  const secretary = offices.find(({ role }) => role === 'secretary') ?? clerk
   const association = details.association || rules?.association || details.place
   const isForbidden = rules?.mandates.allowed === false
   const step = (name: StepName, isSettled: boolean, says: string): Step => ({
@@ -35,7 +37,7 @@ export function stepsOf(state: State, seen: readonly StepName[]): Step[] {
       : []),
     step('agenda', items > 0 && !unseen.includes('agenda'), t('step.items', { n: items })),
     step('details', association !== '', association || t('step.forMinutes')),
-    step('roles', offices.length > 0, secretary?.name ?? t('step.noSecretary')),
+    step('roles', offices.length > 0 || clerk !== null, secretary?.name ?? t('step.noSecretary')),
     step(
       'proxies',
       (isForbidden && first.isDone) || mandates.length > 0,

@@ -1,0 +1,118 @@
+import assert from 'node:assert/strict'
+import { after, suite, test } from 'node:test'
+import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
+import { confirm, goOn } from '../../../support/desk-page.ts'
+import { assertInSight, button, laptop } from '../../../support/in-sight.ts'
+import { give, openAsClerk } from '../../../support/officers.ts'
+import { field, write } from '../../../support/organise-vote.ts'
+import { lookAt } from '../../../support/preparing.ts'
+import { occurrences, RealMeeting } from '../../../support/real-meeting.ts'
+import {
+  addCandidate,
+  declare,
+  pressEach,
+  saveEntry,
+  unfoldItem,
+  unfoldText,
+  verifiedText,
+} from '../../../support/secretary-pages.ts'
+
+suite('a secretary’s slips', { skip: noChromium }, async () => {
+  const { club, ids } = await RealMeeting.found({ after }, 4, 'Sue')
+  const members = Object.values(ids)
+  const { id: group } = await club.ok('POST', '/groups', { name: 'Committee', members })
+  const browser = await launchChromium()
+  after(() => browser.close())
+
+  /** Opens a meeting, and begins these items in turn. */
+  async function sitDown(t, ...begun: number[]) {
+    const id = await club.schedule(ids.Ada, {
+      group,
+      table: { items: ['Roof', 'Election of a bosun'], quorum: 0 },
+    })
+    const { desk, path } = await openAsClerk(club, id)
+    await give(
+      desk,
+      ...members.map((user) => ({ type: 'checkin', user, way: 'paper' })),
+      { type: 'open' },
+      ...begun.map((item) => ({ type: 'goto', item })),
+    )
+    await desk.close()
+    const page = await openPage(t, browser, club.plenum, path, { viewport: laptop })
+    async function finish(): Promise<string> {
+      await pressEach(page, 'Finish the minutes')
+      await confirm(page, 'Finish')
+      return await verifiedText(club, id)
+    }
+    return { page, finish }
+  }
+
+  test('an unsaved task or note outlasts another item and a reload, and is named before the end', async (t) => {
+    const { page, finish } = await sitDown(t, 1)
+    await pressEach(page, 'Add a task')
+    await write(field(page, 'Task'), 'Buy <b>tiles</b>')
+    await write(field(page, 'Who looks after it'), 'Cleo')
+    await pressEach(page, 'Cleo')
+    await unfoldItem(page, 'Election')
+    await pressEach(page, 'Add a timed note')
+    await write(page.getByLabel('A recess'), 'Never mind.')
+    await page.reload()
+    assert.equal(await page.getByLabel('A recess').inputValue(), 'Never mind.')
+    await pressEach(page, 'Back', 'Finish the minutes')
+    await assertInSight(page.getByText(/typed, but not saved: 1 Roof$/))
+    await lookAt(page, 'slips-unsaved')
+    await confirm(page, 'Back')
+    await unfoldItem(page, 'Roof')
+    await saveEntry(page)
+    await page.reload()
+    await button(page, 'Add a task').waitFor()
+    const text = await finish()
+    assert.equal(occurrences(text, 'To do: Buy <b>tiles</b>. Cleo'), 1)
+    assert.doesNotMatch(text, /Never mind/)
+  })
+
+  test('a press on a guest asks before it takes them out of the minutes', async (t) => {
+    const { page, finish } = await sitDown(t, 1)
+    for (const [name, answer] of [
+      ['Ida', 'Cancel'],
+      ['Oops', 'Remove from the minutes'],
+    ]) {
+      await pressEach(page, 'Add a guest')
+      await write(field(page, 'The guest’s name'), name)
+      await pressEach(page, 'Mark as present', `${name} (guest)`)
+      if (name === 'Ida') await lookAt(page, 'slips-guest')
+      await confirm(page, answer)
+    }
+    const text = await finish()
+    assert.match(text, /Guests\W+Ida/)
+    assert.doesNotMatch(text, /Oops/)
+  })
+
+  test('the desk opens at the item for which the table was left', async (t) => {
+    const { page } = await sitDown(t, 2, 1)
+    await unfoldItem(page, 'Election')
+    await pressEach(page, 'Deal with this at the full desk')
+    await goOn(page, /^Begin.*bosun/)
+    await assertInSight(field(page, 'Add candidate'))
+  })
+
+  test('a proposer is kept without a press, and a wrong winner is declared anew', async (t) => {
+    const { page, finish } = await sitDown(t, 2)
+    await pressEach(page, 'Full desk')
+    for (const name of ['Bo', 'Cleo']) await addCandidate(page, name)
+    await unfoldText(page, 'Who proposed and seconded')
+    await write(field(page, 'Proposed by'), 'Dag')
+    await goOn(page, 'Close nominations')
+    await declare(page, ['Bo'])
+    await button(page, 'Record that Bo accepts').waitFor()
+    await unfoldText(page, 'More actions')
+    await pressEach(page, 'Annul the vote')
+    await write(field(page, 'Reason'), 'The wrong name')
+    await confirm(page, 'Annul the vote')
+    await pressEach(page, 'Vote again')
+    await declare(page, ['Cleo'])
+    await button(page, 'Record that Cleo accepts').waitFor()
+    await pressEach(page, 'More', 'Round a table')
+    assert.match(await finish(), /Cleo, proposed by Dag.*does not stand, was: Elected: Bo.*Elected: Cleo/)
+  })
+})

@@ -92,9 +92,12 @@ export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element
   )
 }
 
+/** A longer text would shrink the verdict, and push out that it was declared. */
+const maxDeclaredText = 400
+
 /** Of a transferable vote it shows the last stage: members have them all on their pages. */
 export function Decided({ result, isDemanded }: { result: Result; isDemanded: boolean }): JSX.Element {
-  const { question, answers, bloc } = result
+  const { question, answers, bloc, text = '' } = result
   const { outcome, tally } =
     result.annulled || isUncounted(result.outcome) ? { outcome: null, tally: null } : result
   const { word, isWon } = verdictOf(result)
@@ -106,7 +109,7 @@ export function Decided({ result, isDemanded }: { result: Result; isDemanded: bo
       <p class={`verdict${isWon ? '' : ' no'}${(counted ?? bloc) ? ' names' : ''}`} dir="auto">
         {word}
       </p>
-      {result.declared && !result.annulled && <Wording item={{ text: result.text ?? '' }} />}
+      {result.declared && !result.annulled && text.length <= maxDeclaredText && <Wording item={{ text }} />}
       <Thresholds outcome={outcome} />
       {tally && !counted && <AnswerTallies terms={result} tally={tally} outcome={outcome} />}
       {counted && !ranked && <Elected result={result} counted={counted} />}

@@ -5,7 +5,8 @@ import { groupOfMeeting } from '../../access/group-scope.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { agenda as agendaPart } from '../parts/agenda/agenda.ts'
 import { difference, lastBusinessOf } from '../parts/agenda/items.ts'
-import { isStillOpen, type OpenReason } from '../parts/agenda/still-open.ts'
+import { decidingCounts } from '../parts/agenda/outcome.ts'
+import { isStillOpen, keptOpenAs, type OpenReason } from '../parts/agenda/still-open.ts'
 import { agendaStore } from '../parts/agenda/store.ts'
 import { firstReadingOf, type LeftOpen, takeUp } from '../parts/agenda/take-up.ts'
 import type { Agenda } from '../parts/agenda/types.ts'
@@ -102,6 +103,17 @@ export async function readOwnedItems(sql: ISql, member: number): Promise<OpenIte
     .map(describeOpenItem)
 }
 
+/** A second reading begins with the majority by which the first was carried, unless that was the ordinary one. */
+async function withMajorityUsed(sql: ISql, matter: LeftOpen): Promise<LeftOpen> {
+  const { item } = matter
+  const poll = decidingCounts(item, item.counts ?? []).at(-1)?.poll
+  if (keptOpenAs(item) !== 'reading' || poll === undefined || item.draft?.['majority']) return matter
+  const [special] = await sql<{ majority: unknown }[]>`
+    select o.majority from plenum.poll o join plenum.assembly y using (meeting_id)
+    where o.id = ${poll} and o.majority not in ('null', y.rules #> '{majorities,ordinary}')`
+  return special ? { ...matter, majority: special.majority } : matter
+}
+
 /** Adds these to a meeting that has not been opened. Call `holdMeetingWrites` first. */
 export async function planOpenItems(
   tx: TransactionSql,
@@ -110,7 +122,8 @@ export async function planOpenItems(
   tasksTitle: string,
 ): Promise<Rejection | null> {
   const known = (await readAssembly(tx, meeting))?.parts?.agenda ?? []
-  const agenda = takeUp(known, matters, { tasksTitle, before: lastBusinessOf(known)?.id ?? null })
+  const taken = await Promise.all(matters.map((matter) => withMajorityUsed(tx, matter)))
+  const agenda = takeUp(known, taken, { tasksTitle, before: lastBusinessOf(known)?.id ?? null })
   if (isRejection(agenda)) return agenda
   await agendaStore.write(tx, meeting, difference(known, agenda))
   for (const { id, origin } of agenda) {

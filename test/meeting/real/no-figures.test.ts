@@ -61,7 +61,7 @@ async function decideMotions(meeting: RealMeeting, secondClause: string) {
   )
   await meeting.on('English name', 'keepopen', { status: 'reading' })
   for (const title of changes) {
-    await meeting.declare(title, carried)
+    await meeting.declare(title, carried, { majority: 'statutes' })
     await meeting.on(title, 'keepopen', { status: 'reading' })
   }
   await meeting.declare('Duties', carried)
@@ -103,10 +103,12 @@ async function hold(t, secondClause: string) {
   await meeting.on('Editor', 'stand', { user: meeting.ids.Jo, accept: false })
   await meeting.on('Editor', 'keepopen')
   const minutes = await meeting.finish()
-  const offered = await meeting.club.ok(
-    'GET',
-    `/meetings/${await meeting.club.schedule(meeting.ids.Ada)}/open-items`,
-  )
+  const { club, ids } = meeting
+  const id = await club.schedule(ids.Ada)
+  const offered = await club.ok('GET', `/meetings/${id}/open-items`)
+  await club.ok('POST', `/meetings/${id}/open-items`, { matters: offered.map(({ matter }) => matter) })
+  const [{ draft }] = await club.db.sql`select draft from plenum.item where meeting_id = ${id} and title = ${changes[0]}`
+  assert.deepEqual(draft.majority.need, [2, 3])
   return { ...minutes, next: offered.map(({ title }) => title) }
 }
 

@@ -9,8 +9,8 @@ import { keptOpenAs } from './still-open.ts'
 import type { Agenda, Item } from './types.ts'
 import { proposedText } from '../../voting/words.ts'
 
-/** An item, with the agenda and the title of its meeting. */
-export type LeftOpen = Readonly<{ matter: string; meetingTitle: string; item: Item; agenda: Agenda }>
+/** An item, with the agenda and the title of its meeting. `majority` is that of its first reading. */
+export type LeftOpen = Readonly<{ matter: string; meetingTitle: string; item: Item; agenda: Agenda; majority?: unknown }>
 
 /** The words that await their second reading, if any. */
 export function firstReadingOf(item: Item): string | undefined {
@@ -39,11 +39,12 @@ function copiedFields(item: Item): Partial<Item> {
   return { kind, title, text, mover, draft: draft && (kind === 'election' ? terms : { ...terms, answers }) }
 }
 
-function takenFields({ matter, meetingTitle, item }: LeftOpen): Partial<Item> {
+function takenFields({ matter, meetingTitle, item, majority }: LeftOpen): Partial<Item> {
+  const copied = copiedFields(majority ? { ...item, draft: { ...item.draft, majority } } : item)
   const { status: _, by: __, ...followUp } = item.followUp ?? {}
   const carried = firstReadingOf(item)
   const origin: Origin = { matter, meeting: meetingTitle, ...(carried !== undefined && { carried }) }
-  return { ...copiedFields(item), origin, followUp, ...(item.isTask && { isTask: true, state: 'done' }) }
+  return { ...copied, origin, followUp, ...(item.isTask && { isTask: true, state: 'done' }) }
 }
 
 /** Adds the items before the item `before`. The tasks stand together under `tasksTitle`. */

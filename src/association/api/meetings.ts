@@ -190,7 +190,7 @@ export const meetingRoutes = [
     path: '/meetings/:meeting/visit',
     summary: 'Leads to the desk, the preview of a ballot, or a document.',
     allows: everyRole,
-    log: ({ query }) => (query.to === 'desk' ? 'linkShown' : null),
+    log: ({ query }) => (query.to === 'desk' ? 'linkShown' : query.to === 'run' ? 'deskOpened' : null),
     query: VisitFields,
     async handle({
       c,

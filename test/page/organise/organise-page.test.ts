@@ -134,10 +134,7 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await look('meetings')
       await press(link('Settings'))
       await press(link('Activity'))
-      await page
-        .getByText(/was shown the link of Ada Müller|opened the desk with/)
-        .first()
-        .waitFor()
+      await page.getByText('opened the desk to run the meeting').first().waitFor()
       await press(link('Settings'))
       await button('New link').waitFor()
       await picture(page, `organise-settings-${size}`, true)

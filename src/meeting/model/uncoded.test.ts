@@ -221,6 +221,12 @@ const ofAssembly = [
   ...['secretary', 'teller', 'checker'].flatMap((role) => [`Bob is ${role}`, `Bob is ${role} no more`]),
   'Ada states that the meeting was duly convened',
   'Eve has the floor',
+  'Proxies that rest, as the rules do not let this chair hold them: Ada (for Bob)',
+  'Ada recorded a proxy of Bob for Eve against the rules: the meeting agreed',
+  'Ada listed a guest as present: Ida',
+  'Ada took a guest off the list of those present: Ida',
+  ...['proposed', 'seconded'].map((act) => `Ada recorded that Eve ${act} Bob on item 3`),
+  'Sue entered the casting vote of Ada',
   ...['stays open', 'needs a second meeting', 'does not stay open'].map(
     (fate) => `Item 3.1 ${fate} (recorded by Ada): Hens`,
   ),

@@ -35,6 +35,8 @@ export type ItemOutcome = {
   names: readonly string[]
   /** Set if the chair has declared it, or a part of it, without a count. */
   isDeclared?: true
+  /** Set for an amendment that its motion's mover has accepted. */
+  isAccepted?: true
 }
 
 /** What a meeting has said about an item's future. `isStillOpen` has the rule. */

@@ -33,6 +33,8 @@ export function outcomeOf(item: Item, counts: readonly Count[]): ItemOutcome {
   const verdict = standing(counts).length > 0 ? 'voted' : 'annulled'
   const deciding = decidingCounts(item, counts)
   const outcome = deciding.reduce<ItemOutcome>(outcomeAfter, { verdict, names: [] })
+  if (deciding.at(-1)?.declared?.result === 'accepted')
+    return { ...outcome, isDeclared: true, isAccepted: true }
   return deciding.some(({ declared }) => declared) ? { ...outcome, isDeclared: true } : outcome
 }
 

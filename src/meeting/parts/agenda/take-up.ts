@@ -10,7 +10,13 @@ import type { Agenda, Item } from './types.ts'
 import { proposedText } from '../../voting/words.ts'
 
 /** An item, with the agenda and the title of its meeting. `majority` is that of its first reading. */
-export type LeftOpen = Readonly<{ matter: string; meetingTitle: string; item: Item; agenda: Agenda; majority?: unknown }>
+export type LeftOpen = Readonly<{
+  matter: string
+  meetingTitle: string
+  item: Item
+  agenda: Agenda
+  majority?: unknown
+}>
 
 /** The words that await their second reading, if any. */
 export function firstReadingOf(item: Item): string | undefined {

@@ -29,6 +29,7 @@ export function ItemBadge({ item }: { item: Item }): JSX.Element | null {
   if (outcome && state !== 'withdrawn' && state !== 'postponed') {
     const { verdict } = outcome
     if (verdict === 'voted') return <span class="badge plain">{t('outcome.voted')}</span>
+    if (outcome.isAccepted) return <span class="badge">{t('outcome.taken')}</span>
     const word = t(`outcome.${verdict}`)
     const isWon = verdict === 'carried' || verdict === 'chosen' || verdict === 'elected'
     return (

@@ -14,6 +14,7 @@ export function Standing({ item }: { item: Item }): JSX.Element | null {
   if (outcome && state !== 'withdrawn' && state !== 'postponed') {
     const { verdict, names } = outcome
     if (verdict === 'voted') return <span class="badge plain">{t('verdict.voted')}</span>
+    if (outcome.isAccepted) return <span class="badge">{t('verdict.taken')}</span>
     const word = t(`verdict.${verdict}`, { n: names.length })
     const isWon = verdict === 'carried' || names.length > 0
     return (

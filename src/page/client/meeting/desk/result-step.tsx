@@ -73,10 +73,10 @@ export function Tie({
             }}
           />
         ))}
-      </div>
-      {item && result.election && !ranked && (
-        <div class="step-links">
-          {among.map((answer) => (
+        {item &&
+          result.election &&
+          !ranked &&
+          among.map((answer) => (
             <ActionButton
               key={answer}
               state={state}
@@ -85,8 +85,7 @@ export function Tie({
               action={withdrawal(item, result.answers[answer] ?? '')}
             />
           ))}
-        </div>
-      )}
+      </div>
     </Warning>
   )
 }

@@ -256,6 +256,8 @@ export type MinutesFacts = {
   guestSpeakers?: string[]
   /** The guests who were marked present by name alone; absent if none was. */
   visitors?: string[]
+  /** The polls whose words go beyond the agenda at the opening; absent if none does. */
+  unannounced?: number[]
   /** Those who were given proxies and were never on the roll; absent if there are none, or the rules allow none. */
   guestHolders?: { id: number; name: string; principals: { id: number; name: string }[] }[]
   /** Those who sent apologies and did not attend; absent if nobody did. */

@@ -10,6 +10,7 @@ import { readBallots } from '../parts/ballot/list.ts'
 import { type Published, readChoices } from '../parts/ballot/published.ts'
 import { shownOutcome } from '../voting/withheld.ts'
 import type { AdvanceFacts, AdvanceVoter, MinutesFacts, MinutesPoll, Standing } from '../minutes/facts.ts'
+import { findUnannounced } from '../minutes/announced-words.ts'
 import { withFormat } from '../minutes/format.ts'
 import { type RollHistory, type RollMark, rollMarks } from '../minutes/roll.ts'
 import { moment, readPolls, type RecordHead, type RecordPoll } from './record.ts'
@@ -426,7 +427,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     ...(await read(() => readFirstCall(sql, rules))),
     ...(await read(() => readGuests(sql, id))),
     ...(apologies.length > 0 && { apologies }),
-    ...(long && { long }),
+    ...(long ? { long } : findUnannounced({ items: people.items, polls })),
     ...(incidents.length > 0 && { incidents }),
     ...(advanceVoters.length > 0 && {
       advanceVoters: usesShares(rules) ? advanceVoters.map(basis.weighed) : advanceVoters,

@@ -59,5 +59,5 @@ test('a student society elects without figures, and takes two friendly amendment
     text,
     /Moved by: Cleo .*\[added: 1,500\].*Accepted by the mover.*Moved by: Gus .*\[added: 1,700\].*Accepted by the mover/,
   )
-  assert.doesNotMatch(text, /acclamation|objection|withdrawn|voted|\d+ (for,|against)|Put by Sue/i)
+  assert.doesNotMatch(text, /acclamation|objection|withdrawn|voted|Vote [23]|\d+ (for,|against)|Put by Sue/i)
 })

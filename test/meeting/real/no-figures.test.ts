@@ -107,7 +107,8 @@ async function hold(t, secondClause: string) {
   const id = await club.schedule(ids.Ada)
   const offered = await club.ok('GET', `/meetings/${id}/open-items`)
   await club.ok('POST', `/meetings/${id}/open-items`, { matters: offered.map(({ matter }) => matter) })
-  const [{ draft }] = await club.db.sql`select draft from plenum.item where meeting_id = ${id} and title = ${changes[0]}`
+  const [{ draft }] = await club.db
+    .sql`select draft from plenum.item where meeting_id = ${id} and title = ${changes[0]}`
   assert.deepEqual(draft.majority.need, [2, 3])
   return { ...minutes, next: offered.map(({ title }) => title) }
 }

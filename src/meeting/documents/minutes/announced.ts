@@ -3,7 +3,7 @@
 import type { MinutesItem } from '../../minutes/facts.ts'
 import { ancestorsOf } from '../../parts/agenda/tree.ts'
 import { proposedText } from '../../voting/words.ts'
-import { announcedWords, isClauseOf, isLate } from './announced-words.ts'
+import { announcedWords, isClauseOf, isLate } from '../../minutes/announced-words.ts'
 import { type Block, lines, written } from './block.ts'
 import { isPutIn } from './joint.ts'
 import { subjectOf, type Vote } from './votes.ts'

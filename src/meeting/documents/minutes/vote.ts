@@ -42,8 +42,10 @@ export function voteBlocks(vote: Vote, wording: Wording): Block[] {
     ...boothTexts(poll, t),
   ]
   const result = resultOf(vote, t)
+  // What its mover has accepted was no vote. An annulled one needs its number.
+  const isAccepted = poll.decision?.outcome?.declared?.result === 'accepted' && !poll.annulled
   return [
-    ...(isWritten ? [] : [voteHeading(vote, t)]),
+    ...(isWritten || isAccepted ? [] : [voteHeading(vote, t)]),
     // A vote of no item stands under a heading that says so.
     ...lines(vote.isUnannounced && vote.item ? [t('late.words')] : []),
     ...wordsPut(vote, t),

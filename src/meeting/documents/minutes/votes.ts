@@ -4,7 +4,6 @@ import type { MinutesFacts, MinutesItem, MinutesPoll } from '../../minutes/facts
 import { type Passing, passingsOn } from '../../voting/seats.ts'
 import { pollsOnWhole } from '../../minutes/item-polls.ts'
 import { carriesPlace } from '../../parts/agenda/joint-words.ts'
-import { isBeyondAgenda } from './announced-words.ts'
 
 /** A poll with its place in the minutes. */
 export type Vote = Readonly<{
@@ -32,7 +31,7 @@ export type Vote = Readonly<{
   passings: readonly Passing[]
 }>
 
-export function votesOf({ polls, items, opening, long }: MinutesFacts): Vote[] {
+export function votesOf({ polls, items, opening, long, unannounced = [] }: MinutesFacts): Vote[] {
   const decisions = polls.flatMap(({ decision }) => decision ?? [])
   const taken = new Set(decisions.map(({ number }) => number))
   const repeats = new Map(
@@ -62,7 +61,7 @@ export function votesOf({ polls, items, opening, long }: MinutesFacts): Vote[] {
       repeats: numbers.get(decision?.repeats ?? -1),
       repeatedIn: repeats.get(poll.id),
       putAgain: [],
-      isUnannounced: !long && isBeyondAgenda(items, poll, onWhole.has(poll)),
+      isUnannounced: unannounced.includes(poll.id),
       isWritten: long !== undefined,
       passings: passingsOn(item, long?.incidents ?? []),
     }

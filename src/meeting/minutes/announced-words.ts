@@ -1,9 +1,10 @@
 // Compares items and votes with the agenda at the opening.
 
-import type { MinutesItem, MinutesPoll } from '../../minutes/facts.ts'
-import { isSameQuestion } from '../../voting/asked.ts'
-import { isLastBusiness } from '../../voting/item-kinds.ts'
-import { proposedText } from '../../voting/words.ts'
+import type { MinutesFacts, MinutesItem, MinutesPoll } from './facts.ts'
+import { pollsOnWhole } from './item-polls.ts'
+import { isSameQuestion } from '../voting/asked.ts'
+import { isLastBusiness } from '../voting/item-kinds.ts'
+import { proposedText } from '../voting/words.ts'
 
 export const isLate = ({ acts = [] }: MinutesItem): boolean => acts.some(({ type }) => type === 'added')
 
@@ -30,7 +31,7 @@ export function isClauseOf(parent: MinutesItem, words: string): boolean {
 }
 
 /** Whether a question goes beyond the announced items. One on a late item does not: that item is marked itself. */
-export function isBeyondAgenda(
+function isBeyondAgenda(
   items: readonly MinutesItem[],
   { item: id, question, decision }: MinutesPoll,
   isOnWhole: boolean,
@@ -50,4 +51,16 @@ export function isBeyondAgenda(
     return item.kind !== 'motion' && item.kind !== 'election' && isLastBusiness(item.title)
   const namesWords = decision.text !== undefined || decision.wordings !== undefined
   return namesWords && !isOnWhole && decision.text !== item.text && !staysWithin(item)
+}
+
+/** This is sealed with the facts, so that minutes which were signed without such marks never gain one. */
+export function findUnannounced({
+  items,
+  polls,
+}: Pick<MinutesFacts, 'items' | 'polls'>): Pick<MinutesFacts, 'unannounced'> {
+  const onWhole = new Set(items.flatMap((item) => pollsOnWhole(item, polls)))
+  const unannounced = polls
+    .filter((poll) => isBeyondAgenda(items, poll, onWhole.has(poll)))
+    .map(({ id }) => id)
+  return unannounced.length > 0 ? { unannounced } : {}
 }

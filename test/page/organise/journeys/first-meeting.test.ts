@@ -108,7 +108,7 @@ test(
     await click(page.getByRole('checkbox', { name: 'Anna Albrecht' }))
     await click(button(page, 'Versammlung anlegen'))
 
-    const desk = await newTab(click(link('Pult als Anna Albrecht öffnen')))
+    const desk = await newTab(click(link('Pult öffnen')))
     await click(button(desk, 'Regeln prüfen').last())
     await click(radio(desk, 'Deutschland'))
     await click(radio(desk, 'Prozent'))
@@ -219,7 +219,7 @@ test(
     const { details, entitled, polls } = file.facts
     assert.deepEqual(
       [details.association, entitled, file.facts.links.map(({ action }) => action)],
-      ['TSV Auheim e. V.', 52, ['shown', 'mailServer', 'mailed', 'printed']],
+      ['TSV Auheim e. V.', 52, ['mailServer', 'mailed', 'printed']],
     )
     assert.deepEqual(
       Object.fromEntries(polls[0].votes.map(({ name, answer }) => [name, answer])),

@@ -342,7 +342,10 @@ export const associationSchema: DoorSchema = {
     111: signInTables,
     114: providerHealthColumns,
     115: leftOutTable,
-    122: 'alter table plenum.activity add actor_id bigint',
+    122: `
+  alter table plenum.activity add actor_id bigint;
+  select plenum.watch_table('plenum.mandate', '{id}', '{granted_by,ended_by,unsaid,told_void,is_exception,is_resting}'),
+    plenum.watch_table('plenum.item', '{meeting_id,id}', '{started_at,ended_at,whole_at,label,is_task,follow_up,followed_up_at,origin}')`,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

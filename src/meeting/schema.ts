@@ -283,7 +283,6 @@ const migrations: Migrations = {
   -- A proxy that rests has ended, but follows the next chair who may hold it.
   alter table plenum.mandate add is_exception boolean not null default false, add is_resting boolean not null default false;
   create index mandate_resting on plenum.mandate (meeting_id) where is_resting;
-  select plenum.watch_table('plenum.mandate', '{id}', '{granted_by,ended_by,unsaid,told_void,is_exception,is_resting}');
   create table plenum.visitor (
     meeting_id bigint not null,
     name text not null,
@@ -300,7 +299,6 @@ const migrations: Migrations = {
   118: `
   -- follow_up: whether an item stays open, with its owner and day. origin: the earlier meeting's item that it takes up.
   alter table plenum.item add is_task boolean, add follow_up jsonb, add followed_up_at timestamptz, add origin jsonb;
-  select plenum.watch_table('plenum.item', '{meeting_id,id}', '{started_at,ended_at,whole_at,label,is_task,follow_up,followed_up_at,origin}');
   ${timedNoteTable}`,
   119: electedRoles,
   120: itemActs,

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 
-/** The statements that define ciphers' modes, keys from passwords, and the primes of elliptic curves. */
+/** The statements that define ciphers' modes, keys from passwords, two encodings, and the primes of elliptic curves. */
 const unused =
-  /^(?=sjcl\.(mode\.ccm|misc\.\w+|json|encrypt|decrypt|codec\.arrayBuffer|bn\.pseudoMersennePrime|bn\.prime)\b[\w.]* = )/gm
+  /^(?=sjcl\.(mode\.ccm|misc\.\w+|json|encrypt|decrypt|codec\.(arrayBuffer|hex)|bn\.pseudoMersennePrime|bn\.prime)\b[\w.]* = )/gm
 
 /**
  * The library of blind signatures brings SJCL as one object, of which a bundler can drop nothing. It uses the big numbers

@@ -1,8 +1,8 @@
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { hasUnmarked, useSecretChanges } from '../../ballot/secret.ts'
-import { useKey } from '../../live/hooks.ts'
+import { isAsked, useKey } from '../../live/hooks.ts'
 import { ballotKey } from '../../live/results.ts'
-import { isAsked, type State } from '../../live/state.ts'
+import type { State } from '../../live/state.ts'
 
 /** Whether the user has a paper in front of them that they have not cast. */
 export function useIsToVote(state: State): boolean {

@@ -1,11 +1,10 @@
 import type { JSX } from 'preact'
-import { useTools } from '../../live/hooks.ts'
+import { named, refusalText, useTools } from '../../live/hooks.ts'
 import type { Refusal, State } from '../../live/state.ts'
 import { Recounts } from '../question/recount.tsx'
 import { OwnNominations } from './candidates.tsx'
 import { ShowOfHands } from './floor.tsx'
 import { t } from '../../proceedings/texts.ts'
-import { named, refusalText } from '../../live/refusals.ts'
 
 /** What needs the user on any tab. While they have a ballot to cast, only what concerns a vote takes room from it. */
 export function Notices({ state, isToVote }: { state: State; isToVote: boolean }): JSX.Element {

@@ -15,7 +15,7 @@ import { arrivingMs } from '../../../../meeting/parts/details/data.ts'
 import { wallNow } from '../../kit/clock.ts'
 import { Notices } from './notices.tsx'
 import { Now } from './now.tsx'
-import { People } from './people.tsx'
+import { Awaited } from '../../kit/awaited.tsx'
 import { proxiesOf } from './proxies.tsx'
 import { QuorumAnnouncer } from '../../proceedings/quorum.tsx'
 import { takeLinkedSheet, type Sheet } from './sheets.ts'
@@ -47,7 +47,7 @@ export function MemberPage({
   const [wanted, setTab] = useState<Tab>('now')
   const [asked, open] = useState<Sheet | null>(takeLinkedSheet)
   const isAhead = meeting?.state === 'pending' && (state.details.begins ?? 0) - wallNow() > arrivingMs
-  const { part: forms } = usePart('forms', asked !== null || isAhead)
+  const { part: forms } = usePart('forms', asked !== null || isAhead || wanted === 'people')
   const sheet = forms && asked
   const tabs: Tab[] = isWide ? ['now', 'agenda', 'people'] : ['now', 'agenda', 'talk', 'people']
   if (hasHallDuty(state)) tabs.push('hall')
@@ -145,11 +145,12 @@ export function MemberPage({
             </div>
           )}
           <div {...panel('people')}>
-            {tab === 'people' && (
+            {tab === 'people' && !forms && <Awaited />}
+            {tab === 'people' && forms && (
               <Contained>
-                <People state={state} open={open} settings={settings} instead={backToVote}>
+                <forms.People state={state} open={open} settings={settings} instead={backToVote}>
                   {attendees}
-                </People>
+                </forms.People>
               </Contained>
             )}
           </div>

@@ -18,7 +18,8 @@ import { type Announced, type Finding, type KeptVote, keptVotes, votePrefix } fr
 import * as hooks from '../../live/hooks.ts'
 import type * as part from '../parts/recount.ts'
 import type { Result } from '../../live/protocol.ts'
-import { isChair, type State } from '../../live/state.ts'
+import { isChair } from '../../live/hooks.ts'
+import type { State } from '../../live/state.ts'
 import { Alarm, Link } from '../../ballot/step.tsx'
 import { t } from '../../ballot/texts.ts'
 

@@ -70,6 +70,7 @@ export const layers = {
     ['announcement.ts', 'decision-list.ts', 'erasure.ts', 'word'],
     ['result-figures.ts'],
     ['guide', 'minutes'],
+    ['warnings'],
     ['record'],
   ],
   'meeting/parts/': [

@@ -74,6 +74,7 @@ export type Since = 'invitation' | 'source'
 export type LossCause = 'left' | 'voteless' | 'terms' | 'uninvited' | 'question'
 type Voters = { since: Since; cause: LossCause; question: string; members: number[]; names: string[] }
 const toConcerned = { shown: 'concerned', mailed: ['concerned'] } as const
+const byOfficer = { mailed: ['concerned'], keepsFormat: true } as const
 
 /** `from` and `until` are times, and `receivedOn` is a day. No field may tell how somebody voted. */
 export const incidentKinds = {
@@ -174,6 +175,27 @@ export const incidentKinds = {
   }),
   putBack: kind<Member & Reasoned>({ shown: 'concerned', mailed: ['concerned'] }),
   proxyException: kind<Member & Reasoned & { holder: string }>(toConcerned),
+
+  // The officers of a meeting
+  removed: kind<Member & By & { isFinal: boolean }>(byOfficer),
+  letBack: kind<Member & By>(byOfficer),
+  // `holder` is the new one, or the last one of a proxy that is ended.
+  proxyRecorded: kind<Member & By & { holder: string; how: 'entered' | 'moved' | 'ended' }>(byOfficer),
+  rightChanged: kind<Member & Reasoned & { isEntitled: boolean }>(byOfficer),
+  weightChanged: kind<Member & By & { before: string; after: string }>(byOfficer),
+  // `member` is null for a name that was only typed. `declined` is the answer of somebody who was elected.
+  candidacyEnded: kind<
+    Nomination & By & { item: number; member: number | null; how: 'withdrawn' | 'declined' }
+  >(byOfficer),
+  // `number` is that of the question. `majority` stands for all terms of the count.
+  putDiffers: kind<
+    By & {
+      number: number
+      what: 'words' | 'majority' | 'candidates' | 'voters'
+      before: string
+      after: string
+    }
+  >({ keepsFormat: true }),
 
   // Votes in advance
   advanceLapsed: kind<Answers & { cause: string }>(toConcerned),

@@ -12,8 +12,15 @@ const reasoned = Array.from(
   readFileSync(new URL('../incidents/kinds.ts', import.meta.url), 'utf8').matchAll(/(\w+): kind<([^(]*)\(/g),
 ).flatMap(([, type, fields]) => (/reason/i.test(fields) ? [type] : []))
 
-/** A comment is no vote, and only meetings have proxies. The others end the vote, so that no count is left to hold. */
-const harmless = ['commentHidden', 'proxyException', 'countedAnyway', 'abandoned', 'calledOff']
+/** A comment is no vote, and only meetings have the next two. The others end the vote, so that no count is left to hold. */
+const harmless = [
+  'commentHidden',
+  'proxyException',
+  'rightChanged',
+  'countedAnyway',
+  'abandoned',
+  'calledOff',
+]
 
 test('each act of a candidate that needs a reason holds the count, unless it is named as harmless', () => {
   assert.ok(reasoned.includes('paperTakenBack'))

@@ -68,7 +68,8 @@ export const layers = {
   ],
   'meeting/documents/': [
     ['announcement.ts', 'decision-list.ts', 'erasure.ts', 'word'],
-    ['result-figures.ts'],
+    ['result-figures.ts', 'short'],
+    ['decision'],
     ['guide', 'minutes'],
     ['warnings'],
     ['record'],

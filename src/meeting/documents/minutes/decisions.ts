@@ -16,14 +16,17 @@ export function decisions(facts: MinutesFacts, votes: readonly Vote[], t: Minute
     : [{ type: 'decisions', head: [t('numberColumn'), t('subject'), t('result')], rows }]
 }
 
+/** `staysOpen` is the title of its item, if that was put off after the vote. */
+type DecisionRow = Decision & { vote?: Vote; staysOpen?: string }
+
 /** The list of decisions, in the order of the agenda. An amendment is a step towards one, and stands under its item. */
 export function decisionRows(
   { items, long }: MinutesFacts,
   votes: readonly Vote[],
   t: MinutesTexts,
-): (Decision & { vote?: Vote })[] {
+): DecisionRow[] {
   const decided = byItem(standing(votes).filter((vote) => !isStep(vote)))
-  return [...items, undefined].flatMap((item): Decision[] => {
+  return [...items, undefined].flatMap((item): DecisionRow[] => {
     const own = (decided.get(item) ?? []).flatMap((vote) =>
       rowOf(items, vote, votes, t).map((row) => ({ ...row, vote })),
     )
@@ -46,6 +49,7 @@ export function decisionRows(
     if (last && (isAdopted(last.vote) || last.vote.poll.item !== null))
       return own.with(own.length - 1, {
         ...last,
+        staysOpen: item.title,
         result: `${last.result} ${t('open.stays', { title: item.title })}`,
       })
     return [...own, { place: placeOf(item, t), subject: item.title, wording: '', result: t('postponed') }]

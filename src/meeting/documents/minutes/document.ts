@@ -1,5 +1,3 @@
-import english from '../../../texts/en/minutes.json' with { type: 'json' }
-import { catalogue } from '../../../texts/catalogue.ts'
 import type { Minutes, MinutesFacts, Particulars } from '../../minutes/facts.ts'
 import { withReports } from '../../minutes/versions.ts'
 import { formatsOf } from '../record/formats.ts'
@@ -22,7 +20,7 @@ import { timesOf } from './times.ts'
 import { votesOf } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
 
-export const minutesTexts = catalogue('minutes', english)
+export { minutesTexts } from './wording.ts'
 
 /** The annexes that list people, which a print can leave out. */
 export const nameLists = ['attendance', 'byName', 'links'] as const

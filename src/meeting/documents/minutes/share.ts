@@ -1,11 +1,19 @@
-import type { Majority } from '../../assembly/data.ts'
+import type { Election, Majority } from '../../assembly/data.ts'
 import type { Threshold } from '../../assembly/rules.ts'
 import type { MinutesTexts } from './wording.ts'
 
 /** What a share is taken of. In an election with one ballot for all names, these are ballots. */
 export type Base = Majority['base'] | 'marked' | 'papers' | 'members'
 
+export function baseOf({ base }: Pick<Majority, 'base'>, election: Election | undefined): Base {
+  if (!election || election.method === 'each') return base
+  return base === 'decided' ? 'marked' : base === 'cast' ? 'papers' : base
+}
+
 const spoken = { half: [1, 2], third: [1, 3], twoThirds: [2, 3], threeQuarters: [3, 4] } as const
+
+export const spokenPart = ([part, whole]: Threshold['need']): string =>
+  Object.entries(spoken).find(([, [a, b]]) => part * b === whole * a)?.[0] ?? 'other'
 
 /** A share as people say it: "at least two thirds of the yes and no votes". */
 export function shareText(
@@ -16,7 +24,7 @@ export function shareText(
   const base = by === 'shares' && of === 'papers' ? 'cast' : of
   const key = by === 'shares' ? 'ofShares' : 'share'
   if (part === whole) return t(`${key}All`, { base })
-  const [name = 'other'] = Object.entries(spoken).find(([, [a, b]]) => part * b === whole * a) ?? []
+  const name = spokenPart([part, whole])
   const fraction = whole === 100 || whole === 1000 ? t.percent(part / whole) : `${part}/${whole}`
   return t(key, { bound: atLeast ? 'atLeast' : 'moreThan', part: name, fraction, base })
 }

@@ -1,5 +1,4 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { Election, Majority } from '../../assembly/data.ts'
 import { isByPairs, isByPoints, isRanked } from '../../voting/ranks.ts'
 import type { MinutesPoll } from '../../minutes/facts.ts'
 import { acceptanceText } from './acceptance.ts'
@@ -9,7 +8,7 @@ import { censusText, quorumText } from './census.ts'
 import { counts } from './counts.ts'
 import { rankedBlocks } from './ranked.ts'
 import { isUncounted } from '../../voting/declaration.ts'
-import { type Base, membersText, needsText } from './share.ts'
+import { baseOf, membersText, needsText } from './share.ts'
 import { spanText } from './times.ts'
 import { verdictText } from './verdict.ts'
 import { subjectOf, type Vote } from './votes.ts'
@@ -84,11 +83,6 @@ function howHeld({ poll, repeats }: Vote, { t, times }: Wording): string[] {
     }),
     ...(repeats === undefined ? [] : [t('repeats', { number: repeats })]),
   ]
-}
-
-function baseOf({ base }: Pick<Majority, 'base'>, election: Election | undefined): Base {
-  if (!election || election.method === 'each') return base
-  return base === 'decided' ? 'marked' : base === 'cast' ? 'papers' : base
 }
 
 function rule({ decision, answers }: MinutesPoll, t: MinutesTexts): string[] {

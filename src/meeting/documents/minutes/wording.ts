@@ -1,6 +1,9 @@
-import type english from '../../../texts/en/minutes.json'
+import { catalogue } from '../../../texts/catalogue.ts'
+import english from '../../../texts/en/minutes.json' with { type: 'json' }
 import type { Texts } from '../../../texts/texts.ts'
 import type { Times } from './times.ts'
+
+export const minutesTexts = catalogue('minutes', english)
 
 export type MinutesTexts = Texts<typeof english>
 

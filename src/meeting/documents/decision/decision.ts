@@ -1,0 +1,93 @@
+// The one wording of a decision. The minutes, an extract, the list, mails, the public page, the API and webhooks print it.
+
+import type { Language } from '../../../texts/languages.ts'
+import type { MinutesFacts } from '../../minutes/facts.ts'
+import { decidedWords, decisionRows, isAdopted, isFirstReading } from '../minutes/decisions.ts'
+import { subjectOf, type Vote, votesOf } from '../minutes/votes.ts'
+import { type Warning, warningsAt } from '../warnings/warnings.ts'
+import { figuresText } from './figures.ts'
+import { outcomeText, verdictCode, winnersOf } from './outcome.ts'
+import { remarksOn } from './remarks.ts'
+import { type DecisionWording, decisionWording, type Reader } from './texts.ts'
+
+/** What one vote came to. */
+export type VoteResult = Readonly<{
+  /** A code, such as `carried` or `elected`. */
+  verdict: string
+  /** Whether it is in force. */
+  isAdopted: boolean
+  /** Such as "Resolved", or "Elected: Di Holm, who accepted". */
+  outcome: string
+  /** The words that were put; empty if the subject says all. */
+  words: string
+  figures: string
+  remarks: string[]
+  warnings: Warning[]
+}>
+
+export type Decision = VoteResult &
+  Readonly<{
+    /** Absent for an item that was postponed, or for which nobody stood. */
+    vote?: Vote
+    /** Who could vote. */
+    body: string
+    place: string[]
+    subject: string
+    /** The result as the full version and released fields have it. It can name voters, so it is empty for the public. */
+    sentence: string
+  }>
+
+export function resultOf(vote: Vote, votes: readonly Vote[], wording: DecisionWording): VoteResult {
+  const { facts, reader } = wording
+  const warnings = warningsAt(facts, vote, wording)
+  return {
+    verdict: verdictCode(vote),
+    isAdopted: winnersOf(vote).length > 0 || (isAdopted(vote) && !isFirstReading(vote)),
+    outcome: outcomeText(vote, wording),
+    words: decidedWords(vote),
+    figures: figuresText(vote, wording),
+    remarks: remarksOn(vote, votes, wording),
+    warnings: reader === 'public' ? warnings.map(({ lead }) => ({ lead, detail: '' })) : warnings,
+  }
+}
+
+/** The question, unless it only repeats the title of its item. */
+export const ownQuestion = (vote: Vote): string =>
+  vote.poll.item !== null && subjectOf(vote) === vote.item?.title ? '' : vote.poll.question
+
+function withoutVote(sentence: string, { facts, outcomes }: DecisionWording): VoteResult {
+  const verdict = facts.long ? 'nobody' : 'postponed'
+  const remarks = facts.long ? [sentence] : []
+  return {
+    verdict,
+    isAdopted: false,
+    outcome: outcomes(verdict),
+    words: '',
+    figures: '',
+    remarks,
+    warnings: [],
+  }
+}
+
+/** Without a group, the number on the voting list lets a reader see whether that was everybody. */
+function bodyOf({ facts, outcomes }: DecisionWording): string {
+  return facts.body ?? outcomes('body', { count: facts.entitled })
+}
+
+/** The decisions that stand, in the order of the agenda. `facts` are those of `withReports()`. */
+export function decisionsOf(facts: MinutesFacts, language: Language, reader: Reader): Decision[] {
+  const wording = decisionWording(facts, language, reader)
+  const votes = votesOf(facts)
+  const { t } = wording
+  return decisionRows(facts, votes, t).map(({ place, subject, result, vote, staysOpen }) => {
+    const decided = vote ? { vote, ...resultOf(vote, votes, wording) } : withoutVote(result, wording)
+    return {
+      ...decided,
+      remarks: [...decided.remarks, ...(staysOpen ? [t('open.stays', { title: staysOpen })] : [])],
+      body: bodyOf(wording),
+      place,
+      subject,
+      sentence: reader === 'public' ? '' : result,
+    }
+  })
+}

@@ -1,0 +1,115 @@
+// The figures of a vote in one line, and its majority where that is not the usual one.
+
+import { isDeepStrictEqual } from 'node:util'
+import type { Majority, Outcome } from '../../assembly/data.ts'
+import type { MinutesPoll } from '../../minutes/facts.ts'
+import { isByHand } from '../minutes/hall.ts'
+import { baseOf, needsText, spokenPart } from '../minutes/share.ts'
+import { answerText } from '../minutes/verdict.ts'
+import type { Vote } from '../minutes/votes.ts'
+import type { DecisionWording } from './texts.ts'
+
+type Count = number | string | null | undefined
+
+/** Whether one threshold of heads is all that a majority has. */
+const isPlain = ({ and, minimum, leastCast, by }: Majority): boolean =>
+  !and && !minimum && !leastCast && by !== 'shares'
+
+const isMoreThanHalf = (majority: Majority): boolean =>
+  isPlain(majority) && spokenPart(majority.need) === 'half' && !majority.atLeast
+
+/** More yes than no. */
+export const isSimpleMajority = (majority: Majority): boolean =>
+  isMoreThanHalf(majority) && majority.base === 'decided'
+
+/** The rules' ordinary majority needs no mention as long as it gives what a reader expects from the figures. */
+function unusualMajority({ decision }: MinutesPoll, { facts }: DecisionWording): Majority | null {
+  const { majority, outcome, kind } = decision ?? {}
+  if (!majority || !outcome || isSimpleMajority(majority)) return null
+  if (!isMoreThanHalf(majority)) return majority
+  if (kind === 'election') return null
+  const isExpected = outcome.carried === outcome.yes > outcome.no || outcome.of === 0
+  return isExpected && isDeepStrictEqual(majority, facts.rules.majorities.ordinary) ? null : majority
+}
+
+/** Such a majority has a name that everybody knows. */
+const hasName = (majority: Majority): boolean =>
+  isPlain(majority) &&
+  majority.base === 'decided' &&
+  majority.atLeast &&
+  ['twoThirds', 'threeQuarters'].includes(spokenPart(majority.need))
+
+/** The sentences on a majority that is too intricate for the line of figures. */
+export function majorityRemarks({ poll }: Vote, wording: DecisionWording): string[] {
+  const majority = unusualMajority(poll, wording)
+  if (!majority || hasName(majority)) return []
+  const { election } = poll.decision ?? {}
+  const second = majority.and && baseOf(majority.and, election)
+  return needsText(majority, baseOf(majority, election), wording.t, second)
+}
+
+/** Each answer with its votes, the highest first. */
+function answerCounts(poll: MinutesPoll, outcome: Outcome, { t, outcomes }: DecisionWording): string {
+  const { shares, election, tally } = outcome
+  const { election: terms } = poll.decision ?? {}
+  const written = (count: Count): string => (count === null || count === undefined ? '–' : t.number(count))
+  const counts: readonly Count[] = election?.ranked?.points ?? shares?.tally ?? tally
+  const isYesOrNo = terms?.method === 'each'
+  const each = poll.answers
+    .map((answer, n) => ({
+      name: terms ? answer : answerText(answer, t),
+      count: tally[n] === null ? null : counts[n],
+      against: shares ? shares.against?.[n] : election?.counts[n]?.no,
+    }))
+    .sort((one, other) => Number(other.count ?? -1) - Number(one.count ?? -1))
+    .map(({ name, count, against }) =>
+      isYesOrNo && count !== null
+        ? outcomes('forName', { name, yes: written(count), no: written(against) })
+        : `${name} ${written(count)}`,
+    )
+    .join(isYesOrNo ? '; ' : ', ')
+  if (election?.ranked) return outcomes('ranked', { method: terms?.method ?? '', counts: each })
+  return shares ? outcomes('inShares', { counts: each }) : each
+}
+
+function countedText(poll: MinutesPoll, outcome: Outcome, wording: DecisionWording): string {
+  const { outcomes } = wording
+  const { decision, hall, ending } = poll
+  const { yes, no, abstain, blank, notVoted, unread = 0 } = outcome
+  const invalid = unread + (hall?.invalid ?? 0)
+  // Those who had not voted when the chair ended the vote may have wanted to.
+  const cutOff = ending === 'ended' && !decision?.manner && !wording.facts.long ? notVoted : 0
+  const counts = [
+    decision?.kind === 'motion'
+      ? outcomes('forAndAgainst', { yes, no })
+      : answerCounts(poll, outcome, wording),
+    ...(decision?.kind === 'motion' && abstain > 0 ? [outcomes('abstained', { n: abstain })] : []),
+    ...(blank > 0 ? [outcomes(isByHand(poll) ? 'abstained' : 'blank', { n: blank })] : []),
+    ...(invalid > 0 ? [outcomes('invalid', { n: invalid })] : []),
+    ...(cutOff > 0 ? [outcomes('notVoted', { n: cutOff })] : []),
+  ].join(', ')
+  return isSecret(poll) ? outcomes('secret', { counts }) : counts
+}
+
+export const isSecret = ({ decision }: MinutesPoll): boolean =>
+  decision?.mode === 'secret' || decision?.manner === 'paper'
+
+function mannerOrCounts(poll: MinutesPoll, outcome: Outcome, wording: DecisionWording): string {
+  const { outcomes, reader } = wording
+  const { declared, assent } = outcome
+  if (assent) return poll.decision?.bloc ? outcomes('acclaimed') : ''
+  if (!declared) return countedText(poll, outcome, wording)
+  if (declared.result === 'accepted' && !declared.words) return ''
+  // The chair's words can name voters, as in "with Bo against". They are public only where they are the outcome itself.
+  const words = reader === 'member' || declared.result === 'disposed' ? declared.words : undefined
+  return words ? outcomes('declared.words', { words }) : outcomes('declared')
+}
+
+export function figuresText({ poll }: Vote, wording: DecisionWording): string {
+  const outcome = poll.decision?.outcome
+  if (!outcome) return ''
+  const figures = mannerOrCounts(poll, outcome, wording)
+  const majority = unusualMajority(poll, wording)
+  if (figures === '' || !majority || !hasName(majority)) return figures
+  return wording.outcomes('needing', { figures, part: spokenPart(majority.need) })
+}

@@ -1,0 +1,84 @@
+// What a vote has decided, as a code and in a few words.
+
+import { seatHolders } from '../../voting/seats.ts'
+import { lacksTurnout, verdictOf } from '../../voting/verdict.ts'
+import { electedIn } from '../minutes/acceptance.ts'
+import { adoptedText, isAdopted, isFirstReading } from '../minutes/decisions.ts'
+import { answerText } from '../minutes/verdict.ts'
+import type { Vote } from '../minutes/votes.ts'
+import type { DecisionWording } from './texts.ts'
+
+export const winnersOf = ({ poll, passings }: Vote): string[] => seatHolders(electedIn(poll), passings)
+
+/** The code that the list of decisions stores, and that the API gives. */
+export function verdictCode(vote: Vote): string {
+  const { poll, repeatedIn } = vote
+  const { decision, annulled } = poll
+  if (isFirstReading(vote)) return 'firstReading'
+  if (winnersOf(vote).length > 0) return 'elected'
+  // A further round of an election fills the other seats, and unseats nobody.
+  if (repeatedIn !== undefined) return 'repeated'
+  if (!decision?.outcome || lacksTurnout(decision.outcome)) return 'none'
+  const { type } = verdictOf({ ...decision, annulled }, decision.outcome)
+  if (type === 'elected' || type === 'bloc') return 'nobody'
+  return type === 'assented' ? 'carried' : type
+}
+
+/** What all winners have said to their election; null if they differ, or one was not asked. */
+export function commonAnswer(vote: Vote): 'accepted' | 'declined' | null {
+  const answers = new Set(
+    winnersOf(vote).map((winner) => vote.item?.acceptances?.find(({ name }) => name === winner)?.accepts),
+  )
+  const [only] = answers
+  if (answers.size !== 1 || only === undefined) return null
+  return only ? 'accepted' : 'declined'
+}
+
+function carriedText(vote: Vote, { outcomes }: DecisionWording): string {
+  const { poll, item, isOnWhole } = vote
+  const isInForce = isAdopted(vote) && !isFirstReading(vote)
+  const isApproval = isInForce && isOnWhole && item?.approves !== undefined
+  const isResolution = isInForce && adoptedText(vote) !== ''
+  const word = outcomes('carried', { as: isApproval ? 'approved' : isResolution ? 'resolved' : 'carried' })
+  return poll.decision?.outcome?.assent ? outcomes('unopposed', { outcome: word }) : word
+}
+
+export function outcomeText(vote: Vote, wording: DecisionWording): string {
+  const { annulled } = vote.poll
+  if (!annulled) return countedOutcomeText(vote, wording)
+  return wording.outcomes(annulled.replacedBy ? 'replaced' : 'annulled')
+}
+
+/** What the count has given, even if it was annulled later. */
+export function countedOutcomeText(vote: Vote, wording: DecisionWording): string {
+  const { t, outcomes } = wording
+  const { annulled: _, ...counted } = vote.poll
+  const { answers, decision } = counted
+  const outcome = decision?.outcome
+  if (!outcome || lacksTurnout(outcome)) return outcomes('undecided')
+  if (outcome.declared?.result === 'accepted') return outcomes('accepted')
+  const verdict = verdictOf(decision, outcome)
+  switch (verdict.type) {
+    case 'carried':
+    case 'assented':
+      return carriedText(vote, wording)
+    case 'rejected':
+    case 'disposed':
+      return outcomes(verdict.type)
+    case 'chosen':
+      return outcomes('chosen', { answer: answerText(answers[verdict.answer] ?? '', t) })
+    case 'elected':
+    case 'bloc': {
+      const winners = winnersOf({ ...vote, poll: counted })
+      if (winners.length === 0) return outcomes('nobody')
+      return outcomes('elected', {
+        names: t.list(winners),
+        answer: commonAnswer(vote) ?? 'none',
+      })
+    }
+    case 'tied':
+    case 'none':
+    case 'annulled':
+      return outcomes('undecided')
+  }
+}

@@ -1,0 +1,92 @@
+// What a reader needs beside a vote's outcome and figures: why it came out so, and what became of it.
+
+import { reasonText, type Reason } from '../../voting/reason-words.ts'
+import { reasonsFor } from '../../voting/reasons.ts'
+import { acceptanceText } from '../minutes/acceptance.ts'
+import { announcementMarks } from '../minutes/announced.ts'
+import { isFirstReading, itemsToReadAgain } from '../minutes/decisions.ts'
+import type { Vote } from '../minutes/votes.ts'
+import { reasonTexts } from '../minutes/wording.ts'
+import { majorityRemarks } from './figures.ts'
+import { commonAnswer, countedOutcomeText, winnersOf } from './outcome.ts'
+import type { DecisionWording } from './texts.ts'
+
+/** The figures or the majority say these already. */
+const saidElsewhere = new Set<Reason['type']>(['needed', 'minimum', 'declared', 'declared.words'])
+
+function reasonRemarks({ poll, passings }: Vote, { t, outcomes, reader }: DecisionWording): string[] {
+  const { decision, answers } = poll
+  if (!decision?.outcome) return []
+  return reasonsFor({ ...decision, answers, passings }, decision.outcome).flatMap((reason) => {
+    if (saidElsewhere.has(reason.type)) return []
+    if (reader === 'public' && reason.type === 'tiebreak.entered') return []
+    if (reader === 'public' && reason.type === 'tiebreak') return outcomes('tiebreak', reason.values)
+    return reasonText(reason, reasonTexts(t.language))
+  })
+}
+
+/** Who could not vote, and whether the meeting could decide. */
+function electorateRemarks({ poll, isWritten }: Vote, { t, outcomes, reader }: DecisionWording): string[] {
+  if (!poll.decision) return []
+  const { census, barred } = poll.decision
+  const barredText =
+    reader === 'public' ? outcomes('barred', { n: barred.length }) : t('barred', { names: t.list(barred) })
+  return [
+    ...(census.class ? [t('ofClass', { name: census.class.name })] : []),
+    ...(barred.length > 0 ? [barredText] : []),
+    ...(census.quorate || isWritten ? [] : [outcomes('noQuorum')]),
+  ]
+}
+
+/** Names those who lost, where no figures do. */
+function rivalRemarks(vote: Vote, { t }: DecisionWording): string[] {
+  const { decision, answers, annulled } = vote.poll
+  if (annulled) return []
+  const names = decision?.bloc ?? (decision?.outcome?.declared?.winners ? answers : [])
+  const hasLosers = names.length > Math.max(winnersOf(vote).length, decision?.kind === 'choice' ? 1 : 0)
+  return hasLosers ? [t('declared.among', { names: t.list(names) })] : []
+}
+
+function demandRemarks({ poll: { demands } }: Vote, { t, reader }: DecisionWording): string[] {
+  if (!demands) return []
+  if (reader === 'public') return [reasonTexts(t.language)('demanded')]
+  return [t('declared.demanded', { names: t.list(demands.map(({ name }) => name)) })]
+}
+
+function laterRemarks(vote: Vote, { t, outcomes }: DecisionWording): string[] {
+  const ofItem = (label: string, text: string): string => t('labelled', { label: t('item', { label }), text })
+  return [
+    ...(commonAnswer(vote) ? [] : acceptanceText(vote, t)),
+    ...(isFirstReading(vote)
+      ? [t('open.reading')]
+      : itemsToReadAgain(vote).map(({ label }) => ofItem(label, t('open.reading')))),
+    ...(vote.repeatedIn === undefined
+      ? vote.putAgain.map(({ item }) => ofItem(item.label, outcomes('repeated')))
+      : [outcomes('repeated')]),
+  ]
+}
+
+function annulmentRemarks(vote: Vote, wording: DecisionWording): string[] {
+  const { annulled } = vote.poll
+  if (!annulled) return []
+  const { outcomes, reader } = wording
+  const was = outcomes('void', { outcome: countedOutcomeText(vote, wording) })
+  return annulled.replacedBy || reader === 'public' ? [was] : [outcomes('annulledBy', annulled), was]
+}
+
+export function remarksOn(vote: Vote, votes: readonly Vote[], wording: DecisionWording): string[] {
+  const { t, facts } = wording
+  const isWithheld =
+    !vote.poll.decision?.outcome?.declared && vote.poll.decision?.outcome?.tally.includes(null)
+  return [
+    ...annulmentRemarks(vote, wording),
+    ...majorityRemarks(vote, wording),
+    ...reasonRemarks(vote, wording),
+    ...(isWithheld ? [t('withheld')] : []),
+    ...rivalRemarks(vote, wording),
+    ...electorateRemarks(vote, wording),
+    ...demandRemarks(vote, wording),
+    ...laterRemarks(vote, wording),
+    ...(vote.isWritten ? [] : announcementMarks(facts.items, vote, votes, t)),
+  ]
+}

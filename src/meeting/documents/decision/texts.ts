@@ -1,0 +1,22 @@
+import { catalogue } from '../../../texts/catalogue.ts'
+import english from '../../../texts/en/outcomes.json' with { type: 'json' }
+import type { Language } from '../../../texts/languages.ts'
+import type { Texts } from '../../../texts/texts.ts'
+import type { MinutesFacts } from '../../minutes/facts.ts'
+import { timesOf } from '../minutes/times.ts'
+import { minutesTexts, type Wording } from '../minutes/wording.ts'
+import { formatsOf } from '../record/formats.ts'
+
+export const outcomeTexts = catalogue('outcomes', english)
+
+/** The public learns no voter's name, and nothing that an officer has typed about voters. */
+export type Reader = 'member' | 'public'
+
+/** For whom, and in which language, the decisions of one meeting are worded. */
+export type DecisionWording = Wording &
+  Readonly<{ facts: MinutesFacts; reader: Reader; outcomes: Texts<typeof english> }>
+
+export function decisionWording(facts: MinutesFacts, language: Language, reader: Reader): DecisionWording {
+  const t = minutesTexts(language)
+  return { facts, reader, t, times: timesOf(facts, formatsOf(t)), outcomes: outcomeTexts(language) }
+}

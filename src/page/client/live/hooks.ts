@@ -9,7 +9,7 @@ import type { MeetingClient } from './client.ts'
 
 // Parts take these from here, so that they need not bring them, or the table of all lines, a second time.
 export { announcedKeys } from './announced.ts'
-export { named, refusalText } from './refusals.ts'
+export { isCommonRefusal, named, refusalText } from './refusals.ts'
 export { currentResult, isAsked, isChair, ownVote, pendingVote } from './state.ts'
 // The build gives parts these in place of the modules themselves: see `passedOn` in build/pages.js.
 export * from '../kit/brand.tsx'

@@ -24,6 +24,9 @@ const misunderstood: Record<CodeFor<'clients'>, true> = {
   noBooth: true,
 }
 
+/** Whether the words that every member loads have this refusal. */
+export const isCommonRefusal = ({ code = '' }: Refusal): boolean => t.has(code)
+
 /** Why a command was refused, in the reader's words. A refusal that this page does not know is quoted. */
 export function refusalText({ code = '', values, text = '' }: Partial<Refusal>): string {
   if (t.has(code)) return t(code, values)

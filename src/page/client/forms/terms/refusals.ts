@@ -5,7 +5,7 @@ import type { Refusal } from '../../live/state.ts'
 
 const t = catalogue(english)
 
-/** Like `refusalText`, with the refusals that only an assembly's chair gets. Members do not load their words. */
+/** Like `refusalText`, with the refusals that an assembly's officers get. Members do not load their words beforehand. */
 export function deskRefusalText(refusal: Partial<Refusal>): string {
   const { code = '', values } = refusal
   return t.has(code) ? t(code, values) : refusalText(refusal)

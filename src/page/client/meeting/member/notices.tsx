@@ -1,9 +1,11 @@
 import type { JSX } from 'preact'
-import { named, refusalText, useTools } from '../../live/hooks.ts'
+import { isCommonRefusal, named, refusalText, useTools } from '../../live/hooks.ts'
 import type { Refusal, State } from '../../live/state.ts'
 import { Recounts } from '../question/recount.tsx'
+import { usePart } from '../use-part.ts'
 import { OwnNominations } from './candidates.tsx'
 import { ShowOfHands } from './floor.tsx'
+import { hasHallDuty } from './hall.tsx'
 import { t } from '../../proceedings/texts.ts'
 
 /** What needs the user on any tab. While they have a ballot to cast, only what concerns a vote takes room from it. */
@@ -14,6 +16,9 @@ export function Notices({ state, isToVote }: { state: State; isToVote: boolean }
   const refusals = state.refusals.filter(
     (one) => one.command?.type !== 'message' && (!isToVote || isOfVote(one)),
   )
+  // The officers' refusals come with the hall's part. Anybody else who gets one of them loads it then.
+  const { part } = usePart('hall', hasHallDuty(state) || !refusals.every(isCommonRefusal))
+  const explain = part?.deskRefusalText ?? refusalText
   return (
     <div class="notices">
       <div role="alert" aria-atomic="false">
@@ -23,7 +28,7 @@ export function Notices({ state, isToVote }: { state: State; isToVote: boolean }
               <b>
                 {refusal.command?.type === 'vote' ? t('refused.vote', named(refusal.command)) : t('refused')}
               </b>{' '}
-              {refusalText(refusal)}
+              {explain(refusal)}
             </p>
             <button type="button" class="slim" onClick={() => client.dismissRefusal(refusal.key)}>
               {t('close')}

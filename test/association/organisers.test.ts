@@ -61,7 +61,7 @@ test('requests are bounded, whoever the address belongs to', async () => {
 test('each organiser with an address is mailed once for each occurrence', async () => {
   await club.ok('POST', '/organisers', { name: 'Kim', email: 'kim@example.org' })
   await club.ok('POST', '/organisers', { name: 'Lou' })
-  assert.match((await arrived())[0].text, /Added: Lou/)
+  assert.match((await arrived())[0].text, /Lou was added/)
   for (const [occurrence, count] of [
     ['a', 2],
     ['a', 0],

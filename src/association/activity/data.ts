@@ -9,9 +9,11 @@ export type ShownEntry = Readonly<{
   sentence: string
   /** Of the meeting or vote, as it was called then. */
   title: string | null
-  /** Its reason, who was told, and the values before and after. */
+  /** Its reason, what it has changed in sentences, and who was told. Pages and mails show these. */
+  details: string[]
+  /** The same with each change as a field and its values, for programs that were written against it. */
   lines: string[]
-  /** The number of changed rows that `lines` leave out. */
+  /** The number of changed rows that both leave out. */
   more: number
 }>
 

@@ -57,6 +57,7 @@ export async function showEarlierEntries(
       title: one.title,
       actor: withoutDirections(actorName(one.actor, t)),
       sentence: `· ${withoutDirections(linkEntryText(named, minutesTexts(t.language)))}`,
+      details: [],
       lines: [],
       more: 0,
     }

@@ -40,6 +40,20 @@ export const memberName = (sql: ISql): PendingQuery<Row[]> => sql`
   case when member is not null then coalesce((select fullname from membership_member where user_id = member
     and (exists (select from plenum.member where member_id = user_id) or exists (select from plenum.invited_guest where member_id = user_id))), '') end`
 
+export async function readMemberNames(sql: ISql, ids: number[]): Promise<Map<number, string>> {
+  if (ids.length === 0) return new Map()
+  const rows = await sql<{ id: number; name: string }[]>`
+    select member::float8 id, ${memberName(sql)} as name from unnest(${ids}::bigint[]) member`
+  return new Map(rows.map(({ id, name }) => [id, name]))
+}
+
+export async function readGroupNames(sql: ISql, ids: number[]): Promise<Map<number, string>> {
+  if (ids.length === 0) return new Map()
+  const rows = await sql<{ id: number; name: string }[]>`
+    select id, name from plenum.member_group where id = any(${ids}::bigint[])`
+  return new Map(rows.map(({ id, name }) => [id, name]))
+}
+
 /** The newest comes first. Each filter has an index, so a page costs the same however long the log is. */
 export async function readActivity(sql: ISql, filter: ActivityFilter, limit: number): Promise<StoredEntry[]> {
   const { group, entry, before = Number.MAX_SAFE_INTEGER, meeting, member, actor } = filter

@@ -1,4 +1,5 @@
 // The activity log as CSV, with a row for each entry and one for each value that it has changed.
+// The column `change` has the sentences: in the first row of a new or removed thing, or of a changed column.
 
 import type { ISql } from 'postgres'
 import { byteOrderMark, row } from '../../edge/files/csv.ts'
@@ -13,35 +14,48 @@ import {
   type StoredEntry,
 } from './read.ts'
 import { type ActivityTexts, fieldName, fieldValue } from '../../secretariat/activity/field-words.ts'
-import { actorName, sentenceOf, subjectOf } from './words.ts'
+import { columnSentences, rowSentences, subjectOf, type Telling } from './sentences.ts'
+import { actorName, type LogWording, readLogWording, readTelling, sentenceOf } from './words.ts'
 
 const batch = 500
 
-function cellsOf(change: StoredChange, t: ActivityTexts): string[][] {
+function cellsOf(change: StoredChange, telling: Telling): string[][] {
+  const { t } = telling
   const what = subjectOf(change, t)
-  const fields = differingFields(change.before, change.after).map((field) => [
-    what,
-    fieldName(field, t),
-    fieldValue(field, 'before', t),
-    fieldValue(field, 'after', t),
-  ])
-  if (change.before && change.after) return fields
-  return [[t(change.after ? 'added' : 'removed', { what }), '', '', ''], ...fields]
+  const isEdit = change.before !== null && change.after !== null
+  const fields = differingFields(change.before, change.after).map((field, n, all) => {
+    const [column = ''] = field.path
+    const isTold = isEdit && all[n - 1]?.path[0] !== column
+    return [
+      what,
+      fieldName(field, t),
+      fieldValue(field, 'before', t),
+      fieldValue(field, 'after', t),
+      isTold ? columnSentences(change, column, telling).join(' ') : '',
+    ]
+  })
+  if (isEdit) return fields
+  const told = rowSentences([change], telling).join(' ')
+  return [[t(change.after ? 'added' : 'removed', { what }), '', '', '', told], ...fields]
 }
 
 async function* rowsOf(
   sql: ISql,
   entry: StoredEntry,
   filter: ActivityFilter,
-  t: ActivityTexts,
+  wording: LogWording,
 ): AsyncGenerator<string> {
+  const { t } = wording
   const { id, at, actor, act, title, reason } = entry
   const head = [id, at, actorName(actor, t), act, sentenceOf(entry, t), title ?? '', reason ?? '']
-  yield row(...head, '', '', '', '')
+  yield row(...head, '', '', '', '', '')
   let changes: StoredChange[] = []
   do {
     changes = await readChanges(sql, entry, filter, batch, changes.at(-1))
-    yield changes.flatMap((change) => cellsOf(change, t).map((cells) => row(...head, ...cells))).join('')
+    const telling = await readTelling(sql, entry, changes, wording)
+    yield changes
+      .flatMap((change) => cellsOf(change, telling).map((cells) => row(...head, ...cells)))
+      .join('')
   } while (changes.length === batch)
 }
 
@@ -52,12 +66,26 @@ export async function* activityTable(
 ): AsyncGenerator<string> {
   yield (
     byteOrderMark +
-    row('entry', 'time', 'who', 'act', 'sentence', 'meeting', 'reason', 'subject', 'field', 'before', 'after')
+    row(
+      'entry',
+      'time',
+      'who',
+      'act',
+      'sentence',
+      'meeting',
+      'reason',
+      'subject',
+      'field',
+      'before',
+      'after',
+      'change',
+    )
   )
+  const wording = await readLogWording(sql, t)
   let entries: StoredEntry[] = []
   do {
     entries = await readActivity(sql, { ...filter, before: entries.at(-1)?.id ?? filter.before }, batch)
-    for (const entry of entries) yield* rowsOf(sql, entry, filter, t)
+    for (const entry of entries) yield* rowsOf(sql, entry, filter, wording)
   } while (entries.length === batch)
   let earlier: ShownEntry[] = []
   do {
@@ -68,6 +96,6 @@ export async function* activityTable(
       t,
     )
     for (const { id, at, actor, act, sentence, title } of earlier)
-      yield row(id, at, actor, act, sentence, title ?? '', '', '', '', '', '')
+      yield row(id, at, actor, act, sentence, title ?? '', '', '', '', '', '', '')
   } while (earlier.length === batch)
 }

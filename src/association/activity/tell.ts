@@ -103,7 +103,7 @@ async function noticesToOrganisers(
   const memo = {
     text: 'activity',
     values: { what: `${entry.actor} ${entry.sentence}` },
-    quote: [entry.title, ...entry.lines].filter(Boolean).join('\n'),
+    quote: [entry.title, ...entry.details].filter(Boolean).join('\n'),
     place: 'activity',
   } as const
   return [...present.filter(({ name }) => !knowsIt(name)), ...changed].flatMap(({ name, address }) =>

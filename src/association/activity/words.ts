@@ -5,26 +5,26 @@ import { differingFields, differingPassages } from '../../edge/text/differing.ts
 import { withoutDirections } from '../../hub/text.ts'
 import type { ActivityActor } from '../../secretariat/activity/record.ts'
 import { type ActivityTexts, fieldName, fieldValue } from '../../secretariat/activity/field-words.ts'
+import { readSettings } from '../settings.ts'
 import type { ActivityPage, ShownEntry } from './data.ts'
 import {
   type ActivityFilter,
   readActivity,
   readChanges,
+  readGroupNames,
+  readMemberNames,
   type StoredChange,
   type StoredEntry,
 } from './read.ts'
+import { idsIn, sentencesOf, shortened, subjectOf, type Telling } from './sentences.ts'
 
 const shownChanges = 20
-const shownCharacters = 200
 
 export const actorName = (actor: ActivityActor, t: ActivityTexts): string =>
   t('actor', { ...actor, name: actor.name || t('erased') })
 
 export const sentenceOf = ({ act, name }: StoredEntry, t: ActivityTexts): string =>
   t(`act.${act}`, { name: name || t('somebody'), whom: name === null ? 'all' : 'one' })
-
-export const subjectOf = ({ subject, label, memberName }: StoredChange, t: ActivityTexts): string =>
-  t('subject', { subject, label: label ?? '', name: memberName || t('erased') })
 
 function linesOf(change: StoredChange, t: ActivityTexts): string[] {
   const { subject, before, after } = change
@@ -37,28 +37,52 @@ function linesOf(change: StoredChange, t: ActivityTexts): string[] {
     const [was, is] = differingPassages(fieldValue(field, 'before', t), fieldValue(field, 'after', t)).map(
       (text) => {
         if (subject === 'organiser' && field.path[0] === 'role') return t('role', { role: text })
-        return text.length > shownCharacters ? `${text.slice(0, shownCharacters).toWellFormed()}…` : text
+        return shortened(text)
       },
     )
     return `${what && `${what} · `}${fieldName(field, t)}: ${was} → ${is}`
   })
 }
 
+/** The language and the time zone of a log. */
+export type LogWording = Pick<Telling, 't' | 'zone'>
+
+export const readLogWording = async (sql: ISql, t: ActivityTexts): Promise<LogWording> => ({
+  t,
+  zone: (await readSettings(sql)).zone ?? 'UTC',
+})
+
+export const readTelling = async (
+  sql: ISql,
+  entry: StoredEntry,
+  changes: readonly StoredChange[],
+  wording: LogWording,
+): Promise<Telling> => ({
+  ...wording,
+  entry,
+  members: await readMemberNames(sql, idsIn(changes, 'members')),
+  groups: await readGroupNames(sql, idsIn(changes, 'group')),
+})
+
 async function showEntry(
   sql: ISql,
   entry: StoredEntry,
   filter: ActivityFilter,
-  t: ActivityTexts,
+  wording: LogWording,
 ): Promise<ShownEntry> {
+  const { t } = wording
   const { id, at, act, title, reason, told, untold } = entry
   const changes = await readChanges(sql, entry, filter, shownChanges)
   const isWhole = filter.member === undefined
-  const lines = [
-    reason ? t('reason', { reason }) : '',
-    ...changes.flatMap((change) => linesOf(change, t)),
-    isWhole && told > 0 ? t('told', { n: told }) : '',
-    isWhole && untold > 0 ? t('untold', { n: untold }) : '',
-  ]
+  const framed = (lines: string[]): string[] =>
+    [
+      reason ? t('reason', { reason }) : '',
+      ...lines,
+      isWhole && told > 0 ? t('told', { n: told }) : '',
+      isWhole && untold > 0 ? t('untold', { n: untold }) : '',
+    ]
+      .filter(Boolean)
+      .map(withoutDirections)
   return {
     id,
     at,
@@ -66,7 +90,8 @@ async function showEntry(
     title,
     actor: withoutDirections(actorName(entry.actor, t)),
     sentence: withoutDirections(sentenceOf(entry, t)),
-    lines: lines.filter(Boolean).map(withoutDirections),
+    details: framed(sentencesOf(changes, await readTelling(sql, entry, changes, wording))),
+    lines: framed(changes.flatMap((change) => linesOf(change, t))),
     more: isWhole ? entry.changes - changes.length : 0,
   }
 }
@@ -78,7 +103,8 @@ export async function showActivity(
   t: ActivityTexts,
 ): Promise<ActivityPage> {
   const stored = await readActivity(sql, filter, limit + 1)
+  const wording = await readLogWording(sql, t)
   const entries: ShownEntry[] = []
-  for (const entry of stored.slice(0, limit)) entries.push(await showEntry(sql, entry, filter, t))
+  for (const entry of stored.slice(0, limit)) entries.push(await showEntry(sql, entry, filter, wording))
   return { entries, hasMore: stored.length > limit }
 }

@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 import { everyRole } from '../../access/caller.ts'
+import { nameInAct } from '../../secretariat/activity/record.ts'
 import { filledLine, line } from '../fields.ts'
 import { addGuest, removeGuest } from '../guests.ts'
 import { isAddress } from '../list/cells.ts'
@@ -23,9 +24,12 @@ export const guestRoutes = [
     allows: everyRole,
     log: 'guestAdded',
     body: GuestFields,
-    handle: async ({ transaction, caller, params, body }) => ({
-      id: await transaction((tx) => addGuest(tx, params.meeting, body, caller.name)),
-    }),
+    handle: ({ transaction, caller, params, body }) =>
+      transaction(async (tx) => {
+        const id = await addGuest(tx, params.meeting, body, caller.name)
+        await nameInAct(tx, { member: id })
+        return { id }
+      }),
   }),
   route({
     method: 'DELETE',

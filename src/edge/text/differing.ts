@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 
 export type FieldChange = Readonly<{ path: string[]; before: unknown; after: unknown }>
 
-const isRecord = (value: unknown): value is Record<string, unknown> =>
+export const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** The innermost values that differ. */

@@ -87,7 +87,7 @@ const reopened: Change = {
   write: {
     lines: [system('This meeting is being re-opened by Ada'), ...opened.write.lines],
     state: { from: 'finished', to: 'open' },
-    reopenedBy: 'Ada',
+    reopenedBy: { id: ada.id, name: 'Ada' },
   },
   facts: [{ type: 'stateChanged', state: 'open' }],
 }

@@ -179,7 +179,11 @@ function open({ state, attendees }: Meeting, by: Attendee): Change | Rejection {
   const lines = [systemLine('opened'), systemLine('recording')]
   if (state === 'finished') lines.unshift(systemLine('reopened', { by: by.name }))
   const opened = change(
-    { lines, state: { from: state, to: 'open' }, ...(state === 'finished' && { reopenedBy: by.name }) },
+    {
+      lines,
+      state: { from: state, to: 'open' },
+      ...(state === 'finished' && { reopenedBy: { id: by.id, name: by.name } }),
+    },
     { type: 'stateChanged', state: 'open' },
   )
   const organisers = Array.from(attendees.values())

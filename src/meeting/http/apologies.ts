@@ -56,7 +56,8 @@ export const apologyRoutes = [
     unknown,
     forbidden,
     form,
-    async handle({ c, sql, read, caller: { type, meeting, name } }, body): Promise<Response> {
+    async handle({ c, sql, read, caller }, body): Promise<Response> {
+      const { meeting, name } = caller
       const fields = new URLSearchParams(body.toString())
       const isSent = readIsSent(fields)
       const member = Number(fields.get('member') ?? NaN)
@@ -67,7 +68,8 @@ export const apologyRoutes = [
         sql.begin(async (tx) => {
           if (!(await storeApology(tx, meeting, { member, isSent }, name))) return false
           await recordReading(tx, {
-            actor: { type: type === 'clerk' ? 'organiser' : 'chair', name },
+            actor:
+              caller.type === 'clerk' ? { type: 'organiser', name } : { type: 'chair', name, id: caller.id },
             act,
             meeting,
             member,

@@ -161,7 +161,7 @@ export const deskRoutes = [
     path: 'vote.withdrawal',
     summary: 'Records that a candidate has withdrawn.',
     allows: officers,
-    log: 'withdrawalEntered',
+    log: ({ stands }) => (stands ? 'withdrawalUndone' : 'withdrawalEntered'),
     body: fields.WithdrawalFields,
     view: desk,
     change: ({ tx, vote, caller }, sent) =>

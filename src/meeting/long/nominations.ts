@@ -19,6 +19,7 @@ import {
 import type { Question, Standing } from './questions.ts'
 import { instantOf, type Vote } from './read.ts'
 import { arrivedBefore, isBefore, requireRunning } from './phases.ts'
+import { nameInAct } from '../../secretariat/activity/record.ts'
 import { refused } from './refused.ts'
 import { readIncidents, recordIncident } from '../incidents/store.ts'
 import type { Happening, LeftOffCause } from '../incidents/kinds.ts'
@@ -200,6 +201,7 @@ export async function storeWithdrawal(
   if (!terms) throw refused('unknownQuestion', { item })
   const name = namesOn(terms)[answer]
   if (!terms.election || name === undefined) throw refused('noSuchCandidate', { item })
+  if (officer) await nameInAct(tx, { name })
   const { withdrawn = [] } = terms.election
   // The same request again.
   if (withdrawn.includes(answer) !== stands) return

@@ -76,8 +76,8 @@ export type Write = {
   /** The clerk whose command it is, from the opening on. */
   clerk?: MemberId
   state?: { from: MeetingState; to: MeetingState }
-  /** The name of the chair who opens a finished meeting again, for the activity log. */
-  reopenedBy?: string
+  /** Who opens a finished meeting again, for the activity log. */
+  reopenedBy?: Readonly<{ id: MemberId; name: string }>
   attend?: MemberId[]
   depart?: MemberId[]
   ban?: { member: MemberId; by: MemberId }

@@ -2,7 +2,7 @@ import type { ISql, TransactionSql } from 'postgres'
 import type { MemberId } from '../model/member.ts'
 import { Conflict } from '../../hub/room-rules.ts'
 import type { Millis } from '../../hub/telling.ts'
-import { recordReading } from '../../secretariat/activity/record.ts'
+import { actorAtDesk, recordReading } from '../../secretariat/activity/record.ts'
 import type { MeetingState } from '../model/view.ts'
 import { storeCircumstances } from './sent/circumstances.ts'
 import type { PackedRoll } from '../voting/roll.ts'
@@ -53,7 +53,7 @@ export async function writeChanges(
   for (const incident of write.openPoll?.assembly?.incidents ?? [])
     await recordIncident(tx, meeting, incident)
   if (write.reopenedBy !== undefined)
-    await recordReading(tx, { actor: { type: 'chair', name: write.reopenedBy }, act: 'reopened', meeting })
+    await recordReading(tx, { actor: actorAtDesk(write.reopenedBy), act: 'reopened', meeting })
   if (write.state?.to === 'finished') {
     await storeCircumstances(tx, meeting)
     if (isAssembly) await tellOfCancelledAdvance(tx, meeting)

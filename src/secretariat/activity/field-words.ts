@@ -17,26 +17,54 @@ export async function readAssociationLanguage(sql: ISql): Promise<Language> {
 
 const fractionField = /^(need|leastCast|(quorum|sharesQuorum)(AtSecondCall)?)$/
 
-/** A field without words of its own is shown by its name. */
-export function fieldName({ path }: FieldChange, t: ActivityTexts): string {
-  const wordsOf = (name: string): string => {
-    const key = `field.${name}`
-    return t.has(key) ? t(key) : name
-  }
-  return path.map(wordsOf).join(', ')
-}
+/** A key inside JSON may have a message for its place, such as `field.mandates.until`, which goes before `field.until`. */
+const keyOf = (
+  kind: 'field' | 'value',
+  path: readonly string[],
+  t: ActivityTexts,
+): keyof typeof english | undefined =>
+  [path.slice(-2), path.slice(-1)].map((end) => `${kind}.${end.join('.')}`).find(t.has)
 
-function valueText(value: unknown, field: string, t: ActivityTexts): string {
+/** The words for each step of a path, or undefined where there are none. An association names its own majorities. */
+export const pathWords = (path: readonly string[], t: ActivityTexts): (string | undefined)[] =>
+  path.map((name, step) => {
+    if (path[step - 1] === 'majorities') return t('value.majority', { value: name })
+    const key = keyOf('field', path.slice(0, step + 1), t)
+    return key && t(key)
+  })
+
+/** A field without words of its own is shown by its name. */
+export const fieldName = ({ path }: FieldChange, t: ActivityTexts): string =>
+  pathWords(path, t)
+    .map((words, step) => words ?? path[step])
+    .join(', ')
+
+export function valueText(value: unknown, path: readonly string[], t: ActivityTexts): string {
   if (value === undefined || value === null || value === '') return '–'
   if (typeof value === 'boolean') return t(value ? 'yes' : 'no')
   if (Array.isArray(value))
-    return value.map((one) => valueText(one, field, t)).join(fractionField.test(field) ? '/' : ', ') || '–'
+    return (
+      value.map((one) => valueText(one, path, t)).join(fractionField.test(path.at(-1) ?? '') ? '/' : ', ') ||
+      '–'
+    )
+  if (typeof value === 'object') return objectText(value, path, t)
   if (typeof value !== 'string') return JSON.stringify(value)
-  const key = `value.${field}`
-  if (t.has(key)) return t(key, { value })
+  const key = keyOf('value', path, t)
+  if (key) return t(key, { value })
   const isInstant = /^\d{4}-\d\d-\d\dT[\d:.]+[+-][\d:]+$/.test(value) && !Number.isNaN(Date.parse(value))
   return isInstant ? `${new Date(value).toISOString().slice(0, 16).replace('T', ' ')} UTC` : value
 }
 
+/** A person is shown by name alone, since a nominee's statement may be hidden. */
+function objectText(value: object, path: readonly string[], t: ActivityTexts): string {
+  if ('name' in value) return String(value.name)
+  return Object.entries(value)
+    .map(
+      ([name, one]) =>
+        `${pathWords([...path, name], t).at(-1) ?? name}: ${valueText(one, [...path, name], t)}`,
+    )
+    .join(', ')
+}
+
 export const fieldValue = (field: FieldChange, side: 'before' | 'after', t: ActivityTexts): string =>
-  valueText(field[side], field.path.at(-1) ?? '', t)
+  valueText(field[side], field.path, t)

@@ -4,10 +4,15 @@ import type { ISql } from 'postgres'
 import { groupOfMeeting } from '../../access/group-scope.ts'
 import { type ActivityActor, answeringName } from '../../activity/actor.ts'
 import type { Act } from '../../activity/changes.ts'
+import { isOrganiser } from '../organiser-id.ts'
 
 export type { Act, ActivityActor }
 
 export const commandLine: ActivityActor = { type: 'command', name: '' }
+
+/** A person in a meeting. An organiser's id there is not the one that the log has, which is found by their name. */
+export const actorAtDesk = ({ id, name }: Readonly<{ id: number; name: string }>): ActivityActor =>
+  isOrganiser(id) ? { type: 'organiser', name } : { type: 'chair', name, id }
 
 /** No value may be an answer, a link, a secret, or the time at which somebody voted. */
 export type NewEntry = Readonly<{
@@ -126,6 +131,11 @@ export async function recordAct<Result>(
 /** Logs an act that changes no row, such as a download. */
 export const recordReading = (tx: ISql, entry: NewEntry): Promise<void> =>
   recordAct(tx, entry, () => Promise.resolve())
+
+/** Says whom the running act is about, if only its work could find that. It does nothing outside an act. */
+export async function nameInAct(tx: ISql, whom: { name: string } | { member: number }): Promise<void> {
+  await tx`update plenum.activity set ${tx(whom)} where id = nullif(current_setting('plenum.entry', true), '')::bigint`
+}
 
 /** Gives the entry of the running act a more exact name, which only its work could find. */
 export async function renameAct(tx: ISql, act: Act): Promise<void> {

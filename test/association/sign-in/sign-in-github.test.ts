@@ -99,7 +99,7 @@ suite('signing in by GitHub', async () => {
     }
     assertRefused(await signIn(club, 'hers'), /No member was found/)
     const home = await signIn(club, 'cy')
-    assert.match(home.text, /Sign-in account: cy → hers.*<bdi>hers<\/bdi>/s)
+    assert.match(home.text, /“Sign-in account” was changed from “cy” to “hers”.*<bdi>hers<\/bdi>/s)
     assert.equal(await answer(await enterVote(club, home, vote.id), 0), 200)
     await until(
       'Ed is told',

@@ -106,6 +106,10 @@ test('a later meeting approves the very version that it had before it, and can a
     entries.filter(({ act }) => act === 'reopened').map(({ actor, title }) => [actor, title]),
     [['Ada (with a member’s link)', 'April']],
   )
+  assert.equal(
+    (await club.db.sql`select from plenum.activity where act = 'reopened' and actor_id is null`).count,
+    0,
+  )
   assert.match((await signedMinutes(later.vote)).text, /opened again after it had ended[^:]*: 1\..*Agenda/)
   assert.equal(await isUnapproved(earlier), true)
 })

@@ -45,11 +45,11 @@ suite('roles and the activity log', { skip: noChromium }, async () => {
     await page.getByText('The link is on its way to Raj').waitFor()
     await see(page, 'activity-settings')
     await press(link(page, 'Activity'))
-    await assertInSight(page.getByText('Added: Raj (Organiser of a group)'))
+    await assertInSight(page.getByText('Raj was added, with the role “Organiser of a group”.'))
     await see(page, 'activity-log')
     await pick(page.getByLabel('Who'), 'Pat')
-    await page.getByText('Added: Raj').waitFor({ state: 'detached' })
-    await assertInSight(page.getByText('m1@example.org → pat@example.org'))
+    await page.getByText('Raj was added').waitFor({ state: 'detached' })
+    await assertInSight(page.getByText('from “m1@example.org” to “pat@example.org”'))
   })
 
   test('what was done to links before the activity log began follows its oldest entry', async (t) => {

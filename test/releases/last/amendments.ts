@@ -9,6 +9,18 @@ export const amendments: readonly Amendment[] = [
     reason: 'The version.',
   },
   {
+    file: 'test/association/organisers.test.ts',
+    before: '/Added: Lou/',
+    after: '/Lou was added/',
+    reason: 'A mail tells a change in a sentence. The field `lines` of the log is as it was.',
+  },
+  {
+    file: 'test/association/sign-in-github.test.ts',
+    before: 'Sign-in account: cy → hers',
+    after: '“Sign-in account” was changed from “cy” to “hers”',
+    reason: "A member's own page does so too.",
+  },
+  {
     file: 'test/association/erase.test.ts',
     before: "'activity_change',",
     after: '',

@@ -114,8 +114,8 @@ ${from > 0 ? turn(-homePageSize, d('newer')) : null}${hasMore ? turn(homePageSiz
 
 function ownDataOf({ activity, zone, secret }: Home, t: InvitationTexts): Markup {
   const a = activityTextsIn(t.language)
-  const entries = activity.map(({ at, actor, sentence, title, lines }) => {
-    const hints = [[dayText(new Date(at), { zone }, t), title].filter(Boolean).join(' · '), ...lines]
+  const entries = activity.map(({ at, actor, sentence, title, details }) => {
+    const hints = [[dayText(new Date(at), { zone }, t), title].filter(Boolean).join(' · '), ...details]
     return markup`<li><p><bdi>${actor}</bdi> ${sentence}</p>${hints.map((line) => markup`<p class="hint">${line}</p>`)}</li>`
   })
   return markup`<details><summary>${a('own.title')}</summary>

@@ -8,7 +8,7 @@ import { momentOf } from './when.ts'
 
 const unfoldedLines = 3
 
-function Entry({ id, at, actor, sentence, title, lines, more }: ShownEntry): JSX.Element {
+function Entry({ id, at, actor, sentence, title, details: lines, more }: ShownEntry): JSX.Element {
   const details = lines.map((line, n) => (
     <p key={n} class="hint" dir="auto">
       {line}
@@ -24,15 +24,18 @@ function Entry({ id, at, actor, sentence, title, lines, more }: ShownEntry): JSX
         {lines.length <= unfoldedLines && more === 0 ? (
           details
         ) : (
-          <details>
-            <summary>{t('activity.details')}</summary>
-            {details}
-            {more > 0 && (
-              <a href={addressOf(`/activity.csv?language=${t.language}&entry=${id}`)} download="">
-                {t('activity.all')}
-              </a>
-            )}
-          </details>
+          <>
+            {details.slice(0, unfoldedLines - 1)}
+            <details>
+              <summary>{t('activity.details')}</summary>
+              {details.slice(unfoldedLines - 1)}
+              {more > 0 && (
+                <a href={addressOf(`/activity.csv?language=${t.language}&entry=${id}`)} download="">
+                  {t('activity.all')}
+                </a>
+              )}
+            </details>
+          </>
         )}
       </div>
     </li>

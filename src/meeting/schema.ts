@@ -16,6 +16,7 @@ import { floorTables } from './parts/floor/schema.ts'
 import { timedNoteTable } from './parts/timed-notes/schema.ts'
 import { declaredMigration } from './parts/declared/schema.ts'
 import {
+  approvedInFull,
   decisionTable,
   electedTable,
   minutesHistory,
@@ -303,6 +304,7 @@ const migrations: Migrations = {
   119: electedRoles,
   120: itemActs,
   121: declaredMigration,
+  123: approvedInFull,
 }
 
 const site: ForeignTables = {

@@ -1,8 +1,8 @@
 import { minutesReaders } from '../../access/caller.ts'
 import type { Brand } from '../../edge/branding/brand.ts'
-import { chooseForms, hasExtracts } from '../documents/minutes/choose.ts'
+import { chooseForms, hasExtracts } from '../documents/short/choose.ts'
 import { minutesTexts } from '../documents/minutes/document.ts'
-import { choicesOf, type Excerpt, extractOf, outside } from '../documents/minutes/extract.ts'
+import { choicesOf, type Excerpt, extractOf, outside } from '../documents/short/extract.ts'
 import { extractPage, formPage, minutesPolicy } from '../documents/minutes/page.ts'
 import type { MinutesTexts } from '../documents/minutes/wording.ts'
 import type { Minutes } from '../minutes/facts.ts'
@@ -93,16 +93,16 @@ export const extractRoutes = [
     file: null,
     type: pageType,
     write: ({ head, minutes, excerpt, query }, { words, t, brand }) =>
-      extractPage(head, extractOf(minutes, excerpt, t).blocks, { words, brand, query }),
+      extractPage(head, extractOf(minutes, excerpt, t).printed, { words, brand, query }),
   }),
   extractRoute({
     path: 'minutes.extract.docx',
     summary: 'Downloads an extract for Word.',
     file: 'extract.docx',
     type: docxType,
-    write: async ({ head, minutes, excerpt }, { t }) => {
+    write: async ({ minutes, excerpt }, { t, brand }) => {
       const { docxOf } = await import('../documents/word/docx.ts')
-      return await docxOf(head.name, extractOf(minutes, excerpt, t).blocks, t, t('extract'))
+      return await docxOf(extractOf(minutes, excerpt, t).printed, t, brand)
     },
   }),
   extractRoute({

@@ -1,7 +1,9 @@
 import { isOneOf, keyHolders, minutesReaders, minutesWriters, participants } from '../../access/caller.ts'
 import type { Brand } from '../../edge/branding/brand.ts'
-import { minutesDocument, minutesTexts, nameLists, type Printing } from '../documents/minutes/document.ts'
-import { attachedPage, minutesPage, minutesPolicy } from '../documents/minutes/page.ts'
+import { minutesTexts, nameLists, type Printing } from '../documents/minutes/document.ts'
+import { attachedPage, minutesPage, minutesPolicy, queryOf } from '../documents/minutes/page.ts'
+import { printedMinutes } from '../documents/short/document.ts'
+import { hasCrowd } from '../documents/short/people.ts'
 import { textOf } from '../documents/minutes/text.ts'
 import { isApproved } from '../minutes/versions.ts'
 import { listAttachedMinutes } from '../store/attached-minutes.ts'
@@ -15,7 +17,7 @@ import {
   tableType,
 } from './document-route.ts'
 import type { Words } from '../documents/record/words.ts'
-import { hasApproved } from '../store/minutes-notes.ts'
+import { hasApproved, wasApprovedInFull } from '../store/minutes-notes.ts'
 import { readRecordChain, readSeals } from '../store/seals.ts'
 import { fileFormat } from '../minutes/format.ts'
 import { canonical } from '../minutes/hashes.ts'
@@ -25,12 +27,12 @@ import { type KeyRequest, keyRoute } from './route.ts'
 import type { Opened } from './shelf.ts'
 import { attendanceTable, questionTable } from '../documents/minutes/table.ts'
 
-type Found = Opened & KeyRequest & Readonly<{ printing: Printing; query: string }>
+type Found = Opened & KeyRequest & Readonly<{ printing: Printing; query: string; isOnlyFull: boolean }>
 type Piece = string | Uint8Array
 type Write = (found: Found, words: Words, brand: Brand | null) => Iterable<Piece> | AsyncIterable<Piece>
 
 const page: Write = async function* (
-  { minutes, head, caller, sql, read, shelf, printing, query },
+  { minutes, head, caller, sql, read, shelf, printing, query, isOnlyFull },
   words,
   brand,
 ) {
@@ -46,21 +48,30 @@ const page: Write = async function* (
   const mayAttend = isOneOf(caller, keyHolders)
   const form = JSON.stringify(['page', words.language, adding, editAddress, brand, mayAttend, query])
   yield shelf.written(minutes, form, () =>
-    minutesPage(head, minutes, { words, brand, adding, editAddress, mayAttend, printing, query }),
+    minutesPage(head, minutes, printedMinutes(minutes, minutesTexts(words.language), printing), {
+      words,
+      brand,
+      adding,
+      editAddress,
+      mayAttend,
+      printing,
+      isOnlyFull,
+      isCrowded: hasCrowd(minutes.facts),
+    }),
   )
 }
 
 const text: Write = ({ minutes, shelf, printing, query }, { language }) => {
   const t = minutesTexts(language)
-  const write = (): string => textOf(minutes.facts.meeting.name, minutesDocument(minutes, t, printing), t)
+  const write = (): string => textOf(printedMinutes(minutes, t, printing), t)
   return [shelf.written(minutes, `text ${language}${query}`, write)]
 }
 
-const docx: Write = async function* ({ minutes, shelf, printing, query }, { language }) {
+const docx: Write = async function* ({ minutes, shelf, printing, query }, { language }, brand) {
   const t = minutesTexts(language)
   const { docxOf } = await import('../documents/word/docx.ts')
-  yield await shelf.packed(minutes, `${language}${query}`, () =>
-    docxOf(minutes.facts.meeting.name, minutesDocument(minutes, t, printing), t),
+  yield await shelf.packed(minutes, JSON.stringify([language, query, brand]), () =>
+    docxOf(printedMinutes(minutes, t, printing), t, brand),
   )
 }
 
@@ -106,6 +117,11 @@ const signature: Write = ({ minutes }) => [
   `${Buffer.from(minutes.signature?.signature ?? '', 'base64url').toString('base64')}\n`,
 ]
 
+/** Minutes that were approved before there was a short form keep to what was approved. */
+const hasOnlyFullVersion = async ({ sql, read }: KeyRequest, { minutes }: Opened): Promise<boolean> =>
+  isApproved(minutes.notes) &&
+  (await read(() => wasApprovedInFull(sql, minutes.facts.meeting.id, minutes.facts.version)))
+
 const minutesRoute = ({ write, ...form }: DocumentName & { write: Write }): DocumentRoute =>
   documentRoute({
     ...form,
@@ -121,18 +137,17 @@ const minutesRoute = ({ write, ...form }: DocumentName & { write: Write }): Docu
       const without = nameLists.filter((list) => asked.getAll('without').includes(list))
       const persons = await personsFor(asked, request, opened.minutes)
       if ('refusal' in persons) return persons
-      const options = [
-        ...without.map((list) => `without=${list}`),
-        ...(persons.length > 0 ? ['persons=yes'] : []),
-      ]
-      const query = options.length > 0 ? `?${options.join('&')}` : ''
+      const isOnlyFull = await hasOnlyFullVersion(request, opened)
+      const isShort = asked.get('form') === 'short' && !isOnlyFull
+      const withAttendance = isShort && asked.get('with') === 'attendance'
+      const printing = { without, persons, isShort, withAttendance }
       // What is written is kept with its minutes. A print with particulars is for one reader, and gets a copy of its own.
       const minutes = persons.length > 0 ? { ...opened.minutes } : opened.minutes
       return {
         head: opened.head,
         async *write(words, brand) {
           yield* write(
-            { ...opened, ...request, minutes, printing: { without, persons }, query },
+            { ...opened, ...request, minutes, printing, query: queryOf(printing), isOnlyFull },
             words,
             brand,
           )
@@ -149,17 +164,23 @@ const attachedMinutes = documentRoute({
   file: null,
   type: pageType,
   policy: minutesPolicy,
-  async open({ sql, read, shelf, caller }, asked) {
+  async open(request, asked) {
+    const { sql, read, shelf, caller } = request
     const all = await read(() => listAttachedMinutes(sql, caller.meeting))
     const attached = all.find(({ item }) => String(item) === asked.get('item'))
     const opened = attached && (await shelf.open(sql, read, attached.meeting))
-    if (!opened?.minutes.text) return null
+    if (!attached || !opened?.minutes.text) return null
     const { head, minutes } = opened
+    const isShort = asked.get('form') === 'short' && !(await hasOnlyFullVersion(request, opened))
+    const fullAddress = isShort ? `minutes.attached?item=${attached.item}` : null
     return {
       head,
       async *write(words, brand) {
-        const form = JSON.stringify(['attached', words.language, brand])
-        yield shelf.written(minutes, form, () => attachedPage(head, minutes, { words, brand }))
+        const form = JSON.stringify(['attached', words.language, brand, fullAddress])
+        yield shelf.written(minutes, form, () => {
+          const printed = printedMinutes(minutes, minutesTexts(words.language), { isShort })
+          return attachedPage(head, printed, { words, brand, fullAddress })
+        })
       },
     }
   },
@@ -169,7 +190,7 @@ const attachedMinutes = documentRoute({
 export const minutesRoutes = [
   minutesRoute({
     path: 'minutes',
-    summary: 'Shows the minutes.',
+    summary: 'Shows the full version of the minutes, or with `form=short` the minutes.',
     file: null,
     type: pageType,
     write: page,

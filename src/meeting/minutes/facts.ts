@@ -256,6 +256,8 @@ export type MinutesFacts = {
   guestSpeakers?: string[]
   /** The guests who were marked present by name alone; absent if none was. */
   visitors?: string[]
+  /** The ids of the items as they were first called; absent if that is the order of the agenda. */
+  taken?: number[]
   /** The polls whose words go beyond the agenda at the opening; absent if none does. */
   unannounced?: number[]
   /** Those who were given proxies and were never on the roll; absent if there are none, or the rules allow none. */

@@ -108,3 +108,9 @@ export const decisionTable = `
   );
   create index decision_order on plenum.decision (decided_at desc, meeting_id desc, place);
   create index decision_words on plenum.decision using gin (words) with (fastupdate = off)`
+
+export const approvedInFull = `
+  -- Set for minutes that were approved before there was a short form. Their readers get the full version, which is what was approved.
+  alter table plenum.minutes add was_approved_in_full boolean not null default false;
+  update plenum.minutes m set was_approved_in_full = true where exists (
+    select from plenum.minutes_note n where n.meeting_id = m.meeting_id and n.version = m.version and n.kind = 'approval')`

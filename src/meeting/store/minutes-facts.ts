@@ -21,6 +21,7 @@ import type { HallFacts } from '../parts/hall/data.ts'
 import type { HallVote } from '../voting/data.ts'
 import { readNamesakes } from '../parts/hall/store.ts'
 import { togetherWith } from '../parts/hall/together.ts'
+import { readOrderTaken } from './order-taken.ts'
 import { bodyOf } from '../preparation/groups.ts'
 import { namesOfChairs, type ChairEvidence } from '../minutes/chairs.ts'
 import { withItemActs } from './item-acts.ts'
@@ -428,6 +429,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     ...(await read(() => readGuests(sql, id))),
     ...(apologies.length > 0 && { apologies }),
     ...(long ? { long } : findUnannounced({ items: people.items, polls })),
+    ...(await read(() => readOrderTaken(sql, id, people.items))),
     ...(incidents.length > 0 && { incidents }),
     ...(advanceVoters.length > 0 && {
       advanceVoters: usesShares(rules) ? advanceVoters.map(basis.weighed) : advanceVoters,

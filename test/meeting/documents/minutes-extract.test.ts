@@ -73,7 +73,11 @@ test('what a club hands to a court or a bank', async (t) => {
       const download = async (name: string) =>
         new Uint8Array(await (await fetch(server.plenum.url(`${path}/${name}`))).arrayBuffer())
       // A name from the site may have control characters, which XML cannot hold.
-      const named = await docxOf('Bell\u0007\u0000\ud800 Club', [], minutesTexts('en'))
+      const title = 'Bell\u0007\u0000\ud800 Club'
+      const named = await docxOf(
+        { above: title, title, blocks: [], foot: title, codes: [] },
+        minutesTexts('en'),
+      )
       const [whole = '', extract = '', bare = ''] = await readInWriter(
         await download('minutes.docx'),
         await download('minutes.extract.docx?item=9'),

@@ -49,10 +49,11 @@ async function hold(t, refuseBudget: (meeting: RealMeeting) => Promise<void>) {
     { type: 'task', title: 'Unpaid invoices', user: meeting.ids.Fay },
   )
   const minutes = await meeting.finish()
-  for (const document of [minutes.text, await minutes.extract('Travel')]) {
-    assert.match(document, /As moved\W+200 euros/)
+  const extract = await minutes.extract('Travel')
+  assert.match(minutes.text, /As moved\W+200 euros/)
+  assert.match(extract, /Rejected\W+200 euros/)
+  for (const document of [minutes.text, extract])
     assert.doesNotMatch(document, /(Resolved|decided)\W+200 euros/)
-  }
   assert.deepEqual(
     minutes.decisions.filter((one) => one.includes('200 euros')).map((one) => one.split(' | ')[1]),
     ['rejected'],

@@ -31,6 +31,8 @@ export type Decision = VoteResult &
     vote?: Vote
     /** Who could vote. */
     body: string
+    /** The number of its item, if it has one. */
+    label: string
     place: string[]
     subject: string
     /** The result as the full version and released fields have it. It can name voters, so it is empty for the public. */
@@ -79,15 +81,18 @@ export function decisionsOf(facts: MinutesFacts, language: Language, reader: Rea
   const wording = decisionWording(facts, language, reader)
   const votes = votesOf(facts)
   const { t } = wording
-  return decisionRows(facts, votes, t).map(({ place, subject, result, vote, staysOpen }) => {
-    const decided = vote ? { vote, ...resultOf(vote, votes, wording) } : withoutVote(result, wording)
-    return {
-      ...decided,
-      remarks: [...decided.remarks, ...(staysOpen ? [t('open.stays', { title: staysOpen })] : [])],
-      body: bodyOf(wording),
-      place,
-      subject,
-      sentence: reader === 'public' ? '' : result,
-    }
-  })
+  return decisionRows(facts, votes, t).map(
+    ({ place, subject, result, vote, item = vote?.item, staysOpen }) => {
+      const decided = vote ? { vote, ...resultOf(vote, votes, wording) } : withoutVote(result, wording)
+      return {
+        ...decided,
+        remarks: [...decided.remarks, ...(staysOpen ? [t('open.stays', { title: staysOpen })] : [])],
+        body: bodyOf(wording),
+        label: item?.label ?? '',
+        place,
+        subject,
+        sentence: reader === 'public' ? '' : result,
+      }
+    },
+  )
 }

@@ -26,10 +26,13 @@ export const isSimpleMajority = (majority: Majority): boolean =>
 function unusualMajority({ decision }: MinutesPoll, { facts }: DecisionWording): Majority | null {
   const { majority, outcome, kind } = decision ?? {}
   if (!majority || !outcome || isSimpleMajority(majority)) return null
+  const isOrdinary = isDeepStrictEqual(majority, facts.rules.majorities.ordinary)
+  // The remarks have each threshold with its figures.
+  if (outcome.thresholds && isOrdinary) return null
   if (!isMoreThanHalf(majority)) return majority
   if (kind === 'election') return null
   const isExpected = outcome.carried === outcome.yes > outcome.no || outcome.of === 0
-  return isExpected && isDeepStrictEqual(majority, facts.rules.majorities.ordinary) ? null : majority
+  return isExpected && isOrdinary ? null : majority
 }
 
 /** Such a majority has a name that everybody knows. */
@@ -55,6 +58,8 @@ function answerCounts(poll: MinutesPoll, outcome: Outcome, { t, outcomes }: Deci
   const written = (count: Count): string => (count === null || count === undefined ? '–' : t.number(count))
   const counts: readonly Count[] = election?.ranked?.points ?? shares?.tally ?? tally
   const isYesOrNo = terms?.method === 'each'
+  // A number after "Plan 2" or "15 %" would read as a part of it.
+  const needsBrackets = poll.answers.some((answer) => /[\d%€$£]\W?$/u.test(answer))
   const each = poll.answers
     .map((answer, n) => ({
       name: terms ? answer : answerText(answer, t),
@@ -65,7 +70,7 @@ function answerCounts(poll: MinutesPoll, outcome: Outcome, { t, outcomes }: Deci
     .map(({ name, count, against }) =>
       isYesOrNo && count !== null
         ? outcomes('forName', { name, yes: written(count), no: written(against) })
-        : `${name} ${written(count)}`,
+        : `${name} ${needsBrackets ? `(${written(count)})` : written(count)}`,
     )
     .join(isYesOrNo ? '; ' : ', ')
   if (election?.ranked) return outcomes('ranked', { method: terms?.method ?? '', counts: each })

@@ -3,7 +3,7 @@
 import { seatHolders } from '../../voting/seats.ts'
 import { lacksTurnout, verdictOf } from '../../voting/verdict.ts'
 import { electedIn } from '../minutes/acceptance.ts'
-import { adoptedText, isAdopted, isFirstReading } from '../minutes/decisions.ts'
+import { adoptedText, decidedWords, isAdopted, isFirstReading } from '../minutes/decisions.ts'
 import { answerText } from '../minutes/verdict.ts'
 import type { Vote } from '../minutes/votes.ts'
 import type { DecisionWording } from './texts.ts'
@@ -34,13 +34,18 @@ export function commonAnswer(vote: Vote): 'accepted' | 'declined' | null {
   return only ? 'accepted' : 'declined'
 }
 
-function carriedText(vote: Vote, { outcomes }: DecisionWording): string {
-  const { poll, item, isOnWhole } = vote
-  const isInForce = isAdopted(vote) && !isFirstReading(vote)
-  const isApproval = isInForce && isOnWhole && item?.approves !== undefined
-  const isResolution = isInForce && adoptedText(vote) !== ''
-  const word = outcomes('carried', { as: isApproval ? 'approved' : isResolution ? 'resolved' : 'carried' })
-  return poll.decision?.outcome?.assent ? outcomes('unopposed', { outcome: word }) : word
+function carriedWord(vote: Vote, { outcomes }: DecisionWording): string {
+  const { item, isOnWhole, carriedItems } = vote
+  if (isFirstReading(vote)) return outcomes('firstReading')
+  const approvesReports = carriedItems.length > 0 && carriedItems.every(({ kind }) => kind === 'report')
+  if (isAdopted(vote) && (approvesReports || (isOnWhole && item?.approves)))
+    return outcomes('carried', { as: 'approved' })
+  return outcomes('carried', { as: adoptedText(vote) === '' ? 'carried' : 'resolved' })
+}
+
+function carriedText(vote: Vote, wording: DecisionWording): string {
+  const outcome = carriedWord(vote, wording)
+  return vote.poll.decision?.outcome?.assent ? wording.outcomes('unopposed', { outcome }) : outcome
 }
 
 export function outcomeText(vote: Vote, wording: DecisionWording): string {
@@ -66,6 +71,7 @@ export function countedOutcomeText(vote: Vote, wording: DecisionWording): string
     case 'disposed':
       return outcomes(verdict.type)
     case 'chosen':
+      if (decidedWords(vote) !== '') return carriedText(vote, wording)
       return outcomes('chosen', { answer: answerText(answers[verdict.answer] ?? '', t) })
     case 'elected':
     case 'bloc': {

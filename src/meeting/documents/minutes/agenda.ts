@@ -1,23 +1,24 @@
+// The items in the full version.
+
 import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { digestText } from '../../parts/ballot/texts.ts'
-import { type Block, type Heading, lines, written } from './block.ts'
+import { type Block, cautions, type Heading, lines, written } from './block.ts'
 import { changesOf } from './changes.ts'
-import { adoptedText, isFirstReading, itemsToReadAgain } from './decisions.ts'
+import { adoptedText } from './decisions.ts'
+import { type Entry, entriesOf, printedItems } from './entries.ts'
 import { nominations } from './long.ts'
-import { followUpBlocks, originBlocks, taskBlocks } from './follow-up.ts'
-import { amongVotes, isBefore, noteBlock, notesAfter, notesOn } from './timed-notes.ts'
+import { fateBlocks, originBlocks, taskBlocks } from './follow-up.ts'
+import { printEntries } from './print-entries.ts'
+import { noteBlock } from './timed-notes.ts'
 import { voteBlocks } from './vote.ts'
-import { byItem, type Vote } from './votes.ts'
+import type { Vote } from './votes.ts'
 import type { MinutesTexts, Wording } from './wording.ts'
-import { amendedMotion, descendantsOf, subItemsOf } from '../../parts/agenda/tree.ts'
 import { announcement } from './announced.ts'
 import { jointOutcomes } from './joint.ts'
 import { nominees } from './nominees.ts'
+import { warningsAt } from '../warnings/warnings.ts'
 
-/**
- * Each item as it was dealt with: as moved, each amendment and its vote, as decided, its vote, the notes, its sub-items. `others` are
- * the votes of no item.
- */
+/** Each item as it was dealt with. `others` are the votes of no item. */
 export function agenda(
   facts: MinutesFacts,
   votes: readonly Vote[],
@@ -25,79 +26,51 @@ export function agenda(
 ): { items: Block[]; others: Block[] } {
   const { t } = wording
   const { long } = facts
-  const votesOn = byItem(votes)
   const items = printedItems(facts)
-  const between = (item: MinutesItem | null): Block[] =>
-    notesAfter(facts, items, item).map((note) => noteBlock(note, wording))
-  const blocksOf = (item: MinutesItem): Block[] => {
-    const own = votesOn.get(item) ?? []
-    const notes = notesOn(facts, item)
-    const firstVote = votes.find((vote) => vote.item === item || vote.item?.parent === item.id)
-    const early = notes.filter((note) => !firstVote || isBefore(note, firstVote))
-    const later = notes.slice(early.length)
-    const children = items.filter(({ parent }) => parent === item.id)
-    if (item.isTask && own.length === 0)
-      return [
-        ...taskBlocks(item, t),
-        ...notes.map((note) => noteBlock(note, wording)),
-        ...children.flatMap(blocksOf),
-        ...between(item),
-      ]
-    const amendments = items.filter((one) => amendedMotion(one) === item.id).flatMap(blocksOf)
-    const isTakenInParts = descendantsOf(items, item.id).some(
-      (one) => one.kind === item.kind && votesOn.has(one),
-    )
-    const joint = jointOutcomes(item, votes, t)
-    const decided = [
-      ...amendedText(item, own, t),
-      ...lines(joint),
-      ...amongVotes(later, own, (vote) => voteBlocks(vote, wording), wording),
-      ...lines(fateOf(item, own, facts.finished !== null && !isTakenInParts && joint.length === 0, t)),
-      ...followUpBlocks(item, own.some(isFirstReading) || votes.flatMap(itemsToReadAgain).includes(item), t),
-      ...written(t('notes'), item.notes),
-      ...children.filter(({ isTask }) => isTask).flatMap(blocksOf),
-    ]
-    const back: Block = { type: 'part', number: t('backTo', { label: item.label }), title: item.title }
-    return [
-      headingOf(facts, item, t),
-      ...announcement(items, item, votes, t),
-      ...lines(item.mover === '' ? [] : [t('labelled', { label: t('mover'), text: item.mover })]),
-      ...lines(item.submitter ? [t('labelled', { label: t('submitter'), text: item.submitter })] : []),
-      ...lines(item.seconder ? [t('labelled', { label: t('seconder'), text: item.seconder })] : []),
-      ...originBlocks(item, t),
-      ...written(t('movedTitle'), item.movedTitle ?? ''),
-      ...movedText(item, own, t),
-      ...lines(
-        item.approves
-          ? [t('attached.minutes', { title: item.approves.title, code: digestText(item.approves.code) })]
-          : [],
-      ),
-      ...(long ? nominations(long, item, wording) : nominees(item, own, t)),
-      ...early.map((note) => noteBlock(note, wording)),
-      ...amendments,
-      ...(amendments.length > 0 && decided.length > 0 ? [back] : []),
-      ...decided,
-      ...subItemsOf(items, item.id).flatMap(blocksOf),
-      ...between(item),
-    ]
+  const votesOn = (item: MinutesItem): Vote[] => votes.filter((vote) => vote.item === item)
+  const opening = (item: MinutesItem): Block[] => [
+    headingOf(facts, item, t),
+    ...announcement(items, item, votes, t),
+    ...lines(item.mover === '' ? [] : [t('labelled', { label: t('mover'), text: item.mover })]),
+    ...lines(item.submitter ? [t('labelled', { label: t('submitter'), text: item.submitter })] : []),
+    ...lines(item.seconder ? [t('labelled', { label: t('seconder'), text: item.seconder })] : []),
+    ...originBlocks(item, t),
+    ...written(t('movedTitle'), item.movedTitle ?? ''),
+    ...movedText(item, votesOn(item), t),
+    ...lines(
+      item.approves
+        ? [t('attached.minutes', { title: item.approves.title, code: digestText(item.approves.code) })]
+        : [],
+    ),
+    ...(long ? nominations(long, item, wording) : nominees(item, votesOn(item), t)),
+  ]
+  function blocksOf(entry: Entry): Block[] {
+    switch (entry.type) {
+      case 'opening':
+        return opening(entry.item)
+      case 'report':
+        return written(t('notes'), entry.item.notes)
+      case 'lastText':
+        return amendedText(entry.item, votesOn(entry.item), t)
+      case 'fate':
+        return [...lines(jointOutcomes(entry.item, votes, t)), ...fateBlocks(facts, entry.item, votes, t)]
+      case 'task':
+        return taskBlocks(entry.item, t)
+      case 'note':
+        return [noteBlock(entry.note, wording)]
+      case 'vote':
+        return [...voteBlocks(entry.vote, wording), ...cautions(warningsAt(facts, entry.vote, wording))]
+    }
   }
+  const back = (item: MinutesItem | undefined): Block[] =>
+    item ? [{ type: 'part', number: t('backTo', { label: item.label }), title: item.title }] : []
+  const entries = entriesOf(facts, votes)
+  const isOutside = ({ type, item }: Entry): boolean => type === 'vote' && !item
+  const onAgenda = entries.filter((entry) => !isOutside(entry))
   return {
-    items: [...written('', long?.text ?? ''), ...between(null), ...mainItems(facts).flatMap(blocksOf)],
-    others: (votesOn.get(undefined) ?? []).flatMap((vote) => voteBlocks(vote, wording)),
+    items: [...written('', long?.text ?? ''), ...printEntries(onAgenda, { blocksOf, back })],
+    others: entries.filter(isOutside).flatMap(blocksOf),
   }
-}
-
-/** An item without a number was never on the agenda. */
-export function printedItems({ items, polls }: MinutesFacts): MinutesItem[] {
-  const voted = new Set(polls.map(({ item, standing }) => item ?? standing?.during))
-  return items.filter(({ id, label, isProposal }) => label !== '' || isProposal === true || voted.has(id))
-}
-
-/** The items that stand under no other. */
-export function mainItems(facts: MinutesFacts): MinutesItem[] {
-  const items = printedItems(facts)
-  const ids = new Set<number | null | undefined>(items.map(({ id }) => id))
-  return items.filter(({ parent }) => !ids.has(parent))
 }
 
 export function headingOf(
@@ -130,12 +103,4 @@ function amendedText(item: MinutesItem, votes: readonly Vote[], t: MinutesTexts)
   const isDecided =
     last?.decision?.outcome?.carried === true && (last.standing?.text ?? item.text) === item.text
   return written(t(isDecided ? 'asDecided' : 'asAmended'), item.text)
-}
-
-/** What became of an item that no vote has decided. */
-function fateOf(item: MinutesItem, votes: readonly Vote[], isOver: boolean, t: MinutesTexts): string[] {
-  const { id, state, label, kind } = item
-  if (state === 'postponed' || state === 'withdrawn') return [t(label === '' ? 'declined' : state)]
-  const isForVote = kind === 'motion' || kind === 'amendment' || kind === 'election'
-  return isOver && isForVote && !votes.some(({ poll }) => poll.item === id) ? [t('noVote')] : []
 }

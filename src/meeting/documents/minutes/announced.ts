@@ -10,7 +10,7 @@ import { subjectOf, type Vote } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
 
 /** A late sub-item needs no notice if it decides nothing, as a task or a report, or only a clause of an announced motion. */
-function lateTexts(
+export function lateTexts(
   items: readonly MinutesItem[],
   item: MinutesItem,
   votes: readonly Vote[],

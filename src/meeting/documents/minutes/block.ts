@@ -6,7 +6,7 @@ export type Piece = Readonly<{ text: string; mark: 'same' | 'removed' | 'added' 
 export type Fact = readonly [term: string, value: string]
 
 /** An agenda item, or what belongs to one: an amendment or a vote. `title` is user-supplied text. */
-export type Heading = { type: 'item' | 'part'; number: string; title: string }
+export type Heading = { type: 'item' | 'part'; number: string; title: string; aside?: string }
 
 /** `place` names its vote and its item. `wording` says what was resolved; it is empty if no text was adopted. */
 export type Decision = Readonly<{ place: string[]; subject: string; wording: string; result: string }>
@@ -30,6 +30,26 @@ export type Block =
   /** A page or file beside the minutes. A file comes with the command that reads it. */
   | { type: 'link'; path: string; label: string; command?: string }
   | { type: 'signatures'; roles: string[] }
+  /** Facts that run on in one paragraph. */
+  | { type: 'runOn'; rows: Fact[] }
+  /** A decision in the short minutes. `details` are its figures and remarks. */
+  | { type: 'outcome'; outcome: string; words: string; details: string[]; isAdopted: boolean }
+  /** A warning at a decision. */
+  | { type: 'caution'; lead: string; detail: string }
+
+/**
+ * A whole document. `above` stands over its title. Each sheet has the `foot`, which names association and meeting, and the
+ * `codes`.
+ */
+export type Printed = Readonly<{
+  above: string
+  title: string
+  blocks: readonly Block[]
+  foot: string
+  codes: readonly string[]
+}>
+
+export const withFullStop = (text: string): string => (/[.!?…]$/.test(text) ? text : `${text}.`)
 
 // Each of these returns no block if it would be empty.
 
@@ -45,6 +65,12 @@ export const written = (label: string, text: string): Block[] =>
 
 export const table = (head: string[], rows: string[][], look?: 'counts'): Block[] =>
   rows.length === 0 ? [] : [{ type: 'table', head, rows, ...(look && { look }) }]
+
+export const asides = (texts: string[]): Block[] =>
+  texts.length === 0 ? [] : [{ type: 'lines', texts, look: 'terms' }]
+
+export const cautions = (warnings: readonly { lead: string; detail: string }[]): Block[] =>
+  warnings.map((warning) => ({ type: 'caution', ...warning }))
 
 export const section = (id: string, title: string, blocks: Block[]): Block[] =>
   blocks.length === 0 ? [] : [{ type: 'section', id, title }, ...blocks]

@@ -17,7 +17,7 @@ export function decisions(facts: MinutesFacts, votes: readonly Vote[], t: Minute
 }
 
 /** `staysOpen` is the title of its item, if that was put off after the vote. */
-type DecisionRow = Decision & { vote?: Vote; staysOpen?: string }
+type DecisionRow = Decision & { vote?: Vote; item?: MinutesItem; staysOpen?: string }
 
 /** The list of decisions, in the order of the agenda. An amendment is a step towards one, and stands under its item. */
 export function decisionRows(
@@ -52,7 +52,10 @@ export function decisionRows(
         staysOpen: item.title,
         result: `${last.result} ${t('open.stays', { title: item.title })}`,
       })
-    return [...own, { place: placeOf(item, t), subject: item.title, wording: '', result: t('postponed') }]
+    return [
+      ...own,
+      { item, place: placeOf(item, t), subject: item.title, wording: '', result: t('postponed') },
+    ]
   })
 }
 

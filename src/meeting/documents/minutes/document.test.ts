@@ -10,7 +10,7 @@ const { facts, ...minutes } = minutesOf()
 
 function print(changes: object, language: Language = 'en'): string {
   const t = minutesTexts(language)
-  return textOf(facts.meeting.name, minutesDocument({ ...minutes, facts: { ...facts, ...changes } }, t), t)
+  return textOf(minutesDocument({ ...minutes, facts: { ...facts, ...changes } }, t), t)
 }
 
 test('the minutes have the expected text in each language', async () => {

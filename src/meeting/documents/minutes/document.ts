@@ -1,18 +1,19 @@
 import type { Minutes, MinutesFacts, Particulars } from '../../minutes/facts.ts'
 import { withReports } from '../../minutes/versions.ts'
 import { formatsOf } from '../record/formats.ts'
+import { touchLines } from '../warnings/warnings.ts'
 import { agenda } from './agenda.ts'
 import { attendance } from './attendance.ts'
-import { type Block, lines, section } from './block.ts'
+import { lines, type Printed, section } from './block.ts'
 import { circumstanceLines } from './circumstances.ts'
 import { decisions } from './decisions.ts'
 import { particulars } from './elected.ts'
 import { guestsText } from './guests.ts'
-import { head } from './head.ts'
+import { footOf, head } from './head.ts'
 import { links } from './links.ts'
 import { changeLines } from './long.ts'
 import { namedVotes } from './named-votes.ts'
-import { proof } from './proof.ts'
+import { invalidity, proof } from './proof.ts'
 import { papersSection } from './papers.ts'
 import { rulesSections } from './rules-in-force.ts'
 import { corrections, laterChanges, signatures } from './signatures.ts'
@@ -34,15 +35,18 @@ export const listTitle = (
 export type Printing = Readonly<{
   without?: readonly (typeof nameLists)[number][]
   persons?: readonly Particulars[]
+  /** Set for the short minutes. They name a crowd only if `withAttendance` is set. */
+  isShort?: boolean
+  withAttendance?: boolean
 }>
 
-/** Builds the minutes in one language: first what a registry looks for, then each item, then the annexes. */
+/** Builds the full version in one language: first what a registry looks for, then each item, then the annexes. */
 export function minutesDocument(
   minutes: Minutes,
   t: MinutesTexts,
   { without = [], persons = [] }: Printing = {},
-): Block[] {
-  const { wrong, notes } = minutes
+): Printed {
+  const { notes } = minutes
   const facts = withReports(minutes.facts, notes)
   const wording = { t, times: timesOf(facts, formatsOf(t)) }
   const votes = votesOf(facts)
@@ -73,11 +77,15 @@ export function minutesDocument(
       title: t('annex', { number: n + 1, title: annex.title }),
     }))
   const leftOut = annexes.flatMap(({ title, isLeftOut }) => (isLeftOut ? [title] : []))
-  return [
-    ...(wrong.length > 0 ? [{ type: 'warning', texts: [t('invalid'), ...wrong] } satisfies Block] : []),
+  const blocks = [
+    ...invalidity(minutes, t),
     ...head(facts, wording, [[t('guests'), guestsText(facts, t)], ...laterChanges(minutes, wording)]),
     ...section('decisions', t('decisions'), decisions(facts, votes, t)),
-    ...section('circumstances', t('circumstances'), lines([...changeLines(facts, wording), ...weighty])),
+    ...section(
+      'circumstances',
+      t('circumstances'),
+      lines([...changeLines(facts, wording), ...touchLines(facts, wording), ...weighty]),
+    ),
     ...section('elected', t('elected.title'), particulars(votes, persons, t)),
     ...section('agenda', t(facts.long ? 'long.questions' : 'agenda'), items),
     ...section('other-votes', t('otherVotes'), others),
@@ -90,4 +98,5 @@ export function minutesDocument(
     ]),
     ...annexes.flatMap(({ id, title, blocks, isLeftOut }) => (isLeftOut ? [] : section(id, title, blocks))),
   ]
+  return { above: t('minutes'), title: facts.meeting.name, blocks, foot: footOf(facts, wording), codes: [] }
 }

@@ -1,8 +1,12 @@
 // What the minutes say of tasks, and of other items that stay open.
 
-import type { MinutesItem } from '../../minutes/facts.ts'
+import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
+import { descendantsOf } from '../../parts/agenda/tree.ts'
 import { formatsOf } from '../record/formats.ts'
-import { type Block, lines, written } from './block.ts'
+import { type Block, lines, withFullStop, written } from './block.ts'
+import { isFirstReading, itemsToReadAgain } from './decisions.ts'
+import { isPutIn } from './joint.ts'
+import type { Vote } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
 
 function ownerAndDay({ followUp }: MinutesItem, t: MinutesTexts): string {
@@ -13,12 +17,11 @@ function ownerAndDay({ followUp }: MinutesItem, t: MinutesTexts): string {
 export function taskBlocks(task: MinutesItem, t: MinutesTexts): Block[] {
   const { title, text, notes, state, followUp } = task
   const status = state === 'withdrawn' ? 'dropped' : followUp?.status === 'done' ? 'done' : 'toDo'
-  const sentence = /[.!?…]$/.test(title) ? title : `${title}.`
   return [
     {
       type: 'text',
       label: t(`open.${status}`),
-      pieces: [{ text: sentence, mark: 'same' }],
+      pieces: [{ text: withFullStop(title), mark: 'same' }],
       aside: ownerAndDay(task, t),
     },
     ...written(t('notes'), [text, notes].filter(Boolean).join('\n')),
@@ -35,14 +38,44 @@ export function originBlocks({ origin, text }: MinutesItem, t: MinutesTexts): Bl
   ]
 }
 
-/** `isFirstReading`: a vote that needs a second meeting stands. */
-export function followUpBlocks(item: MinutesItem, isFirstReading: boolean, t: MinutesTexts): Block[] {
+/** What became of an item that no vote has decided. */
+function undecidedTexts(
+  facts: MinutesFacts,
+  item: MinutesItem,
+  votes: readonly Vote[],
+  t: MinutesTexts,
+): string[] {
+  const { id, state, label, kind } = item
+  if (state === 'postponed' || state === 'withdrawn') return [t(label === '' ? 'declined' : state)]
+  const isForVote = kind === 'motion' || kind === 'amendment' || kind === 'election'
+  if (facts.finished === null || !isForVote) return []
+  const parts = descendantsOf(facts.items, id).filter((one) => one.kind === kind)
+  const wasPut = (vote: Vote): boolean =>
+    vote.poll.item === id ||
+    parts.some((part) => part.id === vote.item?.id) ||
+    (isPutIn(vote, item) && !vote.poll.annulled && Boolean(vote.poll.decision?.outcome))
+  return votes.some(wasPut) ? [] : [t('noVote')]
+}
+
+/** Whether an item was put off, withdrawn or passed over, and who looks after it. */
+export function fateBlocks(
+  facts: MinutesFacts,
+  item: MinutesItem,
+  votes: readonly Vote[],
+  t: MinutesTexts,
+): Block[] {
+  const isToReadAgain = votes.some(
+    (vote) => (vote.item === item && isFirstReading(vote)) || itemsToReadAgain(vote).includes(item),
+  )
+  return [...lines(undecidedTexts(facts, item, votes, t)), ...followUpBlocks(item, isToReadAgain, t)]
+}
+
+/** `isToReadAgain`: a vote that needs a second meeting stands. */
+function followUpBlocks(item: MinutesItem, isToReadAgain: boolean, t: MinutesTexts): Block[] {
   const status = item.followUp?.status
-  const isOpen = isFirstReading || status === 'open' || item.state === 'postponed'
+  const isOpen = isToReadAgain || status === 'open' || item.state === 'postponed'
   return [
-    ...(isFirstReading
-      ? [{ type: 'lines', look: 'result', texts: [t('open.reading')] } satisfies Block]
-      : []),
+    ...(isToReadAgain ? [{ type: 'lines', look: 'result', texts: [t('open.reading')] } satisfies Block] : []),
     ...lines(status === 'open' ? [t('open.stays', { title: item.title })] : []),
     ...lines(status === 'done' && !isOpen ? [t('open.closed')] : []),
     ...written(t('open.toDo'), isOpen ? ownerAndDay(item, t) : ''),

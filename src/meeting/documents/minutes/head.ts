@@ -7,6 +7,15 @@ import { spanText } from './times.ts'
 import type { Wording } from './wording.ts'
 import { officerFacts } from './officers.ts'
 
+export const associationOf = ({ details, rules }: MinutesFacts): string =>
+  details?.association || (rules.association ?? '')
+
+/** What each sheet says, so that none can pass for a part of other minutes. */
+export const footOf = (facts: MinutesFacts, { times }: Wording): string =>
+  [associationOf(facts), facts.meeting.name, times.date(facts.long?.closed ?? facts.opened)]
+    .filter(Boolean)
+    .join(', ')
+
 /** Whose meeting it was, when and where, who led it, and whether it could decide. */
 export function head(facts: MinutesFacts, wording: Wording, more: readonly Fact[]): Block[] {
   const { t, times } = wording
@@ -18,7 +27,7 @@ export function head(facts: MinutesFacts, wording: Wording, more: readonly Fact[
     scheduled: times.short(meeting.scheduled),
   }
   const whose: Fact[] = [
-    [t('association'), details?.association || (rules.association ?? '')],
+    [t('association'), associationOf(facts)],
     [t('register'), details?.register ?? ''],
     [t('body'), facts.body ?? ''],
   ]

@@ -20,7 +20,7 @@ import { nominationRules, sayTerm, termValue } from '../../voting/term-words.ts'
 import { kindOfTerm, type TermName, termNames } from '../../voting/term-kinds.ts'
 
 const incidentTexts = catalogue('incidents', incidentsInEnglish)
-const participationTexts = catalogue('participation', participationInEnglish)
+export const participationTexts = catalogue('participation', participationInEnglish)
 const presetTexts = catalogue('presets', presetsInEnglish)
 
 export const draftText = ({ long }: MinutesFacts, t: MinutesTexts): string => t(long ? 'long.draft' : 'draft')
@@ -129,7 +129,7 @@ export function longSections(long: LongFacts, wording: Wording): Block[] {
   ]
 }
 
-const incidentWording = ({ t, times }: Wording): IncidentWording => ({
+export const incidentWording = ({ t, times }: Wording): IncidentWording => ({
   t: incidentTexts(t.language),
   time: times.moment,
   end: times.end,

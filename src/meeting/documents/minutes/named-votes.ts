@@ -20,7 +20,7 @@ export const namedVotes = (votes: readonly Vote[], t: MinutesTexts, facts: Minut
 
 type Group = readonly [label: string, names: string[]]
 
-function groupsOf(poll: MinutesPoll, t: MinutesTexts, facts: MinutesFacts): Group[] {
+export function groupsOf(poll: MinutesPoll, t: MinutesTexts, facts: MinutesFacts): Group[] {
   const [naming, { advanceVoters = [] }] = [namingIn(facts), facts]
   const { answers, votes, electors = [], decision, hall, advance } = poll
   if (!votes || (decision?.manner && !advance)) return []

@@ -2,15 +2,20 @@ import type { MinutesFacts } from '../../minutes/facts.ts'
 import type { Role } from '../../parts/office/data.ts'
 import type { Fact } from './block.ts'
 import { spanText } from './times.ts'
-import type { Wording } from './wording.ts'
+import type { MinutesTexts, Wording } from './wording.ts'
 
-/** Names who held an office, with their times unless they held it throughout. */
-function holdersOf({ offices, officers, opened }: MinutesFacts, role: Role, { t, times }: Wording): string[] {
+/** Names who held an office, with their times unless they held it throughout. `isBrief` gives times only where an office changed hands. */
+function holdersOf(facts: MinutesFacts, role: Role, { t, times }: Wording, isBrief: boolean): string[] {
+  const { offices, officers, opened } = facts
   const terms = offices ?? officers.map((one) => ({ ...one, from: opened, to: null }))
+  const isTimeless =
+    isBrief &&
+    holdersByDefault(facts, role).length === 0 &&
+    terms.every((term) => term.role !== role || term.to === null)
   return terms
     .filter((term) => term.role === role)
     .map(({ name, from, to }) =>
-      to === null && (!offices || Date.parse(from) < Date.parse(opened))
+      to === null && (isTimeless || !offices || Date.parse(from) < Date.parse(opened))
         ? name
         : `${name} (${spanText(times, from, to, t('untilEnd'))})`,
     )
@@ -23,24 +28,26 @@ function holdersByDefault({ chairs, clerks = [], offices, officers }: MinutesFac
   return chairs.filter((name) => !(offices ?? officers).some((one) => one.role === role && one.name === name))
 }
 
-/** The rows of the head that name the meeting's officers. A clerk is always among them. */
-export function officerFacts(facts: MinutesFacts, wording: Wording): Fact[] {
-  const { t } = wording
-  const row = (role: Role): Fact => [
-    t(`role.${role}`),
-    [...holdersByDefault(facts, role), ...holdersOf(facts, role, wording)].join(', '),
+/** The meeting's officers by role, in the order of the head. A clerk is always among them. */
+export function officersOf(
+  facts: MinutesFacts,
+  wording: Wording,
+  isBrief = false,
+): [role: Role | 'clerk', names: string[]][] {
+  const row = (role: Role): [Role, string[]] => [
+    role,
+    [...holdersByDefault(facts, role), ...holdersOf(facts, role, wording, isBrief)],
   ]
   const secretaries = [...holdersByDefault(facts, 'secretary'), ...signingAs(facts, 'secretary')]
   const others = (facts.clerks ?? []).filter((name) => !secretaries.includes(name))
-  return [
-    row('chair'),
-    row('secretary'),
-    [t('clerks'), others.join(', ')],
-    row('teller'),
-    row('usher'),
-    row('checker'),
-  ]
+  return [row('chair'), row('secretary'), ['clerk', others], row('teller'), row('usher'), row('checker')]
 }
+
+export const roleLabel = (role: Role | 'clerk', t: MinutesTexts): string =>
+  t(role === 'clerk' ? 'clerks' : `role.${role}`)
+
+export const officerFacts = (facts: MinutesFacts, wording: Wording): Fact[] =>
+  officersOf(facts, wording).map(([role, names]) => [roleLabel(role, wording.t), names.join(', ')])
 
 /** Those who had a role at the end, as far as that is known. */
 export function signingAs(facts: MinutesFacts, role: Role): string[] {

@@ -7,12 +7,12 @@ import type { Minutes } from '../../minutes/facts.ts'
 import { sha256 } from '../../minutes/hashes.ts'
 import { newestCode } from '../../minutes/versions.ts'
 import { baseName } from '../record/file-name.ts'
-import { withPlainSigns } from '../../../hub/controls.ts'
 import { printScript, styleFor, tools } from '../record/page.ts'
 import type { RecordHead } from '../../store/record.ts'
 import type { Words } from '../record/words.ts'
-import type { Block, Decision, Piece } from './block.ts'
-import { minutesDocument, minutesTexts, type Printing } from './document.ts'
+import type { Block, Printed } from './block.ts'
+import { blocksMarkup } from './block-markup.ts'
+import { minutesTexts, type Printing } from './document.ts'
 import { draftText } from './long.ts'
 import { minutesStyle } from './style.ts'
 import type { MinutesTexts } from './wording.ts'
@@ -48,84 +48,143 @@ type Reader = Readonly<{
   editAddress: string | null
   mayAttend: boolean
   printing: Printing
-  /** Asks for the same print in another form; empty, or with its question mark. */
-  query: string
+  /** Set if the short minutes give those present only as a number. */
+  isCrowded: boolean
+  /** Set if there are no short minutes, since the full version was approved. */
+  isOnlyFull: boolean
 }>
 
-/** Minutes as an HTML document. */
-export function minutesPage(
-  head: RecordHead,
-  minutes: Minutes,
-  { words, brand, adding, editAddress, mayAttend, printing, query }: Reader,
-): string {
-  const t = minutesTexts(words.language)
-  const [first = [], decisions = [], ...sections] = sectionsOf(minutesDocument(minutes, t, printing))
-  const withForms = (blocks: readonly Block[]): Markup =>
-    markup`${idOf(blocks) === 'signatures' && adding ? forms(minutes, adding.hasApproved, t) : null}${sectionMarkup(blocks, t)}`
-  const isKeyless = query !== ''
-  const warning = markup`<footer><p>${minutes.facts.long ? t('long.keepAddress') : words('keepAddress')}</p></footer>`
-  const body = markup`<script>${new Markup(script)}</script>
-<main class="minutes"${isKeyless ? markup` data-keyless` : null}>
-<h1 lang="" dir="auto">${head.name}</h1>
-${head.final ? null : markup`<p class="provisional">${draftText(minutes.facts, t)}</p>\n`}<p class="buttons">${editAddress ? markup`<a href="${editAddress}">${t('write')}</a>` : null}<a href="minutes.choose">${t('choose')}</a><a href="minutes.docx${query}" download>${t('file.docx')}</a></p>
-${blocksMarkup(first, t)}${sectionMarkup(decisions, t)}${links(minutes, query, t)}${sections.map(withForms)}</main>
-${isKeyless ? markup`<noscript>${warning}</noscript>` : warning}
+/** The query that asks for this print; empty, or with its question mark. */
+export function queryOf({ isShort, withAttendance, without = [], persons = [] }: Printing): string {
+  const options = [
+    ...(isShort ? ['form=short'] : []),
+    ...(withAttendance ? ['with=attendance'] : []),
+    ...without.map((list) => `without=${list}`),
+    ...(persons.length > 0 ? ['persons=yes'] : []),
+  ]
+  return options.length > 0 ? `?${options.join('&')}` : ''
+}
+
+/** On paper it takes the place of the page's header. */
+function letterhead({ above }: Printed, brand: Brand | null): Markup | null {
+  const name = above || (brand?.name ?? '')
+  const logo = brand?.logo ? markup`<img src="${brand.logo.url}" alt="">` : null
+  return name === '' ? null : markup`<p class="letterhead" lang="" dir="auto">${logo}${name}</p>\n`
+}
+
+/** A print repeats it on each sheet. */
+const footMarkup = ({ foot, codes }: Printed): Markup =>
+  markup`<div class="foot"><p lang="" dir="auto">${foot}</p>${codes.map((code) => markup`<p>${code}</p>\n`)}</div>\n`
+
+type Sheet = Readonly<{
+  isShort: boolean
+  isKeyless: boolean
+  /** What stands below the title, and above the foot. */
+  body: Markup
+}>
+
+const sheetMarkup = (printed: Printed, brand: Brand | null, { isShort, isKeyless, body }: Sheet): Markup =>
+  markup`<script>${new Markup(script)}</script>
+<main class="minutes${isShort ? ' short' : ''}"${isKeyless ? markup` data-keyless` : null}>
+${isShort ? letterhead(printed, brand) : null}<h1 lang="" dir="auto">${printed.title}</h1>
+${body}${footMarkup(printed)}</main>
 `
+
+function printedMarkup({ blocks }: Printed, t: MinutesTexts): Markup {
+  const [first = [], ...sections] = sectionsOf(blocks)
+  return markup`${blocksMarkup(first, t)}${sections.map((some) => sectionMarkup(some, t))}`
+}
+
+function buttons({ editAddress, printing, isOnlyFull }: Reader, t: MinutesTexts): Markup {
+  const otherForm = queryOf({ isShort: !printing.isShort, persons: printing.persons ?? [] })
+  const links = [
+    editAddress && markup`<a href="${editAddress}">${t('write')}</a>`,
+    isOnlyFull ? null : markup`<a href="minutes${otherForm}">${t(printing.isShort ? 'full' : 'short')}</a>`,
+    markup`<a href="minutes.choose">${t('choose')}</a>`,
+    markup`<a href="minutes.docx${queryOf(printing)}" download>${t('file.docx')}</a>`,
+  ]
+  return markup`<p class="buttons">${links}</p>\n`
+}
+
+function shortBody(minutes: Minutes, printed: Printed, reader: Reader, t: MinutesTexts): Markup {
+  const { adding, printing, isCrowded } = reader
+  const withList = queryOf({ ...printing, withAttendance: true })
+  return markup`${printedMarkup(printed, t)}<nav aria-label="${t('downloads')}"><ul>
+${isCrowded && !printing.withAttendance ? markup`<li><a href="minutes${withList}">${t('withAttendance')}</a></li>` : null}
+<li><a href="minutes.txt${queryOf(printing)}" download>${t('file.text')}</a></li>
+<li><a href="check">${t('check')}</a></li>
+</ul></nav>
+${adding ? forms(minutes, adding.hasApproved, printing, t) : null}`
+}
+
+function fullBody(minutes: Minutes, printed: Printed, { adding, printing }: Reader, t: MinutesTexts): Markup {
+  const [first = [], decisions = [], ...sections] = sectionsOf(printed.blocks)
+  const withForms = (blocks: readonly Block[]): Markup =>
+    markup`${idOf(blocks) === 'signatures' && adding ? forms(minutes, adding.hasApproved, printing, t) : null}${sectionMarkup(blocks, t)}`
+  return markup`${blocksMarkup(first, t)}${sectionMarkup(decisions, t)}${links(minutes, queryOf(printing), t)}${sections.map(withForms)}`
+}
+
+/** Minutes as an HTML document. */
+export function minutesPage(head: RecordHead, minutes: Minutes, printed: Printed, reader: Reader): string {
+  const { words, brand, mayAttend, printing } = reader
+  const { isShort = false, without = [], persons = [] } = printing
+  const t = minutesTexts(words.language)
+  const isKeyless = without.length + persons.length > 0
+  const warning = markup`<footer><p>${minutes.facts.long ? t('long.keepAddress') : words('keepAddress')}</p></footer>`
+  const draft = head.final ? null : markup`<p class="provisional">${draftText(minutes.facts, t)}</p>\n`
+  const body = markup`${draft}${buttons(reader, t)}${(isShort ? shortBody : fullBody)(minutes, printed, reader, t)}`
   return [
     beginning(t.language, `${baseName(head)} – ${t('minutes')}`, styleOf(brand)),
     documentHeader(brand, t('minutes'), tools(head, words, mayAttend, minutes.facts.long && t('long.back')))
       .text,
-    body.text,
+    sheetMarkup(printed, brand, { isShort, isKeyless, body }).text,
+    markup`${isKeyless ? markup`<noscript>${warning}</noscript>` : warning}\n`.text,
     ending,
   ].join('')
 }
 
-/** Minutes as a later meeting attaches them. They stand below that meeting's address, so they have no links. */
+const keylessWarning = (words: Words): string =>
+  markup`<noscript><footer><p>${words('keepAddress')}</p></footer></noscript>\n`.text
+
+/**
+ * Minutes as a later meeting attaches them. They stand below that meeting's address, so their only link is `fullAddress`, which
+ * the short minutes have.
+ */
 export function attachedPage(
   head: RecordHead,
-  minutes: Minutes,
-  { words, brand }: Pick<Reader, 'words' | 'brand'>,
+  printed: Printed,
+  { words, brand, fullAddress }: Pick<Reader, 'words' | 'brand'> & { fullAddress: string | null },
 ): string {
   const t = minutesTexts(words.language)
-  const [first = [], ...sections] = sectionsOf(
-    minutesDocument(minutes, t).filter(({ type }) => type !== 'link'),
-  )
-  const body = markup`<script>${new Markup(script)}</script>
-<main class="minutes" data-keyless>
-<h1 lang="" dir="auto">${head.name}</h1>
-${blocksMarkup(first, t)}${sections.map((some) => sectionMarkup(some, t))}</main>
-<noscript><footer><p>${words('keepAddress')}</p></footer></noscript>
-`
+  const blocks = printed.blocks.filter(({ type }) => type !== 'link')
+  const link = fullAddress && markup`<p class="buttons"><a href="${fullAddress}">${t('full')}</a></p>\n`
+  const body = markup`${link}${printedMarkup({ ...printed, blocks }, t)}`
   return [
     beginning(t.language, `${baseName(head)} – ${t('minutes')}`, styleOf(brand)),
     documentHeader(brand, t('minutes'), tools(head, words, false)).text,
-    body.text,
+    sheetMarkup(printed, brand, { isShort: fullAddress !== null, isKeyless: true, body }).text,
+    keylessWarning(words),
     ending,
   ].join('')
 }
 
-const backLink = (t: MinutesTexts, address = 'minutes'): Markup =>
+const backLink = (t: MinutesTexts, address = 'minutes?form=short'): Markup =>
   markup`<a href="${address}">${t('toMinutes')}</a>`
 
 /** An extract as an HTML document. `query` asks for the same extract as a file. */
 export function extractPage(
   head: RecordHead,
-  blocks: readonly Block[],
-  { words, brand, query }: Pick<Reader, 'words' | 'brand' | 'query'>,
+  printed: Printed,
+  { words, brand, query }: Pick<Reader, 'words' | 'brand'> & { query: string },
 ): string {
   const t = minutesTexts(words.language)
-  const [first = [], ...sections] = sectionsOf(blocks)
-  const body = markup`<script>${new Markup(script)}</script>
-<main class="minutes" data-keyless>
-<h1 lang="" dir="auto">${head.name}</h1>
-<p class="buttons"><a href="minutes.extract.docx${query}" download>${t('file.docx')}</a><a href="minutes.extract.json${query}" download>${t('extract.file')}</a></p>
-${blocksMarkup(first, t)}${sections.map((some) => sectionMarkup(some, t))}</main>
-<noscript><footer><p>${words('keepAddress')}</p></footer></noscript>
-`
+  const body = markup`<p class="buttons"><a href="minutes.extract.docx${query}" download>${t('file.docx')}</a><a href="minutes.extract.json${query}" download>${t('extract.file')}</a></p>
+${printedMarkup(printed, t)}`
   return [
     beginning(t.language, `${baseName(head)} – ${t('extract')}`, styleOf(brand)),
     documentHeader(brand, t('extract'), markup`${backLink(t)}${tools(head, words, false)}`).text,
-    body.text,
+    sheetMarkup(printed, brand, { isShort: true, isKeyless: true, body }).text,
+    keylessWarning(words),
     ending,
   ].join('')
 }
@@ -170,97 +229,30 @@ ${facts.long ? null : markup`<li><a href="minutes.csv" download>${t('file.attend
 </ul></nav>
 `
 
-function blocksMarkup(blocks: readonly Block[], t: MinutesTexts): Markup[] {
-  const hasItems = blocks.some(({ type }) => type === 'item')
-  return blocks.map((block) => blockMarkup(block, hasItems, t))
-}
-
-const pieceMarkup = ({ text, mark }: Piece): Markup =>
-  mark === 'removed'
-    ? markup`<del>${text}</del>`
-    : mark === 'added'
-      ? markup`<ins>${text}</ins>`
-      : markup`${text}`
-
-const headMarkup = (cells: readonly string[]): Markup =>
-  markup`<thead><tr>${cells.map((cell) => markup`<th scope="col">${cell}</th>`)}</tr></thead>`
-
-function decisionMarkup({ place, subject, wording, result }: Decision): Markup {
-  const asked = markup`<p class="${wording === '' ? '' : 'terms'}" lang="" dir="auto">${subject}</p>`
-  const adopted =
-    wording === '' ? null : markup`<p class="written" lang="" dir="auto">${withPlainSigns(wording)}</p>`
-  return markup`<tr><th scope="row">${place.map((one) => markup`<span>${one}</span> `)}</th><td>${asked}${adopted}</td><td dir="auto">${result}</td></tr>\n`
-}
-
-function blockMarkup(block: Block, hasItems: boolean, t: MinutesTexts): Markup {
-  switch (block.type) {
-    case 'facts':
-      return markup`<dl>${block.rows.map(([term, value]) => markup`<div><dt>${term}</dt><dd dir="auto">${value}</dd></div>\n`)}</dl>\n`
-    case 'warning':
-      return markup`<div class="provisional" role="alert">${block.texts.map((text, n) => (n === 0 ? markup`<p><strong>${text}</strong></p>` : markup`<p lang="en">${text}</p>`))}</div>\n`
-    case 'section':
-      return markup`<h2>${block.title}</h2>\n`
-    case 'item':
-    case 'part': {
-      const tag = block.type === 'part' && hasItems ? 'h4' : 'h3'
-      return markup`<${tag} class="${block.type}"><span class="number">${block.number}</span> <span lang="" dir="auto">${block.title}</span></${tag}>\n`
-    }
-    case 'lines':
-      return markup`${block.texts.map((text) => markup`<p dir="auto" class="${block.look ?? ''}">${text}</p>\n`)}`
-    case 'text': {
-      const label =
-        block.label === '' ? null : markup`<b>${t('labelled', { label: block.label, text: '' })}</b>`
-      const aside = block.aside ? markup` <bdi class="terms">${block.aside}</bdi>` : null
-      return markup`<p class="written">${label}<bdi lang="">${block.pieces.map(pieceMarkup)}</bdi>${aside}</p>\n`
-    }
-    case 'grid': {
-      const rows = block.rows.map(
-        (row) => markup`<tr>${row.map((cell) => markup`<td dir="auto">${cell}</td>`)}</tr>\n`,
-      )
-      return markup`<div class="pasted" tabindex="0"><table lang="">${rows}</table></div>\n`
-    }
-    case 'decisions':
-      return markup`<table class="decisions">
-${headMarkup(block.head)}
-<tbody>
-${block.rows.map(decisionMarkup)}</tbody>
-</table>
-`
-    case 'table': {
-      const table = markup`<table class="${block.look === 'wide' ? '' : (block.look ?? '')}">
-${headMarkup(block.head)}
-<tbody>
-${block.rows.map(([first = '', ...cells]) => markup`<tr><th scope="row" lang="" dir="auto">${first}</th>${cells.map((cell) => markup`<td dir="auto">${cell}</td>`)}</tr>\n`)}</tbody>
-</table>
-`
-      return block.look === 'wide' ? markup`<div class="wide" tabindex="0">${table}</div>\n` : table
-    }
-    case 'link':
-      return block.command === undefined
-        ? markup`<p class="beside"><a href="${block.path}">${block.label}</a></p>\n`
-        : markup`<p class="beside"><a href="${block.path}" download>${block.label}</a> <code lang="en">${block.command}</code></p>\n`
-    case 'signatures':
-      return markup`<ul class="signatures">${block.roles.map((role) => markup`<li>${role}</li>\n`)}</ul>\n`
-  }
-}
-
 /** These forms only append notes. An approval is permanent, so its button is behind a question. */
-function forms({ text, notes }: Minutes, hasApproved: boolean, t: MinutesTexts): Markup {
+function forms(
+  { text, notes }: Minutes,
+  hasApproved: boolean,
+  { isShort = false }: Printing,
+  t: MinutesTexts,
+): Markup {
+  const action = `minutes${queryOf({ isShort })}#corrections`
   const approval = hasApproved
     ? markup`<p>✓ ${t('youApproved')}</p>`
     : markup`<details><summary>${t('approve')}</summary>
-<form method="post" action="minutes#corrections"><p>${t('approveWarning')}</p>
+<form method="post" action="${action}"><p>${t('approveWarning')}</p>
 <input type="hidden" name="seen" value="${newestCode(sha256(text ?? ''), notes)}">
 <button class="main" name="kind" value="approval">${t('approveNow')}</button></form>
 </details>`
-  return markup`<div class="add">${correctionForm(t)}
+  return markup`<div class="add">${correctionForm(t, action)}
 ${approval}</div>
 `
 }
 
 export const correctionForm = (
   t: MinutesTexts,
-): Markup => markup`<form method="post" action="minutes#corrections">
+  action = 'minutes?form=short#corrections',
+): Markup => markup`<form method="post" action="${action}">
 <label for="text">${t('correction')}</label>
 <textarea id="text" name="text" rows="3" required></textarea>
 <button name="kind" value="correction">${t('correct')}</button>

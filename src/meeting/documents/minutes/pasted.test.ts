@@ -50,7 +50,10 @@ test('lists, indented lines and what is too wide stay text', () => {
 
 test('in plain text, no line after a table can pass for a result', () => {
   assert.doesNotMatch(
-    textOf('', pastedBlocks('Notes', 'a\tb\nc\td\nCarried.'), minutesTexts('en')),
+    textOf(
+      { above: '', title: '', foot: '', codes: [], blocks: pastedBlocks('Notes', 'a\tb\nc\td\nCarried.') },
+      minutesTexts('en'),
+    ),
     /^Carried/m,
   )
 })

@@ -7,6 +7,9 @@ import { archiveBlocks, draftText } from './long.ts'
 import type { Vote } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
 
+export const invalidity = ({ wrong }: Minutes, t: MinutesTexts): Block[] =>
+  wrong.length > 0 ? [{ type: 'warning', texts: [t('invalid'), ...wrong] }] : []
+
 /** The digest of the whole record, and where the record is known not to match it. */
 export const checkCode = ({ facts: { seals } }: Minutes, t: MinutesTexts): string[] => [
   ...seals.slice(-1).map(({ hash }) => t('labelled', { label: t('checkCode'), text: digestText(hash) })),

@@ -55,16 +55,20 @@ export const signatures = (minutes: Minutes, t: MinutesTexts): Block[] => [
   { type: 'signatures', roles: signers(minutes.facts, t) },
 ]
 
+type Signer = Readonly<{ role: Role | 'inCharge'; name: string | undefined }>
+
 /** The roles that must sign, each with a name if it is known. Every checker and signer has a line, whatever the rules ask for. */
-export function signers(facts: MinutesFacts, t: MinutesTexts): string[] {
+export function signersOf(facts: MinutesFacts): Signer[] {
   const waiting = new Map(allRoles.map((role) => [role, [...signingAs(facts, role)]]))
-  const lineOf = (role: Role, name: string | undefined): string =>
-    [t(`role.${facts.long && role === 'chair' ? 'inCharge' : role}`), name].filter(Boolean).join(', ')
-  const byRules = (facts.rules.signatures ?? ['chair', 'secretary']).map((role) =>
-    lineOf(role, waiting.get(role)?.shift()),
-  )
+  const byRules = (facts.rules.signatures ?? ['chair', 'secretary']).map((role): Signer => ({
+    role: facts.long && role === 'chair' ? 'inCharge' : role,
+    name: waiting.get(role)?.shift(),
+  }))
   const further = (['checker', 'signer'] as const).flatMap((role) =>
-    (waiting.get(role) ?? []).map((name) => lineOf(role, name)),
+    (waiting.get(role) ?? []).map((name) => ({ role, name })),
   )
   return [...byRules, ...further]
 }
+
+const signers = (facts: MinutesFacts, t: MinutesTexts): string[] =>
+  signersOf(facts).map(({ role, name }) => [t(`role.${role}`), name].filter(Boolean).join(', '))

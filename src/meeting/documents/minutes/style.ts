@@ -60,6 +60,26 @@ details.add button { margin: .8rem 0; }
 .person legend { padding: 0; font-weight: 600; }
 .add .person label { font-weight: inherit; }
 .minutes .reports .buttons { position: sticky; bottom: 0; padding: .7rem 0; background: var(--paper); }
+.caution { padding: .45em .75em; border: 1px solid currentcolor; break-inside: avoid; break-before: avoid; }
+.minutes .caution, .outcome { margin-top: .5em; }
+.outcome { padding-inline-start: .75em; border-inline-start: 3px solid var(--accent); }
+.outcome.lost { border-color: var(--edge); }
+.minutes .outcome p { margin: 0; white-space: pre-wrap; }
+.letterhead { display: flex; align-items: center; gap: .6em; padding-bottom: .4em; border-bottom: 2px solid var(--accent); color: var(--accent); font-weight: 700; }
+.letterhead img { max-width: 9em; max-height: 2.4em; }
+.minutes.short h1 { margin-top: .7em; font-size: 1.6rem; }
+.minutes.short h2.item { margin: 1.3em 0 0; font-size: 1.125rem; }
+.minutes.short .part { margin-top: 1em; }
+.short .terms { font-size: inherit; font-weight: 400; }
+.short .written b { color: inherit; font-weight: 700; }
+.short .buttons + p { margin-top: 1em; }
+.minutes.short p:not(.letterhead, .buttons, .caution, .outcome p, .foot p, .add p) { margin-top: .4em; }
+.short .signatures li { color: inherit; }
+.short .pasted td { padding-block: 0; border: 0; }
+.short nav { margin-top: 1.5rem; }
+.foot { margin-top: 1.5rem; color: var(--soft); font-size: .8125rem; }
+.minutes .foot p { margin: 0; }
+@media screen { .minutes:not(.short) .foot { display: none; } }
 @media screen and (max-width: 34rem) {
   .minutes dl div { grid-template-columns: 7em 1fr; gap: .7rem; font-size: .9375rem; }
   .decisions thead { position: absolute; clip-path: inset(50%); }
@@ -72,11 +92,22 @@ details.add button { margin: .8rem 0; }
  * learnt this selector together with margin boxes, which take the place of its own footer.
  */
 @supports selector(::details-content) {
-  @page { margin-bottom: 18mm; @bottom-center { content: counter(page) ' / ' counter(pages); font: 9pt system-ui, sans-serif; } }
-  @media print { body { padding-bottom: 0; } }
+  @page { margin-bottom: 12mm; @bottom-center { content: counter(page) ' / ' counter(pages); font: 8pt system-ui, sans-serif; } }
+  @media print { :root { --below-foot: 0mm; } }
 }
 @media print {
   .add, .beside, .minutes .buttons { display: none; }
+  body { padding-bottom: calc(var(--below-foot, 10mm) + 15mm); }
+  .foot { position: fixed; inset: auto 20mm var(--below-foot, 10mm); font-size: 7.5pt; }
+  .foot p { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+  .top:has(~ .short) { display: none; }
+  .minutes.short { font-size: 10.5pt; line-height: 1.38; }
+  .minutes.short h1 { font-size: 16pt; }
+  .minutes.short h2.item { margin-top: 1em; font-size: 11.5pt; }
+  .minutes.short .terms { break-after: auto; }
+  .outcome { orphans: 3; widows: 3; }
+  .outcome .terms, .short .signatures, .minutes.short :has(+ .signatures) { break-before: avoid; }
+  .signatures { break-inside: avoid; }
   .minutes { font-size: 9.5pt; line-height: 1.3; }
   .minutes h1 { margin-top: 8pt; font-size: 17pt; }
   .minutes h2 { margin-top: 12pt; font-size: 13pt; }

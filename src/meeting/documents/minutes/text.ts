@@ -1,4 +1,4 @@
-import type { Block, Piece } from './block.ts'
+import { type Block, type Heading, type Piece, type Printed, withFullStop } from './block.ts'
 import type { MinutesTexts } from './wording.ts'
 
 const underline = (title: string, line: string): string =>
@@ -6,13 +6,14 @@ const underline = (title: string, line: string): string =>
 const indent = ' '.repeat(8)
 const blank = '_'.repeat(40)
 
-/** Renders minutes as plain text, headed by their `title` and the meeting's `name`. */
-export const textOf = (
-  name: string,
-  blocks: readonly Block[],
-  t: MinutesTexts,
-  title = t('minutes'),
-): string => `${title}\n${name}\n\n${blocks.map((block) => blockText(block, t)).join('')}`
+/** Renders minutes as plain text. */
+export const textOf = ({ above, title, blocks, codes }: Printed, t: MinutesTexts): string =>
+  [
+    ...[above, title].filter(Boolean).map((line) => `${line}\n`),
+    '\n',
+    ...blocks.map((block) => blockText(block, t)),
+    ...codes.map((code, n) => `${n === 0 ? '\n' : ''}${code}\n`),
+  ].join('')
 
 function blockText(block: Block, t: MinutesTexts): string {
   const labelled = (label: string, text: string): string =>
@@ -21,13 +22,21 @@ function blockText(block: Block, t: MinutesTexts): string {
   switch (block.type) {
     case 'facts':
       return block.rows.map(([term, value]) => `${labelled(term, value)}\n`).join('')
+    case 'runOn':
+      return block.rows.map(([term, value]) => `${labelled(term, withFullStop(value))}\n`).join('')
+    case 'outcome':
+      return [indentRest(labelled(block.outcome, block.words)), ...block.details.map((one) => `  ${one}`)]
+        .map((line) => `${line}\n`)
+        .join('')
+    case 'caution':
+      return `!! ${oneLine(`${block.lead} ${block.detail}`).trim()}\n`
     case 'warning':
       return `${block.texts.map((text) => `!! ${text}\n`).join('')}\n`
     case 'section':
       return underline(block.title, '=')
     case 'item':
     case 'part':
-      return underline(labelled(block.number, oneLine(block.title)), block.type === 'item' ? '-' : '.')
+      return underline(labelled(block.number, oneLine(titleOf(block))), block.type === 'item' ? '-' : '.')
     case 'lines':
       return block.texts.map((text) => `${text}\n`).join('')
     case 'text': {
@@ -51,6 +60,8 @@ function blockText(block: Block, t: MinutesTexts): string {
       return block.roles.map((role) => `\n\n${blank}\n${role}\n`).join('')
   }
 }
+
+const titleOf = ({ title, aside }: Heading): string => (aside ? `${title} ${aside}` : title)
 
 /** No line that people have written can then pass for a heading or a result. */
 const indentRest = (text: string): string => text.replaceAll(/[\n\u2028\u2029](?=.)/g, `\n${indent}`)

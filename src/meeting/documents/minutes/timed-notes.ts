@@ -1,6 +1,5 @@
 import type { MinutedNote, MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import type { Block } from './block.ts'
-import type { Vote } from './votes.ts'
 import type { Wording } from './wording.ts'
 
 /** The label keeps any sentence from passing for a result. */
@@ -16,8 +15,6 @@ export function noteBlock({ at, text, hands }: MinutedNote, { t, times }: Wordin
 export const notesOn = ({ timedNotes = [] }: MinutesFacts, { id }: MinutesItem): MinutedNote[] =>
   timedNotes.filter(({ item }) => item === id)
 
-export const isBefore = ({ afterPoll = 0 }: MinutedNote, { poll }: Vote): boolean => afterPoll < poll.id
-
 /** The notes between items that follow one of those `printed`, or with null those that follow none. */
 export function notesAfter(
   { timedNotes = [] }: MinutesFacts,
@@ -26,18 +23,4 @@ export function notesAfter(
 ): MinutedNote[] {
   const find = (id: number | undefined): MinutesItem | null => printed.find((one) => one.id === id) ?? null
   return timedNotes.filter(({ item, afterItem }) => !find(item) && find(afterItem) === earlier)
-}
-
-/** Votes and notes in order of time. */
-export function amongVotes(
-  notes: readonly MinutedNote[],
-  votes: readonly Vote[],
-  blocksOf: (vote: Vote) => Block[],
-  wording: Wording,
-): Block[] {
-  const notesBefore = (next: Vote | undefined): Block[] =>
-    notes
-      .filter((note) => votes.find((vote) => isBefore(note, vote)) === next)
-      .map((note) => noteBlock(note, wording))
-  return [...votes.flatMap((vote) => [...notesBefore(vote), ...blocksOf(vote)]), ...notesBefore(undefined)]
 }

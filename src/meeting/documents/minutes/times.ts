@@ -8,6 +8,8 @@ import { lastMinute } from '../../../secretariat/last-moment.ts'
 export type Times = {
   zone: string
   day: (moment: Moment) => string
+  /** The day without its weekday. */
+  date: (moment: Moment) => string
   moment: (moment: Moment) => string
   /** A closing time. */
   end: (moment: Moment) => string
@@ -50,6 +52,7 @@ export function timesOf(facts: MinutesFacts, formats: Formats): Times {
     ...{ zone: formats.zone(zone, opened), moment, oClock },
     end: (one) => formats.moment(lastMinute(local(one))) + oClock + offset(one),
     day: (one) => formats.day(local(one)),
+    date: (one) => formats.date(local(one)),
     short: (one, since) =>
       localDay(one) === (since ? localDay(since) : day)
         ? formats.clock(local(one)) + oClock + offset(one)

@@ -1,6 +1,7 @@
 import { type Markup, markup } from '../../../edge/html/markup.ts'
 import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
-import { headingOf, printedItems } from './agenda.ts'
+import { headingOf } from './agenda.ts'
+import { printedItems } from './entries.ts'
 import type { MinutesTexts } from './wording.ts'
 
 /** As for the notes that are taken in the meeting. */

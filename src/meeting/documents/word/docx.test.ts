@@ -5,10 +5,12 @@ import { table } from '../minutes/block.ts'
 import { minutesTexts } from '../minutes/document.ts'
 import { docxOf } from './docx.ts'
 
+const printed = (title, blocks) => ({ above: 'Minutes', title, blocks, foot: title, codes: [] })
+
 test('each table gets all its own rows, in order, and their cells stay text', async () => {
   const many = Array.from({ length: 450 }, (_, n) => [`Member ${n}`, 'yes'])
   const blocks = [...table(['Name', 'There'], many), ...table(['Note'], [['<w:tr> & $& \ufffe\nnext']])]
-  const files = unzipSync(await docxOf('Club \ufffe', blocks, minutesTexts('en')))
+  const files = unzipSync(await docxOf(printed('Club \ufffe', blocks), minutesTexts('en')))
   const rows = strFromU8(files['word/document.xml']).match(/<w:tr>.*?<\/w:tr>/g)
   const textsIn = (row) => Array.from(row.matchAll(/<w:t [^>]*>(.*?)<\/w:t>/g), ([, text]) => text)
   assert.deepEqual(rows.map(textsIn), [
@@ -21,6 +23,6 @@ test('each table gets all its own rows, in order, and their cells stay text', as
 
 test('a paragraph stands between two tables', async () => {
   const table = { type: 'table' as const, head: ['Name'], rows: [['Ada']] }
-  const files = unzipSync(await docxOf('Meeting', [table, table], minutesTexts('en')))
+  const files = unzipSync(await docxOf(printed('Meeting', [table, table]), minutesTexts('en')))
   assert.match(strFromU8(files['word/document.xml']), /Ada.*<\/w:tbl><w:p>.*<w:tbl>.*Ada/)
 })

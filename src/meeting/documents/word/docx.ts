@@ -1,8 +1,10 @@
 // Loaded with import(), so that the library does not run until somebody asks for such a file.
 
+import { Buffer } from 'node:buffer'
 import {
   Document,
   Footer,
+  ImageRun,
   type IParagraphOptions,
   type IRunOptions,
   Packer,
@@ -14,8 +16,9 @@ import {
   TableRow,
   TextRun,
 } from 'docx'
+import type { Brand } from '../../../edge/branding/brand.ts'
 import { cleanText } from '../../../hub/text.ts'
-import type { Block, Piece } from '../minutes/block.ts'
+import { type Block, type Piece, type Printed, withFullStop } from '../minutes/block.ts'
 import { withPlainSigns } from '../../../hub/controls.ts'
 import { blank, fillRows } from './docx-rows.ts'
 import type { MinutesTexts } from '../minutes/wording.ts'
@@ -84,7 +87,7 @@ function table(
     },
     rows: [
       ...(titles ? [new TableRow({ children: cells(titles), tableHeader: true })] : []),
-      ...rows.map((row) => new TableRow({ children: cells(row) })),
+      ...rows.map((row) => new TableRow({ children: cells(row), cantSplit: head === null })),
     ],
   })
 }
@@ -94,6 +97,26 @@ const sharesOf = (rows: readonly (readonly string[])[]): number[] =>
   (rows[0] ?? []).map((_, n) =>
     rows.reduce((most, row) => Math.max(most, Math.min(50, (row[n] ?? '').length + 4)), 0),
   )
+
+const signaturesInRow = 3
+
+function signatureTable(roles: readonly string[]): Table {
+  const rowCount = Math.ceil(roles.length / signaturesInRow)
+  const cellOf = (role: string | undefined, row: number): Paragraph[] =>
+    role === undefined
+      ? [new Paragraph({})]
+      : [
+          paragraph('_'.repeat(26), { spacing: { before: 600, after: 0 }, keepNext: true }),
+          paragraph(role, { keepNext: row < rowCount - 1 }, { size: 18 }),
+        ]
+  const columns = Array.from({ length: signaturesInRow }, () => 1)
+  const rows = Array.from({ length: rowCount }, (_, row) =>
+    columns.map((_share, n) => cellOf(roles[row * signaturesInRow + n], row)),
+  )
+  return table(columns, null, rows)
+}
+
+const setOff = { spacing: { before: 100, after: 100 }, indent: { left: 140 }, keepLines: true } as const
 
 /** `isKept`: the block stays on one page with the next, so that nobody signs a page that says nothing. */
 function contentOf(block: Block, isKept: boolean, t: MinutesTexts): (Paragraph | Table)[] {
@@ -105,6 +128,30 @@ function contentOf(block: Block, isKept: boolean, t: MinutesTexts): (Paragraph |
       ])
       return [table([1, 2], null, rows)]
     }
+    case 'runOn': {
+      const children = block.rows.flatMap(([term, value]) => [
+        ...runs(t('labelled', { label: term, text: '' }), { bold: true }),
+        ...runs(`${withFullStop(value)} `),
+      ])
+      return [new Paragraph({ children })]
+    }
+    case 'outcome': {
+      const { outcome, words, details, isAdopted } = block
+      const label = words === '' ? outcome : t('labelled', { label: outcome, text: '' })
+      const children = [
+        ...runs(label, { bold: true }),
+        ...runs(words),
+        ...details.flatMap((text) => runs(`\n${text}`, { color: grey })),
+      ]
+      const left = { style: 'single', size: 18, space: 6, color: isAdopted ? '000000' : '999999' } as const
+      return [new Paragraph({ ...setOff, keepNext: isKept, border: { left }, children })]
+    }
+    case 'caution': {
+      const side = { style: 'single', size: 6, space: 4, color: '000000' } as const
+      const border = { top: side, left: side, bottom: side, right: side }
+      const children = [...runs(block.lead, { bold: true }), ...runs(` ${block.detail}`)]
+      return [new Paragraph({ ...setOff, keepNext: isKept, border, children })]
+    }
     case 'warning':
       return block.texts.map((text) => paragraph(text, {}, { bold: true }))
     case 'section':
@@ -112,8 +159,12 @@ function contentOf(block: Block, isKept: boolean, t: MinutesTexts): (Paragraph |
     case 'item':
     case 'part':
       return [
-        paragraph(`${block.number}  ${block.title}`, {
+        new Paragraph({
           heading: block.type === 'item' ? 'Heading2' : 'Heading3',
+          children: [
+            ...runs(`${block.number}  ${block.title}`.trim()),
+            ...runs(block.aside ? ` ${block.aside}` : '', { bold: false, color: grey }),
+          ],
         }),
       ]
     case 'lines': {
@@ -124,7 +175,12 @@ function contentOf(block: Block, isKept: boolean, t: MinutesTexts): (Paragraph |
       const label = block.label === '' ? '' : t('labelled', { label: block.label, text: '' })
       const pieces = block.pieces.flatMap(({ text, mark }) => runs(text, marks[mark]))
       const aside = runs(block.aside ? ` ${block.aside}` : '', { color: grey })
-      return [new Paragraph({ children: [...runs(label, { bold: true, color: grey }), ...pieces, ...aside] })]
+      return [
+        new Paragraph({
+          keepNext: isKept,
+          children: [...runs(label, { bold: true, color: grey }), ...pieces, ...aside],
+        }),
+      ]
     }
     case 'decisions': {
       const rows = block.rows.map(({ place, subject, wording, result }) => [
@@ -148,10 +204,7 @@ function contentOf(block: Block, isKept: boolean, t: MinutesTexts): (Paragraph |
     case 'link':
       return []
     case 'signatures':
-      return block.roles.flatMap((role, n) => [
-        paragraph('_'.repeat(45), { spacing: { before: 520, after: 0 }, keepNext: true }),
-        paragraph(role, { keepNext: n < block.roles.length - 1 }, { color: grey, size: 18 }),
-      ])
+      return [signatureTable(block.roles)]
   }
 }
 
@@ -159,23 +212,54 @@ function contentOf(block: Block, isKept: boolean, t: MinutesTexts): (Paragraph |
 const keptApart = (part: Paragraph | Table, n: number, all: readonly unknown[]): (Paragraph | Table)[] =>
   part instanceof Table && all[n - 1] instanceof Table ? [new Paragraph({ keepNext: true }), part] : [part]
 
-/** Renders minutes for a word processor, headed by their `title` and the meeting's `name`. */
+const logoHeight = 36
+
+/** Word needs a picture's size, which a PNG has in its header. An SVG would need a PNG beside it. */
+function logoRuns(brand: Brand | null): (ImageRun | TextRun)[] {
+  if (brand?.logo?.type !== 'image/png') return []
+  const data = Buffer.from(brand.logo.url.slice(brand.logo.url.indexOf(',') + 1), 'base64')
+  const width = (logoHeight * data.readUInt32BE(16)) / data.readUInt32BE(20)
+  return [
+    new ImageRun({ type: 'png', data, transformation: { width, height: logoHeight } }),
+    new TextRun('  '),
+  ]
+}
+
+function footerOf({ foot, codes }: Printed): Footer {
+  const small = { size: 15, color: grey }
+  const pages = new TextRun({
+    ...small,
+    children: [' · ', PageNumber.CURRENT, ' / ', PageNumber.TOTAL_PAGES],
+  })
+  const children = [...runs(foot, small), pages, ...codes.flatMap((code) => runs(`\n${code}`, small))]
+  return new Footer({ children: [new Paragraph({ children })] })
+}
+
+/** The lines to sign on keep the two blocks before them on their page, and a warning its decision. */
+const isKeptWithNext = (blocks: readonly Block[], n: number): boolean =>
+  blocks[n + 1]?.type === 'caution' || blocks.slice(n + 1, n + 3).some(({ type }) => type === 'signatures')
+
+/** Renders minutes for a word processor. */
 export async function docxOf(
-  name: string,
-  blocks: readonly Block[],
+  printed: Printed,
   t: MinutesTexts,
-  title = t('minutes'),
+  brand: Brand | null = null,
 ): Promise<Uint8Array> {
-  const pages = new TextRun({ children: [PageNumber.CURRENT, ' / ', PageNumber.TOTAL_PAGES], size: 18 })
+  const { title, blocks } = printed
+  const above = printed.above || (brand?.name ?? '')
   const document = new Document({
-    ...{ title: writable(`${name} – ${title}`), creator: 'Plenum', lastModifiedBy: 'Plenum' },
+    ...{
+      title: writable([title, above].filter(Boolean).join(' – ')),
+      creator: 'Plenum',
+      lastModifiedBy: 'Plenum',
+    },
     styles: {
       default: {
         document: {
           run: { font: 'Arial', size: 20, language: { value: t.language } },
-          paragraph: { spacing: { before: 20, after: 30 } },
+          paragraph: { spacing: { before: 40, after: 40 } },
         },
-        title: { run: { size: 36, bold: true }, paragraph: { spacing: { after: 160 } } },
+        title: { run: { size: 32, bold: true }, paragraph: { spacing: { after: 160 } } },
         heading1: heading(27, 280, 0),
         heading2: heading(22, 200, 1),
         heading3: heading(20, 120, 2),
@@ -186,15 +270,15 @@ export async function docxOf(
         properties: {
           page: { size: sheet, margin: { top: margin, bottom: margin, left: margin, right: margin } },
         },
-        footers: {
-          default: new Footer({ children: [new Paragraph({ alignment: 'center', children: [pages] })] }),
-        },
+        footers: { default: footerOf(printed) },
         children: [
-          paragraph(title, {}, { size: 24, color: grey }),
-          paragraph(name, { heading: 'Title' }),
-          ...blocks
-            .flatMap((block, n) => contentOf(block, blocks[n + 1]?.type === 'signatures', t))
-            .flatMap(keptApart),
+          new Paragraph({
+            border: { bottom: { ...rule, space: 4 } },
+            spacing: { after: 200 },
+            children: [...logoRuns(brand), ...runs(above, { size: 22, bold: true, color: grey })],
+          }),
+          paragraph(title, { heading: 'Title' }),
+          ...blocks.flatMap((block, n) => contentOf(block, isKeptWithNext(blocks, n), t)).flatMap(keptApart),
         ],
       },
     ],

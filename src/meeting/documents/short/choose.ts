@@ -1,10 +1,10 @@
 import { type Markup, markup } from '../../../edge/html/markup.ts'
 import type { Minutes, Particulars } from '../../minutes/facts.ts'
-import { headingOf } from './agenda.ts'
-import { listTitle, nameLists } from './document.ts'
-import { type Elected, electedOf, particularsOf } from './elected.ts'
+import { headingOf } from '../minutes/agenda.ts'
+import { listTitle, nameLists } from '../minutes/document.ts'
+import { type Elected, electedOf, particularsOf } from '../minutes/elected.ts'
 import { choicesOf, outside } from './extract.ts'
-import type { MinutesTexts } from './wording.ts'
+import type { MinutesTexts } from '../minutes/wording.ts'
 
 export const maxResidence = 200
 

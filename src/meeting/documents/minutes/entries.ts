@@ -1,0 +1,116 @@
+// A meeting as one sequence. The minutes, the full version and an extract print the same entries, each in its own words.
+
+import type { MinutedNote, MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
+import { descendantsOf, isAmendment } from '../../parts/agenda/tree.ts'
+import { isPutIn } from './joint.ts'
+import { notesAfter, notesOn } from './timed-notes.ts'
+import { byItem, type Vote } from './votes.ts'
+
+/**
+ * An item begins with its `opening` and the secretary's `report`. `lastText` comes before the vote on the whole, and `fate` after
+ * the last vote. A vote or a note between the items has no `item`.
+ */
+export type Entry =
+  | Readonly<{ type: 'opening' | 'report' | 'lastText' | 'fate' | 'task'; item: MinutesItem }>
+  | Readonly<{ type: 'note'; item: MinutesItem | undefined; note: MinutedNote }>
+  | Readonly<{ type: 'vote'; item: MinutesItem | undefined; vote: Vote }>
+
+/** The polls' ids serve as the clock: what happened between two polls has a fraction. */
+type Timed = Readonly<{ time: number; entries: Entry[]; isSubItem?: boolean }>
+
+const noteDelay = 0.5
+const itemDelay = 0.75
+const justBefore = 0.125
+
+/** An item without a number was never on the agenda. */
+export function printedItems({ items, polls }: MinutesFacts): MinutesItem[] {
+  const voted = new Set(polls.map(({ item, standing }) => item ?? standing?.during))
+  return items.filter(({ id, label, isProposal }) => label !== '' || isProposal === true || voted.has(id))
+}
+
+/** The items that stand under no other. */
+export function mainItems(facts: MinutesFacts): MinutesItem[] {
+  const items = printedItems(facts)
+  const ids = new Set<number | null | undefined>(items.map(({ id }) => id))
+  return items.filter(({ parent }) => !ids.has(parent))
+}
+
+/** Sorts the items that were called by that order. One that was never called keeps its place. */
+function inOrderTaken(siblings: readonly MinutesItem[], facts: MinutesFacts): MinutesItem[] {
+  const { taken = [], items } = facts
+  const rankOf = (item: MinutesItem): number =>
+    taken.findIndex((id) => id === item.id || descendantsOf(items, item.id).some((one) => one.id === id))
+  const ranks = new Map(siblings.map((item) => [item, rankOf(item)]))
+  const called = siblings
+    .filter((item) => ranks.get(item) !== -1)
+    .sort((one, other) => (ranks.get(one) ?? 0) - (ranks.get(other) ?? 0))
+  return siblings.map((item) => (ranks.get(item) === -1 ? item : (called.shift() ?? item)))
+}
+
+const inOrder = (events: Timed[]): Timed[] => events.sort((one, other) => one.time - other.time)
+
+export function entriesOf(facts: MinutesFacts, votes: readonly Vote[]): Entry[] {
+  const items = printedItems(facts)
+  const votesOn = byItem(votes)
+  const jointVotes = votes.filter(({ poll }) => poll.decision?.items)
+
+  const notesBetween = (earlier: MinutesItem | null): Entry[] =>
+    notesAfter(facts, items, earlier).map((note) => ({ type: 'note', item: undefined, note }))
+
+  function firstVoteTime(item: MinutesItem): number | undefined {
+    const times = [item, ...descendantsOf(items, item.id)].flatMap((one) => [
+      ...(votesOn.get(one) ?? []).map(({ poll }) => poll.id),
+      ...jointVotes.filter((vote) => isPutIn(vote, one)).map(({ poll }) => poll.id - justBefore),
+    ])
+    return times.length > 0 ? Math.min(...times) : undefined
+  }
+
+  /** An item without a vote follows the one before it. Only amendments can overtake each other. */
+  function timedItems(siblings: readonly MinutesItem[]): Timed[] {
+    let previous = 0
+    return siblings.map((item) => {
+      const time = firstVoteTime(item) ?? Math.floor(previous) + itemDelay
+      previous = Math.max(previous, time)
+      const isSubItem = !isAmendment(item)
+      return { time: isSubItem ? previous : time, entries: entriesOn(item), isSubItem }
+    })
+  }
+
+  const timedVotes = (item: MinutesItem | undefined): Timed[] =>
+    (votesOn.get(item) ?? []).map((vote) => ({ time: vote.poll.id, entries: [{ type: 'vote', item, vote }] }))
+
+  function entriesOn(item: MinutesItem): Entry[] {
+    const children = items.filter(({ parent }) => parent === item.id)
+    const subItems = children.filter((one) => !isAmendment(one) && !one.isTask)
+    const events = inOrder([
+      ...notesOn(facts, item).map((note): Timed => ({
+        time: (note.afterPoll ?? 0) + noteDelay,
+        entries: [{ type: 'note', item, note }],
+      })),
+      ...timedItems(children.filter(isAmendment)),
+      ...timedItems(inOrderTaken(subItems, facts)),
+      ...timedVotes(item),
+    ])
+    const end = events.findLastIndex(({ isSubItem }) => !isSubItem) + 1
+    const debate = events.slice(0, end).flatMap(({ entries }) => entries)
+    const rest = [
+      ...children.filter(({ isTask }) => isTask).flatMap(entriesOn),
+      ...events.slice(end).flatMap(({ entries }) => entries),
+      ...notesBetween(item),
+    ]
+    if (item.isTask && !votesOn.has(item)) return [{ type: 'task', item }, ...debate, ...rest]
+    const final = debate.findLastIndex(
+      (one) => one.item === item && one.type === 'vote' && one.vote.isOnWhole,
+    )
+    return [
+      { type: 'opening', item },
+      { type: 'report', item },
+      ...debate.toSpliced(final === -1 ? debate.length : final, 0, { type: 'lastText', item }),
+      { type: 'fate', item },
+      ...rest,
+    ]
+  }
+
+  const events = inOrder([...timedItems(inOrderTaken(mainItems(facts), facts)), ...timedVotes(undefined)])
+  return [...notesBetween(null), ...events.flatMap(({ entries }) => entries)]
+}

@@ -1,0 +1,99 @@
+// An extract is the short minutes with fewer entries, so a decision's warnings stay with it.
+
+import { digestText } from '../../parts/ballot/texts.ts'
+import { ancestorsOf } from '../../parts/agenda/tree.ts'
+import { codeOfExtract, type ExtractFile, extractFormat } from '../../minutes/extract.ts'
+import type { Minutes, MinutesFacts, MinutesItem, Particulars } from '../../minutes/facts.ts'
+import { canonical, sha256 } from '../../minutes/hashes.ts'
+import type { Signer } from '../../minutes/sign.ts'
+import { newestCode } from '../../minutes/versions.ts'
+import { asides, type Block, lines, type Printed } from '../minutes/block.ts'
+import { particulars } from '../minutes/elected.ts'
+import { type Entry, entriesOf, mainItems } from '../minutes/entries.ts'
+import { footOf } from '../minutes/head.ts'
+import { textOf } from '../minutes/text.ts'
+import { votesOf } from '../minutes/votes.ts'
+import type { MinutesTexts } from '../minutes/wording.ts'
+import { codeLines, laterBlocks, signatureBlock } from './end.ts'
+import { headBlocks, letterheadOf } from './head.ts'
+import { itemBlocks, votesAmong } from './items.ts'
+import { type ShortWording, shortWording } from './texts.ts'
+
+/** Stands for the votes outside the agenda, among the ids of items. */
+export const outside = 0
+
+/** What can be chosen for an extract. An amendment goes with its motion. */
+export const choicesOf = (facts: MinutesFacts): (MinutesItem | typeof outside)[] => [
+  ...mainItems(facts),
+  ...(votesOf(facts).some(({ item }) => !item) ? [outside as typeof outside] : []),
+]
+
+/** `checkAt` is the address of the page "Check", if it is known. */
+export type Excerpt = Readonly<{
+  items: ReadonlySet<number>
+  persons: readonly Particulars[]
+  signer: Signer | null
+  checkAt: string | null
+}>
+
+function bodyOf(minutes: Minutes, { items, persons }: Excerpt, wording: ShortWording): Block[] {
+  const { facts, t } = wording
+  const isChosen = ({ type, item }: Entry): boolean =>
+    item
+      ? [item, ...ancestorsOf(facts.items, item)].some(({ id }) => items.has(id))
+      : type === 'vote' && items.has(outside)
+  const entries = entriesOf(facts, wording.votes).filter(isChosen)
+  const votes = votesAmong(entries)
+  return [
+    ...headBlocks(votes, wording, true),
+    ...itemBlocks(entries, wording, true),
+    ...particulars(votes, persons, t),
+    ...laterBlocks(minutes, wording),
+  ]
+}
+
+/** An extract of finished minutes. Its file has the same text, signed. */
+export function extractOf(
+  minutes: Minutes,
+  excerpt: Excerpt,
+  t: MinutesTexts,
+): { printed: Printed; file: ExtractFile } {
+  const { facts, text, notes } = minutes
+  const { signer, checkAt } = excerpt
+  const wording = shortWording(minutes, t.language)
+  const body = {
+    above: letterheadOf(wording),
+    title: t('extract'),
+    blocks: bodyOf(minutes, excerpt, wording),
+    foot: footOf(facts, wording),
+    codes: [],
+  }
+  // Another key would vouch for minutes that it has not signed.
+  const own = signer?.key === facts.key ? signer : null
+  const extract = {
+    format: extractFormat,
+    meeting: { id: facts.meeting.id, name: facts.meeting.name },
+    minutes: newestCode(sha256(text ?? ''), notes),
+    digest: facts.seals.at(-1)?.hash ?? '',
+    language: t.language,
+    text: textOf(body, t),
+    key: own?.key ?? null,
+  } as const
+  const howToCheck = [t('extract.check'), checkAt].filter(Boolean).join(' ')
+  return {
+    file: { format: extractFormat, extract, signature: own?.sign(canonical(extract)) ?? null },
+    printed: {
+      ...body,
+      blocks: [
+        ...body.blocks,
+        ...lines([t('extract.agrees')]),
+        signatureBlock(wording),
+        ...asides([howToCheck]),
+      ],
+      codes: [
+        ...codeLines(minutes, wording),
+        t('labelled', { label: t('extract.code'), text: digestText(codeOfExtract(extract)) }),
+      ],
+    },
+  }
+}

@@ -1,0 +1,72 @@
+// The few lines above the items.
+
+import { incidentText } from '../../incidents/words.ts'
+import type { LongFacts } from '../../minutes/facts.ts'
+import { asides, type Block, lines } from '../minutes/block.ts'
+import { associationOf } from '../minutes/head.ts'
+import { incidentWording, votersIn } from '../minutes/long.ts'
+import { spanText } from '../minutes/times.ts'
+import type { Vote } from '../minutes/votes.ts'
+import { hasCrowd, leadingOfficers, peopleBlocks } from './people.ts'
+import { noticeTexts, quorumTexts, votingTexts } from './terms.ts'
+import type { ShortWording } from './texts.ts'
+
+export const letterheadOf = ({ facts }: ShortWording): string =>
+  [associationOf(facts), facts.details?.register].filter(Boolean).join(' · ')
+
+function whenAndWhere({ facts, t, times }: ShortWording): string[] {
+  const { opened, finished, details, long } = facts
+  if (long)
+    return [
+      t('long.title'),
+      `${times.moment(opened)} – ${long.ending === 'time' || !long.closed ? times.end(long.until) : times.moment(long.closed)} (${times.zone})`,
+    ]
+  const span = spanText(times, opened, finished, '…')
+  const day = span.includes(times.date(opened)) ? '' : times.day(opened)
+  // Those who meet in one place know its time.
+  return details?.place ? [day, span, details.place] : [day, `${span} (${times.zone})`]
+}
+
+/** Leaves out the body and the kind of meeting where its name has them. */
+function subtitle(wording: ShortWording, withName: boolean): string {
+  const { meeting, body = '', details } = wording.facts
+  const isNew = (words: string): boolean => !meeting.name.toLowerCase().includes(words.toLowerCase())
+  const what = [...new Set([body, details?.kind ?? ''])].filter(isNew)
+  return [withName ? meeting.name : '', ...what, ...whenAndWhere(wording)].filter(Boolean).join(', ')
+}
+
+function longTexts(long: LongFacts, wording: ShortWording): string[] {
+  const { facts, votes, t, short } = wording
+  const turnouts = votes.flatMap(
+    ({ poll }) => poll.decision?.outcome?.leastCast ?? poll.decision?.outcome?.leastShares ?? [],
+  )
+  const isQuorate = turnouts.length > 0 && turnouts.every(({ met }) => met)
+  const endings = long.incidents.filter(({ type }) => type === 'calledOff' || type === 'abandoned')
+  return [
+    t('long.voted', { count: long.voted.members, all: votersIn(facts), paper: long.voted.onPaper }),
+    ...(isQuorate ? [short('turnoutMet')] : []),
+    ...endings.map((one) => incidentText(one, incidentWording(wording))),
+  ]
+}
+
+/** `votes` are those that the document prints. */
+export function headBlocks(votes: readonly Vote[], wording: ShortWording, isExtract: boolean): Block[] {
+  const { facts, t } = wording
+  const { long } = facts
+  const inCharge: Block[] = [{ type: 'runOn', rows: [[t('role.inCharge'), facts.chairs.join(', ')]] }]
+  const sentences = long
+    ? longTexts(long, wording)
+    : [...noticeTexts(wording), ...quorumTexts(wording, !isExtract && !hasCrowd(facts))]
+  const terms = [...sentences, ...votingTexts(votes, wording)].join(' ')
+  return [
+    ...asides([subtitle(wording, isExtract)]),
+    ...(long
+      ? facts.chairs.length > 0
+        ? inCharge
+        : []
+      : isExtract
+        ? leadingOfficers(wording)
+        : peopleBlocks(wording)),
+    ...lines(terms === '' ? [] : [terms]),
+  ]
+}

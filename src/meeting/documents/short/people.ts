@@ -1,0 +1,94 @@
+// Who was at a meeting: by name if they were few, and otherwise its officers alone.
+
+import type { Attendee, MinutesFacts } from '../../minutes/facts.ts'
+import { sortedByLastName } from '../../model/last-name.ts'
+import type { Block, Fact } from '../minutes/block.ts'
+import { guestsText, isGuestIn } from '../minutes/guests.ts'
+import { namingIn } from '../minutes/namesakes.ts'
+import { officersOf, roleLabel } from '../minutes/officers.ts'
+import type { ShortWording } from './texts.ts'
+
+const maxNamed = 25
+
+const membersIn = (facts: MinutesFacts): Attendee[] =>
+  facts.attendance.filter((one) => !isGuestIn(facts, one))
+
+export const hasCrowd = (facts: MinutesFacts): boolean => membersIn(facts).length > maxNamed
+
+/** When somebody came or went, if they missed a vote by that. */
+function absences({ stays }: Attendee, { facts: { polls }, t, times }: ShortWording): string[] {
+  const came = stays[0]?.came
+  const went = stays.some((stay) => stay.went === null)
+    ? undefined
+    : stays.map((stay) => stay.went ?? '').sort((a, b) => Date.parse(b) - Date.parse(a))[0]
+  const missedFirst = came && polls.some(({ ended }) => ended && Date.parse(ended) < Date.parse(came))
+  const missedLast = went && polls.some(({ opened }) => Date.parse(opened) > Date.parse(went))
+  return [
+    ...(missedFirst ? [t('stay.from', { time: times.short(came) })] : []),
+    ...(missedLast ? [t('stay.until', { time: times.short(went) })] : []),
+  ]
+}
+
+/** The proxies that were valid at some time of the meeting. */
+function representedText({ facts: { mandates, opened }, t }: ShortWording): string {
+  const valid = mandates.filter(({ ended }) => ended === null || Date.parse(ended) > Date.parse(opened))
+  const names = [
+    ...new Set(valid.map(({ principal, holder }) => t('byProxy', { what: principal, name: holder }))),
+  ]
+  return names.length > maxNamed ? t.number(names.length) : names.join(', ')
+}
+
+function apologiesText({ facts, t }: ShortWording): string {
+  const { apologies = [] } = facts
+  if (apologies.length > maxNamed) return t.number(apologies.length)
+  const named = namingIn(facts)
+  return sortedByLastName(apologies, t.language)
+    .map(({ id, name }) => named(name, id))
+    .join(', ')
+}
+
+const runOn = (rows: readonly Fact[]): Block[] => {
+  const filled = rows.filter(([, value]) => value !== '')
+  return filled.length > 0 ? [{ type: 'runOn', rows: filled }] : []
+}
+
+const officersIn = (wording: ShortWording): ReturnType<typeof officersOf> =>
+  officersOf(wording.facts, wording, true).filter(([role]) => role !== 'usher')
+
+/** An extract goes to outsiders, and names only who chaired and who wrote. */
+export const leadingOfficers = (wording: ShortWording): Block[] =>
+  runOn(
+    officersIn(wording)
+      .filter(([role]) => role === 'chair' || role === 'secretary' || role === 'clerk')
+      .map(([role, names]) => [roleLabel(role, wording.t), names.join(', ')]),
+  )
+
+export function peopleBlocks(wording: ShortWording): Block[] {
+  const { facts, t, short } = wording
+  const isCrowd = hasCrowd(facts)
+  const present = isCrowd ? [] : sortedByLastName(membersIn(facts), t.language)
+  const officers = officersIn(wording)
+  const isListed = (officer: string): boolean => present.filter(({ name }) => name === officer).length === 1
+  const named = namingIn(facts)
+  const entryOf = (one: Attendee): string => {
+    const roles = officers.filter(([, names]) => names.includes(one.name) && isListed(one.name))
+    const remarks = [
+      ...roles.map(([role]) => short('as', { role })),
+      ...(one.isEntitled ? [] : [short('voteless')]),
+      ...new Set(one.stays.flatMap(({ via }) => (via === null ? [] : short('via', { name: via })))),
+      ...absences(one, wording),
+    ]
+    const name = named(one.name, one.id)
+    return remarks.length > 0 ? `${name} (${remarks.join(', ')})` : name
+  }
+  return runOn([
+    [short('present'), present.map(entryOf).join(', ')],
+    ...officers.map(([role, names]): Fact => [
+      roleLabel(role, t),
+      names.filter((name) => !isListed(name)).join(', '),
+    ]),
+    [short('represented'), isCrowd ? '' : representedText(wording)],
+    [t('guests'), guestsText(facts, t)],
+    [t('apologies'), apologiesText(wording)],
+  ])
+}

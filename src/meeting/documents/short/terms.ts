@@ -1,0 +1,107 @@
+// What holds for all votes of a meeting, and is said once: notice, quorum, manner and majority.
+
+import { inShares, millionths } from '../../../counting/shares.ts'
+import type { Census } from '../../assembly/data.ts'
+import { isUncounted } from '../../voting/declaration.ts'
+import { isSecret, isSimpleMajority } from '../decision/figures.ts'
+import { formatsOf } from '../record/formats.ts'
+import { shareText } from '../minutes/share.ts'
+import type { Vote } from '../minutes/votes.ts'
+import type { ShortWording } from './texts.ts'
+
+export function noticeTexts({ facts, t, short }: ShortWording): string[] {
+  const { convened, rules, firstCallDate = rules.firstCallDate } = facts
+  const { date } = formatsOf(t)
+  const days = (convened?.sent?.ways ?? []).map(({ first }) => first).sort()
+  const given = convened?.invitedOn ?? days[0]
+  // Whom an invitation from elsewhere has reached, and when, Plenum does not know.
+  const sent = convened?.invitedOn || convened?.invitedBy ? undefined : convened?.sent
+  return [
+    ...(rules.call === 2
+      ? [firstCallDate ? short('firstCall', { day: date(firstCallDate) }) : short('secondCall')]
+      : []),
+    ...(given ? [short('notice', { day: date(given) })] : []),
+    ...(['unreached', 'late', 'outdated'] as const).flatMap((gap) =>
+      sent?.[gap] ? [t(`convened.${gap}`, { count: sent[gap] })] : [],
+    ),
+    ...(convened ? [short('convened')] : []),
+  ]
+}
+
+const takingPart = ({ present, represented, advance = 0 }: Census): number => present + represented + advance
+
+const needsQuorum = ({ needed, shares }: Census): boolean => needed > 0 || shares?.quorum !== undefined
+
+/** The attendance by which the meeting could decide: that at the opening, unless it grew enough only later. */
+function decidingCensus(opening: Census, votes: readonly Vote[]): Census {
+  const later = votes.flatMap(({ poll: { decision } }) =>
+    decision && !decision.census.class ? decision.census : [],
+  )
+  if (needsQuorum(opening)) return [opening, ...later].find(({ quorate }) => quorate) ?? opening
+  const [first = opening] = later
+  return takingPart(first) > takingPart(opening) ? first : opening
+}
+
+/** With `isNamed` the head lists those present, and one number is enough. */
+export function quorumTexts(
+  { facts: { opening }, votes, t, short }: ShortWording,
+  isNamed: boolean,
+): string[] {
+  if (!opening) return []
+  const census = decidingCensus(opening, votes)
+  const { present, represented, advance = 0, entitled, shares } = census
+  const quorum = needsQuorum(opening) ? (census.quorate ? 'met' : 'missed') : 'none'
+  const held = [shares?.present, shares?.represented, shares?.advance].map((part = '0') => millionths(part))
+  return [
+    isNamed && advance === 0
+      ? short('quorum', { count: takingPart(census), entitled, quorum })
+      : short('attendance', { present, represented, advance, entitled, quorum }),
+    ...(shares
+      ? [
+          short('shares', {
+            held: t.number(inShares(held.reduce((sum, part) => sum + part))),
+            all: t.number(shares.entitled),
+          }),
+        ]
+      : []),
+    ...(census.quorate && !opening.quorate ? [short('quorumLater')] : []),
+  ]
+}
+
+type OpenManner = 'hands' | 'online'
+
+/** How a counted vote was held; null if it was secret, as its figures say that. */
+export function openManner({ poll, isWritten }: Vote): OpenManner | null {
+  const { decision } = poll
+  if (isWritten || !decision?.outcome || isUncounted(decision.outcome) || isSecret(poll)) return null
+  return decision.manner === 'hands' ? 'hands' : 'online'
+}
+
+export function usualManner(votes: readonly Vote[]): OpenManner | null {
+  const manners = votes.flatMap((vote) => openManner(vote) ?? [])
+  if (manners.length === 0) return null
+  return manners.filter((manner) => manner === 'hands').length * 2 >= manners.length ? 'hands' : 'online'
+}
+
+/** From so many declared outcomes on, the head explains their mark once. */
+const manyDeclarations = 6
+
+export const hasManyDeclarations = (votes: readonly Vote[]): boolean =>
+  votes.filter(({ poll }) => poll.decision?.outcome?.declared).length >= manyDeclarations
+
+/** The manner and the majority of `votes`, which are those that are printed. */
+export function votingTexts(votes: readonly Vote[], { facts, t, short }: ShortWording): string[] {
+  const manner = usualManner(votes)
+  const counted = votes.filter(
+    ({ poll: { decision } }) => decision?.outcome && !isUncounted(decision.outcome),
+  )
+  const isAlways = counted.every((vote) => openManner(vote) === manner)
+  const { ordinary } = facts.rules.majorities
+  const hasOwnMajority =
+    ordinary && !isSimpleMajority(ordinary) && counted.some(({ poll }) => poll.decision?.kind === 'motion')
+  return [
+    ...(manner ? [short('manner', { manner, isAlways: String(isAlways) })] : []),
+    ...(hasManyDeclarations(votes) ? [short('declared.means')] : []),
+    ...(hasOwnMajority ? [short('majority', { share: shareText(ordinary, ordinary.base, t) })] : []),
+  ]
+}

@@ -1,0 +1,19 @@
+import { catalogue } from '../../../texts/catalogue.ts'
+import english from '../../../texts/en/short.json' with { type: 'json' }
+import type { Language } from '../../../texts/languages.ts'
+import type { Texts } from '../../../texts/texts.ts'
+import type { Minutes } from '../../minutes/facts.ts'
+import { withReports } from '../../minutes/versions.ts'
+import { type DecisionWording, decisionWording } from '../decision/texts.ts'
+import { type Vote, votesOf } from '../minutes/votes.ts'
+
+const shortTexts = catalogue('short', english)
+
+/** One meeting, and all that is needed to print its short minutes in one language. */
+export type ShortWording = DecisionWording &
+  Readonly<{ votes: readonly Vote[]; short: Texts<typeof english> }>
+
+export function shortWording(minutes: Minutes, language: Language): ShortWording {
+  const facts = withReports(minutes.facts, minutes.notes)
+  return { ...decisionWording(facts, language, 'member'), votes: votesOf(facts), short: shortTexts(language) }
+}

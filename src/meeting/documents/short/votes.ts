@@ -1,0 +1,108 @@
+// A vote in the short minutes: its one wording, and what differs from the terms in the head.
+
+import { catalogue } from '../../../texts/catalogue.ts'
+import postInEnglish from '../../../texts/en/post.json' with { type: 'json' }
+import { languages } from '../../../texts/languages.ts'
+import type { AttachedMinutes } from '../../minutes/facts.ts'
+import { isAmendment } from '../../parts/agenda/tree.ts'
+import { proposedText } from '../../voting/words.ts'
+import { ownQuestion, resultOf } from '../decision/decision.ts'
+import { asides, type Block, cautions, written } from '../minutes/block.ts'
+import { groupsOf } from '../minutes/named-votes.ts'
+import { answerText } from '../minutes/verdict.ts'
+import type { Vote } from '../minutes/votes.ts'
+import { openManner } from './terms.ts'
+import type { ShortWording } from './texts.ts'
+
+export type VotePrinting = Readonly<{
+  usualManner: string | null
+  /** Set if the head explains what a declared outcome is. */
+  hasManyDeclarations: boolean
+  /** Set if the heading says that the item was not announced. */
+  isMarked: boolean
+  isExtract: boolean
+}>
+
+/** The presets whose law wants the minutes to name those who voted against, or abstained: in France article 17 of the decree of 1967. */
+const namingOpponents = new Set<string | null>(['fr-copro'])
+
+function opponentTexts({ poll }: Vote, { facts, t }: ShortWording): string[] {
+  if (!namingOpponents.has(facts.rules.preset)) return []
+  const { answers, decision } = poll
+  const labels = answers.flatMap((answer, n) => {
+    if (decision?.election) return t('againstName', { name: answer })
+    return decision?.roles?.[n] === 'yes' ? [] : answerText(answer, t)
+  })
+  return groupsOf(poll, t, facts)
+    .filter(([label, names]) => names.length > 0 && [...labels, t('advance.lapsedOf')].includes(label))
+    .map(([label, names]) => t('labelled', { label, text: names.join(', ') }))
+}
+
+/** A vote that has no outcome: it was cancelled, still runs, or had no rules. */
+function undecidedText({ poll }: Vote, { t, short }: ShortWording): string {
+  const { question, answers, tally, ending } = poll
+  if (ending === null || ending === 'aborted')
+    return short(ending === null ? 'running' : 'cancelled', { question })
+  const counts = answers
+    .map((answer, n) => `${answerText(answer, t)} ${t.number(tally?.[n] ?? 0)}`)
+    .join(', ')
+  return short('strawPoll', { question, counts })
+}
+
+const postTexts = catalogue('post', postInEnglish)
+const maxDayLength = 40
+
+/** Whether these are the words with which Plenum moves the approval of earlier minutes, in any language. */
+function isUsualApproval(words: string, { title }: AttachedMinutes): boolean {
+  return languages.some((language) => {
+    const [before = '', after = ''] = postTexts(language)('approval.text', { title, day: '\n' }).split('\n')
+    const day = words.slice(before.length, words.length - after.length)
+    return words === before + day + after && day.length <= maxDayLength && /\d{4}$/.test(day)
+  })
+}
+
+/** The words put, less what the lines above them say. A vote without words of its own has decided its question. */
+function wordsOf(vote: Vote, words: string): string {
+  const { item, poll, carriedItems } = vote
+  if (words === '') return poll.decision?.kind === 'motion' && !poll.decision.bloc ? ownQuestion(vote) : ''
+  if (item && isAmendment(item) && words === item.text) return ''
+  if (item?.approves && isUsualApproval(words, item.approves)) return ''
+  const isListOfTitles =
+    carriedItems.length > 1 && carriedItems.every((one) => proposedText(one) === undefined)
+  return isListOfTitles ? words.replaceAll('\n', '; ') : words
+}
+
+function figuresOf(
+  vote: Vote,
+  figures: string,
+  { short, outcomes }: ShortWording,
+  printing: VotePrinting,
+): string {
+  const manner = openManner(vote)
+  if (manner !== null && manner !== printing.usualManner) return short('byManner', { manner, figures })
+  return printing.hasManyDeclarations ? figures.replace(outcomes('declared'), short('declared')) : figures
+}
+
+export function voteBlocks(vote: Vote, wording: ShortWording, printing: VotePrinting): Block[] {
+  const { facts, votes, t, short } = wording
+  const { decision } = vote.poll
+  if (!decision?.outcome) return facts.long ? [] : asides([undecidedText(vote, wording)])
+  const { outcome, remarks, warnings, isAdopted, ...result } = resultOf(vote, votes, wording)
+  const words = wordsOf(vote, result.words)
+  const question = ownQuestion(vote)
+  // The item's fate says that a second reading follows.
+  const saidAlready = [t('open.reading'), ...(printing.isMarked ? [t('late.words')] : [])]
+  const details = [
+    figuresOf(vote, result.figures, wording, printing),
+    remarks.filter((remark) => !saidAlready.includes(remark)).join(' '),
+    ...(printing.isExtract ? [] : opponentTexts(vote, wording)),
+  ].filter(Boolean)
+  const isAccepted = decision.outcome.declared?.result === 'accepted' && words === '' && details.length === 0
+  return [
+    ...written(short('question'), question === words ? '' : question),
+    isAccepted
+      ? { type: 'lines', texts: [`${outcome}.`] }
+      : { type: 'outcome', outcome, words, details, isAdopted },
+    ...cautions(warnings),
+  ]
+}

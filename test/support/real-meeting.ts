@@ -167,6 +167,7 @@ export class RealMeeting {
       )
     const extract = async (title: string) =>
       (await vote.minutes(`minutes.extract?item=${this.item(title).id}`)).text.replaceAll(/<[^>]*>/g, ' ')
-    return { facts: file.facts, text: text.replaceAll(/ [-.=]{4,}/g, ''), decisions, extract, vote }
+    const short = (await vote.minutes('minutes.txt?form=short')).text
+    return { short, facts: file.facts, text: text.replaceAll(/ [-.=]{4,}/g, ''), decisions, extract, vote }
   }
 }

@@ -10,21 +10,24 @@ export const noWriter =
   !process.env['PATH']?.split(delimiter).some((folder) => existsSync(join(folder, 'soffice'))) &&
   'there is no LibreOffice (package libreoffice-writer-nogui of Debian)'
 
-/** Opens .docx files in LibreOffice, and returns the text that it finds in each. */
-export async function readInWriter(...files: Uint8Array[]): Promise<string[]> {
+/** Has LibreOffice save .docx files in another format. */
+async function convert(format: string, ending: string, files: Uint8Array[]): Promise<Buffer[]> {
   const folder = await mkdtemp(join(tmpdir(), 'plenum-writer-'))
   try {
     for (const [n, bytes] of files.entries()) await writeFile(join(folder, `${n}.docx`), bytes)
     const profile = `-env:UserInstallation=${pathToFileURL(join(folder, 'profile')).href}`
     const names = files.map((_, n) => `${n}.docx`)
-    await promisify(execFile)(
-      'soffice',
-      [profile, '--headless', '--convert-to', 'txt:Text (encoded):UTF8', ...names],
-      { cwd: folder },
-    )
-    const texts = await Promise.all(files.map((_, n) => readFile(join(folder, `${n}.txt`), 'utf8')))
-    return texts.map((text) => text.trim())
+    await promisify(execFile)('soffice', [profile, '--headless', '--convert-to', format, ...names], {
+      cwd: folder,
+    })
+    return await Promise.all(files.map((_, n) => readFile(join(folder, `${n}.${ending}`))))
   } finally {
     await rm(folder, { recursive: true, force: true })
   }
 }
+
+/** Opens .docx files in LibreOffice, and returns the text that it finds in each. */
+export const readInWriter = async (...files: Uint8Array[]): Promise<string[]> =>
+  (await convert('txt:Text (encoded):UTF8', 'txt', files)).map((text) => text.toString().trim())
+
+export const printInWriter = (...files: Uint8Array[]): Promise<Buffer[]> => convert('pdf', 'pdf', files)

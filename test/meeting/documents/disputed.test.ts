@@ -67,7 +67,7 @@ test('a decision that was not announced says so, in the list too', async () => {
     ['Boat: Side', 'Loose', 'Fees', 'Kit', 'Any other business: Expel Bo', 'Late'],
   )
   assert.match(decisions.join(), /Item 4.2: Not announced/)
-  assert.equal(occurrences(await extract('Boat'), 'Not announced'), 4)
+  assert.equal(occurrences(await extract('Boat'), 'Not announced'), 2)
 })
 
 test('of a joint vote and another on the same sub-item, the earlier points to the later', async () => {

@@ -1,6 +1,7 @@
 // runner: deno
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { strFromU8, unzipSync } from 'fflate'
 import { codeOfExtract } from '../../../src/meeting/minutes/extract.ts'
 import { minutesTexts } from '../../../src/meeting/documents/minutes/document.ts'
 import { docxOf } from '../../../src/meeting/documents/word/docx.ts'
@@ -20,14 +21,14 @@ test('what a club hands to a court or a bank', async (t) => {
     const query = '?item=6&item=9'
     const [page, saved] = [await read(`minutes.extract${query}`), await read(`minutes.extract.json${query}`)]
     for (const text of [page, saved]) {
-      assert.match(text, /Riverside Rowing Club.*Item 6 and Item 9.*Is the amendment adopted\?.*Fay Gill/s)
+      assert.match(
+        text,
+        /Riverside Rowing Club.*6 Annual fee.*Is the amendment adopted\?.*9 Election of the auditor.*Fay Gill/s,
+      )
       for (const other of ['Boathouse', 'Accounts', 'Ann Berg', 'Annex', voter])
         assert.ok(!text.includes(other), other)
     }
-    assert.match(
-      page,
-      new RegExp(`<li>Chair, ${meeting.name(0)}</li>\n<li>Secretary, ${meeting.name(2)}</li>`),
-    )
+    assert.match(page, new RegExp(`<li>${meeting.name(0)}, chair</li>\n<li>${meeting.name(2)}, minutes</li>`))
 
     const extract = JSON.parse(saved)
     const code = /Code of this extract: ([\w-]+)/.exec(page)?.[1] ?? ''
@@ -90,9 +91,11 @@ test('what a club hands to a court or a bank', async (t) => {
       )
       assert.match(
         extract,
-        /^Extract from the minutes.*Elected: Fay Gill.*Place and date.*Code of this extract/s,
+        /^Riverside Rowing Club\s+Extract from the minutes.*Elected: Fay Gill.*agrees with the minutes.*, chair/s,
       )
       assert.ok(!extract.includes(voter))
+      const foot = unzipSync(await download('minutes.extract.docx?item=9'))['word/footer1.xml']
+      assert.match(strFromU8(foot), /Riverside Rowing Club.*Check code.*Code of this extract/s)
       assert.match(bare, /Bell\ufffd Club/)
     },
   )

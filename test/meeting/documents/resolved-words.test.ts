@@ -11,7 +11,7 @@ const [ada] = await club.addMembers([{ name: 'Ada' }])
 const text = '200 euros are set aside. All go by train.'
 const [yes, no] = [0, 1]
 const resolvedIn = (document: string) =>
-  Array.from(document.matchAll(/Resolved: ([^<\n]*)/g), ([, words]) => words)
+  Array.from(document.matchAll(/Resolved: (?:<\/b><bdi[^>]*>)?([^<\n]*)/g), ([, words]) => words)
 
 async function openMeeting() {
   const id = await club.schedule(ada)

@@ -92,10 +92,10 @@ test('one vote takes several sub-items, or chooses among them, and resolves only
   assert.equal(await meeting.agreesWith({ 6: 'carried' }), false)
   const extract = await meeting.read('minutes.extract?item=1&item=5')
   assert.deepEqual(
-    Array.from(extract.matchAll(/Resolved: ([^<]*)/g), ([, words]) => words),
+    Array.from(extract.matchAll(/Resolved: <\/b><bdi[^>]*>([^<]*)/g), ([, words]) => words),
     ['1.1 Buy: We buy shelves.\n1.2 Paint: We oil them.', 'It is Society.'],
   )
-  assert.deepEqual(extract.match(/[\w ]+: see vote \d/g), [
+  assert.deepEqual((await meeting.read('minutes.txt')).match(/[\w ]+: see vote \d/g), [
     'Carried: see vote 2',
     'Carried: see vote 2',
     'Not carried: see vote 3',
@@ -168,7 +168,10 @@ test('what was not announced is marked, wherever the chair puts it', async () =>
   await give({ type: 'finish' })
   for (const name of ['minutes.txt', 'minutes.extract?item=1&item=2&item=9']) {
     const document = (await read(name)).replace(/<[^>]*>/g, ' ')
-    const marked = Array.from(document.matchAll(/(\w+)\W+Not announced/g), ([, title]) => title)
+    const marked = Array.from(
+      document.matchAll(/(\w+)\W+(?:Not announced|not on the agenda that was sent)/g),
+      ([, title]) => title,
+    )
     assert.deepEqual(marked, ['Disguised', 'Fragment', 'Smuggled', 'Floor'])
     assert.match(document, /Title as announced\W+Boat\W+Text as announced/)
   }

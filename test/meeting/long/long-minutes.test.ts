@@ -150,7 +150,10 @@ test('the count and the minutes of a long vote', async (t) => {
       assert.match(xml, /Vote without a meeting.*I row &lt;b&gt;daily.*Paid on time.*Di Nash/s)
       const extract = JSON.parse(await read(council, 'minutes.extract.json?item=1'))
       assert.equal((await verifyBoth(extract)).status, 0)
-      assert.match(extract.extract.text, /Voting period.*In this extract: Question 1\..*Terms of the vote/s)
+      assert.match(
+        extract.extract.text,
+        /Vote without a meeting.*5 of 7 voted.*Resolved: The board may spend.*3 for, 1 against/s,
+      )
       assert.doesNotMatch(extract.extract.text, /Di Nash|daily/)
       for (const [language, title] of Object.entries({
         de: 'ohne Versammlung',

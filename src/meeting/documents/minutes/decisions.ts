@@ -27,7 +27,7 @@ export function decisionRows(
 ): DecisionRow[] {
   const decided = byItem(standing(votes).filter((vote) => !isStep(vote)))
   return [...items, undefined].flatMap((item): DecisionRow[] => {
-    const own = (decided.get(item) ?? []).flatMap((vote) =>
+    const own: (DecisionRow & { vote: Vote })[] = (decided.get(item) ?? []).flatMap((vote) =>
       rowOf(items, vote, votes, t).map((row) => ({ ...row, vote })),
     )
     if (long && item?.state === 'withdrawn') {

@@ -4,7 +4,7 @@ import { backingText } from '../../long/participation/nomination-words.ts'
 import type { MinutesItem } from '../../minutes/facts.ts'
 import { isLate } from '../../minutes/announced-words.ts'
 import { amendedMotion, isAmendment } from '../../parts/agenda/tree.ts'
-import { lateTexts } from '../minutes/announced.ts'
+import { announcement, lateTexts } from '../minutes/announced.ts'
 import { asides, type Block, type Heading, lines, type Piece, written } from '../minutes/block.ts'
 import { changesOf } from '../minutes/changes.ts'
 import { decidedWords } from '../minutes/decisions.ts'
@@ -113,6 +113,7 @@ function openingBlocks(item: MinutesItem, wording: ShortWording): Block[] {
   const papers = (facts.papers ?? []).filter((paper) => paper.item === item.id).map(({ name }) => name)
   const textBlocks = item.kind === 'motion' ? written(t('asMoved'), moved) : typed(moved)
   const blocks = [
+    ...(isLate(item) ? [] : announcement(facts.items, item, votes, t)),
     ...lines(backingTexts(item, wording)),
     ...originBlocks(item, t),
     ...(isPrintedAtVote(moved, item, votes) ? [] : textBlocks),

@@ -1,26 +1,16 @@
 import assert from 'node:assert/strict'
-import { spawnSync } from 'node:child_process'
 import { readFile, writeFile } from 'node:fs/promises'
 import { test } from 'node:test'
 import { assertAccessible, launchChromium, noChromium, picture } from '../../../support/browser.ts'
 import { holdClubEvening } from '../../../support/club-evening.ts'
 import { startSigning } from '../../../support/decided-meeting.ts'
 import { laptop, press, smallPhone } from '../../../support/in-sight.ts'
+import { noPdfText, sheetsOf } from '../../../support/sheets.ts'
 import { currentRuntime } from '../../../support/server.ts'
 import { signedAgain, verifyBoth } from '../../../support/verifiers.ts'
 
 const skip =
-  noChromium ||
-  (currentRuntime() !== 'node' && 'the page is the same on both runtimes') ||
-  (spawnSync('pdftotext', ['-v']).error !== undefined &&
-    'there is no pdftotext (package poppler-utils of Debian)')
-
-/** The text of each sheet, on one line. */
-const sheetsOf = (pdf: Buffer): string[] =>
-  spawnSync('pdftotext', ['-raw', '-', '-'], { input: pdf, encoding: 'utf8' })
-    .stdout.split('\f')
-    .slice(0, -1)
-    .map((sheet) => sheet.replaceAll(/\s+/g, ' ').trim())
+  noChromium || (currentRuntime() !== 'node' && 'the page is the same on both runtimes') || noPdfText
 
 test(
   'ten items and eight votes print on four numbered pages at most, with the decisions on the first',
@@ -127,7 +117,7 @@ test(
       const paper = sheetsOf(pdf).join(' ')
       assert.match(
         paper,
-        /Extract from the minutes .*29 February 1980 Marlow .*Both candidates introduced themselves/,
+        /Extract from the minutes .*Both candidates introduced themselves.*29 February 1980 Marlow /,
       )
       assert.ok(!paper.includes(meeting.key(2)))
       const [download] = await Promise.all([own.waitForEvent('download'), reach('link', 'File for checking')])
@@ -144,7 +134,7 @@ test(
       await own.goto(server.plenum.url(`/meeting/${meeting.id}/check`))
       await check(saved, /Code of this extract: (\S+)/.exec(paper)?.[1])
       await own.getByText('This is the extract with your code.').waitFor()
-      await own.getByText('Elected: Fay Gill.').waitFor()
+      await own.getByText('Elected: Fay Gill').waitFor()
       await look('extract-check')
       await check(saved.replaceAll('110 euros', '910 euros'))
       await own.getByText('This extract is not what the server signed.').waitFor()

@@ -1,0 +1,52 @@
+import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
+import { test } from 'node:test'
+import { minutesOf } from '../../../../test/support/minutes-sample.ts'
+import { type Language, languages } from '../../../texts/languages.ts'
+import { textOf } from '../minutes/text.ts'
+import { minutesTexts } from '../minutes/wording.ts'
+import { printedMinutes } from './document.ts'
+
+const { facts, ...minutes } = minutesOf()
+
+function print(changes: object, language: Language = 'en'): string {
+  const t = minutesTexts(language)
+  return textOf(printedMinutes({ ...minutes, facts: { ...facts, ...changes } }, t, { isShort: true }), t)
+}
+
+test('the short minutes have the expected text in each language', async () => {
+  for (const language of languages)
+    assert.equal(
+      print({}, language),
+      await readFile(new URL(`golden/${language}.txt`, import.meta.url), 'utf8'),
+    )
+})
+
+test('French co-owners’ minutes name those who voted against or abstained, and no others do', () => {
+  const named = /^ {2}No: Cleo\n {2}Abstain: Dan \(by Ben\)$/m
+  assert.match(print({ rules: { ...facts.rules, preset: 'fr-copro' } }), named)
+  assert.doesNotMatch(print({}), named)
+})
+
+test('a quorum that came after the opening is told as such, and a vote without one says so', () => {
+  const opening = { ...facts.opening, present: 1, quorate: false }
+  assert.match(print({ opening }), /With 5 of 5 there was a quorum\. It was reached only after the opening\./)
+  const polls = facts.polls.map((poll) => ({ ...poll, decision: { ...poll.decision, census: opening } }))
+  assert.match(
+    print({ opening, polls }),
+    /With 2 of 5 there was no quorum\..*There was no quorum at this vote\./s,
+  )
+})
+
+test('a cancelled vote stays in the minutes', () => {
+  const [first] = facts.polls
+  const polls = [{ ...first, ending: 'aborted', decision: { ...first.decision, outcome: null } }]
+  assert.match(print({ polls }), /A vote on “Accept the accounts\?” was cancelled\./)
+})
+
+test('whoever chaired for a moment does not replace the chair', () => {
+  const offices = [
+    { name: 'Ben', role: 'chair', from: '2026-03-14T19:05:00+01:00', to: '2026-03-14T19:06:00+01:00' },
+  ]
+  assert.match(print({ offices }), /Ada \(chair\).*\nChair: Ben \(19:05–19:06\)/)
+})

@@ -1,0 +1,98 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { holdCommittee, typedByCommittee } from '../../support/committee.ts'
+import {
+  election,
+  memberNames,
+  motion,
+  occurrences,
+  RealMeeting,
+  report,
+} from '../../support/real-meeting.ts'
+
+const wordsIn = (text: string): string[] => text.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word))
+const flat = (text: string): string => text.replaceAll(/\n[-._]{3,}(?=\n)/g, '').replaceAll(/\s+/g, ' ')
+
+test('a committee’s minutes have few words that nobody typed, and each item’s notes before its decision', async (t) => {
+  const { short, text, vote, meeting } = await holdCommittee(t)
+  assert.match(
+    flat(short),
+    new RegExp(
+      [
+        '^The society Minutes: Committee .*, the site hut',
+        'Present: Ada \\(chair\\), Bo \\(minutes\\), Cleo, Dag, Eli\\. Guests: Gus Moor\\.',
+        'With 5 of 6 there was a quorum\\. Votes were by show of hands\\.',
+        '1 Minutes of 8 December 2026 Approved without objection',
+        '.*2 Treasurer’s report There is £4,120 .* To do: Write to the five\\. Dag, by 31 January 2099',
+        '3 Water leak by plot 14 Eli has two quotes\\. .* Resolved: The pipe is replaced for £340\\. 4 for, 1 against',
+        '.*4 Bonfires Postponed\\. Ada, chair Bo, minutes Check code: [\\da-f-]{39} $',
+      ].join(' ?'),
+    ),
+  )
+  const untyped = wordsIn(short).length - wordsIn(Object.values(typedByCommittee).join(' ')).length
+  assert.ok(untyped <= 130, `${untyped} words\n${short}`)
+  assert.match(text, /Notes: Eli has two quotes.*Carried: 4 for, 1 against.*Rules in force.*Annex 1/)
+
+  assert.match((await vote.minutes('minutes?form=short')).text, /<a href="minutes">Full version/)
+  assert.match((await vote.minutes('minutes')).text, /<a href="minutes\?form=short">Short version/)
+  const attached = `minutes.attached?item=${meeting.item('Minutes of 8 December 2026').id}`
+  const read = async (query: string) =>
+    (await meeting.club.request('GET', `${await vote.pathOf(meeting.ids.Cleo)}/${attached}${query}`, {})).text
+  assert.match(await read('&form=short'), /Minutes: Committee.*Full version.*With 5 of 6/s)
+  assert.match(await read(''), /Rules in force/)
+})
+
+test('an assembly is minuted in the order taken, with a list of many decisions, and a crowd as a number', async (t) => {
+  const meeting = await RealMeeting.found(t, 40, 'Sue')
+  const motions = ['Rents', 'Hens', 'Water', 'Gate', 'Paths'].map((title) =>
+    motion(title, `${title} change.`),
+  )
+  await meeting.call([report('Reports'), ...motions, election('Treasurer')])
+  await meeting.open(...memberNames(30))
+  await meeting.hands('Hens', [21, 9, 0], { majority: 'statutes' })
+  await meeting.take('Reports', 'Resolved: Sue is paid.')
+  await meeting.amendAmicably('Rents', 'Fay', 'Less', 'Rents fall.')
+  await meeting.hands('Rents', [20, 7, 3])
+  await meeting.hands('Water', [20, 10, 0])
+  await meeting.on('Water', 'annul', { reason: 'Miscounted' })
+  await meeting.hands('Water', [10, 20, 0])
+  await meeting.declare('Gate', { result: 'rejected' })
+  await meeting.hands('Paths', [30, 0, 0])
+  for (const name of ['Dag', 'Eli']) await meeting.nominate('Treasurer', name)
+  const terms = {
+    kind: 'election',
+    manner: 'paper',
+    answers: ['Dag', 'Eli'],
+    election: { method: 'single', seats: 1 },
+  }
+  await meeting.count('Treasurer', terms, { totals: { papers: 29, tally: [12, 17] }, invalid: 1 })
+  await meeting.accept('Treasurer', 'Eli')
+  const { short, text, vote, extract } = await meeting.finish()
+
+  const said = flat(short)
+  assert.match(said, /Chair: Ada\. Secretary: Sue\. Of 40 voting members, 30 were present\. Unless stated/)
+  assert.match(said, /Decisions Result 2 Rents Resolved 3 Hens Resolved 4 Water Rejected/)
+  assert.deepEqual(short.match(/^\d \w+$/gm), [
+    '3 Hens',
+    '1 Reports',
+    '2 Rents',
+    '4 Water',
+    '5 Gate',
+    '6 Paths',
+    '7 Treasurer',
+  ])
+  assert.match(text, /Item 3: Hens .*Item 1: Reports .*Item 2: Rents /)
+  for (const words of [
+    'Resolved: Hens change. 21 for, 9 against; two thirds were needed',
+    'Amendment by Fay: Rents [removed: change][added: fall]. Accepted by the mover. Resolved: Rents fall. 20 for, 7 against, 3 abstained',
+    'Annulled: Water change. 20 for, 10 against Sue gave this reason: “Miscounted”. The result that does not stand: Carried.',
+    'Rejected: Gate change. Declared by the chair, without a count',
+    'Elected: Eli, who accepted Secret ballot: Eli 17, Dag 12, 1 invalid',
+  ])
+    assert.ok(said.includes(words), `${words}\n${short}`)
+  assert.doesNotMatch(short, /^Resolved: Sue/m)
+
+  assert.equal(occurrences(short, 'Member 30'), 0)
+  assert.match((await vote.minutes('minutes.txt?form=short&with=attendance')).text, /Attendance.*Member 30/s)
+  assert.doesNotMatch(await extract('Treasurer'), /Hens|Member 30/)
+})

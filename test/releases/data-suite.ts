@@ -127,6 +127,14 @@ export function testDataDumps(age: DumpAge): void {
             assert.match(await verify(text), path.includes('minutes') ? /^ok +Signed by key/m : /^ok /m)
       })
 
+      test('its approved minutes lead to their full version, since that is what was approved', async () => {
+        const path = Object.keys(downloads).find((one) => one.includes('minutes'))!
+        assert.ok(JSON.parse(downloads[path]).notes.some(({ kind }) => kind === 'approval'))
+        const { body } = await plenum.get(path.replace('.json', '?form=short'))
+        assert.match(body, /Rules in force/)
+        assert.doesNotMatch(body, /Short version/)
+      })
+
       test('the list of decisions is derived from its minutes', async () => {
         const { facts } = JSON.parse(
           downloads[Object.keys(downloads).find((path) => path.includes('minutes'))!],

@@ -14,6 +14,8 @@ export type Act = NameIn<keyof typeof english>
 /** `before` is null if the row was added, and `after` if it was removed. `key` has the values of its key, with spaces between. */
 export type LoggedChange<Name extends Subject> = Readonly<{
   entry: number
+  /** The time of its entry, in milliseconds. */
+  time: number
   act: Act
   actor: ActivityActor
   subject: Name
@@ -72,7 +74,7 @@ export const readLoggedChanges = async <Name extends Subject>(
   filter: ChangeFilter<Name>,
 ): Promise<LoggedChange<Name>[]> =>
   await sql<LoggedChange<Name>[]>`
-    select a.id::float8 entry, a.act, ${loggedActor(sql)} actor, c.subject, c.key, c.label, c.member::float8, c.before, c.after
+    select a.id::float8 entry, (extract(epoch from a.done_at) * 1000)::float8 as time, a.act, ${loggedActor(sql)} actor, c.subject, c.key, c.label, c.member::float8, c.before, c.after
     from ${matching(sql, filter)} order by a.id, c.subject, c.key`
 
 /** Reads ids alone, since one import may have added a hundred thousand members. */
@@ -84,6 +86,15 @@ export async function readChangedMembers<Name extends Subject>(
     select to_json(array(select distinct c.member from ${matching(sql, filter)} and c.member is not null)) ids`
   return ids
 }
+
+/** The entries that have such changes, the oldest first. It reads none of their rows. */
+export const readChangingEntries = async <Name extends Subject>(
+  sql: ISql,
+  filter: ChangeFilter<Name>,
+): Promise<Pick<LoggedChange<Name>, 'entry' | 'time' | 'act'>[]> =>
+  await sql<Pick<LoggedChange<Name>, 'entry' | 'time' | 'act'>[]>`
+    select id::float8 entry, (extract(epoch from done_at) * 1000)::float8 as time, act from plenum.activity
+    where id in (select a.id from ${matching(sql, filter)}) order by id`
 
 export const groupOfChange = ({ key }: LoggedChange<'group_member'>): number => Number(key.split(' ')[0])
 

@@ -26,7 +26,7 @@ export const loggedColumns = {
   membership_meeting_members: {},
   membership_member: { fullname: text },
   organiser: { name: text, email: text, account: text },
-  weight: {},
+  weight: { weight: 0 },
 }
 
 /** The name of a watched table. */

@@ -158,6 +158,37 @@ export type SignInFacts = {
 
 export const lookBackDays = 60
 
+/** An act touches a vote from so many days before the invitation on. */
+export const touchDays = 14
+
+/** What an officer did to a vote. `by` is absent if no person is on record. `at` is absent if nobody did anything. */
+export type SealedAct = {
+  kind:
+    | 'given'
+    | 'taken'
+    | 'regrouped'
+    | 'reweighed'
+    | 'readdressed'
+    | 'accountChanged'
+    | 'proxyEntered'
+    | 'proxyEnded'
+    | 'uninvited'
+  by?: string
+  at?: Moment
+  /** Set if it concerns only the questions on these items. */
+  items?: number[]
+}
+
+/** The touched votes of which no incident tells, or not who acted. */
+export type TouchedVotes = {
+  /** `holder` is that of a proxy. `formerWeight` is the highest that the member's shares were. */
+  named: (SealedAct & { member: number; name: string; holder?: string; formerWeight?: string })[]
+  /** The members for whom `named` has no room, each under one act. `weight` is the most that their shares can come to. */
+  unnamed?: (SealedAct & { count: number; weight?: string })[]
+  /** If shares count: those of the members who are named here or in an incident. A vote that names no voters rounds them up. */
+  weights?: Record<number, string>
+}
+
 /** What organisers have changed from `lookBackDays` before the opening on. A number that is 0 is left out. */
 export type Circumstances = {
   /** Members whose right to vote or group was changed before the opening, or who were added: those on the voting list, and the others. */
@@ -192,6 +223,10 @@ export type Circumstances = {
   /** Members who were renamed after the opening. Votes have the voting list's `name`, but `links` and the record may have a `later` one. */
   renamed?: { name: string; later: string }[]
   signIn?: SignInFacts
+  /** Set for a meeting to which no invitation went out. */
+  noneInvited?: true
+  /** Older minutes lack it. Newer ones have it whenever they have any circumstance. */
+  touched?: TouchedVotes
 }
 
 /** What a long vote has in place of a sitting. Its times, also those of its incidents, are moments. */

@@ -49,7 +49,7 @@ export type Electorate = Readonly<{
 export const sharesEntitled = ({ shares }: Census): bigint =>
   millionths(shares?.entitled ?? '0') - millionths(shares?.barred ?? '0')
 
-type Counts = Readonly<Record<Measure, Sums>>
+export type Counts = Readonly<Record<Measure, Sums>>
 
 function countIn(terms: Deciding, ballots: readonly Ballot[]): Counts {
   const read = ballots.filter(
@@ -64,7 +64,8 @@ function countIn(terms: Deciding, ballots: readonly Ballot[]): Counts {
   return { heads, shares: needsWeights(terms) ? by(({ weight }) => weight) : heads }
 }
 
-function decisionOn(terms: Deciding, counts: Counts, electorate: Electorate, ties: Ties): Decision {
+/** The part of `decide` that needs only totals. */
+export function decisionOn(terms: Deciding, counts: Counts, electorate: Electorate, ties: Ties): Decision {
   const { heads, shares } = electorate
   const { roles, majority, election, census } = terms
   // Papers without names weigh the same. Counted as one each, their ranks can be counted again from the ballots alone.
@@ -79,7 +80,7 @@ function decisionOn(terms: Deciding, counts: Counts, electorate: Electorate, tie
   return lacksTurnout(turnoutIn(terms, counts, electorate)) ? withoutEffect(decision) : decision
 }
 
-function turnoutIn(
+export function turnoutIn(
   terms: Deciding,
   { heads, shares }: Counts,
   { voted }: Electorate,

@@ -1,30 +1,48 @@
 // What the minutes say of officers' acts, by their weight.
 
-import { catalogue } from '../../../texts/catalogue.ts'
-import english from '../../../texts/en/warnings.json' with { type: 'json' }
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import type { Vote } from '../minutes/votes.ts'
 import type { Wording } from '../minutes/wording.ts'
+import { irregularitiesAt } from './irregularities.ts'
+import { reaching } from './scope.ts'
+import type { Touch } from './touch.ts'
+import { touchesOf } from './touches.ts'
+import { weigh } from './weigh.ts'
+import { actSentences, doubtText, summary, type Warning, warningTexts } from './words.ts'
 
-const warningTexts = catalogue('warnings', english)
+export type { Warning }
 
-/** `lead` names nobody, and is fit for the public. `detail` says what was done, by whom and to whom, and may be empty. */
-export type Warning = Readonly<{ lead: string; detail: string }>
+/** A note names so many members in each sentence, and counts the others. */
+const namesInNote = 10
 
-/** The notes that stand at one decision, wherever it is printed. */
-export function warningsAt(facts: MinutesFacts, vote: Vote, { t }: Wording): Warning[] {
-  const isReopened = facts.circumstances?.reopened !== undefined && vote.poll.decision !== undefined
-  return isReopened ? [{ lead: warningTexts(t.language)('reopened'), detail: '' }] : []
+/** The notes that stand at one decision, wherever it is printed. A vote that has decided nothing has none. */
+export function warningsAt(facts: MinutesFacts, vote: Vote, wording: Wording): Warning[] {
+  if (!vote.poll.decision?.outcome || vote.poll.annulled) return []
+  const always = irregularitiesAt(facts, vote.poll, wording)
+  const found = weigh(facts, vote)
+  if (!found) return always
+  const t = warningTexts(wording.t.language)
+  const detail = actSentences(found.touches, facts, t, namesInNote).join(' ')
+  return [{ lead: doubtText(found.doubt, found.touches, t), detail }, ...always]
+}
+
+/** Those that came in time for a vote which was held, and concern it. */
+function touchesOfAnyVote(facts: MinutesFacts): Touch[] {
+  const touches = touchesOf(facts)
+  if (touches.length === 0) return []
+  const tests = facts.polls.filter(({ ending }) => ending !== 'aborted').map((poll) => reaching(facts, poll))
+  return touches.filter((touch) => tests.some((reaches) => reaches(touch)))
 }
 
 /** The sentence at the end of the short minutes, if any vote was touched. */
-export function closingRemarks(facts: MinutesFacts, { t }: Wording): string[] {
-  const incidents = facts.long?.incidents ?? facts.incidents ?? []
-  const n = new Set(incidents.flatMap((one) => ('member' in one && 'by' in one ? one.member : []))).size
-  return n > 0 ? [warningTexts(t.language)('closing', { n })] : []
+export function closingRemarks(facts: MinutesFacts, wording: Wording): string[] {
+  const touches = touchesOfAnyVote(facts)
+  const t = warningTexts(wording.t.language)
+  return touches.length === 0 ? [] : [`${summary(touches, t)} ${t('listed')}`]
 }
 
-/** For the full version: the touches that no other section of it lists. */
-export function touchLines(_facts: MinutesFacts, _wording: Wording): string[] {
-  return []
+/** For the full version: the touches that no other section of it lists, or not with who acted. */
+export function touchLines(facts: MinutesFacts, wording: Wording): string[] {
+  const touches = touchesOf(facts).filter(({ isOnlySealed }) => isOnlySealed)
+  return actSentences(touches, facts, warningTexts(wording.t.language), Infinity)
 }

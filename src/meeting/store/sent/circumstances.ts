@@ -8,7 +8,8 @@ import { readUntold } from '../../incidents/store.ts'
 import { type Circumstances, lookBackDays, type MinutesFacts } from '../../minutes/facts.ts'
 import { isBoardsDischarge } from '../../voting/item-kinds.ts'
 import { boardGroup } from '../../../secretariat/group-data.ts'
-import { countNeverInvited } from './uninvited.ts'
+import { readTouchedVotes } from './touched-votes.ts'
+import { countNeverInvited, isNoneInvited } from './uninvited.ts'
 import { readSignInFacts } from './sign-ins.ts'
 import { countChangedVoters } from './changed-voters.ts'
 import { readEnablers, sortedDistinct } from './enablers.ts'
@@ -141,6 +142,7 @@ export async function storeCircumstances(tx: ISql, meeting: number): Promise<voi
   if (!isOwn) return
   const counts = await countActs(tx, meeting)
   const issuers = await readIssuers(tx, meeting)
+  const noneInvited = await isNoneInvited(tx, meeting)
   const all: Circumstances = {
     ...counts,
     ...(await countChangedVoters(tx, meeting)),
@@ -157,10 +159,14 @@ export async function storeCircumstances(tx: ISql, meeting: number): Promise<voi
     unreached: await countUnreached(tx, meeting),
     uninvited: await countNeverInvited(tx, meeting),
     ...(await readSignInFacts(tx, meeting)),
+    ...(noneInvited && { noneInvited }),
   }
-  const facts = Object.fromEntries(
+  const facts: Circumstances = Object.fromEntries(
     Object.entries(all).filter(([, value]) => (Array.isArray(value) ? value.length : value) !== 0),
   )
+  const touched = await readTouchedVotes(tx, meeting, noneInvited)
+  // Readers take the numbers for touches in minutes that lack this field.
+  if (touched.named.length > 0 || touched.weights || Object.keys(facts).length > 0) facts.touched = touched
   await tx`
     insert into plenum.circumstances (meeting_id, facts) values (${meeting}, ${JSON.stringify(facts)}::text::jsonb)
     on conflict (meeting_id) do update set facts = excluded.facts`

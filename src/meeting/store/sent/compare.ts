@@ -15,6 +15,7 @@ import {
   type Voters,
   type WholePlan,
 } from './differences.ts'
+import { tellOfEarlyChanges } from './early-changes.ts'
 import { hasOutdatedForms } from './forms.ts'
 import { readPresent } from './snapshot.ts'
 import { activityTextsIn, readAssociationLanguage } from '../../../secretariat/activity/field-words.ts'
@@ -140,6 +141,7 @@ async function renamedCandidates(sql: ISql, meeting: number, { items }: WholePla
 
 /** Call it as soon as the voting list is fixed, and before the opening settles the questions. */
 export async function compareWithSent(tx: ISql, meeting: number): Promise<void> {
+  await tellOfEarlyChanges(tx, meeting)
   const all = await tx<Sent[]>`
     select since, plan, voters, last_entry::text "lastEntry" from plenum.sent_plan where meeting_id = ${meeting} order by id`
   if (all.length === 0) return

@@ -5,6 +5,7 @@ import type { Since } from '../../incidents/kinds.ts'
 import { entitledWithWeights } from '../../parts/shares/store.ts'
 import { readAttachedVersions } from '../attached-minutes.ts'
 import type { Snapshot, Voters, WholePlan } from './differences.ts'
+import { tellOfEarlyChanges } from './early-changes.ts'
 
 export async function readWholePlan(sql: ISql, meeting: number): Promise<WholePlan> {
   const [plan] = await sql<[Omit<WholePlan, 'papers'>]>`
@@ -62,7 +63,9 @@ async function keep(
 export async function keepSent(tx: ISql, meeting: number): Promise<void> {
   const [unopened] =
     await tx`select from plenum.assembly where meeting_id = ${meeting} and roll_fixed_at is null`
-  if (unopened) await keep(tx, meeting, 'invitation', await readWholePlan(tx, meeting), meeting)
+  if (!unopened) return
+  await tellOfEarlyChanges(tx, meeting)
+  await keep(tx, meeting, 'invitation', await readWholePlan(tx, meeting), meeting)
 }
 
 /**

@@ -1,24 +1,47 @@
-import type { ISql } from 'postgres'
+import type { ISql, PendingQuery, Row } from 'postgres'
 import { hasVoted } from '../turnout.ts'
 import { comesBySignIn } from '../../../secretariat/provider.ts'
 
 /** `waiting` is how many of them have a mail in the queue. */
 type Uninvited = Readonly<{ count: number; waiting: number }>
 
-/** Counts the voters whose present link has not been mailed, printed, handed out or used, who have not voted, and who do not sign in. */
-async function countWithoutLink(sql: ISql, meeting: number, ifAnyWentOut: boolean): Promise<Uninvited> {
-  // Each voter is looked up: with the statistics of a new vote, a join would compare everybody with everybody.
-  const [counts] = await sql<[Uninvited]>`
-    select count(*)::int count, count(*) filter (where i.due_at is not null or exists (select from plenum.post
-      where meeting_id = k.meeting_id and member_id = k.member_id and kind = 'added' and due_at is not null))::int waiting
-    from membership_membermeetingkey k left join lateral (select * from plenum.invitation where key_id = k.id offset 0) i on true
+/**
+ * SQL for the keys `k` of the voters whose present link has not been mailed, printed, handed out or used, who have not voted,
+ * and who do not sign in. Each voter is looked up: with the statistics of a new vote, a join would compare everybody with everybody.
+ */
+const withoutLink = (sql: ISql, meeting: number, ifAnyWentOut: boolean): PendingQuery<Row[]> => sql`
+    membership_membermeetingkey k left join lateral (select * from plenum.invitation where key_id = k.id offset 0) i on true
     where k.meeting_id = ${meeting} and num_nonnulls(i.sent_at, i.printed_at, i.exported_at, i.used_at) = 0
       and k.member_id in (select member_id from plenum.roll where meeting_id = ${meeting} and not struck) is true
       and ${hasVoted(sql, sql`k.meeting_id`, sql`k.member_id`)} is false
       and not ${comesBySignIn(sql)}
       and ${ifAnyWentOut} = exists (select from plenum.link_log
         where meeting_id = ${meeting} and action in ('mailed', 'printed', 'exported', 'shown'))`
+
+async function countWithoutLink(sql: ISql, meeting: number, ifAnyWentOut: boolean): Promise<Uninvited> {
+  const [counts] = await sql<[Uninvited]>`
+    select count(*)::int count, count(*) filter (where i.due_at is not null or exists (select from plenum.post
+      where meeting_id = k.meeting_id and member_id = k.member_id and kind = 'added' and due_at is not null))::int waiting
+    from ${withoutLink(sql, meeting, ifAnyWentOut)}`
   return counts
+}
+
+/** The voters whom `countUninvited` counts, without those who came to a meeting all the same. */
+export async function readUninvited(sql: ISql, meeting: number): Promise<number[]> {
+  const [{ ids }] = await sql<[{ ids: number[] }]>`
+    select to_json(array(select k.member_id from ${withoutLink(sql, meeting, true)}
+      except select member_id from plenum.stay where meeting_id = ${meeting}
+      except select member_id from plenum.check_in where meeting_id = ${meeting} order by 1)) ids`
+  return ids
+}
+
+/** Whether it is a meeting to which no invitation went out. One link is shown to let a chair run it, so that is none. */
+export async function isNoneInvited(sql: ISql, meeting: number): Promise<boolean> {
+  const [sign] = await sql`
+    select from plenum.long_vote where meeting_id = ${meeting}
+    union all select from plenum.delivery where meeting_id = ${meeting} and (way <> 'link' or member_id not in (
+      select member_id from membership_meeting_meetingadmins where meeting_id = ${meeting})) limit 1`
+  return sign === undefined
 }
 
 /** Counts nobody until some link of this vote has been given out. */

@@ -1,0 +1,71 @@
+// The notes that stand at a decision however wide its margin is.
+
+import { catalogue } from '../../../texts/catalogue.ts'
+import incidentsInEnglish from '../../../texts/en/incidents.json' with { type: 'json' }
+import type { Incident } from '../../incidents/kinds.ts'
+import { incidentText } from '../../incidents/words.ts'
+import type { MinutesFacts, MinutesPoll } from '../../minutes/facts.ts'
+import type { Wording } from '../minutes/wording.ts'
+import { changedPassages, isSlip, type Passage } from './changed-words.ts'
+import { type Irregularity, irregularityIn } from './incident-weights.ts'
+import { itemsOf, titlesOf } from './scope.ts'
+import { incidentsIn } from './touches.ts'
+import { type Warning, type WarningTexts, warningTexts } from './words.ts'
+
+const incidentTexts = catalogue('incidents', incidentsInEnglish)
+
+const maxPassages = 3
+
+function concerns(
+  { title, item, number, only }: Irregularity,
+  facts: MinutesFacts,
+  poll: MinutesPoll,
+): boolean {
+  const { decision } = poll
+  if (only === 'elections') return decision?.election !== undefined
+  if (only === 'castingVotes') return decision?.outcome?.tiebreak?.by === 'chair'
+  if (number !== undefined) return number === decision?.number
+  if (item !== undefined) return itemsOf(facts, poll).some(({ id }) => id === item)
+  return title === undefined || titlesOf(facts, poll).includes(title)
+}
+
+function changeText(change: Passage, t: WarningTexts): string {
+  const passages = changedPassages(change)
+  const n = passages.length - maxPassages
+  const sentences = passages
+    .slice(0, maxPassages)
+    .map(({ before, after }) => t('changed', { before: before || '–', after: after || '–' }))
+  return [...sentences, ...(n > 0 ? [t('changed.more', { n })] : [])].join(' ')
+}
+
+function detailOf(incident: Incident, { change }: Irregularity, { t, times }: Wording): string {
+  if (change !== undefined) return change ? changeText(change, warningTexts(t.language)) : ''
+  return incidentText(incident, {
+    t: incidentTexts(t.language),
+    time: times.moment,
+    end: times.end,
+    day: (day) => day,
+  })
+}
+
+/** One note for each lead, however many incidents lie behind it. */
+export function irregularitiesAt(facts: MinutesFacts, poll: MinutesPoll, wording: Wording): Warning[] {
+  const t = warningTexts(wording.t.language)
+  const { reopened, uninvited, noneInvited } = facts.circumstances ?? {}
+  const details = new Map<string, Set<string>>()
+  if (uninvited ?? noneInvited)
+    details.set(t(facts.long ? 'always.uninvitedVote' : 'always.uninvitedMeeting'), new Set())
+  if (reopened) details.set(t('always.reopened'), new Set())
+  for (const incident of incidentsIn(facts)) {
+    const found = irregularityIn(incident)
+    if (!found || !concerns(found, facts, poll)) continue
+    if (found.lead === 'words' && found.change && isSlip(found.change)) continue
+    const isOfAnswers = found.lead === 'candidates' && !poll.decision?.election && !poll.decision?.bloc
+    const lead = t(`always.${isOfAnswers ? 'answers' : found.lead}`)
+    details.set(lead, (details.get(lead) ?? new Set<string>()).add(detailOf(incident, found, wording)))
+  }
+  return Array.from(details, ([lead, sentences]) => ({
+    lead,
+    detail: [...sentences].filter(Boolean).join(' '),
+  }))
+}

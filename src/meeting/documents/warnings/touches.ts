@@ -1,0 +1,136 @@
+// Gathers the touched votes from all the places in the facts that tell of them.
+
+import type { Incident } from '../../incidents/kinds.ts'
+import type { MinutesFacts } from '../../minutes/facts.ts'
+import { isBoardsDischarge } from '../../voting/item-kinds.ts'
+import { touchesIn } from './incident-weights.ts'
+import type { Touch, TouchKind } from './touch.ts'
+
+export const incidentsIn = ({ long, incidents = [] }: MinutesFacts): readonly Incident[] =>
+  long?.incidents ?? incidents
+
+function sealedTouches({ circumstances }: MinutesFacts): Touch[] {
+  const { named = [], unnamed = [] } = circumstances?.touched ?? {}
+  return [...named, ...unnamed].map((touch) => ({ ...touch, isOnlySealed: true }))
+}
+
+/** Minutes that were sealed without `touched` have numbers, which include those whom the opening has compared. */
+function olderTouches(facts: MinutesFacts, known: readonly Touch[]): Touch[] {
+  const { touched, admitted, excluded, reweighed, readdressed, signIn } = facts.circumstances ?? {}
+  if (touched) return []
+  const besides = (kind: TouchKind, all = 0): Touch[] => {
+    const compared = known.filter((touch) => touch.kind === kind && touch.at === undefined && !touch.titles)
+    const count = all - new Set(compared.map(({ member }) => member)).size
+    return count > 0 ? [{ kind, count }] : []
+  }
+  return [
+    ...besides('given', admitted),
+    ...besides('taken', excluded),
+    ...besides('reweighed', reweighed),
+    ...besides('readdressed', readdressed),
+    ...besides('uninvited', incidentsIn(facts).findLast((one) => one.type === 'uninvited')?.count),
+    ...(signIn?.changedAccounts ?? []).map((name): Touch => ({ kind: 'accountChanged', name })),
+  ]
+}
+
+/** These do not say who acted. They are all that older minutes have, and a site's before the opening. */
+function recordedTouches({ rollChanges, mandates, opened }: MinutesFacts, known: readonly Touch[]): Touch[] {
+  const keys = new Set(
+    known.flatMap(({ kind, member, name, by }) => (by ? [`${kind} ${member}`, `${kind} "${name}"`] : [])),
+  )
+  const ofRoll = rollChanges.flatMap(({ id, name, isEntitled, at }): Touch[] => {
+    const kind = isEntitled ? 'given' : 'taken'
+    if (keys.has(`${kind} ${id ?? `"${name}"`}`)) return []
+    return [{ kind, name, at: at ?? opened, ...(id !== undefined && { member: id }) }]
+  })
+  const entered = mandates.filter(
+    ({ source, ended, principal }) =>
+      source !== 'self' &&
+      (!ended || Date.parse(ended) > Date.parse(opened)) &&
+      !keys.has(`proxyEntered "${principal}"`),
+  )
+  return [
+    ...ofRoll,
+    ...entered.map(({ principal, holder, given }): Touch => ({
+      kind: 'proxyEntered',
+      name: principal,
+      holder,
+      at: given,
+    })),
+  ]
+}
+
+/** A discharge bars only the present board. */
+function formerBoard({ circumstances, items }: MinutesFacts): Touch[] {
+  const discharges = items.filter(({ title }) => isBoardsDischarge(title)).map(({ id }) => id)
+  return (circumstances?.formerBoard ?? []).map((name) => ({ kind: 'regrouped', name, items: discharges }))
+}
+
+const formsInAdvance = ({ advanceVoters = [] }: MinutesFacts): Touch[] =>
+  advanceVoters.flatMap(({ id, name, at, enteredBy }): Touch[] =>
+    enteredBy ? [{ kind: 'paper', member: id, name, by: enteredBy, at }] : [],
+  )
+
+/** Gives an id to a touch that has only a name, and the other way round, so that each member counts once. */
+function identified(touches: Touch[], facts: MinutesFacts): Touch[] {
+  const isLacking = ({ member, name }: Touch): boolean => (member === undefined) !== (name === undefined)
+  if (!touches.some(isLacking)) return touches
+  const ids = new Map<string, number>()
+  const names = new Map<number, string>()
+  const lists = [
+    facts.attendance,
+    facts.advanceVoters ?? [],
+    ...facts.polls.map(({ electors = [] }) => electors),
+  ]
+  lists.push(
+    touches.flatMap(({ member, name }) =>
+      member !== undefined && name ? { id: member, name, holder: null } : [],
+    ),
+  )
+  for (const list of lists)
+    for (const { id, name } of list) {
+      ids.set(name, id)
+      names.set(id, name)
+    }
+  return touches.map((touch) => {
+    const member = touch.member ?? ids.get(touch.name ?? '')
+    const name = touch.name ?? names.get(touch.member ?? NaN)
+    return { ...touch, ...(member !== undefined && { member }), ...(name !== undefined && { name }) }
+  })
+}
+
+function gather(facts: MinutesFacts): Touch[] {
+  const known = [...sealedTouches(facts), ...incidentsIn(facts).flatMap(touchesIn)]
+  const all = [
+    ...known,
+    ...olderTouches(facts, known),
+    ...recordedTouches(facts, known),
+    ...formerBoard(facts),
+    ...formsInAdvance(facts),
+  ]
+  // A touch without a time lies before the opening, or is known at it.
+  const timed = identified(all, facts).map((touch) => ({ touch, time: Date.parse(touch.at ?? facts.opened) }))
+  return timed.sort((one, other) => one.time - other.time).map(({ touch }) => touch)
+}
+
+const gathered = new WeakMap<MinutesFacts, readonly Touch[]>()
+
+/** The oldest comes first. Each decision asks for them, so they are gathered once. */
+export function touchesOf(facts: MinutesFacts): readonly Touch[] {
+  const touches = gathered.get(facts) ?? gather(facts)
+  gathered.set(facts, touches)
+  return touches
+}
+
+/** The touches of each member. One that has a `count` stands by itself. */
+export function byMember(touches: readonly Touch[]): Touch[][] {
+  const members = new Map<unknown, Touch[]>()
+  for (const touch of touches) {
+    const key = touch.member ?? touch.name ?? touch
+    if (!members.get(key)?.push(touch)) members.set(key, [touch])
+  }
+  return [...members.values()]
+}
+
+/** How many members one entry of `byMember` stands for. */
+export const headsOf = ([first]: readonly Touch[]): number => first?.count ?? 1

@@ -55,7 +55,7 @@ test('an assembly is minuted in the order taken, with a list of many decisions, 
   await meeting.hands('Rents', [20, 7, 3])
   await meeting.hands('Water', [20, 10, 0])
   await meeting.on('Water', 'annul', { reason: 'Miscounted' })
-  await meeting.hands('Water', [10, 20, 0])
+  await meeting.hands('Water', [10, 20, 0], { question: 'Water, again' })
   await meeting.declare('Gate', { result: 'rejected' })
   await meeting.hands('Paths', [30, 0, 0])
   for (const name of ['Dag', 'Eli']) await meeting.nominate('Treasurer', name)
@@ -71,7 +71,7 @@ test('an assembly is minuted in the order taken, with a list of many decisions, 
 
   const said = flat(short)
   assert.match(said, /Chair: Ada\. Secretary: Sue\. Of 40 voting members, 30 were present\. Unless stated/)
-  assert.match(said, /Decisions Result 2 Rents Resolved 3 Hens Resolved 4 Water Rejected/)
+  assert.match(said, /Decisions Result 2 Rents Resolved 3 Hens Resolved 4 Water.* Rejected/)
   assert.deepEqual(short.match(/^\d \w+$/gm), [
     '3 Hens',
     '1 Reports',

@@ -79,15 +79,20 @@ const footMarkup = ({ foot, codes }: Printed): Markup =>
 type Sheet = Readonly<{
   isShort: boolean
   isKeyless: boolean
-  /** What stands below the title, and above the foot. */
+  /** What stands before the short minutes, and below the title of the full version. It is not printed. */
+  actions: Markup | null
   body: Markup
 }>
 
-const sheetMarkup = (printed: Printed, brand: Brand | null, { isShort, isKeyless, body }: Sheet): Markup =>
+const sheetMarkup = (
+  printed: Printed,
+  brand: Brand | null,
+  { isShort, isKeyless, actions, body }: Sheet,
+): Markup =>
   markup`<script>${new Markup(script)}</script>
 <main class="minutes${isShort ? ' short' : ''}"${isKeyless ? markup` data-keyless` : null}>
-${isShort ? letterhead(printed, brand) : null}<h1 lang="" dir="auto">${printed.title}</h1>
-${body}${footMarkup(printed)}</main>
+${isShort ? markup`${actions}${letterhead(printed, brand)}` : null}<h1 lang="" dir="auto">${printed.title}</h1>
+${isShort ? null : actions}${body}${footMarkup(printed)}</main>
 `
 
 function printedMarkup({ blocks }: Printed, t: MinutesTexts): Markup {
@@ -132,12 +137,13 @@ export function minutesPage(head: RecordHead, minutes: Minutes, printed: Printed
   const isKeyless = without.length + persons.length > 0
   const warning = markup`<footer><p>${minutes.facts.long ? t('long.keepAddress') : words('keepAddress')}</p></footer>`
   const draft = head.final ? null : markup`<p class="provisional">${draftText(minutes.facts, t)}</p>\n`
-  const body = markup`${draft}${buttons(reader, t)}${(isShort ? shortBody : fullBody)(minutes, printed, reader, t)}`
+  const actions = markup`${draft}${buttons(reader, t)}`
+  const body = (isShort ? shortBody : fullBody)(minutes, printed, reader, t)
   return [
     beginning(t.language, `${baseName(head)} – ${t('minutes')}`, styleOf(brand)),
     documentHeader(brand, t('minutes'), tools(head, words, mayAttend, minutes.facts.long && t('long.back')))
       .text,
-    sheetMarkup(printed, brand, { isShort, isKeyless, body }).text,
+    sheetMarkup(printed, brand, { isShort, isKeyless, actions, body }).text,
     markup`${isKeyless ? markup`<noscript>${warning}</noscript>` : warning}\n`.text,
     ending,
   ].join('')
@@ -157,12 +163,13 @@ export function attachedPage(
 ): string {
   const t = minutesTexts(words.language)
   const blocks = printed.blocks.filter(({ type }) => type !== 'link')
-  const link = fullAddress && markup`<p class="buttons"><a href="${fullAddress}">${t('full')}</a></p>\n`
-  const body = markup`${link}${printedMarkup({ ...printed, blocks }, t)}`
+  const actions =
+    fullAddress === null ? null : markup`<p class="buttons"><a href="${fullAddress}">${t('full')}</a></p>\n`
+  const body = printedMarkup({ ...printed, blocks }, t)
   return [
     beginning(t.language, `${baseName(head)} – ${t('minutes')}`, styleOf(brand)),
     documentHeader(brand, t('minutes'), tools(head, words, false)).text,
-    sheetMarkup(printed, brand, { isShort: fullAddress !== null, isKeyless: true, body }).text,
+    sheetMarkup(printed, brand, { isShort: fullAddress !== null, isKeyless: true, actions, body }).text,
     keylessWarning(words),
     ending,
   ].join('')
@@ -178,12 +185,12 @@ export function extractPage(
   { words, brand, query }: Pick<Reader, 'words' | 'brand'> & { query: string },
 ): string {
   const t = minutesTexts(words.language)
-  const body = markup`<p class="buttons"><a href="minutes.extract.docx${query}" download>${t('file.docx')}</a><a href="minutes.extract.json${query}" download>${t('extract.file')}</a></p>
-${printedMarkup(printed, t)}`
+  const actions = markup`<p class="buttons"><a href="minutes.extract.docx${query}" download>${t('file.docx')}</a><a href="minutes.extract.json${query}" download>${t('extract.file')}</a></p>\n`
+  const body = printedMarkup(printed, t)
   return [
     beginning(t.language, `${baseName(head)} – ${t('extract')}`, styleOf(brand)),
     documentHeader(brand, t('extract'), markup`${backLink(t)}${tools(head, words, false)}`).text,
-    sheetMarkup(printed, brand, { isShort: true, isKeyless: true, body }).text,
+    sheetMarkup(printed, brand, { isShort: true, isKeyless: true, actions, body }).text,
     keylessWarning(words),
     ending,
   ].join('')

@@ -72,8 +72,11 @@ details.add button { margin: .8rem 0; }
 .minutes.short .part { margin-top: 1em; }
 .short .terms { font-size: inherit; font-weight: 400; }
 .short .written b { color: inherit; font-weight: 700; }
-.short .buttons + p { margin-top: 1em; }
-.minutes.short p:not(.letterhead, .buttons, .caution, .outcome p, .foot p, .add p) { margin-top: .4em; }
+.minutes.short .buttons { gap: 0 1.2rem; margin: -1rem 0 .6rem; font-size: .9375rem; }
+.minutes.short .provisional + .buttons { margin-top: .2rem; }
+.short .buttons a { padding: .5rem 0; border: 0; background: none; color: var(--accent); text-decoration: underline; }
+.short .signatures + .terms { font-size: .8em; }
+.minutes.short p:not(.letterhead, .buttons, .signatures + p, .caution, .outcome p, .foot p, .add p) { margin-top: .4em; }
 .short .signatures li { color: inherit; }
 .short .pasted td { padding-block: 0; border: 0; }
 .short nav { margin-top: 1.5rem; }

@@ -24,8 +24,8 @@ function decisionList({ facts, t }: ShortWording): Block[] {
   if (decisions.length <= maxUnlisted) return []
   return table(
     [t('decisions'), t('result')],
-    decisions.map(({ label, subject, outcome, warnings }) => [
-      [label, subject].filter(Boolean).join(' '),
+    decisions.map(({ vote, label, subject, outcome, warnings }) => [
+      [label, vote?.item && vote.isOnWhole ? vote.item.title : subject].filter(Boolean).join(' '),
       [outcome, ...warnings.map(({ lead }) => lead)].join('. '),
     ]),
   )

@@ -7,7 +7,7 @@ import type { AttachedMinutes } from '../../minutes/facts.ts'
 import { isAmendment } from '../../parts/agenda/tree.ts'
 import { proposedText } from '../../voting/words.ts'
 import { ownQuestion, resultOf } from '../decision/decision.ts'
-import { asides, type Block, cautions, written } from '../minutes/block.ts'
+import { asides, type Block, cautions } from '../minutes/block.ts'
 import { groupsOf } from '../minutes/named-votes.ts'
 import { answerText } from '../minutes/verdict.ts'
 import type { Vote } from '../minutes/votes.ts'
@@ -99,7 +99,11 @@ export function voteBlocks(vote: Vote, wording: ShortWording, printing: VotePrin
   ].filter(Boolean)
   const isAccepted = decision.outcome.declared?.result === 'accepted' && words === '' && details.length === 0
   return [
-    ...written(short('question'), question === words ? '' : question),
+    ...asides(
+      question === '' || question === words
+        ? []
+        : [t('labelled', { label: short('question'), text: question })],
+    ),
     isAccepted
       ? { type: 'lines', texts: [`${outcome}.`] }
       : { type: 'outcome', outcome, words, details, isAdopted },

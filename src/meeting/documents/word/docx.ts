@@ -27,6 +27,7 @@ import type { MinutesTexts } from '../minutes/wording.ts'
 const sheet = { width: 11_906, height: 16_838 }
 const margin = 1134
 const textWidth = sheet.width - 2 * margin
+const letterWidth = 120
 const grey = '555555'
 
 const heading = (size: number, before: number, outlineLevel: number) => ({
@@ -68,14 +69,15 @@ function table(
   shares: readonly number[],
   head: readonly string[] | null,
   rows: readonly Paragraph[][][],
+  width = textWidth,
 ): Table {
   const sum = shares.reduce((all, share) => all + share, 0)
-  const widths = shares.map((share) => Math.floor((textWidth * share) / sum))
+  const widths = shares.map((share) => Math.floor((width * share) / sum))
   const cells = (row: readonly Paragraph[][]): TableCell[] =>
     row.map((children, n) => new TableCell({ children, width: { size: widths[n] ?? 0, type: 'dxa' } }))
   const titles = head?.map((title) => [paragraph(title, { keepNext: true }, { color: grey, size: 18 })])
   return new Table({
-    ...{ width: { size: textWidth, type: 'dxa' }, columnWidths: widths, layout: 'fixed' },
+    ...{ width: { size: width, type: 'dxa' }, columnWidths: widths, layout: 'fixed' },
     margins: { left: 0, right: 140 },
     borders: {
       top: none,
@@ -199,7 +201,9 @@ function contentOf(block: Block, isKept: boolean, t: MinutesTexts): (Paragraph |
     }
     case 'grid': {
       const shares = sharesOf(block.rows)
-      return [table(shares, null, [shares.map(() => [new Paragraph({ children: [new TextRun(blank)] })])])]
+      const model = shares.map(() => [new Paragraph({ children: [new TextRun(blank)] })])
+      const width = Math.min(textWidth, letterWidth * shares.reduce((sum, share) => sum + share))
+      return [table(shares, null, [model], width)]
     }
     case 'link':
       return []

@@ -34,7 +34,7 @@ export const meetingColumns: MemberColumns = {
   'plenum.told_loss': ['meeting_id'],
   'plenum.vote': 'The file has those votes that finished minutes show.',
   'plenum.weight': ['meeting_id', 'weight'],
-  'plenum.written_vote': ['meeting_id', 'item_id', 'received_on', 'entered_by'],
+  'plenum.written_vote': 'The file names its questions only where the minutes show who voted how.',
 }
 
 /** A member's rows by table, each with the title of its meeting. Tables without any are left out. */
@@ -54,9 +54,21 @@ export async function readMemberRows(
   return found
 }
 
+/** Where all who answered a question agree, having answered it gives a vote away. So would the number of rows. */
+async function readAnswered(sql: ISql, member: number): Promise<Row[]> {
+  const rows = await sql<{ one: Row }[]>`
+    select distinct jsonb_strip_nulls(jsonb_build_object('meeting_id', w.meeting_id, 'meeting', m.name, 'received_on', received_on,
+      'entered_by', entered_by, 'item_id', case when v.terms ->> 'names' = 'shown' then item_id end)) one
+    from plenum.written_vote w left join plenum.long_vote v using (meeting_id) left join membership_meeting m on m.id = w.meeting_id
+    where member_id = ${member} order by 1`
+  return rows.map(({ one }) => one)
+}
+
 export async function readMeetingData(sql: ISql, member: number): Promise<Record<string, Row[]>> {
+  const answered = await readAnswered(sql, member)
   return {
     ...(await readMemberRows(sql, meetingColumns, member)),
+    ...(answered.length > 0 && { written_vote: answered }),
     votes: await sql`
       select m.name meeting, p.question, to_json(p.answers) answers, v.answer, to_json(v.choices) choices
       from plenum.vote v join plenum.poll p on p.id = v.poll_id join membership_meeting m on m.id = p.meeting_id

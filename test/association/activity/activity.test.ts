@@ -280,7 +280,12 @@ test('erasing a member takes their values out, and leaves the acts', async () =>
 test("a member's download has their data, and no link, hidden vote, running vote or held result", async () => {
   const made = { Shown: {}, Totals: { names: 'totals' }, Held: { holdDays: 7 }, Running: {} }
   for (const [question, terms] of Object.entries(made)) {
-    const vote = await makeLongVote(club, { chair: ada, terms, questions: [motion(question)] })
+    const vote = await makeLongVote(club, {
+      chair: ada,
+      terms,
+      meeting: { title: question },
+      questions: [motion(question)],
+    })
     await vote.cast(bo, 1)
     if (question === 'Running') continue
     await vote.timeUp()
@@ -292,6 +297,13 @@ test("a member's download has their data, and no link, hidden vote, running vote
     own.json.writtenVotes.map(({ question, answer }) => [question, answer]),
     [['Shown', 1]],
   )
+  // Where all who answered a question agree, having answered it would give the vote away.
+  assert.deepEqual(own.json.written_vote.map(({ meeting, item_id }) => `${meeting} ${item_id}`).sort(), [
+    'Held 1',
+    'Running 1',
+    'Shown 1',
+    'Totals undefined',
+  ])
   assert.equal(own.json.roll.length, 4)
   assert.doesNotMatch(own.text, /[\w-]{43}|cast_at|used_at|"choice"|cy@example/)
   assert.equal((await club.call('GET', `/members/${bo}/data.json`)).text, own.text)

@@ -12,6 +12,7 @@ import { takeStep } from '../long/steps.ts'
 import { addNotice, changeElector, countNow } from '../long/amend.ts'
 import { enterPaper } from '../long/cast.ts'
 import * as fields from '../long/fields.ts'
+import { noteIfAllVoted } from '../long/ledger.ts'
 import { storeWithdrawal } from '../long/nominations.ts'
 import { releaseVote } from '../long/open.ts'
 import { addComment, hideComment } from '../long/participation/comments.ts'
@@ -145,6 +146,7 @@ export const deskRoutes = [
     async change({ tx, vote, caller }, { until }) {
       await noteOwnDecision(tx, vote, caller)
       await takeStep(tx, vote, extension(vote, until, caller.name))
+      await noteIfAllVoted(tx, vote)
     },
   }),
   voteChange({

@@ -71,6 +71,9 @@ export async function readIncidents<Type extends IncidentType>(
   >[]
 }
 
+export const readIncidentsOf = (sql: ISql, meeting: number, types: IncidentType[]): Promise<Incident[]> =>
+  readWhere(sql, meeting, isOf(sql, types))
+
 export const readSeatChanges = async (sql: ISql, meeting: number): Promise<SeatChange[]> =>
   (await readWhere(sql, meeting, isOf(sql, ['passedOver', 'reinstated']))) as SeatChange[]
 

@@ -22,7 +22,7 @@ import { takeStep } from './steps.ts'
 import { readHolds, readIncidents, recordIncident } from '../incidents/store.ts'
 import { dropReceipts } from '../../secretariat/post.ts'
 import { type DeskData, longLimits } from './data.ts'
-import { readRoll } from './ledger.ts'
+import { noteIfAllVoted, readRoll } from './ledger.ts'
 import { putInWriting } from './put.ts'
 import { refused } from './refused.ts'
 import { hasVoted } from '../store/turnout.ts'
@@ -102,6 +102,7 @@ export async function changeElector(
       ? { type: 'putBack', ...told }
       : { type: 'struck', ...told, vote: stays ? 'stays' : isCast ? 'leftOut' : 'none' },
   )
+  if (entitled) await noteIfAllVoted(tx, vote)
 }
 
 /** Members without a vote are stored as struck too, but without a reason. */

@@ -85,12 +85,16 @@ export const mayEndEarly = (terms: LongTerms): boolean =>
 
 export const needsWholePeriod = (
   questions: readonly Pick<WrittenQuestion, 'changedAt'>[],
-  incidents: readonly { type: string }[],
+  incidents: readonly { type: string; member?: MemberId | null }[],
 ): boolean =>
   // After a withdrawal voters may change even a final vote, so they get the whole period.
   questions.some(({ changedAt }) => changedAt) ||
   // Striking a voter off may be a slip. An end that followed from it could not be undone, and could show their vote.
-  incidents.some(({ type }) => type === 'struck')
+  incidents.some(
+    ({ type, member }, n) =>
+      type === 'struck' &&
+      !incidents.slice(n).some((later) => later.type === 'putBack' && later.member === member),
+  )
 
 /** The yes of everybody on the voting list. */
 export const everybody: Majority = { base: 'entitled', need: [1, 1], atLeast: true, tie: 'fails' }

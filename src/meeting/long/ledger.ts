@@ -1,7 +1,7 @@
 // Reads the voting list of a long vote, and the answers to its questions.
 
 import type { ISql } from 'postgres'
-import { readIncidents } from '../incidents/store.ts'
+import { readIncidentsOf } from '../incidents/store.ts'
 import type { Choice } from '../assembly/data.ts'
 import type { Roll } from '../model/assembly.ts'
 import type { MemberId } from '../model/member.ts'
@@ -9,7 +9,7 @@ import { readAssembly } from '../store/assembly.ts'
 import { rollOf } from '../voting/roll.ts'
 import type { Question } from './questions.ts'
 import { type Vote, votersOf } from './read.ts'
-import { needsWholePeriod } from './data.ts'
+import { mayEndEarly, needsWholePeriod } from './data.ts'
 import { haveAllVoted, isDecided } from './decided.ts'
 import { type Answered, mayAnswer, type Putting, withAnswers } from './put.ts'
 import { maxCounted } from './limits.ts'
@@ -30,13 +30,23 @@ export async function readLedger(
   return withAnswers(vote, question, roll, new Map(rows.map(({ member, choice }) => [member, choice])))
 }
 
-export async function areAllDecided(sql: ISql, vote: Vote): Promise<boolean> {
-  if (needsWholePeriod(vote.questions, await readIncidents(sql, vote.meeting, 'struck'))) return false
+export async function areAllDecided(
+  sql: ISql,
+  vote: Vote,
+  isSettled = vote.terms.endsWhenDecided ? isDecided : haveAllVoted,
+): Promise<boolean> {
+  if (needsWholePeriod(vote.questions, await readIncidentsOf(sql, vote.meeting, ['struck', 'putBack'])))
+    return false
   const roll = await readRoll(sql, vote.meeting)
-  const isSettled = vote.terms.endsWhenDecided ? isDecided : haveAllVoted
   for (const question of vote.questions)
     if (!isSettled(await readLedger(sql, vote, question, roll))) return false
   return true
+}
+
+/** Has the clock look again after an officer's act, if no answer is left to come that would do so. Until then the others may still vote. */
+export async function noteIfAllVoted(tx: ISql, vote: Vote): Promise<void> {
+  if (mayEndEarly(vote.terms) && (await areAllDecided(tx, vote, haveAllVoted)))
+    await tx`update plenum.long_vote set has_news = true where meeting_id = ${vote.meeting} and phase = 'open'`
 }
 
 /** How many have a vote on each item. Null in a body that is too large to be counted for each ballot and mail. */

@@ -178,6 +178,8 @@ export const incidentKinds = {
 
   // The officers of a meeting
   removed: kind<Member & By & { isFinal: boolean }>(byOfficer),
+  // Only after a reopening. `members` are those of the elected `names` who are members.
+  electionAnnulled: kind<Reasoned & { question: string; names: string[]; members: number[] }>(byOfficer),
   letBack: kind<Member & By>(byOfficer),
   // `holder` is the new one, or the last one of a proxy that is ended.
   proxyRecorded: kind<Member & By & { holder: string; how: 'entered' | 'moved' | 'ended' }>(byOfficer),

@@ -12,11 +12,12 @@ const reasoned = Array.from(
   readFileSync(new URL('../incidents/kinds.ts', import.meta.url), 'utf8').matchAll(/(\w+): kind<([^(]*)\(/g),
 ).flatMap(([, type, fields]) => (/reason/i.test(fields) ? [type] : []))
 
-/** A comment is no vote, and only meetings have the next two. The others end the vote, so that no count is left to hold. */
+/** A comment is no vote, and only meetings have the next three. The others end the vote, so that no count is left to hold. */
 const harmless = [
   'commentHidden',
   'proxyException',
   'rightChanged',
+  'electionAnnulled',
   'countedAnyway',
   'abandoned',
   'calledOff',

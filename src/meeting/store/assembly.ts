@@ -5,6 +5,7 @@ import type { MemberId } from '../model/member.ts'
 import type { Annulment, Declaration, Election, Mandate, QuestionResult } from '../assembly/data.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { Conflict } from '../../hub/room-rules.ts'
+import { tellOfAnnulledElection } from './annulled-election.ts'
 import { compareWithSent } from './sent/compare.ts'
 import type { PackedRoll } from '../voting/roll.ts'
 import { planOf } from '../assembly/site.ts'
@@ -225,6 +226,7 @@ async function annulPoll(
     'plenum.poll',
     await tx`update plenum.poll set annulled = ${json(annulled)}::text::jsonb where id = ${poll}`,
   )
+  await tellOfAnnulledElection(tx, meeting, poll, annulled)
   if (motion !== null)
     await tx`update plenum.item set whole_at = '-infinity' where meeting_id = ${meeting} and id = ${motion}`
 }

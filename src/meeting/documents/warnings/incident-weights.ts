@@ -161,6 +161,7 @@ const weights: { readonly [Type in IncidentType]: Weight<Type> } = {
   rightChanged: { touches: (incident) => touchOf(incident.isEntitled ? 'given' : 'taken', incident) },
   weightChanged: { touches: (incident) => touchOf('reweighed', incident, { formerWeight: incident.before }) },
   // `putDiffers` tells if the name had been sent.
+  electionAnnulled: 'full',
   candidacyEnded: 'full',
   putDiffers: {
     always: ({ what, number, before, after }) => ({

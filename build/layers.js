@@ -162,7 +162,7 @@ export const boundaries = [
       'meeting/voting/{data,declaration,marks,needed,parts,ranked-count,ranks,reasons,repeat,verdict}.ts',
       'meeting/voting/{answer-roles,item-kinds,reason-words,seats,uncontested,usual-rules,words}.ts',
       'meeting/incidents/{kinds,words}.ts',
-      'meeting/voting/{phase-kinds,term-kinds,term-words}.ts',
+      'meeting/voting/{phase-kinds,proxy-limits,term-kinds,term-words}.ts',
       'meeting/long/participation/nomination-words.ts',
       'secretariat/{group-data,last-moment,mail-address,organiser-id,result-data}.ts',
     ],

@@ -5,7 +5,7 @@ import { type LineDraft, systemLine } from '../model/lines.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
 import { proxyIdOf } from '../voting/census.ts'
 import { depart, leftLine } from '../model/departure.ts'
-import { holdsAll } from '../voting/mandate.ts'
+import { holdsAll } from '../voting/proxy-limits.ts'
 
 export const forbiddenProxyLine = ({ name, proxyName }: Attendee): LineDraft =>
   systemLine('siteProxyForbidden', { name, proxy: proxyName ?? '' })

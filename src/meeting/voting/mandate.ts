@@ -13,6 +13,7 @@ import { heldVotes, partiesOf } from './lines.ts'
 import type { Rules } from '../assembly/rules.ts'
 import { type Entitlements, findFew, isEntitled } from './roll.ts'
 import { refuse } from '../model/rejections.ts'
+import { holdsAll, isTooLateForProxy } from './proxy-limits.ts'
 import { votesUsedBy } from './ledger.ts'
 import { isOrganiser } from '../../secretariat/organiser-id.ts'
 
@@ -26,10 +27,6 @@ export const storedMandates = ({ mandates, resting }: Pick<Assembly, 'mandates' 
   ...mandates.values(),
   ...resting.values(),
 ]
-
-/** Whether somebody with so many votes of others may take no more. */
-export const holdsAll = ({ allowed, perHolder }: Rules['mandates'], held: number): boolean =>
-  !allowed || (perHolder !== null && held >= perHolder)
 
 /**
  * Why somebody may not hold another member's vote; null if they may. There are no chains: a principal cannot be a
@@ -124,7 +121,7 @@ function refusalByRules(
   if (!rules.guests && !(roll && isEntitled(roll, holder)))
     return refuse('holderNotOnRoll', { name: holderName })
   const besides = [...(poll ? votesUsedBy(poll, holder) : []), ...representedBy(attendees, holderName)]
-  const isLate = state === 'finished' || (state === 'open' && rules.until === 'opening')
+  const isLate = isTooLateForProxy(rules, state)
   return mandateRefusal(rules, mandates, mandate, besides) ?? (isLate ? refuse('proxyTooLate') : null)
 }
 

@@ -1,4 +1,5 @@
 import { type PresetName, presetNames, presets } from '../../../../meeting/assembly/presets.ts'
+import { holdsAll } from '../../../../meeting/voting/proxy-limits.ts'
 import type { Mandate, Rules } from '../../live/assembly/protocol.ts'
 
 const inOrder = (_: string, value: unknown): unknown =>
@@ -39,16 +40,13 @@ export const presetOf = (rules: Rules): PresetName | undefined =>
   presetNames.find((name) => isAlike(rules, fromPreset(name, rules)))
 
 /** The proxies that these rules do not allow. As on the server, a holder keeps the oldest. */
-export function voidUnder(
-  { mandates: { allowed, perHolder } }: Rules,
-  mandates: readonly Mandate[],
-): Mandate[] {
+export function voidUnder(rules: Rules, mandates: readonly Mandate[]): Mandate[] {
   const held = new Map<number, number>()
   return mandates.filter(({ holder, isException, isResting }) => {
     if (isException || isResting) return false
-    const count = (held.get(holder) ?? 0) + 1
-    held.set(holder, count)
-    return !allowed || count > (perHolder ?? Infinity)
+    const others = held.get(holder) ?? 0
+    held.set(holder, others + 1)
+    return holdsAll(rules.mandates, others)
   })
 }
 

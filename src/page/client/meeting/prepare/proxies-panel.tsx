@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { nameSearch } from '../../../../edge/text/search-text.ts'
+import { holdsAll, isTooLateForProxy } from '../../../../meeting/voting/proxy-limits.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { Cross } from '../../kit/icons.tsx'
 import type { Mandate } from '../../live/assembly/protocol.ts'
@@ -17,14 +18,14 @@ const maxListed = 50
 
 function isFull({ assembly, mandates }: State, holder: number | undefined): boolean {
   const held = mandates.filter((one) => one.holder === holder && !one.isResting)
-  return held.length >= (assembly?.rules.mandates.perHolder ?? Infinity)
+  return assembly !== null && holdsAll(assembly.rules.mandates, held.length)
 }
 
 /** Whether an open meeting takes a proxy for this holder only as an exception. Only the server knows who has no vote. */
 function needsWaiver(state: State, holder: number | undefined, wasRefused: boolean): boolean {
   const rules = state.assembly?.rules.mandates
   if (!rules || state.meeting?.state !== 'open') return false
-  return wasRefused || !rules.allowed || rules.until === 'opening' || isFull(state, holder)
+  return wasRefused || isTooLateForProxy(rules, state.meeting.state) || isFull(state, holder)
 }
 
 /** The form for a proxy on paper. `record` is there once it is filled in. */

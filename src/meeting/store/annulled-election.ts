@@ -14,6 +14,7 @@ type EndedPoll = Pick<QuestionResult, 'kind' | 'outcome'> & {
 }
 
 function electedIn({ kind, bloc, outcome, answers }: EndedPoll): readonly string[] {
+  if (!outcome) return []
   const verdict = verdictOf({ kind, bloc: bloc ?? undefined }, outcome)
   if (verdict.type === 'bloc') return verdict.elected
   return verdict.type === 'elected' ? verdict.names.flatMap((index) => answers[index] ?? []) : []

@@ -67,7 +67,7 @@ function mainLinks(meeting: SampleMeeting, say: Say): string[] {
       ? []
       : [`${pathOf(meeting, guest)} ${say('Take part, as {name}').replace('{name}', guest.name)}`]),
     `${pathOf(meeting, guest)}/hall ${say('The big screen')}`,
-    `${pathOf(meeting, guest)}/minutes ${say('The minutes')}`,
+    `${pathOf(meeting, guest)}/minutes?form=short ${say('The minutes')}`,
   ]
 }
 

@@ -104,8 +104,16 @@ export async function mailTo(smtp, name: string, subject: RegExp) {
 /** Opens the minutes from the overview, and has both verifiers check their file. */
 export async function assertMinutes(page: Page, label: string, ...texts: (string | RegExp)[]): Promise<void> {
   const minutes = await openTab(link(page, label))
+  await openFullVersion(minutes)
   for (const text of texts) await minutes.getByText(text).first().waitFor()
   const file = await (await fetch(`${minutes.url()}.json`)).json()
   assert.equal((await verifyBoth(file)).status, 0)
   await minutes.close()
+}
+
+/** Goes from the short minutes, to which every page leads, to their full version. */
+export async function openFullVersion(minutes: Page): Promise<void> {
+  await minutes.waitForURL(/\/minutes\?form=short$/)
+  await scrollAndPress(minutes.locator('a[href="minutes"]').first())
+  await minutes.waitForURL(/\/minutes$/)
 }

@@ -21,6 +21,7 @@ import { isMemberOn, lockRoll } from '../roll.ts'
 import { baseUrl, today } from '../settings.ts'
 import { planTable, TableFields } from '../table-meeting.ts'
 import { admitPlan, inheritGroup, requireOwnMeeting, requireOwnMembers } from './group-scope.ts'
+import { minutesPage } from './minutes-page.ts'
 import { route } from './route.ts'
 import { copyVote, makeRunOff } from '../copy-vote.ts'
 import { giveClerksPass, giveDeskPass } from '../desk-passes.ts'
@@ -51,6 +52,7 @@ const VisitFields = v.object({
     v.pipe(v.string(), v.regex(/^papers\/\d{1,10}$/)),
   ]),
   chair: v.optional(v.pipe(v.string(), v.transform(Number), Id)),
+  form: v.optional(v.string()),
 })
 
 export const meetingRoutes = [
@@ -208,8 +210,9 @@ export const meetingRoutes = [
         await lockMeeting(tx, meeting)
         return await givePass(tx, meeting, caller, to === 'minutes.write' ? 'edit' : 'read')
       })
+      const page = to === 'minutes' ? minutesPage(c) : to
       return c.redirect(
-        `${await baseUrl(sql, config)}/meeting/${meeting}/${key}${['desk', 'prepare', 'run'].includes(to) ? '' : `/${to}`}`,
+        `${await baseUrl(sql, config)}/meeting/${meeting}/${key}${['desk', 'prepare', 'run'].includes(to) ? '' : `/${page}`}`,
         303,
       )
     },

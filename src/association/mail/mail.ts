@@ -155,7 +155,10 @@ const minutesBody = (notice: Notice, holder: Holder, base: string, t: Invitation
   heading(notice.title),
   t('notice.greeting', { name: holder.name }),
   t('mail.minutes', { title: notice.title, day: dayText(notice.start, notice, t) }),
-  button(postTextsIn(t.language)('result.minutes'), `${documentsOf(base, notice, holder)}/minutes`),
+  button(
+    postTextsIn(t.language)('result.minutes'),
+    `${documentsOf(base, notice, holder)}/minutes?form=short`,
+  ),
   small(t('mail.personalMinutes', { name: holder.name })),
   notice.association,
 ]

@@ -169,7 +169,7 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Body 
   if (news.kind === 'calledOff')
     return [
       p('calledOff', { title, reason: news.reason }),
-      ...(news.wasUnopened ? [] : [button(p('result.minutes'), `${own}/minutes`), personal]),
+      ...(news.wasUnopened ? [] : [button(p('result.minutes'), `${own}/minutes?form=short`), personal]),
     ]
   if (news.kind === 'result')
     return [
@@ -178,7 +178,7 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Body 
       ownBallotLine(news, p),
       ...news.results.map((result) => resultLines(result, notice, p)),
       button(p('result.link'), `${own}/vote`),
-      link(p('result.minutes'), `${own}/minutes`),
+      link(p('result.minutes'), `${own}/minutes?form=short`),
       personal,
     ]
   const stored =

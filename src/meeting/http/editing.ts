@@ -27,8 +27,11 @@ export function addEditorsNote(
 }
 
 /** An organiser has one pass for reading and another for editing, and gets each by their cookie. A copied address then gives no more than it shows. */
-export function addressFor({ type, meeting }: MeetingCaller, page: 'minutes' | 'minutes.write'): string {
+export function addressFor(
+  { type, meeting }: MeetingCaller,
+  page: 'minutes' | 'minutes?form=short' | 'minutes.write',
+): string {
   return type === 'readingOrganiser' || type === 'clerk' || type === 'editingOrganiser'
-    ? `../../../organise/api/meetings/${meeting}/visit?to=${page}`
+    ? `../../../organise/api/meetings/${meeting}/visit?to=${page.replace('?', '&')}`
     : page
 }

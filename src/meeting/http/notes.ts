@@ -53,6 +53,7 @@ export const noteRoute = keyRoute({
     }
     if (result !== 'added')
       return c.text(`The meeting has to be finished first, and has ${maxNotes} notes at most\n`, 409, headers)
-    return c.body(null, 303, { ...headers, location: addressFor(caller, 'minutes') })
+    const page = c.req.query('form') === 'short' ? 'minutes?form=short' : 'minutes'
+    return c.body(null, 303, { ...headers, location: addressFor(caller, page) })
   },
 })

@@ -69,7 +69,7 @@ function show(
   const form = markup`${reports}${isLocked ? markup`<div class="add">${correctionForm(t)}</div>` : null}`
   const status = fault === null ? 200 : fault === 'long' ? 422 : 409
   return c.body(
-    formPage(head, t('write'), form, { t, brand, back: addressFor(caller, 'minutes') }),
+    formPage(head, t('write'), form, { t, brand, back: addressFor(caller, 'minutes?form=short') }),
     status,
     pageHeaders(words, minutesPolicy(brand)),
   )
@@ -90,7 +90,8 @@ async function save(request: KeyRequest<MinutesEditor['type']>, body: Buffer): P
     return sent && tidy(sent.toString())
   })
   const reports = Array.from(typed, ([item, text]) => ({ item, text }))
-  const saved = (): Response => c.body(null, 303, { ...headers, location: addressFor(caller, 'minutes') })
+  const saved = (): Response =>
+    c.body(null, 303, { ...headers, location: addressFor(caller, 'minutes?form=short') })
   if (reports.length === 0) return saved()
   const isLong = reports.some(({ text }) => !isAtMost(text, maxReport))
   const fault = obstacleIn(minutes) ?? (isStale ? 'stale' : isLong ? 'long' : null)

@@ -244,7 +244,7 @@ test('the minutes are mailed to each member once, also across a restart, and to 
   const { counts, convening } = await list()
   assert.deepEqual([counts.reported, counts.unreported, convening.ways], [2, 3, []])
   const [link = ''] = /^http\S+$/m.exec(smtp.received[1].text) ?? []
-  assert.equal(link, `${club.origin}/meeting/${id}/${(await club.keys(id)).get(bo)}/minutes`)
+  assert.equal(link, `${club.origin}/meeting/${id}/${(await club.keys(id)).get(bo)}/minutes?form=short`)
   assert.match(await (await fetch(link)).text(), /Ada Müller/)
 
   // A member who has lost that mail gets it again, but no invitation.

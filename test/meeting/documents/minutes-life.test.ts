@@ -59,7 +59,10 @@ test('an organiser edits and corrects minutes under their own name, by a pass th
   const reading = await visit(held.id, 'minutes')
   assert.match((await get(reading)).text, /visit\?to=minutes.write">Edit the minutes/)
   assert.equal((await get(`${reading}.write`)).status, 403)
-  assert.match((await edit(held, 'Two <b>quotes</b>.')).headers.get('location'), /visit\?to=minutes$/)
+  assert.match(
+    (await edit(held, 'Two <b>quotes</b>.')).headers.get('location'),
+    /visit\?to=minutes&form=short$/,
+  )
   const editing = (await visit(held.id, 'minutes.write')).replace('.write', '')
   assert.equal((await get(editing)).status, 404)
   assert.equal((await post(editing, { kind: 'approval' })).status, 403)

@@ -141,7 +141,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
       [],
     )
     await press(minutes)
-    await phone.waitForURL(`**${path}/minutes`)
+    await phone.waitForURL(({ pathname, search }) => pathname + search === `${path}/minutes?form=short`)
   })
 
   test('a request or its answer is lost: it says stored only when it is, and replaces no later vote', async (t) => {

@@ -87,7 +87,7 @@ function marked(text: string, search: string): (Markup | string)[] {
 
 function rowOf(one: Decision, search: string, link: Link, t: InvitationTexts): Markup {
   const d = decisionTextsIn(t.language)
-  const minutes = markup` · <a href="${link({ minutes: `${one.meeting}` })}">${d('minutes')}</a>`
+  const minutes = markup` · <a href="${link({ minutes: `${one.meeting}`, form: 'short' })}">${d('minutes')}</a>`
   const wording = one.wording && markup`<blockquote dir="auto">${marked(one.wording, search)}</blockquote>`
   return markup`<li><p dir="auto">${marked(one.subject, search)}</p><b data-verdict="${one.verdict}">${one.outcome}</b>
 ${one.wording.length > unfoldedWording ? markup`<details><summary>${d('wording')}</summary>${wording}</details>` : wording}

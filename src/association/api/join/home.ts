@@ -2,6 +2,7 @@ import type { Context } from 'hono'
 import type { ISql } from 'postgres'
 import { privateHeaders } from '../../../edge/html/document.ts'
 import { refuseRequest } from '../../../edge/http/notice.ts'
+import { minutesPage } from '../minutes-page.ts'
 import { giveMinutesPass } from '../../../secretariat/decisions.ts'
 import { activityTextsIn } from '../../../secretariat/activity/field-words.ts'
 import { showActivity } from '../../activity/words.ts'
@@ -107,7 +108,7 @@ export async function serveHome(c: Context, deps: ApiDeps, secret: string): Prom
     const key = await transaction((tx) => keyFor(tx, secret, numberOf(minutes), true))
     return key === null
       ? showPage(c, t, 404, answerPage('noMinutes', postTextsIn(t.language)))
-      : c.body(null, 303, { ...privateHeaders, location: `./meeting/${minutes}/${key}/minutes` })
+      : c.body(null, 303, { ...privateHeaders, location: `./meeting/${minutes}/${key}/${minutesPage(c)}` })
   }
   if (c.req.method === 'POST') {
     const meeting = numberOf(await readField(c, 'meeting'))

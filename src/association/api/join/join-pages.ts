@@ -127,7 +127,7 @@ export function linkPage(
   const body = markup`${heading(notice.association, notice.title)}
 <div>${when}</div>
 <form method="post" action="#invited"><p><b>${t('join.for', { name })}</b></p>
-${isOver ? markup`<button class="main" formaction="?to=minutes">${p('join.minutes')}</button><button>${enter}</button>` : markup`<button class="main">${enter}</button>`}
+${isOver ? markup`<button class="main" formaction="?to=minutes&amp;form=short">${p('join.minutes')}</button><button>${enter}</button>` : markup`<button class="main">${enter}</button>`}
 <p class="soft">${over || t('join.keep')}</p></form>${holder ? advanceWays(notice, holder, t) : null}
 <p>${usedAt ? t('join.used', { when: whenText(notice, t, usedAt) }) : t('join.unused')}</p>${holder ? [apologyForm(notice, holder, t), actsAhead(notice, holder, t)] : null}
 ${vote || isOver ? null : markup`<p><a href="../..${guidePath(notice)}">${t('notice.guide')}</a></p>`}

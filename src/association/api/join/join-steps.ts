@@ -8,6 +8,7 @@ import { preferredLanguage } from '../../../edge/http/language.ts'
 import { refuseRequest } from '../../../edge/http/notice.ts'
 import { languages } from '../../../texts/languages.ts'
 import { type ApiDeps, readBytes } from '../api.ts'
+import { minutesPage } from '../minutes-page.ts'
 import { readSettings } from '../../settings.ts'
 import { deadPage, showPage } from './join-pages.ts'
 import { isSuspended } from '../../invitations/links.ts'
@@ -40,7 +41,8 @@ export async function enter(
   await transaction((tx) => noteUse(tx, meeting, key))
   const [isVote] = await sql`select from plenum.long_vote where meeting_id = ${meeting}`
   const [to = '', link] = [c.req.query('to'), `${meeting}/${key}`]
-  const page = ['teller', 'minutes', 'vote'].includes(to) ? `/${to}` : isVote ? '/vote' : ''
+  const named = to === 'minutes' ? minutesPage(c) : to
+  const page = ['teller', 'minutes', 'vote'].includes(to) ? `/${named}` : isVote ? '/vote' : ''
   const location = to === 'agenda' ? `${root}join/${link}#agenda` : `${root}meeting/${link}${page}`
   return c.body(null, 303, { ...privateHeaders, location })
 }

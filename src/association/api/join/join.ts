@@ -94,7 +94,7 @@ export const joinTable = [
       POST: 'Notes that the link is used, and leads to its meeting or vote.',
     },
     allows: keyHolders,
-    query: ['to'],
+    query: ['to', 'form'],
     serve: serveLink,
   }),
   ...pageRoutes({

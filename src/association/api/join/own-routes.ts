@@ -102,7 +102,7 @@ export const ownTable = [
       POST: 'Leads to a meeting or vote. `to` may instead be `apologise`, `attend`, or `out` to sign out.',
     },
     allows: ['homeOwner'],
-    query: ['search', 'from', 'data', 'minutes', 'to'],
+    query: ['search', 'from', 'data', 'minutes', 'form', 'to'],
     form: ['meeting'],
     serve: async (c, deps) =>
       isForeign(c, deps) ? refuseForeign(c) : await serveHome(c, deps, c.req.query('list') ?? ''),

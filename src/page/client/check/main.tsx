@@ -87,7 +87,7 @@ function Page(): JSX.Element {
   )
   return (
     <>
-      <Header title={t('title')} tools={isAtMeeting() && <a href="minutes">{t('toMinutes')}</a>}>
+      <Header title={t('title')} tools={isAtMeeting() && <a href="minutes?form=short">{t('toMinutes')}</a>}>
         <HelpLink to="member/verify" />
       </Header>
       <main>

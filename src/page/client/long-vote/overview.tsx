@@ -128,7 +128,7 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
             />
           )}
           {results && (
-            <a class="big" href={`${linkPath}/minutes`}>
+            <a class="big" href={`${linkPath}/minutes?form=short`}>
               {t('minutes')}
             </a>
           )}

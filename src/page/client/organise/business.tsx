@@ -59,7 +59,12 @@ export function EarlierMinutes({ meeting, onChange }: ApprovalProps): JSX.Elemen
     <section class="card stack">
       <h3>{t('approval')}</h3>
       {attached.map(({ id, label, title, approves = 0 }) => (
-        <a key={id} href={addressOf(`/meetings/${approves}/visit?to=minutes`)} dir="auto" {...inNewTab}>
+        <a
+          key={id}
+          href={addressOf(`/meetings/${approves}/visit?to=minutes&form=short`)}
+          dir="auto"
+          {...inNewTab}
+        >
           {label} {title}
         </a>
       ))}

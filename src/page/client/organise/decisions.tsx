@@ -15,7 +15,7 @@ function Source({ of: { body, day, meeting, verdict } }: { of: Decision }): JSX.
       {verdict !== 'erased' && (
         <>
           {' · '}{' '}
-          <a href={addressOf(`/meetings/${meeting}/visit?to=minutes`)} {...inNewTab}>
+          <a href={addressOf(`/meetings/${meeting}/visit?to=minutes&form=short`)} {...inNewTab}>
             {t('minutes')}
           </a>
         </>

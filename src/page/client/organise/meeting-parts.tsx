@@ -51,7 +51,7 @@ type VisitProps = {
 
 /** Opens one of the meeting's own pages, under the organiser's name. */
 export function Visit({ meeting, to, isMain, children }: VisitProps): JSX.Element {
-  const address = addressOf(`/meetings/${meeting.id}/visit?to=${to}`)
+  const address = addressOf(`/meetings/${meeting.id}/visit?to=${to}${to === 'minutes' ? '&form=short' : ''}`)
   return (
     <a class={isMain ? 'button main' : 'button'} href={address} {...inNewTab}>
       {children}

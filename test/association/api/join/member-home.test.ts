@@ -43,6 +43,10 @@ test('the front page names the association, and mails a home while nothing is op
 test('a member finds only what they were invited to, and its minutes', async () => {
   assert.match((await get(`${bos}&search=fee`)).text, /Waive a <b>fee<\/b>.*>Board</s)
   assert.equal(await minutesFrom(bos, board.id), `${await board.pathOf(bo)}/minutes`)
+  assert.equal(
+    await minutesFrom(bos, `${board.id}&form=short`),
+    `${await board.pathOf(bo)}/minutes?form=short`,
+  )
   const { text } = await get(`${cys}&search=fee`)
   assert.match(text, /Lower the/)
   assert.doesNotMatch(text, /Waive|Rule|<i>/)
@@ -103,6 +107,8 @@ test('an old invitation leads to the minutes', async () => {
   const path = await general.pathOf(cy)
   const { headers } = await post(`${path.replace('meeting', 'join')}?to=minutes`, '')
   assert.equal(headers.get('location'), `../..${path}/minutes`)
+  const short = await post(`${path.replace('meeting', 'join')}?to=minutes&form=short`, '')
+  assert.equal(short.headers.get('location'), `../..${path}/minutes?form=short`)
   assert.deepEqual((await get(`${path}/documents.json`)).json, { hasMinutes: true })
   assert.equal((await get(`/meeting/${board.id}/${general.keys.get(cy)}/documents.json`)).status, 404)
 })

@@ -206,7 +206,7 @@ suite('the desk of an assembly', { skip }, async () => {
       await goOn(chair, 'Finish the meeting')
       const minutes = chair.getByRole('link', { name: 'Open the minutes' })
       await assertInSight(minutes)
-      assert.match((await minutes.getAttribute('href')) ?? '', /\/minutes$/)
+      assert.match((await minutes.getAttribute('href')) ?? '', /\/minutes\?form=short$/)
       await stage.locator('code').waitFor()
       await see('23-finished')
     })

@@ -394,6 +394,8 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   await see('18-end', { desk, secretary, holder, german, screen })
 
   const code = await holder.locator('.check-code code').innerText()
+  await minutes.getByRole('link', { name: 'Full version' }).first().click()
+  await minutes.waitForURL(/\/minutes$/)
   await minutes.emulateMedia({ media: 'print' })
   await picture(minutes, 'evening-19-minutes', true)
   const printed = (await minutes.locator('main').innerText()).replaceAll(/\s+/g, ' ')

@@ -133,7 +133,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
     assert.equal(await page.evaluate('navigator.clipboard.readText()'), code)
     assert.ok((await meeting.texts()).some((line) => line.includes(code)))
     const base = `/meeting/${meeting.id}/${meeting.key(1)}`
-    assert.equal(await minutes.getAttribute('href'), `${base}/minutes`)
+    assert.equal(await minutes.getAttribute('href'), `${base}/minutes?form=short`)
     assert.equal(
       await page.getByRole('link', { name: 'Check the minutes' }).getAttribute('href'),
       `${base}/check#code=${code}`,

@@ -8,6 +8,7 @@ import { castAll, confirm, goOn, v1 } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { account, openMailServer, trustingMail } from '../../../support/mail-server.ts'
 import { connect } from '../../../support/meeting-client.ts'
+import { openFullVersion } from '../../../support/organise-vote.ts'
 import { radio, scrollAndPress } from '../../../support/preparing.ts'
 import { currentRuntime } from '../../../support/server.ts'
 import { until } from '../../../support/until.ts'
@@ -213,6 +214,7 @@ test(
     await page.getByText('Das Protokoll ist an 54 Mitglieder gesendet.').waitFor()
     await picture(page, 'first-meeting-overview')
     const minutes = await newTab(scrollAndPress(link('Protokoll öffnen')))
+    await openFullVersion(minutes)
     await minutes.getByText(/^Vom Server signiert mit dem Schlüssel/).waitFor()
     await picture(minutes, 'first-meeting-minutes')
     const file = await (await minutes.request.get(`${minutes.url()}.json`)).json()

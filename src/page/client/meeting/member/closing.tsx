@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks'
 import { digestText } from '../../../../meeting/parts/ballot/texts.ts'
 import { read } from '../../kit/request.ts'
 import { linesAfter } from '../../kit/talk/log.ts'
-import { checkAddress, minutesAddress, recordAddress } from '../../live/addresses.ts'
+import { checkAddress, minutesAddress, pagePath, recordAddress } from '../../live/addresses.ts'
 import { loadPart } from '../../kit/part.ts'
 import type * as part from '../parts/digest.ts'
 import type { Computed, SealedLine } from './digest.ts'
@@ -84,7 +84,7 @@ export function CheckCode({ code }: { code: string }): JSX.Element {
 
 async function check(state: State, seal: Seal): Promise<Computed> {
   const { meeting, log } = state
-  const answer = await read(`${minutesAddress}.lines.json`)
+  const answer = await read(`${pagePath}/minutes.lines.json`)
   if (!answer.ok || !meeting) return { type: 'unknown' }
   const { computeDigest } = await loadPart<typeof part>('digest', hooks, () => undefined)
   return await computeDigest(meeting.id, seal, (await answer.json()) as SealedLine[], {

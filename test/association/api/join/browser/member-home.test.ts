@@ -61,6 +61,7 @@ suite('the association’s memory', { skip: noChromium }, async () => {
     await assertInSight(page.getByText('Adults pay twenty pounds'))
     await see(page, 'search')
     await scrollAndPress(page.getByRole('link', { name: 'Minutes' }))
+    await page.waitForURL(/\/minutes\?form=short$/)
     await page.getByRole('heading', { name: 'Autumn meeting' }).waitFor()
   })
 
@@ -114,7 +115,7 @@ suite('the association’s memory', { skip: noChromium }, async () => {
     await see(page, 'old-link')
     await press(button(page, 'Read the minutes'))
     await page.getByText('Adults pay twenty pounds').first().waitFor()
-    await page.goto(page.url().replace(/\/minutes$/, ''))
+    await page.goto(page.url().replace(/\/minutes\?form=short$/, ''))
     await assertInSight(page.getByRole('link', { name: 'Read the minutes' }))
     await see(page, 'gone')
     await press(page.getByRole('link', { name: 'Read the minutes' }))

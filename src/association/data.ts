@@ -1,4 +1,5 @@
 // What the API sends. The page imports this file.
+import type { WordedDecision } from '../secretariat/result-data.ts'
 import type { OrganiserRole } from '../access/caller.ts'
 import type { Group } from '../secretariat/group-data.ts'
 import type { Phase } from '../meeting/api.ts'
@@ -179,6 +180,8 @@ export type Decision = Readonly<{
   verdict: string
   outcome: string
   result: string
+  /** What pages print. `outcome` and `result` are for programs. */
+  decision: WordedDecision
 }>
 
 export type DecisionPage = Readonly<{ decisions: readonly Decision[]; hasMore: boolean }>

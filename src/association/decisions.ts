@@ -4,11 +4,11 @@ import { isBanned } from '../access/find-caller.ts'
 import { coversMeeting, groupOfMeeting, type Scope } from '../access/group-scope.ts'
 import { bodyOf, readCheckCode, readLaterRounds } from '../meeting/api.ts'
 import { lexemesOf } from '../secretariat/decision-search.ts'
-import { decisionTextsIn, hasWords } from '../secretariat/decisions.ts'
-import type { Figures } from '../secretariat/result-data.ts'
+import { bodyText, decisionTextsIn, hasWords, verdictWord, wordedFor } from '../secretariat/decisions.ts'
+import { bareDecision, type Figures, type WordedDecision } from '../secretariat/result-data.ts'
 import type { Language } from '../texts/languages.ts'
 import type { Decision, DecisionPage } from './data.ts'
-import { hasReachedMembers } from './outlines.ts'
+import { hasReachedMembers, isForAll } from './outlines.ts'
 import { readSettings } from './settings.ts'
 
 /** With `member`, only what they may read is listed. A `limit` of null is none. */
@@ -87,7 +87,8 @@ export async function readDecisionsWithCursor(
   const settings = await readSettings(sql)
   const fetched = limit === null ? null : from + limit + 1
   const rows = await sql<
-    (Omit<Decision, 'outcome' | 'body' | 'result'> & {
+    (Omit<Decision, 'outcome' | 'body' | 'result' | 'decision'> & {
+      worded: WordedDecision | null
       results: Record<string, string> & { en: string }
       score: string
       at: Date
@@ -98,17 +99,17 @@ export async function readDecisionsWithCursor(
       figures: Figures | null
     })[]
   >`
-    (select m.id meeting, m.name title, m.allmembers "isOfAll", ${bodyOf(sql, sql`m.id`)} "group",
+    (select m.id meeting, m.name title, ${isForAll(sql)} "isOfAll", ${bodyOf(sql, sql`m.id`)} "group",
       ${isShared()} "isShared", d.place, to_json(d.day) as day,
       d.is_corrected "isCorrected", d.subject, d.wording, d.verdict, d.score, d.result results, d.decided_at "at", null::json erasure,
-      ${decidedAt(sql)}::text micros, d.figures
+      ${decidedAt(sql)}::text micros, d.figures, ${wordedFor(sql, 'member', language)} worded
     from plenum.decision d join membership_meeting m on m.id = d.meeting_id
     where m.state > 1 and ${hasWords(sql, search, settings.language)} and (d.verdict <> 'noted' or ${search !== ''})
       and ${member === undefined ? sql`true` : sql`(${isShared()} or d.meeting_id in (select meeting_id from ${keysOf(sql, member)} k))`}
       and ${coversMeeting(sql, scope, sql`m.id`)} and ${isAfter(sql, cursor, sql`d.meeting_id, -d.place`)}
     order by d.decided_at desc, d.meeting_id desc, d.place limit ${fetched})
     union all select meeting::int, title, is_of_all, body, is_shared, 0, to_json(day), false, title, '', 'erased', '', '{}', decided_at,
-      json_build_object('by', erased_by, 'code', code), ${decidedAt(sql)}::text, null
+      json_build_object('by', erased_by, 'code', code), ${decidedAt(sql)}::text, null, null
     from plenum.erased_meeting d where ${hasWords(sql, search, settings.language)}
       and ${member === undefined ? sql`true` : sql`(is_shared or ${member} = any(readers))`}
       and ${scope.group === undefined ? sql`true` : sql`of_group = ${scope.group}`} and ${isAfter(sql, cursor, sql`meeting, 0`)}
@@ -117,22 +118,28 @@ export async function readDecisionsWithCursor(
     sql,
     rows.map(({ meeting }) => meeting),
   )
-  const sequelOf = ({ meeting, subject }: Pick<Decision, 'meeting' | 'subject'>): string => {
-    const round = rounds.find((one) => one.meeting === meeting && one.office === subject)
-    return round ? ` ${t('runOff', { title: round.title })}` : ''
+  const laterChanges = (row: Pick<Decision, 'meeting' | 'subject' | 'isCorrected'>): string[] => {
+    const round = rounds.find((one) => one.meeting === row.meeting && one.office === row.subject)
+    return [
+      ...(round ? [t('runOff', { title: round.title })] : []),
+      ...(row.isCorrected ? [t('corrected')] : []),
+    ]
   }
   const decisions = rows
     .slice(0, limit ?? rows.length)
-    .map(({ results, score, group, isOfAll, figures, erasure, at: _at, micros: _micros, ...row }) => ({
-      ...row,
-      result: erasure
-        ? erasureText(erasure, t)
-        : (results[language] ?? results.en) + sequelOf(row) + (row.isCorrected ? ` ${t('corrected')}` : ''),
-      outcome: figures?.declared
-        ? t('declared', { outcome: t('verdict', { verdict: row.verdict }) })
-        : `${t('verdict', { verdict: row.verdict })} ${score}`.trim(),
-      body: group ?? t(isOfAll ? 'body.all' : 'body.some'),
-    }))
+    .map(({ results, score, group, isOfAll, figures, erasure, worded, at: _at, micros: _micros, ...row }) => {
+      const sentence = erasure ? erasureText(erasure, t) : (results[language] ?? results.en)
+      const outcome = `${verdictWord(row.verdict, figures, language)} ${score}`.trim()
+      const decision = worded ?? bareDecision(outcome, row.wording, sentence)
+      const changes = erasure ? [] : laterChanges(row)
+      return {
+        ...row,
+        result: [sentence, ...changes].join(' '),
+        outcome,
+        body: bodyText({ group, isOfAll }, language),
+        decision: { ...decision, remarks: [...decision.remarks, ...changes] },
+      }
+    })
   const last = rows.length > decisions.length ? rows[decisions.length - 1] : undefined
   return { decisions, next: last ? [last.micros, last.meeting, last.place].join('_') : null }
 }

@@ -1,17 +1,27 @@
 // Results that anybody may read. They come from the list of decisions, which has no held result and follows changes of seats.
 import type { ISql } from 'postgres'
-import { answerText, minutesTexts, readLaterRounds, reasonText, reasonTexts } from '../meeting/api.ts'
-import { decisionTextsIn } from '../secretariat/decisions.ts'
-import type { Figures, PublicQuestion, PublicResult } from '../secretariat/result-data.ts'
+import { answerText, bodyOf, minutesTexts, readLaterRounds } from '../meeting/api.ts'
+import { bodyText, decisionTextsIn, verdictWord, wordedFor } from '../secretariat/decisions.ts'
+import {
+  bareDecision,
+  type Figures,
+  type PublicQuestion,
+  type PublicResult,
+  type WordedDecision,
+} from '../secretariat/result-data.ts'
 import type { Language } from '../texts/languages.ts'
+import { isForAll } from './outlines.ts'
 
 type Listed = Record<'association' | 'title' | 'day' | 'subject' | 'verdict', string> & {
   figures: Figures
+  worded: WordedDecision | null
   isCorrected: boolean
+  group: string | null
+  isOfAll: boolean
 }
 
 /** The check code of the minutes that were published. If a meeting is finished again, its new minutes have another. */
-export async function readPublishedCode(sql: ISql, meeting: number): Promise<string | undefined> {
+async function readPublishedCode(sql: ISql, meeting: number): Promise<string | undefined> {
   const [row] = await sql<
     { code: string }[]
   >`select code from plenum.published_result where meeting_id = ${meeting}`
@@ -19,41 +29,29 @@ export async function readPublishedCode(sql: ISql, meeting: number): Promise<str
 }
 
 function questionOf(
-  { subject, verdict, figures }: Listed,
+  { subject, verdict, figures, worded }: Listed,
   runOff: number | null,
   language: Language,
 ): PublicQuestion {
   const t = decisionTextsIn(language)
-  const {
-    unit,
-    bars,
-    hasRunOff,
-    repeats,
-    otherOffices = [],
-    crossed = [],
-    declared = [],
-    toReadAgain = [],
-  } = figures
-  const minutes = minutesTexts(language)
-  const out = bars
-    .filter(({ isOut, name }) => isOut && otherOffices.every((one) => one.name !== name))
-    .map(({ name }) => name)
-  const outcome = t('verdict', { verdict })
+  const { unit, bars, hasRunOff } = figures
+  const outcome = verdictWord(verdict, figures, language)
+  const decision = worded ?? bareDecision(outcome)
+  const remarks = [...decision.remarks, ...(hasRunOff ? [t('public.open')] : [])]
   return {
     subject,
     verdict,
-    outcome: declared.length > 0 ? t('declared', { outcome }) : outcome,
+    outcome,
     unit,
-    bars: bars.map((bar) => ({ ...bar, name: answerText(bar.name, minutes) })),
+    bars: bars.map((bar) => ({ ...bar, name: answerText(bar.name, minutesTexts(language)) })),
+    // A website that prints only these must not drop the warnings.
     remarks: [
-      ...[...declared, ...crossed].map((one) => reasonText(one, reasonTexts(language))),
-      ...toReadAgain.map((label) => minutes('labelled', { label, text: minutes('open.reading') })),
-      ...(repeats ? [t('repetition', repeats)] : []),
+      ...(figures.isDeclared && decision.figures !== '' ? [`${decision.figures}.`] : []),
       ...(unit === 'votes' ? [] : [t('public.unit', { unit })]),
-      ...(out.length > 0 ? [t('public.out', { names: t.list(out) })] : []),
-      ...otherOffices.map((one) => t('public.otherOffice', one)),
-      ...(hasRunOff ? [t('public.open')] : []),
+      ...remarks,
+      ...decision.warnings.map(({ lead }) => lead),
     ],
+    decision: { ...decision, remarks },
     runOff,
   }
 }
@@ -65,7 +63,8 @@ export async function readResult(
   language: Language,
 ): Promise<PublicResult | null> {
   const rows = await sql<Listed[]>`
-    select a.name association, m.name title, to_json(d.day) as day, subject, verdict, figures, is_corrected "isCorrected"
+    select a.name association, m.name title, to_json(d.day) as day, subject, verdict, figures, is_corrected "isCorrected",
+      ${wordedFor(sql, 'public', language)} worded, ${bodyOf(sql, sql`m.id`)} "group", ${isForAll(sql)} "isOfAll"
     from plenum.association a, plenum.decision d join membership_meeting m on m.id = d.meeting_id
     where m.id = ${meeting} and m.state > 1 and figures is not null order by place`
   if (!rows[0]) return null
@@ -88,15 +87,20 @@ export async function readResult(
     .filter(Boolean)
     .join(' · ')
   const questions = rows.map((row) => questionOf(row, runOffs.get(row.subject) ?? null, language))
-  return { association, title, day, code, turnout, summary, questions }
+  return { association, title, body: bodyText(rows[0], language), day, code, turnout, summary, questions }
 }
 
+/** What was published before previews had the words put stays without them, as nobody has agreed to show them. */
 export async function readPublished(
   sql: ISql,
   meeting: number,
   language: Language,
 ): Promise<PublicResult | null> {
-  const code = await readPublishedCode(sql, meeting)
-  const result = code === undefined ? null : await readResult(sql, meeting, language)
-  return result?.code === code ? result : null
+  const [published] = await sql<{ code: string; hasWords: boolean }[]>`
+    select code, has_words "hasWords" from plenum.published_result where meeting_id = ${meeting}`
+  const result = published && (await readResult(sql, meeting, language))
+  if (!result || result.code !== published.code) return null
+  if (published.hasWords) return result
+  const questions = result.questions.map((one) => ({ ...one, decision: { ...one.decision, words: '' } }))
+  return { ...result, questions }
 }

@@ -346,6 +346,9 @@ export const associationSchema: DoorSchema = {
   alter table plenum.activity add actor_id bigint;
   select plenum.watch_table('plenum.mandate', '{id}', '{granted_by,ended_by,unsaid,told_void,is_exception,is_resting}'),
     plenum.watch_table('plenum.item', '{meeting_id,id}', '{started_at,ended_at,whole_at,label,is_task,follow_up,followed_up_at,origin}')`,
+    124: `
+  -- Whether the preview of a published result had the words that were put.
+  alter table plenum.published_result add has_words boolean not null default false`,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

@@ -305,6 +305,10 @@ const migrations: Migrations = {
   120: itemActs,
   121: declaredMigration,
   123: approvedInFull,
+  125: `
+  -- Its wording, by reader and language. Null for a note, and for minutes without a valid decision.
+  alter table plenum.decision add worded jsonb;
+  update plenum.minutes set is_listed = false`,
 }
 
 const site: ForeignTables = {

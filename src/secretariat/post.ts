@@ -2,7 +2,6 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import type { ToldComment } from '../meeting/long/participation/comment-queries.ts'
 import type { Incident } from '../meeting/incidents/kinds.ts'
 import type { Memo } from './memos.ts'
-import type { Reason } from '../meeting/voting/reason-words.ts'
 
 // Any door asks for mail here, in the transaction that stores what the mail tells. The association door sends it.
 
@@ -18,18 +17,6 @@ export type ToldAnswer = Readonly<{
       }>[]
     | null
   isOnPaper: boolean
-}>
-
-/** What an item's question has come to. `names` were chosen or elected. `votes`: a motion's yes, no and abstentions. */
-export type ToldResult = Readonly<{
-  item: number
-  verdict: string
-  names: readonly string[]
-  votes: readonly [number, number, number] | null
-  /** A mail that an earlier version has stored has none. */
-  reasons?: readonly Reason[]
-  /** Set for an election for which nobody stood, as it is no longer on the agenda. */
-  vacancy?: Readonly<{ label: string; title: string }>
 }>
 
 /** Which of a teller's visits is meant, and by when. A mail that an older release has stored lacks it. */
@@ -58,7 +45,6 @@ export type Post = Readonly<
   /** `replaced`, and in a secret vote `isCounted`, are added for each voter when the mail goes. */
   | {
       kind: 'result'
-      results: readonly ToldResult[]
       isCounted?: boolean
       replaced?: 'own' | 'perhaps' | 'ownSeen' | 'perhapsSeen' | undefined
       abandoned?: Incident | undefined

@@ -1,5 +1,4 @@
 // What may be published of a result. It names candidates and answers, and never a voter. Pages import this file.
-import type { Reason } from '../meeting/voting/reason-words.ts'
 
 /** `count` is a decimal, or null where the rules withhold it. `isOut`: the candidate withdrew, declined or was passed over. */
 export type ResultBar = Readonly<{ name: string; count: string | null; hasWon: boolean; isOut: boolean }>
@@ -15,24 +14,53 @@ export type Figures = Readonly<{
   unit: ResultUnit
   bars: ResultBar[]
   hasRunOff: boolean
-  /** Those who were passed over because they hold another office. */
-  otherOffices?: { name: string; office: string }[]
-  /** The usual words that were counted as something else. */
-  crossed?: Reason[]
-  /** Says that it was only declared, and whether a count was demanded. */
-  declared?: Reason[]
-  /** The titles of those sub-items of a joint vote that need a second meeting. */
-  toReadAgain?: string[]
-  /** The erased run-off that this vote has repeated, and whose result stands. */
-  repeats?: { title: string; code: string }
+  isDeclared?: true
 }>
 
-/** `outcome` and `remarks` are in the reader's language. `runOff` is the id of a later round, once that is published too. */
-export type PublicQuestion = Pick<Figures, 'unit' | 'bars'> &
-  Readonly<{ subject: string; verdict: string; outcome: string; remarks: string[]; runOff: number | null }>
+/** A decision in one language, as the minutes word it. The public gets no `detail` of a warning. */
+export type WordedDecision = Readonly<{
+  outcome: string
+  /** The words that were put; empty if the subject says all. */
+  words: string
+  figures: string
+  remarks: string[]
+  warnings: Readonly<{ lead: string; detail: string }>[]
+}>
 
+/** Stands in where the minutes have no decision to word, as for a note, and until older minutes are listed again. */
+export const bareDecision = (outcome: string, words = '', remark = ''): WordedDecision => ({
+  outcome,
+  words,
+  figures: '',
+  remarks: remark === '' ? [] : [remark],
+  warnings: [],
+})
+
+/** Pages print `decision`. `outcome` and `remarks` are for programs. `runOff` is the id of a later round, once that is published too. */
+export type PublicQuestion = Pick<Figures, 'unit' | 'bars'> &
+  Readonly<{
+    subject: string
+    verdict: string
+    outcome: string
+    remarks: string[]
+    decision: WordedDecision
+    runOff: number | null
+  }>
+
+/** `body` says who could vote. */
 export type PublicResult = Pick<Figures, 'code' | 'turnout'> &
-  Readonly<{ association: string; title: string; day: string; summary: string; questions: PublicQuestion[] }>
+  Readonly<{
+    association: string
+    title: string
+    body: string
+    day: string
+    summary: string
+    questions: PublicQuestion[]
+  }>
+
+/** The bars that a page draws. A motion's figures say all. */
+export const chartOf = ({ verdict, bars, decision }: PublicQuestion): ResultBar[] =>
+  ['elected', 'nobody', 'chosen'].includes(verdict) || decision.figures === '' ? bars : []
 
 export const longestOf = (bars: readonly ResultBar[]): number =>
   Math.max(1, ...bars.map(({ count }) => Number(count)))

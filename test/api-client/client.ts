@@ -45,6 +45,7 @@ export async function holdElection(
     mailed: sent.data.mailed,
     counts: vote.data?.result?.questions[0]?.bars.map(({ name, count }) => `${name} ${count}`),
     outcome: decided.data?.decisions[0]?.outcome,
+    worded: [vote.data?.result?.questions[0]?.decision.figures, decided.data?.decisions[0]?.decision.outcome],
     refusal: nameless.error?.values['field'],
   }
 }

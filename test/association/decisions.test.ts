@@ -163,7 +163,15 @@ test('a declared outcome is marked, has no figures in the list or in public, and
   const { bars, remarks } = (await club.ok('GET', `/meetings/${id}/published`)).result.questions.at(-1)
   assert.deepEqual(
     [bars, remarks],
-    [[], ['Declared by the chair, without a count.', 'A count was demanded.']],
+    [
+      [],
+      [
+        'Declared by the chair, without a count.',
+        'A count was demanded.',
+        'Not announced in these words.',
+        'The meeting was opened again after it had ended.',
+      ],
+    ],
   )
   await club.ok('DELETE', `/meetings/${id}`)
   assert.equal((await club.db.sql`select from plenum.count_demand`).length, 0)

@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 import { everyRole } from '../../access/caller.ts'
 import { row } from '../../edge/files/csv.ts'
+import { decisionLines } from '../../meeting/api.ts'
 import { languages } from '../../texts/languages.ts'
 import { maxSearch } from '../data.ts'
 import { readDecisions } from '../decisions.ts'
@@ -41,9 +42,11 @@ export const decisionRoutes = [
         row(
           ...columns.map((name) => one[name]),
           one.verdict === 'erased' ? '' : `${base}/organise#meeting/${one.meeting}`,
+          decisionLines({ ...one.decision, warnings: [] }, query.language).join('\n'),
+          one.decision.warnings.map(({ lead, detail }) => `${lead} ${detail}`.trim()).join('\n'),
         ),
       )
-      return csvAnswer(c, 'decisions.csv', row(...columns, 'link') + rows.join(''))
+      return csvAnswer(c, 'decisions.csv', row(...columns, 'link', 'decision', 'warnings') + rows.join(''))
     },
   }),
   route({

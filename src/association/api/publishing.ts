@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { everyRole } from '../../access/caller.ts'
 import { languages } from '../../texts/languages.ts'
 import { lockMeeting } from '../meetings.ts'
-import { readPublishedCode, readResult } from '../published.ts'
+import { readPublished, readResult } from '../published.ts'
 import { Refusal } from '../refusal.ts'
 import { baseUrl } from '../settings.ts'
 import { route } from './route.ts'
@@ -15,8 +15,9 @@ export const publishingRoutes = [
     allows: everyRole,
     query: v.object({ language: v.optional(v.picklist(languages), 'en') }),
     async handle({ sql, config, params: { meeting }, query }) {
-      const result = await readResult(sql, meeting, query.language)
-      const isPublished = result?.code === ((await readPublishedCode(sql, meeting)) ?? null)
+      const published = await readPublished(sql, meeting, query.language)
+      const result = published ?? (await readResult(sql, meeting, query.language))
+      const isPublished = published !== null
       return { result, isPublished, url: `${await baseUrl(sql, config)}/result/${meeting}` }
     },
   }),
@@ -37,8 +38,8 @@ export const publishingRoutes = [
             'there is no announced result with this check code: get the preview again',
           )
         await tx`
-          insert into plenum.published_result (meeting_id, code) values (${meeting}, ${code})
-          on conflict (meeting_id) do update set code = excluded.code`
+          insert into plenum.published_result as p (meeting_id, code, has_words) values (${meeting}, ${code}, true)
+          on conflict (meeting_id) do update set code = excluded.code, has_words = p.has_words or p.code <> excluded.code`
       }),
   }),
   route({

@@ -17,6 +17,12 @@ export const strong = lineOf('strong')
 export const indented = lineOf('indented')
 export const small = lineOf('small')
 
+export const warning = ({ lead, detail }: Readonly<{ lead: string; detail: string }>): MailLine => ({
+  look: 'warning',
+  lead,
+  text: detail,
+})
+
 /** A mail has one button, for what its reader should do next. Any other address is a `link`. */
 export const button = (text: string, url: string): MailLine => ({ look: 'button', text, url })
 export const link = (text: string, url: string): MailLine => ({ look: 'link', text, url })
@@ -24,10 +30,11 @@ export const link = (text: string, url: string): MailLine => ({ look: 'link', te
 export const paragraphsOf = (body: Body): MailLine[][] =>
   body
     .map((lines) => [lines].flat().map((line) => (typeof line === 'string' ? lineOf('plain')(line) : line)))
-    .map((lines) => lines.filter(({ text }) => text !== ''))
+    .map((lines) => lines.filter(({ text, lead }) => text !== '' || lead !== undefined))
     .filter((lines) => lines.length > 0)
 
-function lineText({ look, text, url }: MailLine): string {
+function lineText({ look, text, url, lead }: MailLine): string {
+  if (lead !== undefined) return `    ⚠ ${lead} ${text}`.trimEnd()
   if (url !== undefined && !text.endsWith(url)) return `${text}\n${url}`
   return look === 'indented' ? text.replace(/^(?=.)/gm, '    ') : text
 }
@@ -37,7 +44,7 @@ export const textOf = (body: Body): string =>
     .map((lines) => `${lines.map(lineText).join('\n')}\n`)
     .join('\n')
 
-function lineMarkup({ look, text, url }: MailLine): Markup {
+function lineMarkup({ look, text, url, lead }: MailLine): Markup {
   // Outlook ignores `white-space`.
   const kept = text.replace(/^[ \t]+/gm, (indent) => '\u00a0'.repeat(indent.replaceAll('\t', '    ').length))
   const words = kept
@@ -46,7 +53,7 @@ function lineMarkup({ look, text, url }: MailLine): Markup {
   if (url !== undefined)
     return markup`<div><a href="${url}" dir="auto" style="${looks[look]}">${words}</a></div>`
   const tag = look === 'heading' ? 'h1' : 'div'
-  return markup`<${tag} dir="auto" style="${looks[look]}">${words}</${tag}>`
+  return markup`<${tag} dir="auto" style="${looks[look]}">${lead === undefined ? null : markup`<b>${lead}</b> `}${words}</${tag}>`
 }
 
 /** It loads nothing, and leaves the colours of text and background to the mail program, so that dark mode works in each. */

@@ -16,6 +16,7 @@ import {
   readUnmailedComments,
   type RefilledSeats,
 } from '../../meeting/api.ts'
+import { unlistedMeetings } from '../../secretariat/decisions.ts'
 import type { Memo } from '../../secretariat/memos.ts'
 import type { Post } from '../../secretariat/post.ts'
 import { presentVersion } from '../invitations/deliveries.ts'
@@ -91,10 +92,12 @@ const haltedVotes = (sql: ISql): PendingQuery<Row[]> =>
   sql`select meeting_id from plenum.long_vote v where phase not in ${phasesWith(sql, 'isClosed')} and ${isClosedVote(sql)}`
 
 export const isInvitationDue = (sql: ISql): PendingQuery<Row[]> =>
-  sql`due_at <= now() and meeting_id not in (${haltedVotes(sql)})`
+  sql`due_at <= now() and meeting_id not in (${haltedVotes(sql)})
+    and (occasion is distinct from 'minutes' or meeting_id not in (${unlistedMeetings(sql)}))`
 
 export const isPostDue = (sql: ISql): PendingQuery<Row[]> =>
-  sql`due_at <= now() and (kind <> 'added' or meeting_id not in (${haltedVotes(sql)}))`
+  sql`due_at <= now() and (kind <> 'added' or meeting_id not in (${haltedVotes(sql)}))
+    and (kind <> 'result' or meeting_id not in (${unlistedMeetings(sql)}))`
 
 /** `among` is a condition on the rows. */
 export async function claimInvitation(tx: ISql, among: PendingQuery<Row[]>): Promise<Claimed | null> {

@@ -59,6 +59,7 @@ export const looks = {
   heading: 'margin:0 0 4px;font-size:22px;font-weight:700;line-height:1.25',
   strong: 'font-weight:700',
   indented: 'margin-left:20px',
+  warning: 'margin:6px 0 0 20px;padding:8px 12px;border:1px solid',
   small: 'font-size:14px;opacity:.75',
   link: 'display:inline-block;padding:3px 0;color:inherit;text-decoration:underline',
   button:
@@ -66,4 +67,5 @@ export const looks = {
 }
 
 export type Look = keyof typeof looks
-export type MailLine = Readonly<{ look: Look; text: string; url?: string }>
+/** `lead` stands before the text, in bold. */
+export type MailLine = Readonly<{ look: Look; text: string; url?: string; lead?: string }>

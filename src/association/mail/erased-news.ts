@@ -1,21 +1,32 @@
 import type { ISql } from 'postgres'
 import { isBanned } from '../../access/find-caller.ts'
-import { incidentText, readIncident, readRefilledSeats, refilledText } from '../../meeting/api.ts'
+import {
+  incidentText,
+  listDecisions,
+  readIncident,
+  readRefilledSeats,
+  refilledText,
+} from '../../meeting/api.ts'
 import type { Memo } from '../../secretariat/memos.ts'
 import type { Post } from '../../secretariat/post.ts'
 import { type Notice, postTextsIn, readNotice } from '../invitations/notice.ts'
 import { type Body, textOf } from './body.ts'
-import { resultLines, wordingFor } from './news.ts'
+import { readMailedDecisions } from './decisions.ts'
+import { wordingFor } from './news.ts'
 
 /** What is still worth telling once the meeting is gone. */
 async function lastingNews(sql: ISql, notice: Notice, post: Post): Promise<Body> {
   const p = postTextsIn(notice.language)
   if (post.kind === 'calledOff') return [p('calledOff', { title: notice.title, reason: post.reason })]
-  if (post.kind === 'result')
+  if (post.kind === 'result') {
+    // The clock may not have come to it yet.
+    await listDecisions(sql, notice.id)
     return [
       post.abandoned ? incidentText(post.abandoned, wordingFor(notice)) : '',
-      ...post.results.map((result) => resultLines(result, notice, p)),
+      // One text goes to members and guests.
+      ...(await readMailedDecisions(sql, notice, { isGuest: true })),
     ]
+  }
   const incident = post.kind === 'incident' && (await readIncident(sql, notice.id, post.id))
   if (!incident) return []
   const wording = wordingFor(notice)

@@ -2,6 +2,7 @@ import type { ISql } from 'postgres'
 import type { Language } from '../../texts/languages.ts'
 import { type Body, button, heading, indented, link, small, strong, textOf } from './body.ts'
 import type { MailLine } from './data.ts'
+import { readMailedDecisions } from './decisions.ts'
 import { readNeeds } from './needs.ts'
 import { formTextsIn } from '../../meeting/api.ts'
 import { calendarFile, type Edition } from './calendar.ts'
@@ -151,17 +152,18 @@ async function voteBody(
 }
 
 /** The link leads to the newest version, and shows each reader only what they may see. */
-const minutesBody = (notice: Notice, holder: Holder, base: string, t: InvitationTexts): Body => [
-  heading(notice.title),
-  t('notice.greeting', { name: holder.name }),
-  t('mail.minutes', { title: notice.title, day: dayText(notice.start, notice, t) }),
-  button(
-    postTextsIn(t.language)('result.minutes'),
-    `${documentsOf(base, notice, holder)}/minutes?form=short`,
-  ),
-  small(t('mail.personalMinutes', { name: holder.name })),
-  notice.association,
-]
+async function minutesBody(sql: ISql, notice: Notice, holder: Holder, base: string): Promise<Body> {
+  const [t, p] = [textsIn(notice.language), postTextsIn(notice.language)]
+  return [
+    heading(notice.title),
+    t('notice.greeting', { name: holder.name }),
+    t('mail.minutes', { title: notice.title, day: dayText(notice.start, notice, t) }),
+    button(p('result.minutes'), `${documentsOf(base, notice, holder)}/minutes?form=short`),
+    ...(await readMailedDecisions(sql, notice, holder)),
+    small(t('mail.personalMinutes', { name: holder.name })),
+    notice.association,
+  ]
+}
 
 /** Families share an address, so the subject names the member. */
 function subjectOf(
@@ -191,7 +193,7 @@ export async function mailTo(
   const t = textsIn(language)
   const body =
     occasion === 'minutes'
-      ? minutesBody(notice, holder, base, t)
+      ? await minutesBody(sql, notice, holder, base)
       : [
           ...openingOf(notice, holder, occasion, t),
           ...(vote

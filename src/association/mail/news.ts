@@ -5,14 +5,13 @@ import {
   incidentText,
   type IncidentWording,
   nominationRules,
-  reasonText,
   reasonTexts,
   refilledText,
   typesWhere,
 } from '../../meeting/api.ts'
 import { catalogue } from '../../texts/catalogue.ts'
 import incidentsInEnglish from '../../texts/en/incidents.json' with { type: 'json' }
-import type { ToldAnswer, ToldResult } from '../../secretariat/post.ts'
+import type { ToldAnswer } from '../../secretariat/post.ts'
 import type { Settings } from '../settings.ts'
 import type { IncidentNews, News } from './claims.ts'
 import { linkOf } from '../invitations/links.ts'
@@ -51,20 +50,6 @@ function answerLines({ label, question, marks, isOnPaper }: ToldAnswer, p: PostT
   ]
 }
 
-export function resultLines(
-  { item, verdict, names, votes, reasons = [], vacancy }: ToldResult,
-  { agenda }: Notice,
-  p: PostTexts,
-): Body[number] {
-  const [yes = 0, no = 0, abstain = 0] = votes ?? []
-  return [
-    ...(vacancy ? [vacancy] : agenda.filter(({ id }) => id === item)).map((one) => strong(itemLine(one))),
-    indented(p('result.verdict', { verdict, names: p.list(names) })),
-    ...(votes ? [indented(p('result.votes', { yes, no, abstain }))] : []),
-    ...reasons.map((one) => indented(reasonText(one, reasonTexts(p.language)))),
-  ]
-}
-
 const incidentTextsIn = catalogue('incidents', incidentsInEnglish)
 
 export function wordingFor(notice: Notice): IncidentWording {
@@ -96,12 +81,15 @@ function incidentParagraphs(
   ]
 }
 
+/** `base` is the address with which links begin. `decisions` are those of a result. */
+type NewsExtras = Readonly<{ base: string; decisions: Body }>
+
 function ownBallotLine({ isCounted, replaced }: News & { kind: 'result' }, p: PostTexts): string {
   if (replaced && isCounted !== false) return p(`result.replaced.${replaced}`)
   return isCounted === undefined ? '' : p('result.own', { isCounted: String(isCounted) })
 }
 
-function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Body {
+function bodyOf(notice: Notice, holder: Holder, news: News, { base, decisions }: NewsExtras): Body {
   const [t, p] = [textsIn(notice.language), postTextsIn(notice.language)]
   const { title, vote } = notice
   const own = documentsOf(base, notice, holder)
@@ -176,7 +164,7 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Body 
       p('result', { title }),
       news.abandoned ? incidentText(news.abandoned, wordingFor(notice)) : '',
       ownBallotLine(news, p),
-      ...news.results.map((result) => resultLines(result, notice, p)),
+      ...decisions,
       button(p('result.link'), `${own}/vote`),
       link(p('result.minutes'), `${own}/minutes?form=short`),
       personal,
@@ -199,7 +187,7 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Body 
   ]
 }
 
-export function newsMail(notice: Notice, holder: Holder, news: News, base: string): Mail {
+export function newsMail(notice: Notice, holder: Holder, news: News, extras: NewsExtras): Mail {
   const { name, email } = holder
   const { title, language } = notice
   const occasion = news.kind === 'incident' && news.isWaiting ? 'held' : news.kind
@@ -222,7 +210,7 @@ export function newsMail(notice: Notice, holder: Holder, news: News, base: strin
     notice,
     { name, address: email ?? '' },
     subject,
-    bodyOf(notice, holder, news, base),
+    bodyOf(notice, holder, news, extras),
     matter,
   )
 }

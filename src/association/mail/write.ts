@@ -5,6 +5,7 @@ import type { Claimed } from './claims.ts'
 import { keepUid } from '../invitations/deliveries.ts'
 import { attachesPapers, calendarOf, type Mail, mailTo } from './mail.ts'
 import { linksMail, newsMail, unlinkedMail } from './news.ts'
+import { readMailedDecisions } from './decisions.ts'
 import { memoMail } from './memo.ts'
 import { readNotice } from '../invitations/notice.ts'
 import { newListLink } from '../invitations/own-links.ts'
@@ -44,7 +45,10 @@ async function errandMail(
     )
   const { meeting, holder } = errand
   const notice = await readNotice(sql, meeting)
-  if (errand.type === 'news') return newsMail(notice, holder, errand.news, base)
+  if (errand.type === 'news') {
+    const decisions = errand.news.kind === 'result' ? await readMailedDecisions(sql, notice, holder) : []
+    return newsMail(notice, holder, errand.news, { base, decisions })
+  }
   if (errand.type === 'minutes') return await mailTo(sql, notice, holder, 'minutes', base)
   const { occasion, version } = errand
   const papers = []

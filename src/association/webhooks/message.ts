@@ -1,10 +1,13 @@
 import type { ISql } from 'postgres'
 import { shortened } from '../../edge/text/shortened.ts'
 import { hashOf } from '../../edge/tokens/secret.ts'
+import { decisionLines, withShortWords } from '../../meeting/api.ts'
 import { readAssociationLanguage } from '../../secretariat/activity/field-words.ts'
+import { decisionTextsIn } from '../../secretariat/decisions.ts'
 import type { PublicQuestion, PublicResult } from '../../secretariat/result-data.ts'
 import { catalogue } from '../../texts/catalogue.ts'
 import english from '../../texts/en/webhook.json' with { type: 'json' }
+import type { Language } from '../../texts/languages.ts'
 import { lastMomentText, textsIn } from '../invitations/notice.ts'
 import { readOutlines } from '../outlines.ts'
 import { readResult } from '../published.ts'
@@ -23,25 +26,28 @@ export type WebhookMessage = Readonly<{
 
 /** Chats cut or split a longer text. */
 const maxText = 3500
+/** This leaves room for the headline. */
+const maxResults = 3000
 
-function questionLine({ subject, outcome, bars, remarks, verdict }: PublicQuestion): string {
-  const winners = bars.filter(({ hasWon }) => hasWon).map(({ name }) => name)
-  const counts = bars.flatMap(({ name, count }) => (count === null ? [] : `${name} ${count}`))
-  const decided =
-    ['elected', 'chosen'].includes(verdict) && winners.length > 0
-      ? `${outcome}: ${winners.join(', ')}`
-      : outcome
-  return [
-    `• ${subject} – ${decided}`,
-    ...(counts.length > 0 ? [`(${counts.join(', ')})`] : []),
-    ...remarks,
-  ].join(' ')
+/** The headline has named a group, and all members need no mention. */
+function resultLines(
+  { questions, body, summary }: PublicResult,
+  { group, isForAll }: Readonly<{ group: string | null; isForAll: boolean }>,
+  language: Language,
+): string[] {
+  const linesOf = (all: readonly PublicQuestion[]): string[] => [
+    ...(group === null && !isForAll ? [decisionTextsIn(language)('voters', { body })] : []),
+    ...all.flatMap(({ subject, decision }) => [
+      `• ${subject} – ${decisionLines({ ...decision, warnings: [] }, language).join(' · ')}`,
+      ...decision.warnings.map(({ lead }) => `⚠ ${lead}`),
+    ]),
+    summary,
+  ]
+  const brief = questions.map((one) => ({ ...one, decision: withShortWords(one.decision) }))
+  const fitting = [questions, brief].map(linesOf).find((lines) => lines.join('\n').length <= maxResults)
+  // The end will be cut off, and must not take a warning along.
+  return fitting ?? linesOf(brief.toSorted((a, b) => b.decision.warnings.length - a.decision.warnings.length))
 }
-
-const resultLines = ({ questions, summary }: PublicResult): string[] => [
-  ...questions.map(questionLine),
-  summary,
-]
 
 /** Returns null if the meeting has just been erased or opened again. */
 export async function writeMessage(
@@ -58,7 +64,10 @@ export async function writeMessage(
   const end =
     until && lastMomentText({ start: new Date(opens), zone, place: '', call: '' }, textsIn(language), until)
   const headline = webhookTextsIn(language)(type, { title, end: end ?? '' })
-  const lines = [group === null ? headline : `${group}: ${headline}`, ...(result ? resultLines(result) : [])]
+  const lines = [
+    group === null ? headline : `${group}: ${headline}`,
+    ...(result ? resultLines(result, meeting, language) : []),
+  ]
   const text = shortened(lines.filter(Boolean).map(chatLine).join('\n'), maxText)
   const timestamp = new Date(event.happenedAt).toISOString()
   const url = `${base}/join`

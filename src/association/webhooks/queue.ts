@@ -3,6 +3,7 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import type { Unfinished } from '../../hub/door.ts'
 import { isOpenVote } from '../../meeting/api.ts'
+import { unlistedMeetings } from '../../secretariat/decisions.ts'
 import { reminderLead } from '../mail/due.ts'
 import { isForAll, isPractice } from '../outlines.ts'
 
@@ -60,6 +61,7 @@ export async function claimEvent(sql: ISql): Promise<QueuedEvent | undefined> {
     update plenum.webhook_event set due_at = now() + make_interval(secs => ${claimSeconds}), tries = tries + 1
     where (meeting_id, type, happened_at) = (
       select meeting_id, type, happened_at from plenum.webhook_event where due_at <= now()
+        and (type <> 'result.announced' or meeting_id not in (${unlistedMeetings(sql)}))
       order by happened_at limit 1 for update skip locked)
     returning meeting_id::int meeting, type, to_json(happened_at) "happenedAt", tries`
   return event

@@ -1,75 +1,88 @@
 // Derives the rows of the association's list of decisions from stored minutes.
 import type { ISql } from 'postgres'
 import { lexemesOf } from '../../secretariat/decision-search.ts'
-import { decisionTextsIn } from '../../secretariat/decisions.ts'
+import type { Figures, WordedDecision } from '../../secretariat/result-data.ts'
 import { type Language, languages } from '../../texts/languages.ts'
-import type { Minutes } from '../minutes/facts.ts'
-import { readStoredMinutes } from '../store/minutes.ts'
-import { lacksTurnout, verdictOf } from '../voting/verdict.ts'
-import { electedIn } from './minutes/acceptance.ts'
-import { decidedWords, decisionRows, isFirstReading } from './minutes/decisions.ts'
-import { minutesTexts } from './minutes/document.ts'
-import { votesOf, type Vote } from './minutes/votes.ts'
-import { localIn } from './record/zone.ts'
-import { seatHolders } from '../voting/seats.ts'
+import type { Minutes, MinutesFacts } from '../minutes/facts.ts'
 import { withReports } from '../minutes/versions.ts'
-import { figuresOf, repeatedRunOff } from './result-figures.ts'
+import { readStoredMinutes } from '../store/minutes.ts'
+import { type Decision, decisionsOf } from './decision/decision.ts'
+import { repetitionRemarks } from './decision/remarks.ts'
 import { settleRewording } from './minutes/rewording.ts'
+import { minutesTexts } from './minutes/wording.ts'
+import { localIn } from './record/zone.ts'
+import { figuresOf } from './result-figures.ts'
 
-/** `names` are the candidates or answers, by which a row is found too. */
+type Translated<Value> = Record<string, Value>
+
 type Listed = {
   subject: string
   wording: string
-  result: string
   verdict: string
   score?: string
-  names?: readonly string[]
-  /** The text of its item. */
-  about?: string
-  vote?: Vote
+  result: Translated<string>
+  worded?: Record<'member' | 'public', Translated<WordedDecision>>
+  figures: Figures | null
+  /** What else a search finds it by. */
+  sought: readonly string[]
 }
 
-function outcomeOf({ poll, passings }: Vote): Pick<Listed, 'verdict' | 'score' | 'names'> {
-  const { decision, answers } = poll
-  if (!decision?.outcome || lacksTurnout(decision.outcome)) return { verdict: 'none' }
-  const { yes, no, shares, declared } = decision.outcome
-  const { type } = verdictOf(decision, decision.outcome)
-  if (type === 'elected' || type === 'bloc')
+const inEachLanguage = <Value>(make: (language: Language) => Value): Record<Language, Value> =>
+  Object.fromEntries(languages.map((one) => [one, make(one)])) as Record<Language, Value>
+
+function wordingOf({ outcome, words, figures, remarks, warnings }: Decision): WordedDecision {
+  return { outcome, words, figures, remarks, warnings }
+}
+
+/** For the field `outcome` of programs. Heads alone would mislead where shares decide. */
+function scoreOf({ vote, verdict }: Decision): string {
+  const { kind, outcome } = vote?.poll.decision ?? {}
+  if (kind !== 'motion' || !outcome || outcome.shares || outcome.declared || outcome.assent) return ''
+  return ['carried', 'rejected', 'tied'].includes(verdict) ? `${outcome.yes}–${outcome.no}` : ''
+}
+
+/** Its candidates or answers, and the text of its item. */
+function soughtBy({ vote }: Decision): string[] {
+  if (!vote) return []
+  const { decision, answers, item } = vote.poll
+  const names = decision?.bloc ?? (decision?.kind === 'motion' ? [] : answers)
+  return [...names, item === null ? '' : (vote.item?.text ?? '')]
+}
+
+function decisionRowsOf(facts: MinutesFacts): Listed[] {
+  const forMembers = inEachLanguage((language) => decisionsOf(facts, language, 'member'))
+  const forPublic = inEachLanguage((language) => decisionsOf(facts, language, 'public'))
+  return forMembers.en.map((decision, place): Listed => {
+    const pick = (all: typeof forMembers, language: Language): Decision => all[language][place] as Decision
     return {
-      verdict: seatHolders(electedIn(poll), passings).length > 0 ? 'elected' : 'nobody',
-      names: decision.bloc ?? answers,
+      subject: decision.subject,
+      wording: decision.words,
+      verdict: decision.verdict,
+      score: scoreOf(decision),
+      result: inEachLanguage((language) =>
+        [...repetitionRemarks(facts, language), pick(forMembers, language).sentence].join(' '),
+      ),
+      worded: {
+        member: inEachLanguage((language) => wordingOf(pick(forMembers, language))),
+        public: inEachLanguage((language) => wordingOf(pick(forPublic, language))),
+      },
+      figures: figuresOf(facts, decision.vote),
+      sought: soughtBy(decision),
     }
-  if (type === 'assented') return { verdict: 'carried' }
-  if (decision.kind !== 'motion') return { verdict: type, names: answers }
-  // Heads alone would mislead where shares decide.
-  return { verdict: type, score: shares || declared ? '' : `${yes}–${no}` }
+  })
 }
 
 /** Minutes without a decision get one row all the same, so that the list leads to all minutes. */
-function rowsOf({ facts: signed, notes, wrong }: Minutes, language: Language): Listed[] {
+function rowsOf({ facts: signed, notes, wrong }: Minutes): Listed[] {
   const facts = withReports(signed, notes)
-  const t = minutesTexts(language)
-  const whole = { subject: facts.meeting.name, wording: '' }
-  if (wrong.length > 0) return [{ ...whole, verdict: 'invalid', result: t('invalid') }]
-  const repeats = repeatedRunOff(facts)
-  const rows = decisionRows(facts, votesOf(facts), t).map(({ subject, result, vote }): Listed => {
-    if (!vote) return { subject, result, wording: '', verdict: facts.long ? 'nobody' : 'postponed' }
-    const { poll, item, repeatedIn } = vote
-    const outcome = outcomeOf(vote)
-    // A further round of an election fills the other seats, and unseats nobody.
-    const isReplaced = repeatedIn !== undefined && outcome.verdict !== 'elected'
-    return {
-      subject,
-      result: repeats ? `${decisionTextsIn(language)('repetition', repeats)} ${result}` : result,
-      vote,
-      wording: decidedWords(vote),
-      ...(isReplaced ? { verdict: 'repeated' } : outcome),
-      ...(isFirstReading(vote) && { verdict: 'firstReading', score: '' }),
-      ...(poll.item !== null && item && { about: item.text }),
-    }
-  })
+  const whole = { subject: facts.meeting.name, wording: '', sought: [] }
+  const saying = (key: 'invalid' | 'noDecisions'): Translated<string> =>
+    inEachLanguage((language) => minutesTexts(language)(key))
+  if (wrong.length > 0) return [{ ...whole, verdict: 'invalid', result: saying('invalid'), figures: null }]
+  const rows = decisionRowsOf(facts)
+  if (rows.length > 0) return rows
   const verdict = facts.long?.ending === 'calledOff' ? 'calledOff' : 'none'
-  return rows.length > 0 ? rows : [{ ...whole, verdict, result: t('noDecisions') }]
+  return [{ ...whole, verdict, result: saying('noDecisions'), figures: figuresOf(facts) }]
 }
 
 /** The notes on each item, and the corrections. */
@@ -97,13 +110,10 @@ export async function listDecisions(tx: ISql, meeting: number): Promise<void> {
   const { facts } = minutes
   await settleRewording(tx, meeting, facts)
   const [{ language }] = await tx<[{ language: string }]>`select language from plenum.association`
-  const translated = languages.map((one) => [one, rowsOf(minutes, one)] as const)
-  const decided = rowsOf(minutes, 'en').map(({ names = [], about, vote, ...row }, place) => ({
+  const decided = rowsOf(minutes).map(({ sought, ...row }) => ({
     ...row,
-    figures: minutes.wrong.length > 0 ? null : figuresOf(facts, vote),
-    result: Object.fromEntries(translated.map(([one, all]) => [one, all[place]?.result])),
     words: lexemesOf(
-      [row.subject, row.wording, about, ...names, facts.meeting.name, facts.long?.text].join('\n'),
+      [row.subject, row.wording, ...sought, facts.meeting.name, facts.long?.text].join('\n'),
       language,
     ),
   }))
@@ -118,11 +128,11 @@ export async function listDecisions(tx: ISql, meeting: number): Promise<void> {
   const day = (localIn(facts.details?.timezone)?.(at) ?? at).slice(0, 10)
   await tx`delete from plenum.decision where meeting_id = ${meeting}`
   await tx`
-    insert into plenum.decision (meeting_id, version, place, decided_at, day, subject, wording, verdict, score, result, is_corrected, words, figures)
+    insert into plenum.decision (meeting_id, version, place, decided_at, day, subject, wording, verdict, score, result, is_corrected, words, figures, worded)
     select ${meeting}, (select max(version) from plenum.minutes where meeting_id = ${meeting}), place,
       ${at}::text::timestamptz, ${day}::text::date, subject, wording, verdict, coalesce(score, ''), result,
       ${minutes.notes.some(({ kind }) => kind === 'correction')},
-      array_to_tsvector(words), figures
+      array_to_tsvector(words), figures, worded
     from json_to_recordset(${JSON.stringify(rows)}::text::json)
-      as r (place int, subject text, wording text, verdict text, score text, result jsonb, words text[], figures jsonb)`
+      as r (place int, subject text, wording text, verdict text, score text, result jsonb, words text[], figures jsonb, worded jsonb)`
 }

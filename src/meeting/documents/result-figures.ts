@@ -1,16 +1,13 @@
 // Takes from minutes the few numbers that an organiser can publish.
 import type { Figures } from '../../secretariat/result-data.ts'
-import type { Declaration, Outcome } from '../assembly/data.ts'
+import type { Outcome } from '../assembly/data.ts'
 import type { MinutesFacts } from '../minutes/facts.ts'
 import { digestText } from '../parts/ballot/texts.ts'
 import { runOffIn, seatHolders } from '../voting/seats.ts'
-import { declaredReason, isUncounted } from '../voting/declaration.ts'
+import { isUncounted } from '../voting/declaration.ts'
 import { electedIn } from './minutes/acceptance.ts'
-import { isFirstReading, itemsToReadAgain } from './minutes/decisions.ts'
-import type { Reason } from '../voting/reason-words.ts'
 import { votersIn } from './minutes/long.ts'
 import type { Vote } from './minutes/votes.ts'
-import { crossedReasons } from '../voting/answer-roles.ts'
 
 function turnoutOf(facts: MinutesFacts): Figures['turnout'] {
   const { long, opening } = facts
@@ -18,11 +15,6 @@ function turnoutOf(facts: MinutesFacts): Figures['turnout'] {
   if (!opening) return null
   const { present, represented, entitled, advance } = opening
   return { of: 'attendance', count: present + represented, entitled, ...(advance && { advance }) }
-}
-
-export function repeatedRunOff({ long }: MinutesFacts): Figures['repeats'] {
-  const erased = long?.incidents.find((one) => one.type === 'runOffErased')
-  return erased && { title: erased.title, code: erased.code }
 }
 
 type Counts = readonly (string | number | null)[]
@@ -33,18 +25,9 @@ function countsOf({ election, shares, tally }: Outcome): [Figures['unit'], Count
   return shares ? ['shares', shares.tally] : ['votes', tally]
 }
 
-/** The chair's words can name voters, as in "with Bo against". They are public only where they are the outcome itself. */
-const publicReason = (declared: Declaration): Reason =>
-  declaredReason(declared.result === 'disposed' ? declared : { result: declared.result })
-
 /** `vote` is missing for a row on which none was taken. */
 export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
-  const repeats = repeatedRunOff(facts)
-  const whole = {
-    code: digestText(facts.seals.at(-1)?.hash ?? ''),
-    turnout: turnoutOf(facts),
-    ...(repeats && { repeats }),
-  }
+  const whole = { code: digestText(facts.seals.at(-1)?.hash ?? ''), turnout: turnoutOf(facts) }
   const { outcome, election, bloc = [] } = vote?.poll.decision ?? {}
   if (!vote || !outcome) return { ...whole, unit: 'votes', bars: [], hasRunOff: false }
   const { poll, item, passings, isWritten } = vote
@@ -61,9 +44,6 @@ export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
     hasWon: winners.includes(name) && !out.has(name),
     isOut: out.has(name),
   })
-  const otherOffices = passings.flatMap(({ name, office }) => (office === undefined ? [] : { name, office }))
-  const crossed = isUncounted(outcome) ? [] : crossedReasons({ ...poll.decision, answers })
-  const toReadAgain = isFirstReading(vote) ? [] : itemsToReadAgain(vote).map(({ title }) => title)
   const [unit, counts] = countsOf(outcome)
   const counted =
     isUncounted(outcome) && !outcome.declared?.winners
@@ -75,12 +55,7 @@ export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
     ...whole,
     unit,
     bars: [...bloc.map((name) => barOf(name)), ...counted],
-    ...(otherOffices.length > 0 && { otherOffices }),
-    ...(toReadAgain.length > 0 && { toReadAgain }),
-    ...(crossed.length > 0 && { crossed }),
-    ...(outcome.declared && {
-      declared: [publicReason(outcome.declared), ...(poll.demands ? [{ type: 'demanded' } as const] : [])],
-    }),
+    ...(outcome.declared && { isDeclared: true }),
     hasRunOff: isWritten && runOffIn({ answers, election, outcome, passings }) !== null,
   }
 }

@@ -1,18 +1,14 @@
 // What the mails of a written vote tell. The association door words and sends them.
 
 import type { ISql } from 'postgres'
-import { readIncidents, readSeatChanges } from '../incidents/store.ts'
-import { askForMail, type ToldAnswer, type ToldResult } from '../../secretariat/post.ts'
-import type { Choice, Outcome } from '../assembly/data.ts'
+import { readIncidents } from '../incidents/store.ts'
+import { askForMail, type ToldAnswer } from '../../secretariat/post.ts'
+import type { Choice } from '../assembly/data.ts'
 import type { MemberId } from '../model/member.ts'
 import { isRanked } from '../voting/ranks.ts'
-import { lacksTurnout, verdictOf } from '../voting/verdict.ts'
 import type { StoredAnswer } from './data.ts'
 import type { Question } from './questions.ts'
 import { readVote, type Vote } from './read.ts'
-import { reasonsFor } from '../voting/reasons.ts'
-import { shownOutcome } from '../voting/withheld.ts'
-import { holdersOf, type Passing, passingsOn } from '../voting/seats.ts'
 import { phaseHas } from '../voting/phase-kinds.ts'
 
 function marksOf({ terms: { answers, election, roles } }: Question, choice: Choice): ToldAnswer['marks'] {
@@ -52,54 +48,12 @@ export async function mailReceipt(
   await askForMail(tx, vote.meeting, [member], { kind: 'receipt', answers })
 }
 
-/** Heads alone would mislead where shares decide, so the numbers are then left to the page. */
-function resultOf({ item, terms }: Question, outcome: Outcome, passings: Passing[]): ToldResult {
-  const verdict = verdictOf(terms, outcome)
-  const votes =
-    terms.kind === 'motion' && !outcome.shares ? ([outcome.yes, outcome.no, outcome.abstain] as const) : null
-  const named = (answer: number): string => terms.answers[answer] ?? ''
-  if (verdict.type === 'chosen') return { item, verdict: 'chosen', names: [named(verdict.answer)], votes }
-  if (verdict.type !== 'elected' && verdict.type !== 'bloc')
-    return { item, verdict: lacksTurnout(outcome) ? 'none' : verdict.type, names: [], votes }
-  const names = verdict.type === 'bloc' ? verdict.elected : holdersOf(terms.answers, outcome, passings)
-  return {
-    item,
-    verdict:
-      names.length > 0 ? 'elected' : (passings.at(-1)?.tied.length ?? outcome.tied) ? 'tied' : 'nobody',
-    names,
-    votes,
-  }
-}
-
-export async function mailResult(tx: ISql, { meeting, questions, calledOff }: Vote): Promise<void> {
+/** The mail takes its results from the list of decisions when it goes. */
+export async function mailResult(tx: ISql, { meeting, calledOff }: Vote): Promise<void> {
   if (calledOff !== null)
     return await askForMail(tx, meeting, 'all', { kind: 'calledOff', reason: calledOff })
-  const items = await tx<
-    { item: number; label: string; title: string; seats: number; outcome: Outcome | null }[]
-  >`
-    select i.id item, i.label, i.title, i.draft #> '{election,seats}' seats, o.outcome
-    from plenum.item i left join plenum.poll o on o.meeting_id = i.meeting_id and o.item_id = i.id
-    where i.meeting_id = ${meeting} and i.draft is not null order by i.position`
-  const changes = await readSeatChanges(tx, meeting)
-  const results = items.map(({ item, outcome, seats, ...vacancy }): ToldResult => {
-    const question = questions.find((one) => one.item === item)
-    const undecided = { item, verdict: 'none', names: [], votes: null }
-    if (!question)
-      return {
-        ...undecided,
-        verdict: 'nobody',
-        vacancy,
-        reasons: [{ type: 'nobodyStood', values: { seats } }],
-      }
-    if (!outcome) return undecided
-    const passings = passingsOn(item, changes)
-    return {
-      ...resultOf(question, outcome, passings),
-      reasons: reasonsFor({ ...question.terms, passings }, shownOutcome(outcome)),
-    }
-  })
   const [abandoned] = await readIncidents(tx, meeting, 'abandoned')
-  await askForMail(tx, meeting, 'all', { kind: 'result', results, abandoned })
+  await askForMail(tx, meeting, 'all', { kind: 'result', abandoned })
 }
 
 /** Mails each nomination that is not accepted, and was not mailed with the vote as it stood `before`. A draft mails none. */

@@ -96,10 +96,7 @@ test('members are invited, told what is stored, and sent the result; their link 
   await vote.end()
   const results = await arrived()
   assert.deepEqual(subjects(results), toAll('Result'))
-  assert.match(
-    results[0].text,
-    /boat\?\n {4}Not carried\n {4}Yes: 0, no: 2, abstentions: 0\n {4}It needed 2 of the 2 yes and no votes\.\n\n2\. Chair\n {4}Elected: Ida\n/,
-  )
+  assert.match(results[0].text, /boat\?\n {4}Rejected\n {4}0 for, 2 against\n\nChair\n {4}Elected: Ida\n/)
   const { toReport, reported } = (await listOf(vote)).counts
   assert.deepEqual([toReport, reported], [0, 3])
   assert.match(await (await fetch(link)).text(), /See the result/)

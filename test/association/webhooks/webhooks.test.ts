@@ -96,7 +96,7 @@ test('the opening, each near end and the announcement are told, and mention nobo
     ['vote.opened', 'vote.ends_soon', 'vote.ends_soon', 'result.announced'],
   )
   assert.equal(new Set(all.map(({ id }) => id)).size, 4)
-  assert.match(all[3].text, /Chair – Elected: ＠pia \(＠pia 2, Quin 0\)\n2 of 3 voted$/)
+  assert.match(all[3].text, /Chair – Elected: ＠pia · ＠pia 2, Quin 0\n2 of 3 voted$/)
   for (const { text } of all) assert.doesNotMatch(text, /[@<]/)
   assert.doesNotMatch(JSON.stringify(all), /Voter|[\w-]{54}/)
 })
@@ -127,7 +127,10 @@ test('a meeting is told, and a practice run is not', async () => {
   assert.deepEqual(await types(), [])
   const { give } = await holdMeeting(club, ada, {}, true)
   const first = await received()
-  assert.match(first.at(-1).text, /Raise the annual fees – Carried/)
+  assert.match(
+    first.at(-1).text,
+    /Raise the annual fees – Resolved: Adults pay twenty pounds from 1 April\. · 1 for, 0 against/,
+  )
   await club.db.sql`delete from plenum.webhook_event where type = 'meeting.opened'`
   await give({ type: 'open' })
   assert.deepEqual(await types(), ['meeting.opened'])

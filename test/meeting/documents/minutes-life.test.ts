@@ -81,7 +81,7 @@ test('a later meeting approves the very version that it had before it, and can a
   const newcomer = await later.vote.pathOf(cy)
   assert.match(
     (await get(newcomer.replace('meeting', 'join'))).text,
-    /minutes.attached\?item=1">1. Minutes of 14 March 2099/,
+    /minutes.attached\?item=1&amp;form=short">1. Minutes of 14 March 2099/,
   )
   assert.match((await get(`${newcomer}/minutes.attached?item=1`)).text, /Mended\./)
   assert.equal((await get(`${newcomer}/minutes.attached?item=2`)).status, 404)

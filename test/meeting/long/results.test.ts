@@ -51,7 +51,10 @@ async function assertReasons(vote: LongVote, expected: RegExp[]) {
   for (const [n, result] of results!.entries()) {
     const onPage = reasonsOf({ ...questions[n], ...result }, true).join(' ')
     assert.match(onPage, expected[n])
-    for (const text of [mail, minutes]) assert.ok(text.includes(onPage), `${onPage}\n${text}`)
+    assert.ok(minutes.includes(onPage), `${onPage}\n${minutes}`)
+    // A mail names the majority, and only an unusual one.
+    const inMail = onPage.replace(/It needed [^.]*\. ?/, '')
+    assert.ok(mail.includes(inMail), `${inMail}\n${mail}`)
   }
   const { status, texts } = await verifyBoth((await vote.minutes()).json)
   assert.equal(status, 0, texts.join('\n'))
@@ -104,7 +107,8 @@ test('the page, the mail and the minutes say what was needed, and name a missed 
     vote,
     cases.map(([, , reason]) => reason),
   )
-  assert.match(mail, /Few\? Nothing is decided/)
+  assert.match(mail, /Few\? Not decided 2 for, 0 against Needed: [^.]*\. Too few/)
+  assert.match(mail, /Of all\? Rejected 3 for, 1 against Needed: more than half of all members/)
   assert.match(minutes, /Not decided: 2 for, 0 against\. Too few/)
 })
 
@@ -126,10 +130,7 @@ test('seats without a candidate stay empty, and an office for which nobody stood
     ...Array.from({ length: 4 }, () => /^Only 2 stood for the 3 seats\. One seat is empty\.$/),
     /3 seats are empty\. The nominations are re-opened\.$/,
   ])
-  assert.match(
-    mail,
-    /2\. Treasurer Nobody is elected Nobody stood for election[^.]*\. 2 seats are empty\. 3\. each/,
-  )
+  assert.match(mail, /Treasurer Nobody is elected Nobody stood for election[^.]*\. 2 seats are empty\. each/)
   assert.match(minutes, /Treasurer Nobody stood for election[^.]*\. 2 seats are empty/)
   assert.deepEqual((await vote.as(bo, 'json')).json.vacancies, [
     { item: 2, label: '2', title: 'Treasurer', seats: 2 },

@@ -1,5 +1,8 @@
 import type { Amendment } from './amend.ts'
 
+const oneWording = 'A decision has the wording of the minutes, in mails, chats and reports too.'
+const shortMinutes = 'Pages and mails lead to the short minutes.'
+
 /** Where today's program differs on purpose from what the last release's tests expect. */
 export const amendments: readonly Amendment[] = [
   {
@@ -41,5 +44,68 @@ export const amendments: readonly Amendment[] = [
       await club.db.sql\`update plenum.long_incident set incident = incident || '{"successors": ["Cy"], "unavailable": ["Ivo"]}'
         where meeting_id = \${vote.id} and incident ->> 'type' = 'passedOver'\``,
     reason: 'Corrected likewise. The rest of the test gets the incident as the release stored it.',
+  },
+  {
+    file: 'test/association/post.test.ts',
+    before:
+      'Not carried\\n {4}Yes: 0, no: 2, abstentions: 0\\n {4}It needed 2 of the 2 yes and no votes\\.\\n\\n2\\. Chair',
+    after: 'Rejected\\n {4}0 for, 2 against\\n\\nChair',
+    reason: oneWording,
+  },
+  {
+    file: 'test/association/results.test.ts',
+    before: 'for (const text of [mail, minutes]) assert.ok(text.includes(onPage), `${onPage}\\n${text}`)',
+    after:
+      "assert.ok(minutes.includes(onPage) && mail.includes(onPage.replace(/It needed [^.]*\\. ?/, '')), mail)",
+    reason: oneWording,
+  },
+  {
+    file: 'test/association/results.test.ts',
+    before: 'Few\\? Nothing is decided',
+    after: 'Few\\? Not decided',
+    reason: oneWording,
+  },
+  {
+    file: 'test/association/results.test.ts',
+    before:
+      '/2\\. Treasurer Nobody is elected Nobody stood for election[^.]*\\. 2 seats are empty\\. 3\\. each/',
+    after: '/Treasurer Nobody is elected Nobody stood for election[^.]*\\. 2 seats are empty\\. each/',
+    reason: oneWording,
+  },
+  {
+    file: 'test/association/webhooks.test.ts',
+    before: '＠pia \\(＠pia 2, Quin 0\\)',
+    after: '＠pia · ＠pia 2, Quin 0',
+    reason: oneWording,
+  },
+  {
+    file: 'test/association/webhooks.test.ts',
+    before: 'annual fees – Carried',
+    after: 'annual fees – Resolved',
+    reason: oneWording,
+  },
+  {
+    file: 'test/association/announcing.test.ts',
+    before: '^✓ Pia: \\d+ · ✓ Quin: \\d+ · ',
+    after: '^Pia \\d+, Quin \\d+, ',
+    reason: oneWording,
+  },
+  {
+    file: 'test/association/convening.test.ts',
+    before: '.get(bo)}/minutes`',
+    after: '.get(bo)}/minutes?form=short`',
+    reason: shortMinutes,
+  },
+  {
+    file: 'test/association/minutes-life.test.ts',
+    before: '/visit\\?to=minutes$/',
+    after: '/visit\\?to=minutes&form=short$/',
+    reason: shortMinutes,
+  },
+  {
+    file: 'test/association/minutes-life.test.ts',
+    before: 'item=1">1. Minutes',
+    after: 'item=1&amp;form=short">1. Minutes',
+    reason: shortMinutes,
   },
 ]

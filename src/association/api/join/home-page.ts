@@ -5,7 +5,7 @@ import { wordMarker } from '../../../secretariat/decision-search.ts'
 import { decisionTextsIn } from '../../../secretariat/decisions.ts'
 import type { ShownEntry } from '../../activity/data.ts'
 import { activityTextsIn } from '../../../secretariat/activity/field-words.ts'
-import { type Decision, type DecisionPage, maxSearch, unfoldedWording } from '../../data.ts'
+import { type Decision, type DecisionPage, maxSearch } from '../../data.ts'
 import type { Holder } from '../../invitations/list.ts'
 import {
   dayText,
@@ -17,6 +17,7 @@ import {
 import { type Entry, entryTime } from '../../invitations/own-links.ts'
 import { advanceOffer, deadlineOf, mayGiveProxy, mayMove } from '../../invitations/passages.ts'
 import { type Absence, apologyLabel, proxyLabel } from './absence.ts'
+import { outcomeMarkup, warningsMarkup, wordsMarkup } from './decision-markup.ts'
 import { heading, type Page } from './join-pages.ts'
 
 export const homePageSize = 10
@@ -88,10 +89,10 @@ function marked(text: string, search: string): (Markup | string)[] {
 function rowOf(one: Decision, search: string, link: Link, t: InvitationTexts): Markup {
   const d = decisionTextsIn(t.language)
   const minutes = markup` · <a href="${link({ minutes: `${one.meeting}`, form: 'short' })}">${d('minutes')}</a>`
-  const wording = one.wording && markup`<blockquote dir="auto">${marked(one.wording, search)}</blockquote>`
-  return markup`<li><p dir="auto">${marked(one.subject, search)}</p><b data-verdict="${one.verdict}">${one.outcome}</b>
-${one.wording.length > unfoldedWording ? markup`<details><summary>${d('wording')}</summary>${wording}</details>` : wording}
-${one.verdict === 'carried' && !one.isCorrected ? null : markup`<p class="hint">${one.result}</p>`}
+  const { decision } = one
+  return markup`<li><p dir="auto">${marked(one.subject, search)}</p>${outcomeMarkup(one.verdict, decision)}
+${wordsMarkup(decision.words, t.language, marked(decision.words, search))}
+${decision.remarks.length > 0 ? markup`<p class="hint">${decision.remarks.join(' ')}</p>` : null}${warningsMarkup(decision)}
 <p class="hint"><bdi>${one.body}</bdi> · ${dayText(new Date(one.day), { zone: 'UTC' }, t)}${one.verdict === 'erased' ? null : minutes}</p></li>\n`
 }
 

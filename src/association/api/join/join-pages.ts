@@ -117,7 +117,7 @@ export function linkPage(
   const over = vote ? vote.isClosed && p('join.over') : isOver && t('join.over')
   const items = (vote?.isDraft ? [] : notice.agenda).map((item) =>
     item.hasMinutes
-      ? markup`<li dir="auto"><a href="../../meeting/${notice.id}/${key}/minutes.attached?item=${item.id}">${itemLine(item)}</a></li>`
+      ? markup`<li dir="auto"><a href="../../meeting/${notice.id}/${key}/minutes.attached?item=${item.id}&amp;form=short">${itemLine(item)}</a></li>`
       : markup`<li dir="auto">${itemLine(item)}</li>`,
   )
   const papers = (vote?.isDraft ? [] : notice.papers).map(

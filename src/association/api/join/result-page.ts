@@ -3,35 +3,42 @@ import type { Context } from 'hono'
 import { saying } from '../../../edge/html/html.ts'
 import { type Markup, markup } from '../../../edge/html/markup.ts'
 import { decisionTextsIn } from '../../../secretariat/decisions.ts'
-import { longestOf, type PublicQuestion, type PublicResult } from '../../../secretariat/result-data.ts'
+import {
+  chartOf,
+  longestOf,
+  type PublicQuestion,
+  type PublicResult,
+} from '../../../secretariat/result-data.ts'
 import { dayText, type InvitationTexts } from '../../invitations/notice.ts'
 import { readPublished } from '../../published.ts'
 import { readSettings } from '../../settings.ts'
 import { type ApiDeps, idOf } from '../api.ts'
+import { outcomeMarkup, warningsMarkup, wordsMarkup } from './decision-markup.ts'
 import { heading, type Page, showPage } from './join-pages.ts'
 import { textsFor } from './join-steps.ts'
 import { pageRoutes } from './route.ts'
 
-function questionOf(
-  { subject, verdict, outcome, bars, remarks, runOff }: PublicQuestion,
-  t: InvitationTexts,
-): Markup {
+function questionOf(question: PublicQuestion, t: InvitationTexts): Markup {
+  const { subject, verdict, decision, runOff } = question
+  const bars = chartOf(question)
   const rows = bars.map(({ name, count, hasWon }) => {
     const figure =
       count &&
       markup`<span>${t.number(count)}</span><progress aria-hidden="true" value="${count}" max="${longestOf(bars)}"></progress>`
     return markup`<li data-won="${String(hasWon)}"><bdi>${name}${hasWon ? ' ✓' : ''}</bdi>${figure}</li>`
   })
-  return markup`<section class="published"><h2 dir="auto">${subject}</h2><b data-verdict="${verdict}">${outcome}</b><ul>${rows}</ul>
-<p class="hint">${remarks.join(' ')} ${runOff && markup`<a href="${runOff}">${decisionTextsIn(t.language)('public.runOff')}</a>`}</p></section>\n`
+  return markup`<section class="published"><h2 dir="auto">${subject}</h2>${outcomeMarkup(verdict, decision)}
+${wordsMarkup(decision.words, t.language)}${rows.length > 0 ? markup`<ul>${rows}</ul>` : null}
+<p class="hint">${decision.remarks.join(' ')} ${runOff && markup`<a href="${runOff}">${decisionTextsIn(t.language)('public.runOff')}</a>`}</p>${warningsMarkup(decision)}</section>\n`
 }
 
 function resultPage(
-  { association, title, day, summary, questions, code }: PublicResult,
+  { association, title, body: voters, day, summary, questions, code }: PublicResult,
   t: InvitationTexts,
 ): Page {
-  const body = markup`${heading(association, title)}<p class="hint">${dayText(new Date(day), { zone: 'UTC' }, t)} · ${summary}</p>
-${questions.map((one) => questionOf(one, t))}<p class="hint">${decisionTextsIn(t.language)('public.code', { code })}</p>`
+  const d = decisionTextsIn(t.language)
+  const body = markup`${heading(association, title)}<p class="hint">${dayText(new Date(day), { zone: 'UTC' }, t)} · ${summary}<br>${d('voters', { body: voters })}</p>
+${questions.map((one) => questionOf(one, t))}<p class="hint">${d('public.code', { code })}</p>`
   return { title, body, help: 'member/verify' }
 }
 

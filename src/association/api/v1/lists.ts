@@ -40,7 +40,25 @@ export const OutlineFields = v.object({
   isPractice,
 })
 
+const WordedFields = described(
+  v.object({
+    outcome: described(v.string(), 'Such as "Resolved", or "Elected: Di Holm, who accepted".'),
+    words: described(v.string(), 'The words that were put. Empty if the subject says all.'),
+    figures: described(v.string(), 'Such as "27 for, 13 against; two thirds were needed".'),
+    remarks: described(v.array(v.string()), 'Ties, lots and later changes.'),
+    warnings: v.array(
+      v.object({
+        lead: described(v.string(), 'It names nobody.'),
+        detail: described(v.string(), 'It can name officers and voters. Empty in a `result`.'),
+      }),
+    ),
+  }),
+  'The decision as the minutes word it.',
+)
+const body = described(v.string(), 'Who has decided.')
+
 const ResultFields = v.object({
+  body,
   code: described(v.string(), 'The check code of the minutes.'),
   summary: v.string(),
   turnout: v.nullable(
@@ -57,6 +75,7 @@ const ResultFields = v.object({
       verdict,
       outcome: v.string(),
       remarks: v.array(v.string()),
+      decision: WordedFields,
       unit: described(v.string(), 'What is counted: votes, shares, points or firsts.'),
       bars: v.array(
         v.object({
@@ -74,13 +93,14 @@ const DecisionFields = v.object({
   meeting: Whole,
   place: described(Whole, 'Its position among the decisions of the meeting, from 0.'),
   title: v.string(),
-  body: described(v.string(), 'Who has decided.'),
+  body,
   day: v.pipe(v.string(), v.isoDate()),
   subject: v.string(),
   wording: v.string(),
   verdict,
   outcome: v.string(),
   result: v.string(),
+  decision: WordedFields,
   isCorrected: v.boolean(),
   isForAll: v.boolean(),
   isPractice,

@@ -1,3 +1,4 @@
+import { shortened } from '../../../edge/text/shortened.ts'
 import type { Language } from '../../../texts/languages.ts'
 import { minutesTexts } from '../minutes/wording.ts'
 import type { VoteResult } from './decision.ts'
@@ -14,3 +15,9 @@ export function decisionLines(
     ...warnings.map(({ lead, detail }) => `${lead} ${detail}`.trim()),
   ].filter((line) => line !== '')
 }
+
+/** For a text of limited length, in which long words must not push out figures and warnings. */
+export const withShortWords = <Worded extends { words: string }>(decision: Worded): Worded => ({
+  ...decision,
+  words: shortened(decision.words, 200),
+})

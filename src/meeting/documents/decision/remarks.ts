@@ -1,5 +1,8 @@
 // What a reader needs beside a vote's outcome and figures: why it came out so, and what became of it.
 
+import { decisionTextsIn } from '../../../secretariat/decisions.ts'
+import type { Language } from '../../../texts/languages.ts'
+import type { MinutesFacts } from '../../minutes/facts.ts'
 import { reasonText, type Reason } from '../../voting/reason-words.ts'
 import { reasonsFor } from '../../voting/reasons.ts'
 import { acceptanceText } from '../minutes/acceptance.ts'
@@ -74,11 +77,18 @@ function annulmentRemarks(vote: Vote, wording: DecisionWording): string[] {
   return annulled.replacedBy || reader === 'public' ? [was] : [outcomes('annulledBy', annulled), was]
 }
 
+/** A vote that repeats an erased run-off decides nothing. */
+export function repetitionRemarks({ long }: MinutesFacts, language: Language): string[] {
+  const erased = long?.incidents.find((one) => one.type === 'runOffErased')
+  return erased ? [decisionTextsIn(language)('repetition', erased)] : []
+}
+
 export function remarksOn(vote: Vote, votes: readonly Vote[], wording: DecisionWording): string[] {
   const { t, facts } = wording
   const isWithheld =
     !vote.poll.decision?.outcome?.declared && vote.poll.decision?.outcome?.tally.includes(null)
   return [
+    ...repetitionRemarks(facts, t.language),
     ...annulmentRemarks(vote, wording),
     ...majorityRemarks(vote, wording),
     ...reasonRemarks(vote, wording),

@@ -115,8 +115,8 @@ class DeclaringAssembly extends SeededAssembly {
       const { id, outcome } = this.#results.get(vote.poll.id)
       const resolved = Array.from(adoptedText(vote).matchAll(/<(\d)>/g), ([, clause]) => Number(clause))
       assert.deepEqual(resolved, (outcome.carried && this.#standing.get(id)) || [])
-      const { bars, declared } = figuresOf(facts, vote)
-      assert.deepEqual([bars.length, declared?.length], outcome.declared ? [0, 1] : [3, undefined])
+      const { bars, isDeclared } = figuresOf(facts, vote)
+      assert.deepEqual([bars.length, isDeclared], outcome.declared ? [0, true] : [3, undefined])
     }
   }
 }

@@ -12,7 +12,12 @@ export function Papers({ state, item }: { state: State; item?: number | null }):
     <ul>
       {minutes.map(({ id, title }) => (
         <li key={-id}>
-          <a class="choice" href={`${pagePath}/minutes.attached?item=${id}`} target="_blank" dir="auto">
+          <a
+            class="choice"
+            href={`${pagePath}/minutes.attached?item=${id}&form=short`}
+            target="_blank"
+            dir="auto"
+          >
             {title}
           </a>
         </li>

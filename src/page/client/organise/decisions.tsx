@@ -1,8 +1,9 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { type Decision, maxSearch, unfoldedWording } from '../../../association/data.ts'
+import { type Decision, maxSearch } from '../../../association/data.ts'
 import { addressOf, call, inNewTab, useLoaded } from './api.ts'
 import { Asking, Fault, Field } from './controls.tsx'
+import { Outcome, Remarks, Words } from './decision-parts.tsx'
 import { t } from './texts.ts'
 import { dayOf } from './when.ts'
 
@@ -37,18 +38,10 @@ export function DecisionList({
       {decisions.map((one) => (
         <li key={`${one.meeting} ${one.place}`}>
           <p dir="auto">{one.subject}</p>
-          <b data-verdict={one.verdict}>{one.outcome}</b>
-          {!isWhole ? (
-            <Source of={one} />
-          ) : one.wording.length > unfoldedWording ? (
-            <details>
-              <summary>{t('decisions.wording')}</summary>
-              <blockquote dir="auto">{one.wording}</blockquote>
-            </details>
-          ) : (
-            one.wording && <blockquote dir="auto">{one.wording}</blockquote>
-          )}
-          {(isWhole || one.isCorrected || one.verdict !== 'carried') && <p class="hint">{one.result}</p>}
+          <Outcome {...one} />
+          {isWhole && <Words {...one} />}
+          <Remarks {...one} />
+          {!isWhole && <Source of={one} />}
         </li>
       ))}
     </ul>

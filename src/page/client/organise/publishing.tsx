@@ -1,27 +1,34 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
-import { longestOf, type PublicQuestion } from '../../../secretariat/result-data.ts'
+import { chartOf, longestOf, type PublicQuestion } from '../../../secretariat/result-data.ts'
 import { call, inNewTab, useAction, useLoaded } from './api.ts'
 import { Fault, Form } from './controls.tsx'
+import { Outcome, Remarks, Words } from './decision-parts.tsx'
 import { t } from './texts.ts'
 import { dayOf } from './when.ts'
 
-const Question = ({ subject, verdict, outcome, bars, remarks }: PublicQuestion): JSX.Element => (
-  <section class="published">
-    <h3 dir="auto">{subject}</h3>
-    <b data-verdict={verdict}>{outcome}</b>
-    <ul>
-      {bars.map(({ name, count, hasWon }) => (
-        <li key={name} data-won={String(hasWon)}>
-          <bdi>{hasWon ? `${name} ✓` : name}</bdi>
-          {count && <span>{t.number(count)}</span>}
-          {count && <progress aria-hidden="true" value={count} max={longestOf(bars)} />}
-        </li>
-      ))}
-    </ul>
-    <p class="hint">{remarks.join(' ')}</p>
-  </section>
-)
+function Question(question: PublicQuestion): JSX.Element {
+  const bars = chartOf(question)
+  return (
+    <section class="published">
+      <h3 dir="auto">{question.subject}</h3>
+      <Outcome {...question} />
+      <Words {...question} />
+      {bars.length > 0 && (
+        <ul>
+          {bars.map(({ name, count, hasWon }) => (
+            <li key={name} data-won={String(hasWon)}>
+              <bdi>{hasWon ? `${name} ✓` : name}</bdi>
+              {count && <span>{t.number(count)}</span>}
+              {count && <progress aria-hidden="true" value={count} max={longestOf(bars)} />}
+            </li>
+          ))}
+        </ul>
+      )}
+      <Remarks {...question} />
+    </section>
+  )
+}
 
 /** Shows what would be public of a result, and publishes or withdraws it. */
 export function Publishing({ meeting }: { meeting: number }): JSX.Element {
@@ -65,7 +72,7 @@ export function Publishing({ meeting }: { meeting: number }): JSX.Element {
       <div class="card stack">
         <h3 dir="auto">{result.title}</h3>
         <p class="hint">
-          {dayOf(result.day)} · {result.summary}
+          {dayOf(result.day)} · {result.body} · {result.summary}
         </p>
         {result.questions.map((one, place) => (
           <Question key={place} {...one} />

@@ -47,6 +47,7 @@ test('a client that is generated from the OpenAPI document compiles, and holds a
     mailed: 3,
     counts: ['Quin 2', 'Pia 1'],
     outcome: 'Gewählt',
+    worded: ['Quin 2, Pia 1', 'Gewählt: Quin'],
     refusal: 'members.0.name',
   })
 })

@@ -277,7 +277,7 @@ test("a meeting's chair announces the result, the minutes cite its code, and a d
   assert.equal(await vote.phase(), 'counted')
   const { text } = await report(bo)
   assert.match(text, /Board\nElected: Pia and Quin/)
-  assert.match(text, /^✓ Pia: \d+ · ✓ Quin: \d+ · .*^\d+ of \d+ voted$/ms)
+  assert.match(text, /^Pia \d+, Quin \d+, .*^\d+ of \d+ voted$/ms)
   assert.equal((await report(bo)).text, text)
 
   await give(

@@ -56,9 +56,9 @@ const readPresent = (
 ): Promise<Present[]> => sql<Present[]>`
   select member_id::int member,
     json_strip_nulls(json_build_object('entitled', entitled, 'left_on', left_on, 'joined_on', joined_on, 'born_on', born_on)) "right",
-    member_id in (select member_id from membership_meeting_members where meeting_id = ${meeting}
-      union all select member_id from plenum.group_member where group_id = ${body}) "isChosen"
-  from plenum.member where member_id = any(${members}::bigint[])`
+    exists (select from membership_meeting_members where meeting_id = ${meeting} and member_id = l.member_id)
+      or exists (select from plenum.group_member where group_id = ${body} and member_id = l.member_id) "isChosen"
+  from plenum.member l where member_id = any(${members}::bigint[])`
 
 /** Changes of the groups that single questions name, as their class or as barred. */
 async function readRegrouped(

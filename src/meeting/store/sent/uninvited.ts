@@ -35,12 +35,15 @@ export async function readUninvited(sql: ISql, meeting: number): Promise<number[
   return ids
 }
 
-/** Whether it is a meeting to which no invitation went out. One link is shown to let a chair run it, so that is none. */
+/** Whether it is a meeting to which no invitation went out. A chair gets their link to run it, so that counts only if all voters are chairs. */
 export async function isNoneInvited(sql: ISql, meeting: number): Promise<boolean> {
+  const chairs = (): PendingQuery<Row[]> =>
+    sql`select member_id from membership_meeting_meetingadmins where meeting_id = ${meeting}`
   const [sign] = await sql`
     select from plenum.long_vote where meeting_id = ${meeting}
-    union all select from plenum.delivery where meeting_id = ${meeting} and (way <> 'link' or member_id not in (
-      select member_id from membership_meeting_meetingadmins where meeting_id = ${meeting})) limit 1`
+    union all select from plenum.delivery where meeting_id = ${meeting} and (member_id not in (${chairs()})
+      or not exists (select from plenum.roll where meeting_id = ${meeting} and not struck and member_id not in (${chairs()})))
+    limit 1`
   return sign === undefined
 }
 

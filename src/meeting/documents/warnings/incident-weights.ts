@@ -41,6 +41,18 @@ const touchOf = (kind: TouchKind, { member, name, by, at }: OfMember, more: Part
 
 const one = (kind: TouchKind) => ({ touches: (incident: OfMember): Touch[] => touchOf(kind, incident) })
 
+/** Whoever is removed or struck off can no longer cast the proxies that they hold. `members` begins with them. */
+function withRepresented(
+  kind: TouchKind,
+  incident: OfMember & { members?: number[]; represented?: string[] },
+): Touch[] {
+  const { members = [], represented = [] } = incident
+  const principals = members
+    .slice(1)
+    .flatMap((member, n) => touchOf('holderGone', { ...incident, member, name: represented[n] ?? '' }))
+  return [...touchOf(kind, incident), ...principals]
+}
+
 const several = (kind: TouchKind) => ({
   touches: ({ members, names, question }: Of<'voteLost' | 'voteGained'>): Touch[] =>
     members.map((member, n) => ({
@@ -150,7 +162,7 @@ const weights: { readonly [Type in IncidentType]: Weight<Type> } = {
   proxyException: { touches: (incident) => touchOf('proxyEntered', incident, { holder: incident.holder }) },
 
   // The officers of a meeting
-  removed: one('removed'),
+  removed: { touches: (incident) => withRepresented('removed', incident) },
   letBack: 'full',
   proxyRecorded: {
     touches: (incident) =>
@@ -158,10 +170,13 @@ const weights: { readonly [Type in IncidentType]: Weight<Type> } = {
         holder: incident.holder,
       }),
   },
-  rightChanged: { touches: (incident) => touchOf(incident.isEntitled ? 'given' : 'taken', incident) },
+  rightChanged: {
+    touches: (incident) =>
+      incident.isEntitled ? touchOf('given', incident) : withRepresented('taken', incident),
+  },
   weightChanged: { touches: (incident) => touchOf('reweighed', incident, { formerWeight: incident.before }) },
-  // `putDiffers` tells if the name had been sent.
   electionAnnulled: 'full',
+  // `putDiffers` tells if the name had been sent.
   candidacyEnded: 'full',
   putDiffers: {
     always: ({ what, number, before, after }) => ({

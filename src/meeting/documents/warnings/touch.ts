@@ -3,6 +3,7 @@ import type { SealedAct } from '../../minutes/facts.ts'
 export type TouchKind =
   | SealedAct['kind']
   | 'removed'
+  | 'holderGone'
   | 'paper'
   | 'paperTakenBack'
   | 'replaced'

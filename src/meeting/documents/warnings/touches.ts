@@ -100,7 +100,12 @@ function identified(touches: Touch[], facts: MinutesFacts): Touch[] {
 }
 
 function gather(facts: MinutesFacts): Touch[] {
-  const known = [...sealedTouches(facts), ...incidentsIn(facts).flatMap(touchesIn)]
+  // Somebody without a vote is in such an incident only for the proxies that they hold.
+  const voteless = new Set(facts.attendance.filter(({ isEntitled }) => !isEntitled).map(({ id }) => id))
+  const ofIncidents = incidentsIn(facts)
+    .flatMap(touchesIn)
+    .filter(({ kind, member = NaN }) => kind !== 'removed' || !voteless.has(member))
+  const known = [...sealedTouches(facts), ...ofIncidents]
   const all = [
     ...known,
     ...olderTouches(facts, known),

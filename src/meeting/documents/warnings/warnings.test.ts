@@ -143,6 +143,15 @@ test('an act after the vote touches nothing, and neither does a proxy of somebod
   )
 })
 
+test('removing a guest touches the votes that they hold, and none of their own', () => {
+  const held = { member: 99, name: 'Guy', members: [99, 9, 10], represented: ['Ida', 'Jo'] }
+  const facts = meeting('yyyn', {
+    incidents: [{ ...removal('Jo'), ...held }],
+    attendance: [{ id: 99, name: 'Guy', isEntitled: false, stays }],
+  })
+  assert.match(notesOf(facts)[0], /^Two votes could have changed this result\. Ada .* of Ida and Jo/)
+})
+
 test('a right that is given back counts only for the questions in between', () => {
   const changes = (back: string) => ({
     incidents: [false, true].map((isEntitled) => ({

@@ -25,6 +25,7 @@ const endedByPresence: ReadonlySet<TouchKind> = new Set([
   'proxyEntered',
   'proxyEnded',
   'removed',
+  'holderGone',
   'uninvited',
   'advanceDropped',
 ])

@@ -50,3 +50,17 @@ test('whoever chaired for a moment does not replace the chair', () => {
   ]
   assert.match(print({ offices }), /Ada \(chair\).*\nChair: Ben \(19:05–19:06\)/)
 })
+
+test('a note that stands at every decision for one reason is printed once, and one on touched votes at each', () => {
+  const printed = print({ circumstances: { noneInvited: true } })
+  assert.equal(printed.match(/No invitation to this meeting/g).length, 1)
+  assert.match(printed, /No invitation to this meeting.*1 Report of the board/s)
+  assert.equal(printed.match(/could have changed this result/g).length, 3)
+})
+
+test('an invitation from elsewhere is minuted as the chair’s statement, in place of the note', () => {
+  const convened = { name: 'Ada', held: 'hall', invitedOn: '2026-02-09', invitedBy: 'newsletter' }
+  const printed = print({ circumstances: { noneInvited: true }, convened })
+  assert.match(printed, /Notice was given, as the chair stated: 9 February 2026, newsletter\./)
+  assert.doesNotMatch(printed, /No invitation/)
+})

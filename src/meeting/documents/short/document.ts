@@ -10,23 +10,26 @@ import { entriesOf } from '../minutes/entries.ts'
 import { footOf } from '../minutes/head.ts'
 import { invalidity } from '../minutes/proof.ts'
 import type { MinutesTexts } from '../minutes/wording.ts'
-import { closingRemarks } from '../warnings/warnings.ts'
+import { closingRemarks, warningsAtAll } from '../warnings/warnings.ts'
 import { codeLines, laterBlocks, signatureBlock } from './end.ts'
 import { headBlocks, letterheadOf } from './head.ts'
 import { itemBlocks, typed } from './items.ts'
 import { type ShortWording, shortWording } from './texts.ts'
+import { withoutCommon } from './votes.ts'
 
 /** Up to so many decisions are found at a glance. */
 const maxUnlisted = 5
 
-function decisionList({ facts, t }: ShortWording): Block[] {
+function decisionList(wording: ShortWording): Block[] {
+  const { facts, votes, t } = wording
   const decisions = facts.long ? [] : decisionsOf(facts, t.language, 'member')
   if (decisions.length <= maxUnlisted) return []
+  const common = warningsAtAll(facts, votes, wording)
   return table(
     [t('decisions'), t('result')],
     decisions.map(({ vote, label, subject, outcome, warnings }) => [
       [label, vote?.item && vote.isOnWhole ? vote.item.title : subject].filter(Boolean).join(' '),
-      [outcome, ...warnings.map(({ lead }) => lead)].join('. '),
+      [outcome, ...withoutCommon(warnings, common).map(({ lead }) => lead)].join('. '),
     ]),
   )
 }

@@ -2,11 +2,12 @@
 
 import { incidentText } from '../../incidents/words.ts'
 import type { LongFacts } from '../../minutes/facts.ts'
-import { asides, type Block, lines } from '../minutes/block.ts'
+import { asides, type Block, cautions, lines } from '../minutes/block.ts'
 import { associationOf } from '../minutes/head.ts'
 import { incidentWording, votersIn } from '../minutes/long.ts'
 import { spanText } from '../minutes/times.ts'
 import type { Vote } from '../minutes/votes.ts'
+import { warningsAtAll } from '../warnings/warnings.ts'
 import { hasCrowd, leadingOfficers, peopleBlocks } from './people.ts'
 import { noticeTexts, quorumTexts, votingTexts } from './terms.ts'
 import type { ShortWording } from './texts.ts'
@@ -68,5 +69,6 @@ export function headBlocks(votes: readonly Vote[], wording: ShortWording, isExtr
         ? leadingOfficers(wording)
         : peopleBlocks(wording)),
     ...lines(terms === '' ? [] : [terms]),
+    ...cautions(warningsAtAll(facts, votes, wording)),
   ]
 }

@@ -13,14 +13,16 @@ export function noticeTexts({ facts, t, short }: ShortWording): string[] {
   const { convened, rules, firstCallDate = rules.firstCallDate } = facts
   const { date } = formatsOf(t)
   const days = (convened?.sent?.ways ?? []).map(({ first }) => first).sort()
-  const given = convened?.invitedOn ?? days[0]
+  const { invitedOn, invitedBy } = convened ?? {}
+  const stated = [invitedOn && date(invitedOn), invitedBy].filter(Boolean).join(', ')
   // Whom an invitation from elsewhere has reached, and when, Plenum does not know.
-  const sent = convened?.invitedOn || convened?.invitedBy ? undefined : convened?.sent
+  const sent = stated === '' ? convened?.sent : undefined
   return [
     ...(rules.call === 2
       ? [firstCallDate ? short('firstCall', { day: date(firstCallDate) }) : short('secondCall')]
       : []),
-    ...(given ? [short('notice', { day: date(given) })] : []),
+    ...(stated === '' ? [] : [short('statedNotice', { stated })]),
+    ...(sent && days[0] ? [short('notice', { day: date(days[0]) })] : []),
     ...(['unreached', 'late', 'outdated'] as const).flatMap((gap) =>
       sent?.[gap] ? [t(`convened.${gap}`, { count: sent[gap] })] : [],
     ),

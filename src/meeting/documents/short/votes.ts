@@ -11,6 +11,7 @@ import { asides, type Block, cautions } from '../minutes/block.ts'
 import { groupsOf } from '../minutes/named-votes.ts'
 import { answerText } from '../minutes/verdict.ts'
 import type { Vote } from '../minutes/votes.ts'
+import type { Warning } from '../warnings/warnings.ts'
 import { openManner } from './terms.ts'
 import type { ShortWording } from './texts.ts'
 
@@ -18,6 +19,8 @@ export type VotePrinting = Readonly<{
   usualManner: string | null
   /** Set if the head explains what a declared outcome is. */
   hasManyDeclarations: boolean
+  /** The warnings that the head has. */
+  commonWarnings: readonly Warning[]
   /** Set if the heading says that the item was not announced. */
   isMarked: boolean
   isExtract: boolean
@@ -83,6 +86,9 @@ function figuresOf(
   return printing.hasManyDeclarations ? figures.replace(outcomes('declared'), short('declared')) : figures
 }
 
+export const withoutCommon = (warnings: readonly Warning[], common: readonly Warning[]): Warning[] =>
+  warnings.filter(({ lead }) => !common.some((one) => one.lead === lead))
+
 export function voteBlocks(vote: Vote, wording: ShortWording, printing: VotePrinting): Block[] {
   const { facts, votes, t, short } = wording
   const { decision } = vote.poll
@@ -107,6 +113,6 @@ export function voteBlocks(vote: Vote, wording: ShortWording, printing: VotePrin
     isAccepted
       ? { type: 'lines', texts: [`${outcome}.`] }
       : { type: 'outcome', outcome, words, details, isAdopted },
-    ...cautions(warnings),
+    ...cautions(withoutCommon(warnings, printing.commonWarnings)),
   ]
 }

@@ -53,7 +53,9 @@ export function irregularitiesAt(facts: MinutesFacts, poll: MinutesPoll, wording
   const t = warningTexts(wording.t.language)
   const { reopened, uninvited, noneInvited } = facts.circumstances ?? {}
   const details = new Map<string, Set<string>>()
-  if (uninvited ?? noneInvited)
+  // The head of the minutes has the chair's statement on an invitation that went out in another way.
+  const isStated = Boolean(facts.convened?.invitedOn ?? facts.convened?.invitedBy)
+  if ((uninvited ?? noneInvited) && !isStated)
     details.set(t(facts.long ? 'always.uninvitedVote' : 'always.uninvitedMeeting'), new Set())
   if (reopened) details.set(t('always.reopened'), new Set())
   for (const incident of incidentsIn(facts)) {

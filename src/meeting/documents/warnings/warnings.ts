@@ -1,5 +1,6 @@
 // What the minutes say of officers' acts, by their weight.
 
+import { isDeepStrictEqual } from 'node:util'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import type { Vote } from '../minutes/votes.ts'
 import type { Wording } from '../minutes/wording.ts'
@@ -24,6 +25,17 @@ export function warningsAt(facts: MinutesFacts, vote: Vote, wording: Wording): W
   const t = warningTexts(wording.t.language)
   const detail = actSentences(found.touches, facts, t, namesInNote).join(' ')
   return [{ lead: doubtText(found.doubt, found.touches, t), detail }, ...always]
+}
+
+/** The notes that stand at each of several decisions for one reason, such as a restore. A document may print them once. */
+export function warningsAtAll(facts: MinutesFacts, votes: readonly Vote[], wording: Wording): Warning[] {
+  const [first = [], ...others] = votes
+    .filter(({ poll }) => poll.decision?.outcome && !poll.annulled)
+    .map(({ poll }) => irregularitiesAt(facts, poll, wording))
+  if (others.length === 0) return []
+  return first.filter((one) =>
+    others.every((theirs) => theirs.some((other) => isDeepStrictEqual(one, other))),
+  )
 }
 
 /** Those that came in time for a vote which was held, and concern it. */

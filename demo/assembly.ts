@@ -1,4 +1,5 @@
 import type { ISql } from 'postgres'
+import { noteDelivery, presentVersion } from '../src/association/invitations/deliveries.ts'
 import { createMeeting } from '../src/association/meetings.ts'
 import { agenda } from './agenda.ts'
 import { people } from './people.ts'
@@ -63,5 +64,7 @@ export async function prepareAssembly(tx: ISql, members: number[]): Promise<numb
     select ${meeting}, id, id, id::text, kind, title, text, mover, draft, candidates
     from json_to_recordset(${JSON.stringify(items)}::text::json)
       as i (id int, kind text, title text, text text, mover text, draft jsonb, candidates jsonb)`
+  // The sample's first page hands out every member's link.
+  await noteDelivery(tx, { meeting, version: await presentVersion(tx, meeting), way: 'link' }, members)
   return meeting
 }

@@ -188,9 +188,9 @@ async function evening(): Promise<void> {
   await goOn(desk, 'Next: the end of the meeting', 'Finish the meeting')
   await member.getByText('Check code').first().waitFor()
 
-  const minutes = await open(`${member.url()}/minutes`, { width: 1160, height: 900 })
+  const minutes = await open(`${member.url()}/minutes?form=short`, { width: 1160, height: 900 })
   await take('assembly-minutes', minutes)
-  await minutes.getByRole('link', { name: 'Check these minutes' }).first().click()
+  await minutes.getByRole('link', { name: 'Check these minutes' }).click()
   await minutes.setViewportSize(office)
   await minutes.getByText('These minutes are in order').first().waitFor()
   await take('member-check', minutes)

@@ -243,6 +243,7 @@ CREATE TABLE plenum.decision (
   is_corrected boolean NOT NULL,
   words tsvector NOT NULL,
   figures jsonb,
+  worded jsonb,
   PRIMARY KEY (meeting_id, place),
   FOREIGN KEY (meeting_id, version) REFERENCES plenum.minutes(meeting_id, version) ON DELETE CASCADE
 );
@@ -545,6 +546,7 @@ CREATE TABLE plenum.minutes (
   made_at timestamp with time zone NOT NULL DEFAULT now(),
   is_listed boolean NOT NULL DEFAULT false,
   rewording text,
+  was_approved_in_full boolean NOT NULL DEFAULT false,
   PRIMARY KEY (meeting_id, version),
   CHECK (rewording = ANY (ARRAY['possible'::text, 'found'::text]))
 );
@@ -1459,6 +1461,7 @@ CREATE TRIGGER note_update AFTER UPDATE ON plenum.provider REFERENCING OLD TABLE
 CREATE TABLE plenum.published_result (
   meeting_id bigint NOT NULL,
   code text NOT NULL,
+  has_words boolean NOT NULL DEFAULT false,
   PRIMARY KEY (meeting_id)
 );
 

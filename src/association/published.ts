@@ -1,7 +1,7 @@
 // Results that anybody may read. They come from the list of decisions, which has no held result and follows changes of seats.
 import type { ISql } from 'postgres'
-import { answerText, bodyOf, minutesTexts, readLaterRounds } from '../meeting/api.ts'
-import { bodyText, decisionTextsIn, verdictWord, wordedFor } from '../secretariat/decisions.ts'
+import { answerText, bodyOf, minutesTexts, readLaterRounds, wordedFor } from '../meeting/api.ts'
+import { bodyText, decisionTextsIn, verdictWord } from '../secretariat/decisions.ts'
 import {
   bareDecision,
   type Figures,

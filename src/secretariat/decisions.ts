@@ -27,10 +27,6 @@ export function verdictWord(verdict: string, figures: Figures | null, language: 
 export const hasWords = (sql: ISql, search: string, language: string): PendingQuery<Row[]> =>
   search === '' ? sql`true` : sql`d.words @@ ${queryOf(search, language)}::text::tsquery`
 
-/** SQL for the wording of decision `d`; null where its row has none. */
-export const wordedFor = (sql: ISql, reader: 'member' | 'public', language: Language): PendingQuery<Row[]> =>
-  sql`coalesce(d.worded -> ${reader}::text -> ${language}::text, d.worded -> ${reader}::text -> 'en')`
-
 /** SQL for the meetings whose rows are missing or out of date. What tells of their decisions waits for the clock. */
 export const unlistedMeetings = (sql: ISql): PendingQuery<Row[]> =>
   sql`select meeting_id from plenum.minutes where not is_listed`

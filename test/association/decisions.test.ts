@@ -169,6 +169,7 @@ test('a declared outcome is marked, has no figures in the list or in public, and
         'Declared by the chair, without a count.',
         'A count was demanded.',
         'Not announced in these words.',
+        'No invitation to this meeting is on record.',
         'The meeting was opened again after it had ended.',
       ],
     ],

@@ -9,7 +9,7 @@ import { moreThanHalf } from '../../src/meeting/voting/needed.ts'
 import type { PublicResult, WordedDecision } from '../../src/secretariat/result-data.ts'
 import { ask } from '../support/assembly.ts'
 import { decide, decisionsOf, homeOf } from '../support/decisions.ts'
-import { election, makeLongVote, motion } from '../support/long-vote.ts'
+import { election, type LongVote, makeLongVote, motion } from '../support/long-vote.ts'
 import { openMailingClub } from '../support/mailing-club.ts'
 import { connectProgram } from '../support/program.ts'
 import { Random, seed } from '../support/random.ts'
@@ -77,8 +77,13 @@ function assertPrints(outlet: string, text: string, decisions: readonly WordedDe
     assert.equal(printed.split(lead).length - 1, leads.filter((one) => one === lead).length, outlet)
 }
 
+async function invite(id: number): Promise<void> {
+  await club.ok('POST', `/meetings/${id}/invitations/mails`, { whom: 'toInvite' })
+  await mails()
+}
+
 /** Has a meeting read out the result of a long vote. */
-async function readOut(vote: Awaited<ReturnType<typeof decide>>): Promise<string> {
+async function readOut(vote: LongVote): Promise<string> {
   const meeting = await club.schedule(ada)
   await vote.desk('report', { meeting, title: 'Results' })
   const chair = await club.join(meeting, ada)
@@ -181,7 +186,10 @@ test('an uneventful vote reads the same everywhere, and has no warning', async (
     oneOf(3),
     random.shuffled([1, 2, 3]),
   ])
-  const vote = await decide(club, { chair: ada, meeting: { title: 'Spring' }, questions }, ballots)
+  const vote = await makeLongVote(club, { chair: ada, meeting: { title: 'Spring' }, questions })
+  await invite(vote.id)
+  for (const ballot of ballots) await vote.cast(...ballot)
+  await vote.end()
   const mail = mailTo(await mails(), 'bo@')
   const { worded, page } = await assertOutletsAgree(vote.id, 'Spring', await readOut(vote))
   assertPrints('the mail of the result', mail, worded)
@@ -204,6 +212,7 @@ test('a vote among chosen members says so, and tells of a struck voter and of a 
   const questions = [motion('Sell the boat?'), election('Captain', ['Pia', 'Quin']), choice('When?')]
   const meeting = { title: 'Summer', members: [ada, bo, cy, di] }
   const vote = await makeLongVote(club, { chair: ada, meeting, questions, terms: { holdDays: 7 } })
+  await invite(vote.id)
   await vote.desk('elector', { member: di, entitled: false, reason: 'Di has not paid' })
   await vote.cast(ada, yes, [1, 0], random.below(3))
   await vote.cast(bo, yes, [1, 0], random.below(3))
@@ -216,6 +225,7 @@ test('a vote among chosen members says so, and tells of a struck voter and of a 
   const mail = mailTo(await mails(), 'bo@')
   const { worded, page } = await assertOutletsAgree(vote.id, 'Summer', await readOut(vote))
   assertPrints('the mail of the result', mail, worded)
+  assert.match(worded[0].warnings[0].detail, /\bDi\b/)
   for (const text of [mail, page, announced(vote.id)[0].text])
     assert.match(text, /Who could vote: Selected members.*Elected: Quin.*Pia declined\./s)
 })
@@ -235,7 +245,7 @@ test('a meeting reads the same everywhere, with a winner who declined and a moti
   await give({ type: 'item', kind: 'motion', title: 'Rents', text: 'A plot costs £44.' })
   await give({ type: 'item', kind: 'election', title: 'Auditor' })
   await give({ type: 'item', title: 'Outing' })
-  await club.ok('GET', `/meetings/${id}/invitations/print`)
+  await invite(id)
   await give({ type: 'open' })
   await give({ type: 'item', kind: 'motion', title: 'Bonfires', text: 'None in June.' })
   await put(1, motion('Rents', twoThirds), [yes, yes, yes, random.below(3)])
@@ -246,7 +256,8 @@ test('a meeting reads the same everywhere, with a winner who declined and a moti
   await put(4, motion('Bonfires'), [yes, yes, no])
   await give({ type: 'finish' })
   await until('it is listed', async () => (await decisionsOf(club)).some(({ meeting }) => meeting === id))
-  const { page, result } = await assertOutletsAgree(id, 'Autumn')
+  const { worded, page, result } = await assertOutletsAgree(id, 'Autumn')
+  assert.match(JSON.stringify(worded[3].warnings), /took the right to vote from Di/)
   assert.match(page, /two thirds were needed.*Elected: Pia, who declined.*May and July are tied/s)
   assert.match(result.questions[3].decision.remarks.join(), /announced/)
 })

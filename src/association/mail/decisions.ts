@@ -1,7 +1,7 @@
 // A meeting's decisions in a mail. They are worded once, when its minutes are listed, however many members get them.
 import type { ISql } from 'postgres'
-import { bodyOf, decisionLines } from '../../meeting/api.ts'
-import { bodyText, decisionTextsIn, wordedFor } from '../../secretariat/decisions.ts'
+import { bodyOf, decisionLines, wordedFor } from '../../meeting/api.ts'
+import { bodyText, decisionTextsIn } from '../../secretariat/decisions.ts'
 import type { WordedDecision } from '../../secretariat/result-data.ts'
 import type { Holder } from '../invitations/list.ts'
 import type { Notice } from '../invitations/notice.ts'

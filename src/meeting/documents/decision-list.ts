@@ -1,5 +1,5 @@
 // Derives the rows of the association's list of decisions from stored minutes.
-import type { ISql } from 'postgres'
+import type { ISql, PendingQuery, Row } from 'postgres'
 import { lexemesOf } from '../../secretariat/decision-search.ts'
 import type { Figures, WordedDecision } from '../../secretariat/result-data.ts'
 import { type Language, languages } from '../../texts/languages.ts'
@@ -95,6 +95,10 @@ function notesOf({ facts, notes, wrong }: Minutes): Pick<Listed, 'subject' | 'wo
     ...notes.filter(({ kind }) => kind === 'correction').map(({ text }) => ({ subject: '', wording: text })),
   ].filter(({ wording }) => wording !== '')
 }
+
+/** SQL for the wording of decision `d`; null where its row has none. */
+export const wordedFor = (sql: ISql, reader: 'member' | 'public', language: Language): PendingQuery<Row[]> =>
+  sql`coalesce(d.worded -> ${reader}::text -> ${language}::text, d.worded -> ${reader}::text -> 'en')`
 
 /** Has the clock list all minutes again, as their index depends on the association's language. */
 export async function unlistDecisions(tx: ISql): Promise<void> {

@@ -96,7 +96,10 @@ test('members are invited, told what is stored, and sent the result; their link 
   await vote.end()
   const results = await arrived()
   assert.deepEqual(subjects(results), toAll('Result'))
-  assert.match(results[0].text, /boat\?\n {4}Rejected\n {4}0 for, 2 against\n\nChair\n {4}Elected: Ida\n/)
+  assert.match(
+    results[0].text,
+    /boat\?\n {4}Rejected\n {4}0 for, 2 against\n {4}⚠ Two votes could have changed this result\. .*Zoë.*Cy\.\n\nChair\n {4}Elected: Ida\n/,
+  )
   const { toReport, reported } = (await listOf(vote)).counts
   assert.deepEqual([toReport, reported], [0, 3])
   assert.match(await (await fetch(link)).text(), /See the result/)

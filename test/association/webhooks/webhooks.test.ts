@@ -96,7 +96,10 @@ test('the opening, each near end and the announcement are told, and mention nobo
     ['vote.opened', 'vote.ends_soon', 'vote.ends_soon', 'result.announced'],
   )
   assert.equal(new Set(all.map(({ id }) => id)).size, 4)
-  assert.match(all[3].text, /Chair – Elected: ＠pia · ＠pia 2, Quin 0\n2 of 3 voted$/)
+  assert.match(
+    all[3].text,
+    /Chair – Elected: ＠pia · ＠pia 2, Quin 0\n⚠ No invitation to this vote is on record\.\n2 of 3 voted$/,
+  )
   for (const { text } of all) assert.doesNotMatch(text, /[@<]/)
   assert.doesNotMatch(JSON.stringify(all), /Voter|[\w-]{54}/)
 })

@@ -49,7 +49,7 @@ export const amendments: readonly Amendment[] = [
     file: 'test/association/post.test.ts',
     before:
       'Not carried\\n {4}Yes: 0, no: 2, abstentions: 0\\n {4}It needed 2 of the 2 yes and no votes\\.\\n\\n2\\. Chair',
-    after: 'Rejected\\n {4}0 for, 2 against\\n\\nChair',
+    after: 'Rejected\\n {4}0 for, 2 against\\n {4}⚠ .*\\n\\nChair',
     reason: oneWording,
   },
   {
@@ -75,7 +75,7 @@ export const amendments: readonly Amendment[] = [
   {
     file: 'test/association/webhooks.test.ts',
     before: '＠pia \\(＠pia 2, Quin 0\\)',
-    after: '＠pia · ＠pia 2, Quin 0',
+    after: '＠pia · ＠pia 2, Quin 0\\n⚠ No invitation .*',
     reason: oneWording,
   },
   {

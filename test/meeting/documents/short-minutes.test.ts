@@ -38,7 +38,7 @@ test('a committee’s minutes have few words that nobody typed, and each item’
   const attached = `minutes.attached?item=${meeting.item('Minutes of 8 December 2026').id}`
   const read = async (query: string) =>
     (await meeting.club.request('GET', `${await vote.pathOf(meeting.ids.Cleo)}/${attached}${query}`, {})).text
-  assert.match(await read('&form=short'), /Minutes: Committee.*Full version.*With 5 of 6/s)
+  assert.match(await read('&form=short'), /Full version.*Minutes: Committee.*With 5 of 6/s)
   assert.match(await read(''), /Rules in force/)
 })
 
@@ -47,7 +47,7 @@ test('an assembly is minuted in the order taken, with a list of many decisions, 
   const motions = ['Rents', 'Hens', 'Water', 'Gate', 'Paths'].map((title) =>
     motion(title, `${title} change.`),
   )
-  await meeting.call([report('Reports'), ...motions, election('Treasurer')])
+  await meeting.call([report('Reports'), ...motions, election('Treasurer')], { secretVotes: true })
   await meeting.open(...memberNames(30))
   await meeting.hands('Hens', [21, 9, 0], { majority: 'statutes' })
   await meeting.take('Reports', 'Resolved: Sue is paid.')

@@ -15,7 +15,8 @@ const callers: Record<CallerType | 'anybody', string> = {
   clerk: 'has the pass of `GET /meetings/:meeting/visit?to=run`, which ends with its session',
   editingOrganiser:
     'has the pass of `GET /meetings/:meeting/visit?to=minutes.write`, which ends with its session',
-  sharedReader: 'has opened shared minutes from their member page within the last hour',
+  sharedReader:
+    'has opened shared minutes from their member page within the last hour, or has the key of a banned member to a finished meeting with rules',
   homeOwner: 'has the secret of their member page in `list`, from a mail or from signing in',
   readingToken: 'is a program with a token that only reads',
   writingToken: 'is a program with a token that also writes',

@@ -96,6 +96,7 @@ test("a door reads only these of another door's tables in schema plenum", () => 
     activity: ['activity', 'activity_change'],
     access: [
       'api_token',
+      'assembly',
       'association',
       'ban',
       'group_member',

@@ -86,15 +86,18 @@ type KeyOwner = Readonly<{
   id: number
   name: string
   isBanned: boolean
+  /** Whether the meeting has rules and is finished, so that it has minutes. */
+  isMinuted: boolean
   isChair: boolean
   hasOffice: boolean
 }>
 
-/** Also finds a member who is banned. Their link still shows the invitation, and nothing else. */
+/** Also finds a member who is banned. Their link still shows the invitation and the minutes, and nothing else. */
 export async function findKeyOwner(sql: ISql, meeting: number, key: string): Promise<KeyOwner | null> {
   // The subquery hides the id from the planner, which would take a new meeting to be empty, and read all its keys.
   const [owner = null] = await sql<KeyOwner[]>`
     select k.member_id id, p.fullname as name, ${isBanned(sql)} "isBanned",
+      m.state > 1 and exists (select from plenum.assembly where meeting_id = m.id) "isMinuted",
       exists (select from ${chairsWithDesk(sql)} a where a.meeting_id = k.meeting_id and a.member_id = k.member_id) "isChair",
       exists (select from plenum.office o where o.meeting_id = k.meeting_id and o.member_id = k.member_id
         and o.role in ('chair', 'secretary') and o.to_at is null) "hasOffice"
@@ -174,7 +177,8 @@ export async function findMeetingCaller(
   const owner = await findKeyOwner(sql, meeting, key)
   if (!owner)
     return (await findOrganisersPass(sql, meeting, key)) ?? (await findSharedReader(sql, meeting, key))
-  if (owner.isBanned) return null
+  // A ban ends attendance and any office, and leaves the right to the minutes.
+  if (owner.isBanned) return owner.isMinuted ? { type: 'sharedReader', meeting } : null
   const given = typeOfOwner(owner)
   const type = given === 'member' || (await hasPowerEnded(sql, meeting, owner.id)) ? 'member' : given
   return { type, meeting, id: owner.id, name: withoutDirections(owner.name) }

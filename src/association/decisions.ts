@@ -1,6 +1,5 @@
 // Reads the list of decisions, and says which member may read which minutes.
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { isBanned } from '../access/find-caller.ts'
 import { coversMeeting, groupOfMeeting, type Scope } from '../access/group-scope.ts'
 import { bodyOf, readCheckCode, readLaterRounds, wordedFor } from '../meeting/api.ts'
 import { lexemesOf } from '../secretariat/decision-search.ts'
@@ -23,10 +22,10 @@ type Wanted = Readonly<{
   scope?: Scope
 }>
 
-/** SQL for a table of the keys, without those of meetings that have banned them, or of trials that they had no part in. */
+/** SQL for a table of the keys, without those of trials that their members had no part in. */
 const readersKeys = (sql: ISql): PendingQuery<Row[]> => sql`(
-  select * from membership_membermeetingkey k where not ${isBanned(sql)}
-    and (exists (select from plenum.long_vote where meeting_id = k.meeting_id) or ${hasReachedMembers(sql, () => sql`k.meeting_id`)}
+  select * from membership_membermeetingkey k
+    where (exists (select from plenum.long_vote where meeting_id = k.meeting_id) or ${hasReachedMembers(sql, () => sql`k.meeting_id`)}
       or exists (select from plenum.stay where meeting_id = k.meeting_id and member_id = k.member_id)))`
 
 export const keysOf = (sql: ISql, member: number): PendingQuery<Row[]> =>

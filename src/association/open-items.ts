@@ -2,7 +2,6 @@
 
 import type { ISql, TransactionSql } from 'postgres'
 import * as v from 'valibot'
-import { isBanned } from '../access/find-caller.ts'
 import {
   holdMeetingWrites,
   type OpenItem,
@@ -45,7 +44,7 @@ export async function readOwnItems(sql: ISql, member: number): Promise<OpenItem[
   const owned = await readOwnedItems(sql, member)
   if (owned.length === 0) return []
   const keys = await sql<{ meeting: number }[]>`
-    select meeting_id meeting from membership_membermeetingkey k where member_id = ${member} and not ${isBanned(sql)}`
+    select meeting_id meeting from membership_membermeetingkey where member_id = ${member}`
   const dayOf = ({ due }: OpenItem): string => due ?? '9999-12-31'
   return owned
     .filter((item) => keys.some(({ meeting }) => meeting === item.meeting))

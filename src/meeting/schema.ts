@@ -5,7 +5,7 @@ import type { ForeignTables } from '../db/rights.ts'
 import { meetingLockSpace } from './preparation/meeting-tables.ts'
 import { checkSite } from './cli/site-check.ts'
 import { entitledByMember } from './assembly/entitled.ts'
-import { sentTables, toldLosses } from './store/sent/schema.ts'
+import { openedAgenda, sentTables, toldLosses } from './store/sent/schema.ts'
 import { ballotExposure } from './store/ballot.ts'
 import type { Trial } from '../db/trial.ts'
 import type { DoorSchema } from '../hub/door.ts'
@@ -309,6 +309,7 @@ const migrations: Migrations = {
   -- Its wording, by reader and language. Null for a note, and for minutes without a valid decision.
   alter table plenum.decision add worded jsonb;
   update plenum.minutes set is_listed = false`,
+  126: openedAgenda,
 }
 
 const site: ForeignTables = {

@@ -5,6 +5,13 @@ import { test } from 'node:test'
 import { canonical } from '../../src/meeting/minutes/hashes.ts'
 import { releasedMethods, SeededAssembly } from '../support/seeded-assembly.ts'
 
+/** Writes have gained what the minutes say of an officer's act. No frame and no line has it. */
+function asReleased(entry) {
+  if (!entry?.lines) return entry
+  const { incidents: _incidents, putBy: _putBy, ...write } = entry
+  return write
+}
+
 // `decided.json` has a digest for each seed from 1, made with the source of release 0.2.0. If one differs, compare that
 // assembly's `log` with the one in a checkout of the release.
 test('seeded assemblies are answered, stored and told as by the release', async () => {
@@ -13,7 +20,7 @@ test('seeded assemblies are answered, stored and told as by the release', async 
   for (const [n, digest] of digests.entries()) {
     const { log } = new SeededAssembly(n + 1, false, releasedMethods).play().meeting
     assert.equal(
-      createHash('sha256').update(canonical(log)).digest('hex').slice(0, 16),
+      createHash('sha256').update(canonical(log.map(asReleased))).digest('hex').slice(0, 16),
       digest,
       `seed ${n + 1}`,
     )

@@ -1,5 +1,4 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { isBanned } from '../../access/find-caller.ts'
 import { hasQuestion, hasVoted, isOpenVote, outdatedNotices } from '../../meeting/api.ts'
 import { findPeople, isFound } from '../../db/find-people.ts'
 import { today } from '../settings.ts'
@@ -70,8 +69,7 @@ const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
     old.new_items, old.changed, old.changed is not null outdated, old.changed is not null and e.email is not null and not is_waiting "toUpdate",
     json_build_object('street', street, 'postcode', postcode, 'town', town, 'country', country) postal,
     i.minutes_sent is not null has_minutes, is_member,
-    is_member and e.email is not null and i.minutes_sent is null and not is_waiting
-      and not ${isBanned(sql)} "toReport"
+    is_member and e.email is not null and i.minutes_sent is null and not is_waiting "toReport"
   from membership_membermeetingkey k
     join membership_member p on p.user_id = k.member_id
     join ${addressees(sql)} e on e.member_id = k.member_id

@@ -4,7 +4,7 @@ import { type Body, button, heading, indented, link, small, strong, textOf } fro
 import type { MailLine } from './data.ts'
 import { readMailedDecisions } from './decisions.ts'
 import { readNeeds } from './needs.ts'
-import { formTextsIn } from '../../meeting/api.ts'
+import { formTextsIn, wasCheckedIn } from '../../meeting/api.ts'
 import { calendarFile, type Edition } from './calendar.ts'
 import { linkOf } from '../invitations/links.ts'
 import type { Holder } from '../invitations/list.ts'
@@ -159,6 +159,7 @@ async function minutesBody(sql: ISql, notice: Notice, holder: Holder, base: stri
     t('notice.greeting', { name: holder.name }),
     t('mail.minutes', { title: notice.title, day: dayText(notice.start, notice, t) }),
     button(p('result.minutes'), `${documentsOf(base, notice, holder)}/minutes?form=short`),
+    (await wasCheckedIn(sql, notice.id, holder.id)) ? t('mail.checkedIn') : '',
     ...(await readMailedDecisions(sql, notice, holder)),
     small(t('mail.personalMinutes', { name: holder.name })),
     notice.association,

@@ -63,9 +63,7 @@ export function wordingFor(notice: Notice): IncidentWording {
 }
 
 const isOfMeeting = ({ vote }: Notice, { type }: IncidentNews['incident']): boolean =>
-  type === 'restoredMeeting' ||
-  type === 'restoredComing' ||
-  (!vote && typesWhere((one) => one.isDifference === true).includes(type))
+  typesWhere((one) => one.isOfMeeting ?? (!vote && one.isDifference === true)).includes(type)
 
 function incidentParagraphs(
   notice: Notice,

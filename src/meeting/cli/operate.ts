@@ -5,6 +5,7 @@ import type { MeetingState } from '../model/view.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { storeBan } from '../store/changes.ts'
 import { setAllowRejoin } from '../store/credentials.ts'
+import { recordLetBack } from '../store/officers-acts.ts'
 import { stateOf } from '../store/states.ts'
 
 /** The actor id of bans from the command line. No member has this id. */
@@ -92,6 +93,7 @@ export async function deleteBan(sql: Sql, meeting: number, member: MemberId): Pr
         where meeting_id = ${meeting} and member_id = ${member}`
       return false
     }
+    await recordLetBack(tx, meeting, member)
     await recordAct(tx, { actor: commandLine, act: 'admitted', meeting, member }, () =>
       setAllowRejoin(tx, meeting, [member], true),
     )

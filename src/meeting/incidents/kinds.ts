@@ -19,6 +19,8 @@ type Kind<Fields> = Readonly<{
   lifts?: true
   /** Set if it says how what opened differs from what was sent. No count depends on it. */
   isDifference?: true
+  /** Set if it is about a meeting, and not about its votes in advance. */
+  isOfMeeting?: true
   /** Set if it shows how its member's answer was counted. Minutes that name no voters leave it out. */
   tellsAnswer?: true
 }>
@@ -39,6 +41,9 @@ type Candidate = {
 }
 /** So many `votes` of these members, on the items with these titles. */
 type Answers = { members: number[]; votes: number; titles: string[] }
+
+/** Set for the holder of proxies. `members` are the holder and those whom they represent. */
+export type Represented = { members?: number[]; represented?: string[] }
 
 type Nomination = { question: string; name: string }
 export type LeftOffCause = 'unaccepted' | 'unproposed' | 'unseconded' | 'ineligible' | 'declined' | 'removed'
@@ -74,7 +79,7 @@ export type Since = 'invitation' | 'source'
 export type LossCause = 'left' | 'voteless' | 'terms' | 'uninvited' | 'question'
 type Voters = { since: Since; cause: LossCause; question: string; members: number[]; names: string[] }
 const toConcerned = { shown: 'concerned', mailed: ['concerned'] } as const
-const byOfficer = { mailed: ['concerned'], keepsFormat: true } as const
+const byOfficer = { mailed: ['concerned'], keepsFormat: true, isOfMeeting: true } as const
 
 /** `from` and `until` are times, and `receivedOn` is a day. No field may tell how somebody voted. */
 export const incidentKinds = {
@@ -97,8 +102,8 @@ export const incidentKinds = {
     holds: (all) => all.some(({ stood }) => stood !== 'counting'),
   }),
   restoredDraft: kind<Span>({ shown: 'all', mailed: ['chairs'] }),
-  restoredMeeting: kind<Span>({ shown: 'all', mailed: ['all', 'chairs'] }),
-  restoredComing: kind<Span>({ shown: 'all', mailed: ['all', 'chairs'] }),
+  restoredMeeting: kind<Span>({ shown: 'all', mailed: ['all', 'chairs'], isOfMeeting: true }),
+  restoredComing: kind<Span>({ shown: 'all', mailed: ['all', 'chairs'], isOfMeeting: true }),
   // `gaps` are several short outages within the span.
   providerDown: kind<Span & { provider: string; locksOut: boolean; gaps?: Span[] }>({
     shown: 'all',
@@ -174,16 +179,18 @@ export const incidentKinds = {
     mailed: ['concerned'],
   }),
   putBack: kind<Member & Reasoned>({ shown: 'concerned', mailed: ['concerned'] }),
-  proxyException: kind<Member & Reasoned & { holder: string }>(toConcerned),
+  proxyException: kind<Member & Reasoned & { holder: string }>({ ...toConcerned, isOfMeeting: true }),
 
   // The officers of a meeting
-  removed: kind<Member & By & { isFinal: boolean }>(byOfficer),
+  removed: kind<Member & By & Represented & { isFinal: boolean }>(byOfficer),
   // Only after a reopening. `members` are those of the elected `names` who are members.
   electionAnnulled: kind<Reasoned & { question: string; names: string[]; members: number[] }>(byOfficer),
   letBack: kind<Member & By>(byOfficer),
-  // `holder` is the new one, or the last one of a proxy that is ended.
-  proxyRecorded: kind<Member & By & { holder: string; how: 'entered' | 'moved' | 'ended' }>(byOfficer),
-  rightChanged: kind<Member & Reasoned & { isEntitled: boolean }>(byOfficer),
+  // `holder` is the new one, or the last one of a proxy that is ended. Before the opening, the proxy's own mail tells it.
+  proxyRecorded: kind<
+    Member & By & { holder: string; how: 'entered' | 'moved' | 'ended'; isBeforeOpening?: true }
+  >(byOfficer),
+  rightChanged: kind<Member & Reasoned & Represented & { isEntitled: boolean }>(byOfficer),
   weightChanged: kind<Member & By & { before: string; after: string }>(byOfficer),
   // `member` is null for a name that was only typed. `declined` is the answer of somebody who was elected.
   candidacyEnded: kind<

@@ -24,7 +24,9 @@ const isInterim = (incident: Happening): boolean =>
   incident.type === 'reinstated' && incident.isRedone === true
 
 const audiencesOf = (incident: Happening): readonly Audience[] =>
-  'isHeld' in incident || isInterim(incident) ? [] : (kindOf(incident.type).mailed ?? [])
+  'isHeld' in incident || 'isBeforeOpening' in incident || isInterim(incident)
+    ? []
+    : (kindOf(incident.type).mailed ?? [])
 
 /** Two kinds are told by repeating the invitation, which has the link and the period. */
 function postOf({ type }: Happening, id: number, audience: Audience): Post {

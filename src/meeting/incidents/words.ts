@@ -49,6 +49,7 @@ export const incidentText = (incident: Happening, wording: IncidentWording): str
       field in incident ? ` ${wording.t(`passedOver.${field}`, valuesOf(incident, wording))}` : '',
     )
     .join('') +
+  ('represented' in incident ? ` ${wording.t('removed.represented', valuesOf(incident, wording))}` : '') +
   ('isByCandidate' in incident ? ` ${wording.t('passedOver.byCandidate', { by: incident.by })}` : '')
 
 /** What the reader should do about it: the message `TYPE.member` or `TYPE.officer`, or '' if there is none. */

@@ -31,7 +31,7 @@ export function withoutErasedPeople(
 type Fields = Readonly<Record<string, unknown>>
 
 const nameFields = new Set(['name', 'by', 'backer', 'principal', 'holder', 'proxy', 'for'])
-const nameLists = new Set(['names', 'former', 'people'])
+const nameLists = new Set(['names', 'former', 'people', 'represented'])
 
 /** Changes only the fields that name people. An organiser can call a member anything, such as the text of a notice. */
 function withoutName(fields: Fields, name: string): Fields {

@@ -12,6 +12,7 @@ import type { LobbyTypes } from '../parts/lobby/types.ts'
 import type { MinutesTypes } from '../minutes/types.ts'
 import type { OfficeTypes } from '../parts/office/types.ts'
 import type { HallTypes } from '../parts/hall/types.ts'
+import type { CommandName } from './touches.ts'
 
 /** Each part's types: commands, facts, state, stored state and writes. */
 export type PartTypes = {
@@ -40,7 +41,7 @@ export type PartCommand<Any extends PartName = PartName> = {
   [Name in Any]: {
     type: 'part'
     part: Name
-    wire: string
+    wire: CommandName
     command: PartTypes[Name]['command'] | Rejection
   }
 }[Any]

@@ -1,5 +1,6 @@
 import type { Annulment, Census, Mandate, Outcome } from '../assembly/data.ts'
 import type { Rules } from '../assembly/rules.ts'
+import type { Happening } from '../incidents/kinds.ts'
 import type { Settled } from './advance.ts'
 import type { CastVote, IdempotencyKey } from './facts.ts'
 import type { LineDraft } from './lines.ts'
@@ -88,6 +89,10 @@ export type Write = {
   assembly?: AssemblyWrite
   ballot?: BallotWrite
   parts?: PartWrites
+  /** What it does to other members' votes. */
+  incidents?: Happening[]
+  /** The name of the officer who puts its question. */
+  putBy?: string
   /** Whether its sender has confirmed what it does to votes in advance. */
   advanceKnown?: boolean
   /** The idempotency keys of the commands in this write. */

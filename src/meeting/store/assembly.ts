@@ -7,6 +7,7 @@ import { withoutDirections } from '../../hub/text.ts'
 import { Conflict } from '../../hub/room-rules.ts'
 import { tellOfAnnulledElection } from './annulled-election.ts'
 import { compareWithSent } from './sent/compare.ts'
+import { keepOpenedAgenda } from './sent/opened-agenda.ts'
 import type { PackedRoll } from '../voting/roll.ts'
 import { planOf } from '../assembly/site.ts'
 import type { StoredAssembly } from '../assembly/state.ts'
@@ -92,7 +93,10 @@ export async function writeAssembly(
   if (extension) await extendPoll(tx, extension.poll, extension.minutes, extension.isLastCall)
   if (!readRoll) return undefined
   const taken = await takeRoll(tx, meeting, readRoll === 'fixed')
-  if (readRoll === 'fixed') await compareWithSent(tx, meeting)
+  if (readRoll === 'fixed') {
+    await compareWithSent(tx, meeting)
+    await keepOpenedAgenda(tx, meeting)
+  }
   return taken
 }
 

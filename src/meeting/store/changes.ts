@@ -18,6 +18,8 @@ import { writeParts } from './parts.ts'
 import { codeOf } from './states.ts'
 import { guardAdvance } from '../preparation/advance/guard.ts'
 import { recordIncident } from '../incidents/store.ts'
+import { recordOfficersActs } from './officers-acts.ts'
+import { compareWithOpened } from './sent/opened-agenda.ts'
 
 /** Writes all of `write` but its lines and idempotency keys, in a transaction that has begun with the fence. */
 export async function writeChanges(
@@ -26,6 +28,7 @@ export async function writeChanges(
   write: Write,
   { clock, keys, isAssembly }: { clock: () => Millis; keys: BallotKeys | null; isAssembly: boolean },
 ): Promise<{ poll: { id: number; endsAt: Millis } | null; roll?: PackedRoll; advance?: StoredAdvance }> {
+  if (write.incidents) await recordOfficersActs(tx, meeting, write)
   const act = () =>
     allSettled([
       write.openPoll ? insertPoll(tx, meeting, write.openPoll, clock, keys) : null,
@@ -50,6 +53,7 @@ export async function writeChanges(
     isAssembly && mayTouchAdvance(write)
       ? await guardAdvance(tx, meeting, isKnown, act)
       : { result: await act(), hasNews: false }
+  if (write.putBy !== undefined) await compareWithOpened(tx, meeting, write)
   for (const incident of write.openPoll?.assembly?.incidents ?? [])
     await recordIncident(tx, meeting, incident)
   if (write.reopenedBy !== undefined)

@@ -183,7 +183,6 @@ async function spoiltAt({ id }, other): Promise<Record<string, string>> {
   const expired = await sharedPass(id)
   await sql`update plenum.minutes_pass set expires_at = now() where hash = ${hashOf(expired)}`
   const spoilt = {
-    'banned chair': keys.get(banned),
     'replaced link': keys.get(replaced),
     'expired sharedReader': expired,
   }
@@ -282,7 +281,7 @@ test('a chair who stands can do nothing at the desk while the result is held', a
   }
 })
 
-test('no route takes a credential that is expired, withdrawn, banned or of another meeting', async () => {
+test('no route takes a credential that is expired, withdrawn or of another meeting', async () => {
   const atVote = { ...vote, callers: await spoiltAt(vote, meeting) }
   for (const route of [...organiserTable, ...meetingTable])
     assert.equal(await whoIsLetIn(route, [atVote]), 'nobody', nameOf(route))
@@ -291,7 +290,19 @@ test('no route takes a credential that is expired, withdrawn, banned or of anoth
     assert.equal(await whoIsLetIn(route, [atMeeting]), 'nobody', nameOf(route))
 })
 
-test("a banned member's page has neither the decisions nor the minutes", async () => {
+test('a banned chair reads the minutes, and may do nothing else', async () => {
+  for (const scene of [vote, meeting]) {
+    const callers = { banned: (await club.keys(scene.id)).get(banned), reader: await sharedPass(scene.id) }
+    for (const route of meetingTable)
+      assert.equal(
+        await whoIsLetIn(route, [{ ...scene, callers: { banned: callers.banned } }]),
+        (await isLetIn(route, scene, callers.reader)) ? 'banned' : 'nobody',
+        nameOf(route),
+      )
+  }
+})
+
+test("a banned member's page has the decisions and the minutes", async () => {
   await club.ok('PUT', `/meetings/${vote.id}/shared`, { isShared: false })
   const seenBy = async (who: number) => {
     const page = await homeOf(club, who)
@@ -302,7 +313,7 @@ test("a banned member's page has neither the decisions nor the minutes", async (
     ]
   }
   assert.deepEqual(await seenBy(member), [true, 303])
-  assert.deepEqual(await seenBy(banned), [false, 404])
+  assert.deepEqual(await seenBy(banned), [true, 303])
 })
 
 test('a pass to a desk ends with its session, and no other pass opens a websocket', async () => {

@@ -108,4 +108,16 @@ export const amendments: readonly Amendment[] = [
     after: 'item=1&amp;form=short">1. Minutes',
     reason: shortMinutes,
   },
+  {
+    file: 'test/association/who-may-call.test.ts',
+    before: "'banned chair': keys.get(banned),",
+    after: '',
+    reason: 'Corrected: a ban leaves the right to the minutes.',
+  },
+  {
+    file: 'test/association/who-may-call.test.ts',
+    before: 'await seenBy(banned), [false, 404]',
+    after: 'await seenBy(banned), [true, 303]',
+    reason: 'Corrected likewise.',
+  },
 ]

@@ -2,11 +2,16 @@ import type { ISql } from 'postgres'
 import type { ActOnItem } from './types.ts'
 import type { NomineeAct } from './data.ts'
 
-/** A name that only the desk has typed may be a slip, and is no withdrawal. Returns whether it was such a name. */
-async function forgetTypedName(tx: ISql, meeting: number, item: number, name: string): Promise<boolean> {
+/** A name that only the desk has typed may be a slip, and is no withdrawal. */
+export async function isOnlyTyped(tx: ISql, meeting: number, item: number, name: string): Promise<boolean> {
   const steps = await tx<{ act: NomineeAct }[]>`
     select act from plenum.item_act where meeting_id = ${meeting} and item_id = ${item} and act ->> 'name' = ${name}`
-  if (steps.length === 0 || steps.some(({ act }) => act.isOwn ?? act.proposer)) return false
+  return steps.length > 0 && !steps.some(({ act }) => act.isOwn ?? act.proposer)
+}
+
+/** Returns whether it was such a name. */
+async function forgetTypedName(tx: ISql, meeting: number, item: number, name: string): Promise<boolean> {
+  if (!(await isOnlyTyped(tx, meeting, item, name))) return false
   await tx`delete from plenum.item_act where meeting_id = ${meeting} and item_id = ${item} and act ->> 'name' = ${name}`
   return true
 }

@@ -43,6 +43,13 @@ export const hallStore: PartStore<'hall'> = {
   },
 }
 
+/** Whether somebody else has recorded a member as present. */
+export async function wasCheckedIn(sql: ISql, meeting: number, member: MemberId): Promise<boolean> {
+  const found = await sql`
+    select from plenum.check_in where meeting_id = ${meeting} and member_id = ${member} and checked_by <> member_id limit 1`
+  return found.count > 0
+}
+
 /** Whose key to the meeting this is, or whose printed code. */
 export async function ownersOfKey(sql: ISql, meeting: number, key: string): Promise<MemberId[]> {
   const rows = await sql<{ member: MemberId }[]>`

@@ -15,6 +15,14 @@ export const entitledWithWeights = (
     left join plenum.member l on l.member_id = e.member_id
   where not (e.is_voteless and ${isOutsideBody(sql, meeting, sql`e.member_id`)})`
 
+/** Whether shares have been entered for a member: at this meeting's desk, or in a list of members that has shares. */
+export async function hasShares(sql: ISql, meeting: number, member: number): Promise<boolean> {
+  const found = await sql`
+    select from plenum.weight where meeting_id = ${meeting} and member_id = ${member}
+    union all select from plenum.member where weight <> 1 limit 1`
+  return found.count > 0
+}
+
 export async function storeWeights(
   tx: ISql,
   meeting: number,

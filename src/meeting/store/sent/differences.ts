@@ -45,6 +45,20 @@ export type WholePlan = Readonly<{
 export type Voters = Readonly<Record<MemberId, string>>
 export type Snapshot = Readonly<{ plan: WholePlan; voters: Voters }>
 
+/** What differs between two values, as it was and as it is. */
+export function differenceTexts(was: unknown, is: unknown, t: ActivityTexts): [string, string] {
+  const fields = differingFields(was, is)
+  const side = (name: 'before' | 'after'): string =>
+    fields
+      .map((field) =>
+        field.path.length > 0
+          ? `${fieldName(field, t)}: ${fieldValue(field, name, t)}`
+          : fieldValue(field, name, t),
+      )
+      .join('; ')
+  return differingPassages(side('before'), side('after'))
+}
+
 /** One incident for each of the `parts` that differs. */
 function changesIn<Whole>(
   parts: (whole: Whole) => Record<string, unknown>,
@@ -54,16 +68,7 @@ function changesIn<Whole>(
 ): Happening[] {
   const [was, is] = [parts(sent), parts(now)]
   return Object.keys(is).flatMap((what): Happening[] => {
-    const fields = differingFields(was[what], is[what])
-    const side = (name: 'before' | 'after'): string =>
-      fields
-        .map((field) =>
-          field.path.length > 0
-            ? `${fieldName(field, t)}: ${fieldValue(field, name, t)}`
-            : fieldValue(field, name, t),
-        )
-        .join('; ')
-    const [before, after] = differingPassages(side('before'), side('after'))
+    const [before, after] = differenceTexts(was[what], is[what], t)
     return before === after ? [] : [{ type: 'changed', what, ...about, before, after }]
   })
 }

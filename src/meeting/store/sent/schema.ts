@@ -31,3 +31,7 @@ export const toldLosses = `
     questions integer not null,
     primary key (meeting_id, member_id)
   )`
+
+export const openedAgenda = `
+  -- The items as they were at the opening. Each question is compared with them.
+  alter table plenum.assembly add column opened_agenda jsonb`

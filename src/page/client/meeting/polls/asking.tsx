@@ -82,7 +82,7 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
           onYes={() => client.give({ type: 'kick', user: ask.user, canrejoin: canRejoin })}
           onClose={onClose}
         >
-          <p>{t('ask.kickMore')}</p>
+          <p>{t(state.assembly ? 'ask.kickTold' : 'ask.kickMore')}</p>
           <fieldset>
             <legend class="hidden">{t('ask.kickAfter')}</legend>
             {[true, false].map((may) => (

@@ -1,0 +1,55 @@
+// Keeps the agenda of the opening, and compares each question with it. The opening has compared that with what was sent.
+
+import type { ISql } from 'postgres'
+import { withoutDirections } from '../../../hub/text.ts'
+import { readAssociationLanguage } from '../../../secretariat/activity/field-words.ts'
+import type { Rules } from '../../assembly/rules.ts'
+import { recordIncident } from '../../incidents/store.ts'
+import type { MemberId } from '../../model/member.ts'
+import type { Write } from '../../model/writes.ts'
+import { agenda as agendaPart } from '../../parts/agenda/agenda.ts'
+import { agendaStore } from '../../parts/agenda/store.ts'
+import type { Agenda } from '../../parts/agenda/types.ts'
+import { membersNamedBy, type OpenedItem, putDifferences, type Withdrawal } from './put-differences.ts'
+
+export async function keepOpenedAgenda(tx: ISql, meeting: number): Promise<void> {
+  await tx`
+    update plenum.assembly set opened_agenda = (
+      select jsonb_agg(jsonb_build_object('id', id, 'kind', kind, 'title', title, 'text', text, 'draft', draft, 'candidates', candidates))
+      from plenum.item where meeting_id = ${meeting} and not proposed)
+    where meeting_id = ${meeting}`
+}
+
+type Stored = { opened: OpenedItem[]; agenda: Agenda; rules: Rules; withdrawals: Withdrawal[] }
+
+async function readEntitled(tx: ISql, meeting: number, members: MemberId[]): Promise<Map<MemberId, string>> {
+  if (members.length === 0) return new Map()
+  const rows = await tx<{ id: MemberId; name: string }[]>`
+    select member_id id, name from plenum.roll
+    where meeting_id = ${meeting} and member_id = any(${members}::bigint[]) and not struck order by name, member_id`
+  return new Map(rows.map(({ id, name }) => [id, withoutDirections(name)]))
+}
+
+/** Records how the question of this write differs from its item at the opening. */
+export async function compareWithOpened(
+  tx: ISql,
+  meeting: number,
+  { openPoll, putBy }: Write,
+): Promise<void> {
+  if (!openPoll?.assembly || putBy === undefined) return
+  const [stored] = await tx<Stored[]>`
+    select coalesce(y.opened_agenda, '[]') opened, ${agendaStore.stored(tx)} agenda, y.rules,
+      coalesce((select json_agg(json_build_object('item', item_id, 'member', member_id, 'name', act -> 'name', 'isOwn', act ? 'isOwn') order by id)
+        from plenum.item_act where meeting_id = m.id and act ->> 'type' = 'withdrew' and acted_at >= y.roll_fixed_at), '[]') withdrawals
+    from membership_meeting m join plenum.assembly y on y.meeting_id = m.id where m.id = ${meeting}`
+  if (!stored) return
+  const put = { ...openPoll.assembly.terms, question: openPoll.question, answers: openPoll.answers }
+  const differences = putDifferences(put, {
+    ...stored,
+    agenda: agendaPart.build(stored.agenda, 0),
+    entitled: await readEntitled(tx, meeting, membersNamedBy(put, stored.opened)),
+    language: await readAssociationLanguage(tx),
+  })
+  for (const difference of differences)
+    await recordIncident(tx, meeting, { type: 'putDiffers', by: putBy, number: put.number, ...difference })
+}

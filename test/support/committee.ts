@@ -28,7 +28,6 @@ export async function holdCommittee(t) {
   await meeting.call(agenda, rules, { title: typed.name, place: typed.place })
   await club.ok('POST', `/meetings/${meeting.id}/approval`, { minutesOf: earlier.vote.id })
   await meeting.desk.next('agenda', ({ data }) => data.items.some(({ approves }) => approves))
-  await club.ok('GET', `/meetings/${meeting.id}/invitations/links.csv`)
   await meeting.give({ type: 'visitor', name: 'Gus Moor' })
   await meeting.open(...five)
   await meeting.assent('Minutes of 8 December 2026')

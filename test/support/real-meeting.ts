@@ -92,7 +92,9 @@ export class RealMeeting {
     return this.give(...names.map((name) => ({ type: 'checkin', user: this.ids[name], way: null })))
   }
 
+  /** Gives out the members' links, as an invitation does, and opens the meeting. */
   async open(...present: string[]): Promise<void> {
+    await this.club.ok('GET', `/meetings/${this.id}/invitations/links.csv`)
     await this.arrive(...present)
     await this.give({ type: 'open' })
     await toldOf(this.desk, 'assembly', ({ forecast }) => !forecast)

@@ -105,7 +105,7 @@ test('the public result names no voter, and has a withdrawal and a part that is 
     json.result.questions.flatMap(({ remarks }) => remarks),
     [
       'Declared by the chair, without a count.',
-      'Withdrew or passed over: Bo.',
+      'Bo withdrew after a tie.',
       'Ropes: It needs a second meeting before it takes effect.',
     ],
   )

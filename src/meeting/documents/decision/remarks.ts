@@ -2,7 +2,7 @@
 
 import { decisionTextsIn } from '../../../secretariat/decisions.ts'
 import type { Language } from '../../../texts/languages.ts'
-import type { MinutesFacts } from '../../minutes/facts.ts'
+import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { reasonText, type Reason } from '../../voting/reason-words.ts'
 import { reasonsFor } from '../../voting/reasons.ts'
 import { acceptanceText } from '../minutes/acceptance.ts'
@@ -57,14 +57,14 @@ function demandRemarks({ poll: { demands } }: Vote, { t, reader }: DecisionWordi
 }
 
 function laterRemarks(vote: Vote, { t, outcomes }: DecisionWording): string[] {
-  const ofItem = (label: string, text: string): string => t('labelled', { label: t('item', { label }), text })
+  const ofItem = ({ title }: MinutesItem, text: string): string => t('labelled', { label: title, text })
   return [
     ...(commonAnswer(vote) ? [] : acceptanceText(vote, t)),
     ...(isFirstReading(vote)
       ? [t('open.reading')]
-      : itemsToReadAgain(vote).map(({ label }) => ofItem(label, t('open.reading')))),
+      : itemsToReadAgain(vote).map((item) => ofItem(item, t('open.reading')))),
     ...(vote.repeatedIn === undefined
-      ? vote.putAgain.map(({ item }) => ofItem(item.label, outcomes('repeated')))
+      ? vote.putAgain.map(({ item }) => ofItem(item, outcomes('repeated')))
       : [outcomes('repeated')]),
   ]
 }

@@ -105,6 +105,7 @@ CREATE TABLE plenum.assembly (
   opening jsonb,
   closing text,
   record_after bigint NOT NULL DEFAULT 0,
+  opened_agenda jsonb,
   PRIMARY KEY (meeting_id)
 );
 CREATE TRIGGER note_delete AFTER DELETE ON plenum.assembly REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after}');

@@ -29,8 +29,6 @@ export type Decision = VoteResult &
   Readonly<{
     /** Absent for an item that was postponed, or for which nobody stood. */
     vote?: Vote
-    /** Who could vote. */
-    body: string
     /** The number of its item, if it has one. */
     label: string
     place: string[]
@@ -71,11 +69,6 @@ function withoutVote(sentence: string, { facts, outcomes }: DecisionWording): Vo
   }
 }
 
-/** Without a group, the number on the voting list lets a reader see whether that was everybody. */
-function bodyOf({ facts, outcomes }: DecisionWording): string {
-  return facts.body ?? outcomes('body', { count: facts.entitled })
-}
-
 /** The decisions that stand, in the order of the agenda. `facts` are those of `withReports()`. */
 export function decisionsOf(facts: MinutesFacts, language: Language, reader: Reader): Decision[] {
   const wording = decisionWording(facts, language, reader)
@@ -87,7 +80,6 @@ export function decisionsOf(facts: MinutesFacts, language: Language, reader: Rea
       return {
         ...decided,
         remarks: [...decided.remarks, ...(staysOpen ? [t('open.stays', { title: staysOpen })] : [])],
-        body: bodyOf(wording),
         label: item?.label ?? '',
         place,
         subject,

@@ -22,17 +22,16 @@ const isMoreThanHalf = (majority: Majority): boolean =>
 export const isSimpleMajority = (majority: Majority): boolean =>
   isMoreThanHalf(majority) && majority.base === 'decided'
 
-/** The rules' ordinary majority needs no mention as long as it gives what a reader expects from the figures. */
+/** More than half, of whatever base, needs no mention as long as it gives what a reader expects from the figures. */
 function unusualMajority({ decision }: MinutesPoll, { facts }: DecisionWording): Majority | null {
   const { majority, outcome, kind } = decision ?? {}
   if (!majority || !outcome || isSimpleMajority(majority)) return null
-  const isOrdinary = isDeepStrictEqual(majority, facts.rules.majorities.ordinary)
   // The remarks have each threshold with its figures.
-  if (outcome.thresholds && isOrdinary) return null
+  if (outcome.thresholds && isDeepStrictEqual(majority, facts.rules.majorities.ordinary)) return null
   if (!isMoreThanHalf(majority)) return majority
   if (kind === 'election') return null
   const isExpected = outcome.carried === outcome.yes > outcome.no || outcome.of === 0
-  return isExpected && isOrdinary ? null : majority
+  return isExpected ? null : majority
 }
 
 /** Such a majority has a name that everybody knows. */

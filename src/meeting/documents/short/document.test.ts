@@ -64,3 +64,18 @@ test('an invitation from elsewhere is minuted as the chair’s statement, in pla
   assert.match(printed, /Notice was given, as the chair stated: 9 February 2026, newsletter\./)
   assert.doesNotMatch(printed, /No invitation/)
 })
+
+test('a majority of all members is said once, and again where it has overruled more yes than no', () => {
+  const [first] = facts.polls
+  const majority = { ...first.decision.majority, base: 'entitled' }
+  const putWith = (carried) => ({
+    ...first,
+    decision: { ...first.decision, majority, outcome: { ...first.decision.outcome, carried } },
+  })
+  const needs = /more than half of all members on the voting list/g
+  assert.equal(print({ polls: [putWith(true)] }).match(needs).length, 1)
+  assert.match(
+    print({ polls: [putWith(false)] }),
+    /Rejected: .*\n {2}2 for, 1 against.*\n {2}Needed: more than half of all/,
+  )
+})

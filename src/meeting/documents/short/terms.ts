@@ -1,11 +1,12 @@
 // What holds for all votes of a meeting, and is said once: notice, quorum, manner and majority.
 
+import { isDeepStrictEqual } from 'node:util'
 import { inShares, millionths } from '../../../counting/shares.ts'
-import type { Census } from '../../assembly/data.ts'
+import type { Census, Majority } from '../../assembly/data.ts'
 import { isUncounted } from '../../voting/declaration.ts'
 import { isSecret, isSimpleMajority } from '../decision/figures.ts'
 import { formatsOf } from '../record/formats.ts'
-import { shareText } from '../minutes/share.ts'
+import { shareText, spokenPart } from '../minutes/share.ts'
 import type { Vote } from '../minutes/votes.ts'
 import type { ShortWording } from './texts.ts'
 
@@ -91,19 +92,26 @@ const manyDeclarations = 6
 export const hasManyDeclarations = (votes: readonly Vote[]): boolean =>
   votes.filter(({ poll }) => poll.decision?.outcome?.declared).length >= manyDeclarations
 
+/** The majority of the motions that needed half of something, if they all had the same, and it is not just more yes than no. */
+function usualMajority(votes: readonly Vote[]): Majority | null {
+  const [first, ...others] = votes
+    .flatMap(({ poll: { decision } }) => (decision?.kind === 'motion' ? (decision.majority ?? []) : []))
+    .filter(({ need }) => spokenPart(need) === 'half')
+  if (!first || isSimpleMajority(first)) return null
+  return others.every((one) => isDeepStrictEqual(one, first)) ? first : null
+}
+
 /** The manner and the majority of `votes`, which are those that are printed. */
-export function votingTexts(votes: readonly Vote[], { facts, t, short }: ShortWording): string[] {
+export function votingTexts(votes: readonly Vote[], { t, short }: ShortWording): string[] {
   const manner = usualManner(votes)
   const counted = votes.filter(
     ({ poll: { decision } }) => decision?.outcome && !isUncounted(decision.outcome),
   )
   const isAlways = counted.every((vote) => openManner(vote) === manner)
-  const { ordinary } = facts.rules.majorities
-  const hasOwnMajority =
-    ordinary && !isSimpleMajority(ordinary) && counted.some(({ poll }) => poll.decision?.kind === 'motion')
+  const majority = usualMajority(counted)
   return [
     ...(manner ? [short('manner', { manner, isAlways: String(isAlways) })] : []),
     ...(hasManyDeclarations(votes) ? [short('declared.means')] : []),
-    ...(hasOwnMajority ? [short('majority', { share: shareText(ordinary, ordinary.base, t) })] : []),
+    ...(majority ? [short('majority', { share: shareText(majority, majority.base, t) })] : []),
   ]
 }

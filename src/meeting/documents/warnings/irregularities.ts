@@ -8,7 +8,7 @@ import type { MinutesFacts, MinutesPoll } from '../../minutes/facts.ts'
 import type { Wording } from '../minutes/wording.ts'
 import { changedPassages, isSlip, type Passage } from './changed-words.ts'
 import { type Irregularity, irregularityIn } from './incident-weights.ts'
-import { itemsOf, titlesOf } from './scope.ts'
+import { isOnSameMatter, itemsOf, titlesOf } from './scope.ts'
 import { incidentsIn } from './touches.ts'
 import { type Warning, type WarningTexts, warningTexts } from './words.ts'
 
@@ -57,6 +57,9 @@ export function irregularitiesAt(facts: MinutesFacts, poll: MinutesPoll, wording
   const isStated = Boolean(facts.convened?.invitedOn ?? facts.convened?.invitedBy)
   if ((uninvited ?? noneInvited) && !isStated)
     details.set(t(facts.long ? 'always.uninvitedVote' : 'always.uninvitedMeeting'), new Set())
+  // Only the minutes print the annulled vote itself. A declaration that gave way to a count is the ordinary course.
+  const annulled = facts.polls.filter((other) => other.annulled && !other.annulled.replacedBy)
+  if (annulled.some((other) => isOnSameMatter(facts, poll, other))) details.set(t('always.annulled'), new Set())
   if (reopened) details.set(t('always.reopened'), new Set())
   for (const incident of incidentsIn(facts)) {
     const found = irregularityIn(incident)

@@ -2,7 +2,7 @@
 
 import type { MinutesFacts, MinutesItem, MinutesPoll } from '../../minutes/facts.ts'
 import { announcedWords } from '../../minutes/announced-words.ts'
-import { ancestorsOf } from '../../parts/agenda/tree.ts'
+import { amendedMotion, ancestorsOf } from '../../parts/agenda/tree.ts'
 import { needsWeights } from '../../voting/needed.ts'
 import type { Touch } from './touch.ts'
 
@@ -17,6 +17,15 @@ export const titlesOf = (facts: MinutesFacts, poll: MinutesPoll): string[] => [
   poll.question,
   ...itemsOf(facts, poll).flatMap((item) => [item.title, announcedWords(item).title]),
 ]
+
+/** Whether `other` has put the same item as `poll`, an amendment to it, or the same question outside the agenda. */
+export function isOnSameMatter({ items }: MinutesFacts, poll: MinutesPoll, other: MinutesPoll): boolean {
+  const idsOf = ({ item, decision }: MinutesPoll): readonly number[] =>
+    decision?.items ?? (item === null ? [] : [item])
+  if (poll.item === null || other.item === null) return poll.question === other.question
+  const own = new Set<number | null>(idsOf(poll))
+  return idsOf(other).some((id) => own.has(id) || own.has(amendedMotion(items.find((one) => one.id === id))))
+}
 
 export const usesWeights = ({ decision }: MinutesPoll): boolean =>
   decision !== undefined && (needsWeights(decision) || decision.census.shares?.quorum !== undefined)

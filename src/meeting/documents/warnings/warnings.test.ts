@@ -255,3 +255,17 @@ test('no lead names anybody, in any language', () => {
     for (const { lead } of warnings) assert.doesNotMatch(lead, /Ada|Jo|[{}]|^\p{Ll}/u)
   }
 })
+
+test('an annulled vote is noted at the decision that stands in its place, and at no other', () => {
+  const facts = meeting('yyyyy')
+  const [poll] = facts.polls
+  const amendment = { id: 2, title: 'No cocks', kind: 'amendment', text: '', parent: 1 }
+  const items = [...facts.items, amendment, { id: 3, title: 'Bonfires', kind: 'motion', text: '' }]
+  const annulled = { by: 'Ada', reason: 'A slip' }
+  const notesBeside = (other: object): string[] =>
+    notesOf({ ...facts, items, polls: [poll, { ...poll, id: 2, question: 'Other', annulled, ...other }] })
+  for (const other of [{}, { item: 2 }, { item: null, question: poll.question }])
+    assert.deepEqual(notesBeside(other), ['Another vote on the same matter was annulled.'])
+  for (const other of [{ item: 3 }, { item: null }, { annulled: { ...annulled, replacedBy: 1 } }])
+    assert.deepEqual(notesBeside(other), [])
+})

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { test } from 'node:test'
 import { minutesOf } from '../../../../test/support/minutes-sample.ts'
 import { type Language, languages } from '../../../texts/languages.ts'
+import { usualTerms } from '../../long/data.ts'
 import { textOf } from '../minutes/text.ts'
 import { minutesTexts } from '../minutes/wording.ts'
 import { printedMinutes } from './document.ts'
@@ -78,4 +79,22 @@ test('a majority of all members is said once, and again where it has overruled m
     print({ polls: [putWith(false)] }),
     /Rejected: .*\n {2}2 for, 1 against.*\n {2}Needed: more than half of all/,
   )
+})
+
+const longVote = (incidents: object[]) => ({
+  ...{ incidents, terms: usualTerms, text: '', ending: 'time', until: facts.opened },
+  voted: { members: 5, onPaper: 0 },
+})
+
+test('the head of a long vote says who moved its deadline', () => {
+  const [from, until] = ['15', '22'].map((day) => `2026-03-${day}T19:00:00+01:00`)
+  const long = longVote([{ type: 'extended', by: 'Ada', from, until, at: facts.opened }])
+  assert.match(print({ long }), /voted\. Ada moved the deadline from 15\sMarch.* to 22\sMarch/)
+})
+
+test('a supplement follows the items, and so does not point below', () => {
+  const t = minutesTexts('en')
+  const notes = [{ kind: 'supplement', name: 'Ada', text: '', added: facts.opened, incident: {} }]
+  const printed = textOf(printedMinutes({ ...minutes, facts, notes }, t, { isShort: true }), t)
+  assert.match(printed, /A supplement by Ada .* and is included in these minutes\./)
 })

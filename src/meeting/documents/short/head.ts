@@ -42,7 +42,7 @@ function longTexts(long: LongFacts, wording: ShortWording): string[] {
     ({ poll }) => poll.decision?.outcome?.leastCast ?? poll.decision?.outcome?.leastShares ?? [],
   )
   const isQuorate = turnouts.length > 0 && turnouts.every(({ met }) => met)
-  const endings = long.incidents.filter(({ type }) => type === 'calledOff' || type === 'abandoned')
+  const endings = long.incidents.filter(({ type }) => ['extended', 'calledOff', 'abandoned'].includes(type))
   return [
     t('long.voted', { count: long.voted.members, all: votersIn(facts), paper: long.voted.onPaper }),
     ...(isQuorate ? [short('turnoutMet')] : []),

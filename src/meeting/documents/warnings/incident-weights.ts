@@ -17,13 +17,14 @@ export type Irregularity = Readonly<{
     | 'castingVote'
     | 'restored'
     | 'held'
+    | 'extended'
     | 'runOffRepeated'
     | 'runOffErased'
   /** Which decisions it concerns. Without any of these it concerns all. */
   title?: string
   item?: number
   number?: number
-  only?: 'elections' | 'castingVotes'
+  only?: 'elections' | 'castingVotes' | 'seenTotals'
   /** The detail is this change, or else the incident's own sentence. A null leaves the lead alone. */
   change?: Readonly<{ before: string; after: string }> | null
 }>
@@ -101,7 +102,8 @@ const weights: { readonly [Type in IncidentType]: Weight<Type> } = {
   noChair: 'full',
   late: 'full',
   outage: 'full',
-  extended: 'full',
+  // Whoever sees the totals can extend only the vote that they are losing.
+  extended: { always: () => ({ lead: 'extended', only: 'seenTotals', change: null }) },
 
   // The server and its mail
   restored: everywhere('restored'),

@@ -24,6 +24,7 @@ function concerns(
   const { decision } = poll
   if (only === 'elections') return decision?.election !== undefined
   if (only === 'castingVotes') return decision?.outcome?.tiebreak?.by === 'chair'
+  if (only === 'seenTotals') return facts.long?.terms.showsTotals === true
   if (number !== undefined) return number === decision?.number
   if (item !== undefined) return itemsOf(facts, poll).some(({ id }) => id === item)
   return title === undefined || titlesOf(facts, poll).includes(title)
@@ -59,7 +60,8 @@ export function irregularitiesAt(facts: MinutesFacts, poll: MinutesPoll, wording
     details.set(t(facts.long ? 'always.uninvitedVote' : 'always.uninvitedMeeting'), new Set())
   // Only the minutes print the annulled vote itself. A declaration that gave way to a count is the ordinary course.
   const annulled = facts.polls.filter((other) => other.annulled && !other.annulled.replacedBy)
-  if (annulled.some((other) => isOnSameMatter(facts, poll, other))) details.set(t('always.annulled'), new Set())
+  if (annulled.some((other) => isOnSameMatter(facts, poll, other)))
+    details.set(t('always.annulled'), new Set())
   if (reopened) details.set(t('always.reopened'), new Set())
   for (const incident of incidentsIn(facts)) {
     const found = irregularityIn(incident)

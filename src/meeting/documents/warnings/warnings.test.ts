@@ -269,3 +269,21 @@ test('an annulled vote is noted at the decision that stands in its place, and at
   for (const other of [{ item: 3 }, { item: null }, { annulled: { ...annulled, replacedBy: 1 } }])
     assert.deepEqual(notesBeside(other), [])
 })
+
+test('an annulled vote keeps the note that the meeting was opened again, and no other', () => {
+  const poll = { annulled: { by: 'Ada', reason: 'Unwelcome' } }
+  assert.deepEqual(notesOf(meeting('yyn', { ...proxies('Bo'), circumstances: { reopened: 1 } }, { poll })), [
+    'The meeting was opened again after it had ended.',
+  ])
+  assert.deepEqual(notesOf(meeting('yyn', proxies('Bo'), { poll })), [])
+})
+
+test('an extension is noted at the decision only if officers could see the totals', () => {
+  const incidents = [{ type: 'extended', by: 'Ada', from: at('21:00'), until: at('22:00'), at: at('20:05') }]
+  assert.deepEqual(
+    [true, false].map((showsTotals) =>
+      notesOf(meeting('yyn', { long: { incidents, terms: { showsTotals } } })),
+    ),
+    [['The deadline was extended while officers could see the totals.'], []],
+  )
+})

@@ -16,13 +16,16 @@ export type { Warning }
 /** A note names so many members in each sentence, and counts the others. */
 const namesInNote = 10
 
-/** The notes that stand at one decision, wherever it is printed. A vote that has decided nothing has none. */
+/** The notes that stand at one decision, wherever it is printed. A vote without an outcome has none. */
 export function warningsAt(facts: MinutesFacts, vote: Vote, wording: Wording): Warning[] {
-  if (!vote.poll.decision?.outcome || vote.poll.annulled) return []
+  if (!vote.poll.decision?.outcome) return []
+  const t = warningTexts(wording.t.language)
+  // The annulment may be what the meeting was opened again for.
+  if (vote.poll.annulled)
+    return facts.circumstances?.reopened ? [{ lead: t('always.reopened'), detail: '' }] : []
   const always = irregularitiesAt(facts, vote.poll, wording)
   const found = weigh(facts, vote)
   if (!found) return always
-  const t = warningTexts(wording.t.language)
   const detail = actSentences(found.touches, facts, t, namesInNote).join(' ')
   return [{ lead: doubtText(found.doubt, found.touches, t), detail }, ...always]
 }

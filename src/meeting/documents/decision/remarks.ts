@@ -10,6 +10,7 @@ import { announcementMarks } from '../minutes/announced.ts'
 import { isFirstReading, itemsToReadAgain } from '../minutes/decisions.ts'
 import type { Vote } from '../minutes/votes.ts'
 import { reasonTexts } from '../minutes/wording.ts'
+import { couldReplacedVotesDecide } from '../warnings/weigh.ts'
 import { majorityRemarks } from './figures.ts'
 import { commonAnswer, countedOutcomeText, winnersOf } from './outcome.ts'
 import type { DecisionWording } from './texts.ts'
@@ -95,6 +96,10 @@ export function remarksOn(vote: Vote, votes: readonly Vote[], wording: DecisionW
     ...(isWithheld ? [t('withheld')] : []),
     ...rivalRemarks(vote, wording),
     ...electorateRemarks(vote, wording),
+    // Checking in is no touch, but checking in somebody absent takes their vote in advance.
+    ...(couldReplacedVotesDecide(facts, vote)
+      ? [t('advance.replaced', { count: vote.poll.advance?.replaced.length ?? 0 })]
+      : []),
     ...demandRemarks(vote, wording),
     ...laterRemarks(vote, wording),
     ...(vote.isWritten ? [] : announcementMarks(facts.items, vote, votes, t)),

@@ -98,3 +98,15 @@ test('a supplement follows the items, and so does not point below', () => {
   const printed = textOf(printedMinutes({ ...minutes, facts, notes }, t, { isShort: true }), t)
   assert.match(printed, /A supplement by Ada .* and is included in these minutes\./)
 })
+
+test('votes in advance that a check-in has cancelled are counted at a decision that they could have changed', () => {
+  const [first] = facts.polls
+  const printWith = (outcome: object, manner?: string): string => {
+    const decision = { ...first.decision, manner, outcome: { ...first.decision.outcome, ...outcome } }
+    return print({ polls: [{ ...first, decision, advance: { voters: [], lapsed: [], replaced: [4, 5] } }] })
+  }
+  const said = /Votes in advance that were replaced in the meeting: 2\./
+  assert.match(printWith({}, 'hands'), said)
+  assert.doesNotMatch(printWith({ yes: 20, tally: [20, 1, 1], of: 21, cast: 22 }, 'hands'), said)
+  assert.doesNotMatch(printWith({}), said)
+})

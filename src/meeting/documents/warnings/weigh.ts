@@ -148,6 +148,26 @@ function doubtOf(
   return !hasTotals || stakes.some(isUnsized) ? 'unknown' : null
 }
 
+/** Whether the votes in advance that gave way to their members' mere attendance could have changed a count. */
+export function couldReplacedVotesDecide(facts: MinutesFacts, vote: Vote): boolean {
+  const { decision, advance, annulled } = vote.poll
+  const outcome = decision?.outcome
+  if (!decision || !outcome || annulled || outcome.declared || outcome.assent) return false
+  if (!advance?.replaced.length) return false
+  if (!decision.manner && facts.rules.advance?.replacedBy !== 'attending') return false
+  const weights = new Map(facts.advanceVoters?.map(({ id, weight }) => [id, weight]))
+  const stakes = advance.replaced.map((member): Stake => {
+    const weight = weights.get(member)
+    return {
+      touches: [{ kind: 'advanceDropped', member }],
+      place: 'absent',
+      isInQuorum: false,
+      weight: weight === undefined ? null : millionths(weight),
+    }
+  })
+  return doubtOf(facts, vote, decision, outcome, stakes) !== null
+}
+
 /** Null if no touched vote could have changed it, or if it has no figures. */
 export function weigh(facts: MinutesFacts, vote: Vote): { doubt: Doubt; touches: Touch[] } | null {
   const { decision } = vote.poll

@@ -116,7 +116,7 @@ suite('a professional association round a table', { skip: noChromium }, async ()
     assert.equal(occurrences(text, strawPoll), 1)
     for (const told of [
       /Chair: Ada Secretary: Sue.*20 present/,
-      /Item 1\.7: Committee 7 Note, [^A-Z]+In a straw poll/,
+      /Item 1\.7: Committee 7 Notes: It reported\. Note, [^A-Z]+In a straw poll/,
       /1,400 euros are spent on a trade mark\. Carried\. Declared by the chair, without a count\./,
       /Rule 4 is changed\. Carried\. Declared[^.]+“unanimously”/,
       /Rule 4 is changed\. Entered by Sue[^.]+\. Needed: at least two thirds/,

@@ -60,7 +60,8 @@ function blockMarkup(
       const tag = `h${levels[block.type]}`
       const number = block.number === '' ? null : markup`<span class="number">${block.number}</span> `
       const aside = block.aside ? markup` <span class="terms">${block.aside}</span>` : null
-      return markup`<${tag} class="${block.type}">${number}<span lang="" dir="auto">${block.title}</span>${aside}</${tag}>\n`
+      const id = block.id ? markup` id="${block.id}"` : null
+      return markup`<${tag} class="${block.type}"${id}>${number}<span lang="" dir="auto">${block.title}</span>${aside}</${tag}>\n`
     }
     case 'lines':
       return markup`${block.texts.map((text) => markup`<p dir="auto" class="${block.look ?? ''}">${text}</p>\n`)}`

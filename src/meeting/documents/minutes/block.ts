@@ -6,7 +6,7 @@ export type Piece = Readonly<{ text: string; mark: 'same' | 'removed' | 'added' 
 export type Fact = readonly [term: string, value: string]
 
 /** An agenda item, or what belongs to one: an amendment or a vote. `title` is user-supplied text. */
-export type Heading = { type: 'item' | 'part'; number: string; title: string; aside?: string }
+export type Heading = { type: 'item' | 'part'; number: string; title: string; aside?: string; id?: string }
 
 /** `place` names its vote and its item. `wording` says what was resolved; it is empty if no text was adopted. */
 export type Decision = Readonly<{ place: string[]; subject: string; wording: string; result: string }>
@@ -19,8 +19,8 @@ export type Block =
   | { type: 'section'; title: string; id: string }
   | Heading
   | { type: 'decisions'; head: string[]; rows: Decision[] }
-  /** `result` is the outcome of a vote, and `terms` how it was held. */
-  | { type: 'lines'; texts: string[]; look?: 'result' | 'terms' }
+  /** `result` is the outcome of a vote, and `terms` how it was held. `closing` is about the whole meeting, and stands apart from its last item. */
+  | { type: 'lines'; texts: string[]; look?: 'result' | 'terms' | 'closing' }
   /** What people have written, such as a motion. It `isContinued` after a table; `aside` follows it in grey. */
   | { type: 'text'; label: string; pieces: Piece[]; isContinued?: true; aside?: string }
   /** A table within such a text. Its first row need not be a heading. */
@@ -68,6 +68,9 @@ export const table = (head: string[], rows: string[][], look?: 'counts'): Block[
 
 export const asides = (texts: string[]): Block[] =>
   texts.length === 0 ? [] : [{ type: 'lines', texts, look: 'terms' }]
+
+export const closing = (texts: string[]): Block[] =>
+  texts.length === 0 ? [] : [{ type: 'lines', texts, look: 'closing' }]
 
 export const cautions = (warnings: readonly { lead: string; detail: string }[]): Block[] =>
   warnings.map((warning) => ({ type: 'caution', ...warning }))

@@ -113,13 +113,15 @@ function buttons({ editAddress, printing, isOnlyFull }: Reader, t: MinutesTexts)
 
 function shortBody(minutes: Minutes, printed: Printed, reader: Reader, t: MinutesTexts): Markup {
   const { adding, printing, isCrowded } = reader
+  // The forms lead back to `#corrections`, whose heading is there only once something is corrected.
+  const hasAnchor = printed.blocks.some((block) => 'id' in block && block.id === 'corrections')
   const withList = queryOf({ ...printing, withAttendance: true })
   return markup`${printedMarkup(printed, t)}<nav aria-label="${t('downloads')}"><ul>
 ${isCrowded && !printing.withAttendance ? markup`<li><a href="minutes${withList}">${t('withAttendance')}</a></li>` : null}
 <li><a href="minutes.txt${queryOf(printing)}" download>${t('file.text')}</a></li>
 <li><a href="check">${t('check')}</a></li>
 </ul></nav>
-${adding ? forms(minutes, adding.hasApproved, printing, t) : null}`
+<div${hasAnchor ? null : markup` id="corrections"`}>${adding ? forms(minutes, adding.hasApproved, printing, t) : null}</div>\n`
 }
 
 function fullBody(minutes: Minutes, printed: Printed, { adding, printing }: Reader, t: MinutesTexts): Markup {

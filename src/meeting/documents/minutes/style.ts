@@ -75,8 +75,11 @@ details.add button { margin: .8rem 0; }
 .minutes.short .buttons { gap: 0 1.2rem; margin: -1rem 0 .6rem; font-size: .9375rem; }
 .minutes.short .provisional + .buttons { margin-top: .2rem; }
 .short .buttons a { padding: .5rem 0; border: 0; background: none; color: var(--accent); text-decoration: underline; }
+.closing { color: var(--soft); }
+.minutes.short .closing { margin-top: 1.4em; }
+.short > table tbody th { width: 45%; }
 .short .signatures + .terms { font-size: .8em; }
-.minutes.short p:not(.letterhead, .buttons, .signatures + p, .caution, .outcome p, .foot p, .add p) { margin-top: .4em; }
+.minutes.short p:not(.letterhead, .closing, .buttons, .signatures + p, .caution, .outcome p, .foot p, .add p) { margin-top: .4em; }
 .short .signatures li { color: inherit; }
 .short .pasted td { padding-block: 0; border: 0; }
 .short nav { margin-top: 1.5rem; }

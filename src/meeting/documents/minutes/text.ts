@@ -38,7 +38,7 @@ function blockText(block: Block, t: MinutesTexts): string {
     case 'part':
       return underline(labelled(block.number, oneLine(titleOf(block))), block.type === 'item' ? '-' : '.')
     case 'lines':
-      return block.texts.map((text) => `${text}\n`).join('')
+      return block.texts.map((text) => `${block.look === 'closing' ? '\n' : ''}${text}\n`).join('')
     case 'text': {
       const text = labelled(block.label, indentRest(block.pieces.map(pieceText).join('')))
       return `${block.isContinued ? indent : ''}${text}${block.aside ? ` ${block.aside}` : ''}\n`

@@ -3,7 +3,7 @@
 import type { Minutes } from '../../minutes/facts.ts'
 import { decisionsOf } from '../decision/decision.ts'
 import { attendance } from '../minutes/attendance.ts'
-import { asides, type Block, type Printed, section, table } from '../minutes/block.ts'
+import { asides, type Block, closing, type Printed, section, table } from '../minutes/block.ts'
 import { listTitle, minutesDocument, type Printing } from '../minutes/document.ts'
 import { particulars } from '../minutes/elected.ts'
 import { entriesOf } from '../minutes/entries.ts'
@@ -51,7 +51,7 @@ function shortDocument(
     ...itemBlocks(entriesOf(facts, votes), wording, false),
     ...particulars(votes, persons, t),
     ...laterBlocks(minutes, wording),
-    ...asides(closingRemarks(facts, wording)),
+    ...closing(closingRemarks(facts, wording)),
     signatureBlock(wording),
     ...section(
       'annex-1',

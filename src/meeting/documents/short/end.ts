@@ -1,7 +1,7 @@
 // What follows the items: later changes, and the lines to sign on.
 
 import type { Minutes } from '../../minutes/facts.ts'
-import { asides, type Block } from '../minutes/block.ts'
+import { type Block, closing } from '../minutes/block.ts'
 import { draftText } from '../minutes/long.ts'
 import { checkCode } from '../minutes/proof.ts'
 import { corrections, laterChanges, signersOf } from '../minutes/signatures.ts'
@@ -13,11 +13,11 @@ export function laterBlocks(minutes: Minutes, wording: ShortWording): Block[] {
     kind === 'correction' || (kind === 'approval' && text === '')
   const added = corrections({ ...minutes, notes: notes.filter(isByPerson) }, wording)
   const others = laterChanges({ ...minutes, notes: notes.filter((note) => !isByPerson(note)) }, wording)
-  const heading: Block = { type: 'item', number: '', title: wording.t('corrections') }
+  const heading: Block = { type: 'item', number: '', title: wording.t('corrections'), id: 'corrections' }
   return [
     ...(notes.some(({ kind }) => kind === 'correction') ? [heading] : []),
     ...added,
-    ...asides(others.map(([, text]) => text).filter(Boolean)),
+    ...closing(others.map(([, text]) => text).filter(Boolean)),
   ]
 }
 

@@ -134,7 +134,9 @@ function openingBlocks(item: MinutesItem, wording: ShortWording): Block[] {
 }
 
 function endBlocks(item: MinutesItem, { facts, votes, t }: ShortWording): Block[] {
-  if (!facts.long) return fateBlocks(facts, item, votes, t)
+  // The decision itself says that a second reading follows.
+  const isResult = (block: Block): boolean => block.type === 'lines' && block.look === 'result'
+  if (!facts.long) return fateBlocks(facts, item, votes, t).filter((block) => !isResult(block))
   const seats = facts.long.nominations?.items.find((one) => one.item === item.id)?.emptySeats ?? 0
   return lines(item.state === 'withdrawn' ? [reasonTexts(t.language)('nobodyStood', { seats })] : [])
 }

@@ -87,7 +87,7 @@ export function usualManner(votes: readonly Vote[]): OpenManner | null {
 }
 
 /** From so many declared outcomes on, the head explains their mark once. */
-const manyDeclarations = 6
+const manyDeclarations = 4
 
 export const hasManyDeclarations = (votes: readonly Vote[]): boolean =>
   votes.filter(({ poll }) => poll.decision?.outcome?.declared).length >= manyDeclarations

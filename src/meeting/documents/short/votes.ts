@@ -96,11 +96,9 @@ export function voteBlocks(vote: Vote, wording: ShortWording, printing: VotePrin
   const { outcome, remarks, warnings, isAdopted, ...result } = resultOf(vote, votes, wording)
   const words = wordsOf(vote, result.words)
   const question = ownQuestion(vote)
-  // The item's fate says that a second reading follows.
-  const saidAlready = [t('open.reading'), ...(printing.isMarked ? [t('late.words')] : [])]
   const details = [
     figuresOf(vote, result.figures, wording, printing),
-    remarks.filter((remark) => !saidAlready.includes(remark)).join(' '),
+    remarks.filter((remark) => !printing.isMarked || remark !== t('late.words')).join(' '),
     ...(printing.isExtract ? [] : opponentTexts(vote, wording)),
   ].filter(Boolean)
   const isAccepted = decision.outcome.declared?.result === 'accepted' && words === '' && details.length === 0

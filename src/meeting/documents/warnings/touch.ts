@@ -21,6 +21,8 @@ export type Touch = Readonly<
     weight?: string
     formerWeight?: string
     holder?: string
+    /** As the officer has typed it. */
+    reason?: string
     /** Set if it concerns only the questions on items with these titles, or only the question with this number. */
     titles?: readonly string[]
     number?: number

@@ -99,11 +99,16 @@ function identified(touches: Touch[], facts: MinutesFacts): Touch[] {
   })
 }
 
+function reasonedTouches(incident: Incident): Touch[] {
+  const reason = 'reason' in incident ? incident.reason : undefined
+  return touchesIn(incident).map((touch) => (reason ? { ...touch, reason } : touch))
+}
+
 function gather(facts: MinutesFacts): Touch[] {
   // Somebody without a vote is in such an incident only for the proxies that they hold.
   const voteless = new Set(facts.attendance.filter(({ isEntitled }) => !isEntitled).map(({ id }) => id))
   const ofIncidents = incidentsIn(facts)
-    .flatMap(touchesIn)
+    .flatMap(reasonedTouches)
     .filter(({ kind, member = NaN }) => kind !== 'removed' || !voteless.has(member))
   const known = [...sealedTouches(facts), ...ofIncidents]
   const all = [

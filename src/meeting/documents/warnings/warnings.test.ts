@@ -287,3 +287,18 @@ test('an extension is noted at the decision only if officers could see the total
     [['The deadline was extended while officers could see the totals.'], []],
   )
 })
+
+test('a note has the reason that the officer gave', () => {
+  const struck = {
+    type: 'rightChanged',
+    ...member('Jo'),
+    by: 'Ada',
+    isEntitled: false,
+    reason: 'Unpaid',
+    at: at('19:30'),
+  }
+  assert.match(
+    notesOf(meeting('yyn', { incidents: [struck] }))[0],
+    /from Jo\. The reason given was: “Unpaid”\.$/,
+  )
+})

@@ -71,7 +71,7 @@ function namesOf(members: readonly Touch[][], t: WarningTexts, maxNames: number)
   return names.length === 0 ? t('members', rest) : t.list([...names, t('others', { n, count: rest.count })])
 }
 
-/** One sentence for each kind of act by each officer. Holders are named only while there are few of them. */
+/** One sentence for each kind of act by each officer. Holders are named only while there are few of them, and a reason only if there is one. */
 export function actSentences(
   touches: readonly Touch[],
   facts: MinutesFacts,
@@ -93,6 +93,8 @@ export function actSentences(
     const holder = holderOf(first)
     const key = holder === '' ? first.kind : holder === first.by ? 'proxyToSelf' : 'proxyTo'
     const values = { when: t(`when.${timeOf(first, facts)}`), by: first.by ?? t('officer'), holder }
-    return t(`act.${key}`, { ...values, names: namesOf(members, t, maxNames), n: countOf(members) })
+    const act = t(`act.${key}`, { ...values, names: namesOf(members, t, maxNames), n: countOf(members) })
+    const reasons = [...new Set(group.flatMap(({ reason }) => reason ?? []))]
+    return reasons.length === 1 ? `${act} ${t('reason', { reason: reasons.join('') })}` : act
   })
 }

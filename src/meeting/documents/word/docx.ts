@@ -170,12 +170,20 @@ function contentOf(block: Block, isKept: boolean, t: MinutesTexts): (Paragraph |
         }),
       ]
     case 'lines': {
+      if (block.look === 'closing')
+        return block.texts.map((text) =>
+          paragraph(text, { keepNext: isKept, spacing: { before: 280 } }, { color: grey }),
+        )
       const look = block.look === 'terms' ? { color: grey, size: 18 } : { bold: block.look === 'result' }
       return block.texts.map((text) => paragraph(text, { keepNext: isKept }, look))
     }
     case 'text': {
       const label = block.label === '' ? '' : t('labelled', { label: block.label, text: '' })
-      const pieces = block.pieces.flatMap(({ text, mark }) => runs(text, marks[mark]))
+      const pieces = block.pieces.flatMap(({ text, mark }, n) => [
+        // A struck number and its replacement would read as one.
+        ...runs(mark === 'added' && block.pieces[n - 1]?.mark === 'removed' ? ' ' : ''),
+        ...runs(text, marks[mark]),
+      ])
       const aside = runs(block.aside ? ` ${block.aside}` : '', { color: grey })
       return [
         new Paragraph({

@@ -212,6 +212,8 @@ export type Circumstances = {
   unreached?: number
   /** Set if no invitation at all has gone out. Otherwise an incident has the number. */
   uninvited?: number
+  /** The voting members for whom it was not, if an organiser has chosen by name. */
+  unselected?: number
   /** `by` has issued the link with which the organiser `name` has acted. */
   issuers?: { name: string; by: string; isReplaced: boolean }[]
   /** Those of them whose name another organiser had first. */

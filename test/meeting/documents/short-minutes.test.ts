@@ -96,3 +96,17 @@ test('an assembly is minuted in the order taken, with a list of many decisions, 
   assert.match((await vote.minutes('minutes.txt?form=short&with=attendance')).text, /Attendance.*Member 30/s)
   assert.doesNotMatch(await extract('Treasurer'), /Hens|Member 30/)
 })
+
+test('minutes and extract say that members were left out, or removed before an outcome without figures', async (t) => {
+  const meeting = await RealMeeting.found(t, 8, 'Sue')
+  const chosen = memberNames(4)
+  await meeting.call([motion('Loan', 'We borrow.')], {}, { members: chosen.map((name) => meeting.ids[name]) })
+  await meeting.open(...chosen)
+  await meeting.give({ type: 'roll', user: meeting.ids.Dag, entitled: false, reason: 'Unpaid' })
+  await meeting.assent('Loan')
+  const { short, extract } = await meeting.finish()
+  for (const document of [short, await extract('Loan')]) {
+    assert.match(document, /It was for selected members, and not for 4 other voting members\./)
+    assert.match(document, /Officers made entries for one voter\./)
+  }
+})

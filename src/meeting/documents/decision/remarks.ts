@@ -29,6 +29,14 @@ function reasonRemarks({ poll, passings }: Vote, { t, outcomes, reader }: Decisi
   })
 }
 
+/** That a winner declined or is not eligible rests on an officer's word. */
+const passingRemarks = ({ passings }: Vote, { outcomes, reader }: DecisionWording): string[] =>
+  reader === 'public'
+    ? []
+    : passings
+        .filter(({ cause }) => cause !== 'otherOffice')
+        .map(({ by, name, reason }) => outcomes('passedOverBy', { by, name, reason }))
+
 /** Who could not vote, and whether the meeting could decide. */
 function electorateRemarks({ poll, isWritten }: Vote, { t, outcomes, reader }: DecisionWording): string[] {
   if (!poll.decision) return []
@@ -93,6 +101,7 @@ export function remarksOn(vote: Vote, votes: readonly Vote[], wording: DecisionW
     ...annulmentRemarks(vote, wording),
     ...majorityRemarks(vote, wording),
     ...reasonRemarks(vote, wording),
+    ...passingRemarks(vote, wording),
     ...(isWithheld ? [t('withheld')] : []),
     ...rivalRemarks(vote, wording),
     ...electorateRemarks(vote, wording),

@@ -42,6 +42,7 @@ export function circumstanceLines(
       | 'reopened'
       | 'uninvited'
       | 'unreached'
+      | 'unselected'
       | 'readdressed'
       | 'atOrganisers'
       | 'admitted'
@@ -82,6 +83,7 @@ export function circumstanceLines(
     ],
     ordinary: [
       ...renamed.map((one) => t('circumstances.renamed', one)),
+      ...counted('unselected'),
       ...counted('admitted'),
       ...counted('excluded'),
       ...counted('relisted'),

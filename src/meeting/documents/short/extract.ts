@@ -7,13 +7,15 @@ import type { Minutes, MinutesFacts, MinutesItem, Particulars } from '../../minu
 import { canonical, sha256 } from '../../minutes/hashes.ts'
 import type { Signer } from '../../minutes/sign.ts'
 import { newestCode } from '../../minutes/versions.ts'
-import { asides, type Block, lines, type Printed } from '../minutes/block.ts'
+import { isUncounted } from '../../voting/declaration.ts'
+import { asides, type Block, closing, lines, type Printed } from '../minutes/block.ts'
 import { particulars } from '../minutes/elected.ts'
 import { type Entry, entriesOf, mainItems } from '../minutes/entries.ts'
 import { footOf } from '../minutes/head.ts'
 import { textOf } from '../minutes/text.ts'
 import { votesOf } from '../minutes/votes.ts'
 import type { MinutesTexts } from '../minutes/wording.ts'
+import { closingRemarks } from '../warnings/warnings.ts'
 import { codeLines, laterBlocks, signatureBlock } from './end.ts'
 import { headBlocks, letterheadOf } from './head.ts'
 import { itemBlocks, votesAmong } from './items.ts'
@@ -49,6 +51,10 @@ function bodyOf(minutes: Minutes, { items, persons }: Excerpt, wording: ShortWor
     ...itemBlocks(entries, wording, true),
     ...particulars(votes, persons, t),
     ...laterBlocks(minutes, wording),
+    // An outcome without figures gets no note, so the reader needs this to know of touched votes.
+    ...closing(
+      votes.some(({ poll }) => isUncounted(poll.decision?.outcome)) ? closingRemarks(facts, wording) : [],
+    ),
   ]
 }
 

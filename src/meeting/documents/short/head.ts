@@ -58,7 +58,12 @@ export function headBlocks(votes: readonly Vote[], wording: ShortWording, isExtr
   const sentences = long
     ? longTexts(long, wording)
     : [...noticeTexts(wording), ...quorumTexts(wording, !isExtract && !hasCrowd(facts))]
-  const terms = [...sentences, ...votingTexts(votes, wording)].join(' ')
+  const n = facts.circumstances?.unselected
+  const terms = [
+    ...sentences,
+    ...(n ? [t('circumstances.unselected', { n })] : []),
+    ...votingTexts(votes, wording),
+  ].join(' ')
   return [
     ...asides([subtitle(wording, isExtract)]),
     ...(long

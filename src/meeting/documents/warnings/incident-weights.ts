@@ -90,7 +90,9 @@ function changedPart({ what, question, before, after }: Of<'changed'>): Irregula
   if (what === 'text' || what === 'question' || what === 'explanation') return { lead: 'words', ...about }
   if (what === 'answers') return { lead: 'candidates', ...about }
   if (what === 'order') return { lead: 'terms', only: 'elections', ...about }
-  if (what !== 'papers') return { lead: 'terms', ...about }
+  // Several fields side by side are for the full version.
+  const isList = [before, after].some((side) => side.includes('; '))
+  if (what !== 'papers') return { lead: 'terms', ...about, ...(isList && { change: null }) }
   // A further paper takes nothing back of what was sent.
   return hashesIn(before).every((hash) => after.includes(hash)) ? null : { lead: 'papers', change: null }
 }

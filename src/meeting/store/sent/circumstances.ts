@@ -9,7 +9,7 @@ import { type Circumstances, lookBackDays, type MinutesFacts } from '../../minut
 import { isBoardsDischarge } from '../../voting/item-kinds.ts'
 import { boardGroup } from '../../../secretariat/group-data.ts'
 import { readTouchedVotes } from './touched-votes.ts'
-import { countNeverInvited, isNoneInvited } from './uninvited.ts'
+import { countNeverInvited, countUnselected, isNoneInvited } from './uninvited.ts'
 import { readSignInFacts } from './sign-ins.ts'
 import { countChangedVoters } from './changed-voters.ts'
 import { readEnablers, sortedDistinct } from './enablers.ts'
@@ -158,6 +158,7 @@ export async function storeCircumstances(tx: ISql, meeting: number): Promise<voi
     untold: counts.mailRemovals > 0 ? await countUntold(tx, meeting) : 0,
     unreached: await countUnreached(tx, meeting),
     uninvited: await countNeverInvited(tx, meeting),
+    unselected: await countUnselected(tx, meeting),
     ...(await readSignInFacts(tx, meeting)),
     ...(noneInvited && { noneInvited }),
   }

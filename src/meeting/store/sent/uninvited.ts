@@ -57,3 +57,16 @@ export async function countNeverInvited(sql: ISql, meeting: number): Promise<num
     await sql`select from plenum.long_vote where meeting_id = ${meeting} and ending is distinct from 'calledOff'`
   return isLong ? (await countWithoutLink(sql, meeting, false)).count : 0
 }
+
+/** Counts the voting members who were left out where an organiser has chosen by name. A run-off keeps the voters of its first round. */
+export async function countUnselected(sql: ISql, meeting: number): Promise<number> {
+  const [{ count }] = await sql<[{ count: number }]>`
+    select count(*)::int from (
+      select member_id from plenum.member where entitled and not is_voteless
+        and exists (select from membership_meeting where id = ${meeting} and not allmembers)
+        and not exists (select from plenum.meeting_group where meeting_id = ${meeting})
+        and not exists (select from plenum.long_vote where meeting_id = ${meeting} and run_off_of is not null)
+      except select member_id from membership_meeting_members where meeting_id = ${meeting}
+      except select member_id from plenum.roll where meeting_id = ${meeting}) others`
+  return count
+}

@@ -134,7 +134,7 @@ suite('what a meeting leaves open', { skip: noChromium }, async () => {
     await ask(other, { type: 'finish' })
     assert.match(
       (await signedMinutes(vote)).text,
-      /Straw poll.*Hens\?.*On rents\. Done: Mend the gate.*Postponed/,
+      /On rents\. Straw poll.*Hens\?.* Done: Mend the gate.*Postponed/,
     )
   })
 })

@@ -20,7 +20,10 @@ test('seeded assemblies are answered, stored and told as by the release', async 
   for (const [n, digest] of digests.entries()) {
     const { log } = new SeededAssembly(n + 1, false, releasedMethods).play().meeting
     assert.equal(
-      createHash('sha256').update(canonical(log.map(asReleased))).digest('hex').slice(0, 16),
+      createHash('sha256')
+        .update(canonical(log.map(asReleased)))
+        .digest('hex')
+        .slice(0, 16),
       digest,
       `seed ${n + 1}`,
     )

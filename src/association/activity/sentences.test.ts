@@ -49,7 +49,7 @@ function hasWords(subject: string, whole: string[]): boolean {
 }
 
 test('each watched table has words for a new row, and for each column', () => {
-  assert.deepEqual([...watched.keys()].sort(), Object.keys(subjectTellings).sort())
+  assert.deepEqual(new Set(watched.keys()), new Set(Object.keys(subjectTellings)))
   for (const [subject, columns] of watched) {
     const { first } = subjectTellings[subject]
     assert.ok(first ?? (t.has(`added.${subject}`) && t.has(`removed.${subject}`)), subject)

@@ -349,6 +349,9 @@ export const associationSchema: DoorSchema = {
     124: `
   -- Whether the preview of a published result had the words that were put.
   alter table plenum.published_result add has_words boolean not null default false`,
+    127: `
+  select plenum.watch_table('plenum.assembly', '{meeting_id}',
+    '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after,opened_agenda}')`,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

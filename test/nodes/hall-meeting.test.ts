@@ -92,7 +92,7 @@ test("a clerk's acts reach another node, and each counts once when the deciding 
   assert.equal(decisions.length, 3)
   for (const words of [
     'Guests: Vic',
-    'Fay is ill',
+    'for this reason: “Fay is ill”',
     'The lights failed',
     'To do: Ask for a quote',
     'demanded by Bo',

@@ -37,9 +37,12 @@ export function mainItems(facts: MinutesFacts): MinutesItem[] {
 
 /** Sorts the items that were called by that order. One that was never called keeps its place. */
 function inOrderTaken(siblings: readonly MinutesItem[], facts: MinutesFacts): MinutesItem[] {
-  const { taken = [], items } = facts
-  const rankOf = (item: MinutesItem): number =>
-    taken.findIndex((id) => id === item.id || descendantsOf(items, item.id).some((one) => one.id === id))
+  const { taken, items } = facts
+  if (!taken) return [...siblings]
+  const rankOf = (item: MinutesItem): number => {
+    const ids = new Set([item, ...descendantsOf(items, item.id)].map(({ id }) => id))
+    return taken.findIndex((id) => ids.has(id))
+  }
   const ranks = new Map(siblings.map((item) => [item, rankOf(item)]))
   const called = siblings
     .filter((item) => ranks.get(item) !== -1)

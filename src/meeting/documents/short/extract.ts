@@ -18,7 +18,7 @@ import type { MinutesTexts } from '../minutes/wording.ts'
 import { closingRemarks } from '../warnings/warnings.ts'
 import { codeLines, laterBlocks, signatureBlock } from './end.ts'
 import { headBlocks, letterheadOf } from './head.ts'
-import { itemBlocks, votesAmong } from './items.ts'
+import { itemBlocks, typed, votesAmong } from './items.ts'
 import { type ShortWording, shortWording } from './texts.ts'
 
 /** Stands for the votes outside the agenda, among the ids of items. */
@@ -48,6 +48,7 @@ function bodyOf(minutes: Minutes, { items, persons }: Excerpt, wording: ShortWor
   const votes = votesAmong(entries)
   return [
     ...headBlocks(votes, wording, true),
+    ...typed(facts.long?.text ?? ''),
     ...itemBlocks(entries, wording, true),
     ...particulars(votes, persons, t),
     ...laterBlocks(minutes, wording),

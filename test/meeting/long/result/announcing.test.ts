@@ -299,7 +299,11 @@ test("a meeting's chair announces the result, the minutes cite its code, and a d
   assert.equal((await verifyBoth(json)).status, 0)
   const [{ code }, ...others] = json.facts.incidents
   assert.equal((await club.ok('GET', `/meetings/${await club.schedule(bo, { copyOf: meeting })}`)).items, 0)
-  assert.ok(text.endsWith(code) && others.length === 0)
+  assert.ok(text.endsWith(code))
+  assert.deepEqual(
+    others.map(({ type, name }) => `${type} ${name}`),
+    ['candidacyEnded Pia'],
+  )
   assert.equal((await verifyBoth((await vote.minutes()).json, { digest: code })).status, 0)
 })
 

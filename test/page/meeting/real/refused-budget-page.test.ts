@@ -142,9 +142,9 @@ suite('a professional association round a table', { skip: noChromium }, async ()
     await office.getByText('200 euros').waitFor()
     const decisions = await textOf(office)
     assert.doesNotMatch(decisions, /straw poll/)
-    for (const document of [text, await textOf(extract), decisions]) {
-      assert.match(document, /200 euros are set aside for travel\. (Rejected|Not carried)/)
-      assert.doesNotMatch(document, /(Resolved|decided)\W+200 euros/)
-    }
+    const worded = [await textOf(extract), decisions]
+    assert.match(text, /200 euros are set aside for travel\. Rejected/)
+    for (const document of worded) assert.match(document, /Rejected: 200 euros are set aside for travel\./)
+    for (const document of [text, ...worded]) assert.doesNotMatch(document, /(Resolved|decided)\W+200 euros/)
   })
 })

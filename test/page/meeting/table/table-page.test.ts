@@ -241,7 +241,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     assert.deepEqual(talliesOf(file), ['Raise them. 5,0,0'])
     assert.match(
       text,
-      /Seconded by: Di.*The wrong button.*Before the reload.*Without a server.*Apologies\W+Bo/,
+      /Seconded by: Di.*Before the reload.*The wrong button.*Without a server.*Apologies\W+Bo/,
     )
   })
 

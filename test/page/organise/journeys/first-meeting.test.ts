@@ -231,19 +231,22 @@ test(
     )
     assert.equal((await verifyBoth(file, { key: file.signature.key })).status, 0)
 
+    const full = await minutes.locator('body').innerText()
+    for (const part of [
+      'ordnungsgemäß einberufen',
+      'per E-Mail an 54 Mitglieder',
+      'per Brief an 6 Mitglieder',
+      'Angenommen',
+    ])
+      assert.ok(full.includes(part), `${part}\n${full}`)
+
     await scrollAndPress(minutes.getByRole('link', { name: /^Auszug/ }).first())
     await scrollAndPress(minutes.getByRole('checkbox', { name: 'Satzungsänderung' }))
     await scrollAndPress(button(minutes, 'Auszug anzeigen'))
     await minutes.getByText('Dieser Auszug stimmt mit dem Protokoll überein.').waitFor()
     await picture(minutes, 'first-meeting-extract', true)
     const extract = await minutes.locator('body').innerText()
-    for (const part of [
-      'ordnungsgemäß einberufen',
-      'per E-Mail an 54 Mitglieder',
-      'per Brief an 6 Mitglieder',
-      clause,
-      'Angenommen',
-    ])
+    for (const part of ['Eingeladen wurde am', 'ordnungsgemäße Einberufung', `Beschlossen: ${clause}`])
       assert.ok(extract.includes(part), `${part}\n${extract}`)
     assert.doesNotMatch(extract, /Clara Albrecht|nicht beschlussfähig/)
 

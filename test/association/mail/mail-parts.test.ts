@@ -55,7 +55,8 @@ test('an invitation says what each motion needs, as its draft did and as the cou
   assert.deepEqual(await needs(vote), expected)
   await vote.cast(cy, 0, null, 0)
   await vote.end()
-  assert.match((await next()).text, /It needed 4 of the 7/)
+  assert.match((await next()).text, /1 for, 0 against\s+Needed: more than half of all members/)
+  assert.match((await vote.minutes('minutes.txt')).text, /It needed 4 of the 7/)
   assert.deepEqual(await needs(await make({ terms, phase: 'waiting' })), [
     'more than 50% of all eligible votes',
   ])

@@ -11,7 +11,10 @@ const lastEntry = async () => (await club.ok('GET', '/activity')).entries[0]
 
 test("the operator's token only reads, is stored nowhere, is told of, and can be revoked", async () => {
   const program = programOf(club, (await club.run('token', 'Web site')).stdout.trim())
-  assert.match(await mails(), /olga@.*operator made a token with which a program reads.*Token Web site/)
+  assert.match(
+    await mails(),
+    /olga@.*operator made a token with which a program reads.*The token “Web site” was made/,
+  )
   assert.match((await club.run('tokens')).stdout, /^Web site\treads\tmade by the operator\tnever used/)
   assert.equal(await statusOf(program), 200)
   assert.equal((await program.call('POST', '/votes', someVote)).json.error, 'readOnly')

@@ -62,6 +62,8 @@ export type LongTerms = {
   hasComments?: boolean
   /** After its end the count waits at most so many days, until an officer says that all paper is entered. */
   paperDays?: number
+  /** Whether a secret vote also takes postal ballots. Its count then waits until theirs is confirmed. */
+  byPost?: boolean
   /** Set if a vote that gives only totals may count unequal shares, although their sums can show who voted how. */
   sharesMayTell?: boolean
   /** A secret vote with fewer ballots is not decrypted, as its result would show how members voted. */

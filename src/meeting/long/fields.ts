@@ -152,6 +152,7 @@ const TermsFields = v.pipe(
     hasComments: v.exactOptional(v.boolean(invalid('hasComments'))),
     showsTotals: v.boolean(),
     paperDays: v.exactOptional(numberTerm('paperDays')),
+    byPost: v.exactOptional(v.boolean(invalid('byPost'))),
     holdDays: v.exactOptional(numberTerm('holdDays')),
     sharesMayTell: v.exactOptional(v.boolean()),
     leastBallots: v.exactOptional(withinLimits('leastBallots')),

@@ -93,7 +93,7 @@ function oldestFormat(facts: Content): MinutesFacts['format'] {
     )
   )
     return 'plenum-minutes-6'
-  if (needsSixth(facts.long?.incidents ?? [])) return 'plenum-minutes-6'
+  if (hasTermOf(6, facts) || needsSixth(facts.long?.incidents ?? [])) return 'plenum-minutes-6'
   if (facts.incidents?.some(({ type }) => type === 'proxyException')) return 'plenum-minutes-6'
   if (hasTermOf(5, facts) || facts.long?.incidents.some(hasLaterFacts)) return 'plenum-minutes-5'
   if (sinceFourth.some((isUsed) => isUsed(facts))) return 'plenum-minutes-4'

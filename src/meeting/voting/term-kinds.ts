@@ -51,7 +51,7 @@ type TermKind = TermSentences &
     /** Without `text` the row has the term's value. Signed minutes keep their words, so a new term says nothing unless it is set. */
     minutes?: Readonly<{ row: number; label: keyof typeof minutes; text?: Sentence<keyof typeof minutes> }>
     /** The oldest format of minutes that may have it set. Null leaves it out of the minutes. */
-    format: 3 | 4 | 5 | null
+    format: 3 | 4 | 5 | 6 | null
   }>
 
 const isSecret = ({ names }: LongTerms): boolean => names === 'secret'
@@ -115,6 +115,17 @@ export const termKinds = {
     mail: (terms) => (isSecret(terms) ? 'secret' : null),
     minutes: { row: 10, label: 'long.names', text: ({ names }) => `long.names.${names}` },
     format: 3,
+  },
+  byPost: {
+    // Any other vote takes answers on paper anyway.
+    conflicts: [{ when: (terms) => !isSecret(terms), answer: 'dropped' }],
+    tick: 'terms.byPost',
+    keepsPreset: true,
+    form: 'said.byPost',
+    ballot: 'terms.byPost',
+    mail: 'byPost',
+    minutes: { row: 7, label: 'long.post', text: 'long.byPost' },
+    format: 6,
   },
   leastBallots: {
     limits: { min: 1, max: 1_000_000 },

@@ -214,6 +214,7 @@ export const electionFaults = {
   secretFewVoters: [422, 'Fewer members may vote than the least number of ballots'],
   tooFewBallots: [409, 'Too few ballots were cast to keep them secret: extend the vote, or call it off'],
   secretHeadsAndShares: [422, 'A secret vote counts either heads or unequal shares, in all its questions'],
+  secretPostWeighed: [422, 'With unequal weights a postal ballot would show whose it is'],
   secretWeighedRanks: [422, 'Rankings with unequal weights cannot be secret'],
   secretWeightsTooFine: [422, 'The weights have too many digits for a secret vote'],
   secretTooManyRanked: [422, 'A secret ranking has room for 30 names'],

@@ -55,7 +55,10 @@ export function weighingOf(
   const matters = measured.some(isWeighed)
   const voters = weights.filter((weight) => !matters || weight > 0n).length
   if (voters < (vote.leastBallots ?? 0)) throw refused('secretFewVoters')
-  if (!matters || new Set(weights).size < 2) return { matters, perPaper: null }
+  const areEqual = new Set(weights).size < 2
+  const isTurnoutWeighed = vote.turnout !== null && 'by' in vote.turnout && vote.turnout.by === 'shares'
+  if (vote.byPost && !areEqual && (matters || isTurnoutWeighed)) throw refused('secretPostWeighed')
+  if (!matters || areEqual) return { matters, perPaper: null }
   for (const question of measured) {
     const { item, election, majority } = question
     if (isWeighed(question) && isRanked(election?.method)) throw refused('secretWeighedRanks', { item })

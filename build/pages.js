@@ -87,8 +87,8 @@ const script = {
 
 /** The modules that hooks.ts passes on whole, so that a part need not bring them a second time. */
 const passedOn = new Set(
-  ['brand.tsx', 'contained.tsx', 'linked.tsx', 'media.ts', 'request.ts', 'texts.ts'].map((file) =>
-    resolve(folder, 'kit', file),
+  ['brand.tsx', 'contained.tsx', 'linked.tsx', 'media.ts', 'member-header.tsx', 'request.ts', 'texts.ts'].map(
+    (file) => resolve(folder, 'kit', file),
   ),
 )
 

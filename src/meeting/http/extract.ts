@@ -42,7 +42,7 @@ async function choosePage(
   const persons = await particularsFor(asked, minutes)
   return document(asked, ({ t, brand }) => {
     const forms = chooseForms(minutes, { persons, isSaved, fault: fault && t(`choose.${fault}`) }, t)
-    return formPage(head, t('choose'), forms, { t, brand })
+    return formPage(head, t('choose'), forms, { t, brand, facts: minutes.facts })
   })
 }
 

@@ -179,7 +179,7 @@ const attachedMinutes = documentRoute({
         const form = JSON.stringify(['attached', words.language, brand, fullAddress])
         yield shelf.written(minutes, form, () => {
           const printed = printedMinutes(minutes, minutesTexts(words.language), { isShort })
-          return attachedPage(head, printed, { words, brand, fullAddress })
+          return attachedPage(head, printed, { words, brand, facts: minutes.facts, fullAddress })
         })
       },
     }

@@ -69,7 +69,7 @@ function show(
   const form = markup`${reports}${isLocked ? markup`<div class="add">${correctionForm(t)}</div>` : null}`
   const status = fault === null ? 200 : fault === 'long' ? 422 : 409
   return c.body(
-    formPage(head, t('write'), form, { t, brand, back: addressFor(caller, 'minutes?form=short') }),
+    formPage(head, t('write'), form, { t, brand, facts, back: addressFor(caller, 'minutes?form=short') }),
     status,
     pageHeaders(words, minutesPolicy(brand)),
   )

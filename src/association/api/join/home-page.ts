@@ -18,7 +18,7 @@ import { type Entry, entryTime } from '../../invitations/own-links.ts'
 import { advanceOffer, deadlineOf, mayGiveProxy, mayMove } from '../../invitations/passages.ts'
 import { type Absence, apologyLabel, proxyLabel } from './absence.ts'
 import { outcomeMarkup, warningsMarkup, wordsMarkup } from './decision-markup.ts'
-import { heading, type Page } from './join-pages.ts'
+import { headerOf, type Page } from './join-pages.ts'
 
 export const homePageSize = 10
 
@@ -137,6 +137,7 @@ export function homePage(home: Home, t: InvitationTexts): Page {
   })
   return {
     title: postTextsIn(t.language)('list.title'),
-    body: markup`${heading(association, name)}${parts}${past && pastOf(past, secret, link, t)}${ownDataOf(home, t)}${home.signIns}`,
+    header: headerOf(association, name),
+    body: markup`${parts}${past && pastOf(past, secret, link, t)}${ownDataOf(home, t)}${home.signIns}`,
   }
 }

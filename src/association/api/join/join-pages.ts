@@ -1,7 +1,12 @@
 import type { Context } from 'hono'
 import { formTextsIn } from '../../../meeting/api.ts'
 import { brandOf } from '../../../edge/branding/brand.ts'
-import { brandingStyle, noticeHeader } from '../../../edge/branding/branding.ts'
+import {
+  brandingStyle,
+  documentHeader,
+  type HeaderContent,
+  noticeHeader,
+} from '../../../edge/branding/branding.ts'
 import { commonStyle, documentHeaders, inlinePolicy } from '../../../edge/html/document.ts'
 import { beginning, ending, saying } from '../../../edge/html/html.ts'
 import { type Markup, markup } from '../../../edge/html/markup.ts'
@@ -22,8 +27,10 @@ import { footerOf } from './footer.ts'
 import { type Absence, apologyLabel, proxyLabel } from './absence.ts'
 
 const look = `${commonStyle}
-main { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; max-width: 32rem; margin: 0 auto; padding: min(8vh, 8vw) 1.25rem 3rem; }
-h1 { font-size: clamp(1.25rem, 6vw, 1.6rem); font-weight: 650; line-height: 1.2; }
+main { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; max-width: 32rem; margin: 0 auto; padding: min(8vh, 8vw) 1rem 3rem; }
+.member-top { --half: 15rem; }
+.member-top + main { padding-top: 1rem; }
+main h1, .lead { font-size: clamp(1.25rem, 6vw, 1.6rem); font-weight: 650; line-height: 1.2; }
 h2 { font-size: 1.1rem; }
 form { display: grid; gap: .6rem; }
 a.button { display: grid; place-items: center; padding: .4rem 1rem; border-radius: .6rem; background: var(--main); color: var(--on-main); font-weight: 550; text-align: center; text-decoration: none; }
@@ -46,10 +53,12 @@ footer a { display: grid; align-items: center; min-width: 44px; min-height: 44px
 .fault { color: var(--danger); font-weight: 600; }
 `
 
-export type Page = Readonly<{ title: string; body: Markup; help?: string | null }>
+export type Page = Readonly<{ title: string; header?: HeaderContent; body: Markup; help?: string | null }>
 
-export const heading = (association: string, title: string): Markup =>
-  markup`<div><p class="soft" dir="auto">${association}</p><h1 dir="auto">${title}</h1></div>`
+export const headerOf = (association: string, title: string): HeaderContent => ({
+  association,
+  title: markup`<h1 dir="auto">${title}</h1>`,
+})
 
 /**
  * These pages have no script, and only their forms change anything. A browser keeps the `#invited` of a form across the
@@ -59,11 +68,12 @@ export function showPage(
   c: Context,
   t: InvitationTexts,
   status: 200 | 400 | 403 | 404 | 429 | 503,
-  { title, body, help = 'member/your-link' }: Page,
+  { title, header, body, help = 'member/your-link' }: Page,
 ): Response {
   const brand = brandOf(c)
   const style = look + brandingStyle(brand)
-  const all = markup`${noticeHeader(brand)}<main>\n${body}${footerOf(c, t.language, help)}</main>\n`
+  const top = header ? documentHeader(brand, header) : noticeHeader(brand)
+  const all = markup`${top}<main>\n${body}${footerOf(c, t.language, help)}</main>\n`
   return c.body(beginning(t.language, title, style) + all.text + ending, status, {
     ...documentHeaders(inlinePolicy(style, null, true)),
     'content-language': t.language,
@@ -124,9 +134,8 @@ export function linkPage(
     (paper) =>
       markup`<li><a dir="auto" href="../../meeting/${notice.id}/${key}/papers/${paper.id}">${paper.name}</a>${paper.isFiledLater ? ` (${t('join.filedLater')})` : ''}</li>`,
   )
-  const body = markup`${heading(notice.association, notice.title)}
-<div>${when}</div>
-<form method="post" action="#invited"><p><b>${t('join.for', { name })}</b></p>
+  const body = markup`<div>${when}</div>
+<form method="post" action="#invited"><p class="lead">${t('join.for', { name })}</p>
 ${isOver ? markup`<button class="main" formaction="?to=minutes&amp;form=short">${p('join.minutes')}</button><button>${enter}</button>` : markup`<button class="main">${enter}</button>`}
 <p class="soft">${over || t('join.keep')}</p></form>${holder ? advanceWays(notice, holder, t) : null}
 <p>${usedAt ? t('join.used', { when: whenText(notice, t, usedAt) }) : t('join.unused')}</p>${holder ? [apologyForm(notice, holder, t), actsAhead(notice, holder, t)] : null}
@@ -135,7 +144,7 @@ ${facts}
 ${items.length === 0 ? null : markup`<div id="agenda"><h2>${agendaHeading(notice, t)}</h2><ul>${items}</ul></div>`}
 ${papers.length === 0 ? null : markup`<div><h2>${t('notice.papers')}</h2><ul>${papers}</ul></div>`}
 <form action="${key}/list"><button class="link">${p('list.title')}</button></form>`
-  return { title: notice.title, body }
+  return { title: notice.title, header: headerOf(notice.association, notice.title), body }
 }
 
 /** `lost` is the address of the page that mails links again; null if that is not offered. */
@@ -166,10 +175,10 @@ export function codePage(
   fault: string | null,
   t: InvitationTexts,
 ): Page {
-  const body = markup`${signIn}${heading(association, t('code.title'))}
+  const body = markup`${signIn}
 <form method="post" action="#invited"><label for="code">${t('code.label')}</label>
 <input id="code" name="code" value="${typed}" required autofocus autocomplete="off" autocapitalize="characters" spellcheck="false" placeholder="XXXX-XXXX-XXXX">
 ${fault === null ? null : markup`<p class="fault" role="alert">${fault}</p>`}
 <button class="${signIn ? '' : 'main'}">${t(hasVotes ? 'code.enter' : 'join.enter')}</button></form>${lostLink(lost, t)}`
-  return { title: t('code.title'), body }
+  return { title: t('code.title'), header: headerOf(association, t('code.title')), body }
 }

@@ -5,7 +5,7 @@ import { legalKinds } from '../../data.ts'
 import { helpTextsIn, readLegalKinds, readLegalTexts } from '../../legal.ts'
 import { readSettings } from '../../settings.ts'
 import type { ApiDeps } from '../api.ts'
-import { heading, showPage } from './join-pages.ts'
+import { headerOf, showPage } from './join-pages.ts'
 import { textsFor } from './join-steps.ts'
 import { withLinks } from '../../with-links.ts'
 
@@ -23,8 +23,8 @@ export function legalPages({ sql }: ApiDeps, served: MiddlewareHandler, isServed
       const { name, language } = await readSettings(sql)
       const t = textsFor(c, language)
       const title = helpTextsIn(t.language)(kind)
-      const body = markup`${heading(name, title)}<p class="written" dir="auto" lang="${language}">${withLinks(text)}</p>`
-      return showPage(c, t, 200, { title, body })
+      const body = markup`<p class="written" dir="auto" lang="${language}">${withLinks(text)}</p>`
+      return showPage(c, t, 200, { title, header: headerOf(name, title), body })
     })
   return app
 }

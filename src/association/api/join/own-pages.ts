@@ -1,7 +1,7 @@
 // The pages on which a member asks for their links.
 import { saying } from '../../../edge/html/html.ts'
 import { type Markup, markup } from '../../../edge/html/markup.ts'
-import { heading, lostLink, type Page } from './join-pages.ts'
+import { headerOf, lostLink, type Page } from './join-pages.ts'
 import { type InvitationTexts, postTextsIn, type PostTexts } from '../../invitations/notice.ts'
 import type { AssociationConfig } from '../../flags.ts'
 import { noticePage, withSignIn } from './sign-in-pages.ts'
@@ -18,7 +18,8 @@ ${fault === null ? null : markup`<p class="fault" role="alert">${fault}</p>`}
 
 export const lostPage = (association: string, typed: string, fault: string | null, p: PostTexts): Page => ({
   title: p('lost.title'),
-  body: markup`${heading(association, p('lost.title'))}${addressForm(typed, fault, p)}`,
+  header: headerOf(association, p('lost.title')),
+  body: addressForm(typed, fault, p),
 })
 
 /** `links` are those of the operator's -home file. */
@@ -45,9 +46,9 @@ export const answerPage = (
 })
 
 export function askListPage(association: string, name: string, p: PostTexts): Page {
-  const body = markup`${heading(association, p('list.title'))}<p>${p('list.ask', { name })}</p>
+  const body = markup`<p>${p('list.ask', { name })}</p>
 <form method="post"><button class="main">${p('list.send')}</button></form>`
-  return { title: p('list.title'), body }
+  return { title: p('list.title'), header: headerOf(association, p('list.title')), body }
 }
 
 export function endedListPage(config: AssociationConfig, lost: string | null, t: InvitationTexts): Page {

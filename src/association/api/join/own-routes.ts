@@ -2,6 +2,7 @@ import type { Context, MiddlewareHandler } from 'hono'
 import * as v from 'valibot'
 import { keyHolders } from '../../../access/caller.ts'
 import { setFrontPage } from '../../../edge/http/home.ts'
+import { markup } from '../../../edge/html/markup.ts'
 import { isOwnForm } from '../../../edge/http/own-page.ts'
 import { isNavigation, refuseRequest } from '../../../edge/http/notice.ts'
 import { askForLinks } from '../session.ts'
@@ -9,7 +10,7 @@ import { type ApiDeps, idOf } from '../api.ts'
 import { readSettings } from '../../settings.ts'
 import { serveHome } from './home.ts'
 import { linkPath, readField, textsFor, turnAway } from './join-steps.ts'
-import { heading, showPage } from './join-pages.ts'
+import { headerOf, showPage } from './join-pages.ts'
 import { ownerOf } from '../../invitations/links.ts'
 import { readHolders } from '../../invitations/list.ts'
 import { Address, describeMailServer } from '../../mail/mail-server.ts'
@@ -61,7 +62,7 @@ async function serveListForm(c: Context, deps: ApiDeps): Promise<Response> {
       t,
       200,
       deps.config.provider
-        ? withSignIn({ title, body: heading(association, title) }, deps.config, t)
+        ? withSignIn({ title, header: headerOf(association, title), body: markup`` }, deps.config, t)
         : answerPage(obstacle, p),
     )
   }

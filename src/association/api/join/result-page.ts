@@ -14,7 +14,7 @@ import { readPublished } from '../../published.ts'
 import { readSettings } from '../../settings.ts'
 import { type ApiDeps, idOf } from '../api.ts'
 import { outcomeMarkup, warningsMarkup, wordsMarkup } from './decision-markup.ts'
-import { heading, type Page, showPage } from './join-pages.ts'
+import { headerOf, type Page, showPage } from './join-pages.ts'
 import { textsFor } from './join-steps.ts'
 import { pageRoutes } from './route.ts'
 
@@ -37,9 +37,9 @@ function resultPage(
   t: InvitationTexts,
 ): Page {
   const d = decisionTextsIn(t.language)
-  const body = markup`${heading(association, title)}<p class="hint">${dayText(new Date(day), { zone: 'UTC' }, t)} · ${summary}<br>${d('voters', { body: voters })}</p>
+  const body = markup`<p class="hint">${dayText(new Date(day), { zone: 'UTC' }, t)} · ${summary}<br>${d('voters', { body: voters })}</p>
 ${questions.map((one) => questionOf(one, t))}<p class="hint">${d('public.code', { code })}</p>`
-  return { title, body, help: 'member/verify' }
+  return { title, header: headerOf(association, title), body, help: 'member/verify' }
 }
 
 /** An association's own website may fetch it. Nothing is cached, so that a withdrawal works at once. */

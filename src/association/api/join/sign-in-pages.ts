@@ -24,9 +24,9 @@ export function signInButton(config: AssociationConfig, t: InvitationTexts): Mar
 }
 
 /** Adds the button to a page at which a member would be stuck. */
-export const withSignIn = ({ title, body }: Page, config: AssociationConfig, t: InvitationTexts): Page => ({
-  title,
-  body: markup`${body}${signInButton(config, t)}`,
+export const withSignIn = (page: Page, config: AssociationConfig, t: InvitationTexts): Page => ({
+  ...page,
+  body: markup`${page.body}${signInButton(config, t)}`,
 })
 
 export function noticePage(what: 'signedOut' | 'ended', t: InvitationTexts): Page {

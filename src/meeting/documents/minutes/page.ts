@@ -1,5 +1,4 @@
 import type { Brand } from '../../../edge/branding/brand.ts'
-import { documentHeader } from '../../../edge/branding/branding.ts'
 import { inlinePolicy } from '../../../edge/html/document.ts'
 import { beginning, ending } from '../../../edge/html/html.ts'
 import { Markup, markup } from '../../../edge/html/markup.ts'
@@ -7,12 +6,13 @@ import type { Minutes } from '../../minutes/facts.ts'
 import { sha256 } from '../../minutes/hashes.ts'
 import { newestCode } from '../../minutes/versions.ts'
 import { baseName } from '../record/file-name.ts'
-import { printScript, styleFor, tools } from '../record/page.ts'
+import { headerWithTools, printScript, styleFor, tools } from '../record/page.ts'
 import type { RecordHead } from '../../store/record.ts'
 import type { Words } from '../record/words.ts'
 import type { Block, Printed } from './block.ts'
 import { blocksMarkup } from './block-markup.ts'
 import { minutesTexts, type Printing } from './document.ts'
+import { associationOf } from './head.ts'
 import { draftText } from './long.ts'
 import { minutesStyle } from './style.ts'
 import type { MinutesTexts } from './wording.ts'
@@ -143,8 +143,12 @@ export function minutesPage(head: RecordHead, minutes: Minutes, printed: Printed
   const body = (isShort ? shortBody : fullBody)(minutes, printed, reader, t)
   return [
     beginning(t.language, `${baseName(head)} – ${t('minutes')}`, styleOf(brand)),
-    documentHeader(brand, t('minutes'), tools(head, words, mayAttend, minutes.facts.long && t('long.back')))
-      .text,
+    headerWithTools(
+      brand,
+      associationOf(minutes.facts),
+      t('minutes'),
+      tools(head, words, mayAttend, minutes.facts.long && t('long.back')),
+    ),
     sheetMarkup(printed, brand, { isShort, isKeyless, actions, body }).text,
     markup`${isKeyless ? markup`<noscript>${warning}</noscript>` : warning}\n`.text,
     ending,
@@ -161,7 +165,12 @@ const keylessWarning = (words: Words): string =>
 export function attachedPage(
   head: RecordHead,
   printed: Printed,
-  { words, brand, fullAddress }: Pick<Reader, 'words' | 'brand'> & { fullAddress: string | null },
+  {
+    words,
+    brand,
+    facts,
+    fullAddress,
+  }: Pick<Reader, 'words' | 'brand'> & Pick<Minutes, 'facts'> & { fullAddress: string | null },
 ): string {
   const t = minutesTexts(words.language)
   const blocks = printed.blocks.filter(({ type }) => type !== 'link')
@@ -170,7 +179,7 @@ export function attachedPage(
   const body = printedMarkup({ ...printed, blocks }, t)
   return [
     beginning(t.language, `${baseName(head)} – ${t('minutes')}`, styleOf(brand)),
-    documentHeader(brand, t('minutes'), tools(head, words, false)).text,
+    headerWithTools(brand, associationOf(facts), t('minutes'), tools(head, words, false)),
     sheetMarkup(printed, brand, { isShort: fullAddress !== null, isKeyless: true, actions, body }).text,
     keylessWarning(words),
     ending,
@@ -191,7 +200,7 @@ export function extractPage(
   const body = printedMarkup(printed, t)
   return [
     beginning(t.language, `${baseName(head)} – ${t('extract')}`, styleOf(brand)),
-    documentHeader(brand, t('extract'), markup`${backLink(t)}${tools(head, words, false)}`).text,
+    headerWithTools(brand, printed.above, t('extract'), markup`${backLink(t)}${tools(head, words, false)}`),
     sheetMarkup(printed, brand, { isShort: true, isKeyless: true, actions, body }).text,
     keylessWarning(words),
     ending,
@@ -203,11 +212,16 @@ export function formPage(
   head: RecordHead,
   title: string,
   form: Markup,
-  { t, brand, back }: Readonly<{ t: MinutesTexts; brand: Brand | null; back?: string }>,
+  {
+    t,
+    brand,
+    facts,
+    back,
+  }: Pick<Minutes, 'facts'> & Readonly<{ t: MinutesTexts; brand: Brand | null; back?: string }>,
 ): string {
   return [
     beginning(t.language, `${baseName(head)} – ${title}`, styleOf(brand)),
-    documentHeader(brand, t('minutes'), backLink(t, back)).text,
+    headerWithTools(brand, associationOf(facts), t('minutes'), backLink(t, back)),
     markup`<main class="minutes">\n<h1>${title}</h1>\n${form}</main>\n`.text,
     ending,
   ].join('')

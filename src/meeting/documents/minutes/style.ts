@@ -106,7 +106,7 @@ details.add button { margin: .8rem 0; }
   body { padding-bottom: calc(var(--below-foot, 10mm) + 15mm); }
   .foot { position: fixed; inset: auto 20mm var(--below-foot, 10mm); font-size: 7.5pt; }
   .foot p { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
-  .top:has(~ .short) { display: none; }
+  .member-top:has(~ .short) { display: none; }
   .minutes.short { font-size: 10.5pt; line-height: 1.38; }
   .minutes.short h1 { font-size: 16pt; }
   .minutes.short h2.item { margin-top: 1em; font-size: 11.5pt; }

@@ -45,7 +45,7 @@ export async function* recordPage(
   const formats = formatsOf(words)
   // Browsers name a printed PDF after the title.
   yield beginning(words.language, `${baseName(head)} – ${words('record')}`, styleFor(brand))
-  yield documentHeader(brand, words('record'), tools(head, words, mayAttend)).text
+  yield headerWithTools(brand, '', words('record'), tools(head, words, mayAttend))
   if (head.opened !== null) yield markup`<script>${new Markup(printScript)}</script>\n`.text
   yield '<main>\n'
   yield facts(head, words, formats).text
@@ -71,6 +71,19 @@ export function notice(
   const body = markup`${noticeHeader(brand)}<main class="notice">\n${saying(title, text)}</main>\n`
   return beginning(language, title, styleFor(brand)) + body.text + ending
 }
+
+/** `kind` says what the document is. Its heading is the meeting's name. */
+export const headerWithTools = (
+  brand: Brand | null,
+  association: string,
+  kind: string,
+  controls: Markup,
+): string =>
+  documentHeader(brand, {
+    association,
+    title: markup`<p>${kind}</p>`,
+    beside: markup`<div class="tools">${controls}</div>`,
+  }).text
 
 /** The link back to the meeting and, once there is something to print, a print button. */
 export const tools = (

@@ -11,7 +11,11 @@ dl, dd, figure { margin: 0; }
 main, footer { max-width: 49rem; margin: 0 auto; padding: 0 1.5rem; }
 main { padding-top: 1.6rem; }
 a { text-decoration-thickness: 1px; text-underline-offset: .2em; }
-.tools a { padding: .6rem .5rem; font-weight: 550; }
+.member-top { --half: 23rem; }
+.member-names { min-width: 6rem; }
+.tools { display: flex; flex-wrap: wrap; align-items: center; gap: 0 .25rem; }
+.tools a { padding: .5rem .25rem; font-weight: 550; }
+.tools button { min-height: 2.125rem; padding: 0 .6rem; }
 .tools a::before { content: '←' / ''; margin-inline-end: .45em; display: inline-block; }
 main h1 { font-size: clamp(1.6rem, 5.5vw, 2.25rem); font-weight: 700; line-height: 1.16; letter-spacing: -.018em; text-wrap: balance; }
 .provisional {
@@ -67,13 +71,8 @@ li b { font-weight: 680; margin-inline-end: .2em; }
 .notice { padding-top: 12vh; }
 .notice p { margin-top: 1rem; color: var(--soft); font-size: 1.125rem; }
 footer { margin-top: 3.5rem; padding-block: 1.2rem 4rem; border-top: 1px solid var(--line); color: var(--soft); font-size: .875rem; line-height: 1.5; }
-@media screen and (max-width: 40rem) {
-  .top .name-of { grid-column: 2 / -1; }
-  .top .standing { grid-column: 1 / 3; }
-  .top .tools { grid-area: 2 / 3; min-height: 0; }
-}
 @media (max-width: 34rem) {
-  main, footer { padding-inline: 1.1rem; }
+  main, footer { padding-inline: 1rem; }
   dl { grid-template-columns: 1fr 1fr; gap: 1rem 1.2rem; }
   h2 { margin-top: 2.5rem; }
   figure { padding: .9rem 1rem 1rem; }
@@ -90,9 +89,10 @@ footer { margin-top: 3.5rem; padding-block: 1.2rem 4rem; border-top: 1px solid v
     padding: 18mm 20mm 20mm; -webkit-box-decoration-break: clone; box-decoration-break: clone; font-size: 10.5pt; line-height: 1.42; overflow-wrap: break-word;
   }
   main { max-width: none; padding: 0; }
-  .top .tools, .top .mark, nav, footer { display: none; }
-  .top { padding: 0 0 9pt; }
-  .name-of, .standing { font-size: 11pt; }
+  .tools, .association:empty, nav, footer { display: none; }
+  .member-top { min-height: 0; padding: 0 0 9pt; }
+  .member-names { display: flex; gap: 1em; padding: 0; }
+  .member-top .member-names > * { font-size: 11pt; }
   main h1 { margin-top: 12pt; font-size: 22pt; }
   .provisional { padding: 6pt 9pt; border: 1pt solid #000; border-radius: 0; }
   dl { grid-template-columns: repeat(3, 1fr); margin-top: 14pt; padding: 9pt 0; gap: 8pt 16pt; }

@@ -9,7 +9,7 @@ type HeaderProps = {
   tools?: ComponentChildren
 }
 
-/** The header of every page. */
+/** The header of a page that has no `MemberHeader`. */
 export function Header({ title, children, tools }: HeaderProps): JSX.Element {
   return (
     <header class="top">

@@ -16,6 +16,7 @@ export * from '../kit/brand.tsx'
 export * from '../kit/contained.tsx'
 export * from '../kit/linked.tsx'
 export * from '../kit/media.ts'
+export * from '../kit/member-header.tsx'
 export * from '../kit/request.ts'
 export * from '../kit/texts.ts'
 

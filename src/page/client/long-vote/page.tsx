@@ -1,7 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useMemo } from 'preact/hooks'
-import { brand } from '../kit/brand.tsx'
-import { Header } from '../kit/header.tsx'
+import { MemberHeader } from '../kit/member-header.tsx'
 import type { Vault } from '../kit/vault.ts'
 import { Standing } from '../ballot/step.tsx'
 import { joinAddress } from './addresses.ts'
@@ -23,11 +22,13 @@ export function VotePage({ client, vault }: { client: VoteClient; vault: Vault }
   useMemo(() => owner && vault.inherit(owner, (name) => name === 'tracker' || name === 'setup'), [owner])
   return (
     <>
-      <Header title={title}>
-        {data && !brand && data.association !== '' && <bdi class="association">{data.association}</bdi>}
-        {data && !isPreview(data) && <bdi>{data.you.name}</bdi>}
-        <HelpLink to="member/voting-for-days" />
-      </Header>
+      <MemberHeader association={data?.association} title={title}>
+        {data && !isPreview(data) && (
+          <p class="who">
+            <bdi>{data.you.name}</bdi>
+          </p>
+        )}
+      </MemberHeader>
       <main class="step vote">
         {data?.secret?.isKeyLost ? (
           <Standing word={t('keyLost')}>
@@ -45,7 +46,9 @@ export function VotePage({ client, vault }: { client: VoteClient; vault: Vault }
         ) : (
           <Standing sign="wait" word={t(trouble ? 'away.first' : 'loading')} />
         )}
-        <LegalLinks />
+        <LegalLinks>
+          <HelpLink to="member/voting-for-days" />
+        </LegalLinks>
       </main>
     </>
   )

@@ -7,6 +7,7 @@ import { Contained } from '../kit/contained.tsx'
 import { Header, Toggle } from '../kit/header.tsx'
 import { Bell, BellOff, Door, Speech, SpeechOff } from '../kit/icons.tsx'
 import { useMedia } from '../kit/media.ts'
+import { MemberHeader } from '../kit/member-header.tsx'
 import { t as ofTalk } from '../kit/talk/texts.ts'
 import { recordAddress } from '../live/addresses.ts'
 import { Announcer } from '../live/announcer.tsx'
@@ -126,6 +127,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
     people: t('present'),
     desk: isWide ? t('desk') : t('deskShort'),
   }
+  const title = meeting?.name ?? t('meeting')
   const present = state.here || people.size
   const counts: Record<View, number> = { talk: state.unseen, people: present, desk: 0 }
 
@@ -182,47 +184,53 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
           {t('skip')}
         </a>
       )}
-      <Header
-        title={meeting?.name ?? t('meeting')}
-        tools={
-          <>
-            <Toggle
-              name={t('readLines')}
-              isOn={readsLines}
-              icons={[<Speech />, <SpeechOff />]}
-              isForScreenReaders
-              onToggle={setReadsLines}
-            />
-            <Toggle
-              name={t('sound')}
-              isOn={isSoundOn}
-              icons={[<Bell />, <BellOff />]}
-              onToggle={switchSound}
-            />
-            {!isGone && state.wasIn && (
-              <button
-                type="button"
-                class="quiet"
-                aria-label={t('leave')}
-                onClick={() => setAsk({ type: 'leave' })}
-              >
-                <Door />
-                <span class="wide-only">{t('leaveShort')}</span>
-              </button>
-            )}
-          </>
-        }
-      >
-        {meeting && (
-          <span class={`pill${meeting.state === 'open' ? ' on' : ''}`}>{t(`states.${meeting.state}`)}</span>
-        )}
-        {meeting && meeting.state !== 'pending' && (
-          <a class="link" href={recordAddress} target="_blank" rel="noopener">
-            {t('record')}
-          </a>
-        )}
-        <HowConnected state={state} />
-      </Header>
+      {!isIn && (isAssembly || wasAssembly) ? (
+        <MemberHeader association={state.details.association} title={title}>
+          <HowConnected state={state} />
+        </MemberHeader>
+      ) : (
+        <Header
+          title={title}
+          tools={
+            <>
+              <Toggle
+                name={t('readLines')}
+                isOn={readsLines}
+                icons={[<Speech />, <SpeechOff />]}
+                isForScreenReaders
+                onToggle={setReadsLines}
+              />
+              <Toggle
+                name={t('sound')}
+                isOn={isSoundOn}
+                icons={[<Bell />, <BellOff />]}
+                onToggle={switchSound}
+              />
+              {!isGone && state.wasIn && (
+                <button
+                  type="button"
+                  class="quiet"
+                  aria-label={t('leave')}
+                  onClick={() => setAsk({ type: 'leave' })}
+                >
+                  <Door />
+                  <span class="wide-only">{t('leaveShort')}</span>
+                </button>
+              )}
+            </>
+          }
+        >
+          {meeting && (
+            <span class={`pill${meeting.state === 'open' ? ' on' : ''}`}>{t(`states.${meeting.state}`)}</span>
+          )}
+          {meeting && meeting.state !== 'pending' && (
+            <a class="link" href={recordAddress} target="_blank" rel="noopener">
+              {t('record')}
+            </a>
+          )}
+          <HowConnected state={state} />
+        </Header>
+      )}
       <main>
         {part && isGone && <part.Afterwards state={state} isOver={isOver} />}
         {isGone && !(part && isOver) && <Gone phase={phase} wasIn={state.wasIn} />}

@@ -10,10 +10,10 @@ export const CallLink = ({ state: { details } }: { state: State }): JSX.Element 
     </a>
   ) : null
 
-/** Whose meeting it is, and where. */
+/** What kind of meeting it is, and where. */
 export function Details({ state }: { state: State }): JSX.Element | null {
-  const { association, kind, place, call } = state.details
-  const said = [association, kind, place].filter((one) => one !== '')
+  const { kind, place, call } = state.details
+  const said = [kind, place].filter((one) => one !== '')
   if (said.length === 0 && call === '') return null
   return (
     <p dir="auto">

@@ -1,8 +1,8 @@
 import type { ComponentChildren, ComponentType, JSX } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
-import { brand, Logo } from '../../kit/brand.tsx'
 import { Contained } from '../../kit/contained.tsx'
 import { useMedia } from '../../kit/media.ts'
+import { MemberHeader } from '../../kit/member-header.tsx'
 import { useStepBack } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
 import { usePart } from '../use-part.ts'
@@ -92,15 +92,13 @@ export function MemberPage({
   const backToVote = isToVote ? <MainButton label={t('toVote')} onPress={toVote} /> : null
   return (
     <div class={`member${tab === 'talk' && !sheet ? ' talking' : ''}`}>
-      <header class="member-top">
-        {brand?.logo && <Logo />}
-        <h1 dir="auto">{meeting?.name}</h1>
+      <MemberHeader association={state.details.association} title={meeting?.name}>
         <p class="who" dir="auto">
           <span>{state.isGuest ? t('who.guest', { name: you?.name ?? '' }) : you?.name}</span>{' '}
           {proxies > 0 && <span>{t('who.proxies', { n: proxies })}</span>}
         </p>
         {connection}
-      </header>
+      </MemberHeader>
       <Tabs tabs={tabs} shown={tab} unread={talk.unseen} isToVote={isToVote} onShow={show} />
       <main>
         <div class="stage">

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import type { Locator, Page } from 'playwright-core'
 import { assertAccessible, picture } from './browser.ts'
-import { laptop, press, settled, smallPhone } from './in-sight.ts'
+import { assertInSight, laptop, press, settled, smallPhone } from './in-sight.ts'
 import { assertCalm } from './calm.ts'
 
 export const radio = (page: Page | Locator, name: string): Locator =>
@@ -18,6 +18,21 @@ export async function scrollAndPress(control: Locator): Promise<void> {
   await settled(control)
   await control.evaluate((element) => element.scrollIntoView({ block: 'center' }))
   await press(control)
+}
+
+/** Chooses from a list by the words of its option. */
+export async function chooseIn(within: Page | Locator, list: string | RegExp, label: string): Promise<void> {
+  const control = within.getByRole('combobox', { name: list, exact: true }).first()
+  await settled(control)
+  await control.evaluate((element) => element.scrollIntoView({ block: 'center' }))
+  await assertInSight(control)
+  await control.selectOption({ label })
+}
+
+/** In the form of the rules, opens "More rules" and starts from one of its presets. */
+export async function startFromPreset(page: Page, preset: string): Promise<void> {
+  await scrollAndPress(page.getByText(/^More rules/))
+  await chooseIn(page, /^The usual rules of a country/, preset)
 }
 
 /** Opens "More" on an organiser's page, and presses one of its acts. */

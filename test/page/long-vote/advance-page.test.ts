@@ -147,7 +147,7 @@ suite('votes before a meeting', { skip }, async () => {
     await desk.getByLabel('If a motion is amended').waitFor({ state: 'detached' })
     await vote.cast(cem, 0)
     await press(desk.locator('#step-rules'))
-    await reach(desk.getByRole('radio', { name: /^German/ }).first())
+    await reach(desk.getByRole('radio', { name: 'British society' }))
     await desk.getByText('One member has voted in advance. Under these rules').waitFor()
     await desk.goto(club.plenum.url(`${(await vote.pathOf(ben)).replace('/meeting/', '/join/')}/form`))
     await desk.getByText('your answer still counts').waitFor()
@@ -180,7 +180,7 @@ suite('votes before a meeting', { skip }, async () => {
 
     const desk = await openPage(t, browser, club.plenum, await vote.pathOf(ada), { viewport: laptop })
     await press(desk.locator('#step-rules'))
-    await reach(desk.getByRole('radio', { name: /^German/ }).first())
+    await reach(desk.getByRole('radio', { name: 'British society' }))
     for (const answer of ['Back', 'Go ahead']) {
       await press(button(desk, 'Use these rules'))
       await see(

@@ -7,7 +7,7 @@ import { suiteInEachFont } from '../../support/fonts.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../support/in-sight.ts'
 import { createMeetingFixture } from '../../support/meeting-fixture.ts'
 import { assertFits, said } from '../../support/member-page.ts'
-import { lookAt, radio, scrollAndPress, typeIn } from '../../support/preparing.ts'
+import { chooseIn, lookAt, radio, scrollAndPress, startFromPreset, typeIn } from '../../support/preparing.ts'
 import { currentRuntime } from '../../support/server.ts'
 import { verifiedMinutes } from '../../support/verified.ts'
 
@@ -43,7 +43,7 @@ suiteInEachFont('flat owners in the browser', { skip }, async (font) => {
     const chair = await visit(t, browser, plenum, meeting, 0, { viewport: laptop })
     await press(chair.getByRole('tab', { name: 'Chair’s desk' }))
     await press(button(chair, 'Prepare a general meeting'))
-    await press(radio(chair, 'German flat owners'))
+    await startFromPreset(chair, 'German flat owners')
     await assertInSight(chair.getByText(/WEG §§ 21.*Left out/))
     await lookAt(chair, 'shares-rules')
     await press(button(chair, 'Use these rules'))
@@ -132,12 +132,13 @@ suiteInEachFont('flat owners in the browser', { skip }, async (font) => {
     const chair = await visit(t, browser, plenum, meeting, 0, { viewport: laptop })
     await press(chair.getByRole('tab', { name: 'Chair’s desk' }))
     await press(button(chair, 'Prepare a general meeting'))
-    await press(radio(chair, 'Fraction'))
+    await chooseIn(chair, 'Quorum', 'Fraction')
     await scrollAndPress(chair.locator('.prepare-rules > details > summary'))
+    await scrollAndPress(chair.getByText(/^Voting by shares/))
     const countedBy = chair.getByLabel('Counted by')
     for (const n of [0, 1]) await countedBy.nth(n).selectOption('shares')
     const second = chair.getByRole('group', { name: /^A second threshold/ }).first()
-    await scrollAndPress(radio(second, 'Fraction'))
+    await chooseIn(second, /^A second threshold/, 'Fraction')
     await second.getByLabel('Of what').selectOption('present')
     await lookAt(chair, 'shares-second')
     await press(button(chair, 'Use these rules'))

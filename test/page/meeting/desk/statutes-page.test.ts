@@ -6,7 +6,7 @@ import { askAll, castAll, goOn, v1 } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { createMeetingFixture } from '../../../support/meeting-fixture.ts'
 import { assertFits, said } from '../../../support/member-page.ts'
-import { lookAt, radio, scrollAndPress, typeIn } from '../../../support/preparing.ts'
+import { chooseIn, lookAt, radio, scrollAndPress, typeIn } from '../../../support/preparing.ts'
 import { checkerOf, draw, secretPollOf, stampOf } from '../../../support/secret-vote.ts'
 import { currentRuntime } from '../../../support/server.ts'
 import { verifiedMinutes } from '../../../support/verified.ts'
@@ -146,9 +146,9 @@ suite('the votes that statutes ask for, in the browser', { skip }, async () => {
     await press(button(chair, 'Prepare a general meeting'))
     await scrollAndPress(chair.locator('.prepare-rules > details > summary'))
     await scrollAndPress(chair.getByLabel('The chair has no vote of their own'))
-    const group = (name: RegExp) => chair.getByRole('group', { name }).first()
-    await scrollAndPress(radio(group(/^Proportion of all shares/), 'Percent'))
-    await scrollAndPress(radio(group(/^Members who must vote/), 'Number'))
+    await chooseIn(chair, /^Members who must vote/, 'Number')
+    await scrollAndPress(chair.getByText(/^Voting by shares/))
+    await chooseIn(chair, /^Proportion of all shares/, 'Percent')
     await lookAt(chair, 'statutes-rules')
     await press(button(chair, 'Use these rules'))
     await button(chair, 'Enter the shares').first().waitFor()

@@ -1,12 +1,21 @@
 import assert from 'node:assert/strict'
 import { suite, test, type TestContext } from 'node:test'
 import type { Page } from 'playwright-core'
+import { presets } from '../../../../src/meeting/assembly/presets.ts'
+import { usualRules } from '../../../../src/meeting/voting/usual-rules.ts'
 import type { Rules } from '../../../../src/meeting/assembly/rules.ts'
 import { ask, enroll, houseRules, toldOf } from '../../../support/assembly.ts'
 import { noChromium, picture, servePages, visit } from '../../../support/browser.ts'
-import { button, laptop, press } from '../../../support/in-sight.ts'
+import { assertInSight, button, laptop, press } from '../../../support/in-sight.ts'
 import { createMeetingFixture } from '../../../support/meeting-fixture.ts'
-import { lookAt, radio, scrollAndPress, typeIn } from '../../../support/preparing.ts'
+import {
+  chooseIn,
+  lookAt,
+  radio,
+  scrollAndPress,
+  startFromPreset,
+  typeIn,
+} from '../../../support/preparing.ts'
 import { currentRuntime } from '../../../support/server.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
@@ -47,7 +56,7 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     await button(chair, 'Prepare a general meeting').waitFor()
     await lookAt(chair, 'prepare-offer')
     await press(button(chair, 'Prepare a general meeting'))
-    await press(radio(chair, 'Fraction'))
+    await chooseIn(chair, 'Quorum', 'Fraction')
     await press(chair.getByRole('group', { name: 'Proxies' }).getByLabel('Allowed'))
     await typeIn(chair.getByLabel('One member may hold'), '2')
     await lookAt(chair, 'prepare-rules')
@@ -84,6 +93,46 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     await lookAt(chair, 'prepare-ready')
   })
 
+  test('the first view of the rules has at most twelve controls, with the usual rules and with any preset', async (t) => {
+    const { other, chair } = await begin(t, usualRules)
+    const controlsIn = (part: string): Promise<number> =>
+      chair.locator(`${part} :is(input, select, textarea, button, summary, a):visible`).count()
+    await press(button(chair, /^Rules/))
+    await lookAt(chair, 'prepare-rules-usual')
+    // With "Cancel", and one for the desk's main button.
+    assert.equal((await controlsIn('.prepare')) + 1, 11)
+    assert.doesNotMatch(
+      await chair.locator('.prepare-section:visible').allInnerTexts().then(String),
+      /PostgreSQL|Germany|shares|ranked/,
+    )
+    await press(chair.getByText(/^More rules/))
+    assert.equal(await chair.getByLabel('Counted by').first().isVisible(), false)
+    for (const [name, rules] of Object.entries(presets)) {
+      await scrollAndPress(button(chair, 'Cancel'))
+      assert.equal(await ask(other, { type: 'rules', rules }), 'done')
+      await chair.reload()
+      await press(button(chair, /^Rules/))
+      await chair.getByText(/Left out/).waitFor()
+      const controls = await controlsIn('.prepare-rules')
+      assert.ok(controls <= 12, `${name}: ${controls}`)
+    }
+  })
+
+  test('a majority gets its base, and is removed, under "More rules"', async (t) => {
+    const { stored, chair } = await begin(t, usualRules)
+    await press(button(chair, /^Rules/))
+    await press(chair.getByText(/^More rules/))
+    await chooseIn(chair, 'Of what', 'of those here or represented')
+    await scrollAndPress(chair.locator('summary', { hasText: 'Change to the club rules' }))
+    await picture(chair, 'prepare-conditions')
+    await scrollAndPress(button(chair, 'Remove “Change to the club rules”'))
+    await press(button(chair, 'Use these rules'))
+    await button(chair, 'Write the agenda').waitFor()
+    assert.deepEqual((await stored())?.majorities, {
+      ordinary: { ...usualRules.majorities.ordinary, base: 'present' },
+    })
+  })
+
   test('a look at a preset keeps what was typed and lends nothing, and Cancel changes nothing', async (t) => {
     const quorum = { at: 'opening', need: [5, 13], atLeast: true, represented: true }
     const { stored, chair } = await begin(t, { ...houseRules, quorum })
@@ -95,8 +144,8 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     assert.deepEqual(await stored(), { ...houseRules, quorum, secretVotes: true })
 
     await press(button(chair, /^Rules/))
-    await press(radio(chair.getByRole('group', { name: 'Quorum' }), 'Number').first())
-    await chair.keyboard.insertText('7')
+    await chooseIn(chair, 'Quorum', 'Number')
+    await typeIn(chair.getByLabel('Members', { exact: true }), '7')
     await press(button(chair, 'Add a majority'))
     await chair.keyboard.insertText('Sale of land')
     await chair.keyboard.press('Enter')
@@ -104,10 +153,10 @@ suite('preparing an assembly in the browser', { skip }, async () => {
       .getByRole('group', { name: 'Sale of land' })
       .getByLabel('Proportion needed')
       .selectOption('four fifths')
-    await press(radio(chair, 'Germany'))
+    await startFromPreset(chair, 'Germany')
     await chair.getByRole('group', { name: 'Change of purpose' }).first().waitFor()
     await picture(chair, 'prepare-preset')
-    await press(radio(chair, 'Our own'))
+    await scrollAndPress(radio(chair, 'Our own'))
     await press(button(chair, 'Use these rules'))
     await button(chair, /^Rules Quorum: 7 members/).waitFor()
     const own = {
@@ -120,7 +169,8 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     assert.deepEqual(await stored(), own)
 
     await press(button(chair, /^Rules/))
-    await press(radio(chair, 'Sweden'))
+    await press(radio(chair, 'British society'))
+    await assertInSight(chair.getByText('Quorum: 5% of the members, but at least 3 people'))
     await press(button(chair, 'Cancel'))
     await button(chair, /^Rules Quorum: 7 members/).waitFor()
     assert.deepEqual(await stored(), own)
@@ -172,7 +222,7 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     await press(button(chair, 'Done'))
 
     await press(button(chair, /^Rules/))
-    await press(radio(chair, 'Germany'))
+    await startFromPreset(chair, 'Germany')
     await press(button(chair, 'Use these rules'))
     const dialog = chair.getByRole('dialog', { name: 'These rules make a proxy void' })
     await dialog.getByText(`${holder} votes for ${principal}`).waitFor()
@@ -202,8 +252,7 @@ suite('preparing an assembly in the browser', { skip }, async () => {
   test('a reconvened meeting that is too early is warned of, and speaking is limited', async (t) => {
     const { stored, chair } = await begin(t, houseRules)
     await press(button(chair, /^Rules/))
-    await press(radio(chair, 'PostgreSQL Europe'))
-    await press(chair.getByText(/^More rules/))
+    await startFromPreset(chair, 'PostgreSQL Europe')
     await scrollAndPress(chair.getByLabel('This is a reconvened meeting'))
     await chair.getByLabel('Date of the first meeting').fill('2026-03-01')
     const warning = chair

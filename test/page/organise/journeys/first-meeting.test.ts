@@ -112,7 +112,7 @@ test(
     const desk = await newTab(click(link('Pult öffnen')))
     await click(button(desk, 'Regeln prüfen').last())
     await click(radio(desk, 'Deutschland'))
-    await click(radio(desk, 'Prozent'))
+    await click(desk.getByRole('combobox').first(), async (list) => void (await list.selectOption('Prozent')))
     await fill(desk, '% der Mitglieder', '20')
     await click(desk.getByLabel('Zulässig', { exact: true }), scrollAndPress)
     await fill(desk, 'Ein Mitglied darf halten', '3')

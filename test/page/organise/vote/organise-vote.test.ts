@@ -16,7 +16,7 @@ import {
   write,
   unfold,
 } from '../../../support/organise-vote.ts'
-import { pressInMore, radio, scrollAndPress } from '../../../support/preparing.ts'
+import { chooseIn, pressInMore, radio, scrollAndPress } from '../../../support/preparing.ts'
 import { currentRuntime } from '../../../support/server.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
@@ -91,7 +91,7 @@ suite('the organiser’s pages of a vote without a meeting', { skip }, async () 
     const day = inHours(72).slice(0, 10)
     await write(field(page, 'Voting ends'), `${day}T18:30`)
     await scrollAndPress(page.getByText('Quorum and paper answers'))
-    await scrollAndPress(radio(page.getByRole('group', { name: 'Quorum' }), 'Number'))
+    await chooseIn(page, 'Quorum', 'Number')
 
     // Only the server knows this rule, and by then it has made the vote.
     await refusal('Question 3: An earlier question has the same wording.')

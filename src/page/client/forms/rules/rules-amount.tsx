@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
-import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import type { Fraction } from '../../live/assembly/protocol.ts'
-import { NumberField, Pills } from './fields.tsx'
+import { List, NumberField } from './fields.tsx'
 import { t } from './texts.ts'
 
 /** A share of the members, a number of them, or nothing. A field that is left empty is 0. */
@@ -59,20 +59,9 @@ export function AmountField({
   const [chosen, choose] = useState<Way | null>(null)
   // A fraction stays one while its denominator is typed, also at 100.
   const way = chosen === 'fraction' && Array.isArray(value) ? chosen : wayOf(value)
-  const row = useRef<HTMLDivElement>(null)
-  const isPointed = useRef(false)
-  // The arrow keys must stay among the options.
-  useLayoutEffect(() => {
-    if (isPointed.current) row.current?.querySelector<HTMLElement>('[type=number]')?.focus()
-  }, [chosen])
   return (
-    <div
-      class="row"
-      ref={row}
-      onPointerDownCapture={() => (isPointed.current = true)}
-      onKeyDownCapture={() => (isPointed.current = false)}
-    >
-      <Pills
+    <div class="row prepare-amount">
+      <List
         {...{ label, isLabelHidden }}
         value={way}
         options={ways.filter((one) => !isShare || one !== 'persons').map((one) => [one, t(`amount.${one}`)])}
@@ -85,7 +74,6 @@ export function AmountField({
         <FractionFields
           value={value}
           onChange={(typed) => {
-            isPointed.current = false
             choose('fraction')
             onChange(typed)
           }}

@@ -5,13 +5,12 @@ import { LimitedInput } from '../../kit/limited.tsx'
 import type { Majority, Rules } from '../../live/assembly/protocol.ts'
 import { List, Tick } from './fields.tsx'
 import { t } from './texts.ts'
-import { AmountField, FractionFields } from './rules-amount.tsx'
-import { baseName, bases, secondWords, Thresholds } from './rules-shares.tsx'
+import { FractionFields } from './rules-amount.tsx'
+import { baseName, bases, secondWords } from './rules-shares.tsx'
 import { majorityName, type Share, shareName } from './rules-words.ts'
-import { hasSharesQuorum } from '../../../../meeting/voting/needed.ts'
 
 export type RulesProps = { rules: Rules; onChange: (rules: Rules) => void }
-type OneProps = { name: string; majority: Majority; onChange: (majority: Majority) => void }
+export type OneProps = { name: string; majority: Majority; onChange: (majority: Majority) => void }
 
 const usual: readonly Share[] = [
   { need: [1, 2], atLeast: false },
@@ -23,27 +22,47 @@ const usual: readonly Share[] = [
 const maxMajorities = 20
 
 /** The ordinary one comes first: stored rules have them in any order. */
-const entriesOf = ({ majorities }: Rules): [string, Majority][] =>
+export const entriesOf = ({ majorities }: Rules): [string, Majority][] =>
   Object.entries(majorities).sort(
     ([one], [other]) => Number(other === 'ordinary') - Number(one === 'ordinary'),
   )
 
-const withMajority = (rules: Rules, name: string, majority: Majority): Rules => ({
+export const withMajority = (rules: Rules, name: string, majority: Majority): Rules => ({
   ...rules,
   majorities: { ...rules.majorities, [name]: majority },
 })
+
+export const withoutMajority = (rules: Rules, name: string): Rules => ({
+  ...rules,
+  majorities: Object.fromEntries(entriesOf(rules).filter(([one]) => one !== name)),
+})
+
+export const BaseField = ({
+  majority,
+  onChange,
+  isLabelHidden = false,
+}: Omit<OneProps, 'name'> & { isLabelHidden?: boolean }): JSX.Element => (
+  <List
+    label={t('majority.base')}
+    isLabelHidden={isLabelHidden}
+    value={majority.base}
+    options={bases.map((base) => [base, baseName({ ...majority, base })])}
+    onChange={(base) => onChange({ ...majority, base })}
+  />
+)
 
 function MajorityRow({
   name,
   majority,
   onChange,
   onRemove,
-}: OneProps & { onRemove: () => void }): JSX.Element {
-  const [wantsOther, setOther] = useState(false)
-  const at = usual.findIndex(
-    ({ need, atLeast }) => need.join() === majority.need.join() && atLeast === majority.atLeast,
-  )
-  const isOther = wantsOther || at === -1
+  isBrief,
+}: OneProps & { onRemove: () => void; isBrief: boolean }): JSX.Element {
+  const [isOther, setOther] = useState(false)
+  const isSame = ({ need, atLeast }: Share): boolean =>
+    need.join() === majority.need.join() && atLeast === majority.atLeast
+  // An unusual share is one more in the list, so that its fields show only while it is changed.
+  const offered = isOther || usual.some(isSame) ? usual : [...usual, majority]
   const shown = majorityName(name)
   return (
     <div class="prepare-majority" role="group" aria-label={shown}>
@@ -51,24 +70,18 @@ function MajorityRow({
       <List
         label={t('majority.share')}
         isLabelHidden
-        value={isOther ? 'other' : String(at)}
+        value={isOther ? 'other' : String(offered.findIndex(isSame))}
         options={[
-          ...usual.map((one, n) => [String(n), shareName(one)] as const),
+          ...offered.map((one, n) => [String(n), shareName(one)] as const),
           ['other', t('share.other')],
         ]}
         onChange={(chosen) => {
           setOther(chosen === 'other')
-          onChange({ ...majority, ...usual[Number(chosen)] })
+          onChange({ ...majority, ...offered[Number(chosen)] })
         }}
       />
-      <List
-        label={t('majority.base')}
-        isLabelHidden
-        value={majority.base}
-        options={bases.map((base) => [base, baseName({ ...majority, base })])}
-        onChange={(base) => onChange({ ...majority, base })}
-      />
-      {name !== 'ordinary' && (
+      {isBrief ? <span>{baseName(majority)}</span> : <BaseField {...{ majority, onChange }} isLabelHidden />}
+      {!isBrief && name !== 'ordinary' && (
         <button type="button" class="bare" aria-label={t('remove', { name: shown })} onClick={onRemove}>
           <Cross />
         </button>
@@ -77,10 +90,9 @@ function MajorityRow({
         <div class="row">
           <FractionFields
             value={majority.need}
-            onChange={(need) => {
-              setOther(true)
+            onChange={(need) =>
               onChange({ ...majority, need, atLeast: majority.atLeast || need[0] === need[1] })
-            }}
+            }
           />
           <Tick
             label={t('share.isEnough')}
@@ -94,8 +106,12 @@ function MajorityRow({
   )
 }
 
-/** Each majority's share and what it is a share of. */
-export function Majorities({ rules, onChange }: RulesProps): JSX.Element {
+/** Each majority's share and what it is a share of. `isBrief` leaves changing the latter, and removing, to `MajorityConditions`. */
+export function Majorities({
+  rules,
+  onChange,
+  isBrief = false,
+}: RulesProps & { isBrief?: boolean }): JSX.Element {
   const [typed, type] = useState<string | null>(null)
   const entries = entriesOf(rules)
   const add = (): void => {
@@ -110,11 +126,9 @@ export function Majorities({ rules, onChange }: RulesProps): JSX.Element {
       {entries.map(([name, majority]) => (
         <MajorityRow
           key={name}
-          {...{ name, majority }}
+          {...{ name, majority, isBrief }}
           onChange={(changed) => onChange(withMajority(rules, name, changed))}
-          onRemove={() =>
-            onChange({ ...rules, majorities: Object.fromEntries(entries.filter(([one]) => one !== name)) })
-          }
+          onRemove={() => onChange(withoutMajority(rules, name))}
         />
       ))}
       {typed !== null ? (
@@ -146,89 +160,3 @@ export function Majorities({ rules, onChange }: RulesProps): JSX.Element {
     </>
   )
 }
-
-function Conditions({ name, majority, onChange }: OneProps): JSX.Element {
-  const { tie, quorum, quorumAtSecondCall, sharesQuorum, sharesQuorumAtSecondCall, leastCast, minimum } =
-    majority
-  const isSet =
-    Boolean(quorum ?? quorumAtSecondCall ?? minimum ?? leastCast ?? majority.by ?? majority.and) ||
-    hasSharesQuorum(majority)
-  return (
-    <details open={isSet || name === 'ordinary'}>
-      <summary>
-        <bdi>{majorityName(name)}</bdi>
-      </summary>
-      <div class="prepare-body">
-        <List
-          label={t('tie')}
-          value={tie}
-          options={(['fails', 'chair', 'lot'] as const).map((one) => [one, t(`tie.${one}`)])}
-          onChange={(chosen) => onChange({ ...majority, tie: chosen })}
-        />
-        <Thresholds value={majority} onChange={onChange} />
-        <AmountField
-          label={t('majority.quorum')}
-          value={quorum}
-          onChange={(amount) => onChange({ ...majority, quorum: amount })}
-        />
-        <AmountField
-          label={t('majority.quorumAgain')}
-          value={quorumAtSecondCall}
-          onChange={(amount) => onChange({ ...majority, quorumAtSecondCall: amount })}
-        />
-        <AmountField
-          label={t('majority.sharesQuorum')}
-          isShare
-          value={sharesQuorum}
-          onChange={(part) => onChange({ ...majority, sharesQuorum: Array.isArray(part) ? part : undefined })}
-        />
-        {hasSharesQuorum(majority) && (
-          <AmountField
-            label={t('majority.sharesQuorumAgain')}
-            isShare
-            value={sharesQuorumAtSecondCall}
-            onChange={(part) =>
-              onChange({ ...majority, sharesQuorumAtSecondCall: Array.isArray(part) ? part : undefined })
-            }
-          />
-        )}
-        <AmountField
-          label={t('majority.leastCast')}
-          value={leastCast}
-          onChange={(amount) => onChange({ ...majority, leastCast: amount })}
-        />
-        <AmountField
-          label={t('majority.minimum')}
-          isShare
-          value={minimum?.need}
-          onChange={(need) =>
-            onChange({
-              ...majority,
-              minimum: Array.isArray(need) ? { atLeast: true, ...minimum, need } : undefined,
-            })
-          }
-        />
-        {minimum && (
-          <Tick
-            label={t('share.isEnough')}
-            value={minimum.atLeast}
-            onChange={(atLeast) => onChange({ ...majority, minimum: { ...minimum, atLeast } })}
-          />
-        )}
-      </div>
-    </details>
-  )
-}
-
-/** What each majority asks for besides its share. */
-export const MajorityConditions = ({ rules, onChange }: RulesProps): JSX.Element => (
-  <>
-    {entriesOf(rules).map(([name, majority]) => (
-      <Conditions
-        key={name}
-        {...{ name, majority }}
-        onChange={(changed) => onChange(withMajority(rules, name, changed))}
-      />
-    ))}
-  </>
-)

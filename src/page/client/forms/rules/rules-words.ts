@@ -21,15 +21,8 @@ export function majorityName(name: string): string {
 export function quorumWords({ quorum, call }: Rules): string {
   if (!quorum || call === 2) return t('quorum.isNone')
   const { need, atLeast = true, persons, by } = quorum
-  const parts = [
-    ...(need
-      ? [
-          by === 'shares'
-            ? `${shareName({ need, atLeast })} ${t('pool.entitled')}`
-            : shareName({ need, atLeast }),
-        ]
-      : []),
-    ...(persons ? [t('members', { n: persons })] : []),
-  ]
-  return t('quorum.is', { quorum: t.list(parts) })
+  if (!need) return t('quorum.is', { quorum: t('members', { n: persons ?? 0 }) })
+  const share = shareName({ need, atLeast })
+  const part = by === 'shares' ? `${share} ${t('pool.entitled')}` : t('quorum.ofMembers', { share })
+  return t('quorum.is', { quorum: persons ? t('quorum.atLeast', { part, n: persons }) : part })
 }

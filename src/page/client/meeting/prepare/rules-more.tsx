@@ -2,9 +2,10 @@ import type { JSX } from 'preact'
 import type { Rules } from '../../live/assembly/protocol.ts'
 import { List, NumberField, TextField, Tick } from '../../forms/rules/fields.tsx'
 import { t } from '../../forms/rules/texts.ts'
-import { MajorityConditions, type RulesProps } from '../../forms/rules/rules-majorities.tsx'
-import { CountedBy } from '../../forms/rules/rules-shares.tsx'
+import type { RulesProps } from '../../forms/rules/rules-majorities.tsx'
 import { withCastingVote } from '../../forms/rules/rules.ts'
+import { RulesByShares } from './rules-by-shares.tsx'
+import { MajorityConditions } from './rules-conditions.tsx'
 import { Section } from './section.tsx'
 import { Untimely } from './untimely.tsx'
 
@@ -30,7 +31,6 @@ function QuorumCount({ rules, onChange }: RulesProps): JSX.Element | null {
       />
       {quorum.need && (
         <>
-          <CountedBy value={quorum} onChange={(counted) => onChange({ ...rules, quorum: counted })} />
           <Tick
             label={t('share.isEnough')}
             value={quorum.atLeast ?? true}
@@ -240,6 +240,7 @@ export function MoreRules(props: RulesProps): JSX.Element {
       <Section title={t('majority.conditions')}>
         <MajorityConditions {...props} />
       </Section>
+      <RulesByShares {...props} />
     </>
   )
 }

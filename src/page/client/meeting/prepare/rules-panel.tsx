@@ -4,7 +4,7 @@ import { quorumOf } from '../../../../meeting/voting/needed.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
 import type { Rules } from '../../live/assembly/protocol.ts'
 import type { State } from '../../live/state.ts'
-import { NumberField, Pills, Tick } from '../../forms/rules/fields.tsx'
+import { NumberField, Tick } from '../../forms/rules/fields.tsx'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
 import { PlainHttp } from './plain-http.tsx'
 import { t } from '../../forms/rules/texts.ts'
@@ -13,8 +13,10 @@ import { type Amount, AmountField } from '../../forms/rules/rules-amount.tsx'
 import { Majorities, type RulesProps } from '../../forms/rules/rules-majorities.tsx'
 import { MoreRules } from './rules-more.tsx'
 import { Periods } from './rules-notice.tsx'
-import { presetNames, presets } from '../../../../meeting/assembly/presets.ts'
+import { presets } from '../../../../meeting/assembly/presets.ts'
 import { asOwn, fromPreset, presetOf, voidUnder } from '../../forms/rules/rules.ts'
+import { AllPresets, NearPreset, type PresetChoice } from './rules-presets.tsx'
+import { quorumWords } from '../../forms/rules/rules-words.ts'
 import { Section } from './section.tsx'
 import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
 import { groupLimits } from '../../../../secretariat/group-data.ts'
@@ -46,6 +48,7 @@ function Quorum({ rules, onChange, assembly }: RulesProps & Pick<State, 'assembl
         value={need ?? (persons === undefined ? undefined : { persons })}
         onChange={(amount) => onChange({ ...rules, quorum: quorumFor(amount) })}
       />
+      {need && persons !== undefined && <p class="hint">{quorumWords(rules)}</p>}
       {by === 'shares' && <p class="hint">{t('quorum.byShares')}</p>}
       {entitled > 0 && needed > 0 && (
         <p class={needed > entitled ? 'fault' : 'hint'}>{t('quorum.means', { needed, entitled: base })}</p>
@@ -128,7 +131,7 @@ export function RulesPanel({
   const [edited, edit] = useState<Rules>(known)
   const [seen] = useState(known)
   const rules = isFixed ? known : edited
-  const [choice, choose] = useState(presetOf(known) ?? ('own' as const))
+  const [choice, choose] = useState<PresetChoice>(presetOf(known) ?? 'own')
   // A look at a preset leaves these as they were typed.
   const [own, setOwn] = useState(choice === 'own' ? known : null)
   const [isAsking, setAsking] = useState(false)
@@ -139,9 +142,16 @@ export function RulesPanel({
     choose(preset ?? 'own')
     if (!preset) setOwn(asOwn(changed))
   }
-  const leftOut = choice !== 'own' && <p class="hint">{t(`preset.${choice}.more`)}</p>
-  // The other presets fit on one screen, unless that text stands above their fields.
-  const isOfOwners = choice === 'de-weg' || choice === 'fr-copro'
+  function onChoose(name: PresetChoice): void {
+    const { secretVotes, call, firstCallDate } = rules
+    // A period that came with the last preset goes with it.
+    const [noticeDays, motionDays] = (['noticeDays', 'motionDays'] as const).map((period) =>
+      choice !== 'own' && rules[period] === presets[choice][period] ? own?.[period] : rules[period],
+    )
+    choose(name)
+    if (name !== 'own') edit(fromPreset(name, { ...rules, noticeDays, motionDays }))
+    else edit(own ? { ...own, secretVotes, call, firstCallDate, noticeDays, motionDays } : asOwn(rules))
+  }
   const lost = voidUnder(rules, state.mandates)
   // Rules depend on each other, so two people's are never mixed.
   const store = (): void =>
@@ -161,39 +171,11 @@ export function RulesPanel({
     <Panel title={t('rules')} onClose={onClose} {...(!isFixed && { save })}>
       {isFixed && <p class="hint">{t('rules.areFixed')}</p>}
       <fieldset class="prepare-rules" disabled={isFixed}>
-        {!isFixed && (
-          <Section title={t('rules.preset')}>
-            <Pills
-              label={t('rules.preset')}
-              isLabelHidden
-              value={choice}
-              options={(['own', ...presetNames] as const).map((name) => [name, t(`preset.${name}`)])}
-              onChange={(name) => {
-                const { secretVotes, call, firstCallDate } = rules
-                // A period that came with the last preset goes with it.
-                const [noticeDays, motionDays] = (['noticeDays', 'motionDays'] as const).map((period) =>
-                  choice !== 'own' && rules[period] === presets[choice][period]
-                    ? own?.[period]
-                    : rules[period],
-                )
-                choose(name)
-                edit(
-                  name === 'own'
-                    ? own
-                      ? { ...own, secretVotes, call, firstCallDate, noticeDays, motionDays }
-                      : asOwn(rules)
-                    : fromPreset(name, { ...rules, noticeDays, motionDays }),
-                )
-              }}
-            />
-            <p class="hint">{choice === 'own' ? t('rules.ownMore') : t('rules.presetMore')}</p>
-            {isOfOwners && leftOut}
-          </Section>
-        )}
+        {!isFixed && <NearPreset {...{ choice, onChoose }} />}
         {advanceVoters && !rules.advance && <p class="fault">{t('advance.lost', { n: advanceVoters })}</p>}
         <Quorum {...fields} assembly={state.assembly} />
         <Section title={t('majorities')}>
-          <Majorities {...fields} />
+          <Majorities {...fields} isBrief />
         </Section>
         <Proxies {...fields} />
         <Section title={t('secret')}>
@@ -204,15 +186,16 @@ export function RulesPanel({
           />
           {rules.secretVotes && <PlainHttp />}
         </Section>
+        {choice !== 'own' && <p class="hint">{t(`preset.${choice}.more`)}</p>}
         <details open={known.call === 2 || undefined}>
           <summary>{t('rules.more')}</summary>
+          {!isFixed && <AllPresets {...{ choice, onChoose }} />}
           <AdvanceVotes {...fields} />
           <Periods {...fields} />
           <VotingAge {...fields} />
           <QuorumBase {...fields} />
           <MoreRules {...fields} />
         </details>
-        {!isOfOwners && leftOut}
       </fieldset>
       {isAsking && (
         <AskDialog

@@ -549,8 +549,52 @@ function checkQuestion(facts, poll, said, end) {
   if (decision.outcome) checkAdvance(facts, poll, said.slice(start, end), of)
 }
 
+const postalCountOf = (long) => long?.incidents.find(({ type }) => type === 'postCounted')
+
+/** Holds a question's postal ballots against the envelopes and the totals, and returns how many were valid. */
+function checkPost(long, poll, of) {
+  const { answers, decision } = poll
+  const { post, heads, rankings: piles, voted } = poll.totals
+  need(!post === !long.terms.byPost, `${of}the postal ballots are missing, or the terms allow none`)
+  if (!post) return 0
+  const wrong = `${of}the postal ballots do not fit the envelopes and the totals`
+  const { totals, rankings, invalid = 0 } = post
+  need(isRanked(decision.election) ? rankings && !totals : totals && !rankings, wrong)
+  const [papers, envelopes] = [totals?.papers ?? rankings.length, postalCountOf(long)?.envelopes]
+  need(envelopes === long.voted.onPaper && invalid >= 0 && papers + invalid <= envelopes, wrong)
+  need(voted.members - papers === long.voted.members - envelopes, wrong)
+  if (totals) {
+    dealOut(poll, totals, BigInt)
+    const isAmong = (field) =>
+      answers.every((_, n) => (totals[field]?.[n] ?? 0) <= (heads?.[field]?.[n] ?? 0))
+    need(isAmong('tally') && isAmong('against') && totals.blank <= heads?.blank, wrong)
+  }
+  const left = new Map(piles?.map((pile) => [String(pile.ranks), pile.papers]))
+  for (const ranks of (rankings ?? []).map(String)) {
+    need(left.get(ranks) > 0, wrong)
+    left.set(ranks, left.get(ranks) - 1)
+  }
+  return papers
+}
+
+/** What rests on those who counted the postal ballots. Of rankings it gives the first preferences. */
+function postalLimit({ enteredBy, by, envelopes }, { question, answers, totals: { post } }) {
+  const { totals, rankings, invalid = 0 } = post
+  const tally = totals?.tally ?? sums(answers, rankings, 1)
+  const figures = answers.map((answer, n) => {
+    const against = totals?.against?.[n]
+    return `${quoted(answer)} ${tally[n]}${against ? ` (${against} against)` : ''}`
+  })
+  const blank = totals?.blank ?? rankings.filter(isBlank).length
+  return (
+    `Not proven, as they rest on those who counted (entered by ${quoted(enteredBy)}, confirmed by ${quoted(by)}): ` +
+    `in ${quoted(question)} the postal ballots of ${envelopes} envelopes: ${figures.join(', ')}, blank ${blank}, invalid ${invalid}`
+  )
+}
+
 /** Holds a question of a long vote against the vote's terms. */
-function checkWritten({ long: { terms, ending, incidents, nominations }, chairs, rules }, poll, said) {
+function checkWritten({ long, chairs, rules }, poll, said) {
+  const { terms, ending, incidents, nominations } = long
   const { question, decision, electors, votes, totals, standing, present } = poll
   const { number, census, majority, barred, mode, outcome } = decision
   const of = `in ${quoted(question)} `
@@ -563,8 +607,9 @@ function checkWritten({ long: { terms, ending, incidents, nominations }, chairs,
       (mode === 'secret') === (terms.names === 'secret'),
     `${of}the votes are not shown as the terms of the vote say`,
   )
+  const byPost = totals ? checkPost(long, poll, of) : 0
   need(
-    !totals || totals.voted.members >= (terms.leastBallots ?? 0),
+    !totals || totals.voted.members - byPost >= (terms.leastBallots ?? 0),
     `${of}fewer ballots were counted than the terms demand`,
   )
   const inClass = census.class && new Set(census.class.members)
@@ -1912,6 +1957,7 @@ function limitsOf({ format, polls, long }, covered) {
           `Not checked: whether the totals are the result of the archive whose last hash is ${long.archive.hash}`,
         ]
       : []),
+    ...polls.flatMap((poll) => (poll.totals?.post ? postalLimit(postalCountOf(long), poll) : [])),
     ...(long?.archive?.proofs
       ? [`Not checked: the signatures and proofs in the file whose SHA-256 is ${long.archive.proofs.hash}`]
       : []),

@@ -43,6 +43,7 @@ import {
   reminderColumns,
   signatureColumns,
 } from './long/secret/schema.ts'
+import { postalTables } from './long/secret/postal-schema.ts'
 import { commentTable, correctionTables, longTables, toldTerms } from './long/schema.ts'
 import { advanceFates, advanceTables } from './long/advance/schema.ts'
 import { hallTables } from './parts/hall/schema.ts'
@@ -310,6 +311,7 @@ const migrations: Migrations = {
   alter table plenum.decision add worded jsonb;
   update plenum.minutes set is_listed = false`,
   126: openedAgenda,
+  128: postalTables,
 }
 
 const site: ForeignTables = {
@@ -401,6 +403,8 @@ export const meetingSchema: DoorSchema = {
       select md5(row(
         (select row(count(*), sum(extract(epoch from cast_at))) from plenum.written_vote join running using (meeting_id)),
         (select count(*) from plenum.election_event join running using (meeting_id)),
+        (select row(count(*), sum(member_id)) from plenum.postal_slip join running using (meeting_id)),
+        (select sum(version) from plenum.postal_count join running using (meeting_id)),
         (select sum(hashtext(t::text)) from plenum.election_teller t join running using (meeting_id)),
         (select sum(hashtext(candidates::text)) from plenum.item join running using (meeting_id)),
         (select row(count(*), count(hidden)) from plenum.comment),

@@ -42,10 +42,11 @@ export type Post = Readonly<
   /** It waits until `due`. The `comments` are added when it goes, so none of them is hidden or erased. */
   | { kind: 'comments'; due: string; comments?: readonly ToldComment[] }
   | { kind: 'calledOff'; reason: string; wasUnopened?: true }
-  /** `replaced`, and in a secret vote `isCounted`, are added for each voter when the mail goes. */
+  /** `replaced`, and in a secret vote `isCounted` and `envelope`, are added for each voter when the mail goes. */
   | {
       kind: 'result'
       isCounted?: boolean
+      envelope?: 'opened' | 'setAside'
       replaced?: 'own' | 'perhaps' | 'ownSeen' | 'perhapsSeen' | undefined
       abandoned?: Incident | undefined
     }

@@ -35,6 +35,7 @@ const kinds = {
   willHold: { place: 'vote/ID', isMailed: true },
   tellers: { place: 'vote/ID', isMailed: true },
   paper: { place: 'vote/ID', isMailed: true },
+  post: { place: 'vote/ID/post', isMailed: true },
   result: { place: 'vote/ID', isMailed: true },
   notice: { place: 'meeting/ID/invitations', isMailed: true },
   letters: {},

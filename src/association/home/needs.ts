@@ -105,6 +105,8 @@ async function ofVote(sql: ISql, { id, phase, hasLateTellers }: MeetingSummary):
     const last = (await readIncidents(sql, id, 'unopened')).at(-1)
     return last && { kind: 'unopened', occurrence: last.at, values: { cause: last.cause } }
   }
+  const post = phase === 'collecting' && (await readIncidents(sql, id, 'awaitsPost')).at(-1)
+  if (post) return { kind: 'post', occurrence: post.at }
   if (phase === 'collecting' || phase === 'counted') {
     const last =
       (await readIncidents(sql, id, 'postponed')).at(-1) ?? (await readIncidents(sql, id, phase)).at(-1)
@@ -139,6 +141,7 @@ export async function findNeeds(deps: Deps, organiser: number | null): Promise<N
     ...typesWhere(({ holds }) => holds !== undefined),
     'unopened',
     'collecting',
+    'awaitsPost',
     'counted',
   ] as const
   const eventful = await sql<{ id: number }[]>`

@@ -161,7 +161,8 @@ function bodyOf(notice: Notice, holder: Holder, news: News, { base, decisions }:
     return [
       p('result', { title }),
       news.abandoned ? incidentText(news.abandoned, wordingFor(notice)) : '',
-      ownBallotLine(news, p),
+      news.envelope === 'opened' ? '' : ownBallotLine(news, p),
+      news.envelope ? p(`result.envelope.${news.envelope}`) : '',
       ...decisions,
       button(p('result.link'), `${own}/vote`),
       link(p('result.minutes'), `${own}/minutes?form=short`),

@@ -35,6 +35,7 @@ const Statement = v.strictObject({
     leastBallots: Count,
     turnout: v.nullable(v.looseObject({})),
     oneOffice: v.exactOptional(v.literal(true)),
+    byPost: v.exactOptional(v.literal(true)),
   }),
   papers: v.array(v.strictObject({ name: v.string(), sha256: Hash })),
 })

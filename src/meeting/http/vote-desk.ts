@@ -6,6 +6,7 @@ import { readIncidents } from '../incidents/store.ts'
 import { isCandidate } from '../long/organising.ts'
 import type { DeskData } from '../long/data.ts'
 import { planElection } from '../long/secret/plan.ts'
+import { changeSlips, confirmPostalCount, enterPostalCount, showPost } from '../long/secret/postal.ts'
 import { readElection } from '../long/secret/read.ts'
 import { callingOff, extension, givingUp, isWaitingForPaper } from '../long/phases.ts'
 import { takeStep } from '../long/steps.ts'
@@ -37,7 +38,7 @@ import {
 
 const desk = {
   async show(tx: TransactionSql, vote: Vote, caller: Officer): Promise<DeskData> {
-    const data = await showDesk(tx, vote)
+    const data = { ...(await showDesk(tx, vote)), ...(await showPost(tx, vote, caller)) }
     if (await needsOtherOfficer(tx, vote, caller)) {
       const barred = isWaitingForPaper(vote) ? ['extension', 'calloff'] : ['count', 'extension', 'calloff']
       return { ...data, totals: null, actions: data.actions.filter((one) => !barred.includes(one)) }
@@ -180,6 +181,33 @@ export const deskRoutes = [
       if (!isWaitingForPaper(vote)) await noteOwnDecision(tx, vote, caller)
       await countNow(tx, vote, caller.name, reason)
     },
+  }),
+  voteChange({
+    path: 'vote.slips',
+    summary: 'Ticks off the slips of postal ballots, or takes ticks back.',
+    allows: officers,
+    log: 'slipsTicked',
+    body: fields.SlipsFields,
+    view: desk,
+    change: ({ tx, vote, caller }, sent) => changeSlips(tx, vote, sent, caller.name),
+  }),
+  voteChange({
+    path: 'vote.postcount',
+    summary: 'Enters the count of the postal ballots.',
+    allows: officers,
+    log: 'postEntered',
+    body: fields.PostalCountFields,
+    view: desk,
+    change: ({ tx, vote, caller }, sent) => enterPostalCount(tx, vote, sent, caller),
+  }),
+  voteChange({
+    path: 'vote.postconfirm',
+    summary: 'Confirms the count of the postal ballots.',
+    allows: officers,
+    log: 'postConfirmed',
+    body: fields.PostalConfirmFields,
+    view: desk,
+    change: ({ tx, vote, caller }, { version }) => confirmPostalCount(tx, vote, version, caller),
   }),
   voteChange({
     path: 'vote.calloff',

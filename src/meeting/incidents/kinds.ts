@@ -259,6 +259,10 @@ export const incidentKinds = {
   // The end
   collecting: kind<{ until: string }>({ shown: 'all', mailed: ['chairs'] }),
   collected: kind<By>({}),
+  awaitsPost: kind<object>({ mailed: ['chairs'] }),
+  slipsChanged: kind<Reasoned & { added: number; removed: number }>({}),
+  // `by` has confirmed it. `isLinkSeen`: one of the two was in charge, and an organiser has seen their link.
+  postCounted: kind<By & { enteredBy: string; envelopes: number; setAside: number; isLinkSeen?: true }>({}),
   fewBallots: kind<{ ballots: number; least: number }>({ shown: 'all', holds: true }),
   held: kind<object>({ mailed: ['chairs'] }),
   countedAnyway: kind<By & { reason?: string }>({ shown: 'all', lifts: true }),

@@ -50,6 +50,7 @@ export const incidentText = (incident: Happening, wording: IncidentWording): str
     )
     .join('') +
   ('represented' in incident ? ` ${wording.t('removed.represented', valuesOf(incident, wording))}` : '') +
+  ('isLinkSeen' in incident ? ` ${wording.t('postCounted.linkSeen')}` : '') +
   ('isByCandidate' in incident ? ` ${wording.t('passedOver.byCandidate', { by: incident.by })}` : '')
 
 /** What the reader should do about it: the message `TYPE.member` or `TYPE.officer`, or '' if there is none. */

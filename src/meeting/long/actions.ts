@@ -12,6 +12,7 @@ import {
   countingAnyway,
   givingUp,
   isWaitingForPaper,
+  isWaitingForPost,
   requireCounted,
   requireRunning,
   requireUncounted,
@@ -19,8 +20,9 @@ import {
 } from './phases.ts'
 import type { Vote } from './read.ts'
 import { Refused } from './refused.ts'
+import { requireWaitingForPost } from './secret/postal.ts'
 import type { Election } from './secret/read.ts'
-import { requireEnoughBallots } from './steps.ts'
+import { requireEnoughBallots, requireExtendable } from './steps.ts'
 
 type Circumstances = Readonly<{ sql: ISql; incidents: Incident[]; election: Election | null }>
 
@@ -44,12 +46,17 @@ const trials: Readonly<Record<DeskAction, Trial>> = {
   reply: requireTakesComments,
   elector: requireUncounted,
   newElector: requireRunning,
-  extension: requireRunning,
+  async extension(vote, { sql }) {
+    requireRunning(vote)
+    await requireExtendable(sql, vote)
+  },
   withdrawal: requireRunning,
   async count(vote, { sql, incidents }) {
+    if (isWaitingForPost(vote)) return null
     if (!isWaitingForPaper(vote)) countingAnyway(vote, anyOfficer, holdsAmong(incidents, vote), anyReason)
-    await requireEnoughBallots(sql, vote)
+    return await requireEnoughBallots(sql, vote)
   },
+  slips: requireWaitingForPost,
   calloff: (vote, { incidents }) => callingOff(vote, anyReason, anyOfficer, incidents),
   abandon: (_, { election }) => givingUp(election, anyReason, anyOfficer),
   announce: (vote) => announcement(vote, anyOfficer),

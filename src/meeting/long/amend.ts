@@ -11,6 +11,7 @@ import {
   countingAnyway,
   isBefore,
   isWaitingForPaper,
+  isWaitingForPost,
   paperDeadline,
   requireRunning,
   requireUncounted,
@@ -18,7 +19,8 @@ import {
 } from './phases.ts'
 import { writeChange } from './lines.ts'
 import { findElector, type Vote } from './read.ts'
-import { takeStep } from './steps.ts'
+import { awaitsPost } from './secret/postal-store.ts'
+import { requireEnoughBallots, takeStep } from './steps.ts'
 import { readHolds, readIncidents, recordIncident } from '../incidents/store.ts'
 import { dropReceipts } from '../../secretariat/post.ts'
 import { type DeskData, longLimits } from './data.ts'
@@ -156,6 +158,7 @@ export async function countNow(tx: ISql, vote: Vote, by: string, reason?: string
   if (isWaitingForPaper(vote)) {
     // The request that lifted the hold has been sent again, or another officer has sent theirs.
     if (reason !== undefined && (await readIncidents(tx, vote.meeting, 'countedAnyway')).length > 0) return
+    if (isWaitingForPost(vote)) throw refused('postUncounted')
     await recordIncident(tx, vote.meeting, { type: 'collected', by })
     return await takeStep(tx, vote, closingUnlessHeld(holds))
   }
@@ -164,7 +167,10 @@ export async function countNow(tx: ISql, vote: Vote, by: string, reason?: string
   const hasWaited = (await readIncidents(tx, vote.meeting, 'collecting')).some(
     ({ until }) => until === deadline,
   )
-  if (hasWaited || !isBefore(vote.now, deadline)) return await takeStep(tx, vote, step)
+  const isPaperDue = (await awaitsPost(tx, vote)) || (!hasWaited && isBefore(vote.now, deadline))
+  if (!isPaperDue) return await takeStep(tx, vote, step)
+  // No envelope may be opened for a vote that cannot be counted.
+  await requireEnoughBallots(tx, vote)
   if (step.incident) await recordIncident(tx, vote.meeting, step.incident)
   await takeStep(tx, vote, waitingForPaper(vote))
 }

@@ -23,6 +23,7 @@ import {
   isDueToOpen,
   isEndDeferred,
   isWaitingForPaper,
+  isWaitingForPost,
   lateSeconds,
   paperDeadline,
   signSeconds,
@@ -222,6 +223,7 @@ async function openIfDue(tx: TransactionSql, vote: Vote): Promise<void> {
 }
 
 async function closeIfDue(tx: TransactionSql, vote: Vote, pause: () => void): Promise<void> {
+  if (isWaitingForPost(vote)) return
   if (isWaitingForPaper(vote) && !isBefore(vote.now, paperDeadline(vote)))
     return await takeStep(tx, vote, closingUnlessHeld(await readHolds(tx, vote.meeting, vote)))
   if (vote.phase !== 'open') return

@@ -6,6 +6,7 @@ import { inShares } from '../../counting/shares.ts'
 import type { Outcome } from '../assembly/data.ts'
 import { pausesIn } from '../store/pauses.ts'
 import { formatVersion, totalsIn } from './secret/outcome.ts'
+import { takePostalCount } from './secret/postal-store.ts'
 import type { ArchiveFacts, LongFacts } from '../minutes/facts.ts'
 import type { Roll } from '../model/assembly.ts'
 import { systemLine } from '../model/lines.ts'
@@ -16,6 +17,7 @@ import { isWeighed } from '../voting/needed.ts'
 import { decide } from '../voting/outcome.ts'
 import { ballotsIn, outcomeOf } from '../voting/poll.ts'
 import { ballotsFor, pool, type Pooled, pooledElectorate } from '../voting/pooled.ts'
+import { papersIn } from '../voting/totals.ts'
 import { weightOf } from '../voting/weights.ts'
 import { readLedger, readRoll } from './ledger.ts'
 import { chairsOfVote } from '../store/long-facts.ts'
@@ -95,8 +97,10 @@ async function countOpen(counting: Counting): Promise<void> {
 async function countSecret(counting: Counting, secret: Decrypted): Promise<void> {
   const { tx, vote, roll } = counting
   const { result, voters, perPaper, hash, threshold, proofs } = secret
+  const post = await takePostalCount(tx, vote.meeting)
+  const byPost = post?.voters ?? []
   const stated: Pick<LongFacts, 'voted' | 'archive'> = {
-    voted: { members: voters.length, onPaper: 0 },
+    voted: { members: voters.length + byPost.length, onPaper: byPost.length },
     archive: {
       hash,
       version: formatVersion,
@@ -111,11 +115,14 @@ async function countSecret(counting: Counting, secret: Decrypted): Promise<void>
     questions.push({ ...(await readLedger(tx, { ...vote, perPaper }, asked, roll)), item: asked.item })
   const weights = voters.map((member) => weightOf(roll, member))
   const cast = perPaper === null ? voters.length : Number(sum(weights) / perPaper)
-  const totals = result && totalsIn(questions, result, cast)
+  const papers = post?.counts.map(({ item: _item, ...count }) => count) ?? []
+  const totals = result && totalsIn(questions, result, cast, papers)
   for (const [n, question] of questions.entries()) {
     const id = await storePoll(counting, question)
-    if (totals)
-      await countTotals(counting, { ...question, id }, { voted: turnoutOf(question, weights), ...totals[n] })
+    // Postal voters weigh the same, so it does not matter whose papers were valid.
+    const ofPapers = byPost.slice(0, papersIn(papers[n])).map((member) => weightOf(roll, member))
+    const voted = turnoutOf(question, [...weights, ...ofPapers])
+    if (totals) await countTotals(counting, { ...question, id }, { voted, ...totals[n] })
     else await abortQuestion(counting, id)
   }
 }

@@ -14,7 +14,7 @@ import type {
   Role,
   Rules,
 } from '../assembly/data.ts'
-import type { DeskElection, KeyPlan, MemberElection } from './secret/data.ts'
+import type { DeskElection, DeskPost, KeyPlan, MemberElection } from './secret/data.ts'
 import type { MemberId } from '../model/member.ts'
 import { plain } from '../../edge/text/search-text.ts'
 import type { Decimal } from '../voting/data.ts'
@@ -379,7 +379,7 @@ export type VoteTurnout = {
   isChairLeftOut: boolean
 }
 
-/** Each is named as its route. `elector` strikes a voter off or puts them back, and `newElector` adds one by the same route. */
+/** Each is named as its route. `elector` strikes a voter off or puts them back, and `newElector` adds one by the same route. `slips` stands for the whole postal count. */
 export type DeskAction =
   | 'plan'
   | 'notice'
@@ -390,6 +390,7 @@ export type DeskAction =
   | 'extension'
   | 'withdrawal'
   | 'count'
+  | 'slips'
   | 'calloff'
   | 'abandon'
   | 'announce'
@@ -428,6 +429,8 @@ export type DeskData = VoteHead & {
   totals: { item: number; tally: (number | null)[] }[] | null
   /** Set for a secret vote. */
   secret?: DeskElection
+  /** Set while it waits for the count of its postal ballots. */
+  post?: DeskPost
 }
 
 /** The body of `POST vote.paper`. `receivedOn` is a day such as 2026-03-14. */

@@ -11,6 +11,7 @@ import { MarksField } from '../voting/marks-field.ts'
 import { groupLimits } from '../../secretariat/group-data.ts'
 import { type EntryAct, entryActs, longLimits } from './data.ts'
 import { ProposalFields } from '../parts/agenda/protocol.ts'
+import { EnterCount } from '../parts/hall/protocol.ts'
 import { conflictsIn, termKinds, type TermName, withoutConflicts } from '../voting/term-kinds.ts'
 
 const text = (field: string, max: number) =>
@@ -108,6 +109,23 @@ export const NoticeFields = v.object({
 export const ReasonFields = v.pick(ElectorFields, ['reason'])
 
 export const CountFields = v.partial(ReasonFields)
+
+const members = v.optional(v.array(member, invalid('member')), [])
+
+export const SlipsFields = v.object({ add: members, remove: members, reason: v.optional(reason) })
+
+export const PostalCountFields = v.object({
+  counts: v.pipe(
+    v.array(
+      v.object({ item, ...v.pick(EnterCount, ['totals', 'rankings', 'invalid']).entries }),
+      invalid('totals'),
+    ),
+    v.check((all) => new Set(all.map((one) => one.item)).size === all.length, invalid('item')),
+  ),
+  replaces: v.optional(v.nullable(idField(invalid('replaces')))),
+})
+
+export const PostalConfirmFields = v.object({ version: idField(invalid('version')) })
 
 export const ExtensionFields = v.object({ until: instant('until') })
 

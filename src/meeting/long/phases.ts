@@ -13,7 +13,7 @@ import type { Stage } from './secret/data.ts'
 import { type Phase, phaseHas, phasesWith, wasSent } from '../voting/phase-kinds.ts'
 
 export type State = Pick<VoteHead, 'phase' | 'now' | 'opens' | 'until' | 'calledOff' | 'heldUntil'> & {
-  terms?: Pick<VoteHead['terms'], 'paperDays' | 'holdDays'>
+  terms?: Pick<VoteHead['terms'], 'paperDays' | 'byPost' | 'holdDays'>
 }
 
 /** What changes, what the minutes say of it, and who is told. `ending` closes the vote. */
@@ -82,9 +82,11 @@ export function requireRunning(vote: State): void {
   if (!isPaused) requireOpen(vote)
 }
 
+const expectsPaper = ({ terms }: State): boolean => Boolean(terms?.paperDays ?? terms?.byPost)
+
 /** Paper and the voting list can also be corrected while the count waits for paper. */
 export function requireUncounted(vote: State): void {
-  if (!vote.terms?.paperDays || !phaseHas(vote.phase, 'awaitsCount')) requireRunning(vote)
+  if (!expectsPaper(vote) || !phaseHas(vote.phase, 'awaitsCount')) requireRunning(vote)
 }
 
 export function requireCounted({ phase }: State): void {
@@ -159,13 +161,17 @@ export const isEndDeferred = ({ now }: State, lastPaper?: Extract<Incident, { ty
 
 export const isWaitingForPaper = ({ phase }: State): boolean => phase === 'collecting'
 
+/** That wait has no deadline: the postal ballots of a secret vote cannot be added later. */
+export const isWaitingForPost = (vote: State): boolean =>
+  isWaitingForPaper(vote) && vote.terms?.byPost === true
+
 /** When a vote stops waiting for paper. */
 export const paperDeadline = ({ until, terms }: State): Instant =>
   new Date(Date.parse(until) + (terms?.paperDays ?? 0) * dayMs).toISOString()
 
 export const waitingForPaper = (vote: State): Step => ({
   phase: 'collecting',
-  incident: { type: 'collecting', until: paperDeadline(vote) },
+  incident: vote.terms?.byPost ? { type: 'awaitsPost' } : { type: 'collecting', until: paperDeadline(vote) },
 })
 
 export const closingUnlessHeld = (holds: readonly Incident[]): Step =>
@@ -174,7 +180,7 @@ export const closingUnlessHeld = (holds: readonly Incident[]): Step =>
 /** Closes a vote whose time is up, unless incidents hold it or it waits for paper. */
 export function closingOnTime(vote: State, holds: readonly Incident[] = []): Step | null {
   if (!isDueToClose(vote)) return null
-  return vote.terms?.paperDays && holds.length === 0 ? waitingForPaper(vote) : closingUnlessHeld(holds)
+  return expectsPaper(vote) && holds.length === 0 ? waitingForPaper(vote) : closingUnlessHeld(holds)
 }
 
 /** Holds the result that has just been counted, if the terms say so. */

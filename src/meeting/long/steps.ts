@@ -6,6 +6,7 @@ import type { Step } from './phases.ts'
 import type { Vote } from './read.ts'
 import { refused } from './refused.ts'
 import { readShortfall } from './secret/least.ts'
+import { awaitsPost, hasPostalCountBegun } from './secret/postal-store.ts'
 import { dropKeys, endBallots } from './secret/tally.ts'
 import { recordUninvited } from './invitations.ts'
 import { phaseHas } from '../voting/phase-kinds.ts'
@@ -13,6 +14,10 @@ import { recordProviderOutage } from './provider-outage.ts'
 
 export async function requireEnoughBallots(sql: ISql, vote: Pick<Vote, 'meeting' | 'terms'>): Promise<void> {
   if (await readShortfall(sql, vote)) throw refused('tooFewBallots')
+}
+
+export async function requireExtendable(sql: ISql, vote: Pick<Vote, 'meeting' | 'terms'>): Promise<void> {
+  if (await hasPostalCountBegun(sql, vote)) throw refused('postOpened')
 }
 
 /** Stores what phases.ts has decided. The caller holds the vote's lock. */
@@ -23,8 +28,12 @@ export async function takeStep(
 ): Promise<void> {
   const { meeting } = vote
   const { phase, until, heldUntil, ending, dropsKeys, incident, mail } = step ?? {}
-  // Every way to the count leads through here, and no officer's reason allows this one.
-  if (ending && !dropsKeys) await requireEnoughBallots(tx, vote)
+  // Every way to the count leads through here, and no officer's reason allows these.
+  if (ending && !dropsKeys) {
+    await requireEnoughBallots(tx, vote)
+    if (await awaitsPost(tx, vote)) throw refused('postUncounted')
+  }
+  if (until) await requireExtendable(tx, vote)
   if (ending && phase && phaseHas(phase, 'isFinished'))
     await tx`update membership_meeting set state = ${codeOf('closed')} where id = ${meeting}`
   if (phase)

@@ -9,6 +9,7 @@ import { closingLine, isClosingLine, isFingerprint, openingLine, pollLines } fro
 import { faultsOfDemands } from './declarations.ts'
 import { hashOfKey, sha256 } from './hashes.ts'
 import { faultOfIncidents, faultOfNominations, faultOfWritten } from './long.ts'
+import { faultOfPost } from './postal.ts'
 import { isOpeningRight, isQuorumRight, startOf } from './quorum.ts'
 import { faultOfVoters } from './voters.ts'
 import { begins, postedLine, type Test, wordsOf } from './words.ts'
@@ -117,6 +118,7 @@ function faultOfQuestion(
     return (
       faultOfRules(poll, texts) ??
       faultOfWritten(facts.long, facts, poll, texts) ??
+      faultOfPost(facts.long, poll) ??
       faultOfNominations(facts.long, poll) ??
       faultOfIncidents(facts.long, poll)
     )

@@ -240,7 +240,7 @@ export type LongFacts = {
   /** Both are null while it runs. */
   closed: Moment | null
   ending: Ending | null
-  /** How many members have answered any question, and how many of them on paper. */
+  /** How many members have answered any question, and how many of them on paper or by post. */
   voted: { members: number; onPaper: number }
   /** Set if the turnout leaves out a chair with only a casting vote. Older minutes show that only in their polls. */
   isChairLeftOut?: true
@@ -389,6 +389,7 @@ export type MinutesCheck = Readonly<{
     | 'ballots'
     | 'archive'
     | 'base'
+    | 'post'
     | 'digest'
   ok: boolean | null
   text: string

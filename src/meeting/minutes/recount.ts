@@ -24,6 +24,7 @@ import { canonical } from './hashes.ts'
 import { isAdvanceRight } from './recount-advance.ts'
 import { namelessPapers, withOwnCount, votersOf } from './recount-hall.ts'
 import { fromTotals } from './long.ts'
+import { postFindings } from './postal.ts'
 import { needsWeights } from '../voting/needed.ts'
 import { typedWeight, millionths } from '../../counting/shares.ts'
 import { sum } from '../../counting/decimal.ts'
@@ -80,6 +81,7 @@ export async function recount(poll: MinutesPoll, facts: MinutesFacts): Promise<M
         ? `annulled by ${printable(annulled.by)} (${printable(annulled.reason)}); it was counted, and had been ${verdict}`
         : `counted, and ${verdict}`,
     ),
+    ...postFindings(facts.long, poll),
     ...(seats ? [found(...seats)] : []),
     ...(isOldTie
       ? [found(null, 'held under the rule of plenum-minutes-1 on ties: equal votes are one')]

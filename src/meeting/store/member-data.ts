@@ -25,6 +25,7 @@ export const meetingColumns: MemberColumns = {
   'plenum.minutes_note': ['meeting_id', 'kind', 'text', 'added'],
   'plenum.office': ['meeting_id', 'role', 'from_at', 'to_at'],
   'plenum.paper': ['poll_id'],
+  'plenum.postal_slip': ['meeting_id', 'is_opened'],
   'plenum.request': ['meeting_id', 'kind', 'note', 'asked_at', 'called_at'],
   'plenum.roll': ['meeting_id', 'name', 'weight', 'is_voteless', 'struck', 'reason'],
   'plenum.item_act': ['meeting_id', 'act', 'acted_at'],

@@ -9,11 +9,15 @@ import type { Decimal } from '../voting/data.ts'
 
 type Expression = PendingQuery<Row[]>
 
+/** SQL for whether the election of a secret vote has a member's ballot. */
+export const hasBallot = (sql: ISql, meeting: Expression, member: Expression): Expression => sql`
+  exists (select from plenum.election_credential where meeting_id = ${meeting} and member_id = ${member} and ballots > 0)`
+
 /** SQL for whether a member has answered any question of a long vote. */
 export const hasVoted = (sql: ISql, meeting: Expression, member: Expression): Expression => sql`(
   exists (select from plenum.written_vote where meeting_id = ${meeting} and member_id = ${member})
-  or exists (select from plenum.election_credential
-    where meeting_id = ${meeting} and member_id = ${member} and ballots > 0))`
+  or exists (select from plenum.postal_slip where meeting_id = ${meeting} and member_id = ${member} and is_opened)
+  or ${hasBallot(sql, meeting, member)})`
 
 type Participant = Readonly<{
   id: MemberId
@@ -49,7 +53,8 @@ export async function readTurnout(sql: ISql, meeting: number): Promise<VoteTurno
     select member_id id, trim_scale(weight)::text weight, struck "isStruck",
       member_id in (select chair_id from plenum.long_vote where meeting_id = ${meeting}) is true "isCastingChair",
       ${hasVoted(sql, sql`${meeting}`, sql`r.member_id`)} "hasAnswered",
-      member_id in (select member_id from plenum.written_vote where meeting_id = ${meeting} and received_on is not null) "isOnPaper"
+      member_id in (select member_id from plenum.written_vote where meeting_id = ${meeting} and received_on is not null
+        union all select member_id from plenum.postal_slip where meeting_id = ${meeting} and is_opened) "isOnPaper"
     from plenum.roll r where meeting_id = ${meeting} order by member_id`
   return turnoutOf(participants)
 }

@@ -73,6 +73,9 @@ export type Count = {
   invalid?: number
 }
 
+/** A count of papers that name nobody. */
+export type NamelessCount = Omit<Count, 'votes'>
+
 /** The hall's part of a running question. */
 export type HallVote = {
   /** The members whose votes are on paper, each with whoever casts it. A vote never leaves this list. */

@@ -2,7 +2,8 @@
 
 import type { Choice, Outcome } from '../assembly/data.ts'
 import { type Asked, isChoice } from './method.ts'
-import type { Count, Totals, HallSums } from './data.ts'
+import type { Count, NamelessCount, Totals, HallSums } from './data.ts'
+import { isRanked } from './ranks.ts'
 
 const times = <One>(count: number, one: () => One): One[] => Array.from({ length: count }, one)
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0)
@@ -43,6 +44,15 @@ export function areTotals(asked: Asked, totals: Totals): boolean {
     sum(tally) + sum(against) >= marked &&
     dealMarks(totals).every((paper) => isChoice(asked, paper))
   )
+}
+
+/** Whether at most `most` papers without names can give this count. The invalid ones are among them. */
+export function isNamelessCount(asked: Asked, count: NamelessCount, most: number): boolean {
+  const { totals, rankings, invalid = 0 } = count
+  if (!Number.isSafeInteger(invalid) || invalid < 0 || !(papersIn(count) + invalid <= most)) return false
+  return isRanked(asked.election?.method)
+    ? !totals && rankings !== undefined && rankings.every((one) => isChoice(asked, one))
+    : !rankings && totals !== undefined && areTotals(asked, totals)
 }
 
 /** An outcome without the numbers of a hidden part. */

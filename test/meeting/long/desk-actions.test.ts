@@ -46,6 +46,15 @@ const states: Record<string, [string, () => Promise<LongVote>]> = {
       return vote
     },
   ],
+  'waiting for postal ballots': [
+    'elector slips',
+    async () => {
+      const { vote } = await makeElection(club, { chair: ada, questions, terms: { byPost: true } })
+      await vote.timeUp()
+      await vote.reaches('collecting')
+      return vote
+    },
+  ],
   counted: ['announce notice passover', () => ended({ holdDays: 2 }, 'counted')],
   over: ['passover', () => ended({}, 'over')],
 }
@@ -60,6 +69,7 @@ const bodies = {
   passover: { item: 1, name: 'Pia', cause: 'declined', reason },
   extension: { until: `${inHours(500)}:00Z` },
   count: { reason },
+  slips: { add: [bo] },
   calloff: { reason },
   abandon: { reason },
   announce: {},

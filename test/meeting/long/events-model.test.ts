@@ -9,6 +9,7 @@ import { Electorate, makeElection, tellersOf } from '../../support/election.ts'
 import { isLong } from '../../support/long-form.ts'
 import { answersOf, election, inHours, LongVote, makeLongVote, motion } from '../../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../../support/mail-server.ts'
+import { enterPost, totals } from '../../support/postal.ts'
 import { Random, seed } from '../../support/random.ts'
 import { backUp, confirmReal, restore } from '../../support/restore.ts'
 import { until } from '../../support/until.ts'
@@ -79,7 +80,7 @@ class Model {
     const options = {
       chair: this.members[0],
       meeting: { title: this.title, group: this.group },
-      terms: { names: this.names },
+      terms: { names: this.names, byPost: this.hasTellers },
       questions: [motion('Buy a boat?'), election('Treasurer', candidates)],
     }
     const [club] = this.nodes
@@ -104,6 +105,18 @@ class Model {
     await this.vote.reaches('open')
     // The opening finds that the text is not the one that was released.
     this.state.incidents.push('changed')
+  }
+
+  /** Everybody has sent an envelope. Only those of members without an online ballot are opened. */
+  async countPost(): Promise<void> {
+    const { answers, struck, incidents } = this.state
+    const listed = this.members.filter((one) => !struck.has(one))
+    const papers = listed.flatMap((member) => (answers.has(member) ? [] : { member, ...this.draw(member) }))
+    const countOf = (field) => totals([0, 1, 2].map((n) => papers.filter((one) => one[field] === n).length))
+    const version = await enterPost(this.served, listed, countOf('side'), countOf('name'))
+    incidents.push('awaitsPost')
+    await this.act('postconfirm', { version }, 'postCounted')
+    for (const paper of papers) answers.set(paper.member, paper)
   }
 
   /** The count begins on a laptop. Each further step is taken on either device. */
@@ -258,7 +271,10 @@ class Model {
       await this.act('count', {}, 'countedAnyway', 'needsReason')
       await this.act('count', { reason }, 'countedAnyway')
     }
-    if (this.tellers && !isCalledOff) await this.countWith(this.tellers)
+    if (this.tellers && !isCalledOff) {
+      await this.countPost()
+      await this.countWith(this.tellers)
+    }
     await this.vote.reaches('over')
   }
 

@@ -80,7 +80,7 @@ function countedText(poll: MinutesPoll, outcome: Outcome, wording: DecisionWordi
   const { outcomes } = wording
   const { decision, hall, ending } = poll
   const { yes, no, abstain, blank, notVoted, unread = 0 } = outcome
-  const invalid = unread + (hall?.invalid ?? 0)
+  const invalid = unread + ((hall ?? poll.totals?.post)?.invalid ?? 0)
   // Those who had not voted when the chair ended the vote may have wanted to.
   const cutOff = ending === 'ended' && !decision?.manner && !wording.facts.long ? notVoted : 0
   const counts = [

@@ -1,4 +1,4 @@
-import { partsIn } from '../../voting/parts.ts'
+import { partsOf } from './parts.ts'
 import { isRanked } from '../../voting/ranks.ts'
 import { sharesTable } from './shares.ts'
 import type { MinutesPoll } from '../../minutes/facts.ts'
@@ -25,8 +25,7 @@ export function counts(poll: MinutesPoll, t: MinutesTexts): Block[] {
   if (each && election?.method === 'each') columns.push([t('against'), (n) => each[n]?.no])
   if (each && majority) columns.push([t('neededColumn'), (n) => each[n]?.needed])
   // The table of the parts has these numbers.
-  if (outcome && partsIn(outcome, decision?.manner).length > 0)
-    return lines(tally.includes(null) ? [t('withheld')] : [])
+  if (partsOf(poll).length > 0) return lines(tally.includes(null) ? [t('withheld')] : [])
   const number = (votes: number | null = null): string => (votes === null ? '–' : t.number(votes))
   return [
     ...table(

@@ -2,16 +2,24 @@ import type { MinutesPoll } from '../../minutes/facts.ts'
 import { type Part, partsIn } from '../../voting/parts.ts'
 import { type Block, table } from './block.ts'
 import { blankText } from './hall.ts'
+import { postalSums } from './postal.ts'
 import { answerText } from './verdict.ts'
 import type { MinutesTexts } from './wording.ts'
 
 type Cell = number | string | null | undefined
 
+/** Postal ballots stand where a meeting has the hall's. */
+export function partsOf(poll: MinutesPoll): Part[] {
+  const { outcome, manner } = poll.decision ?? {}
+  const byPost = postalSums(poll)
+  return outcome ? partsIn(byPost ? { ...outcome, hall: byPost } : outcome, manner) : []
+}
+
 /** The votes in advance, online and on paper, with their sums; nothing unless a vote had several of these, and shows them. */
 export function partsTable(poll: MinutesPoll, t: MinutesTexts): Block[] {
   const { answers, decision } = poll
   const { outcome, election, majority, manner } = decision ?? {}
-  const parts = outcome ? partsIn(outcome, manner) : []
+  const parts = partsOf(poll)
   if (!outcome || parts.length === 0) return []
   const { tally, blank, shares } = outcome
   const each = majority && !shares ? outcome.election?.counts : undefined

@@ -15,6 +15,7 @@ import { subjectOf, type Vote } from './votes.ts'
 import { type MinutesTexts, reasonTexts, type Wording } from './wording.ts'
 import { boothTexts, hallTexts, isByHand } from './hall.ts'
 import { partsTable } from './parts.ts'
+import { postalTexts } from './postal.ts'
 import { nameThresholds } from './shares.ts'
 import { isClerk } from '../../../secretariat/organiser-id.ts'
 
@@ -38,6 +39,7 @@ export function voteBlocks(vote: Vote, wording: Wording): Block[] {
     ...turnout(vote, t),
     ...advanceTexts(poll, t),
     ...hallTexts(poll, t),
+    ...postalTexts(poll, t),
     ...boothTexts(poll, t),
   ]
   const result = resultOf(vote, t)

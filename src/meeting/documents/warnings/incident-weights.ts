@@ -20,6 +20,7 @@ export type Irregularity = Readonly<{
     | 'extended'
     | 'runOffRepeated'
     | 'runOffErased'
+    | 'countedAlone'
   /** Which decisions it concerns. Without any of these it concerns all. */
   title?: string
   item?: number
@@ -235,6 +236,12 @@ const weights: { readonly [Type in IncidentType]: Weight<Type> } = {
   // The end
   collecting: 'full',
   collected: 'full',
+  awaitsPost: 'full',
+  slipsChanged: 'full',
+  postCounted: {
+    always: ({ enteredBy, by, isLinkSeen }) =>
+      enteredBy === by || isLinkSeen ? { lead: 'countedAlone' } : null,
+  },
   fewBallots: 'full',
   held: 'full',
   countedAnyway: everywhere('held'),

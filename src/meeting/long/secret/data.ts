@@ -4,6 +4,7 @@
 import type { Signatures } from '../../../belenios/signed/statements.ts'
 import type { Proposal } from '../../../belenios/signed/teller.ts'
 import type { MemberId } from '../../model/member.ts'
+import type { NamelessCount } from '../../voting/data.ts'
 
 /** Who holds the key. The server's part is always needed; of the tellers, any `threshold`. */
 export type KeyPlan = { holders: 'server' } | { holders: 'tellers'; tellers: MemberId[]; threshold: number }
@@ -111,6 +112,29 @@ export type MemberElection = ElectionHead & {
   cast: { code: string; at: string } | null
   /** Whether there is a ballot for them. This stays. */
   hasVoted: boolean
+  /** Set once the postal count is confirmed, if a slip with their name was ticked off. */
+  envelope?: Envelope
+}
+
+/** What has become of a member's postal ballot. It is `setAside` if they have also voted online. */
+export type Envelope = 'opened' | 'setAside'
+
+/** The postal ballots on one question. */
+export type PostalEntry = NamelessCount & { item: number }
+
+/** `DeskData.post`, while the vote waits for the count of its postal ballots. */
+export type DeskPost = {
+  /** Who can have sent a slip. */
+  voters: { id: MemberId; name: string; number: string | null; hasVotedOnline: boolean }[]
+  /** Those whose slips are ticked off. */
+  slips: MemberId[]
+  /** How many of their envelopes are to be opened. */
+  envelopes: number
+  /** The last entry; null before the first. It `isOutdated` if it was made for other envelopes. */
+  entry: { counts: PostalEntry[]; by: string; version: number; isOutdated: boolean } | null
+  /** Whether the caller has made that entry, and whether they may confirm it. */
+  isOwn: boolean
+  mayConfirm: boolean
 }
 
 /** `DeskData.secret`. `isWeighed`: the weights differ, so the organiser is warned that sums may give votes away. */
@@ -206,6 +230,12 @@ export const electionFaults = {
   keyLost: [409, 'The key of this vote was lost in a restore, so it cannot be counted'],
   noSpare: [409, 'No spare credential is left for a vote of that weight'],
   notWaitingForTellers: [409, 'The count is not waiting for tellers'],
+  noPostalCount: [409, 'This vote does not wait for the count of postal ballots'],
+  postUncounted: [409, 'The postal ballots have to be entered and confirmed first'],
+  postOpened: [409, 'The count of the postal ballots has begun, so the vote cannot be extended'],
+  moreThanEnvelopes: [422, 'These are more ballot papers than envelopes to open'],
+  otherEnvelopes: [409, 'The envelopes have changed since the count was entered: enter it again'],
+  candidateAlone: [403, 'A candidate cannot both enter and confirm the postal count'],
   secretEndsEarly: [422, 'A secret vote cannot end as soon as it is decided, as nobody knows the totals'],
   secretShowsTotals: [422, 'A secret vote has no totals before its end'],
   secretBarred: [422, 'In a secret vote all on the voting list vote on every question'],

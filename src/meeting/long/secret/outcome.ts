@@ -7,10 +7,12 @@ import { harmless, printable } from '../../../edge/text/printable.ts'
 import type { Finding, Findings } from '../../minutes/check-file.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { canonical } from '../../minutes/hashes.ts'
+import type { NamelessCount } from '../../voting/data.ts'
 import { isWeighed } from '../../voting/needed.ts'
 import { pool, type Pooled } from '../../voting/pooled.ts'
+import { isNamelessCount, namelessOf, papersIn } from '../../voting/totals.ts'
 import { serves } from './data.ts'
-import { pilesIn } from './papers.ts'
+import { type Pile, pilesIn } from './papers.ts'
 import { type Asked, electionQuestions, signedPapers, wordingOf } from './questions.ts'
 import { faultOfVoters, hasSignedWords, unitOf, unsignedBase, votersIn } from './result-inputs.ts'
 import type { QuestionTerms } from '../../assembly/data.ts'
@@ -20,19 +22,21 @@ type Put = Asked & Pick<QuestionTerms, 'majority' | 'census'>
 /** The version of Belenios' format in which elections are written. */
 export const formatVersion = 1
 
-/** The totals of each question. `weight` is that of all ballots that count. */
+/** The totals of each question. `weight` is that of all ballots that count, and `posts` has each question's postal ballots. */
 export const totalsIn = (
   questions: readonly Put[],
   result: Result,
   weight: number,
+  posts: readonly (NamelessCount | undefined)[],
 ): Omit<Pooled, 'voted'>[] =>
   pilesIn(questions, result, weight).map((piles, n) => {
-    const asked = questions[n] as Put
-    const ballots = piles.map(({ choice, times }) => ({
+    const [asked, post] = [questions[n] as Put, posts[n]]
+    const papers = namelessOf(asked, post).map((choice): Pile => ({ choice, times: 1 }))
+    const ballots = [...piles, ...papers].map(({ choice, times }) => ({
       ...{ choice, papers: BigInt(times) },
       weight: BigInt(times) * unitOf(asked.census),
     }))
-    return pool(asked, ballots, isWeighed(asked))
+    return { ...pool(asked, ballots, isWeighed(asked)), ...(post && { post }) }
   })
 
 const isSame = (one: unknown, other: unknown): boolean => canonical(one) === canonical(other)
@@ -46,7 +50,8 @@ function faultsOf(facts: MinutesFacts | undefined, counted: Counted, setup: Prov
     return ['The archive has not the last hash and the format that the minutes name']
   if (!isSame(thresholds, [[1, 1], ...(threshold > 0 ? [[threshold, tellers.length]] : [])]))
     return ["The archive's key is not held as the minutes say"]
-  if (ballots !== long.voted.members || credentials < votersIn(facts))
+  const envelopes = long.terms.byPost ? long.voted.onPaper : 0
+  if (ballots !== long.voted.members - envelopes || credentials < votersIn(facts))
     return ["The archive's ballots or credentials are not as many as the minutes say"]
   const questions = polls.flatMap(({ item, question, answers, decision }) =>
     decision ? [{ ...decision, item: item ?? 0, question, answers }] : [],
@@ -55,11 +60,17 @@ function faultsOf(facts: MinutesFacts | undefined, counted: Counted, setup: Prov
     return ["The archive's questions are not those of the minutes"]
   const ofVoters = faultOfVoters(facts, counted, setup)
   if (ofVoters) return [ofVoters]
-  const totals = result && totalsIn(questions, result, Number(weight))
+  const posts = polls.map(({ totals }) => totals?.post)
+  const arePapers = questions.every((asked, n) => {
+    const post = posts[n]
+    return !post || (long.terms.byPost && isNamelessCount(asked, post, envelopes))
+  })
+  if (!arePapers) return ['The postal ballots are not allowed, or cannot come from so many envelopes']
+  const totals = result && totalsIn(questions, result, Number(weight), posts)
   return polls.flatMap(({ question, totals: stated }, n) =>
     isSame(
       stated ? { ...stated, voted: stated.voted.members } : null,
-      totals && { ...totals[n], voted: ballots },
+      totals && { ...totals[n], voted: ballots + papersIn(posts[n]) },
     )
       ? []
       : [`${printable(question)}: its totals are not the result of the archive`],

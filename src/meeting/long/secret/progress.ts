@@ -2,6 +2,8 @@
 
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { phasesWith } from '../../voting/phase-kinds.ts'
+import type { Envelope } from './data.ts'
+import { readEnvelope } from './postal-store.ts'
 
 /** SQL for whether long vote `l` waits for tellers whose step is overdue. */
 export const hasLateTellers = (sql: ISql): PendingQuery<Row[]> => sql`
@@ -49,11 +51,11 @@ export async function readOwnBallot(
   sql: ISql,
   meeting: number,
   member: number,
-): Promise<{ isCounted: boolean } | undefined> {
+): Promise<{ isCounted: boolean; envelope?: Envelope } | undefined> {
   const [own] = await sql<{ isCounted: boolean }[]>`
     select ballots > 0 "isCounted" from plenum.election_credential join plenum.election using (meeting_id)
     where meeting_id = ${meeting} and member_id = ${member} and stage = 'done'`
-  return own
+  return own && { ...own, ...(await readEnvelope(sql, meeting, member)) }
 }
 
 /** SQL for whether the holder of key `k` is a teller who has been called, and has not done that step. A column stores each step. */

@@ -65,6 +65,7 @@ export const wordingOf = (
   leastBallots: terms.leastBallots ?? 0,
   turnout: terms.turnout,
   ...(terms.oneOffice && { oneOffice: true }),
+  ...(terms.byPost && { byPost: true }),
 })
 
 /** What tellers sign of the papers. One that is `added` after the opening is an incident instead. */

@@ -6,6 +6,7 @@ import { Refused } from '../refused.ts'
 import type { MemberId } from '../../model/member.ts'
 import type { DeskElection, MemberElection, TrackingCodes } from './data.ts'
 import { forecastWeighing } from './plan.ts'
+import { readEnvelope } from './postal-store.ts'
 import { type Election, headOf } from './read.ts'
 import { isFinalVote } from '../data.ts'
 import { phaseHas } from '../../voting/phase-kinds.ts'
@@ -30,6 +31,7 @@ export async function showToMember(
     cast: own?.cast ?? null,
     hasVoted: own?.hasVoted ?? false,
     ...(canVote && own),
+    ...(terms.byPost && (await readEnvelope(sql, meeting, member))),
   }
 }
 

@@ -137,7 +137,18 @@ function openPoints(findings: Findings, { digest }: Kept): string[] {
       : []),
     ...(key && isOpen(findings, 'key') ? [t('open.key', { key: shortHash(hashOfKey(key)) })] : []),
     ...(
-      ['signature', 'extract', 'facts', 'reports', 'record', 'stamps', 'list', 'proofs', 'base'] as const
+      [
+        'signature',
+        'extract',
+        'facts',
+        'reports',
+        'record',
+        'stamps',
+        'list',
+        'proofs',
+        'base',
+        'post',
+      ] as const
     ).flatMap((kind) => (isOpen(findings, kind) ? [t(`open.${kind}`)] : [])),
   ]
 }

@@ -13,6 +13,7 @@ import { hasVoted, isPreview, type Row, isPresiding } from './answers.ts'
 import { Comments } from './comments.tsx'
 import { Nominations } from './nominations.tsx'
 import { Notices } from './notices.tsx'
+import { PostalDuty } from './post.tsx'
 import { Question, Stored } from './question.tsx'
 import { SetupNote, type Signed } from './signed.tsx'
 import { t } from './texts.ts'
@@ -39,6 +40,7 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
   const { phase, kind, you, results, secret } = data
   const isBefore = phaseHas(phase, 'isUnopened')
   const isVoter = you.hasVote && !isPreview(data)
+  const isOnlineVoter = isVoter && secret?.envelope !== 'opened'
   const left = secret ? 0 : rows.filter(({ lock, stored }) => lock === null && !stored).length
   const hasTick = phaseHas(phase, 'takesAnswers') && hasVoted(data)
   const [word, ...more] = standingOf(data, rows)
@@ -55,7 +57,13 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
         </p>
       </div>
       {more.length > 0 && <p>{more.join(' ')}</p>}
-      {results && secret?.stage === 'done' && (isVoter || secret.hasVoted || tracker) && (
+      {phase === 'collecting' && data.terms.byPost && you.isInCharge && (
+        <Contained>
+          <PostalDuty client={client} data={data} />
+        </Contained>
+      )}
+      {secret?.envelope && secret.stage !== 'abandoned' && <p>{t(`envelope.${secret.envelope}`)}</p>}
+      {results && secret?.stage === 'done' && (isOnlineVoter || secret.hasVoted || tracker) && (
         <Contained>
           <Counted hasVoted={secret.hasVoted} sent={tracker} signed={signed} />
         </Contained>
@@ -148,7 +156,13 @@ function standingOf(data: VoteData, rows: readonly Row[]): string[] {
   const { phase, kind, you, answers, secret, calledOff } = data
   const stage = secret?.stage
   const noVote = you.hasVote || isPreview(data) ? [] : [t('noVote.more'), ...eligibilitySentences(data.terms)]
-  const own = hasVoted(data) ? [t('stored.stays')] : secret && you.hasVote ? [t('secret.none')] : []
+  const mayHavePosted =
+    secret?.envelope !== undefined || (data.terms.byPost && phase !== 'counting' && phase !== 'counted')
+  const own = hasVoted(data)
+    ? [t('stored.stays')]
+    : secret && you.hasVote && !mayHavePosted
+      ? [t('secret.none')]
+      : []
   const isNominating = data.now < (data.nominationsUntil ?? data.now)
   const isOverdue = stage === 'keys' && Date.parse(data.now) >= Date.parse(data.opens)
   if (calledOff !== null) return [t('calledOff'), t('calledOff.more', { reason: calledOff })]
@@ -165,7 +179,7 @@ function standingOf(data: VoteData, rows: readonly Row[]): string[] {
     case 'interrupted':
       return [t('interrupted'), t('interrupted.more'), ...own]
     case 'collecting':
-      return [t('over'), ...own]
+      return [t('over'), ...(data.terms.byPost ? [t('awaitsPost')] : []), ...own]
     case 'counted':
       return [t('over'), t('unannounced', { until: timeOf(data.heldUntil ?? data.now) }), ...own]
     case 'counting':

@@ -58,6 +58,7 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   willHold: heldCount,
   tellers: 'organiser/incidents#a-secret-vote',
   paper: 'organiser/votes#enter-a-paper-answer',
+  post: 'organiser/postal#count-them',
   result: 'organiser/votes#get-the-result',
   uninvited: 'organiser/invitations',
   notice: 'organiser/invitations#before-you-invite',

@@ -87,6 +87,7 @@ export function SetupReview({ asked, data }: { asked: Asked; data: TellerData })
           </div>
         ))}
         {ballot.oneOffice && <p>{t('setup.oneOffice')}</p>}
+        {ballot.byPost && <p>{t('setup.byPost')}</p>}
         {turnout && <p>{turnoutSentence(turnout)}</p>}
         {papers.map(({ name, sha256 }, at) => (
           <p key={at} class="hint">

@@ -7,13 +7,14 @@ import { useKept } from '../../live/hooks.ts'
 import { useGive, useSend } from '../../live/send.ts'
 import type { Poll } from '../../live/protocol.ts'
 import { isChair, type State } from '../../live/state.ts'
-import { choiceText } from '../../ballot/paper.tsx'
 import { Link, MainButton } from '../../ballot/step.tsx'
 import { mayConfirm, isOwnEntry } from './duties.ts'
-import { papersIn } from './entry.ts'
-import { NamesEntry, RankingsEntry, voterText, voteText } from './papers.tsx'
+import { Entered } from '../../forms/count/entered.tsx'
+import { papersIn } from '../../forms/count/entry.ts'
+import { RankingsEntry } from '../../forms/count/rankings.tsx'
+import { NamesEntry, voterText, voteText } from './papers.tsx'
 import { t } from './texts.ts'
-import { Amount, noTotals, rowsOf, TotalsEntry } from './totals.tsx'
+import { Amount, noTotals, TotalsEntry } from '../../forms/count/totals.tsx'
 import { Footer } from '../../ballot/footer.tsx'
 
 type CountingProps = { state: State; poll: Poll; told: PaperCountData; isAtDesk?: boolean }
@@ -41,7 +42,7 @@ export function Counting(props: CountingProps): JSX.Element {
         <Writing {...props} onDone={() => want(false)} />
       ) : (
         <>
-          {count && <Entered poll={poll} told={told} count={count} />}
+          {count && <Entered poll={poll} count={count} named={namedRows(poll, told)} />}
           <p role="status">
             {confirmedBy !== undefined
               ? t('count.confirmed', { name: confirmedBy })
@@ -128,24 +129,8 @@ function Writing({
   )
 }
 
-function Entered({ poll, told, count }: { poll: Poll; told: PaperCountData; count: Count }): JSX.Element {
-  const { votes, totals, rankings = [], invalid } = count
-  const named = told.voters.map((voter) => {
-    const answer = votes?.find(({ member }) => member === voter.member)?.answer
-    return [voterText(voter), answer === undefined ? '–' : voteText(poll, answer)] as const
+const namedRows = (poll: Poll, { voters, count }: PaperCountData): [string, string][] =>
+  voters.map((voter) => {
+    const answer = count?.votes?.find(({ member }) => member === voter.member)?.answer
+    return [voterText(voter), answer === undefined ? '–' : voteText(poll, answer)]
   })
-  const rows = votes
-    ? named
-    : totals
-      ? rowsOf(poll, totals).map(([label, value]) => [label, t.number(value)] as const)
-      : rankings.map((ranks, n) => [t.number(n + 1), choiceText(poll, ranks)] as const)
-  return (
-    <ul class="hall-entered">
-      {[...rows, ...(invalid ? [[t('totals.invalid'), t.number(invalid)]] : [])].map(([label, value], n) => (
-        <li key={n} class="spread">
-          <bdi>{label}</bdi> <b dir="auto">{value}</b>
-        </li>
-      ))}
-    </ul>
-  )
-}

@@ -4,39 +4,20 @@ import type { PaperCountData } from '../../../../meeting/parts/hall/data.ts'
 import { markedIn } from '../../../../meeting/voting/marks.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Choice } from '../../live/assembly/protocol.ts'
-import type { Poll } from '../../live/protocol.ts'
-import { choiceText, noMarks, Paper } from '../../ballot/paper.tsx'
-import { answersOf, toCorrect } from '../../ballot/terms.ts'
-import type { EntryProps } from './entry.ts'
+import { choiceText, noMarks } from '../../ballot/paper.tsx'
+import { answersOf, type Asked } from '../../ballot/terms.ts'
+import type { EntryProps } from '../../forms/count/entry.ts'
+import { Copy } from '../../forms/count/rankings.tsx'
 import { t } from './texts.ts'
 
 export const voterText = ({ name, by }: PaperCountData['voters'][number]): string =>
   by === undefined ? name : t('names.by', { name, by })
 
 /** A teller's words for a vote by name. Whoever raises their hand for nobody abstains. */
-export const voteText = (poll: Poll, choice: Choice): string =>
+export const voteText = (poll: Asked, choice: Choice): string =>
   Array.isArray(choice) && markedIn(choice) === 0 ? t('names.abstains') : choiceText(poll, choice)
 
-/** The paper of an election, to copy one that was handed in. */
-function Copy({ poll, onTake }: { poll: Poll; onTake: (marks: number[]) => void }): JSX.Element {
-  const [choice, choose] = useState<Choice | null>(null)
-  const fault = toCorrect(poll, choice)
-  const take = (): void => {
-    onTake(Array.isArray(choice) ? choice : noMarks(poll))
-    choose(null)
-  }
-  return (
-    <fieldset class="hall-paper">
-      <legend class="hidden">{poll.question}</legend>
-      <Paper name="copy" terms={poll} choice={choice} onChoose={choose} />
-      <button type="button" disabled={fault !== null} onClick={({ detail }) => detail < 2 && take()}>
-        {fault ?? t(choice === null ? 'papers.addBlank' : 'papers.add')}
-      </button>
-    </fieldset>
-  )
-}
-
-type HandsProps = { poll: Poll; marks: number[] | null; onMark: (marks: number[] | null) => void }
+type HandsProps = { poll: Asked; marks: number[] | null; onMark: (marks: number[] | null) => void }
 
 /** The names for which one voter raises their hand, a press for each. */
 function Hands({ poll, marks, onMark }: HandsProps): JSX.Element {
@@ -119,27 +100,5 @@ export function NamesEntry({
         )
       })}
     </div>
-  )
-}
-
-/** Ranked papers, one by one. */
-export function RankingsEntry({ poll, entry: { rankings = [] }, onChange }: EntryProps): JSX.Element {
-  const rows = rankings.map((ranks, n) => (
-    <li key={n} class="spread">
-      <bdi>{t('papers.one', { n: n + 1, marks: choiceText(poll, ranks) })}</bdi>
-      <button
-        type="button"
-        class="slim"
-        onClick={({ detail }) => detail < 2 && onChange({ rankings: rankings.toSpliced(n, 1) })}
-      >
-        {t('papers.remove')}
-      </button>
-    </li>
-  ))
-  return (
-    <>
-      <Copy poll={poll} onTake={(ranks) => onChange({ rankings: [...rankings, ranks] })} />
-      <ul class="hall-rows">{rows.toReversed()}</ul>
-    </>
   )
 }

@@ -34,7 +34,9 @@ export function Incidents({ desk }: { desk: DeskData }): JSX.Element | null {
 export function Holds({ desk, reload }: { desk: DeskData; reload: () => Promise<void> }): JSX.Element | null {
   const { meeting, phase, holds, now, until } = desk
   if (phase !== 'interrupted' && holds.length === 0) return null
-  const ended = holds.some(({ type }) => type === 'fewBallots') ? 'short' : 'ended'
+  const isPostCounted = desk.incidents.some(({ type }) => type === 'postCounted')
+  const isShort = holds.some(({ type }) => type === 'fewBallots')
+  const ended = isPostCounted ? 'postCounted' : isShort ? 'short' : 'ended'
   const when = phaseHas(phase, 'takesAnswers') ? 'open' : now < until ? 'unopened' : ended
   return (
     <section class="card stack">
@@ -44,12 +46,14 @@ export function Holds({ desk, reload }: { desk: DeskData; reload: () => Promise<
         {t('hold.about', { when })}
       </p>
       <div class="row">
-        <a class="button main" href={`#vote/${meeting}/extend`}>
-          {t('extend')}
-        </a>
+        {!isPostCounted && (
+          <a class="button main" href={`#vote/${meeting}/extend`}>
+            {t('extend')}
+          </a>
+        )}
         {desk.actions.includes('count') && <WithReason meeting={meeting} how="count" reload={reload} />}
       </div>
-      {holds.some((one) => 'from' in one) && <p class="hint">{t('hold.extension')}</p>}
+      {!isPostCounted && holds.some((one) => 'from' in one) && <p class="hint">{t('hold.extension')}</p>}
     </section>
   )
 }

@@ -6,6 +6,7 @@ import { Asking, call, common, goTo, MoreMenu, Visit, NewBoard } from '../hooks.
 import type { SectionProps } from '../section.ts'
 import { askDesk, refusalWords } from './desk.ts'
 import { WithReason } from './with-reason.tsx'
+import { AwaitsPost } from './postal/postal-count.tsx'
 import { Questions } from './questions.tsx'
 import { RunOff } from './run-off.tsx'
 import { Sending } from './sending.tsx'
@@ -104,7 +105,8 @@ export function Overview(props: VoteProps): JSX.Element {
           {t('departed', { names: t.list(desk.departed.map(({ name }) => name)) })}
         </p>
       )}
-      {phase === 'collecting' && <Collecting {...props} />}
+      {desk.post && <AwaitsPost meeting={meeting.id} post={desk.post} />}
+      {phase === 'collecting' && !desk.post && <Collecting {...props} />}
       {phaseHas(phase, 'awaitsCount') && <Turnout desk={desk} />}
       <Untold desk={desk} />
       {isForKeys && tellers}

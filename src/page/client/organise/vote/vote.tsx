@@ -19,6 +19,7 @@ import { Extension } from './extension.tsx'
 import { Forgotten } from './forgotten.tsx'
 import { Overview, RareActs } from './overview.tsx'
 import { PaperAnswer } from './paper-answer.tsx'
+import { PostalCount } from './postal/postal-count.tsx'
 import { startOf } from './start.ts'
 import { t } from './texts.ts'
 import { VoteForm } from './vote-form.tsx'
@@ -61,16 +62,18 @@ export function NewVote({ association, onChange, tab }: SectionProps & { tab: st
   )
 }
 
-const forms = new Set(['change', 'tellers', 'paper', 'add', 'extend'])
+const forms = new Set(['change', 'tellers', 'paper', 'post', 'add', 'extend'])
 
 /** `tab` is '' for the overview. */
-export function Vote({ id, tab, ...props }: SectionProps & { id: number; tab: string }): JSX.Element {
+export function Vote({ id, tab: wanted, ...props }: SectionProps & { id: number; tab: string }): JSX.Element {
   const known = useLoaded(`/meetings/${id}`)
   const running = useDesk(id)
   const [meeting, desk] = [known.data, running.data]
   useEffect(() => void (desk && known.reload()), [desk?.phase, desk?.until])
   const fault = known.fault ?? running.fault
   if (!meeting || !desk) return <Fault>{fault}</Fault>
+  // A second officer may have confirmed the postal count meanwhile.
+  const tab = wanted === 'post' && !desk.post ? '' : wanted
   const here = `vote/${id}`
   const reload = async (): Promise<void> => void (await Promise.all([known.reload(), running.reload()]))
   const done = async (): Promise<void> => {
@@ -110,6 +113,8 @@ export function Vote({ id, tab, ...props }: SectionProps & { id: number; tab: st
           onSend={(paper) => askDesk(id, 'paper', paper)}
           reload={reload}
         />
+      ) : tab === 'post' && desk.post ? (
+        <PostalCount desk={desk} post={desk.post} reload={reload} onDone={done} />
       ) : tab === 'add' ? (
         <Forgotten desk={desk} onDone={done} />
       ) : tab === 'extend' ? (

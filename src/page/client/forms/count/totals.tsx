@@ -1,23 +1,22 @@
 import type { JSX } from 'preact'
 import type { Totals } from '../../../../meeting/voting/data.ts'
-import type { Poll } from '../../live/protocol.ts'
 import { sumOf } from '../../live/results.ts'
-import { answersOf } from '../../ballot/terms.ts'
+import { answersOf, type Asked } from '../../ballot/terms.ts'
 import type { EntryProps } from './entry.ts'
 import { t } from './texts.ts'
 
-export function noTotals({ answers, election }: Poll): Totals {
+export function noTotals({ answers, election }: Asked): Totals {
   const zeros = answers.map(() => 0)
   return { papers: 0, tally: zeros, ...(election?.method === 'each' && { against: zeros }), blank: 0 }
 }
 
 /** Where a paper can have several marks, the number of papers does not follow from the totals. */
-const hasManyMarks = ({ election, answers }: Poll): boolean =>
+const hasManyMarks = ({ election, answers }: Asked): boolean =>
   election !== undefined && election.method !== 'single' && answers.length > 1
 
 type Row = readonly [label: string, value: number, changed: (value: number) => Partial<Totals>]
 
-export function rowsOf(poll: Poll, { papers, tally, against, blank }: Totals): Row[] {
+export function rowsOf(poll: Asked, { papers, tally, against, blank }: Totals): Row[] {
   const names = answersOf(poll).flatMap((name, n): Row[] => [
     [against ? t('totals.for', { name }) : name, tally[n] ?? 0, (value) => ({ tally: tally.with(n, value) })],
     ...(against

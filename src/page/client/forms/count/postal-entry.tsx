@@ -1,0 +1,28 @@
+import type { JSX } from 'preact'
+import type { WrittenQuestion } from '../../../../meeting/long/data.ts'
+import type { DeskPost } from '../../../../meeting/long/secret/data.ts'
+import { Entered } from './entered.tsx'
+import { t } from './texts.ts'
+
+type Props = { post: DeskPost; questions: readonly WrittenQuestion[] }
+
+/** The slips and the count of the postal ballots, for whoever confirms them. */
+export function PostalEntry({ post: { voters, slips, envelopes, entry }, questions }: Props): JSX.Element {
+  const ticked = new Set(slips)
+  const names = (hasVotedOnline: boolean): string[] =>
+    voters.flatMap((one) => (ticked.has(one.id) && one.hasVotedOnline === hasVotedOnline ? one.name : []))
+  const [opened, setAside] = [names(false), names(true)]
+  return (
+    <>
+      <p dir="auto">{t('post.opened', { n: envelopes, names: t.list(opened) })}</p>
+      {setAside.length > 0 && <p dir="auto">{t('post.setAside', { names: t.list(setAside) })}</p>}
+      {envelopes > 0 &&
+        questions.map((question) => (
+          <div key={question.item} role="group" aria-label={question.question}>
+            <b dir="auto">{question.question}</b>
+            <Entered poll={question} count={entry?.counts.find(({ item }) => item === question.item) ?? {}} />
+          </div>
+        ))}
+    </>
+  )
+}

@@ -1,0 +1,52 @@
+import type { JSX } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import type { DeskData, VoteData } from '../../../meeting/long/data.ts'
+import type { DeskPost } from '../../../meeting/long/secret/data.ts'
+import { MainButton } from '../ballot/step.tsx'
+import { PostalEntry } from '../forms/count/postal-entry.tsx'
+import { t } from '../forms/count/texts.ts'
+import { read } from '../kit/request.ts'
+import type { VoteClient } from './client.ts'
+
+type Props = { client: VoteClient; data: VoteData; linkPath: string }
+
+/** Shows what an organiser has entered, and confirms it. */
+export function ConfirmPost({ client, data, linkPath }: Props): JSX.Element | null {
+  const [post, setPost] = useState<DeskPost | null>(null)
+  /** The version that the reader says they have checked. */
+  const [checked, setChecked] = useState<number | null>(null)
+  const [isRefused, setRefused] = useState(false)
+  const load = async (): Promise<void> => {
+    const answer = await read(`${linkPath}/vote.desk`)
+    if (answer.ok) setPost(((await answer.json()) as DeskData).post ?? null)
+  }
+  // The page's own next look tries again.
+  useEffect(() => void load().catch(() => null), [data.now])
+  if (!post) return null
+  const { entry, mayConfirm } = post
+  if (!entry || !mayConfirm) return <p class="notice">{t('post.awaited')}</p>
+  const { version } = entry
+  const confirm = async (): Promise<void> => {
+    const fateIn = ({ phase }: VoteData): 'missing' | 'stored' =>
+      phase === 'collecting' ? 'missing' : 'stored'
+    const refusal = await client.send({ route: 'vote.postconfirm', body: { version }, fateIn }, () => {})
+    setRefused(refusal !== null)
+  }
+  return (
+    <section class="postal-entry" aria-label={t('post.title')}>
+      <h2>{t('post.title')}</h2>
+      <p>{t('count.check', { name: entry.by })}</p>
+      <PostalEntry post={post} questions={data.questions} />
+      <label class="choice">
+        <input
+          type="checkbox"
+          checked={checked === version}
+          onChange={({ currentTarget }) => setChecked(currentTarget.checked ? version : null)}
+        />
+        {t('post.checked')}
+      </label>
+      {isRefused && <p role="alert">{t('post.changed')}</p>}
+      <MainButton label={t('count.confirm')} onPress={checked === version ? () => void confirm() : null} />
+    </section>
+  )
+}

@@ -1,0 +1,66 @@
+import type { JSX } from 'preact'
+import { longLimits } from '../../../../../meeting/long/data.ts'
+import { usualLeastBallots } from '../../../../../meeting/long/secret/data.ts'
+import { t as countText } from '../../../forms/count/texts.ts'
+import { LimitedInput } from '../../../kit/limited.tsx'
+import { useState } from 'preact/hooks'
+import { Field, Form, PeopleField, useAction } from '../../hooks.ts'
+import { askDesk } from '../desk.ts'
+import { t } from '../texts.ts'
+import { type StepProps, useUnsent } from './step.ts'
+
+export const FewWarning = ({ envelopes }: { envelopes: number }): JSX.Element | null =>
+  envelopes > 0 && envelopes < usualLeastBallots ? (
+    <p class="caution">{t('post.few', { n: envelopes })}</p>
+  ) : null
+
+/** Ticks off the slips, and says which envelopes stay closed. It sends only its own ticks, so two can share the pile. */
+export function Slips({ desk: { meeting }, post, onDone }: StepProps): JSX.Element {
+  const { voters, slips, entry } = post
+  const action = useAction()
+  const [marks, keep] = useUnsent<Record<number, boolean>>(meeting, 'slips')
+  const [reason, setReason] = useState('')
+  const stored = new Set(slips)
+  const ticked = voters.filter(({ id }) => marks?.[id] ?? stored.has(id))
+  const chosen = new Set(ticked.map(({ id }) => id))
+  const add = [...chosen].filter((id) => !stored.has(id))
+  const remove = voters.flatMap(({ id }) => (stored.has(id) && !chosen.has(id) ? id : []))
+  const setAside = ticked.filter(({ hasVotedOnline }) => hasVotedOnline).map(({ name }) => name)
+  const envelopes = ticked.length - setAside.length
+  const needsReason = entry !== null && add.length + remove.length > 0
+  const choose = (next: readonly number[]): void => {
+    const wanted = new Set(next)
+    const changed = voters.filter(({ id }) => wanted.has(id) !== chosen.has(id))
+    keep({ ...marks, ...Object.fromEntries(changed.map(({ id }) => [id, wanted.has(id)])) })
+  }
+  const save = async (): Promise<void> => {
+    await askDesk(meeting, 'slips', { add, remove, ...(needsReason && { reason }) })
+    await onDone()
+    keep(null)
+  }
+  return (
+    <Form action={action} submit={t('post.open', { n: envelopes })} onSubmit={save}>
+      <p>{t('post.slips.about')}</p>
+      <PeopleField label={t('post.slips.who')} people={voters} chosen={[...chosen]} onChange={choose} />
+      <div role="status" class="stack">
+        {setAside.length > 0 && (
+          <p class="caution" dir="auto">
+            {countText('post.setAside', { names: t.list(setAside) })}
+          </p>
+        )}
+        <FewWarning envelopes={envelopes} />
+      </div>
+      {needsReason && (
+        <Field label={t('abandon.reason')}>
+          <LimitedInput
+            required
+            dir="auto"
+            limit={longLimits.reason}
+            value={reason}
+            onInput={({ currentTarget }) => setReason(currentTarget.value)}
+          />
+        </Field>
+      )}
+    </Form>
+  )
+}

@@ -1,0 +1,87 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { openAssociation } from '../../../support/association.ts'
+import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
+import { makeElection } from '../../../support/election.ts'
+import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
+import { election } from '../../../support/long-vote.ts'
+import { link, see, tick, write } from '../../../support/organise-vote.ts'
+import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
+import { currentRuntime } from '../../../support/server.ts'
+import { lookAgain, reach } from '../../../support/vote-page.ts'
+
+const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
+
+test(
+  'an organiser counts the postal ballots, and the chair confirms them on a phone',
+  { skip },
+  async (t) => {
+    const club = await openAssociation(t, ['-rate', '0'])
+    await club.ok('PUT', '/association', {
+      name: 'Allotments',
+      language: 'en',
+      zone: 'UTC',
+      organiser: 'Olga',
+    })
+    const names = ['Ada Berg', 'Bo Dahl', 'Cy Frost', 'Di Holm', 'Ed Lund', 'Hal Orr']
+    const [ada, bo, , , , hal] = await club.addMembers(names.map((name, n) => ({ name, number: `${n + 1}` })))
+    const questions = [
+      election('Chair', ['Pia', 'Quin'], 'single'),
+      election('Warden', ['Rae', 'Sol'], 'stv'),
+    ]
+    const people = await makeElection(club, { chair: ada, questions, terms: { byPost: true } })
+    const { vote } = people
+    await people.cast(bo, [1, 0], [1, 2])
+    await vote.timeUp()
+    await vote.reaches('collecting')
+    const browser = await launchChromium()
+    t.after(() => browser.close())
+    const page = await club.visit(t, browser, '', { viewport: laptop })
+
+    await press(link(page, 'Count them'))
+    await tick(page, 'Whose signed slip has come?', 'Bo Dahl', 'Di Holm', 'Ed Lund')
+    await page.reload()
+    await tick(page, 'Whose signed slip has come?', 'Hal Orr')
+    await assertInSight(page.getByText('Voted online, so the envelope stays closed: Bo Dahl.'))
+    await see(page, 'post-slips')
+    await press(button(page, 'Go on with 3 envelopes'))
+
+    await assertInSight(page.getByText('There are only 3 postal ballots'))
+    const [chair, warden] = ['1. Chair', '2. Warden'].map((name) => page.getByRole('group', { name }))
+    await write(chair.getByLabel('Quin'), '4')
+    await write(warden.getByLabel('Invalid papers'), '2')
+    await scrollAndPress(button(warden, /Sol/))
+    await scrollAndPress(button(warden, 'Add this paper'))
+    await press(button(page, 'Enter the count'))
+    await assertInSight(page.getByRole('alert').getByText(/^Question 1: That makes 4 papers, but only 3/))
+    await see(page, 'post-papers')
+    await write(chair.getByLabel('Quin'), '3')
+    await press(button(page, 'Enter the count'))
+    await assertInSight(page.getByText(/^Entered\. A second person/))
+    await see(page, 'post-check')
+
+    const open = async (member) =>
+      await openPage(t, browser, club.plenum, `${await vote.pathOf(member)}/vote`, { viewport: smallPhone })
+    const phone = await open(ada)
+    await phone.getByText('3 envelopes were opened, from Di Holm, Ed Lund and Hal Orr.').waitFor()
+    await lookAt(phone, 'vote-post-confirm')
+    await phone.setViewportSize(smallPhone)
+    await reach(phone.getByRole('checkbox'))
+    await reach(button(phone, 'Confirm this count'))
+    await vote.reaches('over')
+    assert.deepEqual(
+      (await vote.desk()).results.map(({ outcome }) => outcome.tally),
+      [
+        [1, 3],
+        [1, 1],
+      ],
+    )
+
+    const voter = await open(hal)
+    await lookAgain(voter)
+    await assertInSight(voter.getByText(/^Your postal ballot was put into the count/))
+    await lookAt(voter, 'vote-post-counted')
+    assert.equal(await voter.getByText('No ballot was counted for you').count(), 0)
+    await page.getByRole('heading', { name: 'Minutes' }).waitFor()
+  },
+)

@@ -73,7 +73,7 @@ export async function readResult(
     title,
     day,
     isCorrected,
-    figures: { code, turnout },
+    figures: { code, turnout, voided },
   } = rows[0]
   const runOffs = new Map<string, number>()
   for (const { office, later } of await readLaterRounds(sql, [meeting]))
@@ -82,6 +82,7 @@ export async function readResult(
   const summary = [
     turnout && t('public.turnout', turnout),
     turnout?.advance && t('public.advance', { count: turnout.advance }),
+    voided && t('public.voided', { n: voided }),
     isCorrected && t('corrected'),
   ]
     .filter(Boolean)

@@ -312,6 +312,8 @@ const migrations: Migrations = {
   update plenum.minutes set is_listed = false`,
   126: openedAgenda,
   128: postalTables,
+  // Outcomes without figures can have a note, and the public summary counts annulled votes.
+  129: 'update plenum.minutes set is_listed = false',
 }
 
 const site: ForeignTables = {

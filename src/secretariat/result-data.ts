@@ -11,6 +11,8 @@ export type Figures = Readonly<{
   code: string
   /** `advance` is the number of further members who count only by their votes in advance. */
   turnout: { of: 'voters' | 'attendance'; count: number; entitled: number; advance?: number } | null
+  /** How many of its meeting's votes were annulled or cancelled, and not repeated. Absent if none. */
+  voided?: number
   unit: ResultUnit
   bars: ResultBar[]
   hasRunOff: boolean

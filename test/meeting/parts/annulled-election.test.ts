@@ -43,4 +43,10 @@ test('somebody whose election is annulled after the meeting had ended is told, a
     [['cy@example.org']],
   )
   assert.match(told()[0].text.replace(/\s+/g, ' '), /Ada .* election of Cy in “Treasurer”.*Too few came/)
+
+  await give({ type: 'finish' })
+  const summary = async () =>
+    (await club.call('GET', `/meetings/${id}/published`)).json?.result?.summary ?? ''
+  const voided = /2 votes were annulled or cancelled, and not repeated/
+  await until('the public would learn of both', async () => voided.test(await summary()), 30_000)
 })

@@ -207,6 +207,20 @@ test('ranks get the number and no claim, and an outcome without figures only the
   assert.deepEqual([notesOf(declared), closingOf(declared).length], [[], 1])
 })
 
+test('an outcome without figures gets a note if somebody was shut out who could have asked for a count', () => {
+  const came = ['Cy', 'Di'].map((name) => ({ id: member(name).member, name, isEntitled: true, stays }))
+  const struck = (name, time) => ({ ...removal(name, time), type: 'rightChanged', isEntitled: false })
+  function notesAfter(...incidents): string[] {
+    const facts = meeting('yy', { incidents, attendance: came })
+    facts.polls[0].decision.outcome.declared = { result: 'carried' }
+    return notesOf(facts)
+  }
+  assert.deepEqual(notesAfter(removal('Cy'), struck('Di')), [
+    'Two voters were shut out, and could not ask for a count. Ada removed Cy from the meeting. During the meeting Ada took the right to vote from Di.',
+  ])
+  assert.deepEqual(notesAfter(removal('Cy', '20:30'), struck('Di', '18:00'), struck('Ed')), [])
+})
+
 test('older minutes are weighed by their numbers, and newer ones are not', () => {
   const circumstances = { admitted: 3, excluded: 3 }
   assert.match(

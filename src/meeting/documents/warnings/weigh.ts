@@ -13,7 +13,7 @@ import type { Touch, TouchKind } from './touch.ts'
 import { byMember, headsOf, touchesOf } from './touches.ts'
 
 /** What the touched votes could have changed. It is `unknown` where that cannot be computed. */
-export type Doubt = 'result' | 'turnout' | 'quorum' | 'unknown'
+export type Doubt = 'result' | 'turnout' | 'quorum' | 'objection' | 'unknown'
 
 /** One member's touches, or one touch of several members. `weight` is null if the facts lack it. */
 type Stake = Readonly<{ touches: Touch[]; place: keyof Stakes; isInQuorum: boolean; weight: bigint | null }>
@@ -168,12 +168,28 @@ export function couldReplacedVotesDecide(facts: MinutesFacts, vote: Vote): boole
   return doubtOf(facts, vote, decision, outcome, stakes) !== null
 }
 
-/** Null if no touched vote could have changed it, or if it has no figures. */
+/** The touches that have kept somebody who came from objecting to an outcome without figures. One objection is enough. */
+function silencing({ opened, attendance }: MinutesFacts, stakes: readonly Stake[]): Touch[] {
+  const hasCome = (member?: number): boolean => attendance.some(({ id }) => id === member)
+  return stakes.flatMap(({ touches, place }) =>
+    touches.filter(({ kind, member, at = opened }) =>
+      kind === 'taken'
+        ? place === 'unlisted' && hasCome(member) && Date.parse(at) > Date.parse(opened)
+        : kind === 'removed' || kind === 'holderGone',
+    ),
+  )
+}
+
+/** Null if no touched vote could have changed it. */
 export function weigh(facts: MinutesFacts, vote: Vote): { doubt: Doubt; touches: Touch[] } | null {
   const { decision } = vote.poll
   const outcome = decision?.outcome
-  if (!decision || !outcome || outcome.declared || outcome.assent) return null
+  if (!decision || !outcome) return null
   const stakes = stakesAt(facts, vote.poll, decision)
+  if (outcome.declared || outcome.assent) {
+    const touches = silencing(facts, stakes)
+    return touches.length > 0 ? { doubt: 'objection', touches } : null
+  }
   const doubt = stakes.length > 0 && doubtOf(facts, vote, decision, outcome, stakes)
   return doubt ? { doubt, touches: stakes.flatMap(({ touches }) => touches) } : null
 }

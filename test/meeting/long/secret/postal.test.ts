@@ -84,9 +84,8 @@ test('postal ballots turn an election, and each document and verifier says what 
   for (const text of texts)
     assert.match(text, /rest on those who counted.*6 envelopes: "?Pia"? 1, "?Quin"? 4, blank 0, invalid 1/)
 
-  const archive = await people.archive()
   const { text: proofs } = await vote.minutes('election.proofs.json')
-  const verdict = await verifyArchive(archive, { code: null, digest: null, key: null, proofs })
+  const verdict = await verifyArchive(await people.archive(), { code: null, digest: null, key: null, proofs })
   const wrongIn = (facts) => withArchive({ facts, checks: [] }, verdict).filter(({ ok }) => ok === false)
   const forged = (change) =>
     sealedAgain(json, (facts) => change(Object.assign(facts, { key: signer.sign('').key })))
@@ -106,11 +105,6 @@ test('postal ballots turn an election, and each document and verifier says what 
     assert.notDeepEqual(wrongIn(file.facts), [], String(change))
   }
 
-  await t.test('belenios-tool accepts its archive', { skip: noTool }, async () => {
-    const { uuid } = JSON.parse((await vote.as(ed, 'signatures')).json.election)
-    assert.equal(verifiedByTool(uuid, archive).status, 0)
-  })
-
   await t.test('its run-off takes postal ballots too, and starts without slips', async () => {
     const { id } = await club.ok('POST', `/meetings/${vote.id}/runoff`, {})
     const runOff = new LongVote(club, id, (await club.ok('POST', `/meetings/${id}/pass`)).path)
@@ -126,6 +120,17 @@ test('postal ballots turn an election, and each document and verifier says what 
     assert.doesNotMatch(await textOf(runOff), figures)
     assert.match(full, figures)
   })
+})
+
+test('belenios-tool accepts the archive of a vote with postal ballots', { skip: noTool }, async () => {
+  const people = await make({ group: 'BELENIOS-2048' })
+  const { vote } = people
+  const { uuid } = JSON.parse((await vote.as(bo, 'json')).json.secret.election)
+  await people.cast(bo, [1, 0])
+  await vote.as(ada, 'postconfirm', { version: await enterPost(vote, [flo], totals([0, 1])) })
+  await vote.reaches('over')
+  const { status, stderr } = verifiedByTool(uuid, await people.archive())
+  assert.equal(status, 0, stderr)
 })
 
 test('a count is refused unless it fits the envelopes, and nobody confirms what they have not seen', async () => {

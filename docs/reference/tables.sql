@@ -648,6 +648,24 @@ CREATE INDEX poll_meeting ON plenum.poll (meeting_id, ended_at);
 CREATE UNIQUE INDEX poll_number ON plenum.poll (meeting_id, number) WHERE number IS NOT NULL;
 CREATE UNIQUE INDEX poll_under_way ON plenum.poll (meeting_id) WHERE ended_at IS NULL;
 
+CREATE TABLE plenum.postal_count (
+  meeting_id bigint NOT NULL,
+  version integer NOT NULL,
+  envelopes integer NOT NULL,
+  counts jsonb,
+  entered_by text NOT NULL,
+  entered_by_chair bigint,
+  is_confirmed boolean NOT NULL DEFAULT false,
+  PRIMARY KEY (meeting_id)
+);
+
+CREATE TABLE plenum.postal_slip (
+  meeting_id bigint NOT NULL,
+  member_id bigint NOT NULL,
+  is_opened boolean NOT NULL DEFAULT false,
+  PRIMARY KEY (meeting_id, member_id)
+);
+
 CREATE TABLE plenum.request (
   meeting_id bigint NOT NULL,
   number integer NOT NULL,

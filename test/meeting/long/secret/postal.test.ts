@@ -123,7 +123,7 @@ test('postal ballots turn an election, and each document and verifier says what 
 })
 
 test('belenios-tool accepts the archive of a vote with postal ballots', { skip: noTool }, async () => {
-  const people = await make({ group: 'BELENIOS-2048' })
+  const people = await make({ group: 'RFC-3526-2048' })
   const { vote } = people
   const { uuid } = JSON.parse((await vote.as(bo, 'json')).json.secret.election)
   await people.cast(bo, [1, 0])

@@ -27,7 +27,7 @@ test(
     const [ada, bo, , , , hal] = await club.addMembers(names.map((name, n) => ({ name, number: `${n + 1}` })))
     const questions = [
       election('Chair', ['Pia', 'Quin'], 'single'),
-      election('Warden', ['Rae', 'Sol'], 'stv'),
+      election('Warden', ['Rae', 'Sol'], 'schulze'),
     ]
     const people = await makeElection(club, { chair: ada, questions, terms: { byPost: true } })
     const { vote } = people

@@ -14,6 +14,16 @@ import type { Pooled } from '../voting/pooled.ts'
 import type { HallFacts, Namesake, Way } from '../parts/hall/data.ts'
 import type { SeatChange } from '../voting/seats.ts'
 
+/** An arrival and its departure. `went` is null if they stayed to the end; `via` names a proxy from the site, and `hall` is set for a check-in. */
+export type Stay = {
+  came: Moment
+  went: Moment | null
+  via: string | null
+  hall?: Way
+  /** Set if the check-in was a mistake. `beforeCountOf` is the poll that ran then, if its hall had not been counted. */
+  undone?: { by: string; beforeCountOf?: number }
+}
+
 /** Somebody who attended. `isEntitled` means that they are on the roll. */
 export type Attendee = {
   id: number
@@ -23,8 +33,8 @@ export type Attendee = {
   isVoteless?: true
   /** Their shares, if the rules count shares and they are on the roll. */
   weight?: string
-  /** Each arrival and departure. `went` is null if they stayed to the end; `via` names a proxy from the site, and `hall` is set for a check-in. */
-  stays: { came: Moment; went: Moment | null; via: string | null; hall?: Way }[]
+  /** Documents take these from `presentIn`, which leaves out mistakes. */
+  stays: Stay[]
 }
 
 export type GivenMandate = {

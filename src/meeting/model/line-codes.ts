@@ -275,6 +275,7 @@ export const lineCodes = {
   boothSetUp: proof('The booth was set up by {by}'),
   boothOpened: poll('Question {number:n}: the booth was opened for {name} by {by}'),
   checkedOut: presence('Member {name} was checked out by {by}'),
+  checkInUndone: step('The check-in of {name} was undone as a mistake by {by}'),
   visitorListed: step('{by} listed a guest as present: {name}'),
   visitorUnlisted: step('{by} took a guest off the list of those present: {name}'),
   heldInHall: poll('Question {number:n} is decided {manner:phrase}'),

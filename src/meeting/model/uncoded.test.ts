@@ -103,6 +103,7 @@ const ofAssembly = [
   'The booth was set up by Bob',
   'Question 3: the booth was opened for Ada by Bob',
   'Member Ada was checked out by Bob',
+  'The check-in of Ada was undone as a mistake by Bob',
   'Question 3 is decided by show of hands',
   'Question 3: voting on paper: Ada, Bob',
   'Question 3: votes in the hall: 7 of 8, entered by Ada, confirmed by Bob',

@@ -12,6 +12,7 @@ import { shownOutcome } from '../voting/withheld.ts'
 import type { AdvanceFacts, AdvanceVoter, MinutesFacts, MinutesPoll, Standing } from '../minutes/facts.ts'
 import { findUnannounced } from '../minutes/announced-words.ts'
 import { withFormat } from '../minutes/format.ts'
+import { presentIn } from '../minutes/presence.ts'
 import { type RollHistory, type RollMark, rollMarks } from '../minutes/roll.ts'
 import { moment, readPolls, type RecordHead, type RecordPoll } from './record.ts'
 import { readLinkLog } from './link-log.ts'
@@ -92,9 +93,11 @@ async function readPeople(
         from (select s.member_id id, ${nameOf(sql, sql`s.member_id`)} as name,
             json_agg(json_build_object('came', ${moment(sql, 's.came')},
               'went', case when s.went < ${end} then ${moment(sql, 's.went')} end, 'via', s.via)::jsonb
-              || jsonb_strip_nulls(jsonb_build_object('hall', s.way)) order by s.came) stays
-          from (select meeting_id, member_id, came, went, via, null way from plenum.stay
-            union all select meeting_id, member_id, came, went, null, way from plenum.check_in) s
+              || jsonb_strip_nulls(jsonb_build_object('hall', s.way, 'undone', case when s.undone_by is not null
+                then jsonb_build_object('by', ${nameOf(sql, sql`s.undone_by`)}, 'beforeCountOf', s.undone_before) end))
+              order by s.came) stays
+          from (select meeting_id, member_id, came, went, via, null way, null::bigint undone_by, null::bigint undone_before from plenum.stay
+            union all select meeting_id, member_id, came, went, null, way, undone_by, undone_before from plenum.check_in) s
           where s.meeting_id = y.meeting_id and s.member_id >= 0 and s.came < ${end}
             and coalesce(s.went, 'infinity') >= ${opened}::text::timestamptz
           group by s.member_id) a), '[]') attendance,
@@ -129,7 +132,7 @@ async function readChairs(
         where o.meeting_id = ${meeting} and (o.office is null or not exists (select from terms))
           and not exists (select from terms where o.opened_at between from_at and coalesce(to_at, 'infinity'))) a order by ${name})) askers,
       to_json(array(select ${person} from membership_meeting_meetingadmins a where a.meeting_id = ${meeting} and exists (
-        select from (select meeting_id, member_id, went from plenum.stay union all select meeting_id, member_id, went from plenum.check_in) s
+        select from (select meeting_id, member_id, went from plenum.stay union all select meeting_id, member_id, went from plenum.check_in where undone_by is null) s
         where s.meeting_id = a.meeting_id and s.member_id = a.member_id and coalesce(s.went, 'infinity') >= ${since}) order by a.id)) admins`
   const { inCharge, clerks, ...evidence } = bare(row)
   return {
@@ -399,7 +402,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     : await read(() => sql<Pick<MinutesFacts, 'incidents'>[]>`select ${incidentsOf(sql, id)} incidents`)
   const incidents = bare(row?.incidents ?? [])
   const named = new Set(long?.incidents.flatMap((one) => ('member' in one ? [one.member] : [])))
-  const attended = new Set(people.attendance.map((one) => one.id))
+  const attended = new Set(presentIn({ attendance: people.attendance, polls }).map((one) => one.id))
   const apologies = bare(await read(() => readApologies(sql, id))).filter((one) => !attended.has(one.id))
   people.items = bare(await read(() => withItemActs(sql, id, people.items)))
   const attached = await read(() => readAttachedVersions(sql, id))

@@ -1,5 +1,6 @@
 import { sortedByLastName } from '../../model/last-name.ts'
-import type { Attendee, MinutesFacts } from '../../minutes/facts.ts'
+import type { Attendee, MinutesFacts, Stay } from '../../minutes/facts.ts'
+import { presentIn, undoneCheckIns } from '../../minutes/presence.ts'
 import { advanceVoters } from './advance.ts'
 import { type Block, table, written } from './block.ts'
 import { isGuestIn, visitorsIn } from './guests.ts'
@@ -18,13 +19,12 @@ export const attendance = (facts: MinutesFacts, wording: Wording): Block[] =>
         ...titled(wording.t('guests'), guests(facts, wording)),
         ...titled(wording.t('proxies'), mandates(facts, wording)),
         ...titled(wording.t('advance'), advanceVoters(facts, wording)),
+        ...titled(wording.t('undone'), mistakes(facts, wording)),
         ...titled(wording.t('listChanges'), rollChanges(facts, wording)),
       ]
 
 const titled = (title: string, blocks: Block[]): Block[] =>
   blocks.length === 0 ? [] : [{ type: 'part', number: title, title: '' }, ...blocks]
-
-type Stay = Attendee['stays'][number]
 
 /** People open their page some minutes before they reach the door, and close it after they have left. */
 const doorMs = 5 * 60_000
@@ -53,7 +53,8 @@ function staysText({ stays }: Attendee, { opened }: MinutesFacts, { t, times }: 
 }
 
 function stays(facts: MinutesFacts, wording: Wording): Block[] {
-  const { attendance, rollChanges } = facts
+  const { rollChanges } = facts
+  const attendance = presentIn(facts)
   const { t, times } = wording
   const said = (isEntitled: boolean): string => t(isEntitled ? 'yes' : 'no')
   const mayVote = ({ id, isEntitled }: Attendee): string => {
@@ -82,7 +83,7 @@ function apologies(facts: MinutesFacts, { t }: Wording): Block[] {
 }
 
 function guests(facts: MinutesFacts, wording: Wording): Block[] {
-  const { attendance, guestSpeakers = [], guestHolders = [] } = facts
+  const { guestSpeakers = [], guestHolders = [] } = facts
   const { t } = wording
   const votesOf = ({ id }: Attendee): string => {
     const names = guestHolders.find((holder) => holder.id === id)?.principals.map(({ name }) => name)
@@ -91,12 +92,25 @@ function guests(facts: MinutesFacts, wording: Wording): Block[] {
   return table(
     [t('name'), t('mayVote'), t('there')],
     [
-      ...attendance
+      ...presentIn(facts)
         .filter((one) => isGuestIn(facts, one))
         .map((one) => [one.name, votesOf(one), staysText(one, facts, wording)]),
       ...visitorsIn(facts).map((name) => [name, t('no'), t('yes')]),
       ...guestSpeakers.map((name) => [name, t('no'), t('guest.spoke')]),
     ],
+  )
+}
+
+function mistakes(facts: MinutesFacts, wording: Wording): Block[] {
+  const { t } = wording
+  const named = namingIn(facts)
+  return table(
+    [t('name'), t('undone.counted'), t('note')],
+    undoneCheckIns(facts).map(({ attendee, stay, by, hasVoted }) => [
+      named(attendee.name, attendee.id),
+      staysText({ ...attendee, stays: [stay] }, facts, wording),
+      t(hasVoted ? 'undone.stays' : 'undone.by', { by }),
+    ]),
   )
 }
 

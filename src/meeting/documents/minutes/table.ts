@@ -1,6 +1,7 @@
 import { byteOrderMark, row } from '../../../edge/files/csv.ts'
 import { plainTime } from '../record/table.ts'
 import type { Minutes, MinutesFacts } from '../../minutes/facts.ts'
+import { presentIn } from '../../minutes/presence.ts'
 import { seatHolders } from '../../voting/seats.ts'
 import { withReports } from '../../minutes/versions.ts'
 import { declaredReason } from '../../voting/declaration.ts'
@@ -10,10 +11,10 @@ import { reasonText } from '../../voting/reason-words.ts'
 import { reasonTexts } from './wording.ts'
 
 /** The attendance as CSV (docs/clients/record.md), with a row for each stay. */
-export const attendanceTable = ({ attendance }: MinutesFacts): string =>
+export const attendanceTable = (facts: MinutesFacts): string =>
   [
     byteOrderMark + row('member', 'name', 'entitled', 'came', 'left', 'proxy'),
-    ...attendance.flatMap(({ id, name, isEntitled, stays }) =>
+    ...presentIn(facts).flatMap(({ id, name, isEntitled, stays }) =>
       stays.map(({ came, went, via }) =>
         row(id, name, isEntitled ? 'yes' : 'no', plainTime(came), went ? plainTime(went) : '', via ?? ''),
       ),

@@ -1,6 +1,7 @@
 // Who was at a meeting: by name if they were few, and otherwise its officers alone.
 
 import type { Attendee, MinutesFacts } from '../../minutes/facts.ts'
+import { presentIn } from '../../minutes/presence.ts'
 import { sortedByLastName } from '../../model/last-name.ts'
 import type { Block, Fact } from '../minutes/block.ts'
 import { guestsText, isGuestIn } from '../minutes/guests.ts'
@@ -11,7 +12,7 @@ import type { ShortWording } from './texts.ts'
 const maxNamed = 25
 
 const membersIn = (facts: MinutesFacts): Attendee[] =>
-  facts.attendance.filter((one) => !isGuestIn(facts, one))
+  presentIn(facts).filter((one) => !isGuestIn(facts, one))
 
 export const hasCrowd = (facts: MinutesFacts): boolean => membersIn(facts).length > maxNamed
 

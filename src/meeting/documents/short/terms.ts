@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { inShares, millionths } from '../../../counting/shares.ts'
 import type { Census, Majority } from '../../assembly/data.ts'
+import { countMistakenAt } from '../../minutes/presence.ts'
 import { isUncounted } from '../../voting/declaration.ts'
 import { isSecret, isSimpleMajority } from '../decision/figures.ts'
 import { formatsOf } from '../record/formats.ts'
@@ -46,19 +47,20 @@ function decidingCensus(opening: Census, votes: readonly Vote[]): Census {
 }
 
 /** With `isNamed` the head lists those present, and one number is enough. */
-export function quorumTexts(
-  { facts: { opening }, votes, t, short }: ShortWording,
-  isNamed: boolean,
-): string[] {
+export function quorumTexts({ facts, votes, t, short }: ShortWording, isNamed: boolean): string[] {
+  const { opening } = facts
   if (!opening) return []
   const census = decidingCensus(opening, votes)
   const { present, represented, advance = 0, entitled, shares } = census
+  const countedAt = votes.find(({ poll }) => poll.decision?.census === census)?.poll.opened ?? facts.opened
+  const mistaken = countMistakenAt(facts, countedAt)
   const quorum = needsQuorum(opening) ? (census.quorate ? 'met' : 'missed') : 'none'
   const held = [shares?.present, shares?.represented, shares?.advance].map((part = '0') => millionths(part))
   return [
     isNamed && advance === 0
       ? short('quorum', { count: takingPart(census), entitled, quorum })
       : short('attendance', { present, represented, advance, entitled, quorum }),
+    ...(mistaken > 0 ? [short('mistaken', { n: mistaken })] : []),
     ...(shares
       ? [
           short('shares', {

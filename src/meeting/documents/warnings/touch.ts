@@ -8,6 +8,7 @@ export type TouchKind =
   | 'paperTakenBack'
   | 'replaced'
   | 'advanceDropped'
+  | 'checkInUndone'
 
 /** What an officer did to one member's vote, or to `count` votes of members who are not named. */
 export type Touch = Readonly<

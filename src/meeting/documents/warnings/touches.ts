@@ -2,6 +2,7 @@
 
 import type { Incident } from '../../incidents/kinds.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
+import { undoneCheckIns } from '../../minutes/presence.ts'
 import { isBoardsDischarge } from '../../voting/item-kinds.ts'
 import { touchesIn } from './incident-weights.ts'
 import type { Touch, TouchKind } from './touch.ts'
@@ -71,6 +72,21 @@ const formsInAdvance = ({ advanceVoters = [] }: MinutesFacts): Touch[] =>
     enteredBy ? [{ kind: 'paper', member: id, name, by: enteredBy, at }] : [],
   )
 
+/** Such a member was in a question's quorum and among those who could vote, and may not have been there. */
+const mistakenCheckIns = (facts: MinutesFacts): Touch[] =>
+  undoneCheckIns(facts).flatMap(({ by, questions }) =>
+    questions.flatMap(({ poll: { opened, decision }, electors }) =>
+      electors.map(({ id, name }): Touch => ({
+        kind: 'checkInUndone',
+        member: id,
+        name,
+        by,
+        at: opened,
+        ...(decision && { number: decision.number }),
+      })),
+    ),
+  )
+
 /** Gives an id to a touch that has only a name, and the other way round, so that each member counts once. */
 function identified(touches: Touch[], facts: MinutesFacts): Touch[] {
   const isLacking = ({ member, name }: Touch): boolean => (member === undefined) !== (name === undefined)
@@ -117,6 +133,7 @@ function gather(facts: MinutesFacts): Touch[] {
     ...recordedTouches(facts, known),
     ...formerBoard(facts),
     ...formsInAdvance(facts),
+    ...mistakenCheckIns(facts),
   ]
   // A touch without a time lies before the opening, or is known at it.
   const timed = identified(all, facts).map((touch) => ({ touch, time: Date.parse(touch.at ?? facts.opened) }))

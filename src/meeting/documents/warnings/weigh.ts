@@ -34,8 +34,9 @@ const isOfRight = ({ kind }: Touch): boolean => kind === 'given' || kind === 'ta
 
 const wasThroughout = (attendee: Attendee | undefined, { opened, ended }: MinutesPoll): boolean =>
   attendee?.stays.some(
-    ({ came, went, via }) =>
+    ({ came, went, via, undone }) =>
       via === null &&
+      !undone &&
       Date.parse(came) <= Date.parse(opened) &&
       (went === null || Date.parse(went) >= Date.parse(ended ?? opened)),
   ) === true

@@ -49,6 +49,10 @@ export function checkIn(
   const isExposed = way === 'paper' && wouldBeExposed(meeting, member)
   const agreed = isExposed && fewAgree && by.admin && poll ? recordAgreed(meeting, poll, by, member) : null
   const ofVote = agreed ?? (way || wasMistake ? correctHands(meeting, member, way) : null)
+  if (way === null && wasMistake && (before ?? ofVote)) {
+    const undone = undoCheckIn(meeting, by, member, name)
+    return ofVote ? both(undone, ofVote) : undone
+  }
   if (before === way) return ofVote ?? changeIn('hall', [])
   const belongs =
     isEntitled(roll, member) ||
@@ -69,6 +73,16 @@ export function checkIn(
   const made = ofVote ? both(checkedIn, ofVote) : checkedIn
   const revoked = before === null && revokeOnJoin(meeting, [member])
   return revoked ? both(made, revoked) : made
+}
+
+function undoCheckIn({ poll }: Meeting, by: Attendee, member: MemberId, name: string): Change {
+  const beforeCountOf = poll && poll.hall?.confirmedBy === undefined ? poll.id : null
+  return changeIn(
+    'hall',
+    [systemLine('checkInUndone', { name, by: by.name })],
+    { mistaken: member, by: by.id, beforeCountOf },
+    { type: 'checkedIn', member, way: null },
+  )
 }
 
 /**

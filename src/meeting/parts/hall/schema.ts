@@ -16,3 +16,7 @@ export const hallTables = `
   alter table plenum.office
     drop constraint office_role_check,
     add constraint office_role_check check (role in ('chair', 'secretary', 'teller', 'checker', 'usher'))`
+
+/** Who has undone a check-in as a mistake, and the running poll, if its hall was still to be counted. */
+export const undoneCheckIns = `
+  alter table plenum.check_in add undone_by bigint, add undone_before bigint`

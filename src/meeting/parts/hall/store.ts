@@ -2,6 +2,7 @@ import type { ISql } from 'postgres'
 import { Conflict } from '../../../hub/room-rules.ts'
 import { withoutDirections } from '../../../hub/text.ts'
 import type { Namesake } from './data.ts'
+import type { HallTypes } from './types.ts'
 import type { MemberId } from '../../model/member.ts'
 import type { PartStore } from '../../store/part-store.ts'
 
@@ -25,14 +26,20 @@ export const hallStore: PartStore<'hall'> = {
       await tx`select plenum.require_rows('plenum.check_in', ${count}, ${write.gone.length})`
       return
     }
+    if ('mistaken' in write) return await undoCheckIn(tx, meeting, write)
     const { member, way, by } = write
     const ended = await tx`
       update plenum.check_in set went = clock_timestamp()
       where meeting_id = ${meeting} and member_id = ${member} and went is null`
+    // After a change of the way the new stay begins exactly where the last one ends, so that both can be undone together.
+    const came =
+      ended.count > 0
+        ? tx`(select max(went) from plenum.check_in where meeting_id = ${meeting} and member_id = ${member})`
+        : tx`clock_timestamp()`
     const { count } = way
       ? await tx`
-          insert into plenum.check_in (meeting_id, member_id, way, checked_by)
-          values (${meeting}, ${member}, ${way}, ${by})`
+          insert into plenum.check_in (meeting_id, member_id, way, checked_by, came)
+          values (${meeting}, ${member}, ${way}, ${by}, ${came})`
       : ended
     await tx`select plenum.require_rows('plenum.check_in', ${count}, 1)`
     // Whoever has been let in at the door need not wait in the lobby too.
@@ -41,6 +48,20 @@ export const hallStore: PartStore<'hall'> = {
         update membership_membermeetingkey set allowrejoin = true
         where meeting_id = ${meeting} and member_id = ${member} and not allowrejoin`
   },
+}
+
+/** Ends and marks the stays since a member's last arrival. */
+async function undoCheckIn(
+  tx: ISql,
+  meeting: number,
+  { mistaken, by, beforeCountOf }: Extract<HallTypes['write'], { mistaken: MemberId }>,
+): Promise<void> {
+  await tx`
+    with stays as (select came, went from plenum.check_in where meeting_id = ${meeting} and member_id = ${mistaken})
+    update plenum.check_in
+    set went = coalesce(went, clock_timestamp()), undone_by = ${by}, undone_before = ${beforeCountOf}::bigint
+    where meeting_id = ${meeting} and member_id = ${mistaken} and undone_by is null
+      and came >= (select max(came) from stays s where not exists (select from stays where went = s.came))`
 }
 
 /** Whether somebody else has recorded a member as present. */

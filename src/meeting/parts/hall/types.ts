@@ -20,5 +20,6 @@ export type HallTypes = {
   write:
     | { member: MemberId; way: Way | null; by: MemberId }
     | { gone: MemberId[] }
+    | { mistaken: MemberId; by: MemberId; beforeCountOf: number | null }
     | { poll: number; vote: HallVote }
 }

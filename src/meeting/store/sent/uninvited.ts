@@ -31,7 +31,7 @@ export async function readUninvited(sql: ISql, meeting: number): Promise<number[
   const [{ ids }] = await sql<[{ ids: number[] }]>`
     select to_json(array(select k.member_id from ${withoutLink(sql, meeting, true)}
       except select member_id from plenum.stay where meeting_id = ${meeting}
-      except select member_id from plenum.check_in where meeting_id = ${meeting} order by 1)) ids`
+      except select member_id from plenum.check_in where meeting_id = ${meeting} and undone_by is null order by 1)) ids`
   return ids
 }
 

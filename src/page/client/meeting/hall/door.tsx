@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useId, useRef, useState } from 'preact/hooks'
 import type { DoorData, Way } from '../../../../meeting/parts/hall/data.ts'
+import { AskDialog } from '../../kit/dialog.tsx'
 import { useTools } from '../../live/hooks.ts'
 import { useGive } from '../../live/send.ts'
 import { isChair, type State } from '../../live/state.ts'
@@ -128,6 +129,7 @@ function Found({
   onMark,
 }: FoundProps): JSX.Element {
   const [isPaperWanted, wantPaper] = useState(false)
+  const [isUndoing, setUndoing] = useState(false)
   const choose = (next: Way | null): void => {
     wantPaper(next === 'paper')
     if (next !== way && !(next === 'paper' && isFew && mayRecord)) onMark?.(next)
@@ -138,6 +140,11 @@ function Found({
         <bdi>{name}</bdi>
         {isVoteless && <span class="badge plain">{t('door.voteless')}</span>}
         {isOnline && <span class="badge plain">{t('door.online')}</span>}
+        {(way ?? cancelsAdvance) && (
+          <button type="button" class="link" aria-disabled={!onUndo} onClick={() => setUndoing(true)}>
+            {t('door.mistake')}
+          </button>
+        )}
       </p>
       <div class="hall-choices" role="group" aria-label={name}>
         {(['device', ...(hasBooth ? (['booth'] as const) : []), 'paper', null] as const).map((next) => (
@@ -157,10 +164,17 @@ function Found({
           </button>
         )}
       </div>
-      {cancelsAdvance && (
-        <button type="button" class="link" onClick={() => onUndo?.()}>
-          {t('door.mistake')}
-        </button>
+      {isUndoing && onUndo && (
+        <AskDialog
+          title={name}
+          yes={t('door.undo')}
+          no={t('count.cancel')}
+          onYes={onUndo}
+          onClose={() => setUndoing(false)}
+        >
+          <p>{t('door.undoMore')}</p>
+          {cancelsAdvance && <p>{t('door.undoAdvance')}</p>}
+        </AskDialog>
       )}
       {thisVote && <p class="alarm">{t('door.thisVote', { way: thisVote })}</p>}
       {isFew && (isPaperWanted || way === 'paper') && (

@@ -11,6 +11,7 @@ import type { MemberId } from '../model/member.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { censusLine } from '../voting/lines.ts'
 import { changeMandate } from '../voting/mandate.ts'
+import { newcomersTo } from '../voting/names.ts'
 import { afterTiebreak } from '../voting/lots.ts'
 import type { Rules } from './rules.ts'
 import { refuse } from '../model/rejections.ts'
@@ -125,21 +126,24 @@ function setWeights(
 
 /**
  * Adds somebody to the roll, or strikes them off it. A member whose name is unknown here was never in the
- * meeting.
+ * meeting, and is no newcomer.
  */
 function changeRoll(
   { attendees, departed, poll }: Meeting,
-  { roll, isFixed, rules }: Assembly,
+  assembly: Assembly,
   by: Attendee,
   asked: Checked<RollChange>,
 ): Change | Rejection {
+  const { roll, isFixed, rules } = assembly
   if (isRejection(asked)) return asked
   if (!roll || !isFixed) return refuse('rollNotFixed')
   // A question fixes the number of entitled members.
   if (questionOf(poll)) return refuse('rollDuringVote')
   const { member, entitled, reason, weight } = asked
   const enrolled = roll.get(member)
-  const name = enrolled?.name ?? attendees.get(member)?.name ?? departed.get(member)?.name
+  const known =
+    enrolled ?? attendees.get(member) ?? departed.get(member) ?? new Map(newcomersTo(assembly)).get(member)
+  const name = known?.name
   if (name === undefined || isOrganiser(member) || (!enrolled && !entitled)) return noMember
   if (enrolled && weight !== undefined) return refuse('weightsFixed')
   if (!enrolled && weight === undefined && usesShares(rules)) return refuse('weightMissing')

@@ -34,6 +34,8 @@ export type SiteAssembly = {
   voided?: MemberId[] | null
   /** Everybody whom a stored proxy names, ended or not, before the opening. Erasing somebody deletes their proxies. */
   parties?: MemberId[] | null
+  /** How many have a key from an association, and the sum of their ids, before the opening. */
+  keyHolders?: { count: number; sum: number } | null
 }
 
 /** What changes in an item when the organiser changes a group. */
@@ -78,17 +80,21 @@ const isRollStale = ({ roll, isFixed, rules, mandates, valid }: Assembly, voided
   !rules.mandates.guests &&
   Array.from(mandates.keys()).some((one) => isEntitled(roll, one) && valid.has(one) === voided.includes(one))
 
+/** An association gives keys to just those on the roll and to guests. So the keys show cheaply that its members have changed. */
+function hasOtherMembers({ roll, isFixed }: Assembly, { keyHolders, guests = [] }: SiteAssembly): boolean {
+  if (!roll || isFixed || !keyHolders) return false
+  const known = Array.from(new Set([...roll.keys(), ...guests.map(([id]) => id)]))
+  return known.length !== keyHolders.count || known.reduce((sum, id) => sum + id, 0) !== keyHolders.sum
+}
+
 const isSameMandate = (one: Mandate, other: Mandate | undefined): boolean =>
   one.holder === other?.holder && one.isResting === other.isResting
 
 /**
  * Returns the change that syncs the view with the database, except for local changes since `asOf`; null if they agree.
  */
-export function followAssembly(
-  { assembly }: Meeting,
-  { rules, mandates, agenda, details, guests, admins, advanceVoters, voided, parties }: SiteAssembly,
-  asOf: number,
-): Change | null {
+export function followAssembly({ assembly }: Meeting, site: SiteAssembly, asOf: number): Change | null {
+  const { rules, mandates, agenda, details, guests, admins, advanceVoters, voided, parties } = site
   if (assembly && assembly.revision > asOf) return null
   const ofAgenda = assembly && agenda ? followAgenda(assembly.parts.agenda, agenda) : null
   const known = new Map(assembly ? storedMandates(assembly).map((one) => [one.principal, one]) : [])
@@ -99,7 +105,7 @@ export function followAssembly(
   // The rules cannot change once the roll is fixed.
   if (!assembly?.isFixed && !isDeepStrictEqual(assembly?.rules, rules))
     facts.push({ type: 'rulesSet', rules }, { type: 'rollRead', people: null, isFixed: false })
-  else if (assembly && voided && isRollStale(assembly, voided))
+  else if (assembly && (hasOtherMembers(assembly, site) || (voided && isRollStale(assembly, voided))))
     facts.push({ type: 'rollRead', people: null, isFixed: false })
   if (
     advanceVoters &&

@@ -10,7 +10,7 @@ import { isChairFull } from '../assembly/chair-proxies.ts'
 import { noRules } from '../assembly/commands.ts'
 import { missingIn } from '../assembly/missing.ts'
 import { findMembers } from '../voting/roll.ts'
-import { invitedTo } from '../voting/names.ts'
+import { invitedTo, newcomersTo } from '../voting/names.ts'
 import { isInAssembly, type Meeting } from '../model/view.ts'
 import { hasOffice } from '../parts/office/data.ts'
 import {
@@ -134,7 +134,9 @@ export class Questions {
       const { assembly, attendees, departed } = meeting
       if (!assembly) return noRules
       const guests = assembly.rules.mandates.guests ? invitedTo(assembly) : []
-      const others = [...guests, ...departed, ...attendees].filter(([id]) => !isOrganiser(id))
+      const others = [...guests, ...newcomersTo(assembly), ...departed, ...attendees].filter(
+        ([id]) => !isOrganiser(id),
+      )
       const found = findMembers(assembly.roll, others, question.search, usesShares(assembly.rules))
       if (this.#searches.pendingCount >= maxSearches) return busy
       const all = await this.#searches(async () =>

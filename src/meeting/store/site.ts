@@ -154,6 +154,9 @@ function news(sql: ISql, watched: readonly Watched[]): PendingQuery<Row[]> {
             'advanceVoters', case when y.roll_fixed_at is null then ${advanceVoters(sql)} end,
             'voided', (select array(select principal_id from plenum.mandate where meeting_id = m.id and ended_at is null and told_void order by id)
               from plenum.association where y.roll_fixed_at is null),
+            'keyHolders', (select (select json_build_object('count', count(*), 'sum', coalesce(sum(member_id), 0))
+                from membership_membermeetingkey where meeting_id = m.id)
+              from plenum.association where y.roll_fixed_at is null),
             'parties', (select array(select distinct unnest(array[principal_id, holder_id]) from plenum.mandate where meeting_id = m.id order by 1)
               from plenum.association where y.roll_fixed_at is null),
             'agenda', case when m.state = ${codeOf('pending')} then ${agendaStore.stored(sql)} end)

@@ -1,7 +1,7 @@
 import type { MemberId } from '../../model/member.ts'
 
-/** Those who have a key and are not on the roll, present or not. Unless the rules let them hold proxies, these are only an association's invited guests. */
-export type Invited = readonly (readonly [id: MemberId, name: string])[]
+/** Those who have a key and are not on the roll, present or not. Unless the rules let them hold proxies, these are only an association's invited guests, and newcomers: members who got their key after the opening. */
+export type Invited = readonly (readonly [id: MemberId, name: string, isNewcomer?: true])[]
 
 export type GuestsTypes = {
   command: never

@@ -50,6 +50,8 @@ export type DoorData = {
   namesakes?: Namesake[]
   /** The first invited guests who hold no proxy, whatever is looked for; absent if there are none. */
   guests?: { id: MemberId; name: string; isPresent: boolean }[]
+  /** The members who were looked for, and were added after the opening. They need a chair's change of the roll. */
+  unlisted?: { id: MemberId; name: string }[]
   people: {
     id: MemberId
     name: string

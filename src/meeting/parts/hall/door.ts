@@ -13,7 +13,7 @@ import { type DoorData, maxAtTable, type Way } from './data.ts'
 import { agreedLines, wouldBeExposed } from './few.ts'
 import type { HallCommand } from './types.ts'
 import { lastNameOf } from '../../model/last-name.ts'
-import { invitedTo, nameIn } from '../../voting/names.ts'
+import { invitedTo, nameIn, newcomersTo } from '../../voting/names.ts'
 import { minVoters } from '../../voting/secrecy.ts'
 import { boundTo, hallVoteOf } from '../../voting/ledger.ts'
 import { rightTo, takesPaper } from '../../voting/right.ts'
@@ -125,6 +125,16 @@ function recordAgreed(meeting: InAssembly, poll: Poll, by: Attendee, member: Mem
   return changeVote(id, { ...hall, agreed }, agreedLines(meeting, by, number, [member]))
 }
 
+function findNewcomers(
+  { assembly }: InAssembly,
+  wanted: string | readonly MemberId[],
+): Required<DoorData>['unlisted'] {
+  if (wanted === '') return []
+  const isByName = typeof wanted === 'string'
+  const among = newcomersTo(assembly).filter(([id]) => isByName || wanted.includes(id))
+  return findMembers(null, among, isByName ? wanted : '').people.slice(0, maxAtTable)
+}
+
 /** The people whom an usher looks for: by a part of their name, or the one whose card was read. */
 export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]): DoorData {
   const { assembly, attendees, poll } = meeting
@@ -147,8 +157,10 @@ export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]
     if (by !== null) return state === 'hall' ? 'paper' : 'device'
     return state === 'open' && voter === member && !takesPaper(question) ? 'device' : null
   }
+  const unlisted = findNewcomers(meeting, wanted)
   return {
     count,
+    ...(unlisted.length > 0 && { unlisted }),
     ...(guests.length > 0 && { guests }),
     people: people.slice(0, maxAtTable).map(({ id, name }) => {
       const [way = null, thisVote] = [parts.hall.get(id), fixedWay(id)]

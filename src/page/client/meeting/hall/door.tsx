@@ -27,6 +27,7 @@ export function Door({ state }: { state: State }): JSX.Element {
   const [card, setCard] = useState<string | null>(null)
   const [isScanning, scan] = useState(false)
   const { hall: sums, door, booth } = state.hall
+  const { entitled, voteless } = state.assembly ?? {}
   const isConnected = state.phase.type === 'in'
   // A hand scanner types the link, which is no name to look for.
   const search = /^http|\//i.test(typed) ? null : typed.trim()
@@ -35,7 +36,7 @@ export function Door({ state }: { state: State }): JSX.Element {
     if (!isConnected || !wanted) return
     const timer = setTimeout(() => client.askDoor(wanted), 'search' in wanted && search ? askAfterMs : 0)
     return () => clearTimeout(timer)
-  }, [search, card, sums, isConnected, state.poll?.id, state.poll?.hall?.voters])
+  }, [search, card, sums, isConnected, entitled, voteless, state.poll?.id, state.poll?.hall?.voters])
   const read = (text: string): void => {
     setCard(keyIn(text) ?? '')
     type('')
@@ -45,7 +46,7 @@ export function Door({ state }: { state: State }): JSX.Element {
     // The next name or card replaces this one.
     if (!isScanning && (typed !== '' || card !== null)) field.current?.select()
   }
-  const { count = 0, people = [] } = (card !== '' && door) || {}
+  const { count = 0, people = [], unlisted = [] } = (card !== '' && door) || {}
   return (
     <section class="step hall-door" aria-labelledby={`${id}-title`}>
       <p class="spread">
@@ -97,10 +98,16 @@ export function Door({ state }: { state: State }): JSX.Element {
             onMark={isConnected ? (way, fewAgree) => mark(one.id, way, fewAgree) : null}
           />
         ))}
+        {unlisted.map((one) => (
+          <li key={`unlisted ${one.id}`}>
+            <bdi>{labelOf(state, one)}</bdi>
+            <p class="alarm">{t('door.unlisted')}</p>
+          </li>
+        ))}
       </ul>
       <p class="hint" role="status">
         {count > people.length && t('door.more', { n: count - people.length })}
-        {door && count === 0 && t(card === null ? 'door.none' : 'door.noCard')}
+        {door && count + unlisted.length === 0 && t(card === null ? 'door.none' : 'door.noCard')}
       </p>
       <div class="hall-choices hall-guests">
         <GuestButtons state={state} />

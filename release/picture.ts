@@ -182,7 +182,7 @@ async function evening(): Promise<void> {
 
   await button(desk, 'More').click()
   await button(desk, 'Check-in at the door').click()
-  await button(desk, 'Present').first().waitFor()
+  await button(desk, 'No phone').first().waitFor()
   await take('chair-check-in', desk)
   await button(desk, 'Back to the meeting').click()
   await goOn(desk, 'Next: the end of the meeting', 'Finish the meeting')

@@ -1199,8 +1199,13 @@ function readHall(poll, isValid, of) {
   const onPaper = new Set(voters)
   need(electors.filter(({ id }) => onPaper.has(id)).length === voters.length, wrong)
   need(!ballots?.papers.some(({ id }) => onPaper.has(id)), wrong)
-  const most = manner ? papersOf(poll) - advanceOf(poll).size : voters.length
-  if (manner ? manner === 'assent' : mode !== 'secret') {
+  const inAdvance = advanceOf(poll)
+  const present = new Set(voters.filter((id) => !inAdvance.has(id)))
+  const most = manner ? papersOf(poll) - inAdvance.size : present.size
+  const isOpen = !manner && mode !== 'secret'
+  // Hands beside the votes that were cast online: nobody is among both.
+  if (isOpen && totals) need(!isRanked(election) && !votes.some(({ id }) => present.has(id)), wrong)
+  else if (isOpen || manner === 'assent') {
     need(!totals && !rankings, wrong)
     return []
   }

@@ -46,7 +46,7 @@ import {
 import { postalTables } from './long/secret/postal-schema.ts'
 import { commentTable, correctionTables, longTables, toldTerms } from './long/schema.ts'
 import { advanceFates, advanceTables } from './long/advance/schema.ts'
-import { hallTables, undoneCheckIns } from './parts/hall/schema.ts'
+import { hallTables, hallTotalsColumn, undoneCheckIns } from './parts/hall/schema.ts'
 import { describeUnfinished, resumeVotes } from './long/restored.ts'
 import { resultColumns } from './long/result/schema.ts'
 
@@ -315,6 +315,7 @@ const migrations: Migrations = {
   // Outcomes without figures can have a note, and the public summary counts annulled votes.
   129: 'update plenum.minutes set is_listed = false',
   130: undoneCheckIns,
+  131: hallTotalsColumn,
 }
 
 const site: ForeignTables = {

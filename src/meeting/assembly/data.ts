@@ -201,6 +201,8 @@ export type QuestionTerms = PutWords & {
   signers?: readonly Signer[]
   /** Set if nobody votes online. `mode` is then `hidden`. */
   manner?: Manner
+  /** Whether the hall gives totals in an open vote. Without it, the hall's votes are entered by name. */
+  hallTotals?: boolean
   /** Set with the `manner` `declared`. */
   declared?: Declaration
   /** The people whom a motion elects if it is carried: en bloc, or by acclamation if the `manner` is `assent`. */

@@ -22,7 +22,7 @@ import { isEntitled } from '../voting/roll.ts'
 import type { Listed } from '../model/wording.ts'
 import { refuse } from '../model/rejections.ts'
 import { agreedLines } from '../parts/hall/few.ts'
-import { fewOnPaper, mannerLines, hallRefusal } from '../parts/hall/put.ts'
+import { fewOnPaper, mannerLines, hallRefusal, hallTotalsIn } from '../parts/hall/put.ts'
 import { minVoters } from '../voting/secrecy.ts'
 import { newLedger } from '../voting/ledger.ts'
 import { holdAdvance } from '../voting/advance.ts'
@@ -193,6 +193,7 @@ function withAttendance(
     },
     ...(item !== null && { item }),
     ...ofSecret,
+    ...hallTotalsIn(roll, { ...draft, ...basis.terms, barred: basis.leftOut }),
     ...(declared && { declared }),
     ...(office && { office }),
   }

@@ -80,6 +80,7 @@ function randomTerms(random: Random): Terms {
     barred: [3, 4, 15].filter(() => random.chance(0.5)),
     item,
     ...(mode === 'named' && { barredGroup: { group: 1, name: 'Board', members: [] } }),
+    ...(mode !== 'secret' && { hallTotals: mode === 'named' }),
     ...(isBloc && { bloc: ['Ann', 'Ben'] }),
     ...(item && (isBloc || kind === 'election') && random.chance(0.5) && { office: 'secretary' }),
     ...(kind === 'election' && {

@@ -84,6 +84,8 @@ export const decisionFields = {
   signers: v.exactOptional(v.boolean(invalid('signers'))),
   /** Set for a vote that is held wholly in the hall. */
   manner: v.exactOptional(v.picklist(['hands', 'paper', 'assent', 'declared'], invalid('manner'))),
+  /** Whether the hall's part of an open vote is entered as totals. */
+  hallTotals: v.exactOptional(v.boolean(invalid('hallTotals'))),
   declared: v.exactOptional(DeclarationFields),
   /** The names that a motion elects together. */
   bloc: v.exactOptional(v.pipe(v.array(v.unknown(), invalid('bloc')), ElectionFields.entries.answers)),

@@ -31,7 +31,17 @@ export type Question = {
 }
 
 /** These need people in a room, or a vote before this one. */
-const ofSitting = ['manner', 'declared', 'seal', 'signers', 'repeats', 'office', 'wordings', 'items']
+const ofSitting = [
+  'manner',
+  'hallTotals',
+  'declared',
+  'seal',
+  'signers',
+  'repeats',
+  'office',
+  'wordings',
+  'items',
+]
 
 /** Until the nominations close, stand-ins fill the seats, so that the other terms can be checked. */
 function withStandIns(draft: Draft): Draft {

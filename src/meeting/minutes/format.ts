@@ -82,6 +82,10 @@ function needsSixth(incidents: readonly Happening[]): boolean {
   )
 }
 
+/** Whether the hall gave totals in an open vote. A verifier of the fifth format would ask for names. */
+export const hasHandsBesideVotes = ({ hall, decision }: MinutesPoll): boolean =>
+  hall?.totals !== undefined && decision !== undefined && !decision.manner && decision.mode !== 'secret'
+
 function hasTermOf(format: number, { long }: Content): boolean {
   return termNames.some((name) => termKinds[name].format === format && long?.terms[name])
 }
@@ -94,6 +98,7 @@ function oldestFormat(facts: Content): MinutesFacts['format'] {
   )
     return 'plenum-minutes-6'
   if (hasTermOf(6, facts) || needsSixth(facts.long?.incidents ?? [])) return 'plenum-minutes-6'
+  if (facts.polls.some(hasHandsBesideVotes)) return 'plenum-minutes-6'
   if (facts.incidents?.some(({ type }) => type === 'proxyException')) return 'plenum-minutes-6'
   if (hasTermOf(5, facts) || facts.long?.incidents.some(hasLaterFacts)) return 'plenum-minutes-5'
   if (sinceFourth.some((isUsed) => isUsed(facts))) return 'plenum-minutes-4'

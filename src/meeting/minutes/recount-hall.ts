@@ -4,6 +4,8 @@ import { isRanked } from '../voting/ranks.ts'
 import { areTotals, namelessOf } from '../voting/totals.ts'
 import { apartFrom } from '../parts/hall/together.ts'
 import type { Read } from '../model/secret.ts'
+import type { Totals } from '../voting/data.ts'
+import { hasHandsBesideVotes } from './format.ts'
 import type { MinutesPoll } from './facts.ts'
 import { isNameless } from '../voting/secrecy.ts'
 
@@ -24,6 +26,18 @@ export function withOwnCount(poll: MinutesPoll, online: readonly Read[]): Minute
   return count && { ...poll, hall: { ...hall, ...count } }
 }
 
+/** Whether these can be the hands of those in the hall whose votes in advance do not count. None of them has another vote. */
+function areHands(poll: MinutesPoll, totals: Totals): boolean {
+  const inAdvance = new Set(poll.advance?.voters)
+  const present = new Set(poll.hall?.voters.filter((id) => !inAdvance.has(id)))
+  return (
+    !isRanked(poll.decision?.election?.method) &&
+    !poll.votes?.some(({ id = 0 }) => present.has(id)) &&
+    totals.papers <= present.size &&
+    areTotals(askedIn(poll), totals)
+  )
+}
+
 /** The papers from the hall that name nobody; null if they cannot be right, or somebody may have voted both ways. */
 export function namelessPapers(poll: MinutesPoll): (Choice | null)[] | null {
   const { hall, decision, electors = [], votes, ballots } = poll
@@ -33,8 +47,10 @@ export function namelessPapers(poll: MinutesPoll): (Choice | null)[] | null {
   const onPaper = new Set(voters)
   if (electors.filter(({ id }) => onPaper.has(id)).length !== voters.length) return null
   if (ballots?.papers.some(({ id }) => onPaper.has(id))) return null
-  if (!decision || !isNameless(decision)) return totals || rankings ? null : []
   const asked = askedIn(poll)
+  if (totals && hasHandsBesideVotes(poll))
+    return !rankings && areHands(poll, totals) ? namelessOf(asked, hall) : null
+  if (!decision || !isNameless(decision)) return totals || rankings ? null : []
   const isRight = isRanked(asked.election?.method)
     ? !totals &&
       rankings &&

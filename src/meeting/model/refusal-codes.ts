@@ -604,6 +604,7 @@ export const invalidFields: Readonly<Record<string, string>> = {
   anyway: '`newpoll`',
   fewAgree: '`newpoll`, `checkin`',
   wasMistake: '`checkin`',
+  hallTotals: '`newpoll`',
   advanceKnown: '`newpoll`',
   election:
     '`newpoll`: `method`, `seats`, `unranked`, `leastCast` or `by` is invalid, `by` contradicts the majority, `reopen` or `dropsLast` does not suit the method, or `election` and `kind` do not match',

@@ -197,6 +197,7 @@ export async function writeQuestion(
     seal = null,
     signers,
     manner = null,
+    hallTotals = null,
     bloc = null,
     office = null,
     text = null,
@@ -214,7 +215,7 @@ export async function writeQuestion(
         bloc = ${bloc}::text[], office = ${office && JSON.stringify(office)}::text::jsonb, text = ${text}::text, wordings = ${wordings}::text[],
         signers = ${signers ? json(signers) : null}::text::jsonb, hall = ${hall ? json(hall) : null}::text::jsonb,
         declared = ${terms.declared ? json(terms.declared) : null}::text::jsonb,
-        items = ${items}::int[], held = ${held ? json(held) : null}::text::jsonb
+        hall_totals = ${hallTotals}::boolean, items = ${items}::int[], held = ${held ? json(held) : null}::text::jsonb
       where id = ${poll}`,
   )
   await insertElectors(tx, poll, electors)
@@ -338,7 +339,7 @@ export const storedTerms = (sql: ISql): PendingQuery<Row[]> => sql`
   json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode, 'roles', o.roles, 'majority', o.majority,
     'repeats', o.repeats, 'census', o.census, 'outcome', o.outcome, 'item', o.item_id, 'election', o.election, 'seal', o.seal, 'signers', o.signers,
     'bloc', o.bloc, 'office', o.office, 'text', o.text, 'wordings', o.wordings, 'items', o.items, 'annulled', o.annulled,
-    'declared', o.declared, 'manner', o.manner, 'minutes', o.minutes, 'barred', coalesce((select json_agg(e.member_id) from plenum.elector e where e.poll_id = o.id and e.barred), '[]'))`
+    'declared', o.declared, 'manner', o.manner, 'hallTotals', o.hall_totals, 'minutes', o.minutes, 'barred', coalesce((select json_agg(e.member_id) from plenum.elector e where e.poll_id = o.id and e.barred), '[]'))`
 
 /** SQL for the running question: its terms, its electors, and who has voted for others. */
 export const storedQuestion = (sql: ISql): PendingQuery<Row[]> => sql`
@@ -370,6 +371,7 @@ export type StoredTerms = Omit<
   | 'signers'
   | 'minutes'
   | 'manner'
+  | 'hallTotals'
   | 'declared'
   | 'bloc'
   | 'office'
@@ -390,6 +392,7 @@ export type StoredTerms = Omit<
   election: Election | null
   seal: 'tellers' | null
   manner: Manner | null
+  hallTotals: boolean | null
   declared: Declaration | null
 }
 
@@ -400,6 +403,7 @@ export const termsFrom = ({
   signers,
   minutes,
   manner,
+  hallTotals,
   declared,
   bloc,
   office,
@@ -413,6 +417,7 @@ export const termsFrom = ({
   ...(minutes !== null && { minutes }),
   ...(seal && { seal }),
   ...(manner && { manner }),
+  ...(hallTotals !== null && { hallTotals }),
   ...(declared && { declared }),
   ...(signers && { signers }),
   ...(item !== null && { item }),

@@ -348,6 +348,55 @@ test('in a show of hands each member counts once, after any series of check-ins,
   )
 })
 
+test('beside phones each member counts once, after any series of check-ins, mistakes and restarts', () => {
+  const step = fc.tuple(fc.constantFrom(5, 6, 7), fc.constantFrom('comes', 'leaves', 'mistake', 'restart'))
+  fc.assert(
+    fc.property(fc.array(step), (steps) => {
+      const meeting = opened([5, 6, 8].map((member) => [member, 0]))
+      const ask = (command) => assert.equal(meeting.ask(1, command), 'done')
+      ask({ type: 'mandate', principal: 8, holder: 7 })
+      for (const user of [5, 6, 7]) ask({ type: 'checkin', user, way: 'paper' })
+      assert.equal(put(meeting, { hallTotals: true }), 'done')
+      assert.equal(vote(meeting, 2, 2), 'done')
+      const restored = new Set()
+      for (const [user, act] of steps) {
+        if (act === 'restart') meeting.reload()
+        else
+          ask({ type: 'checkin', user, way: act === 'comes' ? 'paper' : null, wasMistake: act === 'mistake' })
+        if (act === 'mistake') restored.add(user)
+        if (act === 'comes') restored.delete(user)
+      }
+      const hands = 4 - restored.size
+      const { size, voters } = meeting.told('admins', 'papercount')
+      assert.deepEqual([size, voters.length], [hands, hands])
+      const count = (papers) => ({ type: 'papercount', poll: 1, totals: { papers, tally: [0, papers, 0] } })
+      assert.equal(meeting.ask(1, count(hands + 1)), 'tooManyPapers')
+      for (const user of restored) {
+        const votes = [{ member: user === 7 ? 8 : user, answer: 1 }]
+        assert.equal(meeting.ask(1, { type: 'papercount', poll: 1, votes }), 'notOnPaper')
+      }
+      ask(count(hands))
+      ask({ type: 'confirmcount', poll: 1, version: 1 })
+      assert.deepEqual(end(meeting).tally, [restored.size, hands, 1])
+    }),
+  )
+})
+
+test('the hall takes names once somebody is there whose vote in advance only another vote replaces', () => {
+  const meeting = opened([[5, 0]], { advance: { replacedBy: 'voting' } })
+  const ask = (command) => meeting.ask(1, command)
+  const totals = { type: 'papercount', poll: 1, totals: { papers: 1, tally: [0, 1, 0] } }
+  ask({ type: 'checkin', user: 6, way: 'paper' })
+  assert.deepEqual([put(meeting, { hallTotals: true }), ask(totals)], ['done', 'done'])
+  ask({ type: 'checkin', user: 5, way: 'paper' })
+  meeting.reload()
+  const { form, count } = meeting.told('admins', 'papercount')
+  assert.deepEqual([form, count, ask(totals)], ['votes', undefined, 'invalid'])
+  ask({ type: 'papercount', poll: 1, votes: [{ member: 6, answer: 1 }] })
+  ask({ type: 'confirmcount', poll: 1, version: 2 })
+  assert.deepEqual(end(meeting).tally, [1, 1, 0])
+})
+
 test('a stored No that had the role of a yes counts as no, unless its ballot said otherwise', () => {
   const answers = ['Non', 'Oui', 'Abstention']
   const terms = { answers, roles: ['no', 'yes', 'abstain'] }

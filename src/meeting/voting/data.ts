@@ -84,6 +84,8 @@ export type HallVote = {
   agreed?: readonly MemberId[]
   /** In a show of hands, those whose votes in advance stand again because a check-in was a mistake. */
   undone?: readonly MemberId[]
+  /** Set once a vote in advance is here that only another vote replaces. Totals would not show whether it was. */
+  needsNames?: true
   count?: Count
   /** `version` grows with each entry, so that nobody confirms numbers that they have not seen. */
   entered?: { member: MemberId; name: string; version: number }

@@ -12,6 +12,7 @@ import type { Write } from '../model/writes.ts'
 
 const seen = new Set<string>()
 let played = seed
+let handsPlayed = -seed
 const boothKey = 'B'.repeat(54)
 
 class AnyAssembly extends SeededAssembly {
@@ -22,6 +23,7 @@ class AnyAssembly extends SeededAssembly {
   #ballots: unknown[] = []
   #hasChairVote = true
   #inClass: number[] | null = null
+  #hands = new Random(++handsPlayed)
   #advanceRules: AdvanceRules | undefined
   /** For the running question: the votes in advance, whether it was amended since, and where it begins in the log. */
   #before = { votes: new Map<number, unknown>(), isAmended: false, from: 0 }
@@ -102,12 +104,16 @@ class AnyAssembly extends SeededAssembly {
             !barred.includes(one) &&
             (assembly.parts.hall.has(one) || attendees.get(one)?.presence.type === 'here'),
         )
+        const isAmongHands = !manner && this.#hall?.form === 'totals' && this.#onPaper.includes(member)
+        if (isAmongHands && replacedBy === 'voting')
+          assert.ok(isAmended && amended === 'lapse', 'no totals hide whether a vote in advance is replaced')
         const fate =
           barred.includes(member) || this.#isLeftOut(member)
             ? 'has no vote'
             : voted.includes(member)
               ? 'voted again'
-              : wasThere && ((replacedBy === 'attending' && (wasAtStart || hasStayed)) || manner)
+              : wasThere &&
+                  ((replacedBy === 'attending' && (wasAtStart || hasStayed)) || manner || isAmongHands)
                 ? 'attended'
                 : isAmended && (amended === 'lapse' || (amended === 'yesLapses' && answer === 0))
                   ? 'lapsed'
@@ -139,6 +145,7 @@ class AnyAssembly extends SeededAssembly {
       if (terms.majority) terms.majority.by = 'shares'
       else if (terms.election.method !== 'each') terms.election.by = 'shares'
     }
+    if (terms.kind && this.#hands.chance(0.6)) terms.hallTotals = true
     this.#answerBefore(terms)
   }
 
@@ -350,6 +357,19 @@ class AnyAssembly extends SeededAssembly {
     const papers = Array.from(used.keys(), (member) => (perPaper ? weightOf(member) / perPaper : 1))
     assert.ok(online.length <= papers.reduce((all, one) => all + one, 0))
     if (perPaper) seen.add(`several papers ${outcome.hall ? 'in the hall' : 'online'}`)
+    if (this.poll.hallTotals !== undefined && outcome.hall) {
+      seen.add(
+        totals
+          ? 'hands beside phones'
+          : `names for ${this.poll.hallTotals ? 'a vote in advance' : 'shares or ranks'}`,
+      )
+      if (totals)
+        assert.deepEqual([outcome.hall.voters, outcome.hall.cast], [this.#onPaper.length, totals.papers])
+      if (totals && outcome.shares) {
+        seen.add('hands with equal shares')
+        assert.equal(new Set([...this.#onPaper, ...used.keys()].map(weightOf)).size, 1)
+      }
+    }
     if (election && outcome.shares && mode !== 'secret' && !manner) {
       seen.add('an open election by shares')
       const cast = [
@@ -360,7 +380,7 @@ class AnyAssembly extends SeededAssembly {
       for (const [n, shown] of outcome.shares.tally.entries()) {
         const its = cast.reduce(
           (all, { member, answer }) => all + (answer[n] === 1 ? weightOf(member) : 0),
-          0,
+          totals ? totals.tally[n] * weightOf(this.#onPaper[0]) : 0,
         )
         assert.ok(shown === null || Math.abs(shown - its) < 1e-9, 'each vote counts with its shares')
       }
@@ -419,6 +439,12 @@ test('whatever happens, each vote counts at most once, who is there has one way 
     ...['online though checked in on paper', 'confirmation: done', 'confirmation: moreOnPaper'],
     ...['paper drawn by the booth', 'proxy at the booth', 'from paper to the booth'],
     ...['booth: boothTaken', 'booth: noBoothVote', 'booth: onOwnDevice'],
+    ...[
+      'hands beside phones',
+      'hands with equal shares',
+      'names for shares or ranks',
+      'names for a vote in advance',
+    ],
     ...['secret with few on paper', 'secret with many on paper'],
     ...[
       'an open election by shares',

@@ -81,7 +81,7 @@ export function enterHall(poll: Poll, { voters, ...count }: HallVote): void {
   poll.hall = count
   const { entries, held } = poll.ledger
   // The minutes take every elector whose vote in advance is not counted for one in the hall.
-  if (count.undone)
+  if (count.undone && poll.manner)
     poll.ledger.inHall = entries.size - count.undone.filter((one) => held.get(one) !== null).length
 }
 

@@ -1,6 +1,7 @@
 // By which channels the votes of a result came. Pages import this file, so it must import nothing server-only.
 
 import type { Outcome, QuestionTerms } from '../assembly/data.ts'
+import { isRanked } from './ranks.ts'
 
 /** `paper` is all that was counted in the hall. Null is withheld. */
 export type Part = {
@@ -9,6 +10,12 @@ export type Part = {
   against: (number | null)[]
   blank: number
 }
+
+type Held = { [Term in 'mode' | 'manner' | 'election']?: QuestionTerms[Term] | undefined }
+
+/** Whether those in the hall raise their hands, rather than mark a ballot paper. */
+export const isByHand = ({ mode, manner, election }: Held): boolean =>
+  manner ? manner === 'hands' : mode !== 'secret' && !isRanked(election?.method)
 
 /** The parts of an outcome, in the order in which they are shown; none unless it has several, and shows them. */
 export function partsIn(

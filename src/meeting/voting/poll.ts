@@ -100,6 +100,7 @@ export const termsOf = (question: QuestionTerms): QuestionTerms => {
     ...(signers && { signers }),
     ...(question.declared && { declared: question.declared }),
     ...(question.manner && { manner: question.manner }),
+    ...(question.hallTotals !== undefined && { hallTotals: question.hallTotals }),
     ...wordsIn(question),
     ...(question.bloc && { bloc: question.bloc }),
     ...(question.office && { office: question.office }),

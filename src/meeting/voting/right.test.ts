@@ -85,6 +85,20 @@ test('a longer list of voters needs a new entry, on paper and in a show of hands
   assert.equal(hands.confirm(1), 'moreOnPaper')
 })
 
+test('an open vote takes the hall’s totals only if it was put so, and names always', () => {
+  const totals = { type: 'papercount', poll: 1, totals: { papers: 1, tally: [1, 0, 0] } }
+  for (const hallTotals of [undefined, false, true]) {
+    const { meeting, chair, put, checkIn, enter, confirm, vote, result } = opened([1])
+    checkIn(5)
+    put({ hallTotals })
+    assert.equal(meeting.told('admins', 'papercount').form, hallTotals ? 'totals' : 'votes')
+    assert.equal(chair({ ...totals, totals: { papers: 0, tally: [0, 0, 0] }, invalid: 1 }), 'invalid')
+    assert.equal(chair(totals), hallTotals ? 'done' : 'invalid')
+    assert.deepEqual([enter(5), confirm(hallTotals ? 2 : 1), vote(1, 1)], ['done', 'done', 'done'])
+    assert.deepEqual([result().tally, result().hallTotals], [[1, 1, 0], hallTotals])
+  }
+})
+
 test('nobody joins on paper after the deadline, unless the chair gives more time', () => {
   const { meeting, chair, put, checkIn, onPaper } = opened([1, 2])
   checkIn(5)

@@ -11,7 +11,7 @@ import type { Rejection } from '../../hub/rejection.ts'
 import { refuse } from '../model/rejections.ts'
 import { holdsAll } from './proxy-limits.ts'
 import { votesUsedBy, hallVoteOf } from './ledger.ts'
-import { areFew } from './secrecy.ts'
+import { areFew, takesTotals } from './secrecy.ts'
 import type { Census } from '../assembly/data.ts'
 import { isLeftOut } from './franchise.ts'
 import { isOrganiser } from '../../secretariat/organiser-id.ts'
@@ -38,7 +38,7 @@ export type Attendance = Pick<Meeting, 'attendees' | 'departed' | 'banned' | 'as
 
 type Asked = Pick<
   Poll,
-  'kind' | 'mode' | 'barred' | 'ledger' | 'hall' | 'secret' | 'isPastDeadline' | 'manner'
+  'kind' | 'mode' | 'barred' | 'ledger' | 'hall' | 'secret' | 'isPastDeadline' | 'manner' | 'hallTotals'
 > & {
   census?: Census
 }
@@ -58,11 +58,12 @@ export function rightTo(
   const advance = poll.ledger.held.has(member) ? view.assembly?.rules.advance : undefined
   const voter = voterFor(view, poll, people, member)
   // Nobody knows whose hand is among those that were counted, so in the hall attending is voting.
+  const isAmongHands = poll.manner !== undefined || (entry?.channel === 'hall' && takesTotals(poll))
   const stands =
     advance &&
     (!entry ||
       poll.hall?.undone?.includes(member) === true ||
-      (!poll.manner && entry.state === 'open' && (advance.replacedBy === 'voting' || !attends(view, voter))))
+      (!isAmongHands && entry.state === 'open' && (advance.replacedBy === 'voting' || !attends(view, voter))))
   const is = (state: Right['state']): Right => ({ state, voter, by, ...(stands && { isInAdvance: true }) })
   if (!entry) {
     const roll = view.assembly?.roll

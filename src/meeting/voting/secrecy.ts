@@ -16,6 +16,10 @@ export function areFew(people: Iterable<MemberId>): boolean {
 export const hasFewOnPaper = (poll: Poll, more: readonly MemberId[] = []): boolean =>
   poll.mode === 'secret' && areFew([...Object.values(hallVoteOf(poll).voters), ...more])
 
+/** Whether the hall counts hands in a vote that is also cast online. */
+export const takesTotals = ({ hallTotals, hall }: Pick<Poll, 'hallTotals' | 'hall'>): boolean =>
+  hallTotals === true && !hall?.needsNames
+
 /** Whether votes are counted without their voters' names. */
 export const isNameless = ({ mode, manner }: Partial<Pick<Poll, 'mode' | 'manner'>>): boolean =>
   manner ? manner === 'hands' || manner === 'paper' : mode === 'secret'

@@ -72,6 +72,12 @@ export function sharesBarred(roll: Roll, barred: readonly MemberId[]): Pick<Cens
   return left > 0n ? { barred: inShares(left) } : {}
 }
 
+/** Whether the votes on a question may count differently, so that totals of heads cannot stand for them. */
+export const hasUnequalVotes = (
+  roll: Roll,
+  terms: Pick<QuestionTerms, 'majority' | 'barred' | 'election'>,
+): boolean => isWeighed(terms) && differ(weightsBut(roll, terms.barred))
+
 type Weighing = Pick<QuestionTerms, 'majority' | 'barred' | 'mode' | 'manner' | 'election'>
 
 /** What a question's census needs, to be decided by shares; or why these weights cannot be counted in it. */

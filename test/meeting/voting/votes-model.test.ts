@@ -36,7 +36,7 @@ const voteless = [12, 13, 14]
 const inAdvance = [4, 5, 6, 8, 11]
 const advanceAnswer = (one: number, item: number): number => (one + item) % 3
 /** The items that were answered in advance. */
-const items = { named: 1, secret: 2, hidden: 3, acclamation: 4 }
+const items = { named: 1, secret: 2, hidden: 3, acclamation: 4, hands: 5 }
 /** Each member's weight, as a fraction. */
 const weights = [
   [1n, 10n],
@@ -65,7 +65,10 @@ const majority = {
   and: { base: 'cast', need: [1, 3], atLeast: true },
 }
 
-type Mode = 'named' | 'hidden' | 'secret'
+const byHeads = { base: 'cast', need: [1, 3], atLeast: false, tie: 'fails' }
+
+/** `hands` is a named vote by heads, in which the hall gives totals. */
+type Mode = 'named' | 'hidden' | 'secret' | 'hands'
 type Use = { by: number; answer: number; paper?: Awaited<ReturnType<typeof makePaper>>; ballot?: Ballot }
 
 class Assembly {
@@ -130,13 +133,13 @@ class Assembly {
         type: 'item',
         kind: 'motion',
         title,
-        draft: { ...draft, question: `Which, ${title}?` },
+        draft: { ...draft, question: `Which, ${title}?`, ...(title === 'hands' && { majority: byHeads }) },
       })),
     ])
       await this.#chair(command)
     for (const one of inAdvance) await this.#voteInAdvance(one)
     await this.#chair({ type: 'open' })
-    for (const mode of ['named', 'secret', 'hidden'] as const) await this.#decide(mode)
+    for (const mode of ['named', 'secret', 'hidden', 'hands'] as const) await this.#decide(mode)
     await this.#acclaim()
     await this.#decide('secret', ['Ann', 'Ben'])
     await this.#chair({ type: 'annul', poll: this.#poll.id, reason: 'Ben had withdrawn' })
@@ -235,13 +238,19 @@ class Assembly {
       answers: ['A', 'B', 'C'],
       ...(bloc && { kind: 'motion', roles: ['yes', 'no', 'abstain'], bloc }),
       ...(!bloc && { item: items[mode], advanceKnown: mode !== 'named' }),
-      mode,
+      mode: mode === 'hands' ? 'named' : mode,
+      hallTotals: true,
       question,
       minutes: 30,
-      ...(mode === 'secret' ? { fewAgree: true } : { majority }),
+      ...(mode === 'secret' ? { fewAgree: true } : { majority: mode === 'hands' ? byHeads : majority }),
       ...(mode === 'hidden' && { class: { name: 'Rowers', members } }),
     })
     const told = await secretPollOf(this.#page(0), question)
+    assert.equal(
+      told.hallTotals,
+      mode === 'secret' ? undefined : mode === 'hands',
+      'unequal shares take names',
+    )
     const checker = mode === 'secret' ? await checkerOf(this.#meeting.id, told) : null
     assert.deepEqual(
       [told.census?.entitled, told.census?.members],
@@ -253,7 +262,7 @@ class Assembly {
     const atStart = inAdvance.filter((one) => this.#voterOf(one) !== undefined)
     this.#electors = new Set()
     this.#used = new Map()
-    await this.#countPapers()
+    await this.#countPapers(mode)
     await this.#settle()
     await this.#playPhase()
     if (checker) {
@@ -265,10 +274,10 @@ class Assembly {
         'every paper could be cast',
       )
     } else if (!this.#poll.isOver) await this.#chair({ type: 'endpoll', poll: told.id, to: 'count' })
-    await this.#checkResult(this.#addAdvance(mode, atStart))
+    await this.#checkResult(mode, this.#addAdvance(mode, atStart))
   }
 
-  async #countPapers(): Promise<void> {
+  async #countPapers(mode: Mode): Promise<void> {
     const { id: poll } = this.#poll
     const votes = onPaper.map((one) => {
       const answer = (poll + one) % 3
@@ -277,7 +286,8 @@ class Assembly {
       return { member: this.#meeting.user(one), answer }
     })
     const tally = [0, 1, 2].map((n) => votes.filter(({ answer }) => answer === n).length)
-    const count = this.#poll.checker ? { totals: { papers: votes.length, tally } } : { votes }
+    const count =
+      mode === 'secret' || mode === 'hands' ? { totals: { papers: votes.length, tally } } : { votes }
     await this.#chair({ type: 'papercount', poll, ...count })
     await this.#chair({ type: 'confirmcount', poll, version: 1 })
   }
@@ -440,7 +450,7 @@ class Assembly {
     }
   }
 
-  async #checkResult(before: number[]): Promise<void> {
+  async #checkResult(mode: Mode, before: number[]): Promise<void> {
     const { sql } = this.#house.fixture.db
     await Promise.all(this.#posted)
     const { id, checker } = this.#poll
@@ -454,11 +464,12 @@ class Assembly {
     this.#poll.isOver = true
     const user = (one: number): number => this.#meeting.user(one)
     if (!checker) {
-      this.#checkShares(data.outcome, before)
+      if (mode !== 'hands') this.#checkShares(data.outcome, before)
       const stored = await sql`
         select member_id::int member, coalesce(by_id, member_id)::int by, answer from plenum.vote
         where poll_id = ${id} order by member_id`
-      const expected = uses.map(([member, { by, answer }]) => ({
+      const named = uses.filter(([member]) => mode !== 'hands' || !onPaper.includes(member))
+      const expected = named.map(([member, { by, answer }]) => ({
         member: user(member),
         by: user(by),
         answer,

@@ -105,7 +105,7 @@ suite('votes before a meeting', { skip }, async () => {
     for (const [name, page] of Object.entries({ desk, member, screen })) {
       const yes = page.locator('.tallies li').first()
       await see(page, `result-${name}`, yes.getByText('In advance: 2'))
-      assert.match(await yes.innerText(), /In advance: 2\D+270.*Online: 0.*On paper: 1\D+120/s)
+      assert.match(await yes.innerText(), /In advance: 2\D+270.*Online: 0.*By hand: 1\D+120/s)
     }
 
     await goOn(desk, /Lift/, /^Put/)

@@ -1,4 +1,5 @@
 import type { MinutesPoll } from '../../minutes/facts.ts'
+import { hasHandsBesideVotes } from '../../minutes/format.ts'
 import type { MinutesTexts } from './wording.ts'
 
 /** Where no ballot paper is marked, a vote for nobody is an abstention. */
@@ -9,11 +10,13 @@ export const blankText = (poll: MinutesPoll, t: MinutesTexts): string =>
   t(isByHand(poll) ? 'hall.abstain' : 'blank')
 
 /** How many voted on paper, and who vouches for their count. */
-export function hallTexts({ hall, decision }: MinutesPoll, t: MinutesTexts): string[] {
+export function hallTexts(poll: MinutesPoll, t: MinutesTexts): string[] {
+  const { hall, decision } = poll
   const sums = decision?.outcome?.hall
   if (!hall || !sums) return []
+  const turnout = hasHandsBesideVotes(poll) ? 'hall.handsTurnout' : 'hall.turnout'
   return [
-    ...(decision.manner ? [] : [t('hall.turnout', { cast: sums.cast, voters: sums.voters })]),
+    ...(decision.manner ? [] : [t(turnout, { cast: sums.cast, voters: sums.voters })]),
     ...(hall.invalid ? [t('hall.invalid', { count: hall.invalid })] : []),
     ...(sums.isHidden ? [t('hall.hidden')] : []),
     t('hall.counted', { name: hall.enteredBy ?? '', by: hall.confirmedBy }),

@@ -1,6 +1,7 @@
 import type { Choice } from '../../assembly/data.ts'
 import { isRanked, rankingText } from '../../voting/ranks.ts'
 import type { MinutesFacts, MinutesPoll } from '../../minutes/facts.ts'
+import { hasHandsBesideVotes } from '../../minutes/format.ts'
 import { type Block, lines } from './block.ts'
 import { blankText } from './hall.ts'
 import { namingIn } from './namesakes.ts'
@@ -40,6 +41,9 @@ export function groupsOf(poll: MinutesPoll, t: MinutesTexts, facts: MinutesFacts
   const marked = (n: number, mark: number): string[] => who((one) => Array.isArray(one) && one[n] === mark)
   const lapsed = new Set(advance?.lapsed)
   const voted = new Set(votes.map(({ id }) => id))
+  const others = decision?.manner ? [] : electors.filter(({ id }) => !voted.has(id))
+  const isInTotals = ({ id }: { id: number }): boolean => hasHandsBesideVotes(poll) && onPaper.has(id)
+  const namesOf = (people: typeof electors): string[] => people.map(({ id, name }) => weighed(name, id))
   const groupsFor = (name: string, n: number): Group[] =>
     decision?.election
       ? [
@@ -50,10 +54,8 @@ export function groupsOf(poll: MinutesPoll, t: MinutesTexts, facts: MinutesFacts
   return [
     ...(isRanked(decision?.election?.method) ? rankings(answers, voters) : answers.flatMap(groupsFor)),
     [blankText(poll, t), who((one) => Array.isArray(one) && one.every((mark) => mark === 0))],
-    [
-      t('notVoted'),
-      electors.flatMap(({ id, name }) => (voted.has(id) || decision?.manner ? [] : [weighed(name, id)])),
-    ],
+    [t('hall.inTotals'), namesOf(others.filter(isInTotals))],
+    [t('notVoted'), namesOf(others.filter((one) => !isInTotals(one)))],
     [
       t('advance.lapsedOf'),
       advanceVoters.flatMap(({ id, name, weight }) => (lapsed.has(id) ? [weighed(name, id, weight)] : [])),

@@ -1,4 +1,5 @@
 import type { MinutesPoll } from '../../minutes/facts.ts'
+import { hasHandsBesideVotes } from '../../minutes/format.ts'
 import { type Part, partsIn } from '../../voting/parts.ts'
 import { type Block, table } from './block.ts'
 import { blankText } from './hall.ts'
@@ -22,6 +23,7 @@ export function partsTable(poll: MinutesPoll, t: MinutesTexts): Block[] {
   const parts = partsOf(poll)
   if (!outcome || parts.length === 0) return []
   const { tally, blank, shares } = outcome
+  const isByHands = manner !== undefined || hasHandsBesideVotes(poll)
   const each = majority && !shares ? outcome.election?.counts : undefined
   const row = (label: string, of: (part: Part) => Cell, all: Cell, needed?: Cell): string[] => [
     label,
@@ -49,7 +51,7 @@ export function partsTable(poll: MinutesPoll, t: MinutesTexts): Block[] {
   return table(
     [
       t(outcome.election?.ranked ? 'firsts' : election ? 'name' : 'answerColumn'),
-      ...parts.map(({ name }) => t(`hall.${manner && name === 'paper' ? 'hands' : name}`)),
+      ...parts.map(({ name }) => t(`hall.${isByHands && name === 'paper' ? 'hands' : name}`)),
       t('hall.sum'),
       ...(each ? [t('neededColumn')] : []),
     ],

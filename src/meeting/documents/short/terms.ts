@@ -82,6 +82,12 @@ export function openManner({ poll, isWritten }: Vote): OpenManner | null {
   return decision.manner === 'hands' ? 'hands' : 'online'
 }
 
+/** The words for a manner. Where some of these votes also had a count in the hall, "online" alone would be untrue. */
+export function mannerSaid(manner: OpenManner, votes: readonly Vote[]): OpenManner | 'both' {
+  const hasHall = votes.some((vote) => openManner(vote) === 'online' && vote.poll.hall)
+  return manner === 'online' && hasHall ? 'both' : manner
+}
+
 export function usualManner(votes: readonly Vote[]): OpenManner | null {
   const manners = votes.flatMap((vote) => openManner(vote) ?? [])
   if (manners.length === 0) return null
@@ -112,7 +118,7 @@ export function votingTexts(votes: readonly Vote[], { t, short }: ShortWording):
   const isAlways = counted.every((vote) => openManner(vote) === manner)
   const majority = usualMajority(counted)
   return [
-    ...(manner ? [short('manner', { manner, isAlways: String(isAlways) })] : []),
+    ...(manner ? [short('manner', { manner: mannerSaid(manner, votes), isAlways: String(isAlways) })] : []),
     ...(hasManyDeclarations(votes) ? [short('declared.means')] : []),
     ...(majority ? [short('majority', { share: shareText(majority, majority.base, t) })] : []),
   ]

@@ -12,7 +12,7 @@ import { groupsOf } from '../minutes/named-votes.ts'
 import { answerText } from '../minutes/verdict.ts'
 import type { Vote } from '../minutes/votes.ts'
 import type { Warning } from '../warnings/warnings.ts'
-import { openManner } from './terms.ts'
+import { mannerSaid, openManner } from './terms.ts'
 import type { ShortWording } from './texts.ts'
 
 export type VotePrinting = Readonly<{
@@ -82,7 +82,8 @@ function figuresOf(
   printing: VotePrinting,
 ): string {
   const manner = openManner(vote)
-  if (manner !== null && manner !== printing.usualManner) return short('byManner', { manner, figures })
+  if (manner !== null && manner !== printing.usualManner)
+    return short('byManner', { manner: mannerSaid(manner, [vote]), figures })
   return printing.hasManyDeclarations ? figures.replace(outcomes('declared'), short('declared')) : figures
 }
 

@@ -8,7 +8,17 @@ import type { Agenda, Item } from './types.ts'
 
 type Setting = Pick<Rules, 'majorities'> & { board?: readonly MemberId[] | undefined }
 
-export const handedDown = ['majority', 'mode', 'manner', 'seal', 'signers', 'barred', 'barredGroup', 'class']
+export const handedDown = [
+  'majority',
+  'mode',
+  'manner',
+  'hallTotals',
+  'seal',
+  'signers',
+  'barred',
+  'barredGroup',
+  'class',
+]
 
 /** The terms that were prepared for an item, after those that its title suggests. */
 function specialTerms({ kind, title, draft }: Item, { majorities, board }: Setting): [string, unknown][] {
@@ -17,8 +27,8 @@ function specialTerms({ kind, title, draft }: Item, { majorities, board }: Setti
     majority: majorityOn(guess({ title }).matter, majorities),
     barred: isBoardsDischarge(title) && board,
   }
-  return Object.entries({ ...suggested, ...draft }).filter(
-    ([field, value]) => value && handedDown.includes(field),
+  return Object.entries({ ...suggested, ...draft }).filter(([field, value]) =>
+    field === 'hallTotals' ? value !== undefined : value && handedDown.includes(field),
   )
 }
 

@@ -7,7 +7,7 @@ import { both, type Change, change } from '../../model/change.ts'
 import { listLines, type SystemLine, systemLine } from '../../model/lines.ts'
 import type { MemberId } from '../../model/member.ts'
 import { changeIn } from '../../model/part.ts'
-import { type Question, questionOf } from '../../model/poll.ts'
+import { type Poll, type Question, questionOf } from '../../model/poll.ts'
 import type { Attendee, InAssembly } from '../../model/view.ts'
 import { refuse } from '../../model/rejections.ts'
 import type { Form } from './data.ts'
@@ -15,6 +15,7 @@ import type { Count, HallVote } from '../../voting/data.ts'
 import { areTotals, papersIn } from '../../voting/totals.ts'
 import type { HallCommand } from './types.ts'
 import { nameIn } from '../../voting/names.ts'
+import { takesTotals } from '../../voting/secrecy.ts'
 import { hallVoteOf } from '../../voting/ledger.ts'
 import { papersInHall, papersRefusal } from '../../voting/several-papers.ts'
 
@@ -29,11 +30,31 @@ export const changeVote = (
 export const outdated = ({ entered, ...vote }: HallVote): HallVote =>
   entered ? { ...vote, outdated: entered.version } : vote
 
-/** An open vote is entered by name. Any other is entered as totals, or paper by paper if these are ranked. */
-export function formOf({ mode, manner, election }: Question): Form {
-  if (mode !== 'secret' && !manner) return 'votes'
+/** The hall's part with more votes, each with whoever casts it. */
+export function withVoters(
+  { assembly }: InAssembly,
+  poll: Poll,
+  added: readonly [member: MemberId, by: MemberId][],
+): HallVote {
+  const before = outdated(hallVoteOf(poll))
+  const vote = { ...before, voters: { ...before.voters, ...Object.fromEntries(added) } }
+  const keepsAdvance =
+    assembly.rules.advance?.replacedBy === 'voting' && added.some(([member]) => poll.ledger.held.has(member))
+  if (!keepsAdvance || !takesTotals(poll)) return vote
+  const { count: _, ...uncounted } = vote
+  return { ...uncounted, needsNames: true }
+}
+
+/** An open vote is entered by name, unless it takes totals. Any other is entered as totals, or paper by paper if these are ranked. */
+export function formOf(question: Question): Form {
+  const { mode, manner, election } = question
+  if (mode !== 'secret' && !manner) return takesTotals(question) ? 'totals' : 'votes'
   return isRanked(election?.method) ? 'rankings' : 'totals'
 }
+
+/** How many votes the hall can have: none of somebody whose vote in advance stands again. */
+export const mostInHall = (question: Question): number =>
+  papersInHall(question) - (question.manner ? 0 : (question.hall?.undone?.length ?? 0))
 
 /** Decides a command about the hall's part of the running vote. */
 export function decideCount(
@@ -89,12 +110,14 @@ function enter(question: Question, by: Attendee, given: Count): Change | Rejecti
 
 /** Returns the count as it is stored, or why it cannot be right. */
 function checked(question: Question, given: Count): Count | Rejection {
-  const form = formOf(question)
   const { votes, totals, rankings, invalid = 0 } = given
+  // Programs have always entered an open vote by name.
+  const form = votes && takesTotals(question) ? 'votes' : formOf(question)
   if (!given[form] || [votes, totals, rankings].filter(Boolean).length > 1)
     return refuse('invalid', { field: form })
-  const [papers, voters] = [papersIn(given), papersInHall(question)]
-  const canBeSpoilt = question.manner !== 'hands' && (!votes || isRanked(question.election?.method))
+  const [papers, voters] = [papersIn(given), mostInHall(question)]
+  const isByHands = question.manner === 'hands' || takesTotals(question)
+  const canBeSpoilt = !isByHands && (!votes || isRanked(question.election?.method))
   if (invalid > 0 && !canBeSpoilt) return refuse('invalid', { field: form })
   if (papers + invalid > voters) return refuse('tooManyPapers', { papers: papers + invalid, voters })
   const { answers, ledger } = question
@@ -109,7 +132,9 @@ function checked(question: Question, given: Count): Count | Rejection {
   // The order in which papers were handed in must not be kept.
   if (rankings) return { rankings: rankings.toSorted((one, other) => (String(one) < String(other) ? -1 : 1)) }
   const members = new Set(votes?.map(({ member }) => member))
-  const areVoters = Array.from(members).every((member) => ledger.entries.get(member)?.channel === 'hall')
+  const areVoters = Array.from(members).every(
+    (member) => ledger.entries.get(member)?.channel === 'hall' && !question.hall?.undone?.includes(member),
+  )
   return votes && members.size === papers && areVoters ? { votes } : refuse('notOnPaper')
 }
 

@@ -14,7 +14,7 @@ import { agreedLines, wouldBeExposed } from './few.ts'
 import type { HallCommand } from './types.ts'
 import { lastNameOf } from '../../model/last-name.ts'
 import { invitedTo, nameIn, newcomersTo } from '../../voting/names.ts'
-import { minVoters } from '../../voting/secrecy.ts'
+import { minVoters, takesTotals } from '../../voting/secrecy.ts'
 import { boundTo, hallVoteOf } from '../../voting/ledger.ts'
 import { rightTo, takesPaper } from '../../voting/right.ts'
 import { peopleIn } from '../../voting/census.ts'
@@ -86,12 +86,13 @@ function undoCheckIn({ poll }: Meeting, by: Attendee, member: MemberId, name: st
 }
 
 /**
- * Restores the votes in advance that a mistaken check-in has cancelled in a show of hands, or cancels them again. Merely
+ * Restores the votes in advance that a mistaken check-in has cancelled where hands are counted, or cancels them again. Merely
  * leaving restores none, because the hand may have been counted. Returns null if nothing changes.
  */
 function correctHands(meeting: InAssembly, member: MemberId, way: Way | null): Change | null {
   const { poll, assembly } = meeting
-  if (poll?.manner !== 'hands' || poll.hall?.confirmedBy !== undefined) return null
+  if (!poll || poll.hall?.confirmedBy !== undefined) return null
+  if (poll.manner !== 'hands' && !takesTotals(poll)) return null
   const people = { ...peopleIn(meeting, poll), hall: new Map(assembly.parts.hall) }
   if (way) people.hall.set(member, way)
   else people.hall.delete(member)
@@ -99,7 +100,8 @@ function correctHands(meeting: InAssembly, member: MemberId, way: Way | null): C
   const { size } = undone
   for (const of of [member, ...assembly.mandates.heldBy(member)]) {
     if (rightTo(meeting, poll, of, people).voter !== null) undone.delete(of)
-    else if (!way && poll.ledger.entries.has(of) && poll.ledger.held.has(of)) undone.add(of)
+    else if (!way && poll.ledger.entries.get(of)?.channel === 'hall' && poll.ledger.held.has(of))
+      undone.add(of)
   }
   return undone.size === size
     ? null

@@ -4,12 +4,11 @@ import type { MemberId } from '../../model/member.ts'
 import type { PartTelling } from '../../model/part.ts'
 import type { InAssembly } from '../../model/view.ts'
 import { hasOffice, type Role } from '../office/data.ts'
-import { formOf } from './count.ts'
+import { formOf, mostInHall } from './count.ts'
 import { byLastName } from '../../model/last-name.ts'
 import { nameIn } from '../../voting/names.ts'
 import { questionOf } from '../../model/poll.ts'
 import { hallVoteOf } from '../../voting/ledger.ts'
-import { papersInHall } from '../../voting/several-papers.ts'
 
 function sumsOf({ assembly }: InAssembly): PartEvent {
   const ways = Array.from(assembly.parts.hall.values())
@@ -24,14 +23,15 @@ function countOf(meeting: InAssembly): PartEvent | null {
   const question = questionOf(meeting.poll)
   if (!question || question.manner === 'assent' || question.declared || question.ledger.inHall === 0)
     return null
-  const { voters, agreed: _, ...entry } = hallVoteOf(question)
+  const { voters, agreed: _, needsNames: __, ...entry } = hallVoteOf(question)
   const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
-  const listed = Object.entries(voters).map(([id, by]) => {
+  const inHall = Object.entries(voters).filter(([id]) => !entry.undone?.includes(Number(id)))
+  const listed = inHall.map(([id, by]) => {
     const member = Number(id)
     return { member, name: nameOf(member), ...(by !== member && { by: nameOf(by) }) }
   })
-  const size = papersInHall(question)
-  const people = question.manner ? question.ledger.inHall : new Set(Object.values(voters)).size
+  const size = mostInHall(question)
+  const people = question.manner ? question.ledger.inHall : new Set(inHall.map(([, by]) => by)).size
   listed.sort((one, other) => byLastName(one.name, other.name, 'en'))
   return {
     type: 'papercount',

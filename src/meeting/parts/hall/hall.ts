@@ -1,11 +1,11 @@
 import { readFields } from '../../../hub/json.ts'
 import type { Part } from '../../model/part.ts'
-import { changeVote, decideCount, outdated } from './count.ts'
+import { changeVote, decideCount, withVoters } from './count.ts'
 import { checkIn, checkOut } from './door.ts'
 import { greetInHall, tellHall } from './frames.ts'
 import { Assent, CheckIn, ConfirmCount, EnterCount } from './protocol.ts'
 import { newOnPaper } from '../../voting/right.ts'
-import { enterHall, hallVoteOf } from '../../voting/ledger.ts'
+import { enterHall } from '../../voting/ledger.ts'
 
 /** Who is present in the hall, and the votes that are cast there without a device. */
 export const hall: Part<'hall'> = {
@@ -38,8 +38,7 @@ export const hall: Part<'hall'> = {
     if (expelled) return { at: -Infinity, change: () => expelled }
     const added = poll ? newOnPaper(meeting, poll) : []
     if (!poll || added.length === 0) return null
-    const before = outdated(hallVoteOf(poll))
-    const vote = { ...before, voters: { ...before.voters, ...Object.fromEntries(added) } }
+    const vote = withVoters(meeting, poll, added)
     const members = added.map(([member]) => member)
     return { at: -Infinity, change: () => changeVote(poll.id, vote, [], members) }
   },

@@ -20,3 +20,5 @@ export const hallTables = `
 /** Who has undone a check-in as a mistake, and the running poll, if its hall was still to be counted. */
 export const undoneCheckIns = `
   alter table plenum.check_in add undone_by bigint, add undone_before bigint`
+
+export const hallTotalsColumn = `alter table plenum.poll add hall_totals boolean`

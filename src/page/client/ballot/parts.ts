@@ -1,9 +1,11 @@
-import { partsIn } from '../../../meeting/voting/parts.ts'
+import { isByHand, partsIn } from '../../../meeting/voting/parts.ts'
 import type { Result } from '../live/protocol.ts'
+import type { Asked } from './terms.ts'
 import { t } from './texts.ts'
 
 /** How many of the votes for an answer came in advance, online and on paper; nothing unless a vote had several, and shows them. */
-export function partsOf({ outcome, manner }: Pick<Result, 'outcome' | 'manner'>, n: number): string[] {
+export function partsOf(result: Asked & Pick<Result, 'outcome' | 'manner'>, n: number): string[] {
+  const { outcome, manner } = result
   if (!outcome || (outcome.tally[n] ?? null) === null) return []
   const { hall, advance, shares } = outcome
   return partsIn(outcome, manner).map(({ name, tally, against }) => {
@@ -13,6 +15,6 @@ export function partsOf({ outcome, manner }: Pick<Result, 'outcome' | 'manner'>,
       : (hall ?? advance)?.against
         ? t('result.yesNo', { yes, no })
         : t.number(yes)
-    return t(`parts.${manner && name === 'paper' ? 'hands' : name}`, { votes: said })
+    return t(`parts.${name === 'paper' && isByHand(result) ? 'hands' : name}`, { votes: said })
   })
 }

@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { isByHand } from '../../../meeting/voting/parts.ts'
 import type { Poll } from '../live/protocol.ts'
 import { sumOf } from '../live/results.ts'
 import type { State } from '../live/state.ts'
@@ -48,7 +49,7 @@ export function NoVote({ state, poll }: { state: State; poll: Poll }): JSX.Eleme
   if (votes?.poll !== poll.id) return null
   if (votes.votes.length > 0)
     return (
-      <Standing word={t(`hall.${poll.manner ?? 'own'}`)}>
+      <Standing word={t(`hall.${poll.manner ?? (isByHand(poll) ? 'hands' : 'paper')}`)}>
         <Bloc terms={poll} />
         {poll.manner === 'assent' ? (
           <MainButton

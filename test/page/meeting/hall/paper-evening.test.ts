@@ -32,10 +32,10 @@ async function pressBelow(control: Locator): Promise<void> {
 
 const group = (page: Page, name: string): Locator => page.getByRole('group', { name, exact: true })
 const field = (page: Page, name: string): Locator => page.getByRole('textbox', { name, exact: true })
-/** The line of a result that has this answer and sum, and says how many came online and on paper. */
-const row = (page: Page, name: string, sum: number, online: number, paper: number): Locator =>
+/** The line of a result that has this answer and sum, and says how many came online and from the hall. */
+const row = (page: Page, name: string, sum: number, online: number, hall: string): Locator =>
   page.locator('.tallies > li', {
-    hasText: new RegExp(`^${name}\\D*${sum}\\s*Online: ${online} On paper: ${paper}`),
+    hasText: new RegExp(`^${name}\\D*${sum}\\s*Online: ${online} ${hall}`),
   })
 const noDelay = async (page: Page): Promise<void> => void (await page.addInitScript('Math.random = () => 0'))
 
@@ -100,11 +100,11 @@ suite('a meeting in a hall', { skip }, async () => {
       if (n === 6) await press(button(usher, 'Camera'))
       if (n >= 6) await usher.evaluate(`window.card = '${link(index)}'`)
       await usher.locator('.hall-door li').nth(1).waitFor({ state: 'detached' })
-      await press(button(group(usher, meeting.name(index)), 'Present'))
-      await said(usher, `${n + 1} in the hall, ${n + 1} on paper`).waitFor()
+      await press(button(group(usher, meeting.name(index)), 'No phone'))
+      await said(usher, `${n + 1} in the hall, ${n + 1} without a phone`).waitFor()
     }
     assert.ok(await usher.evaluate(`document.featurePolicy.allowsFeature('camera')`))
-    await usher.getByRole('button', { name: 'Present', pressed: true }).waitFor()
+    await usher.getByRole('button', { name: 'No phone', pressed: true }).waitFor()
     await picture(usher, 'hall-door-camera')
     await usher.evaluate(`window.card = 'https://example.org/menu'`)
     await assertInSight(said(usher, /^This card belongs to nobody/))
@@ -126,7 +126,7 @@ suite('a meeting in a hall', { skip }, async () => {
       screen.getByText('Adopted without objection.', { exact: true }),
     )
 
-    // A guest speaks on the fee. In the open vote the teller enters the papers by name.
+    // A guest speaks on the fee. In the open vote the teller counts the hands of those without a phone.
     await goOn(chair, /^Next: 2/)
     await press(button(chair, 'Options'))
     await write(field(chair, 'Name of a guest in the hall'), 'Greta Gast')
@@ -134,7 +134,9 @@ suite('a meeting in a hall', { skip }, async () => {
     await press(chair.locator('.desk-speakers').getByRole('button', { name: 'Greta Gast (guest)' }).first())
     await screen.getByText('Greta Gast').first().waitFor()
     await press(button(chair, 'Back to the meeting'))
-    await goOn(chair, 'Put to the vote', 'Start the vote')
+    await goOn(chair, 'Put to the vote')
+    await picture(chair, 'hall-desk-open')
+    await goOn(chair, 'Start the vote')
     await castAll(
       members,
       /^Fee/,
@@ -146,16 +148,18 @@ suite('a meeting in a hall', { skip }, async () => {
     }
     await press(button(teller, 'Count the votes in the hall'))
     const held = `${meeting.name(21)}, by ${meeting.name(22)}`
-    for (const [n, name] of [held, ...onPaper.map((index) => meeting.name(index))].entries())
-      await pressBelow(button(group(teller, name), n < 6 ? 'Yes' : 'No'))
-    await picture(teller, 'hall-names-phone')
-    await assertAccessible(teller, 'papers by name')
+    await assertInSight(teller.getByText(`Add these proxies: ${held}.`))
+    await picture(chair, 'hall-desk-waiting')
+    await write(field(teller, 'Yes'), '6')
+    await write(field(teller, 'No'), '3')
+    await picture(teller, 'hall-hands-phone')
+    await assertAccessible(teller, 'hands beside phones')
     await press(button(teller, 'Enter 9 of 9 votes'))
     await mainButton(chair, 'Confirm the count in the hall').waitFor()
     await picture(chair, 'hall-desk-confirm')
     await goOn(chair, 'Confirm the count in the hall')
     for (const page of [usher, screen])
-      await assertInSight(row(page, 'Yes', 17, 11, 6), row(page, 'No', 13, 10, 3))
+      await assertInSight(row(page, 'Yes', 17, 11, 'By hand: 6'), row(page, 'No', 13, 10, 'By hand: 3'))
     await picture(usher, 'hall-result-phone')
     await picture(screen, 'hall-result-screen')
 
@@ -204,7 +208,7 @@ suite('a meeting in a hall', { skip }, async () => {
     await mainButton(chair, 'Confirm the count in the hall').waitFor()
     await picture(chair, 'hall-desk-secret')
     await goOn(chair, 'Confirm the count in the hall')
-    for (const page of [chair, screen]) await assertInSight(row(page, 'Ben Bright', 17, 10, 7))
+    for (const page of [chair, screen]) await assertInSight(row(page, 'Ben Bright', 17, 10, 'On paper: 7'))
     await said(usher, 'Your ballot was counted').waitFor()
     await picture(chair, 'hall-desk-elected')
     await picture(screen, 'hall-elected-screen')
@@ -253,13 +257,13 @@ suite('a meeting in a hall', { skip }, async () => {
     await press(button(chair, 'Check-in at the door'))
     await write(chair.getByRole('searchbox'), meeting.name(7))
     await group(chair, meeting.name(6)).waitFor({ state: 'detached' })
-    await press(button(group(chair, meeting.name(7)), 'Present'))
+    await press(button(group(chair, meeting.name(7)), 'No phone'))
     await picture(chair, 'hall-few-door')
     await chair.setViewportSize(smallPhone)
     await picture(chair, 'hall-few-door-phone')
     await chair.setViewportSize(laptop)
     await press(button(chair, 'Was told, and agrees: on paper'))
-    await chair.getByText('2 in the hall, 2 on paper').waitFor()
+    await chair.getByText('2 in the hall, 2 without a phone').waitFor()
     await press(button(chair, 'Back to the meeting'))
     await press(chair.getByRole('radio', { name: 'Yes' }))
     await press(button(chair, 'Vote Yes'))
@@ -325,19 +329,40 @@ suite('a meeting in a hall', { skip }, async () => {
     )
     await said(second, /^Confirmed by/).waitFor()
     await chairs({ type: 'endpoll' })
-    await row(second, 'Ben', 1, 0, 1).waitFor()
+    await row(second, 'Ben', 1, 0, 'By hand: 1').waitFor()
     await said(second, /1 abstention\./).waitFor()
 
     const chair = await visit(t, browser, plenum, meeting, 0, { viewport: laptop })
+    await press(button(chair, 'Ask another question'))
+    await write(field(chair, 'Question'), 'Sell?')
+    await chair.getByLabel('How members vote').selectOption({ label: 'On their devices, or by roll call' })
+    await goOn(chair, 'Start the vote')
+    await assertInSight(said(first, 'Vote by raising your hand'))
+    await picture(first, 'hall-raise-phone')
+    await press(button(first, 'Count the votes in the hall'))
+    await press(button(group(first, meeting.name(6)), 'No'))
+    await picture(first, 'hall-names-phone')
+    await assertAccessible(first, 'a roll call')
+    await press(button(first, 'Enter 1 of 3 votes'))
+    await goOn(chair, 'Confirm the count in the hall', 'End and count')
+    await press(button(chair.getByRole('dialog'), 'End and count'))
+    await row(chair, 'No', 1, 0, 'By hand: 1').waitFor()
+
     await press(button(chair, 'Ask another question'))
     await press(chair.getByRole('radio', { name: 'Secret ballot' }))
     await assertInSight(chair.getByText(/^Only 3 people vote on paper/))
     await press(button(chair, 'More'))
     await press(button(chair, 'Check-in at the door'))
     await pressBelow(button(group(chair, meeting.name(6)), 'Gone'))
-    await chair.getByText('2 in the hall, 2 on paper').waitFor()
+    await chair.getByText('2 in the hall, 2 without a phone').waitFor()
     await picture(chair, 'hall-desk-door')
     await chair.setViewportSize(smallPhone)
     await picture(chair, 'hall-desk-door-phone')
+    await pressBelow(
+      button(chair.getByRole('listitem').filter({ has: group(chair, meeting.name(2)) }), 'Was never here'),
+    )
+    await picture(chair, 'hall-undo-phone')
+    await press(button(chair.getByRole('dialog'), 'Undo the check-in'))
+    await chair.getByText('1 in the hall, 1 without a phone').waitFor()
   })
 })

@@ -32,7 +32,7 @@ async function addItems(desk: Page, titles: string[]): Promise<void> {
 async function checkIn(desk: Page, names: string[]): Promise<void> {
   await pressEach(desk, 'Check-in at the door')
   for (const [index, name] of names.entries()) {
-    await scrollAndPress(button(desk.getByRole('group', { name, exact: true }), 'Present'))
+    await scrollAndPress(button(desk.getByRole('group', { name, exact: true }), 'No phone'))
     await desk.getByText(`${index + 1} in the hall`).waitFor()
   }
   await pressEach(desk, 'Back to the meeting')

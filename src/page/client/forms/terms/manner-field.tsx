@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { isByHand } from '../../../../meeting/voting/parts.ts'
 import type { Draft } from '../../live/protocol.ts'
 import { List } from './fields.tsx'
 import { type FormState, withMode } from './terms.ts'
@@ -6,21 +7,32 @@ import { t } from './texts.ts'
 
 type MannerProps = { id: string; state: FormState; terms: Draft; onChange: (terms: Draft) => void }
 
-/** Whether members vote on their devices, or all in the hall. */
+/** Whether members vote on their devices, or all in the hall; and whether the hall's hands are taken by name. */
 export function MannerField({ id, state, terms, onChange }: MannerProps): JSX.Element {
-  const { manner, ...rest } = terms
+  const { manner, hallTotals, ...rest } = terms
+  const hasHands = isByHand(rest)
   const manners = [
-    ...(['devices', 'hands'] as const),
+    'devices' as const,
+    ...(hasHands ? (['byName'] as const) : []),
+    'hands' as const,
     ...(state.assembly?.rules.secretVotes ? (['paper'] as const) : []),
     ...(terms.kind === 'motion' ? (['assent'] as const) : []),
   ]
+  const choose = (next: 'devices' | 'byName' | Required<Draft>['manner']): void => {
+    if (next === 'devices') onChange(rest)
+    else if (next === 'byName') onChange({ ...rest, hallTotals: false })
+    else onChange({ ...withMode(rest, 'named'), manner: next })
+  }
   return (
     <List
       id={`${id}-manner`}
       label={t('form.manner')}
-      chosen={manner ?? 'devices'}
-      options={manners.map((one) => [one, t(`manner.${one}`)])}
-      onChoose={(next) => onChange(next === 'devices' ? rest : { ...withMode(rest, 'named'), manner: next })}
+      chosen={manner ?? (hasHands && hallTotals === false ? 'byName' : 'devices')}
+      options={manners.map((one) => [
+        one,
+        t(one === 'devices' && hasHands ? 'manner.besideHands' : `manner.${one}`),
+      ])}
+      onChoose={choose}
     />
   )
 }

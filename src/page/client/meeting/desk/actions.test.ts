@@ -5,11 +5,12 @@ import type { Item } from '../../live/assembly/items.ts'
 import type { Outcome } from '../../live/assembly/protocol.ts'
 import type { Command, Draft, Poll, Result } from '../../live/protocol.ts'
 import { firstState, type State } from '../../live/state.ts'
+import { blankTerms } from '../../forms/terms/terms.ts'
 import { foldLinks } from './fold.ts'
 import { actionsOf } from './actions.ts'
 import { leftOpen } from './order.ts'
 import { type Local, momentOf, phaseOf } from './phase.ts'
-import { isSecretAgain } from './review.ts'
+import { isSecretAgain, reviewed, reviewOf } from './review.ts'
 import { withBase } from '../../../../hub/base-stamps.ts'
 
 const ada = { id: 1, name: 'Ada', color: '1' }
@@ -323,4 +324,13 @@ test('the main button walks through sub-items, and returns only to a motion that
   assert.equal(nextOf(item(1, decided), clause(2, { voted: true }), clause(3)), 3)
   assert.equal(nextOf(item(1), clause(2, decided)), undefined)
   assert.deepEqual(leftOpen([motion(), clause(2, decided), clause(3)]), [clause(3)])
+})
+
+test('the desk asks for the hall’s totals while somebody has no phone, unless a roll call was chosen', () => {
+  const put = (onPaper: number, terms = {}) =>
+    reviewed(
+      stateOf([], { hall: { hall: { checkedIn: 3, onPaper } } }),
+      reviewOf({ ...blankTerms(), ...terms }),
+    ).terms.hallTotals
+  assert.deepEqual([put(0), put(1), put(1, { hallTotals: false })], [undefined, true, false])
 })

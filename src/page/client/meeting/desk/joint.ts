@@ -11,8 +11,8 @@ import type { State } from '../../live/state.ts'
 import { itemWith, nameOf } from './order.ts'
 
 function gistOf(item: Item, state: State): string {
-  const { majority, mode, barred, class: voters } = termsOf(item, state)
-  return JSON.stringify([majority ?? 'ordinary', mode, barred, voters])
+  const { majority, mode, hallTotals, barred, class: voters } = termsOf(item, state)
+  return JSON.stringify([majority ?? 'ordinary', mode, hallTotals ?? true, barred, voters])
 }
 
 /** The undecided sub-items that one vote can take: no headings, and only those with the terms of the first. */

@@ -184,10 +184,18 @@ export function reviewed(state: State, { terms: given, asksEach, fewAgree, ...re
   const asked = together ? asBloc(listing, together, state) : listing
   if (asked.class?.name.trim() === '') asked.class = { ...asked.class, name: t('usual.class') }
   const short = shortOf(state, asked)
+  // By name, each vote would be a roll call of those without a phone.
+  const inHall = Boolean(state.hall.hall?.onPaper) && { hallTotals: asked.hallTotals ?? true }
   const few = fewOf(state, asked)
   const hasTeller = state.offices.some(({ role, user }) => role === 'teller' && state.people.has(user))
   return {
-    terms: { ...asked, roles: rolesOf(asked), anyway: short !== null, ...(few && fewAgree && { fewAgree }) },
+    terms: {
+      ...asked,
+      ...inHall,
+      roles: rolesOf(asked),
+      anyway: short !== null,
+      ...(few && fewAgree && { fewAgree }),
+    },
     fault: faultOf(listing, state.limits),
     ...{ short, isUnopposed, few, together },
     uncontested: mayBeTogether ? seats : 0,

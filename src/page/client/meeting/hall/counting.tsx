@@ -21,7 +21,10 @@ type CountingProps = { state: State; poll: Poll; told: PaperCountData; isAtDesk?
 
 /** Enters the votes that were cast in the hall, and shows them to whoever confirms them. */
 export function Counting(props: CountingProps): JSX.Element {
-  const { state, poll, told, isAtDesk = false } = props
+  const { state, told, isAtDesk = false } = props
+  const isBesideDevices = told.form === 'totals' && props.poll.hallTotals === true
+  // These totals are written down as in any show of hands.
+  const poll: Poll = isBesideDevices ? { ...props.poll, manner: 'hands' } : props.poll
   const { count, entered, confirmedBy, size } = told
   const { perPaper } = poll.census?.shares ?? {}
   const give = useGive(state)
@@ -30,7 +33,7 @@ export function Counting(props: CountingProps): JSX.Element {
   const [isWanted, want] = useState<boolean | null>(null)
   const isWriting =
     confirmedBy === undefined &&
-    (isWanted ?? (!count && (!isAtDesk || !hasTellers || poll.manner !== undefined)))
+    (isWanted ?? (!count && (!isAtDesk || !hasTellers || props.poll.manner !== undefined)))
   const isOwn = entered ? isOwnEntry(state, entered) : false
   return (
     <section class={isAtDesk ? 'step hall-count at-desk' : 'step hall-count'} aria-label={t('count.title')}>
@@ -38,8 +41,10 @@ export function Counting(props: CountingProps): JSX.Element {
         <b>{t('count.title')}</b> <span class="hint">{t('count.size', { n: size })}</span>
       </p>
       {!isAtDesk && <p dir="auto">{poll.question}</p>}
+      {isBesideDevices && !entered && <WhoseHands told={told} />}
+      {poll.hallTotals && told.form === 'votes' && !entered && <p class="hint">{t('count.byName')}</p>}
       {isWriting ? (
-        <Writing {...props} onDone={() => want(false)} />
+        <Writing {...props} poll={poll} onDone={() => want(false)} />
       ) : (
         <>
           {count && <Entered poll={poll} count={count} named={namedRows(poll, told)} />}
@@ -79,6 +84,16 @@ const Voters = ({ told }: { told: PaperCountData }): JSX.Element => (
   </details>
 )
 
+/** One hand can stand for several votes, and a phone's owner may raise theirs too. */
+function WhoseHands({ told: { voters } }: { told: PaperCountData }): JSX.Element {
+  const proxies = voters.filter(({ by }) => by !== undefined).map(voterText)
+  return (
+    <p class="hint" dir="auto">
+      {t('count.hands')} {proxies.length > 0 && t('count.proxies', { names: proxies.join('; ') })}
+    </p>
+  )
+}
+
 function Writing({
   state,
   poll,
@@ -90,7 +105,9 @@ function Writing({
   // A phone that sleeps while papers are counted may load the page anew.
   const [kept, keep] = useKept<{ poll: number; entry: Count } | null>('paperCount', null)
   const empty = form === 'totals' ? { totals: noTotals(poll) } : { [form]: [] }
-  const entry: Count = kept?.poll === poll.id ? kept.entry : (count ?? empty)
+  const begun = kept?.poll === poll.id ? kept.entry : count
+  // An open vote can change from totals to names, and a program may have entered names.
+  const entry: Count = begun?.[form] ? begun : empty
   const close = (): void => {
     keep(null)
     onDone()

@@ -55,7 +55,6 @@ export function Door({ state }: { state: State }): JSX.Element {
           {t('door.sums', { n: sums?.checkedIn ?? 0, paper: sums?.onPaper ?? 0 })}
         </span>
       </p>
-      <p class="hint">{t('door.how')}</p>
       <BoothSetUp state={state} />
       <BoothQueue state={state} />
       <div class="hall-find">

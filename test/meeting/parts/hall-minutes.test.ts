@@ -1,0 +1,119 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { ask, houseRules, toldOf } from '../../support/assembly.ts'
+import { give } from '../../support/officers.ts'
+import { motion, RealMeeting } from '../../support/real-meeting.ts'
+import { until } from '../../support/until.ts'
+import { sealedAgain, verifyBoth } from '../../support/verifiers.ts'
+
+const meeting = await RealMeeting.found({ after }, 7, 'Sue')
+const { club, ids } = meeting
+const agenda = [motion('Roof', 'The roof is mended.'), motion('Fence', 'The fence is painted.')]
+const mistake = (name: string) => ({ type: 'checkin', user: ids[name], way: null, wasMistake: true })
+const flat = (text: string): string => text.replaceAll(/\s+/g, ' ')
+
+const count = (poll: number, tally: number[]) => [
+  { type: 'papercount', poll, totals: { papers: tally.reduce((sum, hands) => sum + hands), tally } },
+  { type: 'confirmcount', poll, version: 1 },
+]
+
+async function askDoor(search: string) {
+  await meeting.give({ type: 'door', search })
+  return (await meeting.desk.next('door')).data
+}
+
+test('the minutes add the hall’s hands to the votes by name, and no verifier lets anybody be among both', async () => {
+  await meeting.call(agenda)
+  const phone = await club.join(meeting.id, ids.Ada)
+  await meeting.give({ type: 'mandate', principal: ids.Eli, holder: ids.Bo })
+  await meeting.open('Bo', 'Cleo', 'Dag')
+  const outcome = await meeting.put('Roof', { hallTotals: true }, async (poll) => {
+    await give(phone, { type: 'vote', poll, question: 'Roof', vote: 1 })
+    await meeting.give(...count(poll, [3, 0, 1]))
+  })
+  assert.deepEqual(
+    [outcome.tally, outcome.hall.tally],
+    [
+      [3, 1, 1],
+      [3, 0, 1],
+    ],
+  )
+  const { short, text, facts, vote } = await meeting.finish()
+  assert.equal(facts.format, 'plenum-minutes-6')
+  assert.match(flat(short), /Votes were open, online and in the hall\..* 3 for, 1 against, 1 abstained/)
+  assert.match(flat(text), /Votes by hand: 4 of 4\..*Online By hand Total.* Yes 0 3 3 No 1 0 1 /)
+  assert.match(flat(text), /No: Ada Could vote by hand, counted without names: Bo, Cleo, Dag, Eli/)
+  assert.doesNotMatch(text, /Did not vote:/)
+
+  const file = JSON.parse((await vote.minutes('minutes.json')).text)
+  // This line would give away that the record was sealed again.
+  for (const line of file.lines) if (line.text.startsWith('Digest up to here')) line.text = '-'
+  const twice = sealedAgain(file, ({ polls: [poll] }) =>
+    Object.assign(poll.votes[0], { id: ids.Bo, name: 'Bo' }),
+  )
+  const { status, texts } = await verifyBoth(twice)
+  assert.equal(status, 1)
+  for (const said of texts) assert.match(said, /the votes in the hall are not those of who could vote there/)
+})
+
+test('a mistaken check-in is no presence, but the minutes say that it made the quorum', async () => {
+  await meeting.call(agenda, { quorum: { ...houseRules.quorum, need: [1, 2], atLeast: true } })
+  await meeting.open('Ada', 'Bo', 'Cleo', 'Dag')
+  await meeting.give({ type: 'checkin', user: ids.Dag, way: 'device' })
+  await meeting.put('Roof', { manner: 'hands' }, (poll) =>
+    meeting.give(mistake('Dag'), ...count(poll, [3, 0, 0])),
+  )
+  const { short, text, vote } = await meeting.finish()
+  assert.match(flat(short), /Present: Ada \(chair\), Bo, Cleo\. /)
+  assert.match(
+    flat(short),
+    /4 of 7.* That count included one person whose check-in was later undone as a mistake\./,
+  )
+  assert.match(
+    flat(short),
+    /One vote could have changed whether there was a quorum\. Dag was counted as present/,
+  )
+  assert.match(flat(text), /Check-ins undone as mistakes.* Dag .*Undone by Sue\./)
+  assert.doesNotMatch(text, /Dag +yes/)
+  assert.doesNotMatch((await vote.minutes('minutes.csv')).text, /Dag/)
+})
+
+test('somebody whose vote was counted stays present, and an earlier stay is not undone', async () => {
+  await meeting.call(agenda)
+  await meeting.open('Ada', 'Bo', 'Cleo', 'Eli')
+  await meeting.leave('Eli')
+  await meeting.count('Roof', {}, { votes: [{ member: ids.Bo, answer: 0 }] })
+  await meeting.give(mistake('Bo'), mistake('Cleo'))
+  await meeting.arrive('Dag')
+  await meeting.hands('Fence', [1, 0, 0])
+  await meeting.arrive('Eli')
+  await meeting.give(mistake('Dag'), mistake('Eli'))
+  const { short, text, facts } = await meeting.finish()
+  assert.match(flat(short).replaceAll(/ \(.*?\)/g, ''), /Present: Ada, Bo, Dag, Eli\. /)
+  assert.equal(flat(text).split('Still listed as present').length - 1, 2)
+  assert.deepEqual(
+    facts.attendance.find(({ name }) => name === 'Eli').stays.map(({ undone }) => undone),
+    [undefined, { by: 'Sue' }],
+  )
+})
+
+test('a new member can be checked in at once before the opening, and after it once the chair has listed them', async () => {
+  await meeting.call(agenda)
+  ;[ids.Nina] = await club.addMembers([{ name: 'Nina' }])
+  await toldOf(meeting.desk, 'assembly', (told) => told?.entitled === 8)
+  await meeting.open('Ada', 'Nina')
+
+  ;[ids.Otto] = await club.addMembers([{ name: 'Otto' }])
+  await until('the door knows of Otto', async () => (await askDoor('ott')).unlisted)
+  assert.deepEqual(await askDoor('ott'), { count: 0, people: [], unlisted: [{ id: ids.Otto, name: 'Otto' }] })
+  assert.notEqual(await ask(meeting.desk, { type: 'checkin', user: ids.Otto, way: 'paper' }), 'done')
+  await meeting.give({ type: 'members', search: 'ott' })
+  assert.deepEqual((await meeting.desk.next('members')).data.people, [{ id: ids.Otto, name: 'Otto' }])
+  await meeting.give({ type: 'roll', user: ids.Otto, entitled: true, reason: 'Joined last week' })
+  await meeting.arrive('Otto')
+  assert.equal((await askDoor('ott')).unlisted, undefined)
+  await meeting.hands('Roof', [2, 1, 0])
+  const { short, facts } = await meeting.finish()
+  assert.deepEqual([facts.opening.entitled, facts.entitled], [8, 9])
+  assert.match(flat(short), /During the meeting Sue gave Otto a vote\./)
+})

@@ -176,6 +176,8 @@ async function evening(): Promise<void> {
   await goOn(desk, 'Close nominations', 'Start the vote')
   for (const name of [/^Haruto/, /^Grete/]) await member.getByRole('checkbox', { name }).check()
   await take('member-ranked', member)
+  // The sample members take some seconds. Without their votes the count ends in a tie.
+  await desk.getByText('10 of 12').first().waitFor()
   await goOn(desk, 'End and count')
   await button(desk.getByRole('dialog'), 'End and count').click()
   await goOn(desk, /^Record that/, /^Next: 7/)

@@ -183,6 +183,8 @@ CREATE TABLE plenum.check_in (
   checked_by bigint NOT NULL,
   came timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
   went timestamp with time zone,
+  undone_by bigint,
+  undone_before bigint,
   PRIMARY KEY (meeting_id, member_id, came),
   CHECK (way = ANY (ARRAY['device'::text, 'paper'::text, 'booth'::text]))
 );
@@ -636,6 +638,7 @@ CREATE TABLE plenum.poll (
   items integer[],
   declared jsonb,
   demands_closed_at timestamp with time zone,
+  hall_totals boolean,
   PRIMARY KEY (id),
   CHECK ((ended_at IS NULL) = (ending IS NULL)),
   CHECK (ending = ANY (ARRAY['voted'::text, 'time'::text, 'ended'::text, 'finished'::text, 'aborted'::text])),

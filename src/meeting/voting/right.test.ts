@@ -99,6 +99,19 @@ test('an open vote takes the hall’s totals only if it was put so, and names al
   }
 })
 
+test('tellers learn whose hand not to count: who is barred, or has voted before their phone failed', () => {
+  const { meeting, put, checkIn, vote, onPaper } = opened([1, 2])
+  for (const one of [5, 6]) checkIn(one)
+  put({ hallTotals: true, barred: [6] })
+  vote(2, 0)
+  for (const one of [2, 4]) checkIn(one)
+  assert.deepEqual(onPaper(), [4, 5])
+  assert.deepEqual(
+    meeting.told('admins', 'papercount').notCounted,
+    [6, 2].map((one) => attendeeOf(one).name),
+  )
+})
+
 test('nobody joins on paper after the deadline, unless the chair gives more time', () => {
   const { meeting, chair, put, checkIn, onPaper } = opened([1, 2])
   checkIn(5)

@@ -4,7 +4,7 @@ import { ask, houseRules, toldOf } from '../../support/assembly.ts'
 import { give } from '../../support/officers.ts'
 import { motion, RealMeeting } from '../../support/real-meeting.ts'
 import { until } from '../../support/until.ts'
-import { sealedAgain, verifyBoth } from '../../support/verifiers.ts'
+import { sealedAgain, signer, verifyBoth } from '../../support/verifiers.ts'
 
 const meeting = await RealMeeting.found({ after }, 7, 'Sue')
 const { club, ids } = meeting
@@ -48,6 +48,7 @@ test('the minutes add the hall’s hands to the votes by name, and no verifier l
   const file = JSON.parse((await vote.minutes('minutes.json')).text)
   // This line would give away that the record was sealed again.
   for (const line of file.lines) if (line.text.startsWith('Digest up to here')) line.text = '-'
+  file.facts.key = signer.sign('').key
   const twice = sealedAgain(file, ({ polls: [poll] }) =>
     Object.assign(poll.votes[0], { id: ids.Bo, name: 'Bo' }),
   )

@@ -164,7 +164,7 @@ suite('weeks before a meeting', { skip: noChromium }, async () => {
     await press(page.getByRole('tab', { name: 'Hall' }))
     await page.getByRole('searchbox').fill('eva')
     await page.getByRole('group', { name: 'Ada Müller' }).waitFor({ state: 'detached' })
-    const undo = button(page, /^Was never here/)
+    const undo = button(page, /^Undo$/)
     await undo.waitFor()
     await look(page, 'door')
     await reach(undo)

@@ -35,6 +35,8 @@ export type PaperCountData = Omit<HallVote, 'voters' | 'agreed' | 'needsNames'> 
   people: number
   /** Empty if all vote in the hall. */
   voters: { member: MemberId; name: string; by?: string }[]
+  /** Where hands are counted beside devices: the members without a phone whose own hand does not count. Absent if none. */
+  notCounted?: string[]
 }
 
 /** What tells somebody from another of the same name: their member number, or else their id after a `#`. */

@@ -7,7 +7,8 @@ import { hasOffice, type Role } from '../office/data.ts'
 import { formOf, mostInHall } from './count.ts'
 import { byLastName } from '../../model/last-name.ts'
 import { nameIn } from '../../voting/names.ts'
-import { questionOf } from '../../model/poll.ts'
+import { type Question, questionOf } from '../../model/poll.ts'
+import { takesTotals } from '../../voting/secrecy.ts'
 import { hallVoteOf } from '../../voting/ledger.ts'
 
 function sumsOf({ assembly }: InAssembly): PartEvent {
@@ -16,6 +17,13 @@ function sumsOf({ assembly }: InAssembly): PartEvent {
     type: 'hall',
     data: { checkedIn: ways.length, onPaper: ways.filter((way) => way === 'paper').length },
   }
+}
+
+/** The members who are checked in on paper, and are barred, have no vote, or have cast it online. */
+function withoutHand({ assembly: { parts, roll } }: InAssembly, { ledger }: Question): string[] {
+  return Array.from(parts.hall).flatMap(([member, way]) =>
+    way === 'paper' && ledger.entries.get(member)?.channel !== 'hall' ? (roll?.get(member)?.name ?? []) : [],
+  )
 }
 
 /** Null unless the running vote has something for tellers to count. */
@@ -32,10 +40,19 @@ function countOf(meeting: InAssembly): PartEvent | null {
   })
   const size = mostInHall(question)
   const people = question.manner ? question.ledger.inHall : new Set(inHall.map(([, by]) => by)).size
+  const notCounted = takesTotals(question) ? withoutHand(meeting, question) : []
   listed.sort((one, other) => byLastName(one.name, other.name, 'en'))
   return {
     type: 'papercount',
-    data: { poll: question.id, form: formOf(question), size, people, voters: listed, ...entry },
+    data: {
+      poll: question.id,
+      form: formOf(question),
+      size,
+      people,
+      voters: listed,
+      ...(notCounted.length > 0 && { notCounted }),
+      ...entry,
+    },
   }
 }
 
@@ -61,7 +78,8 @@ export function tellHall(meeting: InAssembly, fact: Fact): PartTelling[] {
   if (fact.type === 'part' && fact.part === 'hall') {
     if (fact.fact.type === 'hallVoteChanged') return count()
     const { member, way } = fact.fact
-    return [{ to: [member], event: { type: 'checkin', data: { way } } }, ...sums()]
+    const ofHands = meeting.poll && takesTotals(meeting.poll) ? count() : []
+    return [{ to: [member], event: { type: 'checkin', data: { way } } }, ...sums(), ...ofHands]
   }
   if (fact.type === 'attendeesChanged' || (fact.type === 'part' && fact.part === 'office'))
     return [...(meeting.assembly.parts.hall.size > 0 ? sums() : []), ...count()]

@@ -8,6 +8,7 @@ import { tab } from '../../../support/member-page.ts'
 import { give, openAsClerk, putInHall } from '../../../support/officers.ts'
 import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
 import { goOn } from '../../../support/desk-page.ts'
+import { until } from '../../../support/until.ts'
 
 suite('the officers’ pages', { skip: noChromium }, async () => {
   const club = await openAssociation({ after }, ['-rate', '0'])
@@ -90,5 +91,35 @@ suite('the officers’ pages', { skip: noChromium }, async () => {
     await give(desk, ...bloc.map((name) => ({ type: 'accept', item: 2, name, accepts: true })))
     await page.locator('.desk-page').getByText('without the role: Zed.').waitFor()
     await lookAt(page, 'elected-chair')
+  })
+
+  test('the door says how a member who was added after the opening gets in, and that works', async (t) => {
+    const { desk, path } = await openMeeting({ title: 'Fee', kind: 'motion' })
+    await club.addMembers([{ name: 'Nina Neu' }])
+    await until('the meeting knows of her', async () => {
+      await give(desk, { type: 'door', search: 'nina' })
+      return (await desk.next('door')).data.unlisted !== undefined
+    })
+    const page = await openPage(t, browser, club.plenum, path, { viewport: laptop })
+    const openPanel = async (name: string): Promise<void> => {
+      await press(button(page, 'More'))
+      await press(button(page, name))
+    }
+    await openPanel('Check-in at the door')
+    await page.getByRole('searchbox', { name: 'Name, code or card' }).fill('nina')
+    await page.getByText(/^Was added after the voting list was fixed/).waitFor()
+    await lookAt(page, 'door-newcomer')
+    await page.setViewportSize(laptop)
+    await press(button(page, 'Back to the meeting'))
+    await openPanel('Voting list')
+    const form = page.getByRole('form', { name: 'Correct the list' })
+    await form.getByRole('searchbox').fill('nina')
+    await scrollAndPress(button(form, 'Nina Neu'))
+    await form.getByLabel('Reason, for the minutes').fill('Joined last week')
+    await scrollAndPress(button(form, 'Change the voting list'))
+    await page.getByText('Nina Neu may vote.').waitFor()
+    await openPanel('Check-in at the door')
+    await scrollAndPress(button(page.getByRole('group', { name: 'Nina Neu' }), 'No phone'))
+    await page.getByText('1 in the hall').waitFor()
   })
 })

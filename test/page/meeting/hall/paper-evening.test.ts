@@ -359,7 +359,7 @@ suite('a meeting in a hall', { skip }, async () => {
     await chair.setViewportSize(smallPhone)
     await picture(chair, 'hall-desk-door-phone')
     await pressBelow(
-      button(chair.getByRole('listitem').filter({ has: group(chair, meeting.name(2)) }), 'Was never here'),
+      button(chair.getByRole('listitem').filter({ has: group(chair, meeting.name(2)) }), 'Undo'),
     )
     await picture(chair, 'hall-undo-phone')
     await press(button(chair.getByRole('dialog'), 'Undo the check-in'))

@@ -85,11 +85,12 @@ const Voters = ({ told }: { told: PaperCountData }): JSX.Element => (
 )
 
 /** One hand can stand for several votes, and a phone's owner may raise theirs too. */
-function WhoseHands({ told: { voters } }: { told: PaperCountData }): JSX.Element {
+function WhoseHands({ told: { voters, notCounted } }: { told: PaperCountData }): JSX.Element {
   const proxies = voters.filter(({ by }) => by !== undefined).map(voterText)
   return (
     <p class="hint" dir="auto">
-      {t('count.hands')} {proxies.length > 0 && t('count.proxies', { names: proxies.join('; ') })}
+      {t('count.hands')} {notCounted && t('count.notCounted', { names: t.list(notCounted) })}{' '}
+      {proxies.length > 0 && t('count.proxies', { names: proxies.join('; ') })}
     </p>
   )
 }

@@ -118,6 +118,7 @@ suite('the officers’ pages', { skip: noChromium }, async () => {
     await form.getByLabel('Reason, for the minutes').fill('Joined last week')
     await scrollAndPress(button(form, 'Change the voting list'))
     await page.getByText('Nina Neu may vote.').waitFor()
+    await press(button(page, 'Close'))
     await openPanel('Check-in at the door')
     await scrollAndPress(button(page.getByRole('group', { name: 'Nina Neu' }), 'No phone'))
     await page.getByText('1 in the hall').waitFor()

@@ -96,7 +96,7 @@ function meetingBody(notice: Notice, holder: Holder, occasion: Occasion, base: s
         line === t('notice.call', { call }) ? link(line, call) : strong(line),
       ),
     ],
-    button(t('join.enter'), join),
+    button(t('mail.link'), join),
     headed<MailLine | string>(
       strong(t('notice.agenda')),
       agenda.flatMap((item) => [itemLine(item), indented(item.text)]),

@@ -31,7 +31,7 @@ export async function memoMail(
     notice && reader && !notice.vote ? factLines(notice, t) : '',
     organiser || place ? button(p('organise'), organiserLink(base, place ?? '')) : '',
     meeting && reader
-      ? button(notice?.vote ? p('join.enter') : t('join.enter'), linkOf(base, meeting, reader.key))
+      ? button(notice?.vote ? p('join.enter') : t('mail.link'), linkOf(base, meeting, reader.key))
       : '',
     reader ? small(t(reader.hasVote ? 'mail.personal' : 'mail.personalNoVote', { name })) : '',
   ])

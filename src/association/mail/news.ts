@@ -102,7 +102,7 @@ function bodyOf(notice: Notice, holder: Holder, news: News, { base, decisions }:
           ]
         : [
             isOfMeeting(notice, news.incident)
-              ? button(t('join.enter'), linkOf(base, notice.id, holder.key))
+              ? button(t('mail.link'), linkOf(base, notice.id, holder.key))
               : button(p('join.enter'), `${own}/vote`),
             small(t('mail.personal', { name: holder.name })),
           ]),

@@ -82,7 +82,8 @@ export const layers = {
   'page/client/': [
     // The pages share one row, so none imports another.
     'booth chat check long-vote meeting organise presence screen sketch status teller topics'.split(' '),
-    ['forms', 'proceedings'],
+    ['forms'],
+    ['proceedings'],
     ['ballot'],
     ['ballot-box', 'live'],
     ['kit', 'css.d.ts'],

@@ -20,8 +20,8 @@ export * from '../kit/member-header.tsx'
 export * from '../kit/request.ts'
 export * from '../kit/texts.ts'
 
-/** The context shared by all components of the page. The big screen calls nobody. */
-export type Tools = { language: string; client: MeetingClient; vault: Vault; caller?: Caller }
+/** The context shared by all components of the page. The big screen calls nobody. `path` is the meeting's, if the page is elsewhere. */
+export type Tools = { language: string; client: MeetingClient; vault: Vault; caller?: Caller; path?: string }
 
 export const ToolsContext = createContext<Tools>(null as never)
 export const useTools = (): Tools => useContext(ToolsContext)

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
-import { Refusals } from './foot.tsx'
-import type { PanelProps } from '../prepare/panel.tsx'
-import { RulesPanel } from '../prepare/rules-panel.tsx'
+import { Refusals } from '../../forms/prepare/refusals.tsx'
+import type { PanelProps } from '../../forms/prepare/panel.tsx'
+import { RulesPanel } from '../../forms/prepare/rules-panel.tsx'
 import { t } from '../../forms/rules/texts.ts'
 
 /** The page on which a meeting without rules becomes an assembly. It stays until the desk takes its place. */

@@ -11,7 +11,7 @@ import type { Item } from '../../live/assembly/items.ts'
 import type { OwnerAndDay } from '../../live/assembly/protocol.ts'
 import { useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
-import { type PanelProps, useSend } from '../prepare/panel.tsx'
+import { type PanelProps, useSend } from '../../forms/prepare/panel.tsx'
 import { keepUnsaved, readUnsaved, type UnsavedEntry } from './unsaved-entries.tsx'
 
 type FormProps = PanelProps & {

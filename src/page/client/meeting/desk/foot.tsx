@@ -1,15 +1,9 @@
 import type { JSX } from 'preact'
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { Cross } from '../../kit/icons.tsx'
-import { useTools } from '../../live/hooks.ts'
-import type { Command } from '../../live/protocol.ts'
-import { named } from '../../live/refusals.ts'
-import { deskRefusalText } from '../../forms/terms/refusals.ts'
-import { isUnconfirmed, type State } from '../../live/state.ts'
+import { useEffect, useState } from 'preact/hooks'
+import type { State } from '../../live/state.ts'
 import type { Actions } from './actions.ts'
 import { ActionButton, type Change } from './buttons.tsx'
 import { t } from '../../forms/terms/texts.ts'
-import { AskDialog } from '../../kit/dialog.tsx'
 
 /** A vote can end by itself just before the chair presses "End and count", and the press must not skip its result. */
 const holdMs = 600
@@ -31,68 +25,6 @@ export function MainButtons({ state, actions: { main, beside }, onChange }: Main
       {beside && <ActionButton key="beside" {...common} action={beside} look="big" />}
       <ActionButton key="main" {...common} action={main} look="big main" />
     </>
-  )
-}
-
-/** The commands whose refusal is of no use once the desk has gone on. */
-const ofTheStep: ReadonlySet<Command['type'] | undefined> = new Set([
-  ...(['newpoll', 'goto', 'open', 'finish', 'endpoll', 'openurn', 'extendpoll'] as const),
-  ...(['abortpoll', 'tiebreak', 'amend', 'accept', 'papercount', 'confirmcount', 'adopt'] as const),
-])
-
-/** Why the server has refused something, above the main button. `step` changes whenever the desk goes on. */
-export function Refusals({ state: { refusals }, step }: { state: State; step: string }): JSX.Element {
-  const { client } = useTools()
-  const shown = refusals.filter(
-    ({ command, code }) => command?.type !== 'message' && code !== 'advanceAffected',
-  )
-  const earlier = useRef(shown)
-  useLayoutEffect(() => {
-    for (const { key, command } of earlier.current)
-      if (ofTheStep.has(command?.type)) client.dismissRefusal(key)
-  }, [step])
-  useLayoutEffect(() => {
-    earlier.current = shown
-  })
-  const last = shown.at(-1)
-  return (
-    <div class="desk-refusal" role="alert">
-      {last && (
-        <>
-          <p key={last.key}>
-            <b>{last.command?.type === 'vote' ? t('refused.vote', named(last.command)) : t('refused')}</b>{' '}
-            {deskRefusalText(last)}
-          </p>
-          <button
-            type="button"
-            class="bare"
-            aria-label={t('dismiss')}
-            onClick={() => shown.forEach(({ key }) => client.dismissRefusal(key))}
-          >
-            <Cross />
-          </button>
-        </>
-      )}
-    </div>
-  )
-}
-
-/** Asks before any command that concerns votes in advance. */
-export function AskAboutAdvance({ state }: { state: State }): JSX.Element | null {
-  const { client } = useTools()
-  const asked = state.refusals.find(isUnconfirmed)
-  if (!asked) return null
-  return (
-    <AskDialog
-      key={asked.key}
-      title={t('ask.advance')}
-      yes={t('do.goAhead')}
-      no={t('do.back')}
-      onYes={() => client.confirm(asked)}
-      onClose={() => client.decline(asked)}
-    >
-      <p>{deskRefusalText(asked)}</p>
-    </AskDialog>
   )
 }
 

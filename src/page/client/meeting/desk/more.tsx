@@ -13,7 +13,7 @@ import { AllSpeakers } from './speakers.tsx'
 import { t } from '../../forms/terms/texts.ts'
 import { mayCheckIn } from '../hall/duties.ts'
 import { CheckIn } from './hall.tsx'
-import { onlyPrepares } from './who.ts'
+import { onlyPrepares } from '../../forms/prepare/who.ts'
 import { HelpLink } from '../../kit/help.tsx'
 
 /** The name of a panel, or the id of the item that is being edited. */

@@ -1,7 +1,7 @@
 import type { PaperCountData } from '../../../../meeting/parts/hall/data.ts'
 import { hasOffice, type Role } from '../../../../meeting/parts/office/data.ts'
 import { isChair, type State } from '../../live/state.ts'
-import { onlyPrepares } from '../desk/who.ts'
+import { onlyPrepares } from '../../forms/prepare/who.ts'
 import { isClerk } from '../../../../secretariat/organiser-id.ts'
 
 const may = (state: State, role: Role): boolean =>

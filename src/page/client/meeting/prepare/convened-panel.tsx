@@ -5,7 +5,7 @@ import { read } from '../../kit/request.ts'
 import { pagePath } from '../../live/addresses.ts'
 import type { Details } from '../../live/assembly/protocol.ts'
 import { Pills, TextField } from '../../forms/rules/fields.tsx'
-import { Panel, type PanelProps, useSend } from './panel.tsx'
+import { Panel, type PanelProps, useSend } from '../../forms/prepare/panel.tsx'
 import { t } from '../../forms/rules/texts.ts'
 
 type Convening = Sent & Readonly<{ lastDay: string | null; unreachedNames: readonly string[] }>

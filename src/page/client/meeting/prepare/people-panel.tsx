@@ -4,7 +4,7 @@ import { Asking } from '../polls/asking.tsx'
 import { PeopleView } from '../people-view.tsx'
 import type { Person } from '../../live/protocol.ts'
 import { isChair } from '../../live/state.ts'
-import { Panel, type PanelProps } from './panel.tsx'
+import { Panel, type PanelProps } from '../../forms/prepare/panel.tsx'
 import { t } from '../../forms/rules/texts.ts'
 
 const nobody: readonly number[] = []

@@ -3,10 +3,10 @@ import { useEffect, useState } from 'preact/hooks'
 import { useTools } from '../../live/hooks.ts'
 import type { Found } from '../../live/assembly/protocol.ts'
 import type { State } from '../../live/state.ts'
-import { ChosenMember } from './chosen-member.tsx'
+import { ChosenMember } from '../../forms/prepare/chosen-member.tsx'
 import { Pills, TextField } from '../../forms/rules/fields.tsx'
 import type { Named } from '../../forms/member-picker.tsx'
-import { Panel, type PanelProps, useSend } from './panel.tsx'
+import { Panel, type PanelProps, useSend } from '../../forms/prepare/panel.tsx'
 import { t } from '../../forms/rules/texts.ts'
 
 /** One request for a hundred who come at once. */

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { needsQuorum } from '../../ballot/shares.tsx'
+import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { request } from '../../kit/request.ts'
 import { pagePath } from '../../live/addresses.ts'
 import { useKept, useNow, useTools } from '../../live/hooks.ts'
@@ -129,7 +130,7 @@ export function Attendance({ state, seating }: { state: State; seating: Seating 
       </div>
       {hasFailed && (
         <p class="fault" role="alert">
-          {t('notSaved')}
+          {ofDesk('notSaved')}
         </p>
       )}
     </section>

@@ -4,7 +4,7 @@ import { maxAtTable } from '../../../../meeting/parts/hall/data.ts'
 import { useKept, useTools } from '../../live/hooks.ts'
 import { isChair, type State } from '../../live/state.ts'
 import { Desk } from '../desk/desk.tsx'
-import { onlyPrepares } from '../desk/who.ts'
+import { onlyPrepares } from '../../forms/prepare/who.ts'
 import type { Common } from '../member/page.tsx'
 import { Table, unfoldedItemKey } from './table.tsx'
 

@@ -10,9 +10,9 @@ import { opening } from '../desk/actions.ts'
 import { aftermathOf } from '../desk/aftermath.ts'
 import { ActionButton } from '../desk/buttons.tsx'
 import { EndStep } from '../desk/end-step.tsx'
-import { AskAboutAdvance, Refusals } from '../desk/foot.tsx'
+import { AskAboutAdvance, Refusals, Unconfirmed } from '../../forms/prepare/refusals.tsx'
 import { Door } from '../desk/head.tsx'
-import { Warning, Wording } from '../desk/heading.tsx'
+import { Wording } from '../desk/heading.tsx'
 import { FollowUps } from '../desk/follow-ups.tsx'
 import { Notes } from '../desk/notes.tsx'
 import { itemAfter, itemNow, itemWith } from '../desk/order.ts'
@@ -95,20 +95,6 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
       {isFinishing && <AskToFinish state={state} typed={typed} onClose={() => setFinishing(false)} />}
       <AskAboutAdvance state={state} />
     </div>
-  )
-}
-
-/** A command that has waited too long for the connection is not sent again. */
-function Unconfirmed({ state }: { state: State }): JSX.Element | null {
-  const { client } = useTools()
-  const stale = state.queue.filter(({ asks, command }) => asks && command.type !== 'message')
-  return stale.length === 0 ? null : (
-    <Warning>
-      <p>{t('notSaved')}</p>
-      <button type="button" onClick={() => stale.forEach(({ id }) => client.discard(id))}>
-        {ofDesk('dismiss')}
-      </button>
-    </Warning>
   )
 }
 

@@ -6,13 +6,13 @@ import { Down, Up } from '../../kit/icons.tsx'
 import { memo } from '../../kit/memo.ts'
 import { indentOf, type Item } from '../../live/assembly/items.ts'
 import type { Assembly } from '../../live/assembly/protocol.ts'
-import { termsOf } from '../../forms/terms/terms.ts'
+import { termsOf } from '../terms/terms.ts'
 import { useTools } from '../../live/hooks.ts'
 import type { Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { hasVote } from './kinds.ts'
-import { shareName } from '../../forms/rules/rules-words.ts'
-import { t } from '../../forms/rules/texts.ts'
+import { shareName } from '../rules/rules-words.ts'
+import { t } from '../rules/texts.ts'
 
 type RowProps = {
   item: Item

@@ -6,7 +6,7 @@ import { AgendaTable } from './agenda-table.tsx'
 import { ItemForm } from './item-form.tsx'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
 import { KeptPolls, Proposals } from './proposals.tsx'
-import { t } from '../../forms/rules/texts.ts'
+import { t } from '../rules/texts.ts'
 
 type Agenda = {
   /** The form that is in use in place of the table. */

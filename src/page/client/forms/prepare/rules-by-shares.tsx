@@ -1,16 +1,11 @@
 import type { JSX } from 'preact'
 import { useRef } from 'preact/hooks'
 import { hasSharesQuorum } from '../../../../meeting/voting/needed.ts'
-import { AmountField } from '../../forms/rules/rules-amount.tsx'
-import {
-  entriesOf,
-  type OneProps,
-  type RulesProps,
-  withMajority,
-} from '../../forms/rules/rules-majorities.tsx'
-import { CountedBy, Thresholds } from '../../forms/rules/rules-shares.tsx'
-import { majorityName } from '../../forms/rules/rules-words.ts'
-import { t } from '../../forms/rules/texts.ts'
+import { AmountField } from '../rules/rules-amount.tsx'
+import { entriesOf, type OneProps, type RulesProps, withMajority } from '../rules/rules-majorities.tsx'
+import { CountedBy, Thresholds } from '../rules/rules-shares.tsx'
+import { majorityName } from '../rules/rules-words.ts'
+import { t } from '../rules/texts.ts'
 import type { Rules } from '../../live/assembly/protocol.ts'
 import { Section } from './section.tsx'
 

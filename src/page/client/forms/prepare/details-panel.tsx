@@ -1,9 +1,9 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Details } from '../../live/assembly/protocol.ts'
-import { List, TextField } from '../../forms/rules/fields.tsx'
+import { List, TextField } from '../rules/fields.tsx'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
-import { t } from '../../forms/rules/texts.ts'
+import { t } from '../rules/texts.ts'
 import { reconcile, useSeen } from '../../kit/reconcile.tsx'
 import { withBase } from '../../../../hub/base-stamps.ts'
 

@@ -15,7 +15,7 @@ import { Untimely } from './untimely.tsx'
 import { ScreenPanel } from './screen-panel.tsx'
 import { SharesPanel } from './shares-panel.tsx'
 import { type StepName, stepsOf } from './steps.ts'
-import { t } from '../../forms/rules/texts.ts'
+import { t } from '../rules/texts.ts'
 import { HelpLink } from '../../kit/help.tsx'
 
 const panels = {

@@ -1,8 +1,8 @@
 import { isClerk } from '../../../../secretariat/organiser-id.ts'
 import type { State } from '../../live/state.ts'
-import { quorumWords } from '../../forms/rules/rules-words.ts'
-import { t } from '../../forms/rules/texts.ts'
-import { onlyPrepares } from '../desk/who.ts'
+import { quorumWords } from '../rules/rules-words.ts'
+import { t } from '../rules/texts.ts'
+import { onlyPrepares } from './who.ts'
 
 export type StepName = 'rules' | 'shares' | 'agenda' | 'details' | 'roles' | 'proxies' | 'screen'
 

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useRef } from 'preact/hooks'
 import { Cross } from '../../kit/icons.tsx'
 import { useFocusAfter } from '../../live/hooks.ts'
-import { t } from '../../forms/rules/texts.ts'
+import { t } from '../rules/texts.ts'
 
 /** A chosen name, which a press takes away. `label` says so where "Remove" would not be clear. */
 export function Chip({

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact'
-import { NumberField } from '../../forms/rules/fields.tsx'
-import type { RulesProps } from '../../forms/rules/rules-majorities.tsx'
+import { NumberField } from '../rules/fields.tsx'
+import type { RulesProps } from '../rules/rules-majorities.tsx'
 import { Section } from './section.tsx'
-import { t } from '../../forms/rules/texts.ts'
+import { t } from '../rules/texts.ts'
 
 /** The periods for the invitation and for motions. */
 export function Periods({ rules, onChange }: RulesProps): JSX.Element {

@@ -1,9 +1,9 @@
 import type { JSX } from 'preact'
 import type { Rules } from '../../live/assembly/protocol.ts'
-import { List, NumberField, TextField, Tick } from '../../forms/rules/fields.tsx'
-import type { RulesProps } from '../../forms/rules/rules-majorities.tsx'
+import { List, NumberField, TextField, Tick } from '../rules/fields.tsx'
+import type { RulesProps } from '../rules/rules-majorities.tsx'
 import { Section } from './section.tsx'
-import { t } from '../../forms/rules/texts.ts'
+import { t } from '../rules/texts.ts'
 
 type Advance = NonNullable<Rules['advance']>
 

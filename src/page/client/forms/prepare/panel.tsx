@@ -3,7 +3,7 @@ import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from 
 import { useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
 import { pendingIn, type State } from '../../live/state.ts'
-import { t } from '../../forms/rules/texts.ts'
+import { t } from '../rules/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
 
 export type Main = { label: string; onPress: () => void; disabled?: boolean }

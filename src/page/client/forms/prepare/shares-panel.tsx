@@ -4,9 +4,9 @@ import { inShares, millionths, typedWeight } from '../../../../counting/shares.t
 import { nameSearch } from '../../../../edge/text/search-text.ts'
 import type { Found } from '../../live/assembly/protocol.ts'
 import { useTools } from '../../live/hooks.ts'
-import { TextField } from '../../forms/rules/fields.tsx'
+import { TextField } from '../rules/fields.tsx'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
-import { t } from '../../forms/rules/texts.ts'
+import { t } from '../rules/texts.ts'
 
 /** The server finds, and takes, this many at a time. */
 const pageSize = 100

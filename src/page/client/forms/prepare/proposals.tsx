@@ -3,7 +3,7 @@ import { Changes } from '../../kit/changes.tsx'
 import { useKept, useTools } from '../../live/hooks.ts'
 import type { PreparedPolls } from '../../live/prepared.ts'
 import type { State } from '../../live/state.ts'
-import { t } from '../../forms/rules/texts.ts'
+import { t } from '../rules/texts.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
 
 /** The items and amendments that members have proposed, and that wait for an answer. */

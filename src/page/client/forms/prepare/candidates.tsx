@@ -7,9 +7,9 @@ import { useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { Chip } from './chip.tsx'
-import { Tick } from '../../forms/rules/fields.tsx'
-import { MemberPicker } from '../../forms/member-picker.tsx'
-import { t } from '../../forms/rules/texts.ts'
+import { Tick } from '../rules/fields.tsx'
+import { MemberPicker } from '../member-picker.tsx'
+import { t } from '../rules/texts.ts'
 import { Backers } from './backers.tsx'
 
 /** Somebody is added, or accepts; or `leaves`. */

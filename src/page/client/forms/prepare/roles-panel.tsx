@@ -3,11 +3,11 @@ import { useState } from 'preact/hooks'
 import type { Officer } from '../../live/assembly/protocol.ts'
 import { useTools } from '../../live/hooks.ts'
 import { Chip } from './chip.tsx'
-import { Pills } from '../../forms/rules/fields.tsx'
-import { MemberPicker } from '../../forms/member-picker.tsx'
+import { Pills } from '../rules/fields.tsx'
+import { MemberPicker } from '../member-picker.tsx'
 import { Panel, type PanelProps } from './panel.tsx'
 import { Section } from './section.tsx'
-import { t } from '../../forms/rules/texts.ts'
+import { t } from '../rules/texts.ts'
 
 const roles = ['secretary', 'teller', 'usher', 'checker', 'signer', 'chair'] as const
 

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import type { State } from '../../live/state.ts'
 import { Chip } from './chip.tsx'
-import { MemberPicker, type Named } from '../../forms/member-picker.tsx'
+import { MemberPicker, type Named } from '../member-picker.tsx'
 
 type Props = {
   state: State

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { hallAddress } from '../../live/addresses.ts'
 import { Panel, type PanelProps } from './panel.tsx'
-import { t } from '../../forms/rules/texts.ts'
+import { t } from '../rules/texts.ts'
 
 export const ScreenPanel = ({ onClose }: PanelProps): JSX.Element => (
   <Panel title={t('screen')} onClose={onClose}>

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
-import { List, Tick } from '../../forms/rules/fields.tsx'
-import { AmountField } from '../../forms/rules/rules-amount.tsx'
+import { List, Tick } from '../rules/fields.tsx'
+import { AmountField } from '../rules/rules-amount.tsx'
 import {
   BaseField,
   entriesOf,
@@ -8,9 +8,9 @@ import {
   type RulesProps,
   withMajority,
   withoutMajority,
-} from '../../forms/rules/rules-majorities.tsx'
-import { majorityName } from '../../forms/rules/rules-words.ts'
-import { t } from '../../forms/rules/texts.ts'
+} from '../rules/rules-majorities.tsx'
+import { majorityName } from '../rules/rules-words.ts'
+import { t } from '../rules/texts.ts'
 
 function Conditions({
   name,

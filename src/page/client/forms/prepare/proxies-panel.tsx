@@ -8,11 +8,11 @@ import type { Mandate } from '../../live/assembly/protocol.ts'
 import { useTools } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
 import { ChosenMember } from './chosen-member.tsx'
-import { TextField, Tick } from '../../forms/rules/fields.tsx'
-import type { Named } from '../../forms/member-picker.tsx'
+import { TextField, Tick } from '../rules/fields.tsx'
+import type { Named } from '../member-picker.tsx'
 import { type Main, Panel, type PanelProps, useSend } from './panel.tsx'
-import { voidUnder } from '../../forms/rules/rules.ts'
-import { t } from '../../forms/rules/texts.ts'
+import { voidUnder } from '../rules/rules.ts'
+import { t } from '../rules/texts.ts'
 
 const maxListed = 50
 

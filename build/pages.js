@@ -94,15 +94,18 @@ const passedOn = new Set(
 
 /**
  * Parts share Preact, hooks.ts and part.ts with their page, which lays them out for them (client/kit/part.ts): components of two Preacts do
- * not mix, nor does a context that is there twice.
+ * not mix, nor does a context that is there twice. If a page has a hooks.ts in its own folder, its parts bring any other themselves.
  */
-const pagesModules = {
+const pagesModules = (page) => ({
   name: 'what a page shares with its parts',
   setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^preact(\/|$)|\/(hooks|part)\.ts$/ }, ({ path }) => ({
-      path: path.replace(/^\..*\//, './'),
-      namespace: 'page',
-    }))
+    const ownHooks = resolve(folder, page, 'hooks.ts')
+    const isOtherHooks = (file) => file.endsWith('hooks.ts') && file !== ownHooks && existsSync(ownHooks)
+    onResolve({ filter: /^preact(\/|$)|\/(hooks|part)\.ts$/ }, ({ path, resolveDir }) =>
+      isOtherHooks(resolve(resolveDir, path))
+        ? undefined
+        : { path: path.replace(/^\..*\//, './'), namespace: 'page' },
+    )
     onResolve({ filter: /^\..*\.tsx?$/ }, ({ path, resolveDir }) =>
       passedOn.has(resolve(resolveDir, path)) ? { path: './hooks.ts', namespace: 'page' } : undefined,
     )
@@ -110,7 +113,7 @@ const pagesModules = {
       contents: `module.exports = globalThis.pagesModules[${JSON.stringify(path)}]`,
     }))
   },
-}
+})
 
 /** Leaves out of a part the modules of which it uses nothing. Their tables are built by calls, so esbuild would keep them. */
 const onlyWhatIsUsed = {
@@ -143,7 +146,7 @@ async function buildPart(page, source, loaded) {
     ...script,
     entryPoints: [`${folder}/${page}/parts/${source}`],
     define: { 'process.env.NODE_ENV': '"production"', BUILT_AS: '"part"' },
-    plugins: [pagesModules, onlyWhatIsUsed, leanSjcl, cataloguesByName],
+    plugins: [pagesModules(page), onlyWhatIsUsed, leanSjcl, cataloguesByName],
   })
   const textOf = (end) => outputFiles.find(({ path }) => path.endsWith(end))?.text ?? ''
   const name = source.replace(/\.tsx?$/, '')

@@ -176,11 +176,13 @@ export const meetingRoutes = [
   route({
     method: 'POST',
     path: '/meetings/:meeting/pass',
-    summary: 'Gives the address below which the organiser runs a written vote.',
+    summary: 'Gives the address below which the organiser runs a written vote, or prepares a meeting.',
     allows: everyRole,
     unlogged: 'What is done with the pass is logged.',
-    async handle({ transaction, caller, params: { meeting } }) {
+    query: v.object({ to: v.optional(v.picklist(['prepare'])) }),
+    async handle({ transaction, caller, params: { meeting }, query }) {
       const pass = await transaction(async (tx) => {
+        if (query.to === 'prepare') return await giveDeskPass(tx, meeting, caller)
         await lockMeeting(tx, meeting)
         return await givePass(tx, meeting, caller, 'act')
       })

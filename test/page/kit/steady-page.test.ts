@@ -54,7 +54,7 @@ suite('a page does not move under a press', { skip }, async () => {
       await settled(tab)
       const release = await holdUp(page, /api\/board$/)
       await press(tab)
-      const below = page.locator('a[href*="to=prepare"]')
+      const below = page.locator('a.button[href$="/prepare"]')
       assert.deepEqual(await stateOf(below), [false, false])
       assert.deepEqual(await stateOf(tab), [true, true])
       release()

@@ -85,14 +85,11 @@ suite('weeks before a meeting', { skip: noChromium }, async () => {
     await office.goto(/http\S+/.exec((await smtp.has(2))[1].text)![0])
     await link(office, 'Review 1 motion').waitFor()
     await look(office, 'office')
-    const [desk] = await Promise.all([
-      office.context().waitForEvent('page'),
-      reach(link(office, 'Review 1 motion')),
-    ])
-    await button(desk, /^Accept/).waitFor()
-    await desk.setViewportSize(laptop)
-    await look(desk, 'desk')
-    await reach(button(desk, /^Accept/))
+    await reach(link(office, 'Review 1 motion'))
+    await button(office, /^Accept/).waitFor()
+    await office.setViewportSize(laptop)
+    await look(office, 'desk')
+    await reach(button(office, /^Accept/))
     await page.getByText('is submitted').waitFor({ state: 'detached' })
 
     await reach(button(page, 'Submit a motion'))

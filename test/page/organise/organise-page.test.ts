@@ -92,20 +92,16 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await link('Prepare it first').waitFor()
       await look('invitations')
       await press(link('Prepare it first'))
-      await assertInSight(page.getByText('Saturday, 14 March 2099 at 19:00'))
+      await page.getByRole('heading', { name: 'Prepare the meeting' }).waitFor()
+      await press(link('Overview'))
+      await assertInSight(page.getByText('Saturday, 14 March 2099 at 19:00'), link('Prepare the meeting'))
       await look('meeting')
-      const [desk] = await Promise.all([
-        page.context().waitForEvent('page'),
-        press(link('Prepare the meeting')),
-      ])
-      await desk.getByRole('heading', { name: 'Prepare the meeting' }).waitFor()
-      assert.ok(!desk.url().includes((await club.keys(1)).get(ada)))
-      await desk.close()
       const [clerksDesk] = await Promise.all([
         page.context().waitForEvent('page'),
         scrollAndPress(link('Open the desk')),
       ])
       await clerksDesk.waitForURL(`${club.origin}/meeting/1/desk-*`)
+      assert.ok(!clerksDesk.url().includes((await club.keys(1)).get(ada)))
       await clerksDesk.close()
 
       await club.db

@@ -84,10 +84,18 @@ export class MeetingClient {
     this.#kept = this.state
   }
 
-  start(): void {
+  /** Returns a function that leaves the meeting for good, for a page that goes on without it. */
+  start(): () => void {
     this.#socket.start()
-    setInterval(() => this.#sendDue(), lookEveryMs)
-    document.addEventListener('visibilitychange', () => this.#tellSleep())
+    const timer = setInterval(() => this.#sendDue(), lookEveryMs)
+    const tellSleep = (): void => this.#tellSleep()
+    document.addEventListener('visibilitychange', tellSleep)
+    return () => {
+      clearInterval(timer)
+      document.removeEventListener('visibilitychange', tellSleep)
+      this.leave()
+      this.#socket.end()
+    }
   }
 
   /** Shows nothing until `release`, so that views which are not there yet miss no change. */

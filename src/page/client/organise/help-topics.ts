@@ -19,6 +19,7 @@ const screens: Readonly<Record<string, string>> = {
   legal: 'organiser/privacy',
   decisions: 'organiser/meetings#find-a-decision',
   publish: 'organiser/votes#publish-a-result',
+  '/prepare': 'chair/prepare',
   '/papers': 'organiser/meetings#add-papers',
   '/invitations': 'organiser/invitations',
   '/guests': 'chair/guests',

@@ -1,6 +1,7 @@
 // What the page shares with its parts, so that they need not bring it a second time (kit/part.ts).
 
 export { call, callWithPass, explain, Refused, useAction, useLoaded } from './api.ts'
+export { useAwaiting } from './awaiting.ts'
 export { useBoardName, useKindTitle } from './board-name.ts'
 export { Asking, Fault, Field, Form, Places } from './controls.tsx'
 export { ByMail, MailProgress } from './invitations/by-mail.tsx'

@@ -36,15 +36,7 @@ export function Standing({ meeting }: { meeting: MeetingSummary }): JSX.Element 
 
 type VisitProps = {
   meeting: MeetingSummary
-  to:
-    | 'run'
-    | 'prepare'
-    | 'minutes'
-    | 'minutes.json'
-    | 'minutes.write'
-    | 'vote'
-    | 'election.bel'
-    | 'election.proofs.json'
+  to: 'run' | 'minutes' | 'minutes.json' | 'minutes.write' | 'vote' | 'election.bel' | 'election.proofs.json'
   isMain?: boolean
   children: string
 }

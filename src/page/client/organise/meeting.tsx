@@ -11,6 +11,7 @@ import { MeetingForm } from './meeting-form.tsx'
 import { OpenItems } from './open-items.tsx'
 import { Standing, Visit } from './meeting-parts.tsx'
 import { Papers } from './papers.tsx'
+import { PreparePart } from './prepare-part.tsx'
 import { goTo, type SectionProps } from './section.ts'
 import { t } from './texts.ts'
 import { VotePart } from './vote-part.tsx'
@@ -40,8 +41,10 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
   }, [isVote])
   if (!meeting || isVote) return <Fault>{fault}</Fault>
   const here = `meeting/${id}`
+  const mayPrepare = meeting.state === 'pending' && !props.association.mailsOnly
   const tabs = [
     { place: here, label: t('meeting.overview') },
+    ...(mayPrepare ? [{ place: `${here}/prepare`, label: t('prepare') }] : []),
     { place: `${here}/papers`, label: t('papers') },
     { place: `${here}/invitations`, label: t('invitations') },
     ...(meeting.takesAdvance || meeting.hasAdvanceIncidents
@@ -66,6 +69,8 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
       )}
       {tab === 'change' ? (
         <MeetingForm association={props.association} meeting={meeting} onSaved={saved} />
+      ) : tab === 'prepare' && mayPrepare ? (
+        <Prepare meeting={meeting} onChange={() => void Promise.all([reload(), props.onChange()])} />
       ) : tab === 'papers' ? (
         <>
           <Papers meeting={meeting} onChange={reload} />
@@ -82,7 +87,7 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
           {toPrepare(meeting).length > 0 && (
             <p class={meeting.unseen.length > 0 ? 'caution' : 'hint'}>
               {toPrepare(meeting).join(' ')}{' '}
-              <a class="link" href={`#${here}`}>
+              <a class="link" href={mayPrepare ? `#${here}/prepare` : `#${here}`}>
                 {t('meeting.prepareFirst')}
               </a>
             </p>
@@ -98,6 +103,11 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
       )}
     </>
   )
+}
+
+function Prepare({ meeting, onChange }: { meeting: MeetingData; onChange: () => void }): JSX.Element {
+  const isToInvite = awaitsInvitations(meeting, useLoaded(`/meetings/${meeting.id}/invitations`).data)
+  return <PreparePart meeting={meeting.id} isToInvite={isToInvite} onChange={onChange} />
 }
 
 function Overview({
@@ -132,9 +142,9 @@ function Overview({
             </a>
           )}
           {state === 'pending' && !mailsOnly && (
-            <Visit meeting={meeting} to="prepare" isMain={!isReady && !isToHold}>
+            <a class={isReady || isToHold ? 'button' : 'button main'} href={`#meeting/${id}/prepare`}>
               {t('desk.prepare', { n: meeting.motions })}
-            </Visit>
+            </a>
           )}
           {state !== 'over' && !mailsOnly && (
             <Visit meeting={meeting} to="run" isMain={isToHold}>
@@ -152,12 +162,7 @@ function Overview({
             </Visit>
           )}
         </div>
-        {state !== 'over' && (
-          <p class="hint">
-            {open.length > 0 && !mailsOnly && `${t('desk.comeBack')} `}
-            {t(mailsOnly ? 'desk.byMail' : 'desk.ownName')}
-          </p>
-        )}
+        {state !== 'over' && <p class="hint">{t(mailsOnly ? 'desk.byMail' : 'desk.ownName')}</p>}
       </section>
       {state === 'over' && hasMinutes && <NewBoard meeting={id} />}
       <MailsDue {...invitations} meeting={id} url={url} hasMinutes={hasMinutes} />

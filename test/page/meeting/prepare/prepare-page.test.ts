@@ -87,10 +87,13 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     await press(button(chair, 'Done'))
     await button(chair, 'Check the proxies').waitFor()
     await lookAt(chair, 'prepare-checklist')
+    const ofTheEvening = [chair.getByLabel('Your message'), chair.getByText(/^No quorum: \d+ needed/).first()]
+    for (const one of ofTheEvening) assert.equal(await one.isVisible(), false)
     for (const step of ['Check the proxies', 'Done', 'Set up the big screen', 'Done', 'Next: the opening'])
       await press(button(chair, step))
     await button(chair, 'Open the meeting').waitFor()
     await lookAt(chair, 'prepare-ready')
+    await assertInSight(...ofTheEvening)
   })
 
   test('the first view of the rules has at most twelve controls, with the usual rules and with any preset', async (t) => {

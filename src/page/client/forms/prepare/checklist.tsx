@@ -23,8 +23,11 @@ const panels = {
   ...{ proxies: ProxiesPanel, screen: ScreenPanel, shares: SharesPanel, agenda: AgendaPanel },
 }
 
-/** `main` is the next open step, or the action of the form in use; null when nothing is left to prepare. */
-type Preparing = { view: JSX.Element; main: Main | null; isReady: boolean }
+/**
+ * `main` is the next open step, or the action of the form in use; null when nothing is left to prepare.
+ * `mayInvite`: no form is open, and all that an invitation depends on is done.
+ */
+type Preparing = { view: JSX.Element; main: Main | null; mayInvite: boolean }
 
 /** The desk before the opening: a checklist and the agenda, or the form of one step. */
 export function usePrepare(state: State): Preparing {
@@ -60,7 +63,11 @@ export function usePrepare(state: State): Preparing {
     )
   if (form) {
     const main = ofPanel ?? { label: t('done'), onPress: onClose, disabled: true }
-    return { view: <MainContext.Provider value={setMain}>{form}</MainContext.Provider>, main, isReady: false }
+    return {
+      view: <MainContext.Provider value={setMain}>{form}</MainContext.Provider>,
+      main,
+      mayInvite: false,
+    }
   }
   const view = (
     <section class="prepare" aria-labelledby="prepare-title">
@@ -109,6 +116,6 @@ export function usePrepare(state: State): Preparing {
     main: next
       ? { label: t(isCopy(next.name) ? 'step.copy' : `step.${next.name}`), onPress: () => begin(next.name) }
       : null,
-    isReady: !next,
+    mayInvite: steps.every(({ name, isDone }) => isDone || !['rules', 'shares', 'agenda'].includes(name)),
   }
 }

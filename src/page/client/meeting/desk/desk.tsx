@@ -16,7 +16,7 @@ import { foldLinks } from './fold.ts'
 import { Demanded, RecordDemand } from './demands.tsx'
 import { StepTasks } from './follow-ups.tsx'
 import { MainButtons, type Tab, Tabs } from './foot.tsx'
-import { AskAboutAdvance, Refusals } from '../../forms/prepare/refusals.tsx'
+import { AskAboutAdvance, Refusals, Unconfirmed } from '../../forms/prepare/refusals.tsx'
 import { Asleep, isCalling } from './asleep.tsx'
 import { Head } from './head.tsx'
 import { Middle } from './middle.tsx'
@@ -89,10 +89,14 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
   }, [step])
 
   if (!assembly) return <></>
-  const ofPreparing = phase.type === 'prepare' ? preparing.main : null
+  // The preparation has its own table of the agenda, and needs neither the talk nor a count of those present.
+  const isPreparing = phase.type === 'prepare'
+  const hasTabs = !isWide && !isPreparing
+  const ofPreparing = isPreparing ? preparing.main : null
   const pane = (name: Tab): object => ({
     id: `desk-${name}`,
-    ...(!isWide && { role: 'tabpanel', 'aria-labelledby': `desk-tab-${name}`, hidden: name !== tab }),
+    hidden: isPreparing && name !== 'now',
+    ...(hasTabs && { role: 'tabpanel', 'aria-labelledby': `desk-tab-${name}`, hidden: name !== tab }),
   })
   const undo = phase.type === 'between' && undoOpening(state)
   const editable =
@@ -112,7 +116,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
     <div class={`desk-page at-${phase.type}`}>
       <Head
         state={state}
-        assembly={assembly}
+        assembly={isPreparing ? null : assembly}
         connection={connection}
         isMoreOpen={isPanelShown}
         onMore={() => open(isPanelShown ? null : front !== null && panel !== null ? panel : 'menu')}
@@ -144,7 +148,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
           )}
           {/* The ballot stays mounted under a panel: it may be drawing a paper. */}
           <div class="step" hidden={isPanelShown}>
-            {phase.type === 'prepare' ? (
+            {isPreparing ? (
               preparing.view
             ) : (
               <Middle
@@ -195,6 +199,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
           </div>
         </div>
         <Footer class="desk-foot">
+          {isPreparing && <Unconfirmed state={state} />}
           <Refusals state={state} step={step} />
           <div class="desk-buttons" hidden={isPanelShown && !needsWayBack(panel)}>
             {isPanelShown ? (
@@ -214,7 +219,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
               <MainButtons state={state} actions={actions} onChange={change} />
             )}
           </div>
-          {!isWide && <Tabs shown={tab} state={talk} onShow={showTab} />}
+          {hasTabs && <Tabs shown={tab} state={talk} onShow={showTab} />}
         </Footer>
       </main>
       <AskAboutAdvance state={state} />

@@ -8,7 +8,8 @@ import { t } from '../../forms/terms/texts.ts'
 
 type HeadProps = {
   state: State
-  assembly: Assembly
+  /** Null while attendance is of no interest. */
+  assembly: Assembly | null
   connection: ComponentChildren
   isMoreOpen: boolean
   onMore: () => void
@@ -17,16 +18,12 @@ type HeadProps = {
 
 /** The meeting, its attendance, who is at the door, and the way to all that is seldom needed. */
 export function Head({ state, assembly, connection, isMoreOpen, onMore, onDoor }: HeadProps): JSX.Element {
-  const { present, represented, entitled } = assembly
   const [first] = state.lobby
   return (
     <header class="desk-head">
       <Logo />
       <h1 dir="auto">{state.meeting?.name}</h1>
-      <p class="desk-here">
-        <span>{t('head.here', { present, represented, entitled })}</span>{' '}
-        {needsQuorum(assembly) && <Quorum assembly={assembly} />}
-      </p>
+      {assembly && <Here assembly={assembly} />}
       {connection}
       <div class="desk-door" aria-live="polite">
         {first && (
@@ -42,6 +39,16 @@ export function Head({ state, assembly, connection, isMoreOpen, onMore, onDoor }
         {t('more')}
       </button>
     </header>
+  )
+}
+
+function Here({ assembly }: { assembly: Assembly }): JSX.Element {
+  const { present, represented, entitled } = assembly
+  return (
+    <p class="desk-here">
+      <span>{t('head.here', { present, represented, entitled })}</span>{' '}
+      {needsQuorum(assembly) && <Quorum assembly={assembly} />}
+    </p>
   )
 }
 

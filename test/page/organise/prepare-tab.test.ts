@@ -1,0 +1,89 @@
+import assert from 'node:assert/strict'
+import { after, suite, test, type TestContext } from 'node:test'
+import type { Page } from 'playwright-core'
+import { ask, toldOf } from '../../support/assembly.ts'
+import { openAssociation } from '../../support/association.ts'
+import { launchChromium, noChromium } from '../../support/browser.ts'
+import { assertInSight, button, laptop, press, smallPhone } from '../../support/in-sight.ts'
+import { link } from '../../support/organise-vote.ts'
+import { chooseIn, lookAt, scrollAndPress, typeIn } from '../../support/preparing.ts'
+
+const mainButton = (page: Page, name: string) => button(page.locator('.foot'), name)
+
+suite("preparing a meeting on the organiser's page", { skip: noChromium }, async () => {
+  const club = await openAssociation({ after })
+  const browser = await launchChromium()
+  after(() => browser.close())
+  await club.ok('PUT', '/association', { name: 'Rowing Club', language: 'en', zone: 'UTC' })
+  const [ada] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }, { name: 'Cy' }])
+
+  async function begin(t: TestContext, viewport = laptop) {
+    const id = await club.schedule(ada)
+    await club.db.sql`update plenum.details set unseen = '{rules}' where meeting_id = ${id}`
+    const chair = await club.join(id, ada)
+    const page = await club.visit(t, browser, `meeting/${id}`, { viewport })
+    await press(link(page, 'Prepare the meeting'))
+    await mainButton(page, 'Check the rules').waitFor()
+    return { id, chair, page }
+  }
+
+  test('rules, agenda and papers are made in one tab, while the chair stays in, and alone counts as present', async (t) => {
+    const { id, chair, page } = await begin(t)
+    await lookAt(page, 'prepare-tab')
+    await press(mainButton(page, 'Check the rules'))
+    await chooseIn(page, 'Quorum', 'Number')
+    await typeIn(page.getByLabel('Members', { exact: true }), '2')
+    await lookAt(page, 'prepare-tab-rules')
+    await press(mainButton(page, 'Use these rules'))
+    const { present, quorate } = await toldOf(chair, 'assembly', (told) => told?.rules.quorum?.persons === 2)
+    assert.deepEqual([present, quorate], [1, false])
+
+    await press(mainButton(page, 'Write the agenda'))
+    await typeIn(page.getByLabel('One item per line'), '1. Accounts\n2. Election of the treasurer')
+    await lookAt(page, 'prepare-tab-paste')
+    await press(mainButton(page, 'Add 2 items'))
+    await assertInSight(link(page, 'Next: the invitations'))
+    await lookAt(page, 'prepare-tab-agenda')
+    assert.equal(await page.getByText(/No quorum|of 3 here|Say something/).count(), 0)
+    assert.equal(await link(page, 'Guide for members').getAttribute('href'), `/meeting/${id}/member-guide`)
+    await scrollAndPress(button(page, '2 Election of the treasurer'))
+    await mainButton(page, 'Save the item').waitFor()
+    await lookAt(page, 'prepare-tab-item')
+    await press(button(page, 'Cancel'))
+
+    await scrollAndPress(link(page, 'Papers'))
+    const [chooser] = await Promise.all([
+      page.waitForEvent('filechooser'),
+      press(button(page, 'Add PDF files')),
+    ])
+    await chooser.setFiles({
+      name: 'Figures.pdf',
+      mimeType: 'application/pdf',
+      buffer: Buffer.from('%PDF-1.7'),
+    })
+    await chooseIn(page, 'What Figures.pdf belongs to', '1 Accounts')
+    await press(link(page, 'Prepare'))
+    await button(page, '1 Accounts').waitFor()
+    assert.equal(page.context().pages().length, 1)
+
+    assert.equal(await ask(chair, { type: 'open' }), 'done')
+    await link(page, 'Open the desk').waitFor()
+    assert.equal(await link(page, 'Prepare').count(), 0)
+  })
+
+  test('a second window takes over, and the first goes on with what was typed', async (t) => {
+    const { id, page } = await begin(t, smallPhone)
+    await scrollAndPress(button(page, 'Add items'))
+    await page.getByLabel('One item per line').fill('Boathouse')
+    const second = await page.context().newPage()
+    await second.goto(page.url())
+    await mainButton(second, 'Check the rules').waitFor()
+    await second.close()
+    await page.getByText('Nothing more can be saved here.').waitFor()
+    await lookAt(page, 'prepare-tab-ended')
+    await scrollAndPress(button(page, 'Connect again'))
+    await press(mainButton(page, 'Add one item'))
+    await button(page, '1 Boathouse').waitFor()
+    assert.equal((await club.ok('GET', `/meetings/${id}`)).items, 1)
+  })
+})

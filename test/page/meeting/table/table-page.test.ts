@@ -77,6 +77,31 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     assert.match((await minutesOf(id)).text, /Guests\W+Ida Penn/)
   })
 
+  test('a meeting that was called without Plenum says how, and its decision has no note', async (t) => {
+    const id = await call(
+      ['Roof'],
+      ...[...members, ...others].map((user) => ({ type: 'checkin', user, way: 'paper' })),
+      { type: 'open' },
+    )
+    const page = await open(t, `/meeting/${await keyPath(id, ada)}`)
+    await write(field(page, 'Decision'), 'Mend the roof.')
+    await press(button(page, 'All 7 in favour'))
+    await press(button(page, 'Finish the minutes'))
+    await button(page, 'Say how it was called').waitFor()
+    await lookAt(page, 'table-uninvited')
+    await confirm(page, 'Say how it was called')
+    await page.getByLabel('Date of the invitation').fill('2020-12-01')
+    await page.getByLabel('How, such as').fill('by telephone')
+    await press(page.getByRole('radio', { name: 'In a hall' }))
+    await lookAt(page, 'table-convened')
+    await press(button(page, 'It was duly convened'))
+    await button(page, 'Say how it was called').waitFor({ state: 'detached' })
+    await confirm(page, 'Finish')
+    const { text } = await minutesOf(id)
+    assert.match(text, /by telephone/)
+    assert.doesNotMatch(text, /no invitation/i)
+  })
+
   test('calling a meeting and holding it with three decisions takes at most 20 clicks', async (t) => {
     const december = await call([], { type: 'open' }, { type: 'finish' })
     await minutesOf(december)

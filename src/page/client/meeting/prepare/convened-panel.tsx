@@ -13,13 +13,15 @@ type Convening = Sent & Readonly<{ lastDay: string | null; unreachedNames: reado
 /** Null where Plenum invites nobody. */
 type Known = Convening | null | 'loading' | 'failed'
 
-function useConvening(): Known {
+/** What Plenum has sent. It asks only while `isWanted`. */
+export function useConvening(isWanted = true): Known {
   const [known, know] = useState<Known>('loading')
   useEffect(() => {
+    if (!isWanted) return
     read(`${pagePath}/convening.json`)
       .then(async (answer) => know(answer.ok ? ((await answer.json()) as Convening | null) : 'failed'))
       .catch(() => know('failed'))
-  }, [])
+  }, [isWanted])
   return known
 }
 

@@ -1,4 +1,6 @@
 import type { JSX } from 'preact'
+import type { Sent } from '../../../../meeting/parts/details/data.ts'
+import { isOrganiser } from '../../../../secretariat/organiser-id.ts'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { useNow, useTools } from '../../live/hooks.ts'
@@ -9,10 +11,23 @@ import { UnsavedWarning } from '../desk/unsaved-entries.tsx'
 import type { TypedDecision } from './decision.tsx'
 import { t } from './texts.ts'
 
-type FinishProps = { state: State; typed: Readonly<Record<number, TypedDecision>>; onClose: () => void }
+/** `onState` is null unless the minutes would say that no invitation is on record. */
+type FinishProps = {
+  state: State
+  typed: Readonly<Record<number, TypedDecision>>
+  onClose: () => void
+  onState: (() => void) | null
+}
+
+/** Whether none has been stated, and no more went out than the chairs need to run the meeting. */
+export function lacksInvitation({ meeting, details }: State, { ways, unreached }: Sent): boolean {
+  const reached = ways.reduce((sum, { members }) => sum + members, 0)
+  const chairs = meeting?.admins.filter((id) => !isOrganiser(id)).length ?? 0
+  return !details.convened?.invitedOn && unreached > 0 && reached <= chairs
+}
 
 /** Asks before the minutes are signed, and waits until the server has every note. */
-export function AskToFinish({ state, typed, onClose }: FinishProps): JSX.Element {
+export function AskToFinish({ state, typed, onClose, onState }: FinishProps): JSX.Element {
   const { client, vault } = useTools()
   const { agenda } = state
   useNow(250)
@@ -30,6 +45,14 @@ export function AskToFinish({ state, typed, onClose }: FinishProps): JSX.Element
       onClose={onClose}
     >
       <p>{t('finish.about')}</p>
+      {onState && (
+        <div class="desk-warning">
+          <p>{t('finish.uninvited')}</p>
+          <button type="button" onClick={onState}>
+            {t('finish.sayHow')}
+          </button>
+        </div>
+      )}
       <UnsavedWarning state={state} />
       {undecided.length > 0 && (
         <p class="fault" dir="auto">

@@ -18,11 +18,12 @@ import { Notes } from '../desk/notes.tsx'
 import { itemAfter, itemNow, itemWith } from '../desk/order.ts'
 import { isTieOpen } from '../desk/phase.ts'
 import { Tie } from '../desk/result-step.tsx'
+import { ConvenedPanel, useConvening } from '../prepare/convened-panel.tsx'
 import { Papers } from '../papers.tsx'
 import { Attendance, useSeating } from './attendance.tsx'
 import { Decision, needsDesk, type TypedDecision } from './decision.tsx'
 import { useFetched } from './fetched.ts'
-import { AskToFinish } from './finish.tsx'
+import { AskToFinish, lacksInvitation } from './finish.tsx'
 import { AddItem, Decided, ItemRow } from './items.tsx'
 import { useShowOfHands } from './show-of-hands.ts'
 import { t } from './texts.ts'
@@ -47,6 +48,13 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
   const [isFinishing, setFinishing] = useState(false)
   const isPending = meeting?.state === 'pending'
   const isOpen = meeting?.state === 'open'
+  const [isStating, setStating] = useState(false)
+  const sent = useConvening(isOpen)
+  const isUninvited = typeof sent === 'object' && sent !== null && lacksInvitation(state, sent)
+  const askHowCalled = (isAsked: boolean): void => {
+    setStating(isAsked)
+    setFinishing(!isAsked)
+  }
   return (
     <div class="table-page">
       <header>
@@ -77,10 +85,12 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
         {connection}
         <Refusals state={state} step={`${meeting?.state} ${result?.id}`} />
       </header>
-      <main>
+      <main aria-busy={isOpen && sent === 'loading'}>
         <Unconfirmed state={state} />
         {state.lobby.length > 0 && <Door state={state} />}
-        {isPending || isOpen ? (
+        {isStating && isOpen ? (
+          <ConvenedPanel state={state} onClose={() => askHowCalled(false)} />
+        ) : isPending || isOpen ? (
           <>
             <Attendance state={state} seating={seating} />
             <NoChair state={state} />
@@ -92,7 +102,14 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
           </div>
         )}
       </main>
-      {isFinishing && <AskToFinish state={state} typed={typed} onClose={() => setFinishing(false)} />}
+      {isFinishing && (
+        <AskToFinish
+          state={state}
+          typed={typed}
+          onClose={() => setFinishing(false)}
+          onState={isUninvited ? () => askHowCalled(true) : null}
+        />
+      )}
       <AskAboutAdvance state={state} />
     </div>
   )

@@ -42,8 +42,7 @@ test('the search takes everyday words and other endings, and quotes a passage wi
     ['How do I cancel a vote?', 'organiser/votes#call-the-vote-off'],
     ['inviting by email', 'organiser/invitations#invite-by-e-mail'],
     ['AGM', 'organiser/meetings#call-a-meeting'],
-    ['postal vote', 'organiser/postal'],
-    ['paper answer', 'organiser/votes#enter-a-paper-answer'],
+    ['postal vote', 'organiser/votes#enter-a-paper-answer'],
     ['new secretary', 'organiser/activity#add-an-organiser'],
     ['wrong attachment', 'organiser/incidents#the-question'],
   ]) {

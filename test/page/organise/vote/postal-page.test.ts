@@ -46,11 +46,14 @@ test(
     await see(page, 'post-slips')
     await press(button(page, 'Go on with 3 envelopes'))
 
-    await assertInSight(page.getByText('There are only 3 postal ballots'))
+    await assertInSight(
+      page.getByText('There are only 3 postal ballots'),
+      page.getByText(/stays closed: Bo Dahl/),
+    )
     const [chair, warden] = ['1. Chair', '2. Warden'].map((name) => page.getByRole('group', { name }))
     await write(chair.getByLabel('Quin'), '4')
     await write(warden.getByLabel('Invalid papers'), '2')
-    await scrollAndPress(button(warden, /Sol/))
+    await scrollAndPress(warden.getByLabel('Sol'))
     await scrollAndPress(button(warden, 'Add this paper'))
     await press(button(page, 'Enter the count'))
     await assertInSight(page.getByRole('alert').getByText(/^Question 1: That makes 4 papers, but only 3/))
@@ -63,7 +66,7 @@ test(
     const open = async (member) =>
       await openPage(t, browser, club.plenum, `${await vote.pathOf(member)}/vote`, { viewport: smallPhone })
     const phone = await open(ada)
-    await phone.getByText('3 envelopes were opened, from Di Holm, Ed Lund and Hal Orr.').waitFor()
+    await phone.getByText('3 envelopes were opened, from Di Holm, Ed Lund, and Hal Orr.').waitFor()
     await lookAt(phone, 'vote-post-confirm')
     await phone.setViewportSize(smallPhone)
     await reach(phone.getByRole('checkbox'))

@@ -18,7 +18,7 @@ export function PostalEntry({ post: { voters, slips, envelopes, entry }, questio
       {setAside.length > 0 && <p dir="auto">{t('post.setAside', { names: t.list(setAside) })}</p>}
       {envelopes > 0 &&
         questions.map((question) => (
-          <div key={question.item} role="group" aria-label={question.question}>
+          <div key={question.item} class="postal-question" role="group" aria-label={question.question}>
             <b dir="auto">{question.question}</b>
             <Entered poll={question} count={entry?.counts.find(({ item }) => item === question.item) ?? {}} />
           </div>

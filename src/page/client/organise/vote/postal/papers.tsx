@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import type { WrittenQuestion } from '../../../../../meeting/long/data.ts'
+import { usualLeastBallots } from '../../../../../meeting/long/secret/data.ts'
 import type { NamelessCount } from '../../../../../meeting/voting/data.ts'
 import { isRanked } from '../../../../../meeting/voting/ranks.ts'
 import { papersIn } from '../../../forms/count/entry.ts'
@@ -9,7 +10,7 @@ import { Amount, noTotals, TotalsEntry } from '../../../forms/count/totals.tsx'
 import { Form, useAction } from '../../hooks.ts'
 import { askDesk } from '../desk.ts'
 import { t } from '../texts.ts'
-import { FewWarning } from './slips.tsx'
+import { SetAside } from './slips.tsx'
 import { type StepProps, useUnsent } from './step.ts'
 
 const noPapers = (question: WrittenQuestion): NamelessCount =>
@@ -18,7 +19,8 @@ const noPapers = (question: WrittenQuestion): NamelessCount =>
 /** Enters what the ballot papers say, for all questions at once. */
 export function PostalPapers({ desk, post, onDone }: StepProps): JSX.Element {
   const { meeting, questions, forms = [] } = desk
-  const { envelopes, entry } = post
+  const { envelopes, entry, voters, slips } = post
+  const ticked = new Set(slips)
   const action = useAction()
   const [typed, keep] = useUnsent<Record<number, NamelessCount>>(meeting, 'counts')
   const countOf = (question: WrittenQuestion): NamelessCount => {
@@ -39,8 +41,9 @@ export function PostalPapers({ desk, post, onDone }: StepProps): JSX.Element {
     )
   return (
     <Form action={action} submit={t('post.enter')} onSubmit={enter}>
+      <SetAside ticked={voters.filter(({ id }) => ticked.has(id))} />
       <p>{t('post.papers.about', { n: envelopes })}</p>
-      <FewWarning envelopes={envelopes} />
+      {envelopes < usualLeastBallots && <p class="caution">{t('post.few', { n: envelopes })}</p>}
       {questions.map((question) => {
         const { item, label } = question
         const count = countOf(question)
@@ -48,7 +51,7 @@ export function PostalPapers({ desk, post, onDone }: StepProps): JSX.Element {
         const Fields = count.rankings ? RankingsEntry : TotalsEntry
         const outdated = forms.filter((form) => form.questions.every((one) => one.item !== item))
         return (
-          <fieldset key={item} class="stack">
+          <fieldset key={item} class="stack postal-question">
             <legend dir="auto">{`${label}. ${question.question}`}</legend>
             {outdated.length > 0 && (
               <p class="caution">{t('post.outdated', { codes: t.list(outdated.map(({ code }) => code)) })}</p>

@@ -1,18 +1,23 @@
 import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
 import { longLimits } from '../../../../../meeting/long/data.ts'
-import { usualLeastBallots } from '../../../../../meeting/long/secret/data.ts'
+import type { DeskPost } from '../../../../../meeting/long/secret/data.ts'
 import { t as countText } from '../../../forms/count/texts.ts'
 import { LimitedInput } from '../../../kit/limited.tsx'
-import { useState } from 'preact/hooks'
 import { Field, Form, PeopleField, useAction } from '../../hooks.ts'
 import { askDesk } from '../desk.ts'
 import { t } from '../texts.ts'
 import { type StepProps, useUnsent } from './step.ts'
 
-export const FewWarning = ({ envelopes }: { envelopes: number }): JSX.Element | null =>
-  envelopes > 0 && envelopes < usualLeastBallots ? (
-    <p class="caution">{t('post.few', { n: envelopes })}</p>
-  ) : null
+/** Names those of these voters whose envelopes must not be mixed with the others. */
+export function SetAside({ ticked }: { ticked: DeskPost['voters'] }): JSX.Element | null {
+  const names = ticked.filter(({ hasVotedOnline }) => hasVotedOnline).map(({ name }) => name)
+  return names.length === 0 ? null : (
+    <p class="caution" dir="auto">
+      {countText('post.setAside', { names: t.list(names) })}
+    </p>
+  )
+}
 
 /** Ticks off the slips, and says which envelopes stay closed. It sends only its own ticks, so two can share the pile. */
 export function Slips({ desk: { meeting }, post, onDone }: StepProps): JSX.Element {
@@ -25,8 +30,7 @@ export function Slips({ desk: { meeting }, post, onDone }: StepProps): JSX.Eleme
   const chosen = new Set(ticked.map(({ id }) => id))
   const add = [...chosen].filter((id) => !stored.has(id))
   const remove = voters.flatMap(({ id }) => (stored.has(id) && !chosen.has(id) ? id : []))
-  const setAside = ticked.filter(({ hasVotedOnline }) => hasVotedOnline).map(({ name }) => name)
-  const envelopes = ticked.length - setAside.length
+  const envelopes = ticked.filter(({ hasVotedOnline }) => !hasVotedOnline).length
   const needsReason = entry !== null && add.length + remove.length > 0
   const choose = (next: readonly number[]): void => {
     const wanted = new Set(next)
@@ -38,17 +42,17 @@ export function Slips({ desk: { meeting }, post, onDone }: StepProps): JSX.Eleme
     await onDone()
     keep(null)
   }
+  const back = (
+    <a class="button" href={`#vote/${meeting}`}>
+      {t('back')}
+    </a>
+  )
   return (
-    <Form action={action} submit={t('post.open', { n: envelopes })} onSubmit={save}>
+    <Form action={action} submit={t('post.open', { n: envelopes })} onSubmit={save} beside={back}>
       <p>{t('post.slips.about')}</p>
       <PeopleField label={t('post.slips.who')} people={voters} chosen={[...chosen]} onChange={choose} />
-      <div role="status" class="stack">
-        {setAside.length > 0 && (
-          <p class="caution" dir="auto">
-            {countText('post.setAside', { names: t.list(setAside) })}
-          </p>
-        )}
-        <FewWarning envelopes={envelopes} />
+      <div role="status">
+        <SetAside ticked={ticked} />
       </div>
       {needsReason && (
         <Field label={t('abandon.reason')}>

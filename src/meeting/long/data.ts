@@ -221,6 +221,8 @@ export type WrittenResult = {
   outcome: Outcome
   census: Census
   passings?: Passing[]
+  /** The invalid postal ballots, which the outcome leaves out; absent if there are none. */
+  invalid?: number
 }
 
 /** What passing over a name would do. `byLot`: a lot will settle the tie. `seen` goes into the request. */

@@ -75,8 +75,8 @@ async function headOf(sql: ISql, vote: Vote, viewer: Viewer): Promise<VoteHead> 
           'seats', draft #> '{election,seats}') order by position)
         from plenum.item where meeting_id = ${vote.meeting} and state = 'withdrawn' and ${vote.kind === 'long'}), '[]') vacancies,
       case when ${vote.kind === 'long' && vote.isFixed && withResults} then coalesce((
-        select json_agg(json_build_object('item', item_id, 'poll', id, 'outcome', outcome,
-          'census', census #- '{class,members}') order by id)
+        select json_agg(jsonb_build_object('item', item_id, 'poll', id, 'outcome', outcome, 'census', census #- '{class,members}')
+          || jsonb_strip_nulls(jsonb_build_object('invalid', totals #> '{post,invalid}')) order by id)
         from plenum.poll where meeting_id = ${vote.meeting} and outcome is not null), '[]') end results`
   const changes = results ? await readSeatChanges(sql, vote.meeting) : []
   return {

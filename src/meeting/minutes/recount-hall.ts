@@ -1,7 +1,7 @@
 import type { Choice } from '../assembly/data.ts'
-import { type Asked, isChoice } from '../voting/method.ts'
+import type { Asked } from '../voting/method.ts'
 import { isRanked } from '../voting/ranks.ts'
-import { areTotals, namelessOf } from '../voting/totals.ts'
+import { areTotals, isNamelessCount, namelessOf } from '../voting/totals.ts'
 import { apartFrom } from '../parts/hall/together.ts'
 import type { Read } from '../model/secret.ts'
 import type { Totals } from '../voting/data.ts'
@@ -51,11 +51,5 @@ export function namelessPapers(poll: MinutesPoll): (Choice | null)[] | null {
   if (totals && hasHandsBesideVotes(poll))
     return !rankings && areHands(poll, totals) ? namelessOf(asked, hall) : null
   if (!decision || !isNameless(decision)) return totals || rankings ? null : []
-  const isRight = isRanked(asked.election?.method)
-    ? !totals &&
-      rankings &&
-      rankings.length <= votersOf(poll) &&
-      rankings.every((one) => isChoice(asked, one))
-    : !rankings && totals && totals.papers <= votersOf(poll) && areTotals(asked, totals)
-  return isRight ? namelessOf(asked, hall) : null
+  return isNamelessCount(asked, { ...hall, invalid: 0 }, votersOf(poll)) ? namelessOf(asked, hall) : null
 }

@@ -12,7 +12,8 @@ import type { Attendee, InAssembly } from '../../model/view.ts'
 import { refuse } from '../../model/rejections.ts'
 import type { Form } from './data.ts'
 import type { Count, HallVote } from '../../voting/data.ts'
-import { areTotals, papersIn } from '../../voting/totals.ts'
+import { namelessCount } from '../../voting/nameless-count.ts'
+import { papersIn } from '../../voting/totals.ts'
 import type { HallCommand } from './types.ts'
 import { nameIn } from '../../voting/names.ts'
 import { takesTotals } from '../../voting/secrecy.ts'
@@ -123,19 +124,17 @@ function checked(question: Question, given: Count): Count | Rejection {
   const { answers, ledger } = question
   const notSecret = papersRefusal(question, Array.from(ledger.entries.values()))
   if (notSecret) return notSecret
-  if (totals) return areTotals(question, totals) ? { totals } : refuse('totalsImpossible', { papers })
-  for (const choice of rankings ?? votes?.map(({ answer }) => answer) ?? []) {
+  if (!votes) return namelessCount(question, given)
+  for (const { answer: choice } of votes) {
     const refused = question.election && marksRefusal(question.election, answers.length, choice)
     if (refused) return refused
     if (!isChoice(question, choice)) return refuse('invalid', { field: 'vote' })
   }
-  // The order in which papers were handed in must not be kept.
-  if (rankings) return { rankings: rankings.toSorted((one, other) => (String(one) < String(other) ? -1 : 1)) }
-  const members = new Set(votes?.map(({ member }) => member))
+  const members = new Set(votes.map(({ member }) => member))
   const areVoters = Array.from(members).every(
     (member) => ledger.entries.get(member)?.channel === 'hall' && !question.hall?.undone?.includes(member),
   )
-  return votes && members.size === papers && areVoters ? { votes } : refuse('notOnPaper')
+  return members.size === papers && areVoters ? { votes } : refuse('notOnPaper')
 }
 
 function confirm(meeting: InAssembly, question: Question, by: Attendee, version: number): Change | Rejection {

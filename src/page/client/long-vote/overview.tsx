@@ -202,8 +202,16 @@ function standingOf(data: VoteData, rows: readonly Row[]): string[] {
 
 type OutcomeProps = { question: Row['question']; result: WrittenResult }
 
-function Outcome({ question, result: { poll, outcome, census } }: OutcomeProps): JSX.Element {
-  const result: Result = { ...question, id: poll, tally: outcome.tally, outcome, census, ending: 'time' }
+function Outcome({ question, result: { poll, outcome, census, invalid = 0 } }: OutcomeProps): JSX.Element {
+  const result: Result = {
+    ...question,
+    id: poll,
+    tally: outcome.tally,
+    outcome,
+    census,
+    invalid,
+    ending: 'time',
+  }
   const ranked = outcome.election?.ranked
   const perPaper = census.shares?.perPaper
   return (

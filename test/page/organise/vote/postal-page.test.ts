@@ -8,7 +8,7 @@ import { election } from '../../../support/long-vote.ts'
 import { link, see, tick, write } from '../../../support/organise-vote.ts'
 import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
 import { currentRuntime } from '../../../support/server.ts'
-import { lookAgain, reach } from '../../../support/vote-page.ts'
+import { assertAtTop, lookAgain, reach } from '../../../support/vote-page.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
@@ -83,7 +83,8 @@ test(
     const voter = await open(hal)
     await lookAgain(voter)
     await assertInSight(voter.getByText(/^Your postal ballot was put into the count/))
-    await lookAt(voter, 'vote-post-counted')
+    await assertAtTop(voter, 'post-counted', voter.getByText(/^Your postal ballot/))
+    await voter.getByText(/^4 of 6 voted\. 2 /).waitFor()
     assert.equal(await voter.getByText('No ballot was counted for you').count(), 0)
     await page.getByRole('heading', { name: 'Minutes' }).waitFor()
   },

@@ -83,12 +83,12 @@ function Excluded({ desk: { plan, voters }, item }: { desk: DeskData; item: numb
 
 function Outcome({
   question,
-  result: { poll, outcome },
+  result: { poll, outcome, invalid = 0 },
 }: {
   question: WrittenQuestion
   result: WrittenResult
 }): JSX.Element {
-  const result: Result = { ...question, id: poll, tally: outcome.tally, ending: 'time', outcome }
+  const result: Result = { ...question, id: poll, tally: outcome.tally, ending: 'time', outcome, invalid }
   return (
     <Decided result={result} isFinal>
       {outcome.election?.ranked && <p class="hint">{t('result.ranked')}</p>}

@@ -65,7 +65,15 @@ export type UpkeepData = Readonly<{
   restored: Readonly<{ since: string; isCopy: boolean }> | null
 }>
 
-export type Person = Readonly<{ id: number; name: string; number: string | null; hasVote?: boolean }>
+/** `isOffline`: they have neither an e-mail address nor an account to sign in with. */
+export type Person = Readonly<{
+  id: number
+  name: string
+  number: string | null
+  hasVote?: boolean
+  weight?: string
+  isOffline?: boolean
+}>
 
 /** `usedBy` has the titles of the unopened meetings and votes that name it. `listedAs` is set if an import has made it. */
 export type GroupData = Group & Readonly<{ usedBy: readonly string[]; listedAs: string | null }>

@@ -63,7 +63,8 @@ export const meetingRoutes = [
     allows: everyRole,
     unlogged: 'The page shows this at every visit. Downloads are logged.',
     handle: ({ sql, caller }): Promise<Person[]> => sql<Person[]>`
-        select user_id id, fullname as name, number, paiduntil >= ${today(sql)} "hasVote"
+        select user_id id, fullname as name, number, paiduntil >= ${today(sql)} "hasVote",
+          trim_scale(weight)::text weight, email is null and account is null "isOffline"
         from membership_member join plenum.member on member_id = user_id
         where ${isMemberOn(sql, today(sql))} and ${coversMember(sql, caller, sql`user_id`)} order by fullname, user_id`,
   }),

@@ -116,3 +116,6 @@ export type Declaration = {
   /** The chair's own words, such as "unanimously". `disposed` needs them. */
   words?: string
 }
+
+/** With fewer voters, everybody could tell how each voted. */
+export const minVoters = 5

@@ -1,9 +1,9 @@
 import type { MemberId } from '../model/member.ts'
 import type { Poll } from '../model/poll.ts'
+import { minVoters } from './data.ts'
 import { hallVoteOf } from './ledger.ts'
 
-/** With fewer voters, everybody could tell how each voted. */
-export const minVoters = 5
+export { minVoters }
 
 /** Whether these people are too few to hide among each other. Nobody at all has nothing to hide. */
 export function areFew(people: Iterable<MemberId>): boolean {

@@ -31,7 +31,7 @@ test('a Borda election without a meeting', { skip }, async (t) => {
     await see(page, 'pgeu')
     await press(button(page, 'Preview the call for nominations'))
     const { terms, questions, nominationsUntil, opens, until } = await (await voteOn(club, page)).desk()
-    assert.deepEqual([terms, questions[0].election], [longPresets.pgeu.terms, borda])
+    assert.deepEqual([terms, questions[0].election], [{ ...longPresets.pgeu.terms, byPost: true }, borda])
     assert.deepEqual(
       [nominationsUntil, until].map((time) => (Date.parse(time) - Date.parse(opens)) / 86_400_000),
       [-7, 14],

@@ -13,7 +13,13 @@ import { until } from '../../../support/until.ts'
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
 const fee = 'The annual fee rises from 96 to 120 euros from 1 January. Juniors go on paying half.'
-const seats = { question: '', election: { method: 'limited', seats: 2 }, kind: 'election', answers: [] }
+const seats = {
+  question: '',
+  election: { method: 'limited', seats: 2 },
+  kind: 'election',
+  mode: 'named',
+  answers: [],
+}
 const evening = [
   { type: 'rules', rules: { ...houseRules, secretVotes: true } },
   { type: 'item', title: 'Discharge of the board' },

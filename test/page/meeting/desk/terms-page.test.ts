@@ -170,8 +170,38 @@ suite('the terms of a question at the desk', { skip }, async () => {
     )
   })
 
+  test('a contested election is proposed as a secret ballot with one cross, until the chair chooses', async (t) => {
+    const { member, chair } = await atDesk(t, served, [
+      { type: 'rules', rules: { ...presets.uk, secretVotes: true } },
+      { type: 'item', title: 'Treasurer', kind: 'election' },
+      ...['Ada Adler', 'Ben Brown'].map((name) => ({ type: 'stand', item: 1, name })),
+      ...underWay,
+    ])
+    const chosen = (name: string) => chair.getByRole('radio', { name, checked: true })
+    await assertInSight(chair.getByText(/Secret ballot · 1 seat/))
+    await goOn(chair, 'Close nominations')
+    await assertInSight(chosen('Secret ballot'))
+    await lookAt(chair, 'terms-contested')
+    const seats = chair.getByRole('combobox', { name: 'Seats' })
+    await seats.selectOption('2')
+    await chosen('Open, shown live').waitFor()
+    await scrollAndPress(chosen('Open, shown live'))
+    await seats.selectOption('1')
+    await chosen('Open, shown live').waitFor()
+    await press(button(chair, 'Back'))
+    await goOn(chair, 'Put to the vote', 'Start the vote')
+    const { mode, election } = await pollOf(member, /^Treasurer/)
+    assert.deepEqual([mode, election], ['secret', { method: 'limited', seats: 1 }])
+  })
+
   async function countRanks(t: TestContext, names: string[], ballots: number[][]) {
-    const draft = { question: '', kind: 'election', answers: [], election: { method: 'scottish', seats: 1 } }
+    const draft = {
+      question: '',
+      kind: 'election',
+      mode: 'named',
+      answers: [],
+      election: { method: 'scottish', seats: 1 },
+    }
     const { members, member, chair } = await atDesk(t, served, [
       { type: 'rules', rules: secretRules },
       { type: 'item', title: 'Treasurer', kind: 'election', draft },

@@ -53,7 +53,11 @@ suite('the organiser’s pages of a secret vote without a meeting', { skip }, as
     await write(field(page, 'What is the election for?'), 'Election of the captain')
     await write(field(page, 'Names, one per line'), 'Fay\nGus')
     await tick(page, 'In charge of the vote', 'Ada Müller')
-    await pick(page.getByLabel('Open or secret'), 'Secret')
+    await scrollAndPress(page.getByText('More about secrecy'))
+    await pick(
+      page.getByLabel('Who unlocks the ballots for the count'),
+      'Members whom you choose, as tellers',
+    )
     assert.equal(await page.getByLabel('Minimum number of ballots').inputValue(), '5')
     await write(page.getByLabel('Minimum number of ballots'), '3')
     await picture(page, 'organise-vote-secret-least')
@@ -134,7 +138,7 @@ suite('the organiser’s pages of a secret vote without a meeting', { skip }, as
     await write(field(page, 'What is proposed?'), 'Pay a dividend?')
     await tick(page, 'In charge of the vote', 'Ada Müller')
     await pick(page.getByLabel('Open or secret'), 'Secret')
-    await pick(page.getByLabel('Who holds the key'), 'The server alone holds the key')
+    await scrollAndPress(page.getByText('More about secrecy'))
     await page.getByText('could decrypt every ballot').waitFor()
     await press(button(page, 'Preview the invitation'))
     await page.getByText('With unequal shares and fewer than 30 voters').waitFor()

@@ -140,7 +140,7 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
     await press(page.getByLabel('Take nominations first'))
     await press(button(page, 'Preview the call for nominations'))
     const { terms, opens, nominationsUntil } = await (await voteOn(club, page)).desk()
-    assert.deepEqual([terms.names, Date.parse(opens) - Date.parse(nominationsUntil!)], ['totals', 86_400_000])
+    assert.deepEqual([terms.names, Date.parse(opens) - Date.parse(nominationsUntil!)], ['secret', 86_400_000])
   })
 
   test('an election keeps its seats and method, and no names', async (t) => {
@@ -190,7 +190,8 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
     const [before, now] = [await last.desk(), await (await voteOn(club, page)).desk()]
     const periods = ({ nominationsUntil, opens, until }) =>
       [opens, until].map((time) => Date.parse(time) - Date.parse(nominationsUntil))
-    assert.deepEqual([now.terms, periods(now)], [before.terms, periods(before)])
+    const proposed = { ...before.terms, names: 'secret', leastBallots: 5 }
+    assert.deepEqual([now.terms, periods(now)], [proposed, periods(before)])
   })
 
   test('a board vote fits one screen in the other languages', async (t) => {

@@ -6,6 +6,7 @@ import { Down, Up } from '../../kit/icons.tsx'
 import { memo } from '../../kit/memo.ts'
 import { indentOf, type Item } from '../../live/assembly/items.ts'
 import type { Assembly } from '../../live/assembly/protocol.ts'
+import { proposedAhead } from '../terms/contested.ts'
 import { termsOf } from '../terms/terms.ts'
 import { useTools } from '../../live/hooks.ts'
 import type { Draft } from '../../live/protocol.ts'
@@ -19,6 +20,7 @@ type RowProps = {
   indent: string
   /** What its vote needs, in words. It is no object, so that a row is drawn again only when it changes. */
   needs: string
+  isSecret: boolean
   barred: number
   isFirst: boolean
   isLast: boolean
@@ -40,6 +42,7 @@ const Row = memo(function Row({
   item,
   indent,
   needs,
+  isSecret,
   barred,
   isFirst,
   isLast,
@@ -47,7 +50,6 @@ const Row = memo(function Row({
   onMove,
 }: RowProps): JSX.Element {
   const { id, title, kind, state } = item
-  const { mode } = (item.draft ?? {}) as Partial<Draft>
   const standing = item.candidates.filter(({ stands }) => stands).length
   const move = (by: -1 | 1, isEnd: boolean): JSX.Element => (
     <button
@@ -79,7 +81,7 @@ const Row = memo(function Row({
             : kind !== 'other' && t(`kind.${kind}`)}
       </td>
       <td class={needs === t('table.unknown') ? 'fault' : ''}>{needs}</td>
-      <td>{mode === 'secret' && t('table.isSecret')}</td>
+      <td>{isSecret && t('table.isSecret')}</td>
       <td>{barred > 0 && t('table.areBarred', { n: barred })}</td>
       <td>
         {move(-1, isFirst)}
@@ -88,6 +90,8 @@ const Row = memo(function Row({
     </tr>
   )
 })
+
+const isSecretBallot = ({ mode, manner }: Draft): boolean => mode === 'secret' || manner === 'paper'
 
 const isListed = ({ proposed }: Item): boolean => !proposed
 
@@ -127,6 +131,7 @@ export function AgendaTable({ state, onEdit }: { state: State; onEdit: RowProps[
             key={item.id}
             {...{ item, onEdit, onMove }}
             indent={indentOf(items, item)}
+            isSecret={isSecretBallot(proposedAhead(termsOf(item, state), item, state))}
             barred={termsOf(item, state).barred?.length ?? 0}
             needs={assembly && hasVote(item) ? needsOf(termsOf(item, state), assembly) : ''}
             isFirst={siblings.get(item.parent)?.first === item}

@@ -48,7 +48,9 @@ export function ElectionFields({
             label={t('form.method')}
             chosen={method}
             options={methods
-              .filter((one) => one !== 'single' || seats === 1)
+              .filter(
+                (one) => (one !== 'single' || seats === 1) && (!isRanked(one) || isRanked(election.method)),
+              )
               .map((one) => [one, t(methodKey(one, isShared), { n: seats })])}
             onChoose={(chosen) => onChange(withMethod(terms, chosen, seats, rules), true)}
           />

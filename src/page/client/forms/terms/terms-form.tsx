@@ -25,6 +25,8 @@ type FormProps = {
   /** The item that the question decides, if any. */
   item?: Pick<Item, 'kind' | 'candidates'> | undefined
   terms: Draft
+  /** `terms` with the mode that is proposed. Only the fields for the mode pass that on, as it is then chosen. */
+  proposed?: Draft
   /** Set if the election's names are voted on as one. */
   together?: Together | undefined
   /** Whether each name gets a yes or a no. The method that was prepared returns if another name is added. */
@@ -44,11 +46,13 @@ const usualMinutes = [1, 2, 3, 5, 10, 15, 30, 60]
 
 /** The one form for every question: its wording, what it needs, who sees the votes, who is barred, and its time. */
 export function TermsForm(props: FormProps): JSX.Element | null {
-  const { id, state, item, terms, together, isEach = false, written, onChange } = props
+  const { id, state, item, terms, proposed = terms, together, isEach = false, written, onChange } = props
   const { assembly, limits } = state
   if (!assembly) return null
   const { rules } = assembly
-  const { kind = 'plain', election, mode, minutes, barred = [] } = terms
+  const { kind = 'plain', election, barred = [] } = terms
+  const { mode, manner, minutes } = proposed
+  const how = { ...props, terms: proposed }
   const isDecided = kind !== 'plain'
   const isCounted = isDecided && together !== 'acclamation'
   const shown = election && isEach ? withMethod(terms, 'each', election.seats) : terms
@@ -76,8 +80,8 @@ export function TermsForm(props: FormProps): JSX.Element | null {
         <Wording {...props} label={t('form.question')} />
       )}
       {props.words?.belowQuestion}
-      {isCounted && isInHall(props) && <MannerField {...props} />}
-      {isCounted && !terms.manner && !written && <Modes {...props} hasSecret={rules.secretVotes === true} />}
+      {isCounted && isInHall(how) && <MannerField {...how} />}
+      {isCounted && !manner && !written && <Modes {...how} hasSecret={rules.secretVotes === true} />}
       {election && (
         <ElectionFields
           id={id}
@@ -108,7 +112,7 @@ export function TermsForm(props: FormProps): JSX.Element | null {
             onPick={({ id }) => onChange({ ...terms, barred: [...barred, id] })}
           />
         )}
-        {!written && (!isDecided || (isCounted && !terms.manner)) && time}
+        {!written && (!isDecided || (isCounted && !manner)) && time}
       </div>
       {isDecided && (
         <Chosen
@@ -128,7 +132,7 @@ export function TermsForm(props: FormProps): JSX.Element | null {
       {hasAnswers && <Answers {...props} />}
       {props.words?.belowAnswers}
       {election && item && <OfficeField id={id} terms={terms} onChange={onChange} />}
-      {isCounted && mode === 'secret' && <Tellers terms={terms} onChange={onChange} />}
+      {isCounted && mode === 'secret' && <Tellers terms={proposed} onChange={onChange} />}
       {isDecided && kind !== 'motion' && <RareTerms {...props} />}
     </div>
   )
@@ -169,6 +173,8 @@ function Modes({ id, terms, onChange, hasSecret }: FormProps & { hasSecret: bool
             checked={one === mode}
             disabled={one === 'secret' && !hasSecret}
             onChange={() => onChange(withMode(terms, one))}
+            // A press on what is only proposed makes it the choice.
+            onClick={() => one === mode && onChange(withMode(terms, one))}
           />
           {t(one === 'secret' && !hasSecret ? 'mode.noSecret' : `mode.${one}`)}
         </label>
@@ -219,7 +225,7 @@ export function AnswerLines({ id, state, terms, onChange }: FormProps): JSX.Elem
 
 /** The kind of question and its answers. They are folded away for a motion, which nearly always has the usual three. */
 function Answers(props: FormProps): JSX.Element {
-  const { id, state, item, terms, written, onChange } = props
+  const { id, state, item, terms, proposed = terms, written, onChange } = props
   const [hadClass] = useState(Boolean(terms.class ?? terms.barredGroup))
   const { kind = 'plain', answers } = terms
   const fault = faultInAnswers(terms, state.limits)
@@ -230,8 +236,8 @@ function Answers(props: FormProps): JSX.Element {
       <summary>
         {t(written ? 'form.rare' : kind === 'election' ? 'form.namesTitle' : 'form.answersTitle')}
       </summary>
-      {kind !== 'plain' && !written && !isInHall({ state, terms }) && (
-        <MannerField id={id} state={state} terms={terms} onChange={onChange} />
+      {kind !== 'plain' && !written && !isInHall({ state, terms: proposed }) && (
+        <MannerField id={id} state={state} terms={proposed} onChange={onChange} />
       )}
       {!written && item?.kind !== 'election' && item?.kind !== 'amendment' && <KindField {...props} />}
       <AnswerLines {...props} />
@@ -257,6 +263,14 @@ function RareTerms(props: FormProps): JSX.Element {
   return (
     <details open={isSet || undefined}>
       <summary>{t('form.rare')}</summary>
+      {election && !props.together && (
+        <Tick
+          isOn={isRanked(election.method)}
+          onTick={(isOn) => onChange(withMethod(terms, isOn ? 'scottish' : 'limited', election.seats), true)}
+        >
+          {t('form.ranked')}
+        </Tick>
+      )}
       {election && (
         <RareElectionFields
           id={id}

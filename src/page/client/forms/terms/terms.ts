@@ -55,7 +55,9 @@ export function termsOf(item: Item, { assembly, details }: Pick<State, 'assembly
   const majority = usualMajority(item, assembly?.rules)
   const barred = usuallyBarred(item, details)
   // Only a desk can have written the draft, and the server validates it when the question is put.
-  const known: Draft = { ...blankTerms(), majority, barred, ...(item.draft as Partial<Draft> | null) }
+  const draft = item.draft as Partial<Draft> | null
+  const blank = draft?.election ? withoutMode(blankTerms()) : blankTerms()
+  const known: Draft = { ...blank, majority, barred, ...draft }
   const terms = { ...known, question: known.question.trim() || usualQuestion(item) }
   // The item's kind may have changed since the draft was written.
   const isOpenKind = item.kind === 'other' || item.kind === 'report'
@@ -73,15 +75,21 @@ export function termsOf(item: Item, { assembly, details }: Pick<State, 'assembly
   return office ? { office, ...fitted } : fitted
 }
 
+/** An election has no mode until somebody chooses one. `contested.ts` proposes it meanwhile. */
+export const withoutMode = ({ mode: _mode, ...terms }: Draft): Draft => terms
+
 /** Names do not carry over as answers, nor the reverse. */
 export function withKind(terms: Draft, kind: Kind, rules: Rules | undefined): Draft {
   const { election: _, office: __, ...rest } = terms
   // Only a motion can be adopted without objection.
   if (rest.manner === 'assent') delete rest.manner
-  if (kind === 'election')
-    return withMethod({ ...rest, kind, answers: [], roles: null }, rules?.elections?.method ?? 'limited', 1)
+  if (kind === 'election') {
+    const kept = rest.mode === 'named' && !rest.manner ? withoutMode(rest) : rest
+    return withMethod({ ...kept, kind, answers: [], roles: null }, rules?.elections?.method ?? 'limited', 1)
+  }
   const keeps = terms.kind !== 'election' && terms.kind !== 'motion' && kind !== 'motion'
   return {
+    mode: 'named',
     ...rest,
     kind,
     roles: null,

@@ -3,6 +3,7 @@ import type { QuestionResult } from '../../live/assembly/protocol.ts'
 import type { Draft, Result } from '../../live/protocol.ts'
 import { isChair, type State } from '../../live/state.ts'
 import { itemWith } from './order.ts'
+import { withoutMode } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
 import { verdictOf } from '../../../../meeting/voting/verdict.ts'
@@ -49,6 +50,7 @@ export function aftermathOf(state: State, result: Result): Aftermath {
   const verdict = outcome && verdictOf(result, outcome)
   const terms = termsPut(result, 5)
   const runOff = outcome && runOffOf(terms, id, outcome)
+  const repeat = forForm(repeatOf(terms, id))
   const item = itemWith(state.agenda, result.item)
   const names =
     verdict?.type === 'bloc'
@@ -73,7 +75,8 @@ export function aftermathOf(state: State, result: Result): Aftermath {
       }),
     tie: outcome && tieOf(state, result),
     runOff: runOff && { ...forForm(runOff), question: t('usual.runOff', { question }) },
-    repeat: forForm(repeatOf(terms, id)),
+    // Nobody has chosen how a declared election would be counted.
+    repeat: result.declared && election ? withoutMode(repeat) : repeat,
     // An acceptance is recorded on an item.
     elected: item ? elected : [],
     emptySeats: outcome && seats ? seats - seated : 0,

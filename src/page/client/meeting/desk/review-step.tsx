@@ -24,8 +24,8 @@ type ReviewProps = { state: State; item: Item | undefined; review: Review; onCha
 
 /** The last look before a vote: its terms, the ballot as members get it, and whatever speaks against starting. */
 export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.Element {
-  const { terms, short, silent, isUnopposed, unfilled, amendments, lacksTeller, few, uncontested, together } =
-    reviewed(state, review)
+  const { terms, proposed, ...found } = reviewed(state, review)
+  const { short, silent, isUnopposed, unfilled, amendments, lacksTeller, few, uncontested, together } = found
   const rules = state.assembly?.rules
   const words = { state, item, review, terms, onChange: (changed: Review) => onChange({ review: changed }) }
   const ticks = (
@@ -111,6 +111,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
           state={state}
           item={item}
           terms={review.terms}
+          proposed={proposed}
           isEach={(isUnopposed && review.asksEach) || together !== undefined}
           together={together}
           words={

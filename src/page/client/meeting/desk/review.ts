@@ -9,6 +9,7 @@ import { itemWith, openAmendments } from './order.ts'
 import type { Review } from './phase.ts'
 import type { Together } from '../../forms/terms/terms.ts'
 import { blankTerms, electionOf, rolesOf, withMode } from '../../forms/terms/terms.ts'
+import { proposedNow } from '../../forms/terms/contested.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { proposedText, wordsIn } from '../../../../meeting/voting/words.ts'
 import { withItems } from './joint.ts'
@@ -16,6 +17,8 @@ import { withItems } from './joint.ts'
 /** A question as it would start now, and what the chair should know first. */
 export type Reviewed = {
   terms: Draft
+  /** The terms of the form, with the mode that is proposed for them. */
+  proposed: Draft
   fault: Fault | null
   /** How many count towards the quorum and how many this question needs, if they are too few. */
   short: { here: number; needed: number } | null
@@ -175,7 +178,7 @@ export function reviewed(state: State, { terms: given, asksEach, fewAgree, ...re
   const together = mayBeTogether && (seats > 1 || review.together !== 'bloc') ? review.together : undefined
   const isUnopposed = hasNoContest && election.method !== 'each' && !together
   const listing: Draft = {
-    ...tidied,
+    ...proposedNow(tidied, answers, item, state),
     answers: election?.reopen && answers.length > 0 ? [...answers, t('usual.reopen')] : answers,
     ...(election && {
       election: isUnopposed && asksEach ? onEachName({ ...election, seats }) : { ...election, seats },
@@ -196,6 +199,7 @@ export function reviewed(state: State, { terms: given, asksEach, fewAgree, ...re
       anyway: short !== null,
       ...(few && fewAgree && { fewAgree }),
     },
+    proposed: proposedNow(given, answers, item, state),
     fault: faultOf(listing, state.limits),
     ...{ short, isUnopposed, few, together },
     uncontested: mayBeTogether ? seats : 0,

@@ -43,6 +43,8 @@ export type Edited = {
   /** Null until the server has made the vote. */
   id: number | null
   madeAs?: VoteKind
+  /** Set in a new vote, until its author chooses who sees the votes. */
+  isSecrecyProposed?: boolean
   /** Empty if the questions give it. */
   title: string
   text: string
@@ -67,7 +69,8 @@ export type Edited = {
 }
 
 const usualDays = 14
-export const usualKeys: KeyPlan = { holders: 'tellers', tellers: [], threshold: usualTellers.threshold }
+export const usualKeys: KeyPlan = { holders: 'server' }
+export const tellersKeys: KeyPlan = { holders: 'tellers', tellers: [], threshold: usualTellers.threshold }
 
 export const newQuestion = (): EditedQuestion => ({
   ...{ key: randomId(), item: null, text: '' },
@@ -80,6 +83,7 @@ export const newVote = (start: Pick<Edited, 'zone' | 'chairs' | 'rules' | 'rules
   ...{ when: null, until: eveningAfter(wallNow(start.zone), usualDays), nominationsUntil: '' },
   terms: { ...usualTerms, ...(start.rules.memberDays && { memberDays: start.rules.memberDays }) },
   formerTellers: [],
+  isSecrecyProposed: true,
   questions: [newQuestion()],
 })
 
@@ -164,6 +168,7 @@ export function withPreset(before: Edited, name: LongPresetName, board: readonly
     ...edited,
     terms: { ...terms, ...(oneOffice && { oneOffice }) },
     ...(edited.id === null && { until }),
+    ...(terms.names === 'secret' && edited.keys.holders === 'server' && { keys: tellersKeys }),
   }
   return name === 'board' && board.length > 0 ? { ...changed, members: board, group: boardGroup } : changed
 }

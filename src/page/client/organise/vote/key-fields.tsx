@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'preact/hooks'
 import type { Person } from '../../../../association/data.ts'
 import { type KeyPlan, majorityAmong, usualTellers } from '../../../../meeting/long/secret/data.ts'
 import { Field, PeopleField } from '../hooks.ts'
-import { usualKeys } from './edited.ts'
+import { tellersKeys, usualKeys } from './edited.ts'
 import { t } from './texts.ts'
 
 type Props = {
@@ -26,11 +26,11 @@ export function KeyFields({ isFirst, keys, people, onChange }: Props): JSX.Eleme
         <select
           value={keys.holders}
           onChange={({ currentTarget }) =>
-            onChange(currentTarget.value === 'server' ? { holders: 'server' } : usualKeys)
+            onChange(currentTarget.value === 'server' ? usualKeys : tellersKeys)
           }
         >
-          <option value="tellers">{t('keys.tellers')}</option>
           <option value="server">{t('keys.server')}</option>
+          <option value="tellers">{t('keys.tellers')}</option>
         </select>
       </Field>
       {keys.holders === 'tellers' && (

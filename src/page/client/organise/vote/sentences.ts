@@ -75,7 +75,7 @@ export function periodSentences(edited: Edited, who: string): string[] {
 
 export function keySentence({ terms, keys }: Edited, people: readonly Person[]): string {
   if (terms.names !== 'secret') return ''
-  if (keys.holders === 'server') return `${t('keys.server')}.`
+  if (keys.holders === 'server') return t('said.server')
   return keys.tellers.length > 0
     ? t('said.tellers', { names: namesOf(keys.tellers, people), n: keys.threshold })
     : ''

@@ -4,7 +4,6 @@ import { everybody, type LongTerms } from '../../../../meeting/long/data.ts'
 import { followsLaw, overHalfOfAll } from '../../../../meeting/long/presets.ts'
 import { List, Tick } from '../../forms/terms/fields.tsx'
 import { namedMajorities, shareOf } from '../../forms/terms/majority-field.tsx'
-import { NumberField } from '../../forms/rules/fields.tsx'
 import { AmountField } from '../../forms/rules/rules-amount.tsx'
 import { Majorities } from '../../forms/rules/rules-majorities.tsx'
 import { CountedBy, Thresholds } from '../../forms/rules/rules-shares.tsx'
@@ -17,7 +16,13 @@ import { unfold } from './term.tsx'
 import { t } from './texts.ts'
 import { words } from '../../ballot/participation.tsx'
 import { HoldField } from './announcing.tsx'
-import { allowsTerm, kindOfTerm, termKinds, termsAbout } from '../../../../meeting/voting/term-kinds.ts'
+import {
+  allowsTerm,
+  kindOfTerm,
+  termKinds,
+  type TermName,
+  termsAbout,
+} from '../../../../meeting/voting/term-kinds.ts'
 import { termSentences } from '../../../../meeting/voting/term-words.ts'
 
 export function majorityWords(majority: string | Majority, rules: Rules): string {
@@ -31,9 +36,10 @@ const turnoutWords = (turnout: NonNullable<LongTerms['turnout']>): string =>
     ? t('said.persons', { n: turnout.persons })
     : t('said.part', { share: partOf(turnout.need, true), by: turnout.by })
 
-/** The terms in sentences, without the majority, which stands at each question. */
-export const termsSentences = (terms: LongTerms): string =>
+/** The terms in sentences, without the majority, which stands at each question, and without those that are `saidApart`. */
+export const termsSentences = (terms: LongTerms, saidApart: readonly TermName[] = []): string =>
   termsAbout('voting', 'end')
+    .filter((name) => !saidApart.includes(name))
     .flatMap((name) => [
       ...termSentences(terms, [name], 'form', t),
       ...termSentences(terms, [name], 'shared', words),
@@ -65,27 +71,24 @@ function MajorityList({ terms, rules, onChange }: TermsProps): JSX.Element {
   )
 }
 
-/** The terms that hold for all questions, but for who sees the votes. */
-export function TermsFields({ hasMotion, ...props }: TermsProps & { hasMotion: boolean }): JSX.Element {
+/** The terms that hold for all questions, but for who sees the votes. `hidden` are ticks that are not offered here. */
+export function TermsFields({
+  hasMotion,
+  hidden,
+  ...props
+}: TermsProps & { hasMotion: boolean; hidden: readonly TermName[] }): JSX.Element {
   const { terms, onChange } = props
   const { turnout } = terms
   const change = (some: Partial<LongTerms>): void => onChange(withTerms(terms, some))
   const part = turnout && 'need' in turnout ? turnout : null
   return (
     <div class="terms-form">
-      {allowsTerm(terms, 'leastBallots') && (
-        <NumberField
-          label={t('terms.leastBallots')}
-          value={terms.leastBallots ?? 1}
-          {...termKinds.leastBallots.limits}
-          onChange={(leastBallots) => leastBallots !== null && change({ leastBallots })}
-        />
-      )}
       {(hasMotion || terms.majority !== null) && <MajorityList {...props} />}
       {termsAbout('voting', 'end').map((name) => {
         const { tick } = kindOfTerm(name)
         return (
           tick &&
+          !hidden.includes(name) &&
           allowsTerm(terms, name) && (
             <Tick
               key={name}

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useMemo, useState } from 'preact/hooks'
 import type { Paper } from '../../../../association/data.ts'
-import type { LongTerms, WrittenQuestion } from '../../../../meeting/long/data.ts'
+import type { WrittenQuestion } from '../../../../meeting/long/data.ts'
 import {
   hasCastingRule,
   isLongPreset,
@@ -33,14 +33,15 @@ import {
   withQuestions,
   withTerms,
 } from './edited.ts'
-import { KeyFields } from './key-fields.tsx'
 import { NominationTerms } from './nomination-terms.tsx'
 import { rosterOf } from './nominees.tsx'
 import { OneOfficeTerm } from './one-office-term.tsx'
 import { QuestionFields } from './question-fields.tsx'
+import { countOffline, countsUnequalShares, withoutProposals, withProposals } from './secrecy.ts'
+import { PostField, SecrecyFields } from './secrecy-fields.tsx'
 import { keySentence, namesOf, periodSentences } from './sentences.ts'
 import { storeVote, withOthersChanges } from './store.ts'
-import { Term, unfold } from './term.tsx'
+import { bold, Term, unfold } from './term.tsx'
 import { RulesFields, TermsFields, termsSentences } from './terms-fields.tsx'
 import { presetText, t } from './texts.ts'
 import { eveningAfter, wallNow } from './times.ts'
@@ -80,10 +81,9 @@ export function VoteForm({
   const nameOf = (id: number | null): string => `vote ${id ?? first.madeAs}`
   const attachments = useAttachments(papers)
   const [kept] = useState(() => vault.read<Edited | null>(nameOf(first.id), null))
-  const [edited, set] = useState(first.id === null ? (kept ?? first) : { seen: first, ...(kept ?? first) })
-  const { terms, rules } = edited
-  const body = groups.find(({ id }) => id === edited.group)
-  const { members } = body ?? edited
+  const [entered, set] = useState(first.id === null ? (kept ?? first) : { seen: first, ...(kept ?? first) })
+  const body = groups.find(({ id }) => id === entered.group)
+  const { members } = body ?? entered
   const voters = useMemo(() => {
     const chosen = members && new Set(members)
     return (people ?? []).filter(({ id }) => chosen?.has(id) ?? true)
@@ -92,11 +92,18 @@ export function VoteForm({
   useEffect(() => {
     if (first.id === null) document.querySelector<HTMLElement>('[id$=-question]')?.focus()
   }, [people === null])
-  useGroupTerms(edited, first, startFor, set)
+  useGroupTerms(entered, first, startFor, set)
   if (!people) return <Fault>{fault}</Fault>
+  const entitled = voters.filter(({ hasVote }) => hasVote)
+  const edited = withProposals(entered, entitled)
+  const { terms, rules } = edited
+  const hasShares = countsUnequalShares(edited, entitled)
+  const offline = terms.names === 'secret' ? countOffline(entitled) : 0
+  const apart = offline > 0 ? (['byPost'] as const) : []
   const onChange = (changed: Edited): void => {
-    set(changed)
-    vault.write(nameOf(changed.id), changed)
+    const own = withoutProposals(changed, edited, entered)
+    set(own)
+    vault.write(nameOf(own.id), own)
   }
   const change = (some: Partial<Edited>): void => onChange({ ...edited, ...some })
   // If the questions are refused, neither the next attempt nor a reload may make a second vote.
@@ -121,9 +128,13 @@ export function VoteForm({
     goTo(edited.id === null ? '' : `vote/${edited.id}`)
   }
   const beside = (
-    <button type="button" onClick={cancel}>
-      {common('cancel')}
-    </button>
+    <>
+      <button type="button" onClick={cancel}>
+        {common('cancel')}
+      </button>
+      {/* The sentences can be below the screen. */}
+      <span class="secrecy">{t('secrecy', { way: terms.byPost ? 'post' : terms.names })}</span>
+    </>
   )
   const fields = { edited, onChange }
   const typed = (name: 'title' | 'text') => ({
@@ -145,7 +156,7 @@ export function VoteForm({
       <textarea rows={2} dir="auto" {...typed('text')} />
     </Field>
   )
-  const n = voters.filter(({ hasVote }) => hasVote).length
+  const n = entitled.length
   const who = body
     ? `${body.name} (${t.number(n)})`
     : members
@@ -198,7 +209,12 @@ export function VoteForm({
       </Term>
       <Term
         name="terms"
-        says={[law, termsSentences({ ...terms, oneOffice: false }), keySentence(edited, people)]}
+        says={[
+          bold(t(`said.${terms.names}`)),
+          keySentence(edited, people),
+          law,
+          termsSentences(terms, ['names', 'oneOffice', ...apart]),
+        ]}
         isOpen={isForTellers}
       >
         <PresetField {...fields} board={board} />
@@ -209,30 +225,10 @@ export function VoteForm({
             {presetText(`${terms.preset}.leavesOut`)} {t('preset.noAdvice')}
           </p>
         )}
-        <Field label={t('names')} hint={t(`names.${terms.names}.about`)}>
-          <select
-            value={terms.names}
-            onChange={({ currentTarget }) =>
-              change({ terms: withTerms(terms, { names: currentTarget.value as LongTerms['names'] }) })
-            }
-          >
-            {(['shown', 'totals', 'secret'] as const).map((one) => (
-              <option key={one} value={one}>
-                {t(`names.${one}`)}
-              </option>
-            ))}
-          </select>
-        </Field>
-        {terms.names === 'secret' && (
-          <KeyFields
-            isFirst={isForTellers}
-            keys={edited.keys}
-            people={voters}
-            onChange={(keys) => change({ keys })}
-          />
-        )}
+        <SecrecyFields {...fields} people={voters} isForTellers={isForTellers} />
         <TermsFields
           hasMotion={edited.questions.some((one) => one.terms.kind === 'motion')}
+          hidden={[...apart, ...(hasShares ? [] : (['sharesMayTell'] as const))]}
           terms={terms}
           rules={rules}
           onChange={(changed) => change({ terms: changed })}
@@ -257,6 +253,7 @@ export function VoteForm({
           <p class="hint">{t('chairs.noVote')}</p>
         )}
       </Term>
+      {offline > 0 && <PostField {...fields} offline={offline} hasShares={hasShares} />}
     </Form>
   )
 }
@@ -270,7 +267,7 @@ function PresetField({ edited, board, onChange }: FieldsProps & { board: readonl
         onChange={({ currentTarget: { value } }) =>
           onChange(
             isLongPreset(value)
-              ? withPreset(edited, value, board)
+              ? withPreset({ ...edited, isSecrecyProposed: false }, value, board)
               : { ...edited, terms: withTerms(edited.terms, {}) },
           )
         }

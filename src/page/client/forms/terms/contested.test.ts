@@ -1,0 +1,63 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { presets } from '../../../../meeting/assembly/presets.ts'
+import { noDetails } from '../../../../meeting/parts/details/data.ts'
+import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
+import { proposedAhead, proposedNow } from './contested.ts'
+import { termsOf, withKind, withMode } from './terms.ts'
+
+const itemWith = (more = {}) => ({ kind: 'election', title: 'Treasurer', candidates: [], ...more })
+const stateWith = ({ rules = {}, onPaper = 0, ...census } = {}) => ({
+  assembly: { entitled: 20, present: 10, forecast: false, ...census, rules: { ...usualRules, ...rules } },
+  hall: { hall: { checkedIn: onPaper, onPaper } },
+  details: noDetails,
+})
+const wayOf = ({ manner, mode }) => manner ?? mode
+
+function wayNow(setting = {}, draft = null, names = ['Ada', 'Ben']) {
+  const [item, state] = [itemWith({ draft }), stateWith(setting)]
+  return wayOf(proposedNow(termsOf(item, state), names, item, state))
+}
+const prepared = (more = {}) => ({ kind: 'election', election: { method: 'limited', seats: 1 }, ...more })
+
+test('more names than seats are voted on in secret, unless somebody has chosen', () => {
+  assert.equal(wayNow(), 'secret')
+  assert.equal(wayNow({}, prepared()), 'secret')
+  assert.equal(wayNow({}, null, ['Ada']), 'named')
+  assert.equal(wayNow({}, prepared({ election: { method: 'limited', seats: 2 } })), 'named')
+  for (const mode of ['named', 'hidden']) assert.equal(wayNow({}, prepared({ mode })), mode)
+  assert.equal(wayNow({}, prepared({ manner: 'hands' })), 'hands')
+  assert.equal(wayNow({}, prepared({ mode: 'secret' }), ['Ada']), 'secret')
+})
+
+test('nothing is proposed that the server would refuse', () => {
+  assert.equal(wayNow({ present: 5 }), 'secret')
+  assert.equal(wayNow({ present: 4 }), 'named')
+  assert.equal(wayNow({ present: 5, rules: { castingVoteOnly: true } }), 'named')
+  assert.equal(wayNow({ present: 5 }, prepared({ barred: [1] })), 'named')
+  assert.equal(wayNow({ onPaper: 5 }), 'secret')
+  assert.equal(wayNow({ onPaper: 6 }), 'paper')
+  assert.equal(wayNow({ rules: { secretVotes: false } }), 'named')
+  const ordinary = { ...usualRules.majorities.ordinary, by: 'shares' }
+  assert.equal(wayNow({ rules: { majorities: { ordinary } } }), 'named')
+  const { advance } = presets['fr-copro']
+  assert.deepEqual(
+    [wayNow({ rules: { advance } }, prepared()), wayNow({ rules: { advance } })],
+    ['named', 'secret'],
+  )
+})
+
+test('a contest is expected until the nominations close', () => {
+  const state = stateWith({ present: 0, forecast: true })
+  const ahead = (item) => wayOf(proposedAhead(termsOf(item, state), item, state))
+  const candidates = [{ name: 'Ada', stands: true }]
+  assert.equal(ahead(itemWith({ candidates })), 'secret')
+  assert.equal(ahead(itemWith({ candidates, closed: true })), 'named')
+  assert.equal(ahead(itemWith({ kind: 'motion' })), 'named')
+})
+
+test('a secret question stays secret when it becomes an election, and an open one is open again as a motion', () => {
+  const motion = termsOf(itemWith({ kind: 'motion' }), stateWith())
+  assert.equal(withKind(withMode(motion, 'secret'), 'election', usualRules).mode, 'secret')
+  assert.equal(withKind(withKind(motion, 'election', usualRules), 'motion', usualRules).mode, 'named')
+})

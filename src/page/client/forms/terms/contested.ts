@@ -1,0 +1,54 @@
+// An election with more names than seats is proposed as a secret ballot, until somebody chooses a mode.
+
+import { minVoters } from '../../../../meeting/voting/data.ts'
+import { isWeighed, majorityFor } from '../../../../meeting/voting/needed.ts'
+import type { Item } from '../../live/assembly/items.ts'
+import type { Draft } from '../../live/protocol.ts'
+import type { State } from '../../live/state.ts'
+import { electionOf, withMode } from './terms.ts'
+
+type Setting = Pick<State, 'assembly' | 'hall'>
+
+/** The secret form that the server would take as the meeting stands, or null. */
+function inSecret(terms: Draft, item: Item | undefined, { assembly, hall }: Setting): Draft | null {
+  if (!assembly?.rules.secretVotes) return null
+  const { rules, forecast, entitled, present } = assembly
+  const election = electionOf(terms, rules)
+  const majority = majorityFor(rules, {
+    ...terms,
+    kind: 'election',
+    majority: terms.majority ?? null,
+    ...(election && { election }),
+  })
+  // Whether shares can stay secret depends on weights that the page does not know.
+  if (isWeighed({ majority: majority ?? null, election })) return null
+  // Members vote in advance on a prepared election, and those votes could not count in a secret one.
+  if (rules.advance && (forecast || item?.draft)) return null
+  const leftOut = (terms.barred?.length ?? 0) + (rules.castingVoteOnly ? 1 : 0)
+  const voters = Math.min(forecast ? entitled : present, terms.class?.members.length ?? Infinity) - leftOut
+  if (voters < minVoters) return null
+  const online = voters - (forecast ? 0 : (hall.hall?.onPaper ?? 0))
+  return online < minVoters ? { ...terms, mode: 'named', manner: 'paper' } : withMode(terms, 'secret')
+}
+
+function withProposal(terms: Draft, isContested: boolean, item: Item | undefined, state: Setting): Draft {
+  if (!terms.election || terms.mode || terms.manner) return terms
+  return (isContested && inSecret(terms, item, state)) || { ...terms, mode: 'named' }
+}
+
+const exceedsSeats = (names: number, { election }: Draft): boolean => names > (election?.seats ?? 1)
+
+/** The terms as the desk would put them with these names. */
+export const proposedNow = (
+  terms: Draft,
+  names: readonly string[],
+  item: Item | undefined,
+  state: Setting,
+): Draft => withProposal(terms, exceedsSeats(names.length, terms), item, state)
+
+/** The terms of an item that is not put yet. Until its nominations close, a contest is expected. */
+export function proposedAhead(terms: Draft, item: Item, state: Setting): Draft {
+  const names = item.candidates.filter(({ stands }) => stands).length || terms.answers.filter(Boolean).length
+  const takesNominations = item.kind === 'election' && !item.closed && !item.voted
+  return withProposal(terms, takesNominations || exceedsSeats(names, terms), item, state)
+}

@@ -22,6 +22,7 @@ export const loggedColumns = {
     joined_on: text,
     born_on: text,
   },
+  member_group: { is_board: flag },
   membership_meeting: { allmembers: flag, dateandtime: text },
   membership_meeting_members: {},
   membership_member: { fullname: text },

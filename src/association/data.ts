@@ -75,8 +75,18 @@ export type Person = Readonly<{
   isOffline?: boolean
 }>
 
-/** `usedBy` has the titles of the unopened meetings and votes that name it. `listedAs` is set if an import has made it. */
-export type GroupData = Group & Readonly<{ usedBy: readonly string[]; listedAs: string | null }>
+/**
+ * `usedBy` has the titles of the unopened meetings and votes that name it. `listedAs` is set if an import has made it.
+ * `isBoard`: it runs the association.
+ */
+export type GroupData = Group &
+  Readonly<{ usedBy: readonly string[]; listedAs: string | null; isBoard: boolean }>
+
+/** A member with an office, as an election's title has it. */
+export type OfficeHolder = Readonly<{ id: number; name: string; office: string }>
+
+/** What elections mean for the board, beside their own winners: who has won `earlier` and is not on it yet, and who is `leaving`. */
+export type Succession = Readonly<Record<'earlier' | 'leaving', OfficeHolder[]>>
 
 export type MeetingSummary = Readonly<{
   id: number

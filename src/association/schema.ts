@@ -19,7 +19,7 @@ import { noteBackup } from './link-log.ts'
 import { isOwn, rememberedUrl } from './settings.ts'
 import { mailLimits, mailRefusals, organisersMail } from './mail/schema.ts'
 import { votesAsUses } from '../secretariat/link-use.ts'
-import { accountColumn, groupTables, importTables, leftOutTable } from './members/schema.ts'
+import { accountColumn, boardColumn, groupTables, importTables, leftOutTable } from './members/schema.ts'
 import { printable } from '../edge/text/printable.ts'
 import { providerHealthColumns, signInTables } from './sign-in/schema.ts'
 
@@ -342,6 +342,7 @@ export const associationSchema: DoorSchema = {
     111: signInTables,
     114: providerHealthColumns,
     115: leftOutTable,
+    132: boardColumn,
     122: `
   alter table plenum.activity add actor_id bigint;
   select plenum.watch_table('plenum.mandate', '{id}', '{granted_by,ended_by,unsaid,told_void,is_exception,is_resting}'),

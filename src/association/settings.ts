@@ -2,7 +2,7 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import { unlistDecisions, renameInComingMeetings } from '../meeting/api.ts'
 import type { AssociationConfig } from './flags.ts'
 import { Refusal } from './refusal.ts'
-import { boardGroup, boardNames } from '../secretariat/group-data.ts'
+import { boardNames } from '../secretariat/group-data.ts'
 
 /** The board's name follows the association's language, until somebody gives it another. */
 
@@ -28,7 +28,8 @@ export async function storeSettings(sql: ISql, { name, language, zone }: Setting
   await sql`update plenum.association set name = ${name}, language = ${language}, zone = ${zone}`
   const board = new Map(Object.entries(boardNames)).get(language) ?? boardNames.en
   await sql`
-    update plenum.member_group set name = ${board} where id = ${boardGroup} and name = any(${Object.values(boardNames)}::text[])
+    update plenum.member_group set name = ${board} where is_board and listed_as is null
+      and name = any(${Object.values(boardNames)}::text[])
       and not exists (select from plenum.member_group where lower(${board}) in (lower(name), lower(listed_as)))`
 }
 

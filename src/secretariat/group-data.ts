@@ -5,10 +5,7 @@ export type Group = Readonly<{ id: number; name: string; members: readonly numbe
 /** Somebody who was elected, and holds the seat. `member` is null unless they are known to be one member. */
 export type Winner = Readonly<{ name: string; office: string; member: number | null }>
 
-/** Every association has this group. */
-export const boardGroup = 1
-
-/** What the board is called until it is renamed. */
+/** What the board is called until it is renamed, or another group is chosen. */
 export const boardNames = {
   en: 'Board',
   de: 'Vorstand',

@@ -70,3 +70,24 @@ test('the minutes of a discharge name the voters who were taken off the board be
     assert.equal(/taken off the board[^:]*: ([^.]+)/.exec((await signedMinutes(vote)).text)?.[1], named)
   }
 })
+
+test('the board is whichever group was chosen, for programs, for a discharge and for its minutes', async () => {
+  const [, bo, cy] = members
+  const { id } = await club.ok('POST', '/groups', { name: 'Trustees', members: [chair] })
+  await club.ok('PUT', `/groups/${id}`, { isBoard: true })
+  await club.ok('PUT', '/board', { members: [chair, bo] })
+  assert.deepEqual(
+    (await club.ok('GET', '/groups')).map(({ name, isBoard, members }) => [name, isBoard, members]),
+    [
+      ['Trustees', true, [chair, bo]],
+      ['Committee', false, [chair, cy]],
+    ],
+  )
+  assert.equal((await club.call('DELETE', `/groups/${id}`)).status, 409)
+  assert.equal((await club.call('PUT', '/groups/999', { isBoard: true })).status, 404)
+  assert.equal((await club.ok('GET', '/board')).length, 2)
+  const items = [{ title: 'Discharge of the board', kind: 'motion' }]
+  const { give, vote } = await prepareMeeting(club, { chair, items, rules })
+  for (const type of ['open', 'finish']) await give({ type })
+  assert.match((await signedMinutes(vote)).text, /taken off the board[^:]*: [^.]*Cy/)
+})

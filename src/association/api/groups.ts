@@ -1,11 +1,20 @@
 import * as v from 'valibot'
 import { everyRole, wholeAssociation } from '../../access/caller.ts'
 import { coversGroup } from '../../access/group-scope.ts'
-import { boardGroup, groupLimits } from '../../secretariat/group-data.ts'
+import { groupLimits } from '../../secretariat/group-data.ts'
 import { filledLine, Id } from '../fields.ts'
 import { groupsIn } from '../list/groups.ts'
 import { limits } from '../list/remark.ts'
-import { deleteGroup, type GroupChange, listGroups, readBoard, storeGroup } from '../members/groups.ts'
+import {
+  deleteGroup,
+  type GroupChange,
+  listGroups,
+  readBoard,
+  readBoardGroup,
+  storeBoard,
+  storeGroup,
+} from '../members/groups.ts'
+import { readSuccession } from '../members/board-elections.ts'
 import { type ApiRequest, route } from './route.ts'
 import { readDischarging } from '../../meeting/api.ts'
 
@@ -17,6 +26,7 @@ export const GroupName = v.pipe(
 const NewFields = v.object({
   name: GroupName,
   members: v.exactOptional(v.pipe(v.array(Id), v.maxLength(limits.members))),
+  isBoard: v.exactOptional(v.literal(true)),
 })
 const ChangeFields = v.object({ ...NewFields.entries, name: v.exactOptional(GroupName) })
 const BoardFields = v.object({ members: v.pipe(v.array(Id), v.maxLength(groupLimits.board)) })
@@ -52,7 +62,7 @@ export const groupRoutes = [
   route({
     method: 'PUT',
     path: '/groups/:group',
-    summary: 'Renames a group, or changes its members.',
+    summary: 'Renames a group, changes its members, or makes it the board.',
     allows: wholeAssociation,
     log: 'groupChanged',
     body: ChangeFields,
@@ -74,7 +84,8 @@ export const groupRoutes = [
     path: '/board',
     summary: 'Lists the board.',
     allows: everyRole,
-    handle: async ({ sql, caller }) => (coversGroup(caller, boardGroup) ? await readBoard(sql) : []),
+    handle: async ({ sql, caller }) =>
+      coversGroup(caller, (await readBoardGroup(sql)).id) ? await readBoard(sql) : [],
   }),
   route({
     method: 'GET',
@@ -84,6 +95,13 @@ export const groupRoutes = [
     handle: ({ sql }) => readDischarging(sql),
   }),
   route({
+    method: 'GET',
+    path: '/meetings/:meeting/succession',
+    summary: 'Proposes who leaves the board after its elections, and who joins after earlier ones.',
+    allows: wholeAssociation,
+    handle: ({ sql, params }) => readSuccession(sql, params.meeting),
+  }),
+  route({
     method: 'PUT',
     path: '/board',
     summary: 'Changes the board.',
@@ -91,8 +109,6 @@ export const groupRoutes = [
     log: 'groupChanged',
     body: BoardFields,
     guardsAdvance: true,
-    async handle(request) {
-      await changeGroup(request, boardGroup)
-    },
+    handle: ({ transaction, caller, body }) => transaction((tx) => storeBoard(tx, body.members, caller.name)),
   }),
 ] as const

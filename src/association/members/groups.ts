@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { boardGroup, groupLimits } from '../../secretariat/group-data.ts'
+import { groupLimits } from '../../secretariat/group-data.ts'
 import { groupUses } from '../../meeting/api.ts'
 import type { GroupData, Person } from '../data.ts'
 import type { Actor } from '../../secretariat/keys/log.ts'
@@ -15,19 +15,26 @@ import { today } from '../settings.ts'
 export const listGroups = (sql: ISql): Promise<GroupData[]> => sql<GroupData[]>`
   with present as materialized (select member_id from plenum.member where ${isMemberOn(sql, today(sql))}),
     uses as materialized (select distinct group_id, id, name from ${groupUses(sql)} u join membership_meeting on id = meeting_id where state = 0)
-  select id, name, listed_as "listedAs", to_json(array(select member_id from plenum.group_member where group_id = g.id
+  select id, name, listed_as "listedAs", is_board "isBoard", to_json(array(select member_id from plenum.group_member where group_id = g.id
       intersect select member_id from present order by 1)) members,
     to_json(array(select name from uses where group_id = g.id::text order by id)) "usedBy"
-  from plenum.member_group g order by id <> ${boardGroup}, lower(name)`
+  from plenum.member_group g order by not is_board, lower(name)`
 
 export const readGroupNames = (sql: ISql): Promise<KnownGroup[]> =>
   sql<KnownGroup[]>`select id, name, listed_as "listedAs" from plenum.member_group`
+
+export async function readBoardGroup(sql: ISql): Promise<{ id: number; name: string }> {
+  const [board] = await sql<
+    [{ id: number; name: string }]
+  >`select id, name from plenum.member_group where is_board`
+  return board
+}
 
 export const readBoard = async (sql: ISql): Promise<Person[]> =>
   await sql<Person[]>`
     select user_id id, fullname as name, number
     from plenum.group_member join plenum.member using (member_id) join membership_member on user_id = member_id
-    where group_id = ${boardGroup} order by fullname, user_id`
+    where group_id = (select id from plenum.member_group where is_board) order by fullname, user_id`
 
 function tooManyGroups(): Refusal {
   const most = groupLimits.groups
@@ -47,16 +54,28 @@ async function requireLimits(tx: ISql): Promise<void> {
     throw new Refusal(409, 'board', `a board has at most ${board} members`)
 }
 
-export type GroupChange = Readonly<{ name?: string; members?: number[] }>
+export type GroupChange = Readonly<{ name?: string; members?: number[]; isBoard?: true }>
+
+/** Makes way for another board. An empty one that nothing names is deleted, as pages have never shown it. */
+async function retireBoard(tx: ISql): Promise<void> {
+  await tx`
+    delete from plenum.member_group g where is_board and not exists (select from plenum.group_member where group_id = g.id)
+      and not exists (select from ${groupUses(tx)} u where group_id = g.id::text)
+      and not exists (select from plenum.organiser where group_id = g.id)
+      and not exists (select from plenum.inherited_group where group_id = g.id)`
+  await tx`update plenum.member_group set is_board = false where is_board`
+}
 
 /** Changes a group, or makes one if `group` is null, and returns its id. */
 export async function storeGroup(
   tx: ISql,
   group: number | null,
-  { name, members }: GroupChange,
+  { name, members, isBoard }: GroupChange,
   organiser: Actor,
 ): Promise<number> {
   await lockRoll(tx)
+  const becomesBoard = isBoard && (await readBoardGroup(tx)).id !== group
+  if (becomesBoard) await retireBoard(tx)
   const known = await readGroupNames(tx)
   const others = known.filter(({ id }) => id !== group)
   if (name && findGroup(others, name)) throw new Refusal(409, 'groupNameTaken', 'another group has this name')
@@ -64,6 +83,7 @@ export async function storeGroup(
     ${group === null ? tx`insert into plenum.member_group (name) values (${name ?? null})` : tx`update plenum.member_group set name = coalesce(${name ?? null}, name) where id = ${group}`}
     returning id`
   if (!stored) throw noGroup()
+  if (becomesBoard) await tx`update plenum.member_group set is_board = true where id = ${stored.id}`
   const former = known.find(({ id }) => id === group)?.name
   if (name && former && name !== former) await renameChosenGroup(tx, former, name)
   if (members) {
@@ -77,11 +97,16 @@ export async function storeGroup(
   return stored.id
 }
 
+export async function storeBoard(tx: ISql, members: number[], organiser: Actor): Promise<void> {
+  await lockRoll(tx)
+  await storeGroup(tx, (await readBoardGroup(tx)).id, { members }, organiser)
+}
+
 export async function deleteGroup(tx: ISql, group: number): Promise<void> {
   await lockRoll(tx)
   const known = (await listGroups(tx)).find(({ id }) => id === group)
   if (!known) throw noGroup()
-  if (group === boardGroup) throw new Refusal(409, 'boardStays', 'the board can be emptied, but not deleted')
+  if (known.isBoard) throw new Refusal(409, 'boardStays', 'the board can be emptied, but not deleted')
   const titles = known.usedBy.join(', ')
   if (titles !== '')
     throw new Refusal(409, 'groupInUse', `these have not opened, and name the group: ${titles}`, { titles })
@@ -102,7 +127,8 @@ export async function storeListedGroups(tx: ISql, members: readonly Regrouped[])
     insert into plenum.group_member (group_id, member_id) select id, member_id
     from json_to_recordset(${JSON.stringify(pairs)}::text::json) p (member_id int, name text) join plenum.member_group using (name)`
   await tx`
-    delete from plenum.member_group g where listed_as is not null and not exists (select from plenum.group_member where group_id = g.id)
+    delete from plenum.member_group g where listed_as is not null and not is_board
+      and not exists (select from plenum.group_member where group_id = g.id)
       and not exists (select from ${groupUses(tx)} u where group_id = g.id::text)`
   await requireLimits(tx)
 }

@@ -126,3 +126,9 @@ export const leftOutTable = `
     checksum bigint primary key,
     is_caption boolean not null
   )`
+
+export const boardColumn = `
+  -- Set for the one group that runs the association.
+  alter table plenum.member_group add is_board boolean not null default false;
+  update plenum.member_group set is_board = true where id = 1;
+  create unique index member_group_board on plenum.member_group (is_board) where is_board`

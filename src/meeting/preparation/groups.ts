@@ -5,13 +5,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { ISql, PendingQuery, Row } from 'postgres'
 import * as v from 'valibot'
 import { groupOfMeeting } from '../../access/group-scope.ts'
-import {
-  boardGroup,
-  type Group,
-  groupLimits,
-  type GroupTerms,
-  withGroups,
-} from '../../secretariat/group-data.ts'
+import { type Group, groupLimits, type GroupTerms, withGroups } from '../../secretariat/group-data.ts'
 import { isBoardsDischarge } from '../voting/item-kinds.ts'
 
 /** All groups, each with those of its members who have a link to this meeting. */
@@ -70,7 +64,7 @@ export async function readDischarging(sql: ISql): Promise<string[]> {
   const items = await sql<{ name: string; title: string }[]>`
     select m.name, i.title from plenum.item i join membership_meeting m on m.id = i.meeting_id
     where m.state < 2 and i.state in ('planned', 'now') and i.kind not in ('election', 'amendment')
-      and (m.state = 0 and i.draft #>> '{barredGroup,group}' = ${String(boardGroup)}
+      and (m.state = 0 and i.draft #>> '{barredGroup,group}' = (select id::text from plenum.member_group where is_board)
         or i.draft -> 'barred' is null and not exists (select from plenum.long_vote where meeting_id = m.id))
     order by m.id`
   return [...new Set(items.flatMap(({ name, title }) => (isBoardsDischarge(title) ? name : [])))]

@@ -4,7 +4,6 @@ import type { ISql, TransactionSql } from 'postgres'
 import * as v from 'valibot'
 import { ProgramPlanFields, releaseDraft, storeProgramPlan } from '../../../meeting/api.ts'
 import type { ActivityActor } from '../../../secretariat/activity/record.ts'
-import { boardGroup } from '../../../secretariat/group-data.ts'
 import { addressKey } from '../../../secretariat/mail-address.ts'
 import { performAct } from '../../activity/tell.ts'
 import type { VoteKind } from '../../data.ts'
@@ -13,7 +12,7 @@ import { accountKey, bareAccount } from '../../list/accounts.ts'
 import { findGroup } from '../../list/groups.ts'
 import { queueMails } from '../../mail/queue.ts'
 import { createMeeting, isWallTime, type Plan, PlanFields } from '../../meetings.ts'
-import { readGroupNames } from '../../members/groups.ts'
+import { readBoardGroup, readGroupNames } from '../../members/groups.ts'
 import { isInvited, type Known } from '../../members/match.ts'
 import { readMembers } from '../../members/store.ts'
 import { readPrecedents } from '../../precedents.ts'
@@ -86,13 +85,13 @@ async function periodIn(sql: ISql, zone: string, vote: NewVote): Promise<Period>
   return isExact ? { ...times, zone } : await periodIn(sql, 'UTC', vote)
 }
 
-function kindOfVote({ questions }: NewVote, group: number | null): VoteKind {
+async function kindOfVote(sql: ISql, { questions }: NewVote, group: number | null): Promise<VoteKind> {
   if (questions.some(({ kind }) => kind === 'election')) return 'election'
-  return group === boardGroup ? 'board' : 'members'
+  return group === (await readBoardGroup(sql)).id ? 'board' : 'members'
 }
 
 async function findUsualRules(sql: ISql, vote: NewVote, group: number | null): Promise<number | null> {
-  const last = await readPrecedents(sql, {}, kindOfVote(vote, group), group ?? 0)
+  const last = await readPrecedents(sql, {}, await kindOfVote(sql, vote, group), group ?? 0)
   return Math.max(last.vote ?? 0, last.meeting ?? 0) || null
 }
 

@@ -7,7 +7,6 @@ import { countUnreached } from '../../../secretariat/post.ts'
 import { readUntold } from '../../incidents/store.ts'
 import { type Circumstances, lookBackDays, type MinutesFacts } from '../../minutes/facts.ts'
 import { isBoardsDischarge } from '../../voting/item-kinds.ts'
-import { boardGroup } from '../../../secretariat/group-data.ts'
 import { readTouchedVotes } from './touched-votes.ts'
 import { countNeverInvited, countUnselected, isNoneInvited } from './uninvited.ts'
 import { readSignInFacts } from './sign-ins.ts'
@@ -78,7 +77,21 @@ async function readFormerBoard(sql: ISql, meeting: number): Promise<string[]> {
     fate: 'removed',
     since: lookBackStart(sql, meeting),
   })
-  const removed = removals.filter((one) => groupOfChange(one) === boardGroup).map(({ member }) => member)
+  const changes = await readLoggedChanges(sql, {
+    subjects: ['member_group'],
+    altered: ['is_board'],
+    since: lookBackStart(sql, meeting),
+  })
+  const retired = changes.flatMap(({ key, before }) => (before?.is_board ? Number(key) : []))
+  const [{ board, replaced }] = await sql<[{ board: number; replaced: number[] }]>`
+    select id board, to_json(array(select member_id from plenum.group_member where group_id = any(${retired}::int[])
+      except select member_id from plenum.group_member where group_id = g.id)) replaced
+    from plenum.member_group g where is_board`
+  const boards = [board, ...retired]
+  const removed = [
+    ...removals.flatMap((one) => (boards.includes(groupOfChange(one)) ? one.member : [])),
+    ...replaced,
+  ]
   const former = await sql<{ name: string }[]>`
     select name from plenum.roll where meeting_id = ${meeting} and not struck and member_id = any(${removed}::bigint[]) order by name`
   return former.map(({ name }) => withoutDirections(name))

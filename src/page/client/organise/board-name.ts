@@ -1,11 +1,14 @@
-import { boardGroup, boardNames } from '../../../secretariat/group-data.ts'
+import { boardNames } from '../../../secretariat/group-data.ts'
 import { useLoaded } from './api.ts'
-import type { voteKinds } from '../../../association/data.ts'
+import type { GroupData, voteKinds } from '../../../association/data.ts'
 import { t } from './texts.ts'
+
+/** The board is no group to show or offer until somebody is on it. */
+export const isUnnamedBoard = ({ isBoard, members }: GroupData): boolean => isBoard && members.length === 0
 
 /** What the association calls its board, such as "Committee". Null if it has not renamed it. */
 export function useBoardName(): string | null {
-  const name = useLoaded('/groups').data?.find(({ id }) => id === boardGroup)?.name
+  const name = useLoaded('/groups').data?.find(({ isBoard }) => isBoard)?.name
   return name === undefined || Object.values(boardNames).includes(name) ? null : name
 }
 

@@ -1,13 +1,12 @@
 import type { JSX } from 'preact'
 import { voteKinds } from '../../../association/data.ts'
-import { boardGroup } from '../../../secretariat/group-data.ts'
 import { call, useLoaded } from './api.ts'
 import { Fault } from './controls.tsx'
 import { MeetingForm } from './meeting-form.tsx'
 import { Standing, Visit } from './meeting-parts.tsx'
 import { goTo, type SectionProps } from './section.ts'
 import { t } from './texts.ts'
-import { useKindTitle } from './board-name.ts'
+import { isUnnamedBoard, useKindTitle } from './board-name.ts'
 
 export function Meetings(): JSX.Element {
   const { data: meetings, fault } = useLoaded('/meetings')
@@ -40,7 +39,13 @@ export function Meetings(): JSX.Element {
 
 export function Kinds({ association: { ownGroup } }: SectionProps): JSX.Element {
   const titleOf = useKindTitle()
-  const kinds = voteKinds.filter((kind) => kind !== 'board' || ownGroup === null || ownGroup === boardGroup)
+  const board = useLoaded('/groups').data?.find(({ isBoard }) => isBoard)
+  const kinds = voteKinds.filter((kind) => kind !== 'board' || ownGroup === null || ownGroup === board?.id)
+  const places: Record<string, string> = {
+    meeting: '#new',
+    table: '#table',
+    ...(board && isUnnamedBoard(board) && { board: '#board/vote' }),
+  }
   return (
     <>
       <h2>{t('new.which')}</h2>
@@ -48,10 +53,7 @@ export function Kinds({ association: { ownGroup } }: SectionProps): JSX.Element 
         {[...kinds, 'meeting' as const, 'table' as const].map((kind) => (
           <li key={kind}>
             <div>
-              <a
-                class="whole"
-                href={kind === 'meeting' ? '#new' : kind === 'table' ? '#table' : `#vote/new/${kind}`}
-              >
+              <a class="whole" href={places[kind] ?? `#vote/new/${kind}`}>
                 {titleOf(kind)}
               </a>
               <p class="hint">{t(`new.${kind}.about`)}</p>

@@ -17,7 +17,7 @@ import { NewTable } from './table-form.tsx'
 import { t } from './texts.ts'
 import { VotePart } from './vote-part.tsx'
 import { Footer } from '../ballot/footer.tsx'
-import { boardGroup } from '../../../secretariat/group-data.ts'
+import { BoardPage } from './members/board.tsx'
 import { LegalForm } from './legal.tsx'
 import { Publishing } from './publishing.tsx'
 
@@ -102,10 +102,7 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
             )}
           </Members>
         ) : section === 'board' ? (
-          <GroupForm
-            id={boardGroup}
-            onDone={() => goTo(id === 'vote' ? 'vote/new/board' : id ? `meeting/${id}` : 'members')}
-          />
+          <BoardPage key={place} from={id ?? ''} isAfterElection={tab === 'elected'} />
         ) : section === 'group' ? (
           <GroupForm key={id} id={Number(id)} onDone={() => goTo('members')} />
         ) : section === 'new' ? (

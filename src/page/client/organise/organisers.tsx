@@ -3,6 +3,7 @@ import { useEffect, useState } from 'preact/hooks'
 import type { GroupData, OrganiserData } from '../../../association/data.ts'
 import { LimitedInput } from '../kit/limited.tsx'
 import { call, send, useAction, useLoaded } from './api.ts'
+import { isUnnamedBoard } from './board-name.ts'
 import { AddressField, Asking, Fault, Field, Form, SecretField } from './controls.tsx'
 import type { SectionProps } from './section.ts'
 import { sessionAddress } from './sign-in.tsx'
@@ -24,7 +25,9 @@ function RoleSelect({ label, groups, chosen, onChoose }: RoleProps): JSX.Element
   const choices: RoleChoice[] = [
     { role: 'organiser', group: null },
     { role: 'administrator', group: null },
-    ...groups.map(({ id }) => ({ role: 'groupOrganiser', group: id }) as const),
+    ...groups
+      .filter((one) => one.id === chosen.group || !isUnnamedBoard(one))
+      .map(({ id }) => ({ role: 'groupOrganiser', group: id }) as const),
   ]
   return (
     <select

@@ -4,7 +4,6 @@ import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import type { GroupData, MeetingSummary, OpenItem, Person } from '../../../association/data.ts'
 import { maxAtTable } from '../../../meeting/parts/hall/data.ts'
-import { boardGroup } from '../../../secretariat/group-data.ts'
 import { LimitedInput } from '../kit/limited.tsx'
 import { useOpenItemTicks } from './open-items.tsx'
 import { call, Refused, useAction, useLoaded } from './api.ts'
@@ -15,7 +14,7 @@ import { ownZone } from './zone-field.tsx'
 import { withGuesses } from '../../../meeting/parts/agenda/invitation/levels.ts'
 import { AgendaPreview, readTypedAgenda } from './agenda-preview.tsx'
 
-/** `wanted` is a group's id, or 0 for the first that fits. */
+/** `wanted` is a group's id, or 0 for the first that fits. The board is listed first. */
 async function readPrecedent(wanted: number): Promise<Precedent | null> {
   const [all, people, meetings, unapproved] = await Promise.all([
     call('GET', '/groups'),
@@ -24,7 +23,7 @@ async function readPrecedent(wanted: number): Promise<Precedent | null> {
     call('GET', '/unapproved'),
   ])
   const groups = all.filter(({ members }) => members.length > 0 && members.length <= maxAtTable)
-  const group = groups.find(({ id }) => id === (wanted || boardGroup)) ?? groups[0]
+  const group = groups.find(({ id }) => id === wanted) ?? groups[0]
   if (!group) return null
   const own = meetings.filter(({ body, until }) => body === group.name && !until)
   const last = own.find(({ unseen }) => !unseen.includes('rules'))

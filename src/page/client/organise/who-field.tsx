@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
-import type { Person } from '../../../association/data.ts'
-import type { Group } from '../../../secretariat/group-data.ts'
+import type { GroupData, Person } from '../../../association/data.ts'
+import { isUnnamedBoard } from './board-name.ts'
 import { Field } from './controls.tsx'
 import { PeopleField } from './people-field.tsx'
 import { useRole } from './role.ts'
@@ -14,7 +14,7 @@ type Props = {
   /** The label of the list in which single members are ticked. */
   listLabel: string
   people: readonly Person[]
-  groups: readonly Group[]
+  groups: readonly GroupData[]
   who: Who
   /** Whether its numbers leave out the members without a vote. */
   countsVoters?: boolean
@@ -49,13 +49,15 @@ export function WhoField({
           onChange={(event) => choose(event.currentTarget.value)}
         >
           {isFree && <option value="all">{t('meeting.all', { n: people.length - uncounted.size })}</option>}
-          {groups.map(({ id, name, members }) => (
-            <option
-              key={id}
-              value={id}
-              disabled={members.length === 0}
-            >{`${name} (${t.number(members.filter((member) => !uncounted.has(member)).length)})`}</option>
-          ))}
+          {groups
+            .filter((one) => one === chosen || !isUnnamedBoard(one))
+            .map(({ id, name, members }) => (
+              <option
+                key={id}
+                value={id}
+                disabled={members.length === 0}
+              >{`${name} (${t.number(members.filter((member) => !uncounted.has(member)).length)})`}</option>
+            ))}
           {(isFree || !who.group) && <option value="some">{t('meeting.some')}</option>}
         </select>
       </Field>

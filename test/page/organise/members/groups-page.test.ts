@@ -78,12 +78,12 @@ suite('groups of members', { skip: noChromium }, async () => {
       assert.equal(await ask(chair, { type: 'item', kind: 'motion', ...item }), 'done')
     }
     const page = await club.visit(t, browser, `vote/${held.id}`, { viewport: laptop })
-    await scrollAndPress(button(page, 'Make these the board'))
+    await scrollAndPress(link(page, 'Update the board'))
     await assertInSight(
       page.getByText(/Left out.*Otto Outside/),
       page.getByText(/^Spring: those you tick cannot vote on the discharge/),
     )
-    await tick(page, 'Who is in it?', 'Dia Ek')
+    await page.getByText('Leaving, as not elected again: Ada Berg (Council).').waitFor()
     await see(page, 'groups-board')
     await press(button(page, 'Save'))
     await page.getByText('The board is now: Ben Cole').waitFor()

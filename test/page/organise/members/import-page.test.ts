@@ -51,10 +51,10 @@ const lists: Record<string, { rows: string[]; steps: Step[]; stored: string[] }>
       ['Jäsenlaji', 'Meaning of “Eronnut”', 'Has left'],
       ['Jäsenlaji', right],
       ['Liittynyt', asJoined],
-      ['Hallitus', 'Group of “x”', 'In “Board”'],
+      ['Hallitus', 'Group of “x”', 'In “Hallitus”'],
     ],
     stored: [
-      'Aino Koski, votes, 2015-04-03, Board',
+      'Aino Koski, votes, 2015-04-03, Hallitus',
       'Eero Laine, no vote, 2020-02-01',
       'Iida Salo, left, 2011-06-05',
     ],

@@ -123,7 +123,7 @@ suite("the organiser's list of members", { skip }, async () => {
       await page.getByText('Bo Berg · Cy Dahl', { exact: true }).waitFor()
       await press(button(page, 'Import 2 members'))
       await page.getByText('2 members, of whom 1 may vote. 1 other has left').waitFor()
-      await press(page.getByRole('link', { name: 'Board' }))
+      await press(page.getByRole('link', { name: /^(Board|Which group runs the association)/ }))
       await press(page.getByRole('checkbox', { name: 'Anna Berg' }))
       await picture(page, `members-board-${viewport.width}`)
       await press(button(page, 'Save'))

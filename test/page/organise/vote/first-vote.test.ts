@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
-import { boardGroup } from '../../../../src/secretariat/group-data.ts'
 import { openAssociation } from '../../../support/association.ts'
 import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
@@ -18,7 +17,7 @@ suite('the first vote of a club with a committee, and no mail server yet', { ski
     ...['Ada Holm', 'Ben Cole', 'Cy Lind'].map((name) => ({ name, email: addressOf(name) })),
     { name: 'Di Young', entitled: false, isVoteless: true },
   ])
-  await club.ok('PUT', `/groups/${boardGroup}`, { name: 'Committee', members: [ada, ben] })
+  await club.ok('PUT', '/groups/1', { name: 'Committee', members: [ada, ben] })
   const browser = await launchChromium()
   after(() => browser.close())
 

@@ -82,7 +82,7 @@ test(
     await press(link(home.locator('li', { hasText: 'elected a new board?' }), 'Review'))
     await home.getByText('Ben was already elected in “Commodore”').waitFor()
     await see(home, 'offices-result')
-    await scrollAndPress(button(home, 'Make these the board'))
+    await scrollAndPress(link(home, 'Update the board'))
     await press(button(home, 'Save'))
     await assertInSight(home.getByText('The board is now: Ben and Cem'))
     await club.ok('PUT', '/board', { members: [ben] })

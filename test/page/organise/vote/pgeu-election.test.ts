@@ -189,9 +189,9 @@ test(
     assert.match((await mailTo(smtp, 'Rae', /result/i)).text, /Pia Lund and Rae Silva/)
 
     // Ada's term goes on, and Sam's has ended. The next import leaves the board alone.
-    await scrollAndPress(button(desk, 'Make these the board'))
-    await tick(desk, 'Who is in it?', 'Ada Berg')
-    await press(button(dialog, 'Save'))
+    await scrollAndPress(link(desk, 'Update the board'))
+    await desk.getByText(/^Leaving.*Sam Toth/).waitFor()
+    await press(button(desk, 'Save'))
     await desk.getByText('The board is now').waitFor()
     await see(desk, 'pgeu-8-board')
     assert.match((await club.run('import', '-site', site.readOnlyUrl)).stdout, /9 unchanged/)

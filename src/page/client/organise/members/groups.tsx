@@ -1,10 +1,11 @@
-import type { JSX } from 'preact'
+import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { GroupData } from '../../../../association/data.ts'
-import { groupsIn } from '../../../../association/list/groups.ts'
-import { boardGroup, groupLimits } from '../../../../secretariat/group-data.ts'
+import { findGroup, groupsIn } from '../../../../association/list/groups.ts'
+import { groupLimits } from '../../../../secretariat/group-data.ts'
 import { LimitedInput } from '../../kit/limited.tsx'
 import { call, Refused, useAction, useLoaded } from '../api.ts'
+import { isUnnamedBoard } from '../board-name.ts'
 import { Asking, Fault, Field, Form } from '../controls.tsx'
 import { PeopleField } from '../people-field.tsx'
 import { DischargeWarning } from './discharge-warning.tsx'
@@ -16,42 +17,61 @@ export function GroupLinks(): JSX.Element {
   return (
     <nav class="row others group-links" aria-label={t('role.groups')}>
       <strong>{t('role.groups')}</strong>
-      {groups?.map(({ id, name, members }) => (
-        <a key={id} href={`#group/${id}`}>
-          <bdi>{name}</bdi>&nbsp;({t.number(members.length)})
-        </a>
-      ))}
+      {groups
+        ?.filter((one) => !isUnnamedBoard(one))
+        .map(({ id, name, members }) => (
+          <a key={id} href={`#group/${id}`}>
+            <bdi>{name}</bdi>&nbsp;({t.number(members.length)})
+          </a>
+        ))}
       <a href="#group/new">{t('group.new')}</a>
+      {groups?.some(isUnnamedBoard) && <a href="#board">{t('board.ask')}</a>}
       <Fault>{fault}</Fault>
     </nav>
   )
 }
 
+type FormProps = {
+  id: number
+  /** The members who are ticked at first, if not the present ones. */
+  proposed?: number[] | undefined
+  /** They stand above the list of members. */
+  children?: ComponentChildren
+  onDone: () => void
+  onCancel?: () => void
+}
+
 /** Names a group and its members. It makes a new one unless a group has this `id`. */
-export function GroupForm({ id, onDone }: { id: number; onDone: () => void }): JSX.Element {
+export function GroupForm({ id, proposed, children, onDone, onCancel = onDone }: FormProps): JSX.Element {
   const action = useAction(t)
   const people = useLoaded('/people')
   const groups = useLoaded('/groups')
-  const [edited, edit] = useState<Partial<GroupData>>({})
+  const [touched, edit] = useState<Partial<GroupData>>({})
+  const edited = { ...(proposed && { members: proposed }), ...touched }
+  const [becomesBoard, setBecomesBoard] = useState(false)
   const known = groups.data?.find((one) => one.id === id)
-  const seen = useSeen(known, edited)
+  const seen = useSeen(known, touched)
   if (!people.data || !groups.data) return <Fault>{people.fault ?? groups.fault}</Fault>
-  const { name = '', members = [], usedBy = [], listedAs } = { ...known, ...edited }
+  const { name = '', members = [], usedBy = [], listedAs, isBoard } = { ...known, ...edited }
   const save = async (): Promise<void> => {
     if (groupsIn(name)[0] !== name.trim()) throw new Refused('groupName')
     const stored = known && (await call('GET', '/groups')).find((one) => one.id === id)
     const merged = stored ? await reconcile(seen, edited, stored) : edited
     if (!merged) return
-    await call(known ? 'PUT' : 'POST', known ? `/groups/${id}` : '/groups', merged)
+    // An empty board is not shown, so its name must not seem taken.
+    const takesItsName = findGroup(groups.data?.filter(isUnnamedBoard) ?? [], name.trim()) !== undefined
+    const { isBoard: _, ...fields } = merged
+    const body = { ...fields, ...((becomesBoard || takesItsName) && { isBoard: true as const }) }
+    await call(known ? 'PUT' : 'POST', known ? `/groups/${id}` : '/groups', body)
     onDone()
   }
   const remove = (): Promise<void> => call('DELETE', `/groups/${id}`).then(onDone)
   const beside = (
     <>
-      <button type="button" onClick={onDone}>
+      <button type="button" onClick={onCancel}>
         {t('cancel')}
       </button>
-      {known && id !== boardGroup && (
+      {known && !isBoard && (
         <Asking label={t('group.delete')} title={known.name} yes={t('group.delete')} onYes={remove}>
           <p>{t('group.deleteAbout')}</p>
         </Asking>
@@ -62,24 +82,31 @@ export function GroupForm({ id, onDone }: { id: number; onDone: () => void }): J
     <Form action={action} submit={t('save')} onSubmit={save} beside={beside}>
       <Field
         label={t('group.name')}
-        hint={listedAs ? t('group.listed') : id === boardGroup ? t('board.about') : ''}
+        hint={[isBoard && t('board.about'), listedAs && t('group.listed')].filter(Boolean).join(' ')}
       >
         <LimitedInput
           required
           dir="auto"
           limit={groupLimits.name}
           value={name}
-          onInput={({ currentTarget }) => edit({ ...edited, name: currentTarget.value })}
+          onInput={({ currentTarget }) => edit({ ...touched, name: currentTarget.value })}
         />
       </Field>
       {usedBy.length > 0 && <p class="caution">{t('group.usedBy', { titles: t.list(usedBy) })}</p>}
-      {id === boardGroup && <DischargeWarning />}
+      {(isBoard || becomesBoard) && <DischargeWarning />}
+      {children}
       <PeopleField
         label={t('group.members')}
         people={people.data}
         chosen={members}
-        onChange={(chosen) => edit({ ...edited, members: chosen })}
+        onChange={(chosen) => edit({ ...touched, members: chosen })}
       />
+      {!isBoard && (
+        <label class="choice">
+          <input type="checkbox" checked={becomesBoard} onChange={() => setBecomesBoard(!becomesBoard)} />
+          {t('board.make')}
+        </label>
+      )}
     </Form>
   )
 }

@@ -9,6 +9,7 @@ import type { RememberedColumn, Sheet } from '../../../../association/list/types
 import { columnName } from '../../../../association/members/words.ts'
 import { type Answers, isInvited } from '../../../../association/members/match.ts'
 import { call, useLoaded } from '../api.ts'
+import { isUnnamedBoard } from '../board-name.ts'
 import { TouchedLinks } from '../touched.tsx'
 import { Fault, Field } from '../controls.tsx'
 import { Columns, HeaderRow } from './columns.tsx'
@@ -58,7 +59,7 @@ export function Import({ sheets, ...props }: Props): JSX.Element {
           key={chosen}
           sheet={sheet}
           remembered={remembered.data}
-          groups={groups.data?.map(({ name }) => name) ?? []}
+          groups={groups.data?.flatMap((one) => (isUnnamedBoard(one) ? [] : one.name)) ?? []}
           {...props}
         />
       ) : (

@@ -22,7 +22,7 @@ import { t as deskText } from '../../forms/terms/texts.ts'
 import { tidy } from '../../live/prepared.ts'
 import type { Draft } from '../../live/protocol.ts'
 import { eveningAfter, instantOf, wallNow, wallTimeOf } from './times.ts'
-import { boardGroup } from '../../../../secretariat/group-data.ts'
+import type { Group } from '../../../../secretariat/group-data.ts'
 import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
 import { kindOfTerm, type TermName, withoutConflicts } from '../../../../meeting/voting/term-kinds.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
@@ -158,8 +158,7 @@ function withElections(edited: Edited, preset: NonNullable<LongPreset['election'
     : changed
 }
 
-/** `board` are the members of the board, if the association has named it. */
-export function withPreset(before: Edited, name: LongPresetName, board: readonly number[]): Edited {
+export function withPreset(before: Edited, name: LongPresetName, board?: Group): Edited {
   const { terms, days, election } = longPresets[name]
   const edited = election ? withElections(before, election) : before
   const until = eveningAfter(edited.when || wallNow(edited.zone), days)
@@ -170,7 +169,9 @@ export function withPreset(before: Edited, name: LongPresetName, board: readonly
     ...(edited.id === null && { until }),
     ...(terms.names === 'secret' && edited.keys.holders === 'server' && { keys: tellersKeys }),
   }
-  return name === 'board' && board.length > 0 ? { ...changed, members: board, group: boardGroup } : changed
+  return name === 'board' && board?.members.length
+    ? { ...changed, members: board.members, group: board.id }
+    : changed
 }
 
 /** Changed terms are no longer a preset's, and lose what no longer fits. */

@@ -2,7 +2,6 @@ import type { Overview, VoteKind } from '../../../../association/data.ts'
 import { isLongPreset } from '../../../../meeting/long/presets.ts'
 import { allowsTerm } from '../../../../meeting/voting/term-kinds.ts'
 import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
-import { boardGroup } from '../../../../secretariat/group-data.ts'
 import { withKind } from '../../forms/terms/terms.ts'
 import { call, ownZone } from '../hooks.ts'
 import { askDesk } from './desk.ts'
@@ -31,13 +30,14 @@ async function readLast(id: number): Promise<Edited & { when: string }> {
 export async function startOf(
   kind: VoteKind,
   { zone, organiser, ownGroup }: Overview,
-  group = ownGroup ?? (kind === 'board' ? boardGroup : 0),
+  chosen?: number,
 ): Promise<Edited> {
+  const board = kind === 'board' ? (await call('GET', '/groups')).find(({ isBoard }) => isBoard) : undefined
+  const group = chosen ?? ownGroup ?? board?.id ?? 0
   const { vote, meeting } = await call('GET', `/precedents?kind=${kind}&group=${group}`)
   const rulesOf = Math.max(vote ?? 0, meeting ?? 0) || null
-  const [people, board, rules, last] = await Promise.all([
+  const [people, rules, last] = await Promise.all([
     call('GET', '/people'),
-    call('GET', '/board'),
     rulesOf ? call('GET', `/meetings/${rulesOf}/rules`) : usualRules,
     vote ? readLast(vote) : null,
   ])
@@ -52,12 +52,7 @@ export async function startOf(
     ...newVote({ zone: last?.zone ?? zone ?? ownZone(), rules, chairs, rulesOf }),
     madeAs: kind,
   }
-  if (kind === 'board')
-    start = withPreset(
-      { ...start, members: [] },
-      'board',
-      board.map(({ id }) => id),
-    )
+  if (kind === 'board') start = withPreset({ ...start, members: [] }, 'board', board)
   if (last) {
     const { terms, keys } = last
     const now = wallNow(start.zone)
@@ -80,7 +75,7 @@ export async function startOf(
   start = withQuestions(start, [{ ...blank, terms, nominations }])
   if (!last || !nominations) return start
   const { preset } = start.terms
-  const { nominationsUntil } = isLongPreset(preset) ? withPreset(start, preset, []) : start
+  const { nominationsUntil } = isLongPreset(preset) ? withPreset(start, preset) : start
   const anew = (wall: string): string => moved(wall, last.nominationsUntil, nominationsUntil)
   return {
     ...start,

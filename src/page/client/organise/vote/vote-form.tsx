@@ -45,7 +45,7 @@ import { bold, Term, unfold } from './term.tsx'
 import { RulesFields, TermsFields, termsSentences } from './terms-fields.tsx'
 import { presetText, t } from './texts.ts'
 import { eveningAfter, wallNow } from './times.ts'
-import { boardGroup } from '../../../../secretariat/group-data.ts'
+import type { Group } from '../../../../secretariat/group-data.ts'
 import { EligibilityFields } from './eligibility-fields.tsx'
 import { useGroupTerms } from './group-terms.ts'
 import { usePresetTitle } from './preset-title.ts'
@@ -75,7 +75,7 @@ export function VoteForm({
 }: Props): JSX.Element {
   const { data: people, fault } = useLoaded('/people')
   const groups = useLoaded('/groups').data ?? []
-  const board = groups.find(({ id }) => id === boardGroup)?.members ?? []
+  const board = groups.find(({ isBoard }) => isBoard)
   const action = useAction(t)
   const vault = useMemo(() => openVault(`organiser ${organiser}`), [organiser])
   const nameOf = (id: number | null): string => `vote ${id ?? first.madeAs}`
@@ -258,7 +258,7 @@ export function VoteForm({
   )
 }
 
-function PresetField({ edited, board, onChange }: FieldsProps & { board: readonly number[] }): JSX.Element {
+function PresetField({ edited, board, onChange }: FieldsProps & { board: Group | undefined }): JSX.Element {
   const titleOf = usePresetTitle()
   return (
     <Field label={t('preset')}>

@@ -1,5 +1,6 @@
 // Tells the changed rows of an entry in sentences. Pure functions.
 
+import { withoutZeroOffset } from '../../texts/zone-name.ts'
 import { isDeepStrictEqual } from 'node:util'
 import { differingFields, differingPassages, type FieldChange, isRecord } from '../../edge/text/differing.ts'
 import { type StoredNominee, usualTerms } from '../../meeting/api.ts'
@@ -41,12 +42,13 @@ function timeText(value: unknown, { t, zone }: Telling): string | null {
   const [, time] = /^\d{4}-\d\d-\d\d(T[\d:.]+[+-][\d:]+)?$/.exec(String(value)) ?? [null, null]
   if (time === null || Number.isNaN(Date.parse(String(value)))) return null
   const clock = { hour: '2-digit', minute: '2-digit', timeZoneName: 'short', timeZone: zone } as const
-  return new Date(String(value)).toLocaleString(t.language === 'en' ? 'en-GB' : t.language, {
+  const text = new Date(String(value)).toLocaleString(t.language === 'en' ? 'en-GB' : t.language, {
     day: 'numeric',
     month: 'long',
     year: 'numeric',
     ...(time ? clock : { timeZone: 'UTC' }),
   })
+  return withoutZeroOffset(text)
 }
 
 /** The values before and after, as a sentence has them. */

@@ -108,6 +108,7 @@ const ImportFields = v.object({
 const Search = v.object({
   search: v.optional(line(200), ''),
   from: v.optional(v.pipe(v.string(), v.regex(/^\d{1,7}$/)), '0'),
+  order: v.optional(v.picklist(['first', 'last']), 'first'),
 })
 
 /** The cells of the largest file, and the names of their fields. */
@@ -162,7 +163,7 @@ export const memberRoutes = [
     allows: wholeAssociation,
     unlogged: 'The page shows this at every visit. Downloads are logged.',
     query: Search,
-    handle: ({ sql, query }) => findMembers(sql, query.search, Number(query.from)),
+    handle: ({ sql, query }) => findMembers(sql, query.search, Number(query.from), query.order),
   }),
   route({
     method: 'GET',

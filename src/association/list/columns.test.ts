@@ -73,6 +73,12 @@ for (const [name, at, ...right] of [
     assert.deepEqual(list.field('joined'), right)
   })
 
+test('numbers of plots are not taken for shares', () => {
+  const suggested = (heading: string) =>
+    open(`Name,${heading}\nAda Berg,14\nBo Dahl,3\nCy Ek,27\n`).read().columns[1]?.question?.role
+  assert.deepEqual(['Plot', 'Parzelle', 'Size'].map(suggested), [undefined, undefined, 'weight'])
+})
+
 test('ticks and categories are offered, and become groups', () => {
   const ticks = exported('ticks')
   assert.deepEqual(ticks.doubts(), ['Board: groups', 'Committee: groups', 'Youth: groups'])

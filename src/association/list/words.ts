@@ -191,7 +191,7 @@ const hints = {
   money:
     /fee|dues|amount|price|cost|balance|donat|beitrag|betrag|kosten|spende|cotis|montant|tarif|avgift|belopp|importe|saldo|discount|rabat|remise/,
   other:
-    /birth|born|geb|naiss|naci|nasc|fodd|fodel|join|since|start|begin|(?:ein|bei)tritt|seit|entree|inscri|intrad|creat|updat|modif|login|zip|post|plz|phone|tel|mobil|fax|iban|konto|account|year|jahr|annee|news|consent|photo|foto|sepa|mandat|mail|gender|geschlecht|number|nummer|numero|compan|\b(?:dob|age|alter|alta|sexe?|id|n[or]|lot|flat|unit|floor|piso|etage|wohnung)\b/,
+    /birth|born|geb|naiss|naci|nasc|fodd|fodel|join|since|start|begin|(?:ein|bei)tritt|seit|entree|inscri|intrad|creat|updat|modif|login|zip|post|plz|phone|tel|mobil|fax|iban|konto|account|year|jahr|annee|news|consent|photo|foto|sepa|mandat|mail|gender|geschlecht|number|nummer|numero|compan|\b(?:dob|age|alter|alta|sexe?|id|n[or]|lot|plots?|parzelle|parcell?[ae]|garten|garden|berth|flat|unit|floor|piso|etage|wohnung)\b/,
 }
 
 export function hintsOf(heading: string): Record<keyof typeof hints, boolean> {

@@ -63,14 +63,24 @@ export const readStoredSample = async (sql: ISql): Promise<StoredSample> => ({
 
 const pageSize = 50
 
-/** Searches names, numbers, addresses, accounts and groups. */
-export async function findMembers(sql: ISql, search: string, skipped: number): Promise<Found> {
+/** SQL for the last word of `name` before a bracket, a comma or a number. It is `lastNameOf` for the usual cases. */
+const lastName = (sql: ISql): PendingQuery<Row[]> =>
+  sql`reverse(split_part(reverse(rtrim(split_part(split_part(name, '(', 1), ',', 1), ' 0123456789')), ' ', 1))`
+
+/** Searches names, numbers, addresses, accounts and groups. `order` says by which name. */
+export async function findMembers(
+  sql: ISql,
+  search: string,
+  skipped: number,
+  order: 'first' | 'last',
+): Promise<Found> {
   const texts = sql`select id, concat_ws(' ', name, number, email, account, "groups") from (${members(sql)}) m offset 0`
   const ids = await findPeople(sql, texts, search)
   const matching = (): PendingQuery<Row[]> => sql`(${members(sql)}) m where ${isFound(sql, sql`id`, ids)}`
+  const sorted = order === 'last' ? sql`${lastName(sql)} || ' ' || name` : sql`name`
   const page = await sql<
     Known[]
-  >`select * from ${matching()} order by not entitled, lower(normalize(name, nfd)), id limit ${pageSize} offset ${skipped}`
+  >`select * from ${matching()} order by not entitled, lower(normalize(${sorted}, nfd)), id limit ${pageSize} offset ${skipped}`
   const [{ found, hasWeights }] = await sql<[Omit<Found, 'members'>]>`
     select count(*)::int found, exists (select from plenum.member where weight <> 1) "hasWeights" from ${matching()}`
   return { members: page, found, hasWeights }

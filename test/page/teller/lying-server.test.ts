@@ -142,7 +142,7 @@ test(
       await enter(served, 'Do my step')
       await assertAtTop(served, 'teller-setup', served.getByText('Ann · Ed'))
       await says(served, /Ben Ek \(you\).* has 5 members.*Fewer than 2 ballots/)
-      for (const words of ['Counted by Scottish STV', 'offer.pdf']) await says(served, words)
+      for (const words of ['Votes move to the next choice', 'offer.pdf']) await says(served, words)
       await assertAccessible(served, 'the set-up')
       setupCode = await served.locator('.setup code').innerText()
       await reach(button(served, 'Something is wrong'))

@@ -1,4 +1,5 @@
 import type { Moment } from '../../store/record.ts'
+import { withoutZeroOffset } from '../../../texts/zone-name.ts'
 import type { Words } from './words.ts'
 import { localIn } from './zone.ts'
 
@@ -45,7 +46,7 @@ export function formatsOf({ language }: Pick<Words, 'language'>): Formats {
       const parts = new Intl.DateTimeFormat(locale, { timeZone, timeZoneName: 'short' }).formatToParts(
         new Date(at),
       )
-      return parts.find(({ type }) => type === 'timeZoneName')?.value ?? timeZone
+      return withoutZeroOffset(parts.find(({ type }) => type === 'timeZoneName')?.value ?? timeZone)
     },
     day: (moment) => longDays.format(dateOf(moment)),
     date: (moment) => days.format(dateOf(moment)),

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import type { Person } from '../../../association/data.ts'
 import { nameSearch } from '../../../edge/text/search-text.ts'
+import { sortedByLastName } from '../../../meeting/model/last-name.ts'
 import { t } from './texts.ts'
 
 type Props = {
@@ -22,7 +23,8 @@ export function PeopleField({ label, people: given, chosen, isSingle, onChange }
   // Those who were chosen before come first, so that they can be seen. A tick does not move a name.
   const [first] = useState(() => new Set(chosen))
   const people = useMemo(
-    () => [...given].sort((a, b) => Number(first.has(b.id)) - Number(first.has(a.id))),
+    () =>
+      sortedByLastName(given, t.language).sort((a, b) => Number(first.has(b.id)) - Number(first.has(a.id))),
     [given],
   )
   const found = useMemo(() => {

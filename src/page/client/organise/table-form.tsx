@@ -3,6 +3,7 @@
 import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import type { GroupData, MeetingSummary, OpenItem, Person } from '../../../association/data.ts'
+import { sortedByLastName } from '../../../meeting/model/last-name.ts'
 import { maxAtTable } from '../../../meeting/parts/hall/data.ts'
 import { LimitedInput } from '../kit/limited.tsx'
 import { useOpenItemTicks } from './open-items.tsx'
@@ -162,7 +163,7 @@ function TableForm({
         <Field label={t('meeting.chairs')}>
           <select required {...typed('chair')}>
             <option value="">–</option>
-            {members.map(({ id, name }) => (
+            {sortedByLastName(members, t.language).map(({ id, name }) => (
               <option key={id} value={id}>
                 {name}
               </option>

@@ -18,18 +18,18 @@ suite('the privacy notice and the imprint', { skip: noChromium }, async () => {
     const refused = await club.call('PUT', '/legal', { privacy: 'x'.repeat(20_001), imprint: '' })
     assert.equal(refused.json.values.field, 'privacy')
     assert.equal((await get('/help/privacy')).status, 404)
-    assert.doesNotMatch((await get('/join')).text, /Privacy|Imprint/)
+    assert.doesNotMatch((await get('/join')).text, /Privacy|Legal notice/)
     await club.ok('PUT', '/legal', { privacy: '語'.repeat(20_000), imprint: '語'.repeat(20_000) })
   })
 
   test("an administrator gives them, and members' pages and mails lead there", async (t) => {
     const page = await club.visit(t, browser, 'settings', { viewport: laptop })
-    await press(link(page, 'Privacy notice and imprint'))
+    await press(link(page, 'Privacy and legal notice'))
     await page.getByLabel('Privacy notice').fill('We keep <b>little</b>.\nSee https://example.org/privacy')
-    await page.getByLabel('Imprint').fill('Rowers, Quay 1')
+    await page.getByLabel('Legal notice').fill('Rowers, Quay 1')
     await see(page, 'legal-form')
     await press(button(page, 'Save'))
-    await link(page, 'Privacy notice and imprint').waitFor()
+    await link(page, 'Privacy and legal notice').waitFor()
 
     const ballot = await openPage(t, browser, club.plenum, `${own}/vote`, { viewport: smallPhone })
     await link(ballot, 'Privacy notice').scrollIntoViewIfNeeded()
@@ -42,17 +42,17 @@ suite('the privacy notice and the imprint', { skip: noChromium }, async () => {
     )
     assert.equal(await notice.evaluate('document.referrer'), '')
     await see(notice, 'legal-notice')
-    await press(link(notice, 'Imprint'))
+    await press(link(notice, 'Legal notice'))
     await assertInSight(notice.getByText('Rowers, Quay 1'))
 
     for (const path of ['/join', `${own.replace('meeting', 'join')}/list`, '/result/1']) {
-      const [, href] = /href="([^"]+)">Imprint/.exec((await get(path)).text)
+      const [, href] = /href="([^"]+)">Legal notice/.exec((await get(path)).text)
       assert.equal(new URL(href, `http://host/prefix${path}`).pathname, '/prefix/help/imprint')
     }
     await club.ok('POST', `/meetings/${vote.id}/invitations/mails`, { whom: 'toInvite' })
     assert.match(
       await mails(),
-      /bo@example.org: .*Privacy notice \S+\/help\/privacy Imprint \S+\/help\/imprint/,
+      /bo@example.org: .*Privacy notice \S+\/help\/privacy Legal notice \S+\/help\/imprint/,
     )
   })
 })

@@ -113,9 +113,11 @@ suite('the organiser’s pages of a secret vote without a meeting', { skip }, as
     await refresh(page)
     await page.locator('.seats').getByText('Gus').waitFor()
     await see(page, 'secret-4-over')
+    await press(page.getByText('More: files for checking the count'))
+    await see(page, 'secret-5-files')
     const [download] = await Promise.all([
       page.waitForEvent('download'),
-      press(link(page, 'Download election.bel')),
+      press(link(page, 'Download the encrypted ballots')),
     ])
     const { lastHash } = (await vote.desk()).secret
     const { checks } = await verifyInWorker(readFileSync(await download.path()), {

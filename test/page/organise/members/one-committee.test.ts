@@ -85,6 +85,19 @@ test('a society has one committee, which follows its elections', { skip: noChrom
     },
   )
 
+  await t.test('names are in the order of their surnames', async () => {
+    await club.addMembers(['Zoe Abbot (plot 4)', 'Al Young'].map((name) => ({ name })))
+    for (const [place, rows] of [
+      ['members', '.members button'],
+      ['group/new', '.people bdi'],
+    ]) {
+      await open(place)
+      await page.locator(rows).getByText('Al Young').waitFor()
+      const shown = await page.locator(rows).allInnerTexts()
+      assert.deepEqual([shown[0], shown.at(-1)], ['Zoe Abbot (plot 4)', 'Al Young'])
+    }
+  })
+
   await t.test('another group can take its place', async () => {
     await open('group/new')
     await write(field(page, 'Name of the group'), 'Trustees')

@@ -42,7 +42,7 @@ test(
 
     const page = await club.visit(t, browser, `vote/${vote.id}`, { viewport: smallPhone })
     const dialog = page.getByRole('dialog')
-    await scrollAndPress(button(page, 'Pass over a winner'))
+    await scrollAndPress(button(page, 'A winner drops out'))
     await pick(dialog.getByRole('combobox').first(), 'Pia')
     await assertInSight(dialog.getByText('Rae takes the seat.'))
     await write(field(dialog, 'Reason, which members will read'), 'She is <b>moving</b>')

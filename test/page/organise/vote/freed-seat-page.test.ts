@@ -28,7 +28,7 @@ test(
     t.after(() => browser.close())
     const page = await club.visit(t, browser, `vote/${vote.id}`, { viewport: smallPhone })
     async function chooseAnn(): Promise<void> {
-      await reach(button(page, 'Pass over a winner'))
+      await reach(button(page, 'A winner drops out'))
       await page.locator('#pass-who').selectOption({ label: 'Ann' })
       await page.getByLabel('Reason, which members will read').fill('Moves away')
     }

@@ -147,9 +147,9 @@ test(
 
     // While the result is held, the secretary finds that both winners have one employer.
     await refresh(desk)
-    await button(desk, 'Pass over a winner').waitFor()
+    await button(desk, 'A winner drops out').waitFor()
     await see(desk, 'pgeu-5-counted')
-    await scrollAndPress(button(desk, 'Pass over a winner'))
+    await scrollAndPress(button(desk, 'A winner drops out'))
     await pick(dialog.getByRole('combobox').first(), 'Quin Roy')
     await pick(field(dialog, 'This person'), 'is not eligible')
     await assertInSight(dialog.getByText('Rae Silva takes the seat.'))

@@ -13,7 +13,7 @@ export function MemberList({ onEdit, children }: Props): JSX.Element {
   const [starts, setStarts] = useState<readonly number[]>([])
   const from = starts.at(-1) ?? 0
   const { data, fault, isLoading } = useLoaded(
-    `/members?${new URLSearchParams({ search, from: String(from) }).toString()}`,
+    `/members?${new URLSearchParams({ search, from: String(from), order: 'last' }).toString()}`,
   )
   const { members = [], found = 0, hasWeights = false } = data ?? {}
   const to = from + members.length

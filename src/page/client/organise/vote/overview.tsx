@@ -7,6 +7,7 @@ import type { SectionProps } from '../section.ts'
 import { askDesk, refusalWords } from './desk.ts'
 import { WithReason } from './with-reason.tsx'
 import { AwaitsPost } from './postal/postal-count.tsx'
+import { ProofFiles } from './proof-files.tsx'
 import { Questions } from './questions.tsx'
 import { RunOff } from './run-off.tsx'
 import { Sending } from './sending.tsx'
@@ -251,18 +252,8 @@ function Minutes({ meeting, desk: { secret, calledOff, results } }: VoteProps): 
         <a class="button" href={`#publish/${meeting.id}`}>
           {common('publish')}
         </a>
-        {secret && (
-          <Visit meeting={meeting} to="election.bel">
-            {t('archive')}
-          </Visit>
-        )}
-        {secret?.hasProofs && (
-          <Visit meeting={meeting} to="election.proofs.json">
-            {t('proofs')}
-          </Visit>
-        )}
       </div>
-      {secret && <p class="hint">{t('archive.about')}</p>}
+      {secret && <ProofFiles meeting={meeting} hasProofs={secret.hasProofs} />}
     </section>
   )
 }

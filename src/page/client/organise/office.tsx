@@ -47,7 +47,7 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
     association.role !== 'administrator' ||
     association.hasInvited ||
     association.hasVotes ||
-    /^(vote|kinds|table)/.test(asked)
+    /^(vote|kinds|table|board\/vote)/.test(asked)
       ? null
       : stepsOf(association)
   const place = asked || (steps?.find(({ isDone }) => !isDone)?.place ?? 'home')

@@ -83,7 +83,7 @@ suite('groups of members', { skip: noChromium }, async () => {
       page.getByText(/Left out.*Otto Outside/),
       page.getByText(/^Spring: those you tick cannot vote on the discharge/),
     )
-    await page.getByText('Leaving, as not elected again: Ada Berg (Council).').waitFor()
+    await page.getByText('Leaving, as they were not elected: Ada Berg (Council).').waitFor()
     await see(page, 'groups-board')
     await press(button(page, 'Save'))
     await page.getByText('The board is now: Ben Cole').waitFor()

@@ -66,7 +66,7 @@ test('a society has one committee, which follows its elections', { skip: noChrom
       await scrollAndPress(link(page, 'Update “Committee”'))
       await assertInSight(
         page.getByText('Joining: Rosa (Chair) and Kwame (Treasurer).'),
-        page.getByText('Leaving, as not elected again: Priya (Treasurer) and Derek (Chair).'),
+        page.getByText('Leaving, as they were not elected: Priya (Treasurer) and Derek (Chair).'),
       )
       await see(page, 'committee-elected')
       await press(button(page, 'Save'))

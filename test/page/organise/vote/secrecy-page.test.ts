@@ -11,11 +11,11 @@ suite('the secrecy that the form of a vote proposes', { skip: noChromium }, asyn
   const club = await openAssociation({ after })
   await club.ok('PUT', '/association', { name: 'Allotments', language: 'en', zone: 'UTC', organiser: 'Ada' })
   const members = await club.addMembers([
-    ...['Ada', 'Ben', 'Cem', 'Dora'].map((name) => ({ name, email: addressOf(name) })),
+    ...['Ada', 'Ben', 'Cem', 'Dora', 'Gus'].map((name) => ({ name, email: addressOf(name) })),
     { name: 'Eve', weight: '2' },
     { name: 'Fay' },
   ])
-  await club.ok('POST', '/groups', { name: 'Few', members: members.slice(0, 4) })
+  await club.ok('POST', '/groups', { name: 'Few', members: members.slice(1) })
   const browser = await launchChromium()
   after(() => browser.close())
   const options = { viewport: laptop, timezoneId: 'UTC' }
@@ -55,11 +55,11 @@ suite('the secrecy that the form of a vote proposes', { skip: noChromium }, asyn
     assert.deepEqual(await stored(open), ['shown', undefined, undefined, 'limited'])
   })
 
-  test('among too few it is not secret, and says so', async (t) => {
+  test('among too few with e-mail it is not secret, and says so', async (t) => {
     const page = await club.visit(t, browser, 'vote/new/election', options)
     await fillIn(page)
     await unfold(page, 'voters')
-    await pick(page.getByLabel('Who votes'), 'Few (4)')
+    await pick(page.getByLabel('Who votes'), 'Few (6)')
     await page.getByText('Not secret, but the minutes have only the totals.').waitFor()
     assert.deepEqual(await stored(page), ['totals', undefined, undefined, 'limited'])
   })

@@ -36,8 +36,10 @@ function withProposedNames(edited: Edited, voters: readonly Person[]): Edited {
   if (madeAs !== 'election' && !questions.some(isContested)) return edited
   if (countsUnequalShares(edited, voters)) return edited
   const leavesOut = questions.some(({ terms: { barred = [], class: only } }) => barred.length > 0 || only)
+  // The least number of ballots has to be reached online.
+  const hasEnough = voters.length - countOffline(voters) >= usualLeastBallots
   // Where it cannot be secret, the minutes at least do not say who voted for whom.
-  const names = voters.length >= usualLeastBallots && !leavesOut ? 'secret' : 'totals'
+  const names = hasEnough && !leavesOut ? 'secret' : 'totals'
   return names === terms.names ? edited : { ...edited, terms: withNames(terms, names) }
 }
 

@@ -5,7 +5,7 @@ import type { DeskPost } from '../../../meeting/long/secret/data.ts'
 import { MainButton } from '../ballot/step.tsx'
 import { PostalEntry } from '../forms/count/postal-entry.tsx'
 import { t } from '../forms/count/texts.ts'
-import { read } from '../kit/request.ts'
+import { read, request } from '../kit/request.ts'
 import type { VoteClient } from './client.ts'
 
 type Props = { client: VoteClient; data: VoteData; linkPath: string }
@@ -26,11 +26,16 @@ export function ConfirmPost({ client, data, linkPath }: Props): JSX.Element | nu
   const { entry, mayConfirm } = post
   if (!entry || !mayConfirm) return <p class="notice">{t('post.awaited')}</p>
   const { version } = entry
+  // The client takes each answer for a member's data, and this route answers with the officers'.
   const confirm = async (): Promise<void> => {
-    const fateIn = ({ phase }: VoteData): 'missing' | 'stored' =>
-      phase === 'collecting' ? 'missing' : 'stored'
-    const refusal = await client.send({ route: 'vote.postconfirm', body: { version }, fateIn }, () => {})
-    setRefused(refusal !== null)
+    const sent = {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ version }),
+    }
+    const answer = await request(`${linkPath}/vote.postconfirm`, sent).catch(() => null)
+    setRefused(answer?.ok !== true)
+    await client.refresh()
   }
   return (
     <section class="postal-entry" aria-label={t('post.title')}>
@@ -45,7 +50,7 @@ export function ConfirmPost({ client, data, linkPath }: Props): JSX.Element | nu
         />
         {t('post.checked')}
       </label>
-      {isRefused && <p role="alert">{t('post.changed')}</p>}
+      {isRefused && <p role="alert">{t('post.unconfirmed')}</p>}
       <MainButton label={t('count.confirm')} onPress={checked === version ? () => void confirm() : null} />
     </section>
   )

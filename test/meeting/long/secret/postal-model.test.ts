@@ -82,8 +82,9 @@ async function play(place: number): Promise<void> {
     ],
   )
   if (method === 'borda') assert.deepEqual(outcome.election.ranked.points.map(Number), scores)
-  // Whoever is ahead of all who lose has a seat. A tie may go either way.
-  const bar = method === 'each' ? 0 : Math.max(0, scores.toSorted((a, b) => b - a)[seats])
+  // A seat takes more than half of the crosses, more yes than no, or more than any loser has. A tie may go either way.
+  const bars = { single: scores.reduce((sum, one) => sum + one) / 2, each: 0 }
+  const bar = bars[method] ?? scores.toSorted((a, b) => b - a)[seats]
   for (const [n, score] of scores.entries())
     if (score !== bar || method === 'each') assert.equal(outcome.election.elected.includes(n), score > bar)
 

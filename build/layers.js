@@ -67,7 +67,7 @@ export const layers = {
     ['model'],
   ],
   'meeting/documents/': [
-    ['announcement.ts', 'decision-list.ts', 'erasure.ts', 'word'],
+    ['announcement.ts', 'ballot-paper.ts', 'decision-list.ts', 'erasure.ts', 'word'],
     ['result-figures.ts', 'short'],
     ['decision'],
     ['guide', 'minutes'],

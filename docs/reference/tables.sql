@@ -1080,6 +1080,7 @@ CREATE TABLE plenum.association (
   mails_only boolean NOT NULL DEFAULT false,
   privacy text NOT NULL DEFAULT ''::text,
   imprint text NOT NULL DEFAULT ''::text,
+  postal_address text NOT NULL DEFAULT ''::text,
   PRIMARY KEY (one),
   CHECK (one)
 );

@@ -12,6 +12,8 @@ export type Overview = Readonly<{
   name: string
   language: string
   zone: string | null
+  /** Empty until an organiser has given it. */
+  postalAddress: string
   /** The address with which links begin. */
   url: string
   /** The name is empty until the first organiser has given theirs. */
@@ -46,6 +48,8 @@ export type Overview = Readonly<{
   /** Set while the server's certificate is about to end. `reason` is for the operator, in English. */
   certificate?: Readonly<{ at: string; reason: string | null }>
 }>
+
+export const maxPostalAddress = 200
 
 /** How the server is looked after. */
 export type UpkeepData = Readonly<{

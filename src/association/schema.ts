@@ -353,6 +353,8 @@ export const associationSchema: DoorSchema = {
     127: `
   select plenum.watch_table('plenum.assembly', '{meeting_id}',
     '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after,opened_agenda}')`,
+    133: `
+  alter table plenum.association add postal_address text not null default ''`,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

@@ -33,6 +33,15 @@ export async function storeSettings(sql: ISql, { name, language, zone }: Setting
       and not exists (select from plenum.member_group where lower(${board}) in (lower(name), lower(listed_as)))`
 }
 
+export async function readPostalAddress(sql: ISql): Promise<string> {
+  const [row] = await sql<{ address: string }[]>`select postal_address address from plenum.association`
+  return row?.address ?? ''
+}
+
+export async function storePostalAddress(sql: ISql, address: string): Promise<void> {
+  await sql`update plenum.association set postal_address = ${address}`
+}
+
 /** Returns the database's name for a zone. What is stored is the browser's, which may be another. */
 export async function requireZone(sql: ISql, zone: string): Promise<string> {
   const [{ known }] = await sql<[{ known: string | null }]>`select plenum.known_zone(${zone}) known`

@@ -25,6 +25,7 @@ export { countElectors } from './long/ledger.ts'
 export { maxVoteDays } from './long/limits.ts'
 export {
   acceptanceEnd,
+  ballotWaitsForOpening,
   eraseFromNominations,
   handToClock,
   hasOpenNomination,
@@ -130,7 +131,8 @@ export { reasonTexts } from './voting/reason-texts.ts'
 export { reasonText } from './voting/reason-words.ts'
 export { termsAbout } from './voting/term-kinds.ts'
 export { nominationRules, termSentences } from './voting/term-words.ts'
-export { isMarked } from './voting/usual-rules.ts'
+export { namesOn } from './voting/marks.ts'
+export { ballotPaper, ballotStyle, choiceBoxes } from './documents/ballot-paper.ts'
 export { decisionLines, withShortWords } from './documents/decision/lines.ts'
 export { listDecisions, unlistDecisions, wordedFor } from './documents/decision-list.ts'
 export { answerText } from './documents/minutes/verdict.ts'

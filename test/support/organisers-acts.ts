@@ -66,6 +66,7 @@ export const organisersActs: Record<string, (scene: Scene) => Promise<unknown>> 
   'PUT /association': ({ club }) =>
     club.call('PUT', '/association', { name: 'Hers', language: 'en', zone: 'UTC' }),
   'PUT /own-address': ({ club }) => club.call('PUT', '/own-address', { email: null }),
+  'PUT /postal-address': ({ club }) => club.call('PUT', '/postal-address', { postalAddress: 'Her home' }),
   'POST /members': ({ club }) =>
     club.call('POST', '/members', {
       name: 'A friend',

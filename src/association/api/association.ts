@@ -1,14 +1,21 @@
 import * as v from 'valibot'
-import { everyRole } from '../../access/caller.ts'
+import { everyRole, wholeAssociation } from '../../access/caller.ts'
 import { coversMeeting, coversMember } from '../../access/group-scope.ts'
 import { languages } from '../../texts/languages.ts'
-import type { Overview } from '../data.ts'
-import { filledLine, Zone } from '../fields.ts'
+import { maxPostalAddress, type Overview } from '../data.ts'
+import { filledLine, line, Zone } from '../fields.ts'
 import { isMailsOnly } from '../invitations/mails-only.ts'
 import { Address, describeMailServer } from '../mail/mail-server.ts'
 import { firstOrganiser, nameFirstOrganiser, storeAddress } from '../organisers.ts'
 import { isMemberOn } from '../roll.ts'
-import { baseUrl, readSettings, storeSettings, today } from '../settings.ts'
+import {
+  baseUrl,
+  readPostalAddress,
+  readSettings,
+  storePostalAddress,
+  storeSettings,
+  today,
+} from '../settings.ts'
 import { route } from './route.ts'
 import { describeProvider } from '../sign-in/upkeep.ts'
 
@@ -64,6 +71,7 @@ export const associationRoutes = [
       const organiser = { id, name: name === firstOrganiser ? '' : name, email }
       return {
         ...(await readSettings(sql)),
+        postalAddress: await readPostalAddress(sql),
         ...counts,
         url,
         organiser,
@@ -99,5 +107,14 @@ export const associationRoutes = [
     log: 'settingsChanged',
     body: v.object({ email: v.nullable(Address) }),
     handle: ({ transaction, caller, body }) => transaction((tx) => storeAddress(tx, caller.name, body.email)),
+  }),
+  route({
+    method: 'PUT',
+    path: '/postal-address',
+    summary: "Changes the association's postal address, to which forms and postal ballots are sent.",
+    allows: wholeAssociation,
+    log: 'settingsChanged',
+    body: v.object({ postalAddress: line(maxPostalAddress) }),
+    handle: ({ transaction, body }) => transaction((tx) => storePostalAddress(tx, body.postalAddress)),
   }),
 ] as const

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { everyRole } from '../../access/caller.ts'
+import { everyRole, isOneOf, wholeAssociation } from '../../access/caller.ts'
 import { readConvening } from '../../meeting/api.ts'
 import { documentHeaders } from '../../edge/html/document.ts'
 import { wordingLimits } from '../../hub/wording.ts'
@@ -10,21 +10,27 @@ import { lockMeeting } from '../meetings.ts'
 import { Refusal } from '../refusal.ts'
 import { baseUrl } from '../settings.ts'
 import { groups, type InvitationList, isOnlyHere, mailings, type MailPreview } from '../invitations/data.ts'
-import { readForm } from '../invitations/form.ts'
+import { addressPage, addressPolicy } from '../invitations/address-page.ts'
+import { paperNames } from '../invitations/enclosures.ts'
 import { exportLinks, linkOf, linkTable, printLinks, replaceLink, sampleCard } from '../invitations/links.ts'
 import { countInvited, findInvited } from '../invitations/list.ts'
 import { describeMailServer } from '../mail/mail-server.ts'
 import { paragraphsOf, textOf } from '../mail/body.ts'
 import { mailTo } from '../mail/mail.ts'
 import { isMailsOnly } from '../invitations/mails-only.ts'
-import { readNotice } from '../invitations/notice.ts'
+import { isOnlyOnline, lacksAddress, readNotice } from '../invitations/notice.ts'
 import { occasionOf, queueMails, stopMails } from '../mail/queue.ts'
 import { minutesToSend, readPace } from '../mail/pace.ts'
 import { storeWording } from '../../secretariat/wording.ts'
 import { withLegalLinks } from '../mail/write.ts'
+import { textsFor } from './join/join-steps.ts'
 import { BaseField, requireSeenTexts } from './seen-texts.ts'
 
 const Digits = v.pipe(v.string(), v.regex(/^\d{1,9}$/), v.transform(Number))
+const Flag = v.pipe(
+  v.optional(v.picklist(['true', 'false']), 'false'),
+  v.transform((text) => text === 'true'),
+)
 const Query = v.object({
   group: v.optional(v.picklist(groups), 'all'),
   member: v.optional(Digits),
@@ -32,10 +38,8 @@ const Query = v.object({
   from: v.optional(Digits, '0'),
   form: v.optional(v.picklist(['cards', 'letters']), 'cards'),
   window: v.optional(v.picklist(['left', 'right']), 'left'),
-  withForm: v.pipe(
-    v.optional(v.picklist(['true', 'false']), 'false'),
-    v.transform((text) => text === 'true'),
-  ),
+  withForm: Flag,
+  withPapers: Flag,
   whom: v.optional(v.picklist(mailings), 'toInvite'),
 })
 const OneMember = v.object({ member: Id })
@@ -60,7 +64,8 @@ export const invitationRoutes = [
     unlogged: 'The page shows this at every visit. Downloads are logged.',
     query: Query,
     async handle({ sql, params, query }): Promise<InvitationList> {
-      const { id, isOver, wording, proxies, vote } = await readNotice(sql, params.meeting)
+      const notice = await readNotice(sql, params.meeting)
+      const { id, isOver, wording, proxies, vote } = notice
       const [server, counts] = [await describeMailServer(sql), await countInvited(sql, id)]
       const mailsOnly = await isMailsOnly(sql)
       const pace = await readPace(sql)
@@ -81,6 +86,8 @@ export const invitationRoutes = [
         until: vote && !vote.isClosed ? vote.until : null,
         wording,
         allowsProxies: proxies !== null,
+        hasPapers: paperNames(notice).length > 0,
+        isOnlyOnline: isOnlyOnline(notice),
         convening: await readConvening(sql, id),
         ...(await findInvited(sql, id, query)),
       }
@@ -126,17 +133,13 @@ export const invitationRoutes = [
       const { printedPages, printPolicy } = await import('../invitations/print.ts')
       const card = await sampleCard(sql, notice.id, 'unmailed')
       const layout = { ...query, form: 'letters', isSample: true } as const
-      return c.body(
-        await printedPages(
-          layout,
-          notice,
-          [card],
-          await baseUrl(sql, config),
-          await readForm(sql, notice, true),
-        ),
-        200,
-        documentHeaders(printPolicy),
-      )
+      const pages = await printedPages(sql, {
+        layout,
+        notice,
+        cards: [card],
+        base: await baseUrl(sql, config),
+      })
+      return c.body(pages, 200, documentHeaders(printPolicy))
     },
   }),
   route({
@@ -204,14 +207,23 @@ export const invitationRoutes = [
       const cards = await transaction((tx) => printLinks(tx, layout.form, asking, from))
       if (group === 'toPrint' && cards.length === 0)
         return c.body(reprintPage(layout, notice), 200, documentHeaders(printPolicy))
-      const pages = await printedPages(
-        layout,
-        notice,
-        cards,
-        await baseUrl(sql, config),
-        await readForm(sql, notice, layout.form === 'cards'),
-      )
+      const pages = await printedPages(sql, { layout, notice, cards, base: await baseUrl(sql, config) })
       return c.body(pages, 200, documentHeaders(printPolicy))
+    },
+  }),
+  route({
+    method: 'GET',
+    path: '/meetings/:meeting/invitations/letters',
+    summary:
+      'Leads to the printed letters. It first asks for the postal address, if they need one and none is known.',
+    allows: everyRole,
+    query: Query,
+    async handle({ c, sql, caller, params }): Promise<Response> {
+      const notice = await readNotice(sql, params.meeting)
+      const letters = `print?${new URLSearchParams({ ...c.req.query(), form: 'letters' }).toString()}`
+      if (!lacksAddress(notice) || !isOneOf(caller, wholeAssociation)) return c.redirect(letters, 303)
+      const { language } = textsFor(c, notice.language)
+      return c.body(addressPage(language, letters), 200, documentHeaders(addressPolicy))
     },
   }),
   route({

@@ -61,6 +61,10 @@ export type InvitationList = Readonly<{
   convening: Convening | null
   wording: Wording
   allowsProxies: boolean
+  /** Whether there are papers or earlier minutes that can be enclosed with a letter. */
+  hasPapers: boolean
+  /** Whether it is a secret vote that takes no postal ballots. */
+  isOnlyOnline: boolean
   found: number
   invited: readonly Invited[]
 }>

@@ -4,9 +4,9 @@ import { formTextsIn } from '../../meeting/api.ts'
 import { type Markup, markup } from '../../edge/html/markup.ts'
 import type { Form } from './form.ts'
 import { questionsTable } from './form-questions.ts'
-import { blank, paragraphs } from './letter.ts'
 import type { Holder } from './list.ts'
 import { dayText, type Notice, textsIn, whenText } from './notice.ts'
+import { blank, paragraphs } from './paper-parts.ts'
 
 const law = [
   'Loi n° 65-557 du 10 juillet 1965, article 17-1 A, alinéa 2 : « Les copropriétaires peuvent, par ailleurs, voter par correspondance avant la tenue de l’assemblée générale, au moyen d’un formulaire établi conformément à un modèle fixé par arrêté. Si la résolution objet du vote par correspondance est amendée en cours d’assemblée générale, le votant par correspondance ayant voté favorablement est assimilé à un copropriétaire défaillant pour cette résolution. »',
@@ -21,11 +21,7 @@ const law = [
 const mention = (label: string, value: string): Markup =>
   value === '' ? blank(label) : markup`<p>${label}\u00a0: <b>${value}</b></p>`
 
-export function frenchForm(
-  notice: Notice,
-  { until, items, returnTo, building, version }: Form,
-  voter: Holder,
-): Markup {
+export function frenchForm(notice: Notice, { until, items, building, version }: Form, voter: Holder): Markup {
   const t = textsIn('fr')
   const { street, postcode, town, country } = voter.postal
   const home = [street, [postcode, town].filter(Boolean).join(' '), country].filter(Boolean).join(', ')
@@ -33,7 +29,7 @@ export function frenchForm(
   return markup`<article lang="fr"><header dir="auto">${notice.association}</header><h2>Formulaire de vote par correspondance</h2>
 <div>${mention('Objet', `Assemblée générale des copropriétaires (${notice.title})`)}${mention('Adresse de l’immeuble', building)}
 ${mention('Lieu de la réunion', place)}${mention('Date et heure de la réunion', when)}
-${mention('Formulaire à renvoyer à l’adresse postale ou électronique', returnTo)}${blank('Nom de la personne qui le reçoit')}
+${mention('Formulaire à renvoyer à l’adresse postale ou électronique', notice.returnTo)}${blank('Nom de la personne qui le reçoit')}
 ${mention('Date limite de réception', dayText(new Date(Date.parse(until) - 1), notice, t))}${mention('Version du formulaire', version)}</div>
 <div>${mention('Je soussigné(e), copropriétaire, associé(e) ou mandataire', voter.name)}${mention('demeurant', home)}
 ${blank('titulaire du ou des lots (numéros) au sein de l’immeuble mentionné en objet')}</div>

@@ -9,30 +9,34 @@ import {
   keepLongForm,
   readAskedItems,
   readRules,
+  readVote,
 } from '../../meeting/api.ts'
 import { type Markup, markup } from '../../edge/html/markup.ts'
 import { frenchForm } from './form-french.ts'
 import { questionsTable } from './form-questions.ts'
-import { blank, paragraphs } from './letter.ts'
 import type { Holder } from './list.ts'
 import { earlyEndOf, type InvitationTexts, lastMomentText, type Notice, whenText } from './notice.ts'
+import { blank, nameAndNumber, paragraphs } from './paper-parts.ts'
 
 /** `advance` has the rules that a voter should know; it is null for a long vote. */
 export type Form = Readonly<{
   until: string
   items: readonly AskedItem[]
-  returnTo: string
   building: string
   advance: AdvanceRules | null
   version: string
 }>
 
-/** The names of a ballot are not known while its nominations run. */
 async function readQuestions(sql: ISql, meeting: number): Promise<AskedItem[]> {
-  const items = await sql<(AskedItem & { isNominating: boolean })[]>`
-    select id item, label, title, text, draft, '[]'::json papers, nominations_closed is false "isNominating"
-    from plenum.item where meeting_id = ${meeting} and draft is not null and state <> 'withdrawn' order by position`
-  return items.some(({ isNominating }) => isNominating) ? [] : items
+  const questions = (await readVote(sql, meeting))?.questions ?? []
+  return questions.map(({ item, label, text, terms }) => ({
+    item,
+    label,
+    title: terms.question,
+    text,
+    draft: terms,
+    papers: [],
+  }))
 }
 
 /** Null if nothing can be answered on paper now. */
@@ -42,24 +46,24 @@ export async function readForm(
   isSample = false,
 ): Promise<Form | null> {
   const until = vote ? vote.terms.names !== 'secret' && !vote.isClosed && vote.until : advanceUntil
-  if (!until) return null
+  if (!until || vote?.awaitsBallot) return null
   const items = await (vote ? readQuestions(sql, id) : readAskedItems(sql, id))
   const rules = await readRules(sql, id)
   if (!rules || items.length === 0) return null
-  const { formsTo = '', building = '', advance = null, majorities } = rules
+  const { building = '', advance = null, majorities } = rules
   const version =
     advance && !vote
       ? await keepForm(sql, id, { items, rules: { advance, majorities } })
       : await keepLongForm(sql, id, isSample)
-  return { version, until, items, returnTo: formsTo, building, advance: vote ? null : advance }
+  return { version, until, items, building, advance: vote ? null : advance }
 }
 
 /** It holds no link, because it is sent back. */
 export function votingForm(notice: Notice, form: Form, voter: Holder, t: InvitationTexts): Markup {
-  const { until, items, returnTo, advance, version } = form
+  const { until, items, advance, version } = form
   if (advance?.form === 'fr-copro') return frenchForm(notice, form, voter)
   const f = formTextsIn(t.language)
-  const { name, number } = voter
+  const { returnTo } = notice
   const hints = [
     f('due', { when: lastMomentText(notice, t, until) }),
     ...earlyEndOf(notice, t),
@@ -67,7 +71,7 @@ export function votingForm(notice: Notice, form: Form, voter: Holder, t: Invitat
   ]
   return markup`<article><header dir="auto">${notice.association}</header><h2>${f(advance ? 'title.advance' : 'title')}</h2>
 <div>${paragraphs(advance ? [notice.title, whenText(notice, t), notice.place, f('version', { version })] : [notice.title, f('version', { version })])}</div>
-<p dir="auto"><b>${number === null ? name : `${name}, ${t('print.number', { number })}`}</b></p>
+<p dir="auto"><b>${nameAndNumber(voter, t)}</b></p>
 ${paragraphs([hints.join(' '), returnTo && f('returnTo', { address: returnTo })])}${questionsTable(items, voter, f)}
 <div class="signed">${blank(t('proxy.dated'))}${blank(t('proxy.signature'))}</div></article>\n`
 }

@@ -1,5 +1,11 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { hasQuestion, hasVoted, isOpenVote, outdatedNotices } from '../../meeting/api.ts'
+import {
+  ballotWaitsForOpening,
+  hasQuestion,
+  hasVoted,
+  isOpenVote,
+  outdatedNotices,
+} from '../../meeting/api.ts'
 import { findPeople, isFound } from '../../db/find-people.ts'
 import { today } from '../settings.ts'
 import { type Counts, type Group, type Invited, listedAtOnce, type Mailing } from './data.ts'
@@ -64,7 +70,7 @@ const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
       else e.email is not null and not is_refused and num_nonnulls(i.sent_at, i.printed_at, i.exported_at, u.used_at) > 0
         and ${owesVote(sql)} end "toRemind",
     not signs_in and (e.email is null or is_refused) and (num_nonnulls(u.used_at, i.printed_at, i.exported_at) = 0 and not is_sent or old.changed is not null
-      or (v.nominations_until is not null and greatest(i.printed_at, i.exported_at, '-infinity') < v.opened_at and ${owesVote(sql)}) is true) "toPrint",
+      or (greatest(i.printed_at, i.exported_at, '-infinity') < v.opened_at and ${ballotWaitsForOpening(sql)} and ${owesVote(sql)}) is true) "toPrint",
     i.sent_at, case when v.opened_at is not null then ${isVoter(sql)} end is_voter,
     old.new_items, old.changed, old.changed is not null outdated, old.changed is not null and e.email is not null and not is_waiting "toUpdate",
     json_build_object('street', street, 'postcode', postcode, 'town', town, 'country', country) postal,

@@ -2,6 +2,7 @@ import type { ISql } from 'postgres'
 import {
   acceptanceEnd,
   advanceUntil,
+  ballotWaitsForOpening,
   castingChair,
   isClosedVote,
   type LongTerms,
@@ -15,6 +16,7 @@ import {
 import type { Wording } from '../../hub/wording.ts'
 import { catalogue } from '../../texts/catalogue.ts'
 import english from '../../texts/en/invitations.json' with { type: 'json' }
+import englishLetters from '../../texts/en/letters.json' with { type: 'json' }
 import englishParticipation from '../../texts/en/participation.json' with { type: 'json' }
 import englishPost from '../../texts/en/post.json' with { type: 'json' }
 import { type Language, languages } from '../../texts/languages.ts'
@@ -29,6 +31,7 @@ export type InvitationTexts = Texts<typeof english>
 /** The words about long votes and lost links, which the organiser's page does not load. */
 export const postTextsIn = catalogue('post', englishPost)
 export type PostTexts = Texts<typeof englishPost>
+export const letterTextsIn = catalogue('letters', englishLetters)
 export const participationTextsIn = catalogue('participation', englishParticipation)
 
 /** The times are in ISO 8601. `isClosed`: it takes no more votes. */
@@ -42,6 +45,8 @@ export type LongVote = Readonly<{
   chair: number | null
   /** The names of those in charge. */
   askers: readonly string[]
+  /** Whether the names on its ballot, or their order, are not fixed yet. */
+  awaitsBallot: boolean
   isDraft: boolean
   isClosed: boolean
 }>
@@ -50,6 +55,10 @@ export type LongVote = Readonly<{
 export type Notice = Readonly<{
   id: number
   association: string
+  /** The association's name, with its postal address if that is known. */
+  sender: string
+  /** Where forms and ballots are sent; '' if that is not known. */
+  returnTo: string
   language: Language
   title: string
   start: Date
@@ -63,6 +72,7 @@ export type Notice = Readonly<{
     title: string
     text: string
     hasMinutes?: boolean
+    isElection?: boolean
   }>[]
   papers: readonly Readonly<{ id: number; name: string; bytes: number; isFiledLater: boolean }>[]
   wording: Wording
@@ -88,7 +98,8 @@ async function readAdvanceEnd(sql: ISql, id: number, days: number | null): Promi
   return row?.until ?? null
 }
 
-type NoticeRow = Omit<Notice, 'motionDays' | 'proxies' | 'advanceUntil' | 'vote'> & {
+type NoticeRow = Omit<Notice, 'motionDays' | 'proxies' | 'advanceUntil' | 'vote' | 'sender' | 'returnTo'> & {
+  postalAddress: string
   rules: Rules | null
   vote: (Omit<LongVote, 'terms'> & { terms: LongTerms | null }) | null
 }
@@ -99,12 +110,26 @@ function longVoteIn({ vote, rules }: NoticeRow): LongVote | null {
   return { ...vote, terms, chair: rules && castingChair({ rules, terms }, vote.chair) }
 }
 
+function addressesIn({
+  association,
+  postalAddress,
+  rules,
+  vote,
+}: NoticeRow): Pick<Notice, 'sender' | 'returnTo'> {
+  const parts = postalAddress.includes(association) ? [postalAddress] : [association, postalAddress]
+  const sender = parts.filter(Boolean).join(', ')
+  const formsTo = rules?.formsTo ?? ''
+  // The rules may name an e-mail address, which takes no envelope.
+  const isUsable = formsTo !== '' && !(vote?.terms?.byPost && formsTo.includes('@'))
+  return { sender, returnTo: isUsable ? formsTo : postalAddress && sender }
+}
+
 export async function readNotice(sql: ISql, id: number): Promise<Notice> {
   const [row] = await sql<NoticeRow[]>`
-    select m.id, coalesce(nullif(d.association, ''), a.name) association, a.language, m.name title, greatest(m.dateandtime, ${acceptanceEnd(sql, 'v')}) "start",
+    select m.id, coalesce(nullif(d.association, ''), a.name) association, a.postal_address "postalAddress", a.language, m.name title, greatest(m.dateandtime, ${acceptanceEnd(sql, 'v')}) "start",
       coalesce(nullif(d.timezone, ''), a.zone, current_setting('timezone')) zone,
       coalesce(d.place, '') place, coalesce(d.call_url, '') call, m.state > 1 "isOver",
-      (select coalesce(json_agg(json_build_object('id', id, 'label', label, 'title', title, 'text', text,
+      (select coalesce(json_agg(json_build_object('id', id, 'label', label, 'title', title, 'text', text, 'isElection', kind = 'election',
           'hasMinutes', exists (select from plenum.minutes where meeting_id = approves)) order by position), '[]')
         from plenum.item where meeting_id = m.id and label <> '' and not proposed and state <> 'withdrawn') agenda,
       (select coalesce(json_agg(json_build_object('id', id, 'name', name, 'bytes', bytes, 'isFiledLater', is_filed_later) order by id), '[]')
@@ -116,17 +141,19 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
         'acceptUntil', ${acceptanceEnd(sql, 'v')}, 'terms', v.terms, 'chair', ${soleChair(sql)},
         'askers', array(select fullname from membership_meeting_meetingadmins join membership_member on user_id = member_id
           where meeting_id = m.id order by 1),
+        'awaitsBallot', v.opened_at is null and ${ballotWaitsForOpening(sql)},
         'isDraft', v.phase in ${phasesWith(sql, 'isHidden')}, 'isClosed', ${isClosedVote(sql)}) end vote
     from membership_meeting m cross join plenum.association a left join plenum.details d on d.meeting_id = m.id
       left join plenum.wording w on w.meeting_id = m.id left join plenum.assembly r on r.meeting_id = m.id
       left join plenum.long_vote v on v.meeting_id = m.id
     where m.id = ${id}::bigint`
   if (!row) throw noMeeting(id)
-  const { rules: storedRules, ...told } = row
+  const { rules: storedRules, postalAddress: _postalAddress, ...told } = row
   // A long vote has no motions, proxies or votes in advance.
   const rules = row.vote ? null : storedRules
   return {
     ...told,
+    ...addressesIn(row),
     vote: longVoteIn(row),
     start: new Date(told.start),
     language: knownLanguage(told.language),
@@ -135,6 +162,23 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
     advanceUntil: rules?.advance ? await readAdvanceEnd(sql, id, rules.advance.days) : null,
   }
 }
+
+/** Whether it is a long vote that has nothing but elections. */
+export const isElection = ({ vote, agenda }: Notice): boolean =>
+  vote !== null && agenda.length > 0 && agenda.every((item) => item.isElection)
+
+export const isOnlyOnline = ({ vote }: Notice): boolean =>
+  vote !== null && !vote.isClosed && vote.terms.names === 'secret' && !vote.terms.byPost
+
+/** Whether a letter asks for something to be sent back, and cannot say where to. */
+export function lacksAddress(notice: Notice): boolean {
+  const { vote, returnTo, advanceUntil } = notice
+  if (returnTo !== '') return false
+  if (!vote) return advanceUntil !== null
+  return !vote.isClosed && (vote.nominationsUntil !== null || !isOnlyOnline(notice))
+}
+
+export const returnAddress = ({ returnTo, association }: Notice): string => returnTo || association
 
 /** A zone that this runtime does not know gives way to UTC. */
 function knownZone(zone: string): string {

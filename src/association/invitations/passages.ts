@@ -5,6 +5,7 @@ import {
   dayOf,
   dayText,
   type InvitationTexts,
+  isElection,
   lastMomentText,
   type Notice,
   type PostTexts,
@@ -30,22 +31,32 @@ const noticeParts = [
   'chairs',
 ]
 
+/** Whether they have anything to answer. A casting vote can be given only where names are shown. */
+export const hasSay = ({ vote }: Notice, { id, hasVote }: Holder): boolean =>
+  hasVote && (vote?.chair !== id || vote.terms.names === 'shown')
+
 /** The greeting and the first words. The convener's own are for the invitation itself. */
 export function openingOf(
-  { wording, vote }: Notice,
-  { name, changed, newItems, hasVote }: Holder,
+  notice: Notice,
+  holder: Holder,
   occasion: Exclude<Occasion, 'minutes'>,
   t: InvitationTexts,
 ): string[] {
+  const { wording, vote } = notice
+  const { name, changed, newItems } = holder
   const p = postTextsIn(t.language)
   const parts = noticeParts.filter((part) => changed.includes(part))
   const { askers = [], nominationsUntil = null } = vote ?? {}
   const names = t.list(askers)
   const what = t.list(parts.map((part) => (vote ? p('part', { part, names }) : t('notice.part', { part }))))
-  const asks = p(nominationsUntil ? 'asks.nominations' : hasVote ? 'asks' : 'asks.others', {
-    names,
-    n: askers.length,
-  })
+  const asksToVote = isElection(notice) ? 'asks.election' : 'asks'
+  const asks = p(
+    nominationsUntil ? 'asks.nominations' : hasSay(notice, holder) ? asksToVote : 'asks.others',
+    {
+      names,
+      n: askers.length,
+    },
+  )
   const begins = vote ? p('begins', { occasion }) : t('notice.begins', { occasion })
   return [
     ...(occasion === 'invitation' && wording.opening !== ''
@@ -62,19 +73,23 @@ export function openingOf(
 export const castingVoteOf = ({ vote }: Notice, { id }: Holder, p: PostTexts): string[] =>
   vote?.chair === id ? [p(vote.terms.names === 'shown' ? 'casting' : 'casting.none')] : []
 
-/** What a voter should know of a long vote before they vote. */
-export function termsOf(notice: Notice, holder: Holder, t: InvitationTexts): string[] {
-  const { vote } = notice
+/** What a voter should know of a long vote before they vote. A letter has its own words for how to stand, and for the post. */
+export function termsOf(notice: Notice, holder: Holder, way: 'mail' | 'letter'): string[] {
+  const { vote, language } = notice
   if (!vote || !holder.hasVote) return []
-  const p = postTextsIn(t.language)
-  // Nobody can comment during the nominations.
-  const told = termsAbout('voting').filter((name) => name !== 'hasComments' || vote.nominationsUntil === null)
+  const p = postTextsIn(language)
+  const isNominating = vote.nominationsUntil !== null
+  const isMail = way === 'mail'
+  const told = termsAbout('voting')
+    // Nobody can comment during the nominations.
+    .filter((name) => name !== 'hasComments' || !isNominating)
+    .filter((name) => name !== 'byPost' || isMail || vote.awaitsBallot)
   return [
     ...castingVoteOf(notice, holder, p),
-    ...(vote.nominationsUntil === null
-      ? []
-      : [p('stand'), ...nominationRules(vote.terms, participationTextsIn(t.language))]),
+    ...(isNominating && isMail ? [p('stand')] : []),
+    ...(isNominating ? nominationRules(vote.terms, participationTextsIn(language)) : []),
     ...termSentences(vote.terms, told, 'mail', p),
+    ...(vote.terms.byPost && isMail && hasSay(notice, holder) ? [p('postalPapers')] : []),
   ]
 }
 

@@ -1,9 +1,10 @@
 import { setImmediate as breathe } from 'node:timers/promises'
-import { formTextsIn } from '../../meeting/api.ts'
-import { commonStyle, inlinePolicy } from '../../edge/html/document.ts'
-import { beginning, ending } from '../../edge/html/html.ts'
+import type { ISql } from 'postgres'
+import { ballotStyle, formTextsIn } from '../../meeting/api.ts'
 import { type Markup, markup } from '../../edge/html/markup.ts'
+import { printPage, printPolicyFor, sheet, sheetStyle } from '../../edge/html/print-page.ts'
 import { access } from './access.ts'
+import { enclosedFor, type EnclosureChoice, printingAdvice, readEnclosures } from './enclosures.ts'
 import { type Form, votingForm } from './form.ts'
 import { formStyle } from './form-questions.ts'
 import { lettersFor, letterStyle, proxyForm } from './letter.ts'
@@ -17,18 +18,11 @@ import {
   lastMomentText,
   whenText,
 } from './notice.ts'
-import { mayGiveProxy } from './passages.ts'
+import { readQuestionNotes } from './question-notes.ts'
 
 const cardsPerPage = 8
 
-// The sizes fit both A4 and Letter.
-const style = `${commonStyle}
-@page { margin: 12mm; }
-.tools { position: sticky; left: 0; display: flex; flex-wrap: wrap; align-items: center; gap: .5rem 1rem; max-width: 206mm; margin: 0 auto; padding: 1rem; }
-.tools p { flex: 1 1 14rem; }
-.sheet { box-sizing: content-box; width: 184mm; margin: 0 auto 1rem; padding: 10mm; background: #fff; color: #000; font-size: 10.5pt; line-height: 1.35; break-after: page; }
-.sheet:last-of-type { break-after: auto; }
-.cards { display: grid; grid-template-columns: 92mm 92mm; }
+const style = `${sheetStyle}.cards { display: grid; grid-template-columns: 92mm 92mm; }
 .cards article { display: grid; align-content: space-between; gap: 1mm; min-height: 62mm; padding: 3mm 4mm; border: .2mm dashed #888; font-size: 8pt; break-inside: avoid; }
 h2 { font-size: 12pt; line-height: 1.2; }
 h2 small { font-size: 8.5pt; font-weight: 400; }
@@ -36,11 +30,9 @@ h2 small { font-size: 8.5pt; font-weight: 400; }
 .access div { display: grid; gap: 1mm; }
 svg { width: 33mm; height: 33mm; }
 .code { font: 700 13pt/1.2 ui-monospace, 'DejaVu Sans Mono', Consolas, monospace; white-space: nowrap; }
-h3 { font-size: 11pt; }${letterStyle}${formStyle}@media print { :root { background: #fff; } .tools { display: none; } .sheet { margin: 0 auto; padding: 0; } }
-`
-const script = "document.querySelector('button').onclick = () => print()"
+h3 { font-size: 11pt; }${letterStyle}${formStyle}${ballotStyle}`
 
-export const printPolicy = inlinePolicy(style, script)
+export const printPolicy = printPolicyFor(style)
 
 const nameOf = ({ name, number }: Card, t: InvitationTexts): Markup =>
   markup`<bdi>${name}</bdi>${number === null ? null : markup` <small>${t('print.number', { number })}</small>`}`
@@ -54,65 +46,70 @@ function cardsFor(notice: Notice, base: string, t: InvitationTexts): (card: Card
     markup`<article>${head}<h2>${nameOf(card, t)}</h2>${access(card, notice, base, t)}</article>\n`
 }
 
-const sheet = (look: string, content: Markup | Markup[]): Markup =>
-  markup`<section class="sheet ${look}">${content}</section>\n`
-
 function documentOf(
   title: string,
   about: string | Markup,
   sheets: readonly Markup[],
   t: InvitationTexts,
+  more: readonly Markup[] = [],
 ): string {
-  const body = markup`<header class="tools"><button type="button" class="main">${t('print.now')}</button>
-<p>${about}</p></header>\n<main>${sheets}</main>`
-  return `${beginning(t.language, title, style)}${body.text}<script>${script}</script>\n${ending}`
+  const advice = [markup`<p>${about}</p>`, ...more]
+  return printPage({ language: t.language, title, style, button: t('print.now'), advice, sheets })
 }
 
-export type Layout = Readonly<{
-  form: 'cards' | 'letters'
-  /** The side of the envelope's window. */
-  window: 'left' | 'right'
-  /** Whether a proxy form follows each letter. */
-  withForm: boolean
-  isSample?: boolean
-}>
+export type Layout = EnclosureChoice &
+  Readonly<{
+    form: 'cards' | 'letters'
+    /** The side of the envelope's window. */
+    window: 'left' | 'right'
+  }>
 
-/** Cards to cut out, or a letter each, in the association's language. `voting` follows the letter of each who has a vote. */
-export async function printedPages(
-  { form, window, withForm, isSample }: Layout,
-  notice: Notice,
-  cards: readonly Card[],
-  base: string,
-  voting: Form | null,
-): Promise<string> {
-  const t = textsIn(notice.language)
-  const [draw, perPage, look] =
-    form === 'cards'
-      ? [cardsFor(notice, base, t), cardsPerPage, 'cards']
-      : [lettersFor(notice, base, withForm, t), 1, `letter ${window}`]
+type Printing = Readonly<{ layout: Layout; notice: Notice; cards: readonly Card[]; base: string }>
+type Printed = Readonly<{ sheets: Markup[]; advice: Markup[] }>
+
+async function printCards({ notice, cards, base }: Printing, t: InvitationTexts): Promise<Printed> {
+  const draw = cardsFor(notice, base, t)
   const sheets: Markup[] = []
-  for (let at = 0; at < cards.length; at += perPage) {
-    const some = cards.slice(at, at + perPage)
-    sheets.push(sheet(look, some.map(draw)))
-    for (const card of form === 'letters' ? some : [])
-      if (voting && card.hasVote) sheets.push(sheet('letter form', votingForm(notice, voting, card, t)))
-    for (const card of form === 'letters' && withForm ? some : [])
-      if (mayGiveProxy(notice, card)) sheets.push(sheet('letter', proxyForm(notice, card, t)))
+  for (let at = 0; at < cards.length; at += cardsPerPage) {
+    sheets.push(sheet('cards', cards.slice(at, at + cardsPerPage).map(draw)))
     // A meeting may be running in this process.
     await breathe()
   }
-  return documentOf(
-    notice.title,
-    isSample ? t('print.sample') : t('print.about', { n: cards.length }),
-    sheets,
-    t,
-  )
+  return { sheets, advice: printingAdvice(notice, []) }
+}
+
+async function printLetters(sql: ISql, printing: Printing, t: InvitationTexts): Promise<Printed> {
+  const { layout, notice, cards, base } = printing
+  const all = await readEnclosures(sql, notice, layout)
+  const draw = lettersFor(notice, await readQuestionNotes(sql, notice), base, t)
+  const sheets: Markup[] = []
+  for (const card of cards) {
+    const enclosed = enclosedFor(all, notice, card)
+    sheets.push(sheet(`letter ${layout.window}`, draw(card, enclosed)))
+    if (enclosed.ballot) sheets.push(sheet('ballots', enclosed.ballot.paper))
+    if (enclosed.form) sheets.push(sheet('letter form', votingForm(notice, enclosed.form, card, t)))
+    if (enclosed.hasProxyForm) sheets.push(sheet('letter', proxyForm(notice, card, t)))
+    await breathe()
+  }
+  const letters = cards.map((card) => enclosedFor(all, notice, card))
+  return { sheets, advice: printingAdvice(notice, letters) }
+}
+
+/** Cards to cut out, or a letter each with its enclosures, in the association's language. */
+export async function printedPages(sql: ISql, printing: Printing): Promise<string> {
+  const { layout, notice, cards } = printing
+  const t = textsIn(notice.language)
+  const { sheets, advice } = await (layout.form === 'cards'
+    ? printCards(printing, t)
+    : printLetters(sql, printing, t))
+  const about = layout.isSample ? t('print.sample') : t('print.about', { n: cards.length })
+  return documentOf(notice.title, about, sheets, t, advice)
 }
 
 /** Letters count as printed once they are opened, so a reload or a second press finds nobody who needs one. */
-export function reprintPage({ form, window, withForm }: Layout, notice: Notice): string {
+export function reprintPage({ form, window, withForm, withPapers }: Layout, notice: Notice): string {
   const t = textsIn(notice.language)
-  const again = `?form=${form}&group=unmailed&window=${window}&withForm=${withForm}`
+  const again = `?form=${form}&group=unmailed&window=${window}&withForm=${withForm}&withPapers=${withPapers}`
   const about = markup`${t('print.done')} <a href="${again}">${t('print.again')}</a>`
   return documentOf(notice.title, about, [], t)
 }

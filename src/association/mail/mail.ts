@@ -3,7 +3,6 @@ import type { Language } from '../../texts/languages.ts'
 import { type Body, button, heading, indented, link, small, strong, textOf } from './body.ts'
 import type { MailLine } from './data.ts'
 import { readMailedDecisions } from './decisions.ts'
-import { readNeeds } from './needs.ts'
 import { formTextsIn, wasCheckedIn } from '../../meeting/api.ts'
 import { calendarFile, type Edition } from './calendar.ts'
 import { linkOf } from '../invitations/links.ts'
@@ -13,6 +12,7 @@ import {
   dayText,
   factLines,
   type InvitationTexts,
+  isElection,
   itemLine,
   lastDayText,
   lastMomentText,
@@ -32,6 +32,7 @@ import {
   termsOf,
   withoutPhone,
 } from '../invitations/passages.ts'
+import { readQuestionNotes } from '../invitations/question-notes.ts'
 
 export type Mail = Readonly<{
   /** The name that is shown as the sender. */
@@ -125,8 +126,9 @@ async function voteBody(
   const [t, p] = [textsIn(notice.language), postTextsIn(notice.language)]
   const { title, agenda, vote } = notice
   const join = linkOf(base, notice.id, holder.key)
-  const needs = await readNeeds(sql, notice)
+  const notes = await readQuestionNotes(sql, notice)
   const only = agenda.length === 1 ? agenda[0] : undefined
+  const onlyNote = (only && notes.get(only.id)) ?? ''
   const due = vote ? lastMomentText(notice, t, vote.nominationsUntil ?? vote.until) : ''
   const isAhead = notice.start > new Date()
   return [
@@ -134,8 +136,8 @@ async function voteBody(
     vote?.text ?? '',
     ...agenda.map((item) =>
       only
-        ? [item.title === title ? '' : strong(item.title), item.text]
-        : [strong(itemLine(item)), indented(item.text), indented(needs.get(item.id) ?? '')],
+        ? [item.title === title ? '' : strong(item.title), item.text, item.isElection ? onlyNote : '']
+        : [strong(itemLine(item)), indented(item.text), indented(notes.get(item.id) ?? '')],
     ),
     button(
       p(vote?.nominationsUntil ? 'link.nominations' : holder.hasVote && !isAhead ? 'link' : 'join.enter'),
@@ -143,8 +145,8 @@ async function voteBody(
     ),
     factLines(notice, t, isAhead).map((line) => (line.includes(due) ? strong(line) : line)),
     [
-      (only && needs.get(only.id)) ?? '',
-      holder.hasVote ? termsOf(notice, holder, t).join(' ') : p('linkNoVote'),
+      only?.isElection ? '' : onlyNote,
+      holder.hasVote ? termsOf(notice, holder, 'mail').join(' ') : p('linkNoVote'),
     ],
     papersOf(notice, documentsOf(base, notice, holder), occasion, t),
     holder.isGuest ? '' : link(p('list.title'), `${join}/list`),
@@ -179,7 +181,10 @@ function subjectOf(
   if (occasion !== 'invitation' && occasion !== 'added') return p('subject', about)
   if (vote.nominationsUntil) return p('subject.nominations', about)
   return hasVote
-    ? p('subject.vote', { ...about, day: lastDayText(notice, t, vote.until) })
+    ? p(isElection(notice) ? 'subject.election' : 'subject.vote', {
+        ...about,
+        day: lastDayText(notice, t, vote.until),
+      })
     : p('subject', { ...about, occasion: 'incident' })
 }
 

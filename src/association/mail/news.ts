@@ -181,7 +181,7 @@ function bodyOf(notice: Notice, holder: Holder, news: News, { base, decisions }:
       ? p('receipt.change', { when: lastMomentText(notice, t, vote.until) })
       : '',
     button(p(isWithheld ? 'join.enter' : 'receipt.link'), `${own}/vote`),
-    p(isWithheld ? 'receipt.notSent' : 'receipt.notYou'),
+    p(isWithheld || 'tracking' in news ? 'receipt.notSent' : 'receipt.notYou'),
     small(t('mail.personal', { name: holder.name })),
   ]
 }

@@ -24,6 +24,16 @@ export const acceptanceEnd = (sql: ISql, row: 'l' | 'v' = 'l'): PendingQuery<Row
     from ${zoneOfVote(sql, sql`${sql(row)}.meeting_id`)} own_zone)
   else nominations_until end)`
 
+/**
+ * SQL for whether the opening of long vote `v` fixes what a printed ballot shows: its names after nominations, or their
+ * order by lot. A signed form may have another order, but postal ballots have to be alike.
+ */
+export const ballotWaitsForOpening = (sql: ISql): PendingQuery<Row[]> => sql`(
+  v.nominations_until is not null or exists (
+    select from plenum.item q join plenum.assembly y using (meeting_id)
+    where q.meeting_id = v.meeting_id and q.kind = 'election' and (q.nominations_closed is not null
+      or v.terms -> 'byPost' = 'true' and y.rules #>> '{elections,order}' = 'drawn')))`
+
 /** Makes a new meeting a vote without a meeting. It is a draft, and `setEnd` has to follow. */
 export async function makeLong(tx: ISql, id: number): Promise<void> {
   await tx`insert into plenum.long_vote (meeting_id, until) values (${id}, now())`

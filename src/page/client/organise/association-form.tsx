@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { maxPostalAddress } from '../../../association/data.ts'
 import { languageNames, languages } from '../../../texts/languages.ts'
 import { LimitedInput } from '../kit/limited.tsx'
 import { call, useAction } from './api.ts'
@@ -10,9 +11,9 @@ import { ownZone, ZoneField } from './zone-field.tsx'
 import { reconcile } from '../kit/reconcile.tsx'
 
 export function AssociationForm(
-  props: SectionProps & { submit: string; isPlain?: boolean; onSaved: () => void },
+  props: SectionProps & { submit: string; isPlain?: boolean; isFirstStep?: boolean; onSaved: () => void },
 ): JSX.Element {
-  const { association, onChange, submit, isPlain = false, onSaved } = props
+  const { association, onChange, submit, isPlain = false, isFirstStep = false, onSaved } = props
   const [name, setName] = useState(association.name)
   const [language, setLanguage] = useState(association.name === '' ? t.language : association.language)
   const [zone, setZone] = useState(association.zone ?? ownZone())
@@ -20,6 +21,9 @@ export function AssociationForm(
   const isUnnamed = isAdministrator && association.organiser.name === ''
   const [organiser, setOrganiser] = useState('')
   const [email, setEmail] = useState(association.organiser.email ?? '')
+  const [postalAddress, setPostalAddress] = useState(association.postalAddress)
+  // A new association is asked for it when its first letters need it.
+  const hasPostalField = association.role !== 'groupOrganiser' && !isFirstStep
   const [seen, setSeen] = useState(association)
   const save = async (): Promise<void> => {
     if (!isAdministrator) await call('PUT', '/own-address', { email: email || null })
@@ -33,21 +37,35 @@ export function AssociationForm(
         ...(isUnnamed && { organiser }),
       })
     }
-    setSeen({ ...association, name, language, zone })
+    if (postalAddress !== seen.postalAddress) await call('PUT', '/postal-address', { postalAddress })
+    setSeen({ ...association, name, language, zone, postalAddress })
     await onChange()
     onSaved()
   }
   return (
     <Form action={useAction()} submit={submit} onSubmit={save} isPlain={isPlain}>
-      {isAdministrator && (
-        <Field label={t('association.name')}>
-          <LimitedInput
-            required
-            limit={200}
-            value={name}
-            onInput={(event) => setName(event.currentTarget.value)}
-          />
-        </Field>
+      {(isAdministrator || hasPostalField) && (
+        <div class={isAdministrator && hasPostalField ? 'pair' : ''}>
+          {isAdministrator && (
+            <Field label={t('association.name')}>
+              <LimitedInput
+                required
+                limit={200}
+                value={name}
+                onInput={(event) => setName(event.currentTarget.value)}
+              />
+            </Field>
+          )}
+          {hasPostalField && (
+            <Field label={t('association.postalAddress')}>
+              <LimitedInput
+                limit={maxPostalAddress}
+                value={postalAddress}
+                onInput={(event) => setPostalAddress(event.currentTarget.value)}
+              />
+            </Field>
+          )}
+        </div>
       )}
       {isUnnamed && (
         <Field label={t('association.organiser')}>

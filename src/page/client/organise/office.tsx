@@ -86,7 +86,12 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
           <>
             <h2>{t('welcome')}</h2>
             <p>{t('welcome.about')}</p>
-            <AssociationForm {...props} submit={t('step.toMembers')} onSaved={() => goTo('members')} />
+            <AssociationForm
+              {...props}
+              isFirstStep
+              submit={t('step.toMembers')}
+              onSaved={() => goTo('members')}
+            />
           </>
         ) : section === 'members' ? (
           <Members {...props}>

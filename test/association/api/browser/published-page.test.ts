@@ -48,6 +48,7 @@ suite('pages that need no key', { skip: noChromium }, async () => {
     await assertInSight(help.getByRole('heading', { name: 'Invite on paper' }))
     await see(help, 'help')
     const letters = await openTab(link(entry, 'Print letters'))
+    await press(link(letters, 'Go on without an address'))
     await letters.getByText('Postal Pat').first().waitFor()
   })
 

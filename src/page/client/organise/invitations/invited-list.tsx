@@ -126,11 +126,7 @@ function OneLink({
           />
         )}
         {!list.isOver && !list.mailsOnly && (
-          <a
-            class="button"
-            {...inNewTab}
-            href={addressOf(`${path}/print?form=letters&member=${member}&${layout}`)}
-          >
+          <a class="button" {...inNewTab} href={addressOf(`${path}/letters?member=${member}&${layout}`)}>
             {t('one.print')}
           </a>
         )}

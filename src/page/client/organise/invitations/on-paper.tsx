@@ -7,21 +7,21 @@ import { GroupChoice } from './group-choice.tsx'
 import type { ListProps } from './send-button.tsx'
 import { t } from './texts.ts'
 
-/** The side of the envelopes' window, and whether a proxy form goes with each letter. */
-export type Layout = Readonly<{ window: 'left' | 'right'; withForm: boolean }>
+/** The side of the envelopes' window, and whether a proxy form and the papers go with each letter. */
+export type Layout = Readonly<{ window: 'left' | 'right'; withForm: boolean; withPapers: boolean }>
 
 export const usualLayout = (language: string): Layout => ({
   window: language === 'fr' || language === 'es' ? 'right' : 'left',
   withForm: true,
+  withPapers: true,
 })
 
-export const queryOf = ({ window, withForm }: Layout): string => `window=${window}&withForm=${withForm}`
+export const queryOf = ({ window, withForm, withPapers }: Layout): string =>
+  `window=${window}&withForm=${withForm}&withPapers=${withPapers}`
 
 /** The letters of those whom e-mail does not reach, and who have none that is up to date. */
 export const dueLettersAddress = (meeting: number, language: string): string =>
-  addressOf(
-    `/meetings/${meeting}/invitations/print?form=letters&group=toPrint&${queryOf(usualLayout(language))}`,
-  )
+  addressOf(`/meetings/${meeting}/invitations/letters?group=toPrint&${queryOf(usualLayout(language))}`)
 
 type DueProps = { meeting: number; language: string; count: number }
 
@@ -37,7 +37,8 @@ export const LettersDue = ({ meeting, language, count }: DueProps): JSX.Element 
 type Props = ListProps & { layout: Layout; onLayout: (layout: Layout) => void }
 
 /** Cards, letters, and the file for a mail merge. */
-export function OnPaper({ path, list: { counts, allowsProxies }, layout, onLayout }: Props): JSX.Element {
+export function OnPaper({ path, list, layout, onLayout }: Props): JSX.Element {
+  const { counts, allowsProxies, hasPapers, isOnlyOnline } = list
   const [chosen, choose] = useState<{ group: Group; start: number } | null>(null)
   // Once mail has gone out, a letter to everybody would hand out voting codes that nobody needs.
   const { group, start } = chosen ?? {
@@ -48,10 +49,13 @@ export function OnPaper({ path, list: { counts, allowsProxies }, layout, onLayou
   // Those who are printed leave the groups of the uninvited and the outdated, so the next part is always the first.
   const parts = ['unsent', 'outdated', 'toPrint'].includes(group) ? 1 : Math.ceil(found / printedAtOnce)
   const from = start < found ? start : 0
+  const query = `group=${group}&from=${from}&${queryOf(layout)}`
+  const offered = { withForm: allowsProxies, withPapers: hasPapers }
   return (
     <section class="card stack">
       <h3>{t('onPaper')}</h3>
       <p>{t('onPaper.about')}</p>
+      {isOnlyOnline && <p class="caution">{t('onPaper.onlyOnline')}</p>}
       <div class="pair">
         <GroupChoice
           label={t('onPaper.for')}
@@ -84,28 +88,26 @@ export function OnPaper({ path, list: { counts, allowsProxies }, layout, onLayou
           </select>
         )}
       </div>
-      {allowsProxies && (
-        <label class="choice">
-          <input
-            type="checkbox"
-            checked={layout.withForm}
-            onChange={(event) => onLayout({ ...layout, withForm: event.currentTarget.checked })}
-          />
-          {t('onPaper.withForm')}
-        </label>
-      )}
+      {(['withForm', 'withPapers'] as const)
+        .filter((enclosure) => offered[enclosure])
+        .map((enclosure) => (
+          <label key={enclosure} class="choice">
+            <input
+              type="checkbox"
+              checked={layout[enclosure]}
+              onChange={(event) => onLayout({ ...layout, [enclosure]: event.currentTarget.checked })}
+            />
+            {t(`onPaper.${enclosure}`)}
+          </label>
+        ))}
       {found > 0 && (
         <div class="row">
-          {(['cards', 'letters'] as const).map((form) => (
-            <a
-              key={form}
-              class="button"
-              {...inNewTab}
-              href={addressOf(`${path}/print?form=${form}&group=${group}&from=${from}&${queryOf(layout)}`)}
-            >
-              {t(`onPaper.${form}`)}
-            </a>
-          ))}
+          <a class="button" {...inNewTab} href={addressOf(`${path}/print?form=cards&${query}`)}>
+            {t('onPaper.cards')}
+          </a>
+          <a class="button" {...inNewTab} href={addressOf(`${path}/letters?${query}`)}>
+            {t('onPaper.letters')}
+          </a>
           <a class="button" href={addressOf(`${path}/links.csv?group=${group}`)}>
             {t('onPaper.file')}
           </a>

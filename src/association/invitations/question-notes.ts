@@ -1,8 +1,15 @@
-// Says in an invitation what each motion of a long vote needs to carry, and how many seats each election fills.
+// Says in an invitation what each motion of a long vote needs to carry, and who stands for how many seats in each election.
 import type { ISql } from 'postgres'
 import { type Majority, neededOf } from '../../counting/majority.ts'
-import { countElectors, type Question, readVote, shownQuestion, type Vote } from '../../meeting/api.ts'
-import { type Notice, type PostTexts, postTextsIn } from '../invitations/notice.ts'
+import {
+  countElectors,
+  namesOn,
+  type Question,
+  readVote,
+  shownQuestion,
+  type Vote,
+} from '../../meeting/api.ts'
+import { type Notice, type PostTexts, postTextsIn } from './notice.ts'
 
 type Part = Pick<Majority, 'need' | 'atLeast' | 'base' | 'by'>
 
@@ -21,10 +28,27 @@ function partText(part: Part, of: number, p: PostTexts): string {
   return p('needs.part', { share, base, by, bound: top === bottom ? 'all' : atLeast ? 'atLeast' : 'above' })
 }
 
+/** Names such as "Berg, Ada" would run together in a list with commas. */
+const namesText = (names: readonly string[], p: PostTexts): string =>
+  names.some((name) => name.includes(',')) ? names.join('; ') : p.list(names)
+
+/** Until its nominations are closed, an election has no names. */
+function electionText({ terms, isClosed }: Question, p: PostTexts): string {
+  const { seats = 1, withdrawn = [] } = terms.election ?? {}
+  const all = isClosed === false ? [] : namesOn(terms)
+  const sentence = (key: 'candidates' | 'withdrawn', names: readonly string[]): string[] =>
+    names.length === 0 ? [] : [p(key, { names: namesText(names, p), n: names.length })]
+  const standing = all.filter((_, n) => !withdrawn.includes(n))
+  const gone = all.filter((_, n) => withdrawn.includes(n))
+  return [p('seats', { n: seats }), ...sentence('candidates', standing), ...sentence('withdrawn', gone)].join(
+    ' ',
+  )
+}
+
 function needsText(vote: Vote, question: Question, of: number, p: PostTexts): string {
   const { terms: draft } = question
   const { majority } = shownQuestion(question, vote.terms, vote.rules)
-  if (draft.election) return p('seats', { n: draft.election.seats })
+  if (draft.election) return electionText(question, p)
   if (draft.kind !== 'motion' || !majority) return ''
   const { and, minimum, leastCast, quorum, sharesQuorum } = majority
   const parts = [majority, and, minimum && { ...minimum, base: 'entitled' as const }].flatMap((one) =>
@@ -46,7 +70,7 @@ function needsText(vote: Vote, question: Question, of: number, p: PostTexts): st
 }
 
 /** The sentences by item. */
-export async function readNeeds(sql: ISql, notice: Notice): Promise<Map<number, string>> {
+export async function readQuestionNotes(sql: ISql, notice: Notice): Promise<Map<number, string>> {
   const vote = await readVote(sql, notice.id)
   if (!vote) return new Map()
   // The voters of a vote that opens later can still change.

@@ -1,6 +1,7 @@
 import type { SignaturesOf } from '../../access/route.ts'
 import { apologyRoutes } from './apologies.ts'
 import { ballotListRoutes } from './ballot-lists.ts'
+import { ballotPapersRoute } from './ballot-papers.ts'
 import { detailRoutes } from './details.ts'
 import { electedRoutes } from './elected.ts'
 import { electionRoutes } from './election.ts'
@@ -28,6 +29,7 @@ export const meetingTable = [
   ...detailRoutes,
   ...apologyRoutes,
   ...ballotListRoutes,
+  ballotPapersRoute,
 ] as const
 
 export type MeetingApi = SignaturesOf<typeof meetingTable>

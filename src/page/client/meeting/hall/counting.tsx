@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks'
 import type { PaperCountData } from '../../../../meeting/parts/hall/data.ts'
 import type { Count } from '../../../../meeting/voting/data.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
+import { pagePath } from '../../live/addresses.ts'
 import { useKept } from '../../live/hooks.ts'
 import { useGive, useSend } from '../../live/send.ts'
 import type { Poll } from '../../live/protocol.ts'
@@ -43,6 +44,11 @@ export function Counting(props: CountingProps): JSX.Element {
       {!isAtDesk && <p dir="auto">{poll.question}</p>}
       {isBesideDevices && !entered && <WhoseHands told={told} />}
       {poll.hallTotals && told.form === 'votes' && !entered && <p class="hint">{t('count.byName')}</p>}
+      {(poll.mode === 'secret' || poll.manner === 'paper') && !count && (
+        <a class="link" target="_blank" href={`${pagePath}/ballot-papers/${poll.id}?count=${size}`}>
+          {t('count.print')}
+        </a>
+      )}
       {isWriting ? (
         <Writing {...props} poll={poll} onDone={() => want(false)} />
       ) : (

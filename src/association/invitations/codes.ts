@@ -22,10 +22,13 @@ export async function mayTry(sql: ISql): Promise<boolean> {
   return count > 0
 }
 
+type CodeTarget = Readonly<{ meeting: number; key: string; isVote: boolean }>
+
 /** A code ends with its meeting. That of a long vote shows the result for another 30 days. */
-export async function findCode(sql: ISql, code: string): Promise<{ meeting: number; key: string } | null> {
-  const [found] = await sql<{ meeting: number; key: string }[]>`
-    select k.meeting_id meeting, k.key from plenum.invitation i
+export async function findCode(sql: ISql, code: string): Promise<CodeTarget | null> {
+  const [found] = await sql<CodeTarget[]>`
+    select k.meeting_id meeting, k.key, exists (select from plenum.long_vote where meeting_id = m.id) "isVote"
+    from plenum.invitation i
       join membership_membermeetingkey k on k.id = i.key_id join membership_meeting m on m.id = k.meeting_id
     where i.code = ${code} and (m.state < 2 or m.id in (
       select meeting_id from plenum.long_vote where coalesce(held_until, closed_at) > now() - interval '30 days'))`

@@ -134,16 +134,19 @@ export async function replaceLink(
   if (await endBindings(tx, [member])) await giveKeys(tx, organiser)
 }
 
-export type Owner = Readonly<{ id: number; name: string; usedAt: Date | null }>
+/** `isOnPaper`: their link was printed, and has not been mailed. */
+export type Owner = Readonly<{ id: number; name: string; usedAt: Date | null; isOnPaper: boolean }>
 
 /** The member whose link this is. */
 export async function ownerOf(sql: ISql, meeting: number, key: string): Promise<Owner | null> {
   const owner = await findKeyOwner(sql, meeting, key)
   if (!owner) return null
-  const [use] = await sql<Pick<Owner, 'usedAt'>[]>`
-    select ${firstUse(sql)} "usedAt" from membership_membermeetingkey k left join plenum.invitation i on i.key_id = k.id
+  const [use] = await sql<Pick<Owner, 'usedAt' | 'isOnPaper'>[]>`
+    select ${firstUse(sql)} "usedAt", i.printed_at is not null and i.sent_at is null "isOnPaper"
+    from membership_membermeetingkey k left join plenum.invitation i on i.key_id = k.id
     where k.meeting_id = ${meeting} and k.member_id = ${owner.id}`
-  return { id: owner.id, name: owner.name, usedAt: use?.usedAt ? new Date(use.usedAt) : null }
+  const usedAt = use?.usedAt ? new Date(use.usedAt) : null
+  return { id: owner.id, name: owner.name, usedAt, isOnPaper: use?.isOnPaper ?? false }
 }
 
 /** Whether this link waits for its member to be invited again. One that another has replaced does not. */

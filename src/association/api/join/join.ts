@@ -14,7 +14,7 @@ import { enter, linkPath, lostAddress, readField, textsFor, turnAway } from './j
 import { ownerOf } from '../../invitations/links.ts'
 import { readHolders } from '../../invitations/list.ts'
 import { postTextsIn, readNotice } from '../../invitations/notice.ts'
-import { leadsToBallot, redirectToBallot } from './to-ballot.ts'
+import { asVisitByCode, leadsToBallot, redirectToBallot } from './to-ballot.ts'
 import { offerFrontPage, ownTable } from './own-routes.ts'
 import { pageRoutes } from './route.ts'
 import { signInButton } from './sign-in-pages.ts'
@@ -27,7 +27,7 @@ async function serveLink(c: Context, deps: ApiDeps): Promise<Response> {
   if (owner === null) return await turnAway(c, deps, '../../', meeting, key)
   if (c.req.method === 'POST') return await enter(c, deps, '../../', meeting, key)
   const notice = await readNotice(sql, meeting)
-  if (leadsToBallot(c, notice)) return redirectToBallot(c, meeting, key, owner.usedAt)
+  if (leadsToBallot(c, notice)) return redirectToBallot(c, meeting, key, owner)
   const t = textsFor(c, notice.language)
   const [holder] = notice.vote ? [] : await readHolders(sql, meeting, { member: owner.id })
   const invited = holder && {
@@ -82,7 +82,8 @@ async function serveCodeForm(c: Context, deps: ApiDeps): Promise<Response> {
   }
   // Everybody in a hall has one address, and some of them mistype.
   authThrottle.proven('code', address)
-  return await enter(c, deps, './', found.meeting, found.key)
+  const answer = await enter(c, deps, './', found.meeting, found.key)
+  return found.isVote ? asVisitByCode(c, answer) : answer
 }
 
 /** Where members' links and short codes lead. Mail scanners open links, so only a button goes on to the meeting. */

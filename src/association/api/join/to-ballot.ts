@@ -1,5 +1,6 @@
 import type { Context } from 'hono'
 import { privateHeaders } from '../../../edge/html/document.ts'
+import type { Owner } from '../../invitations/links.ts'
 import type { Notice } from '../../invitations/notice.ts'
 
 /** Every browser names this type when it follows a link. Programs do not, and get the link's own page. */
@@ -9,8 +10,23 @@ const isBrowser = (c: Context): boolean => (c.req.header('accept') ?? '').includ
 export const leadsToBallot = (c: Context, { vote, isOver }: Notice): boolean =>
   Boolean(vote) && !isOver && isBrowser(c)
 
-/** This does not count as a use of the link. The ballot tells of an earlier use, as the link's own page would. */
-export function redirectToBallot(c: Context, meeting: number, key: string, usedAt: Date | null): Response {
-  const fragment = usedAt ? `#used=${usedAt.getTime()}` : ''
+/**
+ * This does not count as a use of the link. The ballot tells of an earlier use, as the link's own page would. A link that
+ * `isOnPaper` may have been scanned with a lent phone, so its visit ends as that by a typed code does.
+ */
+export function redirectToBallot(
+  c: Context,
+  meeting: number,
+  key: string,
+  { usedAt, isOnPaper }: Owner,
+): Response {
+  const told = [...(usedAt ? [`used=${usedAt.getTime()}`] : []), ...(isOnPaper ? ['code'] : [])]
+  const fragment = told.length > 0 ? `#${told.join('&')}` : ''
   return c.body(null, 303, { ...privateHeaders, location: `../../meeting/${meeting}/${key}/vote${fragment}` })
+}
+
+/** Tells the ballot to which `redirect` leads that a code was typed, so that it offers to end the visit. */
+export function asVisitByCode(c: Context, redirect: Response): Response {
+  if (isBrowser(c)) redirect.headers.set('location', `${redirect.headers.get('location')}#code`)
+  return redirect
 }

@@ -6,11 +6,14 @@ import { linkPath } from './addresses.ts'
 import { VoteClient } from './client.ts'
 import { VotePage } from './page.tsx'
 import { t } from './texts.ts'
+import { openVisit } from './visit.ts'
 
 const vault = openVault(pagePath)
 const page = document.getElementById('page') as HTMLElement
 const client = new VoteClient(linkPath, () => draw())
-const draw = (): void => render(<VotePage client={client} vault={vault} />, page)
+const visit = openVisit(vault, () => draw())
+const draw = (): void =>
+  render(visit?.isOver() ? null : <VotePage client={client} vault={vault} onEndVisit={visit?.end} />, page)
 
 document.documentElement.lang = t.language
 keepFocus()

@@ -36,7 +36,7 @@ type OverviewProps = VoteProps & {
 
 /** The page while there is nothing to mark: where the vote stands, what is stored, and what came of it. */
 export function Overview({ rows, signed, tracker, onChange, ...props }: OverviewProps): JSX.Element {
-  const { client, data } = props
+  const { client, data, onEndVisit } = props
   const { phase, kind, you, results, secret } = data
   const isBefore = phaseHas(phase, 'isUnopened')
   const isVoter = you.hasVote && !isPreview(data)
@@ -126,8 +126,9 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
           </a>
         </p>
       )}
-      {(onChange || results || kind === 'advance') && (
+      {(onChange || onEndVisit || results || kind === 'advance') && (
         <Footer class="step-foot">
+          {onEndVisit && <p class="hint">{t('visit.about')}</p>}
           {onChange && (
             <MainButton
               look={left > 0 ? 'main' : 'other'}
@@ -144,6 +145,13 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
             <a class="big" href={linkPath}>
               {t('meeting')}
             </a>
+          )}
+          {onEndVisit && (
+            <MainButton
+              look={left > 0 || results ? 'other' : 'main'}
+              label={t('visit.done')}
+              onPress={onEndVisit}
+            />
           )}
         </Footer>
       )}

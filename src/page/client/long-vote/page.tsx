@@ -1,18 +1,16 @@
 import type { JSX } from 'preact'
 import { useEffect, useMemo } from 'preact/hooks'
 import { MemberHeader } from '../kit/member-header.tsx'
-import type { Vault } from '../kit/vault.ts'
 import { Standing } from '../ballot/step.tsx'
 import { joinAddress } from './addresses.ts'
 import { isPreview } from './answers.ts'
-import type { VoteClient } from './client.ts'
 import { t } from './texts.ts'
-import { Voting } from './voting.tsx'
+import { type VoteProps, Voting } from './voting.tsx'
 import { HelpLink } from '../kit/help.tsx'
 import { LegalLinks } from '../kit/legal-links.tsx'
 
 /** A member's page of a vote that lasts days, or of the votes before a meeting. */
-export function VotePage({ client, vault }: { client: VoteClient; vault: Vault }): JSX.Element {
+export function VotePage({ client, vault, onEndVisit }: Omit<VoteProps, 'data'>): JSX.Element {
   const { trouble } = client
   const data = trouble === 'dead' ? null : client.data
   const title = data?.title ?? t('title')
@@ -35,7 +33,7 @@ export function VotePage({ client, vault }: { client: VoteClient; vault: Vault }
             <p>{t('refused.keyLost')}</p>
           </Standing>
         ) : data ? (
-          <Voting client={client} vault={vault} data={data} />
+          <Voting client={client} vault={vault} data={data} onEndVisit={onEndVisit} />
         ) : trouble === 'dead' ? (
           <Standing word={t('dead')}>
             <p>{t('dead.more')}</p>

@@ -7,7 +7,7 @@ import { randomId } from '../kit/id.ts'
 import { useKept } from '../kit/kept.ts'
 import type { Vault } from '../kit/vault.ts'
 import { Gauge } from '../ballot/gauge.tsx'
-import { Alarm, Standing } from '../ballot/step.tsx'
+import { Alarm, Link, Standing } from '../ballot/step.tsx'
 import { firstUse, linkPath } from './addresses.ts'
 import { answersIn, type Draft, fateOf, hasVoted, isPreview, replacing, type Row, rowsOf } from './answers.ts'
 import type { Change, VoteClient } from './client.ts'
@@ -23,7 +23,13 @@ import { Withdrawal } from './nominations.tsx'
 import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 import { timeOf } from './times.ts'
 
-export type VoteProps = { client: VoteClient; vault: Vault; data: VoteData }
+/** `onEndVisit` ends a visit by a printed code. Other visits have none. */
+export type VoteProps = {
+  client: VoteClient
+  vault: Vault
+  data: VoteData
+  onEndVisit?: (() => void) | undefined
+}
 
 const noDraft: Draft = {}
 
@@ -31,7 +37,7 @@ const noDraft: Draft = {}
 export function Voting(given: VoteProps): JSX.Element {
   const signed = useSigned(given.data, given.vault)
   const props = { ...given, data: withSignedNames(given.data, signed) }
-  const { client, vault, data } = props
+  const { client, vault, data, onEndVisit } = props
   const { secret, you } = data
   // The marks of a secret vote are never stored.
   const [inMemory, inStorage] = [useState(noDraft), useKept(vault, 'draft', noDraft)]
@@ -146,6 +152,11 @@ export function Voting(given: VoteProps): JSX.Element {
           onReview={review}
           onKeep={hasVoted(data) ? discard : null}
         />
+      )}
+      {step === 'form' && onEndVisit && (
+        <p class="step-links">
+          <Link onPress={onEndVisit}>{t('visit.leave')}</Link>
+        </p>
       )}
       {step === 'review' && (
         <Review

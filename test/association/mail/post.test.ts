@@ -77,7 +77,7 @@ test('members are invited, told what is stored, and sent the result; their link 
   assert.equal(await leadsTo(link), page)
   const letter = (await club.call('GET', `/meetings/${vote.id}/invitations/print?form=letters&member=${bo}`))
     .text
-  assert.match(letter, /Invitation to vote: Circular resolution.*Voting ends: .*Buy a boat\?/s)
+  assert.match(letter, /Invitation to vote: Circular resolution.*Buy a boat\?.*must reach us by /s)
   const code = new URLSearchParams({ code: /class="code">([^<]+)/.exec(letter)![1] })
 
   for (const _ of [1, 2]) await vote.cast(bo, no, [1, 0, -1], [2, 0, 1])

@@ -53,6 +53,12 @@ export const amendments: readonly Amendment[] = [
     reason: oneWording,
   },
   {
+    file: 'test/association/post.test.ts',
+    before: 'Voting ends: .*Buy a boat\\?/s',
+    after: 'Buy a boat\\?.*must reach us by /s',
+    reason: 'A letter names the questions first, and then says by when its form has to arrive.',
+  },
+  {
     file: 'test/association/results.test.ts',
     before: 'for (const text of [mail, minutes]) assert.ok(text.includes(onPage), `${onPage}\\n${text}`)',
     after:

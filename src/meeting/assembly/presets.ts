@@ -143,7 +143,7 @@ export const presets: Readonly<Record<PresetName, Rules>> = {
     noticeDays: 17,
     quorum: { at: 'vote', need: [5, 100], atLeast: true, persons: 3, represented: false },
     mandates: { allowed: false, perHolder: 1, until: 'end', presence: 'suspends' },
-    elections: { method: 'limited', order: 'name' },
+    elections: onEachName,
     majorities: {
       ordinary: { base: 'decided', ...moreThanHalf, tie: 'chair' },
       statutes: { ...ofDecided, need: [3, 4], atLeast: true },

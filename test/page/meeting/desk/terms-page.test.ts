@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { suite, test, type TestContext } from 'node:test'
 import type { WebSocketRoute } from 'playwright-core'
+import { fromPreset } from '../../../../src/page/client/forms/rules/rules.ts'
 import { presets } from '../../../../src/meeting/assembly/presets.ts'
 import { toldOf } from '../../../support/assembly.ts'
 import { assertAccessible, noChromium, picture, servePages, visit } from '../../../support/browser.ts'
@@ -172,7 +173,7 @@ suite('the terms of a question at the desk', { skip }, async () => {
 
   test('a contested election is proposed as a secret ballot with one cross, until the chair chooses', async (t) => {
     const { member, chair } = await atDesk(t, served, [
-      { type: 'rules', rules: { ...presets.uk, secretVotes: true } },
+      { type: 'rules', rules: fromPreset('uk', { ...presets.uk, secretVotes: true }) },
       { type: 'item', title: 'Treasurer', kind: 'election' },
       ...['Ada Adler', 'Ben Brown'].map((name) => ({ type: 'stand', item: 1, name })),
       ...underWay,

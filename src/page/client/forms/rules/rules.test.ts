@@ -23,3 +23,9 @@ test("a preset's notice replaces a shorter one, and rules with a shorter one are
     assert.deepEqual([presetOf(chosen[2]), presetOf({ ...chosen[2], noticeDays: 11 })], [name, undefined])
   }
 })
+
+test('pages offer the British rules with crosses, and still know those that a program has set', () => {
+  const chosen = fromPreset('uk', presets.uk)
+  assert.deepEqual([chosen.elections.method, presets.uk.elections.method], ['limited', 'each'])
+  assert.deepEqual([presetOf(chosen), presetOf(presets.uk)], ['uk', 'uk'])
+})

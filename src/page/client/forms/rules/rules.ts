@@ -19,10 +19,16 @@ export function asOwn(rules: Rules): Rules {
   return { ...rules, preset: null, source: isBorrowed ? '' : rules.source }
 }
 
+/** British societies elect by a cross for each seat. The preset that programs get keeps its yes or no for each name. */
+const offered: Readonly<Record<PresetName, Rules>> = {
+  ...presets,
+  uk: { ...presets.uk, elections: { method: 'limited', order: 'name' } },
+}
+
 /** A preset, with what `rules` say about this meeting alone. Choosing one must not publish withheld counts either. */
-export function fromPreset(name: PresetName, rules: Rules): Rules {
+export function fromPreset(name: PresetName, rules: Rules, among = offered): Rules {
   const { secretVotes, call, firstCall, firstCallDate, association, participation, elections } = rules
-  const preset = presets[name]
+  const preset = among[name]
   const { noticeDays = 0 } = rules
   return {
     ...preset,
@@ -37,7 +43,9 @@ export function fromPreset(name: PresetName, rules: Rules): Rules {
 }
 
 export const presetOf = (rules: Rules): PresetName | undefined =>
-  presetNames.find((name) => isAlike(rules, fromPreset(name, rules)))
+  presetNames.find((name) =>
+    [offered, presets].some((among) => isAlike(rules, fromPreset(name, rules, among))),
+  )
 
 /** The proxies that these rules do not allow. As on the server, a holder keeps the oldest. */
 export function voidUnder(rules: Rules, mandates: readonly Mandate[]): Mandate[] {

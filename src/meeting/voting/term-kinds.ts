@@ -130,8 +130,10 @@ export const termKinds = {
   leastBallots: {
     limits: { min: 1, max: 1_000_000 },
     conflicts: [{ when: (terms) => !isSecret(terms), answer: 'invalid' }],
-    form: 'said.leastBallots',
-    ballot: 'terms.leastBallots',
+    form: ({ leastBallots, byPost }) =>
+      leastBallots ? (byPost ? 'said.leastOnline' : 'said.leastBallots') : null,
+    ballot: ({ leastBallots, byPost }) =>
+      leastBallots ? (byPost ? 'terms.leastOnline' : 'terms.leastBallots') : null,
     minutes: { row: 9, label: 'long.leastBallots' },
     format: 4,
   },

@@ -13,6 +13,7 @@ import type { Open } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
 import { canMove, motionDeadline } from './motions.ts'
+import { withoutZeroOffset } from '../../../../texts/zone-name.ts'
 
 /** In the reader's own zone, as are the times in the talk. */
 const dayAndTime: Intl.DateTimeFormatOptions = {
@@ -43,7 +44,9 @@ export function Before({ state, open }: { state: State; open: Open }): JSX.Eleme
       <p class="step-over">
         {begins === undefined
           ? t('before.over')
-          : t('before.begins', { when: new Date(begins).toLocaleString(language, dayAndTime) })}
+          : t('before.begins', {
+              when: withoutZeroOffset(new Date(begins).toLocaleString(language, dayAndTime)),
+            })}
       </p>
       <Title>{t('youAre', { name: you?.name ?? '' })}</Title>
       <Proxies state={state} />

@@ -1,7 +1,6 @@
 import type { JSX } from 'preact'
 import type { WrittenQuestion } from '../../../../../meeting/long/data.ts'
-import { usualLeastBallots } from '../../../../../meeting/long/secret/data.ts'
-import type { NamelessCount } from '../../../../../meeting/voting/data.ts'
+import { minVoters, type NamelessCount } from '../../../../../meeting/voting/data.ts'
 import { isRanked } from '../../../../../meeting/voting/ranks.ts'
 import { papersIn } from '../../../forms/count/entry.ts'
 import { RankingsEntry } from '../../../forms/count/rankings.tsx'
@@ -43,7 +42,7 @@ export function PostalPapers({ desk, post, onDone }: StepProps): JSX.Element {
     <Form action={action} submit={t('post.enter')} onSubmit={enter}>
       <SetAside ticked={voters.filter(({ id }) => ticked.has(id))} />
       <p>{t('post.papers.about', { n: envelopes })}</p>
-      {envelopes < usualLeastBallots && <p class="caution">{t('post.few', { n: envelopes })}</p>}
+      {envelopes < minVoters && <p class="caution">{t('post.few', { n: envelopes })}</p>}
       {questions.map((question) => {
         const { item, label } = question
         const count = countOf(question)

@@ -49,10 +49,8 @@ export function checkIn(
   const isExposed = way === 'paper' && wouldBeExposed(meeting, member)
   const agreed = isExposed && fewAgree && by.admin && poll ? recordAgreed(meeting, poll, by, member) : null
   const ofVote = agreed ?? (way || wasMistake ? correctHands(meeting, member, way) : null)
-  if (way === null && wasMistake && (before ?? ofVote)) {
-    const undone = undoCheckIn(meeting, by, member, name)
-    return ofVote ? both(undone, ofVote) : undone
-  }
+  if (way === null && wasMistake && (before ?? ofVote))
+    return withVote(undoCheckIn(meeting, by, member, name), ofVote)
   if (before === way) return ofVote ?? changeIn('hall', [])
   const belongs =
     isEntitled(roll, member) ||
@@ -70,9 +68,16 @@ export function checkIn(
     { member, way, by: by.id },
     { type: 'checkedIn', member, way },
   )
-  const made = ofVote ? both(checkedIn, ofVote) : checkedIn
+  const made = withVote(checkedIn, ofVote)
   const revoked = before === null && revokeOnJoin(meeting, [member])
   return revoked ? both(made, revoked) : made
+}
+
+/** `both` keeps only one write of each part, and these are two of the hall's. */
+function withVote(ofDoor: Change, ofVote: Change | null): Change {
+  if (!ofVote) return ofDoor
+  const all = [ofDoor, ofVote].flatMap(({ write }) => write.parts?.hall ?? [])
+  return both(both(ofDoor, ofVote), changeIn('hall', [], { all }))
 }
 
 function undoCheckIn({ poll }: Meeting, by: Attendee, member: MemberId, name: string): Change {

@@ -13,6 +13,12 @@ export const postalCountIn = ({
 }: LongFacts): Extract<Incident, { type: 'postCounted' }> | undefined =>
   incidents.find((one) => one.type === 'postCounted')
 
+/** How many opened envelopes a question's count has neither as a valid paper nor as an invalid one. */
+export function missingPostalPapers(long: LongFacts | undefined, { totals }: MinutesPoll): number {
+  if (!long || !totals?.post) return 0
+  return long.voted.onPaper - papersIn(totals.post) - (totals.post.invalid ?? 0)
+}
+
 function isAmong({ heads, rankings: piles = [] }: Pooled, { totals, rankings = [] }: NamelessCount): boolean {
   if (totals)
     return (

@@ -11,6 +11,8 @@ export type UndoneCheckIn = Readonly<{
   by: string
   /** The decided questions that counted somebody only because of it, each with those members. */
   questions: readonly { poll: MinutesPoll; electors: Elector[] }[]
+  /** The decided questions in its time, each with the members whose votes it took from a device to the tellers. */
+  keptOffline: readonly { poll: MinutesPoll; electors: Elector[] }[]
   /** Whether one of their votes was counted, or may have been among the hall's totals. */
   hasVoted: boolean
 }>
@@ -19,12 +21,37 @@ const overlaps = ({ came, went }: Stay, { opened, ended }: MinutesPoll): boolean
   (ended === null || Date.parse(came) <= Date.parse(ended)) &&
   (went === null || Date.parse(went) >= Date.parse(opened))
 
-/** Totals name nobody. A vote is surely not among them only if it was undone before they were confirmed, and they leave room. */
-function mayBeInTotals({ id, hall, decision, advance }: MinutesPoll, member: number, stay: Stay): boolean {
+const electorsOf = ({ electors = [] }: MinutesPoll, attendee: Attendee): Elector[] =>
+  electors.filter(({ id, holder }) => id === attendee.id || holder === attendee.name)
+
+const wasThereAnyway = ({ stays }: Attendee, poll: MinutesPoll): boolean =>
+  stays.some((other) => !other.undone && overlaps(other, poll))
+
+const isInHall = ({ hall, decision, advance }: MinutesPoll, member: number): boolean =>
+  !advance?.voters.includes(member) && Boolean(decision?.manner ?? hall?.voters.includes(member))
+
+/** How many votes the hall had only through check-ins that were undone before its count. */
+function countUndoneInHall(mistaken: readonly Attendee[], poll: MinutesPoll): number {
+  const members = mistaken
+    .filter((one) => one.stays.some(({ undone }) => undone?.beforeCountOf === poll.id))
+    .filter((one) => !wasThereAnyway(one, poll))
+    .flatMap((one) => electorsOf(poll, one).map(({ id }) => id))
+  return new Set(members.filter((member) => isInHall(poll, member))).size
+}
+
+/** Totals name nobody. A vote is surely not among them only if it was undone before they were confirmed, and they leave room for all such. */
+function mayBeInTotals(
+  poll: MinutesPoll,
+  member: number,
+  stay: Stay,
+  mistaken: readonly Attendee[],
+): boolean {
+  const { id, hall, decision } = poll
   const sums = decision?.outcome?.hall
   if (!hall || !sums || !(hall.totals ?? hall.rankings ?? hall.together)) return false
-  if (advance?.voters.includes(member) || !(decision.manner ?? hall.voters.includes(member))) return false
-  return stay.undone?.beforeCountOf !== id || sums.cast + (hall.invalid ?? 0) >= sums.voters
+  if (!isInHall(poll, member)) return false
+  if (stay.undone?.beforeCountOf !== id) return true
+  return sums.cast + (hall.invalid ?? 0) > sums.voters - countUndoneInHall(mistaken, poll)
 }
 
 function hasVotedIn(
@@ -32,30 +59,51 @@ function hasVotedIn(
   electors: readonly Elector[],
   { name }: Attendee,
   stay: Stay,
+  mistaken: readonly Attendee[],
 ): boolean {
   const { votes, ballots, advance } = poll
   const isCast = ({ id }: Elector): boolean =>
     (votes?.some((vote) => vote.id === id) === true && !advance?.voters.includes(id)) ||
     ballots?.papers.some((paper) => paper.id === id) === true ||
-    mayBeInTotals(poll, id, stay)
+    mayBeInTotals(poll, id, stay, mistaken)
   return electors.some(isCast) || votes?.some(({ by }) => by === name) === true
 }
 
-function undoneOf(polls: readonly MinutesPoll[], attendee: Attendee, stay: Stay, by: string): UndoneCheckIn {
-  const isTheirs = ({ id, holder }: Elector): boolean => id === attendee.id || holder === attendee.name
-  const wasThereAnyway = (poll: MinutesPoll): boolean =>
-    attendee.stays.some((other) => !other.undone && overlaps(other, poll))
-  const questions = polls
-    .filter((poll) => poll.decision?.outcome && overlaps(stay, poll) && !wasThereAnyway(poll))
-    .map((poll) => ({ poll, electors: poll.electors?.filter(isTheirs) ?? [] }))
-  const hasVoted = questions.some(({ poll, electors }) => hasVotedIn(poll, electors, attendee, stay))
-  return { attendee, stay, by, questions, hasVoted }
+/** A vote never comes back from the tellers, so somebody who was there with a device could not cast it. */
+function keptOfflineIn(poll: MinutesPoll, attendee: Attendee, stay: Stay): Elector[] {
+  const isOnPaperAnyway = attendee.stays.some(
+    (other) => !other.undone && other.hall === 'paper' && overlaps(other, poll),
+  )
+  if (stay.hall !== 'paper' || isOnPaperAnyway || !wasThereAnyway(attendee, poll)) return []
+  return electorsOf(poll, attendee).filter(({ id }) => poll.hall?.voters.includes(id))
 }
 
-export const undoneCheckIns = ({ attendance, polls }: Facts): UndoneCheckIn[] =>
-  attendance.flatMap((attendee) =>
-    attendee.stays.flatMap((stay) => (stay.undone ? undoneOf(polls, attendee, stay, stay.undone.by) : [])),
+function undoneOf(
+  polls: readonly MinutesPoll[],
+  attendee: Attendee,
+  stay: Stay,
+  by: string,
+  mistaken: readonly Attendee[],
+): UndoneCheckIn {
+  const during = polls.filter((poll) => poll.decision?.outcome && overlaps(stay, poll))
+  const questions = during
+    .filter((poll) => !wasThereAnyway(attendee, poll))
+    .map((poll) => ({ poll, electors: electorsOf(poll, attendee) }))
+  const keptOffline = during.map((poll) => ({ poll, electors: keptOfflineIn(poll, attendee, stay) }))
+  const hasVoted = questions.some(({ poll, electors }) =>
+    hasVotedIn(poll, electors, attendee, stay, mistaken),
   )
+  return { attendee, stay, by, questions, keptOffline, hasVoted }
+}
+
+export function undoneCheckIns({ attendance, polls }: Facts): UndoneCheckIn[] {
+  const mistaken = attendance.filter(({ stays }) => stays.some(({ undone }) => undone))
+  return mistaken.flatMap((attendee) =>
+    attendee.stays.flatMap((stay) =>
+      stay.undone ? undoneOf(polls, attendee, stay, stay.undone.by, mistaken) : [],
+    ),
+  )
+}
 
 /** The attendance without the check-ins that were mistakes. Somebody whose vote was counted stays present. */
 export function presentIn(facts: Facts): Attendee[] {

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { presets } from '../../../src/meeting/assembly/presets.ts'
 import { ask, houseRules, toldOf } from '../../support/assembly.ts'
+import { LongVote } from '../../support/long-vote.ts'
 import { give } from '../../support/officers.ts'
 import { motion, RealMeeting } from '../../support/real-meeting.ts'
 import { until } from '../../support/until.ts'
@@ -95,6 +97,53 @@ test('somebody whose vote was counted stays present, and an earlier stay is not 
   assert.deepEqual(
     facts.attendance.find(({ name }) => name === 'Eli').stays.map(({ undone }) => undone),
     [undefined, { by: 'Sue' }],
+  )
+})
+
+test('a note tells of a phone and a proxy that lost their votes through a mistaken check-in', async () => {
+  await meeting.call(agenda, { mandates: { ...houseRules.mandates, presence: 'revokes' } })
+  await club.join(meeting.id, ids.Ada)
+  await meeting.give({ type: 'mandate', principal: ids.Eli, holder: ids.Bo })
+  await meeting.open('Bo', 'Cleo', 'Dag')
+  await meeting.arrive('Eli')
+  await meeting.give(mistake('Eli'))
+  await meeting.put('Roof', { hallTotals: true }, async (poll) => {
+    await meeting.arrive('Ada')
+    await toldOf(meeting.desk, 'papercount', (told) => told?.voters.some(({ name }) => name === 'Ada'))
+    await meeting.give(mistake('Ada'), ...count(poll, [2, 1, 0]))
+  })
+  const { short } = await meeting.finish()
+  assert.match(flat(short), /Ada was unable to vote online, because of a check-in that Sue undid/)
+  assert.match(flat(short), /The proxy of Eli ended through a check-in that Sue undid/)
+})
+
+test('two mistaken check-ins stay present if the totals need one of their hands', async () => {
+  await meeting.call(agenda)
+  await meeting.open('Ada', 'Bo', 'Cleo', 'Dag')
+  await meeting.put('Roof', { manner: 'hands' }, (poll) =>
+    meeting.give(mistake('Cleo'), mistake('Dag'), ...count(poll, [2, 1, 0])),
+  )
+  const { text } = await meeting.finish()
+  assert.equal(flat(text).split('Still listed as present').length - 1, 2)
+})
+
+test('a check-in is stored also where it gives a vote in advance back, or cancels it again', async () => {
+  await meeting.call(agenda, { advance: { ...presets['fr-copro'].advance, replacedBy: 'attending' } })
+  const answers = [{ item: meeting.item('Roof').id, choice: 1 }]
+  for (const name of ['Dag', 'Eli'])
+    assert.equal((await new LongVote(club, meeting.id, '').as(ids[name], 'answers', { answers })).status, 200)
+  await meeting.open('Bo', 'Cleo', 'Dag', 'Eli')
+  const { tally } = await meeting.put('Roof', { hallTotals: true }, async (poll) => {
+    await meeting.give(mistake('Dag'), mistake('Eli'))
+    await meeting.arrive('Dag')
+    await meeting.give(...count(poll, [3, 0, 0]))
+  })
+  assert.deepEqual(tally, [3, 1, 0])
+  const { short, facts } = await meeting.finish()
+  assert.match(flat(short), /Present: Bo, Cleo, Dag\. /)
+  assert.deepEqual(
+    facts.attendance.find(({ name }) => name === 'Dag').stays.map(({ undone }) => undone?.by),
+    ['Sue', undefined],
   )
 })
 

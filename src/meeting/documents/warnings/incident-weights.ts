@@ -21,6 +21,7 @@ export type Irregularity = Readonly<{
     | 'runOffRepeated'
     | 'runOffErased'
     | 'countedAlone'
+    | 'envelopesRemoved'
   /** Which decisions it concerns. Without any of these it concerns all. */
   title?: string
   item?: number
@@ -237,7 +238,8 @@ const weights: { readonly [Type in IncidentType]: Weight<Type> } = {
   collecting: 'full',
   collected: 'full',
   awaitsPost: 'full',
-  slipsChanged: 'full',
+  // By then those who count know what the papers say.
+  slipsChanged: { always: ({ added, removed }) => (removed > added ? { lead: 'envelopesRemoved' } : null) },
   postCounted: {
     always: ({ enteredBy, by, isLinkSeen }) =>
       enteredBy === by || isLinkSeen ? { lead: 'countedAlone' } : null,

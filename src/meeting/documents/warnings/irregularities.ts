@@ -5,6 +5,7 @@ import incidentsInEnglish from '../../../texts/en/incidents.json' with { type: '
 import type { Incident } from '../../incidents/kinds.ts'
 import { incidentText } from '../../incidents/words.ts'
 import type { MinutesFacts, MinutesPoll } from '../../minutes/facts.ts'
+import { missingPostalPapers } from '../../minutes/postal.ts'
 import type { Wording } from '../minutes/wording.ts'
 import { changedPassages, isSlip, type Passage } from './changed-words.ts'
 import { type Irregularity, irregularityIn } from './incident-weights.ts'
@@ -63,6 +64,8 @@ export function irregularitiesAt(facts: MinutesFacts, poll: MinutesPoll, wording
   if (annulled.some((other) => isOnSameMatter(facts, poll, other)))
     details.set(t('always.annulled'), new Set())
   if (reopened) details.set(t('always.reopened'), new Set())
+  const missing = missingPostalPapers(facts.long, poll)
+  if (missing > 0) details.set(t('always.papersMissing', { n: missing }), new Set())
   for (const incident of incidentsIn(facts)) {
     const found = irregularityIn(incident)
     if (!found || !concerns(found, facts, poll)) continue

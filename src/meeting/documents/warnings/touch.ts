@@ -9,6 +9,8 @@ export type TouchKind =
   | 'replaced'
   | 'advanceDropped'
   | 'checkInUndone'
+  | 'keptOffline'
+  | 'proxyLost'
 
 /** What an officer did to one member's vote, or to `count` votes of members who are not named. */
 export type Touch = Readonly<

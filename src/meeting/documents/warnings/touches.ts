@@ -2,7 +2,7 @@
 
 import type { Incident } from '../../incidents/kinds.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
-import { undoneCheckIns } from '../../minutes/presence.ts'
+import { type UndoneCheckIn, undoneCheckIns } from '../../minutes/presence.ts'
 import { isBoardsDischarge } from '../../voting/item-kinds.ts'
 import { touchesIn } from './incident-weights.ts'
 import type { Touch, TouchKind } from './touch.ts'
@@ -72,20 +72,37 @@ const formsInAdvance = ({ advanceVoters = [] }: MinutesFacts): Touch[] =>
     enteredBy ? [{ kind: 'paper', member: id, name, by: enteredBy, at }] : [],
   )
 
-/** Such a member was in a question's quorum and among those who could vote, and may not have been there. */
-const mistakenCheckIns = (facts: MinutesFacts): Touch[] =>
-  undoneCheckIns(facts).flatMap(({ by, questions }) =>
-    questions.flatMap(({ poll: { opened, decision }, electors }) =>
-      electors.map(({ id, name }): Touch => ({
-        kind: 'checkInUndone',
-        member: id,
-        name,
-        by,
-        at: opened,
-        ...(decision && { number: decision.number }),
-      })),
-    ),
+const touchesAt = (kind: TouchKind, by: string, questions: UndoneCheckIn['questions']): Touch[] =>
+  questions.flatMap(({ poll: { opened, decision }, electors }) =>
+    electors.map(({ id, name }): Touch => ({
+      kind,
+      member: id,
+      name,
+      by,
+      at: opened,
+      ...(decision && { number: decision.number }),
+    })),
   )
+
+/** The rules may end a proxy when its member arrives, and undoing the check-in does not bring it back. Moments have whole seconds. */
+function lostProxy({ rules, mandates }: MinutesFacts, { attendee, stay, by }: UndoneCheckIn): Touch[] {
+  const { id, name } = attendee
+  const hasEnded = mandates.some(
+    ({ principal, ended }) =>
+      principal === name && ended !== null && Math.abs(Date.parse(ended) - Date.parse(stay.came)) <= 1000,
+  )
+  return hasEnded && rules.mandates.presence === 'revokes'
+    ? [{ kind: 'proxyLost', member: id, name, by, at: stay.came }]
+    : []
+}
+
+/** Such a member was in a question's quorum and may not have been there, or has lost their way of voting. */
+const mistakenCheckIns = (facts: MinutesFacts): Touch[] =>
+  undoneCheckIns(facts).flatMap((one) => [
+    ...touchesAt('checkInUndone', one.by, one.questions),
+    ...touchesAt('keptOffline', one.by, one.keptOffline),
+    ...lostProxy(facts, one),
+  ])
 
 /** Gives an id to a touch that has only a name, and the other way round, so that each member counts once. */
 function identified(touches: Touch[], facts: MinutesFacts): Touch[] {

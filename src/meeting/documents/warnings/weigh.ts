@@ -24,6 +24,7 @@ type Decision = NonNullable<MinutesPoll['decision']>
 const endedByPresence: ReadonlySet<TouchKind> = new Set([
   'proxyEntered',
   'proxyEnded',
+  'proxyLost',
   'removed',
   'holderGone',
   'uninvited',

@@ -9,6 +9,7 @@ import { wasLinkSeenNeedlessly } from '../../../secretariat/seen-links.ts'
 import { readHolds, recordIncident } from '../../incidents/store.ts'
 import type { MemberId } from '../../model/member.ts'
 import { refuse } from '../../model/rejections.ts'
+import { findOwnMember } from '../../store/clerks.ts'
 import { hasBallot } from '../../store/turnout.ts'
 import { namelessCount } from '../../voting/nameless-count.ts'
 import { papersIn } from '../../voting/totals.ts'
@@ -34,6 +35,15 @@ async function readPostalVoters(sql: ISql, vote: Vote): Promise<DeskPost['voters
     .map((one) => ({ ...one, name: withoutDirections(one.name) }))
 }
 
+/** An organiser who is also in charge of the vote is one person, on whichever link. */
+async function isOwnEntry(sql: ISql, { meeting }: Vote, { entry }: Post, officer: Officer): Promise<boolean> {
+  if (!entry) return false
+  if (entry.by === officer.name) return true
+  const [chair, name] = officer.type === 'chair' ? [officer.id, entry.by] : [entry.chair, officer.name]
+  const [organiser] = await sql<{ id: number }[]>`select id from plenum.organiser where name = ${name}`
+  return organiser !== undefined && (await findOwnMember(sql, meeting, organiser.id)) === chair
+}
+
 /** As in the hall, an officer may confirm their own count unless the rules forbid it. A candidate may not. */
 async function ownCountRefusal(sql: ISql, vote: Vote, officer: Officer): Promise<Refused | null> {
   if (vote.rules.countedByTwo) return new Refused(refuse('countedByTwo'), 403)
@@ -42,8 +52,9 @@ async function ownCountRefusal(sql: ISql, vote: Vote, officer: Officer): Promise
 
 export async function showPost(sql: ISql, vote: Vote, officer: Officer): Promise<{ post?: DeskPost }> {
   if (!isWaitingForPost(vote)) return {}
-  const { slips, toOpen, entry } = await readPost(sql, vote.meeting)
-  const isOwn = entry?.by === officer.name
+  const post = await readPost(sql, vote.meeting)
+  const { slips, toOpen, entry } = post
+  const isOwn = await isOwnEntry(sql, vote, post, officer)
   const isReady = entry !== null && !entry.isOutdated
   return {
     post: {
@@ -133,7 +144,8 @@ export async function confirmPostalCount(tx: ISql, vote: Vote, version: number, 
   if (!entry) throw new Refused(refuse('nothingEntered'), 409)
   if (entry.version !== version) throw new Refused(refuse('countChanged'), 409)
   if (entry.isOutdated) throw refused('otherEnvelopes')
-  const refusal = entry.by === by.name && (await ownCountRefusal(tx, vote, by))
+  const isOwn = await isOwnEntry(tx, vote, post, by)
+  const refusal = isOwn && (await ownCountRefusal(tx, vote, by))
   if (refusal) throw refusal
   await tx`update plenum.postal_count set is_confirmed = true where meeting_id = ${meeting}`
   await recordIncident(tx, meeting, {
@@ -141,7 +153,7 @@ export async function confirmPostalCount(tx: ISql, vote: Vote, version: number, 
     envelopes: entry.envelopes,
     setAside,
     enteredBy: entry.by,
-    by: by.name,
+    by: isOwn ? entry.by : by.name,
     ...((await isOnSeenLink(tx, vote, post, by)) && { isLinkSeen: true }),
   })
   await takeStep(tx, vote, closingUnlessHeld(await readHolds(tx, meeting, vote)))

@@ -193,6 +193,22 @@ test('a candidate cannot count alone, and a chair whose link was seen is no seco
   assert.match(await textOf(vote, '?form=short'), /One person alone may.*An organiser had seen the link/)
 })
 
+test('the short minutes tell of envelopes that were taken out or not counted, and of one person with two links', async () => {
+  const [olga] = await club.addMembers([{ name: 'Olga Berg', email: 'olga@example.org' }])
+  const { vote } = await make({ chair: olga, questions: [...questions, motion('Buy?')] })
+  await enterPost(vote, others, totals([0, 4]), totals([0, 4, 0]))
+  await vote.desk('slips', { remove: [flo], reason })
+  const version = await enterPost(vote, [], { ...totals([0, 2]), invalid: 1 }, totals([1, 0, 0]))
+  assert.equal((await vote.as(olga, 'desk')).json.post.isOwn, true)
+  assert.equal((await vote.as(olga, 'postconfirm', { version })).status, 200)
+  await vote.reaches('over')
+  const short = await textOf(vote, '?form=short')
+  assert.match(short, /envelopes were taken out after their papers had been counted.*0 added, 1 removed/)
+  assert.match(short, /Buy\?.*The count lacks the papers of 2 postal envelopes that were opened/)
+  assert.equal(short.split('The count lacks').length, 2)
+  assert.match(short, /One person alone may have counted/)
+})
+
 test('no envelope is opened while too few have voted online', async () => {
   const people = await make({}, { leastBallots: 2 })
   const { vote } = people

@@ -23,8 +23,9 @@ export function ConfirmPost({ client, data, linkPath }: Props): JSX.Element | nu
   // The page's own next look tries again.
   useEffect(() => void load().catch(() => null), [data.now])
   if (!post) return null
-  const { entry, mayConfirm } = post
-  if (!entry || !mayConfirm) return <p class="notice">{t('post.awaited')}</p>
+  const { entry, isOwn, mayConfirm } = post
+  if (!entry || !mayConfirm)
+    return <p class="notice">{t(isOwn && !entry?.isOutdated ? 'post.own' : 'post.awaited')}</p>
   const { version } = entry
   // The client takes each answer for a member's data, and this route answers with the officers'.
   const confirm = async (): Promise<void> => {

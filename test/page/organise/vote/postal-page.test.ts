@@ -6,6 +6,7 @@ import { makeElection } from '../../../support/election.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { election } from '../../../support/long-vote.ts'
 import { link, see, tick, write } from '../../../support/organise-vote.ts'
+import { enterPost, totals } from '../../../support/postal.ts'
 import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
 import { currentRuntime } from '../../../support/server.ts'
 import { assertAtTop, lookAgain, reach } from '../../../support/vote-page.ts'
@@ -25,10 +26,7 @@ test(
     })
     const names = ['Ada Berg', 'Bo Dahl', 'Cy Frost', 'Di Holm', 'Ed Lund', 'Hal Orr']
     const [ada, bo, , , , hal] = await club.addMembers(names.map((name, n) => ({ name, number: `${n + 1}` })))
-    const questions = [
-      election('Chair', ['Pia', 'Quin'], 'single'),
-      election('Warden', ['Rae', 'Sol'], 'schulze'),
-    ]
+    const questions = [election('Chair', ['Pia', 'Quin']), election('Warden', ['Rae', 'Sol'], 'schulze')]
     const people = await makeElection(club, { chair: ada, questions, terms: { byPost: true } })
     const { vote } = people
     await people.cast(bo, [1, 0], [1, 2])
@@ -89,3 +87,32 @@ test(
     await page.getByRole('heading', { name: 'Minutes' }).waitFor()
   },
 )
+
+test('whoever is in charge, and may not confirm their own count, is told what to do', { skip }, async (t) => {
+  const club = await openAssociation(t, ['-rate', '0'])
+  await club.ok('PUT', '/association', {
+    name: 'Allotments',
+    language: 'en',
+    zone: 'UTC',
+    organiser: 'Ada Berg',
+  })
+  const names = ['Ada Berg', 'Bo Dahl', 'Cy Frost', 'Di Holm', 'Ed Lund']
+  const [ada, bo] = await club.addMembers(names.map((name) => ({ name })))
+  const questions = [election('Chair', ['Ada Berg', 'Bo Dahl'])]
+  const { vote } = await makeElection(club, { chair: ada, questions, terms: { byPost: true } })
+  await enterPost(vote, [bo], totals([1, 0]))
+  const browser = await launchChromium()
+  t.after(() => browser.close())
+
+  const page = await club.visit(t, browser, `vote/${vote.id}/post`, { viewport: laptop })
+  await assertInSight(page.getByText(/^Are you in charge yourself/))
+  await see(page, 'post-hand-over')
+  await press(link(page, 'Back'))
+  await press(button(page, 'More'))
+  await assertInSight(button(page, 'Hand over'))
+
+  const phone = await openPage(t, browser, club.plenum, `${await vote.pathOf(ada)}/vote`, {
+    viewport: smallPhone,
+  })
+  await assertInSight(phone.getByText('You entered this count, so somebody else has to confirm it.'))
+})

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import type { Totals } from '../../../../meeting/voting/data.ts'
+import { maxMarks } from '../../../../meeting/voting/marks.ts'
 import { sumOf } from '../../live/results.ts'
 import { answersOf, type Asked } from '../../ballot/terms.ts'
 import type { EntryProps } from './entry.ts'
@@ -12,7 +13,7 @@ export function noTotals({ answers, election }: Asked): Totals {
 
 /** Where a paper can have several marks, the number of papers does not follow from the totals. */
 const hasManyMarks = ({ election, answers }: Asked): boolean =>
-  election !== undefined && election.method !== 'single' && answers.length > 1
+  election !== undefined && maxMarks(election, answers.length) > 1
 
 type Row = readonly [label: string, value: number, changed: (value: number) => Partial<Totals>]
 

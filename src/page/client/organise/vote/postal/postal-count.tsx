@@ -49,6 +49,11 @@ function Confirming({ desk: { meeting, questions }, post, onDone }: StepProps): 
   return (
     <>
       <p role="status">{isOwn ? t('post.awaitsOther') : countText('count.check', { name: entry.by })}</p>
+      {isOwn && !mayConfirm && (
+        <p>
+          {t('post.handOver')} <a href={`#vote/${meeting}`}>{t('back')}</a>
+        </p>
+      )}
       <section class="card stack">
         <PostalEntry post={post} questions={questions} />
       </section>

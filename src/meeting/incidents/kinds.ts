@@ -260,6 +260,8 @@ export const incidentKinds = {
   collecting: kind<{ until: string }>({ shown: 'all', mailed: ['chairs'] }),
   collected: kind<By>({}),
   awaitsPost: kind<object>({ mailed: ['chairs'] }),
+  // From then on officers know the postal totals, also if the vote is never counted.
+  postEntered: kind<By & { version: number }>({}),
   slipsChanged: kind<Reasoned & { added: number; removed: number }>({}),
   // `by` has confirmed it. `isLinkSeen`: one of the two was in charge, and an organiser has seen their link.
   postCounted: kind<By & { enteredBy: string; envelopes: number; setAside: number; isLinkSeen?: true }>({}),

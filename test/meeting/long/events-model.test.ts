@@ -114,7 +114,7 @@ class Model {
     const papers = listed.flatMap((member) => (answers.has(member) ? [] : { member, ...this.draw(member) }))
     const countOf = (field) => totals([0, 1, 2].map((n) => papers.filter((one) => one[field] === n).length))
     const version = await enterPost(this.served, listed, countOf('side'), countOf('name'))
-    incidents.push('awaitsPost')
+    incidents.push('awaitsPost', 'postEntered')
     await this.act('postconfirm', { version }, 'postCounted')
     for (const paper of papers) answers.set(paper.member, paper)
   }

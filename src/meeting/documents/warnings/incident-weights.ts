@@ -238,6 +238,7 @@ const weights: { readonly [Type in IncidentType]: Weight<Type> } = {
   collecting: 'full',
   collected: 'full',
   awaitsPost: 'full',
+  postEntered: 'full',
   // By then those who count know what the papers say.
   slipsChanged: { always: ({ added, removed }) => (removed > added ? { lead: 'envelopesRemoved' } : null) },
   postCounted: {

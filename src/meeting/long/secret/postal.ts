@@ -124,6 +124,7 @@ export async function enterPostalCount(tx: ISql, vote: Vote, sent: SentCount, by
     values (${meeting}, 1, ${toOpen.length}, ${JSON.stringify(counts)}::text::jsonb, ${by.name}, ${by.type === 'chair' ? by.id : null})
     on conflict (meeting_id) do update set version = known.version + 1, envelopes = excluded.envelopes, counts = excluded.counts,
       entered_by = excluded.entered_by, entered_by_chair = excluded.entered_by_chair`
+  await recordIncident(tx, meeting, { type: 'postEntered', version: (entry?.version ?? 0) + 1, by: by.name })
 }
 
 /** An organiser who has seen the link of the person in charge could be both of the two. */

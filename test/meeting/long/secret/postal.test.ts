@@ -175,7 +175,10 @@ test('a count is refused unless it fits the envelopes, and nobody confirms what 
     ],
   )
   assert.match(await textOf(vote, '?form=short'), /One person alone may have counted the postal ballots/)
-  assert.match(await textOf(vote), /Olga changed the ticked slips \(1 added, 1 removed\)/)
+  assert.match(
+    await textOf(vote),
+    /Olga entered another count.*Olga changed the ticked slips \(1 added, 1 removed\)/,
+  )
   assert.equal((await verifyBoth((await vote.minutes()).json)).status, 0)
 })
 

@@ -73,7 +73,7 @@ suiteInEachFont('what a member must be able to read', { skip }, async (font) => 
       { type: 'endpoll' },
     )
     for (const [name, one] of Object.entries({ phone: page, screen })) {
-      await assertInSight(one.getByText('Auf Papier: 1 Ja, 0 Nein'))
+      await assertInSight(one.getByText('Per Handzeichen: 1 Ja, 0 Nein'))
       await picture(one, `parts-${name}`)
       assert.deepEqual(await brokenIn(one, '.decided'), [])
       assert.equal(await one.locator('.decided').getByText('2 Ja, 0 Nein').count(), 1)

@@ -45,6 +45,8 @@ suiteInEachFont('flat owners in the browser', { skip }, async (font) => {
     await press(button(chair, 'Prepare a general meeting'))
     await startFromPreset(chair, 'German flat owners')
     await assertInSight(chair.getByText(/WEG §§ 21.*Left out/))
+    // Wherever else the form stands, the buttons may cover a part of a field.
+    await chair.locator('.prepare-rules').evaluate((form) => form.scrollIntoView({ block: 'end' }))
     await lookAt(chair, 'shares-rules')
     await press(button(chair, 'Use these rules'))
 

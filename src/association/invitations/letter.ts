@@ -74,9 +74,10 @@ function subjectOf(notice: Notice, t: InvitationTexts): string {
   return p(isElection(notice) ? 'print.election' : 'print.subject', { title })
 }
 
-function meetingMatter(notice: Notice, t: InvitationTexts): Markup {
+function meetingMatter(notice: Notice, notes: ReadonlyMap<number, string>, t: InvitationTexts): Markup {
   const items = notice.agenda.map(
-    (item) => markup`<li dir="auto">${itemLine(item)}${paragraphs([item.text])}</li>`,
+    (item) =>
+      markup`<li dir="auto">${itemLine(item)}${paragraphs([item.text, notes.get(item.id) ?? ''])}</li>`,
   )
   const agenda =
     items.length === 0 ? null : markup`<div><h3>${t('notice.agenda')}</h3><ul>${items}</ul></div>`
@@ -100,7 +101,7 @@ export function lettersFor(
   t: InvitationTexts,
 ): (card: Card, enclosed: Enclosures) => Markup {
   const { association, sender, papers, wording, vote } = notice
-  const matter = vote ? voteMatter(notice, notes) : meetingMatter(notice, t)
+  const matter = vote ? voteMatter(notice, notes) : meetingMatter(notice, notes, t)
   const named =
     papers.length === 0 ? '' : t('print.papers', { names: t.list(papers.map(({ name }) => name)) })
   const today = dayText(new Date(), notice, t)

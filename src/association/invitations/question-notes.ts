@@ -1,10 +1,11 @@
-// Says in an invitation what each motion of a long vote needs to carry, and who stands for how many seats in each election.
+// Says in an invitation what each motion of a long vote needs to carry, and who stands in each election.
 import type { ISql } from 'postgres'
 import { type Majority, neededOf } from '../../counting/majority.ts'
 import {
   countElectors,
   namesOn,
   type Question,
+  readStandingNames,
   readVote,
   shownQuestion,
   type Vote,
@@ -72,10 +73,15 @@ function needsText(vote: Vote, question: Question, of: number, p: PostTexts): st
 /** The sentences by item. */
 export async function readQuestionNotes(sql: ISql, notice: Notice): Promise<Map<number, string>> {
   const vote = await readVote(sql, notice.id)
-  if (!vote) return new Map()
+  const p = postTextsIn(notice.language)
+  if (!vote) {
+    const standing = await readStandingNames(sql, notice.id)
+    return new Map(
+      Array.from(standing, ([item, names]) => [item, p('standing', { names: namesText(names, p) })]),
+    )
+  }
   // The voters of a vote that opens later can still change.
   const isSettled = notice.start <= new Date() && (vote.isFixed || notice.vote?.isDraft)
   const counts = isSettled ? await countElectors(sql, vote) : null
-  const p = postTextsIn(notice.language)
   return new Map(vote.questions.map((one) => [one.item, needsText(vote, one, counts?.get(one.item) ?? 0, p)]))
 }

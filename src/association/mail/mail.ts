@@ -85,7 +85,14 @@ const papersOf = (notice: Notice, own: string, occasion: Occasion, t: Invitation
     notice.papers.map(({ id, name }) => link(name, `${own}/papers/${id}`)),
   )
 
-function meetingBody(notice: Notice, holder: Holder, occasion: Occasion, base: string): Body {
+async function meetingBody(
+  sql: ISql,
+  notice: Notice,
+  holder: Holder,
+  occasion: Occasion,
+  base: string,
+): Promise<Body> {
+  const notes = notice.agenda.some((item) => item.isElection) ? await readQuestionNotes(sql, notice) : null
   const [t, f] = [textsIn(notice.language), formTextsIn(notice.language)]
   const [join, own] = [linkOf(base, notice.id, holder.key), documentsOf(base, notice, holder)]
   const { title, call, agenda } = notice
@@ -100,7 +107,7 @@ function meetingBody(notice: Notice, holder: Holder, occasion: Occasion, base: s
     button(t('mail.link'), join),
     headed<MailLine | string>(
       strong(t('notice.agenda')),
-      agenda.flatMap((item) => [itemLine(item), indented(item.text)]),
+      agenda.flatMap((item) => [itemLine(item), indented(item.text), indented(notes?.get(item.id) ?? '')]),
     ),
     papersOf(notice, own, occasion, t),
     deadlineOf(notice, holder, t),
@@ -204,7 +211,7 @@ export async function mailTo(
           ...openingOf(notice, holder, occasion, t),
           ...(vote
             ? await voteBody(sql, notice, holder, occasion, base)
-            : meetingBody(notice, holder, occasion, base)),
+            : await meetingBody(sql, notice, holder, occasion, base)),
           small(warningOf(notice, holder, t)),
           wording.closing,
           signatureOf(notice),

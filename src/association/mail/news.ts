@@ -95,7 +95,8 @@ function bodyOf(notice: Notice, holder: Holder, news: News, { base, decisions }:
   if (news.kind === 'incident')
     return [
       ...incidentParagraphs(notice, news),
-      ...(news.reader === 'officer'
+      // Whoever is in charge confirms the postal count with their own link.
+      ...(news.reader === 'officer' && news.incident.type !== 'awaitsPost'
         ? [
             p('incident.officer'),
             button(p('organise'), `${base}/organise#${vote ? 'vote' : 'meeting'}/${notice.id}`),

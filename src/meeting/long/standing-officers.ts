@@ -28,7 +28,9 @@ async function hasNeutralOrganiser(sql: ISql, meeting: number): Promise<boolean>
 export function touchesContest(incident: Incident, officer: Officer): boolean {
   if (incident.type === 'withdrew' || incident.type === 'leftOff') return incident.name !== officer.name
   if (incident.type === 'nominationEntered') return incident.reason !== undefined
-  return ['added', 'struck', 'putBack', 'standsAgain', 'paperTakenBack'].includes(incident.type)
+  return ['added', 'struck', 'putBack', 'standsAgain', 'paperTakenBack', 'slipsChanged'].includes(
+    incident.type,
+  )
 }
 
 /** Does an officer's `work`, and holds the count if they stand and it has touched a rival or a voter. Each such act has a reason. */

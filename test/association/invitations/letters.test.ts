@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { houseRules } from '../../support/assembly.ts'
+import { ask, houseRules } from '../../support/assembly.ts'
 import { Electorate, makeElection } from '../../support/election.ts'
 import { election, inHours, makeLongVote, motion } from '../../support/long-vote.ts'
 import { openMailingClub } from '../../support/mailing-club.ts'
@@ -164,4 +164,17 @@ test('ballot papers follow in a second letter if the opening fixes the names, or
     assert.deepEqual(papers[0].match(/(?<=<bdi>).*?(?=<)/g), online)
     assert.deepEqual([papers.length, await lettersDue(vote)], [2, 0])
   }
+})
+
+test('the mail and the letter for a meeting name who stands so far', async () => {
+  const meeting = { id: await club.schedule(ada) }
+  const desk = await club.join(meeting.id, ada)
+  for (const command of [
+    { type: 'item', kind: 'election', title: 'Treasurer' },
+    ...[bo, pat].map((user) => ({ type: 'stand', item: 1, user })),
+  ])
+    assert.equal(await ask(desk, command), 'done')
+  const standing = /Treasurer.*Standing so far: Bo and Pat <i>\./s
+  assert.match(JSON.stringify(await mailOf(meeting)), standing)
+  assert.match(wordsOf(await print(meeting, `member=${una}`)), standing)
 })

@@ -6,6 +6,7 @@ import { launchChromium, noChromium, openPage, picture } from '../../support/bro
 import { askAll, goOn, pollOf } from '../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../support/in-sight.ts'
 import { link, tick } from '../../support/organise-vote.ts'
+import { startFromPreset } from '../../support/preparing.ts'
 import { currentRuntime } from '../../support/server.ts'
 import { questionOn, reach } from '../../support/vote-page.ts'
 
@@ -180,7 +181,7 @@ suite('votes before a meeting', { skip }, async () => {
 
     const desk = await openPage(t, browser, club.plenum, await vote.pathOf(ada), { viewport: laptop })
     await press(desk.locator('#step-rules'))
-    await reach(desk.getByRole('radio', { name: 'British society' }))
+    await startFromPreset(desk, 'British society')
     for (const answer of ['Back', 'Go ahead']) {
       await press(button(desk, 'Use these rules'))
       await see(

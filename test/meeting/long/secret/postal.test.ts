@@ -48,6 +48,7 @@ test('postal ballots turn an election, and each document and verifier says what 
   await vote.reaches('collecting')
   const needs = await club.ok('GET', '/needs')
   assert.equal(needs.find(({ meeting }) => meeting === vote.id).kind, 'post')
+  assert.ok((await mails()).includes(`${await vote.pathOf(ada)}/vote`), 'the chair is mailed their own link')
   assert.equal(await asOrganiser(vote, 'count', {}), 'postUncounted')
   assert.equal(await asOrganiser(vote, 'calloff', { reason }), 'voteOver')
   const version = await enterPost(vote, [cy, di, ed, ...others], { ...totals([1, 4]), invalid: 1 })

@@ -194,6 +194,7 @@ test(
     await press(button(desk, 'Save'))
     await desk.getByText('The board is now').waitFor()
     await see(desk, 'pgeu-8-board')
+    await press(link(desk, 'Back to the election'))
     assert.match((await club.run('import', '-site', site.readOnlyUrl)).stdout, /9 unchanged/)
     assert.deepEqual(
       (await club.ok('GET', '/board')).map(({ id }) => id),

@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto'
+import type { ISql, PendingQuery, Row } from 'postgres'
 
 /** The part of pgeu-system's database that a meeting server touches, as its Django migrations leave it. */
 export const pgeuSchema = `
@@ -85,6 +86,10 @@ create index if not exists membership__meeting_84cc48_idx on membership_meetingm
 export function newKey(): string {
   return randomBytes(40).toString('base64url')
 }
+
+/** SQL for such a key, another in each row. Three UUIDs have 366 bits from PostgreSQL's strong source, and the hash hides their fixed ones. */
+export const newKeyInSql = (sql: ISql): PendingQuery<Row[]> => sql`translate(encode(substr(
+  sha384(uuid_send(gen_random_uuid()) || uuid_send(gen_random_uuid()) || uuid_send(gen_random_uuid())), 1, 40), 'base64'), '+/=', '-_')`
 
 export const siteTables = Array.from(
   pgeuSchema.matchAll(/create table if not exists (\w+)/g),

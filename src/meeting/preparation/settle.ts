@@ -14,7 +14,7 @@ export async function settleMeeting(
   if (follows) await followBody(tx, meeting)
   const changes = await settleKeys(tx, meeting, isOpen)
   for (const action of ['suspended', 'replaced', 'added'] as const)
-    await logMembers(tx, { action, meeting, organiser }, changes[action])
+    await logMembers(tx, { action, meeting, organiser }, changes[action].first, changes[action].count)
   await reviewProxies(tx, meeting)
   return follows ? await followGroups(tx, meeting) : null
 }

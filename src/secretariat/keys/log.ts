@@ -32,20 +32,21 @@ export async function logLinks(tx: ISql, { action, meeting, member, organiser }:
 }
 
 /** More members than this are counted, not named. */
-const maxNamed = 20
+export const maxNamed = 20
 
-/** Records what was done to these members, if there are any. */
+/** Records what was done to these members, if there are any. With `count`, the first `maxNamed` of them are enough. */
 export async function logMembers(
   tx: ISql,
   { action, meeting, organiser }: Omit<LinkUse, 'member'>,
   members: readonly number[],
+  count: number = members.length,
 ): Promise<void> {
-  if (members.length <= maxNamed) {
+  if (count <= maxNamed) {
     for (const member of members) await logLinks(tx, { action, meeting, member, organiser })
     return
   }
   await lockRoll(tx)
   await tx`
     insert into plenum.link_log (action, meeting_id, members, organiser)
-    values (${action}, ${meeting}, ${members.length}, ${organiser})`
+    values (${action}, ${meeting}, ${count}, ${organiser})`
 }

@@ -1,5 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { newKey } from '../site-tables.ts'
+import { newKeyInSql } from '../site-tables.ts'
+import { idsIn, type MemberSet, nobody, readMemberSet } from './member-set.ts'
 
 // A key that its member may not use at present waits in plenum.suspended_key, and comes back with its id. Its row of
 // plenum.invitation stays meanwhile, so a slip that is corrected ends no link, QR code or short code.
@@ -14,16 +15,14 @@ const fitting = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`(
     left join plenum.invitation i on i.key_id = s.key_id
   where s.meeting_id = ${meeting} and not ${wentElsewhere(sql, sql`e.email`)})`
 
-const idsOf = (rows: readonly { id: number }[]): number[] => rows.map(({ id }) => id)
-
 /** Of a member's keys the last one that went out is kept. So a link ends for good once a newer one has gone out. */
-async function suspend(tx: ISql, meeting: number, members: readonly number[]): Promise<void> {
-  if (members.length === 0) return
+async function suspend(tx: ISql, meeting: number, members: MemberSet): Promise<void> {
+  if (members.count === 0) return
   const hasGoneOut = () => tx`exists (select from plenum.invitation where key_id = excluded.key_id)`
   await tx`
     with taken as (
       delete from membership_membermeetingkey
-      where meeting_id = ${meeting} and member_id in (select unnest(${members as number[]}::int[])) returning *)
+      where meeting_id = ${meeting} and member_id in (${idsIn(tx, members)}) returning *)
     insert into plenum.suspended_key as known (meeting_id, member_id, key_id, key, allowrejoin)
     select meeting_id, member_id, id, key, allowrejoin from taken
     on conflict (meeting_id, member_id) do update set allowrejoin = excluded.allowrejoin,
@@ -32,26 +31,25 @@ async function suspend(tx: ISql, meeting: number, members: readonly number[]): P
 }
 
 /** Gives each of these members their suspended key, or else a new one. */
-async function provide(tx: ISql, meeting: number, members: readonly number[]): Promise<void> {
-  if (members.length === 0) return
-  const back = await tx<{ id: number }[]>`
+async function provide(tx: ISql, meeting: number, members: MemberSet): Promise<void> {
+  if (members.count === 0) return
+  await tx`
     with back as (
       delete from plenum.suspended_key where meeting_id = ${meeting} and member_id in (
-        select member_id from ${fitting(tx, meeting)} s intersect select unnest(${members as number[]}::int[]))
+        select member_id from ${fitting(tx, meeting)} s intersect ${idsIn(tx, members)})
       returning *)
     insert into membership_membermeetingkey (id, key, meeting_id, member_id, allowrejoin)
-    select key_id, key, meeting_id, member_id, allowrejoin from back returning member_id id`
-  const served = new Set(idsOf(back))
-  const others = members.filter((member) => !served.has(member))
+    select key_id, key, meeting_id, member_id, allowrejoin from back`
   await tx`
     insert into membership_membermeetingkey (key, meeting_id, member_id, allowrejoin)
-    select key, ${meeting}, member,
+    select ${newKeyInSql(tx)}, ${meeting}, member,
       exists (select from plenum.suspended_key where meeting_id = ${meeting} and member_id = member and allowrejoin)
-    from unnest(${others.map(() => newKey())}::text[], ${others}::int[]) k (key, member)`
+    from (${idsIn(tx, members)} except select member_id from membership_membermeetingkey where meeting_id = ${meeting}) k (member)
+    order by member`
 }
 
-/** The ids of those whose keys have changed, under the log's word for it. */
-type KeyChanges = Readonly<Record<'suspended' | 'replaced' | 'added', number[]>>
+/** Those whose keys have changed, under the log's word for it. */
+type KeyChanges = Readonly<Record<'suspended' | 'replaced' | 'added', MemberSet>>
 
 /**
  * Gives a key to every member who is invited, and replaces links that went to an address which is no longer the member's.
@@ -59,33 +57,34 @@ type KeyChanges = Readonly<Record<'suspended' | 'replaced' | 'added', number[]>>
  */
 export async function settleKeys(tx: ISql, meeting: number, isOpen: boolean): Promise<KeyChanges> {
   const suspended = isOpen
-    ? []
-    : idsOf(
-        await tx<{ id: number }[]>`
+    ? nobody
+    : await readMemberSet(
+        tx,
+        tx`
           select member_id::int id from membership_membermeetingkey where meeting_id = ${meeting}
           except select member_id::int from plenum.invited(${meeting}::bigint)
-          except select member_id from plenum.invited_guest where meeting_id = ${meeting}
-          order by id`,
+          except select member_id from plenum.invited_guest where meeting_id = ${meeting}`,
       )
   await suspend(tx, meeting, suspended)
-  const added = idsOf(
-    await tx<{ id: number }[]>`
+  const added = await readMemberSet(
+    tx,
+    tx`
       select member_id::int id from plenum.invited(${meeting}::bigint)
-      except select member_id from membership_membermeetingkey where meeting_id = ${meeting}
-      order by id`,
+      except select member_id from membership_membermeetingkey where meeting_id = ${meeting}`,
   )
-  const replaced = idsOf(
-    await tx<{ id: number }[]>`
+  const replaced = await readMemberSet(
+    tx,
+    tx`
       select i.member_id id from plenum.invitation i join plenum.member e using (member_id)
         join membership_membermeetingkey k on k.id = i.key_id
       where i.meeting_id = ${meeting} and ${wentElsewhere(tx, tx`e.email`)}
       -- The address is the former one again, and the link that was made in between has not gone out.
       union select s.member_id from ${fitting(tx, meeting)} s join membership_membermeetingkey k using (meeting_id, member_id)
-      where not exists (select from plenum.invitation where key_id = k.id)
-      order by id`,
+      where not exists (select from plenum.invitation where key_id = k.id)`,
   )
   await suspend(tx, meeting, replaced)
-  await provide(tx, meeting, [...added, ...replaced])
+  await provide(tx, meeting, added)
+  await provide(tx, meeting, replaced)
   return { suspended, replaced, added }
 }
 

@@ -7,6 +7,8 @@ import { readList } from '../../src/association/list/list.ts'
 import { ListError } from '../../src/association/list/remark.ts'
 import { readSheets } from '../../src/association/list/sheets.ts'
 import type { Choices } from '../../src/association/list/types.ts'
+import * as yamlParser from '../../src/association/list/yaml-parser.ts'
+import { sheetOfYaml } from '../../src/association/list/yaml.ts'
 
 type Content = string | Uint8Array
 
@@ -15,7 +17,8 @@ export const today = '2026-06-15'
 export const fileOf = (name: string) => readFileSync(new URL(`../files/members/${name}`, import.meta.url))
 
 export function read(content: Content, choices: Choices = {}) {
-  const sheets = readSheets(typeof content === 'string' ? strToU8(content) : content)
+  const found = readSheets(typeof content === 'string' ? strToU8(content) : content)
+  const sheets = 'yaml' in found ? [sheetOfYaml(found.yaml, yamlParser)] : found
   const sheet = sheets[likeliestSheet(sheets)]!
   return readList(sheet, guessLayout(sheet), choices, today)
 }

@@ -8,6 +8,7 @@ import { type List, readList } from '../list/list.ts'
 import { limits, ListError } from '../list/remark.ts'
 import { findMarkDoubt } from '../list/shares.ts'
 import type { Choices, Listed, ListSetup, RememberedColumn, Sheet } from '../list/types.ts'
+import { sheetOfYaml } from '../list/yaml.ts'
 import { numberAdvice, questionLines, readingLines, remarkLine, valueLines } from '../members/report.ts'
 import { chooseRole } from '../list/choosing.ts'
 import { recallSetup } from '../list/remembered.ts'
@@ -69,7 +70,9 @@ function readWithStatuses(sheet: Sheet, setup: ListSetup, today: string): ListSe
 export async function readFile(sql: Sql, asked: Asked, today: string): Promise<Read> {
   const bytes = readBytes(asked.file === '-' ? 0 : asked.file, limits.fileMegabytes * mib)
   // Its libraries are loaded only here, not at every start.
-  const sheets = (await import('../list/sheets.ts')).readSheets(bytes)
+  const content = (await import('../list/sheets.ts')).readSheets(bytes)
+  const sheets =
+    'yaml' in content ? [sheetOfYaml(content.yaml, await import('../list/yaml-parser.ts'))] : content
   const chosen =
     asked.sheet === '' ? sheets[likeliestSheet(sheets)] : sheets.find(({ name }) => name === asked.sheet)
   if (!chosen) throw new ListError('noSuchSheet', { names: sheets.map(({ name }) => name).join(', ') })

@@ -134,8 +134,18 @@ function settleAsides(entries: readonly Entry[], asides: Asides, { known }: Shee
   }
 }
 
+function statedAsides(entries: readonly Entry[], byIndex: ReadonlyMap<number, Aside>): Asides {
+  const asides: Asides = new Map()
+  for (const entry of entries) {
+    const aside = byIndex.get(entry.row - 1)
+    if (aside) asides.set(entry, aside)
+  }
+  return asides
+}
+
 /** The rows that are no members, or may be none. */
 export function asidesOf(entries: readonly Entry[], layout: Layout, sheet: Sheet): Asides {
+  if (sheet.accountList) return statedAsides(entries, sheet.accountList.asides)
   const prominentRows = sheet.look?.prominentRows ?? new Set()
   const usual = usualOf(entries)
   const asides: Asides = new Map()

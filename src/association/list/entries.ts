@@ -1,6 +1,6 @@
 import { unguarded } from '../../edge/files/csv.ts'
-import { bareAccount } from './accounts.ts'
-import { cleaned, isAddress, isNothing } from './cells.ts'
+import { bareAccount, isNoAccount } from './accounts.ts'
+import { cleaned, isAddress } from './cells.ts'
 import { hasName } from './layout.ts'
 import { limits, ListError, type Note } from './remark.ts'
 import { type Entry, type Layout, placeOf, type Role, roles, type Sheet } from './types.ts'
@@ -94,7 +94,7 @@ export function entriesOf(sheet: Sheet, layout: Layout, note: Note): Entry[] {
     const cells = (role: Role): string[] =>
       places[role].map((column) => cellText(line[column] ?? missing[column] ?? '', role, isOwn))
     const address = needsName ? '' : cells('email').find((cell) => cell.includes('@'))
-    const account = bareAccount(cells('account').find((cell) => !isNothing(cell)) ?? '')
+    const account = bareAccount(cells('account').find((cell) => !isNoAccount(cell, sheet)) ?? '')
     const name = nameOf(cells) || account || (address ?? '')
     const hasAddress = line.some((cell) => cell.includes('@'))
     const isMerged = (column: number): boolean => look?.merged.has(placeOf(at, column)) ?? false

@@ -309,6 +309,8 @@ function headerIn(sample: readonly Row[]): number {
 
 /** Guesses what each column holds, and the header row unless it is given. */
 export function guessLayout(sheet: Sheet, headerRow?: number | null): Layout {
+  if (sheet.accountList && typeof headerRow !== 'number')
+    return { header: null, start: sheet.accountList.start, columns: ['account'] }
   return settleColumns(sheet, layoutByCells(sheet, headerRow))
 }
 

@@ -1,7 +1,7 @@
 import { isAtMost } from '../../hub/text.ts'
 import { addressKey } from '../../secretariat/mail-address.ts'
 import { unsavedFormula } from '../../workbook/types.ts'
-import { accountKey, readAccount } from './accounts.ts'
+import { accountKey, noteNumericAccounts, readAccount } from './accounts.ts'
 import { asidesOf, rowChecksum } from './asides.ts'
 import { addressIn, cleaned, isAddress, isError, isNotAvailable, isNothing, nameAndAddress } from './cells.ts'
 import { entriesOf } from './entries.ts'
@@ -100,20 +100,23 @@ export function listMembers(source: ListRows, readings: readonly ColumnReading[]
       isPresumed,
       ...(isVoteless && { isVoteless }),
       ...particularsAt(entry),
-      ...readAccount(entry, sheet.isOwn === true, note),
+      ...readAccount(entry, sheet, note),
     }
   })
   if (!hasName(columns) && !listed.some(({ email, account }) => email || account))
     throw new ListError('noNames')
   const members = onePerNumber(listed, note)
   noteNamesakes(members, note)
+  noteNumericAccounts(members, note)
   const unknown = readings
     .flatMap(({ role, values }) => ((role === 'status' || role === 'end') && values?.all) || [])
     .filter(({ isKnown, meaning }) => !isKnown && meaning === 'votes')
     .slice(0, 20)
   const hidden = columns.flatMap((role, at) => (role && sheet.look?.hiddenColumns.has(at) ? at : []))
   const remarks: Remark[] = [
-    ...(layout.header === null ? [{ code: 'noHeader', values: {} } as const] : []),
+    ...(layout.header === null && sheet.accountList?.isGuess !== false
+      ? [{ code: 'noHeader', values: {} } as const]
+      : []),
     ...(sheet.look?.isHidden ? [{ code: 'hiddenSheet', values: {} } as const] : []),
     ...hidden.map(
       (at) => ({ code: 'hiddenColumn', values: { column: headingOf(sheet, layout, at) } }) as const,

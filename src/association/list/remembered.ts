@@ -70,7 +70,7 @@ export function recallSetup(
   remembered: readonly RememberedColumn[],
   header?: number | null,
 ): ListSetup {
-  const known = new Map(sheet.isOwn ? [] : remembered.map((one) => [one.heading, one]))
+  const known = new Map(sheet.isOwn || sheet.accountList ? [] : remembered.map((one) => [one.heading, one]))
   const guessed = guessLayout(sheet, header === undefined ? findHeader(sheet, known) : header)
   const headings = sheet.rows[guessed.header ?? -1] ?? []
   const kept = headingKeys(headings).map((key) => known.get(key))

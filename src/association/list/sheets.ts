@@ -2,11 +2,13 @@ import Papa from 'papaparse'
 import { decodeText, FileError, mib } from '../../edge/files/text-file.ts'
 import { isArchive, unpackedMegabytes, WorkbookError } from '../../workbook/types.ts'
 import { readWorkbook } from '../../workbook/workbook.ts'
+import { sheetOfBullets } from './bullets.ts'
 import { withoutColours } from './cells.ts'
 import { mailboxesOf } from './mailboxes.ts'
 import { exportColumns } from './member-fields.ts'
 import { limits, ListError } from './remark.ts'
 import type { Rows, Sheet } from './types.ts'
+import { isYaml } from './yaml.ts'
 
 const maxBytes = limits.fileMegabytes * mib
 const delimiters = ['\t', ';', ',', '|']
@@ -20,17 +22,32 @@ export function checkFileSize(bytes: number): void {
   if (bytes > maxBytes) throw new ListError('fileTooLarge', { megabytes: limits.fileMegabytes })
 }
 
+/** YAML is left to `sheetOfYaml`, as the caller has to load its parser. */
+export type ListContent = Sheet[] | Readonly<{ yaml: string }>
+
+const plainLines = (text: string): string =>
+  withoutColours(text)
+    .replace(/\r\n?/g, '\n')
+    // A list that is pasted from a chat can stand in a Markdown fence.
+    .replace(/^```\w*$/gm, '')
+
+const readText = (text: string, isWindows1252: boolean): ListContent =>
+  isYaml(plainLines(text.slice(0, 100_000)))
+    ? { yaml: plainLines(text) }
+    : [{ ...sheetOfText(text), isWindows1252 }]
+
 /**
- * The cells of an xlsx or CSV file, whatever its name says.
+ * The cells of pasted text, or of a file, whatever its name says.
  *
  * @throws ListError
  */
-export function readSheets(bytes: Uint8Array): Sheet[] {
-  checkFileSize(bytes.length)
-  if (isArchive(bytes)) return sheetsOfWorkbook(bytes)
+export function readSheets(content: Uint8Array | string): ListContent {
+  checkFileSize(content.length)
+  if (typeof content === 'string') return readText(content, false)
+  if (isArchive(content)) return sheetsOfWorkbook(content)
   try {
-    const { text, encoding } = decodeText(bytes, { maxBytes })
-    return [{ ...sheetOfText(text), isWindows1252: encoding === 'Windows-1252' }]
+    const { text, encoding } = decodeText(content, { maxBytes })
+    return readText(text, encoding === 'Windows-1252')
   } catch (error) {
     if (!(error instanceof FileError)) throw error
     throw new ListError(error.fault === 'encoding' ? 'unknownEncoding' : 'notAList')
@@ -54,17 +71,14 @@ function sheetsOfWorkbook(bytes: Uint8Array): Sheet[] {
  * @throws ListError
  */
 export function sheetOfText(whole: string): Sheet {
-  checkFileSize(whole.length)
   if (/^\s*(?:<(?:\?xml|!doctype|html|table)|BEGIN:VCARD|\[\s*\{|\{\s*")/i.test(whole))
     throw new ListError('notAList')
   // Excel's hint stands in a line of its own, which stays as an empty row, so that rows keep their numbers.
   const [hint = '', named] = /^"?sep=(.)"?(?=\r?\n)/.exec(whole) ?? []
   // Colours go first, since they have semicolons.
-  const text = withoutColours(whole.slice(hint.length))
-    .replace(/\r\n?/g, '\n')
-    // A list that is pasted from a chat can stand in a Markdown fence.
-    .replace(/^```\w*$/gm, '')
-  if (isYaml(text)) throw new ListError('notAList')
+  const text = plainLines(whole.slice(hint.length))
+  const bulleted = sheetOfBullets(text)
+  if (bulleted) return bulleted
   const people = named === undefined && mailboxesOf(text)
   if (people) return { name: '', rows: people, delimiter: '\t' }
   // A spreadsheet that has saved the file again has dropped the quotes.
@@ -94,9 +108,6 @@ export function sheetOfText(whole: string): Sheet {
   })
   return { name: '', rows, delimiter, isOwn }
 }
-
-const isYaml = (text: string): boolean =>
-  /^\s*(?:---\s+)?[a-z_]+:\s+- /.test(text.slice(0, 100_000).replace(/#.*/g, ''))
 
 const emptyRow: string[] = []
 

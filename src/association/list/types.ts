@@ -22,6 +22,9 @@ export type LeftOutRow = Readonly<{ checksum: number; isCaption: boolean }>
 /** What earlier imports have stored, to try guesses against. */
 export type StoredSample = Readonly<{ members: readonly StoredMember[]; leftOut: readonly LeftOutRow[] }>
 
+/** Lines that are accounts as they are written, from `start` on. `asides` are the other lines, by their index. */
+type AccountList = Readonly<{ start: number; asides: ReadonlyMap<number, Aside>; isGuess: boolean }>
+
 export type Sheet = Readonly<{
   name: string
   rows: Rows
@@ -32,6 +35,7 @@ export type Sheet = Readonly<{
   isWindows1252?: boolean
   /** Plenum has written it: each row is a member, and each cell means what it says. */
   isOwn?: boolean
+  accountList?: AccountList
   /** Set by `withKnownRows`. */
   known?: ReadonlyMap<number, KnownRow>
   leftOut?: readonly LeftOutRow[]

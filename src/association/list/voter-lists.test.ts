@@ -81,10 +81,9 @@ test('a family and a table with mailboxes in it stay tables', () => {
   assert.equal(read('Anna Berg, a@x.org, b@x.org').members.length, 1)
 })
 
-test('YAML, and several people in one row, are refused', () => {
+test('several people in one row are refused', () => {
   refused('Anna <a@x.org>\tBen <b@x.org>', 'severalPeople', { row: 1 })
   refused(addresses.join(' '), 'severalPeople', { row: 1 })
-  refused('# Who may vote\neligible_voters:\n# Board\n  - aberg\n', 'notAList')
   refused('Name\tVotes\nAnna <a@x.org>, Ben <b@x.org>\t1', 'severalPeople', { row: 2 })
 })
 

@@ -8,7 +8,8 @@ import { secondBuild } from '../../support/second-build.ts'
 // Holds the built pages against browser-compat-data. old-phone.test.ts runs them without what is newer.
 
 /** What only the chair, the organiser or the operator loads, and the pages of the other doors. */
-const notForMembers = /^(desk|organise|vote part|prepare part|status|screen page|topics|sketch|presence)\b/
+const notForMembers =
+  /^(desk|organise|vote part|prepare part|yaml part|status|screen page|topics|sketch|presence)\b/
 const officeBrowsers = { safari_ios: '16.4', chrome: '111', firefox: '121' }
 
 /** kit/old-browsers.ts cannot tell Firefox 104 from 115, so scripts have to run there too. */

@@ -1,7 +1,10 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useRef, useState } from 'preact/hooks'
-import { checkFileSize, readSheets, sheetOfText } from '../../../../association/list/sheets.ts'
+import { checkFileSize, readSheets } from '../../../../association/list/sheets.ts'
 import type { Sheet } from '../../../../association/list/types.ts'
+import { sheetOfYaml, type YamlParser } from '../../../../association/list/yaml.ts'
+import { importFile } from '../../kit/files.ts'
+import { t as organiseTexts } from '../texts.ts'
 import { Fault, Field } from '../controls.tsx'
 import { afterNextFrame } from './reading.ts'
 import { explainList, t } from './texts.ts'
@@ -15,6 +18,12 @@ export function Chooser({ onRead, children }: Props): JSX.Element {
   const [pasted, setPasted] = useState('')
   const [fault, setFault] = useState<string | null>(null)
   const [isReading, setReading] = useState(false)
+  async function sheetsOf(given: Uint8Array | string): Promise<Sheet[]> {
+    const content = readSheets(given)
+    if (!('yaml' in content)) return content
+    const parser = await importFile('yaml', () => setFault(organiseTexts('partMissing')))
+    return [sheetOfYaml(content.yaml, parser as YamlParser)]
+  }
   const read = (sheets: () => Promise<Sheet[]>): void => {
     setReading(true)
     void afterNextFrame()
@@ -26,7 +35,7 @@ export function Chooser({ onRead, children }: Props): JSX.Element {
     file &&
     read(async () => {
       checkFileSize(file.size)
-      return readSheets(new Uint8Array(await file.arrayBuffer()))
+      return await sheetsOf(new Uint8Array(await file.arrayBuffer()))
     })
   return (
     <section
@@ -64,9 +73,7 @@ export function Chooser({ onRead, children }: Props): JSX.Element {
           type="button"
           class="main"
           aria-disabled={isReading}
-          onClick={() =>
-            pasted.trim() === '' ? picker.current?.click() : read(async () => [sheetOfText(pasted)])
-          }
+          onClick={() => (pasted.trim() === '' ? picker.current?.click() : read(() => sheetsOf(pasted)))}
         >
           {t(isReading ? 'reading' : pasted.trim() === '' ? 'chooseFile' : 'readPasted')}
         </button>

@@ -188,11 +188,13 @@ function SheetImport({
         onChange={setSetup}
       />
       {setup.layout.header !== null && <p class="hint">{t('columnsHint')}</p>}
-      <HeaderRow
-        sheet={sheet}
-        layout={setup.layout}
-        onChange={(header) => setSetup(recallSetup(sheet, remembered, header))}
-      />
+      {!sheet.accountList && (
+        <HeaderRow
+          sheet={sheet}
+          layout={setup.layout}
+          onChange={(header) => setSetup(recallSetup(sheet, remembered, header))}
+        />
+      )}
       {list && (
         <Remarks
           list={list}

@@ -1,0 +1,1 @@
+export * from '../../../../association/list/yaml-parser.ts'

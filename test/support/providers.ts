@@ -26,7 +26,7 @@ const sendError = (response: Parameters<RequestListener>[1], [status, error]: Re
   response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify({ error }))
 
 /** While it `isDown` it drops every connection. `broken` replaces the answers of paths, and `asked` lists all paths. */
-async function serve(t: Ending, handle: (...given: Parameters<RequestListener>) => Promise<unknown>) {
+export async function serve(t: Ending, handle: (...given: Parameters<RequestListener>) => Promise<unknown>) {
   const broken: Record<string, Reply> = {}
   const place = { url: '', isDown: false, broken, asked: [] as string[] }
   const server = createServer((request, response) => {

@@ -1,6 +1,7 @@
 // Asks the provider with requests of Plenum's own, which no visitor can spoil. It is loaded on demand.
 import * as openid from 'openid-client'
 import type { ProviderConfig } from '../provider-flags.ts'
+import { type SecretMethod, secretMethodFor } from './client-secret.ts'
 import type { Endpoint, ProviderFault } from './faults.ts'
 import { askEndpoint, clientOf, configure, describeFailure, discoveryFault, renewClient } from './provider.ts'
 
@@ -66,7 +67,45 @@ export async function isWellFormedCode(
 }
 
 /** Whether a probe would notice a wrong secret. Some providers look at the code first. */
-export async function checksSecretFirst(config: ProviderConfig, returnUrl: string): Promise<boolean> {
-  const client = await configure({ ...config, secret: madeUpSecret() }).catch(() => null)
+export async function checksSecretFirst(
+  config: ProviderConfig,
+  returnUrl: string,
+  method?: SecretMethod,
+): Promise<boolean> {
+  const client = await configure({ ...config, secret: madeUpSecret() }, method).catch(() => null)
   return client !== null && (await redeem(client, returnUrl, madeUpSecret()))?.type === 'clientRefused'
+}
+
+async function takesSecretBy(
+  method: SecretMethod,
+  config: ProviderConfig,
+  returnUrl: string,
+): Promise<boolean> {
+  const client = await configure(config, method).catch(() => null)
+  if (!client || (await redeem(client, returnUrl, madeUpSecret()))) return false
+  return await checksSecretFirst(config, returnUrl, method)
+}
+
+/** Names the setting to change, if the provider has refused the client. */
+export async function adviseOnFaults(
+  config: ProviderConfig,
+  returnUrl: string,
+  faults: readonly ProviderFault[],
+): Promise<string[]> {
+  if (!faults.some(({ type }) => type === 'clientRefused')) return []
+  const used = secretMethodFor(config, (await clientOf(config)).serverMetadata())
+  const isBasic = used === 'client_secret_basic'
+  const other = isBasic ? 'client_secret_post' : 'client_secret_basic'
+  const isRight = config.type === 'oidc' && (await takesSecretBy(other, config, returnUrl))
+  const isEscaped =
+    isBasic && [config.client, config.secret].some((text) => encodeURIComponent(text) !== text)
+  const advice = isRight
+    ? `the id and the secret are right: at the provider, set this client's token_endpoint_auth_method to ${used}`
+    : 'compare -signin-client and -signin-secret with what the provider has: a secret can expire'
+  return isEscaped
+    ? [
+        'the provider may not decode punctuation: choose an id and a secret of letters, digits and hyphens',
+        `if that does not help, ${advice}`,
+      ]
+    : [advice]
 }

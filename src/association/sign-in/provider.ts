@@ -4,7 +4,9 @@ import * as v from 'valibot'
 import { type Call, call, CallFailed } from '../../edge/http/outgoing.ts'
 import { parseJson } from '../../edge/text/json.ts'
 import { type ProviderConfig, publicGithub } from '../provider-flags.ts'
+import { authenticationBy, type SecretMethod, secretMethodFor } from './client-secret.ts'
 import { type Endpoint, ErrorFields, findFault, type ProviderAnswer, type ProviderFault } from './faults.ts'
+import { type SignatureCheck, signatureCheck } from './signature.ts'
 import { githubVisitor, oidcVisitor, type Visitor } from './visitor.ts'
 
 /** The secrets of one sign-in. `asksAddress`: some member can only be found by their address. */
@@ -47,19 +49,34 @@ function repeatWhileFailing(ask: () => Promise<ProviderAnswer>): () => Promise<b
   }
 }
 
-function endpointOf(url: string, method: string, metadata?: openid.ServerMetadata): Endpoint {
-  if (!metadata) return 'discovery'
-  if (method === 'POST') return 'token'
-  return metadata.jwks_uri && url === new URL(metadata.jwks_uri).href ? 'keys' : 'user'
+const responseOf = ({ text, status, headers }: ProviderAnswer): Response =>
+  new Response(text || null, { status, headers })
+
+const WithIdToken = v.object({ id_token: v.string() })
+
+/** An answer of the token endpoint may have an ID token, and one of the user endpoint may be a signed token itself. */
+function signedPartOf(endpoint: Endpoint, { status, headers, text }: ProviderAnswer): string | null {
+  if (status !== 200) return null
+  if (endpoint === 'user') return headers.get('content-type')?.startsWith('application/jwt') ? text : null
+  const body = parseJson(text)
+  return v.is(WithIdToken, body) ? body.id_token : null
 }
 
-const fetchWithLimits =
-  (metadata?: openid.ServerMetadata): openid.CustomFetch =>
+const fetchVerified =
+  (checkSignature: SignatureCheck | null): openid.CustomFetch =>
   async (url, { method, headers, body }) => {
+    const endpoint = method === 'POST' ? 'token' : 'user'
     const request = { method, headers, ...(body instanceof URLSearchParams && { body }) }
-    const answer = await askEndpoint(endpointOf(url, method, metadata), url, request)
-    return new Response(answer.text || null, { status: answer.status, headers: answer.headers })
+    const answer = await askEndpoint(endpoint, url, request)
+    const signed = checkSignature && signedPartOf(endpoint, answer)
+    if (signed) await checkSignature(signed)
+    return responseOf(answer)
   }
+
+const fetchPublic =
+  (endpoint: 'discovery' | 'keys') =>
+  async (url: string, { headers }: { headers: Headers | Record<string, string> }): Promise<Response> =>
+    responseOf(await askEndpoint(endpoint, url, { headers: Object.fromEntries(new Headers(headers)) }))
 
 const isPlainHttp = ({ url }: ProviderConfig): boolean => new URL(url).protocol === 'http:'
 
@@ -75,22 +92,23 @@ async function discover(config: ProviderConfig): Promise<openid.ServerMetadata> 
     return { issuer, authorization_endpoint: `${issuer}/authorize`, token_endpoint: `${issuer}/access_token` }
   }
   const found = await openid.discovery(new URL(config.url), config.client, undefined, undefined, {
-    [openid.customFetch]: fetchWithLimits(),
+    [openid.customFetch]: fetchPublic('discovery'),
     execute: isPlainHttp(config) ? [openid.allowInsecureRequests] : [],
   })
   return found.serverMetadata()
 }
 
-export async function configure(config: ProviderConfig): Promise<openid.Configuration> {
+export async function configure(
+  config: ProviderConfig,
+  method?: SecretMethod,
+): Promise<openid.Configuration> {
   const metadata = await discover(config)
-  // Providers differ in how they decode Basic authentication, so the body is preferred.
-  const takesBody =
-    config.type === 'github' || metadata.token_endpoint_auth_methods_supported?.includes('client_secret_post')
-  const authentication = takesBody ? openid.ClientSecretPost() : openid.ClientSecretBasic()
+  const authentication = authenticationBy(method ?? secretMethodFor(config, metadata), config)
   const client = new openid.Configuration(metadata, config.client, config.secret, authentication)
-  client[openid.customFetch] = fetchWithLimits(metadata)
+  client[openid.customFetch] = fetchVerified(
+    config.type === 'oidc' ? signatureCheck(config, metadata.jwks_uri, fetchPublic('keys')) : null,
+  )
   if (isPlainHttp(config)) openid.allowInsecureRequests(client)
-  if (config.type === 'oidc') openid.enableNonRepudiationChecks(client)
   return client
 }
 

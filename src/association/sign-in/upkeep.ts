@@ -61,7 +61,7 @@ export async function rememberProvider(sql: Sql, { provider }: AssociationConfig
 /** The lines for `plenum check`. A fault is only a remark, because the server runs without the provider. */
 export async function checkProvider(config: AssociationConfig, sql: ISql | null): Promise<string[]> {
   if (!config.provider) return []
-  const { probeProvider } = await import('./probe.ts')
+  const { adviseOnFaults, probeProvider } = await import('./probe.ts')
   const faults = await probeProvider(config.provider, returnUrl(config))
   // A site's database need not have the association's tables.
   const stored = sql && (await readHealth(sql).catch(() => null))
@@ -70,6 +70,7 @@ export async function checkProvider(config: AssociationConfig, sql: ISql | null)
   return [
     `the return address to register at the provider is ${returnUrl(config)}`,
     ...causes.map((cause) => `but the provider of -signin cannot be used: ${cause}`),
+    ...(causes.length > 0 ? await adviseOnFaults(config.provider, returnUrl(config), faults) : []),
   ]
 }
 

@@ -8,6 +8,8 @@ test('an address is verified only by a flag from the same source', () => {
   assert.deepEqual(accountsOf({ email }, { email_verified: true }), [])
   assert.deepEqual(accountsOf({ email, email_verified: false, xms_edov: true }), [])
   assert.deepEqual(accountsOf({ email, xms_edov: true }, { email: 'other@example.org' }), [email])
+  assert.deepEqual(accountsOf({ email, xms_edov: '1' }), [email])
+  assert.deepEqual(accountsOf({ email, xms_edov: '0' }), [])
   assert.deepEqual(accountsOf({}, { email, email_verified: true }), [email])
 })
 

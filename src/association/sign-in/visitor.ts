@@ -21,11 +21,13 @@ function textsOf(sources: readonly Claims[], claim: string): string[] {
     .filter((text) => /^\P{Cc}{1,255}$/u.test(text))
 }
 
+/** Entra ID has a claim of its own for this, and does not always send it as a boolean. */
+const hasVerifiedAddress = (claims: Claims): boolean =>
+  (claims['email_verified'] ?? [true, 'true', '1'].some((yes) => yes === claims['xms_edov'])) === true
+
 /** `sources` are the ID token and UserInfo. An address counts only with the flag that stands beside it. */
 export function oidcVisitor(subject: string, sources: readonly Claims[], claim: string): Visitor {
-  // Entra ID has a claim of its own for this.
-  const verified = sources.filter((claims) => (claims['email_verified'] ?? claims['xms_edov']) === true)
-  const addresses = textsOf(verified, 'email')
+  const addresses = textsOf(sources.filter(hasVerifiedAddress), 'email')
   const accounts = (claim === 'email' ? addresses : textsOf(sources, claim)).slice(0, 1)
   const [name] = [...textsOf(sources, 'preferred_username'), ...textsOf(sources, 'email')]
   const [account = subject] = accounts

@@ -111,3 +111,13 @@ test('a member who is named by their address gains an account, without a questio
   const { doubts, changed } = planImport([ada], members, { answers: {}, keepsOthers: false, today })
   assert.deepEqual([doubts, changed[0]?.after], [[], { ...ada, account: 'ada42' }])
 })
+
+test('a new surname is no doubt if the number and the account agree', () => {
+  const doubtsAbout = (account: string): number =>
+    planImport(
+      [{ ...member(1, 'Ada Berg', 'ada'), number: '17' }],
+      [{ row: 0, name: 'Ada Holm', number: '17', account, entitled: true }],
+      { answers: {}, keepsOthers: false, today },
+    ).doubts.length
+  assert.deepEqual(['Ada', 'other'].map(doubtsAbout), [0, 1])
+})

@@ -142,7 +142,10 @@ export function planImport(
     }
   }
 
+  // An account that several rows have is no sign of who somebody is.
+  const shared = sharedAccounts(list)
   const isAlike = (listed: Listed, member: Member): boolean =>
+    (accountOf(listed) !== '' && accountOf(listed) === accountOf(member) && !shared.has(accountOf(listed))) ||
     nameOf(listed) === nameOf(member) ||
     (emailOf(listed) !== '' &&
       emailOf(listed) === emailOf(member) &&
@@ -172,8 +175,6 @@ export function planImport(
     listed.email === undefined && rivals === 0 && !mayBeNamesake(listed, member) ? null : 'name',
   )
   pair(emailOf, (listed, member) => (isRenumbered(listed, member) || keepsOthers ? 'apart' : 'email'))
-  // An account that several rows have is no sign of who somebody is.
-  const shared = sharedAccounts(list)
   pair(accountOf, (listed) => (shared.has(accountOf(listed)) ? 'apart' : 'account'))
 
   const numbers = new Set(list.map(numberOf))

@@ -1061,6 +1061,8 @@ CREATE TABLE plenum.api_token (
   organiser_id integer,
   created_at timestamp with time zone NOT NULL DEFAULT now(),
   used_at timestamp with time zone,
+  reads_groups boolean NOT NULL DEFAULT true,
+  reads_members boolean NOT NULL DEFAULT false,
   PRIMARY KEY (id),
   UNIQUE (hash),
   UNIQUE (name),
@@ -1559,6 +1561,7 @@ CREATE TABLE plenum.webhook_event (
   happened_at timestamp with time zone NOT NULL,
   due_at timestamp with time zone DEFAULT now(),
   tries integer NOT NULL DEFAULT 0,
+  incident_id bigint,
   PRIMARY KEY (meeting_id, type, happened_at)
 );
 CREATE INDEX webhook_event_due ON plenum.webhook_event (due_at) WHERE due_at IS NOT NULL;

@@ -37,6 +37,8 @@ export type Program = Readonly<{
   id: number
   name: string
   maker: string | null
+  readsGroups: boolean
+  readsMembers: boolean
 }>
 
 export type MeetingCaller = KeyHolder | PassHolder

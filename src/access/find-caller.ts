@@ -196,7 +196,8 @@ export const deskPasses = (sql: ISql): Fragment => sql`(
 
 export async function findProgram(sql: ISql, token: string): Promise<Program | null> {
   const [found = null] = await sql<Program[]>`
-    select case when may_write then 'writingToken' else 'readingToken' end as type, t.id, t.name, o.name maker
+    select case when may_write then 'writingToken' else 'readingToken' end as type, t.id, t.name, o.name maker,
+      reads_groups "readsGroups", reads_members "readsMembers"
     from plenum.api_token t left join plenum.organiser o on o.id = t.organiser_id where hash = ${hashOf(token)}`
   return found
 }

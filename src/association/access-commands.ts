@@ -6,6 +6,7 @@ import { initialise } from './init.ts'
 import { firstOrganiser, linkByCommand, listOrganisers, organiserLink } from './organisers.ts'
 import { type AssociationCommand, onOwnDatabase } from './own-command.ts'
 import { baseUrl } from './settings.ts'
+import { listTokens } from './tokens/store.ts'
 
 export const initCommand: AssociationCommand = {
   name: 'init',
@@ -43,10 +44,13 @@ export const organiserCommand = onOwnDatabase<string>({
     const name = asked || (known[0]?.name ?? firstOrganiser)
     const isKnown = known.some((one) => one.name === name)
     const entry = { actor: commandLine, act: isKnown ? 'organiserRelinked' : 'organiserAdded' } as const
+    const revoked = (await listTokens(sql))
+      .filter(({ maker }) => maker === name)
+      .map((token) => `The token "${token.name}" is revoked: its program needs a new one.\n`)
     const secret = await sql.begin((tx) => performAct(tx, entry, () => linkByCommand(tx, name)))
     return {
       aside: isKnown
-        ? `A new link for ${printable(name)}; the former one has ended:`
+        ? `${revoked.join('')}A new link for ${printable(name)}; the former one has ended:`
         : `The link for ${printable(name)}, a new organiser:`,
       text: organiserLink(await baseUrl(sql, config), secret),
       ok: true,

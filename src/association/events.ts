@@ -40,10 +40,13 @@ export const associationEvents = {
     attempt: 'number',
     error: 'text',
   }),
-  voteWebhookDropped: info('an event for `-webhook` is not sent, because it is no longer true', {
-    type: 'text',
-    meeting: 'number',
-  }),
+  voteWebhookDropped: info(
+    'an event for `-webhook` is not sent, because it is no longer true, or is a group’s',
+    {
+      type: 'text',
+      meeting: 'number',
+    },
+  ),
 } as const satisfies EventTable
 
 type AssociationEntry = EntryOf<typeof associationEvents>

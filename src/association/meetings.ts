@@ -23,6 +23,8 @@ import { noGroup, Refusal } from './refusal.ts'
 import { giveKeys, lockRoll } from './roll.ts'
 import { requireZone } from './settings.ts'
 
+export const maxTitle = 100
+
 /** Whether this is a day of the calendar, and a time of the clock. */
 export const isWallTime = (text: string): boolean =>
   /^[12]\d{3}-\d\d-\d\dT\d\d:\d\d$/.test(text) &&
@@ -30,7 +32,7 @@ export const isWallTime = (text: string): boolean =>
   new Date(`${text}Z`).toISOString().startsWith(text)
 
 export const PlanFields = v.object({
-  title: filledLine(100),
+  title: filledLine(maxTitle),
   when: v.pipe(v.string(), v.check(isWallTime)),
   /** Set for a vote without a meeting: when it ends. */
   until: v.exactOptional(v.nullable(v.pipe(v.string(), v.check(isWallTime)))),

@@ -1,8 +1,8 @@
 import { keyIndex, pgeuSchema, siteTables } from '../secretariat/site-tables.ts'
-import { tokenTables } from './tokens/schema.ts'
+import { tokenScopeColumns, tokenTables } from './tokens/schema.ts'
 import { describeRestoredTokens } from './tokens/store.ts'
 import { describeWaitingEvents } from './webhooks/queue.ts'
-import { webhookTables } from './webhooks/schema.ts'
+import { eventIncidentColumn, webhookTables } from './webhooks/schema.ts'
 import type { DoorSchema } from '../hub/door.ts'
 import { activityTables, unsweptActivity, watchSiteTables } from './activity/schema.ts'
 import { memberLookups } from './invitations/lookups.ts'
@@ -333,6 +333,7 @@ export const associationSchema: DoorSchema = {
     100: memberLookups,
     113: unsweptActivity,
     110: `${tokenTables}; ${webhookTables}`,
+    134: `${tokenScopeColumns}; ${eventIncidentColumn}`,
     103: `
   alter table plenum.reading_pass add may_edit boolean not null default false`,
     105: importTables,
@@ -393,6 +394,13 @@ export const associationSchema: DoorSchema = {
         isAtStake: false,
       })),
     ]
+  },
+  // Other systems may know the ids of lost meetings. The gap grows with the time, so that a second restore of the same
+  // backup also passes the ids that followed the first.
+  async resume(tx, since) {
+    await tx`
+      select setval(ids, nextval(ids) + 100 + greatest(0, extract(epoch from now() - ${since}::text::timestamptz) / 60)::int)
+      from pg_get_serial_sequence('membership_meeting', 'id') ids`
   },
   noteBackup,
   withheld: { 'plenum.mail_server': withoutPassword },

@@ -4,9 +4,9 @@ import { commandLine } from '../secretariat/activity/record.ts'
 import { performAct } from './activity/tell.ts'
 import { onOwnDatabase } from './own-command.ts'
 import type { TokenData } from './tokens/data.ts'
-import { actOfNewToken, createToken, listTokens, revokeToken } from './tokens/store.ts'
+import { actOfNewToken, createToken, listTokens, type NewToken, revokeToken } from './tokens/store.ts'
 
-type TokenRequest = Readonly<{ name: string; mayWrite: boolean; revokes: boolean }>
+type TokenRequest = NewToken & Readonly<{ revokes: boolean }>
 
 export const tokenCommand = onOwnDatabase<TokenRequest>({
   name: 'token',
@@ -16,12 +16,16 @@ export const tokenCommand = onOwnDatabase<TokenRequest>({
     'Prints a new token with which a program calls /api/v1. It is not shown again. It only reads, unless -write is given. With -revoke the token of this name stops working. The organisers are told of both.',
   flags: {
     write: { ...onOff, help: 'the token may also change the members and send votes' },
+    members: { ...onOff, help: 'the token also reads the members, with their addresses' },
+    'no-groups': { ...onOff, help: 'the token reads no meetings and decisions of groups' },
     revoke: { ...onOff, help: 'end the token of this name' },
   },
   parse(words, flags) {
     const asked = {
       name: words.join(' ').trim(),
       mayWrite: flags['write'] === true,
+      readsGroups: flags['no-groups'] !== true,
+      readsMembers: flags['members'] === true,
       revokes: flags['revoke'] === true,
     }
     if (asked.name === '' || (asked.mayWrite && asked.revokes))
@@ -37,21 +41,24 @@ export const tokenCommand = onOwnDatabase<TokenRequest>({
       return { text: 'the token is revoked', ok: true }
     }
     const entry = { actor: commandLine, act: actOfNewToken(asked) }
+    const groups = asked.readsGroups ? " It sees groups' decisions too, which -no-groups leaves out." : ''
     return {
-      aside: `This token ${asked.mayWrite ? 'reads and writes' : 'only reads'}. It is not shown again:`,
+      aside: `This token ${asked.mayWrite ? 'reads and writes' : 'only reads'}.${groups} It is not shown again:`,
       text: await sql.begin((tx) => performAct(tx, entry, () => createToken(tx, asked, null))),
       ok: true,
     }
   },
 })
 
-function tokenLine({ name, mayWrite, maker, usedAt }: TokenData): string {
+function tokenLine({ name, mayWrite, readsGroups, readsMembers, maker, usedAt }: TokenData): string {
   const used = usedAt === null ? 'never used' : `last used ${new Date(usedAt).toISOString()}`
   return [
     name,
     mayWrite ? 'writes' : 'reads',
     `made by ${maker === null ? 'the operator' : printable(maker)}`,
     used,
+    ...(readsGroups ? [] : ['without groups']),
+    ...(readsMembers ? ['with members'] : []),
   ].join('\t')
 }
 

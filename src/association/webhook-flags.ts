@@ -1,6 +1,7 @@
-import { calledUrl, flag, flagTable, onOff, UsageError } from '../config/flag.ts'
+import { calledUrl, flag, flagTable, onOff } from '../config/flag.ts'
 
-export type WebhookConfig = Readonly<{ url: string; key: Buffer; tellsOfGroups: boolean }>
+/** Without a `key` the receiver is a chat. */
+export type WebhookConfig = Readonly<{ url: string; key: Buffer | null; tellsOfGroups: boolean }>
 
 const secretForm = '24 to 64 random bytes in Base64, as "openssl rand -base64 32" prints them'
 
@@ -8,9 +9,9 @@ export const webhookFlags = flagTable(
   {
     webhook: flag({
       ...calledUrl,
-      help: 'URL to notify when a vote opens, ends soon or has a result',
+      help: 'URL to notify of what all voters are told',
       meaning:
-        "The URL to notify when one of the association's votes opens, ends soon or has a result. It needs `-webhook-secret`",
+        'The URL to notify of what all voters are told. Without `-webhook-secret` it gets only a text, as chats need',
     }),
     'webhook-secret': flag({
       secret: true,
@@ -18,7 +19,8 @@ export const webhookFlags = flagTable(
       default: '',
       takes: secretForm,
       help: 'key that signs the calls of -webhook',
-      meaning: 'The key that signs the calls of `-webhook`. It may begin with `whsec_`',
+      meaning:
+        'The key that signs the calls of `-webhook`, which then have data for a program. It may begin with `whsec_`',
       parse(text): Buffer | null {
         if (text === '') return null
         const encoded = text.replace(/^whsec_/, '')
@@ -35,9 +37,6 @@ export const webhookFlags = flagTable(
         'Also notify `-webhook` of the meetings and votes of a group, such as the board, or of chosen members',
     }),
   },
-  ({ webhook: url, 'webhook-secret': key, 'webhook-groups': tellsOfGroups }): WebhookConfig | null => {
-    if (url === null) return null
-    if (key === null) throw new UsageError(`-webhook-secret takes ${secretForm}: -webhook needs it`)
-    return { url, key, tellsOfGroups }
-  },
+  ({ webhook: url, 'webhook-secret': key, 'webhook-groups': tellsOfGroups }): WebhookConfig | null =>
+    url === null ? null : { url, key, tellsOfGroups },
 )

@@ -2,6 +2,7 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import type { ToldComment } from '../meeting/long/participation/comment-queries.ts'
 import type { Incident } from '../meeting/incidents/kinds.ts'
 import type { Memo } from './memos.ts'
+import { type EventType, storeEvent } from './webhook-events.ts'
 
 // Any door asks for mail here, in the transaction that stores what the mail tells. The association door sends it.
 
@@ -61,6 +62,25 @@ export type Post = Readonly<
 /** `all` have a link to the meeting. `voters` are on its voting list. */
 export type Recipients = readonly number[] | 'all' | 'voters' | 'chairs' | 'tellers'
 
+/** The webhook's event for each mail, if that goes to all. */
+const eventsByKind: Readonly<Record<Post['kind'], EventType | null>> = {
+  opening: 'vote.opened',
+  extension: 'vote.extended',
+  incident: 'notice.given',
+  calledOff: 'vote.called_off',
+  // It follows from the minutes, as that of a meeting does.
+  result: null,
+  // Members write these for each other, and a chat could not hide one again.
+  comments: null,
+  // These never go to all.
+  added: null,
+  memo: null,
+  nominated: null,
+  receipt: null,
+  teller: null,
+  lateTellers: null,
+}
+
 type Expression = PendingQuery<Row[]>
 
 /** Who was invited within this time before the opening is not told of it again. */
@@ -102,11 +122,13 @@ function occurrence(sql: ISql, meeting: number, post: Post): Expression {
 
 /**
  * Stores a mail for each of these who has a link and an address. Asking again for the same mail adds none. Without a mail
- * server nothing is stored. A mail for which somebody has to act goes before receipts. It takes no lock but those of its own rows.
+ * server only the webhook's event is stored. A mail for which somebody has to act goes before receipts. It takes no lock but those of its own rows.
  * An incident also reaches a member whom it concerns and whose link is suspended.
  */
 export async function askForMail(tx: ISql, meeting: number, whom: Recipients, post: Post): Promise<void> {
   const isBulk = whom === 'all' || whom === 'voters'
+  const event = isBulk && eventsByKind[post.kind]
+  if (event) await storeEvent(tx, meeting, event, post.kind === 'incident' ? post.id : null)
   const wasInvitedEarly = () => tx`(
     select max(sent_at) from plenum.delivery where meeting_id = k.meeting_id and member_id = k.member_id)
     < now() - make_interval(hours => ${freshHours})`

@@ -20,7 +20,12 @@ export const actsOnHome: readonly Act[] = [
   'writingTokenMade',
 ]
 
-export const mailedActs: readonly Act[] = [...actsOnHome, 'readingTokenMade', 'tokenRevoked']
+export const mailedActs: readonly Act[] = [
+  ...actsOnHome,
+  'readingTokenMade',
+  'memberTokenMade',
+  'tokenRevoked',
+]
 
 /** Notices are kept for this long after a mail server was removed, and go when there is one again. */
 const keptDays = 60

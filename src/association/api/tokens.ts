@@ -18,7 +18,12 @@ export const tokenRoutes = [
     summary: 'Makes a token, and shows it this once.',
     allows: ['administrator'],
     log: ({ body }) => actOfNewToken(body),
-    body: v.object({ name: filledLine(maxTokenName), mayWrite: v.optional(v.boolean(), false) }),
+    body: v.object({
+      name: filledLine(maxTokenName),
+      mayWrite: v.optional(v.boolean(), false),
+      readsGroups: v.optional(v.boolean(), true),
+      readsMembers: v.optional(v.boolean(), false),
+    }),
     handle: async ({ transaction, caller, body }) => ({
       token: await transaction((tx) => createToken(tx, body, caller.id)),
     }),

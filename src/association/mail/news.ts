@@ -52,7 +52,9 @@ function answerLines({ label, question, marks, isOnPaper }: ToldAnswer, p: PostT
 
 const incidentTextsIn = catalogue('incidents', incidentsInEnglish)
 
-export function wordingFor(notice: Notice): IncidentWording {
+export function wordingFor(
+  notice: Pick<Notice, 'start' | 'zone' | 'place' | 'call' | 'language'>,
+): IncidentWording {
   const t = textsIn(notice.language)
   return {
     t: incidentTextsIn(notice.language),

@@ -1,5 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { inBatches } from '../../db/batches.ts'
+import { storeEvent } from '../../secretariat/webhook-events.ts'
 import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'
 import {
@@ -58,6 +59,7 @@ export async function queueMails(tx: ISql, asking: Asking): Promise<number> {
   if (count === 0) return 0
   await logAsking(tx, 'mailed', asking)
   await keepSent(tx, meeting)
+  if (whom === 'toUpdate') await storeEvent(tx, meeting, 'invitation.changed')
   return count
 }
 

@@ -31,6 +31,9 @@ const members = (sql: ISql): PendingQuery<Row[]> => sql`
 export const readMembers = async (sql: ISql): Promise<Known[]> =>
   await sql<Known[]>`${members(sql)} order by id`
 
+export const readMembersFrom = async (sql: ISql, first: number, limit: number): Promise<Known[]> =>
+  await sql<Known[]>`select * from (${members(sql)}) m where id >= ${first} order by id limit ${limit}`
+
 export const readMember = async (sql: ISql, id: number): Promise<Known | undefined> =>
   (await sql<Known[]>`${members(sql)} where m.member_id = ${id}`)[0]
 

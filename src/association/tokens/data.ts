@@ -7,6 +7,9 @@ export type TokenData = Readonly<{
   id: number
   name: string
   mayWrite: boolean
+  /** Whether it reads the meetings and votes that are not for all members. */
+  readsGroups: boolean
+  readsMembers: boolean
   maker: string | null
   createdAt: string
   usedAt: string | null

@@ -17,3 +17,6 @@ export const tokenTables = `
     meeting integer not null,
     mailed integer not null
   )`
+
+export const tokenScopeColumns = `
+  alter table plenum.api_token add reads_groups boolean not null default true, add reads_members boolean not null default false`

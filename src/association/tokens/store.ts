@@ -7,17 +7,19 @@ import { lockRoll } from '../../secretariat/keys/roll-lock.ts'
 import { notAllowed, Refusal } from '../refusal.ts'
 import { maxTokenName, type TokenData } from './data.ts'
 
-type NewToken = Pick<TokenData, 'name' | 'mayWrite'>
+export type NewToken = Pick<TokenData, 'name' | 'mayWrite' | 'readsGroups' | 'readsMembers'>
 
 const namePattern = /^[\p{L}\p{M}\p{N} ._-]+$/u
 
-export const actOfNewToken = ({ mayWrite }: NewToken): Act =>
-  mayWrite ? 'writingTokenMade' : 'readingTokenMade'
+export function actOfNewToken({ mayWrite, readsMembers }: NewToken): Act {
+  if (mayWrite) return 'writingTokenMade'
+  return readsMembers ? 'memberTokenMade' : 'readingTokenMade'
+}
 
 /** Returns the secret, which is not stored. `maker` is an administrator's id, or null for the command line. */
 export async function createToken(
   tx: ISql,
-  { name, mayWrite }: NewToken,
+  { name, mayWrite, readsGroups, readsMembers }: NewToken,
   maker: number | null,
 ): Promise<string> {
   if (!namePattern.test(name) || name.length > maxTokenName)
@@ -34,8 +36,8 @@ export async function createToken(
   // The prefix lets scanners find a token that was published by mistake.
   const secret = `plenum_${randomBytes(32).toString('base64url')}`
   const { count } = await tx`
-    insert into plenum.api_token (name, hash, may_write, organiser_id)
-    values (${name}, ${hashOf(secret)}, ${mayWrite}, ${maker}) on conflict (name) do nothing`
+    insert into plenum.api_token (name, hash, may_write, reads_groups, reads_members, organiser_id)
+    values (${name}, ${hashOf(secret)}, ${mayWrite}, ${readsGroups}, ${readsMembers}, ${maker}) on conflict (name) do nothing`
   if (count === 0)
     throw new Refusal(409, 'tokenTaken', 'there is a token of this name: revoke it, or choose another name')
   return secret
@@ -43,7 +45,8 @@ export async function createToken(
 
 export async function listTokens(sql: ISql): Promise<TokenData[]> {
   return await sql<TokenData[]>`
-    select t.id, t.name, may_write "mayWrite", o.name maker, to_json(t.created_at) "createdAt", to_json(used_at) "usedAt"
+    select t.id, t.name, may_write "mayWrite", reads_groups "readsGroups", reads_members "readsMembers",
+      o.name maker, to_json(t.created_at) "createdAt", to_json(used_at) "usedAt"
     from plenum.api_token t left join plenum.organiser o on o.id = t.organiser_id order by t.id`
 }
 

@@ -10,7 +10,7 @@ test("every event's headline has its title, on one line and without a mention or
   const harmless = '＠all ‹!channel› (Vote)(here) &amp;#64;ada'
   for (const language of languages)
     for (const type of Object.keys(english).filter((key) => key !== 'test')) {
-      const line = chatLine(webhookTextsIn(language)(type, { title, end: 'Friday' }))
+      const line = chatLine(webhookTextsIn(language)(type, { title, start: 'Monday', end: 'Friday' }))
       assert.ok(line.includes(harmless), `${type} in ${language}: ${line}`)
     }
 })

@@ -1,3 +1,9 @@
+import type { WebhookConfig } from '../webhook-flags.ts'
+
+/** Chats cut or split a longer text, and Discord refuses it. This leaves room for the link. */
+export const maxTextFor = ({ url }: WebhookConfig): number =>
+  /(?:^|\.)discord(?:app)?\.com$/.test(new URL(url).hostname) ? 1800 : 3500
+
 const lookalikes: Readonly<Record<string, string>> = {
   '@': '＠',
   '<': '‹',

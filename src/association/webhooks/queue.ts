@@ -1,41 +1,56 @@
-// Events are derived from what is stored, so no way of opening or ending a vote can forget one.
+// Most events are stored with the mail that tells all voters. The others are derived from the state here.
 
 import type { ISql, PendingQuery, Row } from 'postgres'
 import type { Unfinished } from '../../hub/door.ts'
-import { isOpenVote } from '../../meeting/api.ts'
+import { isConvened, isOpenVote, phasesWith } from '../../meeting/api.ts'
 import { unlistedMeetings } from '../../secretariat/decisions.ts'
+import type { EventType } from '../../secretariat/webhook-events.ts'
 import { reminderLead } from '../mail/due.ts'
-import { isForAll, isPractice } from '../outlines.ts'
-
-export type EventType =
-  | 'meeting.opened'
-  | 'vote.opened'
-  | 'vote.ends_soon'
-  | 'vote.called_off'
-  | 'result.announced'
+import { hasReachedMembers, isForAll, isPractice } from '../outlines.ts'
 
 /** `happenedAt` has the database's full precision. `tries` includes the present one. */
-export type QueuedEvent = Readonly<{ meeting: number; type: EventType; happenedAt: string; tries: number }>
+export type QueuedEvent = Readonly<{
+  meeting: number
+  type: EventType
+  happenedAt: string
+  tries: number
+  incident: number | null
+}>
 
 /** The pauses after each failure. They add up to a little more than a day. */
 const retrySeconds = [5, 60, 300, 1800, 7200, 18_000, 36_000, 36_000]
 /** If a node dies during a call, another repeats it after this time. */
 const claimSeconds = 60
-/** Older events are not queued, as when the webhook was turned off for a while. */
+/** Older events are not told, as when the webhook was turned off for a while. */
 const freshDays = 3
 /** A failure is reported for this long, unless a call succeeds. */
 const troubleDays = 7
 
+/** SQL for a table of the stored events that wait, and are still true. Nothing is told of what members do not know of yet. */
+const storedEvents = (sql: ISql): PendingQuery<Row[]> => sql`
+  select meeting_id, type, happened_at from plenum.webhook_event q left join plenum.long_vote v using (meeting_id)
+  where due_at is not null and (tries > 1 or happened_at > now() - make_interval(days => ${freshDays}))
+    and coalesce(v.phase not in ${phasesWith(sql, 'isHidden')}, ${hasReachedMembers(sql, () => sql`q.meeting_id`)})
+    and case when type in ('vote.opened', 'vote.extended') then ${isOpenVote(sql)}
+      when type = 'vote.scheduled' then v.phase in ${phasesWith(sql, 'isScheduled')}
+      when type = 'nominations.opened' then v.phase in ${phasesWith(sql, 'isScheduled')} and v.nominations_until > now()
+      when type = 'invitation.changed' then (select state <= 1 from membership_meeting where id = q.meeting_id)
+      else type in ('notice.given', 'vote.called_off') end`
+
 /** SQL for a table of the events that are true now, and may be told. A held result has no minutes yet. */
 const trueEvents = (sql: ISql): PendingQuery<Row[]> => sql`(
   select e.* from (
-    select meeting_id, 'vote.opened' as type, opened_at happened_at from plenum.long_vote v where ${isOpenVote(sql)}
+    ${storedEvents(sql)}
     union all select meeting_id, 'vote.ends_soon', until - ${reminderLead(sql)} from plenum.long_vote v where ${isOpenVote(sql)}
+    union all select m.id, 'meeting.convened', (select min(done_at) from plenum.link_log
+        where meeting_id = m.id and member_id is null and action in ('mailed', 'printed'))
+      from membership_meeting m
+      where m.state = 0 and not exists (select from plenum.long_vote where meeting_id = m.id) and ${isConvened(sql, sql`m.id`)}
     union all select meeting_id, 'meeting.opened', roll_fixed_at from plenum.assembly join membership_meeting m on m.id = meeting_id
       where m.state = 1 and not exists (select from plenum.long_vote where meeting_id = m.id)
-    union all select meeting_id, case verdict when 'calledOff' then 'vote.called_off' else 'result.announced' end, made_at
+    union all select meeting_id, 'result.announced', made_at
       from plenum.minutes join plenum.decision using (meeting_id, version) join membership_meeting m on m.id = meeting_id
-      where m.state > 1 and place = 0 and figures is not null
+      where m.state > 1 and place = 0 and figures is not null and verdict <> 'calledOff'
   ) e join membership_meeting m on m.id = e.meeting_id
   where happened_at between (select since from plenum.webhook) and now() and not ${isPractice(sql)}
     and (happened_at >= (select groups_since from plenum.webhook) or ${isForAll(sql)}))`
@@ -63,7 +78,7 @@ export async function claimEvent(sql: ISql): Promise<QueuedEvent | undefined> {
       select meeting_id, type, happened_at from plenum.webhook_event where due_at <= now()
         and (type <> 'result.announced' or meeting_id not in (${unlistedMeetings(sql)}))
       order by happened_at limit 1 for update skip locked)
-    returning meeting_id::int meeting, type, to_json(happened_at) "happenedAt", tries`
+    returning meeting_id::int meeting, type, to_json(happened_at) "happenedAt", tries, incident_id::int incident`
   return event
 }
 

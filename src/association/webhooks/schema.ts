@@ -18,3 +18,7 @@ export const webhookTables = `
     primary key (meeting_id, type, happened_at)
   );
   create index webhook_event_due on plenum.webhook_event (due_at) where due_at is not null`
+
+export const eventIncidentColumn = `
+  -- The row of plenum.long_incident that a notice tells.
+  alter table plenum.webhook_event add incident_id bigint`

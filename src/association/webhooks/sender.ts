@@ -5,6 +5,7 @@ import { stackOf } from '../../edge/log/log.ts'
 import type { Node } from '../../hub/door.ts'
 import type { Log } from '../events.ts'
 import type { WebhookConfig } from '../webhook-flags.ts'
+import { maxTextFor } from './chat-text.ts'
 import { deliverMessage } from './deliver.ts'
 import { writeMessage } from './message.ts'
 import {
@@ -31,21 +32,25 @@ async function sendNext(node: Node, webhook: WebhookConfig, base: string): Promi
   const event = await claimEvent(sql)
   if (!event) return
   const about = { type: event.type, meeting: event.meeting }
-  const message = (await isStillWanted(sql, event)) ? await writeMessage(sql, event, base) : null
+  const message = (await isStillWanted(sql, event))
+    ? await writeMessage(sql, event, base, maxTextFor(webhook))
+    : null
   if (!message) {
     log({ level: 'info', event: 'voteWebhookDropped', ...about })
     return await finishEvent(sql, event)
   }
-  const error = await deliverMessage(webhook, message)
-  await noteCall(sql, error)
-  if (error === null) return await finishEvent(sql, event)
-  const isRetried = await retryEvent(sql, event)
+  const failure = await deliverMessage(webhook, message)
+  await noteCall(sql, failure?.reason ?? null)
+  if (failure === null) return await finishEvent(sql, event)
+  const isGone = failure.status === 410
+  if (isGone) await finishEvent(sql, event)
+  const isRetried = !isGone && (await retryEvent(sql, event))
   log({
     level: 'warn',
     event: isRetried ? 'voteWebhookFailed' : 'voteWebhookGivenUp',
     ...about,
     attempt: event.tries,
-    error,
+    error: failure.reason,
   })
 }
 

@@ -6,6 +6,8 @@ export type Call = Readonly<{
   withinMs: number
   /** Limit of the response body; a longer one fails the call. 0 discards the body. */
   maxBytes: number
+  /** The limit instead for a status from 400 on. A longer body is then discarded. */
+  maxRefusalBytes?: number
   /** How many redirects to follow; none by default. Only for a GET that carries no secret. */
   maxRedirects?: number
 }>
@@ -23,7 +25,7 @@ export class CallFailed extends Error {
 /** Makes an HTTP request. Throws `CallFailed`. */
 export async function call(
   url: string,
-  { withinMs, maxBytes, maxRedirects = 0, ...request }: Call,
+  { withinMs, maxBytes, maxRefusalBytes, maxRedirects = 0, ...request }: Call,
 ): Promise<{ status: number; headers: Headers; text: string }> {
   try {
     const signal = AbortSignal.timeout(withinMs)
@@ -36,9 +38,12 @@ export async function call(
       place = redirected(place, response.headers.get('location'))
       response = await fetch(place, init)
     }
+    const { status, headers } = response
+    if (maxRefusalBytes && status >= 400)
+      return { status, headers, text: await readText(response, maxRefusalBytes).catch(() => '') }
     const text = maxBytes === 0 ? '' : await readText(response, maxBytes)
     if (maxBytes === 0) await response.body?.cancel()
-    return { status: response.status, headers: response.headers, text }
+    return { status, headers, text }
   } catch (error) {
     if (error instanceof CallFailed) throw error
     const cause: unknown = error instanceof Error ? error.cause : null

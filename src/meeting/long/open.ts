@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { TransactionSql } from 'postgres'
+import { storeEvent } from '../../secretariat/webhook-events.ts'
 import { keepSent } from '../store/sent/snapshot.ts'
 import { openRunOff } from './run-offs.ts'
 import { readIncidents } from '../incidents/store.ts'
@@ -160,6 +161,8 @@ export async function releaseVote(tx: TransactionSql, vote: Vote): Promise<void>
   await refreshSetup(tx, vote)
   await callTellers(tx, vote.meeting)
   await mailNominees(tx, vote)
+  const takesNominations = isBefore(vote.now, vote.nominationsUntil ?? vote.now)
   if (!isBefore(vote.now, vote.opens)) await openVote(tx, vote)
+  else await storeEvent(tx, vote.meeting, takesNominations ? 'nominations.opened' : 'vote.scheduled')
   await keepSent(tx, vote.meeting)
 }

@@ -135,8 +135,9 @@ const roles = {
   administrator: secretOf(club.cookie),
   organiser: secretOf((await newSession({ role: 'organiser' })).cookie),
   groupOrganiser: secretOf((await newSession({ role: 'groupOrganiser', group: 1 })).cookie),
-  readingToken: (await club.ok('POST', '/tokens', { name: 'Website' })).token,
-  writingToken: (await club.ok('POST', '/tokens', { name: 'Register', mayWrite: true })).token,
+  readingToken: (await club.ok('POST', '/tokens', { name: 'Website', readsMembers: true })).token,
+  writingToken: (await club.ok('POST', '/tokens', { name: 'Register', mayWrite: true, readsMembers: true }))
+    .token,
 }
 
 /** The ways in which a session ends, and its passes with it. */

@@ -43,7 +43,10 @@ async function received() {
     .splice(0)
     .map(({ body, headers }) => ({ ...new Webhook(secret).verify(body, headers), id: headers['webhook-id'] }))
 }
-const types = async () => (await received()).map(({ type }) => type)
+/** These are dropped if the opening comes first, as it may here. */
+const beforeOpening = new Set(['vote.scheduled', 'meeting.convened'])
+const types = async () =>
+  (await received()).map(({ type }) => type).filter((type) => !beforeOpening.has(type))
 const trouble = async () => (await club.ok('GET', '/needs')).find(({ kind }) => kind === 'webhook')
 const logged = (event: string) => club.plenum.logs.filter((entry) => entry.event === event)
 const failures = (count: number) =>
@@ -92,12 +95,20 @@ test('the opening, each near end and the announcement are told, and mention nobo
   await vote.reaches('over')
   all.push(...(await received()))
   assert.deepEqual(
-    all.map(({ type }) => type),
-    ['vote.opened', 'vote.ends_soon', 'vote.ends_soon', 'result.announced'],
+    // The extension and its near end become due together.
+    [
+      all[0].type,
+      all
+        .slice(1, 4)
+        .map(({ type }): string => type)
+        .sort(),
+      ...all.slice(4).map(({ type }) => type),
+    ],
+    ['vote.opened', ['vote.ends_soon', 'vote.ends_soon', 'vote.extended'], 'result.announced'],
   )
-  assert.equal(new Set(all.map(({ id }) => id)).size, 4)
+  assert.equal(new Set(all.map(({ id }) => id)).size, 5)
   assert.match(
-    all[3].text,
+    all[4].text,
     /Chair – Elected: ＠pia · ＠pia 2, Quin 0\n⚠ No invitation to this vote is on record\.\n2 of 3 voted$/,
   )
   for (const { text } of all) assert.doesNotMatch(text, /[@<]/)
@@ -182,10 +193,14 @@ test('an event that waits outlasts a restore, but no copy sends it, and an outda
   await sleep(1000)
   assert.deepEqual(calls, [])
   await confirmReal(club)
-  assert.deepEqual(
-    (await received()).map(({ id }) => id),
-    [headers['webhook-id']],
-  )
+  const [waiting, ...notices] = await received()
+  assert.equal(waiting.id, headers['webhook-id'])
+  assert.deepEqual(notices.map(({ type, data }) => `${type} ${data.meeting.kind}`).sort(), [
+    'notice.given meeting',
+    'notice.given vote',
+    'notice.given vote',
+  ])
+  for (const { text } of notices) assert.match(text, /restored from a backup/)
 })
 
 test("groups' votes are told only from the choice on, and two nodes tell each once", async (t) => {

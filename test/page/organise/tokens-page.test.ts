@@ -22,6 +22,7 @@ test('an administrator makes a token, sees it once, and revokes it', { skip: noC
       await scrollAndPress(button(page, 'Connect a program'))
       await write(field(page, 'Name of the program'), 'Member register')
       if (mayWrite) await pick(page.getByLabel(/^Access/), 'Read and write')
+      if (mayWrite) await scrollAndPress(page.getByLabel(/^Also reads the list of members/))
       if (mayWrite) await lookAt(page, 'tokens-form')
       await scrollAndPress(button(page, 'Make a token'))
       const shown = field(page, 'Token for Member register')
@@ -30,6 +31,8 @@ test('an administrator makes a token, sees it once, and revokes it', { skip: noC
       const program = programOf(club, await shown.inputValue())
       const put = async () => (await program.call('PUT', '/members', { members: [{ name: 'Ada' }] })).status
       assert.equal(await put(), mayWrite ? 200 : 403)
+      const [{ readsGroups, readsMembers }] = await club.ok('GET', '/tokens')
+      assert.deepEqual([readsGroups, readsMembers], [false, mayWrite])
       await page.reload()
       await scrollAndPress(button(page, 'Revoke'))
       assert.equal(await shown.count(), 0)

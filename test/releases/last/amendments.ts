@@ -91,6 +91,13 @@ export const amendments: readonly Amendment[] = [
     reason: oneWording,
   },
   {
+    file: 'test/association/webhooks.test.ts',
+    before: "id: headers['webhook-id'] }))",
+    after: `id: headers['webhook-id'] }))
+      .filter(({ type }) => !['vote.scheduled', 'vote.extended', 'meeting.convened', 'notice.given'].includes(type))`,
+    reason: 'There are further types of events. Those of the release come as they did.',
+  },
+  {
     file: 'test/association/announcing.test.ts',
     before: '^✓ Pia: \\d+ · ✓ Quin: \\d+ · ',
     after: '^Pia \\d+, Quin \\d+, ',

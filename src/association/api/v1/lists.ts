@@ -1,11 +1,13 @@
+import type { ISql } from 'postgres'
 import * as v from 'valibot'
-import { everyToken } from '../../../access/caller.ts'
+import { everyToken, type Program } from '../../../access/caller.ts'
+import { phasesWith, readTurnout } from '../../../meeting/api.ts'
 import { languages } from '../../../texts/languages.ts'
 import { maxSearch } from '../../data.ts'
 import { cursorPattern, readDecisionsWithCursor } from '../../decisions.ts'
 import { line } from '../../fields.ts'
 import { noMeeting } from '../../meetings.ts'
-import { readOutlines } from '../../outlines.ts'
+import { isForAll, type MeetingOutline, readOutlines } from '../../outlines.ts'
 import { readResult } from '../../published.ts'
 import { idOf } from '../api.ts'
 import { described, programRoute } from './route.ts'
@@ -15,12 +17,11 @@ const Instant = v.pipe(v.string(), v.isoTimestamp())
 const Digits = v.pipe(v.string(), v.regex(/^\d{1,9}$/), v.transform(Number))
 const language = v.optional(v.picklist(languages), 'en')
 
-const aboutCursor = 'The `next` of the page before.'
-const paging = {
-  limit: described(v.optional(v.pipe(Digits, v.minValue(1), v.maxValue(100)), '50'), 'From 1 to 100.'),
-  cursor: described(v.optional(Digits), aboutCursor),
+export const paging = {
+  limit: v.optional(v.pipe(Digits, v.minValue(1), v.maxValue(100)), '50'),
+  cursor: v.optional(Digits),
 }
-const next = described(v.nullable(v.string()), 'The `cursor` of the next page, or null on the last.')
+export const next = described(v.nullable(v.string()), 'The `cursor` of the next page, or null on the last.')
 const isPractice = described(v.boolean(), 'The meeting was opened although only its chairs were invited.')
 const verdict = described(v.string(), 'A code such as carried, rejected, elected, tied or calledOff.')
 
@@ -57,7 +58,10 @@ const WordedFields = described(
 )
 const body = described(v.string(), 'Who has decided.')
 
-const ResultFields = v.object({
+export const ResultFields = v.object({
+  association: v.string(),
+  title: v.string(),
+  day: v.pipe(v.string(), v.isoDate()),
   body,
   code: described(v.string(), 'The check code of the minutes.'),
   summary: v.string(),
@@ -76,6 +80,7 @@ const ResultFields = v.object({
       outcome: v.string(),
       remarks: v.array(v.string()),
       decision: WordedFields,
+      runOff: described(v.nullable(Whole), 'The id of a later round, once its result is published.'),
       unit: described(v.string(), 'What is counted: votes, shares, points or firsts.'),
       bars: v.array(
         v.object({
@@ -106,6 +111,13 @@ const DecisionFields = v.object({
   isPractice,
 })
 
+/** What a token does not read is refused as if it did not exist. */
+async function requireOutline(sql: ISql, id: number, { readsGroups }: Program): Promise<MeetingOutline> {
+  const [meeting] = await readOutlines(sql, [id])
+  if (!meeting || !(readsGroups || meeting.isForAll)) throw noMeeting(id)
+  return meeting
+}
+
 export const listRoutes = [
   programRoute({
     method: 'GET',
@@ -115,9 +127,10 @@ export const listRoutes = [
     allows: everyToken,
     query: v.strictObject(paging),
     answer: v.object({ meetings: v.array(OutlineFields), next }),
-    async handle({ sql, query: { limit, cursor = 2 ** 31 - 1 } }) {
+    async handle({ sql, program, query: { limit, cursor = 2 ** 31 - 1 } }) {
       const rows = await sql<{ id: number }[]>`
-        select id from membership_meeting where id <= ${cursor} order by id desc limit ${limit + 1}`
+        select id from membership_meeting m where id <= ${cursor} and ${program.readsGroups ? sql`true` : isForAll(sql)}
+        order by id desc limit ${limit + 1}`
       const ids = rows.map(({ id }) => id)
       return { meetings: await readOutlines(sql, ids.slice(0, limit)), next: ids[limit]?.toString() ?? null }
     },
@@ -130,11 +143,32 @@ export const listRoutes = [
     allows: everyToken,
     query: v.strictObject({ language }),
     answer: v.object({ meeting: OutlineFields, result: v.nullable(ResultFields) }),
-    async handle({ c, sql, query }) {
+    async handle({ c, sql, program, query }) {
       const id = idOf(c, 'meeting')
-      const [meeting] = await readOutlines(sql, [id])
-      if (!meeting) throw noMeeting(id)
+      const meeting = await requireOutline(sql, id, program)
       return { meeting, result: meeting.state === 'over' ? await readResult(sql, id, query.language) : null }
+    },
+  }),
+  programRoute({
+    method: 'GET',
+    path: '/api/v1/meetings/:meeting/turnout',
+    operationId: 'getTurnout',
+    summary: 'Says how many have voted so far in a vote without a meeting.',
+    allows: everyToken,
+    // Shares are left out, because they could show who has voted.
+    answer: v.object({
+      turnout: described(
+        v.nullable(v.object({ count: Whole, entitled: Whole })),
+        'Null before the opening, from the count on, and for a meeting.',
+      ),
+    }),
+    async handle({ c, sql, program }) {
+      const { id } = await requireOutline(sql, idOf(c, 'meeting'), program)
+      const [isRunning] =
+        await sql`select from plenum.long_vote where meeting_id = ${id} and phase in ${phasesWith(sql, 'awaitsCount')}`
+      if (!isRunning) return { turnout: null }
+      const { voted, voters } = await readTurnout(sql, id)
+      return { turnout: { count: voted, entitled: voters } }
     },
   }),
   programRoute({
@@ -145,13 +179,13 @@ export const listRoutes = [
     allows: everyToken,
     query: v.strictObject({
       ...paging,
-      cursor: described(v.optional(v.pipe(v.string(), v.regex(cursorPattern))), aboutCursor),
+      cursor: v.optional(v.pipe(v.string(), v.regex(cursorPattern))),
       language,
       search: v.optional(line(maxSearch), ''),
     }),
     answer: v.object({ decisions: v.array(DecisionFields), next }),
-    async handle({ sql, query }) {
-      const page = await readDecisionsWithCursor(sql, query)
+    async handle({ sql, program, query }) {
+      const page = await readDecisionsWithCursor(sql, { ...query, readsGroups: program.readsGroups })
       const outlines = await readOutlines(
         sql,
         page.decisions.map(({ meeting }) => meeting),

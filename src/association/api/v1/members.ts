@@ -24,11 +24,13 @@ import { maxImportBytes, MemberFields } from '../members.ts'
 import { Whole } from './lists.ts'
 import { described, programRoute } from './route.ts'
 
+export const MemberStatus = v.picklist(['voting', 'nonVoting', 'former'])
+
 const SentMember = v.strictObject({
   ...v.partial(v.omit(MemberFields, ['entitled', 'isVoteless'])).entries,
   name: MemberFields.entries.name,
   status: described(
-    v.optional(v.picklist(['voting', 'nonVoting', 'former'])),
+    v.optional(MemberStatus),
     'By default a new member votes, and a known one stays as they are.',
   ),
   groups: v.optional(v.pipe(v.array(GroupName), v.maxLength(groupLimits.groups))),
@@ -43,8 +45,8 @@ const ListFields = v.strictObject({
   dryRun: described(v.optional(v.boolean(), false), 'Only says what would change.'),
   keepsOthers: described(v.optional(v.boolean(), false), 'Those who are not in the list stay members.'),
   maxGone: described(
-    v.optional(v.union([v.pipe(Whole, v.minValue(0)), v.pipe(v.string(), v.regex(/^\d+%$/))]), '10%'),
-    'The list is refused if more members would lose their vote or be gone.',
+    v.optional(v.union([v.pipe(Whole, v.minValue(0)), v.pipe(v.string(), v.regex(/^\d+%$/))])),
+    'The list is refused if more members would lose their vote or be gone. A share is written as "10%". That is the default, which always allows one.',
   ),
 })
 type SentList = v.InferOutput<typeof ListFields>
@@ -131,7 +133,8 @@ async function requestOf(sql: ISql, { members, keepsOthers }: SentList): Promise
 const namesOf = (changes: readonly Change[]): Some<string> => someOf(changes.map(({ after }) => after.name))
 
 function obstacleTo({ rights }: PlannedImport, doubts: number, { maxGone }: SentList): Report['obstacle'] {
-  const excess = tooManyGone(rights, String(maxGone), 'maxGone')
+  const usual = rights.membersBefore < 10 ? 1 : '10%'
+  const excess = tooManyGone(rights, String(maxGone ?? usual), 'maxGone')
   if (excess) return { error: 'tooManyGone', message: excess }
   return doubts > 0
     ? { error: 'answerDoubts', message: `entries that resemble a member, and need isSame: ${doubts}` }

@@ -35,14 +35,14 @@ const People = described(
 
 export const NewVoteFields = v.strictObject({
   title: PlanFields.entries.title,
-  opens: described(v.optional(Instant), 'By default it opens at once.'),
+  opens: v.optional(Instant),
   until: Instant,
   inCharge: People,
   group: described(v.optional(v.string()), 'The name of the group that votes. By default all members do.'),
   ...ProgramPlanFields.entries,
   tellers: described(
     v.optional(v.strictObject({ members: People, threshold: Whole })),
-    'They hold the key of a secret vote. By default the server does.',
+    'They hold the key, and need `terms.names` to be "secret". By default the server does.',
   ),
   rulesOf: described(v.optional(Id), 'The meeting or vote whose rules apply. By default the form’s choice.'),
   sendsMail: described(v.optional(v.boolean()), 'With false, no invitations are mailed.'),
@@ -61,8 +61,20 @@ function findPeople(members: readonly Known[], words: readonly string[], field: 
   return words.map((word, index) => {
     const [found, other] = members.filter((member) => isMeantBy(word, member))
     const values = { field: `${field}.${index}` }
-    if (!found) throw new Refusal(404, 'noMember', `${values.field} fits no member`, values)
-    if (other) throw new Refusal(409, 'severalMembers', `${values.field} fits several members`, values)
+    if (!found)
+      throw new Refusal(
+        404,
+        'noMember',
+        `${values.field} fits no member: give the number, address, account or name of a present one`,
+        values,
+      )
+    if (other)
+      throw new Refusal(
+        409,
+        'severalMembers',
+        `${values.field} fits several members: give a number or an account`,
+        values,
+      )
     return found.id
   })
 }

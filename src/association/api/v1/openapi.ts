@@ -1,7 +1,10 @@
 // Makes the OpenAPI document from the table of routes.
 
-import { type JsonSchema, toJsonSchema } from '@valibot/to-json-schema'
 import * as v from 'valibot'
+import eventTexts from '../../../texts/en/webhook.json' with { type: 'json' }
+import { type FieldNotes, jsonSchemaOf } from './expectation.ts'
+import { OutlineFields, ResultFields } from './lists.ts'
+import { fieldNotes } from './notes.ts'
 import { described, type ProgramRoute } from './route.ts'
 import { programTable } from './table.ts'
 
@@ -11,21 +14,32 @@ const RefusalFields = v.object({
   values: v.record(v.string(), v.union([v.string(), v.number()])),
 })
 
-/** JSON Schema cannot express a check that is a function, so the server may refuse what the document allows. */
-function schemaOf(schema: v.GenericSchema): JsonSchema {
-  const { $schema: _dialect, ...rest } = toJsonSchema(schema, {
-    target: 'draft-2020-12',
-    typeMode: 'input',
-    errorMode: 'ignore',
-  })
-  return rest
-}
+const ChatFields = v.object({ text: described(v.string(), 'For people, in the association’s language.') })
 
-const contentOf = (schema: v.GenericSchema): object => ({ 'application/json': { schema: schemaOf(schema) } })
+const EventFields = v.object({
+  type: described(
+    v.string(),
+    `One of ${Object.keys(eventTexts).join(', ')}. Ignore a type that you do not know.`,
+  ),
+  timestamp: v.pipe(v.string(), v.isoTimestamp()),
+  ...ChatFields.entries,
+  data: described(
+    v.partial(v.object({ meeting: OutlineFields, result: ResultFields, url: v.string() })),
+    'Empty for a test. Only result.announced has `result`.',
+  ),
+})
+
+const SignatureHeaders = v.object(
+  v.entriesFromList(['webhook-id', 'webhook-timestamp', 'webhook-signature'], v.string()),
+)
+
+const contentOf = (schema: v.GenericSchema, notes?: FieldNotes): object => ({
+  'application/json': { schema: jsonSchemaOf(schema, notes) },
+})
 
 function parametersOf(fields: v.GenericSchema | undefined, place: 'query' | 'header'): object[] {
   if (!fields) return []
-  const { properties = {}, required = [] } = schemaOf(fields)
+  const { properties = {}, required = [] } = jsonSchemaOf(fields, fieldNotes)
   return Object.entries(properties).map(([name, schema]) => ({
     name,
     in: place,
@@ -55,7 +69,9 @@ function operationOf({
     summary,
     ...(!allows.includes('readingToken') && { description: 'It needs a token that writes.' }),
     parameters: [...ids, ...parametersOf(query, 'query'), ...parametersOf(headers, 'header')],
-    ...(typeof body === 'object' && { requestBody: { required: true, content: contentOf(body) } }),
+    ...(typeof body === 'object' && {
+      requestBody: { required: true, content: contentOf(body, fieldNotes) },
+    }),
     responses: {
       200: { description: 'The request has succeeded.', content: contentOf(answer) },
       default: { $ref: '#/components/responses/Refusal' },
@@ -69,6 +85,21 @@ for (const route of programTable) {
   paths[path] = { ...paths[path], [route.method.toLowerCase()]: operationOf(route) }
 }
 
+const webhookOf = (summary: string, body: v.GenericSchema, headers?: v.GenericSchema): object => ({
+  post: {
+    summary,
+    security: [],
+    parameters: parametersOf(headers, 'header'),
+    requestBody: { required: true, content: contentOf(body) },
+    responses: { '2XX': { description: 'It is delivered.' }, 410: { description: 'It is not tried again.' } },
+  },
+})
+
+const webhooks = {
+  event: webhookOf('With -webhook-secret: signed as Standard Webhooks says.', EventFields, SignatureHeaders),
+  chat: webhookOf('Without -webhook-secret.', ChatFields),
+}
+
 const components = {
   securitySchemes: { token: { type: 'http', scheme: 'bearer' } },
   responses: { Refusal: { description: 'The request is refused.', content: contentOf(RefusalFields) } },
@@ -80,5 +111,6 @@ export const openApiDocument = (url: string): object => ({
   servers: [{ url }],
   security: [{ token: [] }],
   paths,
+  webhooks,
   components,
 })

@@ -13,6 +13,7 @@ import { actorName } from '../../activity/words.ts'
 import { Refusal } from '../../refusal.ts'
 import { noteTokenUse } from '../../tokens/store.ts'
 import { type ApiDeps, check, readJson } from '../api.ts'
+import { explaining } from './explain.ts'
 
 /** What the OpenAPI document needs beyond a route's usual declaration. */
 type Described<Answer = v.GenericSchema> = Readonly<{
@@ -27,7 +28,7 @@ export type ProgramRoute<Types extends Signature = Signature> = Route<ApiDeps, T
 
 /** A handler logs each of its steps with `performAct`, under the name of `actor`. */
 export type ProgramRequest<Query = unknown, Body = unknown> = ApiDeps &
-  Readonly<{ c: Context; actor: ActivityActor; query: Query; body: Body }>
+  Readonly<{ c: Context; program: Program; actor: ActivityActor; query: Query; body: Body }>
 
 type Declaration<Verb, Path, Query, Body, Answer> = LoggingOf<NoInfer<Verb>> &
   Described<v.GenericSchema<unknown, Answer>> &
@@ -82,7 +83,7 @@ export function programRoute<
 >(
   declared: Declaration<Verb, Path, Query, Body, Answer>,
 ): ProgramRoute<{ method: Verb; path: Path; query: Query; body: Body; answer: Answer }> {
-  const { method, allows, maxBytes = 1024 * 1024 } = declared
+  const { method, allows, query: queryFields = NoQuery, body: bodyFields, maxBytes = 1024 * 1024 } = declared
 
   async function serve(c: Context, deps: ApiDeps): Promise<Response> {
     const { sql } = deps
@@ -90,8 +91,9 @@ export function programRoute<
     if (!allows.includes(program.type)) throw new Refusal(403, 'readOnly', 'this token only reads')
     if (method !== 'GET' && (await isCopy(sql))) throw new Refusal(409, 'restoredCopy', copyWords)
     await noteTokenUse(sql, program.id)
-    const query = check(declared.query ?? NoQuery, c.req.query()) as Query
-    const body = (declared.body && (await readJson(c, declared.body, maxBytes, 'trusted'))) as Body
+    const query = (await explaining(queryFields, () => check(queryFields, c.req.query()))) as Query
+    const body = (bodyFields &&
+      (await explaining(bodyFields, () => readJson(c, bodyFields, maxBytes, 'trusted')))) as Body
     const transaction: ApiDeps['transaction'] = (work) =>
       deps.transaction(async (tx) => {
         const result = await work(tx)
@@ -103,6 +105,7 @@ export function programRoute<
       ...deps,
       transaction,
       c,
+      program,
       actor: await actorOf(sql, program),
       query,
       body,

@@ -1,12 +1,14 @@
 import type { TransactionSql } from 'postgres'
 import * as v from 'valibot'
+import type { Program } from '../../../access/caller.ts'
 import { hashOf } from '../../../edge/tokens/secret.ts'
-import { Refused } from '../../../meeting/api.ts'
+import { type LongTerms, Refused } from '../../../meeting/api.ts'
 import type { ActivityActor } from '../../../secretariat/activity/record.ts'
-import { readOutlines } from '../../outlines.ts'
+import { type MeetingOutline, readOutlines } from '../../outlines.ts'
 import { Refusal } from '../../refusal.ts'
 import { lockRoll } from '../../roll.ts'
 import { check } from '../api.ts'
+import { explaining } from './explain.ts'
 import { OutlineFields, Whole } from './lists.ts'
 import { type NewVote, NewVoteFields, sendNewVote, type SentVote } from './new-vote.ts'
 import { described, programRoute } from './route.ts'
@@ -14,7 +16,7 @@ import { described, programRoute } from './route.ts'
 const KeyHeader = v.object({
   'idempotency-key': described(
     v.pipe(v.string(), v.regex(/^[ -~]{1,200}$/)),
-    'Your own name for this vote, such as a UUID.',
+    'Your own name for this vote, such as a UUID, in up to 200 ASCII characters.',
   ),
 })
 
@@ -52,6 +54,25 @@ function rethrowAsRefusal(error: unknown): never {
   throw new Refusal(error.status === 422 ? 400 : error.status, code, text, values)
 }
 
+async function readWarnings(
+  tx: TransactionSql,
+  { id, isForAll }: MeetingOutline,
+  { questions }: NewVote,
+  { readsGroups }: Program,
+): Promise<string[]> {
+  const warnings: string[] = []
+  const [{ terms }] = await tx<
+    [{ terms: LongTerms }]
+  >`select terms from plenum.long_vote where meeting_id = ${id}`
+  if (terms.names === 'shown' && questions.some(({ kind }) => kind === 'election'))
+    warnings.push(
+      'the minutes will say by name whom each voter chose or ranked: to avoid that, have this vote called off, and send it with terms.names "secret" or "totals"',
+    )
+  if (!isForAll && !readsGroups)
+    warnings.push("this token does not read groups' votes, so it will not see the result")
+  return warnings
+}
+
 export const newVoteRoute = programRoute({
   method: 'POST',
   path: '/api/v1/votes',
@@ -64,16 +85,19 @@ export const newVoteRoute = programRoute({
   answer: v.object({
     meeting: OutlineFields,
     mailed: described(Whole, 'The number of invitations that were queued.'),
+    warnings: described(v.array(v.string()), 'What you may not have meant, in English.'),
     isRepeated: described(v.boolean(), 'An earlier request has made the vote.'),
   }),
-  handle({ c, transaction, actor, body }) {
-    const key = check(KeyHeader, c.req.header())['idempotency-key']
-    return transaction(async (tx) => {
-      const sent = await sendOnce(tx, key, body, actor).catch(rethrowAsRefusal)
+  async handle({ c, program, transaction, actor, body }) {
+    const { 'idempotency-key': key } = await explaining(KeyHeader, () => check(KeyHeader, c.req.header()))
+    return await transaction(async (tx) => {
+      const sent = await explaining(NewVoteFields, () =>
+        sendOnce(tx, key, body, actor).catch(rethrowAsRefusal),
+      )
       const [meeting] = await readOutlines(tx, [sent.meeting])
       if (!meeting)
         throw new Refusal(409, 'voteErased', 'the vote that this Idempotency-Key has made was erased')
-      return { ...sent, meeting }
+      return { ...sent, meeting, warnings: await readWarnings(tx, meeting, body, program) }
     })
   },
 })

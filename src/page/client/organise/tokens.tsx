@@ -9,9 +9,11 @@ import { t } from './texts.ts'
 import { momentOf } from './when.ts'
 
 function TokenRow({ token, onRevoke }: { token: TokenData; onRevoke: () => Promise<void> }): JSX.Element {
-  const { name, mayWrite, maker, usedAt } = token
+  const { name, mayWrite, readsGroups, readsMembers, maker, usedAt } = token
   const facts = [
     t(mayWrite ? 'tokens.writes' : 'tokens.reads'),
+    ...(readsGroups ? [t('tokens.withGroups')] : []),
+    ...(readsMembers ? [t('tokens.withMembers')] : []),
     maker === null ? t('tokens.byOperator') : t('tokens.by', { name: maker }),
     usedAt === null ? t('tokens.unused') : t('tokens.used', { when: momentOf(usedAt) }),
   ]
@@ -37,8 +39,9 @@ type MadeToken = Readonly<{ name: string; token: string }>
 function TokenForm({ onMade }: { onMade: (made: MadeToken) => Promise<void> }): JSX.Element {
   const [name, setName] = useState('')
   const [mayWrite, setMayWrite] = useState(false)
+  const [reach, setReach] = useState({ readsGroups: false, readsMembers: false })
   const make = async (): Promise<void> =>
-    await onMade({ name, ...(await call('POST', '/tokens', { name, mayWrite })) })
+    await onMade({ name, ...(await call('POST', '/tokens', { name, mayWrite, ...reach })) })
   return (
     <Form action={useAction()} submit={t('tokens.make')} onSubmit={make} isPlain>
       <Field label={t('tokens.name')}>
@@ -58,6 +61,16 @@ function TokenForm({ onMade }: { onMade: (made: MadeToken) => Promise<void> }): 
           <option value="true">{t('tokens.writes')}</option>
         </select>
       </Field>
+      {(['readsGroups', 'readsMembers'] as const).map((right) => (
+        <label key={right} class="tick">
+          <input
+            type="checkbox"
+            checked={reach[right]}
+            onChange={(event) => setReach({ ...reach, [right]: event.currentTarget.checked })}
+          />
+          {t(`tokens.${right}`)}
+        </label>
+      ))}
     </Form>
   )
 }

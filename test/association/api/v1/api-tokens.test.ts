@@ -52,12 +52,14 @@ test("a token that writes is on the others' first page, and ends with its maker'
   assert.deepEqual([values.act, values.by], ['writingTokenMade', 'Pat 0'])
 })
 
-test('a restore names the tokens, and a copy lets them only read', async () => {
+test('a restore names the tokens, a copy lets them only read, and no lost id comes again', async () => {
   const program = programOf(club, (await club.run('token', 'Cron', '-write')).stdout.trim())
-  assert.match(await restore(club, await backUp(club)), /the token "Cron" works, even if it was revoked/)
+  const backup = await backUp(club)
+  const lost = await program.ok('POST', '/votes', someVote)
+  assert.match(await restore(club, backup), /the token "Cron" works, even if it was revoked/)
   assert.equal(await statusOf(program), 200)
   assert.equal((await program.call('POST', '/votes', someVote)).json.error, 'restoredCopy')
   await confirmReal(club)
-  await program.ok('POST', '/votes', someVote)
+  assert.ok((await program.ok('POST', '/votes', someVote)).meeting.id > lost.meeting.id)
   assert.equal((await lastEntry()).actor, 'The server’s operator (API token Cron)')
 })

@@ -99,7 +99,8 @@ function leavingTie({ result }: InAssembly, { assembly: write }: Write, item: It
 
 const candidacies: Finder = (meeting, write, by) =>
   meeting.assembly.parts.agenda.flatMap((item) => {
-    const { candidates: now } = itemOf(write.parts?.agenda?.items ?? [], item.id) ?? item
+    const versions = write.parts?.agenda?.flatMap(({ items }) => itemOf(items, item.id) ?? [])
+    const { candidates: now } = versions?.at(-1) ?? item
     const gone = item.candidates.filter(({ name, stands }) => stands && !now.some((one) => one.name === name))
     const withdrawn = new Set([...gone.map(({ name }) => name), ...leavingTie(meeting, write, item)])
     const declining = ({ candidates }: Pick<Item, 'candidates'>): string[] =>

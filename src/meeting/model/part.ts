@@ -69,6 +69,6 @@ export const changeIn = <Name extends PartName>(
   ...facts: PartTypes[Name]['fact'][]
 ): Change =>
   change(
-    { lines: [...lines], ...(write !== undefined && { parts: { [part]: write } }) },
+    { lines: [...lines], ...(write !== undefined && { parts: { [part]: [write] } }) },
     ...facts.map((fact) => factOf(part, fact)),
   )

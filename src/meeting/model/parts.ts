@@ -34,7 +34,8 @@ export type PartTypes = {
 export type PartName = keyof PartTypes
 export type PartStates = { [Name in PartName]: PartTypes[Name]['state'] }
 export type StoredParts = { [Name in PartName]?: PartTypes[Name]['stored'] }
-export type PartWrites = { [Name in PartName]?: PartTypes[Name]['write'] }
+/** Each part's writes are stored in their order. */
+export type PartWrites = { [Name in PartName]?: readonly PartTypes[Name]['write'][] }
 
 /** A command to a part. `wire` is its name in the protocol. */
 export type PartCommand<Any extends PartName = PartName> = {

@@ -13,8 +13,8 @@ import { incidentTextsIn } from './sent/put-differences.ts'
 /** Entering shares for the first time, and mending a slip in the list of candidates, take nothing from anybody. */
 async function isPlanning(tx: ISql, meeting: number, incident: Happening, write: Write): Promise<boolean> {
   if (incident.type === 'weightChanged') return !(await hasShares(tx, meeting, incident.member))
-  if (incident.type !== 'candidacyEnded' || !write.parts?.agenda?.acts?.some((act) => act.isPlanning))
-    return false
+  const acts = write.parts?.agenda?.flatMap((one) => one.acts ?? [])
+  if (incident.type !== 'candidacyEnded' || !acts?.some((act) => act.isPlanning)) return false
   return await isOnlyTyped(tx, meeting, incident.item, incident.name)
 }
 

@@ -46,7 +46,7 @@ async function writePart<Name extends PartName>(
   tx: TransactionSql,
   meeting: number,
   name: Name,
-  write: PartTypes[Name]['write'] | undefined,
+  writes: readonly PartTypes[Name]['write'][] = [],
 ): Promise<void> {
-  if (write !== undefined) await stores[name].write(tx, meeting, write)
+  for (const write of writes) await stores[name].write(tx, meeting, write)
 }

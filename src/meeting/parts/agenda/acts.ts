@@ -12,8 +12,12 @@ type Decide = Part<'agenda'>['decide']
 export function withActs(change: Change | Rejection, acts: readonly ActOnItem[]): Change | Rejection {
   if (isRejection(change) || acts.length === 0) return change
   const { parts } = change.write
-  if (!parts?.agenda) return change
-  const agenda = { ...parts.agenda, acts: [...(parts.agenda.acts ?? []), ...acts] }
+  const last = parts?.agenda?.at(-1)
+  if (!parts?.agenda || !last) return change
+  const agenda = parts.agenda.with(parts.agenda.length - 1, {
+    ...last,
+    acts: [...(last.acts ?? []), ...acts],
+  })
   return { ...change, write: { ...change.write, parts: { ...parts, agenda } } }
 }
 
@@ -30,7 +34,8 @@ export const notingLateChanges =
   (meeting, by, ...rest) => {
     const change = decide(meeting, by, ...rest)
     if (isRejection(change) || meeting.state === 'pending') return change
-    const acts = (change.write.parts?.agenda?.items ?? []).flatMap((item): ActOnItem[] => {
+    const written = change.write.parts?.agenda?.flatMap(({ items }) => items) ?? []
+    const acts = written.flatMap((item): ActOnItem[] => {
       const act = lateChangeOf(itemOf(meeting.assembly.parts.agenda, item.id), item, by.name)
       return act ? [{ item: item.id, member: null, act }] : []
     })

@@ -50,7 +50,7 @@ export function checkIn(
   const agreed = isExposed && fewAgree && by.admin && poll ? recordAgreed(meeting, poll, by, member) : null
   const ofVote = agreed ?? (way || wasMistake ? correctHands(meeting, member, way) : null)
   if (way === null && wasMistake && (before ?? ofVote))
-    return withVote(undoCheckIn(meeting, by, member, name), ofVote)
+    return [undoCheckIn(meeting, by, member, name), ofVote].filter((one) => one !== null).reduce(both)
   if (before === way) return ofVote ?? changeIn('hall', [])
   const belongs =
     isEntitled(roll, member) ||
@@ -68,16 +68,9 @@ export function checkIn(
     { member, way, by: by.id },
     { type: 'checkedIn', member, way },
   )
-  const made = withVote(checkedIn, ofVote)
+  const made = ofVote ? both(checkedIn, ofVote) : checkedIn
   const revoked = before === null && revokeOnJoin(meeting, [member])
   return revoked ? both(made, revoked) : made
-}
-
-/** `both` keeps only one write of each part, and these are two of the hall's. */
-function withVote(ofDoor: Change, ofVote: Change | null): Change {
-  if (!ofVote) return ofDoor
-  const all = [ofDoor, ofVote].flatMap(({ write }) => write.parts?.hall ?? [])
-  return both(both(ofDoor, ofVote), changeIn('hall', [], { all }))
 }
 
 function undoCheckIn({ poll }: Meeting, by: Attendee, member: MemberId, name: string): Change {

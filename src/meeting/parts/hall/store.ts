@@ -12,10 +12,6 @@ export const hallStore: PartStore<'hall'> = {
     from plenum.check_in c where c.meeting_id = m.id and c.went is null), '[]')`,
 
   async write(tx, meeting, write) {
-    if ('all' in write) {
-      for (const one of write.all) await hallStore.write(tx, meeting, one)
-      return
-    }
     if ('poll' in write) {
       const { count } = await tx`
         update plenum.poll set hall = ${JSON.stringify(write.vote)}::text::jsonb

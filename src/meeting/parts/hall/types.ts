@@ -22,6 +22,4 @@ export type HallTypes = {
     | { gone: MemberId[] }
     | { mistaken: MemberId; by: MemberId; beforeCountOf: number | null }
     | { poll: number; vote: HallVote }
-    /** A check-in that also changes the running vote. */
-    | { all: HallTypes['write'][] }
 }

@@ -102,3 +102,9 @@ test('a draft that no question could have is no obstacle', () => {
     [],
   )
 })
+
+test('yes or no for each name is no other method where nobody is opposed', () => {
+  const each = { election: { method: 'each', seats: 1 } }
+  assert.deepEqual(differences({ ...office, candidates: standing('Bo') }, { ...electing('Bo'), ...each }), [])
+  assert.equal(differences(office, { ...electing('Bo', 'Cy'), ...each }).length, 1)
+})

@@ -21,6 +21,7 @@ import { isSameQuestion } from '../../voting/asked.ts'
 import { isBoardsDischarge } from '../../voting/item-kinds.ts'
 import { namesOn } from '../../voting/marks.ts'
 import { majorityFor } from '../../voting/needed.ts'
+import { isUncontested } from '../../voting/uncontested.ts'
 import { isProposal, proposedText, wordsIn } from '../../voting/words.ts'
 import { differenceTexts } from './differences.ts'
 
@@ -175,8 +176,10 @@ function countingDifferences(comparison: Comparison): Difference[] {
   // Those who stand unopposed can be elected together, by a motion.
   if (isLaterRound(comparison) || (election && put.bloc && put.bloc.length <= election.seats)) return []
   if (!election || !put.election) return majorityDifferences(comparison)
+  // Or the desk asks yes or no for each of them.
+  const isUnopposed = put.election.method === 'each' && isUncontested(election, namesOn(put))
   const [before, after] = differenceTexts(
-    { method: election.method, seats: Math.min(election.seats, namesOn(put).length) },
+    { method: isUnopposed ? 'each' : election.method, seats: Math.min(election.seats, namesOn(put).length) },
     { method: put.election.method, seats: put.election.seats },
     activityTextsIn(language),
   )

@@ -17,6 +17,10 @@ type Held = { [Term in 'mode' | 'manner' | 'election']?: QuestionTerms[Term] | u
 export const isByHand = ({ mode, manner, election }: Held): boolean =>
   manner ? manner === 'hands' : mode !== 'secret' && !isRanked(election?.method)
 
+/** Where hands were raised, a vote for nobody is an abstention, and no blank paper. */
+export const isBlankAbstention = (result?: (Held & { outcome?: Outcome | null }) | null): boolean =>
+  result?.outcome?.hall !== undefined && isByHand(result)
+
 /** The parts of an outcome, in the order in which they are shown; none unless it has several, and shows them. */
 export function partsIn(
   { hall, advance, tally, blank, election }: Outcome,

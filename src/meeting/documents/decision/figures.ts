@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Majority, Outcome } from '../../assembly/data.ts'
 import type { MinutesPoll } from '../../minutes/facts.ts'
-import { isByHand } from '../minutes/hall.ts'
+import { isBlankAbstention } from '../../voting/parts.ts'
 import { baseOf, needsText, spokenPart } from '../minutes/share.ts'
 import { answerText } from '../minutes/verdict.ts'
 import type { Vote } from '../minutes/votes.ts'
@@ -88,7 +88,7 @@ function countedText(poll: MinutesPoll, outcome: Outcome, wording: DecisionWordi
       ? outcomes('forAndAgainst', { yes, no })
       : answerCounts(poll, outcome, wording),
     ...(decision?.kind === 'motion' && abstain > 0 ? [outcomes('abstained', { n: abstain })] : []),
-    ...(blank > 0 ? [outcomes(isByHand(poll) ? 'abstained' : 'blank', { n: blank })] : []),
+    ...(blank > 0 ? [outcomes(isBlankAbstention(poll.decision) ? 'abstained' : 'blank', { n: blank })] : []),
     ...(invalid > 0 ? [outcomes('invalid', { n: invalid })] : []),
     ...(cutOff > 0 ? [outcomes('notVoted', { n: cutOff })] : []),
   ].join(', ')

@@ -1,13 +1,10 @@
 import type { MinutesPoll } from '../../minutes/facts.ts'
 import { hasHandsBesideVotes } from '../../minutes/format.ts'
+import { isBlankAbstention } from '../../voting/parts.ts'
 import type { MinutesTexts } from './wording.ts'
 
-/** Where no ballot paper is marked, a vote for nobody is an abstention. */
-export const isByHand = ({ hall, decision }: MinutesPoll): boolean =>
-  hall !== undefined && decision?.mode !== 'secret' && decision?.manner !== 'paper'
-
 export const blankText = (poll: MinutesPoll, t: MinutesTexts): string =>
-  t(isByHand(poll) ? 'hall.abstain' : 'blank')
+  t(isBlankAbstention(poll.decision) ? 'hall.abstain' : 'blank')
 
 /** How many voted on paper, and who vouches for their count. */
 export function hallTexts(poll: MinutesPoll, t: MinutesTexts): string[] {

@@ -13,7 +13,8 @@ import { spanText } from './times.ts'
 import { verdictText } from './verdict.ts'
 import { subjectOf, type Vote } from './votes.ts'
 import { type MinutesTexts, reasonTexts, type Wording } from './wording.ts'
-import { boothTexts, hallTexts, isByHand } from './hall.ts'
+import { isBlankAbstention } from '../../voting/parts.ts'
+import { boothTexts, hallTexts } from './hall.ts'
 import { partsTable } from './parts.ts'
 import { postalTexts } from './postal.ts'
 import { nameThresholds } from './shares.ts'
@@ -168,7 +169,9 @@ function turnout({ poll, isWritten }: Vote, t: MinutesTexts): string[] {
         ]),
     ...(ending === 'voted' || isWritten ? [] : [t(`ending.${ending}`)]),
     ...(notCast > 0 ? [t('notCast', { count: notCast })] : []),
-    ...(blank > 0 ? [t(isByHand(poll) ? 'hall.abstained' : 'blanks', { count: blank })] : []),
+    ...(blank > 0
+      ? [t(isBlankAbstention(poll.decision) ? 'hall.abstained' : 'blanks', { count: blank })]
+      : []),
     ...(unread > 0 ? [t('void', { count: unread })] : []),
   ]
 }

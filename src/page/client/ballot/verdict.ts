@@ -6,6 +6,7 @@ import { sharesTurnout, thresholdSentence } from './shares.tsx'
 import { isUncounted } from '../../../meeting/voting/declaration.ts'
 import { answersOf, onlySentences } from './terms.ts'
 import { reasonTexts, t } from './texts.ts'
+import { isByHand } from '../../../meeting/voting/parts.ts'
 import { reasonsFor } from '../../../meeting/voting/reasons.ts'
 import { reasonText } from '../../../meeting/voting/reason-words.ts'
 
@@ -73,13 +74,13 @@ export const declaredWording = ({ outcome, text = '', wordings }: Result): strin
 
 export const turnoutOf = (
   { electors, notVoted, blank, unread = 0, ...outcome }: Outcome,
-  { mode, manner, invalid = 0 }: Result,
+  { invalid = 0, ...terms }: Result,
 ): string =>
   [
     t('result.turnout', { n: electors - notVoted + invalid, of: electors }),
     ...(blank > 0
       ? [
-          t(outcome.hall && mode !== 'secret' && manner !== 'paper' ? 'result.abstained' : 'result.blank', {
+          t(outcome.hall && isByHand(terms) ? 'result.abstained' : 'result.blank', {
             n: blank,
           }),
         ]

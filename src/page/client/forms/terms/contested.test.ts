@@ -7,7 +7,9 @@ import { proposedAhead, proposedNow } from './contested.ts'
 import { termsOf, withKind, withMode } from './terms.ts'
 
 const itemWith = (more = {}) => ({ kind: 'election', title: 'Treasurer', candidates: [], ...more })
-const stateWith = ({ rules = {}, onPaper = 0, ...census } = {}) => ({
+const stateWith = ({ rules = {}, onPaper = 0, online = [1], ...census } = {}) => ({
+  you: { id: 1 },
+  people: new Map(online.map((id) => [id, { id }])),
   assembly: { entitled: 20, present: 10, forecast: false, ...census, rules: { ...usualRules, ...rules } },
   hall: { hall: { checkedIn: onPaper, onPaper } },
   details: noDetails,
@@ -60,4 +62,8 @@ test('a secret question stays secret when it becomes an election, and an open on
   const motion = termsOf(itemWith({ kind: 'motion' }), stateWith())
   assert.equal(withKind(withMode(motion, 'secret'), 'election', usualRules).mode, 'secret')
   assert.equal(withKind(withKind(motion, 'election', usualRules), 'motion', usualRules).mode, 'named')
+})
+
+test('neither ballot papers nor an open vote are proposed where somebody may attend from home', () => {
+  assert.equal(wayNow({ onPaper: 8, online: [1, 2] }), 'secret')
 })

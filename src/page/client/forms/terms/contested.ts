@@ -7,12 +7,28 @@ import type { Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { electionOf, withMode } from './terms.ts'
 
-type Setting = Pick<State, 'assembly' | 'hall'>
+type Setting = Pick<State, 'assembly' | 'hall' | 'people' | 'you'>
 
-/** The secret form that the server would take as the meeting stands, or null. */
-function inSecret(terms: Draft, item: Item | undefined, { assembly, hall }: Setting): Draft | null {
+function votersOf(
+  terms: Draft,
+  { rules, forecast, entitled, present }: NonNullable<State['assembly']>,
+): number {
+  const leftOut = (terms.barred?.length ?? 0) + (rules.castingVoteOnly ? 1 : 0)
+  return Math.min(forecast ? entitled : present, terms.class?.members.length ?? Infinity) - leftOut
+}
+
+/** Whether those without a phone leave too few for a secret ballot online. It is an estimate: some of them may have no vote. */
+export function hasFewDevices(terms: Draft, { assembly, hall }: Setting): boolean {
+  const onPaper = hall.hall?.onPaper ?? 0
+  if (!assembly || assembly.forecast || onPaper === 0) return false
+  return votersOf(terms, assembly) - onPaper < minVoters
+}
+
+/** The secret form that shuts nobody out, or null if the vote cannot be secret. */
+function inSecret(terms: Draft, item: Item | undefined, state: Setting): Draft | null {
+  const { assembly, people, you } = state
   if (!assembly?.rules.secretVotes) return null
-  const { rules, forecast, entitled, present } = assembly
+  const { rules, forecast } = assembly
   const election = electionOf(terms, rules)
   const majority = majorityFor(rules, {
     ...terms,
@@ -24,11 +40,12 @@ function inSecret(terms: Draft, item: Item | undefined, { assembly, hall }: Sett
   if (isWeighed({ majority: majority ?? null, election })) return null
   // Members vote in advance on a prepared election, and those votes could not count in a secret one.
   if (rules.advance && (forecast || item?.draft)) return null
-  const leftOut = (terms.barred?.length ?? 0) + (rules.castingVoteOnly ? 1 : 0)
-  const voters = Math.min(forecast ? entitled : present, terms.class?.members.length ?? Infinity) - leftOut
-  if (voters < minVoters) return null
-  const online = voters - (forecast ? 0 : (hall.hall?.onPaper ?? 0))
-  return online < minVoters ? { ...terms, mode: 'named', manner: 'paper' } : withMode(terms, 'secret')
+  if (votersOf(terms, assembly) < minVoters) return null
+  // Anybody else who is online may be at home, where no ballot paper reaches them. Then the chair has to choose.
+  const areAllInHall = people.size === Number(you !== null && people.has(you.id))
+  return hasFewDevices(terms, state) && areAllInHall
+    ? { ...terms, mode: 'named', manner: 'paper' }
+    : withMode(terms, 'secret')
 }
 
 function withProposal(terms: Draft, isContested: boolean, item: Item | undefined, state: Setting): Draft {

@@ -334,3 +334,12 @@ test('the desk asks for the hall’s totals while somebody has no phone, unless 
     ).terms.hallTotals
   assert.deepEqual([put(0), put(1), put(1, { hallTotals: false })], [undefined, true, false])
 })
+
+test('the desk says before the start that too few have a device for a secret ballot', () => {
+  const warns = (onPaper: number, mode = 'secret') =>
+    reviewed(
+      stateOf([], { hall: { hall: { checkedIn: onPaper, onPaper } } }),
+      reviewOf({ ...blankTerms(), mode }),
+    ).lacksDevices
+  assert.deepEqual([warns(1), warns(2), warns(2, 'named')], [false, true, false])
+})

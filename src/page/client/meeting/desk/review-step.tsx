@@ -35,6 +35,12 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
       onChange={(ids) => words.onChange({ ...review, terms: withItems(state, review.terms, ids) })}
     />
   )
+  const onPaper: Review = { ...review, terms: { ...withMode(review.terms, 'named'), manner: 'paper' } }
+  const toPaper = (
+    <button type="button" onClick={() => onChange({ review: onPaper })}>
+      {t('manner.paper')}
+    </button>
+  )
   const now = itemNow(state.agenda)
   return (
     <>
@@ -78,20 +84,13 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
         />
       )}
       {isSecretAgain(state, terms) && <Warning>{t('review.secretAgain')}</Warning>}
-      {terms.mode === 'secret' && (
-        <PlainHttp>
-          <button
-            type="button"
-            onClick={() =>
-              onChange({
-                review: { ...review, terms: { ...withMode(review.terms, 'named'), manner: 'paper' } },
-              })
-            }
-          >
-            {t('manner.paper')}
-          </button>
-        </PlainHttp>
+      {found.lacksDevices && (
+        <Warning>
+          <p>{t('review.fewDevices')}</p>
+          {toPaper}
+        </Warning>
       )}
+      {terms.mode === 'secret' && <PlainHttp>{!found.lacksDevices && toPaper}</PlainHttp>}
       {lacksTeller && <Warning>{t('review.teller')}</Warning>}
       {uncontested > 0 && (
         <Ways

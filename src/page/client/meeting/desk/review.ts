@@ -9,7 +9,7 @@ import { itemWith, openAmendments } from './order.ts'
 import type { Review } from './phase.ts'
 import type { Together } from '../../forms/terms/terms.ts'
 import { blankTerms, electionOf, rolesOf, withMode } from '../../forms/terms/terms.ts'
-import { proposedNow } from '../../forms/terms/contested.ts'
+import { hasFewDevices, proposedNow } from '../../forms/terms/contested.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { proposedText, wordsIn } from '../../../../meeting/voting/words.ts'
 import { withItems } from './joint.ts'
@@ -34,6 +34,8 @@ export type Reviewed = {
   /** The amendments that would lapse with the vote on their motion. */
   amendments: Item[]
   lacksTeller: boolean
+  /** Whether a secret ballot seems to have too few voters with a device. */
+  lacksDevices: boolean
   /** Set if too few for a secret would vote on paper. `people` is their number, if the desk knows it. */
   few: { people?: number } | null
 }
@@ -206,6 +208,7 @@ export function reviewed(state: State, { terms: given, asksEach, fewAgree, ...re
     silent: listed?.candidates.filter(({ stands }) => !stands) ?? [],
     unfilled: election ? election.seats - seats : 0,
     amendments: item && !item.voted ? openAmendments(state.agenda, item) : [],
+    lacksDevices: asked.mode === 'secret' && hasFewDevices(asked, state),
     lacksTeller: asked.mode === 'secret' && asked.seal !== undefined && !hasTeller,
   }
 }

@@ -110,3 +110,21 @@ test('votes in advance that a check-in has cancelled are counted at a decision t
   assert.doesNotMatch(printWith({ yes: 20, tally: [20, 1, 1], of: 21, cast: 22 }, 'hands'), said)
   assert.doesNotMatch(printWith({}), said)
 })
+
+test('the head says if a count was abandoned by people who knew the postal totals', () => {
+  const after = (...types: string[]): string =>
+    print({
+      long: longVote(
+        types.map((type) => ({ type, by: 'Ada', reason: 'Lost', version: 1, at: facts.opened })),
+      ),
+    })
+  assert.match(after('postEntered', 'abandoned'), /knew the totals/)
+  for (const type of ['postEntered', 'abandoned']) assert.doesNotMatch(after(type), /knew the totals/)
+})
+
+test('the head names whoever has confirmed their own count in the hall', () => {
+  const confirmedBy = (name: string): string =>
+    print({ polls: [{ ...facts.polls[0], hall: { voters: [], enteredBy: 'Ada', confirmedBy: name } }] })
+  assert.match(confirmedBy('Ada'), /Ada entered and confirmed a count in the hall alone/)
+  assert.doesNotMatch(confirmedBy('Ben'), /alone/)
+})

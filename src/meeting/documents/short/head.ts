@@ -43,10 +43,13 @@ function longTexts(long: LongFacts, wording: ShortWording): string[] {
   )
   const isQuorate = turnouts.length > 0 && turnouts.every(({ met }) => met)
   const endings = long.incidents.filter(({ type }) => ['extended', 'calledOff', 'abandoned'].includes(type))
+  const isGivenUp = endings.some(({ type }) => type !== 'extended')
+  const wasPostKnown = long.incidents.some(({ type }) => type === 'postEntered')
   return [
     t('long.voted', { count: long.voted.members, all: votersIn(facts), paper: long.voted.onPaper }),
     ...(isQuorate ? [short('turnoutMet')] : []),
     ...endings.map((one) => incidentText(one, incidentWording(wording))),
+    ...(isGivenUp && wasPostKnown ? [short('postKnown')] : []),
   ]
 }
 

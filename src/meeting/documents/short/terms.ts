@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { inShares, millionths } from '../../../counting/shares.ts'
 import type { Census, Majority } from '../../assembly/data.ts'
 import { countMistakenAt } from '../../minutes/presence.ts'
+import { maxAtTable } from '../../parts/hall/data.ts'
 import { isUncounted } from '../../voting/declaration.ts'
 import { isSecret, isSimpleMajority } from '../decision/figures.ts'
 import { formatsOf } from '../record/formats.ts'
@@ -109,6 +110,12 @@ function usualMajority(votes: readonly Vote[]): Majority | null {
   return others.every((one) => isDeepStrictEqual(one, first)) ? first : null
 }
 
+/** Who has confirmed their own count. Round a table all can count the hands, so there it is left to the full version. */
+function soleCounter({ poll: { hall, decision } }: Vote): string | null {
+  const isAtTable = decision?.manner === 'hands' && decision.census.present <= maxAtTable
+  return hall && !isAtTable && hall.enteredBy === hall.confirmedBy ? hall.confirmedBy : null
+}
+
 /** The manner and the majority of `votes`, which are those that are printed. */
 export function votingTexts(votes: readonly Vote[], { t, short }: ShortWording): string[] {
   const manner = usualManner(votes)
@@ -117,8 +124,12 @@ export function votingTexts(votes: readonly Vote[], { t, short }: ShortWording):
   )
   const isAlways = counted.every((vote) => openManner(vote) === manner)
   const majority = usualMajority(counted)
+  const alone = counted.flatMap((vote) => soleCounter(vote) ?? [])
   return [
     ...(manner ? [short('manner', { manner: mannerSaid(manner, votes), isAlways: String(isAlways) })] : []),
+    ...Array.from(new Set(alone), (name) =>
+      short('countedAlone', { name, n: alone.filter((one) => one === name).length }),
+    ),
     ...(hasManyDeclarations(votes) ? [short('declared.means')] : []),
     ...(majority ? [short('majority', { share: shareText(majority, majority.base, t) })] : []),
   ]

@@ -12,6 +12,7 @@ import {
   type Rules,
   storePlace,
   storeZone,
+  tellOfHandOver,
 } from '../meeting/api.ts'
 import * as v from 'valibot'
 import type { MeetingData, MeetingSummary } from './data.ts'
@@ -166,6 +167,11 @@ export async function storeChairs(tx: ISql, id: number, chairs: number[], organi
     )
   for (const { member } of gone) await logLinks(tx, { action: 'unchair', meeting: id, member, organiser })
   for (const { member } of come) await logLinks(tx, { action: 'chair', meeting: id, member, organiser })
+  await tellOfHandOver(
+    tx,
+    id,
+    come.map(({ member }) => member),
+  )
 }
 
 /** All meetings, the latest first, or only these. */

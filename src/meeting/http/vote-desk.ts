@@ -33,12 +33,15 @@ import {
   isStanding,
   needsOtherOfficer,
   noteOwnDecision,
+  standsUnchecked,
   watchStandingOfficer,
 } from '../long/standing-officers.ts'
 
 const desk = {
   async show(tx: TransactionSql, vote: Vote, caller: Officer): Promise<DeskData> {
     const data = { ...(await showDesk(tx, vote)), ...(await showPost(tx, vote, caller)) }
+    if (phaseHas(vote.phase, 'isHidden') && (await standsUnchecked(tx, vote.meeting, caller)))
+      return { ...data, totals: null, standsUnchecked: true }
     if (await needsOtherOfficer(tx, vote, caller)) {
       const barred = isWaitingForPaper(vote) ? ['extension', 'calloff'] : ['count', 'extension', 'calloff']
       return { ...data, totals: null, actions: data.actions.filter((one) => !barred.includes(one)) }

@@ -425,6 +425,8 @@ export type DeskData = VoteHead & {
   holds: Incident[]
   /** Who has to be told of an incident, and is reached by no mail. */
   untold: { incident: Incident; names: string[] }[]
+  /** Set in a draft if the caller is a candidate, and so is every organiser. */
+  standsUnchecked?: true
   /** What keeps the vote from opening, as a refusal would say it. */
   obstacle: { code: string; text: string; values: Readonly<Record<string, string | number>> } | null
   /** The votes for each answer so far, if the terms show them. */

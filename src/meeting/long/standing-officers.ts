@@ -25,6 +25,10 @@ async function hasNeutralOrganiser(sql: ISql, meeting: number): Promise<boolean>
   return all.some(({ name }) => standing.every((one) => one.name !== name))
 }
 
+/** Whether this officer stands, and no organiser is left who could check them. */
+export const standsUnchecked = async (sql: ISql, meeting: number, officer: Officer): Promise<boolean> =>
+  (await isStanding(sql, meeting, officer)) && !(await hasNeutralOrganiser(sql, meeting))
+
 export function touchesContest(incident: Incident, officer: Officer): boolean {
   if (incident.type === 'withdrew' || incident.type === 'leftOff') return incident.name !== officer.name
   if (incident.type === 'nominationEntered') return incident.reason !== undefined

@@ -2,13 +2,13 @@ import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
 import { assertInSight, button, press, smallPhone } from '../../../support/in-sight.ts'
-import { makeLongVote } from '../../../support/long-vote.ts'
+import { election, makeLongVote } from '../../../support/long-vote.ts'
 import { openMailingClub } from '../../../support/mailing-club.ts'
 import { link, see, tick } from '../../../support/organise-vote.ts'
 import { pressInMore, scrollAndPress } from '../../../support/preparing.ts'
 
 suite('a vote that is over', { skip: noChromium }, async () => {
-  const { club, members } = await openMailingClub()
+  const { club, members, mails } = await openMailingClub()
   const [ada, bo] = members
   const vote = await makeLongVote(club, { chair: ada })
   await vote.cast(bo, 0)
@@ -37,6 +37,26 @@ suite('a vote that is over', { skip: noChromium }, async () => {
     await scrollAndPress(page.getByText('All terms'))
     await page.locator('dd', { hasText: /^Bo$/ }).waitFor()
     assert.deepEqual([(await vote.as(ada, 'desk')).status, (await vote.as(bo, 'desk')).status], [403, 200])
+    const told = (await mails()).split('\n').filter((mail) => mail.includes('has put you in charge'))
+    assert.deepEqual(
+      told.map((mail) => mail.split(':')[0]),
+      ['bo@example.org'],
+    )
+  })
+
+  test('a draft warns the only organiser if they stand', async (t) => {
+    const draftWith = (name: string) =>
+      makeLongVote(club, {
+        chair: ada,
+        phase: 'draft',
+        questions: [election('Chair', ['Pia', name], 'single')],
+      })
+    assert.equal((await (await draftWith('Quin')).desk()).standsUnchecked, undefined)
+    const page = await club.visit(t, browser, `vote/${(await draftWith('Olga')).id}`, {
+      viewport: smallPhone,
+    })
+    await assertInSight(page.getByText(/^You are a candidate/))
+    await see(page, 'only-organiser-stands')
   })
 
   test('its stub leads to no minutes', async (t) => {

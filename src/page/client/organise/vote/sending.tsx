@@ -120,6 +120,7 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
         <p>
           {t(wasSent(desk) ? 'send.unopened' : 'send.about')} {consequence}
         </p>
+        {desk.standsUnchecked && <p class="caution">{t('send.unchecked')}</p>}
         {isWriting ? (
           <WordingForm {...mails} onDone={() => setWriting(false)} />
         ) : canMail ? (

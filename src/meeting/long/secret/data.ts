@@ -119,6 +119,10 @@ export type MemberElection = ElectionHead & {
 /** What has become of a member's postal ballot. It is `setAside` if they have also voted online. */
 export type Envelope = 'opened' | 'setAside'
 
+/** The slips whose envelopes are opened: a ballot that was cast online goes before one by post. */
+export const slipsToOpen = <Slip extends { hasVotedOnline: boolean }>(slips: readonly Slip[]): Slip[] =>
+  slips.filter(({ hasVotedOnline }) => !hasVotedOnline)
+
 /** The postal ballots on one question. */
 export type PostalEntry = NamelessCount & { item: number }
 

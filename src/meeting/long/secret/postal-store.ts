@@ -3,7 +3,7 @@
 import type { ISql } from 'postgres'
 import type { MemberId } from '../../model/member.ts'
 import { hasBallot } from '../../store/turnout.ts'
-import type { Envelope, PostalEntry } from './data.ts'
+import { type Envelope, type PostalEntry, slipsToOpen } from './data.ts'
 
 type StoredCount = Readonly<{
   counts: PostalEntry[]
@@ -27,19 +27,19 @@ export type Post = Readonly<{
 }>
 
 export async function readPost(sql: ISql, meeting: number): Promise<Post> {
-  const slips = await sql<{ id: MemberId; isOpened: boolean; isStruck: boolean; isOnline: boolean }[]>`
-    select s.member_id id, is_opened "isOpened", struck "isStruck", ${hasBallot(sql, sql`s.meeting_id`, sql`s.member_id`)} "isOnline"
+  const slips = await sql<{ id: MemberId; isOpened: boolean; isStruck: boolean; hasVotedOnline: boolean }[]>`
+    select s.member_id id, is_opened "isOpened", struck "isStruck", ${hasBallot(sql, sql`s.meeting_id`, sql`s.member_id`)} "hasVotedOnline"
     from plenum.postal_slip s join plenum.roll using (meeting_id, member_id) where s.meeting_id = ${meeting} order by 1`
   const [count] = await sql<StoredCount[]>`
     select coalesce(counts, '[]') counts, entered_by "by", entered_by_chair chair, version, envelopes, is_confirmed "isConfirmed"
     from plenum.postal_count where meeting_id = ${meeting}`
-  const toOpen = slips.filter(({ isStruck, isOnline }) => !isStruck && !isOnline)
+  const toOpen = slipsToOpen(slips.filter(({ isStruck }) => !isStruck))
   const isOutdated = toOpen.length !== count?.envelopes || toOpen.some(({ isOpened }) => !isOpened)
   return {
     slips: slips.map(({ id }) => id),
     toOpen: toOpen.map(({ id }) => id),
     opened: slips.filter(({ isOpened }) => isOpened).map(({ id }) => id),
-    setAside: slips.filter(({ isOnline }) => isOnline).length,
+    setAside: slips.filter(({ hasVotedOnline }) => hasVotedOnline).length,
     entry: count ? { ...count, isOutdated } : null,
   }
 }

@@ -1,21 +1,10 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { type DeskData, longLimits } from '../../../../meeting/long/data.ts'
-import { LimitedInput } from '../../kit/limited.tsx'
-import {
-  call,
-  common,
-  Fault,
-  Field,
-  Form,
-  MemberForm,
-  Refused,
-  useAction,
-  useLoaded,
-  useRole,
-} from '../hooks.ts'
+import { type DeskData } from '../../../../meeting/long/data.ts'
+import { call, common, Fault, Form, MemberForm, Refused, useAction, useLoaded, useRole } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import { OneMember } from './one-member.tsx'
+import { ReasonField } from './reason-field.tsx'
 import { t } from './texts.ts'
 
 /** Puts a member on the voting list of a vote that has opened. They get a link first, and if need be become a member. */
@@ -68,16 +57,7 @@ export function Forgotten({ desk, onDone }: { desk: DeskData; onDone: () => Prom
           </button>
         </div>
       )}
-      <Field label={t('add.reason')} hint={t('add.about')}>
-        <LimitedInput
-          required
-          pattern=".*\S.*"
-          dir="auto"
-          limit={longLimits.reason}
-          value={reason}
-          onInput={({ currentTarget }) => setReason(currentTarget.value)}
-        />
-      </Field>
+      <ReasonField label={t('add.reason')} hint={t('add.about')} value={reason} onChange={setReason} />
     </Form>
   )
 }

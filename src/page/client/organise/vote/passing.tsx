@@ -1,11 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import {
-  type DeskData,
-  longLimits,
-  type Successor,
-  type WrittenResult,
-} from '../../../../meeting/long/data.ts'
+import { type DeskData, type Successor, type WrittenResult } from '../../../../meeting/long/data.ts'
 import { reasonText } from '../../../../meeting/voting/reason-words.ts'
 import {
   lastByOfficer,
@@ -16,9 +11,9 @@ import {
 } from '../../../../meeting/voting/seats.ts'
 import { reasonTexts } from '../../ballot/texts.ts'
 import { List } from '../../forms/terms/fields.tsx'
-import { LimitedInput } from '../../kit/limited.tsx'
-import { Asking, explain, Field } from '../hooks.ts'
+import { Asking, explain } from '../hooks.ts'
 import { askDesk } from './desk.ts'
+import { ReasonField } from './reason-field.tsx'
 import { t } from './texts.ts'
 
 const causes = ['declined', 'ineligible'] as const
@@ -84,14 +79,12 @@ export function PassingOver({
   const unseated = fillsAfresh ? [] : (last?.successors ?? [])
   const seen = typeof found === 'string' || found.awaitsRunOff ? undefined : found.seen
   const why = (
-    <Field label={t('passOver.reason')} hint={t('passOver.told', { phase: desk.phase })}>
-      <LimitedInput
-        dir="auto"
-        limit={longLimits.reason}
-        value={reason}
-        onInput={({ currentTarget }) => setReason(currentTarget.value)}
-      />
-    </Field>
+    <ReasonField
+      label={t('passOver.reason')}
+      hint={t('passOver.told', { phase: desk.phase })}
+      value={reason}
+      onChange={setReason}
+    />
   )
   return (
     <div class="row">

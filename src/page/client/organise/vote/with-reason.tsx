@@ -1,9 +1,8 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { longLimits } from '../../../../meeting/long/data.ts'
-import { LimitedInput } from '../../kit/limited.tsx'
-import { Asking, Field } from '../hooks.ts'
+import { Asking } from '../hooks.ts'
 import { askDesk } from './desk.ts'
+import { ReasonField } from './reason-field.tsx'
 import { t } from './texts.ts'
 
 /** `calloff` ends a vote that was sent, and `abandon` a count that waits for tellers. `count` overrides a hold. */
@@ -31,14 +30,7 @@ export function WithReason({ meeting, how, about, reload, label = t(how), childr
     >
       <p>{t(`${how}.about`)}</p>
       {children}
-      <Field label={t('abandon.reason')}>
-        <LimitedInput
-          dir="auto"
-          limit={longLimits.reason}
-          value={reason}
-          onInput={({ currentTarget }) => setReason(currentTarget.value)}
-        />
-      </Field>
+      <ReasonField value={reason} onChange={setReason} />
     </Asking>
   )
 }

@@ -1,11 +1,10 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { longLimits } from '../../../../../meeting/long/data.ts'
-import type { DeskPost } from '../../../../../meeting/long/secret/data.ts'
+import { type DeskPost, slipsToOpen } from '../../../../../meeting/long/secret/data.ts'
 import { t as countText } from '../../../forms/count/texts.ts'
-import { LimitedInput } from '../../../kit/limited.tsx'
-import { Field, Form, PeopleField, useAction } from '../../hooks.ts'
+import { Form, PeopleField, useAction } from '../../hooks.ts'
 import { askDesk } from '../desk.ts'
+import { ReasonField } from '../reason-field.tsx'
 import { t } from '../texts.ts'
 import { type StepProps, useUnsent } from './step.ts'
 
@@ -30,7 +29,7 @@ export function Slips({ desk: { meeting }, post, onDone }: StepProps): JSX.Eleme
   const chosen = new Set(ticked.map(({ id }) => id))
   const add = [...chosen].filter((id) => !stored.has(id))
   const remove = voters.flatMap(({ id }) => (stored.has(id) && !chosen.has(id) ? id : []))
-  const envelopes = ticked.filter(({ hasVotedOnline }) => !hasVotedOnline).length
+  const envelopes = slipsToOpen(ticked).length
   const needsReason = entry !== null && add.length + remove.length > 0
   const choose = (next: readonly number[]): void => {
     const wanted = new Set(next)
@@ -54,17 +53,7 @@ export function Slips({ desk: { meeting }, post, onDone }: StepProps): JSX.Eleme
       <div role="status">
         <SetAside ticked={ticked} />
       </div>
-      {needsReason && (
-        <Field label={t('abandon.reason')}>
-          <LimitedInput
-            required
-            dir="auto"
-            limit={longLimits.reason}
-            value={reason}
-            onInput={({ currentTarget }) => setReason(currentTarget.value)}
-          />
-        </Field>
-      )}
+      {needsReason && <ReasonField value={reason} onChange={setReason} />}
     </Form>
   )
 }

@@ -121,6 +121,15 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     }
   })
 
+  test('a ranked method that the rules use is not folded away', async (t) => {
+    const { chair } = await begin(t, { ...usualRules, elections: { method: 'meek', order: 'name' } })
+    await press(button(chair, /^Rules/))
+    const method = chair.getByRole('combobox', { name: 'How a ballot is usually marked' })
+    await method.scrollIntoViewIfNeeded()
+    await assertInSight(method)
+    await picture(chair, 'prepare-ranked')
+  })
+
   test('a majority gets its base, and is removed, under "More rules"', async (t) => {
     const { stored, chair } = await begin(t, usualRules)
     await press(button(chair, /^Rules/))

@@ -134,7 +134,7 @@ function Speaking({ rules, onChange }: RulesProps): JSX.Element {
   )
 }
 
-function Elections({ rules, onChange }: RulesProps): JSX.Element {
+export function Elections({ rules, onChange }: RulesProps): JSX.Element {
   const elections = rules.elections ?? { method: 'limited', order: 'name' }
   const change = (changed: Partial<typeof elections>): void =>
     onChange({ ...rules, elections: { ...elections, ...changed } })
@@ -187,7 +187,7 @@ function Signatures({ rules, onChange }: RulesProps): JSX.Element {
 }
 
 /** The rules that most associations leave as they are. */
-export function MoreRules(props: RulesProps): JSX.Element {
+export function MoreRules({ hasElections, ...props }: RulesProps & { hasElections: boolean }): JSX.Element {
   const { rules, onChange } = props
   const { mandates } = rules
   return (
@@ -235,7 +235,7 @@ export function MoreRules(props: RulesProps): JSX.Element {
       </Section>
       <CastingVote {...props} />
       <Speaking {...props} />
-      <Elections {...props} />
+      {hasElections && <Elections {...props} />}
       <Signatures {...props} />
       <Section title={t('majority.conditions')}>
         <MajorityConditions {...props} />

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { quorumOf } from '../../../../meeting/voting/needed.ts'
+import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
 import type { Rules } from '../../live/assembly/protocol.ts'
 import type { State } from '../../live/state.ts'
@@ -11,7 +12,7 @@ import { t } from '../rules/texts.ts'
 import { AdvanceVotes } from './rules-advance.tsx'
 import { type Amount, AmountField } from '../rules/rules-amount.tsx'
 import { Majorities, type RulesProps } from '../rules/rules-majorities.tsx'
-import { MoreRules } from './rules-more.tsx'
+import { Elections, MoreRules } from './rules-more.tsx'
 import { Periods } from './rules-notice.tsx'
 import { presets } from '../../../../meeting/assembly/presets.ts'
 import { asOwn, fromPreset, presetOf, voidUnder } from '../rules/rules.ts'
@@ -166,6 +167,8 @@ export function RulesPanel({
     onPress: () => (lost.length > voidUnder(known, state.mandates).length ? setAsking(true) : store()),
   }
   const fields = { rules, onChange }
+  // It goes by the stored rules, so that the list does not move while somebody chooses from it.
+  const usesRanks = isRanked(known.elections?.method)
   const advanceVoters = state.assembly?.advanceVoters
   return (
     <Panel title={t('rules')} onClose={onClose} {...(!isFixed && { save })}>
@@ -177,6 +180,7 @@ export function RulesPanel({
         <Section title={t('majorities')}>
           <Majorities {...fields} isBrief />
         </Section>
+        {usesRanks && <Elections {...fields} />}
         <Proxies {...fields} />
         <Section title={t('secret')}>
           <Tick
@@ -194,7 +198,7 @@ export function RulesPanel({
           <Periods {...fields} />
           <VotingAge {...fields} />
           <QuorumBase {...fields} />
-          <MoreRules {...fields} />
+          <MoreRules {...fields} hasElections={!usesRanks} />
         </details>
       </fieldset>
       {isAsking && (

@@ -77,7 +77,7 @@ export const layers = {
   'meeting/parts/': [
     ['booth', 'declared', 'floor', 'link-log', 'timed-notes', 'visitors'],
     ['agenda', 'hall'],
-    ['ballot', 'details', 'guests', 'lobby', 'office', 'shares'],
+    ['ballot', 'details', 'displaced', 'guests', 'lobby', 'office', 'shares'],
   ],
   'page/client/': [
     // The pages share one row, so none imports another.

@@ -19,11 +19,13 @@ import { office } from '../parts/office/office.ts'
 import type { Fact } from '../model/facts.ts'
 import type { Due, Part, Right } from '../model/part.ts'
 import type { CommandName } from '../model/touches.ts'
+import { displaced } from '../parts/displaced/displaced.ts'
 import { hall } from '../parts/hall/hall.ts'
 
 export const parts: Parts = {
   office,
   hall,
+  displaced,
   visitors,
   booth,
   agenda,

@@ -1,5 +1,6 @@
 // A check-in that was undone as a mistake stays in the facts. This decides what the documents make of it.
 
+import { isNameless } from '../voting/secrecy.ts'
 import type { Attendee, MinutesFacts, MinutesPoll, Stay } from './facts.ts'
 
 type Facts = Pick<MinutesFacts, 'attendance' | 'polls'>
@@ -62,20 +63,25 @@ function hasVotedIn(
   mistaken: readonly Attendee[],
 ): boolean {
   const { votes, ballots, advance } = poll
+  // A holder whose proxy has come back may have cast it.
   const isCast = ({ id }: Elector): boolean =>
-    (votes?.some((vote) => vote.id === id) === true && !advance?.voters.includes(id)) ||
+    (votes?.some((vote) => vote.id === id && vote.by === null) === true && !advance?.voters.includes(id)) ||
     ballots?.papers.some((paper) => paper.id === id) === true ||
     mayBeInTotals(poll, id, stay, mistaken)
   return electors.some(isCast) || votes?.some(({ by }) => by === name) === true
 }
 
-/** A vote never comes back from the tellers, so somebody who was there with a device could not cast it. */
+/** Somebody with a device could not cast a vote that stayed with the tellers. One that came back unused may have come too late. */
 function keptOfflineIn(poll: MinutesPoll, attendee: Attendee, stay: Stay): Elector[] {
   const isOnPaperAnyway = attendee.stays.some(
     (other) => !other.undone && other.hall === 'paper' && overlaps(other, poll),
   )
   if (stay.hall !== 'paper' || isOnPaperAnyway || !wasThereAnyway(attendee, poll)) return []
-  return electorsOf(poll, attendee).filter(({ id }) => poll.hall?.voters.includes(id))
+  const wasReleased = stay.undone?.beforeCountOf === poll.id && !isNameless(poll.decision ?? {})
+  return electorsOf(poll, attendee).filter(
+    ({ id }) =>
+      poll.hall?.voters.includes(id) === true || (wasReleased && poll.votes?.every((vote) => vote.id !== id)),
+  )
 }
 
 function undoneOf(

@@ -10,7 +10,7 @@ export type Entry = {
   readonly weight: bigint
   /** `drawn`: the paper of a secret vote is given out. Nobody knows when that is cast. */
   state: 'open' | 'drawn' | 'cast'
-  /** Both are null until the vote is bound, and never change after that. If all vote in the hall, `by` stays null. */
+  /** Both are null until the vote is bound, and again if a mistaken check-in had bound it. If all vote in the hall, `by` stays null. */
   channel: Channel | null
   by: MemberId | null
   choice: Choice | null

@@ -3,6 +3,7 @@ import type { AgendaTypes } from '../parts/agenda/types.ts'
 import type { VisitorsTypes } from '../parts/visitors/types.ts'
 import type { BoothTypes } from '../parts/booth/types.ts'
 import type { DetailsTypes } from '../parts/details/types.ts'
+import type { DisplacedTypes } from '../parts/displaced/types.ts'
 import type { FloorTypes } from '../parts/floor/types.ts'
 import type { GuestsTypes } from '../parts/guests/types.ts'
 import type { TimedNoteTypes } from '../parts/timed-notes/types.ts'
@@ -18,6 +19,7 @@ import type { CommandName } from './touches.ts'
 export type PartTypes = {
   office: OfficeTypes
   hall: HallTypes
+  displaced: DisplacedTypes
   visitors: VisitorsTypes
   booth: BoothTypes
   agenda: AgendaTypes

@@ -3,6 +3,7 @@ import { agendaStore } from '../parts/agenda/store.ts'
 import { visitorsStore } from '../parts/visitors/store.ts'
 import { boothStore } from '../parts/booth/store.ts'
 import { detailsStore } from '../parts/details/store.ts'
+import { displacedStore } from '../parts/displaced/store.ts'
 import { floorStore } from '../parts/floor/store.ts'
 import { guestsStore } from '../parts/guests/store.ts'
 import { lobbyStore } from './lobby.ts'
@@ -18,6 +19,7 @@ import { hallStore } from '../parts/hall/store.ts'
 const stores: { readonly [Name in PartName]: PartStore<Name> } = {
   office: officeStore,
   hall: hallStore,
+  displaced: displacedStore,
   visitors: visitorsStore,
   booth: boothStore,
   agenda: agendaStore,

@@ -366,9 +366,11 @@ test('beside phones each member counts once, after any series of check-ins, mist
         if (act === 'mistake') restored.add(user)
         if (act === 'comes') restored.delete(user)
       }
-      const hands = 4 - restored.size
+      // Member 7 has a hand of their own, and one for 8.
+      const hands = 4 - restored.size - Number(restored.has(7))
       const { size, voters } = meeting.told('admins', 'papercount')
       assert.deepEqual([size, voters.length], [hands, hands])
+      if (hands === 0) return assert.deepEqual(end(meeting).tally, [3, 0, 1])
       const count = (papers) => ({ type: 'papercount', poll: 1, totals: { papers, tally: [0, papers, 0] } })
       assert.equal(meeting.ask(1, count(hands + 1)), 'tooManyPapers')
       for (const user of restored) {

@@ -78,11 +78,11 @@ export type NamelessCount = Omit<Count, 'votes'>
 
 /** The hall's part of a running question. */
 export type HallVote = {
-  /** The members whose votes are on paper, each with whoever casts it. A vote never leaves this list. */
+  /** The members whose votes are on paper, each with whoever casts it. Only undoing a check-in takes one off. */
   voters: Readonly<Record<MemberId, MemberId>>
   /** The people who were told that they are too few for a secret, and agree to vote on paper. */
   agreed?: readonly MemberId[]
-  /** In a show of hands, those whose votes in advance stand again because a check-in was a mistake. */
+  /** In a show of hands, those who are not counted because a check-in was a mistake. Their votes in advance stand again. */
   undone?: readonly MemberId[]
   /** Set once a vote in advance is here that only another vote replaces. Totals would not show whether it was. */
   needsNames?: true

@@ -37,7 +37,7 @@ export function enter(
   return entry
 }
 
-/** Fixes who casts a vote, and how. It stays so, whatever happens to a proxy or a check-in. */
+/** Fixes who casts a vote, and how. It stays so, whatever happens to a proxy or a check-in, unless that was a mistake. */
 export function bind(ledger: Ledger, member: MemberId, by: MemberId, channel: Channel): Entry | undefined {
   const entry = ledger.entries.get(member)
   if (!entry || entry.channel !== null) return entry
@@ -75,8 +75,22 @@ export function withAdvance(ledger: Ledger, votes: readonly (CastVote & { weight
   return { ...ledger, entries, cast: [...ledger.cast, ...votes.map(({ member }) => member)] }
 }
 
+/** Frees the votes that are on the tellers' list no longer. */
+function releaseFromHall(ledger: Ledger, voters: HallVote['voters']): void {
+  for (const [member, entry] of ledger.entries) {
+    if (entry.channel !== 'hall' || entry.by === null || member in voters) continue
+    const others = boundTo(ledger, entry.by).filter((one) => one !== member)
+    if (others.length > 0) ledger.bound.set(entry.by, others)
+    else ledger.bound.delete(entry.by)
+    entry.channel = null
+    entry.by = null
+    ledger.inHall--
+  }
+}
+
 /** Enters the hall's part of a question in its stored form. */
 export function enterHall(poll: Poll, { voters, ...count }: HallVote): void {
+  releaseFromHall(poll.ledger, voters)
   for (const [member, by] of Object.entries(voters)) bind(poll.ledger, Number(member), by, 'hall')
   poll.hall = count
   const { entries, held } = poll.ledger

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { presets } from '../../../src/meeting/assembly/presets.ts'
+import { readAssembly } from '../../../src/meeting/store/assembly.ts'
 import { ask, houseRules, toldOf } from '../../support/assembly.ts'
 import { LongVote } from '../../support/long-vote.ts'
 import { give } from '../../support/officers.ts'
@@ -101,20 +102,45 @@ test('somebody whose vote was counted stays present, and an earlier stay is not 
 })
 
 test('a note tells of a phone and a proxy that lost their votes through a mistaken check-in', async () => {
-  await meeting.call(agenda, { mandates: { ...houseRules.mandates, presence: 'revokes' } })
+  await meeting.call(agenda, { mandates: { ...houseRules.mandates, presence: 'revokes', until: 'end' } })
   await club.join(meeting.id, ids.Ada)
   await meeting.give({ type: 'mandate', principal: ids.Eli, holder: ids.Bo })
   await meeting.open('Bo', 'Cleo', 'Dag')
   await meeting.arrive('Eli')
-  await meeting.give(mistake('Eli'))
+  // Somebody who has given a proxy can hold none.
+  await meeting.give({ type: 'mandate', principal: ids.Bo, holder: ids.Cleo }, mistake('Eli'))
   await meeting.put('Roof', { hallTotals: true }, async (poll) => {
     await meeting.arrive('Ada')
     await toldOf(meeting.desk, 'papercount', (told) => told?.voters.some(({ name }) => name === 'Ada'))
-    await meeting.give(mistake('Ada'), ...count(poll, [2, 1, 0]))
+    await meeting.give(mistake('Ada'), ...count(poll, [2, 1, 0]), { type: 'endpoll', poll })
   })
   const { short } = await meeting.finish()
   assert.match(flat(short), /Ada was unable to vote online, because of a check-in that Sue undid/)
   assert.match(flat(short), /The proxy of Eli ended through a check-in that Sue undid/)
+})
+
+test('a phone and a proxy vote after their check-ins are undone, and the minutes verify', async () => {
+  await meeting.call(agenda, { mandates: { ...houseRules.mandates, presence: 'revokes' } })
+  const phone = await club.join(meeting.id, ids.Ada)
+  await meeting.give({ type: 'mandate', principal: ids.Eli, holder: ids.Ada })
+  await meeting.give({ type: 'mandate', principal: ids.Dag, holder: ids.Bo })
+  await meeting.open('Bo', 'Dag')
+  await meeting.leave('Dag')
+  await meeting.arrive('Dag')
+  const { tally } = await meeting.put('Roof', { hallTotals: true }, async (poll) => {
+    await meeting.arrive('Eli', 'Ada')
+    await meeting.give({ type: 'checkin', user: ids.Eli, way: 'device' })
+    const { parts } = await readAssembly(club.db.sql, meeting.id)
+    assert.deepEqual(parts.displaced, [{ principal: ids.Eli, holder: ids.Ada }])
+    await meeting.give(mistake('Ada'), mistake('Eli'))
+    for (const member of [ids.Ada, ids.Eli])
+      await give(phone, { type: 'vote', poll, question: 'Roof', vote: 1, for: member })
+    await meeting.give(...count(poll, [1, 1, 0]))
+  })
+  assert.deepEqual(tally, [1, 3, 0])
+  const { short } = await meeting.finish()
+  assert.doesNotMatch(flat(short), /unable to vote|ended through/)
+  assert.match(flat(short).replaceAll(/ \(.*?\)/g, ''), /Present: Ada, Bo, Dag\. /)
 })
 
 test('two mistaken check-ins stay present if the totals need one of their hands', async () => {

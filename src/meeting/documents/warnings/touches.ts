@@ -84,14 +84,19 @@ const touchesAt = (kind: TouchKind, by: string, questions: UndoneCheckIn['questi
     })),
   )
 
-/** The rules may end a proxy when its member arrives, and undoing the check-in does not bring it back. Moments have whole seconds. */
+/** Moments have whole seconds. */
+const areTogether = (one: string | null, other: string | null): boolean =>
+  one !== null && other !== null && Math.abs(Date.parse(one) - Date.parse(other)) <= 1000
+
+/** The rules may end a proxy when its member arrives, and forbid it by the time that the check-in is undone. */
 function lostProxy({ rules, mandates }: MinutesFacts, { attendee, stay, by }: UndoneCheckIn): Touch[] {
   const { id, name } = attendee
-  const hasEnded = mandates.some(
-    ({ principal, ended }) =>
-      principal === name && ended !== null && Math.abs(Date.parse(ended) - Date.parse(stay.came)) <= 1000,
-  )
-  return hasEnded && rules.mandates.presence === 'revokes'
+  const own = mandates.filter(({ principal }) => principal === name)
+  const lost = own.findLast(({ ended }) => areTogether(ended, stay.came))
+  const next = lost && own[own.indexOf(lost) + 1]
+  const isRestored =
+    next && attendee.stays.some(({ undone, went }) => undone && areTogether(next.given, went))
+  return lost && !isRestored && rules.mandates.presence === 'revokes'
     ? [{ kind: 'proxyLost', member: id, name, by, at: stay.came }]
     : []
 }

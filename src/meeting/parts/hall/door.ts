@@ -8,16 +8,17 @@ import { changeIn } from '../../model/part.ts'
 import { type Poll, questionOf } from '../../model/poll.ts'
 import { type Attendee, type InAssembly, type Meeting, subscriberOf } from '../../model/view.ts'
 import { refuse } from '../../model/rejections.ts'
-import { outdated, changeVote } from './count.ts'
+import { changeVote } from './count.ts'
 import { type DoorData, maxAtTable, type Way } from './data.ts'
 import { agreedLines, wouldBeExposed } from './few.ts'
 import type { HallCommand } from './types.ts'
 import { lastNameOf } from '../../model/last-name.ts'
 import { invitedTo, nameIn, newcomersTo } from '../../voting/names.ts'
-import { minVoters, takesTotals } from '../../voting/secrecy.ts'
+import { minVoters } from '../../voting/secrecy.ts'
 import { boundTo, hallVoteOf } from '../../voting/ledger.ts'
 import { rightTo, takesPaper } from '../../voting/right.ts'
-import { peopleIn } from '../../voting/census.ts'
+import { noteDisplaced } from '../displaced/displaced.ts'
+import { cancelsAdvance, correctHands } from './mistake.ts'
 
 /** A holder of proxies may be a guest, who is not on the roll. */
 const holdersIn = ({ assembly }: InAssembly): MemberId[] =>
@@ -37,7 +38,7 @@ function votesOnOwnPage({ attendees, poll }: Meeting, member: MemberId): boolean
 export function checkIn(
   meeting: InAssembly,
   by: Attendee,
-  { user: member, way, fewAgree, wasMistake }: Extract<HallCommand, { type: 'checkin' }>,
+  { user: member, way, fewAgree }: Extract<HallCommand, { type: 'checkin' }>,
 ): Change | Rejection {
   const { assembly, state, banned, poll } = meeting
   const { roll, parts } = assembly
@@ -48,9 +49,7 @@ export function checkIn(
   if (name === undefined) return refuse('noMember')
   const isExposed = way === 'paper' && wouldBeExposed(meeting, member)
   const agreed = isExposed && fewAgree && by.admin && poll ? recordAgreed(meeting, poll, by, member) : null
-  const ofVote = agreed ?? (way || wasMistake ? correctHands(meeting, member, way) : null)
-  if (way === null && wasMistake && (before ?? ofVote))
-    return [undoCheckIn(meeting, by, member, name), ofVote].filter((one) => one !== null).reduce(both)
+  const ofVote = agreed ?? (way && correctHands(meeting, member, way))
   if (before === way) return ofVote ?? changeIn('hall', [])
   const belongs =
     isEntitled(roll, member) ||
@@ -70,40 +69,7 @@ export function checkIn(
   )
   const made = ofVote ? both(checkedIn, ofVote) : checkedIn
   const revoked = before === null && revokeOnJoin(meeting, [member])
-  return revoked ? both(made, revoked) : made
-}
-
-function undoCheckIn({ poll }: Meeting, by: Attendee, member: MemberId, name: string): Change {
-  const beforeCountOf = poll && poll.hall?.confirmedBy === undefined ? poll.id : null
-  return changeIn(
-    'hall',
-    [systemLine('checkInUndone', { name, by: by.name })],
-    { mistaken: member, by: by.id, beforeCountOf },
-    { type: 'checkedIn', member, way: null },
-  )
-}
-
-/**
- * Restores the votes in advance that a mistaken check-in has cancelled where hands are counted, or cancels them again. Merely
- * leaving restores none, because the hand may have been counted. Returns null if nothing changes.
- */
-function correctHands(meeting: InAssembly, member: MemberId, way: Way | null): Change | null {
-  const { poll, assembly } = meeting
-  if (!poll || poll.hall?.confirmedBy !== undefined) return null
-  if (poll.manner !== 'hands' && !takesTotals(poll)) return null
-  const people = { ...peopleIn(meeting, poll), hall: new Map(assembly.parts.hall) }
-  if (way) people.hall.set(member, way)
-  else people.hall.delete(member)
-  const undone = new Set(poll.hall?.undone)
-  const { size } = undone
-  for (const of of [member, ...assembly.mandates.heldBy(member)]) {
-    if (rightTo(meeting, poll, of, people).voter !== null) undone.delete(of)
-    else if (!way && poll.ledger.entries.get(of)?.channel === 'hall' && poll.ledger.held.has(of))
-      undone.add(of)
-  }
-  return undone.size === size
-    ? null
-    : changeVote(poll.id, { ...outdated(hallVoteOf(poll)), undone: [...undone] })
+  return revoked ? both(both(made, revoked), noteDisplaced(meeting, member)) : made
 }
 
 /** Checks out those of these members who are checked in; null if none is. The record says elsewhere why they went. */
@@ -170,7 +136,7 @@ export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]
         way,
         isOnline: attendees.has(id),
         ...(way && thisVote && (thisVote === 'paper') !== (way === 'paper') && { thisVote }),
-        ...(correctHands(meeting, id, null) && { cancelsAdvance: true as const }),
+        ...(cancelsAdvance(meeting, id) && { cancelsAdvance: true as const }),
         ...(isVoteless(roll, id) && { isVoteless: true as const }),
         ...(wouldBeExposed(meeting, id) && { isFew: true as const }),
       }

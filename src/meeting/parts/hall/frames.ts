@@ -29,8 +29,10 @@ function withoutHand({ assembly: { parts, roll } }: InAssembly, { ledger }: Ques
 /** Null unless the running vote has something for tellers to count. */
 function countOf(meeting: InAssembly): PartEvent | null {
   const question = questionOf(meeting.poll)
-  if (!question || question.manner === 'assent' || question.declared || question.ledger.inHall === 0)
-    return null
+  if (!question || question.manner === 'assent' || question.declared) return null
+  // Tellers have to hear that their last voter was a mistake.
+  const hadVoters = question.hall !== undefined && question.mode !== 'secret' && !question.manner
+  if (question.ledger.inHall === 0 && !hadVoters) return null
   const { voters, agreed: _, needsNames: __, ...entry } = hallVoteOf(question)
   const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
   const inHall = Object.entries(voters).filter(([id]) => !entry.undone?.includes(Number(id)))

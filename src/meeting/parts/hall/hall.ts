@@ -3,6 +3,7 @@ import type { Part } from '../../model/part.ts'
 import { changeVote, decideCount, withVoters } from './count.ts'
 import { checkIn, checkOut } from './door.ts'
 import { greetInHall, tellHall } from './frames.ts'
+import { undoCheckIn } from './mistake.ts'
 import { Assent, CheckIn, ConfirmCount, EnterCount } from './protocol.ts'
 import { newOnPaper } from '../../voting/right.ts'
 import { enterHall } from '../../voting/ledger.ts'
@@ -16,8 +17,10 @@ export const hall: Part<'hall'> = {
     adopt: { for: 'chair', read: (json) => readFields(Assent, json) },
     object: { for: 'everybody', read: (json) => readFields(Assent, json) },
   },
-  decide: (meeting, by, command) =>
-    command.type === 'checkin' ? checkIn(meeting, by, command) : decideCount(meeting, by, command),
+  decide: (meeting, by, command, now) =>
+    command.type === 'checkin'
+      ? (undoCheckIn(meeting, by, command, now) ?? checkIn(meeting, by, command))
+      : decideCount(meeting, by, command),
   build: (stored = []) => new Map(stored),
   pack: (state) => Array.from(state).sort(([one], [other]) => one - other),
   apply({ assembly, poll }, whole, now) {

@@ -32,10 +32,11 @@ export const hallStore: PartStore<'hall'> = {
       update plenum.check_in set went = clock_timestamp()
       where meeting_id = ${meeting} and member_id = ${member} and went is null`
     // After a change of the way the new stay begins exactly where the last one ends, so that both can be undone together.
+    // An arrival has the time of its transaction, by which `displacedStore` finds the proxy that it has ended.
     const came =
       ended.count > 0
         ? tx`(select max(went) from plenum.check_in where meeting_id = ${meeting} and member_id = ${member})`
-        : tx`clock_timestamp()`
+        : tx`now()`
     const { count } = way
       ? await tx`
           insert into plenum.check_in (meeting_id, member_id, way, checked_by, came)

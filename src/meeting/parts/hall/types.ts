@@ -10,7 +10,7 @@ export type HallCommand =
 
 export type HallTypes = {
   command: HallCommand
-  /** `added` are the members whose votes have just gone on paper. */
+  /** `added` are the members whose votes have just gone on paper, or come back from it. */
   fact:
     | { type: 'checkedIn'; member: MemberId; way: Way | null }
     | { type: 'hallVoteChanged'; vote: HallVote; added: MemberId[] }

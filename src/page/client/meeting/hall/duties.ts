@@ -15,6 +15,7 @@ export const mayCheckIn = (state: State): boolean =>
 /** What the user has to count in the hall for the running vote, if anything. */
 export function countIn(state: State): PaperCountData | undefined {
   const { papercount } = state.hall
+  if (!papercount?.size && !state.poll?.hall) return undefined
   return papercount?.poll === state.poll?.id && may(state, 'teller') ? papercount : undefined
 }
 

@@ -3,7 +3,7 @@
  * or that of the organiser who acts or has made the token. Older entries may lack it.
  */
 export type ActivityActor = Readonly<{
-  type: 'organiser' | 'chair' | 'command' | 'siteImport' | 'token'
+  type: 'organiser' | 'chair' | 'command' | 'siteImport' | 'token' | 'visitor'
   name: string
   id?: number
 }>

@@ -96,6 +96,21 @@ export const readChangingEntries = async <Name extends Subject>(
     select id::float8 entry, (extract(epoch from done_at) * 1000)::float8 as time, act from plenum.activity
     where id in (select a.id from ${matching(sql, filter)}) order by id`
 
+/** These bind an account that the list does not show. */
+export const connectingActs: readonly Act[] = ['accountMatched', 'accountConnected']
+
+export type LoggedAct = Pick<LoggedChange<Subject>, 'entry' | 'time' | 'actor' | 'member'>
+
+/** For acts that change no watched row. The oldest comes first. */
+export const readLoggedActs = async (
+  sql: ISql,
+  { acts, since, member }: Readonly<{ acts: readonly Act[]; since: Fragment; member?: number }>,
+): Promise<LoggedAct[]> =>
+  await sql<LoggedAct[]>`
+    select a.id::float8 entry, (extract(epoch from done_at) * 1000)::float8 as time, ${loggedActor(sql)} actor, member::float8
+    from plenum.activity a where act = any(${[...acts]}::text[]) and done_at >= (${since})
+      and ${member === undefined ? sql`true` : sql`member = ${member}`} order by a.id`
+
 export const groupOfChange = ({ key }: LoggedChange<'group_member'>): number => Number(key.split(' ')[0])
 
 /** Whether a member's address or account has changed in more than the case of A to Z. */

@@ -158,6 +158,8 @@ export type OrganiserData = Readonly<{
   name: string
   email: string | null
   account: string | null
+  /** The account that is bound to them, under the name that it last had. */
+  signsInAs: string | null
   sessions: number
   role: OrganiserRole
   group: number | null

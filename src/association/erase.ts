@@ -38,6 +38,8 @@ export const personalTables = [
   'plenum.post',
   'plenum.list_link',
   'plenum.identity',
+  'plenum.former_identity',
+  'plenum.lockout',
   'plenum.sign_in',
   'plenum.site_member',
 ]

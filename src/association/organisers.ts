@@ -117,6 +117,7 @@ export async function givePass(
 export async function listOrganisers(sql: ISql): Promise<OrganiserData[]> {
   return await sql<OrganiserData[]>`
     select o.id, o.name, o.email, o.account, o.role, o.group_id "group",
+      (select shown_as from plenum.identity where organiser_id = o.id) "signsInAs",
       (select count(*)::int from ${unexpired(sql, 'organiser_session')} s where s.organiser_id = o.id) sessions
     from plenum.organiser o order by o.id`
 }

@@ -10,6 +10,8 @@ export type ProviderConfig = Readonly<{
   secret: string
   label: string
   claim: string
+  /** Whether a verified address finds a member who has no account in the list. */
+  matchesAddresses: boolean
   /** Whether organisers have no other way in. */
   isOnlyWay: boolean
 }>
@@ -81,6 +83,12 @@ export const providerFlags = flagTable(
       meaning: 'The address of GitHub, for GitHub Enterprise Server',
       parse: (text) => new URL(parseProviderUrl(text)).origin,
     }),
+    'signin-no-email': flag({
+      ...onOff,
+      help: 'never find a member by an e-mail address',
+      meaning:
+        'Never finds a member by an e-mail address. Set it if the provider calls addresses verified that nobody has confirmed',
+    }),
     'signin-only': flag({
       ...onOff,
       help: 'organisers must sign in at the provider',
@@ -108,6 +116,7 @@ export const providerFlags = flagTable(
       secret,
       label,
       claim,
+      matchesAddresses: !values['signin-no-email'],
       isOnlyWay,
     }
   },

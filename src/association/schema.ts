@@ -21,7 +21,7 @@ import { mailLimits, mailRefusals, organisersMail } from './mail/schema.ts'
 import { votesAsUses } from '../secretariat/link-use.ts'
 import { accountColumn, boardColumn, groupTables, importTables, leftOutTable } from './members/schema.ts'
 import { printable } from '../edge/text/printable.ts'
-import { providerHealthColumns, signInTables } from './sign-in/schema.ts'
+import { bindingTables, providerHealthColumns, signInTables } from './sign-in/schema.ts'
 
 // The site's tables are not referenced: this runs on a site's database too, where these tables stay empty.
 const tables = `
@@ -342,6 +342,7 @@ export const associationSchema: DoorSchema = {
   alter table plenum.association add privacy text not null default '', add imprint text not null default ''`,
     111: signInTables,
     114: providerHealthColumns,
+    134: bindingTables,
     115: leftOutTable,
     132: boardColumn,
     122: `

@@ -1,4 +1,5 @@
 import type { ISql } from 'postgres'
+import { connectingActs } from '../activity/changes.ts'
 import { lockRoll } from './keys/roll-lock.ts'
 
 /**
@@ -17,10 +18,28 @@ export async function blurSignIns(tx: ISql, meeting: number): Promise<void> {
     select member_id from plenum.election_credential where meeting_id = ${meeting} and ballots > 0)) is true`
   await tx`
     with bound as (delete from plenum.identity where ${isVoter()} returning *)
-    insert into plenum.identity (issuer, subject, member_id, way, bound_on)
-    select issuer, subject, member_id, way, least(bound_on, ${vote.day}::text::date) from bound order by member_id`
+    insert into plenum.identity (issuer, client, claim, subject, shown_as, member_id, way, bound_on)
+    select issuer, client, claim, subject, shown_as, member_id, way, least(bound_on, ${vote.day}::text::date) from bound order by member_id`
   await tx`
     with dated as (delete from plenum.sign_in where ${isVoter()} returning *)
     insert into plenum.sign_in (member_id, day, account, times)
     select member_id, least(day, ${vote.day}::text::date), account, sum(times) from dated group by 1, 2, 3 order by 1, 2, 3`
+  // The log's entries keep their numbers, and take them in the order of the list.
+  await tx`
+    with logged as (
+      delete from plenum.activity a using plenum.member, plenum.long_vote v
+      where member_id = a.member and v.meeting_id = ${meeting} and act = any(${[...connectingActs]}::text[]) and done_at > opened_at and ${isVoter()}
+      returning a.*, opened_at)
+    insert into plenum.activity (id, done_at, actor_type, actor, act, member, name) overriding system value
+    select numbers.id, opened_at, actor_type, actor, act, member, name
+    from (select id, row_number() over (order by id) place from logged) numbers
+      join (select *, row_number() over (order by member, id) place from logged) entries using (place)
+    order by place`
+  // Signing out writes a member's keys. A meeting under way may be writing its own.
+  await tx`
+    with fetched as (
+      delete from membership_membermeetingkey where ${isVoter()} and id in (select key_id from plenum.invitation where by_sign_in)
+        and meeting_id not in (select id from membership_meeting where state = 1 except select meeting_id from plenum.long_vote)
+      returning *)
+    insert into membership_membermeetingkey select * from fetched order by id`
 }

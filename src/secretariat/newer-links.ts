@@ -1,6 +1,6 @@
 // Finds that a member's link is another than before, and reaches them at the addresses that they had.
 import type { ISql } from 'postgres'
-import { readLoggedChanges } from '../activity/changes.ts'
+import { connectingActs, readLoggedActs, readLoggedChanges } from '../activity/changes.ts'
 import type { Memo } from './memos.ts'
 
 /**
@@ -17,6 +17,19 @@ export async function isLinkNewer(
     select date_trunc('milliseconds', used_at) used from membership_membermeetingkey k join plenum.invitation i on i.key_id = k.id
     where k.meeting_id = ${meeting} and k.member_id = ${member} and used_at is not null`
   return link !== undefined && Math.min(new Date(link.used).getTime(), Date.parse(until) - 1) > Date.parse(at)
+}
+
+/** Whether the link went to an account that was connected after `at`. Like a newer link, that may be somebody else's. */
+export async function isAccountNewer(
+  sql: ISql,
+  meeting: number,
+  member: number,
+  at: string,
+): Promise<boolean> {
+  const since = sql`
+    select ${at}::text::timestamptz from membership_membermeetingkey k join plenum.invitation i on i.key_id = k.id
+    where k.meeting_id = ${meeting} and k.member_id = ${member} and by_sign_in`
+  return (await readLoggedActs(sql, { acts: connectingActs, member, since })).length > 0
 }
 
 /** The log does not name the members of a large change, so that counts for all. */

@@ -3,6 +3,7 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 
 type StoredProvider = Readonly<{
   issuer: string
+  client: string | null
   label: string
   claim: string
   isOnlyWay: boolean
@@ -13,7 +14,7 @@ export const readProvider = async (sql: ISql): Promise<StoredProvider | undefine
   (
     await sql<
       StoredProvider[]
-    >`select issuer, label, claim, is_only_way "isOnlyWay", to_json(down_since) "downSince" from plenum.provider`
+    >`select issuer, client, label, claim, is_only_way "isOnlyWay", to_json(down_since) "downSince" from plenum.provider`
   )[0]
 
 /** SQL for whether the holder of key `k` finds a vote by signing in: they have an account of their own, and no mail can reach them. */

@@ -55,7 +55,7 @@ async function forgetErasedPeople(tx: ISql): Promise<void> {
     update plenum.activity_change set before = case when before is not null then '{}'::jsonb end,
       after = case when after is not null then '{}'::jsonb end
     where ${isErased()} and (before <> '{}' or after <> '{}')`
-  await tx`update plenum.activity set reason = null where reason is not null and ${isErased()}`
+  await tx`update plenum.activity set reason = null, name = null where num_nonnulls(reason, name) > 0 and ${isErased()}`
 }
 
 /** A member's name without an id stays as long as it is, or once was, somebody's. */

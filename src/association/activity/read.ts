@@ -21,6 +21,8 @@ export type StoredEntry = Readonly<{
   act: Act
   title: string | null
   name: string | null
+  /** An entry that has both a member and a name is about this account of theirs. */
+  account?: string | null
   reason: string | null
   changes: number
   told: number
@@ -63,7 +65,7 @@ export async function readActivity(sql: ISql, filter: ActivityFilter, limit: num
     select id from plenum.activity where member = ${id} union select activity_id from plenum.activity_change where member = ${id} and meeting is null))`
   return await sql<StoredEntry[]>`
     select a.id::float8, to_json(done_at) as at, json_build_object('type', actor_type, 'name', actor) actor, act, title,
-      coalesce(${memberName(sql)}, name) as name, reason, changes, told, untold
+      coalesce(${memberName(sql)}, name) as name, case when member is not null then name end account, reason, changes, told, untold
     from plenum.activity a where a.id < ${before}
       and ${entry === undefined ? sql`true` : sql`a.id = ${entry}`}
       and ${group === undefined ? sql`true` : sql`of_group = ${group}`}

@@ -23,8 +23,12 @@ const shownChanges = 20
 export const actorName = (actor: ActivityActor, t: ActivityTexts): string =>
   t('actor', { ...actor, name: actor.name || t('erased') })
 
-export const sentenceOf = ({ act, name }: StoredEntry, t: ActivityTexts): string =>
-  t(`act.${act}`, { name: name || t('somebody'), whom: name === null ? 'all' : 'one' })
+export const sentenceOf = ({ act, name, account }: StoredEntry, t: ActivityTexts): string =>
+  t(`act.${act}`, {
+    name: name || t('somebody'),
+    account: account || '…',
+    whom: name === null ? 'all' : 'one',
+  })
 
 function linesOf(change: StoredChange, t: ActivityTexts): string[] {
   const { subject, before, after } = change

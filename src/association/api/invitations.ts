@@ -4,6 +4,7 @@ import { readConvening } from '../../meeting/api.ts'
 import { documentHeaders } from '../../edge/html/document.ts'
 import { wordingLimits } from '../../hub/wording.ts'
 import { csvAnswer } from './api.ts'
+import { endBindingByLink } from '../sign-in/bindings.ts'
 import { route } from './route.ts'
 import { Id, line, passage } from '../fields.ts'
 import { lockMeeting } from '../meetings.ts'
@@ -247,6 +248,10 @@ export const invitationRoutes = [
     log: 'linkReplaced',
     body: OneMember,
     handle: ({ transaction, caller, params, body }) =>
-      transaction((tx) => replaceLink(tx, params.meeting, body.member, caller.name)),
+      transaction(async (tx) => {
+        await replaceLink(tx, params.meeting, body.member, caller.name)
+        // The binding also leads to meetings that are not the group's.
+        if (caller.type !== 'groupOrganiser') await endBindingByLink(tx, body.member, caller.name)
+      }),
   }),
 ] as const

@@ -12,6 +12,7 @@ export type Purpose = Readonly<{ isOrganiser: boolean; home: string; asksAddress
 const attemptPrefix = 'plenum_attempt_'
 const signedOut = 'plenum_signed_out'
 const attemptSeconds = 600
+const signedOutSeconds = 365 * 86_400
 const maxAttempts = 5
 
 /** Lax, because the return comes from the provider's site. */
@@ -53,7 +54,7 @@ export function takeAttempt(c: Context, config: AssociationConfig): (Attempt & P
 
 /** The provider's own session goes on, and would let the next person at this browser in without a question. */
 export function noteSignedOut(c: Context, config: AssociationConfig): void {
-  if (config.provider) setCookie(c, signedOut, '1', cookieAt(config))
+  if (config.provider) setCookie(c, signedOut, '1', { ...cookieAt(config), maxAge: signedOutSeconds })
 }
 
 export const hasSignedOut = (c: Context): boolean => getCookie(c, signedOut) !== undefined

@@ -12,6 +12,7 @@ import { invitationRoutes } from './invitations.ts'
 import { legalRoutes } from './legal.ts'
 import { mailRoutes } from './mail.ts'
 import { meetingRoutes } from './meetings.ts'
+import { accountRoutes } from './accounts.ts'
 import { memberRoutes } from './members.ts'
 import { organiserRoutes } from './organisers.ts'
 import { paperRoutes } from './papers.ts'
@@ -24,6 +25,7 @@ export const organiserTable = [
   ...legalRoutes,
   ...homeRoutes,
   ...memberRoutes,
+  ...accountRoutes,
   ...groupRoutes,
   ...invitationRoutes,
   ...mailRoutes,

@@ -29,6 +29,8 @@ const kinds = {
   diskLow: { isEverywhere: true, isMailed: true },
   mailStuck: { place: 'settings', isForEveryRole: true },
   providerDown: { isEverywhere: true, isMailed: true, isForEveryRole: true },
+  memberLockedOut: { place: 'members', isMailed: true, isAboutMembers: true },
+  organiserLockedOut: { place: 'settings', isMailed: true },
   unopened: { place: 'vote/ID', isMailed: true },
   tellerRefused: { place: 'vote/ID', isMailed: true },
   held: { place: 'vote/ID', isMailed: true },

@@ -19,6 +19,7 @@ import type { MeetingSummary, UpkeepData } from '../data.ts'
 import { describeMailServer } from '../mail/mail-server.ts'
 import { minutesToSend, readPace } from '../mail/pace.ts'
 import { readImportNotices } from '../members/import-notices.ts'
+import { findLockoutNeeds } from '../sign-in/lockouts.ts'
 import { inOrder, type Need } from './data.ts'
 import { listUnfinished } from './under-way.ts'
 import { findNoticeDue } from './letters.ts'
@@ -134,6 +135,7 @@ export async function findNeeds(deps: Deps, organiser: number | null): Promise<N
     ...(await ofMail(sql, organiser)),
     ...(await ofImports(sql)),
     ...(await ofProvider(sql)),
+    ...(await findLockoutNeeds(sql)),
   ]
   const unfinished = await listUnfinished(sql)
   // A vote to which nothing has happened costs no query of its own.

@@ -5,8 +5,7 @@ import { row } from '../../edge/files/csv.ts'
 import { type Action, logLinks } from '../../secretariat/keys/log.ts'
 import { inBatches } from '../../db/batches.ts'
 import { Refusal } from '../refusal.ts'
-import { giveKeys, lockRoll } from '../roll.ts'
-import { endBindings } from '../sign-in/bindings.ts'
+import { lockRoll } from '../roll.ts'
 import { newCode } from './codes.ts'
 import { listedAtOnce, printedAtOnce } from './data.ts'
 import { noteHandedOut } from './deliveries.ts'
@@ -129,9 +128,8 @@ export async function replaceLink(
   await tx`delete from plenum.suspended_key where meeting_id = ${meeting} and member_id = ${member}`
   // The mail that had the old link may have the list too, which would open the new one.
   await tx`delete from plenum.list_link where member_id = ${member}`
+  await tx`update plenum.home_pass set expires_at = least(expires_at, now()) from plenum.identity where id = identity_id and member_id = ${member}`
   await logLinks(tx, { action: 'replaced', meeting, member, organiser })
-  // Whoever had that list may have connected their own account.
-  if (await endBindings(tx, [member])) await giveKeys(tx, organiser)
 }
 
 /** `isOnPaper`: their link was printed, and has not been mailed. */

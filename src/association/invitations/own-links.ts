@@ -93,6 +93,7 @@ export async function answerRequests(tx: ISql): Promise<void> {
 /** A vote or a meeting that is not over, with a member's key to it. `until` is set for a vote. */
 export type Entry = Readonly<{
   meeting: number
+  member: number
   keyId: number
   key: string
   title: string
@@ -111,7 +112,7 @@ export type Entry = Readonly<{
 
 /** Open votes first, and then the nearest. Drafts, and meetings to which nobody has been invited yet, are the organisers' own. */
 export const readEntries = (sql: ISql, member: number): Promise<Entry[]> => sql<Entry[]>`
-  select m.id meeting, k.id "keyId", k.key, m.name title, greatest(m.dateandtime, ${acceptanceEnd(sql, 'v')}) "start", v.until,
+  select m.id meeting, k.member_id member, k.id "keyId", k.key, m.name title, greatest(m.dateandtime, ${acceptanceEnd(sql, 'v')}) "start", v.until,
     coalesce(nullif(d.timezone, ''), a.zone, current_setting('timezone')) zone, coalesce(d.place, '') place,
     coalesce(d.call_url, '') call, coalesce(${isOpenVote(sql)}, false) "isOpen",
     m.state = 1 "hasBegun", ${hasVoted(sql, sql`k.meeting_id`, sql`k.member_id`)} "hasVoted",

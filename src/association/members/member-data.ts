@@ -16,7 +16,9 @@ export const associationColumns: MemberColumns = {
   membership_membermeetingkey: ['meeting_id', 'proxyname'],
   'plenum.delivery': ['meeting_id', 'way', 'address', 'sent_at'],
   'plenum.group_member': 'The member has the names of their groups.',
-  'plenum.identity': ['issuer', 'subject', 'way'],
+  'plenum.identity': ['issuer', 'subject', 'way', 'shown_as'],
+  'plenum.former_identity': ['issuer', 'subject'],
+  'plenum.lockout': ['account', 'cause'],
   // The first use of a link would tell when its member voted.
   'plenum.invitation': ['meeting_id', 'exported_at', 'printed_at', 'sent_at', 'sent_to', 'refusal'],
   'plenum.invited_guest': ['meeting_id', 'email'],

@@ -1,110 +1,161 @@
-// Finds the member behind an account, and opens their page. It never makes a member, and never overwrites a binding.
-import type { ISql } from 'postgres'
+// Finds the member behind an account, and opens their page. It never makes a member, and never overwrites a binding that holds.
+import type { ISql, PendingQuery, Row } from 'postgres'
 import { hashOf } from '../../edge/tokens/secret.ts'
 import { addressKey, readAddressKeys } from '../../secretariat/mail-address.ts'
 import { newKey } from '../../secretariat/site-tables.ts'
 import { accountKey } from '../list/accounts.ts'
 import { giveKeys, isMemberOn, lockRoll } from '../roll.ts'
 import { today } from '../settings.ts'
-import { endBindings } from './bindings.ts'
+import { type BindingScope, bindingHolds, type Candidate, decideAdmission, isOfSubject } from './admission.ts'
+import { bindingJson, endBindings, storeBinding } from './bindings.ts'
+import { tellOfConnection } from './connections.ts'
+import type { AccountData, Mismatch } from './data.ts'
+import { noteLockouts, readLockout } from './lockouts.ts'
 import { hasAccount, type Visitor } from './visitor.ts'
 
-type Match = Readonly<{ member: number; way: 'account' | 'address' | 'connected' }>
-type Binding = Readonly<{ id: string; member: number }>
+type ListedMember = Omit<Candidate, 'fits'> & Readonly<{ account: string | null }>
+type MemberCandidate = ListedMember & Candidate
 
-/** `shared`: several people fit. `otherAccount`: the one who fits is bound to another. `taken`: it is another member's. */
-export type Mismatch = 'unknown' | 'shared' | 'otherAccount' | 'taken'
+/** `listed` are the members whom the visitor's account fits, or to whom it is or was bound. */
+type Arrival = Readonly<{ scope: BindingScope; visitor: Visitor; listed: readonly MemberCandidate[] }>
 
-/** Former members count only if no present one fits. No minutes name them, so such an entry could lock a voter out unseen. */
-async function findByAccount(tx: ISql, visitor: Visitor): Promise<number[]> {
-  const found = await tx<{ member: number; account: string; isPresent: boolean }[]>`
-    select member_id member, account, ${isMemberOn(tx, today(tx))} "isPresent" from plenum.member
-    where account is not null and lower(account collate "C") = any(${visitor.accounts.map(accountKey)}::text[])`
-  const fitting = found.filter(({ account }) => hasAccount(visitor, account))
-  const present = fitting.filter(({ isPresent }) => isPresent)
-  return (present.length > 0 ? present : fitting).map(({ member }) => member)
-}
+const readListed = async (sql: ISql, ids: PendingQuery<Row[]>): Promise<ListedMember[]> =>
+  await sql<ListedMember[]>`
+    select member_id id, account, ${isMemberOn(sql, today(sql))} "isPresent",
+      (select ${bindingJson(sql)} from plenum.identity i where i.member_id = m.member_id) binding
+    from plenum.member m where member_id = any(array(${ids})) order by member_id`
 
-async function matchByAddress(tx: ISql, { addresses }: Visitor): Promise<Match | Mismatch> {
-  if (addresses.length === 0) return 'unknown'
-  const keyOf = await readAddressKeys(tx, tx`select email from plenum.member`)
-  const [found, other] = await tx<{ member: number; account: string | null }[]>`
-    select member_id member, account from plenum.member where ${keyOf(tx`email`)} = any(${addresses.map(addressKey)}::text[])`
-  if (other) return 'shared'
-  return found?.account === null ? { member: found.member, way: 'address' } : 'unknown'
-}
-
-async function matchMember(tx: ISql, visitor: Visitor, connecting: number | null): Promise<Match | Mismatch> {
-  const listed = await findByAccount(tx, visitor)
-  if (connecting !== null)
-    return listed.length === 0 || listed.includes(connecting)
-      ? { member: connecting, way: 'connected' }
-      : 'taken'
-  const [member, other] = listed
-  if (other !== undefined) return 'shared'
-  return member === undefined ? await matchByAddress(tx, visitor) : { member, way: 'account' }
-}
-
-async function findOrBind(
+async function findByAccount(
   tx: ISql,
-  issuer: string,
+  { issuer }: BindingScope,
   visitor: Visitor,
-  connecting: number | null,
-): Promise<Binding | Mismatch> {
-  const [known] = await tx<Binding[]>`
-    select id, member_id member from plenum.identity where subject = ${visitor.subject} and issuer = ${issuer} and member_id is not null`
-  if (known) return connecting === null || connecting === known.member ? known : 'taken'
-  const match = await matchMember(tx, visitor, connecting)
-  if (typeof match === 'string') return match
-  const { member, way } = match
-  const [earlier] = await tx<
-    { issuer: string }[]
-  >`select issuer from plenum.identity where member_id = ${member}`
-  if (earlier?.issuer === issuer) return 'otherAccount'
-  // A former provider's binding ends only now, so that a mistyped flag ends none.
-  if (earlier && (await endBindings(tx, [member]))) await giveKeys(tx)
-  const [made] = await tx<[Binding]>`
-    insert into plenum.identity (issuer, subject, member_id, way) values (${issuer}, ${visitor.subject}, ${member}, ${way})
-    returning id, member_id member`
-  return made
+): Promise<MemberCandidate[]> {
+  const found = await readListed(
+    tx,
+    tx`select member_id from plenum.identity where subject = ${visitor.subject} and issuer = ${issuer}
+      union all select member_id from plenum.member
+      where account is not null and lower(account collate "C") = any(${visitor.accounts.map(accountKey)}::text[])`,
+  )
+  return found.map((one) => ({
+    ...one,
+    fits: one.account !== null && hasAccount(visitor, one.account) ? 'account' : null,
+  }))
+}
+
+/** An address stands in for no listed account, and for none that was disconnected: the same stranger would be back at once. */
+async function findByAddress(tx: ISql, { addresses }: Visitor): Promise<MemberCandidate[]> {
+  if (addresses.length === 0) return []
+  const keyOf = await readAddressKeys(tx, tx`select email from plenum.member`)
+  const all = await readListed(
+    tx,
+    tx`select member_id from plenum.member where ${keyOf(tx`email`)} = any(${addresses.map(addressKey)}::text[])`,
+  )
+  const present = all.filter(({ isPresent }) => isPresent)
+  const found = present.length > 0 ? present : all
+  const [only, other] = found
+  if (only && !other) {
+    const [wasDisconnected] =
+      await tx`select from plenum.activity where member = ${only.id} and act = 'accountDisconnected' limit 1`
+    if (wasDisconnected || only.account !== null) return []
+  }
+  return found.map((one) => ({ ...one, fits: 'address' }))
+}
+
+const isBoundTo = ({ binding }: ListedMember, scope: BindingScope, { subject }: Visitor): boolean =>
+  bindingHolds(binding, scope) && isOfSubject(binding, scope, subject)
+
+async function matchMember(tx: ISql, { scope, visitor, listed }: Arrival): Promise<Candidate | Mismatch> {
+  const isFound = listed.some((one) => one.isPresent && (one.fits || isBoundTo(one, scope, visitor)))
+  const addressed = isFound || !scope.matchesAddresses ? [] : await findByAddress(tx, visitor)
+  const { admitted, lockedOut, cause } = decideAdmission([...listed, ...addressed], scope, visitor.subject)
+  await noteLockouts(tx, 'member_id', lockedOut, { account: visitor.shownAs, cause })
+  return admitted ?? cause
+}
+
+/** A link, which may have been forwarded, never overrules the account that the list has. */
+async function matchConnecting(
+  tx: ISql,
+  { scope, visitor, listed }: Arrival,
+  member: number,
+): Promise<Candidate | Mismatch> {
+  const [own] = await readListed(tx, tx`select ${member}::int`)
+  if (!own) return 'unknown'
+  if (isBoundTo(own, scope, visitor)) return { ...own, fits: null }
+  const isListed = listed.some(({ id, fits }) => id === member && fits)
+  if (listed.some((one) => one.isPresent && (isBoundTo(one, scope, visitor) || (one.fits && !isListed))))
+    return 'taken'
+  if (bindingHolds(own.binding, scope) || (own.account !== null && !isListed)) return 'otherAccount'
+  return { ...own, fits: 'connected' }
+}
+
+/** Ends the bindings of this member or this account that no longer hold, and returns the id of the one that does. */
+async function bindMember(tx: ISql, { scope, visitor, listed }: Arrival, member: Candidate): Promise<string> {
+  const { id, fits } = member
+  const isOwn = ({ binding }: Candidate): boolean => isOfSubject(binding, scope, visitor.subject)
+  const lapsed = listed.filter((one) => one.id !== id && isOwn(one) && !bindingHolds(one.binding, scope))
+  const ending = [...lapsed, ...(member.binding && !isOwn(member) ? [member] : [])].map((one) => one.id)
+  if (await endBindings(tx, ending)) await giveKeys(tx)
+  if (!isOwn(member) && fits !== 'account')
+    await tellOfConnection(tx, id, visitor.shownAs, fits === 'address')
+  return await storeBinding(tx, 'member_id', member, { scope, visitor })
 }
 
 /** Returns the secret of the member's page, which lasts an hour. `connecting` is a member who has shown their mailed link to it. */
 export async function admitMember(
   tx: ISql,
-  issuer: string,
+  scope: BindingScope,
   visitor: Visitor,
   connecting: number | null,
 ): Promise<{ secret: string } | Mismatch> {
   // A change of the list either is seen here, or ends this binding.
   await lockRoll(tx)
-  const binding = await findOrBind(tx, issuer, visitor, connecting)
-  if (typeof binding === 'string') return binding
+  const arrival = { scope, visitor, listed: await findByAccount(tx, scope, visitor) }
+  const member =
+    connecting === null ? await matchMember(tx, arrival) : await matchConnecting(tx, arrival, connecting)
+  if (typeof member === 'string') return member
+  const binding = await bindMember(tx, arrival, member)
   const secret = newKey()
-  await tx`insert into plenum.home_pass (hash, identity_id, expires_at) values (${hashOf(secret)}, ${binding.id}, now() + interval '1 hour')`
+  await tx`insert into plenum.home_pass (hash, identity_id, expires_at) values (${hashOf(secret)}, ${binding}, now() + interval '1 hour')`
   await tx`
-    insert into plenum.sign_in as known (member_id, day, account) values (${binding.member}, ${today(tx)}, ${visitor.shownAs})
+    insert into plenum.sign_in as known (member_id, day, account) values (${member.id}, ${today(tx)}, ${visitor.shownAs})
     on conflict (member_id, day, account) do update set times = known.times + 1`
   return { secret }
-}
-
-export async function endHomePass(tx: ISql, secret: string): Promise<void> {
-  await tx`delete from plenum.home_pass where hash = ${hashOf(secret)}`
 }
 
 export const isAddressNeeded = async (sql: ISql): Promise<boolean> =>
   (await sql`select from plenum.member where account is null and email is not null limit 1`).count > 0
 
+export async function readAccountData(
+  sql: ISql,
+  scope: BindingScope | undefined,
+  member: number,
+): Promise<AccountData | null> {
+  const [listed] = await readListed(sql, sql`select ${member}::bigint`)
+  if (!listed) return null
+  const { binding } = listed
+  const holds = scope !== undefined && bindingHolds(binding, scope)
+  return {
+    binding: binding && { account: binding.account, way: binding.way, holds },
+    lockout: await readLockout(sql, member),
+  }
+}
+
 export type OwnSignIns = Readonly<{
+  /** The account that signs in as this member. */
+  account: string | null
   mayConnect: boolean
   days: readonly Readonly<{ day: string; account: string; times: number }>[]
 }>
 
-export async function readOwnSignIns(sql: ISql, member: number): Promise<OwnSignIns> {
-  const unbound = await sql`
-    select from plenum.member m, plenum.provider p where member_id = ${member}
-      and not exists (select from plenum.identity where member_id = m.member_id and issuer = p.issuer)`
+export async function readOwnSignIns(
+  sql: ISql,
+  scope: BindingScope | undefined,
+  member: number,
+): Promise<OwnSignIns> {
+  const [listed] = scope ? await readListed(sql, sql`select ${member}::int`) : []
+  const account =
+    scope && listed?.binding && bindingHolds(listed.binding, scope) ? listed.binding.account : null
   const days = await sql<OwnSignIns['days']>`
     select day::text, account, times from plenum.sign_in where member_id = ${member} order by 1 desc, 2`
-  return { mayConnect: unbound.count > 0, days }
+  return { account, mayConnect: account === null && listed?.account === null, days }
 }

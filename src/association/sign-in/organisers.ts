@@ -4,30 +4,37 @@ import { accountKey } from '../list/accounts.ts'
 import { endSignIns, newSession } from '../organisers.ts'
 import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'
-import type { Mismatch } from './members.ts'
+import { type Binding, type BindingScope, type Candidate, decideAdmission, isOfSubject } from './admission.ts'
+import { bindingJson, storeBinding } from './bindings.ts'
+import type { Mismatch } from './data.ts'
+import { clearLockouts, noteLockouts } from './lockouts.ts'
 import { hasAccount, type Visitor } from './visitor.ts'
 import { revokeTokensOf } from '../tokens/store.ts'
 
-type Listed = Readonly<{ id: number; account: string | null; subject: string | null }>
+type Listed = Readonly<{ id: number; account: string | null; binding: Binding | null }>
 
 /** Returns the secret of a new session. */
 export async function admitOrganiser(
   tx: ISql,
-  issuer: string,
+  scope: BindingScope,
   visitor: Visitor,
 ): Promise<{ secret: string } | Mismatch> {
   await lockRoll(tx)
   const all = await tx<Listed[]>`
-    select o.id, account, subject from plenum.organiser o left join plenum.identity on organiser_id = o.id and issuer = ${issuer}`
-  const known = all.find(({ subject }) => subject === visitor.subject)
-  if (known) return { secret: await newSession(tx, known.id, 'provider') }
-  const [found, other] = all.filter(({ account }) => account !== null && hasAccount(visitor, account))
-  if (!found) return 'unknown'
-  if (other) return 'shared'
-  if (found.subject !== null) return 'otherAccount'
-  await endSignIns(tx, found.id)
-  await tx`insert into plenum.identity (issuer, subject, organiser_id, way) values (${issuer}, ${visitor.subject}, ${found.id}, 'account')`
-  return { secret: await newSession(tx, found.id, 'provider') }
+    select id, account, (select ${bindingJson(tx)} from plenum.identity i where organiser_id = o.id) binding
+    from plenum.organiser o order by id`
+  const candidates = all.map(({ id, account, binding }): Candidate => ({
+    id,
+    binding,
+    isPresent: true,
+    fits: account !== null && hasAccount(visitor, account) ? 'account' : null,
+  }))
+  const { admitted, lockedOut, cause } = decideAdmission(candidates, scope, visitor.subject)
+  await noteLockouts(tx, 'organiser_id', lockedOut, { account: visitor.shownAs, cause })
+  if (!admitted) return cause
+  if (!isOfSubject(admitted.binding, scope, visitor.subject)) await endSignIns(tx, admitted.id)
+  await storeBinding(tx, 'organiser_id', admitted, { scope, visitor })
+  return { secret: await newSession(tx, admitted.id, 'provider') }
 }
 
 /** Whoever has signed in with the former account is signed out, and keeps no token. */
@@ -39,7 +46,9 @@ export async function storeOrganiserAccount(tx: ISql, name: string, account: str
   const [former] = await tx<
     Pick<Listed, 'id' | 'account'>[]
   >`select id, account from plenum.organiser where name = ${name}`
-  if (!former || former.account === account) return
+  if (!former) return
+  await clearLockouts(tx, 'organiser_id', [former.id])
+  if (former.account === account) return
   await tx`update plenum.organiser set account = ${account} where id = ${former.id}`
   await endSignIns(tx, former.id)
   if (former.account !== null) await revokeTokensOf(tx, name)

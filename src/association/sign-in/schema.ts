@@ -55,3 +55,35 @@ export const providerHealthColumns = `
     add usual_faults jsonb;
   update plenum.provider set down_cause = 'no answer' where down_since is not null;
   select plenum.watch_table('plenum.provider', '{one}', '{label,down_since,down_cause,evidence,is_provoked,flooded_at,usual_faults}')`
+
+export const bindingTables = `
+  -- A binding holds for the client and the claim that made it. Older ones get those with which the server next starts.
+  alter table plenum.provider add client text;
+  alter table plenum.identity add client text, add claim text, add shown_as text;
+  update plenum.identity i set claim = (select p.claim from plenum.provider p where p.issuer = i.issuer),
+    shown_as = coalesce(
+      (select s.account from plenum.sign_in s where s.member_id = i.member_id order by day desc limit 1),
+      (select m.account from plenum.member m where m.member_id = i.member_id and way = 'account'),
+      (select o.account from plenum.organiser o where o.id = i.organiser_id), subject);
+  alter table plenum.identity alter shown_as set not null;
+  -- An account stays bound to a former member's entry beside the present one.
+  drop index plenum.identity_subject;
+  create index identity_subject on plenum.identity (subject, issuer);
+  create index invitation_fetched on plenum.invitation (member_id) where by_sign_in;
+  -- Bindings that have ended, so that an account cannot vote again as somebody else.
+  create table plenum.former_identity (
+    subject text not null,
+    issuer text not null,
+    member_id integer not null,
+    ended_at timestamptz not null,
+    primary key (subject, issuer, member_id)
+  );
+  -- The last account that fitted a person, and did not get in as them.
+  create table plenum.lockout (
+    member_id integer unique,
+    organiser_id integer unique references plenum.organiser on delete cascade,
+    account text not null,
+    cause text not null,
+    noted_on date not null default current_date,
+    check (num_nonnulls(member_id, organiser_id) = 1)
+  )`

@@ -15,6 +15,7 @@ import type { ProviderData } from '../data.ts'
 import { describeFault, unusualFaults } from './faults.ts'
 import { ProviderHealth } from './health.ts'
 import { endOutage, readHealth } from './outage-store.ts'
+import { forgetOldPasses } from './sign-out.ts'
 
 /** Links to it are absolute, because the cookie of an attempt has to be on the host to which the provider returns. */
 export const signInUrl = ({ url, ownUrl }: AssociationConfig): string => `${url ?? ownUrl}/sign-in`
@@ -30,9 +31,16 @@ export const describeProvider = (config: AssociationConfig): ProviderData | unde
 
 async function storeProvider(tx: ISql, provider: ProviderConfig | undefined): Promise<void> {
   if (!provider) return void (await tx`delete from plenum.provider`)
-  const { issuer, label, claim, isOnlyWay } = provider
-  const row = { issuer, label, claim, is_only_way: isOnlyWay }
+  const { issuer, client, label, claim, isOnlyWay } = provider
+  const row = { issuer, client, label, claim, is_only_way: isOnlyWay }
   await tx`insert into plenum.provider ${tx(row)} on conflict (one) do update set ${tx(row)}`
+}
+
+/** Earlier versions stored no client, so the first one is no change. */
+async function adoptOlderBindings(tx: ISql, { issuer, client, claim }: ProviderConfig): Promise<void> {
+  await tx`update plenum.provider set client = ${client} where client is null`
+  await tx`
+    update plenum.identity set client = ${client}, claim = coalesce(claim, ${claim}) where client is null and issuer = ${issuer}`
 }
 
 /** Whoever chooses the provider can be anybody, so a change is in the activity log and in the minutes. */
@@ -42,8 +50,11 @@ export async function rememberProvider(sql: Sql, { provider }: AssociationConfig
   if (!provider) await endOutage(sql)
   await sql.begin(async (tx) => {
     await lockRoll(tx)
+    if (provider) await adoptOlderBindings(tx, provider)
     const stored = await readProvider(tx)
-    const isOther = stored?.issuer !== provider?.issuer || stored?.claim !== provider?.claim
+    const isOther = (['issuer', 'client', 'claim'] as const).some(
+      (name) => stored?.[name] !== provider?.[name],
+    )
     const act = !isOther ? 'settingsChanged' : provider ? 'providerChanged' : 'providerRemoved'
     await performAct(tx, { actor: commandLine, act, name: (provider ?? stored)?.issuer }, () =>
       storeProvider(tx, provider),
@@ -77,7 +88,7 @@ export async function checkProvider(config: AssociationConfig, sql: ISql | null)
 const keptDays = 90
 
 async function forgetOldSignIns(sql: ISql): Promise<void> {
-  await sql`delete from plenum.home_pass where expires_at < now()`
+  await forgetOldPasses(sql)
   await sql`delete from plenum.sign_in where day < ${today(sql)} - ${keptDays}::int`
 }
 

@@ -1,6 +1,11 @@
 // Whoever can change a member's address can get a new link in their name, and vote over their answer. So can whoever sees their link.
 import type { ISql } from 'postgres'
-import { isLinkNewer, mailEveryAddress, wasLinkReplaced } from '../../secretariat/newer-links.ts'
+import {
+  isAccountNewer,
+  isLinkNewer,
+  mailEveryAddress,
+  wasLinkReplaced,
+} from '../../secretariat/newer-links.ts'
 import { mayLinkBeSeen, wasLinkSeenNeedlessly } from '../../secretariat/seen-links.ts'
 import { readIncidents, recordIncident } from '../incidents/store.ts'
 import type { MemberId } from '../model/member.ts'
@@ -24,7 +29,7 @@ export async function watchReplacement(
       way === 'paper'
         ? await wasLinkReplaced(tx, meeting, member, at)
         : await isLinkNewer(tx, meeting, member, { at, until })
-    if (!isNewer) continue
+    if (!isNewer && !(await isAccountNewer(tx, meeting, member, at))) continue
     const named = terms.names === 'secret' ? null : await findElector(tx, vote, member)
     await recordIncident(
       tx,

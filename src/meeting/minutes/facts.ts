@@ -162,6 +162,8 @@ export type SignInFacts = {
   changes: { issuer: string; isRemoval: boolean }[]
   /** The names of the voters whose account was changed. */
   changedAccounts: string[]
+  /** The voters who got an account by their address or their link. A vote that hides its voters has no names. */
+  connected?: { count: number; names: string[] }
   /** `by` has entered the account of the organiser `name`, who has acted here. */
   organisers: { name: string; by: string }[]
 }

@@ -19,6 +19,26 @@ export const hasVoted = (sql: ISql, meeting: Expression, member: Expression): Ex
   or exists (select from plenum.postal_slip where meeting_id = ${meeting} and member_id = ${member} and is_opened)
   or ${hasBallot(sql, meeting, member)})`
 
+/** SQL for whether a vote counts that a member has cast online before `time`. */
+export const hasVotedBefore = (
+  sql: ISql,
+  meeting: number,
+  member: Expression,
+  time: Expression,
+): Expression => sql`(
+  exists (
+    select from plenum.written_vote where meeting_id = ${meeting} and member_id = ${member} and cast_at <= ${time} and received_on is null
+      and not exists (select from plenum.roll where meeting_id = ${meeting} and member_id = ${member} and struck))
+  or exists (select from plenum.election_credential where meeting_id = ${meeting} and member_id = ${member} and cast_at <= ${time}))`
+
+/** Those of these members whose vote counts. A secret ballot does even if its voter was struck off since. */
+export async function readVoterIds(sql: ISql, meeting: number, members: MemberId[]): Promise<MemberId[]> {
+  const voters = await sql<{ id: MemberId }[]>`
+    select member_id::int id from plenum.roll r where meeting_id = ${meeting} and member_id = any(${members}::bigint[])
+      and (not struck or ${hasBallot(sql, sql`r.meeting_id`, sql`r.member_id`)})`
+  return voters.map(({ id }) => id)
+}
+
 type Participant = Readonly<{
   id: MemberId
   weight: Decimal

@@ -7,24 +7,29 @@ import { githubVisitor } from '../../../src/association/sign-in/visitor.ts'
 import { openAssociation } from '../../support/association.ts'
 
 const club = await openAssociation({ after })
-const issuer = 'https://provider.example'
+const usualScope = {
+  issuer: 'https://provider.example',
+  client: 'plenum',
+  claim: 'sub',
+  matchesAddresses: true,
+}
 const kinds = {
   member: {
     add: (account) => club.addMembers([{ name: account, account, email: `${account}@example.org` }]),
-    admit: (tx, visitor) => admitMember(tx, issuer, visitor, null),
+    admit: (tx, scope, visitor) => admitMember(tx, scope, visitor, null),
   },
   organiser: {
     add: (account) => club.db.sql`
       insert into plenum.organiser (name, link_hash, account, email)
       values (${account}, ${account}, ${account}, ${`${account}@example.org`})`,
-    admit: (tx, visitor) => admitOrganiser(tx, issuer, visitor),
+    admit: (tx, scope, visitor) => admitOrganiser(tx, scope, visitor),
   },
 }
 
 for (const [kind, { add, admit }] of Object.entries(kinds))
   suite(`signing in as ${kind}`, () => {
-    async function signIn(id: number, login: string, emails = []): Promise<string> {
-      const result = await club.db.sql.begin((tx) => admit(tx, githubVisitor({ id, login }, emails)))
+    async function signIn(id: number, login: string, emails = [], scope = usualScope): Promise<string> {
+      const result = await club.db.sql.begin((tx) => admit(tx, scope, githubVisitor({ id, login }, emails)))
       return result.secret ? 'admitted' : result
     }
 
@@ -40,6 +45,17 @@ for (const [kind, { add, admit }] of Object.entries(kinds))
       assert.equal(await signIn(4, '3', [{ email: '3@example.org', verified: true }]), 'unknown')
       assert.equal(await signIn(3, 'bo'), 'admitted')
     })
+
+    for (const [n, setting] of ['issuer', 'client', 'claim'].entries())
+      test(`a binding does not hold for another ${setting}, and a mistyped one ends none`, async () => {
+        const other = { ...usualScope, [setting]: 'other' }
+        await add(setting)
+        assert.equal(await signIn(10 + n, setting), 'admitted')
+        assert.equal(await signIn(10 + n, 'eve', [], other), 'unknown')
+        assert.equal(await signIn(10 + n, 'eve'), 'admitted')
+        assert.equal(await signIn(20 + n, setting, [], other), 'admitted')
+        assert.equal(await signIn(10 + n, 'eve'), 'unknown')
+      })
 
     test('an account that fits two people admits neither', async () => {
       await add('5')

@@ -91,6 +91,8 @@ suite('signing in by GitHub', async () => {
       [ed, await vote.pathOf(ed), null, undefined],
     ] as const) {
       assert.equal(await answer(own, 0), 200)
+      // One account cannot vote for two members.
+      github.users.set('hers', { id: 900 + member })
       assert.equal((await changeMember(club, member, { account: '@hers' })).touched[0]?.replaced, replaced)
       const hers = await enterVote(club, await signIn(club, 'hers'), vote.id)
       assert.deepEqual([await answer(own, 0), await answer(hers, 1)], [404, 200])

@@ -24,6 +24,12 @@ export const amendments: readonly Amendment[] = [
     reason: "A member's own page does so too.",
   },
   {
+    file: 'test/association/sign-in-github.test.ts',
+    before: 'assert.equal(await answer(own, 0), 200)',
+    after: "assert.equal(await answer(own, 0), 200); github.users.set('hers', { id: 900 + member })",
+    reason: 'Corrected: one account cannot vote for two members.',
+  },
+  {
     file: 'test/association/erase.test.ts',
     before: "'activity_change',",
     after: '',

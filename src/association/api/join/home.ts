@@ -1,7 +1,6 @@
 import type { Context } from 'hono'
 import type { ISql } from 'postgres'
 import { privateHeaders } from '../../../edge/html/document.ts'
-import { refuseRequest } from '../../../edge/http/notice.ts'
 import { minutesPage } from '../minutes-page.ts'
 import { giveMinutesPass } from '../../../secretariat/decisions.ts'
 import { activityTextsIn } from '../../../secretariat/activity/field-words.ts'
@@ -11,7 +10,7 @@ import { keysOf, readDecisions } from '../../decisions.ts'
 import { noteAddress } from '../../invitations/links.ts'
 import { readHolders } from '../../invitations/list.ts'
 import { type PostTexts, postTextsIn, readNotice } from '../../invitations/notice.ts'
-import { type Entry, listOwner, readEntries } from '../../invitations/own-links.ts'
+import { type Entry, type ListOwner, listOwner, readEntries } from '../../invitations/own-links.ts'
 import { memberData, memberDataHeaders } from '../../members/member-data.ts'
 import { readOwnItems } from '../../open-items.ts'
 import { lockRoll } from '../../roll.ts'
@@ -20,31 +19,59 @@ import type { ApiDeps } from '../api.ts'
 import { type Absence, readAbsence } from './absence.ts'
 import { type Card, homePage, homePageSize } from './home-page.ts'
 import { showPage } from './join-pages.ts'
-import { enter, lostAddress, readField, textsFor } from './join-steps.ts'
-import { answerPage, endedListPage } from './own-pages.ts'
+import { enter, readField, textsFor } from './join-steps.ts'
+import { answerPage } from './own-pages.ts'
 import { isMotion, readMotions, storeApology } from '../../../meeting/api.ts'
 import { noteFetched, replaceEarlierLink } from '../../sign-in/bindings.ts'
-import { endHomePass, readOwnSignIns } from '../../sign-in/members.ts'
-import { noteSignedOut } from '../sign-in-cookies.ts'
-import { noticePage, ownSignIns, withSignIn } from './sign-in-pages.ts'
+import { readOwnSignIns } from '../../sign-in/members.ts'
+import { readPlaces, takePlace } from '../../sign-in/places.ts'
+import { serveDisconnection, serveEndedHome, serveSignOut } from './leaving.ts'
+import { asVisitBySignIn } from './to-ballot.ts'
+import { noticePage, ownSignIns } from './sign-in-pages.ts'
 
 /** What is no number becomes 0: no meeting, or the start of the list. */
 const numberOf = (text = ''): number => (/^\d{1,9}$/.test(text) ? Number(text) : 0)
 
-/** The key to a meeting that is on this home, or else a pass to its shared minutes. Null if the member may have neither. */
-async function keyFor(tx: ISql, secret: string, meeting: number, isPast: boolean): Promise<string | null> {
-  // A change of the address either is seen here, or sees where the link goes.
+type OwnKey = Pick<Entry, 'key' | 'keyId' | 'member'>
+
+const isSignedIn = ({ address }: ListOwner): boolean => address === null
+
+const readOwnEntries = (sql: ISql, owner: ListOwner): Promise<Entry[]> =>
+  isSignedIn(owner) ? readPlaces(sql, owner.id) : readEntries(sql, owner.id)
+
+/** A change of the address or the account either is seen here, or sees where a link goes. */
+async function lockOwner(tx: ISql, secret: string): Promise<ListOwner | null> {
   await lockRoll(tx)
-  const owner = await listOwner(tx, secret)
-  if (!owner || (isPast && !owner.isMember)) return null
-  if (owner.address === null) await replaceEarlierLink(tx, meeting, owner.id)
-  const [own] = isPast
-    ? await tx<Pick<Entry, 'key' | 'keyId'>[]>`
-        select k.id "keyId", k.key from ${keysOf(tx, owner.id)} k join membership_meeting m on m.id = k.meeting_id
-        where m.id = ${meeting} and m.state > 1`
-    : (await readEntries(tx, owner.id)).filter((one) => one.meeting === meeting)
-  if (!own) return isPast ? await giveMinutesPass(tx, meeting) : null
-  await (owner.address === null ? noteFetched(tx, own.keyId) : noteAddress(tx, [own.keyId], owner.address))
+  return await listOwner(tx, secret)
+}
+
+const noteHandedTo = (tx: ISql, { address }: ListOwner, { keyId }: OwnKey): Promise<void> =>
+  address === null ? noteFetched(tx, keyId) : noteAddress(tx, [keyId], address)
+
+/** The key to a meeting that is on this home, or null. */
+async function fetchKey(tx: ISql, secret: string, meeting: number): Promise<OwnKey | 'secondVote' | null> {
+  const owner = await lockOwner(tx, secret)
+  if (!owner) return null
+  const isAsked = (entry: Entry): boolean => entry.meeting === meeting
+  let own = (await readOwnEntries(tx, owner)).find(isAsked)
+  if (own && isSignedIn(owner)) {
+    if (!(await takePlace(tx, own))) return 'secondVote'
+    await replaceEarlierLink(tx, meeting, own.member)
+    own = (await readEntries(tx, own.member)).find(isAsked)
+  }
+  if (own) await noteHandedTo(tx, owner, own)
+  return own ?? null
+}
+
+/** The key to a meeting that is over, or else a pass to its shared minutes. Null if the member may have neither. */
+async function fetchPastKey(tx: ISql, secret: string, meeting: number): Promise<string | null> {
+  const owner = await lockOwner(tx, secret)
+  if (!owner?.isMember) return null
+  const [own] = await tx<OwnKey[]>`
+    select k.id "keyId", k.key, k.member_id member from ${keysOf(tx, owner.id)} k join membership_meeting m on m.id = k.meeting_id
+    where m.id = ${meeting} and m.state > 1`
+  if (!own) return await giveMinutesPass(tx, meeting)
+  await noteHandedTo(tx, owner, own)
   return own.key
 }
 
@@ -67,9 +94,10 @@ async function readOwnMatters(
   return { ...absence, own }
 }
 
-async function readCards(sql: ISql, member: number, p: PostTexts): Promise<Card[]> {
+async function readCards(sql: ISql, owner: ListOwner, p: PostTexts): Promise<Card[]> {
   const cards: Card[] = []
-  for (const entry of await readEntries(sql, member)) {
+  for (const entry of await readOwnEntries(sql, owner)) {
+    const { member } = entry
     const [holder] = entry.until || entry.hasBegun ? [] : await readHolders(sql, entry.meeting, { member })
     cards.push(
       holder
@@ -89,34 +117,34 @@ async function readCards(sql: ISql, member: number, p: PostTexts): Promise<Card[
 
 /** Shows the home that `secret` opens, or leads on from one of its buttons and links. */
 export async function serveHome(c: Context, deps: ApiDeps, secret: string): Promise<Response> {
-  const { sql, transaction, authThrottle, callerOf, config } = deps
+  const { sql, transaction, config } = deps
   const [owner, settings] = [await listOwner(sql, secret), await readSettings(sql)]
   const t = textsFor(c, settings.language)
-  if (c.req.method === 'POST' && c.req.query('to') === 'out') {
-    if (owner) await transaction((tx) => endHomePass(tx, secret))
-    noteSignedOut(c, config)
-    return showPage(c, t, 200, withSignIn(noticePage('signedOut', t), config, t))
-  }
-  if (!owner)
-    return (await authThrottle.refused(callerOf(c).address))
-      ? showPage(c, t, 404, endedListPage(config, await lostAddress(sql, './'), t))
-      : refuseRequest(c, 429, 'too many wrong links')
+  const action = c.req.method === 'POST' ? c.req.query('to') : undefined
+  if (action === 'out') return await serveSignOut(c, deps, secret, t)
+  if (!owner) return await serveEndedHome(c, deps, secret, t)
+  if (action === 'disconnect') return await serveDisconnection(c, deps, owner.id, t)
   if (c.req.query('data') !== undefined)
     return c.body(await memberData(sql, owner.id), 200, memberDataHeaders)
   const minutes = c.req.query('minutes')
   if (minutes !== undefined) {
-    const key = await transaction((tx) => keyFor(tx, secret, numberOf(minutes), true))
+    const key = await transaction((tx) => fetchPastKey(tx, secret, numberOf(minutes)))
     return key === null
       ? showPage(c, t, 404, answerPage('noMinutes', postTextsIn(t.language)))
       : c.body(null, 303, { ...privateHeaders, location: `./meeting/${minutes}/${key}/${minutesPage(c)}` })
   }
   if (c.req.method === 'POST') {
     const meeting = numberOf(await readField(c, 'meeting'))
-    const key = await transaction((tx) => keyFor(tx, secret, meeting, false))
-    const to = c.req.query('to')
-    if (key !== null && (to === 'apologise' || to === 'attend'))
-      await transaction((tx) => storeApology(tx, meeting, { member: owner.id, isSent: to === 'apologise' }))
-    else if (key !== null) return await enter(c, deps, './', meeting, key)
+    const own = await transaction((tx) => fetchKey(tx, secret, meeting))
+    if (own === 'secondVote') return showPage(c, t, 403, noticePage('secondVote', t))
+    if (own && (action === 'apologise' || action === 'attend'))
+      await transaction((tx) =>
+        storeApology(tx, meeting, { member: own.member, isSent: action === 'apologise' }),
+      )
+    else if (own) {
+      const redirect = await enter(c, deps, './', meeting, own.key)
+      return isSignedIn(owner) ? asVisitBySignIn(c, redirect, secret) : redirect
+    }
   }
   const asked = { search: c.req.query('search')?.trim() ?? '', from: numberOf(c.req.query('from')) }
   const isRefused = asked.search.length > maxSearch
@@ -129,11 +157,11 @@ export async function serveHome(c: Context, deps: ApiDeps, secret: string): Prom
     association: settings.name,
     name: owner.name,
     secret,
-    cards: await readCards(sql, owner.id, postTextsIn(t.language)),
+    cards: await readCards(sql, owner, postTextsIn(t.language)),
     openItems: owner.isMember ? await readOwnItems(sql, owner.id) : [],
     past,
     signIns: ownSignIns(
-      { ...(await readOwnSignIns(sql, owner.id)), secret, isSignedIn: owner.address === null },
+      { ...(await readOwnSignIns(sql, config.provider, owner.id)), secret, isSignedIn: isSignedIn(owner) },
       config,
       t,
     ),

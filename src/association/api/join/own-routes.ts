@@ -100,7 +100,7 @@ export const ownTable = [
     path: '/join?list',
     methods: {
       GET: "Shows the member page. `data` downloads the member's data, and `minutes` leads to those of a meeting.",
-      POST: 'Leads to a meeting or vote. `to` may instead be `apologise`, `attend`, or `out` to sign out.',
+      POST: 'Leads to a meeting or vote. `to` may instead be `apologise`, `attend`, `out` to sign out, or `disconnect` to end the binding to an account.',
     },
     allows: ['homeOwner'],
     query: ['search', 'from', 'data', 'minutes', 'form', 'to'],

@@ -5,7 +5,8 @@ import { catalogue } from '../../../texts/catalogue.ts'
 import english from '../../../texts/en/sign-in.json' with { type: 'json' }
 import type { AssociationConfig } from '../../flags.ts'
 import { dayText, type InvitationTexts } from '../../invitations/notice.ts'
-import type { Mismatch, OwnSignIns } from '../../sign-in/members.ts'
+import type { Mismatch } from '../../sign-in/data.ts'
+import type { OwnSignIns } from '../../sign-in/members.ts'
 import type { Failure } from '../../sign-in/provider.ts'
 import { signInUrl } from '../../sign-in/upkeep.ts'
 import type { Page } from './join-pages.ts'
@@ -29,7 +30,10 @@ export const withSignIn = (page: Page, config: AssociationConfig, t: InvitationT
   body: markup`${page.body}${signInButton(config, t)}`,
 })
 
-export function noticePage(what: 'signedOut' | 'ended', t: InvitationTexts): Page {
+export function noticePage(
+  what: 'signedOut' | 'ended' | 'disconnected' | 'stillConnected' | 'secondVote',
+  t: InvitationTexts,
+): Page {
   const s = textsIn(t.language)
   return { title: s(what), body: saying(s(what), s(`${what}.about`)) }
 }
@@ -49,15 +53,28 @@ export function refusedPage(
     lost === null
       ? null
       : markup`<p><a href="${lost}">${s('byMail')}</a>${account ? markup`<br>${s('byMail.connect')}` : null}</p>`
+  const asOrganiser =
+    kind === 'unknown' && !isOrganiser
+      ? markup`<p><a href="${url}?organiser">${s('asOrganiser')}</a></p>`
+      : null
   return {
     title: s('refused'),
-    body: markup`${saying(s('refused'), why)}<a class="button" href="${url}?${query}">${s(account ? 'otherAccount' : 'again')}</a>${byMail}`,
+    body: markup`${saying(s('refused'), why)}<a class="button" href="${url}?${query}">${s(account ? 'otherAccount' : 'again')}</a>${byMail}${asOrganiser}`,
   }
 }
 
+export const signOutForm = (secret: string, t: InvitationTexts): Markup =>
+  markup`<form method="post" action="?list=${secret}&amp;to=out"><button>${textsIn(t.language)('signOut')}</button></form>`
+
 /** The end of a member's page. Whoever gets no mail can only see here that somebody else has come in. */
 export function ownSignIns(
-  { mayConnect, days, secret, isSignedIn }: OwnSignIns & Readonly<{ secret: string; isSignedIn: boolean }>,
+  {
+    account: bound,
+    mayConnect,
+    days,
+    secret,
+    isSignedIn,
+  }: OwnSignIns & Readonly<{ secret: string; isSignedIn: boolean }>,
   config: AssociationConfig,
   t: InvitationTexts,
 ): Markup {
@@ -69,6 +86,7 @@ export function ownSignIns(
   )
   const n = days.reduce((sum, { times }) => sum + times, 0)
   return markup`${n === 0 ? null : markup`<details><summary>${s('earlier', { n })}</summary><ul>${rows}</ul><p class="hint">${s('earlier.about')}</p></details>`}
+${bound === null ? null : markup`<details><summary>${s('bound', { account: bound })}</summary><p class="hint">${s('bound.about')}</p><form method="post" action="?list=${secret}&amp;to=disconnect"><button>${s('disconnect')}</button></form></details>`}
 ${mayConnect ? markup`<p><a href="${signInUrl(config)}?connect=${secret}">${s('connect', { provider })}</a></p>` : null}
-${isSignedIn ? markup`<form method="post" action="?list=${secret}&amp;to=out"><button>${s('signOut')}</button></form>` : null}`
+${isSignedIn ? signOutForm(secret, t) : null}`
 }

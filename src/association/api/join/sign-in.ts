@@ -59,7 +59,8 @@ async function begin(c: Context, deps: Deps): Promise<Response> {
   if (home !== '' && !(isFromHome && (await findConnecting(sql, home))))
     return await refuse(c, deps, { kind: 'expired' })
   const { authorizationUrl, discoveryFault } = await import('../../sign-in/provider.ts')
-  const asksAddress = provider.type === 'github' && !isOrganiser && (await isAddressNeeded(sql))
+  const asksAddress =
+    provider.type === 'github' && provider.matchesAddresses && !isOrganiser && (await isAddressNeeded(sql))
   const attempt = beginAttempt(c, config, { isOrganiser, home, asksAddress })
   const asksAgain = again !== undefined || home !== '' || hasSignedOut(c)
   try {
@@ -82,15 +83,15 @@ async function findConnecting(sql: ISql, home: string): Promise<number | null> {
 
 async function admit(
   tx: ISql,
-  issuer: string,
+  provider: ProviderConfig,
   visitor: Visitor,
   { isOrganiser, home }: Purpose,
 ): Promise<{ secret: string } | SignInRefusal['kind']> {
-  if (isOrganiser) return await admitOrganiser(tx, issuer, visitor)
-  if (home === '') return await admitMember(tx, issuer, visitor, null)
+  if (isOrganiser) return await admitOrganiser(tx, provider, visitor)
+  if (home === '') return await admitMember(tx, provider, visitor, null)
   await lockRoll(tx)
   const member = await findConnecting(tx, home)
-  return member === null ? 'expired' : await admitMember(tx, issuer, visitor, member)
+  return member === null ? 'expired' : await admitMember(tx, provider, visitor, member)
 }
 
 async function redeem(
@@ -109,7 +110,7 @@ async function redeem(
     return visitor
   }
   await health.noteIdentified()
-  const admitted = await deps.transaction((tx) => admit(tx, provider.issuer, visitor, attempt))
+  const admitted = await deps.transaction((tx) => admit(tx, provider, visitor, attempt))
   if (typeof admitted === 'string') {
     await health.noteWasted(address)
     return { kind: admitted, account: visitor.shownAs }

@@ -30,3 +30,11 @@ export function asVisitByCode(c: Context, redirect: Response): Response {
   if (isBrowser(c)) redirect.headers.set('location', `${redirect.headers.get('location')}#code`)
   return redirect
 }
+
+/** Gives a ballot the pass of the member's page, so that it can lead back there, and sign out. */
+export function asVisitBySignIn(c: Context, redirect: Response, pass: string): Response {
+  const location = redirect.headers.get('location')
+  if (isBrowser(c) && location?.endsWith('/vote'))
+    redirect.headers.set('location', `${location}#pass=${pass}`)
+  return redirect
+}

@@ -6,16 +6,29 @@ import type { MinutesTexts } from './wording.ts'
 const namedAccounts = 50
 
 function signInLines(facts: SignInFacts, t: MinutesTexts): string[] {
-  const { provider, fetched, unmailed, changes, changedAccounts, organisers } = facts
+  const { provider, fetched, unmailed, changes, changedAccounts, connected, organisers } = facts
   const n = changedAccounts.length
-  const names = changedAccounts.slice(0, namedAccounts).join(', ') + (n > namedAccounts ? ', …' : '')
+  const someOf = (names: string[]): string =>
+    names.slice(0, namedAccounts).join(', ') + (names.length > namedAccounts ? ', …' : '')
   return [
     t('circumstances.signIn', { provider, n: fetched }),
     ...(unmailed > 0 ? [t('circumstances.signInAlone', { n: unmailed })] : []),
     ...changes.map(({ issuer, isRemoval }) =>
       t(isRemoval ? 'circumstances.providerRemoved' : 'circumstances.providerChanged', { provider: issuer }),
     ),
-    ...(n > 0 ? [t('circumstances.accounts', { n, names, days: lookBackDays })] : []),
+    ...(n > 0
+      ? [t('circumstances.accounts', { n, names: someOf(changedAccounts), days: lookBackDays })]
+      : []),
+    ...(connected
+      ? [
+          t('circumstances.connected', {
+            n: connected.count,
+            named: connected.names.length,
+            names: someOf(connected.names),
+            days: lookBackDays,
+          }),
+        ]
+      : []),
     ...organisers.map((one) => t('circumstances.organiserAccount', one)),
   ]
 }

@@ -1,8 +1,13 @@
 // What officers have done to members' votes around a meeting, as only the activity log and the proxies tell it.
 
 import type { ISql } from 'postgres'
-import { isReplaced, type LoggedChange, readLoggedChanges } from '../../../activity/changes.ts'
-import type { Subject } from '../../../activity/columns.ts'
+import {
+  isReplaced,
+  type LoggedAct,
+  type LoggedChange,
+  readLoggedActs,
+  readLoggedChanges,
+} from '../../../activity/changes.ts'
 import { clerkIdOf, deskIdOf } from '../../../secretariat/organiser-id.ts'
 import { readProvider } from '../../../secretariat/provider.ts'
 import type { SealedAct } from '../../minutes/facts.ts'
@@ -24,10 +29,7 @@ export type VoterAct = Readonly<
 export type VotingList = ReadonlyMap<MemberId, string>
 
 /** It is empty for a member's own act. */
-export function actOf(
-  kind: VoterAct['kind'],
-  { member, actor, entry, time }: LoggedChange<Subject>,
-): VoterAct[] {
+export function actOf(kind: VoterAct['kind'], { member, actor, entry, time }: LoggedAct): VoterAct[] {
   if (member === null || (actor.type === 'chair' && actor.id === member)) return []
   const isPerson = actor.name !== '' && actor.type !== 'command' && actor.type !== 'siteImport'
   return [{ kind, member, entry, time, ...(isPerson && { by: actor.name }) }]
@@ -85,12 +87,19 @@ export async function readReaddressings(
     since: touchStart(sql, meeting),
   })
   const hasAccounts = changes.length > 0 && (await readProvider(sql)) !== undefined
-  return changes
-    .filter(({ member, time }) => voters.has(member ?? NaN) && time <= end)
-    .flatMap((change) => [
+  const disconnections = await readLoggedActs(sql, {
+    acts: ['accountDisconnected'],
+    since: touchStart(sql, meeting),
+  })
+  return [
+    ...changes.flatMap((change) => [
       ...(isReplaced(change, 'email') ? actOf('readdressed', change) : []),
       ...(hasAccounts && isReplaced(change, 'account') ? actOf('accountChanged', change) : []),
-    ])
+    ]),
+    ...disconnections
+      .filter(({ actor }) => actor.type !== 'visitor')
+      .flatMap((one) => actOf('accountChanged', one)),
+  ].filter(({ member, time = 0 }) => voters.has(member) && time <= end)
 }
 
 type StoredProxy = Readonly<{

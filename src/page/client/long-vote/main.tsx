@@ -13,7 +13,7 @@ const page = document.getElementById('page') as HTMLElement
 const client = new VoteClient(linkPath, () => draw())
 const visit = openVisit(vault, () => draw())
 const draw = (): void =>
-  render(visit?.isOver() ? null : <VotePage client={client} vault={vault} onEndVisit={visit?.end} />, page)
+  render(visit?.isOver() ? null : <VotePage client={client} vault={vault} visit={visit} />, page)
 
 document.documentElement.lang = t.language
 keepFocus()

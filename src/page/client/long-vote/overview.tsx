@@ -36,7 +36,7 @@ type OverviewProps = VoteProps & {
 
 /** The page while there is nothing to mark: where the vote stands, what is stored, and what came of it. */
 export function Overview({ rows, signed, tracker, onChange, ...props }: OverviewProps): JSX.Element {
-  const { client, data, onEndVisit } = props
+  const { client, data, visit } = props
   const { phase, kind, you, results, secret } = data
   const isBefore = phaseHas(phase, 'isUnopened')
   const isVoter = you.hasVote && !isPreview(data)
@@ -121,14 +121,14 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
       <Comments {...props} />
       {kind === 'long' && !isPreview(data) && (
         <p class="step-links">
-          <a class="link" href={listAddress}>
+          <a class="link" href={visit?.home ?? listAddress}>
             {t('list')}
           </a>
         </p>
       )}
-      {(onChange || onEndVisit || results || kind === 'advance') && (
+      {(onChange || visit || results || kind === 'advance') && (
         <Footer class="step-foot">
-          {onEndVisit && <p class="hint">{t('visit.about')}</p>}
+          {visit && !visit.home && <p class="hint">{t('visit.about')}</p>}
           {onChange && (
             <MainButton
               look={left > 0 ? 'main' : 'other'}
@@ -146,11 +146,11 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
               {t('meeting')}
             </a>
           )}
-          {onEndVisit && (
+          {visit && (
             <MainButton
               look={left > 0 || results ? 'other' : 'main'}
-              label={t('visit.done')}
-              onPress={onEndVisit}
+              label={t(visit.home ? 'visit.signOut' : 'visit.done')}
+              onPress={visit.end}
             />
           )}
         </Footer>

@@ -10,7 +10,7 @@ import { HelpLink } from '../kit/help.tsx'
 import { LegalLinks } from '../kit/legal-links.tsx'
 
 /** A member's page of a vote that lasts days, or of the votes before a meeting. */
-export function VotePage({ client, vault, onEndVisit }: Omit<VoteProps, 'data'>): JSX.Element {
+export function VotePage({ client, vault, visit }: Omit<VoteProps, 'data'>): JSX.Element {
   const { trouble } = client
   const data = trouble === 'dead' ? null : client.data
   const title = data?.title ?? t('title')
@@ -33,7 +33,7 @@ export function VotePage({ client, vault, onEndVisit }: Omit<VoteProps, 'data'>)
             <p>{t('refused.keyLost')}</p>
           </Standing>
         ) : data ? (
-          <Voting client={client} vault={vault} data={data} onEndVisit={onEndVisit} />
+          <Voting client={client} vault={vault} data={data} visit={visit} />
         ) : trouble === 'dead' ? (
           <Standing word={t('dead')}>
             <p>{t('dead.more')}</p>

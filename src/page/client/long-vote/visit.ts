@@ -1,13 +1,24 @@
-// A visit by a printed code, which may be on a lent device. Each of its entries in the tab's history names the visit, and
+// A visit by a printed code or a sign-in, which may be on a lent device. Each of its entries in the tab's history names the visit, and
 // shows the member's page only while the tab is still on that visit.
 import { randomId } from '../kit/id.ts'
+import { request } from '../kit/request.ts'
 import type { Vault } from '../kit/vault.ts'
 import { codeAddress } from './addresses.ts'
 
 const storageKey = 'plenum:visit'
-const mark = /[#&]code$/
+const mark = /[#&](?:code|pass=([\w-]+))$/
 
-export type Visit = Readonly<{ isOver: () => boolean; end: () => void }>
+/** `home` is the address of the member's page, if they have signed in. */
+export type Visit = Readonly<{ home: string | undefined; isOver: () => boolean; end: () => void }>
+
+type VisitState = Readonly<{ visit?: string; home?: string | undefined }>
+
+/** Returns where to go next. After a failure that is the member's page, which offers to sign out again. */
+async function signOut(home: string): Promise<string> {
+  const answer = await request(`${home}&to=out`, { method: 'POST', keepalive: true }).catch(() => null)
+  const next = answer?.headers.get('content-location')
+  return next ? codeAddress + next : home
+}
 
 /** Without storage a visit does not outlast a reload. */
 function readPresent(): string | null {
@@ -26,35 +37,40 @@ function storePresent(id: string): void {
   }
 }
 
-/** Null unless the member came by a code. `changed` is called when the visit is over, and the page has to go. */
+/** Null unless the member came by a code or a sign-in. `changed` is called when the visit is over, and the page has to go. */
 export function openVisit(vault: Vault, changed: () => void): Visit | null {
-  const isNew = mark.test(location.hash)
-  const id = isNew ? randomId() : (history.state as { visit?: string } | null)?.visit
+  const [isNew, pass] = mark.exec(location.hash) ?? []
+  const state: VisitState = isNew
+    ? { visit: randomId(), home: pass && `${codeAddress}?list=${pass}` }
+    : ((history.state as VisitState | null) ?? {})
+  const { visit: id, home } = state
   if (id === undefined) return null
   if (isNew) {
     storePresent(id)
-    history.replaceState({ visit: id }, '', location.href.replace(mark, ''))
+    history.replaceState(state, '', location.href.replace(mark, ''))
   }
   let isOver = !isNew && readPresent() !== id
-  const leave = (): void => {
+  const exit = home ?? codeAddress
+  const leave = (next: Promise<string> = Promise.resolve(exit)): void => {
     isOver = true
     document.title = ''
     changed()
-    location.replace(codeAddress)
+    void next.then((address) => location.replace(address))
   }
-  if (isOver) location.replace(codeAddress)
+  if (isOver) location.replace(exit)
   // A browser may keep the whole page, and show it again on Back.
   addEventListener('pageshow', ({ persisted }) => {
     if (persisted && readPresent() !== id) leave()
   })
   return {
+    home,
     isOver: () => isOver,
     end(): void {
       storePresent('')
       for (const name of vault.names()) vault.write(name, null)
       // This drops the entries ahead, such as that of a paper which was opened with the member's key.
-      history.pushState({ visit: id }, '')
-      leave()
+      history.pushState(state, '')
+      leave(home ? signOut(home) : undefined)
     },
   }
 }

@@ -5,6 +5,7 @@ import type { VoteData } from '../../../meeting/long/data.ts'
 import { useBack } from '../kit/back.ts'
 import { randomId } from '../kit/id.ts'
 import { useKept } from '../kit/kept.ts'
+import type { Visit } from './visit.ts'
 import type { Vault } from '../kit/vault.ts'
 import { Gauge } from '../ballot/gauge.tsx'
 import { Alarm, Link, Standing } from '../ballot/step.tsx'
@@ -23,12 +24,12 @@ import { Withdrawal } from './nominations.tsx'
 import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 import { timeOf } from './times.ts'
 
-/** `onEndVisit` ends a visit by a printed code. Other visits have none. */
+/** Only a member who came by a printed code or a sign-in is on a `visit`. */
 export type VoteProps = {
   client: VoteClient
   vault: Vault
   data: VoteData
-  onEndVisit?: (() => void) | undefined
+  visit?: Visit | null | undefined
 }
 
 const noDraft: Draft = {}
@@ -37,7 +38,7 @@ const noDraft: Draft = {}
 export function Voting(given: VoteProps): JSX.Element {
   const signed = useSigned(given.data, given.vault)
   const props = { ...given, data: withSignedNames(given.data, signed) }
-  const { client, vault, data, onEndVisit } = props
+  const { client, vault, data, visit } = props
   const { secret, you } = data
   // The marks of a secret vote are never stored.
   const [inMemory, inStorage] = [useState(noDraft), useKept(vault, 'draft', noDraft)]
@@ -153,9 +154,9 @@ export function Voting(given: VoteProps): JSX.Element {
           onKeep={hasVoted(data) ? discard : null}
         />
       )}
-      {step === 'form' && onEndVisit && (
+      {step === 'form' && visit && (
         <p class="step-links">
-          <Link onPress={onEndVisit}>{t('visit.leave')}</Link>
+          <Link onPress={visit.end}>{t(visit.home ? 'visit.signOut' : 'visit.leave')}</Link>
         </p>
       )}
       {step === 'review' && (

@@ -34,6 +34,7 @@ export function ChangeAccount({ provider, organiser, onDone }: ChangeProps): JSX
   return (
     <Asking label={t('organisers.account')} title={organiser.name} yes={t('save')} isHarmless onYes={save}>
       <AccountField provider={provider} value={account} onInput={setAccount} />
+      {organiser.signsInAs && <p>{t('organisers.signsInAs', { account: organiser.signsInAs })}</p>}
       <p>{t('organisers.accountAbout')}</p>
     </Asking>
   )

@@ -53,6 +53,8 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   webhook: 'organiser/activity#connect-another-program',
   mailStuck: 'organiser/invitations#invite-by-e-mail',
   providerDown: 'organiser/members#let-members-sign-in',
+  memberLockedOut: 'organiser/members#when-somebody-cannot-sign-in',
+  organiserLockedOut: 'organiser/members#when-somebody-cannot-sign-in',
   unopened: outage,
   tellerRefused: 'organiser/incidents#a-secret-vote',
   held: heldCount,

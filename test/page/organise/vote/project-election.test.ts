@@ -19,7 +19,7 @@ import {
 } from '../../../support/organise-vote.ts'
 import { scrollAndPress } from '../../../support/preparing.ts'
 import { openGithub } from '../../../support/providers.ts'
-import { enterVote, signIn } from '../../../support/sign-in.ts'
+import { enterVote, signIn, Surfer } from '../../../support/sign-in.ts'
 import { reach } from '../../../support/vote-page.ts'
 
 const accounts = ['ada', 'bo', ...Array.from({ length: 298 }, (_, n) => `dev-${n}`)]
@@ -105,9 +105,36 @@ test(
     await press(button(voter, /^Review/))
     await press(button(voter, 'Send my vote'))
     await voter.getByText('Your vote is stored').waitFor()
-    await voter.goto(home)
-    await scrollAndPress(button(voter, 'Sign out'))
-    await assertInSight(voter.getByText('You have signed out'))
+    const ballot = voter.url()
+    assert.equal(club.origin + (await link(voter, 'Your member page').getAttribute('href')), home)
+    await see(voter, 'project-8-stored')
+    await press(button(voter, 'Sign out'))
+    await voter.getByText('You have signed out').waitFor()
+    await see(voter, 'project-8-out')
+    for (const address of [home, `${ballot}.json`])
+      assert.equal((await new Surfer(club).ask(address)).status, 404)
+
+    // He gives up his name, and a stranger tries it. The organiser finds both accounts in his record.
+    github.users.set('bo-lind', github.users.get('Bo'))
+    await signInAs(voter, 'bo-lind')
+    await scrollAndPress(voter.getByText('Your account: bo-lind'))
+    await see(voter, 'project-8-account')
+    await signIn(club, 'bo')
+    const votePage = desk.url()
+    await desk.goto(`${club.origin}/organise`)
+    const need = desk.getByRole('listitem').filter({ hasText: 'A member may be unable to sign in' })
+    await need.waitFor()
+    await see(desk, 'project-8-need')
+    await press(need.locator('a.button'))
+    await scrollAndPress(desk.getByRole('button', { name: /\bbo\b/ }))
+    await desk.getByText('Signs in as bo-lind.').waitFor()
+    await see(desk, 'project-8-record')
+    await press(button(desk, 'This is settled'))
+    await desk.getByText('was turned away').waitFor({ state: 'detached' })
+    await press(button(desk, 'Disconnect the account'))
+    await press(button(dialog, 'Disconnect the account'))
+    await desk.getByText('Signs in as').waitFor({ state: 'detached' })
+    await desk.goto(votePage)
 
     // The quota is 5, which Pia has. Rae passes Quin's 4 only with both of Sam's ballots, of which one is Bo's.
     const people = new Electorate(vote)

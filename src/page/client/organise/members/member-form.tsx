@@ -17,6 +17,7 @@ import { LimitedInput } from '../../kit/limited.tsx'
 import { addressOf, call, Refused, useAction } from '../api.ts'
 import { Field, Form } from '../controls.tsx'
 import { EraseMember } from '../erase-member.tsx'
+import { MemberAccount } from './member-account.tsx'
 import { Standing } from './standing.tsx'
 import { t } from './texts.ts'
 import { t as common } from '../texts.ts'
@@ -128,6 +129,7 @@ export function MemberForm({ member, hasWeights, hasProvider, onDone, onCancel }
   return (
     <Form action={action} submit={t('save')} onSubmit={save} beside={beside}>
       <h2 dir="auto">{member?.name ?? t('addOne')}</h2>
+      {member && hasProvider && <MemberAccount id={member.id} />}
       <div class="pair">{inputsOf(upperFields)}</div>
       <Standing label={t('role.status')} value={standing} onChange={setStanding} />
       <div class="pair">{inputsOf(lowerFields)}</div>

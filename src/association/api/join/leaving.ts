@@ -1,0 +1,57 @@
+// The ways in which a member's page ends: by signing out, by disconnecting its account, or by expiring.
+import type { Context } from 'hono'
+import { markup } from '../../../edge/html/markup.ts'
+import { refuseRequest } from '../../../edge/http/notice.ts'
+import type { InvitationTexts } from '../../invitations/notice.ts'
+import { disconnectOwnAccount } from '../../sign-in/connections.ts'
+import { findSignedInMember, signOut } from '../../sign-in/sign-out.ts'
+import type { ApiDeps } from '../api.ts'
+import { noteSignedOut } from '../sign-in-cookies.ts'
+import { showPage } from './join-pages.ts'
+import { lostAddress } from './join-steps.ts'
+import { endedListPage } from './own-pages.ts'
+import { noticePage, signOutForm, withSignIn } from './sign-in-pages.ts'
+
+export async function serveSignOut(
+  c: Context,
+  { sql, transaction, config }: ApiDeps,
+  secret: string,
+  t: InvitationTexts,
+): Promise<Response> {
+  // A made-up pass must not cost the lock of the list.
+  const isDone =
+    (await findSignedInMember(sql, secret)) !== null && (await transaction((tx) => signOut(tx, secret)))
+  noteSignedOut(c, config)
+  // A ballot signs out by a script, and then goes to this address.
+  if (isDone) c.header('content-location', `?list=${secret}&to=out`)
+  return showPage(c, t, 200, withSignIn(noticePage(isDone ? 'signedOut' : 'ended', t), config, t))
+}
+
+export async function serveDisconnection(
+  c: Context,
+  { transaction, config }: ApiDeps,
+  member: number,
+  t: InvitationTexts,
+): Promise<Response> {
+  if (!(await transaction((tx) => disconnectOwnAccount(tx, member))))
+    return showPage(c, t, 429, noticePage('stillConnected', t))
+  noteSignedOut(c, config)
+  return showPage(c, t, 200, withSignIn(noticePage('disconnected', t), config, t))
+}
+
+export async function serveEndedHome(
+  c: Context,
+  { sql, config, authThrottle, callerOf }: ApiDeps,
+  secret: string,
+  t: InvitationTexts,
+): Promise<Response> {
+  const maySignOut = (await findSignedInMember(sql, secret)) !== null
+  if (!maySignOut && c.req.query('to') === 'out')
+    return showPage(c, t, 200, withSignIn(noticePage('signedOut', t), config, t))
+  if (!(await authThrottle.refused(callerOf(c).address))) return refuseRequest(c, 429, 'too many wrong links')
+  const page = endedListPage(config, await lostAddress(sql, './'), t)
+  return showPage(c, t, 404, {
+    ...page,
+    body: markup`${page.body}${maySignOut ? signOutForm(secret, t) : null}`,
+  })
+}

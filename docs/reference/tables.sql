@@ -1150,6 +1150,14 @@ CREATE TABLE plenum.erased_meeting (
   PRIMARY KEY (meeting)
 );
 
+CREATE TABLE plenum.former_identity (
+  subject text NOT NULL,
+  issuer text NOT NULL,
+  member_id integer NOT NULL,
+  ended_at timestamp with time zone NOT NULL,
+  PRIMARY KEY (subject, issuer, member_id)
+);
+
 CREATE TABLE plenum.group_member (
   group_id integer NOT NULL,
   member_id integer NOT NULL,
@@ -1177,6 +1185,9 @@ CREATE TABLE plenum.identity (
   organiser_id integer,
   way text NOT NULL,
   bound_on date NOT NULL DEFAULT CURRENT_DATE,
+  client text,
+  claim text,
+  shown_as text NOT NULL,
   PRIMARY KEY (id),
   UNIQUE (member_id),
   UNIQUE (organiser_id),
@@ -1184,7 +1195,7 @@ CREATE TABLE plenum.identity (
   CHECK (num_nonnulls(member_id, organiser_id) = 1),
   CHECK (way = ANY (ARRAY['account'::text, 'address'::text, 'connected'::text]))
 );
-CREATE UNIQUE INDEX identity_subject ON plenum.identity (subject, issuer, (member_id IS NULL));
+CREATE INDEX identity_subject ON plenum.identity (subject, issuer);
 
 CREATE TABLE plenum.import_column (
   heading text NOT NULL,
@@ -1241,6 +1252,7 @@ CREATE TABLE plenum.invitation (
   CHECK (occasion = ANY (ARRAY['change'::text, 'minutes'::text]))
 );
 CREATE INDEX invitation_due ON plenum.invitation (due_at, key_id) WHERE due_at IS NOT NULL;
+CREATE INDEX invitation_fetched ON plenum.invitation (member_id) WHERE by_sign_in;
 CREATE INDEX invitation_meeting ON plenum.invitation (meeting_id);
 
 CREATE TABLE plenum.invited_guest (
@@ -1286,6 +1298,18 @@ CREATE TABLE plenum.list_link (
   address text NOT NULL,
   expires_at timestamp with time zone NOT NULL,
   PRIMARY KEY (hash)
+);
+
+CREATE TABLE plenum.lockout (
+  member_id integer,
+  organiser_id integer,
+  account text NOT NULL,
+  cause text NOT NULL,
+  noted_on date NOT NULL DEFAULT CURRENT_DATE,
+  UNIQUE (member_id),
+  UNIQUE (organiser_id),
+  FOREIGN KEY (organiser_id) REFERENCES plenum.organiser(id) ON DELETE CASCADE,
+  CHECK (num_nonnulls(member_id, organiser_id) = 1)
 );
 
 CREATE TABLE plenum.mail_refusal (
@@ -1477,6 +1501,7 @@ CREATE TABLE plenum.provider (
   is_provoked boolean NOT NULL DEFAULT false,
   flooded_at timestamp with time zone,
   usual_faults jsonb,
+  client text,
   PRIMARY KEY (one),
   CHECK (evidence = ANY (ARRAY['probe'::text, 'signIn'::text, 'refuted'::text])),
   CHECK (one)

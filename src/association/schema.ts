@@ -342,7 +342,7 @@ export const associationSchema: DoorSchema = {
   alter table plenum.association add privacy text not null default '', add imprint text not null default ''`,
     111: signInTables,
     114: providerHealthColumns,
-    134: bindingTables,
+    135: bindingTables,
     115: leftOutTable,
     132: boardColumn,
     122: `

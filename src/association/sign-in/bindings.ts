@@ -14,6 +14,14 @@ const nobodysAddress = ''
 export const bindingJson = (sql: ISql): PendingQuery<Row[]> => sql`json_build_object(
   'id', i.id, 'issuer', i.issuer, 'client', i.client, 'claim', i.claim, 'subject', i.subject, 'way', i.way, 'account', i.shown_as)`
 
+/** The other entries to which the account of this member is bound. */
+export async function readOtherEntries(sql: ISql, member: number): Promise<number[]> {
+  const rows = await sql<{ id: number }[]>`
+    select other.member_id id from plenum.identity own join plenum.identity other using (subject, issuer, client, claim)
+    where own.member_id = ${member} and other.member_id <> own.member_id order by 1`
+  return rows.map(({ id }) => id)
+}
+
 /** Binds the visitor to the person as whom they are admitted, or brings their binding up to date. Returns its id. */
 export async function storeBinding(
   tx: ISql,

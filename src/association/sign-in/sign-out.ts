@@ -2,8 +2,7 @@
 import type { ISql } from 'postgres'
 import { hashOf } from '../../edge/tokens/secret.ts'
 import { lockRoll } from '../roll.ts'
-import { renewFetchedKeys } from './bindings.ts'
-import { readOtherEntries } from './places.ts'
+import { readOtherEntries, renewFetchedKeys } from './bindings.ts'
 
 export async function findSignedInMember(sql: ISql, pass: string): Promise<number | null> {
   const [found] = await sql<{ member: number }[]>`

@@ -44,6 +44,10 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
   const left = secret ? 0 : rows.filter(({ lock, stored }) => lock === null && !stored).length
   const hasTick = phaseHas(phase, 'takesAnswers') && hasVoted(data)
   const [word, ...more] = standingOf(data, rows)
+  const visitHints = [
+    ...(visit && !visit.home ? [t('visit.about')] : []),
+    ...(visit && secret && hasVoted(data) ? [t('visit.tracker')] : []),
+  ]
   return (
     <>
       <div class="state">
@@ -128,7 +132,7 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
       )}
       {(onChange || visit || results || kind === 'advance') && (
         <Footer class="step-foot">
-          {visit && !visit.home && <p class="hint">{t('visit.about')}</p>}
+          {visitHints.length > 0 && <p class="hint">{visitHints.join(' ')}</p>}
           {onChange && (
             <MainButton
               look={left > 0 ? 'main' : 'other'}

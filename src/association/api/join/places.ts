@@ -1,19 +1,11 @@
 // An account has one place in each vote or meeting. It can be bound to several entries of the list, if its member has left
 // and is listed anew, and a vote that had opened by then has the former entry on its voting list.
 import type { ISql } from 'postgres'
-import { hasVotedBefore, readVoterIds } from '../../meeting/api.ts'
-import { type Entry, readEntries } from '../invitations/own-links.ts'
-import { giveKeys } from '../roll.ts'
-import { withdrawFetchedLinks } from './bindings.ts'
-import { noteLockouts } from './lockouts.ts'
-
-/** The other entries to which the account of this member is bound. */
-export async function readOtherEntries(sql: ISql, member: number): Promise<number[]> {
-  const rows = await sql<{ id: number }[]>`
-    select other.member_id id from plenum.identity own join plenum.identity other using (subject, issuer, client, claim)
-    where own.member_id = ${member} and other.member_id <> own.member_id order by 1`
-  return rows.map(({ id }) => id)
-}
+import { hasVotedBefore, readVoterIds } from '../../../meeting/api.ts'
+import { type Entry, readEntries } from '../../invitations/own-links.ts'
+import { giveKeys } from '../../roll.ts'
+import { readOtherEntries, withdrawFetchedLinks } from '../../sign-in/bindings.ts'
+import { noteLockouts } from '../../sign-in/lockouts.ts'
 
 /** Of the entries with a vote, one that has voted or taken part goes first. */
 async function choosePlace(sql: ISql, first: Entry, rivals: readonly Entry[]): Promise<Entry> {

@@ -47,6 +47,7 @@ import { presenceSend, topicPublish } from './posts.ts'
 import { topics } from './topic.ts'
 import { turns } from './turns.ts'
 import { vote } from './vote.ts'
+import { memberChange } from './member-change.ts'
 import { groups } from './groups.ts'
 import { activity } from './activity.ts'
 import { signIn } from './sign-in.ts'
@@ -109,6 +110,7 @@ export const onlyNamed: readonly Scenario[] = [
   largeVote,
   answers,
   unseenVotes,
+  memberChange,
   papers,
   ...attacks,
   election,

@@ -17,7 +17,7 @@ const sizes = {
   small: sized(1000, 3),
   large: sized(10_000, 6),
   lastMinute: sized(1000, 3),
-  unseen: sized(200, 2),
+  unseen: sized(1000, 2),
 }
 const questions = [
   election('Council', ['Ann', 'Bo', 'Cy', 'Di'], 'limited', 2),
@@ -242,7 +242,7 @@ export const answers: Scenario = {
 
 export const unseenVotes: Scenario = {
   name: 'unseen-votes',
-  about: '200 long votes of five members are open, and nobody looks at them; beside one such vote',
+  about: '1,000 long votes of five members are open, and nobody looks at them; beside one such vote',
   async play(stage) {
     const club = await openClub(stage)
     const { members } = await openVote(club, [], 5)

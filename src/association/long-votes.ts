@@ -37,5 +37,5 @@ export async function inviteLate(tx: ISql, id: number, member: number, organiser
     await tx`select from plenum.invited(${id}::bigint, ${member}::bigint) where not is_voteless`
   if (!invited)
     throw new Refusal(409, 'notEntitled', 'they are no member with a vote on the day of the opening')
-  await giveKeys(tx, organiser)
+  await giveKeys(tx, organiser, { members: [member], meeting: id })
 }

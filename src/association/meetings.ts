@@ -153,7 +153,7 @@ export async function storeChairs(tx: ISql, id: number, chairs: number[], organi
     select ${id}, chair from unnest(${chairs}::int[]) with ordinality c(chair, n)
     where chair in (select user_id from membership_member) order by n
     on conflict do nothing returning member_id member`
-  await giveKeys(tx, organiser)
+  await giveKeys(tx, organiser, { meeting: id })
   const [without] = await tx<{ name: string }[]>`
     select coalesce(p.fullname, chair::text) as name
     from unnest(${chairs}::int[]) chair left join membership_member p on p.user_id = chair

@@ -2,6 +2,8 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import type { Actor } from '../secretariat/keys/log.ts'
 import type { SomeParticulars } from './list/types.ts'
 import { lockRoll } from '../secretariat/keys/roll-lock.ts'
+import { isInScope, scopeOf } from '../secretariat/keys/member-scope.ts'
+import { mayNeedKeys } from '../secretariat/keys/settle.ts'
 import { groupUses, settleMeeting } from '../meeting/api.ts'
 import { fieldList, storedFields } from './member-sql.ts'
 import { Refusal } from './refusal.ts'
@@ -57,24 +59,31 @@ export const isMemberOn = (sql: ISql, day: PendingQuery<Row[]>): PendingQuery<Ro
 /** The meeting door counts a member who is paid up on the day of the meeting. */
 const paidUntil = (sql: ISql) => sql`case when entitled then coalesce(left_on, date '9999-12-31') end`
 
+/** What a transaction has changed, if that is only some members or one meeting. */
+type Changed = Readonly<{ members?: readonly number[]; meeting?: number }>
+
 /**
  * Brings the site's tables in line with `plenum.member`: who is entitled, and who has a key to each meeting that is not
  * finished (`settleMeeting`). Call it in every transaction that changes members or meetings.
  */
-export async function giveKeys(tx: ISql, organiser: Actor = null): Promise<void> {
+export async function giveKeys(tx: ISql, organiser: Actor = null, changed: Changed = {}): Promise<void> {
+  const scope = changed.members ? scopeOf(changed.members) : null
+  const isConcerned = (): PendingQuery<Row[]> =>
+    changed.meeting === undefined ? tx`true` : tx`id = ${changed.meeting}`
   await lockRoll(tx)
   await tx`
     update membership_member p set paiduntil = ${paidUntil(tx)} from plenum.member m
-    where m.member_id = p.user_id and p.paiduntil is distinct from ${paidUntil(tx)}`
+    where m.member_id = p.user_id and ${isInScope(tx, scope)} and p.paiduntil is distinct from ${paidUntil(tx)}`
   // The lock keeps those that follow a group from opening meanwhile.
   const following = await tx<{ id: number }[]>`
-    select id from membership_meeting m where state = 0
+    select id from membership_meeting m where state = 0 and ${isConcerned()}
       and exists (select from ${groupUses(tx)} u where meeting_id = m.id and group_id is not null) order by id for no key update`
   const meetings = await tx<{ id: number; state: number }[]>`
-    select id, state from membership_meeting where state < 2 order by id`
+    select id, state from membership_meeting where state < 2 and ${isConcerned()}
+      and ${scope ? tx`(state = 0 or id in (${mayNeedKeys(tx, scope)}))` : tx`true`} order by id`
   for (const { id: meeting, state } of meetings) {
     const follows = following.some(({ id }) => id === meeting)
-    const title = await settleMeeting(tx, meeting, { isOpen: state > 0, follows, organiser })
+    const title = await settleMeeting(tx, meeting, { isOpen: state > 0, follows, organiser, scope })
     if (title !== null)
       throw new Refusal(409, 'groupTooLarge', `a group would be too large for the question "${title}"`, {
         title,

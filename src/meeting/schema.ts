@@ -5,7 +5,7 @@ import type { ForeignTables } from '../db/rights.ts'
 import { meetingLockSpace } from './preparation/meeting-tables.ts'
 import { checkSite } from './cli/site-check.ts'
 import { entitledByMember } from './assembly/entitled.ts'
-import { openedAgenda, sentTables, toldLosses } from './store/sent/schema.ts'
+import { openedAgenda, sentDifferences, sentTables, toldLosses } from './store/sent/schema.ts'
 import { ballotExposure } from './store/ballot.ts'
 import type { Trial } from '../db/trial.ts'
 import type { DoorSchema } from '../hub/door.ts'
@@ -311,6 +311,7 @@ const migrations: Migrations = {
   alter table plenum.decision add worded jsonb;
   update plenum.minutes set is_listed = false`,
   126: openedAgenda,
+  136: sentDifferences,
   128: postalTables,
   // Outcomes without figures can have a note, and the public summary counts annulled votes.
   129: 'update plenum.minutes set is_listed = false',

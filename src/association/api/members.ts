@@ -199,7 +199,7 @@ export const memberRoutes = [
         await refuseTakenNumber(tx, member.number, 0)
         await refuseTakenAccount(tx, member.account, 0)
         const ids = await addMembers(tx, [{ ...member, leftOn: member.left }])
-        await giveKeys(tx, caller.name)
+        await giveKeys(tx, caller.name, { members: ids })
         return ids
       })
       return { id }
@@ -234,7 +234,7 @@ export const memberRoutes = [
         const member = { ...known, ...given, ...(given.isVoteless && { isUnlisted: false }) } as Known
         const touched = await touchedBy(tx, [member])
         await updateMembers(tx, [member], caller.name)
-        await giveKeys(tx, caller.name)
+        await giveKeys(tx, caller.name, { members: [id] })
         return { touched }
       }),
   }),

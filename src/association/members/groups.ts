@@ -86,6 +86,11 @@ export async function storeGroup(
   if (becomesBoard) await tx`update plenum.member_group set is_board = true where id = ${stored.id}`
   const former = known.find(({ id }) => id === group)?.name
   if (name && former && name !== former) await renameChosenGroup(tx, former, name)
+  const moved = members
+    ? await tx<{ id: number }[]>`
+    with was as (select member_id id from plenum.group_member where group_id = ${stored.id}), will as (select unnest(${members}::int[]) id)
+    (table was except table will) union (table will except table was)`
+    : []
   if (members) {
     await tx`delete from plenum.group_member where group_id = ${stored.id}`
     await tx`
@@ -93,7 +98,7 @@ export async function storeGroup(
       select ${stored.id}, id from (select member_id id from plenum.member intersect select unnest(${members}::int[])) known`
   }
   await requireLimits(tx)
-  await giveKeys(tx, organiser)
+  await giveKeys(tx, organiser, { members: moved.map(({ id }) => id) })
   return stored.id
 }
 

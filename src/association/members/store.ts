@@ -96,7 +96,7 @@ export async function updateMembers(tx: ISql, given: readonly Known[], organiser
       select member_id, email, true is_present from plenum.member
       union all select member_id, address, false from plenum.invitation where address ~ '[^ -~]|xn--')
     select member_id::int id, json_agg(email order by is_present) emails from known
-    where member_id in (select unnest(${given.map(({ id }) => id)}::int[])) group by 1`
+    where member_id = any(${given.map(({ id }) => id)}::int[]) group by 1`
   // An address that comes back takes the spelling to which its link went.
   const stored = new Map(rows.map(({ id, emails }) => [id, emails]))
   const changed = given.map((one) => ({
@@ -168,6 +168,7 @@ export async function importList(
   const regrouped: Regrouped[] = plan.changed.flatMap(({ before, after }) =>
     before.groups === after.groups ? [] : after,
   )
+  const concerned = [...changed.map(({ id }) => id), ...plan.relisted]
   for (let at = 0; at < plan.added.length; at += batch) {
     const added = plan.added.slice(at, at + batch)
     const ids = await addMembers(
@@ -180,11 +181,12 @@ export async function importList(
         weight,
       })),
     )
+    concerned.push(...ids)
     regrouped.push(...ids.map((id, n) => ({ id, groups: added[n]?.groups })).filter(({ groups }) => groups))
   }
   await storeListedGroups(tx, regrouped)
   if (request.leftOut) await storeLeftOutRows(tx, request.leftOut, request.keepsOthers)
   if (request.hasStableIds) await confirmSiteIds(tx, request.members)
-  await giveKeys(tx, organiser)
+  await giveKeys(tx, organiser, { members: concerned })
   return { ...planned, isMade: true }
 }

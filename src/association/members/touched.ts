@@ -1,8 +1,9 @@
-import type { ISql } from 'postgres'
+import type { ISql, PendingQuery, Row } from 'postgres'
 import { printable } from '../../edge/text/printable.ts'
 import type { Touched } from '../data.ts'
 import { wentElsewhere } from '../../secretariat/keys/settle.ts'
 import { type Actor, logMembers } from '../../secretariat/keys/log.ts'
+import { isInScope, scopeOf } from '../../secretariat/keys/member-scope.ts'
 import { isInvited } from './match.ts'
 import { findEndingBindings } from '../sign-in/bindings.ts'
 
@@ -21,6 +22,10 @@ type Changed = Readonly<{
   weight: string
 }>
 
+/** The planner cannot see how few members a JSON list has, and would read the keys of all. */
+const keysOf = (sql: ISql, changed: readonly Changed[]): PendingQuery<Row[]> =>
+  sql`(select * from membership_membermeetingkey where ${isInScope(sql, scopeOf(changed.map(({ id }) => id)))})`
+
 /** Foresees what `giveKeys` will do to links that have gone out, and to chairs. */
 export async function touchedBy(sql: ISql, changed: readonly Changed[]): Promise<Touched[]> {
   const given = changed.map((one) => ({
@@ -33,14 +38,14 @@ export async function touchedBy(sql: ISql, changed: readonly Changed[]): Promise
   const unbound = await findEndingBindings(sql, changed)
   const all = await sql<Required<Touched>[]>`
     with coming as materialized (
-      select id, name, state, plenum.meeting_day(id) as day from membership_meeting where state < 2),
+      select id, name, state, case when state = 0 then plenum.meeting_day(id) end as day from membership_meeting where state < 2),
     held as materialized (
       select m.id, m.name, g.id member, m.state = 0 and not (g.invited and coalesce(g."left" >= m.day, true)) is_lost,
         m.state = 0 and g.weight <> (select weight from plenum.member where member_id = g.id) is_reweighed,
         num_nonnulls(i.sent_at, i.printed_at, i.exported_at, i.used_at) > 0 is_out, ${wentElsewhere(sql, sql`g.email`)}
           or (i.by_sign_in and g.id = any(${unbound}::int[])) is_misdirected
       from json_to_recordset(${JSON.stringify(given)}::text::json) as g (id int, email text, invited boolean, "left" date, weight numeric)
-        join membership_membermeetingkey k on k.member_id = g.id join coming m on m.id = k.meeting_id
+        join ${keysOf(sql, changed)} k on k.member_id = g.id join coming m on m.id = k.meeting_id
         left join plenum.invitation i on i.key_id = k.id)
     select h.name meeting, count(*) filter (where is_lost and is_out)::int suspended,
       count(*) filter (where is_misdirected and not is_lost)::int replaced,
@@ -48,7 +53,7 @@ export async function touchedBy(sql: ISql, changed: readonly Changed[]): Promise
       coalesce(json_agg((select fullname from membership_member where user_id = h.member) order by a.id)
         filter (where is_lost and a.id is not null), '[]') chairs
     from held h left join membership_meeting_meetingadmins a on a.meeting_id = h.id and a.member_id = h.member
-    group by h.id, h.name order by h.id`
+    where is_lost or is_misdirected or is_reweighed group by h.id, h.name order by h.id`
   return all
     .filter(
       ({ suspended, replaced, reweighed, chairs }) => suspended + replaced + reweighed + chairs.length > 0,
@@ -83,7 +88,7 @@ export async function logChanges(tx: ISql, changed: readonly Changed[], organise
     select k.meeting_id meeting, c.action, json_agg(g.id order by g.id) members
     from json_to_recordset(${JSON.stringify(changed)}::text::json) as g (id int, name text, email text, account text, weight numeric)
       join plenum.member e on e.member_id = g.id join membership_member p on p.user_id = g.id
-      join membership_membermeetingkey k on k.member_id = g.id join membership_meeting m on m.id = k.meeting_id
+      join ${keysOf(tx, changed)} k on k.member_id = g.id join membership_meeting m on m.id = k.meeting_id
       cross join lateral (values ('renamed', g.name <> p.fullname),
         ('readdressed', lower(g.email) is distinct from lower(e.email)),
         ('accountChanged', lower(g.account collate "C") is distinct from lower(e.account collate "C")),

@@ -82,7 +82,7 @@ export async function endBindings(tx: ISql, members: number[]): Promise<boolean>
 /** Whoever had a member's mail may have connected their own account with it. */
 export async function endBindingByLink(tx: ISql, member: number, organiser: string): Promise<void> {
   const [isByLink] = await tx`select from plenum.identity where member_id = ${member} and way = 'connected'`
-  if (isByLink && (await endBindings(tx, [member]))) await giveKeys(tx, organiser)
+  if (isByLink && (await endBindings(tx, [member]))) await giveKeys(tx, organiser, { members: [member] })
 }
 
 type Reachable = Readonly<{ id: number; email: string | null; account?: string | null | undefined }>
@@ -116,7 +116,7 @@ export async function replaceEarlierLink(tx: ISql, meeting: number, member: numb
     update plenum.invitation set address = ${nobodysAddress} where not by_sign_in and key_id in (
       select k.id from membership_membermeetingkey k join membership_meeting m on m.id = k.meeting_id
       where m.id = ${meeting} and m.state < 2 and k.member_id = ${member})`
-  if (count > 0) await giveKeys(tx, change.organiser)
+  if (count > 0) await giveKeys(tx, change.organiser, { members: [member], meeting })
 }
 
 export async function noteFetched(tx: ISql, keyId: number): Promise<void> {

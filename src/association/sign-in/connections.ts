@@ -54,7 +54,7 @@ export async function disconnectAccount(tx: ISql, member: number, actor: Activit
     where k.member_id = ${member} and m.state < 2 order by 1`
   for (const { meeting } of meetings)
     await logLinks(tx, { action: 'accountChanged', meeting, member, organiser: by })
-  if (await endBindings(tx, [member])) await giveKeys(tx, by)
+  if (await endBindings(tx, [member])) await giveKeys(tx, by, { members: [member] })
   await mailMember(tx, member, { text: 'accountDisconnected', values: { by, account } })
 }
 

@@ -94,7 +94,7 @@ async function bindMember(tx: ISql, { scope, visitor, listed }: Arrival, member:
   const isOwn = ({ binding }: Candidate): boolean => isOfSubject(binding, scope, visitor.subject)
   const lapsed = listed.filter((one) => one.id !== id && isOwn(one) && !bindingHolds(one.binding, scope))
   const ending = [...lapsed, ...(member.binding && !isOwn(member) ? [member] : [])].map((one) => one.id)
-  if (await endBindings(tx, ending)) await giveKeys(tx)
+  if (await endBindings(tx, ending)) await giveKeys(tx, null, { members: ending })
   if (!isOwn(member) && fits !== 'account')
     await tellOfConnection(tx, id, visitor.shownAs, fits === 'address')
   return await storeBinding(tx, 'member_id', member, { scope, visitor })

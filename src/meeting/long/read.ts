@@ -103,7 +103,7 @@ export const votersOf = (
 ): PendingQuery<Row[]> =>
   isFixed
     ? sql`(select member_id, name, weight from plenum.roll where meeting_id = ${meeting} and not struck and not struck_too_late)`
-    : sql`(select member_id, name, weight from (${entitledWithWeights(sql, meeting, wanted)}) e where not is_voteless)`
+    : sql`(select member_id, name, weight from (${entitledWithWeights(sql, meeting, wanted === null ? null : [wanted])}) e where not is_voteless)`
 
 export type Elector = { id: MemberId; name: string; weight: Decimal }
 

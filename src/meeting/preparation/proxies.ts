@@ -1,5 +1,6 @@
 // The mails about a proxy, to both of its parties.
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { isInScope, type MemberScope } from '../../secretariat/keys/member-scope.ts'
 import type { Memo } from '../../secretariat/memos.ts'
 import { askForMail } from '../../secretariat/post.ts'
 import { readRules } from './rules.ts'
@@ -92,10 +93,11 @@ async function judgeProxies(
  * Tells members whose proxy has become void, or valid again, while they can still act. The proxy itself stays until the
  * opening, so that a slip can be undone. Call it after the rules or the keys have changed.
  */
-export async function reviewProxies(tx: ISql, meeting: number): Promise<void> {
+export async function reviewProxies(tx: ISql, meeting: number, scope: MemberScope = null): Promise<void> {
   const [some] = await tx`
-    select from plenum.association, plenum.mandate d join membership_meeting m on m.id = d.meeting_id
-    where m.id = ${meeting} and m.state = 0 and ended_at is null limit 1`
+    select from plenum.association, plenum.mandate d join membership_meeting m on m.id = d.meeting_id,
+      unnest(array[principal_id, holder_id]) member_id
+    where m.id = ${meeting} and m.state = 0 and ended_at is null and ${isInScope(tx, scope)} limit 1`
   const rules = some && (await readRules(tx, meeting))
   if (!rules) return
   const judged = await judgeProxies(tx, meeting, rules)

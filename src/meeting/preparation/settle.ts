@@ -1,6 +1,7 @@
 import type { ISql } from 'postgres'
 import { type Actor, logMembers } from '../../secretariat/keys/log.ts'
 import { lockRoll } from '../../secretariat/keys/roll-lock.ts'
+import type { MemberScope } from '../../secretariat/keys/member-scope.ts'
 import { followBody, settleKeys } from '../../secretariat/keys/settle.ts'
 import { followGroups, groupUses } from './groups.ts'
 import { reviewProxies } from './proxies.ts'
@@ -9,13 +10,18 @@ import { reviewProxies } from './proxies.ts'
 export async function settleMeeting(
   tx: ISql,
   meeting: number,
-  { isOpen, follows, organiser }: { isOpen: boolean; follows: boolean; organiser: Actor },
+  {
+    isOpen,
+    follows,
+    organiser,
+    scope = null,
+  }: { isOpen: boolean; follows: boolean; organiser: Actor; scope?: MemberScope },
 ): Promise<string | null> {
-  if (follows) await followBody(tx, meeting)
-  const changes = await settleKeys(tx, meeting, isOpen)
+  if (follows) await followBody(tx, meeting, scope)
+  const changes = await settleKeys(tx, meeting, isOpen, scope)
   for (const action of ['suspended', 'replaced', 'added'] as const)
     await logMembers(tx, { action, meeting, organiser }, changes[action].first, changes[action].count)
-  await reviewProxies(tx, meeting)
+  if (!isOpen) await reviewProxies(tx, meeting, scope)
   return follows ? await followGroups(tx, meeting) : null
 }
 

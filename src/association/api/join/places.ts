@@ -51,6 +51,7 @@ export async function takePlace(tx: ISql, { meeting, member }: Entry): Promise<b
     await noteLockouts(tx, 'member_id', [member], { ...doubled, cause: 'secondVote' })
     return false
   }
-  if (await withdrawFetchedLinks(tx, await readOtherEntries(tx, member), meeting)) await giveKeys(tx)
+  const members = await readOtherEntries(tx, member)
+  if (await withdrawFetchedLinks(tx, members, meeting)) await giveKeys(tx, null, { members, meeting })
   return true
 }

@@ -1,5 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { Conflict } from '../../../hub/room-rules.ts'
+import { invitedIn, type MemberScope } from '../../../secretariat/keys/member-scope.ts'
 import { isOutsideBody } from '../../preparation/groups.ts'
 import type { AssemblyWrite } from '../../model/writes.ts'
 
@@ -7,10 +8,10 @@ import type { AssemblyWrite } from '../../model/writes.ts'
 export const entitledWithWeights = (
   sql: ISql,
   meeting: number,
-  only: number | null = null,
+  scope: MemberScope = null,
 ): PendingQuery<Row[]> => sql`
   select e.member_id, e.name, e.is_voteless, coalesce(w.weight, l.weight, 1) weight
-  from plenum.invited(${meeting}::bigint, ${only}::bigint) e
+  from ${invitedIn(sql, meeting, scope)} e
     left join plenum.weight w on w.meeting_id = ${meeting} and w.member_id = e.member_id
     left join plenum.member l on l.member_id = e.member_id
   where not (e.is_voteless and ${isOutsideBody(sql, meeting, sql`e.member_id`)})`

@@ -9,7 +9,6 @@ import { canonical } from '../../minutes/canonical.ts'
 import type { MemberId } from '../../model/member.ts'
 import {
   planDifferences,
-  type Snapshot,
   type VoterChange,
   voterDifferences,
   type Voters,
@@ -17,12 +16,12 @@ import {
 } from './differences.ts'
 import { tellOfEarlyChanges } from './early-changes.ts'
 import { hasOutdatedForms } from './forms.ts'
-import { readPresent } from './snapshot.ts'
+import { readPresent, readSent, type SentSnapshot } from './snapshot.ts'
 import { activityTextsIn, readAssociationLanguage } from '../../../secretariat/activity/field-words.ts'
+import { scopeOf } from '../../../secretariat/keys/member-scope.ts'
 import { entitledWithWeights } from '../../parts/shares/store.ts'
 import { entryAtSending } from './period.ts'
 
-type Sent = Snapshot & Readonly<{ since: Since; lastEntry: string }>
 type Person = Readonly<{ id: MemberId; name: string; cause: LossCause }>
 
 /** An incident names this many members at most, so that its mail stays short. */
@@ -38,7 +37,7 @@ export async function readPeople(
     select id, case when l.member_id is null then '...' else fullname end as name,
       case when l.entitled is not true then case when l.is_voteless and not l.is_unlisted then 'voteless' else 'left' end
         when l.left_on < (select plenum.meeting_day(${meeting}::bigint)) then 'left'
-        when id in (select member_id from (${entitledWithWeights(sql, meeting)}) invited) then 'terms' else 'uninvited' end cause
+        when id in (select member_id from (${entitledWithWeights(sql, meeting, scopeOf(members))}) invited) then 'terms' else 'uninvited' end cause
     from unnest(${members as number[]}::int[]) id left join plenum.member l on l.member_id = id left join membership_member on user_id = id
     order by 3, 2, 1`
   return people.map((one) => ({ ...one, name: withoutDirections(one.name) }))
@@ -48,7 +47,7 @@ async function incidentsOfVoters(
   sql: ISql,
   meeting: number,
   { how, question, members }: VoterChange,
-  sent: Sent,
+  sent: SentSnapshot,
   now: Voters,
 ): Promise<Happening[]> {
   if (members.length === 0) return []
@@ -80,7 +79,7 @@ async function incidentsOfVoters(
 async function movedTimes(
   sql: ISql,
   meeting: number,
-  { since, plan, lastEntry }: Sent,
+  { since, plan, lastEntry }: SentSnapshot,
   now: WholePlan,
 ): Promise<Happening[]> {
   const moved: Happening[] = []
@@ -142,8 +141,7 @@ async function renamedCandidates(sql: ISql, meeting: number, { items }: WholePla
 /** Call it as soon as the voting list is fixed, and before the opening settles the questions. */
 export async function compareWithSent(tx: ISql, meeting: number): Promise<void> {
   await tellOfEarlyChanges(tx, meeting)
-  const all = await tx<Sent[]>`
-    select since, plan, voters, last_entry::text "lastEntry" from plenum.sent_plan where meeting_id = ${meeting} order by id`
+  const all = await readSent(tx, meeting)
   if (all.length === 0) return
   const now = await readPresent(tx, meeting)
   const t = activityTextsIn(await readAssociationLanguage(tx))

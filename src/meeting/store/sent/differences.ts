@@ -45,6 +45,13 @@ export type WholePlan = Readonly<{
 export type Voters = Readonly<Record<MemberId, string>>
 export type Snapshot = Readonly<{ plan: WholePlan; voters: Voters }>
 
+/** One that `isDifference` says nothing of the members whom it lacks, and has null for those without a vote. */
+export type KeptSnapshot = Readonly<{
+  plan: WholePlan
+  voters: Readonly<Record<MemberId, string | null>>
+  isDifference?: boolean
+}>
+
 /** What differs between two values, as it was and as it is. */
 export function differenceTexts(was: unknown, is: unknown, t: ActivityTexts): [string, string] {
   const fields = differingFields(was, is)
@@ -169,8 +176,13 @@ function answering({ draft }: WholeItem): (member: MemberId) => boolean {
   return (member) => !barred.has(member) && within?.has(member) !== false
 }
 
-export function voterDifferences(sent: Snapshot, now: Snapshot): VoterChange[] {
-  const [before, after] = [Object.keys(sent.voters).map(Number), Object.keys(now.voters).map(Number)]
+export function voterDifferences(sent: KeptSnapshot, now: Snapshot): VoterChange[] {
+  const named = Object.keys(sent.voters).map(Number)
+  const hadVote = (id: MemberId): boolean => typeof sent.voters[id] === 'string'
+  const before = named.filter(hadVote)
+  const after = sent.isDifference
+    ? named.filter((id) => id in now.voters)
+    : Object.keys(now.voters).map(Number)
   const staying = before.filter((id) => id in now.voters)
   const ofItems = sent.plan.items.flatMap((was): VoterChange[] => {
     const is = counterpartOf(was, sent.plan, now.plan)
@@ -183,7 +195,7 @@ export function voterDifferences(sent: Snapshot, now: Snapshot): VoterChange[] {
   })
   return [
     { how: 'lost', question: '', members: before.filter((id) => !(id in now.voters)) },
-    { how: 'gained', question: '', members: after.filter((id) => !(id in sent.voters)) },
+    { how: 'gained', question: '', members: after.filter((id) => !hadVote(id)) },
     { how: 'reweighed', question: '', members: staying.filter((id) => sent.voters[id] !== now.voters[id]) },
     ...ofItems,
   ]

@@ -2,13 +2,14 @@
 
 import type { ISql } from 'postgres'
 import { readAssociationLanguage } from '../../../secretariat/activity/field-words.ts'
+import { isInScope, maxInScope, type MemberScope, scopeOf } from '../../../secretariat/keys/member-scope.ts'
 import { mailAboutEntry, type Memo } from '../../../secretariat/memos.ts'
 import { catalogue } from '../../../texts/catalogue.ts'
 import english from '../../../texts/en/incidents.json' with { type: 'json' }
 import type { MemberId } from '../../model/member.ts'
 import { readPeople } from './compare.ts'
-import { type Snapshot, voterDifferences } from './differences.ts'
-import { readPresent } from './snapshot.ts'
+import { voterDifferences } from './differences.ts'
+import { readPresent, readSent } from './snapshot.ts'
 
 const incidentTexts = catalogue('incidents', english)
 
@@ -28,10 +29,13 @@ type ComingMeeting = Readonly<{ id: number; title: string }>
 type NewsLine = Readonly<{ member: MemberId; isLoss: boolean; text: string }>
 
 /** By member, the questions that they can no longer answer. An empty one stands for all. */
-async function readLosses(sql: ISql, meeting: number): Promise<Map<MemberId, Set<string>>> {
-  const sent = await sql<Snapshot[]>`
-    select plan, voters from plenum.sent_plan where meeting_id = ${meeting} and since = 'invitation'`
-  const now = await readPresent(sql, meeting)
+async function readLosses(
+  sql: ISql,
+  meeting: number,
+  scope: MemberScope,
+): Promise<Map<MemberId, Set<string>>> {
+  const sent = (await readSent(sql, meeting, scope)).filter(({ since }) => since === 'invitation')
+  const now = await readPresent(sql, meeting, scope)
   const losses = new Map<MemberId, Set<string>>()
   for (const { how, question, members } of sent.flatMap((one) => voterDifferences(one, now)))
     if (how === 'lost')
@@ -41,19 +45,19 @@ async function readLosses(sql: ISql, meeting: number): Promise<Map<MemberId, Set
 }
 
 /** Stores who is without a vote now, and returns what is news to them and to those who have it back. */
-async function reviewLosses(tx: ISql, { id, title }: ComingMeeting): Promise<NewsLine[]> {
-  const losses = await readLosses(tx, id)
+async function reviewLosses(tx: ISql, { id, title }: ComingMeeting, scope: MemberScope): Promise<NewsLine[]> {
+  const losses = await readLosses(tx, id, scope)
   const counts = [...losses].map(([member, questions]) => ({
     member,
     questions: questions.has('') ? 0 : questions.size,
   }))
   const back = await tx<{ member: MemberId }[]>`
-    delete from plenum.told_loss where meeting_id = ${id} and member_id <> all(${[...losses.keys()]}::bigint[])
+    delete from plenum.told_loss where meeting_id = ${id} and ${isInScope(tx, scope)} and member_id <> all(${[...losses.keys()]}::bigint[])
     returning member_id::int member`
   const lost = await tx<{ member: MemberId }[]>`
     insert into plenum.told_loss as known (meeting_id, member_id, questions)
     select ${id}, member, questions from jsonb_to_recordset(${JSON.stringify(counts)}::text::jsonb) l(member bigint, questions int)
-    where member in (select member_id from plenum.delivery where meeting_id = ${id}) is true order by member
+    where member in (select member_id from plenum.delivery where meeting_id = ${id} and ${isInScope(tx, scope)}) is true order by member
     on conflict (meeting_id, member_id) do update set questions = excluded.questions where known.questions <> excluded.questions
     returning member_id::int member`
   const t = incidentTexts(await readAssociationLanguage(tx))
@@ -84,6 +88,15 @@ async function reviewLosses(tx: ISql, { id, title }: ComingMeeting): Promise<New
   return lines
 }
 
+/** A changed row that is no member's, such as a question, can concern them all. */
+async function readEntryScope(sql: ISql, entry: string): Promise<MemberScope> {
+  const rows = await sql<{ member: MemberId | null }[]>`
+    select distinct member::int from plenum.activity_change
+    where activity_id = ${entry} and subject = any(${subjects}::text[]) limit ${maxInScope + 1}`
+  const members = rows.flatMap(({ member }) => member ?? [])
+  return members.length < rows.length ? null : scopeOf(members)
+}
+
 /** Call it with a finished entry of the activity log. A member gets one mail for all meetings, even if they are erased before it goes. */
 export async function tellOfLostVotes(tx: ISql, entry: string): Promise<void> {
   const meetings = await tx<ComingMeeting[]>`
@@ -92,9 +105,11 @@ export async function tellOfLostVotes(tx: ISql, entry: string): Promise<void> {
       and m.dateandtime > now() - interval '1 day' and exists (select from plenum.mail_server)
       and exists (select from plenum.activity_change where activity_id = a.id and subject = any(${subjects}::text[]))
       and exists (select from plenum.delivery where meeting_id = m.id) order by m.id`
+  if (meetings.length === 0) return
+  const scope = await readEntryScope(tx, entry)
   const news = new Map<MemberId, NewsLine[]>()
   for (const meeting of meetings)
-    for (const line of await reviewLosses(tx, meeting))
+    for (const line of await reviewLosses(tx, meeting, scope))
       news.set(line.member, [...(news.get(line.member) ?? []), line])
   if (news.size === 0) return
   const notices = [...news].map(([member, lines]): { member: MemberId; memo: Memo } => ({

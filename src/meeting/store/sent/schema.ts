@@ -35,3 +35,7 @@ export const toldLosses = `
 export const openedAgenda = `
   -- The items as they were at the opening. Each question is compared with them.
   alter table plenum.assembly add column opened_agenda jsonb`
+
+export const sentDifferences = `
+  -- Set if the plan is that of the row before. Then "voters" has only those who differ from it, and null for each who is gone.
+  alter table plenum.sent_plan add is_difference boolean not null default false`

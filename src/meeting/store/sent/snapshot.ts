@@ -1,11 +1,14 @@
 // Keeps what members were sent before the opening.
 
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { isInScope, type MemberScope } from '../../../secretariat/keys/member-scope.ts'
 import type { Since } from '../../incidents/kinds.ts'
 import { entitledWithWeights } from '../../parts/shares/store.ts'
 import { readAttachedVersions } from '../attached-minutes.ts'
-import type { Snapshot, Voters, WholePlan } from './differences.ts'
+import type { KeptSnapshot, Snapshot, Voters, WholePlan } from './differences.ts'
 import { tellOfEarlyChanges } from './early-changes.ts'
+
+export type SentSnapshot = KeptSnapshot & Readonly<{ since: Since; lastEntry: string }>
 
 export async function readWholePlan(sql: ISql, meeting: number): Promise<WholePlan> {
   const [plan] = await sql<[Omit<WholePlan, 'papers'>]>`
@@ -33,14 +36,18 @@ export async function readWholePlan(sql: ISql, meeting: number): Promise<WholePl
 }
 
 /** SQL for the `Voters` of a meeting: its voting list once that is fixed, and until then those who would be on it. */
-const presentVoters = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`coalesce(
+const presentVoters = (
+  sql: ISql,
+  meeting: number,
+  scope: MemberScope = null,
+): PendingQuery<Row[]> => sql`coalesce(
   case when (select roll_fixed_at is not null from plenum.assembly where meeting_id = ${meeting})
-    then (select jsonb_object_agg(member_id, trim_scale(weight)::text) from plenum.roll where meeting_id = ${meeting} and not struck)
-    else (select jsonb_object_agg(member_id, trim_scale(weight)::text) from (${entitledWithWeights(sql, meeting)}) e where not is_voteless)
+    then (select jsonb_object_agg(member_id, trim_scale(weight)::text) from plenum.roll where meeting_id = ${meeting} and not struck and ${isInScope(sql, scope)})
+    else (select jsonb_object_agg(member_id, trim_scale(weight)::text) from (${entitledWithWeights(sql, meeting, scope)}) e where not is_voteless)
   end, '{}')`
 
-export async function readPresent(sql: ISql, meeting: number): Promise<Snapshot> {
-  const [{ voters }] = await sql<[{ voters: Voters }]>`select ${presentVoters(sql, meeting)} voters`
+export async function readPresent(sql: ISql, meeting: number, scope: MemberScope = null): Promise<Snapshot> {
+  const [{ voters }] = await sql<[{ voters: Voters }]>`select ${presentVoters(sql, meeting, scope)} voters`
   return { plan: await readWholePlan(sql, meeting), voters }
 }
 
@@ -51,12 +58,36 @@ async function keep(
   plan: WholePlan,
   votersOf: number,
 ): Promise<void> {
+  // The rows since the last whole one add up to the list that was sent last.
   await tx`
-    insert into plenum.sent_plan (meeting_id, since, plan, voters, last_entry)
-    select ${meeting}, ${since}, plan, voters, (select coalesce(max(id), 0) from plenum.activity)
-    from (select ${JSON.stringify(plan)}::text::jsonb plan, ${presentVoters(tx, votersOf)} voters offset 0) present
-    where not exists (select from plenum.sent_plan s
-      where meeting_id = ${meeting} and since = ${since} and (s.plan, s.voters) = (present.plan, present.voters))`
+    with present as materialized (select ${JSON.stringify(plan)}::text::jsonb plan, ${presentVoters(tx, votersOf)} voters),
+      chain as (
+        select id, voters from plenum.sent_plan where meeting_id = ${meeting} and since = ${since} and plan = (select plan from present)
+          and id >= (select max(id) from plenum.sent_plan where meeting_id = ${meeting} and not is_difference)),
+      sent as (select distinct on (key collate "C") key, value from chain, jsonb_each_text(voters) order by key collate "C", id desc),
+      kept as (
+        select exists (table chain) is_difference, case when not exists (table chain) then voters else (
+          select jsonb_object_agg(key, listed.value) from sent full join jsonb_each_text((select voters from present)) listed using (key)
+          where sent.value is distinct from listed.value) end voters
+        from present offset 0)
+    insert into plenum.sent_plan (meeting_id, since, plan, voters, is_difference, last_entry)
+    select ${meeting}, ${since}, plan, kept.voters, is_difference, (select coalesce(max(id), 0) from plenum.activity)
+    from present, kept where kept.voters is not null`
+}
+
+/** What was kept of these members, the oldest first. */
+export async function readSent(
+  sql: ISql,
+  meeting: number,
+  scope: MemberScope = null,
+): Promise<SentSnapshot[]> {
+  const ids = scope?.map(String)
+  const voters = ids
+    ? sql`(select coalesce(jsonb_object_agg(member, voters -> member), '{}') from unnest(${ids}::text[]) member where voters ? member)`
+    : sql`voters`
+  return await sql<SentSnapshot[]>`
+    select since, plan, ${voters} voters, is_difference "isDifference", last_entry::text "lastEntry" from plenum.sent_plan
+    where meeting_id = ${meeting} and ${ids ? sql`(not is_difference or voters ?| ${ids}::text[])` : sql`true`} order by id`
 }
 
 /** Call it whenever members are told of a meeting or vote. After the opening it does nothing. */
@@ -74,8 +105,8 @@ export async function keepSent(tx: ISql, meeting: number): Promise<void> {
  */
 export async function keepSource(tx: ISql, source: number, copy: number): Promise<void> {
   await tx`
-    insert into plenum.sent_plan (meeting_id, since, plan, voters, last_entry)
-    select ${copy}, 'source', plan, voters, last_entry from plenum.sent_plan join plenum.long_vote using (meeting_id)
+    insert into plenum.sent_plan (meeting_id, since, plan, voters, is_difference, last_entry)
+    select ${copy}, 'source', plan, voters, is_difference, last_entry from plenum.sent_plan join plenum.long_vote using (meeting_id)
     where meeting_id = ${source} and coalesce(ending, 'calledOff') = 'calledOff' order by id`
   await keep(tx, copy, 'source', await readWholePlan(tx, copy), source)
 }

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { keepSent } from '../../../../src/meeting/store/sent/snapshot.ts'
 import { ask } from '../../../support/assembly.ts'
 import { openAssociation } from '../../../support/association.ts'
 import { answersOf, election, inHours, LongVote, makeLongVote, motion } from '../../../support/long-vote.ts'
@@ -222,5 +223,33 @@ test("a meeting's opening compares its agenda and its voters too", async () => {
   assert.match(
     text.replace(/\s+/g, ' '),
     /text of “Fee” changed from “The fee is 10” to “The fee is 100”.*Ed lost the vote/,
+  )
+})
+
+test('later sendings keep only who differs, and the opening still finds each difference from any of them', async () => {
+  const [stays, pauses] = await club.addMembers([{ name: 'Stays' }, { name: 'Pauses' }])
+  const vote = await invited()
+  const sendAgain = () => sql.begin((tx) => keepSent(tx, vote.id))
+  const [brief] = await club.addMembers([{ name: 'Brief' }])
+  await sendAgain()
+  await changeMember(club, pauses, { entitled: false })
+  await changeMember(club, stays, { weight: '2' })
+  await sendAgain()
+  await sendAgain()
+  const kept =
+    await sql`select voters from plenum.sent_plan where meeting_id = ${vote.id} order by id offset 1`
+  assert.deepEqual(
+    kept.map(({ voters }) => voters),
+    [{ [brief]: '1' }, { [pauses]: null, [stays]: '2' }],
+  )
+  await changeMember(club, pauses, { entitled: true })
+  await changeMember(club, stays, { weight: '1' })
+  await changeMember(club, brief, { entitled: false })
+  await vote.begin()
+  assert.deepEqual(
+    (await vote.desk()).incidents.flatMap(({ type, names, since }) =>
+      since ? `${type} ${names.join()}` : [],
+    ),
+    ['voteLost Brief', 'voteGained Pauses', 'sharesChanged Stays (2 → 1)'],
   )
 })

@@ -69,7 +69,7 @@ export const bindingTables = `
   -- An account stays bound to a former member's entry beside the present one.
   drop index plenum.identity_subject;
   create index identity_subject on plenum.identity (subject, issuer);
-  create index invitation_fetched on plenum.invitation (member_id) where by_sign_in;
+  create index invitation_member on plenum.invitation (member_id);
   -- Bindings that have ended, so that an account cannot vote again as somebody else.
   create table plenum.former_identity (
     subject text not null,

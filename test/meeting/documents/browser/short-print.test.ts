@@ -47,7 +47,7 @@ test('a committee’s minutes fit one sheet, and lead to the full version', { sk
   await page.locator('.add').scrollIntoViewIfNeeded()
   await page.getByRole('textbox').fill('Cleo came late')
   await press(page.getByRole('button', { name: 'Add a correction' }))
-  await assertInSight(page.getByText('Cleo came late'))
+  await assertInSight(page.locator('p', { hasText: 'Cleo came late' }))
   await page.evaluate('scrollTo(0, 0)')
   await press(page.getByRole('link', { name: 'Full version' }))
   await page.getByRole('heading', { name: 'Rules in force' }).waitFor()

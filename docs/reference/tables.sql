@@ -730,6 +730,7 @@ CREATE TABLE plenum.sent_plan (
   plan jsonb NOT NULL,
   voters jsonb NOT NULL,
   last_entry bigint NOT NULL,
+  is_difference boolean NOT NULL DEFAULT false,
   PRIMARY KEY (id),
   CHECK (since = ANY (ARRAY['invitation'::text, 'source'::text]))
 );
@@ -1252,8 +1253,8 @@ CREATE TABLE plenum.invitation (
   CHECK (occasion = ANY (ARRAY['change'::text, 'minutes'::text]))
 );
 CREATE INDEX invitation_due ON plenum.invitation (due_at, key_id) WHERE due_at IS NOT NULL;
-CREATE INDEX invitation_fetched ON plenum.invitation (member_id) WHERE by_sign_in;
 CREATE INDEX invitation_meeting ON plenum.invitation (meeting_id);
+CREATE INDEX invitation_member ON plenum.invitation (member_id);
 
 CREATE TABLE plenum.invited_guest (
   member_id integer NOT NULL,

@@ -3,6 +3,7 @@
 // depend on other load. The garbage collector's threads do not count.
 import { openSync, readSync } from 'node:fs'
 import { createServer } from 'node:net'
+import { isMainThread } from 'node:worker_threads'
 
 const times = openSync(`/proc/self/task/${process.pid}/schedstat`, 'r')
 const buffer = Buffer.alloc(64)
@@ -28,9 +29,8 @@ function turn() {
   turns++
   setImmediate(turn).unref()
 }
-turn()
 
-createServer((socket) => {
+const server = createServer((socket) => {
   socket.on('error', () => {})
   const now = used()
   socket.end(JSON.stringify({ maxTurnMs, turns, cpuMs: now - askedAt }))
@@ -38,5 +38,9 @@ createServer((socket) => {
   turns = 0
   askedAt = now
 })
-  .listen(`\0${process.env.LOOP_PROBE}`)
-  .unref()
+
+// Some versions of Node preload this into each thread too.
+if (isMainThread) {
+  turn()
+  server.listen(`\0${process.env.LOOP_PROBE}`).unref()
+}

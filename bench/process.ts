@@ -9,7 +9,12 @@ export function cpuSeconds(pid: number): number {
   const nanoseconds = readdirSync(tasks).map((task) =>
     Number(readFileSync(`${tasks}/${task}/schedstat`, 'latin1').split(' ')[0]),
   )
-  return nanoseconds.reduce((sum, one) => sum + one, 0) / 1e9
+  // Only the process's own count, in hundredths of a second, keeps the time of threads that have ended.
+  const ticks = readFileSync(`/proc/${pid}/stat`, 'latin1')
+    .replace(/^.*\) /s, '')
+    .split(' ')
+    .slice(11, 13)
+  return Math.max(total(nanoseconds) / 1e9, total(ticks.map(Number)) / 100)
 }
 
 /** Confines all threads of these processes to one core (Linux). */

@@ -37,9 +37,9 @@ if (contents) {
 function inOneFile(metafiles) {
   const inputs = Object.assign({}, ...metafiles.map(({ inputs }) => inputs))
   const parts = metafiles.flatMap(({ outputs }) => Object.values(outputs).map(({ inputs }) => inputs))
-  // Skip inputs that are not files: constants, a part's imports from its page, and Node's modules in a page.
+  // Skip inputs that are not files: the threads' entry, constants, a part's imports from its page, and Node's modules in a page.
   const inside = Object.entries(Object.assign({}, ...parts)).filter(
-    ([name]) => !/^(<define|page|\(disabled\)):/.test(name),
+    ([name]) => name !== '<stdin>' && !/^(<define|page|\(disabled\)):/.test(name),
   )
   return { inputs, outputs: { 'plenum.js': { inputs: Object.fromEntries(inside) } } }
 }

@@ -5,7 +5,7 @@ import { checkMigrations } from './check-migrations.js'
 import { findCommit } from './commit.js'
 import { buildHelp } from './help.js'
 import { buildPages } from './pages.js'
-import { buildThread } from './program.js'
+import { buildJobs, buildThread } from './threads.js'
 
 const { version, engines } = JSON.parse(readFileSync('package.json', 'utf8'))
 export const oldestNode = Number.parseInt(engines.node.replace('>=', ''), 10)
@@ -21,6 +21,9 @@ export async function buildConstants(reuse = (_name, make) => make()) {
   const { pages, modules, parts, style, metafiles } = await buildPages(reuse)
   const pageHash = createHash('sha256').update(htmlOf(pages.meeting)).digest('hex')
   const thread = await reuse('thread', buildThread)
+  const PLENUM_STYLE = JSON.stringify({ text: style })
+  // A page's policy has the hash of its style, so the threads must never keep a former one.
+  const jobs = await reuse(`jobs with ${style}`, () => buildJobs({ PLENUM_STYLE }))
   const define = {
     PLENUM_VERSION: JSON.stringify(version),
     PLENUM_COMMIT_NOTE: JSON.stringify(commitNote),
@@ -30,7 +33,8 @@ export async function buildConstants(reuse = (_name, make) => make()) {
     PLENUM_PARTS: JSON.stringify(parts),
     PLENUM_THREAD: JSON.stringify({ script: thread.script }),
     PLENUM_HELP: JSON.stringify({ packed: await reuse('help', buildHelp) }),
-    PLENUM_STYLE: JSON.stringify({ text: style }),
+    PLENUM_JOBS: JSON.stringify({ packed: jobs.packed }),
+    PLENUM_STYLE,
   }
-  return { define, pages, parts, pageHash, metafiles: [thread.metafile, ...metafiles] }
+  return { define, pages, parts, pageHash, metafiles: [thread.metafile, jobs.metafile, ...metafiles] }
 }

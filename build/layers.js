@@ -46,7 +46,7 @@ export const layers = {
     ['http'],
     ['branding'],
     ['files'],
-    ['html', 'log', 'network', 'process', 'text'],
+    ['html', 'log', 'network', 'process', 'text', 'threads'],
   ],
   'meeting/': [
     ['api.ts', 'door.ts'],

@@ -19,7 +19,7 @@ const require = (await import('node:module')).createRequire('file:///')
 ;(() => {`
 
 /** One other character would double the memory that the script's text takes. esbuild escapes all but those in regular expressions. */
-const inAscii = (script) =>
+export const inAscii = (script) =>
   script.replace(/[\u0080-\uffff]/g, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`)
 
 /** Puts a text at the end of the script, above the line that names its source map. */
@@ -30,6 +30,11 @@ export function withComment(script, text) {
   const end = script.lastIndexOf('//# sourceMappingURL')
   return `${script.slice(0, end)}${lines.join('\n')}\n${script.slice(end)}`
 }
+
+/** Deno knows Node's modules by their full names only. */
+export const fullModuleNames = Object.fromEntries(
+  builtinModules.filter((name) => !name.startsWith('node:')).map((name) => [name, `node:${name}`]),
+)
 
 /** Builds the server into one script. `metafile` is esbuild's word on what is in it. */
 export async function buildProgram({ define, oldestNode }) {
@@ -48,10 +53,7 @@ export async function buildProgram({ define, oldestNode }) {
     footer: { js: '})()\n})()' },
     define,
     plugins: [translationsInside, leanAge],
-    // Deno knows Node's modules by their full names only.
-    alias: Object.fromEntries(
-      builtinModules.filter((name) => !name.startsWith('node:')).map((name) => [name, `node:${name}`]),
-    ),
+    alias: fullModuleNames,
     sourcemap: 'linked',
     sourcesContent: false,
     legalComments: 'none',
@@ -60,24 +62,4 @@ export async function buildProgram({ define, oldestNode }) {
   })
   const textOf = (end) => outputFiles.find(({ path }) => path.endsWith(end)).text
   return { script: inAscii(textOf('.js')), sourceMap: textOf('.map'), metafile }
-}
-
-/** Builds the script that the server's threads run. It is given to them as text, where only Node would have `require`. */
-export async function buildThread() {
-  const { outputFiles, metafile } = await build({
-    entryPoints: ['src/meeting/thread.ts'],
-    write: false,
-    bundle: true,
-    minify: true,
-    platform: 'node',
-    format: 'cjs',
-    banner: { js: "import('node:module').then(({createRequire})=>{const require=createRequire('file:///');" },
-    footer: { js: '})' },
-    // libsodium asks for its own address, and does not use it.
-    define: { 'import.meta.url': '"file:///"' },
-    legalComments: 'none',
-    metafile: true,
-    logLevel: 'warning',
-  })
-  return { script: outputFiles[0].text, metafile }
 }

@@ -13,7 +13,7 @@ import { type Disturbance, gatherBystanders } from '../assembly/bystanders.ts'
 import { type Cost, Meter } from '../assembly/meter.ts'
 import { newLoopProbe } from '../loop-probe.ts'
 import { peakBytes, total } from '../process.ts'
-import type { Scenario } from '../scenario.ts'
+import type { Goal, Scenario } from '../scenario.ts'
 import { sized } from '../size.ts'
 import type { Stage } from '../stage.ts'
 import { importMembers, openClub } from './long-vote.ts'
@@ -28,9 +28,12 @@ const questions = [
 ]
 /** Mails go out during all steps, but most still wait at the end. */
 const mailsPerHour = sized(3600, 360_000)
+const quietMs = sized(15_000, 0)
 const patienceMs = 600_000
 
 type StepCost = Cost & Disturbance & { name: string; turnMs: number; statementMs: number; megabytes: number }
+/** `quiet` is how the bystanders fare before the vote. */
+type VoteCost = { steps: StepCost[]; quiet: Disturbance; uncounted: number }
 type MeasureStep = <Result>(name: string, work: () => Promise<Result>) => Promise<Result>
 
 /** Adds the members with the numbers `from` to `to`, and returns the ids of all. */
@@ -53,14 +56,17 @@ async function download({ origin, cookie }: Association, path: string): Promise<
   return await response.blob()
 }
 
-/** Makes the requests of the organiser's first page, of the vote's page and of its invitations. */
+const loadPage = (club: Association, paths: string[]): Promise<Blob[]> =>
+  Promise.all(paths.map((path) => download(club, `/organise/api${path}`)))
+
+/** Makes the requests of the organiser's first page. */
+const loadOverview = (club: Association): Promise<Blob[]> =>
+  loadPage(club, ['/association', '/needs', '/under-way', '/decisions?language=en&limit=5'])
+
+/** Makes the requests of the vote's page, of its invitations and of the activity log. */
 async function loadOrganisersPages({ club, id, officers }: LongVote): Promise<void> {
-  const pages = [
-    ['/association', '/needs', '/under-way', '/decisions?language=en&limit=5'],
-    [`/meetings/${id}`, `/meetings/${id}/invitations`],
-    ['/activity?language=en'],
-  ]
-  for (const paths of pages) await Promise.all(paths.map((path) => download(club, `/organise/api${path}`)))
+  await loadPage(club, [`/meetings/${id}`, `/meetings/${id}/invitations`])
+  await loadPage(club, ['/activity?language=en'])
   await download(club, `${officers}/vote.desk`)
 }
 
@@ -123,12 +129,14 @@ async function holdVote(stage: Stage, club: Association, size: number, step: Mea
     }),
   )
   await copyAnswers(vote, sending)
+  await step('overview', () => loadOverview(club))
   await step("organiser's pages", () => loadOrganisersPages(vote))
   await step('count', async () => {
     await vote.timeUp()
     await awaitPhase(vote, 'over', member)
   })
   return await step('reading the result', async () => {
+    await loadOverview(club)
     await loadOrganisersPages(vote)
     await download(club, `${await vote.pathOf(member)}/minutes`)
     return await download(club, `${vote.officers}/minutes.json`)
@@ -150,12 +158,15 @@ async function verifyMinutes(stage: Stage, text: string): Promise<number> {
   return total(facts.polls.map(({ votes }) => votes.length))
 }
 
-async function measureVote(stage: Stage, size: number): Promise<{ steps: StepCost[]; uncounted: number }> {
+async function measureVote(stage: Stage, size: number): Promise<VoteCost> {
   const { ask, env, runtimeFlags } = newLoopProbe()
   const PGOPTIONS = '-c log_min_duration_statement=100 -c log_parameter_max_length=0'
   const club = await openClub(stage, { runtimeFlags, env: { ...env, ...trustingMail, PGOPTIONS } })
   const watchBystanders = await gatherBystanders(stage, club, await addMembers(club, 0, bystanders))
   const meter = await Meter.open(stage.sql, [club.plenum.pid])
+  // The first lines find the server cold, and would flatter the ratio.
+  await watchBystanders(wait(quietMs / 5))
+  const quiet = await watchBystanders(wait(quietMs))
   const steps: StepCost[] = []
   const file = await holdVote(stage, club, size, async (name, work) => {
     const logged = (await readFile(stage.logFile, 'utf8')).length
@@ -175,7 +186,7 @@ async function measureVote(stage: Stage, size: number): Promise<{ steps: StepCos
   })
   await stage.clear()
   const counted = await verifyMinutes(stage, await file.text())
-  return { steps, uncounted: size * questions.length - counted }
+  return { steps, quiet, uncounted: size * questions.length - counted }
 }
 
 const figuresOf = (step: StepCost): [string, number][] => [
@@ -188,6 +199,9 @@ const figuresOf = (step: StepCost): [string, number][] => [
   [`${step.name}: MB at most so far`, step.megabytes],
 ]
 
+const costOf = ({ steps }: VoteCost, step: string, cost: 'p99' | 'seconds'): number =>
+  steps.find(({ name }) => name === step)?.[cost] ?? NaN
+
 export const largeVote: Scenario = {
   name: 'large-vote',
   about:
@@ -197,13 +211,33 @@ export const largeVote: Scenario = {
     const large = await measureVote(stage, sized(100_000, 6))
     const growthOf = (cost: keyof Cost): number =>
       total(large.steps.map((step) => step[cost])) / total(small.steps.map((step) => step[cost]))
-    const steps = [...small.steps, ...large.steps]
+    const steps = [...small.steps, ...large.steps, small.quiet, large.quiet]
+    const worstP99 = Math.max(...large.steps.filter(({ name }) => name !== 'import').map(({ p99 }) => p99))
+    const goals: Goal[] = [
+      {
+        name: "the meeting's p99 in the count, times that without the vote",
+        value: costOf(large, 'count', 'p99') / large.quiet.p99,
+        atMost: 3,
+      },
+      { name: 'the same in the worst step after the import', value: worstP99 / large.quiet.p99, atMost: 3 },
+      {
+        name: 'ten times the members, the overview times as long',
+        value: costOf(large, 'overview', 'seconds') / costOf(small, 'overview', 'seconds'),
+        atMost: 3,
+      },
+      { name: 'ten times the members, times as long', value: growthOf('seconds'), atMost: 12 },
+      { name: 'ten times the members, times the CPU', value: growthOf('cpu'), atMost: 12 },
+    ]
     return {
-      figures: Object.fromEntries(large.steps.flatMap(figuresOf)),
-      goals: [
-        { name: 'ten times the members, times as long', value: growthOf('seconds'), atMost: 12 },
-        { name: 'ten times the members, times the CPU', value: growthOf('cpu'), atMost: 12 },
-      ],
+      figures: {
+        ...Object.fromEntries(large.steps.flatMap(figuresOf)),
+        "without the vote: the meeting's p99 ms": large.quiet.p99,
+        'in all: MB at most': Math.max(...large.steps.map(({ megabytes }) => megabytes)),
+        'in all: s of CPU, with PostgreSQL': total(large.steps.map(({ cpu }) => cpu)),
+        // A run against another build prints only figures.
+        ...Object.fromEntries(goals.map(({ name, value }) => [name, value])),
+      },
+      goals,
       lost: small.uncounted + large.uncounted + total(steps.map(({ lost }) => lost)),
       repeated: total(steps.map(({ repeated }) => repeated)),
     }

@@ -1,3 +1,5 @@
+import { keepAcrossThreads } from '../edge/threads/errors.ts'
+
 type Values = Readonly<Record<string, string | number>>
 
 /**
@@ -16,6 +18,8 @@ export class Refusal extends Error {
     this.values = values
   }
 }
+
+keepAcrossThreads('Refusal', Refusal)
 
 export const noGroup = (): Refusal => new Refusal(404, 'noGroup', 'there is no such group')
 

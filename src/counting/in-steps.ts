@@ -42,10 +42,7 @@ export function inSteps<Result>(
 }
 
 /** Takes the steps with a `pause` before each. */
-export async function takeSteps<Result>(
-  steps: Steps<Result>,
-  pause: () => Promise<unknown>,
-): Promise<Result> {
+async function takeSteps<Result>(steps: Steps<Result>, pause: () => Promise<unknown>): Promise<Result> {
   for (;;) {
     await pause()
     const { done, value } = steps.next()

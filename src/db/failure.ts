@@ -1,6 +1,7 @@
 import postgres from 'postgres'
 import { codeOf, UnreadableNumber } from './pool.ts'
 import { fencedState, movedState, outdatedState } from './schema.ts'
+import { threadEndedCode } from '../edge/threads/thread.ts'
 
 const unavailableCodes = new Set([
   'ECONNREFUSED',
@@ -23,6 +24,7 @@ const unavailableCodes = new Set([
   'ERR_STREAM_DESTROYED',
   'ERR_STREAM_WRITE_AFTER_END',
   'CONNECT_TIMEOUT',
+  threadEndedCode,
 ])
 // Transient SQLSTATEs: lost connection, insufficient resources, shutdown, cancellation or timeout, system
 // error, read-only server, and rollbacks to retry.

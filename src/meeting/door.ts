@@ -12,7 +12,6 @@ import { subprotocol } from './commands/protocol.ts'
 import { countCommand } from './cli/count.ts'
 import { keygenCommand } from './cli/keygen.ts'
 import { rehearseCommand } from './cli/rehearse.ts'
-import { Shelf } from './http/shelf.ts'
 import { address, denyReader, Readers } from './http/readers.ts'
 import { meetingRoutes } from './routes.ts'
 import type { CastJob, OpenJob } from './commands/jobs.ts'
@@ -80,7 +79,6 @@ export const meetingDoor = {
     const { read } = readers
     const retry = anonymousRetry(retrier())
     const lists = new BallotLists(sql, retry, read)
-    const shelf = new Shelf(signer)
     const deps = {
       sql,
       retrier,
@@ -89,7 +87,6 @@ export const meetingDoor = {
       log,
       connectionLimits,
       readers,
-      shelf,
       lists,
       signer,
       publicUrl,

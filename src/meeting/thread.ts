@@ -5,22 +5,23 @@ import { speedUpPowers } from '../belenios/fields.ts'
 import * as make from '../belenios/make.ts'
 import { loadSodiumCurve } from '../belenios/sodium.ts'
 import { withRuntime } from '../edge/process/modular-power.ts'
-import type { Call, Reply } from './long/secret/threads.ts'
+import type { Arithmetic } from './long/secret/threads.ts'
+import { Channel } from '../edge/threads/channel.ts'
+import { keepAcrossThreads } from '../edge/threads/errors.ts'
 
-// The program of a thread (threads.ts), which build/program.js bundles by itself.
+// The program of a thread (threads.ts), which build/threads.js bundles by itself.
 
 speedUpPowers(withRuntime)
 const loaded = loadSodiumCurve().then(speedUpCurve)
 
-async function replyTo({ name, args }: Call): Promise<Reply> {
-  const functions: Record<Call['name'], (...args: never[]) => unknown> = { ...make }
-  await loaded
-  try {
-    return { result: await functions[name](...(args as never[])) }
-  } catch (error) {
-    return error instanceof Fault ? { fault: error.message } : { error: String((error as Error).stack) }
-  }
+keepAcrossThreads('Fault', Fault)
+
+const arithmetic: Arithmetic = {
+  async compute(name, args) {
+    const functions: Record<typeof name, (...args: never[]) => unknown> = { ...make }
+    await loaded
+    return await functions[name](...(args as never[]))
+  },
 }
 
-// oxlint-disable-next-line unicorn/require-post-message-target-origin -- a port is no window
-parentPort?.on('message', (call: Call) => void replyTo(call).then((reply) => parentPort?.postMessage(reply)))
+if (parentPort) void new Channel(parentPort, arithmetic)

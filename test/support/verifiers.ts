@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { atOnce } from '../../src/counting/ranked.ts'
 import { hexOf } from '../../src/meeting/parts/ballot/check.ts'
 import { addLine, beginChain } from '../../src/meeting/minutes/chain.ts'
 import { closingLine, openingLine, pollLines } from '../../src/meeting/minutes/fingerprints.ts'
@@ -54,11 +53,9 @@ export function signedAgain(original, change) {
 export const sealedAgain = (original, change) =>
   signedAgain(original, ({ facts, lines }) => {
     const fingerprints = () =>
-      [
-        openingLine(facts),
-        ...facts.polls.flatMap((poll) => atOnce(pollLines(facts, poll))),
-        atOnce(closingLine(facts)),
-      ].map(({ text }) => text)
+      [openingLine(facts), ...facts.polls.flatMap((poll) => pollLines(facts, poll)), closingLine(facts)].map(
+        ({ text }) => text,
+      )
     const before = fingerprints()
     change(facts)
     const after = fingerprints()

@@ -13,7 +13,14 @@ import { baseUrl } from '../settings.ts'
 import { groups, type InvitationList, isOnlyHere, mailings, type MailPreview } from '../invitations/data.ts'
 import { addressPage, addressPolicy } from '../invitations/address-page.ts'
 import { paperNames } from '../invitations/enclosures.ts'
-import { exportLinks, linkOf, linkTable, printLinks, replaceLink, sampleCard } from '../invitations/links.ts'
+import {
+  exportLinks,
+  exportLinkTable,
+  linkOf,
+  printLinks,
+  replaceLink,
+  sampleCard,
+} from '../invitations/links.ts'
 import { countInvited, findInvited } from '../invitations/list.ts'
 import { describeMailServer } from '../mail/mail-server.ts'
 import { paragraphsOf, textOf } from '../mail/body.ts'
@@ -185,8 +192,8 @@ export const invitationRoutes = [
     async handle({ c, sql, config, transaction, caller, params, query }) {
       const { id } = await readNotice(sql, params.meeting)
       const asking = { meeting: id, whom: query.group, organiser: caller.name }
-      const holders = await transaction((tx) => exportLinks(tx, 'exported', asking))
-      return csvAnswer(c, `links-${id}.csv`, linkTable(holders, await baseUrl(sql, config), id))
+      const base = await baseUrl(sql, config)
+      return csvAnswer(c, `links-${id}.csv`, await transaction((tx) => exportLinkTable(tx, asking, base)))
     },
   }),
   route({

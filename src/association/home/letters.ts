@@ -2,7 +2,7 @@
 import type { ISql } from 'postgres'
 import { isConvened, readConvening, readRules } from '../../meeting/api.ts'
 import type { MeetingSummary } from '../data.ts'
-import { countInvited } from '../invitations/list.ts'
+import { countChosen } from '../invitations/list.ts'
 import type { Need } from './data.ts'
 import { listUnfinished, takesInvitations } from './under-way.ts'
 
@@ -34,7 +34,7 @@ export async function findLettersDue(sql: ISql): Promise<Need[]> {
   for (const { id, title } of (await listUnfinished(sql)).filter(takesInvitations)) {
     const [begun] =
       await sql`select from plenum.association where not mails_only and ${isConvened(sql, sql`${id}`)}`
-    const n = begun ? (await countInvited(sql, id)).toPrint : 0
+    const n = begun ? await countChosen(sql, id, 'toPrint') : 0
     if (n > 0) needs.push({ kind: 'letters', meeting: id, values: { title, n } })
   }
   return needs

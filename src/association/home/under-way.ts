@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { commentCount, phaseHas, phasesWith, readTurnout } from '../../meeting/api.ts'
+import { commentCount, phaseHas, phasesWith, countTurnout } from '../../meeting/api.ts'
 import type { MeetingSummary } from '../data.ts'
 import { countInvited } from '../invitations/list.ts'
 import { listMeetings, open } from '../meetings.ts'
@@ -22,7 +22,7 @@ export async function readUnderWay(sql: ISql): Promise<UnderWay[]> {
   const all: UnderWay[] = []
   for (const one of await listUnfinished(sql)) {
     const { id } = one
-    const { voters, voted } = await readTurnout(sql, id)
+    const { voters, voted } = await countTurnout(sql, id)
     const [more] = await sql<[Pick<UnderWay, 'isForAll' | 'comments'>]>`
       select (select allmembers from membership_meeting where id = ${id}) "isForAll", ${commentCount(sql, sql`${id}`)} comments`
     all.push({

@@ -11,6 +11,7 @@ import { listedAtOnce, printedAtOnce } from './data.ts'
 import { noteHandedOut } from './deliveries.ts'
 import { firstUse, type Holder, readHolders, type Whom } from './list.ts'
 import { requireShowable } from './mails-only.ts'
+import { threaded } from '../../db/threads/threaded.ts'
 
 /** It leads to a ballot, or to a page with a button, but never into a meeting. */
 export const linkOf = (base: string, meeting: number, key: string): string => `${base}/join/${meeting}/${key}`
@@ -80,6 +81,13 @@ export const linkTable = (holders: readonly Holder[], base: string, meeting: num
   `number,name,email,link\r\n${holders
     .map(({ number, name, email, key }) => row(number ?? '', name, email ?? '', linkOf(base, meeting, key)))
     .join('')}`
+
+/** Exports links as CSV. */
+export const exportLinkTable = threaded(
+  'exportLinkTable',
+  async (tx: ISql, asking: Asking, base: string): Promise<string> =>
+    linkTable(await exportLinks(tx, 'exported', asking), base, asking.meeting),
+)
 
 /** One of a group, or else of all, who has a vote if possible, with a key and a code that open nothing. */
 export async function sampleCard(sql: ISql, meeting: number, whom: Whom): Promise<Card> {

@@ -129,6 +129,14 @@ export async function countInvited(sql: ISql, meeting: number): Promise<Counts> 
   return counts
 }
 
+/** Counts one group, which spares the look-ups that only the others need. */
+export async function countChosen(sql: ISql, meeting: number, whom: Whom): Promise<number> {
+  const [{ count }] = await sql<
+    [{ count: number }]
+  >`select count(*)::int from (${chosen(sql, meeting, whom)}) invited`
+  return count
+}
+
 export type Search = Readonly<{ group: Group; search: string; from: number }>
 
 /** One page of the list, by name. Those whose mail was refused come first. */

@@ -12,6 +12,7 @@ import { settleRewording } from './minutes/rewording.ts'
 import { minutesTexts } from './minutes/wording.ts'
 import { localIn } from './record/zone.ts'
 import { figuresOf } from './result-figures.ts'
+import { threaded } from '../../db/threads/threaded.ts'
 
 type Translated<Value> = Record<string, Value>
 
@@ -106,7 +107,7 @@ export async function unlistDecisions(tx: ISql): Promise<void> {
 }
 
 /** Replaces a meeting's rows, unless another node has done so. The lock on the minutes makes a new note wait. */
-export async function listDecisions(tx: ISql, meeting: number): Promise<void> {
+export const listDecisions = threaded('listDecisions', async (tx: ISql, meeting: number): Promise<void> => {
   const { count } =
     await tx`update plenum.minutes set is_listed = true where meeting_id = ${meeting} and not is_listed`
   const minutes = count > 0 ? await readStoredMinutes(tx, meeting) : null
@@ -139,4 +140,4 @@ export async function listDecisions(tx: ISql, meeting: number): Promise<void> {
       array_to_tsvector(words), figures, worded
     from json_to_recordset(${JSON.stringify(rows)}::text::json)
       as r (place int, subject text, wording text, verdict text, score text, result jsonb, words text[], figures jsonb, worded jsonb)`
-}
+})

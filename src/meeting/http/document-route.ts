@@ -16,13 +16,13 @@ import { chooseWords, type Words } from '../documents/record/words.ts'
 import type { HttpDeps, KeyDeclaration, KeyRequest } from './route.ts'
 
 /** An opened document, ready to stream. */
-type Opened = {
+export type OpenedDocument = {
   head: RecordHead
   write: (words: Words, brand: Brand | null) => AsyncGenerator<string | Uint8Array>
 }
 
 /** Why a document that exists cannot be made as it was asked for. */
-export type Refused = { status: 403 | 422; refusal: (words: Words) => string }
+export type Refused = { status: 403 | 422; refusal: string }
 
 /** A document about a meeting, at an address of its own. */
 type DocumentForm = KeyDeclaration<MeetingCaller['type'], string> &
@@ -37,7 +37,7 @@ type DocumentForm = KeyDeclaration<MeetingCaller['type'], string> &
     /** The Content-Security-Policy of a page. */
     policy?: (brand: Brand | null) => string
     /** Returns null if the meeting has no such document. */
-    open: (request: KeyRequest, query: URLSearchParams) => Promise<Opened | Refused | null>
+    open: (request: KeyRequest, query: URLSearchParams) => Promise<OpenedDocument | Refused | null>
   }>
 
 export type DocumentName = Pick<DocumentForm, 'path' | 'summary' | 'file' | 'type'>
@@ -82,7 +82,7 @@ export function documentRoute(declared: DocumentForm): DocumentRoute {
       c.header('retry-after', '5')
       return refuse(503, words('unavailableTitle'), words('unavailable'))
     }
-    if ('refusal' in found) return c.text(`${found.refusal(words)}\n`, found.status, fileHeaders)
+    if ('refusal' in found) return c.text(`${found.refusal}\n`, found.status, fileHeaders)
     const fail = (error: unknown): void => readers.failed(found.meeting, error)
     return give(c, found, { words, brand, policy: policy(brand), file, type, fail, connectionLimits })
   }
@@ -101,7 +101,7 @@ type Giving = Readonly<{
 }>
 
 /** Streams the document as fast as the client reads it. */
-function give(c: Context, { head, write }: Opened, giving: Giving): Response {
+function give(c: Context, { head, write }: OpenedDocument, giving: Giving): Response {
   const { words, brand, policy, file, type, fail, connectionLimits } = giving
   const { socket, httpVersion } = (c.env as HttpBindings).incoming
   const body = streamOf(write(words, brand), {

@@ -1,15 +1,40 @@
 // What the routes that edit and correct minutes have in common.
 
+import type { Sql } from 'postgres'
 import type { MeetingCaller, MinutesEditor } from '../../access/caller.ts'
-import { type Act, type ActivityActor, recordReading } from '../../secretariat/activity/record.ts'
+import {
+  type Act,
+  type ActivityActor,
+  type NewEntry,
+  recordReading,
+} from '../../secretariat/activity/record.ts'
 import { type Added, appendNote, type Unadded } from '../store/minutes-notes.ts'
 import type { KeyRequest } from './route.ts'
+import { type Signing, threadedWithSigner } from '../store/threaded.ts'
 
 type EditorsNote = Omit<Added, 'meeting' | 'by'>
 
+/** A note's signature covers the hash of the whole minutes. */
+const storeNote = threadedWithSigner(
+  'storeNote',
+  ({ sql, retry, signer }: Signing<Sql>, _meeting, note: Added, entry: NewEntry | null) =>
+    retry(() =>
+      sql.begin(async (tx) => {
+        const result = await appendNote(tx, note, signer)
+        if (result === 'added' && entry) await recordReading(tx, entry)
+        return result
+      }),
+    ),
+)
+
 /** Adds a note in the caller's name. The activity log gets `act`, if there is one and the note was stored. */
 export function addEditorsNote(
-  { sql, read, signer, caller }: KeyRequest<MinutesEditor['type']>,
+  {
+    sql,
+    read,
+    signer,
+    caller,
+  }: Pick<KeyRequest<MinutesEditor['type']>, 'sql' | 'read' | 'signer' | 'caller'>,
   note: EditorsNote,
   act: Act | null,
 ): Promise<'added' | Unadded> {
@@ -17,12 +42,11 @@ export function addEditorsNote(
   const isOrganiser = caller.type === 'editingOrganiser'
   const by = { id: isOrganiser ? 0 : caller.id, name }
   const actor: ActivityActor = isOrganiser ? { type: 'organiser', name } : { type: 'chair', ...by }
-  return read(() =>
-    sql.begin(async (tx) => {
-      const result = await appendNote(tx, { ...note, meeting, by }, signer)
-      if (result === 'added' && act) await recordReading(tx, { actor, act, meeting })
-      return result
-    }),
+  return storeNote(
+    { sql, retry: read, signer },
+    meeting,
+    { ...note, meeting, by },
+    act && { actor, act, meeting },
   )
 }
 

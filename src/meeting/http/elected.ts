@@ -5,7 +5,7 @@ import { isDay } from '../model/fields.ts'
 import { fieldOf, maxResidence } from '../documents/short/choose.ts'
 import { minutesTexts } from '../documents/minutes/document.ts'
 import { electedOf } from '../documents/minutes/elected.ts'
-import type { Minutes, Particulars } from '../minutes/facts.ts'
+import type { Particulars } from '../minutes/facts.ts'
 import { readerHeaders as headers } from './readers.ts'
 import type { Refused } from './document-route.ts'
 import {
@@ -16,31 +16,36 @@ import {
   readWinners,
   writeParticulars,
 } from '../store/elected.ts'
-import { type KeyRequest, keyRoute, languageOf } from './route.ts'
-
-const notAllowed: Refused = {
-  status: 403,
-  refusal: ({ language }) => minutesTexts(language)('elected.refused'),
-}
+import { keyRoute, languageOf } from './route.ts'
+import { type MinutesRequest, threadedOnMinutes } from './minutes-job.ts'
 
 /** The particulars of those elected; null if the caller may not read them. */
-export const particularsFor = async (
-  { sql, read, caller }: KeyRequest,
-  minutes: Minutes,
-): Promise<Particulars[] | null> =>
+export const particularsFor = async ({
+  sql,
+  read,
+  caller,
+  minutes,
+}: MinutesRequest): Promise<Particulars[] | null> =>
   isOneOf(caller, minutesWriters)
     ? await readParticulars(sql, read, caller.meeting, electedOf(minutes))
     : null
 
 /** The particulars of those elected, if the query asks for them. */
-export async function personsFor(
-  query: URLSearchParams,
-  request: KeyRequest,
-  minutes: Minutes,
-): Promise<Particulars[] | Refused> {
-  if (query.get('persons') !== 'yes') return []
-  return (await particularsFor(request, minutes)) ?? notAllowed
+export async function personsFor(request: MinutesRequest): Promise<Particulars[] | Refused> {
+  if (request.asked.get('persons') !== 'yes') return []
+  return (
+    (await particularsFor(request)) ?? {
+      status: 403,
+      refusal: minutesTexts(request.words.language)('elected.refused'),
+    }
+  )
 }
+
+const readElected = threadedOnMinutes('readElected', ({ minutes }) => ({
+  elected: electedOf(minutes),
+  opened: minutes.facts.opened,
+  isSigned: minutes.text !== null && minutes.wrong.length === 0,
+}))
 
 const isBirthday = (text: string, opened: string): boolean => isDay(text) && text >= '1900' && text < opened
 
@@ -53,14 +58,13 @@ export const electedRoutes = [
     knowsSharedReader: true,
     unknown: 'There are no minutes here',
     forbidden: () => 'Only organisers may read this',
-    async handle({ sql, read, shelf, caller: { meeting } }) {
+    async handle(request) {
+      const { sql, read } = request
+      const { meeting } = request.caller
       const elected: ReturnType<typeof electedOf> = []
       for (const round of await read(() => readRounds(sql, meeting))) {
-        const { minutes } = (await shelf.open(sql, read, round)) ?? {}
-        const found =
-          minutes?.text && minutes.wrong.length === 0
-            ? electedOf(minutes)
-            : await read(() => readKeptWinners(sql, round))
+        const minutes = await readElected(request, round)
+        const found = minutes?.isSigned ? minutes.elected : await read(() => readKeptWinners(sql, round))
         elected.push(...found.filter((one) => !elected.some((known) => isSame(known, one))))
       }
       return await read(() => readWinners(sql, meeting, elected))
@@ -75,11 +79,12 @@ export const electedRoutes = [
     unknown: 'There are no minutes here',
     forbidden: (language) => minutesTexts(language)('elected.refused'),
     form: { maxBytes: 256 * 1024 },
-    async handle({ c, sql, read, shelf, caller }, body): Promise<Response | null> {
+    async handle(request, body): Promise<Response | null> {
+      const { c, sql, read, caller } = request
       const t = minutesTexts(languageOf(c))
-      const { minutes } = (await shelf.open(sql, read, caller.meeting)) ?? {}
+      const minutes = await readElected(request, caller.meeting)
       if (!minutes) return null
-      const elected = electedOf(minutes)
+      const { elected, opened } = minutes
       const form = await readForm(c.req.header('content-type'), body, 2 * elected.length + 100).catch(
         () => null,
       )
@@ -94,7 +99,7 @@ export const electedRoutes = [
       })
       const bad = typed.find(
         ({ born, residence }) =>
-          (born !== '' && !isBirthday(born, minutes.facts.opened)) || !isAtMost(residence, maxResidence),
+          (born !== '' && !isBirthday(born, opened)) || !isAtMost(residence, maxResidence),
       )
       if (bad) return c.text(`${t('elected.bad', { name: bad.name, max: maxResidence })}\n`, 422, headers)
       await read(() => sql.begin((tx) => writeParticulars(tx, caller.meeting, typed)))

@@ -1,5 +1,4 @@
 import { isOneOf, keyHolders, minutesReaders, minutesWriters, participants } from '../../access/caller.ts'
-import type { Brand } from '../../edge/branding/brand.ts'
 import { minutesTexts, nameLists, type Printing } from '../documents/minutes/document.ts'
 import { attachedPage, minutesPage, minutesPolicy, queryOf } from '../documents/minutes/page.ts'
 import { printedMinutes } from '../documents/short/document.ts'
@@ -14,28 +13,42 @@ import {
   documentRoute,
   docxType,
   pageType,
+  type Refused,
   tableType,
 } from './document-route.ts'
-import type { Words } from '../documents/record/words.ts'
 import { hasApproved, wasApprovedInFull } from '../store/minutes-notes.ts'
 import { readRecordChain, readSeals } from '../store/seals.ts'
 import { fileFormat } from '../minutes/format.ts'
 import { canonical } from '../minutes/hashes.ts'
 import { addressFor } from './editing.ts'
 import { personsFor } from './elected.ts'
-import { type KeyRequest, keyRoute } from './route.ts'
-import type { Opened } from './shelf.ts'
+import { keyRoute } from './route.ts'
 import { attendanceTable, questionTable } from '../documents/minutes/table.ts'
+import {
+  asDocument,
+  type MinutesRequest,
+  type Piece,
+  type Rendered,
+  streamPieces,
+  threadedOnMinutes,
+} from './minutes-job.ts'
 
-type Found = Opened & KeyRequest & Readonly<{ printing: Printing; query: string; isOnlyFull: boolean }>
-type Piece = string | Uint8Array
-type Write = (found: Found, words: Words, brand: Brand | null) => Iterable<Piece> | AsyncIterable<Piece>
+type Found = MinutesRequest & Readonly<{ printing: Printing; query: string; isOnlyFull: boolean }>
+type Write = (found: Found) => Piece[] | Promise<Piece[]>
 
-const page: Write = async function* (
-  { minutes, head, caller, sql, read, shelf, printing, query, isOnlyFull },
+const page: Write = async ({
+  minutes,
+  head,
+  caller,
+  sql,
+  read,
+  shelf,
+  printing,
+  query,
+  isOnlyFull,
   words,
   brand,
-) {
+}) => {
   const isSigned = minutes.text !== null && minutes.wrong.length === 0
   const mayAdd = isSigned && isOneOf(caller, minutesWriters)
   const mayEdit = mayAdd
@@ -47,7 +60,7 @@ const page: Write = async function* (
     : null
   const mayAttend = isOneOf(caller, keyHolders)
   const form = JSON.stringify(['page', words.language, adding, editAddress, brand, mayAttend, query])
-  yield shelf.written(minutes, form, () =>
+  const bytes = shelf.written(minutes, form, () =>
     minutesPage(head, minutes, printedMinutes(minutes, minutesTexts(words.language), printing), {
       words,
       brand,
@@ -59,30 +72,32 @@ const page: Write = async function* (
       isCrowded: hasCrowd(minutes.facts),
     }),
   )
+  return [bytes]
 }
 
-const text: Write = ({ minutes, shelf, printing, query }, { language }) => {
+const text: Write = ({ minutes, shelf, printing, query, words: { language } }) => {
   const t = minutesTexts(language)
   const write = (): string => textOf(printedMinutes(minutes, t, printing), t)
   return [shelf.written(minutes, `text ${language}${query}`, write)]
 }
 
-const docx: Write = async function* ({ minutes, shelf, printing, query }, { language }, brand) {
+const docx: Write = async ({ minutes, shelf, printing, query, words: { language }, brand }) => {
   const t = minutesTexts(language)
   const { docxOf } = await import('../documents/word/docx.ts')
-  yield await shelf.packed(minutes, JSON.stringify([language, query, brand]), () =>
+  const bytes = await shelf.packed(minutes, JSON.stringify([language, query, brand]), () =>
     docxOf(printedMinutes(minutes, t, printing), t, brand),
   )
+  return [bytes]
 }
 
-/** Streams the minutes as JSON (docs/clients/verifying.md), with the record lines that the digest covers. */
-async function* data(found: Found): AsyncGenerator<Piece> {
-  const { facts, text, signature, notes } = found.minutes
-  yield `{"format":${JSON.stringify(fileFormat(facts, notes))},"facts":`
-  yield found.shelf.written(found.minutes, 'facts', () => text ?? canonical(facts))
-  yield `,"signature":${JSON.stringify(signature)},"notes":${JSON.stringify(notes)},"lines":`
-  yield* lineList(found, facts.seals.at(-1)?.line)
-  yield '}\n'
+/** The minutes as JSON (docs/clients/verifying.md), up to the record's lines, which the route streams. */
+const data: Write = ({ minutes, shelf }) => {
+  const { facts, text, signature, notes } = minutes
+  return [
+    `{"format":${JSON.stringify(fileFormat(facts, notes))},"facts":`,
+    shelf.written(minutes, 'facts', () => text ?? canonical(facts)),
+    `,"signature":${JSON.stringify(signature)},"notes":${JSON.stringify(notes)},"lines":`,
+  ]
 }
 
 /** Streams the record up to a sealed line as a JSON array. */
@@ -118,43 +133,83 @@ const signature: Write = ({ minutes }) => [
 ]
 
 /** Minutes that were approved before there was a short form keep to what was approved. */
-const hasOnlyFullVersion = async ({ sql, read }: KeyRequest, { minutes }: Opened): Promise<boolean> =>
+const hasOnlyFullVersion = async ({ sql, read, minutes }: MinutesRequest): Promise<boolean> =>
   isApproved(minutes.notes) &&
   (await read(() => wasApprovedInFull(sql, minutes.facts.meeting.id, minutes.facts.version)))
 
-const minutesRoute = ({ write, ...form }: DocumentName & { write: Write }): DocumentRoute =>
+const attendance: Write = ({ minutes, shelf }) => [
+  shelf.written(minutes, 'attendance', () => attendanceTable(minutes.facts)),
+]
+const questions: Write = ({ minutes }) => [questionTable(minutes)]
+
+const writers = { page, text, docx, attendance, questions, data, signature }
+type WriterName = keyof typeof writers
+
+const renderMinutes = threadedOnMinutes(
+  'renderMinutes',
+  async (
+    request,
+    writer: WriterName,
+  ): Promise<(Rendered & { lastLine: number | undefined }) | Refused | null> => {
+    const { asked, head } = request
+    if (writer === 'signature' && !request.minutes.signature) return null
+    // A list that is misspelt would be printed, with all its names.
+    if (asked.getAll('without').some((one) => !nameLists.some((list) => list === one)))
+      return { status: 422, refusal: `"without" takes ${nameLists.join(', ')}` }
+    const without = nameLists.filter((list) => asked.getAll('without').includes(list))
+    const persons = await personsFor(request)
+    if ('refusal' in persons) return persons
+    const isOnlyFull = await hasOnlyFullVersion(request)
+    const isShort = asked.get('form') === 'short' && !isOnlyFull
+    const withAttendance = isShort && asked.get('with') === 'attendance'
+    const printing = { without, persons, isShort, withAttendance }
+    // What is written is kept with its minutes. A print with particulars is for one reader, and gets a copy of its own.
+    const minutes = persons.length > 0 ? { ...request.minutes } : request.minutes
+    const pieces = await writers[writer]({
+      ...request,
+      minutes,
+      printing,
+      query: queryOf(printing),
+      isOnlyFull,
+    })
+    return { head, pieces, lastLine: minutes.facts.seals.at(-1)?.line }
+  },
+)
+
+const minutesRoute = ({ write, ...form }: DocumentName & { write: WriterName }): DocumentRoute =>
   documentRoute({
     ...form,
     allows: minutesReaders,
     policy: minutesPolicy,
-    async open(request, asked) {
-      const { sql, read, shelf, caller } = request
-      const opened = await shelf.open(sql, read, caller.meeting)
-      if (!opened || (write === signature && !opened.minutes.signature)) return null
-      // A list that is misspelt would be printed, with all its names.
-      if (asked.getAll('without').some((one) => !nameLists.some((list) => list === one)))
-        return { status: 422, refusal: () => `"without" takes ${nameLists.join(', ')}` }
-      const without = nameLists.filter((list) => asked.getAll('without').includes(list))
-      const persons = await personsFor(asked, request, opened.minutes)
-      if ('refusal' in persons) return persons
-      const isOnlyFull = await hasOnlyFullVersion(request, opened)
-      const isShort = asked.get('form') === 'short' && !isOnlyFull
-      const withAttendance = isShort && asked.get('with') === 'attendance'
-      const printing = { without, persons, isShort, withAttendance }
-      // What is written is kept with its minutes. A print with particulars is for one reader, and gets a copy of its own.
-      const minutes = persons.length > 0 ? { ...opened.minutes } : opened.minutes
+    async open(request) {
+      const made = await renderMinutes(request, request.caller.meeting, write)
+      if (write !== 'data' || !made || 'refusal' in made) return asDocument(made)
       return {
-        head: opened.head,
-        async *write(words, brand) {
-          yield* write(
-            { ...opened, ...request, minutes, printing, query: queryOf(printing), isOnlyFull },
-            words,
-            brand,
-          )
+        head: made.head,
+        async *write() {
+          yield* streamPieces(made)
+          yield* lineList({ ...request, head: made.head }, made.lastLine)
+          yield '}\n'
         },
       }
     },
   })
+
+const renderAttached = threadedOnMinutes(
+  'renderAttached',
+  async (request, item: number): Promise<Rendered | null> => {
+    const { head, minutes, asked, shelf, words, brand } = request
+    if (!minutes.text) return null
+    const isShort = asked.get('form') === 'short' && !(await hasOnlyFullVersion(request))
+    const fullAddress = isShort ? `minutes.attached?item=${item}` : null
+    const form = JSON.stringify(['attached', words.language, brand, fullAddress])
+    const bytes = shelf.written(minutes, form, () => {
+      const printed = printedMinutes(minutes, minutesTexts(words.language), { isShort })
+      return attachedPage(head, printed, { words, brand, facts: minutes.facts, fullAddress })
+    })
+    return { head, pieces: [bytes] }
+  },
+)
 
 /** Those invited to the approving meeting get the document alone: not its transcript, its papers or its files. */
 const attachedMinutes = documentRoute({
@@ -165,24 +220,10 @@ const attachedMinutes = documentRoute({
   type: pageType,
   policy: minutesPolicy,
   async open(request, asked) {
-    const { sql, read, shelf, caller } = request
+    const { sql, read, caller } = request
     const all = await read(() => listAttachedMinutes(sql, caller.meeting))
     const attached = all.find(({ item }) => String(item) === asked.get('item'))
-    const opened = attached && (await shelf.open(sql, read, attached.meeting))
-    if (!attached || !opened?.minutes.text) return null
-    const { head, minutes } = opened
-    const isShort = asked.get('form') === 'short' && !(await hasOnlyFullVersion(request, opened))
-    const fullAddress = isShort ? `minutes.attached?item=${attached.item}` : null
-    return {
-      head,
-      async *write(words, brand) {
-        const form = JSON.stringify(['attached', words.language, brand, fullAddress])
-        yield shelf.written(minutes, form, () => {
-          const printed = printedMinutes(minutes, minutesTexts(words.language), { isShort })
-          return attachedPage(head, printed, { words, brand, facts: minutes.facts, fullAddress })
-        })
-      },
-    }
+    return attached ? asDocument(await renderAttached(request, attached.meeting, attached.item)) : null
   },
 })
 
@@ -193,51 +234,49 @@ export const minutesRoutes = [
     summary: 'Shows the full version of the minutes, or with `form=short` the minutes.',
     file: null,
     type: pageType,
-    write: page,
+    write: 'page',
   }),
   minutesRoute({
     path: 'minutes.txt',
     summary: 'Downloads the minutes as text.',
     file: 'minutes.txt',
     type: 'text/plain; charset=utf-8',
-    write: text,
+    write: 'text',
   }),
   minutesRoute({
     path: 'minutes.docx',
     summary: 'Downloads the minutes for Word.',
     file: 'minutes.docx',
     type: docxType,
-    write: docx,
+    write: 'docx',
   }),
   minutesRoute({
     path: 'minutes.csv',
     summary: 'Downloads the attendance.',
     file: 'attendance.csv',
     type: tableType,
-    write: ({ minutes, shelf }) => [
-      shelf.written(minutes, 'attendance', () => attendanceTable(minutes.facts)),
-    ],
+    write: 'attendance',
   }),
   minutesRoute({
     path: 'minutes.questions.csv',
     summary: 'Downloads the questions and their results.',
     file: 'questions.csv',
     type: tableType,
-    write: ({ minutes }) => [questionTable(minutes)],
+    write: 'questions',
   }),
   minutesRoute({
     path: 'minutes.json',
     summary: 'Downloads the signed minutes, for verifying.',
     file: 'minutes.json',
     type: 'application/json',
-    write: data,
+    write: 'data',
   }),
   minutesRoute({
     path: 'minutes.sig',
     summary: "Downloads the minutes' signature.",
     file: 'minutes.sig',
     type: 'text/plain; charset=utf-8',
-    write: signature,
+    write: 'signature',
   }),
   sealedLines,
   attachedMinutes,

@@ -11,15 +11,28 @@ import { announce } from '../long/result/announce.ts'
 import { withReports } from '../minutes/versions.ts'
 import { digestText } from '../parts/ballot/texts.ts'
 import { codeOf } from '../store/states.ts'
-import { type KeyRequest, languageOf } from './route.ts'
+import type { KeyRequest } from './route.ts'
 import { voteRoute } from './vote-route.ts'
+import { threadedOnMinutes } from './minutes-job.ts'
+
+/** Null unless the vote has signed minutes. */
+const wordReport = threadedOnMinutes('wordReport', ({ minutes, words }) => {
+  if (!minutes.text || minutes.wrong.length > 0) return null
+  const facts = withReports(minutes.facts, minutes.notes)
+  const t = minutesTexts(words.language)
+  return {
+    title: facts.meeting.name,
+    code: digestText(facts.seals.at(-1)?.hash ?? ''),
+    text: [announcementOf(facts, t), ...checkCode(minutes, t)].join('\n\n'),
+  }
+})
 
 /**
  * Reports the long vote of the item that is under way, and announces its result if that is held. The meeting's minutes
  * get the vote's check code. Returns the result in words, which the desk makes the item's text.
  */
 async function reportVote(request: KeyRequest<(typeof deskUsers)[number]>): Promise<{ text: string }> {
-  const { c, sql, shelf, caller } = request
+  const { sql, caller } = request
   const { meeting, name: by } = caller
   const retry = request.retrier()
   const { vote, label } = await retry(() =>
@@ -34,19 +47,17 @@ async function reportVote(request: KeyRequest<(typeof deskUsers)[number]>): Prom
     }),
   )
   await finishVote({ ...request, retry }, vote)
-  const { minutes } = (await shelf.open(sql, retry, vote)) ?? {}
-  if (!minutes?.text || minutes.wrong.length > 0) throw refused('nothingToReport')
-  const facts = withReports(minutes.facts, minutes.notes)
-  const code = digestText(facts.seals.at(-1)?.hash ?? '')
+  const report = await wordReport({ ...request, read: retry }, vote)
+  if (!report) throw refused('nothingToReport')
+  const { title, code, text } = report
   await retry(() =>
     sql.begin(async (tx) => {
       await holdMeetingWrites(tx, meeting)
       if ((await readIncidents(tx, meeting, 'reported')).every((one) => one.code !== code))
-        await recordIncident(tx, meeting, { type: 'reported', by, label, title: facts.meeting.name, code })
+        await recordIncident(tx, meeting, { type: 'reported', by, label, title, code })
     }),
   )
-  const t = minutesTexts(languageOf(c))
-  return { text: [announcementOf(facts, t), ...checkCode(minutes, t)].join('\n\n') }
+  return { text }
 }
 
 export const reportRoute = voteRoute({

@@ -13,7 +13,6 @@ import type { Log } from '../events.ts'
 import type { BallotLists } from '../store/ballot-lists.ts'
 import type { Readers } from './readers.ts'
 import { type Admission, denyReader, readerHeaders } from './readers.ts'
-import type { Shelf } from './shelf.ts'
 
 export type HttpDeps = Readonly<{
   sql: Sql
@@ -24,7 +23,6 @@ export type HttpDeps = Readonly<{
   log: Log
   connectionLimits: ConnectionLimits
   readers: Readers
-  shelf: Shelf
   lists: BallotLists
   signer: Signer | null
   publicUrl: string | null

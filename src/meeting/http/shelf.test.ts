@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { Shelf } from './shelf.ts'
 
 test("those who ask during a reading share the next, and one meeting's failure is its own", async () => {
-  const shelf = new Shelf(null)
+  const shelf = new Shelf()
   const reads: number[] = []
   const { promise: held, resolve: release } = withResolvers()
   const { promise: begun, resolve: begin } = withResolvers()
@@ -18,6 +18,7 @@ test("those who ask during a reading share the next, and one meeting's failure i
         return null as never
       },
       meeting,
+      null,
     )
   const first = open(1)
   await begun

@@ -8,14 +8,21 @@ import type { Minutes } from '../minutes/facts.ts'
 import type { Signer } from '../minutes/sign.ts'
 
 export type Opened = Readonly<{ minutes: Minutes; head: RecordHead }>
-type Asked = Readonly<{ sql: Sql; read: Retry; meeting: number }>
+type Asked = Readonly<{ sql: Sql; read: Retry; meeting: number; signer: Signer | null }>
+
+/** Puts a document into memory that threads share, so that the server gets no copy for each reader. */
+export function shareBytes(content: string | Uint8Array): Uint8Array {
+  const bytes = typeof content === 'string' ? Buffer.from(content) : content
+  const shared = new Uint8Array(new SharedArrayBuffer(bytes.length))
+  shared.set(bytes)
+  return shared
+}
 
 /**
  * Opens minutes for their readers. After a meeting everybody asks for them at once, and both their size and their readers
  * grow with the members. So those who ask during one reading share the next, and get the very same bytes.
  */
 export class Shelf {
-  readonly #signer: Signer | null
   /** Answers are wrapped, so that one meeting's failure is not that of the others. */
   readonly #readings = new Batcher<Asked, { opened: Promise<Opened | null> }>(
     (asked) => this.#openAll(asked),
@@ -24,20 +31,16 @@ export class Shelf {
   readonly #written = new WeakMap<Minutes, Map<string, Uint8Array>>()
   readonly #packed = new WeakMap<Minutes, Map<string, Promise<Uint8Array>>>()
 
-  constructor(signer: Signer | null) {
-    this.#signer = signer
-  }
-
   /** Returns null if the meeting has no minutes. They are never older than the call. */
-  async open(sql: Sql, read: Retry, meeting: number): Promise<Opened | null> {
-    const { opened } = await this.#readings.ask({ sql, read, meeting })
+  async open(sql: Sql, read: Retry, meeting: number, signer: Signer | null): Promise<Opened | null> {
+    const { opened } = await this.#readings.ask({ sql, read, meeting, signer })
     return await opened
   }
 
   /** The text that `write` makes of these minutes. `form` names everything else that it depends on. */
   written(minutes: Minutes, form: string, write: () => string): Uint8Array {
     const forms = this.#written.get(minutes) ?? new Map<string, Uint8Array>()
-    const bytes = forms.get(form) ?? Buffer.from(write())
+    const bytes = forms.get(form) ?? shareBytes(write())
     this.#written.set(minutes, forms.set(form, bytes))
     return bytes
   }
@@ -45,7 +48,7 @@ export class Shelf {
   /** Like `written`, for a file that is not made at once. */
   packed(minutes: Minutes, form: string, pack: () => Promise<Uint8Array>): Promise<Uint8Array> {
     const forms = this.#packed.get(minutes) ?? new Map<string, Promise<Uint8Array>>()
-    const bytes = forms.get(form) ?? pack()
+    const bytes = forms.get(form) ?? pack().then(shareBytes)
     this.#packed.set(minutes, forms.set(form, bytes))
     return bytes
   }
@@ -61,9 +64,9 @@ export class Shelf {
     return answers
   }
 
-  async #open({ sql, read, meeting }: Asked): Promise<Opened | null> {
+  async #open({ sql, read, meeting, signer }: Asked): Promise<Opened | null> {
     const { head } = (await read(() => readHead(sql, meeting))) ?? {}
-    const minutes = head && (await openMinutes(sql, read, head, this.#signer))
+    const minutes = head && (await openMinutes(sql, read, head, signer))
     if (!minutes) return null
     // The site may have renamed or moved the meeting since.
     const { name, scheduled } = minutes.facts.meeting

@@ -22,7 +22,7 @@ import { watchTellers } from '../long/secret/watch.ts'
 import { storePlan } from '../long/plan.ts'
 import type { Vote } from '../long/read.ts'
 import { refused } from '../long/refused.ts'
-import { showDesk } from '../long/show.ts'
+import { answerDesk } from './desk-job.ts'
 import { announce } from '../long/result/announce.ts'
 import { findSuccessor, passOver, reinstate } from '../long/result/passing-over.ts'
 import { planReport } from '../long/result/report.ts'
@@ -39,7 +39,7 @@ import {
 
 const desk = {
   async show(tx: TransactionSql, vote: Vote, caller: Officer): Promise<DeskData> {
-    const data = { ...(await showDesk(tx, vote)), ...(await showPost(tx, vote, caller)) }
+    const data = { ...(await answerDesk(tx, vote)), ...(await showPost(tx, vote, caller)) }
     if (phaseHas(vote.phase, 'isHidden') && (await standsUnchecked(tx, vote.meeting, caller)))
       return { ...data, totals: null, standsUnchecked: true }
     if (await needsOtherOfficer(tx, vote, caller)) {

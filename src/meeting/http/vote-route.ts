@@ -16,6 +16,7 @@ import { inTurn, maxWaiting } from '../long/turns.ts'
 import { denyReader, readerHeaders } from './readers.ts'
 import type { HttpDeps, KeyDeclaration, KeyRequest } from './route.ts'
 import { readVote } from '../long/read.ts'
+import { writeAnswer } from './written-fields.ts'
 
 export type VoteRequest<Type extends MeetingCaller['type'], Body = unknown> = KeyRequest<Type> &
   Readonly<{
@@ -104,7 +105,7 @@ export function voteRoute<
       )
       return typeof data === 'string'
         ? denyReader(c, data, 'There is no such vote')
-        : c.json(data, 200, readerHeaders)
+        : c.body(writeAnswer(data), 200, { ...readerHeaders, 'content-type': 'application/json' })
     } catch (error) {
       if (error instanceof Refused) return refuse(c, error)
       throw error

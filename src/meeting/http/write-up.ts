@@ -17,10 +17,11 @@ import { pageHeaders } from './document-route.ts'
 import { chooseWords } from '../documents/record/words.ts'
 import { maxWritten, type Unadded } from '../store/minutes-notes.ts'
 import { type KeyRequest, keyRoute } from './route.ts'
-import type { Opened } from './shelf.ts'
+import { type MinutesRequest, threadedOnMinutes } from './minutes-job.ts'
 
 type Typed = ReadonlyMap<number, string>
 type Fault = Unadded | 'long'
+type FormPage = Readonly<{ status: 200 | 409 | 422; html: string }>
 
 const tidy = (text: string): string => trimAroundCells(withoutDirections(cleanText(text)))
 
@@ -52,13 +53,11 @@ const faultText = (fault: Fault, t: MinutesTexts): string =>
 
 /** Shows the form. What could not be saved is in its fields, so that nothing is lost. */
 function show(
-  { c, caller }: KeyRequest,
-  { head, minutes }: Opened,
+  { caller, head, minutes, words, brand }: MinutesRequest,
   typed: Typed,
   fault: Fault | null,
-): Response {
-  const words = chooseWords(c.req.header('accept-language') ?? '')
-  const [t, brand] = [minutesTexts(words.language), brandOf(c)]
+): FormPage {
+  const t = minutesTexts(words.language)
   const { facts, text, notes } = minutes
   const seen = newestCode(sha256(text ?? ''), notes)
   const isLocked = fault === 'approved' || fault === 'underVote'
@@ -68,38 +67,56 @@ function show(
       : writeUpForm({ facts: withReports(facts, notes), seen, typed, fault: fault && faultText(fault, t) }, t)
   const form = markup`${reports}${isLocked ? markup`<div class="add">${correctionForm(t)}</div>` : null}`
   const status = fault === null ? 200 : fault === 'long' ? 422 : 409
-  return c.body(
-    formPage(head, t('write'), form, { t, brand, facts, back: addressFor(caller, 'minutes?form=short') }),
-    status,
-    pageHeaders(words, minutesPolicy(brand)),
-  )
+  const back = addressFor(caller, 'minutes?form=short')
+  return { status, html: formPage(head, t('write'), form, { t, brand, facts, back }) }
 }
 
+function answerWith({ c }: KeyRequest, { status, html }: FormPage): Response {
+  const words = chooseWords(c.req.header('accept-language') ?? '')
+  return c.body(html, status, pageHeaders(words, minutesPolicy(brandOf(c))))
+}
+
+const renderWriteUp = threadedOnMinutes('renderWriteUp', (request) =>
+  show(request, new Map(), obstacleIn(request.minutes)),
+)
+
+const saveWriteUp = threadedOnMinutes(
+  'saveWriteUp',
+  async (
+    request: MinutesRequest<MinutesEditor['type']>,
+    type: string | undefined,
+    body: Uint8Array,
+  ): Promise<FormPage | 'saved' | 'noForm'> => {
+    const { sql, read, signer, shelf, caller, minutes } = request
+    const form = await readForm(type, Buffer.from(body), minutes.facts.items.length + 1).catch(() => null)
+    if (!form) return 'noForm'
+    const { typed, isStale } = changesIn(minutes, form.get('seen')?.toString() ?? '', ({ id }) => {
+      const sent = form.get(`item-${id}`)
+      return sent && tidy(sent.toString())
+    })
+    const reports = Array.from(typed, ([item, text]) => ({ item, text }))
+    if (reports.length === 0) return 'saved'
+    const isLong = reports.some(({ text }) => !isAtMost(text, maxReport))
+    const fault = obstacleIn(minutes) ?? (isStale ? 'stale' : isLong ? 'long' : null)
+    if (fault) return show(request, typed, fault)
+    const seen = newestCode(sha256(minutes.text ?? ''), minutes.notes)
+    const result = await addEditorsNote(
+      request,
+      { kind: 'writeup', text: '', reports, seen },
+      'minutesEdited',
+    )
+    if (result === 'added') return 'saved'
+    return show({ ...request, ...(await shelf.open(sql, read, caller.meeting, signer)) }, typed, result)
+  },
+)
+
 async function save(request: KeyRequest<MinutesEditor['type']>, body: Buffer): Promise<Response | null> {
-  const { c, sql, read, shelf, caller } = request
-  const { meeting } = caller
-  const opened = await shelf.open(sql, read, meeting)
-  if (!opened) return null
-  const { minutes } = opened
-  const form = await readForm(c.req.header('content-type'), body, minutes.facts.items.length + 1).catch(
-    () => null,
-  )
-  if (!form) return c.text('This is no form with a text for each item\n', 422, headers)
-  const { typed, isStale } = changesIn(minutes, form.get('seen')?.toString() ?? '', ({ id }) => {
-    const sent = form.get(`item-${id}`)
-    return sent && tidy(sent.toString())
-  })
-  const reports = Array.from(typed, ([item, text]) => ({ item, text }))
-  const saved = (): Response =>
-    c.body(null, 303, { ...headers, location: addressFor(caller, 'minutes?form=short') })
-  if (reports.length === 0) return saved()
-  const isLong = reports.some(({ text }) => !isAtMost(text, maxReport))
-  const fault = obstacleIn(minutes) ?? (isStale ? 'stale' : isLong ? 'long' : null)
-  if (fault) return show(request, opened, typed, fault)
-  const seen = newestCode(sha256(minutes.text ?? ''), minutes.notes)
-  const result = await addEditorsNote(request, { kind: 'writeup', text: '', reports, seen }, 'minutesEdited')
-  if (result === 'added') return saved()
-  return show(request, (await shelf.open(sql, read, meeting)) ?? opened, typed, result)
+  const { c, caller } = request
+  const result = await saveWriteUp(request, caller.meeting, c.req.header('content-type'), body)
+  if (result === 'noForm') return c.text('This is no form with a text for each item\n', 422, headers)
+  if (result === 'saved')
+    return c.body(null, 303, { ...headers, location: addressFor(caller, 'minutes?form=short') })
+  return result && answerWith(request, result)
 }
 
 const writeUp = {
@@ -116,9 +133,8 @@ export const writeUpRoutes = [
     summary: 'Shows the form for writing up the reports.',
     knowsSharedReader: true,
     async handle(request) {
-      const { sql, read, shelf, caller } = request
-      const opened = await shelf.open(sql, read, caller.meeting)
-      return opened && show(request, opened, new Map(), obstacleIn(opened.minutes))
+      const page = await renderWriteUp(request, request.caller.meeting)
+      return page && answerWith(request, page)
     },
   }),
   keyRoute({

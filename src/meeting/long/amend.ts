@@ -29,6 +29,7 @@ import { putInWriting } from './put.ts'
 import { refused } from './refused.ts'
 import { hasVoted } from '../store/turnout.ts'
 import { phaseHas } from '../voting/phase-kinds.ts'
+import { threaded } from '../../db/threads/threaded.ts'
 
 type Listing = Readonly<{ member: MemberId; entitled: boolean; reason: string }>
 
@@ -70,42 +71,40 @@ async function writeRoll(
  * Adds a voter, strikes one off, or puts them back. The answers of a voter who is struck off stay stored, so that they
  * count again if that was a slip. A secret ballot cannot be taken out, so its voter remains in the base.
  */
-export async function changeElector(
-  tx: TransactionSql,
-  vote: Vote,
-  sent: Listing,
-  by: Officer,
-): Promise<void> {
-  const { meeting, terms } = vote
-  const { member, entitled, reason } = sent
-  requireUncounted(vote)
-  const struck = (await readStruck(tx, vote)).find(({ id }) => id === member)
-  if (entitled && !struck) return await addElector(tx, vote, sent, by)
-  // The same request again.
-  if (!entitled && struck) return
-  const { name } = struck ?? (await findElector(tx, vote, member)) ?? {}
-  if (name === undefined) throw refused('noVote')
-  const [{ isCast }] = await tx<
-    [{ isCast: boolean }]
-  >`select ${hasVoted(tx, tx`${meeting}`, tx`${member}`)} "isCast"`
-  const stays = isCast && terms.names === 'secret'
-  if (stays)
-    await tx`update plenum.roll set struck_too_late = ${!entitled} where meeting_id = ${meeting} and member_id = ${member}`
-  else await writeRoll(tx, vote, { ...sent, name }, by)
-  const roll = await readRoll(tx, meeting)
-  const deserted = vote.questions.find((one) => putInWriting(vote, one, roll).basis.entitled.length === 0)
-  if (deserted) throw refused('lastVoter', { item: deserted.item })
-  if (!entitled && !stays) await dropReceipts(tx, meeting, member)
-  const told = { member, name, reason, by: by.name }
-  await recordIncident(
-    tx,
-    meeting,
-    entitled
-      ? { type: 'putBack', ...told }
-      : { type: 'struck', ...told, vote: stays ? 'stays' : isCast ? 'leftOut' : 'none' },
-  )
-  if (entitled) await noteIfAllVoted(tx, vote)
-}
+export const changeElector = threaded(
+  'changeElector',
+  async (tx: TransactionSql, vote: Vote, sent: Listing, by: Officer): Promise<void> => {
+    const { meeting, terms } = vote
+    const { member, entitled, reason } = sent
+    requireUncounted(vote)
+    const struck = (await readStruck(tx, vote)).find(({ id }) => id === member)
+    if (entitled && !struck) return await addElector(tx, vote, sent, by)
+    // The same request again.
+    if (!entitled && struck) return
+    const { name } = struck ?? (await findElector(tx, vote, member)) ?? {}
+    if (name === undefined) throw refused('noVote')
+    const [{ isCast }] = await tx<
+      [{ isCast: boolean }]
+    >`select ${hasVoted(tx, tx`${meeting}`, tx`${member}`)} "isCast"`
+    const stays = isCast && terms.names === 'secret'
+    if (stays)
+      await tx`update plenum.roll set struck_too_late = ${!entitled} where meeting_id = ${meeting} and member_id = ${member}`
+    else await writeRoll(tx, vote, { ...sent, name }, by)
+    const roll = await readRoll(tx, meeting)
+    const deserted = vote.questions.find((one) => putInWriting(vote, one, roll).basis.entitled.length === 0)
+    if (deserted) throw refused('lastVoter', { item: deserted.item })
+    if (!entitled && !stays) await dropReceipts(tx, meeting, member)
+    const told = { member, name, reason, by: by.name }
+    await recordIncident(
+      tx,
+      meeting,
+      entitled
+        ? { type: 'putBack', ...told }
+        : { type: 'struck', ...told, vote: stays ? 'stays' : isCast ? 'leftOut' : 'none' },
+    )
+    if (entitled) await noteIfAllVoted(tx, vote)
+  },
+)
 
 /** Members without a vote are stored as struck too, but without a reason. */
 export async function readStruck(sql: ISql, { meeting }: Vote): Promise<DeskData['struck']> {

@@ -1,3 +1,4 @@
+import pLimit from 'p-limit'
 import type { Sql, TransactionSql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
 import { isUnavailable } from '../../db/failure.ts'
@@ -76,8 +77,8 @@ export class VoteClock {
   readonly #retry: Retry
   /** The votes that are being worked on, and those that wait after a failure or before an early end, each with the time to go on. */
   readonly #held = new Map<number, number>()
-  /** Counts take seconds, and must not hold up the ticks. They run one after another. */
-  #counting: Promise<void> = Promise.resolve()
+  /** Counts take seconds, and must not hold up the ticks. Two run at a time, so that a small vote need not wait for a large one. */
+  readonly #counting = pLimit(2)
   /** After an upgrade all minutes are listed, which must not hold up a count. */
   #listing: Promise<void> = Promise.resolve()
   #timer: NodeJS.Timeout | null = null
@@ -175,7 +176,7 @@ export class VoteClock {
         if (!this.#isClosed) this.#failed(meeting, error)
       }
     }
-    if (phase === 'counting') this.#counting = this.#counting.then(step)
+    if (phase === 'counting') void this.#counting(step)
     else if (phase === 'minutes') this.#listing = this.#listing.then(step)
     else void step()
   }

@@ -1,10 +1,8 @@
 import type { TransactionSql } from 'postgres'
 import type { Result } from '../../belenios/decryption.ts'
 import { sum } from '../../counting/decimal.ts'
-import { inSteps } from '../../counting/in-steps.ts'
 import { inShares } from '../../counting/shares.ts'
 import type { Outcome } from '../assembly/data.ts'
-import { pausesIn } from '../store/pauses.ts'
 import { formatVersion, totalsIn } from './secret/outcome.ts'
 import { takePostalCount } from './secret/postal-store.ts'
 import type { ArchiveFacts, LongFacts } from '../minutes/facts.ts'
@@ -26,6 +24,7 @@ import { findTiebreaker, readVote, type Vote } from './read.ts'
 import { settleTie } from './ties.ts'
 import { closingLines, tallyLines } from '../voting/question.ts'
 import type { Answered } from './put.ts'
+import { inBatches } from '../../db/batches.ts'
 
 /** What the election of a secret vote has come to. */
 export type Decrypted = Readonly<{
@@ -151,12 +150,12 @@ async function storePoll({ tx, vote, by }: Counting, question: Answered): Promis
 async function countByName(counting: Counting, question: Answered): Promise<void> {
   const { tx, vote } = counting
   const { id, ledger } = question
-  const cast = castIn(ledger)
-  await writeChange(tx, vote.meeting, {
-    lines: [],
-    votes: { poll: id, cast: cast.map(({ member, answer }) => ({ member, answer })) },
-  })
-  const outcome = await inSteps(() => outcomeOf(question, vote.rules), pausesIn(tx))
+  for (const cast of inBatches(castIn(ledger)))
+    await writeChange(tx, vote.meeting, {
+      lines: [],
+      votes: { poll: id, cast: cast.map(({ member, answer }) => ({ member, answer })) },
+    })
+  const outcome = outcomeOf(question, vote.rules)
   await storeOutcome(counting, question, outcome)
 }
 
@@ -167,10 +166,7 @@ async function countTotals(counting: Counting, question: Answered, totals: Poole
   if (!ballots) throw new Error('valid votes cannot give the totals of a question')
   await tx`update plenum.poll set totals = ${JSON.stringify(totals)}::text::jsonb where id = ${question.id}`
   const electorate = pooledElectorate(question, totals)
-  const outcome = await inSteps(
-    () => decide(question, ballots, electorate, { rules: vote.rules }),
-    pausesIn(tx),
-  )
+  const outcome = decide(question, ballots, electorate, { rules: vote.rules })
   await storeOutcome(counting, question, outcome)
 }
 
@@ -188,6 +184,6 @@ async function storeOutcome(
   ]
   await writeChange(tx, vote.meeting, { lines, endPoll: { id, ending: 'time', outcome: counted } })
   const chair = counted.tied ? await findTiebreaker(tx, vote) : null
-  for await (const { outcome, lines } of settleTie(question, counted, vote.rules, chair))
+  for (const { outcome, lines } of settleTie(question, counted, vote.rules, chair))
     await writeChange(tx, vote.meeting, { lines, assembly: { outcome: { poll: id, outcome } } })
 }

@@ -13,6 +13,8 @@ import { mayEndEarly, needsWholePeriod } from './data.ts'
 import { haveAllVoted, isDecided } from './decided.ts'
 import { type Answered, mayAnswer, type Putting, withAnswers } from './put.ts'
 import { maxCounted } from './limits.ts'
+import { threaded } from '../../db/threads/threaded.ts'
+import { readAsJson } from '../../db/as-json.ts'
 
 export const readRoll = async (sql: ISql, meeting: number): Promise<Roll> =>
   rollOf((await readAssembly(sql, meeting))?.roll ?? [])
@@ -24,28 +26,31 @@ export async function readLedger(
   question: Question,
   roll: Roll,
 ): Promise<Answered> {
-  const rows = await sql<{ member: MemberId; choice: Choice }[]>`
+  const rows = await readAsJson<{ member: MemberId; choice: Choice }>(
+    sql,
+    sql`
     select member_id member, choice from plenum.written_vote
-    where meeting_id = ${vote.meeting} and item_id = ${question.item} order by member_id`
+    where meeting_id = ${vote.meeting} and item_id = ${question.item} order by member_id`,
+  )
   return withAnswers(vote, question, roll, new Map(rows.map(({ member, choice }) => [member, choice])))
 }
 
-export async function areAllDecided(
-  sql: ISql,
-  vote: Vote,
-  isSettled = vote.terms.endsWhenDecided ? isDecided : haveAllVoted,
-): Promise<boolean> {
-  if (needsWholePeriod(vote.questions, await readIncidentsOf(sql, vote.meeting, ['struck', 'putBack'])))
-    return false
-  const roll = await readRoll(sql, vote.meeting)
-  for (const question of vote.questions)
-    if (!isSettled(await readLedger(sql, vote, question, roll))) return false
-  return true
-}
+export const areAllDecided = threaded(
+  'areAllDecided',
+  async (sql: ISql, vote: Vote, needsEveryVote: boolean = !vote.terms.endsWhenDecided): Promise<boolean> => {
+    if (needsWholePeriod(vote.questions, await readIncidentsOf(sql, vote.meeting, ['struck', 'putBack'])))
+      return false
+    const isSettled = needsEveryVote ? haveAllVoted : isDecided
+    const roll = await readRoll(sql, vote.meeting)
+    for (const question of vote.questions)
+      if (!isSettled(await readLedger(sql, vote, question, roll))) return false
+    return true
+  },
+)
 
 /** Has the clock look again after an officer's act, if no answer is left to come that would do so. Until then the others may still vote. */
 export async function noteIfAllVoted(tx: ISql, vote: Vote): Promise<void> {
-  if (mayEndEarly(vote.terms) && (await areAllDecided(tx, vote, haveAllVoted)))
+  if (mayEndEarly(vote.terms) && (await areAllDecided(tx, vote, true)))
     await tx`update plenum.long_vote set has_news = true where meeting_id = ${vote.meeting} and phase = 'open'`
 }
 

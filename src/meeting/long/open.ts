@@ -32,6 +32,7 @@ import { takeStep } from './steps.ts'
 import { resolveGroups } from './eligibility.ts'
 import { phaseHas } from '../voting/phase-kinds.ts'
 import { watchEditedRivals } from './standing-officers.ts'
+import { threaded } from '../../db/threads/threaded.ts'
 
 const readRoll = async (tx: TransactionSql, meeting: number, as: 'forecast' | 'fixed'): Promise<Roll> =>
   rollOf((await writeAssembly(tx, meeting, { readRoll: as })) ?? [])
@@ -46,19 +47,22 @@ export async function forecast(
 }
 
 /** Throws what would keep the vote from opening. It stores nothing. */
-export async function requireReady(tx: TransactionSql, vote: Vote): Promise<void> {
-  if (vote.questions.length === 0) throw refused('noQuestions')
-  if (!isBefore(vote.now, vote.until) || !isBefore(vote.opens, vote.until)) throw refused('endHasPassed')
-  const { roll, questions } = await forecast(tx, vote)
-  if (vote.terms.names === 'secret') {
-    const { size } = await requireElection(tx, vote, questions, roll)
-    if (vote.phase === 'draft') requireCountable(questions, weightsOn(vote, roll).length, size > 0)
-  }
-  // A vote that members already expect opens all the same, and its ballot warns them.
-  const mustHide =
-    phaseHas(vote.phase, 'isHidden') && vote.terms.names === 'totals' && !vote.terms.sharesMayTell
-  if (mustHide && questions.some((one) => hasTellingShares(vote, one, roll))) throw refused('tellingShares')
-}
+export const requireReady = threaded(
+  'requireReady',
+  async (tx: TransactionSql, vote: Vote): Promise<void> => {
+    if (vote.questions.length === 0) throw refused('noQuestions')
+    if (!isBefore(vote.now, vote.until) || !isBefore(vote.opens, vote.until)) throw refused('endHasPassed')
+    const { roll, questions } = await forecast(tx, vote)
+    if (vote.terms.names === 'secret') {
+      const { size } = await requireElection(tx, vote, questions, roll)
+      if (vote.phase === 'draft') requireCountable(questions, weightsOn(vote, roll).length, size > 0)
+    }
+    // A vote that members already expect opens all the same, and its ballot warns them.
+    const mustHide =
+      phaseHas(vote.phase, 'isHidden') && vote.terms.names === 'totals' && !vote.terms.sharesMayTell
+    if (mustHide && questions.some((one) => hasTellingShares(vote, one, roll))) throw refused('tellingShares')
+  },
+)
 
 /** The names on the ballot, in their final order. */
 function onBallot(question: Question, { rules }: Vote, lot: string): Question | null {
@@ -86,14 +90,17 @@ async function readBallot(
 }
 
 /** Sees to it that the set-up which tellers sign is that of the vote as it would open now. */
-export async function refreshSetup(tx: TransactionSql, vote: Vote): Promise<void> {
-  const { meeting, now } = vote
-  const election = await readElection(tx, meeting)
-  if (!election?.isSigned || howManyDid(election, 'polynomial') < election.tellers.length) return
-  if (isBefore(now, acceptUntil(vote) ?? now)) return await withdrawSetup(tx, meeting)
-  const { roll, questions } = await readBallot(tx, vote, 'forecast', election.lot)
-  await proposeSetup(tx, vote, questions, roll)
-}
+export const refreshSetup = threaded(
+  'refreshSetup',
+  async (tx: TransactionSql, vote: Vote): Promise<void> => {
+    const { meeting, now } = vote
+    const election = await readElection(tx, meeting)
+    if (!election?.isSigned || howManyDid(election, 'polynomial') < election.tellers.length) return
+    if (isBefore(now, acceptUntil(vote) ?? now)) return await withdrawSetup(tx, meeting)
+    const { roll, questions } = await readBallot(tx, vote, 'forecast', election.lot)
+    await proposeSetup(tx, vote, questions, roll)
+  },
+)
 
 /** The period as it stood when the vote should have opened. A vote cannot be late before it has its questions. */
 async function promisedPeriod(tx: TransactionSql, vote: Vote): Promise<Period> {
@@ -107,7 +114,7 @@ async function promisedPeriod(tx: TransactionSql, vote: Vote): Promise<Period> {
 }
 
 /** Fixes the voting list, the rules and the questions, and begins the record. An election without names is withdrawn. */
-export async function openVote(tx: TransactionSql, due: Vote): Promise<void> {
+export const openVote = threaded('openVote', async (tx: TransactionSql, due: Vote): Promise<void> => {
   const { meeting, phase } = due
   // An organiser who is changing who is invited holds this row.
   await tx`select from membership_meeting where id = ${meeting} for no key update`
@@ -149,7 +156,7 @@ export async function openVote(tx: TransactionSql, due: Vote): Promise<void> {
   // Without a seal, the draft of its minutes would not pass the check.
   await sealRecord(tx, (work) => work(), meeting, false)
   await takeStep(tx, vote, step)
-}
+})
 
 /** Hands a draft to the clock, or opens it if its time has come. */
 export async function releaseVote(tx: TransactionSql, vote: Vote): Promise<void> {

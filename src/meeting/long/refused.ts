@@ -1,6 +1,7 @@
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
 import { type ElectionFault, electionFaults } from './secret/data.ts'
 import { type VoteFault, voteFaults } from './data.ts'
+import { keepAcrossThreads } from '../../edge/threads/errors.ts'
 
 /** A request that is turned down. It is thrown, so that its transaction stores nothing. */
 export class Refused extends Error {
@@ -14,6 +15,8 @@ export class Refused extends Error {
     this.status = status
   }
 }
+
+keepAcrossThreads('Refused', Refused)
 
 const faults = { ...voteFaults, ...electionFaults }
 

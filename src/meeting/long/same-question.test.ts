@@ -62,7 +62,7 @@ async function inLongVote({ rules, draft, answers }) {
   const poll = withAnswers(vote, question, roll, new Map(taken))
   let outcome = outcomeOf(poll, rules)
   const lines = []
-  for await (const after of settleTie(poll, outcome, rules, {
+  for (const after of settleTie(poll, outcome, rules, {
     id: chair,
     name: poll.census.presiding?.name ?? 'The chair',
   })) {

@@ -32,6 +32,7 @@ import { possibleActions } from './actions.ts'
 import { phaseHas } from '../voting/phase-kinds.ts'
 import { readErasedRunOffs } from './run-offs.ts'
 import { mayStand } from './eligibility.ts'
+import { readAsJson } from '../../db/as-json.ts'
 
 const electionOf = async (sql: ISql, { meeting, terms }: Vote): Promise<Election | null> =>
   terms.names === 'secret' ? await readElection(sql, meeting) : null
@@ -174,7 +175,9 @@ async function turnoutAtDesk(sql: ISql, vote: Vote, voters: readonly Voter[]): P
 
 export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData> {
   const { meeting, rules } = vote
-  const voters = await tx<Voter[]>`
+  const voters = await readAsJson<Voter>(
+    tx,
+    tx`
     select member_id id, name, trim_scale(weight)::text weight, coalesce(answered, 0) answered, way,
       coalesce(on_paper, '[]') "onPaper"
     from ${votersOf(tx, vote)} v left join (
@@ -185,7 +188,8 @@ export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData
       from plenum.written_vote where meeting_id = ${meeting} group by member_id
       union all select member_id, ${vote.questions.length}::int, 'online', null from plenum.election_credential
       where meeting_id = ${meeting} and ballots > 0) w using (member_id)
-    order by name, member_id`
+    order by name, member_id`,
+  )
   const unlisted = await tx<DeskData['unlisted']>`
     select member_id id, name from (${entitledWithWeights(tx, meeting)}) e
     where not is_voteless and member_id not in (select member_id from ${votersOf(tx, vote)} v) order by name, member_id`

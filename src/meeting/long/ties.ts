@@ -1,9 +1,7 @@
 // Nobody can decide a tie of a long vote after its end, so the count settles those that it can.
 
 import { randomInt } from 'node:crypto'
-import { inSteps } from '../../counting/in-steps.ts'
 import type { Election, Outcome, Rules, Tiebreak } from '../assembly/data.ts'
-import { inSlices } from '../parts/ballot/list.ts'
 import type { SystemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Question } from '../model/poll.ts'
@@ -36,12 +34,12 @@ export const drawsLots = (
   [majority, majorities['persons'] ?? majorities['ordinary']].some((one) => one?.tie === 'lot')
 
 /** Yields the outcome after each casting vote or lot, with its lines. `chair` is the voter whose answer may decide it. */
-export async function* settleTie(
+export function* settleTie(
   question: Answered,
   counted: Outcome,
   rules: Rules,
   chair: Chair | null,
-): AsyncGenerator<{ outcome: Outcome; lines: SystemLine[] }> {
+): Generator<{ outcome: Outcome; lines: SystemLine[] }> {
   const { answers, election, roles, majority } = question
   if (!counted.tied || election?.openTie) return
   if (!election) {
@@ -52,8 +50,7 @@ export async function* settleTie(
   }
   let outcome = counted
   while (outcome.tied && outcome.election && drawsLots(question, election, rules)) {
-    const [before, lot] = [outcome, byLot(outcome.election.runOff)]
-    const drawn = await inSteps(() => afterTiebreak(question, before, lot), inSlices())
+    const drawn = afterTiebreak(question, outcome, byLot(outcome.election.runOff))
     outcome = drawn.outcome
     yield drawn
   }

@@ -1,4 +1,3 @@
-import type { Steps } from '../../counting/ranked.ts'
 import { printable } from '../../edge/text/printable.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { digestText, tellerText } from '../parts/ballot/texts.ts'
@@ -36,7 +35,7 @@ export function closingIn(lines: readonly ChainLine[]): ChainLine | null {
 }
 
 /** Compares facts with their record. `lines` may leave out what members have said. */
-export function* compare(facts: MinutesFacts, lines: readonly ChainLine[]): Steps<Agreement> {
+export function compare(facts: MinutesFacts, lines: readonly ChainLine[]): Agreement {
   const said = lines.filter(({ sender }) => sender === null)
   const closing = closingIn(lines)
   const unclaimed = new Map(
@@ -55,7 +54,7 @@ export function* compare(facts: MinutesFacts, lines: readonly ChainLine[]): Step
   const opening = claim(openingLine(facts))
   const polls = new Map<MinutesPoll, number>()
   for (const poll of facts.polls) {
-    const positions = (yield* pollLines(facts, poll)).map(claim)
+    const positions = pollLines(facts, poll).map(claim)
     const last = positions.at(-1) ?? null
     if (last !== null && !positions.includes(null)) polls.set(poll, last)
     // Until the chair has finished the meeting, the sealed record may end before a poll does.
@@ -63,7 +62,7 @@ export function* compare(facts: MinutesFacts, lines: readonly ChainLine[]): Step
       wrong.push(`${printable(poll.question)}: not what the record has sealed`)
   }
   wrong.push(...Array.from(unclaimed.keys(), (line) => `Nothing in these minutes has the record's "${line}"`))
-  if (closing && closing.text !== (yield* closingLine(facts)).text)
+  if (closing && closing.text !== closingLine(facts).text)
     wrong.push('These are not the facts that the record has sealed at its end')
   const isTold = (poll: MinutesPoll): boolean =>
     polls.has(poll) || (!poll.standing && facts.finished !== null)

@@ -1,4 +1,3 @@
-import { atOnce, type Steps } from '../../counting/ranked.ts'
 import { hexOf } from '../parts/ballot/check.ts'
 import { fromBase64url, toBase64url } from '../parts/ballot/texts.ts'
 import { canonicalChunks } from './canonical.ts'
@@ -30,9 +29,5 @@ export function hashOfKey(key: string): string {
   }
 }
 
-export function* hashInSteps(value: unknown): Steps<string> {
-  return hexOf(hash(...(yield* canonicalChunks(value))))
-}
-
 /** The same as `sha256(canonical(value))`. */
-export const hashOfJson = (value: unknown): string => atOnce(hashInSteps(value))
+export const hashOfJson = (value: unknown): string => hexOf(hash(...canonicalChunks(value)))

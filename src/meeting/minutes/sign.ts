@@ -4,7 +4,13 @@ import type { Signature } from './hashes.ts'
 const kind = 'ed25519'
 
 /** Signs minutes. `key`: the public half, as SPKI in base64url. */
-export type Signer = Readonly<{ key: string; pem: string; sign: (text: string) => Signature }>
+export type Signer = Readonly<{
+  key: string
+  pem: string
+  sign: (text: string) => Signature
+  /** For a thread. It is no field, so that printing the settings cannot show it. */
+  exportPrivateKey: () => string
+}>
 
 const spki = (key: KeyObject): Buffer => key.export({ type: 'spki', format: 'der' })
 
@@ -21,6 +27,7 @@ export function readSigner(pem: string): Signer {
   return {
     key,
     pem: shown.export({ type: 'spki', format: 'pem' }).toString(),
+    exportPrivateKey: () => pem,
     sign: (text) => ({ key, signature: sign(null, Buffer.from(text), own).toString('base64url') }),
   }
 }

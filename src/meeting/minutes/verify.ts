@@ -1,5 +1,4 @@
 import { nameField } from '../../edge/text/json.ts'
-import { atOnce } from '../../counting/ranked.ts'
 import * as v from 'valibot'
 import { printable } from '../../edge/text/printable.ts'
 import { hexOf } from '../parts/ballot/check.ts'
@@ -91,7 +90,7 @@ export async function checkMinutes(
     ...checkNotes(minutes),
   ]
   try {
-    const agreement = atOnce(compare(facts, minutes.lines))
+    const agreement = compare(facts, minutes.lines)
     checks.push(...checkVersions(facts, minutes), ...checkFacts(facts, minutes, agreement))
     const whole = withReports(facts, minutes.notes)
     for (const poll of facts.polls) checks.push(...(await recount(poll, whole)))

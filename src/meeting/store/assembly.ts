@@ -23,6 +23,7 @@ import type { HallVote } from '../voting/data.ts'
 import type { ElectedOffice } from '../parts/office/data.ts'
 import { reviewProxies, tellOfProxy } from '../preparation/proxies.ts'
 import { wordsIn } from '../voting/words.ts'
+import { inBatches } from '../../db/batches.ts'
 
 const json = (value: unknown): string => JSON.stringify(value)
 
@@ -165,8 +166,9 @@ export async function storeMandate(
   )
 }
 
-export async function insertElectors(tx: ISql, poll: number, electors: readonly Elector[]): Promise<void> {
-  await tx`
+export async function insertElectors(tx: ISql, poll: number, all: readonly Elector[]): Promise<void> {
+  for (const electors of inBatches(all))
+    await tx`
     with stored as (
       insert into plenum.elector (poll_id, member_id, holder_id, barred)
       select ${poll}::int, member, holder, barred = 1

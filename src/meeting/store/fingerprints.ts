@@ -2,10 +2,11 @@ import type { TransactionSql } from 'postgres'
 import { closingLine, openingLine, pollLines } from '../minutes/fingerprints.ts'
 import { type LineDraft, type SystemLine, systemLine } from '../model/lines.ts'
 import type { Write } from '../model/writes.ts'
-import { withPauses } from './pauses.ts'
 import { readHead } from './record.ts'
 import { buildListTree } from './ballot-lists.ts'
 import { readBasis, readFacts, readPoll } from './minutes-facts.ts'
+import { threaded } from '../../db/threads/threaded.ts'
+import { sendLongText } from '../../db/long-text.ts'
 
 /** Whether an assembly's write decides something of which the record gets a fingerprint. */
 export const isFingerprinted = ({ endPoll, assembly, state }: Write): boolean =>
@@ -38,10 +39,10 @@ export async function withFingerprints<Changed>(
       const { named } = await buildListTree(poll.ballots)
       added.push(systemLine('listRoot', { number: poll.decision.number, ...named }))
     }
-    if (poll) added.push(...(await withPauses(tx, pollLines(basis, poll))).slice(-1))
+    if (poll) added.push(...pollLines(basis, poll).slice(-1))
   }
   if (state?.to !== 'finished') return [[...lines, ...added], changed]
-  added.push(...(await close(tx, meeting)))
+  added.push(...(await keepClosingFacts(tx, meeting)))
   // The record ends with the line that the meeting is finished.
   return [[...lines.slice(0, -1), ...added, ...lines.slice(-1)], changed]
 }
@@ -70,10 +71,14 @@ async function keepStanding(tx: TransactionSql, poll: number): Promise<void> {
 }
 
 /** Keeps the facts as they are at the end: members go on leaving, and the secretary writing, before they are signed. */
-async function close(tx: TransactionSql, meeting: number): Promise<SystemLine[]> {
-  const found = await readHead(tx, meeting)
-  const facts = found && (await readFacts(tx, (work) => work(), { ...found.head, finished: null }))
-  if (!facts) return []
-  await tx`update plenum.assembly set closing = ${JSON.stringify(facts)} where meeting_id = ${meeting}`
-  return [await withPauses(tx, closingLine(facts))]
-}
+const keepClosingFacts = threaded(
+  'keepClosingFacts',
+  async (tx: TransactionSql, meeting: number): Promise<SystemLine[]> => {
+    const found = await readHead(tx, meeting)
+    const facts = found && (await readFacts(tx, (work) => work(), { ...found.head, finished: null }))
+    if (!facts) return []
+    const { whole } = await sendLongText(tx, JSON.stringify(facts))
+    await tx`update plenum.assembly set closing = ${whole} where meeting_id = ${meeting}`
+    return [closingLine(facts)]
+  },
+)

@@ -1,10 +1,8 @@
-import { setImmediate as nextTurn } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { LRUCache } from 'lru-cache'
 import type { ISql, PendingQuery, Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
-import type { Steps } from '../../counting/ranked.ts'
-import { canonicalChunks } from '../minutes/canonical.ts'
+import { canonical } from '../minutes/canonical.ts'
 import { closingIn, compare } from '../minutes/agreement.ts'
 import type { ChainLine } from '../minutes/chain.ts'
 import type { Minutes, MinutesFacts, Note } from '../minutes/facts.ts'
@@ -15,19 +13,32 @@ import { isSignedBy, sha256 } from '../minutes/hashes.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { faultOfVersions } from '../minutes/versions.ts'
 import { noteApprovals } from './attached-minutes.ts'
-import { withPauses } from './pauses.ts'
 import { readHead, type RecordHead } from './record.ts'
 import { readFacts, sealsOf } from './minutes-facts.ts'
 import { carryReports, readNotes } from './minutes-notes.ts'
 import { readEnd, readRecordChain, sealRecord } from './seals.ts'
-import { finishing } from './finishing.ts'
+import { type Signing, threadedWithSigner } from './threaded.ts'
+import { readLongText, sendLongText } from '../../db/long-text.ts'
 
-type Stored = { version: number; line: number; text: string; key: string | null; signature: string | null }
+/** `writtenBy` is the last transaction that has changed the row, and so perhaps its text. */
+type Stored = {
+  version: number
+  line: number
+  writtenBy: string
+  key: string | null
+  signature: string | null
+}
 
 /** The newest version of a meeting's minutes. */
 const readNewest = (sql: ISql, meeting: number): PendingQuery<Stored[]> => sql<Stored[]>`
-  select version, line_id line, facts "text", key, signature from plenum.minutes
+  select version, line_id line, xmin::text "writtenBy", key, signature from plenum.minutes
   where meeting_id = ${meeting} order by version desc limit 1`
+
+const readText = (sql: ISql, meeting: number, { version }: Stored): Promise<string | null> =>
+  readLongText(
+    sql,
+    sql`select facts from plenum.minutes where meeting_id = ${meeting} and version = ${version}`,
+  )
 
 async function isFinishedAfter(sql: ISql, meeting: number, line: number): Promise<boolean> {
   const later = await sql<{ text: string }[]>`
@@ -47,18 +58,16 @@ async function readFinal(
   const lines: ChainLine[] = []
   for await (const some of readRecordChain(sql, read, meeting, seals.at(-1)?.line))
     lines.push(...some.filter(({ sender }) => sender === null))
-  const [kept] = await read(
-    () =>
-      sql<{ closing: string | null }[]>`select closing from plenum.assembly where meeting_id = ${meeting}`,
+  const kept = await read(() =>
+    readLongText(sql, sql`select closing from plenum.assembly where meeting_id = ${meeting}`),
   )
   // There is no closing line if the site has ended the meeting.
-  const known = kept?.closing && closingIn(lines) ? (JSON.parse(kept.closing) as MinutesFacts) : null
+  const known = kept && closingIn(lines) ? (JSON.parse(kept) as MinutesFacts) : null
   const facts = known ? { ...known, finished, seals } : await readFacts(sql, read, head)
   if (!facts) return null
-  const wrong = [...(await withPauses(sql, compare(facts, lines))).wrong]
+  const wrong = [...compare(facts, lines).wrong]
   // A sealed urn was counted from its stored ballots when it was opened, and opening them all again takes long.
   for (const poll of facts.polls.filter(({ ballots }) => !ballots?.tellers)) {
-    await nextTurn()
     wrong.push(...(await recount(poll, facts)).flatMap(({ ok, text }) => (ok === false ? [text] : [])))
   }
   return { facts, wrong }
@@ -69,7 +78,7 @@ async function readFinal(
  * leads to a new version, which refers to the previous one. Facts that contradict the record are not signed: only then
  * are the minutes returned, with what is wrong.
  */
-export async function writeMinutes(
+async function writeMinutes(
   sql: Sql,
   read: Retry,
   meeting: number,
@@ -77,13 +86,14 @@ export async function writeMinutes(
 ): Promise<Minutes | null> {
   const { head } = (await read(() => readHead(sql, meeting))) ?? {}
   const line = (await read(() => sealsOf(sql, meeting))).at(-1)?.line
-  const [last] = await read(() => readNewest(sql, meeting))
-  if (!head?.final || line === undefined || last?.line === line) return null
+  const [newest] = await read(() => readNewest(sql, meeting))
+  if (!head?.final || line === undefined || newest?.line === line) return null
   const { facts, wrong = [] } = (await readFinal(sql, read, head)) ?? {}
   if (!facts) return null
   // The meeting was reopened and finished meanwhile, so the facts may be those of its later end, which is sealed next.
   if (await read(() => isFinishedAfter(sql, meeting, line))) return null
   if (wrong.length > 0) return { facts, text: null, signature: null, notes: [], wrong }
+  const last = newest && { ...newest, text: (await read(() => readText(sql, meeting, newest))) ?? '' }
   const version = (last?.version ?? 0) + 1
   const signed = {
     ...facts,
@@ -91,13 +101,14 @@ export async function writeMinutes(
     previous: last ? sha256(last.text) : null,
     key: signer?.key ?? null,
   }
-  const text = (await withPauses(sql, canonicalChunks(signed))).join('')
+  const text = canonical(signed)
   const { key = null, signature = null } = signer?.sign(text) ?? {}
   await read(() =>
     sql.begin(async (tx) => {
+      const { whole } = await sendLongText(tx, text)
       const { count } = await tx`
         insert into plenum.minutes (meeting_id, version, line_id, facts, key, signature)
-        values (${meeting}, ${version}, ${line}, ${text}, ${key}, ${signature}) on conflict do nothing`
+        values (${meeting}, ${version}, ${line}, ${whole}, ${key}, ${signature}) on conflict do nothing`
       if (count === 0) return
       if (last) await carryReports(tx, last, facts, signer)
 
@@ -107,17 +118,23 @@ export async function writeMinutes(
   return null
 }
 
+/** Writes the minutes in a thread. Returns why they were refused, or null. */
+export const signMinutes = threadedWithSigner(
+  'signMinutes',
+  async ({ sql, retry, signer }: Signing<Sql>, meeting): Promise<string | null> =>
+    (await writeMinutes(sql, retry, meeting, signer))?.wrong.join('; ') ?? null,
+)
+
 /** What was changed in stored minutes. `end` holds the last two lines of their record. */
-function* damageOf({ facts, text, signature, notes }: Minutes, end: readonly ChainLine[]): Steps<string[]> {
+function damageOf({ facts, text, signature, notes }: Minutes, end: readonly ChainLine[]): string[] {
   const isSigned = signature?.key === facts.key && isSignedBy(text ?? '', signature)
-  yield
   const closing = closingIn(end)
   const hash = sha256(text ?? '')
   const note = forgedNote(facts, hash, notes)
   const fault = faultOfVersions(facts, hash, notes)
   return [
     ...((facts.key !== null || signature) && !isSigned ? ['These are not the facts that were signed'] : []),
-    ...(closing && closing.text !== (yield* closingLine(facts)).text
+    ...(closing && closing.text !== closingLine(facts).text
       ? ['These are not the facts that the record has sealed at its end']
       : []),
     ...(note === null ? [] : [`Note ${note} is not signed by the key of these minutes`]),
@@ -129,26 +146,24 @@ function* damageOf({ facts, text, signature, notes }: Minutes, end: readonly Cha
 type Source = Readonly<{ stored: Stored; notes: Note[]; end: ChainLine[] }>
 
 /** Parsing and checking the minutes of 10,000 takes a second. They are reused only while their source is the same. */
-const checked = new LRUCache<number, { source: Source; minutes: Promise<Minutes> }>({
+const checked = new LRUCache<number, { source: Source; minutes: Minutes }>({
   max: 4,
   ttl: 60_000,
   ttlAutopurge: true,
 })
 
-function* checkSource({ stored, notes, end }: Source): Steps<Minutes> {
-  const { text, key, signature } = stored
-  const signed = key !== null && signature !== null ? { key, signature } : null
-  const read = { facts: JSON.parse(text) as MinutesFacts, text, signature: signed, notes, wrong: [] }
-  yield
-  return { ...read, wrong: yield* damageOf(read, end) }
-}
-
-function minutesFrom(sql: ISql, meeting: number, source: Source): Promise<Minutes> {
+/** Returns null if they have been erased meanwhile. */
+async function minutesFrom(sql: ISql, meeting: number, source: Source): Promise<Minutes | null> {
   const known = checked.get(meeting, { updateAgeOnGet: true })
   if (known && isDeepStrictEqual(known.source, source)) return known.minutes
-  const minutes = withPauses(sql, checkSource(source))
+  const { stored, notes, end } = source
+  const text = await readText(sql, meeting, stored)
+  if (text === null) return null
+  const { key, signature } = stored
+  const signed = key !== null && signature !== null ? { key, signature } : null
+  const read = { facts: JSON.parse(text) as MinutesFacts, text, signature: signed, notes, wrong: [] }
+  const minutes = { ...read, wrong: damageOf(read, end) }
   checked.set(meeting, { source, minutes })
-  minutes.catch(() => checked.delete(meeting))
   return minutes
 }
 
@@ -186,20 +201,18 @@ export async function openMinutes(
     if (!stored || (await read(() => isFinishedAfter(sql, meeting, stored.line)))) return null
     const notes = await read(() => readNotes(sql, meeting, stored.version))
     const end = [...(await read(() => readEnd(sql, meeting, stored.line)))]
-    const minutes = await minutesFrom(sql, meeting, { stored, notes, end })
+    const minutes = await read(() => minutesFrom(sql, meeting, { stored, notes, end }))
     // Compare instants, not strings: the server's time zone may have changed.
-    return isSameTime(minutes.facts.finished, finished) ? minutes : null
+    return minutes && isSameTime(minutes.facts.finished, finished) ? minutes : null
   }
   if (final) {
     const write = async (): Promise<Minutes | null> => {
-      const known = await find()
-      if (known) return known
       // The server stopped before writing the minutes, so write them now.
       const refused =
         (await sealRecord(sql, read, meeting, true)) && (await writeMinutes(sql, read, meeting, signer))
       return refused ?? (await find())
     }
-    const written = (await find()) ?? (await finishing(meeting, write))
+    const written = (await find()) ?? (await write())
     if (written) return written
   }
   const facts = await readFacts(sql, read, head)

@@ -5,7 +5,7 @@ import type { Log } from '../events.ts'
 import type { Fact } from '../model/facts.ts'
 import type { Meeting } from '../model/view.ts'
 import { type Sealed, sealRecord } from './seals.ts'
-import { writeMinutes } from './minutes.ts'
+import { signMinutes } from './minutes.ts'
 import type { SealJob } from '../minutes/minutes.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { finishing } from './finishing.ts'
@@ -164,9 +164,9 @@ export const openSealer = ({
     seal: (isWhole) => sealRecord(sql, retryReading, meeting, isWhole),
     ending: (work) => finishing(meeting, work),
     async finished() {
-      const refused = await writeMinutes(sql, retryReading, meeting, signer)
-      if (refused) log({ level: 'error', event: 'minutesRefused', meeting, reason: refused.wrong.join('; ') })
-      return refused !== null
+      const wrong = await signMinutes({ sql, retry: retryReading, signer }, meeting)
+      if (wrong) log({ level: 'error', event: 'minutesRefused', meeting, reason: wrong })
+      return wrong !== null
     },
     changed(lines) {
       for (const line of lines) log({ level: 'error', event: 'recordChanged', meeting, line })

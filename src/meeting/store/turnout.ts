@@ -6,6 +6,7 @@ import { inShares, millionths } from '../../counting/shares.ts'
 import type { VoteTurnout } from '../long/data.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Decimal } from '../voting/data.ts'
+import { readAsJson } from '../../db/as-json.ts'
 
 type Expression = PendingQuery<Row[]>
 
@@ -67,14 +68,28 @@ export function turnoutOf(participants: readonly Participant[]): VoteTurnout {
   }
 }
 
-/** Counts the fixed voting list. Somebody who was struck off after casting a secret ballot still counts, as their ballot does. */
-export async function readTurnout(sql: ISql, meeting: number): Promise<VoteTurnout> {
-  const participants = await sql<Participant[]>`
+/** SQL for the `Participant`s of the fixed voting list. Somebody who was struck off after casting a secret ballot still counts, as their ballot does. */
+const participantsOf = (sql: ISql, meeting: number): Expression => sql`
     select member_id id, trim_scale(weight)::text weight, struck "isStruck",
       member_id in (select chair_id from plenum.long_vote where meeting_id = ${meeting}) is true "isCastingChair",
       ${hasVoted(sql, sql`${meeting}`, sql`r.member_id`)} "hasAnswered",
       member_id in (select member_id from plenum.written_vote where meeting_id = ${meeting} and received_on is not null
         union all select member_id from plenum.postal_slip where meeting_id = ${meeting} and is_opened) "isOnPaper"
-    from plenum.roll r where meeting_id = ${meeting} order by member_id`
-  return turnoutOf(participants)
+    from plenum.roll r where meeting_id = ${meeting}`
+
+export async function readTurnout(sql: ISql, meeting: number): Promise<VoteTurnout> {
+  return turnoutOf(
+    await readAsJson<Participant>(sql, sql`${participantsOf(sql, meeting)} order by member_id`),
+  )
+}
+
+/** Two numbers of `readTurnout`, without fetching the list. */
+export async function countTurnout(
+  sql: ISql,
+  meeting: number,
+): Promise<Pick<VoteTurnout, 'voters' | 'voted'>> {
+  const [counts] = await sql<[Pick<VoteTurnout, 'voters' | 'voted'>]>`
+    select count(*)::int voters, count(*) filter (where "hasAnswered")::int voted
+    from (${participantsOf(sql, meeting)}) listed where not "isStruck" and not "isCastingChair"`
+  return counts
 }

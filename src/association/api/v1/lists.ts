@@ -1,7 +1,7 @@
 import type { ISql } from 'postgres'
 import * as v from 'valibot'
 import { everyToken, type Program } from '../../../access/caller.ts'
-import { phasesWith, readTurnout } from '../../../meeting/api.ts'
+import { phasesWith, countTurnout } from '../../../meeting/api.ts'
 import { languages } from '../../../texts/languages.ts'
 import { maxSearch } from '../../data.ts'
 import { cursorPattern, readDecisionsWithCursor } from '../../decisions.ts'
@@ -167,7 +167,7 @@ export const listRoutes = [
       const [isRunning] =
         await sql`select from plenum.long_vote where meeting_id = ${id} and phase in ${phasesWith(sql, 'awaitsCount')}`
       if (!isRunning) return { turnout: null }
-      const { voted, voters } = await readTurnout(sql, id)
+      const { voted, voters } = await countTurnout(sql, id)
       return { turnout: { count: voted, entitled: voters } }
     },
   }),

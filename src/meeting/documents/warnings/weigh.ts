@@ -54,7 +54,9 @@ function stakesAt(facts: MinutesFacts, poll: MinutesPoll, { census, barred }: De
   const members = byMember(touchesOf(facts).filter(reaching(facts, poll)))
   if (members.length === 0) return []
   const isLong = facts.long !== undefined
-  const electors = poll.electors && new Map(poll.electors.map((one) => [one.id, one]))
+  const touched = new Set(members.map(([first]) => first?.member))
+  const electors =
+    poll.electors && new Map(poll.electors.filter(({ id }) => touched.has(id)).map((one) => [one.id, one]))
   const attendees = new Map(facts.attendance.map((one) => [one.id, one]))
   const inClass = census.class?.members && new Set(census.class.members)
   const weights = facts.circumstances?.touched?.weights ?? {}

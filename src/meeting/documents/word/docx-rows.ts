@@ -1,8 +1,7 @@
-// The library writes a document in one go, and would hold the server up for seconds with a table of thousands of rows.
+// The library would take seconds to write a table of thousands of rows.
 // So it gets one model row for each table, and that is copied here for all rows, a few at a time.
 
 import { strFromU8, strToU8, unzipSync, Zip, ZipDeflate } from 'fflate'
-import { inSlices } from '../../parts/ballot/list.ts'
 import { markup } from '../../../edge/html/markup.ts'
 
 /** The text of each cell of a model row. Nothing else in a document may have it. */
@@ -35,23 +34,18 @@ function* withRows(xml: string, tables: readonly Rows[]): Generator<string> {
 }
 
 /** Replaces the model rows of a packed document with the rows of these tables, which are in the same order. */
-export async function fillRows(packed: Uint8Array, tables: readonly Rows[]): Promise<Uint8Array> {
+export function fillRows(packed: Uint8Array, tables: readonly Rows[]): Uint8Array {
   const chunks: Uint8Array[] = []
   const zip = new Zip((error, chunk) => {
     if (error) throw error
     chunks.push(chunk)
   })
-  const pause = inSlices()
   for (const [name, bytes] of Object.entries(unzipSync(packed))) {
     if (name.endsWith('/')) continue
     const file = new ZipDeflate(name)
     zip.add(file)
     if (name !== 'word/document.xml') file.push(bytes)
-    else
-      for (const piece of withRows(strFromU8(bytes), tables)) {
-        file.push(strToU8(piece))
-        await pause()
-      }
+    else for (const piece of withRows(strFromU8(bytes), tables)) file.push(strToU8(piece))
     file.push(new Uint8Array(), true)
   }
   zip.end()

@@ -298,5 +298,5 @@ export async function docxOf(
   const tables = blocks.flatMap((block) =>
     block.type === 'table' || block.type === 'grid' ? [block.rows.map((row) => row.map(writable))] : [],
   )
-  return await fillRows(new Uint8Array(await Packer.toArrayBuffer(document)), tables)
+  return fillRows(new Uint8Array(await Packer.toArrayBuffer(document)), tables)
 }

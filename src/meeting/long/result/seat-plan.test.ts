@@ -43,10 +43,10 @@ function randomCount(random: Random, method: (typeof allMethods)[number]): Seats
 }
 
 /** Settles the seats for each of these sets in turn. */
-async function resultAfter(seats: Seats, history: Exclusion[][]) {
+function resultAfter(seats: Seats, history: Exclusion[][]) {
   const rounds = { runOff: null, kept: [], out: [] }
   for (const exclusions of history) {
-    const added = await planSeats({
+    const added = planSeats({
       item,
       seats,
       exclusions,
@@ -67,7 +67,7 @@ const permutationsOf = <One>(all: One[]): One[][] =>
     : all.flatMap((one, n) => permutationsOf(all.toSpliced(n, 1)).map((rest) => [one, ...rest]))
 
 for (const method of allMethods)
-  test(`${method}: the seats depend on who is out, and not on the order or on who was out before`, async () => {
+  test(`${method}: the seats depend on who is out, and not on the order or on who was out before`, () => {
     const random = new Random(seed)
     for (let round = 0; round < 30; round++) {
       const count = randomCount(random, method)
@@ -79,13 +79,13 @@ for (const method of allMethods)
       }))
       const out = all.slice(0, 3)
       const isOut = (name: string): boolean => out.some((one) => one.name === name)
-      const expected = await resultAfter(count, [out])
+      const expected = resultAfter(count, [out])
       assert.deepEqual([...expected.holders, ...expected.runOff].filter(isOut), [])
       assert.ok(expected.holders.length <= count.election!.seats)
       for (const winner of holdersIn(count)) assert.ok(isOut(winner) || expected.holders.includes(winner))
       for (const order of permutationsOf(out)) {
         const history = [all.slice(2, 4), ...order.map((_, n) => order.slice(0, n + 1))]
-        assert.deepEqual(await resultAfter(count, history), expected, `round ${round}`)
+        assert.deepEqual(resultAfter(count, history), expected, `round ${round}`)
       }
     }
   })

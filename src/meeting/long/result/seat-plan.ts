@@ -31,12 +31,11 @@ function nextExclusion({ exclusions, hasRunOff }: SeatInputs, seats: Seats): Exc
 }
 
 /** Goes on from `start` until nobody who is out has a seat or contends for one. */
-async function passOverAll(inputs: SeatInputs, start: readonly Passing[]): Promise<Seats> {
+function passOverAll(inputs: SeatInputs, start: readonly Passing[]): Seats {
   const { item, rounds, lot } = inputs
   const seats = { ...inputs.seats, passings: [...start] }
   for (let next = nextExclusion(inputs, seats); next; next = nextExclusion(inputs, seats)) {
-    const found =
-      withoutSeat(seats, seats.passings, next.name) ?? (await succeed(seats, next.name, rounds, lot))
+    const found = withoutSeat(seats, seats.passings, next.name) ?? succeed(seats, next.name, rounds, lot)
     seats.passings.push({ type: 'passedOver', item, question: seats.question, ...next, ...found })
   }
   return seats
@@ -70,11 +69,11 @@ const resultOf = (seats: Seats): unknown => [holdersIn(seats).toSorted(), runOff
  * The changes that lead to the seats which the count gives without those who are out. Stored passings stay if going on
  * from them gives those same seats. With `bound`, so many of them stay in any case.
  */
-export async function planSeats(inputs: SeatInputs, bound?: number): Promise<SeatChange[]> {
+export function planSeats(inputs: SeatInputs, bound?: number): SeatChange[] {
   const kept = bound ?? countJustified(inputs)
   const stored = inputs.seats.passings
-  const continued = await passOverAll(inputs, stored.slice(0, kept))
-  const afresh = bound !== undefined || kept === 0 ? continued : await passOverAll(inputs, [])
+  const continued = passOverAll(inputs, stored.slice(0, kept))
+  const afresh = bound !== undefined || kept === 0 ? continued : passOverAll(inputs, [])
   return isDeepStrictEqual(resultOf(continued), resultOf(afresh))
     ? [...undoingOf(stored.slice(kept)), ...continued.passings.slice(kept)]
     : [...undoingOf(stored), ...afresh.passings]

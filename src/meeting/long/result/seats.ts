@@ -1,14 +1,12 @@
 // Reads the seats of an election, finds successors, and stores a change. The count itself never changes.
 
 import type { ISql } from 'postgres'
-import { inSteps } from '../../../counting/in-steps.ts'
 import { withoutDirections } from '../../../hub/text.ts'
 import { readMadeRunOffs, wholeRunOffFor } from '../run-offs.ts'
 import type { LaterFacts, Succession } from '../../incidents/kinds.ts'
 import { readSeatChanges, recordIncident } from '../../incidents/store.ts'
 import { holdersOf, type Passing, passingsOn, runOffIn, type SeatChange } from '../../voting/seats.ts'
 import type { Signer } from '../../minutes/sign.ts'
-import { inSlices } from '../../parts/ballot/list.ts'
 import { appendNote } from '../../store/minutes-notes.ts'
 import { type Counted, fillSeats, type Lot, successionOf } from '../../voting/succession.ts'
 import { drawOrder } from '../nominations.ts'
@@ -98,11 +96,11 @@ function chosenByRunOff(seats: Seats, name: string, { runOff, kept, out }: Round
 }
 
 /** Goes by the count alone wherever that gives the right names, so that older verifiers can check the minutes. */
-export async function succeed(seats: Seats, name: string, rounds: Rounds, lot?: Lot): Promise<Succession> {
-  const chosen = await inSteps(() => chosenByRunOff(seats, name, rounds), inSlices())
+export function succeed(seats: Seats, name: string, rounds: Rounds, lot?: Lot): Succession {
+  const chosen = chosenByRunOff(seats, name, rounds)
   const later: LaterFacts = {}
   for (;;) {
-    const found = await inSteps(() => successionOf(seats, seats.passings, name, lot, later), inSlices())
+    const found = successionOf(seats, seats.passings, name, lot, later)
     if (!found) throw refused('noSeat')
     const out = [...found.successors, ...found.tied, ...(found.runOff ?? [])].filter(
       (one) => rounds.out.includes(one) && !chosen.includes(one),

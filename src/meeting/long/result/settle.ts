@@ -115,7 +115,7 @@ async function settle(
       let bound: number | undefined
       if (pass > 0) bound = contest.seats.passings.length
       else if (inputs.hasRunOff) bound = await countBoundByRunOff(tx, contest, inputs)
-      for (const change of await planSeats(inputs, bound)) {
+      for (const change of planSeats(inputs, bound)) {
         await store(contest, change)
         applyChange(contest, change)
         hasChanged = true

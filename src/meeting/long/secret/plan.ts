@@ -12,6 +12,7 @@ import { type Election, howManyDid, readElection } from './read.ts'
 import { requireTellers, weightsOn } from './setup.ts'
 import { watchTellers } from './watch.ts'
 import { phaseHas } from '../../voting/phase-kinds.ts'
+import { threaded } from '../../../db/threads/threaded.ts'
 
 /** The weighing that the vote would have if it opened now. Throws why it could not be secret. */
 export async function forecastWeighing(tx: TransactionSql, vote: Vote): Promise<Weighing> {
@@ -44,42 +45,45 @@ export async function planElection(
   })
 }
 
-async function storeKeyPlan(
-  tx: TransactionSql,
-  vote: Vote,
-  before: Election | null,
-  keys: KeyPlan | undefined,
-): Promise<void> {
-  const { meeting } = vote
-  if (vote.terms.names !== 'secret') {
+const storeKeyPlan = threaded(
+  'storeKeyPlan',
+  async (
+    tx: TransactionSql,
+    vote: Vote,
+    before: Election | null,
+    keys: KeyPlan | undefined,
+  ): Promise<void> => {
+    const { meeting } = vote
+    if (vote.terms.names !== 'secret') {
+      await withdrawSetup(tx, meeting)
+      await tx`delete from plenum.election_teller where meeting_id = ${meeting}`
+      await tx`delete from plenum.election where meeting_id = ${meeting}`
+      return
+    }
+    const { questions, roll } = await forecast(tx, vote)
+    const weights = weightsOn(vote, roll)
+    weighingOf(vote, questions, weights)
+    if (!keys) throw refused('noKeyHolders')
+    requireCountable(questions, weights.length, keys.holders === 'tellers')
+    const { tellers, threshold } = keys.holders === 'server' ? { tellers: [], threshold: 0 } : keys
+    if (keys.holders === 'tellers') await requireTellers(tx, meeting, tellers, threshold)
+    // A certificate names the threshold, the number of tellers, and its place among them.
+    const kept =
+      before?.threshold === threshold && before.size === tellers.length
+        ? before.tellers.flatMap(({ id, place }) => (tellers[place - 1] === id ? [place] : []))
+        : null
+    if (kept?.length === tellers.length) return
     await withdrawSetup(tx, meeting)
-    await tx`delete from plenum.election_teller where meeting_id = ${meeting}`
-    await tx`delete from plenum.election where meeting_id = ${meeting}`
-    return
-  }
-  const { questions, roll } = await forecast(tx, vote)
-  const weights = weightsOn(vote, roll)
-  weighingOf(vote, questions, weights)
-  if (!keys) throw refused('noKeyHolders')
-  requireCountable(questions, weights.length, keys.holders === 'tellers')
-  const { tellers, threshold } = keys.holders === 'server' ? { tellers: [], threshold: 0 } : keys
-  if (keys.holders === 'tellers') await requireTellers(tx, meeting, tellers, threshold)
-  // A certificate names the threshold, the number of tellers, and its place among them.
-  const kept =
-    before?.threshold === threshold && before.size === tellers.length
-      ? before.tellers.flatMap(({ id, place }) => (tellers[place - 1] === id ? [place] : []))
-      : null
-  if (kept?.length === tellers.length) return
-  await withdrawSetup(tx, meeting)
-  await tx`
+    await tx`
     insert into plenum.election (meeting_id, stage, tellers, threshold)
     values (${meeting}, 'ready', ${tellers.length}, ${threshold})
     on conflict (meeting_id) do update set stage = excluded.stage, tellers = excluded.tellers, threshold = excluded.threshold`
-  await tx`delete from plenum.election_teller where meeting_id = ${meeting} and place <> all(${kept ?? []}::int[])`
-  if (tellers.length === 0) return
-  await tx`
+    await tx`delete from plenum.election_teller where meeting_id = ${meeting} and place <> all(${kept ?? []}::int[])`
+    if (tellers.length === 0) return
+    await tx`
     insert into plenum.election_teller (meeting_id, place, member_id)
     select ${meeting}::bigint, place, member from unnest(${tellers}::bigint[]) with ordinality t(member, place)
     on conflict do nothing`
-  await restartExchange(tx, meeting)
-}
+    await restartExchange(tx, meeting)
+  },
+)

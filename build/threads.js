@@ -1,0 +1,66 @@
+// Builds the scripts that the server's threads run. They get them as text, where only Node would have `require`.
+import { readdirSync, readFileSync } from 'node:fs'
+import { deflateSync } from 'node:zlib'
+import { build } from 'esbuild'
+import { fullModuleNames, inAscii } from './program.js'
+import { translationsInside } from './texts.js'
+
+async function buildScript(options) {
+  const { outputFiles, metafile } = await build({
+    write: false,
+    bundle: true,
+    platform: 'node',
+    format: 'cjs',
+    banner: {
+      js: "'use strict';import('node:module').then(({createRequire})=>{const require=createRequire('file:///');",
+    },
+    footer: { js: '})' },
+    legalComments: 'none',
+    metafile: true,
+    logLevel: 'warning',
+    ...options,
+  })
+  return { script: outputFiles[0].text, metafile }
+}
+
+/** The arithmetic of secret elections. */
+export const buildThread = () =>
+  buildScript({
+    entryPoints: ['src/meeting/thread.ts'],
+    minify: true,
+    // libsodium asks for its own address, and does not use it.
+    define: { 'import.meta.url': '"file:///"' },
+  })
+
+/** The file of each function that is declared as threaded, by its name. */
+function findJobs() {
+  const files = new Map()
+  for (const file of readdirSync('src', { recursive: true, encoding: 'utf8' }).sort()) {
+    if (!/(?<!\.test)\.ts$/.test(file)) continue
+    for (const [, name] of readFileSync(`src/${file}`, 'utf8').matchAll(/\bthreaded\w*\(\s*'(\w+)'/g)) {
+      if (files.has(name)) throw new Error(`src/${file} and src/${files.get(name)} both have a job ${name}`)
+      files.set(name, file)
+    }
+  }
+  return files
+}
+
+/** The work over whole voting lists. It is packed, as an idle server holds it, and keeps its names for stack traces. */
+export async function buildJobs(define) {
+  const loaders = Array.from(
+    findJobs(),
+    ([name, file]) => `${name}: () => import(${JSON.stringify(`./${file}`)})`,
+  )
+  const { script, metafile } = await buildScript({
+    stdin: {
+      contents: `import { serveJobs } from './db/threads/threaded.ts'; serveJobs({ ${loaders.join(', ')} })`,
+      resolveDir: 'src',
+    },
+    minifyWhitespace: true,
+    supported: { 'dynamic-import': false },
+    alias: fullModuleNames,
+    plugins: [translationsInside],
+    define,
+  })
+  return { packed: deflateSync(inAscii(script)).toString('base64'), metafile }
+}

@@ -1,0 +1,63 @@
+import { Worker } from 'node:worker_threads'
+import { Channel, type Offer } from './channel.ts'
+
+/** A thread that has had nothing to do for this long gives its memory back. */
+const idleMs = 30_000
+
+/** The code of the error with which work fails if its thread dies. */
+export const threadEndedCode = 'THREAD_ENDED'
+
+type Running<Theirs extends Offer> = Readonly<{ worker: Worker; channel: Channel<Theirs> }>
+
+/** A thread that starts when it is needed, and again after it has died. While idle it does not keep the process alive. */
+export class Thread<Theirs extends Offer> {
+  readonly #script: () => string
+  readonly #own: Offer
+  #running: Running<Theirs> | null = null
+  #users = 0
+  #idleTimer: NodeJS.Timeout | undefined
+
+  /** Its program is given as text. A thread that read the program's file would need a permission, and break in an upgrade. */
+  constructor(script: () => string, own: Offer = {}) {
+    this.#script = script
+    this.#own = own
+  }
+
+  get isIdle(): boolean {
+    return this.#users === 0
+  }
+
+  async use<Result>(work: (channel: Channel<Theirs>) => Promise<Result>): Promise<Result> {
+    clearTimeout(this.#idleTimer)
+    this.#running ??= this.#start()
+    this.#running.worker.ref()
+    this.#users++
+    try {
+      return await work(this.#running.channel)
+    } finally {
+      if (--this.#users === 0) this.#rest()
+    }
+  }
+
+  #start(): Running<Theirs> {
+    const worker = new Worker(this.#script(), { eval: true })
+    const running = { worker, channel: new Channel<Theirs>(worker, this.#own) }
+    worker.on('error', (error: Error) => this.#end(running, error.message))
+    worker.on('exit', (status) => this.#end(running, `its exit status was ${status}`))
+    return running
+  }
+
+  #rest(): void {
+    const running = this.#running
+    if (!running) return
+    running.worker.unref()
+    this.#idleTimer = setTimeout(() => this.#end(running, 'it was idle'), idleMs).unref()
+  }
+
+  #end(running: Running<Theirs>, cause: string): void {
+    if (this.#running !== running) return
+    this.#running = null
+    running.channel.close(Object.assign(new Error(`a thread has ended: ${cause}`), { code: threadEndedCode }))
+    void running.worker.terminate()
+  }
+}

@@ -1,4 +1,4 @@
-import pLimit from 'p-limit'
+import pLimit, { type LimitFunction } from 'p-limit'
 import type { Sql, TransactionSql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
 import { isUnavailable } from '../../db/failure.ts'
@@ -77,8 +77,8 @@ export class VoteClock {
   readonly #retry: Retry
   /** The votes that are being worked on, and those that wait after a failure or before an early end, each with the time to go on. */
   readonly #held = new Map<number, number>()
-  /** Counts take seconds, and must not hold up the ticks. Two run at a time, so that a small vote need not wait for a large one. */
-  readonly #counting = pLimit(2)
+  /** Counts take seconds, and must not hold up the ticks. */
+  readonly #counting: LimitFunction
   /** After an upgrade all minutes are listed, which must not hold up a count. */
   #listing: Promise<void> = Promise.resolve()
   #timer: NodeJS.Timeout | null = null
@@ -88,6 +88,8 @@ export class VoteClock {
   constructor(deps: Deps) {
     this.#deps = deps
     this.#retry = deps.retrier()
+    // A small vote does not wait for a large one, unless other doors leave the meetings few connections.
+    this.#counting = pLimit(deps.sql.options.max > 4 ? 2 : 1)
     void this.#tick()
   }
 

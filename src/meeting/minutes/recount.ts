@@ -195,7 +195,7 @@ function papersOf(
   return areWhole ? { each, all: Number(sum([...weights.values()]) / each) } : null
 }
 
-/** Lets the server, or the page Check, do other work during a long count. */
+/** Lets the page Check do other work during a long count. */
 const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 0))
 
 /** The outcome at the end of the vote, and after each casting vote or lot that the rules allow. */

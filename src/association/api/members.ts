@@ -75,6 +75,12 @@ export const MemberFields = v.object({
   isVoteless: v.optional(v.boolean()),
 })
 
+const JoinedRowFields = v.object({
+  ...v.pick(MemberFields, ['entitled', 'isVoteless']).entries,
+  left: v.nullish(Day),
+  row: v.pipe(v.number(), v.safeInteger()),
+})
+
 const ListedFields = v.object({
   ...v.partial(MemberFields, ['number', 'email', 'weight', 'left']).entries,
   groups: v.nullish(
@@ -85,6 +91,7 @@ const ListedFields = v.object({
   ),
   isPresumed: v.optional(v.boolean()),
   isJoiningVague: v.optional(v.boolean()),
+  joinedRows: v.optional(v.pipe(v.array(JoinedRowFields), v.maxLength(limits.members))),
   row: v.pipe(v.number(), v.safeInteger()),
 })
 

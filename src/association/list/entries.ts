@@ -1,7 +1,6 @@
 import { unguarded } from '../../edge/files/csv.ts'
 import { bareAccount, isNoAccount } from './accounts.ts'
 import { cleaned, isAddress } from './cells.ts'
-import { hasName } from './layout.ts'
 import { limits, ListError, type Note } from './remark.ts'
 import { type Entry, type Layout, placeOf, type Role, roles, type Sheet } from './types.ts'
 import { nameRoles, roleOf } from './words.ts'
@@ -71,7 +70,6 @@ export function entriesOf(sheet: Sheet, layout: Layout, note: Note): Entry[] {
   const headings = rows[header ?? -1]
   const personal = [...nameRoles, 'weight' as const].flatMap((role) => places[role])
   const isCut = cutsOf(sheet, layout, places.email)
-  const needsName = header !== null && hasName(layout.columns)
   // Belenios ends a line early if its weight is 1.
   const missing = header === null && places.email[0] === 0 && places.weight[0] === 2 ? ['', '', '1'] : []
   const fullWidth = Math.max(2, headings?.filter(cleaned).length ?? 0)
@@ -93,9 +91,8 @@ export function entriesOf(sheet: Sheet, layout: Layout, note: Note): Entry[] {
     const line = delimiter === ',' && headings?.length === 1 ? [whole.join(',')] : whole
     const cells = (role: Role): string[] =>
       places[role].map((column) => cellText(line[column] ?? missing[column] ?? '', role, isOwn))
-    const address = needsName ? '' : cells('email').find((cell) => cell.includes('@'))
     const account = bareAccount(cells('account').find((cell) => !isNoAccount(cell, sheet)) ?? '')
-    const name = nameOf(cells) || account || (address ?? '')
+    const name = nameOf(cells) || account || (cells('email').find((cell) => cell.includes('@')) ?? '')
     const hasAddress = line.some((cell) => cell.includes('@'))
     const isMerged = (column: number): boolean => look?.merged.has(placeOf(at, column)) ?? false
     const isHeader = headings && line.every((cell, column) => cleaned(cell) === cleaned(headings[column]))

@@ -119,7 +119,7 @@ test('a list that cannot be read rightly is refused with its row', () => {
     delimiter: ',',
   })
   refused('name,email\nBo,bo@example.org\n"Åsa,asa@example.org\nCy,', 'openQuote', { row: 3 })
-  refused('name,email\nBo,\n,asa@example.org', 'noName', { row: 3 })
+  refused('name,email,notes\nBo,,\n,,asa@example.org', 'noName', { row: 3 })
   refused('number;name\n1,23457E+11;Bo', 'numberRounded')
   refused('name,May vote\nBo,perhaps', 'notYesOrNo')
   refused('number;shares\n7;12', 'noNames')

@@ -1,7 +1,6 @@
 import { isAtMost } from '../../hub/text.ts'
-import { addressKey } from '../../secretariat/mail-address.ts'
 import { unsavedFormula } from '../../workbook/types.ts'
-import { accountKey, noteNumericAccounts, readAccount } from './accounts.ts'
+import { noteNumericAccounts, readAccount } from './accounts.ts'
 import { asidesOf, rowChecksum } from './asides.ts'
 import { addressIn, cleaned, isAddress, isError, isNotAvailable, isNothing, nameAndAddress } from './cells.ts'
 import { entriesOf } from './entries.ts'
@@ -26,7 +25,7 @@ import {
   type Sheet,
 } from './types.ts'
 import { type ColumnReading, readColumns } from './columns.ts'
-import { groupsIn, groupsText } from './groups.ts'
+import { noteLookalikes, onePerPerson } from './same-person.ts'
 
 /** A row that may be a member or not, and how it was taken. `Choices.rows` corrects that. */
 export type Borderline = Readonly<{ row: number; name: string; isMember: boolean }>
@@ -78,7 +77,7 @@ export function readRows(sheet: Sheet, { layout, choices }: ListSetup, today: st
  * @throws ListError
  */
 export function listMembers(source: ListRows, readings: readonly ColumnReading[]): List {
-  const { sheet, layout, entries, borderline, leftOut, hiddenRows, note, noted } = source
+  const { sheet, layout, entries, leftOut, hiddenRows, note, noted } = source
   const { columns } = layout
   const standings = entries.map(standingsOf(source, readings, note))
   const shares = columns.includes('weight')
@@ -105,12 +104,12 @@ export function listMembers(source: ListRows, readings: readonly ColumnReading[]
   })
   if (!hasName(columns) && !listed.some(({ email, account }) => email || account))
     throw new ListError('noNames')
-  const members = onePerNumber(listed, note)
-  noteNamesakes(members, note)
+  const members = onePerPerson(listed, sheet.isOwn === true, note)
+  const borderline = withLookalikes(source.borderline, noteLookalikes(members, note))
   noteNumericAccounts(members, note)
   const unknown = readings
     .flatMap(({ role, values }) => ((role === 'status' || role === 'end') && values?.all) || [])
-    .filter(({ isKnown, meaning }) => !isKnown && meaning === 'votes')
+    .filter(({ isKnown, meaning, word }) => !isKnown && word !== '' && meaning === 'votes')
     .slice(0, 20)
   const hidden = columns.flatMap((role, at) => (role && sheet.look?.hiddenColumns.has(at) ? at : []))
   const remarks: Remark[] = [
@@ -131,6 +130,12 @@ export function listMembers(source: ListRows, readings: readonly ColumnReading[]
     ),
   ]
   return { members, remarks, borderline, leftOut, hiddenRows, columns: readings }
+}
+
+function withLookalikes(borderline: readonly Borderline[], lookalikes: ReadonlySet<Listed>): Borderline[] {
+  const byRow = new Map(borderline.map((one) => [one.row, one]))
+  for (const { row, name } of lookalikes) byRow.set(row, { row, name: shortened(name), isMember: true })
+  return [...byRow.values()].sort((a, b) => a.row - b.row)
 }
 
 const headingOf = ({ rows }: Sheet, { header }: Layout, column: number): string =>
@@ -161,7 +166,8 @@ function memberRows(sheet: Sheet, layout: Layout, choices: Choices, note: Note):
       layout.columns.some((role, at) => role && !isParticular(role) && look.struck.has(placeOf(row - 1, at)))
     const isMember = chosen ?? ((aside ?? 'unsure') === 'unsure' && !(isHidden && choices.skipsHidden))
     if (isHidden) found.hiddenRows++
-    if (name !== '' && (aside || isStruck)) found.borderline.push({ row, name: shortened(name), isMember })
+    if (name !== '' && (aside || isStruck || chosen !== undefined))
+      found.borderline.push({ row, name: shortened(name), isMember })
     if (!isMember) {
       note(isHidden ? 'hiddenSkipped' : 'skipped', row)
       if (name !== '' && (aside === 'caption' || aside === 'sum') && found.leftOut.length < limits.leftOut)
@@ -224,64 +230,4 @@ function personOf(entry: Entry, sheet: Sheet, note: Note): Pick<Listed, 'name' |
     number: number !== undefined && (sheet.isOwn ? number === '' : isNothing(number)) ? null : number,
     email: email ?? (addresses.length > 0 ? null : undefined),
   }
-}
-
-/** Two running memberships give the groups of both, and the earlier day of joining. */
-const ofBoth = ({ groups, joined }: Listed, later: Listed): Partial<Listed> => ({
-  ...(groups && { groups: groupsText([groups, later.groups].flatMap(groupsIn)) }),
-  ...(joined && joined <= (later.joined ?? joined) && { joined }),
-})
-
-const addressOf = ({ email }: Listed): string => (email ? addressKey(email) : '')
-
-const dayMs = 86_400_000
-
-/** A membership that follows another without a gap began with that one. */
-function withRenewals(member: Listed, memberships: readonly Listed[]): Listed {
-  let { joined } = member
-  if (!joined) return member
-  for (const one of memberships.toSorted((a, b) => (b.joined ?? '').localeCompare(a.joined ?? '')))
-    if (one.joined && one.left && one.joined < joined && Date.parse(one.left) + dayMs >= Date.parse(joined))
-      joined = one.joined
-  return { ...member, joined }
-}
-
-/** Some programs export a row for each membership. Those of one number and one name are one member. */
-function onePerNumber(listed: readonly Listed[], note: Note): Listed[] {
-  const members: Listed[] = []
-  const places = new Map<string, number>()
-  const repeated = new Map<number, Listed[]>()
-  for (const member of listed) {
-    const { number, name, weight, row } = member
-    const place = number ? places.get(number) : undefined
-    const earlier = members[place ?? -1]
-    if (place === undefined || !earlier) {
-      if (number) places.set(number, members.length)
-      members.push(member)
-    } else if (earlier.name !== name || addressOf(earlier) !== addressOf(member) || weight !== undefined)
-      throw new ListError('numberTwice', { first: earlier.row, second: row, number: number ?? '' })
-    else {
-      note('joined', row)
-      if (!repeated.get(place)?.push(member)) repeated.set(place, [earlier, member])
-      if (member.entitled || (member.isVoteless && !earlier.entitled))
-        members[place] = { ...member, ...(earlier.entitled && ofBoth(earlier, member)), row: earlier.row }
-    }
-  }
-  return members.map((member, place) => {
-    const memberships = repeated.get(place)
-    return memberships ? withRenewals(member, memberships) : member
-  })
-}
-
-function noteNamesakes(members: readonly Listed[], note: Note): void {
-  const twice = (among: readonly Listed[], keyOf: (member: Listed) => string): Listed[] => {
-    const counts = new Map<string, number>()
-    for (const key of among.map(keyOf)) counts.set(key, (counts.get(key) ?? 0) + 1)
-    return among.filter((member) => counts.get(keyOf(member)) !== 1)
-  }
-  const namesakes = twice(members, ({ name }) => name.toLowerCase())
-  const doubles = new Set(twice(namesakes, (member) => `${member.name.toLowerCase()}\n${addressOf(member)}`))
-  for (const member of namesakes) note(doubles.has(member) ? 'doubles' : 'namesakes', member.row)
-  const withAccounts = members.filter(({ account }) => account)
-  for (const { row } of twice(withAccounts, ({ account }) => accountKey(account))) note('sharedAccount', row)
 }

@@ -121,7 +121,7 @@ export type DateOrder = (typeof dateOrders)[number]
 /** `key` is the value in lower case, and empty for an empty cell. */
 export type ValueChoice = Readonly<{ key: string; meaning: Meaning; group: string | null }>
 
-/** How an earlier import read the column of this heading. `seen` has the checksums of an unused column's values. */
+/** How an earlier import read the column of this heading. Nothing reads `seen`, but released programs expect the field. */
 export type RememberedColumn = Readonly<{
   heading: string
   role: Role | null
@@ -170,6 +170,13 @@ export type ListSetup = Readonly<{ layout: Layout; choices: Choices }>
 export type ListSource = ListSetup &
   Readonly<{ sheet: Sheet; today: string; entries: readonly Entry[]; captions: ReadonlyMap<Entry, string> }>
 
+type JoinedRow = Readonly<{
+  row: number
+  entitled: boolean
+  isVoteless?: boolean | undefined
+  left?: string | null | undefined
+}>
+
 /** A member as a list has them. A field is absent if the list has no such column; `row` counts from 1. */
 export type Listed = Readonly<{
   row: number
@@ -186,5 +193,7 @@ export type Listed = Readonly<{
   isPresumed?: boolean | undefined
   /** The list names only this year or month for their joining, so `joined` is today. An earlier day of this year stays stored. */
   isJoiningVague?: boolean | undefined
+  /** The rows that were joined, if only a name and an address say that they are one person. */
+  joinedRows?: readonly JoinedRow[] | undefined
 }> &
   SomeParticulars

@@ -1,8 +1,10 @@
 import { addressKey, keptSpelling } from '../../secretariat/mail-address.ts'
-import { accountKey } from '../list/accounts.ts'
+import { accountKey, bareAccount } from '../list/accounts.ts'
 import { particularsIn } from '../list/particulars.ts'
 import type { Listed, Particulars } from '../list/types.ts'
 import { type KnownGroup, regrouping } from '../list/groups.ts'
+import { isNamedByAddress } from '../list/same-person.ts'
+import { type Pair, pairNamesakes, type RecordUses, takeDuplicates } from './duplicates.ts'
 
 /** A member as the association has them. */
 export type Member = Readonly<{
@@ -37,7 +39,8 @@ export type Doubt = Readonly<{
   isSame: boolean | null
 }>
 
-export type Change = Readonly<{ before: Known; after: Known }>
+/** `isDuplicate`: the record is gone, but the person stays a member by another. */
+export type Change = Readonly<{ before: Known; after: Known; isDuplicate?: true }>
 
 /**
  * What an import does. `gone` are no longer invited; `freed` only give up a number or an account that somebody else has now. `voteless` had
@@ -85,7 +88,16 @@ function sharedAccounts(list: readonly Listed[]): Set<string> {
 /** A list without names gives each member their account as one. */
 const isNamedByAccount = (person: Person): boolean => accountKey(person.name) === accountOf(person)
 
-const isNamedByAddress = (person: Person): boolean => addressKey(person.name) === emailOf(person)
+/** An earlier release took a bulleted account for a name. */
+const accountOrBulletOf = (person: Person): string =>
+  accountOf(person) ||
+  (person.email || bareAccount(person.name) === person.name ? '' : accountKey(bareAccount(person.name)))
+
+/** A row without a name leaves the member the one that they have. */
+function keepsName(listed: Listed, before: Member): boolean {
+  if (isNamedByAccount(listed)) return accountKey(bareAccount(before.name)) !== accountOrBulletOf(before)
+  return isNamedByAddress(listed) && !isNamedByAddress(before)
+}
 
 /** Another number or another account may be a namesake's. */
 const mayBeNamesake = (listed: Listed, member: Member): boolean =>
@@ -102,6 +114,7 @@ export function planImport(
     today,
     groups = [],
     fromSite,
+    uses = new Map(),
   }: Readonly<{
     answers: Answers
     keepsOthers: boolean
@@ -109,10 +122,11 @@ export function planImport(
     groups?: KnownGroup[]
     /** The members whose number is their id at the site that the list comes from. */
     fromSite?: ReadonlySet<number> | undefined
+    uses?: RecordUses
   }>,
 ): Plan {
   const [rows, others] = [new Set(list), new Set(members)]
-  const pairs: [Listed, Member][] = []
+  const pairs: Pair[] = []
   const doubts: Doubt[] = []
   const strangers: Listed[] = []
 
@@ -121,7 +135,7 @@ export function planImport(
     keyOf: (person: Person) => string,
     doubtOf: (listed: Listed, member: Member, rivals: number) => Doubt['sign'] | 'apart' | null,
   ): void {
-    if (others.size === 0) return
+    if (others.size === 0 || rows.size === 0) return
     const waiting = new Map<string, Member[]>()
     for (const member of [...others].reverse()) {
       const key = keyOf(member)
@@ -137,7 +151,7 @@ export function planImport(
       const isSame = sign === null ? true : (answers[listed.row] ?? null)
       if (sign !== null) doubts.push({ listed, member, sign, isSame })
       if (isSame !== false) others.delete(member)
-      if (isSame === true) pairs.push([listed, member])
+      if (isSame === true) pairs.push({ listed, member })
       if (isSame === false) strangers.push(listed)
     }
   }
@@ -154,7 +168,7 @@ export function planImport(
   // A column that merely counts the rows gives each number to somebody else after the first change.
   pair(numberOf, (listed, member) => (nameOf(listed) === nameOf(member) ? null : 'apart'))
   pair(digitsOf, (listed, member) => (nameOf(listed) === nameOf(member) ? null : 'apart'))
-  pair(accountOf, (listed, member) =>
+  pair(accountOrBulletOf, (listed, member) =>
     !isRenumbered(listed, member) &&
     (nameOf(listed) === nameOf(member) || [listed, member].some(isNamedByAccount))
       ? null
@@ -168,6 +182,11 @@ export function planImport(
   pair(emailOf, (listed, member) =>
     isNamedByAccount(listed) && isNamedByAddress(member) && !mayBeNamesake(listed, member) ? null : 'apart',
   )
+  pair(emailOf, (listed, member, rivals) =>
+    isNamedByAddress(listed) && rivals === 0 && !mayBeNamesake(listed, member) ? null : 'apart',
+  )
+  const duplicates = takeDuplicates(pairs, others, uses)
+  for (const further of pairNamesakes(pairs, others)) pairs.push(further)
   pair(numberOf, (listed, member) =>
     isAlike(listed, member) || (fromSite?.has(member.id) && answers[listed.row] !== false) ? null : 'number',
   )
@@ -184,25 +203,27 @@ export function planImport(
     return member.number !== null && numbers.has(member.number) ? { ...rest, number: null } : rest
   }
   const regrouped = regrouping(groups, list)
-  const changes = pairs.map(([listed, before]) => ({
-    before,
-    after: updated(free(before), regrouped(listed, before.groups), before, today),
-  }))
+  const changes = pairs.map(({ listed, member: before, groups: ofAll }) => {
+    const member = free(ofAll ? { ...before, groups: ofAll } : before)
+    return { before, after: updated(member, regrouped(listed, member.groups), before, today) }
+  })
   const changed = changes.filter(({ before, after }) => JSON.stringify(before) !== JSON.stringify(after))
   const isGone = (member: Known): boolean => isInvited(member) && !keepsOthers
   return {
     added: [...rows, ...strangers].map((one) => regrouped(one)).sort((a, b) => a.row - b.row),
     changed,
-    gone: [...others]
-      .filter(isGone)
-      .map((before) => ({ before, after: { ...free(before), entitled: false, isUnlisted: true } })),
-    freed: [...others]
+    gone: [...others, ...duplicates].filter(isGone).map((before) => ({
+      before,
+      after: { ...free(before), entitled: false, isUnlisted: true },
+      ...(duplicates.has(before) && { isDuplicate: true }),
+    })),
+    freed: [...others, ...duplicates]
       .filter((one) => !isGone(one) && free(one) !== one)
       .map((before) => ({ before, after: free(before) })),
     voteless: changes
-      .filter(({ after }, at) => !after.entitled && pairs[at]?.[0].entitled)
+      .filter(({ after }, at) => !after.entitled && pairs[at]?.listed.entitled)
       .map(({ after }) => after),
-    relisted: pairs.flatMap(([, member]: [Listed, Known]) => (member.isUnlisted ? member.id : [])),
+    relisted: pairs.flatMap(({ member }) => (member.isUnlisted ? member.id : [])),
     doubts: doubts.sort((a, b) => a.listed.row - b.listed.row),
     unchanged: changes.length - changed.length,
   }
@@ -227,7 +248,7 @@ function updated(member: Known, listed: Listed, before: Member, today: string): 
     ...particularsIn(listed),
     ...(keepsJoining && { joined }),
     ...(listed.account !== undefined && { account: listed.account }),
-    name: isNamedByAccount(listed) && !isNamedByAccount(before) ? before.name : name,
+    name: keepsName(listed, before) ? before.name : name,
     number: isShortened ? member.number : (number ?? member.number),
     email: keptSpelling(member.email, email),
     weight,

@@ -10,7 +10,7 @@ import { readDay } from '../list/read-day.ts'
 import type { Question } from '../list/unused.ts'
 import { fewValues, type ListedValue } from '../list/values.ts'
 import type { Plan } from './match.ts'
-import { changeLine, columnName, doubtLine, personLine, valueLine } from './words.ts'
+import { changeLine, columnName, doubtLine, goneLine, personLine, valueLine } from './words.ts'
 
 const t = catalogue('members', english)('en')
 
@@ -29,6 +29,8 @@ const remedies: Partial<Record<Remark['code'], string>> = {
   hiddenRow: '-no-member hidden leaves hidden rows out.',
   struckOut: '-no-member ROWS leaves rows out.',
   perhapsNoMember: '-no-member ROWS leaves rows out.',
+  doubles: '-no-member ROWS leaves rows out.',
+  sharedAccount: '-no-member ROWS leaves rows out.',
   unknownStatus: 'If they may not, name the status with -no-vote, or with -left if they have left.',
 }
 
@@ -163,7 +165,7 @@ export function planLines({ added, changed, gone, freed, voteless, doubts, uncha
   return [
     ...added.map((one) => `new: ${bare(personLine(one))}${detail(one)}`),
     ...[...changed, ...freed].map((one) => `changed: ${bare(changeLine(one, t))}`),
-    ...gone.map(({ before }) => `gone: ${bare(personLine(before))}`),
+    ...gone.map((one) => `gone: ${bare(goneLine(one, t))}`),
     ...voteless.map((one) => `still without a vote: ${bare(personLine(one))}`),
     ...open.map((one) => `doubtful: ${bare(doubtLine(one, t))}`),
     `${added.length} new, ${changed.length + freed.length} changed, ${gone.length} gone, ${open.length} doubtful, ${unchanged} unchanged`,

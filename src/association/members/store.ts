@@ -15,6 +15,7 @@ import { logChanges, touchedBy } from './touched.ts'
 import type { Found, ImportRequest, RightsChange } from './data.ts'
 import { limits, ListError } from '../list/remark.ts'
 import { isInvited, type Known, type Plan, planImport } from './match.ts'
+import type { RecordUses } from './duplicates.ts'
 import { compareRights } from './rights.ts'
 import { readGroupNames, type Regrouped, storeListedGroups, requirePlannableGroups } from './groups.ts'
 import { confirmSiteIds, readSiteMembers } from './site-ids.ts'
@@ -118,6 +119,18 @@ export async function updateMembers(tx: ISql, given: readonly Known[], organiser
     from given g where m.member_id = g.id`
 }
 
+/** In meetings that are not finished, a vote that was cast weighs most, then the chair, then a link that was opened. */
+async function readRecordUses(sql: ISql): Promise<RecordUses> {
+  const rows = await sql<{ id: number; weight: number }[]>`
+    select member_id::int id, sum(distinct weight)::int weight from (
+      select meeting_id, member_id, 4 weight from plenum.written_vote
+      union all select meeting_id, member_id, 2 from membership_meeting_meetingadmins
+      union all select k.meeting_id, k.member_id, 1 from membership_membermeetingkey k
+        join plenum.invitation i on i.key_id = k.id where i.used_at is not null) uses
+    where meeting_id in (select id from membership_meeting where state < 2) group by 1`
+  return new Map(rows.map(({ id, weight }) => [id, weight]))
+}
+
 export type PlannedImport = Readonly<{ plan: Plan; stamp: string; touched: Touched[]; rights: RightsChange }>
 
 /** What a list would change. `stamp` is another as soon as any member is. */
@@ -126,12 +139,10 @@ export async function planOf(sql: ISql, request: ImportRequest): Promise<Planned
   const before = await readMembers(sql)
   const today = todayIn((await readSettings(sql)).zone)
   const fromSite = request.hasStableIds ? await readSiteMembers(sql) : undefined
-  const plan = planImport(before, request.members, {
-    ...request,
-    today,
-    fromSite,
-    groups: await readGroupNames(sql),
-  })
+  const options = { ...request, today, fromSite, groups: await readGroupNames(sql) }
+  let plan = planImport(before, request.members, options)
+  if (plan.gone.some(({ isDuplicate }) => isDuplicate))
+    plan = planImport(before, request.members, { ...options, uses: await readRecordUses(sql) })
   const staying = before.filter(isInvited).length - plan.gone.length
   if (staying + plan.added.length > limits.members) throw new ListError('tooMany', { most: limits.members })
   const hash = createHash('sha256')

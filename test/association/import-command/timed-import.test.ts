@@ -174,3 +174,17 @@ test('organisers are asked when stored shares overrule the decimal mark or the c
     assert.ok((await needs()).some(({ values }) => values.columns === heading))
   }
 })
+
+test('a chair who is stored twice keeps the record that chairs, and -max-gone does not count the other', async () => {
+  await assertImport('eligible_voters:\n- no\n- null', 0, /^new: no\nnew: null$/m)
+  const kim = { name: 'Kim Aho', email: 'kim@example.org' }
+  const [, chair] = await club.addMembers([kim, kim])
+  await club.schedule(chair)
+  const list = 'Name,Email,GitHub\n,,no\n,,@null\nKim Aho,kim@example.org,\nKim Aho,kim@example.org,'
+  await assertImport(list, 0, /^gone: Kim Aho .* stored twice/m, '-max-gone', '0')
+  const { members } = await club.ok('GET', '/members?search=Kim')
+  assert.deepEqual(
+    members.flatMap(({ id, entitled }) => (entitled ? id : [])),
+    [chair],
+  )
+})

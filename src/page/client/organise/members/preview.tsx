@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import type { Preview, RightsChange, Some } from '../../../../association/members/data.ts'
 import type { Answers } from '../../../../association/members/match.ts'
-import { changeLine, doubtLine, personLine } from '../../../../association/members/words.ts'
+import { changeLine, doubtLine, goneLine, personLine } from '../../../../association/members/words.ts'
 import { t } from './texts.ts'
 
 /** Asks for each doubtful row whether it is the member whom it resembles. */
@@ -83,11 +83,7 @@ export function Changes({ preview }: { preview: Preview }): JSX.Element {
       .join(' – ')
   return (
     <>
-      <Group
-        title={t('gone', { count: gone.count })}
-        some={gone}
-        lineOf={({ before }) => personLine(before)}
-      />
+      <Group title={t('gone', { count: gone.count })} some={gone} lineOf={(one) => goneLine(one, t)} />
       <Group
         title={t('changed', { count: changed.count })}
         some={changed}

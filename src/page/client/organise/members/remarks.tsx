@@ -12,10 +12,13 @@ export function Remarks({ list, choices, onChange }: Props): JSX.Element {
   const { hiddenRows, borderline, members } = list
   // The columns show what each status means.
   const remarks = list.remarks.filter(({ code }) => code !== 'unknownStatus')
+  const joined = members.flatMap(({ name, joinedRows = [] }) => joinedRows.map(({ row }) => ({ row, name })))
   const namesIn = (rows = ''): string => {
     const wanted = new Set(rows.split(', ').map(Number))
     return [
-      ...new Set([...members, ...borderline].flatMap(({ row, name }) => (wanted.has(row) ? name : []))),
+      ...new Set(
+        [...members, ...borderline, ...joined].flatMap(({ row, name }) => (wanted.has(row) ? name : [])),
+      ),
     ].join(' · ')
   }
   return (

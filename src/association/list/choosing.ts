@@ -46,6 +46,9 @@ export function chooseValue(setup: ListSetup, { at, values }: ColumnReading, val
   return changeColumn(chooseRole(setup, at, 'groups'), at, replaceIn(values?.all))
 }
 
+export const confirmColumns = (setup: ListSetup, columns: readonly ColumnReading[]): ListSetup =>
+  columns.reduce((before, { at }) => changeColumn(before, at, { isConfirmed: true }), setup)
+
 /** Uses these unused columns as statuses, and keeps them in doubt. */
 export const proposeStatuses = (setup: ListSetup, columns: readonly ColumnReading[]): ListSetup =>
   columns.reduce(

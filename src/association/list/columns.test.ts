@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { fileOf } from '../../../test/support/lists.ts'
 import { planImport } from '../members/match.ts'
 import { changeColumn, chooseRole, chooseValue } from './choosing.ts'
+import { countQuestions } from './columns.ts'
 import { readList } from './list.ts'
 import { choicesToRemember, recallSetup } from './remembered.ts'
 import { sheetOfText } from './sheets.ts'
@@ -64,7 +65,6 @@ for (const [name, at, ...right] of [
   ['inscription', 3, '2014-07-16', '2026-12-20'],
   ['start-date', 2, '2010-01-01', '2026-12-20'],
   ['began', 3, '2013-05-14', '2026-12-20'],
-  ['two-dates', 3, '2004-09-15'],
 ] as const)
   test(`${name}.csv is asked for its day of joining, and the answer gives it`, () => {
     const list = exported(name)
@@ -72,6 +72,13 @@ for (const [name, at, ...right] of [
     list.setRole(at, 'joined')
     assert.deepEqual(list.field('joined'), right)
   })
+
+test('a second day of joining is not suggested, and can be chosen', () => {
+  const list = exported('two-dates')
+  assert.deepEqual(list.doubts(), [])
+  list.setRole(3, 'joined')
+  assert.deepEqual(list.field('joined'), ['2004-09-15'])
+})
 
 test('numbers of plots are not taken for shares', () => {
   const suggested = (heading: string) =>
@@ -81,7 +88,7 @@ test('numbers of plots are not taken for shares', () => {
 
 test('ticks and categories are offered, and become groups', () => {
   const ticks = exported('ticks')
-  assert.deepEqual(ticks.doubts(), ['Board: groups', 'Committee: groups', 'Youth: groups'])
+  assert.deepEqual(ticks.doubts(), ['Board: groups', 'Youth: groups'])
   for (const at of [2, 3, 4]) ticks.setRole(at, 'groups')
   assert.deepEqual(ticks.field('groups'), ['Board; Committee', 'Committee; Youth', 'Youth'])
   const french = exported('inscription')
@@ -99,6 +106,52 @@ test('several titles can mean one group', () => {
   for (const title of ['chair', 'treasurer']) list.setValue(1, title, 'votes', 'Board')
   assert.deepEqual(list.field('groups'), ['Board', 'Board', null])
 })
+
+test('offices are one group, but committees are several', () => {
+  const groupsOf = (heading: string, ...cells: string[]) => {
+    const list = open([`Name,${heading}`, ...cells.map((cell, at) => `Ada Berg${at},${cell}`)].join('\n'))
+    list.setRole(1, 'groups')
+    return list.field('groups').join()
+  }
+  assert.equal(
+    groupsOf('Committee', 'Chair', 'Hon. Secretary', 'Member', ''),
+    'Committee,Committee,Committee,',
+  )
+  assert.equal(
+    groupsOf('Vorstand', '1. Vorsitzende', 'Kassenwart', 'Beisitzer', '', ''),
+    'Vorstand,Vorstand,Vorstand,,',
+  )
+  assert.equal(groupsOf('Role', 'Chair', 'Member', 'Member', 'Treasurer'), 'Role,,,Role')
+  assert.equal(groupsOf('Committee', 'Finance', 'Social', ''), 'Finance,Social,')
+  assert.equal(groupsOf('Groups', 'Chair', 'Treasurer', 'Choir'), 'Chair,Treasurer,Choir')
+})
+
+test('a column of one value is asked about only when it gets another', () => {
+  assert.deepEqual([exported('noise').doubts(), exported('noise').standings()], [[], 'votes votes left'])
+  const list = 'Name,Category\nAda Berg,Full\nBo Dahl,Full'
+  assert.deepEqual(open(list, open(list).remember()).doubts(), [])
+  assert.deepEqual(open(`${list}\nCy Ek,Junior`, open(list).remember()).doubts(), ['Category: status'])
+})
+
+test('guesses that decide who votes or is invited are asked about, once', () => {
+  for (const [text, ...doubts] of [
+    [fileOf('exports/empty-status.csv').toString(), 'Membership status: values'],
+    [fileOf('exports/contacts.csv').toString(), 'Membership enabled: values', 'Membership status: values'],
+    [fileOf('exports/account-yes-no.csv').toString(), 'Account: groups'],
+    ['Name,Membership enabled\nAda Berg,Yes\nBo Dahl,', 'Membership enabled: values'],
+    ['Name\nAda Berg\nFormer members\nBo Dahl', ': values'],
+  ]) {
+    assert.deepEqual(open(text!).doubts(), doubts)
+    assert.deepEqual(open(text!, open(text!).remember()).doubts(), [])
+  }
+})
+
+for (const name of ['wild-apricot', 'clubexpress', 'civicrm-wide', 'clubdesk'])
+  test(`${name}.csv has at most five questions, and one is about the status`, () => {
+    const { columns } = exported(name).read()
+    assert.ok(countQuestions(columns) <= 5, exported(name).doubts().join())
+    assert.ok(columns.some(({ role, doubt }) => role === 'status' && doubt))
+  })
 
 test('a date is in doubt exactly if its column can be read in two ways', () => {
   const isInDoubt = (...cells: string[]) =>
@@ -153,10 +206,10 @@ test('the next list is asked only about new columns and new values', () => {
   assert.deepEqual(moved.field('joined'), ['2021-05-06', null])
 
   const grown = open(
-    'Name;Category;From;Fleet;Phone\nAda Berg;Cadet;25/06/2021;Tern;0123456\nBo Dahl;Full;;Gull;',
+    'Name;Category;From;Fleet;Phone\nAda Berg;Cadet;25/06/2021;Tern;0123456\nBo Dahl;Full;;Gull;0654321',
     kept,
   )
-  assert.deepEqual(grown.doubts(), ['Category: values', 'From: dates', 'Fleet: status', 'Phone: new'])
+  assert.deepEqual(grown.doubts(), ['Category: values', 'From: dates', 'Phone: new'])
   assert.equal(open('Name;Category\nDi Fry;Junior', grown.remember()).standings(), 'voteless')
 })
 

@@ -29,10 +29,6 @@ export type ColumnReading = Column &
     doubt: ColumnDoubt | null
   }>
 
-/** A 16-bit checksum. It tells a new value of an unused column from a known one, and is too short to hold an account number. */
-export const checksumOf = (key: string): number =>
-  Array.from(key).reduce((sum, letter) => (sum * 263 + (letter.codePointAt(0) ?? 0)) % 65_521, 0)
-
 function samplesOf({ rows }: Sheet, start: number, at: number): string[] {
   const samples = new Set<string>()
   let filled = 0
@@ -62,9 +58,22 @@ export function listColumns(sheet: Sheet, layout: Layout, choices: Choices): Col
   }))
 }
 
-/** Whether an unused column is empty, or has only what programs write for that. */
-export const isBlankColumn = ({ role, question, samples }: Omit<ColumnReading, 'doubt'>): boolean =>
-  role === null && question === null && samples.every((cell) => isNothing(cell) || isZeroDate(cell))
+/** Whether an unused column says the same of everybody, or nothing. */
+export const isUniform = ({ role, question, samples }: Omit<ColumnReading, 'doubt'>): boolean =>
+  role === null &&
+  question === null &&
+  samples.filter((cell) => !isNothing(cell) && !isZeroDate(cell)).length < 2
+
+/** The unused columns in doubt that are unlikely to decide who votes. If there are several, they share one question. */
+export function askedTogether(columns: readonly ColumnReading[]): ColumnReading[] {
+  const minor = columns.filter(
+    ({ role, doubt, question }) => role === null && doubt && !question?.needsAnswer,
+  )
+  return minor.length > 1 ? minor : []
+}
+
+export const countQuestions = (columns: readonly ColumnReading[]): number =>
+  columns.filter(({ doubt }) => doubt).length - Math.max(0, askedTogether(columns).length - 1)
 
 function findDoubt(column: Omit<ColumnReading, 'doubt'>): ColumnDoubt | null {
   const { role, heading, choice, values, dates, question } = column
@@ -72,18 +81,14 @@ function findDoubt(column: Omit<ColumnReading, 'doubt'>): ColumnDoubt | null {
   if (dates?.isInDoubt && (!choice.isConfirmed || dates.order === null)) return 'dates'
   if (choice.isConfirmed || column.samples.length === 0) return null
   if (role === null) {
-    if (origin === 'chosen' || isBlankColumn(column)) return null
-    if (remembered)
-      return values?.all.some(({ key }) => key && !remembered.seen.includes(checksumOf(key)))
-        ? 'values'
-        : null
+    if (origin === 'chosen' || remembered || isUniform(column)) return null
     if (question) return 'unused'
     return origin === 'new' ? 'new' : null
   }
   const unknown = values?.all.filter(({ isKnown }) => !isKnown) ?? []
   const isWorthAsking =
     role !== 'groups' ||
-    unknown.length <= fewValues ||
+    (unknown.length <= fewValues && values?.all.length !== 1) ||
     unknown.some(({ meaning, isOverruled }) => meaning !== 'votes' || isOverruled)
   if ((unknown.length > 0 && isWorthAsking) || origin === 'proposed') return 'values'
   const isByContent = hasName([role]) && heading !== '' && roleOf(heading) === null
@@ -93,6 +98,7 @@ function findDoubt(column: Omit<ColumnReading, 'doubt'>): ColumnDoubt | null {
 function readUnused(column: Column, source: ListSource): Pick<ColumnReading, 'values' | 'question'> {
   if (column.samples.length === 0 || source.sheet.isOwn) return { values: null, question: null }
   const counted = readValues(column, source)
+  if (counted?.all.length === 1 && source.entries.length > 1) return { values: null, question: null }
   const values = counted && areCategories(counted.all) ? counted : null
   const question = questionAbout(column, source, values !== null)
   return { values, question }

@@ -2,20 +2,15 @@
 import { accountKey, bareAccount } from './accounts.ts'
 import { addressIn, cleaned, isNothing, isNumberLike, isPhone, nameAndAddress } from './cells.ts'
 import { readDate } from './dates.ts'
-import { groupsIn } from './groups.ts'
-import { isInGroup, knownRowsOf, nameKey, pickAgreeing } from './known-rows.ts'
+import { knownRowsOf, nameKey, pickAgreeing } from './known-rows.ts'
 import type { KnownRow, Layout, Role, Sheet, StoredMember } from './types.ts'
 import { fractionOf, readWeight } from './weights.ts'
-import { isNo, isYes, type Named, roleOf } from './words.ts'
+import { type Named, roleOf } from './words.ts'
 
 type Columns = Layout['columns']
 
-/** `named` is what each of the `headings` says. Both are empty for a list without any. */
-type KnownTable = Readonly<{
-  rows: readonly KnownRow[]
-  headings: readonly string[]
-  named: readonly (Named | null)[]
-}>
+/** `named` is what each heading says. It is empty for a list without any. */
+type KnownTable = Readonly<{ rows: readonly KnownRow[]; named: readonly (Named | null)[] }>
 
 function cellAt({ line }: KnownRow, at: number): string {
   const cell = cleaned(line[at])
@@ -169,30 +164,13 @@ function settleNames(table: KnownTable, columns: Columns): Columns {
   return columns.map((role, at) => parts[chosen.indexOf(at)] ?? (isNamePart(role) ? null : role))
 }
 
-/** Ticks under a heading such as "Committee" are taken for a group only while few members have one. */
-function settleGroups(table: KnownTable, columns: Columns): Columns {
-  return columns.map((role, at) => {
-    if (table.named[at]?.role !== 'groups' || (role !== null && role !== 'groups')) return role
-    const cells = filledCells(table, at)
-    const isTick = (cell: string): boolean => (isYes(cell) || isNo(cell)) && !/\d/.test(cell)
-    const couldGiveGroup = cells.every(isTick) ? isYes : (cell: string): boolean => cell !== ''
-    const ticked = table.rows.filter((row) => couldGiveGroup(cellAt(row, at)))
-    if (!areOftenOdd(cells, (cell) => isTick(cell) && couldGiveGroup(cell))) return role
-    const isStored = table.rows.some((row) =>
-      [table.headings[at] ?? '', ...groupsIn(cellAt(row, at))].some((name) => isInGroup(row.member, name)),
-    )
-    // A single tick that is not stored is the first of its group.
-    return isStored ? 'groups' : ticked.length > 1 ? null : role
-  })
-}
-
 /** Corrects the guessed roles where other ones give what is stored about the known rows. */
 export function settleColumns(sheet: Sheet, layout: Layout): Layout {
   const rows = knownRowsOf(sheet).filter(({ at }) => at >= layout.start)
   if (rows.length === 0) return layout
   const headings = (sheet.rows[layout.header ?? -1] ?? []).slice(0, layout.columns.length).map(cleaned)
-  const table = { rows, headings, named: headings.map(roleOf) }
-  let columns = settleGroups(table, settleNames(table, layout.columns))
+  const table = { rows, named: headings.map(roleOf) }
+  let columns = settleNames(table, layout.columns)
   for (const role of Object.keys(givesValue) as ComparedRole[]) columns = settleRole(table, columns, role)
   return { ...layout, columns }
 }

@@ -39,6 +39,7 @@ function belies({ role, doubt }: Named, cells: readonly string[], before: readon
   const mostly = (test: (cell: string) => boolean): boolean => cells.filter(test).length > cells.length / 2
   if (role === 'organisation' || role === 'email' || (role === 'name' && doubt === 2))
     return mostly((cell) => isYes(cell) || isNo(cell))
+  if (role === 'groups') return mostly(isAddressLike)
   if (isParticular(role)) return mostly((cell) => isAddressLike(cell) || (isYes(cell) && cell !== '1'))
   // A bare "Account" may be that of a bank, or a customer's name.
   if (role === 'account')

@@ -1,6 +1,6 @@
 // Keeps an organiser's choices by heading, and applies them to the next list.
 import { cleaned, isAddress } from './cells.ts'
-import { checksumOf, type ColumnReading, isBlankColumn } from './columns.ts'
+import { type ColumnReading, isUniform } from './columns.ts'
 import { guessLayout, hasName } from './layout.ts'
 import { limits } from './remark.ts'
 import {
@@ -29,13 +29,13 @@ function headingKeys(row: readonly string[] = []): string[] {
   })
 }
 
-/** The row with the most remembered headings, if they are at least half of it and it beats the guess. */
+/** The row with the most remembered headings, if they are three or half of it, and it beats the guess. */
 function findHeader(sheet: Sheet, known: ReadonlyMap<string, RememberedColumn>): number | undefined {
   const scores = sheet.rows.slice(0, headerRows).map((row, index) => {
     if (sheet.known?.has(index) || row.some((cell) => isAddress(cleaned(cell)))) return 0
     const keys = headingKeys(row).filter((_, at) => cleaned(row[at]) !== '')
     const found = keys.filter((key) => known.has(key)).length
-    return found * 2 >= keys.length ? found : 0
+    return found > 2 || found * 2 >= keys.length ? found : 0
   })
   const best = Math.max(0, ...scores)
   const isEnough = best > 1 || (best === 1 && guessLayout(sheet).header === null)
@@ -94,22 +94,21 @@ export function choicesToRemember(
   return columns.flatMap((column) => {
     const { at, role, choice, values, dates } = column
     const heading = at === captionColumn ? captionKey : keys[at]
-    // Nobody has judged a column that is empty.
-    if (heading === undefined || (isBlankColumn(column) && choice.origin !== 'chosen')) return []
+    // Nobody has judged a column that was not asked about for having one value.
+    if (heading === undefined || (isUniform(column) && choice.origin !== 'chosen')) return []
     const present = (values?.all ?? [])
       .slice(0, limits.values)
       .filter(({ key, group }) => Math.max(key.length, group?.length ?? 0) <= limits.value)
       .map(({ key, meaning, group }) => ({ key, meaning, group }))
     const absent =
       choice.remembered?.values.filter(({ key }) => !present.some((one) => one.key === key)) ?? []
-    const seen = new Set([...present.map(({ key }) => checksumOf(key)), ...(choice.remembered?.seen ?? [])])
     return {
       heading,
       role,
       dates: dates?.order ?? undefined,
       decimal: role === 'weight' ? choices.decimal : undefined,
       values: role === null ? [] : [...present, ...absent].slice(0, limits.values),
-      seen: role === null ? [...seen].slice(0, limits.values) : [],
+      seen: [],
     }
   })
 }

@@ -21,7 +21,9 @@ export function standingsOf(
     columns.flatMap(({ role, values }) => (roles.includes(role) && values?.all) || [])
   const inGrace = new Set(valuesOf('status').filter(({ word }) => isGrace(word)))
   const unreadable = new Set(
-    valuesOf('entitled', 'former').filter(({ isKnown, word }) => !isKnown && !isYes(word) && !isNo(word)),
+    valuesOf('entitled', 'former').filter(
+      ({ isKnown, word }) => !isKnown && word !== '' && !isYes(word) && !isNo(word),
+    ),
   )
 
   function endOf(cell: string, row: number, dates: ColumnDates | null): string {

@@ -4,7 +4,7 @@ import { isSixDigits, isZeroDate, readDate, readMonth } from './dates.ts'
 import type { Column as ListColumn, ListSource, Role } from './types.ts'
 import { fewValues, type ListedValue } from './values.ts'
 import { amountOf } from './weights.ts'
-import { hintsOf, isFormerStatus, isNo, isVotelessStatus, isYes } from './words.ts'
+import { areOffices, hintsOf, isFormerStatus, isNo, isVotelessStatus, isYes } from './words.ts'
 
 /** Does this column hold `role`? `needsAnswer`: that is likely, and no other column has the role. */
 export type Question = Readonly<{
@@ -101,6 +101,7 @@ function asWords(column: Column): Guess {
   const words = [...new Set(column.sample)]
   const hints = hintsOf(column.heading)
   if (words.length > fewValues || !words.every((word) => /^\p{L}/u.test(word))) return null
+  if (areOffices(words)) return { role: 'groups', isLikely: false }
   if (hints.vote && (words.length > 1 || column.hasGaps)) return { role: 'status', isLikely: true }
   return words.some((word) => isFormerStatus(word) || isVotelessStatus(word))
     ? { role: 'status', isLikely: !hints.other }
@@ -118,7 +119,7 @@ export function areCategories(values: readonly ListedValue[]): boolean {
   return values.some(({ count }) => count > 1) || (filled.length <= 6 && !filled.every(isNumber))
 }
 
-/** What to ask about an unused column, if anything. One of dates or of few values is always asked about. */
+/** What to ask about an unused column, if anything. A role that another column has is suggested only if that is likely. */
 export function questionAbout(
   { at, heading }: ListColumn,
   { entries, layout, today }: ListSource,
@@ -136,8 +137,12 @@ export function questionAbout(
   const share = (raw.length / entries.length) * (sample.length / scanned)
   const column = { heading, sample, hasGaps: share < 1, isSparse: share <= 0.5, all: () => filled(raw) }
   const guess = asYesOrNo(column) ?? asDates(column, today) ?? asShares(column) ?? asWords(column)
-  const isTaken = guess !== null && layout.columns.includes(guess.role)
-  if (!guess || (isTaken && !guess.isLikely && (guess.role === 'weight' || guess.role === 'email')))
-    return hasFewValues ? { role: 'status', needsAnswer: false } : null
-  return { role: guess.role, needsAnswer: guess.isLikely && !isTaken }
+  const openQuestion: Question = { role: 'status', needsAnswer: false }
+  if (!guess) return hasFewValues ? openQuestion : null
+  const { role, isLikely } = guess
+  const isTaken = role !== 'groups' && layout.columns.includes(role)
+  if (!isTaken || isLikely) return { role, needsAnswer: isLikely && !isTaken }
+  if (role === 'joined' || role === 'born') return null
+  // A second column of last days could still take votes away.
+  return hasFewValues || role === 'end' ? openQuestion : null
 }

@@ -12,7 +12,19 @@ import {
   type Meaning,
   type ValueChoice,
 } from './types.ts'
-import { asksIfActive, isFormerStatus, isMembersStatus, isNo, isVotelessStatus, isYes } from './words.ts'
+import {
+  areOffices,
+  asksIfActive,
+  isFormerStatus,
+  isMembersStatus,
+  isNo,
+  isOffice,
+  isVotelessStatus,
+  isYes,
+  mayAskIfActive,
+  namesCommittee,
+  roleOf,
+} from './words.ts'
 
 export type ListedValue = ValueChoice &
   Readonly<{
@@ -81,13 +93,53 @@ const isSystemGroup = (word: string): boolean => /^\* (?:myContacts|starred)$/.t
 
 type Counted = { word: string; count: number }
 
-/** Whether a column of groups has ticks under the name of one group. */
-function hasTicks(counted: readonly Counted[], { at, heading }: Column, { sheet }: ListSource): boolean {
-  const guess = counted.every(({ word }) => word === '' || isYes(word) || isNo(word))
-  return pickAgreeing(knownRowsOf(sheet), [guess, !guess], (areTicks, { line, member }) => {
+const isTick = (word: string): boolean => isYes(word) || isNo(word)
+
+/** Whether the cells that pass `isMark` stand for the group of their heading, rather than for groups of their own. */
+const marksOneGroup = (
+  guess: boolean,
+  isMark: (cell: string) => boolean,
+  { at, heading }: Column,
+  { sheet }: ListSource,
+): boolean =>
+  pickAgreeing(knownRowsOf(sheet), [guess, !guess], (isOne, { line, member }) => {
     const cell = cellText(line[at] ?? '', 'groups')
-    return isYes(cell) && isInGroup(member, areTicks ? heading : cell)
+    return isInGroup(member, isOne ? heading : cell) && isMark(cell)
   })
+
+/** Returns the group of each word. Ticks and offices mean one group, which the heading names. */
+function groupGuesser(
+  counted: readonly Counted[],
+  column: Column,
+  source: ListSource,
+): (word: string) => string | null {
+  const { role, heading } = column
+  if (role !== 'groups') return () => null
+  if (source.sheet.isOwn) return (word) => word || null
+  const words = counted.flatMap(({ word }) => word || [])
+  const isCommittee = namesCommittee(heading)
+  // Under "Groups" each value is a group, even beside offices.
+  const mayHoldOffices = isCommittee || (heading !== '' && roleOf(heading) === null)
+  if (mayHoldOffices && marksOneGroup(areOffices(words), isOffice, column, source)) {
+    // Under "Role" the commonest other word, such as "Member", is for those who hold no office.
+    const [usual] = counted.filter(({ word }) => !isOffice(word)).sort((a, b) => b.count - a.count)
+    return (word) => (word === '' || isNo(word) || (!isCommittee && word === usual?.word) ? null : heading)
+  }
+  const areTicks = marksOneGroup(words.every(isTick), isYes, column, source)
+  return (word) => {
+    if (areTicks && isTick(word)) return (isYes(word) && heading) || null
+    return word === '' || isSystemGroup(word) ? null : word
+  }
+}
+
+/** Whether a guess needs no question. */
+function isPlainGuess(word: string, guess: Meaning | null, { at, role, heading }: Column): boolean {
+  // A group may be called "Past" and still consist of members, and a caption may be somebody's name.
+  if (role === 'groups' || at === captionColumn) return guess === 'votes'
+  // In a list of contacts these two are not members at all.
+  if (role === 'status' && word === '') return false
+  if (role === 'entitled' && guess === 'voteless') return !mayAskIfActive(heading)
+  return guess !== null
 }
 
 /** A group whose stored members vote takes no vote away, whatever it is called. Its meaning is then unknown. */
@@ -107,31 +159,23 @@ function interpret(
   column: Column,
   source: ListSource,
 ): Omit<ColumnValues, 'inRow'> {
-  const { role, heading, choice } = column
-  const { isOwn } = source.sheet
+  const { role, choice } = column
   const kept = choice.remembered?.values ?? []
-  const areTicks = role === 'groups' && !isOwn && hasTicks(counted, column, source)
-  const guessGroup = (word: string, meaning: Meaning | null): string | null => {
-    if (role !== 'groups') return null
-    if (areTicks && (isYes(word) || isNo(word))) return (isYes(word) && heading) || null
-    return word === '' || meaning === 'left' || (!isOwn && isSystemGroup(word)) ? null : word
-  }
+  const guessGroup = groupGuesser(counted, column, source)
   const read = counted.map(({ word, count }) => {
     const key = keyOf(word)
     const chosen = choice.values?.find((one) => one.key === key)
     const remembered = kept.find((one) => one.key === key)
-    const isTick = areTicks && (isYes(word) || isNo(word))
-    const byWord = isTick ? 'votes' : guessMeaning(word, column, source)
+    const isMark = role === 'groups' && isTick(word) && guessGroup(word) !== word
+    const byWord = isMark ? 'votes' : guessMeaning(word, column, source)
     const guessed = role === 'groups' ? settleGroupMeaning(byWord, word, source) : byWord
     const isOverruled = guessed !== byWord
     const flagged = role === null ? undefined : flaggedMeaning(word, source.choices)
     const given = chosen?.meaning ?? flagged ?? remembered?.meaning
-    const { group } = chosen ?? remembered ?? { group: guessGroup(word, guessed) }
+    const { group } = chosen ?? remembered ?? { group: guessed === 'left' ? null : guessGroup(word) }
     const isSettled = given !== undefined || choice.isConfirmed === true
-    // A group may be called "Past" or "Anciens", and still consist of members.
-    const isPlain = role === 'groups' ? guessed === 'votes' : guessed !== null
     const isNew = kept.length > 0 && (word !== '' || role === 'status')
-    const isKnown = isSettled || (isPlain && !isNew)
+    const isKnown = isSettled || (isPlainGuess(word, guessed, column) && !isNew)
     return {
       key,
       word,

@@ -187,7 +187,7 @@ const hints = {
   vote: /vot|voix|(?<!zu|be)stimm|wahlber|\bstem|\brost|g[lł]os|hlas|\baani|szavaz|eligib/,
   shares:
     /share|anteil|tantiem|millie|millesim|quote ?part|quotit|coefic|participa[ct]i|andel|aandeel|breuk|udzia|podil|osuus|fracao|permil|per ?cent|pro[zc]ent|po(?:u)?rcent|ownership|entitlement|weight|gewicht|\b(?:parts|units|mea)\b/,
-  end: /\b(?:until|till?|to|t o m|thru|through|bis|end(?:e|s|ed)?|fin|fine|hasta|tot|ate|jusqu)\b|expir|leav|left|last day|resign|exit|terminat|cancel|lapse|austr[ie]|ausge[st]|kundig|ablauf|sortie|depart\b|quitt|baja|vencim|caduc|uttr|utgar|slut|\beind|opzeg|verval|scaden|cessa|saida|u[dt]meld/,
+  end: /\b(?:until|till?|to(?= date$|$)|t o m|thru|through|bis|end(?:e|s|ed)?|fin|fine|hasta|tot|ate|jusqu)\b|expir|leav|left|last day|resign|exit|terminat|cancel|lapse|austr[ie]|ausge[st]|kundig|ablauf|sortie|depart\b|quitt|baja|vencim|caduc|uttr|utgar|slut|\beind|opzeg|verval|scaden|cessa|saida|u[dt]meld/,
   money:
     /fee|dues|amount|price|cost|balance|donat|beitrag|betrag|kosten|spende|cotis|montant|tarif|avgift|belopp|importe|saldo|discount|rabat|remise/,
   other:
@@ -240,6 +240,19 @@ export const isVotelessStatus = isStatus(
 
 /** Under such a heading a "no" is about the membership, not only about the vote. */
 export const asksIfActive = is(anyOf('(?:is)?active|enabled'))
+
+/** Under "Membership enabled" a "no" may be about either. */
+export const mayAskIfActive = (heading: string): boolean =>
+  !asksIfActive(heading) && asksIfActive(plain(heading).replace(whose, ''))
+
+export const isOffice = (cell: string): boolean =>
+  /chair|pr[ae]sident|vorsitz|ordforande|se[ck]ret[ae]r|schriftfuhr|treasurer|tresori|tesorer|kass(?:enwart|ier|or)|schatzmeist/.test(
+    plain(cell),
+  )
+
+export const areOffices = (words: readonly string[]): boolean => words.filter(isOffice).length > 1
+
+export const namesCommittee = (heading: string): boolean => /\b(?:committee|gremium)\b/.test(plain(heading))
 
 /** In its period of grace a membership goes on, though its end date has passed. */
 export const isGrace = is(anyOf('grace'))

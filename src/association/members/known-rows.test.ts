@@ -89,6 +89,19 @@ test('a word among ticks renames no group', () => {
   assert.deepEqual(changedNames(again(list, `${list}\nDi Ek;Chair`)), [])
 })
 
+test('a changed cell that looks like a heading changes no member', () => {
+  assert.equal(again(exported('notices-first'), exported('notices-second')).plan.unchanged, 4)
+})
+
+test('offices stay the groups that they are stored as', () => {
+  const list = 'Name;Committee\nAda Berg;Chair\nBo Lind;Treasurer\nCy Holm;'
+  assert.deepEqual(
+    changedNames(importText(list, storedEarlier(list, { groups: 'Chair' }, { groups: 'Treasurer' }))),
+    [],
+  )
+  assert.deepEqual(changedNames(again(list, list.replace('Treasurer', ''))), ['Bo Lind'])
+})
+
 test('a real change is not explained away', () => {
   for (const [heading, before, after] of [
     ['Status', 'Active', 'Resigned'],

@@ -5,7 +5,7 @@ import type { List } from '../list/list.ts'
 import { type Remark, shortened } from '../list/remark.ts'
 import { dateOrders, type Layout, type ListSource, type Sheet } from '../list/types.ts'
 import { withRole } from '../list/choosing.ts'
-import type { ColumnReading } from '../list/columns.ts'
+import { askedTogether, type ColumnReading } from '../list/columns.ts'
 import { readDay } from '../list/read-day.ts'
 import type { Question } from '../list/unused.ts'
 import { fewValues, type ListedValue } from '../list/values.ts'
@@ -140,14 +140,21 @@ function questionOf(column: ColumnReading, file: ReadFile): string {
   return `has dates whose order is not certain: ${cell} is ${readings.join(', or ')}.`
 }
 
-/** A question for each column that is in doubt, with the flags that answer it. */
-export const questionLines = (columns: readonly ColumnReading[], file: ReadFile): string[] =>
-  columns
-    .filter(({ doubt }) => doubt !== null)
-    .map(
-      (column) =>
-        `question: ${bare(`The column “${column.heading === '' && column.at >= 0 ? column.at + 1 : columnName(column, t)}” ${questionOf(column, file)}`)}`,
+const quotedName = (column: ColumnReading): string =>
+  `“${column.heading === '' && column.at >= 0 ? column.at + 1 : columnName(column, t)}”`
+
+/** The questions about the columns that are in doubt, with the flags that answer them. */
+export function questionLines(columns: readonly ColumnReading[], file: ReadFile): string[] {
+  const together = askedTogether(columns)
+  const lines = columns
+    .filter((column) => column.doubt !== null && !together.includes(column))
+    .map((column) => `The column ${quotedName(column)} ${questionOf(column, file)}`)
+  if (together.length > 0)
+    lines.push(
+      `The columns ${together.map(quotedName).join(', ')} are not used. Does one decide who votes? If not, give ${columnsFlag(file.layout.columns)}; if so, put its role, such as status, in the place of its skip.`,
     )
+  return lines.map((line) => `question: ${bare(line)}`)
+}
 
 /** Names the column that is read as the member number, and how to skip it. */
 export function numberAdvice({ rows }: Sheet, { header, columns }: Layout): string {

@@ -4,6 +4,7 @@ import type { Locator, Page } from 'playwright-core'
 import { openAssociation } from '../../../support/association.ts'
 import { assertAccessible, launchChromium, noChromium, picture } from '../../../support/browser.ts'
 import { assertInSight, button, laptop, press, settled, smallPhone } from '../../../support/in-sight.ts'
+import { fileOf } from '../../../support/lists.ts'
 import { scrollAndPress } from '../../../support/preparing.ts'
 import { currentRuntime } from '../../../support/server.ts'
 
@@ -184,6 +185,42 @@ suite('the columns of an import', { skip }, async () => {
       await club.db.sql`truncate plenum.import_column`
       assert.deepEqual(await storedMembers(), ['Ada Berg, votes, 2019-03-05', 'Bo Dahl, votes, 2021-11-20'])
     })
+
+  for (const viewport of [smallPhone, laptop])
+    test(`one press leaves the other columns of a wide export unused, at ${viewport.width} pixels`, async (t) => {
+      await club.db.sql`truncate plenum.import_column`
+      const page = await club.visit(t, browser, 'members', { viewport })
+      await chooseList(page, [fileOf('exports/wild-apricot.csv').toString()])
+      await assertInSight(button(page, '4 questions are open'))
+      await answer(page, [
+        ['Membership enabled', 'Meaning of “No”', 'Has left'],
+        ['Membership level', right],
+        ['Membership status', 'Meaning of “Pending - New”', 'Has left'],
+        ['Membership status', right],
+      ])
+      await press(button(page, '1 question is open'))
+      await picture(page, `import-wide-${viewport.width}`)
+      await press(button(page, 'Leave them all unused'))
+      await scrollAndPress(page.getByText(/^Other columns/))
+      await picture(page, `import-wide-unfolded-${viewport.width}`)
+      await press(button(page, 'Import 32 members'))
+      await page.getByText('32 members, of whom 32 may vote.').waitFor()
+    })
+
+  test('the parser of YAML is loaded only for such a file', async (t) => {
+    const page = await club.visit(t, browser, 'members', { viewport: smallPhone })
+    await button(page, 'Choose a file').waitFor()
+    const loaded = page.waitForRequest(/file=yaml-/)
+    await chooseList(page, ['eligible_voters:', '- ada', '- @bo'])
+    await loaded
+    await assertInSight(page.getByText('The YAML cannot be read at line 3.'))
+    await chooseList(page, ['eligible_voters:', '- no', '- null', '- 0123', '- No'])
+    await assertInSight(page.getByText('3 members, 3 may vote'))
+    await picture(page, 'import-yaml')
+    await press(button(page, 'Import 3 members'))
+    await page.getByText('Imported: 3 new').waitFor()
+    assert.deepEqual(await storedMembers(), ['0123, votes', 'no, votes', 'null, votes'])
+  })
 
   test('a long list shows the steps of its preview', async (t) => {
     const page = await club.visit(t, browser, 'members', { viewport: smallPhone })

@@ -1,7 +1,8 @@
 import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
 import { cleaned } from '../../../../association/list/cells.ts'
-import { changeColumn, chooseRole } from '../../../../association/list/choosing.ts'
-import type { ColumnReading } from '../../../../association/list/columns.ts'
+import { changeColumn, chooseRole, confirmColumns } from '../../../../association/list/choosing.ts'
+import { askedTogether, type ColumnReading } from '../../../../association/list/columns.ts'
 import { readDay } from '../../../../association/list/read-day.ts'
 import { shortened } from '../../../../association/list/remark.ts'
 import {
@@ -19,18 +20,62 @@ import { t } from './texts.ts'
 
 type ColumnProps = ValuesProps & { sheet: Sheet; today: string }
 
-/** Every column with its samples, its role, and how its values are read. */
-export function Columns({
-  columns,
-  ...props
-}: Omit<ColumnProps, 'column'> & { columns: readonly ColumnReading[] }): JSX.Element {
+type ColumnsProps = Omit<ColumnProps, 'column'> & { columns: readonly ColumnReading[] }
+
+/** More unused columns than this are folded away. */
+const fewUnused = 5
+
+/** The used columns and those with a question of their own, and then the others. */
+export function Columns({ columns, ...props }: ColumnsProps): JSX.Element {
+  const together = askedTogether(columns)
+  const shown = columns.filter(({ heading, samples, role }) => heading !== '' || samples.length > 0 || role)
+  const isAside = (column: ColumnReading): boolean =>
+    !column.role && (!column.doubt || together.includes(column))
+  // A column keeps its place when it is answered, or it would move from under the hand.
+  const [asidePlaces] = useState(
+    () => new Set(shown.every(isAside) ? [] : shown.filter(isAside).map(({ at }) => at)),
+  )
+  const others = shown.filter(({ at }) => asidePlaces.has(at))
+  const isBrief = others.length > fewUnused
+  const isUnfolded = !isBrief || others.some((column) => !isAside(column))
+  const listOf = (some: readonly ColumnReading[]): JSX.Element => (
+    <ul class="list-columns">
+      {some.map((column) => (
+        <Column
+          key={column.at}
+          column={isBrief && together.includes(column) ? { ...column, doubt: null } : column}
+          {...props}
+        />
+      ))}
+    </ul>
+  )
+  return (
+    <>
+      {listOf(shown.filter(({ at }) => !asidePlaces.has(at)))}
+      {together.length > 0 && <UnusedQuestion columns={columns} {...props} />}
+      {others.length > 0 && (
+        <details class="group" ref={(details) => void (isUnfolded && details?.setAttribute('open', ''))}>
+          <summary>{t('otherColumns', { count: others.length })}</summary>
+          {listOf(others)}
+        </details>
+      )}
+    </>
+  )
+}
+
+function UnusedQuestion({ columns, setup, onChange }: ColumnsProps): JSX.Element {
+  const unused = columns.filter(({ role, doubt }) => !role && doubt)
   return (
     <ul class="list-columns">
-      {columns
-        .filter(({ heading, samples, role }) => heading !== '' || samples.length > 0 || role)
-        .map((column) => (
-          <Column key={column.at} column={column} {...props} />
-        ))}
+      <li data-open>
+        <p class="asking">{t('check.others')}</p>
+        <p dir="auto">{unused.map((column) => columnName(column, t)).join(' · ')}</p>
+        <div class="row">
+          <button type="button" onClick={() => onChange(confirmColumns(setup, unused))}>
+            {t('leaveColumns')}
+          </button>
+        </div>
+      </li>
     </ul>
   )
 }

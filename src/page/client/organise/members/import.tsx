@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { ImportRequest, Preview } from '../../../../association/members/data.ts'
+import { countQuestions } from '../../../../association/list/columns.ts'
 import { todayIn } from '../../../../association/list/dates.ts'
 import { withKnownRows } from '../../../../association/list/known-rows.ts'
 import { likeliestSheet } from '../../../../association/list/layout.ts'
@@ -124,7 +125,7 @@ function SheetImport({
   // The first preview would push the columns aside, so they wait for it.
   const isDrawn = useRef(false)
   isDrawn.current ||= !isLoading
-  const open = columns.filter(({ doubt }) => doubt).length + (preview?.open.length ?? 0)
+  const open = countQuestions(columns) + (preview?.open.length ?? 0)
   const isReady = preview && shown?.of === request && open === 0 && !isLoading && !isSending
   async function send(): Promise<void> {
     setFault(null)
@@ -180,6 +181,7 @@ function SheetImport({
         </>
       )}
       <Columns
+        key={reading?.of.layout.header}
         columns={columns}
         sheet={sheet}
         today={today}

@@ -111,7 +111,10 @@ test('offices are one group, but committees are several', () => {
   const groupsOf = (heading: string, ...cells: string[]) => {
     const list = open([`Name,${heading}`, ...cells.map((cell, at) => `Ada Berg${at},${cell}`)].join('\n'))
     list.setRole(1, 'groups')
-    return list.field('groups').join()
+    return list
+      .read()
+      .members.map(({ groups }) => groups)
+      .join()
   }
   assert.equal(
     groupsOf('Committee', 'Chair', 'Hon. Secretary', 'Member', ''),

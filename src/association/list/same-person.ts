@@ -9,6 +9,7 @@ import type { Listed } from './types.ts'
 type Person = Pick<Listed, 'name' | 'number' | 'email' | 'account' | 'born'>
 
 const addressOf = ({ email }: Person): string => (email ? addressKey(email) : '')
+const nameOf = ({ name }: Person): string => nameKey(name.normalize('NFKC').replaceAll('.', ' ').trim())
 const accountOf = ({ account }: Person): string => accountKey(account)
 
 /** A list without names gives each member their account or address as one. */
@@ -16,13 +17,13 @@ export const isNamedByAddress = (person: Person): boolean =>
   person.name.includes('@') && addressKey(person.name) === addressOf(person)
 const isNameless = (person: Person): boolean => person.name === person.account || isNamedByAddress(person)
 
-export const nameAndAddressKey = (person: Person): string => `${nameKey(person.name)}\n${addressOf(person)}`
+export const nameAndAddressKey = (person: Person): string => `${nameOf(person)}\n${addressOf(person)}`
 
 const distinguishers: readonly ((person: Person) => string | null | undefined)[] = [
   ({ number }) => number,
   ({ born }) => born,
   accountOf,
-  (person) => (isNameless(person) ? null : nameKey(person.name)),
+  (person) => (isNameless(person) ? null : nameOf(person)),
 ]
 
 const areToldApart = (one: Person, other: Person): boolean =>
@@ -36,7 +37,7 @@ export class PersonIndex<Holder extends { member: Person }> {
   #keysOf(person: Person): string[] {
     const keys = [accountOf(person), addressOf(person)].filter(Boolean)
     const taken = keys.filter((key) => this.#holders.has(key))
-    return [...keys, ...taken.map((key) => `${key}\n${nameKey(person.name)}\n${person.born ?? ''}`)]
+    return [...keys, ...taken.map((key) => `${key}\n${nameOf(person)}\n${person.born ?? ''}`)]
   }
 
   add(holder: Holder, person: Person = holder.member): void {
@@ -104,18 +105,20 @@ function checkSameNumber(earlier: Listed, later: Listed): void {
     throw new ListError('numberTwice', { first: earlier.row, second: later.row, number: later.number ?? '' })
 }
 
+/** Rows with shares stay apart: nothing tells a copy from an owner's second flat. */
+function needsIndex(listed: readonly Listed[]): boolean {
+  if (listed.every(({ number }) => number) || listed.some(({ weight }) => weight)) return false
+  const keys = [...listed.map(accountOf), ...listed.map(addressOf)].filter(Boolean)
+  return new Set(keys).size < keys.length
+}
+
 type JoinedRows = { member: Listed; rows?: Listed[] }
 
-/**
- * Rows with shares stay apart: nothing tells a copy from an owner's second flat.
- *
- * @throws ListError if two people have one number
- */
+/** @throws ListError if two people have one number */
 export function onePerPerson(listed: readonly Listed[], isOwn: boolean, note: Note): Listed[] {
   const people: JoinedRows[] = []
   const byNumber = new Map<string, JoinedRows>()
-  const needsIndex = !isOwn && listed.some(({ number }) => !number) && listed.every(({ weight }) => !weight)
-  const index = needsIndex ? new PersonIndex<JoinedRows>() : null
+  const index = !isOwn && needsIndex(listed) ? new PersonIndex<JoinedRows>() : null
   for (const member of listed) {
     const numbered = byNumber.get(member.number ?? '')
     if (numbered) checkSameNumber(numbered.rows?.find(({ number }) => number) ?? numbered.member, member)

@@ -27,6 +27,7 @@ test('the same account, or the same name and address, is one member', () => {
   ])
   assert.deepEqual(column(fileOf('exports/row-per-group.csv'), 'groups'), ['Board; Choir', 'Choir'])
   assert.deepEqual(remarks(fileOf('exports/row-per-group.csv')), ['joined 3'])
+  assert.equal(read('Ada K. Berg <a@x.org>\nBERG, Ada K <a@x.org>').members.length, 1)
   assert.deepEqual(column('a@x.org\nAda Berg <A@x.org>', 'name'), ['Ada Berg'])
 })
 

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { losingAdvance } from '../../meeting/api.ts'
 import { keptSpelling } from '../../secretariat/mail-address.ts'
 import type { Touched } from '../data.ts'
 import type { Actor } from '../../secretariat/keys/log.ts'
@@ -119,11 +120,11 @@ export async function updateMembers(tx: ISql, given: readonly Known[], organiser
     from given g where m.member_id = g.id`
 }
 
-/** In meetings that are not finished, a vote that was cast weighs most, then the chair, then a link that was opened. */
+/** In meetings that are not finished, a vote in advance weighs most, then the chair, then a link that was opened. */
 async function readRecordUses(sql: ISql): Promise<RecordUses> {
   const rows = await sql<{ id: number; weight: number }[]>`
     select member_id::int id, sum(distinct weight)::int weight from (
-      select meeting_id, member_id, 4 weight from plenum.written_vote
+      select m.id meeting_id, member_id, 4 weight from membership_meeting m, lateral (${losingAdvance(sql)}) voted
       union all select meeting_id, member_id, 2 from membership_meeting_meetingadmins
       union all select k.meeting_id, k.member_id, 1 from membership_membermeetingkey k
         join plenum.invitation i on i.key_id = k.id where i.used_at is not null) uses

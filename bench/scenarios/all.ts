@@ -10,7 +10,7 @@ import { decisions } from './decisions.ts'
 import { importPreview } from './import-preview.ts'
 import { importing } from './import.ts'
 import { defaultStress, document, documentRate, documentSize } from './document.ts'
-import { election, electionCpu } from './election.ts'
+import { election, electionCpu, electionWhole } from './election.ts'
 import { evenings } from './evening.ts'
 import { bigRoom, busyRoom, fanOut, slowReaders } from './fan-out.ts'
 import { firstBallot } from './first-ballot.ts'
@@ -115,6 +115,7 @@ export const onlyNamed: readonly Scenario[] = [
   ...attacks,
   election,
   electionCpu,
+  electionWhole,
   growth,
   ...turns,
   leftovers,

@@ -5,6 +5,9 @@ import { usualTerms } from '../../src/meeting/long/data.ts'
 import { createAssociation, createMeeting } from '../../test/support/database.ts'
 import type { Plenum } from '../../test/support/server.ts'
 import { secretRules } from '../../test/support/secret-vote.ts'
+import { moveTime } from '../../test/support/move-time.ts'
+import { until } from '../../test/support/until.ts'
+import { Meter } from '../assembly/meter.ts'
 import { cpuSeconds, median } from '../process.ts'
 import type { Outcome, Scenario } from '../scenario.ts'
 import { sized } from '../size.ts'
@@ -102,6 +105,40 @@ export const electionCpu: Scenario = {
     const figures = { 'CPU ms for a ballot': ((cpuSeconds(plenum.pid) - before) * 1000) / measured }
     const { codes } = await ask<{ codes: string[] }>(`${addresses[0]}.codes`)
     return { figures, goals: [], lost: addresses.length - codes.length, repeated: 0 }
+  },
+}
+
+export const electionWhole: Scenario = {
+  name: 'election-whole',
+  about: `${voters} members fetch and cast an encrypted ballot, one after the other, and the vote is counted`,
+  async play(stage) {
+    const plenum = await stage.plenum()
+    const addresses = await openElection(stage, plenum, voters)
+    const meter = await Meter.open(stage.sql, [plenum.pid])
+    await meter.measure('ballots', async () => {
+      for (const { address, ballot } of await ballotsFor(addresses))
+        await ask(`${address}.ballot`, { ballot })
+    })
+    const { codes } = await ask<{ codes: string[] }>(`${addresses[0]}.codes`)
+    const meeting = Number(addresses[0]?.split('/').at(-3))
+    await meter.measure('count', async () => {
+      await moveTime(
+        stage.sql,
+        meeting,
+      )`update plenum.long_vote set until = now() where meeting_id = ${meeting}`
+      const isOver = async (): Promise<boolean> =>
+        (await stage.sql`select from plenum.long_vote where meeting_id = ${meeting} and phase = 'over'`)
+          .count > 0
+      await until('the minutes are signed', isOver, 300_000)
+    })
+    const [ballots, count] = Array.from(meter.costs.values())
+    if (!ballots || !count) throw new Error('nothing was measured')
+    const figures = {
+      'CPU ms for a ballot, with PostgreSQL': (ballots.cpu * 1000) / voters,
+      's from the end to signed minutes': count.seconds,
+      's of CPU for that': count.cpu,
+    }
+    return { figures, goals: [], lost: voters - codes.length, repeated: 0 }
   },
 }
 

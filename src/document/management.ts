@@ -46,14 +46,14 @@ const methods: Readonly<Record<string, Method>> = {
       const contents = readContents(form, deps) ?? Buffer.alloc(0)
       if (!(await hub.createDocument(readId(form), contents)))
         throw new HttpError(409, 'Document already exists')
-      return c.body(null, 200)
+      return c.text('', 200)
     },
   },
   deleteDocument: {
     required: ['documentID'],
     async run({ hub, form }, c) {
       await hub.deleteDocument(readId(form))
-      return c.body(null, 200)
+      return c.text('', 200)
     },
   },
   dumpDocument: {
@@ -81,7 +81,7 @@ const methods: Readonly<Record<string, Method>> = {
     required: ['documentID'],
     async run({ hub, form }, c) {
       if (!(await hub.hasDocument(readId(form)))) throw new HttpError(404, 'Document does not exist')
-      return c.body(null, 200)
+      return c.text('', 200)
     },
   },
   addToken: {
@@ -100,14 +100,14 @@ const methods: Readonly<Record<string, Method>> = {
         contents: contents?.length === 0 ? null : contents,
       })
       if (!isNew) throw new HttpError(409, 'Token or document already exists')
-      return c.body(null, 200)
+      return c.text('', 200)
     },
   },
   updateUser: {
     required: ['userID'],
     async run({ hub, form }, c) {
       await hub.updateUser(readText(form, 'userID'), readText(form, 'permissions'))
-      return c.body(null, 200)
+      return c.text('', 200)
     },
   },
 }
@@ -158,7 +158,7 @@ function unauthorized(c: Context, { callerOf, log }: ManagementDeps): HttpError 
 }
 
 const refuse = (c: Context, { status, message }: HttpError): Response =>
-  c.body(null, status, { status: message })
+  c.text('', status, { status: message })
 
 /**
  * Whether the request has valid credentials. Absent or unconfigured credentials do not count as a guess.

@@ -28,7 +28,6 @@ export function topicRoutes(deps: TopicRouteDeps, { alone }: { alone: boolean })
   app.route('/', publishRoutes(deps))
   app.get('/topics/health', (c) => {
     const isFull = connectionLimits.refusal('') !== null
-    // The status is written out because the adapter fails to answer HEAD without it.
     return service()?.isWell && !isFull ? c.text('ok\n', 200) : c.text('not now\n', 503)
   })
   // The page takes its filter and token from the URL fragment.

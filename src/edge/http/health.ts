@@ -21,7 +21,6 @@ export function healthRoutes(readiness: Readiness, ailment: () => string | null,
     })
     return asking
   }
-  // The status is written out because the adapter fails to answer HEAD without it.
   app.get('/livez', (c) => c.text('ok\n', 200))
   app.on('GET', ['/readyz', '/healthz'], async (c) => {
     const worrying = await worry()

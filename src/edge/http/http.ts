@@ -3,9 +3,11 @@ import type { Hono } from 'hono'
 import { createServer, type Server } from 'node:http'
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https'
 import type { Socket } from 'node:net'
+import { acceptHost } from './authority.ts'
 import { limitPipelining } from './pipelining.ts'
 import { type ListenerName, maxHeaderBytes, type Refusals } from './refusals.ts'
 import { type Certificate, tlsOptions } from '../network/tls.ts'
+import { withPlainDots } from './target.ts'
 import { boundBody } from './unread.ts'
 
 /**
@@ -33,6 +35,12 @@ export function createHttpServer(
   const handle = limitPipelining(
     (request, response) => {
       boundBody(request, response)
+      if (!acceptHost(request)) {
+        refusals.refused('malformed', { listener })
+        response.writeHead(400).end()
+        return
+      }
+      request.url &&= withPlainDots(request.url)
       void (request.httpVersion === '1.0' ? withoutHost : listening)(request, response)
     },
     (peer) => refusals.refused('too many at once', { listener, peer }),

@@ -1,6 +1,6 @@
 import { RESPONSE_ALREADY_SENT } from '@hono/node-server/utils/response'
 import { Hono } from 'hono'
-import { type EventStream, openEventStream } from '../../edge/sockets/event-stream.ts'
+import { eventHeaders, type EventStream, openEventStream } from '../../edge/sockets/event-stream.ts'
 import { HttpError } from '../../edge/http/http-error.ts'
 import { readBounds, readEvents } from '../store/log.ts'
 import type { PresenceEvent } from '../store/store.ts'
@@ -26,6 +26,8 @@ export function eventRoutes(deps: ApiDeps): Hono<ApiEnv> {
     if (given !== undefined && !/^\d{1,15}$/.test(given))
       throw new HttpError(400, 'after is the number of an event')
     const { first, last } = await readBounds(sql, domain)
+    // Hono copies the response to HEAD, and the adapter would not see that the copy has been sent.
+    if (c.req.method === 'HEAD') return c.body(null, 200, eventHeaders)
     const after = given === undefined ? last : Number(given)
     const stream: EventStream | null = openEventStream(c, {}, deps, () => {
       clearInterval(ticking)

@@ -68,8 +68,7 @@ const eventsByKind: Readonly<Record<Post['kind'], EventType | null>> = {
   extension: 'vote.extended',
   incident: 'notice.given',
   calledOff: 'vote.called_off',
-  // It follows from the minutes, as that of a meeting does.
-  result: null,
+  result: 'result.announced',
   // Members write these for each other, and a chat could not hide one again.
   comments: null,
   // These never go to all.
@@ -80,6 +79,10 @@ const eventsByKind: Readonly<Record<Post['kind'], EventType | null>> = {
   teller: null,
   lateTellers: null,
 }
+
+/** The sender derives such an event from the minutes, and gives it their time. */
+const hasMinutes = (post: Post): boolean =>
+  post.kind === 'result' || (post.kind === 'calledOff' && !post.wasUnopened)
 
 type Expression = PendingQuery<Row[]>
 
@@ -127,7 +130,7 @@ function occurrence(sql: ISql, meeting: number, post: Post): Expression {
  */
 export async function askForMail(tx: ISql, meeting: number, whom: Recipients, post: Post): Promise<void> {
   const isBulk = whom === 'all' || whom === 'voters'
-  const event = isBulk && eventsByKind[post.kind]
+  const event = isBulk && !hasMinutes(post) && eventsByKind[post.kind]
   if (event) await storeEvent(tx, meeting, event, post.kind === 'incident' ? post.id : null)
   const wasInvitedEarly = () => tx`(
     select max(sent_at) from plenum.delivery where meeting_id = k.meeting_id and member_id = k.member_id)

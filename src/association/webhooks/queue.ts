@@ -35,7 +35,8 @@ const storedEvents = (sql: ISql): PendingQuery<Row[]> => sql`
       when type = 'vote.scheduled' then v.phase in ${phasesWith(sql, 'isScheduled')}
       when type = 'nominations.opened' then v.phase in ${phasesWith(sql, 'isScheduled')} and v.nominations_until > now()
       when type = 'invitation.changed' then (select state <= 1 from membership_meeting where id = q.meeting_id)
-      else type in ('notice.given', 'vote.called_off') end`
+      when type = 'vote.called_off' then v.opened_at is null
+      else type = 'notice.given' end`
 
 /** SQL for a table of the events that are true now, and may be told. A held result has no minutes yet. */
 const trueEvents = (sql: ISql): PendingQuery<Row[]> => sql`(
@@ -48,9 +49,9 @@ const trueEvents = (sql: ISql): PendingQuery<Row[]> => sql`(
       where m.state = 0 and not exists (select from plenum.long_vote where meeting_id = m.id) and ${isConvened(sql, sql`m.id`)}
     union all select meeting_id, 'meeting.opened', roll_fixed_at from plenum.assembly join membership_meeting m on m.id = meeting_id
       where m.state = 1 and not exists (select from plenum.long_vote where meeting_id = m.id)
-    union all select meeting_id, 'result.announced', made_at
+    union all select meeting_id, case verdict when 'calledOff' then 'vote.called_off' else 'result.announced' end, made_at
       from plenum.minutes join plenum.decision using (meeting_id, version) join membership_meeting m on m.id = meeting_id
-      where m.state > 1 and place = 0 and figures is not null and verdict <> 'calledOff'
+      where m.state > 1 and place = 0 and figures is not null
   ) e join membership_meeting m on m.id = e.meeting_id
   where happened_at between (select since from plenum.webhook) and now() and not ${isPractice(sql)}
     and (happened_at >= (select groups_since from plenum.webhook) or ${isForAll(sql)}))`

@@ -75,5 +75,8 @@ export type Bulkhead = Readonly<{ sql: Sql; retrier: () => Retry }>
  */
 export function openBulkhead(options: DatabaseOptions, pool: PoolOptions, clock: () => number): Bulkhead {
   const contention = new Contention(statementTimeoutMs(options), clock)
-  return { sql: openPool(options, { ...pool, lockTimeoutMs }), retrier: () => contention.retrier() }
+  return {
+    sql: openPool(options, { ...pool, lockTimeoutMs, readsFairly: true }),
+    retrier: () => contention.retrier(),
+  }
 }

@@ -5,6 +5,7 @@ import { tryWrite } from '../edge/sockets/try-write.ts'
 import { arrayTypes } from './array-types.ts'
 import { ConnectError, connectTo } from './connect.ts'
 import type { DatabaseHost, DatabaseOptions, SessionAttrs } from './conninfo.ts'
+import { readFairly } from './fair-reading.ts'
 
 export type PoolOptions = Readonly<{
   /** Maximum number of connections. */
@@ -18,6 +19,8 @@ export type PoolOptions = Readonly<{
    * none.
    */
   lockTimeoutMs?: number
+  /** Set if a large result must not hold up the process's other sockets. */
+  readsFairly?: boolean
   /** Called when a connection opens (1) or closes (-1). */
   onConnection?: (change: 1 | -1) => void
   /** Called for each NOTIFY that the pool's connections receive. */
@@ -81,7 +84,7 @@ export function openPool(options: DatabaseOptions, pool: PoolOptions): Sql {
     const socket = await connectTo(place, options.tls, options.connectTimeoutSeconds)
     pool.onConnection?.(1)
     socket.once('close', () => pool.onConnection?.(-1))
-    return watchSilence(socket, silenceMs)
+    return watchSilence(pool.readsFairly ? readFairly(socket) : socket, silenceMs)
   }
   const probe = async (place: DatabaseHost): Promise<Session> => {
     const sql = open(() => dial(place), { max: 1 })

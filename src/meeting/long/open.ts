@@ -159,7 +159,7 @@ export const openVote = threaded('openVote', async (tx: TransactionSql, due: Vot
 })
 
 /** Hands a draft to the clock, or opens it if its time has come. */
-export async function releaseVote(tx: TransactionSql, vote: Vote): Promise<void> {
+export const releaseVote = threaded('releaseVote', async (tx: TransactionSql, vote: Vote): Promise<void> => {
   const step = release(vote)
   if (!step) return
   await resolveGroups(tx, vote.meeting)
@@ -172,4 +172,4 @@ export async function releaseVote(tx: TransactionSql, vote: Vote): Promise<void>
   if (!isBefore(vote.now, vote.opens)) await openVote(tx, vote)
   else await storeEvent(tx, vote.meeting, takesNominations ? 'nominations.opened' : 'vote.scheduled')
   await keepSent(tx, vote.meeting)
-}
+})

@@ -101,12 +101,13 @@ export function faultOfNominations(
 
 /** Holds a question against the voters who were struck off and the names that were withdrawn. */
 export function faultOfIncidents(
-  { incidents }: LongFacts,
+  { incidents, terms }: LongFacts,
   { item, decision, electors }: MinutesPoll,
 ): string | null {
   const [struck, withdrawn] = [new Set<number>(), new Set<number>()]
   for (const one of incidents) {
-    if (one.type === 'struck') struck.add(one.member)
+    // A secret ballot that is cast keeps its voter on the list, which the minutes have if it is never counted.
+    if (one.type === 'struck' && !(one.vote === 'stays' && terms.names === 'secret')) struck.add(one.member)
     if (one.type === 'putBack') struck.delete(one.member)
     if (one.type === 'withdrew' && one.item === item) withdrawn.add(one.answer)
     if (one.type === 'standsAgain' && one.item === item) withdrawn.delete(one.answer)

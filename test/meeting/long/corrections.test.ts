@@ -13,7 +13,7 @@ import { answersOf, election, inHours, LongVote, makeLongVote, motion } from '..
 import { openMailServer, trustingMail } from '../../support/mail-server.ts'
 import { moveTime } from '../../support/move-time.ts'
 import { until } from '../../support/until.ts'
-import { sealedAgain, verifyBoth } from '../../support/verifiers.ts'
+import { sealedAgain, signer, verify, verifyBoth } from '../../support/verifiers.ts'
 
 const club = await openAssociation({ after }, [], trustingMail)
 const smtp = await openMailServer({ after })
@@ -278,6 +278,21 @@ test('a secret ballot stays when its voter is struck off, and nobody who is stru
   assert.deepEqual([tally, electors], [[3, 0, 0], 3])
   assert.match(await verified(vote), /struck Bo off.*cannot be taken out/)
   await assertArchive(people)
+})
+
+test('a secret vote gets its minutes if it is called off over a ballot that cannot be taken out', async () => {
+  const people = await makeSecret()
+  const { vote } = people
+  await people.cast(bo, yes)
+  await strike(vote, bo)
+  await vote.desk('calloff', { reason })
+  await vote.reaches('over')
+  assert.match(await verified(vote), /struck Bo off.*cannot be taken out/)
+  const forged = sealedAgain((await vote.minutes()).json, (facts) => {
+    facts.key = signer.key
+    facts.long.incidents.find(({ type }) => type === 'struck').vote = 'none'
+  })
+  assert.match((await verify(forged)).text, /struck off could vote/)
 })
 
 test('the opening reads the candidates again', async () => {

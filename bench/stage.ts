@@ -28,6 +28,7 @@ import { bundleOf } from './worker.ts'
 const floors = {
   floor: 'bench/floor.ts',
   answerFloor: 'bench/answer-floor.ts',
+  honoFloor: 'bench/hono-floor.ts',
   documentFloor: 'bench/document/floor.ts',
   topicFloor: 'bench/topic/floor.ts',
   relayFloor: 'bench/relay-floor.ts',

@@ -11,6 +11,7 @@ import { importPreview } from './import-preview.ts'
 import { importing } from './import.ts'
 import { defaultStress, document, documentRate, documentSize } from './document.ts'
 import { election, electionCpu, electionWhole } from './election.ts'
+import { emptyRequest } from './empty-request.ts'
 import { evenings } from './evening.ts'
 import { bigRoom, busyRoom, fanOut, slowReaders } from './fan-out.ts'
 import { firstBallot } from './first-ballot.ts'
@@ -78,6 +79,7 @@ export const usualScenarios = (stress = defaultStress): Scenario[] => [
   documentRate,
   documentSize,
   ...topics,
+  emptyRequest,
   topicPublish,
   presenceSend,
   presenceCrowd,

@@ -1,7 +1,5 @@
 import type { HttpBindings } from '@hono/node-server'
 import { type Context, Hono, type MiddlewareHandler } from 'hono'
-import { requestId } from 'hono/request-id'
-import { randomUUID } from 'node:crypto'
 import { releaseBody } from './edge/http/request-body.ts'
 import { mainDoor } from './doors.ts'
 import type { ListenAddress } from './edge/network/address.ts'
@@ -15,6 +13,7 @@ import type { MetricsRegistry } from './edge/metrics/metrics.ts'
 import { refuseRequest, spareFromJson } from './edge/http/notice.ts'
 import type { ListenerName, OwnListener } from './edge/http/refusals.ts'
 import { type Caller, clientAddress, type ProxyTrust } from './edge/http/remote.ts'
+import { requestIdOf, shareIdWithProxy } from './edge/http/request-id.ts'
 import { limitRate } from './edge/http/request-rate.ts'
 import { isLiteralPath } from './edge/http/target.ts'
 import { createWebSockets, isUpgrade, type WebSocketOptions } from './edge/sockets/websocket.ts'
@@ -31,6 +30,8 @@ export type AppDeps = Omit<UpgradeDeps, 'callerOf' | 'upgradeWebSocket'> & {
   proxy: ProxyTrust
   /** Set with -domain, where no proxy stands in front. */
   isExposed: boolean
+  /** Whether the log's level lets an entry for each request through. Otherwise that entry is only counted. */
+  logsRequests: boolean
   registry: MetricsRegistry
   readiness: Readiness
   /** Resolves to what somebody has to see to, though the server is ready; otherwise to null. */
@@ -52,6 +53,9 @@ export type AppDeps = Omit<UpgradeDeps, 'callerOf' | 'upgradeWebSocket'> & {
   upgradeRefused: (listener: ListenerName) => WebSocketOptions['refused']
 }
 
+/** The routes to which a link can lead. The first includes `/join` itself. */
+const linkRoutes = ['/join/*', '/meeting/*', '/ws/meeting/*']
+
 type CallerOf = (c: Context) => Caller
 
 /** A listener's app, and the function that attaches its websockets to a server. */
@@ -69,7 +73,7 @@ export function createApps(deps: AppDeps): AttachedApp & { admin: Hono; own: rea
   const callerOf: CallerOf = (c) => {
     const { remoteAddress } = (c.env as HttpBindings).incoming.socket
     const address = clientAddress(remoteAddress, c.req.header('x-forwarded-for'), deps.proxy)
-    return { address, request: c.get('requestId') }
+    return { address, request: requestIdOf(c) }
   }
   const { app, attach, upgradeWebSocket } = openApp(doors, 'listen', deps)
   const admin = deps.adminApart ? new Hono() : app
@@ -82,7 +86,7 @@ export function createApps(deps: AppDeps): AttachedApp & { admin: Hono; own: rea
         clock: deps.clock,
       }),
     )
-  app.use(deps.takeOver)
+  for (const path of linkRoutes) app.use(path, deps.takeOver)
   for (const served of doors) routeDoor(app, served, served.door, { ...deps, callerOf, upgradeWebSocket })
   app.get('/help', serveHelp)
   routeHome(app, deps)
@@ -117,26 +121,19 @@ function openApp(doors: readonly ServedDoor[], listener: ListenerName, { log, up
 /**
  * Installs the common middleware: request id, brand, access log, path check, and the 404 and 500 handlers.
  */
-function answerInOrder(app: Hono, callerOf: CallerOf, { log, clock, proxy, brand }: AppDeps): void {
-  // Reuse the proxy's request id, so that the two logs can be correlated.
-  app.use(
-    requestId({
-      headerName: proxy.behindProxy ? 'X-Request-Id' : '',
-      limitLength: 64,
-      // 48 random bits. randomUUID caches entropy; randomBytes fetches it on every call, which is much
-      // slower.
-      generator: () => randomUUID().slice(0, 13),
-    }),
-  )
-  // One middleware does several things, because each costs every upgrade several promises.
+function answerInOrder(app: Hono, callerOf: CallerOf, deps: AppDeps): void {
+  const { log, logsRequests, registry, clock, proxy, brand } = deps
+  // One middleware does several things, because each costs every request several promises.
   app.use(async function common(c, next) {
     const begun = clock()
+    if (proxy.behindProxy) shareIdWithProxy(c)
     setBrand(c, brand())
     if (isLiteralPath((c.env as HttpBindings).incoming.url ?? '')) await next()
     else c.res = await c.notFound()
     releaseBody(c)
     spareFromJson(c)
     if ((isUpgrade(c) && c.res.ok) || isLoggingSuppressed(c)) return
+    if (!logsRequests) return registry.count({ level: 'debug', event: 'request' })
     const ms = Math.round(clock() - begun)
     const { method, path } = c.req
     const { status } = c.res

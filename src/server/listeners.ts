@@ -139,7 +139,7 @@ export class Listeners {
       connectionLimits.requested(socket, () => progressOf(request, response))
       request.on(progressEvent, () => connectionLimits.requested(socket))
       // The time for the next request starts with the answer. A client that reuses the connection would otherwise be cut off.
-      response.once('finish', () => connectionLimits.requested(socket))
+      response.on('finish', () => connectionLimits.requested(socket))
     })
     server.on('upgrade', ({ socket }: IncomingMessage) => connectionLimits.requested(socket))
     // The connection limits cut off stalled clients; a long body that arrives steadily needs no timeout.

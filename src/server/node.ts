@@ -333,6 +333,7 @@ export class RunningNode {
       doors: this.#doors,
       serving,
       proxy: this.#config,
+      logsRequests: this.#config.logLevel === 'debug',
       isExposed: this.#config.domain !== null,
       registry: this.#registry,
       origins: () => this.#adjusted.origins,

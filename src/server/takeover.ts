@@ -41,7 +41,7 @@ async function hasValidLink(c: Context, sql: ISql): Promise<boolean> {
   )
 }
 
-/** It stands before all routes, so the request that makes the server real is served as any other. */
+/** It stands before the routes of links, so the request that makes the server real is served as any other. */
 export function takeOverByLink({ database, behindProxy, log }: TakeoverDeps): MiddlewareHandler {
   async function takeOver(c: Context, { sql, retrier }: Bulkhead): Promise<void> {
     try {

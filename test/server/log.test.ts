@@ -155,12 +155,22 @@ suite('log', { concurrency: 3 }, () => {
       const member = await meeting.join(0, { headers: { 'x-request-id': 'f00d' } })
       const { request } = await plenum.logged(({ event }) => event === 'entered')
       assert.equal(request === 'f00d', behind)
+      const { headers } = await plenum.get('/livez', { 'x-request-id': 'f00d' })
+      assert.equal(headers['x-request-id'], behind ? 'f00d' : undefined)
       await member.close()
       for (const bad of ['a b', 'x'.repeat(65), 'ä', '"'])
         await (await meeting.join(0, { headers: { 'x-request-id': bad } })).close()
       for (const { event, request } of plenum.logs)
         if (event === 'entered') assert.match(String(request), /^([\w-]{13}|f00d)$/)
     }
+  })
+
+  test('requests are counted even if their entries are below the level', async (t) => {
+    const plenum = await (await openServerFixture(t, { flags: ['-loglevel', 'info'] })).start()
+    const counter = /^plenum_log_entries_total\{level="debug",event="request"\} (\d+)$/m
+    const count = async (): Promise<number> => Number(counter.exec((await plenum.get('/metrics')).body)?.[1])
+    const before = await count()
+    assert.equal((await count()) - before, 1)
   })
 
   test('meetings continue when the log reader goes away', async (t) => {

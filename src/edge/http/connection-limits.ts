@@ -48,7 +48,6 @@ export class ConnectionLimits {
   #limits: Limits
   readonly #clock: () => number
   readonly #onCut: OnCut
-  /** Ordered by last activity, oldest first. */
   readonly #pending = new Map<NetSocket, Pending>()
   readonly #pendingPerNetwork = new Map<string, number>()
   readonly #perNetwork = new Map<string, number>()
@@ -91,8 +90,7 @@ export class ConnectionLimits {
     if (!tooMany()) return
     this.#forgetEnded()
     if (!tooMany()) return
-    const [oldest = socket] = this.#pending.keys()
-    if (this.#pending.size > maxPending) this.#cut(oldest, 'too many pending')
+    if (this.#pending.size > maxPending) this.#cut(this.#longestIdle() ?? socket, 'too many pending')
     else this.#cut(socket, 'too many pending from this address')
   }
 
@@ -101,11 +99,8 @@ export class ConnectionLimits {
    * on.
    */
   requested(asking: NetSocket, progress?: () => Progress): void {
-    const socket = transportOf(asking)
-    const pending = this.#pending.get(socket)
+    const pending = this.#pending.get(transportOf(asking))
     if (!pending) return
-    this.#pending.delete(socket)
-    this.#pending.set(socket, pending)
     pending.since = this.#clock()
     pending.asking = asking
     pending.progress = progress ?? pending.progress
@@ -159,6 +154,17 @@ export class ConnectionLimits {
     return setInterval(() => this.#sweep(), Math.min(1000, this.#limits.requestTimeoutMs / 4))
   }
 
+  #longestIdle(): NetSocket | null {
+    let found: NetSocket | null = null
+    let earliest = Infinity
+    for (const [socket, { since }] of this.#pending) {
+      if (since >= earliest) continue
+      found = socket
+      earliest = since
+    }
+    return found
+  }
+
   #forget(socket: NetSocket): void {
     const pending = this.#pending.get(socket)
     if (!pending) return
@@ -175,8 +181,7 @@ export class ConnectionLimits {
     const now = this.#clock()
     const { requestTimeoutMs } = this.#limits
     for (const [socket, { since, asking, progress }] of this.#pending) {
-      if (now - since < requestTimeoutMs) return
-      if (progress() === 'owed') continue
+      if (now - since < requestTimeoutMs || progress() === 'owed') continue
       if (asking.writableLength === 0 || now - since >= readerTimeoutFactor * requestTimeoutMs)
         this.#cut(socket, 'too slow')
     }

@@ -97,7 +97,7 @@ export function ownHosts({
         return c.text(notPublic, 403)
       }
       c.set('isStranger', true)
-    } else if (!isKnownHost(host, names()) && (!programs || mayBeBrowser(headers))) {
+    } else if ((!programs || mayBeBrowser(headers)) && !isKnownHost(host, names())) {
       if (!open.includes(c.req.path)) {
         refused('foreign host', request)
         return refuseRequest(c, 421, foreignHost)

@@ -17,14 +17,17 @@ const maxIgnored = 1000
 export function limitPipelining(listener: Listener, onRefused: (peer: string) => void): Listener {
   /** Requests per connection in this turn. The count is not reset after a refusal. */
   const counts = new WeakMap<Socket, number>()
+  const askedInTurn: Socket[] = []
+  function endTurn(): void {
+    for (const socket of askedInTurn.splice(0))
+      if ((counts.get(socket) ?? 0) <= maxAtOnce) counts.set(socket, 0)
+  }
   return function limited(request, response) {
     const { socket } = request
     const count = (counts.get(socket) ?? 0) + 1
     counts.set(socket, count)
-    if (count === 1)
-      setImmediate(() => {
-        if ((counts.get(socket) ?? 0) <= maxAtOnce) counts.delete(socket)
-      })
+    if (askedInTurn.length === 0) setImmediate(endTurn)
+    askedInTurn.push(socket)
     if (count <= maxAtOnce) return listener(request, response)
     if (count > maxIgnored) socket.destroy()
     if (count > maxAtOnce + 1) return

@@ -33,6 +33,8 @@ for (const text of [
   'year: 2026\nofficers:\n- cy\neligible_voters: [ada, bo]\nineligible_voters:\n- di',
   '```yaml\nvoters:\n- ada\n- bo\n```',
   '  - "ada" # new\n  - bo',
+  '# Voters\n<!--\n* @cy\n-->\n* @ada <!-- new -->\n* @bo',
+  '* **@ada**\n* ~~@cy~~\n* @bo',
   '1. ada\n1. @bo (Bo Dahl)',
   'GitHub ID:\n1. ada\n2. bo',
   '* [Ada Berg](https://github.com/ada)\n\n* `bo`',
@@ -67,6 +69,10 @@ test('the sections of a page are asked about', () => {
     [true, true, false],
   )
   assert.equal(columns.at(-1)!.doubt, 'values')
+})
+
+test('an entry that is commented out is named, and is no heading of those below it', () => {
+  assert.deepEqual(remarks('- ada\n# - past\n- bo\n- cy'), ['noHeader', 'skipped 2'])
 })
 
 test('first names, and bullets inside a cell, are no accounts', () => {

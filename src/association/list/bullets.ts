@@ -26,13 +26,22 @@ const isHeading = (text: string): boolean =>
   /^#|^\*\*.*\*\*$|:$|^\p{Lu}\p{L}+$/u.test(text) ||
   (text.length < 40 && (namesGroup(text) || isFormerStatus(text)))
 
-/** Takes off a comment, a link, quotes, and a name in brackets. */
+/** Takes off a comment, a link, quotes, bold type, and a name in brackets. */
 const bareItem = (text: string): string =>
   text
     .replace(/ #.*/, '')
     .replace(/^\[[^\]]*\]\((https:\/\/github\.com\/[\w-]+)\/?\)/, '$1')
     .replace(/^(\S+) \([^@]*\)$/, '$1')
-    .replace(/^(["'`])(.*)\1$/, '$2')
+    .replace(/^(["'`]|\*\*)(.*)\1$/, '$2')
+
+/** Markdown shows nothing of these comments. Their lines stay, so that rows keep their numbers. */
+const withoutComments = (text: string): string =>
+  text.replace(/<!--.*?(?:-->|$)/gs, (comment) =>
+    comment.endsWith('-->') ? comment.replace(/.+/g, '') : comment,
+  )
+
+/** An entry that is struck out or commented out is no voter, and no heading of those below it. */
+const isCancelled = ({ text }: Line): boolean => /^~~|^# ?- /.test(text)
 
 function readLines(written: readonly string[]): Line[] {
   const lines: Line[] = []
@@ -71,12 +80,13 @@ function areAccounts(items: readonly Line[], lines: readonly Line[]): boolean {
 export function sheetOfBullets(text: string): Sheet | null {
   const beginning = text.slice(0, 100_000)
   if (!bullet.test(beginning) || openCell.test(beginning)) return null
-  const written = text.split('\n')
+  const written = withoutComments(text).split('\n')
   if (written.length > 3 * limits.members) return null
   const lines = readLines(written)
-  const sections = sectionsOf(lines).filter(({ items }) => countOf(items, isLogin) * 2 >= items.length)
+  const valid = lines.filter((line) => !isCancelled(line))
+  const sections = sectionsOf(valid).filter(({ items }) => countOf(items, isLogin) * 2 >= items.length)
   const items = sections.flatMap((section) => section.items)
-  if (!areAccounts(items, lines)) return null
+  if (!areAccounts(items, valid)) return null
   const captions = sections.length > 1 ? sections.flatMap(({ heading }) => heading ?? []) : []
   const rows = written.map((): string[] => [])
   for (const line of lines) rows[line.at] = [line.isItem ? line.text : line.text.replace(/^#+ |\*\*/g, '')]

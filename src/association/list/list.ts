@@ -104,7 +104,7 @@ export function listMembers(source: ListRows, readings: readonly ColumnReading[]
   })
   if (!hasName(columns) && !listed.some(({ email, account }) => email || account))
     throw new ListError('noNames')
-  const members = onePerPerson(listed, sheet.isOwn === true, note)
+  const members = onePerPerson(listed, source, note)
   const borderline = withLookalikes(source.borderline, noteLookalikes(members, note))
   noteNumericAccounts(members, note)
   const unknown = readings

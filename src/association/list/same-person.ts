@@ -4,7 +4,7 @@ import { accountKey } from './accounts.ts'
 import { groupsIn, groupsText } from './groups.ts'
 import { nameKey } from './known-rows.ts'
 import { ListError, type Note } from './remark.ts'
-import type { Listed } from './types.ts'
+import type { Listed, ListSource } from './types.ts'
 
 type Person = Pick<Listed, 'name' | 'number' | 'email' | 'account' | 'born'>
 
@@ -114,12 +114,25 @@ function needsIndex(listed: readonly Listed[]): boolean {
 
 type JoinedRows = { member: Listed; rows?: Listed[] }
 
+/** A column that is not imported may be all that tells "Sr." from "Jr.". */
+function indexBySuffix({ sheet: { rows }, layout }: ListSource): (member: Listed) => PersonIndex<JoinedRows> {
+  const column = rows[layout.header ?? -1]?.findIndex((heading) => /suffix/i.test(heading)) ?? -1
+  const indexes = new Map<string, PersonIndex<JoinedRows>>()
+  return ({ row }) => {
+    const suffix = nameOf({ name: rows[row - 1]?.[column] ?? '' })
+    const index = indexes.get(suffix) ?? new PersonIndex<JoinedRows>()
+    indexes.set(suffix, index)
+    return index
+  }
+}
+
 /** @throws ListError if two people have one number */
-export function onePerPerson(listed: readonly Listed[], isOwn: boolean, note: Note): Listed[] {
+export function onePerPerson(listed: readonly Listed[], source: ListSource, note: Note): Listed[] {
   const people: JoinedRows[] = []
   const byNumber = new Map<string, JoinedRows>()
-  const index = !isOwn && needsIndex(listed) ? new PersonIndex<JoinedRows>() : null
+  const indexOf = !source.sheet.isOwn && needsIndex(listed) ? indexBySuffix(source) : null
   for (const member of listed) {
+    const index = indexOf?.(member)
     const numbered = byNumber.get(member.number ?? '')
     if (numbered) checkSameNumber(numbered.rows?.find(({ number }) => number) ?? numbered.member, member)
     const earlier = numbered ?? index?.find(member)

@@ -42,6 +42,7 @@ test('rows that may be two people or two flats stay apart, and each can be untic
     'Name,Email,Born\nJo Ek,a@x.org,1960-01-01\nJo Ek,a@x.org,1990-01-01',
     'Name,Email,ID\nJo Ek,a@x.org,1\nJo Ek,a@x.org,2',
     'Name,Email,Shares\nJo Ek,a@x.org,10\nJo Ek,a@x.org,20',
+    'First name,Last name,Suffix,Email\nJo,Ek,,a@x.org\nJo,Ek,Jr.,a@x.org',
     'Name,GitHub\nJo Ek,ek\nAl Ek,ek',
     'Name\nJo Ek\nJo Ek',
   ]) {

@@ -54,7 +54,12 @@ export function takeAttempt(c: Context, config: AssociationConfig): (Attempt & P
 
 /** The provider's own session goes on, and would let the next person at this browser in without a question. */
 export function noteSignedOut(c: Context, config: AssociationConfig): void {
-  if (config.provider) setCookie(c, signedOut, '1', { ...cookieAt(config), maxAge: signedOutSeconds })
+  if (!config.provider) return
+  setCookie(c, signedOut, '1', { ...cookieAt(config), maxAge: signedOutSeconds })
+  // A browser keeps whole pages for Back, in spite of `no-store`. Its storage has to stay: it may hold a ballot paper.
+  c.header('clear-site-data', '"cache"')
+  // That misses the page which is just being left. Chromium drops it once one of its cookies has changed.
+  setCookie(c, signedOut, '1', { ...cookieAt(config, '/join'), maxAge: 1 })
 }
 
 export const hasSignedOut = (c: Context): boolean => getCookie(c, signedOut) !== undefined

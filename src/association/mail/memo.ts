@@ -7,6 +7,9 @@ import { button, indented, small } from './body.ts'
 import type { Errand } from './claims.ts'
 import { addressed, type Mail } from './mail.ts'
 
+/** Their reader may have no link that still works. */
+const accountMemos: readonly string[] = ['accountConnected', 'accountDisconnected', 'accountChanged']
+
 /** A member who has no link to the meeting gets no button. */
 export async function memoMail(
   sql: ISql,
@@ -30,6 +33,7 @@ export async function memoMail(
     indented(memo.quote ?? ''),
     notice && reader && !notice.vote ? factLines(notice, t) : '',
     organiser || place ? button(p('organise'), organiserLink(base, place ?? '')) : '',
+    accountMemos.includes(memo.text) ? button(p('list.title'), `${base}/join?lost`) : '',
     meeting && reader
       ? button(notice?.vote ? p('join.enter') : t('mail.link'), linkOf(base, meeting, reader.key))
       : '',

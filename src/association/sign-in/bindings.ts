@@ -18,7 +18,7 @@ export const bindingJson = (sql: ISql): PendingQuery<Row[]> => sql`json_build_ob
 export async function readOtherEntries(sql: ISql, member: number): Promise<number[]> {
   const rows = await sql<{ id: number }[]>`
     select other.member_id id from plenum.identity own join plenum.identity other using (subject, issuer, client, claim)
-    where own.member_id = ${member} and other.member_id <> own.member_id order by 1`
+    where own.member_id = ${member}::bigint and other.member_id <> own.member_id order by 1`
   return rows.map(({ id }) => id)
 }
 

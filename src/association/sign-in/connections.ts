@@ -9,9 +9,9 @@ import { languageOf } from '../../texts/languages.ts'
 import { performAct } from '../activity/tell.ts'
 import { actorName } from '../activity/words.ts'
 import { Refusal } from '../refusal.ts'
-import { giveKeys, lockRoll } from '../roll.ts'
-import { readSettings } from '../settings.ts'
-import { endBindings } from './bindings.ts'
+import { giveKeys, isMemberOn, lockRoll } from '../roll.ts'
+import { readSettings, today } from '../settings.ts'
+import { endBindings, readOtherEntries } from './bindings.ts'
 
 /** Whoever signs in, or has a member's page, need not be that member. */
 const somebody: ActivityActor = { type: 'visitor', name: '' }
@@ -38,9 +38,7 @@ export async function tellOfConnection(
   )
 }
 
-/** Call it within the act `accountDisconnected`. */
-export async function disconnectAccount(tx: ISql, member: number, actor: ActivityActor): Promise<void> {
-  await lockRoll(tx)
+async function disconnectEntry(tx: ISql, member: number, actor: ActivityActor): Promise<void> {
   const [binding] = await tx<{ account: string; way: string }[]>`
     select shown_as account, way from plenum.identity where member_id = ${member}::bigint`
   if (!binding) throw new Refusal(404, 'noBinding', 'no account signs in as this member')
@@ -56,6 +54,22 @@ export async function disconnectAccount(tx: ISql, member: number, actor: Activit
     await logLinks(tx, { action: 'accountChanged', meeting, member, organiser: by })
   if (await endBindings(tx, [member])) await giveKeys(tx, by, { members: [member] })
   await mailMember(tx, member, { text: 'accountDisconnected', values: { by, account } })
+}
+
+/**
+ * Call it last within the act `accountDisconnected`. The account's former entries go with it, as they may have its place in
+ * a running vote. Each gets an act of its own, by which the minutes of that vote name it.
+ */
+export async function disconnectAccount(tx: ISql, member: number, actor: ActivityActor): Promise<void> {
+  await lockRoll(tx)
+  const others = await readOtherEntries(tx, member)
+  await disconnectEntry(tx, member, actor)
+  const former = await tx<{ id: number }[]>`
+    select member_id id from plenum.member where member_id = any(${others}::int[]) and not ${isMemberOn(tx, today(tx))} order by 1`
+  for (const { id } of former)
+    await performAct(tx, { actor, act: 'accountDisconnected', member: id }, () =>
+      disconnectEntry(tx, id, actor),
+    )
 }
 
 /** Each one is in the minutes of the member's open votes. */

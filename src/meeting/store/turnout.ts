@@ -20,7 +20,10 @@ export const hasVoted = (sql: ISql, meeting: Expression, member: Expression): Ex
   or exists (select from plenum.postal_slip where meeting_id = ${meeting} and member_id = ${member} and is_opened)
   or ${hasBallot(sql, meeting, member)})`
 
-/** SQL for whether a vote counts that a member has cast online before `time`. */
+/**
+ * SQL for whether a vote counts that a member has cast online before `time`. Of a meeting's own votes only the running one
+ * matters. Its ballot papers have no time, so they date from its opening.
+ */
 export const hasVotedBefore = (
   sql: ISql,
   meeting: number,
@@ -29,8 +32,13 @@ export const hasVotedBefore = (
 ): Expression => sql`(
   exists (
     select from plenum.written_vote where meeting_id = ${meeting} and member_id = ${member} and cast_at <= ${time} and received_on is null
+      and fate is distinct from 'lapsed'
       and not exists (select from plenum.roll where meeting_id = ${meeting} and member_id = ${member} and struck))
-  or exists (select from plenum.election_credential where meeting_id = ${meeting} and member_id = ${member} and cast_at <= ${time}))`
+  or exists (select from plenum.election_credential where meeting_id = ${meeting} and member_id = ${member} and cast_at <= ${time})
+  or exists (
+    select from plenum.poll p where meeting_id = ${meeting} and p.ended_at is null and opened_at <= ${time} and (
+      exists (select from plenum.vote where poll_id = p.id and member_id = ${member} and by_id is null and cast_at <= ${time})
+      or exists (select from plenum.paper where poll_id = p.id and member_id = ${member} and drawn_by = member_id))))`
 
 /** Those of these members whose vote counts. A secret ballot does even if its voter was struck off since. */
 export async function readVoterIds(sql: ISql, meeting: number, members: MemberId[]): Promise<MemberId[]> {

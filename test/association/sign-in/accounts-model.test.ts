@@ -153,7 +153,9 @@ for (const [round, hasNumbers] of [false, false, true].entries())
       const { id } = random.pick(entries)
       await club.call('DELETE', `/members/${id}/lockout`)
       if ((await club.call('DELETE', `/members/${id}/binding`)).status !== 200) return
-      owners.delete(id)
+      const owner = owners.get(id)
+      for (const entry of entries)
+        if (entry.id === id || (!entry.entitled && owners.get(entry.id) === owner)) owners.delete(entry.id)
       story.push(`entry ${id} is disconnected`)
     }
 

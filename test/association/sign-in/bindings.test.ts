@@ -1,11 +1,14 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { prepareMeeting, roof } from '../../support/advance.ts'
+import { ask } from '../../support/assembly.ts'
 import { openAssociation } from '../../support/association.ts'
 import { homeOf } from '../../support/decisions.ts'
 import { makeElection } from '../../support/election.ts'
 import { answersOf, makeLongVote } from '../../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../../support/mail-server.ts'
 import { openGithub } from '../../support/providers.ts'
+import { checkerOf, draw, secretMotion, secretPollOf } from '../../support/secret-vote.ts'
 import { assertRefused, changeMember, enterVote, headingOf, signIn, Surfer } from '../../support/sign-in.ts'
 import { until } from '../../support/until.ts'
 import { verifyBoth } from '../../support/verifiers.ts'
@@ -38,6 +41,8 @@ test('signing out ends every page and link of the account, and a later change of
   assert.match((await open(first.url)).text, /This page has expired.*>Sign out</s)
   const out = await post(first.url, 'out')
   assert.match(out.headers.get('set-cookie'), /plenum_signed_out=1; Max-Age=31536000/)
+  assert.match(out.headers.get('set-cookie'), /Path=\/join;/)
+  assert.equal(out.headers.get('clear-site-data'), '"cache"')
   assert.deepEqual([(await open(second.url)).status, await answer(vote, path)], [404, 404])
   assert.equal(headingOf(await post(first.url, 'out')), 'This page has expired')
   assert.equal(await answer(vote, await fetchLink(vote, 'ada'), 1), 200)
@@ -74,6 +79,52 @@ test('a renamed member keeps their one place in a running vote, and has the next
   assert.match(await minutesOf(running), /sign-in account was changed[^.]*: 1 \(cy\)/)
 })
 
+test('disconnecting an account also ends its place as a former entry', async () => {
+  const [former] = await club.addMembers([{ name: 'di', account: 'di' }])
+  const vote = await makeLongVote(club, { chair })
+  const path = await fetchLink(vote, 'di')
+  github.users.set('di-new', github.users.get('di'))
+  await changeMember(club, former, { entitled: false })
+  const [present] = await club.addMembers([{ name: 'di-new', account: 'di-new' }])
+  await signIn(club, 'di-new')
+  await club.ok('DELETE', `/members/${present}/binding`)
+  assert.equal(await answer(vote, path), 404)
+  await vote.end()
+  assert.match(await minutesOf(vote), /During the vote Olga changed the sign-in account of di\./)
+})
+
+for (const mode of ['named', 'secret'])
+  test(`an account that moves during a meeting's ${mode} vote waits until that has ended`, async () => {
+    const [first, second, ...others] = await club.addMembers([
+      { name: 'Eve', account: mode },
+      ...['Fay', 'Ola', 'Per', 'Rut'].map((name) => ({ name })),
+    ])
+    const { id, give, vote } = await prepareMeeting(club, { chair, items: [], rules: { secretVotes: true } })
+    await give({ type: 'open' })
+    await fetchLink(vote, mode)
+    const voter = await club.join(id, first)
+    for (const other of others) await club.join(id, other)
+    await give({ ...secretMotion, mode })
+    if (mode === 'secret') await draw(voter, await checkerOf(id, await secretPollOf(voter)), first)
+    else assert.equal(await ask(voter, { type: 'vote', question: secretMotion.question, vote: 0 }), 'done')
+    await changeMember(club, first, { account: null })
+    await changeMember(club, second, { account: mode })
+    assert.equal(await fetchLink(vote, mode), undefined)
+    await give({ type: 'abortpoll' })
+    assert.equal(await fetchLink(vote, mode), await vote.pathOf(second))
+  })
+
+test('a vote in advance that has lapsed keeps no account out of the meeting', async () => {
+  const [former] = await club.addMembers([{ name: 'Flo', account: 'flo' }])
+  const { id, vote } = await prepareMeeting(club, { chair, items: [roof] })
+  await club.ok('GET', `/meetings/${id}/invitations/links.csv`)
+  assert.equal(await answer(vote, await fetchLink(vote, 'flo')), 200)
+  await changeMember(club, former, { entitled: false, account: null })
+  const [present] = await club.addMembers([{ name: 'Flo Ek', account: 'flo' }])
+  await club.ok('GET', `/meetings/${id}/invitations/links.csv`)
+  assert.equal(await fetchLink(vote, 'flo'), await vote.pathOf(present))
+})
+
 test("a forwarded mail does not overrule the list's account", async () => {
   const [gus] = await club.addMembers([{ name: 'Gus', account: 'gus', email: 'gus@example.org' }])
   assert.doesNotMatch((await open(await homeOf(club, gus))).text, /Connect your account/)
@@ -103,6 +154,7 @@ for (const [name, way] of [
     })
     const isTold = ({ to, text }) => to[0] === email && text.includes(`The account ${login} can now sign in`)
     await until('the member is told', () => smtp.received.some(isTold), 30_000)
+    assert.ok(smtp.received.find(isTold).text.includes(`${club.origin}/join?lost`))
     await club.ok('DELETE', '/mail')
     assert.equal(await answer(vote, path, 1), 200)
     assert.ok((await vote.desk()).incidents.some(({ type }) => type === 'answerReplaced'))

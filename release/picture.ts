@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { fileURLToPath } from 'node:url'
 import type { Locator, Page } from 'playwright-core'
@@ -11,7 +12,7 @@ import { pressInMore } from '../test/support/preparing.ts'
 import { runPlenum } from '../test/support/server.ts'
 import { scaledTimeout } from '../test/support/timeouts.ts'
 
-// Makes the pictures of the README and the docs, by doing what the docs say. It needs Chromium, and the bundle that
+// Makes the pictures of the README and the docs, by doing what the docs say. It needs Chromium, pdftoppm, and the bundle that
 // `npm run build` makes. `npm run pictures -- evening` plays only that scene.
 
 type Size = { width: number; height: number }
@@ -19,6 +20,7 @@ type Size = { width: number; height: number }
 const images = fileURLToPath(new URL('../docs/images/', import.meta.url))
 const laptop = { width: 1280, height: 720 }
 const office = { width: 960, height: 720 }
+const sheetOfPaper = { width: 794, height: 1123 }
 const phone = { width: 360, height: 660 }
 
 const nextSpring = `${new Date().getFullYear() + 1}-03-14T19:00`
@@ -192,6 +194,7 @@ async function evening(): Promise<void> {
 
   const minutes = await open(`${member.url()}/minutes?form=short`, { width: 1160, height: 900 })
   await take('assembly-minutes', minutes)
+  await takePrinted('minutes-sheet', minutes)
   await minutes.getByRole('link', { name: 'Check these minutes' }).click()
   await minutes.setViewportSize(office)
   await minutes.getByText('These minutes are in order').first().waitFor()
@@ -257,6 +260,17 @@ async function take(name: string, page: Page, part?: Locator): Promise<void> {
   const shot = { format: 'webp', quality: 65, clip: { ...box, scale: 1.5 } } as const
   const { data } = await devtools.send('Page.captureScreenshot', shot)
   await writeFile(`${images}${name}.webp`, Buffer.from(data, 'base64'))
+}
+
+/** Takes the first page as it is printed. */
+async function takePrinted(name: string, page: Page): Promise<void> {
+  const input = await page.pdf({ format: 'A4' })
+  const png = execFileSync('pdftoppm', ['-png', '-singlefile', '-r', '144'], { input, maxBuffer: 2 ** 24 })
+  const sheet = await open('about:blank', sheetOfPaper)
+  await sheet.setContent(`<body style="margin: 0"><img src="data:image/png;base64,${png.toString('base64')}"
+    style="display: block; width: 100vw; height: 100vh; outline: 2px solid #888; outline-offset: -2px">`)
+  await take(name, sheet)
+  await sheet.close()
 }
 
 /** For the README, in light and in dark. */

@@ -36,6 +36,8 @@ for (const text of [
   '# Voters\n<!--\n* @cy\n-->\n* @ada <!-- new -->\n* @bo',
   '* **@ada**\n* ~~@cy~~\n* @bo',
   '1. ada\n1. @bo (Bo Dahl)',
+  '- Ada Berg (@ada)\n- Bo (@bo)',
+  '| Name | GitHub |\n| --- | :-: |\n| Ada Berg | @ada |\n| Bo Dahl | bo |',
   'GitHub ID:\n1. ada\n2. bo',
   '* [Ada Berg](https://github.com/ada)\n\n* `bo`',
   '---\ntitle: "Voters"\n---\n# Election\nAsk vote@example.org, please.\n- **May** - one added\n## IDs\n- ada\n- bo\n\n[rules]: /rules',

@@ -26,11 +26,12 @@ const isHeading = (text: string): boolean =>
   /^#|^\*\*.*\*\*$|:$|^\p{Lu}\p{L}+$/u.test(text) ||
   (text.length < 40 && (namesGroup(text) || isFormerStatus(text)))
 
-/** Takes off a comment, a link, quotes, bold type, and a name in brackets. */
+/** Takes off a comment, a link, quotes, bold type, and a name beside the account. */
 const bareItem = (text: string): string =>
   text
     .replace(/ #.*/, '')
     .replace(/^\[[^\]]*\]\((https:\/\/github\.com\/[\w-]+)\/?\)/, '$1')
+    .replace(/^[^@~]* \((@[\w-]+)\)$/, '$1')
     .replace(/^(\S+) \([^@]*\)$/, '$1')
     .replace(/^(["'`]|\*\*)(.*)\1$/, '$2')
 

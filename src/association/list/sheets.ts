@@ -30,6 +30,8 @@ const plainLines = (text: string): string =>
     .replace(/\r\n?/g, '\n')
     // A list that is pasted from a chat can stand in a Markdown fence.
     .replace(/^```\w*$/gm, '')
+    // Markdown draws this rule below a table's headings.
+    .replace(/^[-:| ]+$/gm, (line) => (line.includes('|') ? '' : line))
 
 const readText = (text: string, isWindows1252: boolean): ListContent =>
   isYaml(plainLines(text.slice(0, 100_000)))

@@ -143,6 +143,18 @@ test('a phone and a proxy vote after their check-ins are undone, and the minutes
   assert.match(flat(short).replaceAll(/ \(.*?\)/g, ''), /Present: Ada, Bo, Dag\. /)
 })
 
+test('after a vote, a restart does not bring back the proxy that a check-in has ended', async () => {
+  await meeting.call(agenda, { mandates: { ...houseRules.mandates, presence: 'revokes' } })
+  await meeting.give({ type: 'mandate', principal: ids.Eli, holder: ids.Bo })
+  await meeting.open('Ada', 'Bo')
+  await meeting.arrive('Eli')
+  const countDisplaced = async () => (await readAssembly(club.db.sql, meeting.id)).parts.displaced.length
+  assert.equal(await countDisplaced(), 1)
+  await meeting.put('Roof', { hallTotals: true }, (poll) => meeting.give(...count(poll, [2, 1, 0])))
+  assert.equal(await countDisplaced(), 0)
+  await meeting.finish()
+})
+
 test('two mistaken check-ins stay present if the totals need one of their hands', async () => {
   await meeting.call(agenda)
   await meeting.open('Ada', 'Bo', 'Cleo', 'Dag')

@@ -46,6 +46,8 @@ export const displaced: Part<'displaced'> = {
   apply({ assembly: { parts } }, whole) {
     if (whole.type === 'part' && whole.part === 'displaced')
       parts.displaced.set(whole.fact.principal, whole.fact)
+    // They may have voted in person. A chair who has seen how must not be able to hand their vote back to the holder.
+    else if (whole.type === 'pollEnded') parts.displaced.clear()
     else for (const principal of settledBy(whole)) parts.displaced.delete(principal)
   },
   tell: () => [],

@@ -10,6 +10,7 @@ export const displacedStore: PartStore<'displaced'> = {
     where not exists (
         select went from plenum.check_in where meeting_id = m.id and member_id = c.member_id and went >= c.came
         except select came from plenum.check_in where meeting_id = m.id and member_id = c.member_id)
+      and not exists (select from plenum.poll p where p.meeting_id = m.id and p.ended_at >= c.came)
       and not exists (
         select from plenum.attendance where meeting_id = m.id and member_id = c.member_id and entered_at > c.came)), '[]')`,
   write: () => Promise.resolve(),

@@ -81,6 +81,16 @@ test('a proxy stays ended if its member has really come', () => {
   }
 })
 
+test('a proxy stays ended once a vote is over in which its member may have taken part', () => {
+  const { meeting, chair, checkIn, undo } = voting()
+  checkIn(7)
+  chair({ type: 'papercount', poll: 1, votes: [{ member: 7, answer: 1 }] })
+  chair({ type: 'confirmcount', poll: 1, version: 1 })
+  meeting.wait(6 * 60_000)
+  undo(7)
+  assert.equal(meeting.view.assembly.mandates.size, 0)
+})
+
 test('each vote has one way and counts once, after any series of check-ins, mistakes, votes and restarts', () => {
   const random = new Random(seed)
   for (let round = 0; round < 60; round++) {

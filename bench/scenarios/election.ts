@@ -5,13 +5,13 @@ import { usualTerms } from '../../src/meeting/long/data.ts'
 import { createAssociation, createMeeting } from '../../test/support/database.ts'
 import type { Plenum } from '../../test/support/server.ts'
 import { secretRules } from '../../test/support/secret-vote.ts'
-import { moveTime } from '../../test/support/move-time.ts'
-import { until } from '../../test/support/until.ts'
+import { makeLongVote } from '../../test/support/long-vote.ts'
 import { Meter } from '../assembly/meter.ts'
 import { cpuSeconds, median } from '../process.ts'
 import type { Outcome, Scenario } from '../scenario.ts'
 import { sized } from '../size.ts'
 import { guestsOf, type Stage, targetOf } from '../stage.ts'
+import { importMembers, openClub } from './long-vote.ts'
 import { type Round, talk } from './talk.ts'
 
 const people = 20
@@ -112,25 +112,29 @@ export const electionWhole: Scenario = {
   name: 'election-whole',
   about: `${voters} members fetch and cast an encrypted ballot, one after the other, and the vote is counted`,
   async play(stage) {
-    const plenum = await stage.plenum()
-    const addresses = await openElection(stage, plenum, voters)
-    const meter = await Meter.open(stage.sql, [plenum.pid])
+    // Only an association's own database has the clock that ends a vote.
+    const club = await openClub(stage)
+    await importMembers(
+      club,
+      Array.from({ length: voters }, (_, row) => ({ row, name: `Member ${row}`, entitled: true })),
+    )
+    const [{ id: chair }] = (await club.ok('GET', '/members')).members
+    const vote = await makeLongVote(club, {
+      chair,
+      terms: { names: 'secret' },
+      plan: { keys: { holders: 'server' } },
+    })
+    const addresses = Array.from(
+      (await club.keys(vote.id)).values(),
+      (key) => `${club.origin}/meeting/${vote.id}/${key}/vote`,
+    )
+    const meter = await Meter.open(stage.sql, [club.plenum.pid])
     await meter.measure('ballots', async () => {
       for (const { address, ballot } of await ballotsFor(addresses))
         await ask(`${address}.ballot`, { ballot })
     })
     const { codes } = await ask<{ codes: string[] }>(`${addresses[0]}.codes`)
-    const meeting = Number(addresses[0]?.split('/').at(-3))
-    await meter.measure('count', async () => {
-      await moveTime(
-        stage.sql,
-        meeting,
-      )`update plenum.long_vote set until = now() where meeting_id = ${meeting}`
-      const isOver = async (): Promise<boolean> =>
-        (await stage.sql`select from plenum.long_vote where meeting_id = ${meeting} and phase = 'over'`)
-          .count > 0
-      await until('the minutes are signed', isOver, 300_000)
-    })
+    await meter.measure('count', () => vote.end())
     const [ballots, count] = Array.from(meter.costs.values())
     if (!ballots || !count) throw new Error('nothing was measured')
     const figures = {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { losingAdvance } from '../../meeting/api.ts'
+import { readRecordUses } from '../../meeting/api.ts'
 import { keptSpelling } from '../../secretariat/mail-address.ts'
 import type { Touched } from '../data.ts'
 import type { Actor } from '../../secretariat/keys/log.ts'
@@ -16,7 +16,6 @@ import { logChanges, touchedBy } from './touched.ts'
 import type { Found, ImportRequest, RightsChange } from './data.ts'
 import { limits, ListError } from '../list/remark.ts'
 import { isInvited, type Known, type Plan, planImport } from './match.ts'
-import type { RecordUses } from './duplicates.ts'
 import { compareRights } from './rights.ts'
 import { readGroupNames, type Regrouped, storeListedGroups, requirePlannableGroups } from './groups.ts'
 import { confirmSiteIds, readSiteMembers } from './site-ids.ts'
@@ -118,27 +117,6 @@ export async function updateMembers(tx: ISql, given: readonly Known[], organiser
       is_voteless = not g.entitled and coalesce(g."isVoteless", false),
       is_unlisted = not g.entitled and coalesce(g."isUnlisted", m.is_unlisted)
     from given g where m.member_id = g.id`
-}
-
-/** In meetings that are not finished, what would be lost with a record weighs most. An open vote keeps its voters anyway. */
-async function readRecordUses(sql: ISql): Promise<RecordUses> {
-  const rows = await sql<{ id: number; weight: number }[]>`
-    select member_id::int id, sum(distinct uses.weight)::int weight from (
-      select m.id meeting_id, member_id, 64 weight from membership_meeting m, lateral (${losingAdvance(sql)}) voted
-      union all select meeting_id, (candidate ->> 'user')::bigint, 32 from plenum.item,
-        jsonb_path_query(candidates, '$[*] ? (@.user > 0)') candidate
-      union all select meeting_id, member_id, 16 from membership_meeting_meetingadmins
-      union all select meeting_id, member_id, 16 from plenum.election_teller
-      union all select meeting_id, unnest(array[principal_id, holder_id]), 8 from plenum.mandate where ended_at is null
-      union all select meeting_id, member_id, 4 from membership_meeting_members
-        where meeting_id not in (select meeting_id from plenum.meeting_group)
-      union all select meeting_id, member_id, 2 from plenum.written_vote
-      union all select meeting_id, member_id, 2 from plenum.election_credential where ballots > 0
-      union all select k.meeting_id, k.member_id, 1 from membership_membermeetingkey k
-        join plenum.invitation i on i.key_id = k.id where i.used_at is not null) uses
-      join plenum.member using (member_id)
-    where meeting_id in (select id from membership_meeting where state < 2) group by 1`
-  return new Map(rows.map(({ id, weight }) => [id, weight]))
 }
 
 export type PlannedImport = Readonly<{ plan: Plan; stamp: string; touched: Touched[]; rights: RightsChange }>

@@ -9,7 +9,10 @@ import { releasedMethods, SeededAssembly } from '../support/seeded-assembly.ts'
 function asReleased(entry) {
   if (!entry?.lines) return entry
   const { incidents: _incidents, putBy: _putBy, ...write } = entry
-  return write
+  if (!write.parts) return write
+  // The release had one write for each part, where there is now a list.
+  const parts = Object.entries(write.parts).map(([name, list]) => [name, list.length === 1 ? list[0] : list])
+  return { ...write, parts: Object.fromEntries(parts) }
 }
 
 // `decided.json` has a digest for each seed from 1, made with the source of release 0.2.0. If one differs, compare that

@@ -1,12 +1,13 @@
 // What the schemas of requests check with functions, which JSON Schema cannot read.
 
 import type { JsonSchema } from '@valibot/to-json-schema'
+import * as v from 'valibot'
 import { groupLimits } from '../../../secretariat/group-data.ts'
 import { maxSearch } from '../../data.ts'
 import { describeField, editedFields, type MemberField } from '../../list/member-fields.ts'
 import { earliestBirth } from '../../list/read-day.ts'
 import { maxTitle } from '../../meetings.ts'
-import type { FieldNotes } from './expectation.ts'
+import { type FieldNotes, jsonSchemaOf } from './expectation.ts'
 
 const notesByKind: Partial<Record<MemberField['kind'], JsonSchema>> = {
   email: { format: 'idn-email', description: 'One address, such as "ada@example.org". Send null for none.' },
@@ -19,8 +20,11 @@ const notesByKind: Partial<Record<MemberField['kind'], JsonSchema>> = {
   },
 }
 
+const upTo = (most: number): JsonSchema => jsonSchemaOf(v.pipe(v.string(), v.maxLength(most)))
+const filledUpTo = (most: number): JsonSchema => ({ ...upTo(most), minLength: 1 })
+
 const noteOf = (field: MemberField): JsonSchema => ({
-  ...('limit' in field && { minLength: 1, maxLength: field.limit }),
+  ...('limit' in field && filledUpTo(field.limit)),
   ...notesByKind[field.kind],
 })
 
@@ -31,10 +35,10 @@ const majority =
 export const fieldNotes: FieldNotes = {
   limit: { description: 'From 1 to 100.' },
   cursor: { description: 'The `next` of the page before.' },
-  search: { maxLength: maxSearch },
+  search: upTo(maxSearch),
   ...Object.fromEntries(editedFields.map((name) => [`members.0.${name}`, noteOf(describeField(name))])),
-  'members.0.groups.0': { minLength: 1, maxLength: groupLimits.name, description: 'The name of one group.' },
-  title: { minLength: 1, maxLength: maxTitle },
+  'members.0.groups.0': { ...filledUpTo(groupLimits.name), description: 'The name of one group.' },
+  title: filledUpTo(maxTitle),
   opens: { description: `${time} By default it opens at once.` },
   until: { description: time },
   nominationsUntil: { description: `${time} It needs an election without \`answers\`.` },

@@ -191,6 +191,8 @@ suite('the demo', { skip }, () => {
       const desk = await (await pages(t))(demo.entrance, laptop, 'de-DE')
       await desk.getByRole('heading', { name: 'Mitgliederversammlung' }).waitFor()
       await desk.getByText('Bericht des Vorstands').first().waitFor()
+      // The talk appears once the preparation is over.
+      await goOn(desk, 'Leinwand einrichten', 'Fertig', 'Weiter zur Eröffnung')
       await desk.getByText('Guten Abend! Ich führe das Protokoll.').first().waitFor()
       const pointer = desk.getByRole('link', { name: /\/phone$/ })
       await pointer.waitFor()

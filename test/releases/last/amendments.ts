@@ -30,6 +30,12 @@ export const amendments: readonly Amendment[] = [
     reason: 'Corrected: one account cannot vote for two members.',
   },
   {
+    file: 'test/association/api-tokens.test.ts',
+    before: 'Token Web site',
+    after: 'The token “Web site” was made',
+    reason: 'A mail tells a change in a sentence.',
+  },
+  {
     file: 'test/association/erase.test.ts',
     before: "'activity_change',",
     after: '',

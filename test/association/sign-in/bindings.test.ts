@@ -87,6 +87,10 @@ test('disconnecting an account also ends its place as a former entry', async () 
   await changeMember(club, former, { entitled: false })
   const [present] = await club.addMembers([{ name: 'di-new', account: 'di-new' }])
   await signIn(club, 'di-new')
+  // The minutes have whole seconds, and take an act within that of the opening to be earlier.
+  const later = () =>
+    sql`select from plenum.long_vote where meeting_id = ${vote.id} and opened_at < now() - interval '2 seconds'`
+  await until('the second of the opening is over', async () => (await later()).count > 0)
   await club.ok('DELETE', `/members/${present}/binding`)
   assert.equal(await answer(vote, path), 404)
   await vote.end()

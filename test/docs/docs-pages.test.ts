@@ -54,6 +54,20 @@ test('the pages that the source names exist', () => {
   )
 })
 
+test('the tests that promises and threats cite exist', () => {
+  const promisesIn = (page: string): string =>
+    /\/(promises|threats)\.md$/.test(page)
+      ? read(page)
+      : (/^#+ What (?:is promised|Belenios has checked)\n(.*?)^#/ms.exec(read(page))?.[1] ?? '')
+  const cited = (page: string): string[] => promisesIn(page).match(/(?<=`)[\w-]+(\/[\w-]+)+(?=`)/g) ?? []
+  const isTest = (name: string): boolean => exists(`${name.startsWith('src/') ? '' : 'test/'}${name}.test.ts`)
+  assert.ok(pages.flatMap(cited).length > 150)
+  assert.deepEqual(
+    findIn(pages, (page) => cited(page).filter((name) => !isTest(name))),
+    [],
+  )
+})
+
 test('the index leads to every page', () => {
   const listed = ['docs/README.md', 'docs/decisions/README.md'].flatMap((index) => [
     index,

@@ -6,6 +6,8 @@ export type SampleItem = Readonly<{
   title: string
   text: string
   mover?: string
+  /** The secretary's notes for the minutes. */
+  notes?: string
   /** Its question, as far as it differs from the usual one. */
   draft?: Readonly<{ question: string } & Record<string, unknown>>
   /** Who may not vote, because it concerns them. */
@@ -91,5 +93,35 @@ export const agenda: readonly SampleItem[] = [
     text: '',
     speeches: { eleni: 'The boats go back on the water on the first Saturday of April. Bring gloves!' },
     remarks: { grete: 'Thank you for chairing, Åsa.' },
+  },
+]
+
+/** Of the meeting that is over when the visitor comes. */
+export const pastAgenda: readonly SampleItem[] = [
+  {
+    kind: 'report',
+    title: 'Storm damage',
+    text: '',
+    notes:
+      'The storm has torn the jetty from its posts. The insurer pays half of a new one. No boat was damaged.',
+  },
+  {
+    kind: 'motion',
+    title: 'A new jetty',
+    text: 'The club buys a floating jetty, and takes up to 3,000 euros from its reserves for it.',
+    mover: 'jose',
+    notes: 'Two members would rather repair the old jetty.',
+    draft: { question: 'Does the club buy a new jetty?' },
+  },
+  {
+    kind: 'election',
+    title: 'Election of the safety officer',
+    text: 'For two years.',
+    draft: {
+      question: 'Who shall be safety officer?',
+      mode: 'hidden',
+      election: { method: 'single', seats: 1 },
+    },
+    standing: ['haruto', 'eleni'],
   },
 ]

@@ -1,7 +1,9 @@
 import type { ISql } from 'postgres'
 import { noteDelivery, presentVersion } from '../src/association/invitations/deliveries.ts'
 import { createMeeting } from '../src/association/meetings.ts'
-import { agenda } from './agenda.ts'
+import type { Language } from '../src/texts/languages.ts'
+import type { SampleItem } from './agenda.ts'
+import { inLanguage, type Say } from './language.ts'
 import { people } from './people.ts'
 import { usualRules } from '../src/meeting/voting/usual-rules.ts'
 
@@ -13,8 +15,15 @@ const rules = {
   floor: { mode: 'free', quietFirst: false, seconds: { speak: 120 } },
 }
 
-/** Makes the sample assembly, ready to be opened, and returns its id. `members` has the ids of `people`. */
-export async function prepareAssembly(tx: ISql, members: number[]): Promise<number> {
+type AssemblyPlan = Readonly<{ title: string; agenda: readonly SampleItem[]; language: Language }>
+
+/** Makes a sample assembly, ready to be opened, and returns its id. `members` has the ids of `people`. */
+export async function prepareAssembly(
+  tx: ISql,
+  members: number[],
+  { title, agenda, language }: AssemblyPlan,
+): Promise<number> {
+  const say: Say = (text) => inLanguage(language, text)
   const known = people.map((person, place) => ({ ...person, user: members[place] ?? 0 }))
   const who = (id: string): { user: number; name: string } => {
     const { user = 0, name = '' } = known.find((one) => one.id === id) ?? {}
@@ -24,10 +33,10 @@ export async function prepareAssembly(tx: ISql, members: number[]): Promise<numb
     select zone, to_char(now() at time zone plenum.known_zone(zone), 'YYYY-MM-DD"T"HH24:MI') "when" from plenum.association`
   const chairs = known.filter(({ part }) => part === 'chair').map(({ user }) => user)
   const plan = {
-    title: 'Annual General Meeting',
+    title: say(title),
     when,
     zone,
-    place: 'The boathouse',
+    place: say('The boathouse'),
     call: '',
     chairs,
     members,
@@ -48,11 +57,11 @@ export async function prepareAssembly(tx: ISql, members: number[]): Promise<numb
   }
 
   const items = agenda.map(
-    ({ kind, title, text, mover, draft, barred, standing = [], nominated = [] }, place) => ({
-      ...{ id: place + 1, kind, title, text },
+    ({ kind, title, text, notes = '', mover, draft, barred, standing = [], nominated = [] }, place) => ({
+      ...{ id: place + 1, kind, title: say(title), text: say(text), notes: say(notes) },
       mover: mover ? who(mover).name : '',
       draft: draft && {
-        ...{ kind, minutes: 5, ...draft },
+        ...{ kind, minutes: 5, ...draft, question: say(draft.question) },
         ...(kind === 'election' && { answers: [] }),
         ...(barred && { barred: [who(barred).user] }),
       },
@@ -60,10 +69,10 @@ export async function prepareAssembly(tx: ISql, members: number[]): Promise<numb
     }),
   )
   await tx`
-    insert into plenum.item (meeting_id, id, position, label, kind, title, text, mover, draft, candidates)
-    select ${meeting}, id, id, id::text, kind, title, text, mover, draft, candidates
+    insert into plenum.item (meeting_id, id, position, label, kind, title, text, notes, mover, draft, candidates)
+    select ${meeting}, id, id, id::text, kind, title, text, notes, mover, draft, candidates
     from json_to_recordset(${JSON.stringify(items)}::text::json)
-      as i (id int, kind text, title text, text text, mover text, draft jsonb, candidates jsonb)`
+      as i (id int, kind text, title text, text text, notes text, mover text, draft jsonb, candidates jsonb)`
   // The sample's first page hands out every member's link.
   await noteDelivery(tx, { meeting, version: await presentVersion(tx, meeting), way: 'link' }, members)
   return meeting

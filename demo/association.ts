@@ -4,6 +4,7 @@ import { firstOrganiser, linkOrganiser } from '../src/association/organisers.ts'
 import { addMembers, giveKeys } from '../src/association/roll.ts'
 import { storeSettings } from '../src/association/settings.ts'
 import { hashOf } from '../src/edge/tokens/secret.ts'
+import { agenda } from './agenda.ts'
 import { prepareAssembly } from './assembly.ts'
 import { people, type Person } from './people.ts'
 
@@ -43,7 +44,7 @@ export const ensureSample = (sql: Sql): Promise<Sample> =>
     await tx`update demo.made set meeting = ${id}, organiser = ${organiser}`
     const [own] = await tx`select from plenum.member where member_id <> all(${made.members}::int[]) limit 1`
     return {
-      meeting: id === null ? null : await seatsIn(tx, id, made),
+      meeting: id === null ? null : await seatsIn(tx, id, made.members),
       organiser,
       hasOwnMembers: own !== undefined,
       memberHome: own ? null : await newListLink(tx, made.members[0] ?? 0, `${people[0]?.id}@example.org`),
@@ -79,10 +80,11 @@ async function ensureMeeting(tx: ISql, { members, meeting }: Made): Promise<numb
     select from membership_member where user_id = any(${members}::int[]) and paiduntil >= current_date`
   if (entitled.length === 0) return null
   if (unfinished) return meeting
-  return entitled.length === people.length ? await prepareAssembly(tx, members) : null
+  if (entitled.length !== people.length) return null
+  return await prepareAssembly(tx, members, { title: 'Annual General Meeting', agenda, language: 'en' })
 }
 
-async function seatsIn(tx: ISql, id: number, { members }: Made): Promise<SampleMeeting | null> {
+export async function seatsIn(tx: ISql, id: number, members: number[]): Promise<SampleMeeting | null> {
   const keys = await tx<Omit<Seat, 'person'>[]>`
     select k.member_id "memberId", m.fullname as name, k.key
     from membership_membermeetingkey k join membership_member m on m.user_id = k.member_id

@@ -5,6 +5,7 @@ import type { PresencePage } from './presence.ts'
 import type { Say } from './language.ts'
 
 type Samples = Sample & {
+  pastMeeting: SampleMeeting | null
   chat: readonly { user: string; key: string }[]
   presence: readonly PresencePage[]
 }
@@ -28,12 +29,12 @@ export function printedLinks({ meeting, organiser }: Sample, server: string, ent
 To go on with your own members and meeting, as the organiser:
 
 ${own}
-A member's seat, the big screen and the minutes are on ${entrance}/`
+A member's seat, the big screen and finished minutes are on ${entrance}/`
 }
 
 /** The file for -home (docs/reference/flags.md). `isOpen`: other devices can read it. */
 export function homeFile(
-  { meeting, organiser, hasOwnMembers, memberHome, chat, presence }: Samples,
+  { meeting, pastMeeting, organiser, hasOwnMembers, memberHome, chat, presence }: Samples,
   isOpen: boolean,
   say: Say,
 ): string {
@@ -46,8 +47,13 @@ export function homeFile(
   const home = memberHome
     ? [`/join?list=${memberHome} ${say('A member’s own page, with past decisions')}`]
     : []
+  const minutes = pastMeeting
+    ? [`${freeSeatPath(pastMeeting)}/minutes?form=short ${say('The minutes of a finished meeting')}`]
+    : []
   return [
-    ...(meeting ? [...mainLinks(meeting, say), ...home, organise, ...otherSeats(meeting, say)] : [organise]),
+    ...(meeting
+      ? [...mainLinks(meeting, say), ...minutes, ...home, organise, ...otherSeats(meeting, say)]
+      : [organise]),
     say('For developers'),
     ...chat.map(({ user, key }) => `/chat?session_key=${key} Chat, as ${user}`),
     '/document/demo#sketch A sheet to draw on together',
@@ -67,7 +73,6 @@ function mainLinks(meeting: SampleMeeting, say: Say): string[] {
       ? []
       : [`${pathOf(meeting, guest)} ${say('Take part, as {name}').replace('{name}', guest.name)}`]),
     `${pathOf(meeting, guest)}/hall ${say('The big screen')}`,
-    `${pathOf(meeting, guest)}/minutes?form=short ${say('The minutes')}`,
   ]
 }
 

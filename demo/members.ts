@@ -15,6 +15,14 @@ const frontOf = (server: string): Front => ({
   },
 })
 
+export const attendeeDeps = (meeting: number, server: string, signal: AbortSignal): AttendeeDeps => ({
+  meeting,
+  front: frontOf(server),
+  signal,
+  figures: new Figures(),
+  isServed: () => true,
+})
+
 /**
  * Lets the sample members attend at the URL `server` until `signal` aborts. It resolves when the first is there. The
  * others arrive one by one once a person has come, and leave out the seats that people have opened.
@@ -24,10 +32,7 @@ export async function seatMembers(
   { server, ...script }: Script & { server: string },
   signal: AbortSignal,
 ): Promise<void> {
-  const deps: AttendeeDeps = {
-    ...{ meeting: meeting.id, front: frontOf(server), signal },
-    ...{ figures: new Figures(), isServed: () => true },
-  }
+  const deps = attendeeDeps(meeting.id, server, signal)
   const seen = new Set<number>()
   const arrive = async (seat: Seat): Promise<Player> => {
     const player = new Player(seat, meeting.seats, { ...deps, ...script }, (member) => seen.add(member))

@@ -1,5 +1,5 @@
 // The sample's past: two votes whose answers are cast here. The server ends them, counts them and signs their minutes.
-import type { Sql, TransactionSql } from 'postgres'
+import type { ISql, Sql, TransactionSql } from 'postgres'
 import * as v from 'valibot'
 import { eraseMeeting } from '../src/association/erase.ts'
 import { createMeeting } from '../src/association/meetings.ts'
@@ -82,6 +82,19 @@ async function hold(
   return id
 }
 
+/** Nobody of the user's own list is drawn into a sample vote, and no mail is sent about one. */
+export async function isOnlySample(sql: ISql, members: number[]): Promise<boolean> {
+  const own = await sql`
+    select from plenum.member where member_id <> all(${members}::int[]) union all select from plenum.mail_server limit 1`
+  return own.length === 0
+}
+
+/** Leaves no stub among the decisions, since the visitor has erased nothing. */
+export async function eraseSample(tx: ISql, meeting: number): Promise<void> {
+  await eraseMeeting(tx, meeting)
+  await tx`delete from plenum.erased_meeting where meeting = ${meeting}`
+}
+
 /** Signed minutes cannot be translated, so the votes are held again when the sample changes its language. */
 export const ensurePast = (sql: Sql, members: number[], language: Language): Promise<void> =>
   sql.begin(async (tx) => {
@@ -89,11 +102,8 @@ export const ensurePast = (sql: Sql, members: number[], language: Language): Pro
     const known = await tx<{ meeting: number; isOutdated: boolean | null }[]>`
       select meeting, language <> ${language} and phase = 'over' "isOutdated"
       from demo.past left join plenum.long_vote on meeting_id = meeting`
-    // Nobody of the user's own list is drawn into a sample vote, and no mail is sent about one.
-    const own =
-      await tx`select from plenum.member where member_id <> all(${members}::int[]) union all select from plenum.mail_server limit 1`
-    if (own.length > 0 || !known.every(({ isOutdated }) => isOutdated)) return
-    for (const { meeting } of known) await eraseMeeting(tx, meeting)
+    if (!(await isOnlySample(tx, members)) || !known.every(({ isOutdated }) => isOutdated)) return
+    for (const { meeting } of known) await eraseSample(tx, meeting)
     await tx`delete from demo.past`
     for (const past of pastVotes)
       await tx`insert into demo.past values (${await hold(tx, past, members, language)}, ${language})`

@@ -9,13 +9,15 @@ import { join, relative, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { parseArgs, promisify } from 'node:util'
-import { ensureSample, type Sample } from './association.ts'
+import pLimit from 'p-limit'
+import { ensureSample, type Sample, type SampleMeeting } from './association.ts'
 import { tellBus } from './bus.ts'
 import { ensureChat } from './chat.ts'
 import { openEntrance, phonePath } from './entrance.ts'
 import { inLanguage, type Say, translateSample } from './language.ts'
 import { freeSeatPath, homeFile, lanAddress, printedLinks } from './links.ts'
 import { ensurePast } from './past.ts'
+import { ensurePastMeeting } from './past-meeting.ts'
 import { people } from './people.ts'
 import { freePort } from './port.ts'
 import { preparePresence } from './presence.ts'
@@ -116,24 +118,34 @@ async function start(): Promise<void> {
   await serve()
   const [sample, chat] = [await ensureSample(sql), await ensureChat(sql)]
   let language = languageOf([(await readSettings(sql)).language])
+  let pastMeeting: SampleMeeting | null = null
   const say: Say = (text) => inLanguage(language, text)
   const writeHome = async (): Promise<void> =>
-    await writeFile(home, homeFile({ ...sample, chat, presence: await presence.pages() }, isOpen, say), {
-      mode: 0o600,
-    })
+    await writeFile(
+      home,
+      homeFile({ ...sample, pastMeeting, chat, presence: await presence.pages() }, isOpen, say),
+      {
+        mode: 0o600,
+      },
+    )
   const { meeting, hasOwnMembers } = sample
   const { signal } = telling
-  const speak = async (wanted: Language): Promise<void> => {
-    if (meeting && !hasOwnMembers && (await translateSample(sql, meeting.id, wanted))) language = wanted
-    // The user may have changed the members since the start, so that the votes cannot be held.
-    if (meeting?.seats.length === people.length)
-      await ensurePast(
-        sql,
-        meeting.seats.map(({ memberId }) => memberId),
-        language,
-      ).catch((error: unknown) => console.error(`Note: no sample decisions were made: ${String(error)}`))
-    await writeHome()
+  const holdPast = async (members: number[]): Promise<void> => {
+    await ensurePast(sql, members, language)
+    pastMeeting = await ensurePastMeeting(sql, members, { language, server: address, signal })
   }
+  // A second visitor must not take the past meeting that is being held for an interrupted one.
+  const inTurn = pLimit(1)
+  const speak = (wanted: Language): Promise<void> =>
+    inTurn(async () => {
+      if (meeting && !hasOwnMembers && (await translateSample(sql, meeting.id, wanted))) language = wanted
+      // The user may have changed the members since the start, so that the votes cannot be held.
+      if (meeting?.seats.length === people.length)
+        await holdPast(meeting.seats.map(({ memberId }) => memberId)).catch((error: unknown) =>
+          console.error(`Note: no sample decisions were made: ${String(error)}`),
+        )
+      await writeHome()
+    })
   await speak(language)
   const entrance = meeting
     ? await openEntrance({ host, server: address, seat: freeSeatPath(meeting), onVisit: speak, signal })

@@ -23,7 +23,7 @@ import { button, laptop, press } from '../support/in-sight.ts'
 import { scaledTimeout } from '../support/timeouts.ts'
 import { currentRuntime } from '../support/server.ts'
 import { until } from '../support/until.ts'
-import { agenda } from '../../demo/agenda.ts'
+import { agenda, pastAgenda } from '../../demo/agenda.ts'
 import { inLanguage } from '../../demo/language.ts'
 import { languages } from '../../src/texts/languages.ts'
 
@@ -177,8 +177,8 @@ suite('the demo', { skip }, () => {
       await folder.query((sql) => sql`update membership_meeting set state = 2`)
       await demo.stop()
       const next = await folder.start()
-      // The two votes of the sample's past come between.
-      assert.match(next.chair, /\/meeting\/4\//)
+      // The two votes and the meeting of the sample's past come between.
+      assert.match(next.chair, /\/meeting\/5\//)
       assert.equal(new URL(next.organiser).hash, new URL(demo.organiser).hash)
     },
   )
@@ -204,6 +204,30 @@ suite('the demo', { skip }, () => {
     },
   )
 
+  test(
+    'the first page leads to a finished meeting’s minutes, in the browser’s language',
+    { skip: noChromium },
+    async (t) => {
+      const demo = await (await demoFolder(t)).start()
+      const open = await pages(t)
+      const entrance = new URL('/', demo.entrance).href
+      const page = await open(entrance, phone)
+      await picture(page, 'demo-first-page')
+      await press(page.getByRole('link', { name: 'The minutes of a finished meeting' }))
+      await page.getByText('Check code').first().waitFor()
+      await picture(page, 'demo-minutes')
+      const minutes = await page.locator('body').innerText()
+      assert.match(minutes, /floating jetty[^]*10 for, 2 against[^]*Haruto Sato/)
+      await page.getByRole('link', { name: 'Check these minutes' }).click()
+      await page.getByText('These minutes are in order').first().waitFor()
+
+      const german = await open(entrance, laptop, 'de-DE')
+      await press(german.getByRole('link', { name: 'Das Protokoll einer beendeten Versammlung' }))
+      await german.getByText('Schwimmsteg').first().waitFor()
+      await picture(german, 'demo-minutes-german')
+    },
+  )
+
   test('the sample has past decisions, which follow its language', async (t) => {
     const demo = await (await demoFolder(t)).start()
     const home = demo.home + /join\?list=[\w-]+/.exec(await readHome(demo.home))![0]
@@ -219,15 +243,17 @@ suite('the demo', { skip }, () => {
     await shows('Rejected', '5 for, 8 against', 'Carried', '4 for, 1 against', 'Boat committee')
     await fetch(demo.entrance, { headers: { 'accept-language': 'de', accept: 'text/html' } })
     await shows('Gastbeiträge', 'Bootsausschuss')
-    assert.doesNotMatch(await readHome(home), /trailer/)
+    assert.doesNotMatch(await readHome(home), /trailer|jetty|Postal ballot/)
   })
 
   test('all that the sample members say and decide is translated', () => {
-    const texts = agenda.flatMap(({ title, text, draft, amendment, speeches, remarks }) => [
-      ...[title, text, draft?.question, amendment?.text],
-      ...Object.values({ ...speeches }),
-      ...Object.values({ ...remarks }),
-    ])
+    const texts = [...agenda, ...pastAgenda].flatMap(
+      ({ title, text, notes, draft, amendment, speeches, remarks }) => [
+        ...[title, text, notes, draft?.question, amendment?.text],
+        ...Object.values({ ...speeches }),
+        ...Object.values({ ...remarks }),
+      ],
+    )
     for (const text of [...texts, ...people.map(({ greeting }) => greeting)].filter(Boolean))
       for (const language of languages.filter((one) => one !== 'en'))
         assert.notEqual(inLanguage(language, text), text)

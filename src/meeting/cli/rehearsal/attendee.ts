@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { WebSocket } from 'ws'
-import type { AssemblyData, BallotData, PaperData, VotesData } from '../../assembly/data.ts'
+import type { AssemblyData, BallotData, Choice, PaperData, VotesData } from '../../assembly/data.ts'
 import { subprotocol } from '../../commands/protocol.ts'
 import type { SampleMember } from './association.ts'
 import { Fault } from './fault.ts'
@@ -109,7 +109,7 @@ export class Attendee {
   }
 
   /** Casts the member's own and proxy votes for one answer. Resolves to their number. */
-  async vote(question: string, answer: number): Promise<number> {
+  async vote(question: string, answer: Choice): Promise<number> {
     const vote = { type: 'vote', question, vote: answer }
     if (!this.isV1) {
       this.send(vote)

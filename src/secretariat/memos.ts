@@ -37,6 +37,23 @@ export async function mailOrganisers(
     on conflict do nothing`
 }
 
+/** Mails a member at their address, and at any others. The rows name no member, since their time may be near that of a secret ballot. */
+export async function mailMember(
+  tx: ISql,
+  member: number,
+  memo: Memo,
+  otherAddresses: string[] = [],
+): Promise<void> {
+  await tx`
+    insert into plenum.post (kind, details, due_at)
+    select distinct on (lower(address)) 'memo',
+      ${JSON.stringify({ kind: 'memo', ...memo })}::text::jsonb || jsonb_build_object('to', jsonb_build_object('name', fullname, 'address', address)), timestamptz 'epoch'
+    from membership_member, (
+      select email address from plenum.member where member_id = ${member}
+      union select unnest(${otherAddresses}::text[])) known
+    where user_id = ${member} and address <> '' and exists (select from plenum.mail_server)`
+}
+
 /** Mails members about an entry of the activity log, which counts them. The mails still go if a member is erased. */
 export async function mailAboutEntry(
   tx: ISql,

@@ -1,7 +1,7 @@
 // Finds that a member's link is another than before, and reaches them at the addresses that they had.
 import type { ISql } from 'postgres'
 import { connectingActs, readLoggedActs, readLoggedChanges } from '../activity/changes.ts'
-import type { Memo } from './memos.ts'
+import { mailMember, type Memo } from './memos.ts'
 
 /**
  * Whether a member's present link was first used after `at`, when they sent an answer, which must then have come through
@@ -53,13 +53,7 @@ export async function mailEveryAddress(tx: ISql, meeting: number, member: number
     afterEntry: tx`select coalesce(min(id), 0) from plenum.activity where meeting = ${meeting}`,
   })
   const former = changes.flatMap(({ before }) => before?.email ?? [])
-  await tx`
-    insert into plenum.post (kind, details, due_at)
-    select distinct on (lower(address)) 'memo',
-      ${JSON.stringify({ kind: 'memo', ...memo })}::text::jsonb || jsonb_build_object('to', jsonb_build_object('name', fullname, 'address', address)), timestamptz 'epoch'
-    from membership_member, (
-      select email address from plenum.member where member_id = ${member}
-      union select address from plenum.delivery where meeting_id = ${meeting} and member_id = ${member} and way = 'mail'
-      union select unnest(${former}::text[])) known
-    where user_id = ${member} and address <> '' and exists (select from plenum.mail_server)`
+  const delivered = await tx<{ address: string }[]>`
+    select address from plenum.delivery where meeting_id = ${meeting} and member_id = ${member} and way = 'mail' and address is not null`
+  await mailMember(tx, member, memo, [...delivered.map(({ address }) => address), ...former])
 }

@@ -4,7 +4,7 @@ import { readLoggedActs } from '../../activity/changes.ts'
 import { activityTextsIn } from '../../secretariat/activity/field-words.ts'
 import { type ActivityActor, nameInAct, recordAct } from '../../secretariat/activity/record.ts'
 import { logLinks } from '../../secretariat/keys/log.ts'
-import type { Memo } from '../../secretariat/memos.ts'
+import { mailMember } from '../../secretariat/memos.ts'
 import { languageOf } from '../../texts/languages.ts'
 import { performAct } from '../activity/tell.ts'
 import { actorName } from '../activity/words.ts'
@@ -15,16 +15,6 @@ import { endBindings, readOtherEntries } from './bindings.ts'
 
 /** Whoever signs in, or has a member's page, need not be that member. */
 const somebody: ActivityActor = { type: 'visitor', name: '' }
-
-/** The row names no member, since its time may be near that of their secret ballot. */
-async function mailMember(tx: ISql, member: number, memo: Memo): Promise<void> {
-  await tx`
-    insert into plenum.post (kind, details, due_at)
-    select 'memo', ${JSON.stringify({ kind: 'memo', ...memo })}::text::jsonb
-      || jsonb_build_object('to', jsonb_build_object('name', fullname, 'address', email)), 'epoch'
-    from plenum.mail_server, plenum.member join membership_member on user_id = member_id
-    where member_id = ${member} and email is not null`
-}
 
 export async function tellOfConnection(
   tx: ISql,

@@ -24,14 +24,23 @@ export async function blurSignIns(tx: ISql, meeting: number): Promise<void> {
     with dated as (delete from plenum.sign_in where ${isVoter()} returning *)
     insert into plenum.sign_in (member_id, day, account, times)
     select member_id, least(day, ${vote.day}::text::date), account, sum(times) from dated group by 1, 2, 3 order by 1, 2, 3`
+  // An account has to stay newer than an answer that it could still replace in another vote (`isAccountNewer`).
+  // Such entries all get the time of the count instead.
+  const afterAnswers = tx`
+    select entry.id from plenum.activity entry join (
+      select meeting_id, member_id, cast_at from plenum.written_vote
+      union all select meeting_id, member_id, cast_at from plenum.election_credential) answer on answer.member_id = entry.member
+    where entry.act = any(${[...connectingActs]}::text[])
+      and answer.meeting_id = any(array(select id from membership_meeting where state < 2 and id <> ${meeting}))
+      and cast_at between (select opened_at from plenum.long_vote where meeting_id = ${meeting}) and entry.done_at`
   // The log's entries keep their numbers, and take them in the order of the list.
   await tx`
     with logged as (
       delete from plenum.activity a using plenum.member, plenum.long_vote v
       where member_id = a.member and v.meeting_id = ${meeting} and act = any(${[...connectingActs]}::text[]) and done_at > opened_at and ${isVoter()}
-      returning a.*, opened_at)
+      returning a.*, case when a.id in (${afterAnswers}) then statement_timestamp() else opened_at end blurred_at)
     insert into plenum.activity (id, done_at, actor_type, actor, act, member, name) overriding system value
-    select numbers.id, opened_at, actor_type, actor, act, member, name
+    select numbers.id, blurred_at, actor_type, actor, act, member, name
     from (select id, row_number() over (order by id) place from logged) numbers
       join (select *, row_number() over (order by member, id) place from logged) entries using (place)
     order by place`

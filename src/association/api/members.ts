@@ -240,8 +240,8 @@ export const memberRoutes = [
         if (given.account !== known.account) await refuseTakenAccount(tx, given.account, id)
         const member = { ...known, ...given, ...(given.isVoteless && { isUnlisted: false }) } as Known
         const touched = await touchedBy(tx, [member])
-        await updateMembers(tx, [member], caller.name)
-        await giveKeys(tx, caller.name, { members: [id] })
+        const concerned = await updateMembers(tx, [member], caller.name)
+        await giveKeys(tx, caller.name, { members: concerned })
         return { touched }
       }),
   }),

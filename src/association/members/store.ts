@@ -20,6 +20,7 @@ import { compareRights } from './rights.ts'
 import { readGroupNames, type Regrouped, storeListedGroups, requirePlannableGroups } from './groups.ts'
 import { confirmSiteIds, readSiteMembers } from './site-ids.ts'
 import { endBindings, findEndingBindings } from '../sign-in/bindings.ts'
+import { suspendFormerEntries } from '../sign-in/suspensions.ts'
 
 const members = (sql: ISql): PendingQuery<Row[]> => sql`
   select m.member_id id, p.fullname as name, ${fieldList(sql, 'selected')},
@@ -90,8 +91,8 @@ export async function findMembers(
   return { members: page, found, hasWeights }
 }
 
-/** Call `giveKeys` before the commit. */
-export async function updateMembers(tx: ISql, given: readonly Known[], organiser: Actor): Promise<void> {
+/** Returns the members for whom to call `giveKeys` before the commit. */
+export async function updateMembers(tx: ISql, given: readonly Known[], organiser: Actor): Promise<number[]> {
   const rows = await tx<{ id: number; emails: (string | null)[] }[]>`
     with known as (
       select member_id, email, true is_present from plenum.member
@@ -105,7 +106,9 @@ export async function updateMembers(tx: ISql, given: readonly Known[], organiser
     email: (stored.get(one.id) ?? []).reduce((email, known) => keptSpelling(known, email), one.email),
   }))
   await logChanges(tx, changed, organiser)
-  await endBindings(tx, await findEndingBindings(tx, changed))
+  const ending = await findEndingBindings(tx, changed)
+  const suspended = await suspendFormerEntries(tx, ending)
+  await endBindings(tx, ending)
   await tx`
     with given as materialized (
       select * from json_to_recordset(${JSON.stringify(changed)}::text::json)
@@ -117,6 +120,7 @@ export async function updateMembers(tx: ISql, given: readonly Known[], organiser
       is_voteless = not g.entitled and coalesce(g."isVoteless", false),
       is_unlisted = not g.entitled and coalesce(g."isUnlisted", m.is_unlisted)
     from given g where m.member_id = g.id`
+  return [...changed.map(({ id }) => id), ...suspended]
 }
 
 export type PlannedImport = Readonly<{ plan: Plan; stamp: string; touched: Touched[]; rights: RightsChange }>
@@ -161,13 +165,13 @@ export async function importList(
   if ((request.stamp ?? stamp) !== stamp) throw new ListError('changedMeanwhile')
   if (plan.doubts.some(({ isSame }) => isSame === null)) return { ...planned, isMade: false }
   const changed = [...plan.changed, ...plan.gone, ...plan.freed].map(({ after }) => after)
+  const concerned = [...plan.relisted]
   for (let at = 0; at < changed.length; at += batch)
-    await updateMembers(tx, changed.slice(at, at + batch), organiser)
+    concerned.push(...(await updateMembers(tx, changed.slice(at, at + batch), organiser)))
   await tx`update plenum.member set is_unlisted = false where member_id = any(${plan.relisted}::int[])`
   const regrouped: Regrouped[] = plan.changed.flatMap(({ before, after }) =>
     before.groups === after.groups ? [] : after,
   )
-  const concerned = [...changed.map(({ id }) => id), ...plan.relisted]
   for (let at = 0; at < plan.added.length; at += batch) {
     const added = plan.added.slice(at, at + batch)
     const ids = await addMembers(

@@ -11,13 +11,19 @@ import { bindingJson, endBindings, storeBinding } from './bindings.ts'
 import { tellOfConnection } from './connections.ts'
 import type { AccountData, Mismatch } from './data.ts'
 import { noteLockouts, readLockout } from './lockouts.ts'
+import { liftSuspensions, type PastEntry, readPastEntries } from './suspensions.ts'
 import { hasAccount, type Visitor } from './visitor.ts'
 
 type ListedMember = Omit<Candidate, 'fits'> & Readonly<{ account: string | null }>
 type MemberCandidate = ListedMember & Candidate
 
 /** `listed` are the members whom the visitor's account fits, or to whom it is or was bound. */
-type Arrival = Readonly<{ scope: BindingScope; visitor: Visitor; listed: readonly MemberCandidate[] }>
+type Arrival = Readonly<{
+  scope: BindingScope
+  visitor: Visitor
+  listed: readonly MemberCandidate[]
+  past: readonly PastEntry[]
+}>
 
 const readListed = async (sql: ISql, ids: PendingQuery<Row[]>): Promise<ListedMember[]> =>
   await sql<ListedMember[]>`
@@ -64,10 +70,18 @@ async function findByAddress(tx: ISql, { addresses }: Visitor): Promise<MemberCa
 const isBoundTo = ({ binding }: ListedMember, scope: BindingScope, { subject }: Visitor): boolean =>
   bindingHolds(binding, scope) && isOfSubject(binding, scope, subject)
 
-async function matchMember(tx: ISql, { scope, visitor, listed }: Arrival): Promise<Candidate | Mismatch> {
+/** A suspended entry lets the account in only if the list speaks for that. */
+const isClosed = ({ id, isPresent, fits }: Candidate, past: readonly PastEntry[]): boolean =>
+  !isPresent && !fits && past.some((entry) => entry.id === id && entry.isSuspended)
+
+async function matchMember(
+  tx: ISql,
+  { scope, visitor, listed, past }: Arrival,
+): Promise<Candidate | Mismatch> {
   const isFound = listed.some((one) => one.isPresent && (one.fits || isBoundTo(one, scope, visitor)))
   const addressed = isFound || !scope.matchesAddresses ? [] : await findByAddress(tx, visitor)
-  const { admitted, lockedOut, cause } = decideAdmission([...listed, ...addressed], scope, visitor.subject)
+  const open = listed.filter((one) => !isClosed(one, past))
+  const { admitted, lockedOut, cause } = decideAdmission([...open, ...addressed], scope, visitor.subject)
   await noteLockouts(tx, 'member_id', lockedOut, { account: visitor.shownAs, cause })
   return admitted ?? cause
 }
@@ -89,12 +103,23 @@ async function matchConnecting(
 }
 
 /** Ends the bindings of this member or this account that no longer hold, and returns the id of the one that does. */
-async function bindMember(tx: ISql, { scope, visitor, listed }: Arrival, member: Candidate): Promise<string> {
+async function bindMember(
+  tx: ISql,
+  { scope, visitor, listed, past }: Arrival,
+  member: Candidate,
+): Promise<string> {
   const { id, fits } = member
   const isOwn = ({ binding }: Candidate): boolean => isOfSubject(binding, scope, visitor.subject)
   const lapsed = listed.filter((one) => one.id !== id && isOwn(one) && !bindingHolds(one.binding, scope))
-  const ending = [...lapsed, ...(member.binding && !isOwn(member) ? [member] : [])].map((one) => one.id)
+  // An account that turns out to be another member's does not get its suspended entries back.
+  const isBack = past.some((entry) => entry.id === id)
+  const forfeited = isBack ? [] : listed.filter((one) => isClosed(one, past))
+  const ending = [...lapsed, ...forfeited, ...(member.binding && !isOwn(member) ? [member] : [])].map(
+    (one) => one.id,
+  )
   if (await endBindings(tx, ending)) await giveKeys(tx, null, { members: ending })
+  if (past.some(({ isSuspended }) => isSuspended))
+    await liftSuspensions(tx, { issuer: scope.issuer, subject: visitor.subject })
   if (!isOwn(member) && fits !== 'account')
     await tellOfConnection(tx, id, visitor.shownAs, fits === 'address')
   return await storeBinding(tx, 'member_id', member, { scope, visitor })
@@ -109,7 +134,8 @@ export async function admitMember(
 ): Promise<{ secret: string } | Mismatch> {
   // A change of the list either is seen here, or ends this binding.
   await lockRoll(tx)
-  const arrival = { scope, visitor, listed: await findByAccount(tx, scope, visitor) }
+  const past = await readPastEntries(tx, { issuer: scope.issuer, subject: visitor.subject })
+  const arrival = { scope, visitor, past, listed: await findByAccount(tx, scope, visitor) }
   const member =
     connecting === null ? await matchMember(tx, arrival) : await matchConnecting(tx, arrival, connecting)
   if (typeof member === 'string') return member

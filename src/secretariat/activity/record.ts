@@ -132,6 +132,19 @@ export async function recordAct<Result>(
 export const recordReading = (tx: ISql, entry: NewEntry): Promise<void> =>
   recordAct(tx, entry, () => Promise.resolve())
 
+/** Logs what the running act does to further members, as entries of the same actor. It does nothing outside an act. */
+export async function recordSideEffects(
+  tx: ISql,
+  act: Act,
+  concerned: readonly Readonly<{ member: number; name: string }>[],
+): Promise<void> {
+  await tx`
+    insert into plenum.activity (actor_type, actor, actor_id, act, member, name)
+    select actor_type, actor, actor_id, ${act}, c.member, c.name
+    from plenum.activity, json_to_recordset(${JSON.stringify(concerned)}::text::json) c (member int, name text)
+    where id = nullif(current_setting('plenum.entry', true), '')::bigint`
+}
+
 /** Says whom the running act is about, if only its work could find that. It does nothing outside an act. */
 export async function nameInAct(tx: ISql, whom: { name: string } | { member: number }): Promise<void> {
   await tx`update plenum.activity set ${tx(whom)} where id = nullif(current_setting('plenum.entry', true), '')::bigint`

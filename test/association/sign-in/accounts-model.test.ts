@@ -6,7 +6,7 @@ import { openAssociation } from '../../support/association.ts'
 import { answersOf, makeLongVote } from '../../support/long-vote.ts'
 import { openGithub } from '../../support/providers.ts'
 import { Random, seed } from '../../support/random.ts'
-import { enterVote, Surfer } from '../../support/sign-in.ts'
+import { changeMember, enterVote, Surfer } from '../../support/sign-in.ts'
 
 const github = await openGithub({ after })
 const flags = [...github.flags, '-behindproxy']
@@ -66,7 +66,26 @@ for (const [round, hasNumbers] of [false, false, true].entries())
     const links = []
     /** By entry, who has signed in as it since its account was entered. */
     const owners = new Map()
+    /** Those who have lost their present entry to a correction, and have not got in since. */
+    const suspended = new Set()
+    /** Who has been bound to which entry. */
+    const past = new Set<string>()
     let entries = []
+
+    const entriesOf = (person) => entries.filter(({ id }) => owners.get(id) === person)
+
+    /** Call it while `entries` are those from before the change. */
+    function noteCorrected(corrected): void {
+      const losers = corrected.filter(({ entitled }) => entitled).flatMap(({ id }) => owners.get(id) ?? [])
+      for (const { id } of corrected) unbind(id)
+      for (const person of losers)
+        if (!entriesOf(person).some(({ entitled }) => entitled)) suspended.add(person)
+    }
+
+    function unbind(entry: number): void {
+      past.add(`${owners.get(entry)?.id} ${entry}`)
+      owners.delete(entry)
+    }
 
     async function sync(): Promise<void> {
       const listed = [{ id: 9, login: 'chair' }, ...people.filter(({ belongs }) => belongs)]
@@ -80,10 +99,11 @@ for (const [round, hasNumbers] of [false, false, true].entries())
       const { stamp } = await club.ok('POST', '/members/import', list)
       await club.ok('POST', '/members/import', { ...list, stamp })
       story.push(`the list has ${listed.map(({ login }) => login).join()}`)
-      const before = entries
-      entries = (await club.ok('GET', '/members')).members
-      for (const { id, account } of before)
-        if (entries.find((one) => one.id === id).account !== account) owners.delete(id)
+      const stored = (await club.ok('GET', '/members')).members
+      noteCorrected(
+        entries.filter(({ id, account }) => stored.find((one) => one.id === id).account !== account),
+      )
+      entries = stored
     }
 
     async function openVote(): Promise<void> {
@@ -101,6 +121,7 @@ for (const [round, hasNumbers] of [false, false, true].entries())
       casters.set(entry, person)
       choices.set(entry, choice)
       check(owners.get(entry) === person, "somebody has voted in another's place")
+      check(!suspended.has(person), 'a corrected account has voted')
       check(new Set(casters.values()).size === casters.size, 'somebody has two votes')
       return true
     }
@@ -115,7 +136,14 @@ for (const [round, hasNumbers] of [false, false, true].entries())
       const isOthers = own.entitled && (owners.get(listed?.id) ?? person) !== person
       if (listed && listed.id !== own.id && !isOthers)
         check(await isNamed(club, 'memberLockedOut', listed.name), 'a listed member is shut out unseen')
-      if (!own) return check(![...owners.values()].includes(person), 'a bound member is refused')
+      const closed = entriesOf(person).filter(
+        ({ entitled, account }) => suspended.has(person) && !entitled && account !== person.login,
+      )
+      if (!own) return check(entriesOf(person).length === closed.length, 'a bound member is refused')
+      check(!closed.some(({ id }) => id === own.id), 'a corrected account has kept its former entry')
+      const isBack = owners.has(own.id) || past.has(`${person.id} ${own.id}`)
+      if (!isBack) for (const { id } of closed) unbind(id)
+      suspended.delete(person)
       check((owners.get(own.id) ?? person) === person, "a stranger has taken a bound member's place")
       owners.set(own.id, person)
       for (const running of votes.filter(() => random.chance(0.7))) {
@@ -155,8 +183,24 @@ for (const [round, hasNumbers] of [false, false, true].entries())
       if ((await club.call('DELETE', `/members/${id}/binding`)).status !== 200) return
       const owner = owners.get(id)
       for (const entry of entries)
-        if (entry.id === id || (!entry.entitled && owners.get(entry.id) === owner)) owners.delete(entry.id)
+        if (entry.id === id || (!entry.entitled && owners.get(entry.id) === owner)) unbind(entry.id)
       story.push(`entry ${id} is disconnected`)
+    }
+
+    /** Those who have a former entry too go first. */
+    async function mistypeAccount(): Promise<void> {
+      const bound = entries.filter(({ id, entitled }) => entitled && owners.has(id))
+      const entry = bound.find(({ id }) => entriesOf(owners.get(id)).length > 1) ?? bound[0]
+      if (!entry) return
+      const person = owners.get(entry.id)
+      for (const account of ['mistyped', entry.account]) {
+        await changeMember(club, entry.id, { account })
+        story.push(`entry ${entry.id} gets the account ${account}`)
+        noteCorrected([entry])
+        entries = (await club.ok('GET', '/members')).members
+        for (const link of links.filter((one) => one.person === person).slice(-2)) await cast(link)
+        await visit(person)
+      }
     }
 
     await sync()
@@ -166,6 +210,7 @@ for (const [round, hasNumbers] of [false, false, true].entries())
     for (let step = 1; step <= steps; step++) {
       await (random.chance(0.4) ? visit() : random.pick(acts)())
       if (step % 40 === 20) await openVote()
+      if (step % 40 === 0) await mistypeAccount()
     }
     check(story.filter((line) => line.includes(' votes in ')).length > 5, 'hardly anybody has voted')
   })

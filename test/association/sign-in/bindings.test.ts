@@ -44,7 +44,8 @@ test('signing out ends every page and link of the account, and a later change of
   assert.match(out.headers.get('set-cookie'), /Path=\/join;/)
   assert.equal(out.headers.get('clear-site-data'), '"cache"')
   assert.deepEqual([(await open(second.url)).status, await answer(vote, path)], [404, 404])
-  assert.equal(headingOf(await post(first.url, 'out')), 'This page has expired')
+  assert.equal(headingOf(await post(first.url, 'out')), 'You may still be signed in')
+  assert.equal(headingOf(await open(`/join${out.headers.get('content-location')}`)), 'You have signed out')
   assert.equal(await answer(vote, await fetchLink(vote, 'ada'), 1), 200)
   assert.deepEqual((await vote.end()).incidents, [])
   assert.doesNotMatch(await minutesOf(vote), /was replaced/)
@@ -95,6 +96,46 @@ test('disconnecting an account also ends its place as a former entry', async () 
   assert.equal(await answer(vote, path), 404)
   await vote.end()
   assert.match(await minutesOf(vote), /During the vote Olga changed the sign-in account of di\./)
+})
+
+/** The account `NAME-new` is bound to a present entry, and to a former one that has its place in a running vote. */
+async function listAnew(name: string) {
+  const login = `${name}-new`
+  const [former] = await club.addMembers([{ name, account: name }])
+  const vote = await makeLongVote(club, { chair })
+  const home = await signIn(club, name)
+  const path = await enterVote(club, home, vote.id)
+  github.users.set(login, github.users.get(name))
+  await changeMember(club, former, { entitled: false })
+  const [present] = await club.addMembers([{ name: login, number: name, account: login }])
+  await signIn(club, login)
+  return { present, vote, home, path }
+}
+
+test('correcting an account takes its place as a former entry, and gives it no second vote', async () => {
+  const { present, vote, home, path } = await listAnew('pia')
+  assert.equal(await answer(vote, path), 200)
+  await changeMember(club, present, { account: 'real-pia' })
+  assert.deepEqual([await answer(vote, path), (await open(home.url)).status], [404, 404])
+  assertRefused(await signIn(club, 'pia-new'), /No member was found/)
+  const [other] = await club.addMembers([{ name: 'Quin', account: 'pia-new' }])
+  await vote.desk('elector', { member: other, entitled: true, reason: 'Was missing' })
+  assert.equal(await fetchLink(vote, 'pia-new'), undefined)
+  await vote.end()
+  assert.match(await minutesOf(vote), /sign-in account was changed[^.]*\bpia[,)]/)
+})
+
+test('correcting an account to its new name keeps that place for it, and from whoever has its old name', async () => {
+  const { vote, path } = await listAnew('sam')
+  github.users.set('sam-newer', github.users.get('sam'))
+  github.users.set('sam', { id: 9000 })
+  const members = [{ row: 1, name: 'sam-new', number: 'sam', account: 'sam-newer', entitled: true }]
+  const list = { members, answers: {}, keepsOthers: true }
+  const { stamp } = await club.ok('POST', '/members/import', list)
+  await club.ok('POST', '/members/import', { ...list, stamp })
+  assert.equal(await answer(vote, path), 404)
+  assertRefused(await signIn(club, 'sam'), /another account/)
+  assert.equal(await answer(vote, await fetchLink(vote, 'sam-newer')), 200)
 })
 
 for (const mode of ['named', 'secret'])
@@ -207,6 +248,38 @@ test('after a secret count, neither the log nor the keys have the order of the b
     assert.equal(new Set(rows.map(({ at }) => at)).size, 1)
   }
   assert.match(await minutesOf(voters.vote), /an account was connected by [^.]*: 3\./)
+})
+
+test('a secret count beside another vote', async (t) => {
+  const ids = await club.addMembers(['Tea', 'Uno'].map((name) => ({ name, email: `${name}@example.org` })))
+  const meeting = { members: [chair, ...ids] }
+  const voters = await makeElection(club, { chair, meeting })
+  await voters.vote.reaches('open')
+  const other = await makeLongVote(club, { chair, meeting })
+  await other.cast(ids[0], 0)
+  withAddress('not-tea', 'Tea@example.org')
+  withAddress('uno', 'Uno@example.org')
+  const strangers = await fetchLink(other, 'not-tea')
+  const home = await signIn(club, 'uno')
+  const own = await enterVote(club, home, other.id)
+  assert.equal(await answer(other, own), 200)
+  for (const member of meeting.members) await voters.cast(member, 0)
+  await voters.vote.end()
+
+  await t.test('hides no answer that a newer account replaces, and reports no change of mind', async () => {
+    assert.deepEqual([await answer(other, strangers, 1), await answer(other, own, 1)], [200, 200])
+    const replaced = (await other.desk()).incidents.filter(({ type }) => type === 'answerReplaced')
+    assert.deepEqual(
+      replaced.map(({ name }) => name),
+      ['Tea'],
+    )
+  })
+
+  await t.test('lets nobody believe that they have signed out', async () => {
+    const out = await post(home.url, 'out')
+    for (const page of [out, await open(out.url), await open(`/join${out.headers.get('content-location')}`)])
+      assert.match(page.text, /<h1[^>]*>You may still be signed in.*Sign in with/s)
+  })
 })
 
 test('a corrected account keeps no link to a finished vote, whose minutes count only its voters', async () => {

@@ -23,8 +23,8 @@ export async function serveSignOut(
     (await findSignedInMember(sql, secret)) !== null && (await transaction((tx) => signOut(tx, secret)))
   noteSignedOut(c, config)
   // A ballot signs out by a script, and then goes to this address.
-  if (isDone) c.header('content-location', `?list=${secret}&to=out`)
-  return showPage(c, t, 200, withSignIn(noticePage(isDone ? 'signedOut' : 'ended', t), config, t))
+  c.header('content-location', `?list=${secret}&to=${isDone ? 'left' : 'out'}`)
+  return showPage(c, t, 200, withSignIn(noticePage(isDone ? 'signedOut' : 'notSignedOut', t), config, t))
 }
 
 export async function serveDisconnection(
@@ -46,8 +46,15 @@ export async function serveEndedHome(
   t: InvitationTexts,
 ): Promise<Response> {
   const maySignOut = (await findSignedInMember(sql, secret)) !== null
-  if (!maySignOut && c.req.query('to') === 'out')
-    return showPage(c, t, 200, withSignIn(noticePage('signedOut', t), config, t))
+  const to = c.req.query('to')
+  // A pass that is gone proves no sign-out: a secret count drops passes too, and leaves the links that they fetched.
+  if (!maySignOut && (to === 'left' || to === 'out'))
+    return showPage(
+      c,
+      t,
+      200,
+      withSignIn(noticePage(to === 'left' ? 'signedOut' : 'notSignedOut', t), config, t),
+    )
   if (!(await authThrottle.refused(callerOf(c).address))) return refuseRequest(c, 429, 'too many wrong links')
   const page = endedListPage(config, await lostAddress(sql, './'), t)
   return showPage(c, t, 404, {

@@ -31,7 +31,7 @@ export const withSignIn = (page: Page, config: AssociationConfig, t: InvitationT
 })
 
 export function noticePage(
-  what: 'signedOut' | 'ended' | 'disconnected' | 'stillConnected' | 'secondVote',
+  what: 'signedOut' | 'notSignedOut' | 'ended' | 'disconnected' | 'stillConnected' | 'secondVote',
   t: InvitationTexts,
 ): Page {
   const s = textsIn(t.language)

@@ -592,16 +592,53 @@ function postalLimit({ enteredBy, by, envelopes }, { question, answers, totals: 
   )
 }
 
+/** Holds the candidates and voters of a question, counted or not, against the nominations and the incidents. */
+function checkCandidatesAndVoters({ terms, incidents, nominations }, poll, of) {
+  const { decision, electors } = poll
+  const nominated = nominations?.items
+    .find(({ item }) => item === poll.item)
+    ?.nominees.filter(({ proposer, seconders = [] }) => {
+      const backers = new Set([proposer?.member, ...seconders.map(({ member }) => member)])
+      return backers.size > (terms.seconders ?? 0) && (proposer || !terms.needsProposer)
+    })
+  need(
+    !nominated ||
+      !(terms.seconders || terms.needsProposer) ||
+      same(
+        nominated.map(({ name }) => name),
+        decision.election?.reopen ? poll.answers.slice(0, -1) : poll.answers,
+      ),
+    `${of}the names on the ballot are not those that were nominated and seconded`,
+  )
+  const [struck, withdrawn] = [new Set(), new Set()]
+  for (const { type, member, item, answer, vote } of incidents) {
+    if (type === 'struck' && (vote !== 'stays' || terms.names !== 'secret')) struck.add(member)
+    if (type === 'putBack') struck.delete(member)
+    if (type === 'withdrew' && item === poll.item) withdrawn.add(answer)
+    if (type === 'standsAgain' && item === poll.item) withdrawn.delete(answer)
+  }
+  need(!electors?.some(({ id }) => struck.has(id)), `${of}somebody who was struck off could vote`)
+  need(
+    same(
+      [...withdrawn].sort((a, b) => a - b),
+      decision.election?.withdrawn ?? [],
+    ),
+    `${of}the names that were passed over are not those that were withdrawn`,
+  )
+}
+
 /** Holds a question of a long vote against the vote's terms. */
 function checkWritten({ long, chairs, rules }, poll, said) {
-  const { terms, ending, incidents, nominations } = long
+  const { terms, ending } = long
   const { question, decision, electors, votes, totals, standing, present } = poll
   const { number, census, majority, barred, mode, outcome } = decision
   const of = `in ${quoted(question)} `
   checkRules(decision, said, of)
-  if (ending === 'calledOff')
-    return need(poll.ending === 'aborted', `${of}a vote that was called off is counted`)
-  if (poll.ending === 'aborted') return need(terms.names === 'secret', `${of}an open vote was given up`)
+  if (poll.ending === 'aborted') {
+    need(ending === 'calledOff' || terms.names === 'secret', `${of}an open vote was given up`)
+    return checkCandidatesAndVoters(long, poll, of)
+  }
+  need(ending !== 'calledOff', `${of}a vote that was called off is counted`)
   need(
     (terms.names === 'shown' ? electors && !totals : totals && !electors) &&
       (mode === 'secret') === (terms.names === 'secret'),
@@ -622,36 +659,7 @@ function checkWritten({ long, chairs, rules }, poll, said) {
       barred.every((name) => said.includes(`${name} may not vote on question ${number}`)),
     `${of}those who could vote are not those of the voting list`,
   )
-  const nominated = nominations?.items
-    .find(({ item }) => item === poll.item)
-    ?.nominees.filter(({ proposer, seconders = [] }) => {
-      const backers = new Set([proposer?.member, ...seconders.map(({ member }) => member)])
-      return backers.size > (terms.seconders ?? 0) && (proposer || !terms.needsProposer)
-    })
-  need(
-    !nominated ||
-      !(terms.seconders || terms.needsProposer) ||
-      same(
-        nominated.map(({ name }) => name),
-        decision.election?.reopen ? poll.answers.slice(0, -1) : poll.answers,
-      ),
-    `${of}the names on the ballot are not those that were nominated and seconded`,
-  )
-  const [struck, withdrawn] = [new Set(), new Set()]
-  for (const { type, member, item, answer } of incidents) {
-    if (type === 'struck') struck.add(member)
-    if (type === 'putBack') struck.delete(member)
-    if (type === 'withdrew' && item === poll.item) withdrawn.add(answer)
-    if (type === 'standsAgain' && item === poll.item) withdrawn.delete(answer)
-  }
-  need(!electors?.some(({ id }) => struck.has(id)), `${of}somebody who was struck off could vote`)
-  need(
-    same(
-      [...withdrawn].sort((a, b) => a - b),
-      decision.election?.withdrawn ?? [],
-    ),
-    `${of}the names that were passed over are not those that were withdrawn`,
-  )
+  checkCandidatesAndVoters(long, poll, of)
   const { persons = 0, need: part, by } = terms.turnout ?? {}
   const most = Math.max(
     inClass ? Math.min(persons, census.entitled) : persons,

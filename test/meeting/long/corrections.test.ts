@@ -13,7 +13,7 @@ import { answersOf, election, inHours, LongVote, makeLongVote, motion } from '..
 import { openMailServer, trustingMail } from '../../support/mail-server.ts'
 import { moveTime } from '../../support/move-time.ts'
 import { until } from '../../support/until.ts'
-import { sealedAgain, signer, verify, verifyBoth } from '../../support/verifiers.ts'
+import { sealedAgain, signer, verifyBoth } from '../../support/verifiers.ts'
 
 const club = await openAssociation({ after }, [], trustingMail)
 const smtp = await openMailServer({ after })
@@ -288,11 +288,23 @@ test('a secret vote gets its minutes if it is called off over a ballot that cann
   await vote.desk('calloff', { reason })
   await vote.reaches('over')
   assert.match(await verified(vote), /struck Bo off.*cannot be taken out/)
-  const forged = sealedAgain((await vote.minutes()).json, (facts) => {
-    facts.key = signer.key
+  const file = (await vote.minutes()).json
+  // This line would give away that the record was sealed again.
+  for (const line of file.lines) if (line.text.startsWith('Digest up to here')) line.text = '-'
+  const forged = sealedAgain(file, (facts) => {
+    facts.key = signer.sign('').key
     facts.long.incidents.find(({ type }) => type === 'struck').vote = 'none'
   })
-  assert.match((await verify(forged)).text, /struck off could vote/)
+  for (const said of (await verifyBoth(forged)).texts) assert.match(said, /struck off could vote/)
+})
+
+test('an open vote gets its minutes if it is called off after voters were struck off', async () => {
+  const vote = await make()
+  await vote.cast(bo, yes)
+  for (const member of [bo, cy]) await strike(vote, member)
+  await vote.desk('calloff', { reason })
+  await vote.reaches('over')
+  assert.match(await verified(vote), /struck Bo off/)
 })
 
 test('the opening reads the candidates again', async () => {

@@ -3,9 +3,8 @@ import { after, suite, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { openAssociation } from '../../../support/association.ts'
 import { launchChromium, noChromium } from '../../../support/browser.ts'
-import { assertInSight, button, laptop, press } from '../../../support/in-sight.ts'
+import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { addressOf, field, pick, see, unfold, voteOn, write } from '../../../support/organise-vote.ts'
-import { scrollAndPress } from '../../../support/preparing.ts'
 
 suite('the secrecy that the form of a vote proposes', { skip: noChromium }, async () => {
   const club = await openAssociation({ after })
@@ -34,7 +33,8 @@ suite('the secrecy that the form of a vote proposes', { skip: noChromium }, asyn
 
   test('an election is secret, and takes postal ballots, without a further press', async (t) => {
     const page = await club.visit(t, browser, 'vote/new/election', options)
-    await assertInSight(page.getByText('The vote is secret.'), page.getByText('Secret, also by post'))
+    await assertInSight(page.getByText('The vote is secret.'), byPost(page))
+    assert.ok(await byPost(page).isChecked())
     await fillIn(page)
     await see(page, 'secrecy-proposed')
     await page.getByText(/^2 voters have no e-mail address\. Anybody can work out/).waitFor()
@@ -42,8 +42,8 @@ suite('the secrecy that the form of a vote proposes', { skip: noChromium }, asyn
   })
 
   test('what its author chooses stays', async (t) => {
-    const page = await club.visit(t, browser, 'vote/new/election', options)
-    await scrollAndPress(byPost(page))
+    const page = await club.visit(t, browser, 'vote/new/election', { ...options, viewport: smallPhone })
+    await press(byPost(page))
     await fillIn(page)
     assert.deepEqual(await stored(page), ['secret', false, 'server', 'limited'])
 

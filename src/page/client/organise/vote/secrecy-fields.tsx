@@ -68,28 +68,32 @@ export function SecrecyFields(
   )
 }
 
-/** Asks whether a secret vote takes postal ballots. `offline` is the number of voters without e-mail. */
-export function PostField({
-  edited,
-  offline,
-  hasShares,
-  onChange,
-}: Props & { offline: number; hasShares: boolean }): JSX.Element {
-  const isOn = edited.terms.byPost === true
+/** `offline` is the number of a secret vote's voters without e-mail. */
+type PostProps = { edited: Edited; offline: number; hasShares: boolean }
+
+/** Stands beside the form's buttons, as its sentences can be below the screen. It asks whether a secret vote takes postal ballots. */
+export function SecrecyAndPost({ edited, offline, hasShares, onChange }: Props & PostProps): JSX.Element {
+  const { terms } = edited
+  const isOn = terms.byPost === true
+  const isAsked = offline > 0 && (isOn || !hasShares)
   return (
-    <div>
-      {(isOn || !hasShares) && (
+    <span class="secrecy">
+      <span>{t('secrecy', { way: isOn && !isAsked ? 'post' : terms.names })}</span>
+      {isAsked && (
         <Tick
           isOn={isOn}
-          onTick={(byPost) => onChange({ ...edited, terms: withTerm(edited.terms, 'byPost', byPost) })}
+          onTick={(byPost) => onChange({ ...edited, terms: withTerm(terms, 'byPost', byPost) })}
         >
           {t(termKinds.byPost.tick)}
         </Tick>
       )}
-      <p class="hint">
-        {t('post.offline', { n: offline })}{' '}
-        {t(hasShares ? 'post.shares' : isOn ? 'post.warning' : 'post.off')}
-      </p>
-    </div>
+    </span>
   )
 }
+
+export const PostHint = ({ edited, offline, hasShares }: PostProps): JSX.Element => (
+  <p class="hint">
+    {t('post.offline', { n: offline })}{' '}
+    {t(hasShares ? 'post.shares' : edited.terms.byPost ? 'post.warning' : 'post.off')}
+  </p>
+)

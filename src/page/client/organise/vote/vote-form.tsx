@@ -38,7 +38,7 @@ import { rosterOf } from './nominees.tsx'
 import { OneOfficeTerm } from './one-office-term.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { countOffline, countsUnequalShares, withoutProposals, withProposals } from './secrecy.ts'
-import { PostField, SecrecyFields } from './secrecy-fields.tsx'
+import { PostHint, SecrecyAndPost, SecrecyFields } from './secrecy-fields.tsx'
 import { keySentence, namesOf, periodSentences } from './sentences.ts'
 import { storeVote, withOthersChanges } from './store.ts'
 import { bold, Term, unfold } from './term.tsx'
@@ -132,8 +132,7 @@ export function VoteForm({
       <button type="button" onClick={cancel}>
         {common('cancel')}
       </button>
-      {/* The sentences can be below the screen. */}
-      <span class="secrecy">{t('secrecy', { way: terms.byPost ? 'post' : terms.names })}</span>
+      <SecrecyAndPost edited={edited} offline={offline} hasShares={hasShares} onChange={onChange} />
     </>
   )
   const fields = { edited, onChange }
@@ -253,7 +252,7 @@ export function VoteForm({
           <p class="hint">{t('chairs.noVote')}</p>
         )}
       </Term>
-      {offline > 0 && <PostField {...fields} offline={offline} hasShares={hasShares} />}
+      {offline > 0 && <PostHint edited={edited} offline={offline} hasShares={hasShares} />}
     </Form>
   )
 }

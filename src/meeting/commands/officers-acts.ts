@@ -4,12 +4,16 @@ import { inShares, millionths } from '../../counting/shares.ts'
 import type { Happening, Represented } from '../incidents/kinds.ts'
 import type { Change } from '../model/change.ts'
 import type { MemberId } from '../model/member.ts'
+import { questionOf } from '../model/poll.ts'
 import { type CommandName, type Touch, touchesOf } from '../model/touches.ts'
 import { type Attendee, type InAssembly, isInAssembly, type Meeting } from '../model/view.ts'
 import type { Write } from '../model/writes.ts'
 import { paperName } from '../parts/agenda/candidates.ts'
 import { itemOf } from '../parts/agenda/items.ts'
 import type { Item } from '../parts/agenda/types.ts'
+import { enteredByName } from '../parts/hall/count.ts'
+import type { HallVote } from '../voting/data.ts'
+import { hallVoteOf } from '../voting/ledger.ts'
 import { nameIn } from '../voting/names.ts'
 import { isVoteless } from '../voting/roll.ts'
 import { weightOf } from '../voting/weights.ts'
@@ -42,6 +46,21 @@ const removals: Finder = (meeting, { depart = [], ban }, by) =>
     if (!isVoter && !held.members) return []
     return [{ type: 'removed', ...memberIn(meeting, member), by, isFinal: ban?.member === member, ...held }]
   })
+
+const isWithTellers = ({ voters, undone }: HallVote, member: MemberId): boolean =>
+  member in voters && !undone?.includes(member)
+
+/** Undoing a check-in is the ordinary course, until officers can see how its votes were cast. */
+const droppedVotes: Finder = (meeting, { parts }, by) => {
+  const question = questionOf(meeting.poll)
+  const after = parts?.hall?.findLast((write) => 'vote' in write)?.vote
+  if (!question?.hall || !after) return []
+  const { number } = question
+  const before = hallVoteOf(question)
+  return enteredByName(before)
+    .filter((member) => isWithTellers(before, member) && !isWithTellers(after, member))
+    .map((member) => ({ type: 'enteredVoteDropped', ...memberIn(meeting, member), by, number }))
+}
 
 /** A proxy against the rules has its own incident. */
 const proxies: Finder = (meeting, { assembly: write }, by) =>
@@ -115,7 +134,7 @@ const candidacies: Finder = (meeting, write, by) =>
 
 /** Only the store knows the agenda of the opening, so it finds how a question differs. */
 const finders: Readonly<Record<Touch, Finder>> = {
-  attendance: removals,
+  attendance: (meeting, write, by) => [...removals(meeting, write, by), ...droppedVotes(meeting, write, by)],
   proxy: proxies,
   right: rights,
   shares,

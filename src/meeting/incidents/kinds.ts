@@ -185,6 +185,8 @@ export const incidentKinds = {
   removed: kind<Member & By & Represented & { isFinal: boolean }>(byOfficer),
   // Only after a reopening. `members` are those of the elected `names` who are members.
   electionAnnulled: kind<Reasoned & { question: string; names: string[]; members: number[] }>(byOfficer),
+  // `number` is that of the question.
+  enteredVoteDropped: kind<Member & By & { number: number }>(byOfficer),
   letBack: kind<Member & By>(byOfficer),
   // `holder` is the new one, or the last one of a proxy that is ended. Before the opening, the proxy's own mail tells it.
   proxyRecorded: kind<

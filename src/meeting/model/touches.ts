@@ -44,7 +44,7 @@ export const commandTouches = {
   openUrn: counting,
 
   appoint: inSight,
-  checkin: atDoor,
+  checkin: { touches: ['attendance'] },
   papercount: counting,
   confirmcount: counting,
   adopt: inSight,

@@ -87,6 +87,8 @@ export type HallVote = {
   /** Set once a vote in advance is here that only another vote replaces. Totals would not show whether it was. */
   needsNames?: true
   count?: Count
+  /** The members whose votes an earlier entry had by name, and `count` lacks. */
+  omitted?: readonly MemberId[]
   /** `version` grows with each entry, so that nobody confirms numbers that they have not seen. */
   entered?: { member: MemberId; name: string; version: number }
   /** In place of `entered`, the version of an entry that was made for fewer voters. `count` stays, to begin the next with. */

@@ -119,6 +119,37 @@ test('a note tells of a phone and a proxy that lost their votes through a mistak
   assert.match(flat(short), /The proxy of Eli ended through a check-in that Sue undid/)
 })
 
+test('the minutes tell of votes that had been entered when their check-ins were undone', async () => {
+  await meeting.call(agenda)
+  await meeting.give({ type: 'mandate', principal: ids.Eli, holder: ids.Bo })
+  await meeting.open('Ada', 'Bo', 'Cleo', 'Dag')
+  const { tally } = await meeting.put('Roof', {}, async (poll) => {
+    const entry = (...against: string[]) => ({
+      type: 'papercount',
+      poll,
+      votes: [{ member: ids.Ada, answer: 0 }, ...against.map((name) => ({ member: ids[name], answer: 1 }))],
+    })
+    // Dag has handed in nothing. Cleo's vote is first left out of a new entry, which must not hide it.
+    await meeting.give(entry('Bo', 'Cleo', 'Eli'), mistake('Dag'), mistake('Bo'))
+    await meeting.give(entry(), entry(), mistake('Cleo'), entry())
+    await meeting.give({ type: 'confirmcount', poll, version: 4 })
+    await ask(meeting.desk, { type: 'endpoll', poll })
+  })
+  assert.deepEqual(tally, [1, 0, 0])
+  await meeting.hands('Fence', [1, 0, 0])
+  const { short, text, facts } = await meeting.finish()
+  assert.match(
+    flat(short),
+    /could have changed this result\..* The votes of Eli, Bo, and Cleo had already been entered, and could be seen, when Sue took them out/,
+  )
+  assert.equal(flat(short).split('had already been entered').length - 1, 1)
+  assert.match(flat(text), /In vote 1, the vote of Eli had already been entered/)
+  assert.deepEqual(
+    facts.incidents.flatMap(({ type, name }) => (type === 'enteredVoteDropped' ? name : [])),
+    ['Bo', 'Eli', 'Cleo'],
+  )
+})
+
 test('a phone and a proxy vote after their check-ins are undone, and the minutes verify', async () => {
   await meeting.call(agenda, { mandates: { ...houseRules.mandates, presence: 'revokes' } })
   const phone = await club.join(meeting.id, ids.Ada)

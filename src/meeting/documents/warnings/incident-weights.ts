@@ -169,6 +169,9 @@ const weights: { readonly [Type in IncidentType]: Weight<Type> } = {
 
   // The officers of a meeting
   removed: { touches: (incident) => withRepresented('removed', incident) },
+  enteredVoteDropped: {
+    touches: (incident) => touchOf('enteredVoteDropped', incident, { number: incident.number }),
+  },
   letBack: 'full',
   proxyRecorded: {
     touches: (incident) =>

@@ -9,6 +9,7 @@ export type TouchKind =
   | 'replaced'
   | 'advanceDropped'
   | 'checkInUndone'
+  | 'enteredVoteDropped'
   | 'keptOffline'
   | 'proxyLost'
 

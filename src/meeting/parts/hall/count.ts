@@ -96,15 +96,25 @@ const holdsVote = ({ assembly }: InAssembly, { ledger, barred }: Question, membe
 /** A clerk who is also a member is one person, on whichever device. */
 const personOf = ({ id, ownMember }: Attendee): MemberId => ownMember ?? id
 
+/** The members whose votes officers could see by name, in this entry or an earlier one. */
+export const enteredByName = ({ count, omitted = [] }: HallVote): MemberId[] => [
+  ...omitted,
+  ...(count?.votes ?? []).map(({ member }) => member),
+]
+
 function enter(question: Question, by: Attendee, given: Count): Change | Rejection {
   const count = checked(question, given)
   if (isRejection(count)) return count
   if (given.invalid) count.invalid = given.invalid
-  const { outdated = 0, ...hall } = hallVoteOf(question)
+  const before = hallVoteOf(question)
+  const { outdated = 0, omitted: _, ...hall } = before
+  const named = new Set(count.votes?.map(({ member }) => member))
+  const omitted = enteredByName(before).filter((member) => !named.has(member))
   const version = (hall.entered?.version ?? outdated) + 1
   return changeVote(question.id, {
     ...hall,
     count,
+    ...(omitted.length > 0 && { omitted }),
     entered: { member: personOf(by), name: by.name, version },
   })
 }

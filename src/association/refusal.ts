@@ -21,6 +21,13 @@ export class Refusal extends Error {
 
 keepAcrossThreads('Refusal', Refusal)
 
+/** A request has a field that its route does not take. */
+export class UnknownField extends Refusal {
+  constructor(field: string) {
+    super(400, 'invalid', `${field || 'the body'} is not known`, { field })
+  }
+}
+
 export const noGroup = (): Refusal => new Refusal(404, 'noGroup', 'there is no such group')
 
 export const notAllowed = (): Refusal => new Refusal(403, 'notAllowed', 'your role does not allow this')

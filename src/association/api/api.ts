@@ -12,7 +12,7 @@ import type { Edge } from '../../hub/door.ts'
 import type { Log } from '../events.ts'
 import type { AssociationConfig } from '../flags.ts'
 import { limits } from '../list/remark.ts'
-import { Refusal } from '../refusal.ts'
+import { Refusal, UnknownField } from '../refusal.ts'
 
 export type ApiDeps = Edge &
   Readonly<{
@@ -64,8 +64,9 @@ export function check<Schema extends v.GenericSchema>(schema: Schema, input: unk
   if (oversize) throw invalidField(nameField(oversize), 'is too long')
   const parsed = v.safeParse(schema, input, { abortEarly: true })
   if (parsed.success) return parsed.output
-  const fault = parsed.issues[0].expected === 'never' ? 'is not known' : 'is not valid'
-  throw invalidField(nameField(parsed.issues[0].path), fault)
+  const [{ expected, path }] = parsed.issues
+  const field = nameField(path)
+  throw expected === 'never' ? new UnknownField(field ?? '') : invalidField(field, 'is not valid')
 }
 
 /** The id in a part of the path such as `:meeting{[0-9]+}`. One that no row can have becomes 0. */

@@ -1,7 +1,7 @@
 // Adds to the refusal of a field what that field takes.
 
 import type * as v from 'valibot'
-import { Refusal } from '../../refusal.ts'
+import { Refusal, UnknownField } from '../../refusal.ts'
 
 /** The field that helps with a refusal which names none. */
 const fieldsByCode: ReadonlyMap<string, string> = new Map([
@@ -29,9 +29,10 @@ export async function explaining<Result>(
     const schema = jsonSchemaOf(fields, fieldNotes)
     // The checks of a vote's plan name a question's field or a term without its path.
     const paths = 'place' in values ? [`questions.0.${field}`, field] : [field, `terms.${field}`]
-    const expected = message.endsWith('is not known')
-      ? knownBeside(schema, field)
-      : paths.map((path) => expectationOf(schema, path)).find(Boolean)
+    const expected =
+      error instanceof UnknownField
+        ? knownBeside(schema, field)
+        : paths.map((path) => expectationOf(schema, path)).find(Boolean)
     throw expected
       ? new Refusal(
           status,

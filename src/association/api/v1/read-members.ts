@@ -1,5 +1,7 @@
+import type { ISql } from 'postgres'
 import * as v from 'valibot'
 import { everyToken } from '../../../access/caller.ts'
+import { type ActivityActor, recordReading } from '../../../secretariat/activity/record.ts'
 import { todayIn } from '../../list/dates.ts'
 import { groupsIn } from '../../list/groups.ts'
 import { editedFields, mapFields } from '../../list/member-fields.ts'
@@ -24,17 +26,27 @@ function statusOf(member: Known, today: string): v.InferOutput<typeof MemberStat
   return member.entitled ? 'voting' : 'nonVoting'
 }
 
+/** A program may poll every minute, and its entries would bury all others. */
+async function logOnceADay(tx: ISql, actor: ActivityActor): Promise<void> {
+  const [logged] = await tx`
+    select from plenum.activity where actor_type = ${actor.type} and actor = ${actor.name}
+      and act = 'membersExported' and done_at > now() - interval '24 hours' limit 1`
+  if (!logged) await recordReading(tx, { actor, act: 'membersExported' })
+}
+
 export const readMembersRoute = programRoute({
   method: 'GET',
   path: '/api/v1/members',
   operationId: 'listMembers',
   summary: 'Lists the present and former members, for a token that was made to read them.',
   allows: everyToken,
+  log: 'membersExported',
   query: v.strictObject(paging),
   answer: v.object({ members: v.array(ListedMember), next }),
-  async handle({ sql, program, query: { limit, cursor = 0 } }) {
+  async handle({ sql, transaction, program, actor, query: { limit, cursor = 0 } }) {
     if (!program.readsMembers)
       throw new Refusal(403, 'membersHidden', 'this token does not read members: have one made that does')
+    await transaction((tx) => logOnceADay(tx, actor))
     const today = todayIn((await readSettings(sql)).zone)
     const found = await readMembersFrom(sql, cursor, limit + 1)
     const members = found.slice(0, limit).map((member) => ({

@@ -81,3 +81,30 @@ test('first names, and bullets inside a cell, are no accounts', () => {
   for (const text of ['- Ada\n- Bo', 'Name,Notes\nAda,"Plays\n- golf\n- chess\n- go\n- polo\n"\nBo,'])
     assert.deepEqual(column(text, 'account'), [undefined, undefined])
 })
+
+test('a status beside an account is asked about, as a heading is', () => {
+  for (const [entry, word, entitled] of [
+    ['@fay (emeritus)', 'emeritus', true],
+    ['fay # Emerita since 2020', 'Emerita since 2020', true],
+    ['@fay (inactive)', 'inactive', false],
+    ['Fay Berg (@fay) # non-voting', 'non-voting', false],
+  ] as const) {
+    const { members, columns } = read(`- ${entry}\n- @bo (Bo Dahl)\n- [Cy](https://github.com/past)`)
+    const asked = columns
+      .find(({ doubt }) => doubt === 'values')
+      ?.values?.all.filter(({ isKnown }) => !isKnown)
+    assert.deepEqual(
+      asked?.map((one) => one.word),
+      [word],
+    )
+    assert.deepEqual(
+      members.map((one) => [one.account, one.entitled]),
+      [
+        ['fay', entitled],
+        ['bo', true],
+        ['past', true],
+      ],
+    )
+  }
+  assert.deepEqual(column('## Voters\n- ada\n## Former members\n- fay (emeritus)', 'entitled'), [true, false])
+})

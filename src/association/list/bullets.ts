@@ -3,7 +3,7 @@ import { bareAccount } from './accounts.ts'
 import { cleaned } from './cells.ts'
 import { limits } from './remark.ts'
 import type { Aside, Sheet } from './types.ts'
-import { isFormerStatus, namesGroup, roleOf } from './words.ts'
+import { isFormerStatus, mayDenyVote, namesGroup, roleOf } from './words.ts'
 
 const bullet = /^[^\S\n]*(?:[-–*+•\uf0b7]|\d+[.)])[^\S\n]+/m
 
@@ -34,6 +34,13 @@ const bareItem = (text: string): string =>
     .replace(/^[^@~]* \((@[\w-]+)\)$/, '$1')
     .replace(/^(\S+) \([^@]*\)$/, '$1')
     .replace(/^(["'`]|\*\*)(.*)\1$/, '$2')
+
+/** Looks in parentheses, other than a link's, and in a comment. */
+const statusBeside = (line: string): string | undefined =>
+  line
+    .match(/(?<= \()[^()@]+(?=\))|(?<= #).+/g)
+    ?.map((remark) => cleaned(remark))
+    .find(mayDenyVote)
 
 /** Markdown shows nothing of these comments. Their lines stay, so that rows keep their numbers. */
 const withoutComments = (text: string): string =>
@@ -95,5 +102,10 @@ export function sheetOfBullets(text: string): Sheet | null {
   for (const { at } of items) asides.delete(at)
   for (const { at } of captions) asides.set(at, 'caption')
   const start = lines.find(({ at }) => asides.get(at) !== 'comment')?.at ?? 0
-  return { name: '', rows, delimiter: '\t', accountList: { start, asides, isGuess: true } }
+  return {
+    name: '',
+    rows,
+    delimiter: '\t',
+    accountList: { start, asides, statuses: written.map(statusBeside), isGuess: true },
+  }
 }

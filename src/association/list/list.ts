@@ -26,6 +26,7 @@ import {
 } from './types.ts'
 import { type ColumnReading, readColumns } from './columns.ts'
 import { noteLookalikes, onePerPerson } from './same-person.ts'
+import { mayDenyVote } from './words.ts'
 
 /** A row that may be a member or not, and how it was taken. `Choices.rows` corrects that. */
 export type Borderline = Readonly<{ row: number; name: string; isMember: boolean }>
@@ -180,7 +181,9 @@ function memberRows(sheet: Sheet, layout: Layout, choices: Choices, note: Note):
     if (isHidden) note('hiddenRow', row)
     if (isStruck) note('struckOut', row)
     if (aside === 'unsure' && chosen === undefined) note('perhapsNoMember', row)
-    if (/\p{L}/u.test(caption)) found.captions.set(entry, caption)
+    const status = sheet.accountList?.statuses?.[row - 1]
+    if (status && !mayDenyVote(caption)) found.captions.set(entry, status)
+    else if (/\p{L}/u.test(caption)) found.captions.set(entry, caption)
     found.entries.push(entry)
   }
   return found

@@ -23,7 +23,13 @@ export type LeftOutRow = Readonly<{ checksum: number; isCaption: boolean }>
 export type StoredSample = Readonly<{ members: readonly StoredMember[]; leftOut: readonly LeftOutRow[] }>
 
 /** Lines that are accounts as they are written, from `start` on. `asides` are the other lines, by their index. */
-type AccountList = Readonly<{ start: number; asides: ReadonlyMap<number, Aside>; isGuess: boolean }>
+type AccountList = Readonly<{
+  start: number
+  asides: ReadonlyMap<number, Aside>
+  /** By a line's index, the remark beside its account that may deny it a vote. */
+  statuses?: readonly (string | undefined)[]
+  isGuess: boolean
+}>
 
 export type Sheet = Readonly<{
   name: string

@@ -238,6 +238,16 @@ export const isVotelessStatus = isStatus(
   anyOf('nonvoting|novote|ohnestimmrecht|nichtstimmberechtigte?|sansdroitdevote|utanrostratt|sinvoto'),
 )
 
+const isRetiredStatus = isStatus(
+  anyOf('emerit[a-z]*|alumn[a-z]+|retired|observers?|removed|ineligible|onleave|steppeddown'),
+)
+
+/** Whether a remark may deny a vote, as "emeritus" and "inactive since May" do. */
+export const mayDenyVote = (remark: string): boolean =>
+  [remark, ...remark.split(/[ ,;]+/)].some(
+    (part) => isFormerStatus(part) || isVotelessStatus(part) || isRetiredStatus(part),
+  )
+
 /** Under such a heading a "no" is about the membership, not only about the vote. */
 export const asksIfActive = is(anyOf('(?:is)?active|enabled'))
 

@@ -177,13 +177,14 @@ export type LogEntry = Readonly<{
   organiser: string | null
 }>
 
-/** What a change of members does to one meeting: to links that have gone out, and to its chairs. */
+/** What a change of members does to one meeting: to links that have gone out, to its chairs, and to its nominees. */
 export type Touched = Readonly<{
   meeting: string
   suspended: number
   replaced: number
   reweighed?: number
   chairs: string[]
+  nominees?: string[]
 }>
 
 /** A row of the list of decisions. `body`, `outcome` and `result` are in the reader's language. */

@@ -2,7 +2,7 @@
 import { groupsIn, groupsText } from '../list/groups.ts'
 import { nameAndAddressKey, PersonIndex } from '../list/same-person.ts'
 import type { Listed } from '../list/types.ts'
-import type { Known } from './match.ts'
+import type { Known, Plan } from './match.ts'
 
 /** A row and its member. `groups` are those of all the member's records, if there are several. */
 export type Pair = { listed: Listed; member: Known; groups?: string | null }
@@ -13,9 +13,13 @@ export type RecordUses = ReadonlyMap<number, number>
 const rankOf = ({ entitled, isVoteless, isUnlisted }: Known): number =>
   entitled ? 3 : isUnlisted ? 0 : isVoteless ? 2 : 1
 
-/** Takes the further records of paired members out of `unpaired`, leaves the best in each pair, and returns the others. */
-export function takeDuplicates(pairs: readonly Pair[], unpaired: Set<Known>, uses: RecordUses): Set<Known> {
-  const duplicates = new Set<Known>()
+/** Takes the further records of paired members out of `unpaired`, leaves the best in each pair, and returns the others with their pairs. */
+export function takeDuplicates(
+  pairs: readonly Pair[],
+  unpaired: Set<Known>,
+  uses: RecordUses,
+): Map<Known, Pair> {
+  const duplicates = new Map<Known, Pair>()
   if (unpaired.size === 0) return duplicates
   const index = new PersonIndex<Pair>()
   const areAllNumbered = [...unpaired].every(({ number }) => number)
@@ -29,7 +33,7 @@ export function takeDuplicates(pairs: readonly Pair[], unpaired: Set<Known>, use
     if (record.entitled && pair.member.entitled && record.groups !== pair.member.groups)
       pair.groups = groupsText([pair.groups, pair.member.groups, record.groups].flatMap(groupsIn))
     unpaired.delete(record)
-    duplicates.add(isBetter ? pair.member : record)
+    duplicates.set(isBetter ? pair.member : record, pair)
     if (isBetter) pair.member = record
   }
   return duplicates
@@ -60,4 +64,12 @@ export function pairNamesakes(pairs: readonly Pair[], unpaired: Set<Known>): Pai
 function singleRow({ row, name, entitled, isPresumed, joinedRows }: Listed, at: number): Listed {
   const own = joinedRows?.[at] ?? { row, entitled }
   return { ...own, name, isPresumed: own.entitled && isPresumed }
+}
+
+/** The ids of each person's records that an import joins. The one that stays comes first. */
+export function joinedRecords({ gone }: Plan): number[][] {
+  const byKept = new Map<number, number[]>()
+  for (const { before, duplicateOf: kept } of gone)
+    if (kept !== undefined) byKept.set(kept, [...(byKept.get(kept) ?? [kept]), before.id])
+  return [...byKept.values()]
 }

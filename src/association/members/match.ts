@@ -39,8 +39,8 @@ export type Doubt = Readonly<{
   isSame: boolean | null
 }>
 
-/** `isDuplicate`: the record is gone, but the person stays a member by another. */
-export type Change = Readonly<{ before: Known; after: Known; isDuplicate?: true }>
+/** `duplicateOf`: the record is gone, but the person stays a member by the one with this id. */
+export type Change = Readonly<{ before: Known; after: Known; duplicateOf?: number | undefined }>
 
 /**
  * What an import does. `gone` are no longer invited; `freed` only give up a number or an account that somebody else has now. `voteless` had
@@ -212,12 +212,12 @@ export function planImport(
   return {
     added: [...rows, ...strangers].map((one) => regrouped(one)).sort((a, b) => a.row - b.row),
     changed,
-    gone: [...others, ...duplicates].filter(isGone).map((before) => ({
+    gone: [...others, ...duplicates.keys()].filter(isGone).map((before) => ({
       before,
       after: { ...free(before), entitled: false, isUnlisted: true },
-      ...(duplicates.has(before) && { isDuplicate: true }),
+      ...(duplicates.has(before) && { duplicateOf: duplicates.get(before)?.member.id }),
     })),
-    freed: [...others, ...duplicates]
+    freed: [...others, ...duplicates.keys()]
       .filter((one) => !isGone(one) && free(one) !== one)
       .map((before) => ({ before, after: free(before) })),
     voteless: changes

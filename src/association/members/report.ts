@@ -178,3 +178,9 @@ export function planLines({ added, changed, gone, freed, voteless, doubts, uncha
     `${added.length} new, ${changed.length + freed.length} changed, ${gone.length} gone, ${open.length} doubtful, ${unchanged} unchanged`,
   ]
 }
+
+/** It gives only names, as a program that sends a list may not be allowed to read the members. */
+export const duplicateLines = ({ gone }: Plan): string[] =>
+  gone.flatMap(({ before, duplicateOf }) =>
+    duplicateOf === undefined ? [] : `${printable(before.name)} ${t('storedTwice')}`,
+  )

@@ -23,7 +23,9 @@ export function compareRights(members: readonly Known[], plan: Plan, today: stri
   const vote: Names = { gaining: [], losing: [] }
   const groups = new Map<string, Names>()
   // Nobody loses anything with their second record.
-  const duplicates = new Set(plan.gone.flatMap(({ before, isDuplicate }) => (isDuplicate ? before.id : [])))
+  const duplicates = new Set(
+    plan.gone.flatMap(({ before, duplicateOf }) => (duplicateOf !== undefined ? before.id : [])),
+  )
   const people = members.filter(({ id }) => !duplicates.has(id))
   const counts = { members: people.filter((one) => isMember(one, today)).length, dropped: 0 }
   const membersBefore = members.filter((one) => isMember(one, today)).length
@@ -47,8 +49,8 @@ export function compareRights(members: readonly Known[], plan: Plan, today: stri
     for (const group of had) if (!has.includes(group)) namesFor(group).losing.push(after.name)
     for (const group of has) if (!had.includes(group)) namesFor(group).gaining.push(after.name)
   }
-  for (const { before, after, isDuplicate } of [...plan.changed, ...plan.gone, ...plan.freed])
-    if (!isDuplicate) compare(before, after)
+  for (const { before, after, duplicateOf } of [...plan.changed, ...plan.gone, ...plan.freed])
+    if (duplicateOf === undefined) compare(before, after)
   for (const added of plan.added) compare(null, added)
   return {
     ...counts,

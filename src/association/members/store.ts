@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { readRecordUses } from '../../meeting/api.ts'
+import { readRecordUses, recordListedTwice } from '../../meeting/api.ts'
 import { keptSpelling } from '../../secretariat/mail-address.ts'
 import type { Touched } from '../data.ts'
 import type { Actor } from '../../secretariat/keys/log.ts'
@@ -16,6 +16,7 @@ import { logChanges, touchedBy } from './touched.ts'
 import type { Found, ImportRequest, RightsChange } from './data.ts'
 import { limits, ListError } from '../list/remark.ts'
 import { isInvited, type Known, type Plan, planImport } from './match.ts'
+import { joinedRecords } from './duplicates.ts'
 import { compareRights } from './rights.ts'
 import { readGroupNames, type Regrouped, storeListedGroups, requirePlannableGroups } from './groups.ts'
 import { confirmSiteIds, readSiteMembers } from './site-ids.ts'
@@ -133,7 +134,7 @@ export async function planOf(sql: ISql, request: ImportRequest): Promise<Planned
   const fromSite = request.hasStableIds ? await readSiteMembers(sql) : undefined
   const options = { ...request, today, fromSite, groups: await readGroupNames(sql) }
   let plan = planImport(before, request.members, options)
-  if (plan.gone.some(({ isDuplicate }) => isDuplicate))
+  if (plan.gone.some(({ duplicateOf }) => duplicateOf !== undefined))
     plan = planImport(before, request.members, { ...options, uses: await readRecordUses(sql) })
   const staying = before.filter(isInvited).length - plan.gone.length
   if (staying + plan.added.length > limits.members) throw new ListError('tooMany', { most: limits.members })
@@ -191,5 +192,6 @@ export async function importList(
   if (request.leftOut) await storeLeftOutRows(tx, request.leftOut, request.keepsOthers)
   if (request.hasStableIds) await confirmSiteIds(tx, request.members)
   await giveKeys(tx, organiser, { members: concerned })
+  await recordListedTwice(tx, joinedRecords(plan))
   return { ...planned, isMade: true }
 }

@@ -26,7 +26,7 @@ type Changed = Readonly<{
 const keysOf = (sql: ISql, changed: readonly Changed[]): PendingQuery<Row[]> =>
   sql`(select * from membership_membermeetingkey where ${isInScope(sql, scopeOf(changed.map(({ id }) => id)))})`
 
-/** Foresees what `giveKeys` will do to links that have gone out, and to chairs. */
+/** Foresees what `giveKeys` will do to links that have gone out, to chairs, and to nominees. */
 export async function touchedBy(sql: ISql, changed: readonly Changed[]): Promise<Touched[]> {
   const given = changed.map((one) => ({
     id: one.id,
@@ -39,6 +39,10 @@ export async function touchedBy(sql: ISql, changed: readonly Changed[]): Promise
   const all = await sql<Required<Touched>[]>`
     with coming as materialized (
       select id, name, state, case when state = 0 then plenum.meeting_day(id) end as day from membership_meeting where state < 2),
+    nominated as materialized (
+      select meeting_id, (candidate ->> 'user')::int member from plenum.item,
+        jsonb_path_query(candidates, '$[*] ? (@.user > 0)') candidate
+      where meeting_id in (select id from coming)),
     held as materialized (
       select m.id, m.name, g.id member, m.state = 0 and not (g.invited and coalesce(g."left" >= m.day, true)) is_lost,
         m.state = 0 and g.weight <> (select weight from plenum.member where member_id = g.id) is_reweighed,
@@ -51,21 +55,32 @@ export async function touchedBy(sql: ISql, changed: readonly Changed[]): Promise
       count(*) filter (where is_misdirected and not is_lost)::int replaced,
       count(*) filter (where is_reweighed and is_out)::int reweighed,
       coalesce(json_agg((select fullname from membership_member where user_id = h.member) order by a.id)
-        filter (where is_lost and a.id is not null), '[]') chairs
+        filter (where is_lost and a.id is not null), '[]') chairs,
+      coalesce(json_agg((select fullname from membership_member where user_id = h.member) order by h.member)
+        filter (where is_lost and (h.id, h.member) in (table nominated)), '[]') nominees
     from held h left join membership_meeting_meetingadmins a on a.meeting_id = h.id and a.member_id = h.member
     where is_lost or is_misdirected or is_reweighed group by h.id, h.name order by h.id`
   return all
     .filter(
-      ({ suspended, replaced, reweighed, chairs }) => suspended + replaced + reweighed + chairs.length > 0,
+      ({ suspended, replaced, reweighed, chairs, nominees }) =>
+        suspended + replaced + reweighed + chairs.length + nominees.length > 0,
     )
-    .map(({ reweighed, ...one }) => ({ ...one, ...(reweighed > 0 && { reweighed }) }))
+    .map(({ reweighed, nominees, ...one }) => ({
+      ...one,
+      ...(reweighed > 0 && { reweighed }),
+      ...(nominees.length > 0 && { nominees }),
+    }))
 }
 
 /** The same for a terminal. */
 export const touchedLines = (touched: readonly Touched[]): string[] =>
-  touched.flatMap(({ meeting, suspended, replaced, reweighed, chairs }) =>
+  touched.flatMap(({ meeting, suspended, replaced, reweighed, chairs, nominees = [] }) =>
     [
       ...chairs.map((name) => `${printable(name)} can no longer chair it`),
+      ...nominees.map(
+        (name) =>
+          `${printable(name)} is nominated, and can no longer stand; if only their name or account is new, give it to their former entry before the opening, and import again`,
+      ),
       ...(suspended > 0
         ? [`sent links that stop working, until the member is invited again: ${suspended}`]
         : []),

@@ -29,8 +29,8 @@ export function changeLine({ before, after }: Change, t: MembersTexts): string {
   return `${before.name} – ${[...fields, ...vote, ...(after.entitled ? [] : invitation)].join('; ')}`
 }
 
-export const goneLine = ({ before, isDuplicate }: Change, t: MembersTexts): string =>
-  isDuplicate ? `${personLine(before)} – ${t('storedTwice')}` : personLine(before)
+export const goneLine = ({ before, duplicateOf }: Change, t: MembersTexts): string =>
+  duplicateOf !== undefined ? `${personLine(before)} – ${t('storedTwice')}` : personLine(before)
 
 export const doubtLine = ({ listed, member }: Doubt, t: MembersTexts): string =>
   t('doubt', { row: listed.row, listed: personLine(listed), member: personLine(member) })

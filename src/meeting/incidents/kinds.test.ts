@@ -47,3 +47,13 @@ test('short outages of the sign-in count with their own lengths, and not with th
   const nine = Array.from({ length: 9 }, (_, n) => short(277 + 2 * n))
   assert.deepEqual([isHeld(...nine.slice(1)), isHeld(...nine)], [false, true])
 })
+
+test('a voter who is listed twice holds the count while several of their entries count', () => {
+  const twice = { type: 'listedTwice', entries: [1, 2] }
+  const struck = (member: number, vote = 'none') => ({ type: 'struck', member, vote })
+  for (const answer of [struck(1), struck(2, 'leftOut'), { type: 'countedAnyway' }])
+    assert.equal(isHeld(twice, answer), false)
+  for (const other of [struck(3), struck(2, 'stays'), extended(100, 400)]) assert.ok(isHeld(twice, other))
+  assert.ok(isHeld(twice, struck(2), { type: 'putBack', member: 2 }))
+  assert.ok(isHeld({ ...twice, entries: [1, 2, 3] }, struck(1)))
+})

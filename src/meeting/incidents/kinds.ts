@@ -174,7 +174,14 @@ export const incidentKinds = {
   seenLinkBallot: kind<object>({ keepsFormat: true }),
   sharedLinkAnswer: kind<Member>({ ...toConcerned, keepsFormat: true }),
   sharedLinkBallot: kind<object>({ keepsFormat: true }),
-  struck: kind<Member & Reasoned & { vote: 'none' | 'leftOut' | 'stays' }>({
+  // `entries` are the ids of one person on the voting list. `member` is one of them.
+  listedTwice: kind<Member & { entries: number[] }>({
+    shown: 'concerned',
+    mailed: ['concerned', 'chairs'],
+    holds: true,
+    keepsFormat: true,
+  }),
+  struck: kind<Member & Reasoned & { vote: 'none' | 'leftOut' | 'stays'; hasOtherEntry?: true }>({
     shown: 'concerned',
     mailed: ['concerned'],
   }),
@@ -313,8 +320,18 @@ function lifts(answer: Incident, held: Incident): boolean {
   if (answer.type !== 'extended') return true
   // More time does not answer this one, and the candidate could give it.
   if (held.type === 'candidateActed') return false
+  if (held.type === 'listedTwice') return false
   return !('from' in held && 'until' in held) || makesUpFor({ from: answer.at, until: answer.until }, held)
 }
+
+/** Those of these voters who are not struck off, or whose secret ballot counts all the same. */
+export const countingEntries = (entries: readonly number[], incidents: readonly Incident[]): number[] =>
+  entries.filter((entry) => {
+    const last = incidents.findLast(
+      (one) => (one.type === 'struck' || one.type === 'putBack') && one.member === entry,
+    )
+    return last?.type !== 'struck' || last.vote === 'stays'
+  })
 
 /** The incidents that keep a vote from being counted until an officer extends it, counts anyway, or calls it off. */
 export function holdsAmong(incidents: readonly Incident[], period: Period): Incident[] {
@@ -323,7 +340,9 @@ export function holdsAmong(incidents: readonly Incident[], period: Period): Inci
   const unanswered = incidents.filter(
     (held, n) => !answers.some(({ one, place }) => place > n && lifts(one, held)),
   )
-  return unanswered.filter(({ type }) => {
+  return unanswered.filter((held) => {
+    const { type } = held
+    if (type === 'listedTwice') return countingEntries(held.entries, incidents).length > 1
     const { holds } = kindOf(type)
     return (
       holds === true ||

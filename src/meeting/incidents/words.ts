@@ -50,6 +50,7 @@ export const incidentText = (incident: Happening, wording: IncidentWording): str
     )
     .join('') +
   ('represented' in incident ? ` ${wording.t('removed.represented', valuesOf(incident, wording))}` : '') +
+  ('hasOtherEntry' in incident ? ` ${wording.t('struck.otherEntry')}` : '') +
   ('isLinkSeen' in incident ? ` ${wording.t('postCounted.linkSeen')}` : '') +
   ('isByCandidate' in incident ? ` ${wording.t('passedOver.byCandidate', { by: incident.by })}` : '')
 

@@ -18,6 +18,7 @@ import {
   waitingForPaper,
 } from './phases.ts'
 import { writeChange } from './lines.ts'
+import { hasOtherEntry } from './listed-twice.ts'
 import { findElector, type Vote } from './read.ts'
 import { awaitsPost } from './secret/postal-store.ts'
 import { requireEnoughBallots, takeStep } from './steps.ts'
@@ -94,13 +95,19 @@ export const changeElector = threaded(
     const deserted = vote.questions.find((one) => putInWriting(vote, one, roll).basis.entitled.length === 0)
     if (deserted) throw refused('lastVoter', { item: deserted.item })
     if (!entitled && !stays) await dropReceipts(tx, meeting, member)
+    const keepsVote = !entitled && !stays && (await hasOtherEntry(tx, meeting, member))
     const told = { member, name, reason, by: by.name }
     await recordIncident(
       tx,
       meeting,
       entitled
         ? { type: 'putBack', ...told }
-        : { type: 'struck', ...told, vote: stays ? 'stays' : isCast ? 'leftOut' : 'none' },
+        : {
+            type: 'struck',
+            ...told,
+            vote: stays ? 'stays' : isCast ? 'leftOut' : 'none',
+            ...(keepsVote && { hasOtherEntry: true }),
+          },
     )
     if (entitled) await noteIfAllVoted(tx, vote)
   },

@@ -41,3 +41,29 @@ test('of a member who is stored twice, the entry stays on which a vote or a meet
     [chair, bo, cy, ...second],
   )
 })
+
+test('an open vote that has a member twice is not counted until one entry is struck off', async (t) => {
+  const club = await openAssociation(t)
+  const kim = { name: 'Kim', email: 'kim@example.org' }
+  const members = [{ name: 'Ada' }, { name: 'Bo' }, kim]
+  const [chair, bo, first, second] = await club.addMembers([...members, kim])
+  const mended = await makeLongVote(club, { chair })
+  const ignored = await makeLongVote(club, { chair })
+  const single = await makeLongVote(club, { chair, meeting: { members: [chair, bo, second] } })
+  for (const entry of [first, second]) await mended.cast(entry, 0)
+  await single.cast(second, 0)
+  const program = await connectProgram(club, 'Register', true)
+  const { warnings } = await program.ok('PUT', '/members', { members })
+  await program.ok('PUT', '/members', { members })
+
+  const { holds, turnout } = await mended.desk()
+  assert.deepEqual([holds.map(({ type }) => type), turnout.voted], [['listedTwice'], 2])
+  assert.match(warnings.join(), /Kim.*stored twice/)
+  assert.deepEqual((await single.desk()).holds, [])
+  await ignored.timeUp()
+  await ignored.reaches('interrupted')
+  await mended.desk('elector', { member: first, entitled: false, reason: 'Twice' })
+  await mended.end()
+  const { text } = await mended.minutes('minutes.txt')
+  assert.match(text, /Kim is on the voting list more than once[^]*Their other entry keeps its vote/)
+})

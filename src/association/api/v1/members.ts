@@ -1,5 +1,6 @@
 import type { ISql, TransactionSql } from 'postgres'
 import * as v from 'valibot'
+import type { Program } from '../../../access/caller.ts'
 import { guardAllAdvance } from '../../../meeting/api.ts'
 import type { ActivityActor } from '../../../secretariat/activity/record.ts'
 import { groupLimits } from '../../../secretariat/group-data.ts'
@@ -13,10 +14,11 @@ import { mailingNewLinks } from '../../mail/queue.ts'
 import { type ImportRequest, type Some, someOf } from '../../members/data.ts'
 import { clearImportNotices, leaveImportNotice, noteUndoneCorrections } from '../../members/import-notices.ts'
 import type { Change } from '../../members/match.ts'
-import { remarkLine } from '../../members/report.ts'
+import { duplicateLines, remarkLine } from '../../members/report.ts'
 import { tooManyGone } from '../../members/rights.ts'
 import { importList, type PlannedImport, planOf } from '../../members/store.ts'
 import { touchedLines } from '../../members/touched.ts'
+import { isForAll } from '../../outlines.ts'
 import { Refusal } from '../../refusal.ts'
 import { readSettings } from '../../settings.ts'
 import { GroupName } from '../groups.ts'
@@ -141,8 +143,29 @@ function obstacleTo({ rights }: PlannedImport, doubts: number, { maxGone }: Sent
     : null
 }
 
-function reportOf(planned: PlannedImport, list: SentList): Report {
-  const { plan, rights, touched } = planned
+async function readMeetingWarnings(
+  sql: ISql,
+  { touched }: PlannedImport,
+  { readsGroups }: Program,
+): Promise<string[]> {
+  if (readsGroups) return touchedLines(touched)
+  const hidden = await sql<
+    { name: string }[]
+  >`select name from membership_meeting m where state < 2 and not ${isForAll(sql)}`
+  const shown = touched.filter(({ meeting }) => hidden.every(({ name }) => name !== meeting))
+  const lines = touchedLines(shown)
+  if (shown.length < touched.length)
+    lines.push('this concerns a meeting or vote that this token does not read: tell an organiser')
+  return lines
+}
+
+async function reportOf(
+  sql: ISql,
+  planned: PlannedImport,
+  list: SentList,
+  program: Program,
+): Promise<Report> {
+  const { plan, rights } = planned
   const doubts = plan.doubts.filter(({ isSame }) => isSame === null)
   return {
     added: someOf(plan.added.map(({ name }) => name)),
@@ -158,19 +181,24 @@ function reportOf(planned: PlannedImport, list: SentList): Report {
       resembles: member.name,
       by: sign,
     })),
-    warnings: touchedLines(touched),
+    warnings: [...(await readMeetingWarnings(sql, planned, program)), ...duplicateLines(plan)],
     obstacle: obstacleTo(planned, doubts.length, list),
   }
 }
 
-async function storeList(tx: TransactionSql, list: SentList, actor: ActivityActor): Promise<Report> {
+async function storeList(
+  tx: TransactionSql,
+  list: SentList,
+  actor: ActivityActor,
+  program: Program,
+): Promise<Report> {
   const request = await requestOf(tx, list)
   const { result, effect } = await performAct(tx, { actor, act: 'imported' }, () =>
     guardAllAdvance(tx, null, () =>
       mailingNewLinks(tx, () => importList(tx, request, actor.name), actor.name),
     ),
   )
-  const report = reportOf(result, list)
+  const report = await reportOf(tx, result, list, program)
   if (report.obstacle)
     throw new Refusal(
       409,
@@ -198,10 +226,11 @@ export const memberListRoute = programRoute({
   body: ListFields,
   maxBytes: maxImportBytes,
   answer: ReportFields,
-  async handle({ sql, transaction, actor, body }) {
+  async handle({ sql, transaction, program, actor, body }) {
     try {
-      if (body.dryRun) return reportOf(await planOf(sql, await requestOf(sql, body)), body)
-      return await transaction((tx) => storeList(tx, body, actor))
+      if (body.dryRun)
+        return await reportOf(sql, await planOf(sql, await requestOf(sql, body)), body, program)
+      return await transaction((tx) => storeList(tx, body, actor, program))
     } catch (error) {
       const refusal =
         error instanceof ListError

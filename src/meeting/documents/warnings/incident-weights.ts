@@ -160,6 +160,8 @@ const weights: { readonly [Type in IncidentType]: Weight<Type> } = {
   seenLinkBallot: secretBallots(null),
   sharedLinkAnswer: one('replaced'),
   sharedLinkBallot: secretBallots(null),
+  // It holds the count, so `struck` or `countedAnyway` follows.
+  listedTwice: 'full',
   struck: {
     touches: (incident) =>
       touchOf('taken', incident, incident.vote === 'stays' ? { isStillCounted: true } : {}),

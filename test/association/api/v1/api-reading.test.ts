@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { openAssociation } from '../../../support/association.ts'
 import { decide } from '../../../support/decisions.ts'
+import { election, inHours, makeLongVote } from '../../../support/long-vote.ts'
 import { connectProgram, followVote, programOf, someVote } from '../../../support/program.ts'
 
 const club = await openAssociation({ after })
@@ -111,6 +112,40 @@ test('a refusal says what is expected, and so does the document', async () => {
   const { email, joined } = fieldsOf(paths['/api/v1/members'].put).members.items.properties
   assert.deepEqual([email.anyOf[0].format, joined.anyOf[0].format], ['idn-email', 'date'])
   assert.deepEqual(Object.keys(fieldsOf(webhooks.event.post)), ['type', 'timestamp', 'text', 'data'])
+})
+
+test('a program that polls the members is in the activity log once a day', async () => {
+  const { sql } = club.db
+  const program = await tokenWith('Poller', '-members')
+  async function entriesAfter(path: string): Promise<number> {
+    await program.ok('GET', path)
+    return (await sql`select from plenum.activity where act = 'membersExported' and actor like '%Poller%'`)
+      .count
+  }
+  assert.deepEqual([await entriesAfter('/members?cursor=1'), await entriesAfter('/members')], [1, 1])
+  await sql`update plenum.activity set done_at = now() - interval '25 hours' where act = 'membersExported'`
+  assert.equal(await entriesAfter('/members'), 2)
+})
+
+test('a sync warns of a nominee who goes, and names a group’s vote only to a token that reads it', async (t) => {
+  const vote = await makeLongVote(club, {
+    chair: ada,
+    phase: 'waiting',
+    meeting: { title: 'Delicate', group: 1 },
+    questions: [{ ...election('Chair'), nominees: [] }],
+    plan: { nominationsUntil: `${inHours(12)}:00Z` },
+  })
+  await vote.stand(bo)
+  const list = { members: [{ name: 'Cy' }], dryRun: true }
+  await t.test('a sync with groups', async () => {
+    assert.match((await writer.ok('PUT', '/members', list)).warnings.join(), /"Delicate": "Bo" is nominated/)
+  })
+  await t.test('a sync without groups', async () => {
+    const program = await tokenWith('Sync', '-write', '-no-groups')
+    const warnings = (await program.ok('PUT', '/members', list)).warnings.join()
+    assert.doesNotMatch(warnings, /Delicate|Bo/)
+    assert.match(warnings, /does not read/)
+  })
 })
 
 test("an organiser's new link names the tokens that it ends", async () => {

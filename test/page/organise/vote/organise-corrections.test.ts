@@ -7,6 +7,7 @@ import { assertInSight, button, press, smallPhone } from '../../../support/in-si
 import { answersOf, election, inHours, makeLongVote } from '../../../support/long-vote.ts'
 import { field, link, pick, see, voteOn, write, unfold } from '../../../support/organise-vote.ts'
 import { pressInMore, scrollAndPress } from '../../../support/preparing.ts'
+import { connectProgram } from '../../../support/program.ts'
 import { currentRuntime } from '../../../support/server.ts'
 import { assertAtTop } from '../../../support/vote-page.ts'
 import { houseRules } from '../../../support/assembly.ts'
@@ -175,5 +176,19 @@ suite('corrections on the pages of a vote', { skip }, async () => {
     const page = await visit(t, people.vote)
     await assertInSight(page.getByText(/No longer in the association.*Cem/))
     await correct(page, 'Strike a voter off', 'Cem', /cannot be taken out/, 'correct-secret')
+  })
+
+  test('the second entry of a voter who is listed twice can be told from the first', async (t) => {
+    const kim = { name: 'Kim', email: 'kim@example.org' }
+    await club.addMembers([kim, kim])
+    const vote = await makeLongVote(club, { chair: ada })
+    const members = [{ name: 'Ada' }, { name: 'Ben' }, { name: 'Cem' }, kim]
+    await (await connectProgram(club, 'Register', true)).ok('PUT', '/members', { members, maxGone: '100%' })
+    const page = await visit(t, vote)
+    const hold = page.getByRole('heading', { name: 'A voter is listed twice' })
+    await assertInSight(hold)
+    await see(page, 'listed-twice')
+    await correct(page, 'Strike a voter off', 'Kim (second entry)', /have not voted/)
+    await hold.waitFor({ state: 'detached' })
   })
 })

@@ -5,6 +5,7 @@ import { namesOn } from '../../../../meeting/voting/marks.ts'
 import { LimitedArea } from '../../kit/limited.tsx'
 import { Asking, Field, useLoaded } from '../hooks.ts'
 import { askDesk } from './desk.ts'
+import { isSecondEntry } from './incidents.tsx'
 import { t } from './texts.ts'
 import { wallTimeOf } from './times.ts'
 
@@ -33,7 +34,7 @@ type Subject = {
 
 function subjectsOf(
   act: Exclude<Act, 'notice'>,
-  { voters, turnout, struck, questions, terms, secret, presiding, now, zone }: DeskData,
+  { voters, turnout, struck, questions, terms, secret, presiding, now, zone, incidents }: DeskData,
 ): Subject[] {
   if (act === 'putBack')
     return struck.map((one) => ({ ...one, body: { member: one.id }, effect: () => t('putBack.about') }))
@@ -51,7 +52,7 @@ function subjectsOf(
   if (act === 'strike')
     return voters.map(({ id, name, answered }) => ({
       id,
-      name,
+      name: isSecondEntry(incidents, id) ? t('strike.secondEntry', { name }) : name,
       body: { member: id, entitled: false },
       effect: () =>
         [

@@ -13,6 +13,9 @@ export const timesIn = ({ zone }: DeskData): Record<'time' | 'end', (instant: st
   end: (instant) => timeOf({ when: lastMinute(wallTimeOf(instant, zone)), zone }),
 })
 
+export const isSecondEntry = (incidents: DeskData['incidents'], id: number): boolean =>
+  incidents.some((one) => one.type === 'listedTwice' && one.member !== id && one.entries.includes(id))
+
 /** All that the minutes will say about the time of the vote. */
 export function Incidents({ desk }: { desk: DeskData }): JSX.Element | null {
   if (desk.incidents.length === 0) return null
@@ -37,7 +40,8 @@ export function Holds({ desk, reload }: { desk: DeskData; reload: () => Promise<
   const isPostCounted = desk.incidents.some(({ type }) => type === 'postCounted')
   const isShort = holds.some(({ type }) => type === 'fewBallots')
   const ended = isPostCounted ? 'postCounted' : isShort ? 'short' : 'ended'
-  const when = phaseHas(phase, 'takesAnswers') ? 'open' : now < until ? 'unopened' : ended
+  const running = holds.every(({ type }) => type === 'listedTwice') ? 'twice' : 'open'
+  const when = phaseHas(phase, 'takesAnswers') ? running : now < until ? 'unopened' : ended
   return (
     <section class="card stack">
       <h3>{t('hold', { when })}</h3>
@@ -46,7 +50,7 @@ export function Holds({ desk, reload }: { desk: DeskData; reload: () => Promise<
         {t('hold.about', { when })}
       </p>
       <div class="row">
-        {!isPostCounted && (
+        {!isPostCounted && when !== 'twice' && (
           <a class="button main" href={`#vote/${meeting}/extend`}>
             {t('extend')}
           </a>

@@ -16,7 +16,7 @@ import { termsSentences } from './terms-fields.tsx'
 import { t as voteText } from '../../ballot/texts.ts'
 import { usePresetTitle } from './preset-title.ts'
 import { t } from './texts.ts'
-import { Holds, Incidents, timesIn } from './incidents.tsx'
+import { Holds, Incidents, isSecondEntry, timesIn } from './incidents.tsx'
 import { Turnout } from './turnout.tsx'
 import { Comments } from './comments.tsx'
 import { Corrections } from './corrections.tsx'
@@ -45,6 +45,7 @@ export function Overview(props: VoteProps): JSX.Element {
   const tellers = secret && !secret.isKeyLost && !desk.results && !isFinished && (
     <Tellers {...props} secret={secret} />
   )
+  const departed = desk.departed.filter(({ id }) => !isSecondEntry(desk.incidents, id))
   const titleOf = usePresetTitle()
   const facts = [
     [t('time.nominationsUntil'), nominationsUntil && timesIn(desk).end(nominationsUntil)],
@@ -101,9 +102,9 @@ export function Overview(props: VoteProps): JSX.Element {
       {phaseHas(phase, 'isScheduled') && !desk.obstacle && (
         <p role="status">{t(isForKeys ? 'waiting.keys' : 'waiting')}</p>
       )}
-      {desk.departed.length > 0 && (
+      {departed.length > 0 && (
         <p class="caution" dir="auto">
-          {t('departed', { names: t.list(desk.departed.map(({ name }) => name)) })}
+          {t('departed', { names: t.list(departed.map(({ name }) => name)) })}
         </p>
       )}
       {desk.post && <AwaitsPost meeting={meeting.id} post={desk.post} />}

@@ -1,0 +1,44 @@
+// An import can find that two voters of an open vote are one person. It takes no vote away: an officer has to do that.
+import type { ISql } from 'postgres'
+import { withoutDirections } from '../../hub/text.ts'
+import { countingEntries } from '../incidents/kinds.ts'
+import { readIncidentsOf, recordIncident } from '../incidents/store.ts'
+import type { MemberId } from '../model/member.ts'
+import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
+import { phasesWith } from '../voting/phase-kinds.ts'
+
+/** Holds the count of each vote that has several entries of one of these people. A person's main entry comes first. */
+export async function recordListedTwice(tx: ISql, people: readonly MemberId[][]): Promise<void> {
+  if (people.length === 0) return
+  const votes = await tx<{ meeting: number }[]>`
+    select meeting_id::int meeting from plenum.long_vote where phase in ${phasesWith(tx, 'awaitsCount')} order by 1`
+  for (const { meeting } of votes) {
+    await holdMeetingWrites(tx, meeting)
+    // The vote may have closed while this waited for the lock.
+    const voters = await tx<{ member: MemberId; name: string }[]>`
+      select member_id::int member, name from plenum.roll join plenum.long_vote using (meeting_id)
+      where meeting_id = ${meeting} and phase in ${phasesWith(tx, 'awaitsCount')}
+        and member_id = any(${people.flat()}::bigint[]) and not struck`
+    const byId = new Map(voters.map((voter) => [voter.member, voter]))
+    for (const ids of people) {
+      const [main, second] = ids.flatMap((id) => byId.get(id) ?? [])
+      if (!main || !second) continue
+      await recordIncident(tx, meeting, {
+        type: 'listedTwice',
+        member: main.member,
+        name: withoutDirections(main.name),
+        entries: ids.filter((id) => byId.has(id)),
+      })
+    }
+  }
+}
+
+export async function hasOtherEntry(sql: ISql, meeting: number, member: MemberId): Promise<boolean> {
+  const incidents = await readIncidentsOf(sql, meeting, ['listedTwice', 'struck', 'putBack'])
+  return incidents.some(
+    (one) =>
+      one.type === 'listedTwice' &&
+      one.entries.includes(member) &&
+      countingEntries(one.entries, incidents).some((entry) => entry !== member),
+  )
+}

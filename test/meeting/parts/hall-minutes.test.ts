@@ -150,6 +150,18 @@ test('the minutes tell of votes that had been entered when their check-ins were 
   )
 })
 
+test('the minutes list as represented only those whose holder stood in for them', async () => {
+  await meeting.call(agenda)
+  await meeting.give(
+    { type: 'mandate', principal: ids.Eli, holder: ids.Bo },
+    { type: 'mandate', principal: ids.Dag, holder: ids.Ada },
+  )
+  await meeting.open('Ada', 'Bo')
+  await meeting.give(mistake('Bo'))
+  await meeting.hands('Fence', [2, 0, 0])
+  assert.match(flat((await meeting.finish()).short), /Represented: Dag \(by Ada\)\./)
+})
+
 test('a phone and a proxy vote after their check-ins are undone, and the minutes verify', async () => {
   await meeting.call(agenda, { mandates: { ...houseRules.mandates, presence: 'revokes' } })
   const phone = await club.join(meeting.id, ids.Ada)

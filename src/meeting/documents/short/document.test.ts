@@ -39,6 +39,12 @@ test('a quorum that came after the opening is told as such, and a vote without o
   )
 })
 
+test('a member is represented only if the holder came, and stood in for them', () => {
+  const proxy = (principal: string, holder: string) => ({ ...facts.mandates[0], principal, holder })
+  const mandates = [proxy('Dan', 'Ben'), proxy('Fay', 'Gus'), proxy('Ada', 'Ben')]
+  assert.match(print({ mandates }), /^Represented: Dan \(by Ben\)\.$/m)
+})
+
 test('a cancelled vote stays in the minutes', () => {
   const [first] = facts.polls
   const polls = [{ ...first, ending: 'aborted', decision: { ...first.decision, outcome: null } }]

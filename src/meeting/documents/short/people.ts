@@ -1,6 +1,6 @@
 // Who was at a meeting: by name if they were few, and otherwise its officers alone.
 
-import type { Attendee, MinutesFacts } from '../../minutes/facts.ts'
+import type { Attendee, GivenMandate, MinutesFacts } from '../../minutes/facts.ts'
 import { presentIn } from '../../minutes/presence.ts'
 import { sortedByLastName } from '../../model/last-name.ts'
 import type { Block, Fact } from '../minutes/block.ts'
@@ -30,11 +30,22 @@ function absences({ stays }: Attendee, { facts: { polls }, t, times }: ShortWord
   ]
 }
 
-/** The proxies that were valid at some time of the meeting. */
-function representedText({ facts: { mandates, opened }, t }: ShortWording): string {
-  const valid = mandates.filter(({ ended }) => ended === null || Date.parse(ended) > Date.parse(opened))
+/** The proxies that were valid at some time of the meeting, if their holder came and stood in. */
+function representedText({ facts, t }: ShortWording): string {
+  const { mandates, opened, polls } = facts
+  const present = new Set(presentIn(facts).map(({ name }) => name))
+  const isUsed = ({ principal, holder }: GivenMandate): boolean =>
+    !present.has(principal) ||
+    polls.some(
+      ({ electors = [], votes }) =>
+        electors.some((one) => one.name === principal && one.holder === holder) ||
+        votes?.some(({ name, by }) => name === principal && by === holder),
+    )
+  const used = mandates
+    .filter(({ ended }) => ended === null || Date.parse(ended) > Date.parse(opened))
+    .filter((mandate) => present.has(mandate.holder) && isUsed(mandate))
   const names = [
-    ...new Set(valid.map(({ principal, holder }) => t('byProxy', { what: principal, name: holder }))),
+    ...new Set(used.map(({ principal, holder }) => t('byProxy', { what: principal, name: holder }))),
   ]
   return names.length > maxNamed ? t.number(names.length) : names.join(', ')
 }

@@ -145,4 +145,10 @@ export const amendments: readonly Amendment[] = [
     after: 'await seenBy(banned), [true, 303]',
     reason: 'Corrected likewise.',
   },
+  {
+    file: 'test/association/announcing.test.ts',
+    before: 'others.length === 0',
+    after: "others.map(({ type }) => type).join() === 'candidacyEnded'",
+    reason: 'What an officer does to another member’s candidacy is an incident.',
+  },
 ]

@@ -25,6 +25,7 @@ const synonyms: readonly (readonly [RegExp, string])[] = [
   [/\b(agm|egm|(annual )?general (meeting|assembly))s?\b/g, 'call meeting'],
   [/\b(postal|absentee) (vot|ballot)\w*|\bvot\w+ by (post|letter)\b/g, 'paper answer'],
   [/\bnew (secretary|treasurer)\b/g, 'add organiser'],
+  [/\bhandover\b/g, 'hand over'],
   [/\bsomeone\b/g, 'somebody'],
   [/\badmins?\b/g, 'administrator'],
 ]

@@ -44,6 +44,10 @@ test('the search takes everyday words and other endings, and quotes a passage wi
     ['AGM', 'organiser/meetings#call-a-meeting'],
     ['postal vote', 'organiser/votes#enter-a-paper-answer'],
     ['new secretary', 'organiser/activity#add-an-organiser'],
+    ['new secretary', 'organiser/activity#hand-over-to-a-new-secretary'],
+    ['handover', 'organiser/activity#hand-over-to-a-new-secretary'],
+    ['successor', 'organiser/activity#hand-over-to-a-new-secretary'],
+    ['member died', 'organiser/members#change-one-member'],
     ['wrong attachment', 'organiser/incidents#the-question'],
   ]) {
     const { text } = await get(`?search=${encodeURIComponent(question)}`)

@@ -2,6 +2,7 @@ import type { Amendment } from './amend.ts'
 
 const oneWording = 'A decision has the wording of the minutes, in mails, chats and reports too.'
 const shortMinutes = 'Pages and mails lead to the short minutes.'
+const shortExtract = 'An extract has the wording of the short minutes.'
 
 /** Where today's program differs on purpose from what the last release's tests expect. */
 export const amendments: readonly Amendment[] = [
@@ -150,5 +151,36 @@ export const amendments: readonly Amendment[] = [
     before: 'others.length === 0',
     after: "others.map(({ type }) => type).join() === 'candidacyEnded'",
     reason: 'What an officer does to another member’s candidacy is an incident.',
+  },
+  {
+    file: 'test/meeting/minutes-extract.test.ts',
+    before: 'Item 6 and Item 9.*Is the amendment adopted\\?.*',
+    after: '6 Annual fee.*Is the amendment adopted\\?.*9 Election of the auditor.*',
+    reason: shortExtract,
+  },
+  {
+    file: 'test/meeting/minutes-extract.test.ts',
+    before: '<li>Chair, ${meeting.name(0)}</li>\\n<li>Secretary, ${meeting.name(2)}</li>',
+    after: '<li>${meeting.name(0)}, chair</li>\\n<li>${meeting.name(2)}, minutes</li>',
+    reason: shortExtract,
+  },
+  {
+    file: 'test/meeting/minutes-extract.test.ts',
+    before: '^Extract from the minutes.*Elected: Fay Gill.*Place and date.*Code of this extract',
+    after:
+      '^Riverside Rowing Club\\s+Extract from the minutes.*Elected: Fay Gill.*agrees with the minutes.*, chair',
+    reason: 'An extract has its codes in the footer of each page.',
+  },
+  {
+    file: 'test/meeting/long-minutes.test.ts',
+    before: 'Voting period.*In this extract: Question 1\\..*Terms of the vote',
+    after: 'Vote without a meeting.*5 of 7 voted.*Resolved: The board may spend',
+    reason: shortExtract,
+  },
+  {
+    file: 'test/meeting/long-minutes.test.ts',
+    before: 'extract.extract.text, /Di Nash|daily/',
+    after: "extract.extract.text.replaceAll(/^!! .*/gm, ''), /Di Nash|daily/",
+    reason: 'A note at a decision names those whose votes were touched.',
   },
 ]

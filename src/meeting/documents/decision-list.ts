@@ -22,7 +22,7 @@ type Listed = {
   verdict: string
   score?: string
   result: Translated<string>
-  worded?: Record<'member' | 'public', Translated<WordedDecision>>
+  worded?: Record<'member' | 'public', Translated<WordedDecision>> & { poll: number | null }
   figures: Figures | null
   /** What else a search finds it by. */
   sought: readonly string[]
@@ -64,6 +64,7 @@ function decisionRowsOf(facts: MinutesFacts): Listed[] {
         [...repetitionRemarks(facts, language), pick(forMembers, language).sentence].join(' '),
       ),
       worded: {
+        poll: decision.vote?.poll.id ?? null,
         member: inEachLanguage((language) => wordingOf(pick(forMembers, language))),
         public: inEachLanguage((language) => wordingOf(pick(forPublic, language))),
       },

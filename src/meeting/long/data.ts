@@ -1,6 +1,7 @@
 // Votes in writing: those of a long vote, which has no sitting, and those cast before a meeting
 // (docs/clients/long-votes.md). Pages import this file, so it must import nothing server-only.
 
+import type { WordedDecision } from '../../secretariat/result-data.ts'
 import type { Incident, Succession } from '../incidents/kinds.ts'
 import { maxVoteDays } from './limits.ts'
 import type {
@@ -271,6 +272,8 @@ export type VoteHead = {
   heldUntil?: Instant
   /** Set once a long vote is over, and for officers once it is counted. One that never opened has none, and no minutes. */
   results: WrittenResult[] | null
+  /** The notes of the minutes at each result, by its `poll` and by language. Absent if there are none, and until the minutes are listed. */
+  warnings?: Record<string, Record<string, WordedDecision['warnings']>>
   /** The reason, if an officer has called the vote off. */
   calledOff: string | null
   /** Set if the person in charge is on the voting list, and the rules give them only a casting vote. */

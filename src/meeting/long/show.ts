@@ -64,6 +64,16 @@ async function shownQuestions(sql: ISql, vote: Vote, viewer: Viewer): Promise<Vo
 const commentsOf = async (sql: ISql, vote: Vote): Promise<Pick<VoteHead, 'comments'>> =>
   vote.terms.hasComments && vote.isFixed ? { comments: await readComments(sql, vote.meeting) } : {}
 
+async function readWarnings(sql: ISql, meeting: number): Promise<Pick<VoteHead, 'warnings'>> {
+  const [{ warnings }] = await sql<[{ warnings: VoteHead['warnings'] | null }]>`
+    select jsonb_object_agg(poll, by_language) warnings from (
+      select d.worded ->> 'poll' poll, jsonb_object_agg(key, value -> 'warnings') by_language
+      from plenum.decision d, jsonb_each(d.worded -> 'member')
+      where d.meeting_id = ${meeting} and value -> 'warnings' <> '[]' group by 1) noted
+    where poll is not null`
+  return warnings ? { warnings } : {}
+}
+
 async function headOf(sql: ISql, vote: Vote, viewer: Viewer): Promise<VoteHead> {
   const withResults =
     phaseHas(vote.phase, 'isFinished') || (viewer === 'officer' && vote.heldUntil !== undefined)
@@ -86,6 +96,7 @@ async function headOf(sql: ISql, vote: Vote, viewer: Viewer): Promise<VoteHead> 
     questions: await shownQuestions(sql, vote, viewer),
     papers,
     vacancies,
+    ...(results && (await readWarnings(sql, vote.meeting))),
     results:
       results &&
       results.map((result) => {

@@ -7,10 +7,11 @@ import { openAssociation } from '../../support/association.ts'
 import { assertAccessible, launchChromium, noChromium, openPage } from '../../support/browser.ts'
 import { takingAway } from '../../support/compat.ts'
 import { makeElection, tellersOf } from '../../support/election.ts'
-import { assertInSight, button, press, smallPhone } from '../../support/in-sight.ts'
+import { assertInSight, button, laptop, press, smallPhone } from '../../support/in-sight.ts'
 import { answersOf, election, makeLongVote, motion } from '../../support/long-vote.ts'
 import { moveTime } from '../../support/move-time.ts'
 import { currentRuntime } from '../../support/server.ts'
+import { until } from '../../support/until.ts'
 import { assertAtTop, lookAgain, questionOn, reach } from '../../support/vote-page.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
@@ -43,6 +44,28 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
       await club.db.sql`
       select choice from plenum.written_vote where meeting_id = ${vote.id} and member_id = ${member} order by item_id`
     ).map(({ choice }) => choice)
+
+  test('a result has the note that the minutes have at it, in the reader’s language', async (t) => {
+    const questions = [motion('Buy a boat?'), motion('Sell the trailer?')]
+    const vote = await makeLongVote(club, { chair: ada, questions })
+    await vote.cast(ada, 0, 0)
+    await vote.cast(bo, 1, 0)
+    const receivedOn = new Date().toLocaleDateString('sv', { timeZone: association.zone })
+    await vote.desk('paper', { member: eva, receivedOn, answers: answersOf([0, 0]) })
+    await vote.end()
+    await until('the decisions are listed', async () => (await vote.desk()).warnings !== undefined)
+    const phone = await open(t, await vote.pathOf(bo))
+    const noteAt = (question: string) =>
+      questionOn(phone, question).getByText(/entered the paper answer of Eva Lund/)
+    await assertAtTop(phone, 'result-note', noteAt('Buy a boat?'))
+    assert.equal(await noteAt('Sell the trailer?').count(), 0)
+    const german = await open(t, await vote.pathOf(bo), { locale: 'de-DE', viewport: laptop })
+    await assertAtTop(
+      german,
+      'result-note-de',
+      german.getByRole('note').filter({ hasText: /Stimme.*Eva Lund/ }),
+    )
+  })
 
   test('on an old phone they answer, review and send, change it on another device, and read the result', async (t) => {
     const vote = await makeLongVote(club, {

@@ -22,6 +22,7 @@ import type { VoteProps } from './voting.tsx'
 import { Footer } from '../ballot/footer.tsx'
 import { eligibilitySentences } from '../ballot/eligibility.ts'
 import { Seats } from '../ballot/seats.tsx'
+import { Warnings } from '../ballot/warnings.tsx'
 import { timeOf } from './times.ts'
 import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 
@@ -88,6 +89,7 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
                 <Outcome question={question} result={result} />
               </Seats>
             )}
+            {result && <Warnings warnings={data.warnings?.[result.poll]?.[t.language] ?? []} />}
             {isBefore && question.nominees ? (
               <Nominations {...props} question={question} />
             ) : isBefore || (!result && (!isVoter || (secret && !secret.hasVoted))) ? (

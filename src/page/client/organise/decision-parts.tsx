@@ -2,6 +2,7 @@
 import type { JSX } from 'preact'
 import { unfoldedWording } from '../../../association/data.ts'
 import type { WordedDecision } from '../../../secretariat/result-data.ts'
+import { Warnings } from '../ballot/warnings.tsx'
 import { t } from './texts.ts'
 
 type Props = Readonly<{ decision: WordedDecision }>
@@ -28,10 +29,6 @@ export function Words({ decision: { words } }: Props): JSX.Element | null {
 export const Remarks = ({ decision: { remarks, warnings } }: Props): JSX.Element => (
   <>
     {remarks.length > 0 && <p class="hint">{remarks.join(' ')}</p>}
-    {warnings.map(({ lead, detail }) => (
-      <p key={lead} class="decision-warning" role="note">
-        <b>{lead}</b> {detail}
-      </p>
-    ))}
+    <Warnings warnings={warnings} />
   </>
 )

@@ -7,6 +7,7 @@ import { Fault, Field, Form } from './controls.tsx'
 import { PeopleField } from './people-field.tsx'
 import type { SectionProps } from './section.ts'
 import { t } from './texts.ts'
+import { WhenField } from './when-field.tsx'
 import { ownZone, ZoneField } from './zone-field.tsx'
 import { WhoField } from './who-field.tsx'
 import { reconcile } from '../kit/reconcile.tsx'
@@ -68,9 +69,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
           <Field label={t('meeting.title')}>
             <LimitedInput required limit={100} placeholder={t('meeting.titleExample')} {...typed('title')} />
           </Field>
-          <Field label={t('meeting.when')}>
-            <input required type="datetime-local" max="2999-12-31T23:59" {...typed('when')} />
-          </Field>
+          <WhenField {...typed('when')} />
         </div>
       )}
       {earlier.length > 0 && (

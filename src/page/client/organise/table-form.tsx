@@ -11,6 +11,7 @@ import { call, Refused, useAction, useLoaded } from './api.ts'
 import { Fault, Field, Form } from './controls.tsx'
 import { goTo, type SectionProps } from './section.ts'
 import { t } from './texts.ts'
+import { WhenField } from './when-field.tsx'
 import { ownZone } from './zone-field.tsx'
 import { withGuesses } from '../../../meeting/parts/agenda/invitation/levels.ts'
 import { AgendaPreview, readTypedAgenda } from './agenda-preview.tsx'
@@ -155,9 +156,7 @@ function TableForm({
             ))}
           </select>
         </Field>
-        <Field label={t('meeting.when')}>
-          <input required type="datetime-local" max="2999-12-31T23:59" {...typed('when')} />
-        </Field>
+        <WhenField {...typed('when')} />
       </div>
       <div class="pair">
         <Field label={t('meeting.chairs')}>

@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core'
 import { ask } from '../../../support/assembly.ts'
 import { openAssociation } from '../../../support/association.ts'
 import { launchChromium, noChromium, openPage, picture } from '../../../support/browser.ts'
-import { assertInSight, button, laptop, press, settled } from '../../../support/in-sight.ts'
+import { assertInSight, button, laptop, press, settled, smallPhone } from '../../../support/in-sight.ts'
 import { election, inHours, makeLongVote } from '../../../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../../../support/mail-server.ts'
 import {
@@ -217,7 +217,15 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
     await ask(await club.join(id, members[1]), { type: 'item', title: 'Accounts' })
     const page = await club.visit(t, browser, `meeting/${id}`, options)
     await pressInMore(link(page, 'Copy to a new meeting'))
+    await write(field(page, 'Date and time'), '2010-03-14T19:00')
+    const warning = page.getByText('That day has passed')
+    await assertInSight(warning)
+    await picture(page, 'meeting-in-the-past')
+    await page.setViewportSize(smallPhone)
+    await assertInSight(warning)
+    await picture(page, 'meeting-in-the-past-phone')
     await write(field(page, 'Date and time'), '2100-03-14T19:00')
+    await warning.waitFor({ state: 'detached' })
     await press(button(page, 'Create the meeting'))
     await page.waitForURL(new RegExp(`#meeting/${id + 1}$`))
     const { title, place, chairs, agenda } = await club.ok('GET', `/meetings/${id + 1}`)

@@ -1,0 +1,22 @@
+import type { JSX } from 'preact'
+import { Field } from './controls.tsx'
+import { t } from './texts.ts'
+
+type Props = Readonly<{ value: string; onInput: (event: { currentTarget: HTMLInputElement }) => void }>
+
+/** A day is more than the zones of the browser and the meeting usually differ by. */
+const leewayMs = 86_400_000
+
+/** A meeting's time. One in the past is allowed, since a meeting can be entered afterwards. */
+export const WhenField = ({ value, onInput }: Props): JSX.Element => (
+  <div>
+    <Field label={t('meeting.when')}>
+      <input required type="datetime-local" max="2999-12-31T23:59" value={value} onInput={onInput} />
+    </Field>
+    {Date.parse(value) < Date.now() - leewayMs && (
+      <p class="caution" role="status">
+        {t('meeting.past')}
+      </p>
+    )}
+  </div>
+)

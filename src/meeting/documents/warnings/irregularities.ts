@@ -71,7 +71,9 @@ export function irregularitiesAt(facts: MinutesFacts, poll: MinutesPoll, wording
     if (!found || !concerns(found, facts, poll)) continue
     if (found.lead === 'words' && found.change && isSlip(found.change)) continue
     const isOfAnswers = found.lead === 'candidates' && !poll.decision?.election && !poll.decision?.bloc
-    const lead = t(`always.${isOfAnswers ? 'answers' : found.lead}`)
+    const part = isOfAnswers ? 'answers' : found.lead
+    const isOfCopy = incident.type === 'changed' && incident.since === 'source'
+    const lead = isOfCopy ? t('always.source', { part }) : t(`always.${part}`)
     details.set(lead, (details.get(lead) ?? new Set<string>()).add(detailOf(incident, found, wording)))
   }
   return Array.from(details, ([lead, sentences]) => ({

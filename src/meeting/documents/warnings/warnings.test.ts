@@ -233,6 +233,16 @@ test('older minutes are weighed by their numbers, and newer ones are not', () =>
   )
 })
 
+test('a copy is said to differ from the earlier vote, and not from its own invitation', () => {
+  const incidents = changed('explanation', 'Hens', 'May', 'June').incidents.map((one) => ({
+    ...one,
+    since: 'source',
+  }))
+  assert.deepEqual(notesOf(meeting('yyyyy', { incidents })), [
+    'This vote differs from the earlier one in its wording. “May” became “June”.',
+  ])
+})
+
 test('changed words stand at their own question in a few words, unless two letters were swapped', () => {
   const text = (amount: string): string =>
     `${'The roof leaks. '.repeat(20)}We accept the quote of ${amount} from Orr and Sons for it.`

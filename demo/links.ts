@@ -26,10 +26,11 @@ export function printedLinks({ meeting, organiser }: Sample, server: string, ent
 
   ${entrance}${pathOf(meeting, meeting.chair)}
 
-To go on with your own members and meeting, as the organiser:
+To see the sample association as its organiser:
 
 ${own}
-A member's seat, the big screen and finished minutes are on ${entrance}/`
+A member's seat, the big screen and finished minutes are on ${entrance}/
+For real meetings, stop this and start without the sample members: node dist/plenum.js -data ~/club`
 }
 
 /** The file for -home (docs/reference/flags.md). `isOpen`: other devices can read it. */
@@ -39,7 +40,7 @@ export function homeFile(
   say: Say,
 ): string {
   // The organiser sees the user's own member list, so their link is not shown to everybody.
-  const own = say('Organise your own members and meeting')
+  const own = say('The organiser’s pages')
   const organise =
     isOpen || hasOwnMembers
       ? `/organise ${own} ${say('(by the link in the terminal)')}`

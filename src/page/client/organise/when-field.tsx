@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { wallNow } from '../kit/clock.ts'
 import { Field } from './controls.tsx'
 import { t } from './texts.ts'
 
@@ -13,7 +14,7 @@ export const WhenField = ({ value, onInput }: Props): JSX.Element => (
     <Field label={t('meeting.when')}>
       <input required type="datetime-local" max="2999-12-31T23:59" value={value} onInput={onInput} />
     </Field>
-    {Date.parse(value) < Date.now() - leewayMs && (
+    {Date.parse(value) < wallNow() - leewayMs && (
       <p class="caution" role="status">
         {t('meeting.past')}
       </p>

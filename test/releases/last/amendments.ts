@@ -183,4 +183,17 @@ export const amendments: readonly Amendment[] = [
     after: "extract.extract.text.replaceAll(/^!! .*/gm, ''), /Di Nash|daily/",
     reason: 'A note at a decision names those whose votes were touched.',
   },
+  {
+    file: 'test/association/activity.test.ts',
+    before: 'new Set(Object.keys({ ...associationColumns, ...meetingColumns }))',
+    after:
+      "new Set([...Object.keys({ ...associationColumns, ...meetingColumns }), 'plenum.count_demand', 'plenum.former_identity', 'plenum.item_act', 'plenum.lockout', 'plenum.postal_slip'])",
+    reason: 'The release’s source does not list the newer tables.',
+  },
+  {
+    file: 'test/association/mail-parts.test.ts',
+    before: '/It needed 4 of the 7/',
+    after: '/1 for, 0 against\\s+Needed: more than half of all members/',
+    reason: oneWording,
+  },
 ]

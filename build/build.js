@@ -35,10 +35,16 @@ if (contents) {
 
 /** Merges the esbuild metafiles of several builds, as if one build had produced one file. */
 function inOneFile(metafiles) {
-  const inputs = Object.assign({}, ...metafiles.map(({ inputs }) => inputs))
-  const parts = metafiles.flatMap(({ outputs }) => Object.values(outputs).map(({ inputs }) => inputs))
+  // A file can be in several builds, with other imports, or shaken out of one.
+  const inputs = {}
+  for (const [name, input] of metafiles.flatMap((one) => Object.entries(one.inputs)))
+    inputs[name] = { ...input, imports: [...(inputs[name]?.imports ?? []), ...input.imports] }
+  const parts = {}
+  for (const output of metafiles.flatMap(({ outputs }) => Object.values(outputs)))
+    for (const [name, { bytesInOutput }] of Object.entries(output.inputs))
+      parts[name] = { bytesInOutput: (parts[name]?.bytesInOutput ?? 0) + bytesInOutput }
   // Skip inputs that are not files: the threads' entry, constants, a part's imports from its page, and Node's modules in a page.
-  const inside = Object.entries(Object.assign({}, ...parts)).filter(
+  const inside = Object.entries(parts).filter(
     ([name]) => name !== '<stdin>' && !/^(<define|page|\(disabled\)):/.test(name),
   )
   return { inputs, outputs: { 'plenum.js': { inputs: Object.fromEntries(inside) } } }

@@ -42,6 +42,8 @@ suite("the organiser's page", { skip: noChromium }, async () => {
     // By then the page's effects have run.
     await page.evaluate('new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve, 200)))')
     assert.equal(new URL(page.url()).hash, '#settings')
+    // Otherwise the server stops while the page is still loading the settings.
+    await page.close()
   })
 
   for (const [size, viewport] of Object.entries({ phone: smallPhone, laptop }))

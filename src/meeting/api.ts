@@ -124,7 +124,7 @@ export {
 export { settleMeeting } from './preparation/settle.ts'
 export { type MemberColumns, readMeetingData, readMemberRows } from './store/member-data.ts'
 export { recordListedTwice } from './long/listed-twice.ts'
-export { readRecordUses } from './store/record-uses.ts'
+export { nominatedMembers, readRecordUses } from './store/record-uses.ts'
 export { countTurnout, hasVoted, hasVotedBefore, readVoterIds } from './store/turnout.ts'
 export { formTextsIn } from './voting/form-texts.ts'
 export { type Phase, phaseHas, phasesWith } from './voting/phase-kinds.ts'

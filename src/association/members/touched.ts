@@ -1,5 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { printable } from '../../edge/text/printable.ts'
+import { nominatedMembers } from '../../meeting/api.ts'
 import type { Touched } from '../data.ts'
 import { wentElsewhere } from '../../secretariat/keys/settle.ts'
 import { type Actor, logMembers } from '../../secretariat/keys/log.ts'
@@ -40,8 +41,7 @@ export async function touchedBy(sql: ISql, changed: readonly Changed[]): Promise
     with coming as materialized (
       select id, name, state, case when state = 0 then plenum.meeting_day(id) end as day from membership_meeting where state < 2),
     nominated as materialized (
-      select meeting_id, (candidate ->> 'user')::int member from plenum.item,
-        jsonb_path_query(candidates, '$[*] ? (@.user > 0)') candidate
+      select meeting_id, member_id from (${nominatedMembers(sql)}) n
       where meeting_id in (select id from coming)),
     held as materialized (
       select m.id, m.name, g.id member, m.state = 0 and not (g.invited and coalesce(g."left" >= m.day, true)) is_lost,

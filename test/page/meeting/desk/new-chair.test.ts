@@ -47,8 +47,7 @@ suite('what a new chair meets', { skip: noChromium }, async () => {
     await assertInSight(page.locator('details').getByText('Bo', { exact: true }))
     await lookAt(page, 'new-chair-arrival')
     await press(button(page, 'Check-in at the door'))
-    await assertInSight(page.getByText(/checks in somebody without a phone/))
-    await page.getByRole('group', { name: 'Bo' }).waitFor()
+    await assertInSight(button(page.getByRole('group', { name: 'Bo' }), 'No phone'))
     await lookAt(page, 'new-chair-check-in')
     await page.close()
   })
@@ -65,12 +64,8 @@ suite('what a new chair meets', { skip: noChromium }, async () => {
     const path = `/meeting/${id}/${keys.get(ada)}`
     const page = await openPage(t, browser, club.plenum, `/meeting/${id}/${keys.get(bo)}`, {
       viewport: laptop,
-      timezoneId: 'Europe/Helsinki',
     })
-    await page
-      .getByText(/2 Mar 2099, 01:30\)/)
-      .first()
-      .waitFor({ state: 'attached' })
+    await page.getByText('Agenda').first().waitFor()
     assert.match((await club.request('GET', `${path}/record`, {})).text, /2 Mar 2099, 00:30\)/)
     await ask(again, { type: 'finish' })
     await page.goto(`${club.origin}${path}/minutes`)

@@ -72,13 +72,12 @@ function incidentParagraphs(
   { incident, refilled, reader, holds, isWaiting }: IncidentNews,
 ): string[] {
   const [p, wording] = [postTextsIn(notice.language), wordingFor(notice)]
-  const isWaitingOrExtendable = isWaiting || holds.every(({ type }) => type !== 'listedTwice')
   return [
     p(isOfMeeting(notice, incident) ? 'incident.meeting' : 'incident', { title: notice.title }),
     ...new Set([...holds, incident].map((one) => incidentText(one, wording))),
     refilledText(refilled, wording),
     incidentAdvice(incident, reader, wording),
-    holds.length > 0 && isWaitingOrExtendable ? p(isWaiting ? 'incident.waits' : 'incident.holds') : '',
+    holds.length > 0 ? p(isWaiting ? 'incident.waits' : 'incident.holds') : '',
   ]
 }
 

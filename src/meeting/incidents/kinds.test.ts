@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import english from '../../texts/en/incidents.json' with { type: 'json' }
-import { holdsAmong, incidentKinds } from './kinds.ts'
+import { holdsAmong, isStillListedTwice, incidentKinds } from './kinds.ts'
 
 const hour = (n) => new Date(Date.UTC(2030, 0, 1) + n * 3_600_000).toISOString()
 const period = { opens: hour(0), until: hour(300) }
@@ -48,12 +48,13 @@ test('short outages of the sign-in count with their own lengths, and not with th
   assert.deepEqual([isHeld(...nine.slice(1)), isHeld(...nine)], [false, true])
 })
 
-test('a voter who is listed twice holds the count while several of their entries count', () => {
+test('a voter is listed twice while several of their entries count, which holds no count', () => {
   const twice = { type: 'listedTwice', entries: [1, 2] }
   const struck = (member: number, vote = 'none') => ({ type: 'struck', member, vote })
-  for (const answer of [struck(1), struck(2, 'leftOut'), { type: 'countedAnyway' }])
-    assert.equal(isHeld(twice, answer), false)
-  for (const other of [struck(3), struck(2, 'stays'), extended(100, 400)]) assert.ok(isHeld(twice, other))
-  assert.ok(isHeld(twice, struck(2), { type: 'putBack', member: 2 }))
-  assert.ok(isHeld({ ...twice, entries: [1, 2, 3] }, struck(1)))
+  for (const answer of [struck(1), struck(2, 'leftOut')])
+    assert.equal(isStillListedTwice(twice, [answer]), false)
+  for (const other of [struck(3), struck(2, 'stays')]) assert.ok(isStillListedTwice(twice, [other]))
+  assert.ok(isStillListedTwice(twice, [struck(2), { type: 'putBack', member: 2 }]))
+  assert.ok(isStillListedTwice({ ...twice, entries: [1, 2, 3] }, [struck(1)]))
+  assert.equal(isHeld(twice), false)
 })

@@ -175,10 +175,10 @@ export const incidentKinds = {
   sharedLinkAnswer: kind<Member>({ ...toConcerned, keepsFormat: true }),
   sharedLinkBallot: kind<object>({ keepsFormat: true }),
   // `entries` are the ids of one person on the voting list. `member` is one of them.
+  // It holds no count, as an organiser can cause it, and could then call off a vote that has ended.
   listedTwice: kind<Member & { entries: number[] }>({
     shown: 'concerned',
     mailed: ['concerned', 'chairs'],
-    holds: true,
     keepsFormat: true,
   }),
   struck: kind<Member & Reasoned & { vote: 'none' | 'leftOut' | 'stays'; hasOtherEntry?: true }>({
@@ -320,7 +320,6 @@ function lifts(answer: Incident, held: Incident): boolean {
   if (answer.type !== 'extended') return true
   // More time does not answer this one, and the candidate could give it.
   if (held.type === 'candidateActed') return false
-  if (held.type === 'listedTwice') return false
   return !('from' in held && 'until' in held) || makesUpFor({ from: answer.at, until: answer.until }, held)
 }
 
@@ -333,6 +332,10 @@ export const countingEntries = (entries: readonly number[], incidents: readonly 
     return last?.type !== 'struck' || last.vote === 'stays'
   })
 
+/** Whether this tells of a voter who still has several entries that count. */
+export const isStillListedTwice = (incident: Incident, incidents: readonly Incident[]): boolean =>
+  incident.type === 'listedTwice' && countingEntries(incident.entries, incidents).length > 1
+
 /** The incidents that keep a vote from being counted until an officer extends it, counts anyway, or calls it off. */
 export function holdsAmong(incidents: readonly Incident[], period: Period): Incident[] {
   if (incidents.some(({ type }) => type === 'counted')) return []
@@ -340,9 +343,7 @@ export function holdsAmong(incidents: readonly Incident[], period: Period): Inci
   const unanswered = incidents.filter(
     (held, n) => !answers.some(({ one, place }) => place > n && lifts(one, held)),
   )
-  return unanswered.filter((held) => {
-    const { type } = held
-    if (type === 'listedTwice') return countingEntries(held.entries, incidents).length > 1
+  return unanswered.filter(({ type }) => {
     const { holds } = kindOf(type)
     return (
       holds === true ||

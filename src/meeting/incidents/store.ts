@@ -91,7 +91,7 @@ export const readIncident = async (sql: ISql, meeting: number, id: number): Prom
 
 export async function readHolds(sql: ISql, meeting: number, period: Period): Promise<Incident[]> {
   const types = typesWhere(({ holds, lifts }) => (holds ?? lifts) !== undefined)
-  return holdsAmong(await readIncidentsOf(sql, meeting, [...types, 'struck', 'putBack']), period)
+  return holdsAmong(await readWhere(sql, meeting, isOf(sql, types)), period)
 }
 
 /** What a member's page shows. Of the `members` that an incident concerns, the others are given as 0. */

@@ -95,7 +95,7 @@ export const changeElector = threaded(
     const deserted = vote.questions.find((one) => putInWriting(vote, one, roll).basis.entitled.length === 0)
     if (deserted) throw refused('lastVoter', { item: deserted.item })
     if (!entitled && !stays) await dropReceipts(tx, meeting, member)
-    const keepsVote = !entitled && !stays && (await hasOtherEntry(tx, meeting, member))
+    const keepsVote = !entitled && !isCast && (await hasOtherEntry(tx, meeting, member))
     const told = { member, name, reason, by: by.name }
     await recordIncident(
       tx,

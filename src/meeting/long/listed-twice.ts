@@ -7,7 +7,7 @@ import type { MemberId } from '../model/member.ts'
 import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import { phasesWith } from '../voting/phase-kinds.ts'
 
-/** Holds the count of each vote that has several entries of one of these people. A person's main entry comes first. */
+/** Records it in each vote that has several entries of one of these people. The main entry is one that has voted, or else the first. */
 export async function recordListedTwice(tx: ISql, people: readonly MemberId[][]): Promise<void> {
   if (people.length === 0) return
   const votes = await tx<{ meeting: number }[]>`
@@ -15,19 +15,25 @@ export async function recordListedTwice(tx: ISql, people: readonly MemberId[][])
   for (const { meeting } of votes) {
     await holdMeetingWrites(tx, meeting)
     // The vote may have closed while this waited for the lock.
-    const voters = await tx<{ member: MemberId; name: string }[]>`
-      select member_id::int member, name from plenum.roll join plenum.long_vote using (meeting_id)
+    const voters = await tx<{ member: MemberId; name: string; hasVoted: boolean }[]>`
+      select member_id::int member, name, (meeting_id, member_id) in (
+          select meeting_id, member_id from plenum.written_vote where meeting_id = ${meeting}
+          union all select meeting_id, member_id from plenum.election_credential where meeting_id = ${meeting} and ballots > 0) "hasVoted"
+      from plenum.roll join plenum.long_vote using (meeting_id)
       where meeting_id = ${meeting} and phase in ${phasesWith(tx, 'awaitsCount')}
-        and member_id = any(${people.flat()}::bigint[]) and not struck`
+        and member_id = any(${people.flat()}::bigint[])`
     const byId = new Map(voters.map((voter) => [voter.member, voter]))
     for (const ids of people) {
-      const [main, second] = ids.flatMap((id) => byId.get(id) ?? [])
-      if (!main || !second) continue
+      const entries = ids.flatMap((id) => byId.get(id) ?? [])
+      const main = entries.find(({ hasVoted }) => hasVoted) ?? entries[0]
+      if (!main || entries.length < 2) continue
+      // The names of the opening show if two people have been made to look like one since.
+      const names = new Set(entries.map(({ name }) => withoutDirections(name)))
       await recordIncident(tx, meeting, {
         type: 'listedTwice',
         member: main.member,
-        name: withoutDirections(main.name),
-        entries: ids.filter((id) => byId.has(id)),
+        name: [...names].join(' / '),
+        entries: entries.map(({ member }) => member),
       })
     }
   }

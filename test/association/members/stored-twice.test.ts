@@ -42,7 +42,7 @@ test('of a member who is stored twice, the entry stays on which a vote or a meet
   )
 })
 
-test('an open vote that has a member twice is not counted until one entry is struck off', async (t) => {
+test('an open vote that has a member twice says so at its result, unless one entry is struck off', async (t) => {
   const club = await openAssociation(t)
   const kim = { name: 'Kim', email: 'kim@example.org' }
   const members = [{ name: 'Ada' }, { name: 'Bo' }, kim]
@@ -50,20 +50,29 @@ test('an open vote that has a member twice is not counted until one entry is str
   const mended = await makeLongVote(club, { chair })
   const ignored = await makeLongVote(club, { chair })
   const single = await makeLongVote(club, { chair, meeting: { members: [chair, bo, second] } })
-  for (const entry of [first, second]) await mended.cast(entry, 0)
+  for (const entry of [first, second]) await ignored.cast(entry, 0)
+  await mended.cast(second, 0)
+  await ignored.desk('elector', { member: first, entitled: false, reason: 'For now' })
   await single.cast(second, 0)
   const program = await connectProgram(club, 'Register', true)
   const { warnings } = await program.ok('PUT', '/members', { members })
   await program.ok('PUT', '/members', { members })
 
-  const { holds, turnout } = await mended.desk()
-  assert.deepEqual([holds.map(({ type }) => type), turnout.voted], [['listedTwice'], 2])
+  const { holds, incidents } = await mended.desk()
+  assert.deepEqual(holds, [])
+  assert.deepEqual(
+    incidents.flatMap(({ type, member }) => (type === 'listedTwice' ? member : [])),
+    [second],
+  )
   assert.match(warnings.join(), /Kim.*stored twice/)
-  assert.deepEqual((await single.desk()).holds, [])
-  await ignored.timeUp()
-  await ignored.reaches('interrupted')
+  assert.ok((await single.desk()).incidents.every(({ type }) => type !== 'listedTwice'))
+  await ignored.desk('elector', { member: first, entitled: true, reason: 'Back' })
+  await ignored.end()
+  const short = await ignored.minutes('minutes.txt?form=short')
+  assert.match(short.text, /One person may have voted twice\..*Kim is on the voting list more than once/)
   await mended.desk('elector', { member: first, entitled: false, reason: 'Twice' })
   await mended.end()
   const { text } = await mended.minutes('minutes.txt')
   assert.match(text, /Kim is on the voting list more than once[^]*Their other entry keeps its vote/)
+  assert.doesNotMatch(text, /may have voted twice/)
 })

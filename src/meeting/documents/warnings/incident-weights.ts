@@ -13,6 +13,7 @@ export type Irregularity = Readonly<{
     | 'terms'
     | 'candidates'
     | 'voters'
+    | 'listedTwice'
     | 'added'
     | 'castingVote'
     | 'restored'
@@ -160,8 +161,7 @@ const weights: { readonly [Type in IncidentType]: Weight<Type> } = {
   seenLinkBallot: secretBallots(null),
   sharedLinkAnswer: one('replaced'),
   sharedLinkBallot: secretBallots(null),
-  // It holds the count, so `struck` or `countedAnyway` follows.
-  listedTwice: 'full',
+  listedTwice: { always: () => ({ lead: 'listedTwice' }) },
   struck: {
     touches: (incident) =>
       touchOf('taken', incident, incident.vote === 'stays' ? { isStillCounted: true } : {}),

@@ -2,7 +2,7 @@
 
 import { catalogue } from '../../../texts/catalogue.ts'
 import incidentsInEnglish from '../../../texts/en/incidents.json' with { type: 'json' }
-import type { Incident } from '../../incidents/kinds.ts'
+import { type Incident, isStillListedTwice } from '../../incidents/kinds.ts'
 import { incidentText } from '../../incidents/words.ts'
 import type { MinutesFacts, MinutesPoll } from '../../minutes/facts.ts'
 import { missingPostalPapers } from '../../minutes/postal.ts'
@@ -66,10 +66,12 @@ export function irregularitiesAt(facts: MinutesFacts, poll: MinutesPoll, wording
   if (reopened) details.set(t('always.reopened'), new Set())
   const missing = missingPostalPapers(facts.long, poll)
   if (missing > 0) details.set(t('always.papersMissing', { n: missing }), new Set())
-  for (const incident of incidentsIn(facts)) {
+  const incidents = incidentsIn(facts)
+  for (const incident of incidents) {
     const found = irregularityIn(incident)
     if (!found || !concerns(found, facts, poll)) continue
     if (found.lead === 'words' && found.change && isSlip(found.change)) continue
+    if (found.lead === 'listedTwice' && !isStillListedTwice(incident, incidents)) continue
     const isOfAnswers = found.lead === 'candidates' && !poll.decision?.election && !poll.decision?.bloc
     const part = isOfAnswers ? 'answers' : found.lead
     const isOfCopy = incident.type === 'changed' && incident.since === 'source'

@@ -185,10 +185,10 @@ suite('corrections on the pages of a vote', { skip }, async () => {
     const members = [{ name: 'Ada' }, { name: 'Ben' }, { name: 'Cem' }, kim]
     await (await connectProgram(club, 'Register', true)).ok('PUT', '/members', { members, maxGone: '100%' })
     const page = await visit(t, vote)
-    const hold = page.getByRole('heading', { name: 'A voter is listed twice' })
-    await assertInSight(hold)
+    const warning = page.getByText(/more than once\. Strike the extra entry off/)
+    await assertInSight(warning)
     await see(page, 'listed-twice')
     await correct(page, 'Strike a voter off', 'Kim (second entry)', /have not voted/)
-    await hold.waitFor({ state: 'detached' })
+    await warning.waitFor({ state: 'detached' })
   })
 })

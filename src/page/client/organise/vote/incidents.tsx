@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { isStillListedTwice } from '../../../../meeting/incidents/kinds.ts'
 import type { DeskData } from '../../../../meeting/long/data.ts'
 import { incidentWords } from '../../ballot/incidents.ts'
 import { timeOf } from '../hooks.ts'
@@ -15,6 +16,17 @@ export const timesIn = ({ zone }: DeskData): Record<'time' | 'end', (instant: st
 
 export const isSecondEntry = (incidents: DeskData['incidents'], id: number): boolean =>
   incidents.some((one) => one.type === 'listedTwice' && one.member !== id && one.entries.includes(id))
+
+/** Asks to strike off the extra entry of a voter, while that is possible. */
+export function DoubleEntries({ desk }: { desk: DeskData }): JSX.Element | null {
+  const found = desk.incidents.filter((one) => isStillListedTwice(one, desk.incidents))
+  if (found.length === 0 || !phaseHas(desk.phase, 'awaitsCount')) return null
+  return (
+    <p class="caution" dir="auto">
+      {found.map((one) => incidentWords(one, timesIn(desk), 'officer')).join(' ')}
+    </p>
+  )
+}
 
 /** All that the minutes will say about the time of the vote. */
 export function Incidents({ desk }: { desk: DeskData }): JSX.Element | null {
@@ -40,8 +52,7 @@ export function Holds({ desk, reload }: { desk: DeskData; reload: () => Promise<
   const isPostCounted = desk.incidents.some(({ type }) => type === 'postCounted')
   const isShort = holds.some(({ type }) => type === 'fewBallots')
   const ended = isPostCounted ? 'postCounted' : isShort ? 'short' : 'ended'
-  const running = holds.every(({ type }) => type === 'listedTwice') ? 'twice' : 'open'
-  const when = phaseHas(phase, 'takesAnswers') ? running : now < until ? 'unopened' : ended
+  const when = phaseHas(phase, 'takesAnswers') ? 'open' : now < until ? 'unopened' : ended
   return (
     <section class="card stack">
       <h3>{t('hold', { when })}</h3>
@@ -50,7 +61,7 @@ export function Holds({ desk, reload }: { desk: DeskData; reload: () => Promise<
         {t('hold.about', { when })}
       </p>
       <div class="row">
-        {!isPostCounted && when !== 'twice' && (
+        {!isPostCounted && (
           <a class="button main" href={`#vote/${meeting}/extend`}>
             {t('extend')}
           </a>

@@ -16,7 +16,7 @@ import { termsSentences } from './terms-fields.tsx'
 import { t as voteText } from '../../ballot/texts.ts'
 import { usePresetTitle } from './preset-title.ts'
 import { t } from './texts.ts'
-import { Holds, Incidents, isSecondEntry, timesIn } from './incidents.tsx'
+import { DoubleEntries, Holds, Incidents, isSecondEntry, timesIn } from './incidents.tsx'
 import { Turnout } from './turnout.tsx'
 import { Comments } from './comments.tsx'
 import { Corrections } from './corrections.tsx'
@@ -102,6 +102,7 @@ export function Overview(props: VoteProps): JSX.Element {
       {phaseHas(phase, 'isScheduled') && !desk.obstacle && (
         <p role="status">{t(isForKeys ? 'waiting.keys' : 'waiting')}</p>
       )}
+      <DoubleEntries desk={desk} />
       {departed.length > 0 && (
         <p class="caution" dir="auto">
           {t('departed', { names: t.list(departed.map(({ name }) => name)) })}

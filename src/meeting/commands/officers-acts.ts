@@ -47,10 +47,10 @@ const removals: Finder = (meeting, { depart = [], ban }, by) =>
     return [{ type: 'removed', ...memberIn(meeting, member), by, isFinal: ban?.member === member, ...held }]
   })
 
-const isWithTellers = ({ voters, undone }: HallVote, member: MemberId): boolean =>
-  member in voters && !undone?.includes(member)
+const canStillCount = ({ voters, undone, omitted, confirmedBy }: HallVote, member: MemberId): boolean =>
+  member in voters && !undone?.includes(member) && !(confirmedBy !== undefined && omitted?.includes(member))
 
-/** Undoing a check-in is the ordinary course, until officers can see how its votes were cast. */
+/** A vote that officers could see goes when its check-in is undone, or a count without it is confirmed. */
 const droppedVotes: Finder = (meeting, { parts }, by) => {
   const question = questionOf(meeting.poll)
   const after = parts?.hall?.findLast((write) => 'vote' in write)?.vote
@@ -58,7 +58,7 @@ const droppedVotes: Finder = (meeting, { parts }, by) => {
   const { number } = question
   const before = hallVoteOf(question)
   return enteredByName(before)
-    .filter((member) => isWithTellers(before, member) && !isWithTellers(after, member))
+    .filter((member) => canStillCount(before, member) && !canStillCount(after, member))
     .map((member) => ({ type: 'enteredVoteDropped', ...memberIn(meeting, member), by, number }))
 }
 

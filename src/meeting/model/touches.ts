@@ -46,7 +46,7 @@ export const commandTouches = {
   appoint: inSight,
   checkin: { touches: ['attendance'] },
   papercount: counting,
-  confirmcount: counting,
+  confirmcount: { touches: ['attendance'] },
   adopt: inSight,
   object: own,
   visitor: noting,

@@ -150,6 +150,26 @@ test('the minutes tell of votes that had been entered when their check-ins were 
   )
 })
 
+test('the minutes tell of an entered vote that the confirmed count leaves out', async () => {
+  await meeting.call(agenda)
+  await meeting.open('Ada', 'Bo', 'Cleo')
+  await meeting.put('Roof', {}, async (poll) => {
+    const entry = (...names: string[]) => ({
+      type: 'papercount',
+      poll,
+      votes: names.map((name) => ({ member: ids[name], answer: 0 })),
+    })
+    await meeting.give(entry('Ada', 'Bo', 'Cleo'), entry('Ada'), entry('Ada', 'Cleo'))
+    await meeting.give({ type: 'confirmcount', poll, version: 3 })
+    await ask(meeting.desk, { type: 'endpoll', poll })
+  })
+  const { facts } = await meeting.finish()
+  assert.deepEqual(
+    facts.incidents.flatMap(({ type, name }) => (type === 'enteredVoteDropped' ? name : [])),
+    ['Bo'],
+  )
+})
+
 test('the minutes list as represented only those whose holder stood in for them', async () => {
   await meeting.call(agenda)
   await meeting.give(

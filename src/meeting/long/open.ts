@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { TransactionSql } from 'postgres'
+import { lockRoll } from '../../secretariat/keys/roll-lock.ts'
 import { storeEvent } from '../../secretariat/webhook-events.ts'
 import { keepSent } from '../store/sent/snapshot.ts'
 import { openRunOff } from './run-offs.ts'
@@ -116,6 +117,7 @@ async function promisedPeriod(tx: TransactionSql, vote: Vote): Promise<Period> {
 /** Fixes the voting list, the rules and the questions, and begins the record. An election without names is withdrawn. */
 export const openVote = threaded('openVote', async (tx: TransactionSql, due: Vote): Promise<void> => {
   const { meeting, phase } = due
+  await lockRoll(tx)
   // An organiser who is changing who is invited holds this row.
   await tx`select from membership_meeting where id = ${meeting} for no key update`
   await resolveGroups(tx, meeting)
@@ -162,6 +164,7 @@ export const openVote = threaded('openVote', async (tx: TransactionSql, due: Vot
 export const releaseVote = threaded('releaseVote', async (tx: TransactionSql, vote: Vote): Promise<void> => {
   const step = release(vote)
   if (!step) return
+  await lockRoll(tx)
   await resolveGroups(tx, vote.meeting)
   await requireReady(tx, vote)
   await takeStep(tx, vote, step)

@@ -30,7 +30,9 @@ async function addMeeting(): Promise<number> {
   const [meeting] = await sql<{ id: number }[]>`
     insert into membership_meeting (name, dateandtime, allmembers, meetingtype, state)
     values ('Meeting', now(), true, 1, 1) returning id::int`
-  return meeting?.id ?? 0
+  const id = meeting?.id ?? 0
+  await sql`insert into plenum.assembly (meeting_id, rules, changed_by) values (${id}, '{}', 0)`
+  return id
 }
 
 /** Adds lines, a microsecond apart, and returns their ids. */

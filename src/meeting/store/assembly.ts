@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
+import { lockRoll } from '../../secretariat/keys/roll-lock.ts'
 import { recordIncident } from '../incidents/store.ts'
 import { entitledWithWeights, storeWeights } from '../parts/shares/store.ts'
 import type { MemberId } from '../model/member.ts'
@@ -46,6 +47,8 @@ export async function writeAssembly(
     readRoll,
     planned,
   } = write
+  // An import that began before the opening may be suspending the keys of those whom it drops.
+  if (readRoll === 'fixed') await lockRoll(tx)
   if (planned !== undefined) await requirePlan(tx, meeting, planned)
   if (rules && !(await storeRules(tx, meeting, rules.rules, rules.by)))
     throw new Conflict('the roll was fixed elsewhere')

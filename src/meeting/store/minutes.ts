@@ -12,6 +12,7 @@ import { recount } from '../minutes/recount.ts'
 import { isSignedBy, sha256 } from '../minutes/hashes.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { faultOfVersions } from '../minutes/versions.ts'
+import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import { noteApprovals } from './attached-minutes.ts'
 import { readHead, type RecordHead } from './record.ts'
 import { readFacts, sealsOf } from './minutes-facts.ts'
@@ -39,6 +40,9 @@ const readText = (sql: ISql, meeting: number, { version }: Stored): Promise<stri
     sql,
     sql`select facts from plenum.minutes where meeting_id = ${meeting} and version = ${version}`,
   )
+
+const isAssembly = async (sql: ISql, meeting: number): Promise<boolean> =>
+  (await sql`select from plenum.assembly where meeting_id = ${meeting}`).count > 0
 
 async function isFinishedAfter(sql: ISql, meeting: number, line: number): Promise<boolean> {
   const later = await sql<{ text: string }[]>`
@@ -106,6 +110,9 @@ async function writeMinutes(
   await read(() =>
     sql.begin(async (tx) => {
       const { whole } = await sendLongText(tx, text)
+      await holdMeetingWrites(tx, meeting)
+      // The meeting may have been erased since its facts were read.
+      if (!(await isAssembly(tx, meeting))) return
       const { count } = await tx`
         insert into plenum.minutes (meeting_id, version, line_id, facts, key, signature)
         values (${meeting}, ${version}, ${line}, ${whole}, ${key}, ${signature}) on conflict do nothing`
@@ -193,8 +200,7 @@ export async function openMinutes(
   signer: Signer | null,
 ): Promise<Minutes | null> {
   const { meeting, final, finished } = head
-  const assemblies = await read(() => sql`select from plenum.assembly where meeting_id = ${meeting}`)
-  if (assemblies.count === 0) return null
+  if (!(await read(() => isAssembly(sql, meeting)))) return null
   const find = async (): Promise<Minutes | null> => {
     const [stored] = await read(() => readNewest(sql, meeting))
     // A meeting can be opened and finished again within the second that `finished` names.

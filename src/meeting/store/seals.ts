@@ -136,7 +136,7 @@ export async function sealRecord(
   return { seal: { ...place, hash: hexOf(hash), isChanged: false }, changed }
 }
 
-/** Stores nothing if the opening has been taken back meanwhile. */
+/** Stores nothing if the opening has been taken back meanwhile, or the meeting erased. */
 const insertSeal = (
   sql: ISql,
   meeting: number,
@@ -146,7 +146,7 @@ const insertSeal = (
 ): PendingQuery<Row[]> => sql`
   insert into plenum.seal (meeting_id, line_id, t, hash)
   select ${meeting}::bigint, ${id}::bigint, ${timeOf(sql, t)}, ${hash}::bytea
-  where ${opening.id}::bigint > coalesce((select record_after from plenum.assembly where meeting_id = ${meeting} for share), 0)
+  where ${opening.id}::bigint > (select coalesce(record_after, 0) from plenum.assembly where meeting_id = ${meeting} for share)
   on conflict do nothing`
 
 /** Yields the record's lines from the first sealed one to `last`, for verifying a digest. */

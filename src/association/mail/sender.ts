@@ -1,4 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises'
+import type { Retry } from '../../db/contention.ts'
 import { codeOf } from '../../db/pool.ts'
 import type { Node } from '../../hub/door.ts'
 import type { Log } from '../events.ts'
@@ -27,6 +28,7 @@ const looksPerCheck = 15
 export class Sender {
   readonly #node: Node
   readonly #log: Log
+  readonly #retry: Retry
   readonly #config: AssociationConfig
   readonly #stop = new AbortController()
   readonly #running: Promise<void>
@@ -41,6 +43,7 @@ export class Sender {
   constructor(node: Node, config: AssociationConfig) {
     this.#node = node
     this.#log = node.log
+    this.#retry = node.retrier()
     this.#config = config
     this.#running = this.#run()
   }
@@ -87,14 +90,17 @@ export class Sender {
     await this.#settle()
     if (performance.now() - this.#lookedAt >= pollMs) {
       this.#lookedAt = performance.now()
-      await queueDue(sql)
-      if (++this.#looks % looksPerCheck === 0) await warnOfUninvited(sql)
+      await this.#retry(() => queueDue(sql))
+      if (++this.#looks % looksPerCheck === 0) await this.#retry(() => warnOfUninvited(sql))
     }
     const { ms = null, trouble = null } = (await untilTurn(sql)) ?? {}
     this.#trouble = trouble
     if (ms === null || ms > keepMs) this.#smtp?.close()
     if (ms === null || ms > 0) return Math.min(ms ?? pollMs, pollMs)
-    const mail = await sql.begin(claimMail)
+    // A mail that is claimed during a shutdown would be cut off.
+    const mail = await this.#retry(async () =>
+      this.#stop.signal.aborted ? null : await sql.begin(claimMail),
+    )
     // Another node was first, or the mail is not wanted any more.
     if (!mail) return 10
     const renewing = setInterval(
@@ -126,7 +132,7 @@ export class Sender {
   async #settle(): Promise<void> {
     if (!this.#unsettled) return
     const { mail, trouble } = this.#unsettled
-    await this.#node.sql.begin((tx) => settleMail(tx, mail, trouble))
+    await this.#retry(() => this.#node.sql.begin((tx) => settleMail(tx, mail, trouble)))
     this.#unsettled = null
   }
 }

@@ -4,6 +4,7 @@ import { newKey } from '../../secretariat/site-tables.ts'
 import { row } from '../../edge/files/csv.ts'
 import { type Action, logLinks } from '../../secretariat/keys/log.ts'
 import { inBatches } from '../../db/batches.ts'
+import { holdMeetingWrites } from '../../meeting/api.ts'
 import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'
 import { newCode } from './codes.ts'
@@ -128,6 +129,8 @@ export async function replaceLink(
   member: number,
   organiser: string,
 ): Promise<void> {
+  // An answer through the old link would otherwise mark the new one as used.
+  await holdMeetingWrites(tx, meeting)
   await lockRoll(tx)
   const { count } = await tx`
     update membership_membermeetingkey set key = ${newKey()} where meeting_id = ${meeting} and member_id = ${member}`

@@ -1,6 +1,7 @@
 import { keyHolders, deskUsers } from '../../access/caller.ts'
 import { recordReading } from '../../secretariat/activity/record.ts'
 import { noteUse } from '../../secretariat/link-use.ts'
+import { transactInTurn } from '../long/turns.ts'
 import { readApologies, storeApology } from '../preparation/apologies.ts'
 import { readerHeaders } from './readers.ts'
 import { keyRoute } from './route.ts'
@@ -24,15 +25,13 @@ export const apologyRoutes = [
     unlogged: "It is the member's own word, and the minutes keep it.",
     unknown,
     form,
-    async handle({ c, sql, read, caller: { meeting, id: member } }, body): Promise<Response> {
+    async handle({ c, sql, retrier, caller: { meeting, id: member } }, body): Promise<Response> {
       const isSent = readIsSent(new URLSearchParams(body.toString()))
       if (isSent === null) return c.text('"sent" takes yes or no\n', 422, readerHeaders)
       const key = c.req.param('key') ?? ''
-      await read(() =>
-        sql.begin(async (tx) => {
-          if (await storeApology(tx, meeting, { member, isSent })) await noteUse(tx, meeting, key)
-        }),
-      )
+      await transactInTurn({ sql, retry: retrier() }, meeting, async (tx) => {
+        if (await storeApology(tx, meeting, { member, isSent })) await noteUse(tx, meeting, key)
+      })
       // That page shows what is stored, or that the meeting is over.
       const location = `../../../join/${meeting}/${key}#apologies`
       return c.body(null, 303, { ...readerHeaders, location })
@@ -56,7 +55,7 @@ export const apologyRoutes = [
     unknown,
     forbidden,
     form,
-    async handle({ c, sql, read, caller }, body): Promise<Response> {
+    async handle({ c, sql, retrier, caller }, body): Promise<Response> {
       const { meeting, name } = caller
       const fields = new URLSearchParams(body.toString())
       const isSent = readIsSent(fields)
@@ -64,19 +63,17 @@ export const apologyRoutes = [
       if (isSent === null || !Number.isSafeInteger(member))
         return c.text('"member" takes an id, and "sent" yes or no\n', 422, readerHeaders)
       const act = isSent ? 'apologyEntered' : 'apologyRemoved'
-      const isStored = await read(() =>
-        sql.begin(async (tx) => {
-          if (!(await storeApology(tx, meeting, { member, isSent }, name))) return false
-          await recordReading(tx, {
-            actor:
-              caller.type === 'clerk' ? { type: 'organiser', name } : { type: 'chair', name, id: caller.id },
-            act,
-            meeting,
-            member,
-          })
-          return true
-        }),
-      )
+      const isStored = await transactInTurn({ sql, retry: retrier() }, meeting, async (tx) => {
+        if (!(await storeApology(tx, meeting, { member, isSent }, name))) return false
+        await recordReading(tx, {
+          actor:
+            caller.type === 'clerk' ? { type: 'organiser', name } : { type: 'chair', name, id: caller.id },
+          act,
+          meeting,
+          member,
+        })
+        return true
+      })
       return isStored
         ? c.json({}, 200, readerHeaders)
         : c.text('Apologies are for those invited to a meeting that is not over\n', 409, readerHeaders)

@@ -1,6 +1,7 @@
 // The routes of a secret long vote that check something off the main thread, and its archive
 // (docs/clients/secret-long-votes.md).
 
+import type { TransactionSql } from 'postgres'
 import { type KeyHolder, keyHolders, minutesReaders, participants } from '../../access/caller.ts'
 import type { VoteData } from '../long/data.ts'
 import { piecesOf } from '../long/secret/archive.ts'
@@ -18,17 +19,27 @@ import { BallotFields, RefusalFields, StepFields } from '../long/secret/fields.t
 import { readProofFile, readSigned } from '../long/secret/proofs.ts'
 import { readElection } from '../long/secret/read.ts'
 import { admitStep, checkStep, readSeat, showTeller, storeRefusal, storeStep } from '../long/secret/steps.ts'
-import { lockVote, readVote } from '../long/read.ts'
+import { lockVote, readVote, type Vote } from '../long/read.ts'
 import { showVote } from '../long/show.ts'
 import { openRecord } from '../store/record.ts'
 import { noteUse } from '../../secretariat/link-use.ts'
 import { documentRoute } from './document-route.ts'
 import { type VoteRequest, voteRoute } from './vote-route.ts'
 
-async function takeBallot(
-  { transaction, caller, waitedMs }: VoteRequest<KeyHolder['type']>,
-  ballot: Ballot,
-): Promise<VoteData | null> {
+/** Runs `work` with the vote locked, if the caller's link still holds. Returns null if there is no such vote. */
+function withLockedVote<Result>(
+  { transaction, caller, confirmCaller }: VoteRequest<KeyHolder['type']>,
+  work: (tx: TransactionSql, vote: Vote) => Promise<Result>,
+): Promise<Result | null> {
+  return transaction(async (tx) => {
+    const vote = await lockVote(tx, caller.meeting)
+    await confirmCaller(tx)
+    return vote && (await work(tx, vote))
+  })
+}
+
+async function takeBallot(request: VoteRequest<KeyHolder['type']>, ballot: Ballot): Promise<VoteData | null> {
+  const { transaction, caller, waitedMs } = request
   const { meeting, id } = caller
   // A ballot that waits for its check will count, so its copy must not be refused as late.
   requireNoneUnderWay(meeting, id)
@@ -37,11 +48,10 @@ async function takeBallot(
     return vote && (await admitBallot(tx, vote, ballot, waitedMs()))
   })
   const store = (): Promise<VoteData | null> =>
-    transaction(async (tx) => {
-      const vote = await lockVote(tx, meeting)
+    withLockedVote(request, async (tx, vote) => {
       await noteUse(tx, meeting, id)
-      if (vote && expected) await storeBallot(tx, vote, ballot, waitedMs())
-      return vote && (await showVote(tx, vote, caller))
+      if (expected) await storeBallot(tx, vote, ballot, waitedMs())
+      return await showVote(tx, vote, caller)
     })
   return await (expected ? inQueue(meeting, id, () => checkBallot(expected, ballot).then(store)) : store())
 }
@@ -94,20 +104,18 @@ export const electionRoutes = [
     isForTellers: true,
     body: StepFields,
     async handle(request) {
-      const { sql, read, transaction, readBody } = request
+      const { sql, read, readBody } = request
       const { meeting, id } = request.caller
-      const seat = await transaction(
-        async (tx) => (await lockVote(tx, meeting)) && (await readSeat(tx, meeting, id)),
-      )
+      const seat = await withLockedVote(request, async (tx) => {
+        await noteUse(tx, meeting, id)
+        return await readSeat(tx, meeting, id)
+      })
       if (!seat) return null
-      await transaction((tx) => noteUse(tx, meeting, id))
       const sent = await readBody(electionLimits[seat.election.last ? 'countBytes' : 'keyBytes'])
       if (await admitStep(seat, sent))
         await inQueue(meeting, id, async () => {
           await checkStep(sql, read, seat, sent)
-          await transaction(
-            async (tx) => (await lockVote(tx, meeting)) && (await storeStep(tx, seat.election, id, sent)),
-          )
+          await withLockedVote(request, (tx) => storeStep(tx, seat.election, id, sent))
         })
       return await tellerData(request)
     },
@@ -126,9 +134,7 @@ export const electionRoutes = [
       // This refuses anybody who is no teller before their body is read.
       if (!(await tellerData(request))) return null
       const { cause } = await request.readBody(electionLimits.keyBytes)
-      await request.transaction(
-        async (tx) => (await lockVote(tx, meeting)) && (await storeRefusal(tx, meeting, id, cause)),
-      )
+      await withLockedVote(request, (tx) => storeRefusal(tx, meeting, id, cause))
       return await tellerData(request)
     },
   }),

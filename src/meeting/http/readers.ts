@@ -1,6 +1,6 @@
 import type { Context } from 'hono'
 import pLimit from 'p-limit'
-import type { Sql } from 'postgres'
+import type { ISql, Sql } from 'postgres'
 import { type CallerOf, isOneOf, keyHolders, type MeetingCaller } from '../../access/caller.ts'
 import { findMeetingCaller } from '../../access/find-caller.ts'
 import type { Retry } from '../../db/contention.ts'
@@ -59,6 +59,20 @@ const meetingOf = (c: Context): number => toId(c.req.param('meeting') ?? '')
 
 class Revoked extends Error {}
 
+const findCaller = (sql: ISql, c: Context): Promise<MeetingCaller | null> =>
+  findMeetingCaller(sql, meetingOf(c), c.req.param('key') ?? '')
+
+/** Call this within `admit`, which answers as for an unknown key if the caller would no longer be let in. */
+export async function confirmCaller(
+  sql: ISql,
+  c: Context,
+  { allows }: Admission<MeetingCaller['type']>,
+  caller: MeetingCaller,
+): Promise<void> {
+  const now = await findCaller(sql, c)
+  if (!now || !isOneOf(now, caller.type === 'chair' ? ['chair'] : allows)) throw new Revoked()
+}
+
 /** Authenticates requests for a meeting's documents, and limits their database use. */
 export class Readers {
   readonly #deps: ReadersDeps
@@ -84,7 +98,7 @@ export class Readers {
     const { prepared, authThrottle, callerOf } = this.#deps
     if (!prepared()) return 'unavailable'
     try {
-      const caller = await this.#find(c)
+      const caller = await this.#lookUp((sql) => findCaller(sql, c))
       const isUnknown = caller?.type === 'sharedReader' && !knowsSharedReader && !isOneOf(caller, allows)
       if (caller && !isUnknown) {
         if (!whileHeld && (await this.#heldFrom(caller))) return 'held'
@@ -105,15 +119,14 @@ export class Readers {
   /** Call this within `admit`. Returns null if the body is too long. Sending it can take minutes, in which the link may be replaced. */
   async readBody(
     c: Context,
-    { allows }: Admission<MeetingCaller['type']>,
+    admission: Admission<MeetingCaller['type']>,
     caller: MeetingCaller,
     maxBytes: number,
   ): Promise<Buffer | null> {
     const sender = { meeting: caller.meeting, id: isOneOf(caller, keyHolders) ? caller.id : caller.type }
     const body = await readBody(c, maxBytes, sender)
     if (sendingMs(c) === 0) return body
-    const now = await this.#find(c)
-    if (!now || !isOneOf(now, caller.type === 'chair' ? ['chair'] : allows)) throw new Revoked()
+    await this.#lookUp((sql) => confirmCaller(sql, c, admission, caller))
     return body
   }
 
@@ -125,21 +138,17 @@ export class Readers {
   async #heldFrom(caller: MeetingCaller): Promise<{ isDecrypted: boolean | null } | undefined> {
     if (!isOneOf(caller, keyHolders)) return undefined
     const { type, meeting, id, name } = caller
-    const { sql } = this.#deps
-    const [held] = await this.#keys(() =>
-      this.#retry(
-        () => sql<{ isDecrypted: boolean | null }[]>`
+    const [held] = await this.#lookUp(
+      (sql) => sql<{ isDecrypted: boolean | null }[]>`
       select stage = 'done' "isDecrypted" from plenum.long_vote left join plenum.election using (meeting_id)
       where meeting_id = ${meeting} and terms ? 'holdDays' and phase not in ${phasesWith(sql, 'isFinished')}
         and ${type === 'chair' ? isOnBallot(sql, meeting, sql`${id}`, sql`${name}`) : sql`true`}`,
-      ),
     )
     return held
   }
 
-  #find(c: Context): Promise<MeetingCaller | null> {
-    const key = c.req.param('key') ?? ''
-    return this.#keys(() => this.#retry(() => findMeetingCaller(this.#deps.sql, meetingOf(c), key)))
+  #lookUp<Found>(query: (sql: ISql) => Promise<Found>): Promise<Found> {
+    return this.#keys(() => this.#retry(() => query(this.#deps.sql)))
   }
 }
 

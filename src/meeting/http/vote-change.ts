@@ -115,12 +115,13 @@ export function voteChange<
     method: 'POST',
     whileHeld: 'open',
     countsByArrival: true,
-    async handle({ transaction, caller, signer, waitedMs, readBody }) {
+    async handle({ transaction, caller, confirmCaller, signer, waitedMs, readBody }) {
       const { meeting } = caller
       const sent = await readBody()
       return await transaction(async (tx) => {
         if (isAnswer) await holdUnlessClosed(tx, meeting)
         else await holdMeetingWrites(tx, meeting)
+        await confirmCaller(tx)
         const vote = await findVote(tx, meeting)
         if (!vote || (vote.kind === 'advance' && !isInAdvanceToo)) return null
         await view.guard?.(tx, vote, caller)

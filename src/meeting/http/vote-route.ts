@@ -12,8 +12,8 @@ import { parseObject, readFields } from '../../hub/json.ts'
 import type { LoggingOf } from '../../secretariat/activity/record.ts'
 import { inBacklog } from '../long/backlog.ts'
 import { accepted, Refused, refused } from '../long/refused.ts'
-import { inTurn, maxWaiting } from '../long/turns.ts'
-import { denyReader, readerHeaders } from './readers.ts'
+import { areTooManyWaiting, transactInTurn } from '../long/turns.ts'
+import { confirmCaller, denyReader, readerHeaders } from './readers.ts'
 import type { HttpDeps, KeyDeclaration, KeyRequest } from './route.ts'
 import { readVote } from '../long/read.ts'
 import { writeAnswer } from './written-fields.ts'
@@ -21,6 +21,8 @@ import { writeAnswer } from './written-fields.ts'
 export type VoteRequest<Type extends MeetingCaller['type'], Body = unknown> = KeyRequest<Type> &
   Readonly<{
     transaction: <T>(work: (tx: TransactionSql) => Promise<T>) => Promise<T>
+    /** Call it once the vote is locked. It ends a request whose link was replaced while it waited. */
+    confirmCaller: (tx: TransactionSql) => Promise<void>
     /** The time since the request arrived, in a route with `countsByArrival`. */
     waitedMs: () => number
     /** Reads the declared body. By default it may be as long as nginx allows. */
@@ -92,12 +94,16 @@ export function voteRoute<
   }
 
   async function answer(c: Context, deps: HttpDeps, waitedMs: () => number): Promise<Response> {
-    if (inTurn.pendingCount > maxWaiting) return denyReader(c, 'unavailable', '')
-    const transaction = <T>(work: (tx: TransactionSql) => Promise<T>): Promise<T> =>
-      inTurn(() => deps.retrier()(() => deps.sql.begin(work) as Promise<T>))
+    if (areTooManyWaiting()) return denyReader(c, 'unavailable', '')
     const open = (caller: CallerOf<Type>): Promise<Answer | null> => {
       const request = { ...deps, c, caller }
-      return handle({ ...request, transaction, waitedMs, readBody: (max) => readBody(request, max) })
+      return handle({
+        ...request,
+        transaction: (work) => transactInTurn({ sql: deps.sql, retry: deps.retrier() }, caller.meeting, work),
+        confirmCaller: (tx) => confirmCaller(tx, c, declared, caller),
+        waitedMs,
+        readBody: (max) => readBody(request, max),
+      })
     }
     try {
       const data = await deps.readers.admit<Type, object>(c, declared, open, (caller) =>

@@ -1,4 +1,4 @@
-import type { Sql, TransactionSql } from 'postgres'
+import type { Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
 import { isUnavailable } from '../../db/failure.ts'
 import { describeError } from '../../db/pool.ts'
@@ -12,7 +12,7 @@ import { greeting, news, type Server } from '../long/frames.ts'
 import { lockVote, readVote, type Vote } from '../long/read.ts'
 import { Refused } from '../long/refused.ts'
 import { showVote } from '../long/show.ts'
-import { inTurn } from '../long/turns.ts'
+import { transactInTurn } from '../long/turns.ts'
 import { refuse, unavailable } from '../model/rejections.ts'
 import type { Credential } from '../commands/attendance.ts'
 import { findCredentials } from '../store/credentials.ts'
@@ -83,13 +83,9 @@ export class LongSockets {
       })
   }
 
-  #transaction<Result>(work: (tx: TransactionSql) => Promise<Result>): Promise<Result> {
-    return inTurn(() => this.#deps.retry(() => this.#deps.sql.begin(work) as Promise<Result>))
-  }
-
   async #show(client: Client, visitor: Visitor): Promise<void> {
     const { credential } = visitor
-    const data = await this.#transaction(async (tx) => {
+    const data = await transactInTurn(this.#deps, credential.meeting, async (tx) => {
       const vote = await readVote(tx, credential.meeting)
       return (
         vote && (await showVote(tx, vote, { ...credential, type: credential.admin ? 'chair' : 'member' }))
@@ -114,7 +110,7 @@ export class LongSockets {
     const { clock, server } = this.#deps
     const { meeting } = visitor.credential
     const result = await inBacklog(clock, (waitedMs) =>
-      this.#transaction(async (tx) => {
+      transactInTurn(this.#deps, meeting, async (tx) => {
         const vote = await lockVote(tx, meeting)
         // The link may have been suspended or replaced since the client connected.
         const [by] = await findCredentials(tx, [{ meeting, key: visitor.key }])

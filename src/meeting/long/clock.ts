@@ -36,7 +36,7 @@ import { readShortfall } from './secret/least.ts'
 import { readElection } from './secret/read.ts'
 import { unwatched, watchTellers } from './secret/watch.ts'
 import { Refused } from './refused.ts'
-import { inTurn } from './turns.ts'
+import { transactInTurn } from './turns.ts'
 import { takeStep } from './steps.ts'
 import { isCopy } from '../../db/backup/restored.ts'
 import { holdForInvitations } from './invitations.ts'
@@ -155,7 +155,7 @@ export class VoteClock {
   async #recordOutages(since: Instant): Promise<void> {
     const { sql } = this.#deps
     for (const meeting of await this.#retry(() => runningSince(sql, since)))
-      await inTurn(() => this.#retry(() => sql.begin((tx) => recordOutage(tx, meeting, since))))
+      await transactInTurn({ sql, retry: this.#retry }, meeting, (tx) => recordOutage(tx, meeting, since))
   }
 
   #begin({ meeting, phase }: Due): void {
@@ -185,14 +185,10 @@ export class VoteClock {
 
   /** Another node may have been faster, so each change looks at the vote again. */
   async #change(meeting: number, change: (tx: TransactionSql, vote: Vote) => Promise<void>): Promise<void> {
-    await inTurn(() =>
-      this.#retry(() =>
-        this.#deps.sql.begin(async (tx) => {
-          const vote = await lockVote(tx, meeting)
-          if (vote) await change(tx, vote)
-        }),
-      ),
-    )
+    await transactInTurn({ sql: this.#deps.sql, retry: this.#retry }, meeting, async (tx) => {
+      const vote = await lockVote(tx, meeting)
+      if (vote) await change(tx, vote)
+    })
   }
 
   #failed(meeting: number, error: unknown): void {

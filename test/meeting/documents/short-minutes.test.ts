@@ -42,7 +42,7 @@ test('a committee’s minutes have few words that nobody typed, and each item’
   assert.match(await read(''), /Rules in force/)
 })
 
-test('an assembly is minuted in the order taken, with a list of many decisions, and a crowd as a number', async (t) => {
+test('an assembly is minuted in the order taken, with each decision only at its item, and a crowd as a number', async (t) => {
   const meeting = await RealMeeting.found(t, 40, 'Sue')
   const motions = ['Rents', 'Hens', 'Water', 'Gate', 'Paths'].map((title) =>
     motion(title, `${title} change.`),
@@ -71,7 +71,7 @@ test('an assembly is minuted in the order taken, with a list of many decisions, 
 
   const said = flat(short)
   assert.match(said, /Chair: Ada\. Secretary: Sue\. Of 40 voting members, 30 were present\. Unless stated/)
-  assert.match(said, /Decisions Result 2 Rents Resolved 3 Hens Resolved 4 Water.* Rejected/)
+  assert.doesNotMatch(said.slice(0, said.indexOf('3 Hens')), /Decisions|Resolved|Rejected/)
   assert.deepEqual(short.match(/^\d \w+$/gm), [
     '3 Hens',
     '1 Reports',

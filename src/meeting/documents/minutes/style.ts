@@ -77,7 +77,6 @@ details.add button { margin: .8rem 0; }
 .short .buttons a { padding: .5rem 0; border: 0; background: none; color: var(--accent); text-decoration: underline; }
 .closing { color: var(--soft); }
 .minutes.short .closing { margin-top: 1.4em; }
-.short > table tbody th { width: 45%; }
 .short .signatures + .terms { font-size: .8em; }
 .minutes.short p:not(.letterhead, .closing, .buttons, .signatures + p, .caution, .outcome p, .foot p, .add p) { margin-top: .4em; }
 .short .signatures li { color: inherit; }

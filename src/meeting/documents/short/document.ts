@@ -1,38 +1,19 @@
 // The minutes as a secretary sends them. Whoever doubts a result has the full version.
 
 import type { Minutes } from '../../minutes/facts.ts'
-import { decisionsOf } from '../decision/decision.ts'
 import { attendance } from '../minutes/attendance.ts'
-import { asides, type Block, closing, type Printed, section, table } from '../minutes/block.ts'
+import { asides, closing, type Printed, section } from '../minutes/block.ts'
 import { listTitle, minutesDocument, type Printing } from '../minutes/document.ts'
 import { particulars } from '../minutes/elected.ts'
 import { entriesOf } from '../minutes/entries.ts'
 import { footOf } from '../minutes/head.ts'
 import { invalidity } from '../minutes/proof.ts'
 import type { MinutesTexts } from '../minutes/wording.ts'
-import { closingRemarks, warningsAtAll } from '../warnings/warnings.ts'
+import { closingRemarks } from '../warnings/warnings.ts'
 import { codeLines, laterBlocks, signatureBlock } from './end.ts'
 import { headBlocks, letterheadOf } from './head.ts'
 import { itemBlocks, typed } from './items.ts'
-import { type ShortWording, shortWording } from './texts.ts'
-import { withoutCommon } from './votes.ts'
-
-/** Up to so many decisions are found at a glance. */
-const maxUnlisted = 5
-
-function decisionList(wording: ShortWording): Block[] {
-  const { facts, votes, t } = wording
-  const decisions = facts.long ? [] : decisionsOf(facts, t.language, 'member')
-  if (decisions.length <= maxUnlisted) return []
-  const common = warningsAtAll(facts, votes, wording)
-  return table(
-    [t('decisions'), t('result')],
-    decisions.map(({ vote, label, subject, outcome, warnings }) => [
-      [label, vote?.item && vote.isOnWhole ? vote.item.title : subject].filter(Boolean).join(' '),
-      [outcome, ...withoutCommon(warnings, common).map(({ lead }) => lead)].join('. '),
-    ]),
-  )
-}
+import { shortWording } from './texts.ts'
 
 function shortDocument(
   minutes: Minutes,
@@ -47,7 +28,6 @@ function shortDocument(
     ...headBlocks(votes, wording, false),
     ...typed(facts.long?.text ?? ''),
     ...asides(papers.length > 0 ? [t('labelled', { label: t('attached'), text: papers.join(', ') })] : []),
-    ...decisionList(wording),
     ...itemBlocks(entriesOf(facts, votes), wording, false),
     ...particulars(votes, persons, t),
     ...laterBlocks(minutes, wording),

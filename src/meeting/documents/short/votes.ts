@@ -87,7 +87,7 @@ function figuresOf(
   return printing.hasManyDeclarations ? figures.replace(outcomes('declared'), short('declared')) : figures
 }
 
-export const withoutCommon = (warnings: readonly Warning[], common: readonly Warning[]): Warning[] =>
+const withoutCommon = (warnings: readonly Warning[], common: readonly Warning[]): Warning[] =>
   warnings.filter(({ lead }) => !common.some((one) => one.lead === lead))
 
 export function voteBlocks(vote: Vote, wording: ShortWording, printing: VotePrinting): Block[] {

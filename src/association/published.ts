@@ -20,13 +20,22 @@ type Listed = Record<'association' | 'title' | 'day' | 'subject' | 'verdict', st
   isOfAll: boolean
 }
 
-/** The check code of the minutes that were published. If a meeting is finished again, its new minutes have another. */
-async function readPublishedCode(sql: ISql, meeting: number): Promise<string | undefined> {
-  const [row] = await sql<
-    { code: string }[]
-  >`select code from plenum.published_result where meeting_id = ${meeting}`
-  return row?.code
+/**
+ * `code` is the check code of the minutes that were published. If a meeting is finished again, its new minutes have another.
+ * `hasWords` is false for a preview from before 0.5.0, which had neither the words put nor warnings.
+ */
+type Publication = { code: string; hasWords: boolean }
+
+async function readPublication(sql: ISql, meeting: number): Promise<Publication | undefined> {
+  const [row] = await sql<Publication[]>`
+    select code, has_words "hasWords" from plenum.published_result where meeting_id = ${meeting}`
+  return row
 }
+
+const withoutWarnings = (row: Listed): Listed => ({
+  ...row,
+  worded: row.worded && { ...row.worded, warnings: [] },
+})
 
 function questionOf(
   { subject, verdict, figures, worded }: Listed,
@@ -75,19 +84,23 @@ export async function readResult(
     isCorrected,
     figures: { code, turnout, voided },
   } = rows[0]
+  const published = await readPublication(sql, meeting)
+  const hasWarnings = published?.code !== code || published.hasWords
   const runOffs = new Map<string, number>()
   for (const { office, later } of await readLaterRounds(sql, [meeting]))
-    if (await readPublishedCode(sql, later)) runOffs.set(office, later)
+    if (await readPublication(sql, later)) runOffs.set(office, later)
   const t = decisionTextsIn(language)
   const summary = [
     turnout && t('public.turnout', turnout),
     turnout?.advance && t('public.advance', { count: turnout.advance }),
-    voided && t('public.voided', { n: voided }),
+    hasWarnings && voided && t('public.voided', { n: voided }),
     isCorrected && t('corrected'),
   ]
     .filter(Boolean)
     .join(' · ')
-  const questions = rows.map((row) => questionOf(row, runOffs.get(row.subject) ?? null, language))
+  const questions = rows.map((row) =>
+    questionOf(hasWarnings ? row : withoutWarnings(row), runOffs.get(row.subject) ?? null, language),
+  )
   return { association, title, body: bodyText(rows[0], language), day, code, turnout, summary, questions }
 }
 
@@ -97,8 +110,7 @@ export async function readPublished(
   meeting: number,
   language: Language,
 ): Promise<PublicResult | null> {
-  const [published] = await sql<{ code: string; hasWords: boolean }[]>`
-    select code, has_words "hasWords" from plenum.published_result where meeting_id = ${meeting}`
+  const published = await readPublication(sql, meeting)
   const result = published && (await readResult(sql, meeting, language))
   if (!result || result.code !== published.code) return null
   if (published.hasWords) return result

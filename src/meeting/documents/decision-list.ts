@@ -4,7 +4,7 @@ import { lexemesOf } from '../../secretariat/decision-search.ts'
 import type { Figures, WordedDecision } from '../../secretariat/result-data.ts'
 import { type Language, languages } from '../../texts/languages.ts'
 import type { Minutes, MinutesFacts } from '../minutes/facts.ts'
-import { withReports } from '../minutes/versions.ts'
+import { printedFacts, withReports } from '../minutes/versions.ts'
 import { readStoredMinutes } from '../store/minutes.ts'
 import { type Decision, decisionsOf } from './decision/decision.ts'
 import { repetitionRemarks } from './decision/remarks.ts'
@@ -75,12 +75,13 @@ function decisionRowsOf(facts: MinutesFacts): Listed[] {
 }
 
 /** Minutes without a decision get one row all the same, so that the list leads to all minutes. */
-function rowsOf({ facts: signed, notes, wrong }: Minutes): Listed[] {
-  const facts = withReports(signed, notes)
+function rowsOf(minutes: Minutes): Listed[] {
+  const facts = printedFacts(minutes)
   const whole = { subject: facts.meeting.name, wording: '', sought: [] }
   const saying = (key: 'invalid' | 'noDecisions'): Translated<string> =>
     inEachLanguage((language) => minutesTexts(language)(key))
-  if (wrong.length > 0) return [{ ...whole, verdict: 'invalid', result: saying('invalid'), figures: null }]
+  if (minutes.wrong.length > 0)
+    return [{ ...whole, verdict: 'invalid', result: saying('invalid'), figures: null }]
   const rows = decisionRowsOf(facts)
   if (rows.length > 0) return rows
   const verdict = facts.long?.ending === 'calledOff' ? 'calledOff' : 'none'

@@ -8,7 +8,7 @@ import { isUncounted } from '../voting/declaration.ts'
 import { electedIn } from './minutes/acceptance.ts'
 import { votersIn } from './minutes/long.ts'
 import type { Vote } from './minutes/votes.ts'
-import { isOnSameMatter } from './warnings/scope.ts'
+import { warningReader } from './warnings/reader.ts'
 
 function turnoutOf(facts: MinutesFacts): Figures['turnout'] {
   const { long, opening } = facts
@@ -16,17 +16,6 @@ function turnoutOf(facts: MinutesFacts): Figures['turnout'] {
   if (!opening) return null
   const { present, represented, entitled, advance } = opening
   return { of: 'attendance', count: present + represented, entitled, ...(advance && { advance }) }
-}
-
-/** No decision stands for these, so the public would not learn of them. An objection ends a vote in the ordinary course. */
-function countVoided(facts: MinutesFacts): number {
-  const standing = facts.polls.filter(({ decision, annulled }) => decision?.outcome && !annulled)
-  return facts.polls.filter((poll) => {
-    const { decision, annulled, ending } = poll
-    const isVoid =
-      annulled !== undefined || (ending === 'aborted' && decision && decision.manner !== 'assent')
-    return isVoid && !facts.long && !standing.some((other) => isOnSameMatter(facts, other, poll))
-  }).length
 }
 
 type Counts = readonly (string | number | null)[]
@@ -39,7 +28,7 @@ function countsOf({ election, shares, tally }: Outcome): [Figures['unit'], Count
 
 /** `vote` is missing for a row on which none was taken. */
 export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
-  const voided = countVoided(facts)
+  const voided = warningReader(facts).countVoided(facts)
   const whole = {
     code: digestText(facts.seals.at(-1)?.hash ?? ''),
     turnout: turnoutOf(facts),

@@ -16,7 +16,7 @@ import {
   type Refused,
   tableType,
 } from './document-route.ts'
-import { hasApproved, wasApprovedInFull } from '../store/minutes-notes.ts'
+import { hasApproved } from '../store/minutes-notes.ts'
 import { readRecordChain, readSeals } from '../store/seals.ts'
 import { fileFormat } from '../minutes/format.ts'
 import { canonical } from '../minutes/hashes.ts'
@@ -132,11 +132,6 @@ const signature: Write = ({ minutes }) => [
   `${Buffer.from(minutes.signature?.signature ?? '', 'base64url').toString('base64')}\n`,
 ]
 
-/** Minutes that were approved before there was a short form keep to what was approved. */
-const hasOnlyFullVersion = async ({ sql, read, minutes }: MinutesRequest): Promise<boolean> =>
-  isApproved(minutes.notes) &&
-  (await read(() => wasApprovedInFull(sql, minutes.facts.meeting.id, minutes.facts.version)))
-
 const attendance: Write = ({ minutes, shelf }) => [
   shelf.written(minutes, 'attendance', () => attendanceTable(minutes.facts)),
 ]
@@ -159,7 +154,7 @@ const renderMinutes = threadedOnMinutes(
     const without = nameLists.filter((list) => asked.getAll('without').includes(list))
     const persons = await personsFor(request)
     if ('refusal' in persons) return persons
-    const isOnlyFull = await hasOnlyFullVersion(request)
+    const isOnlyFull = request.minutes.wasApprovedInFull === true
     const isShort = asked.get('form') === 'short' && !isOnlyFull
     const withAttendance = isShort && asked.get('with') === 'attendance'
     const printing = { without, persons, isShort, withAttendance }
@@ -195,21 +190,18 @@ const minutesRoute = ({ write, ...form }: DocumentName & { write: WriterName }):
     },
   })
 
-const renderAttached = threadedOnMinutes(
-  'renderAttached',
-  async (request, item: number): Promise<Rendered | null> => {
-    const { head, minutes, asked, shelf, words, brand } = request
-    if (!minutes.text) return null
-    const isShort = asked.get('form') === 'short' && !(await hasOnlyFullVersion(request))
-    const fullAddress = isShort ? `minutes.attached?item=${item}` : null
-    const form = JSON.stringify(['attached', words.language, brand, fullAddress])
-    const bytes = shelf.written(minutes, form, () => {
-      const printed = printedMinutes(minutes, minutesTexts(words.language), { isShort })
-      return attachedPage(head, printed, { words, brand, facts: minutes.facts, fullAddress })
-    })
-    return { head, pieces: [bytes] }
-  },
-)
+const renderAttached = threadedOnMinutes('renderAttached', (request, item: number): Rendered | null => {
+  const { head, minutes, asked, shelf, words, brand } = request
+  if (!minutes.text) return null
+  const isShort = asked.get('form') === 'short' && !minutes.wasApprovedInFull
+  const fullAddress = isShort ? `minutes.attached?item=${item}` : null
+  const form = JSON.stringify(['attached', words.language, brand, fullAddress])
+  const bytes = shelf.written(minutes, form, () => {
+    const printed = printedMinutes(minutes, minutesTexts(words.language), { isShort })
+    return attachedPage(head, printed, { words, brand, facts: minutes.facts, fullAddress })
+  })
+  return { head, pieces: [bytes] }
+})
 
 /** Those invited to the approving meeting get the document alone: not its transcript, its papers or its files. */
 const attachedMinutes = documentRoute({

@@ -8,7 +8,7 @@ import { finishVote } from '../long/close.ts'
 import { lockVote } from '../long/read.ts'
 import { refused } from '../long/refused.ts'
 import { announce } from '../long/result/announce.ts'
-import { withReports } from '../minutes/versions.ts'
+import { printedFacts } from '../minutes/versions.ts'
 import { digestText } from '../parts/ballot/texts.ts'
 import { codeOf } from '../store/states.ts'
 import type { KeyRequest } from './route.ts'
@@ -18,7 +18,7 @@ import { threadedOnMinutes } from './minutes-job.ts'
 /** Null unless the vote has signed minutes. */
 const wordReport = threadedOnMinutes('wordReport', ({ minutes, words }) => {
   if (!minutes.text || minutes.wrong.length > 0) return null
-  const facts = withReports(minutes.facts, minutes.notes)
+  const facts = printedFacts(minutes)
   const t = minutesTexts(words.language)
   return {
     title: facts.meeting.name,

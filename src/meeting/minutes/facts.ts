@@ -383,6 +383,8 @@ export type Minutes = {
   notes: Note[]
   /** What contradicts the record or the signature. */
   wrong: readonly string[]
+  /** Set if they were approved before 0.5.0, when the full version was their only form. */
+  wasApprovedInFull?: boolean
 }
 
 /** A finding of `plenum verify`. `ok` is null for what it could not check. */

@@ -1,7 +1,7 @@
 // After the meeting the secretary writes its reports up. Each write-up is a signed note, and makes a new version of the
 // minutes. The facts stay as they were sealed, so the digest of the evening proves them in every version.
 
-import type { MinutesFacts, Note, Report } from './facts.ts'
+import type { Minutes, MinutesFacts, Note, Report } from './facts.ts'
 import { sha256 } from './hashes.ts'
 import { noteTexts } from './notes.ts'
 
@@ -32,6 +32,14 @@ export function withReports(facts: MinutesFacts, notes: readonly Note[]): Minute
     items: facts.items.map((item) => ({ ...item, notes: texts.get(item.id) ?? item.notes })),
   }
 }
+
+export type PrintedFacts = MinutesFacts & Pick<Minutes, 'wasApprovedInFull'>
+
+/** What a document is printed from. */
+export const printedFacts = ({ facts, notes, wasApprovedInFull = false }: Minutes): PrintedFacts => ({
+  ...withReports(facts, notes),
+  wasApprovedInFull,
+})
 
 /** Why the write-ups are no line of versions; null if they are one. */
 export function faultOfVersions(

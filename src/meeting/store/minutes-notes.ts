@@ -125,10 +125,3 @@ export async function carryReports(
   if (reports.length > 0)
     await appendNote(tx, { meeting, kind: 'writeup', text: '', by, reports, seen: undefined }, signer)
 }
-
-/** Whether these minutes were approved while the full version was their only form. */
-export async function wasApprovedInFull(sql: ISql, meeting: number, version: number): Promise<boolean> {
-  const { count } =
-    await sql`select from plenum.minutes where meeting_id = ${meeting} and version = ${version} and was_approved_in_full`
-  return count > 0
-}

@@ -28,12 +28,13 @@ type Stored = {
   writtenBy: string
   key: string | null
   signature: string | null
+  wasApprovedInFull: boolean
 }
 
 /** The newest version of a meeting's minutes. */
 const readNewest = (sql: ISql, meeting: number): PendingQuery<Stored[]> => sql<Stored[]>`
-  select version, line_id line, xmin::text "writtenBy", key, signature from plenum.minutes
-  where meeting_id = ${meeting} order by version desc limit 1`
+  select version, line_id line, xmin::text "writtenBy", key, signature, was_approved_in_full "wasApprovedInFull"
+  from plenum.minutes where meeting_id = ${meeting} order by version desc limit 1`
 
 const readText = (sql: ISql, meeting: number, { version }: Stored): Promise<string | null> =>
   readLongText(
@@ -166,10 +167,10 @@ async function minutesFrom(sql: ISql, meeting: number, source: Source): Promise<
   const { stored, notes, end } = source
   const text = await readText(sql, meeting, stored)
   if (text === null) return null
-  const { key, signature } = stored
+  const { key, signature, wasApprovedInFull } = stored
   const signed = key !== null && signature !== null ? { key, signature } : null
   const read = { facts: JSON.parse(text) as MinutesFacts, text, signature: signed, notes, wrong: [] }
-  const minutes = { ...read, wrong: damageOf(read, end) }
+  const minutes = { ...read, wrong: damageOf(read, end), wasApprovedInFull }
   checked.set(meeting, { source, minutes })
   return minutes
 }

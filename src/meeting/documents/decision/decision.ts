@@ -4,7 +4,8 @@ import type { Language } from '../../../texts/languages.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { decidedWords, decisionRows, isAdopted, isFirstReading } from '../minutes/decisions.ts'
 import { subjectOf, type Vote, votesOf } from '../minutes/votes.ts'
-import { type Warning, warningsAt } from '../warnings/warnings.ts'
+import { warningReader } from '../warnings/reader.ts'
+import type { Warning } from '../warnings/warning.ts'
 import { figuresText } from './figures.ts'
 import { outcomeText, verdictCode, winnersOf } from './outcome.ts'
 import { remarksOn } from './remarks.ts'
@@ -39,7 +40,7 @@ export type Decision = VoteResult &
 
 export function resultOf(vote: Vote, votes: readonly Vote[], wording: DecisionWording): VoteResult {
   const { facts, reader } = wording
-  const warnings = warningsAt(facts, vote, wording)
+  const warnings = warningReader(facts).warningsAt(facts, vote, wording)
   return {
     verdict: verdictCode(vote),
     isAdopted: winnersOf(vote).length > 0 || (isAdopted(vote) && !isFirstReading(vote)),
@@ -69,7 +70,7 @@ function withoutVote(sentence: string, { facts, outcomes }: DecisionWording): Vo
   }
 }
 
-/** The decisions that stand, in the order of the agenda. `facts` are those of `withReports()`. */
+/** The decisions that stand, in the order of the agenda. `facts` are those of `printedFacts()`. */
 export function decisionsOf(facts: MinutesFacts, language: Language, reader: Reader): Decision[] {
   const wording = decisionWording(facts, language, reader)
   const votes = votesOf(facts)

@@ -10,7 +10,7 @@ import { announcementMarks } from '../minutes/announced.ts'
 import { isFirstReading, itemsToReadAgain } from '../minutes/decisions.ts'
 import type { Vote } from '../minutes/votes.ts'
 import { reasonTexts } from '../minutes/wording.ts'
-import { couldReplacedVotesDecide } from '../warnings/weigh.ts'
+import { warningReader } from '../warnings/reader.ts'
 import { majorityRemarks } from './figures.ts'
 import { commonAnswer, countedOutcomeText, winnersOf } from './outcome.ts'
 import type { DecisionWording } from './texts.ts'
@@ -106,7 +106,7 @@ export function remarksOn(vote: Vote, votes: readonly Vote[], wording: DecisionW
     ...rivalRemarks(vote, wording),
     ...electorateRemarks(vote, wording),
     // Checking in is no touch, but checking in somebody absent takes their vote in advance.
-    ...(couldReplacedVotesDecide(facts, vote)
+    ...(warningReader(facts).couldReplacedVotesDecide(facts, vote)
       ? [t('advance.replaced', { count: vote.poll.advance?.replaced.length ?? 0 })]
       : []),
     ...demandRemarks(vote, wording),

@@ -16,7 +16,7 @@ import type { MinutesTexts, Wording } from './wording.ts'
 import { announcement } from './announced.ts'
 import { jointOutcomes } from './joint.ts'
 import { nominees } from './nominees.ts'
-import { warningsAt } from '../warnings/warnings.ts'
+import { warningReader } from '../warnings/reader.ts'
 
 /** Each item as it was dealt with. `others` are the votes of no item. */
 export function agenda(
@@ -59,7 +59,10 @@ export function agenda(
       case 'note':
         return [noteBlock(entry.note, wording)]
       case 'vote':
-        return [...voteBlocks(entry.vote, wording), ...cautions(warningsAt(facts, entry.vote, wording))]
+        return [
+          ...voteBlocks(entry.vote, wording),
+          ...cautions(warningReader(facts).warningsAt(facts, entry.vote, wording)),
+        ]
     }
   }
   const back = (item: MinutesItem | undefined): Block[] =>

@@ -1,7 +1,7 @@
 import type { Minutes, MinutesFacts, Particulars } from '../../minutes/facts.ts'
-import { withReports } from '../../minutes/versions.ts'
+import { printedFacts } from '../../minutes/versions.ts'
 import { formatsOf } from '../record/formats.ts'
-import { touchLines } from '../warnings/warnings.ts'
+import { warningReader } from '../warnings/reader.ts'
 import { agenda } from './agenda.ts'
 import { attendance } from './attendance.ts'
 import { lines, type Printed, section } from './block.ts'
@@ -46,8 +46,7 @@ export function minutesDocument(
   t: MinutesTexts,
   { without = [], persons = [] }: Printing = {},
 ): Printed {
-  const { notes } = minutes
-  const facts = withReports(minutes.facts, notes)
+  const facts = printedFacts(minutes)
   const wording = { t, times: timesOf(facts, formatsOf(t)) }
   const votes = votesOf(facts)
   const { items, others } = agenda(facts, votes, wording)
@@ -84,7 +83,7 @@ export function minutesDocument(
     ...section(
       'circumstances',
       t('circumstances'),
-      lines([...changeLines(facts, wording), ...touchLines(facts, wording), ...weighty]),
+      lines([...changeLines(facts, wording), ...warningReader(facts).touchLines(facts, wording), ...weighty]),
     ),
     ...section('elected', t('elected.title'), particulars(votes, persons, t)),
     ...section('agenda', t(facts.long ? 'long.questions' : 'agenda'), items),

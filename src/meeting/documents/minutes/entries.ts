@@ -1,6 +1,7 @@
 // A meeting as one sequence. The minutes, the full version and an extract print the same entries, each in its own words.
 
 import type { MinutedNote, MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
+import type { PrintedFacts } from '../../minutes/versions.ts'
 import { descendantsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import { isPutIn } from './joint.ts'
 import { notesAfter, notesOn } from './timed-notes.ts'
@@ -52,7 +53,25 @@ function inOrderTaken(siblings: readonly MinutesItem[], facts: MinutesFacts): Mi
 
 const inOrder = (events: Timed[]): Timed[] => events.sort((one, other) => one.time - other.time)
 
-export function entriesOf(facts: MinutesFacts, votes: readonly Vote[]): Entry[] {
+/** The order before 0.5.0. A report came last, and so may speak of the vote above it. */
+function entriesInAgendaOrder(facts: MinutesFacts, votes: readonly Vote[]): Entry[] {
+  const items = printedItems(facts)
+  const votesOn = byItem(votes)
+  const voteEntries = (item: MinutesItem | undefined): Entry[] =>
+    (votesOn.get(item) ?? []).map((vote) => ({ type: 'vote', item, vote }))
+  const entriesOn = (item: MinutesItem): Entry[] => [
+    { type: 'opening', item },
+    ...items.filter(({ parent }) => parent === item.id).flatMap(entriesOn),
+    { type: 'lastText', item },
+    ...voteEntries(item),
+    { type: 'fate', item },
+    { type: 'report', item },
+  ]
+  return [...mainItems(facts).flatMap(entriesOn), ...voteEntries(undefined)]
+}
+
+export function entriesOf(facts: PrintedFacts, votes: readonly Vote[]): Entry[] {
+  if (facts.wasApprovedInFull) return entriesInAgendaOrder(facts, votes)
   const items = printedItems(facts)
   const votesOn = byItem(votes)
   const jointVotes = votes.filter(({ poll }) => poll.decision?.items)

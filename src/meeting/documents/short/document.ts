@@ -9,7 +9,7 @@ import { entriesOf } from '../minutes/entries.ts'
 import { footOf } from '../minutes/head.ts'
 import { invalidity } from '../minutes/proof.ts'
 import type { MinutesTexts } from '../minutes/wording.ts'
-import { closingRemarks } from '../warnings/warnings.ts'
+import { warningReader } from '../warnings/reader.ts'
 import { codeLines, laterBlocks, signatureBlock } from './end.ts'
 import { headBlocks, letterheadOf } from './head.ts'
 import { itemBlocks, typed } from './items.ts'
@@ -31,7 +31,7 @@ function shortDocument(
     ...itemBlocks(entriesOf(facts, votes), wording, false),
     ...particulars(votes, persons, t),
     ...laterBlocks(minutes, wording),
-    ...closing(closingRemarks(facts, wording)),
+    ...closing(warningReader(facts).closingRemarks(facts, wording)),
     signatureBlock(wording),
     ...section(
       'annex-1',

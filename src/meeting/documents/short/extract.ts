@@ -15,7 +15,7 @@ import { footOf } from '../minutes/head.ts'
 import { textOf } from '../minutes/text.ts'
 import { votesOf } from '../minutes/votes.ts'
 import type { MinutesTexts } from '../minutes/wording.ts'
-import { closingRemarks } from '../warnings/warnings.ts'
+import { warningReader } from '../warnings/reader.ts'
 import { codeLines, laterBlocks, signatureBlock } from './end.ts'
 import { headBlocks, letterheadOf } from './head.ts'
 import { itemBlocks, typed, votesAmong } from './items.ts'
@@ -54,7 +54,9 @@ function bodyOf(minutes: Minutes, { items, persons }: Excerpt, wording: ShortWor
     ...laterBlocks(minutes, wording),
     // An outcome without figures gets no note, so the reader needs this to know of touched votes.
     ...closing(
-      votes.some(({ poll }) => isUncounted(poll.decision?.outcome)) ? closingRemarks(facts, wording) : [],
+      votes.some(({ poll }) => isUncounted(poll.decision?.outcome))
+        ? warningReader(facts).closingRemarks(facts, wording)
+        : [],
     ),
   ]
 }

@@ -7,7 +7,7 @@ import { associationOf } from '../minutes/head.ts'
 import { incidentWording, votersIn } from '../minutes/long.ts'
 import { spanText } from '../minutes/times.ts'
 import type { Vote } from '../minutes/votes.ts'
-import { warningsAtAll } from '../warnings/warnings.ts'
+import { warningReader } from '../warnings/reader.ts'
 import { hasCrowd, leadingOfficers, peopleBlocks } from './people.ts'
 import { noticeTexts, quorumTexts, votingTexts } from './terms.ts'
 import type { ShortWording } from './texts.ts'
@@ -77,6 +77,6 @@ export function headBlocks(votes: readonly Vote[], wording: ShortWording, isExtr
         ? leadingOfficers(wording)
         : peopleBlocks(wording)),
     ...lines(terms === '' ? [] : [terms]),
-    ...cautions(warningsAtAll(facts, votes, wording)),
+    ...cautions(warningReader(facts).warningsAtAll(facts, votes, wording)),
   ]
 }

@@ -17,7 +17,7 @@ import { printEntries } from '../minutes/print-entries.ts'
 import { noteBlock, notesOn } from '../minutes/timed-notes.ts'
 import type { Vote } from '../minutes/votes.ts'
 import { reasonTexts } from '../minutes/wording.ts'
-import { warningsAtAll } from '../warnings/warnings.ts'
+import { warningReader } from '../warnings/reader.ts'
 import { hasManyDeclarations, usualManner } from './terms.ts'
 import type { ShortWording } from './texts.ts'
 import { voteBlocks } from './votes.ts'
@@ -150,7 +150,7 @@ export function itemBlocks(entries: readonly Entry[], wording: ShortWording, isE
   const terms = {
     usualManner: usualManner(printed),
     hasManyDeclarations: hasManyDeclarations(printed),
-    commonWarnings: warningsAtAll(facts, printed, wording),
+    commonWarnings: warningReader(facts).warningsAtAll(facts, printed, wording),
     isExtract,
   }
   const headed = new Set<MinutesItem | undefined>()

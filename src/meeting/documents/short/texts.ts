@@ -3,7 +3,7 @@ import english from '../../../texts/en/short.json' with { type: 'json' }
 import type { Language } from '../../../texts/languages.ts'
 import type { Texts } from '../../../texts/texts.ts'
 import type { Minutes } from '../../minutes/facts.ts'
-import { withReports } from '../../minutes/versions.ts'
+import { printedFacts } from '../../minutes/versions.ts'
 import { type DecisionWording, decisionWording } from '../decision/texts.ts'
 import { type Vote, votesOf } from '../minutes/votes.ts'
 
@@ -14,6 +14,6 @@ export type ShortWording = DecisionWording &
   Readonly<{ votes: readonly Vote[]; short: Texts<typeof english> }>
 
 export function shortWording(minutes: Minutes, language: Language): ShortWording {
-  const facts = withReports(minutes.facts, minutes.notes)
+  const facts = printedFacts(minutes)
   return { ...decisionWording(facts, language, 'member'), votes: votesOf(facts), short: shortTexts(language) }
 }

@@ -11,7 +11,7 @@ import { asides, type Block, cautions } from '../minutes/block.ts'
 import { groupsOf } from '../minutes/named-votes.ts'
 import { answerText } from '../minutes/verdict.ts'
 import type { Vote } from '../minutes/votes.ts'
-import type { Warning } from '../warnings/warnings.ts'
+import type { Warning } from '../warnings/warning.ts'
 import { mannerSaid, openManner } from './terms.ts'
 import type { ShortWording } from './texts.ts'
 

@@ -4,7 +4,7 @@ import {
   closingRemarks,
   touchLines,
   warningsAt,
-} from '../../../../src/meeting/documents/warnings/warnings.ts'
+} from '../../../../src/meeting/documents/warnings/frozen/warnings.ts'
 import { votesOf } from '../../../../src/meeting/documents/minutes/votes.ts'
 import { prepareMeeting, roof, signedMinutes } from '../../../support/advance.ts'
 import { ask, houseRules } from '../../../support/assembly.ts'

@@ -1,6 +1,6 @@
 // What each kind of incident means for a decision: it touches votes, it always stands at decisions, or only the full version has it.
 
-import type { Incident, IncidentType } from '../../incidents/kinds.ts'
+import type { Incident, IncidentType } from '../../../incidents/kinds.ts'
 import type { Touch, TouchKind } from './touch.ts'
 
 type Of<Type extends IncidentType> = Extract<Incident, { type: Type }>

@@ -1,17 +1,18 @@
-// What the minutes say of officers' acts, by their weight.
+// What the minutes say of officers' acts, by their weight. Approved minutes rest on these rules: see `../reader.ts`.
 
 import { isDeepStrictEqual } from 'node:util'
-import type { MinutesFacts } from '../../minutes/facts.ts'
-import type { Vote } from '../minutes/votes.ts'
-import type { Wording } from '../minutes/wording.ts'
+import type { MinutesFacts } from '../../../minutes/facts.ts'
+import type { Vote } from '../../minutes/votes.ts'
+import type { Wording } from '../../minutes/wording.ts'
+import type { Warning } from '../warning.ts'
 import { irregularitiesAt } from './irregularities.ts'
-import { reaching } from './scope.ts'
+import { isOnSameMatter, reaching } from './scope.ts'
 import type { Touch } from './touch.ts'
 import { touchesOf } from './touches.ts'
 import { weigh } from './weigh.ts'
-import { actSentences, doubtText, summary, type Warning, warningTexts } from './words.ts'
+import { actSentences, doubtText, summary, warningTexts } from './words.ts'
 
-export type { Warning }
+export { couldReplacedVotesDecide } from './weigh.ts'
 
 /** A note names so many members in each sentence, and counts the others. */
 const namesInNote = 10
@@ -60,4 +61,15 @@ export function closingRemarks(facts: MinutesFacts, wording: Wording): string[] 
 export function touchLines(facts: MinutesFacts, wording: Wording): string[] {
   const touches = touchesOf(facts).filter(({ isOnlySealed }) => isOnlySealed)
   return actSentences(touches, facts, warningTexts(wording.t.language), Infinity)
+}
+
+/** No decision stands for these, so the public would not learn of them. An objection ends a vote in the ordinary course. */
+export function countVoided(facts: MinutesFacts): number {
+  const standing = facts.polls.filter(({ decision, annulled }) => decision?.outcome && !annulled)
+  return facts.polls.filter((poll) => {
+    const { decision, annulled, ending } = poll
+    const isVoid =
+      annulled !== undefined || (ending === 'aborted' && decision && decision.manner !== 'assent')
+    return isVoid && !facts.long && !standing.some((other) => isOnSameMatter(facts, other, poll))
+  }).length
 }

@@ -1,15 +1,12 @@
 // The sentences about touched votes. They state facts, and blame nobody.
 
-import { catalogue } from '../../../texts/catalogue.ts'
-import english from '../../../texts/en/warnings.json' with { type: 'json' }
-import type { Texts } from '../../../texts/texts.ts'
-import type { MinutesFacts } from '../../minutes/facts.ts'
+import { catalogue } from '../../../../texts/catalogue.ts'
+import english from '../../../../texts/en/warnings.json' with { type: 'json' }
+import type { Texts } from '../../../../texts/texts.ts'
+import type { MinutesFacts } from '../../../minutes/facts.ts'
 import type { Touch } from './touch.ts'
 import { byMember, headsOf } from './touches.ts'
 import type { Doubt } from './weigh.ts'
-
-/** `lead` names nobody, and is fit for the public. `detail` says what was done, by whom and to whom, and may be empty. */
-export type Warning = Readonly<{ lead: string; detail: string }>
 
 export const warningTexts = catalogue('warnings', english)
 export type WarningTexts = Texts<typeof english>

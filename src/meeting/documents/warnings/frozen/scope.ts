@@ -1,9 +1,9 @@
 // Which votes an act can have affected.
 
-import type { MinutesFacts, MinutesItem, MinutesPoll } from '../../minutes/facts.ts'
-import { announcedWords } from '../../minutes/announced-words.ts'
-import { amendedMotion, ancestorsOf } from '../../parts/agenda/tree.ts'
-import { needsWeights } from '../../voting/needed.ts'
+import type { MinutesFacts, MinutesItem, MinutesPoll } from '../../../minutes/facts.ts'
+import { announcedWords } from '../../../minutes/announced-words.ts'
+import { amendedMotion, ancestorsOf } from '../../../parts/agenda/tree.ts'
+import { needsWeights } from '../../../voting/needed.ts'
 import type { Touch } from './touch.ts'
 
 /** The items whose words a poll puts. An amendment is no part of its motion. */

@@ -1,4 +1,4 @@
-import type { SealedAct } from '../../minutes/facts.ts'
+import type { SealedAct } from '../../../minutes/facts.ts'
 
 export type TouchKind =
   | SealedAct['kind']

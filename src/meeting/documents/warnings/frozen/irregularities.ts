@@ -1,17 +1,18 @@
 // The notes that stand at a decision however wide its margin is.
 
-import { catalogue } from '../../../texts/catalogue.ts'
-import incidentsInEnglish from '../../../texts/en/incidents.json' with { type: 'json' }
-import { type Incident, isStillListedTwice } from '../../incidents/kinds.ts'
-import { incidentText } from '../../incidents/words.ts'
-import type { MinutesFacts, MinutesPoll } from '../../minutes/facts.ts'
-import { missingPostalPapers } from '../../minutes/postal.ts'
-import type { Wording } from '../minutes/wording.ts'
+import { catalogue } from '../../../../texts/catalogue.ts'
+import incidentsInEnglish from '../../../../texts/en/incidents.json' with { type: 'json' }
+import { type Incident, isStillListedTwice } from '../../../incidents/kinds.ts'
+import { incidentText } from '../../../incidents/words.ts'
+import type { MinutesFacts, MinutesPoll } from '../../../minutes/facts.ts'
+import { missingPostalPapers } from '../../../minutes/postal.ts'
+import type { Wording } from '../../minutes/wording.ts'
+import type { Warning } from '../warning.ts'
 import { changedPassages, isSlip, type Passage } from './changed-words.ts'
 import { type Irregularity, irregularityIn } from './incident-weights.ts'
 import { isOnSameMatter, itemsOf, titlesOf } from './scope.ts'
 import { incidentsIn } from './touches.ts'
-import { type Warning, type WarningTexts, warningTexts } from './words.ts'
+import { type WarningTexts, warningTexts } from './words.ts'
 
 const incidentTexts = catalogue('incidents', incidentsInEnglish)
 

@@ -1,9 +1,9 @@
 // Gathers the touched votes from all the places in the facts that tell of them.
 
-import type { Incident } from '../../incidents/kinds.ts'
-import type { MinutesFacts } from '../../minutes/facts.ts'
-import { type UndoneCheckIn, undoneCheckIns } from '../../minutes/presence.ts'
-import { isBoardsDischarge } from '../../voting/item-kinds.ts'
+import type { Incident } from '../../../incidents/kinds.ts'
+import type { MinutesFacts } from '../../../minutes/facts.ts'
+import { type UndoneCheckIn, undoneCheckIns } from '../../../minutes/presence.ts'
+import { isBoardsDischarge } from '../../../voting/item-kinds.ts'
 import { touchesIn } from './incident-weights.ts'
 import type { Touch, TouchKind } from './touch.ts'
 

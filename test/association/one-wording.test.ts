@@ -125,7 +125,6 @@ async function assertOutletsAgree(id: number, title: string, heard?: string) {
     'the mail of the minutes': await mails(),
     'the minutes': await get(`${path}/minutes.txt?form=short`),
     'their page': await get(`${path}/minutes?form=short`),
-    'the extract': await get(`${path}/minutes.extract?${items.map((item) => `item=${item.id}`).join('&')}`),
   }
   for (const [outlet, text] of Object.entries(forMembers)) assertPrints(outlet, text, worded)
   assert.deepEqual(
@@ -141,6 +140,11 @@ async function assertOutletsAgree(id: number, title: string, heard?: string) {
   const wordingIn = ({ body, questions }: PublicResult) => [body, questions.map(({ decision }) => decision)]
   for (const other of [(await program.ok('GET', `/meetings/${id}`)).result, call.data.result])
     assert.deepEqual(wordingIn(other), wordingIn(result))
+  assertPrints(
+    'the extract',
+    await get(`${path}/minutes.extract?${items.map((item) => `item=${item.id}`).join('&')}`),
+    result.questions.map(({ decision }) => decision),
+  )
   const essence = ({ remarks: _remarks, ...rest }: WordedDecision) => rest
   assert.deepEqual(
     result.questions.map(({ decision }) => essence(decision)),

@@ -56,12 +56,12 @@ function resultLines(
   return fitting ?? linesOf(brief.toSorted((a, b) => b.decision.warnings.length - a.decision.warnings.length))
 }
 
-/** The words of the mail to all voters. */
+/** The words of the mail to all voters, less what an officer has typed: a channel may be public. */
 async function noticeLines(sql: ISql, event: QueuedEvent, wording: IncidentWording): Promise<string[]> {
   const incident = event.incident !== null && (await readIncident(sql, event.meeting, event.incident))
   if (!incident) return []
   return [
-    incidentText(incident, wording),
+    incidentText(incident, { ...wording, isForOutsiders: true }),
     refilledText(await readRefilledSeats(sql, event.meeting, incident), wording),
     incidentAdvice(incident, 'member', wording),
   ]

@@ -11,13 +11,15 @@ export type IncidentWording = Readonly<{
   time: (instant: string) => string
   end: (instant: string) => string
   day: (day: string) => string
+  /** Outsiders get no reason and no notice, as those can say anything about a member. */
+  isForOutsiders?: boolean
 }>
 
 /** The times of these incidents are closing times. */
 const withDeadlines = new Set<Happening['type']>(['extended', 'collecting', 'nominationsMoved', 'runOff'])
 
 /** A message gets a list of texts as one text with its `…Count`, and `members` as their number. `hasReason` says whether one is given. */
-function valuesOf(incident: Happening, { t, time, end, day }: IncidentWording): Values {
+function valuesOf(incident: Happening, { t, time, end, day, isForOutsiders }: IncidentWording): Values {
   const values: Record<string, string | number> = { hasReason: String('reason' in incident) }
   for (const [name, value] of Object.entries<unknown>(incident))
     if (name === 'from' || name === 'until')
@@ -31,11 +33,12 @@ function valuesOf(incident: Happening, { t, time, end, day }: IncidentWording): 
     else values[name] = typeof value === 'number' ? value : String(value)
   for (const [name, value] of Object.entries(incident))
     if (Array.isArray(value)) values[`${name}Count`] = value.length
-  return values
+  return isForOutsiders && 'reason' in incident ? { ...values, hasReason: 'withheld', reason: '…' } : values
 }
 
 /** What the term `oneOffice` does has no officer and no typed reason. */
-function keyOf(incident: Happening): keyof typeof english {
+function keyOf(incident: Happening, { isForOutsiders }: IncidentWording): keyof typeof english {
+  if (incident.type === 'notice' && isForOutsiders) return 'notice.withheld'
   if ('gaps' in incident) return 'providerDown.atTimes'
   if (!('successors' in incident)) return incident.type
   if (incident.cause === 'otherOffice') return `${incident.type}.otherOffice`
@@ -43,7 +46,7 @@ function keyOf(incident: Happening): keyof typeof english {
 }
 
 export const incidentText = (incident: Happening, wording: IncidentWording): string =>
-  wording.t(keyOf(incident), valuesOf(incident, wording)) +
+  wording.t(keyOf(incident, wording), valuesOf(incident, wording)) +
   (['unavailable', 'byRunOff', 'runOff'] as const)
     .map((field) =>
       field in incident ? ` ${wording.t(`passedOver.${field}`, valuesOf(incident, wording))}` : '',

@@ -154,8 +154,11 @@ test('the count and the minutes of a long vote', async (t) => {
         extract.extract.text,
         /Vote without a meeting.*5 of 7 voted.*Resolved: The board may spend.*3 for, 1 against/s,
       )
-      assert.match(extract.extract.text, /^!! Two votes could have changed this result\..* Di Nash\./m)
-      assert.doesNotMatch(extract.extract.text.replaceAll(/^!! .*/gm, ''), /Di Nash|daily/)
+      assert.match(
+        extract.extract.text,
+        /^!! Two votes could have changed this result\..* paper answer of one member\./m,
+      )
+      assert.doesNotMatch(extract.extract.text, /Di Nash|daily/)
       for (const [language, title] of Object.entries({
         de: 'ohne Versammlung',
         fr: 'sans réunion',

@@ -84,7 +84,7 @@ export function decisionsOf(facts: MinutesFacts, language: Language, reader: Rea
         label: item?.label ?? '',
         place,
         subject,
-        sentence: reader === 'public' ? '' : result,
+        sentence: wording.isForOutsiders ? '' : result,
       }
     },
   )

@@ -30,19 +30,23 @@ function reasonRemarks({ poll, passings }: Vote, { t, outcomes, reader }: Decisi
 }
 
 /** That a winner declined or is not eligible rests on an officer's word. */
-const passingRemarks = ({ passings }: Vote, { outcomes, reader }: DecisionWording): string[] =>
-  reader === 'public'
+const passingRemarks = ({ passings }: Vote, { outcomes, isForOutsiders }: DecisionWording): string[] =>
+  isForOutsiders
     ? []
     : passings
         .filter(({ cause }) => cause !== 'otherOffice')
         .map(({ by, name, reason }) => outcomes('passedOverBy', { by, name, reason }))
 
 /** Who could not vote, and whether the meeting could decide. */
-function electorateRemarks({ poll, isWritten }: Vote, { t, outcomes, reader }: DecisionWording): string[] {
+function electorateRemarks(
+  { poll, isWritten }: Vote,
+  { t, outcomes, isForOutsiders }: DecisionWording,
+): string[] {
   if (!poll.decision) return []
   const { census, barred } = poll.decision
-  const barredText =
-    reader === 'public' ? outcomes('barred', { n: barred.length }) : t('barred', { names: t.list(barred) })
+  const barredText = isForOutsiders
+    ? outcomes('barred', { n: barred.length })
+    : t('barred', { names: t.list(barred) })
   return [
     ...(census.class ? [t('ofClass', { name: census.class.name })] : []),
     ...(barred.length > 0 ? [barredText] : []),
@@ -59,9 +63,9 @@ function rivalRemarks(vote: Vote, { t }: DecisionWording): string[] {
   return hasLosers ? [t('declared.among', { names: t.list(names) })] : []
 }
 
-function demandRemarks({ poll: { demands } }: Vote, { t, reader }: DecisionWording): string[] {
+function demandRemarks({ poll: { demands } }: Vote, { t, isForOutsiders }: DecisionWording): string[] {
   if (!demands) return []
-  if (reader === 'public') return [reasonTexts(t.language)('demanded')]
+  if (isForOutsiders) return [reasonTexts(t.language)('demanded')]
   return [t('declared.demanded', { names: t.list(demands.map(({ name }) => name)) })]
 }
 
@@ -81,9 +85,9 @@ function laterRemarks(vote: Vote, { t, outcomes }: DecisionWording): string[] {
 function annulmentRemarks(vote: Vote, wording: DecisionWording): string[] {
   const { annulled } = vote.poll
   if (!annulled) return []
-  const { outcomes, reader } = wording
+  const { outcomes, isForOutsiders } = wording
   const was = outcomes('void', { outcome: countedOutcomeText(vote, wording) })
-  return annulled.replacedBy || reader === 'public' ? [was] : [outcomes('annulledBy', annulled), was]
+  return annulled.replacedBy || isForOutsiders ? [was] : [outcomes('annulledBy', annulled), was]
 }
 
 /** A vote that repeats an erased run-off decides nothing. */

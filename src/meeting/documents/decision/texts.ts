@@ -9,8 +9,8 @@ import { formatsOf } from '../record/formats.ts'
 
 export const outcomeTexts = catalogue('outcomes', english)
 
-/** The public learns no voter's name, and nothing that an officer has typed about voters. */
-export type Reader = 'member' | 'public'
+/** All but members are outsiders. The reader of an `extract` learns what officers did, and the public only a warning's lead. */
+export type Reader = 'member' | 'extract' | 'public'
 
 /** For whom, and in which language, the decisions of one meeting are worded. */
 export type DecisionWording = Wording &
@@ -18,5 +18,12 @@ export type DecisionWording = Wording &
 
 export function decisionWording(facts: MinutesFacts, language: Language, reader: Reader): DecisionWording {
   const t = minutesTexts(language)
-  return { facts, reader, t, times: timesOf(facts, formatsOf(t)), outcomes: outcomeTexts(language) }
+  return {
+    facts,
+    reader,
+    isForOutsiders: reader !== 'member',
+    t,
+    times: timesOf(facts, formatsOf(t)),
+    outcomes: outcomeTexts(language),
+  }
 }

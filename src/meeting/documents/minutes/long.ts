@@ -129,7 +129,8 @@ export function longSections(long: LongFacts, wording: Wording): Block[] {
   ]
 }
 
-export const incidentWording = ({ t, times }: Wording): IncidentWording => ({
+export const incidentWording = ({ t, times, isForOutsiders = false }: Wording): IncidentWording => ({
+  isForOutsiders,
   t: incidentTexts(t.language),
   time: times.moment,
   end: times.end,

@@ -7,7 +7,7 @@ export const minutesTexts = catalogue('minutes', english)
 
 export type MinutesTexts = Texts<typeof english>
 
-/** How one set of minutes is put into one language. */
-export type Wording = Readonly<{ t: MinutesTexts; times: Times }>
+/** How one set of minutes is put into one language. For outsiders, no note names a voter or gives an officer's reason. */
+export type Wording = Readonly<{ t: MinutesTexts; times: Times; isForOutsiders?: boolean }>
 
 export { reasonTexts } from '../../voting/reason-texts.ts'

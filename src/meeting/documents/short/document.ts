@@ -20,15 +20,15 @@ function shortDocument(
   t: MinutesTexts,
   { persons = [], withAttendance }: Printing,
 ): Printed {
-  const wording = shortWording(minutes, t.language)
+  const wording = shortWording(minutes, t.language, 'member')
   const { facts, votes } = wording
   const papers = (facts.papers ?? []).filter(({ item }) => item === null).map(({ name }) => name)
   const blocks = [
     ...invalidity(minutes, t),
-    ...headBlocks(votes, wording, false),
+    ...headBlocks(votes, wording),
     ...typed(facts.long?.text ?? ''),
     ...asides(papers.length > 0 ? [t('labelled', { label: t('attached'), text: papers.join(', ') })] : []),
-    ...itemBlocks(entriesOf(facts, votes), wording, false),
+    ...itemBlocks(entriesOf(facts, votes), wording),
     ...particulars(votes, persons, t),
     ...laterBlocks(minutes, wording),
     ...closing(warningReader(facts).closingRemarks(facts, wording)),

@@ -47,9 +47,9 @@ function bodyOf(minutes: Minutes, { items, persons }: Excerpt, wording: ShortWor
   const entries = entriesOf(facts, wording.votes).filter(isChosen)
   const votes = votesAmong(entries)
   return [
-    ...headBlocks(votes, wording, true),
+    ...headBlocks(votes, wording),
     ...typed(facts.long?.text ?? ''),
-    ...itemBlocks(entries, wording, true),
+    ...itemBlocks(entries, wording),
     ...particulars(votes, persons, t),
     ...laterBlocks(minutes, wording),
     // An outcome without figures gets no note, so the reader needs this to know of touched votes.
@@ -69,7 +69,7 @@ export function extractOf(
 ): { printed: Printed; file: ExtractFile } {
   const { facts, text, notes } = minutes
   const { signer, checkAt } = excerpt
-  const wording = shortWording(minutes, t.language)
+  const wording = shortWording(minutes, t.language, 'extract')
   const body = {
     above: letterheadOf(wording),
     title: t('extract'),

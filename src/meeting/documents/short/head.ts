@@ -54,9 +54,10 @@ function longTexts(long: LongFacts, wording: ShortWording): string[] {
 }
 
 /** `votes` are those that the document prints. */
-export function headBlocks(votes: readonly Vote[], wording: ShortWording, isExtract: boolean): Block[] {
+export function headBlocks(votes: readonly Vote[], wording: ShortWording): Block[] {
   const { facts, t } = wording
   const { long } = facts
+  const isExtract = wording.reader === 'extract'
   const inCharge: Block[] = [{ type: 'runOn', rows: [[t('role.inCharge'), facts.chairs.join(', ')]] }]
   const sentences = long
     ? longTexts(long, wording)

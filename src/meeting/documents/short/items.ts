@@ -144,14 +144,13 @@ function endBlocks(item: MinutesItem, { facts, votes, t }: ShortWording): Block[
 export const votesAmong = (entries: readonly Entry[]): Vote[] =>
   entries.flatMap((entry) => (entry.type === 'vote' ? entry.vote : []))
 
-export function itemBlocks(entries: readonly Entry[], wording: ShortWording, isExtract: boolean): Block[] {
+export function itemBlocks(entries: readonly Entry[], wording: ShortWording): Block[] {
   const { facts, votes, t, short } = wording
   const printed = votesAmong(entries)
   const terms = {
     usualManner: usualManner(printed),
     hasManyDeclarations: hasManyDeclarations(printed),
     commonWarnings: warningReader(facts).warningsAtAll(facts, printed, wording),
-    isExtract,
   }
   const headed = new Set<MinutesItem | undefined>()
 

@@ -4,7 +4,7 @@ import type { Language } from '../../../texts/languages.ts'
 import type { Texts } from '../../../texts/texts.ts'
 import type { Minutes } from '../../minutes/facts.ts'
 import { printedFacts } from '../../minutes/versions.ts'
-import { type DecisionWording, decisionWording } from '../decision/texts.ts'
+import { type DecisionWording, decisionWording, type Reader } from '../decision/texts.ts'
 import { type Vote, votesOf } from '../minutes/votes.ts'
 
 const shortTexts = catalogue('short', english)
@@ -13,7 +13,7 @@ const shortTexts = catalogue('short', english)
 export type ShortWording = DecisionWording &
   Readonly<{ votes: readonly Vote[]; short: Texts<typeof english> }>
 
-export function shortWording(minutes: Minutes, language: Language): ShortWording {
+export function shortWording(minutes: Minutes, language: Language, reader: Reader): ShortWording {
   const facts = printedFacts(minutes)
-  return { ...decisionWording(facts, language, 'member'), votes: votesOf(facts), short: shortTexts(language) }
+  return { ...decisionWording(facts, language, reader), votes: votesOf(facts), short: shortTexts(language) }
 }

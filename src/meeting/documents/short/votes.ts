@@ -23,7 +23,6 @@ export type VotePrinting = Readonly<{
   commonWarnings: readonly Warning[]
   /** Set if the heading says that the item was not announced. */
   isMarked: boolean
-  isExtract: boolean
 }>
 
 /** The presets whose law wants the minutes to name those who voted against, or abstained: in France article 17 of the decree of 1967. */
@@ -100,7 +99,7 @@ export function voteBlocks(vote: Vote, wording: ShortWording, printing: VotePrin
   const details = [
     figuresOf(vote, result.figures, wording, printing),
     remarks.filter((remark) => !printing.isMarked || remark !== t('late.words')).join(' '),
-    ...(printing.isExtract ? [] : opponentTexts(vote, wording)),
+    ...(wording.reader === 'extract' ? [] : opponentTexts(vote, wording)),
   ].filter(Boolean)
   const isAccepted = decision.outcome.declared?.result === 'accepted' && words === '' && details.length === 0
   return [

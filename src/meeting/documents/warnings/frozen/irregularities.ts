@@ -18,6 +18,8 @@ const incidentTexts = catalogue('incidents', incidentsInEnglish)
 
 const maxPassages = 3
 
+const namingVoters: ReadonlySet<Irregularity['lead']> = new Set(['voters', 'listedTwice'])
+
 function concerns(
   { title, item, number, only }: Irregularity,
   facts: MinutesFacts,
@@ -41,13 +43,16 @@ function changeText(change: Passage, t: WarningTexts): string {
   return [...sentences, ...(n > 0 ? [t('changed.more', { n })] : [])].join(' ')
 }
 
-function detailOf(incident: Incident, { change }: Irregularity, { t, times }: Wording): string {
+function detailOf(incident: Incident, { lead, change }: Irregularity, wording: Wording): string {
+  const { t, times, isForOutsiders = false } = wording
+  if (isForOutsiders && namingVoters.has(lead)) return ''
   if (change !== undefined) return change ? changeText(change, warningTexts(t.language)) : ''
   return incidentText(incident, {
     t: incidentTexts(t.language),
     time: times.moment,
     end: times.end,
     day: (day) => day,
+    isForOutsiders,
   })
 }
 

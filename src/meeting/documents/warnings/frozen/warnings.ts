@@ -17,6 +17,11 @@ export { couldReplacedVotesDecide } from './weigh.ts'
 /** A note names so many members in each sentence, and counts the others. */
 const namesInNote = 10
 
+/** An officer who has made themselves a proxy is still named, as the one who acted. */
+function withoutReasonOrHolder({ reason: _reason, holder, ...touch }: Touch): Touch {
+  return holder !== undefined && holder === touch.by ? { ...touch, holder } : touch
+}
+
 /** The notes that stand at one decision, wherever it is printed. A vote without an outcome has none. */
 export function warningsAt(facts: MinutesFacts, vote: Vote, wording: Wording): Warning[] {
   if (!vote.poll.decision?.outcome) return []
@@ -27,7 +32,10 @@ export function warningsAt(facts: MinutesFacts, vote: Vote, wording: Wording): W
   const always = irregularitiesAt(facts, vote.poll, wording)
   const found = weigh(facts, vote)
   if (!found) return always
-  const detail = actSentences(found.touches, facts, t, namesInNote).join(' ')
+  const sentences = wording.isForOutsiders
+    ? actSentences(found.touches.map(withoutReasonOrHolder), facts, t, 0)
+    : actSentences(found.touches, facts, t, namesInNote)
+  const detail = sentences.join(' ')
   return [{ lead: doubtText(found.doubt, found.touches, t), detail }, ...always]
 }
 

@@ -317,6 +317,8 @@ const migrations: Migrations = {
   129: 'update plenum.minutes set is_listed = false',
   130: undoneCheckIns,
   131: hallTotalsColumn,
+  // 0.5.0 listed these with warnings that nobody had approved.
+  137: 'update plenum.minutes set is_listed = false where was_approved_in_full',
 }
 
 const site: ForeignTables = {

@@ -1414,6 +1414,14 @@ CREATE TABLE plenum.minutes_pass (
   FOREIGN KEY (meeting_id) REFERENCES plenum.shared_minutes(meeting_id) ON DELETE CASCADE
 );
 
+CREATE TABLE plenum.namesake (
+  member_id integer NOT NULL,
+  other_id integer NOT NULL,
+  PRIMARY KEY (member_id, other_id),
+  FOREIGN KEY (member_id) REFERENCES plenum.member(member_id) ON DELETE CASCADE,
+  FOREIGN KEY (other_id) REFERENCES plenum.member(member_id) ON DELETE CASCADE
+);
+
 CREATE TABLE plenum.notice (
   meeting_id bigint NOT NULL,
   version integer NOT NULL,

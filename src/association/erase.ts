@@ -42,6 +42,7 @@ export const personalTables = [
   'plenum.lockout',
   'plenum.sign_in',
   'plenum.site_member',
+  'plenum.namesake',
 ]
 
 const memberColumns = ['member_id', 'principal_id', 'holder_id']

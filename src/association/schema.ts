@@ -19,7 +19,14 @@ import { noteBackup } from './link-log.ts'
 import { isOwn, rememberedUrl } from './settings.ts'
 import { mailLimits, mailRefusals, organisersMail } from './mail/schema.ts'
 import { votesAsUses } from '../secretariat/link-use.ts'
-import { accountColumn, boardColumn, groupTables, importTables, leftOutTable } from './members/schema.ts'
+import {
+  accountColumn,
+  boardColumn,
+  groupTables,
+  importTables,
+  leftOutTable,
+  namesakeTable,
+} from './members/schema.ts'
 import { printable } from '../edge/text/printable.ts'
 import { bindingTables, providerHealthColumns, signInTables } from './sign-in/schema.ts'
 
@@ -343,6 +350,7 @@ export const associationSchema: DoorSchema = {
     111: signInTables,
     114: providerHealthColumns,
     135: bindingTables,
+    138: namesakeTable,
     115: leftOutTable,
     132: boardColumn,
     122: `

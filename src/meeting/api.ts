@@ -123,7 +123,7 @@ export {
 } from './preparation/scheduling.ts'
 export { settleMeeting } from './preparation/settle.ts'
 export { type MemberColumns, readMeetingData, readMemberRows } from './store/member-data.ts'
-export { recordListedTwice } from './long/listed-twice.ts'
+export { holdVotesOf, recordListedTwice } from './long/listed-twice.ts'
 export { nominatedMembers, readRecordUses } from './store/record-uses.ts'
 export { countTurnout, hasVoted, hasVotedBefore, readVoterIds } from './store/turnout.ts'
 export { formTextsIn } from './voting/form-texts.ts'

@@ -38,6 +38,7 @@ import {
   readStoredSample,
   updateMembers,
 } from '../members/store.ts'
+import { refuseTwin } from '../members/stored-twins.ts'
 import { memberTable } from '../members/table.ts'
 import { groupsIn } from '../list/groups.ts'
 import { groupLimits } from '../../secretariat/group-data.ts'
@@ -75,13 +76,13 @@ export const MemberFields = v.object({
   isVoteless: v.optional(v.boolean()),
 })
 
-const JoinedRowFields = v.object({
-  ...v.pick(MemberFields, ['entitled', 'isVoteless']).entries,
-  left: v.nullish(Day),
-  row: v.pipe(v.number(), v.safeInteger()),
+const NewMemberFields = v.object({
+  ...MemberFields.entries,
+  /** With this, a member who looks like a stored one is refused, unless that one is named here as another person. */
+  differsFrom: v.optional(v.pipe(v.array(v.pipe(v.number(), v.safeInteger())), v.maxLength(limits.members))),
 })
 
-const ListedFields = v.object({
+const RowFields = v.object({
   ...v.partial(MemberFields, ['number', 'email', 'weight', 'left']).entries,
   groups: v.nullish(
     v.pipe(
@@ -91,8 +92,12 @@ const ListedFields = v.object({
   ),
   isPresumed: v.optional(v.boolean()),
   isJoiningVague: v.optional(v.boolean()),
-  joinedRows: v.optional(v.pipe(v.array(JoinedRowFields), v.maxLength(limits.members))),
   row: v.pipe(v.number(), v.safeInteger()),
+})
+
+const ListedFields = v.object({
+  ...RowFields.entries,
+  joinedRows: v.optional(v.pipe(v.array(v.partial(RowFields, ['name'])), v.maxLength(limits.members))),
 })
 
 const ImportFields = v.object({
@@ -197,15 +202,17 @@ export const memberRoutes = [
   route({
     method: 'POST',
     path: '/members',
-    summary: 'Adds a member.',
+    summary:
+      'Adds a member. With `differsFrom`, it refuses one who looks like a member whose id is not in there.',
     allows: wholeAssociation,
     log: 'memberAdded',
-    body: MemberFields,
-    async handle({ transaction, caller, body: member }) {
+    body: NewMemberFields,
+    async handle({ transaction, caller, body: { differsFrom, ...member } }) {
       const [id] = await transaction(async (tx) => {
         await refuseTakenNumber(tx, member.number, 0)
         await refuseTakenAccount(tx, member.account, 0)
         const ids = await addMembers(tx, [{ ...member, leftOn: member.left }])
+        if (differsFrom) for (const id of ids) await refuseTwin(tx, id, differsFrom)
         await giveKeys(tx, caller.name, { members: ids })
         return ids
       })
@@ -256,10 +263,11 @@ export const memberRoutes = [
     maxBytes: maxImportBytes,
     guardsAdvance: true,
     async handle({ sql, transaction, caller, body }) {
+      const request = { ...body, joinsTwins: true }
       try {
-        if (body.stamp === undefined) return previewOf(await planOf(sql, body))
+        if (body.stamp === undefined) return previewOf(await planOf(sql, request))
         return await transaction(async (tx) => {
-          const made = await importList(tx, body, caller.name)
+          const made = await importList(tx, request, caller.name)
           if (!made.isMade) throw new ListError('answerDoubts')
           if (body.choices) {
             await storeImportChoices(tx, body.choices)

@@ -18,6 +18,7 @@ import { organiserRoutes } from './organisers.ts'
 import { paperRoutes } from './papers.ts'
 import { publishingRoutes } from './publishing.ts'
 import { tokenRoutes } from './tokens.ts'
+import { twinRoutes } from './twins.ts'
 
 /** The routes below /organise/api. */
 export const organiserTable = [
@@ -25,6 +26,7 @@ export const organiserTable = [
   ...legalRoutes,
   ...homeRoutes,
   ...memberRoutes,
+  ...twinRoutes,
   ...accountRoutes,
   ...groupRoutes,
   ...invitationRoutes,

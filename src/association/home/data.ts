@@ -46,6 +46,7 @@ const kinds = {
   importFailed: { isMailed: true, isAboutMembers: true },
   importUndid: { place: 'activity', isMailed: true, isAboutMembers: true },
   importAsks: { place: 'members', isMailed: true, isAboutMembers: true },
+  twins: { place: 'members', isAboutMembers: true },
   activity: { place: 'activity' },
   reworded: { place: 'meeting/ID' },
   noChair: { place: 'meeting/ID/change' },

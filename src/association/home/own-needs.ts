@@ -6,6 +6,7 @@ import type { ActivityActor } from '../../secretariat/activity/record.ts'
 import { actsOnHome } from '../activity/tell.ts'
 import { activityTextsIn } from '../../secretariat/activity/field-words.ts'
 import { actorName } from '../activity/words.ts'
+import { findTwinNeeds } from '../members/stored-twins.ts'
 import { readSettings } from '../settings.ts'
 import { inOrder, type Need, needKinds } from './data.ts'
 import { findNewBoard } from './new-board.ts'
@@ -60,6 +61,7 @@ export async function findNeedsOf(
     ...letters,
     ...uninvited,
     ...(await findReworded(deps.sql)),
+    ...(await findTwinNeeds(deps.sql)),
     ...(await findNewBoard(deps.sql)),
   ]
   const covered = await keepCovered(deps.sql, organiser, all, ({ meeting }) => meeting)

@@ -11,7 +11,7 @@ import { touchedLines } from '../members/touched.ts'
 import { todayIn } from '../list/dates.ts'
 import { ListError } from '../list/remark.ts'
 import { type Listed, roles } from '../list/types.ts'
-import { planLines, remarkLine } from '../members/report.ts'
+import { planLines, remarkLine, twinLines } from '../members/report.ts'
 import { importList, type PlannedImport, planOf, readMembers } from '../members/store.ts'
 import { mailingNewLinks } from '../mail/queue.ts'
 import { gapLines, readSite, requireFewGone } from '../members/site.ts'
@@ -108,6 +108,7 @@ async function tryImport(sql: Sql, asked: Asked): Promise<ImportOutcome> {
         : clearImportNotices(sql, 'importAsks'))
     const excess = tooManyGone(rights, asked.maxGone, '-max-gone')
     if (excess) lines.push(`note: The import would be refused: ${excess}.`)
+    for (const line of twinLines(plan)) lines.push(`note: ${line}.`)
     for (const { before } of [...plan.changed, ...plan.gone])
       if (undone.includes(before.id))
         lines.push(`note: An organiser's correction of ${printable(before.name)} is undone.`)
@@ -140,7 +141,7 @@ export const importCommand = onOwnDatabase<Asked>({
   name: 'import',
   args: 'FILE',
   help: 'import a list of members (-dry-run)',
-  manual: `Reads a list of members from an xlsx or CSV file, a voters.yaml or a bulleted list of accounts, or from standard input if FILE is -, and prints the columns that it used and who is new, changed, gone or doubtful. Those who are gone are no longer invited, unless -add is given. The import is whole or not at all; with -dry-run nothing is changed. While a row is doubtful nothing is imported: -same ROWS and -different ROWS say whether those rows are the members whom they resemble. Unused columns of dates, shares or few values are left out with a question, which -columns answers. One person in several rows is one member. Dates that can be read in two ways get a question too. Of several possible readings it takes the one that agrees with the stored members. With -remembered the columns and values are read as an organiser last chose on the page. With -max-gone 20 or -max-gone 10% nothing is imported if more members would lose their vote or be gone. Organisers see on their first page if an import fails, or undoes a correction of theirs. What it has guessed can be corrected: -sheet NAME; -header ROW or -header none; -columns with a word for each column (skip, ${roles.join(', ')}); -dates dmy, mdy or ymd; -decimal comma or point; -votes and -no-vote with the statuses or groups that give a vote or none, and -left with those of people who have left; -member ROWS and -no-member ROWS for rows that are members or not, and -no-member hidden for all that a workbook hides. With -site DBURL in place of FILE it reads the paid-up members of a pgeu-system database, whose user ids are their numbers and rows; an id that was imported before is the same member. It then imports nothing if there are none, or if more than a tenth are gone before their last day, unless -goneknown is given; and it exits with 1 after the import while a voter lacks an address or a day of joining.`,
+  manual: `Reads a list of members from an xlsx or CSV file, a voters.yaml or a bulleted list of accounts, or from standard input if FILE is -, and prints the columns that it used and who is new, changed, gone or doubtful. Those who are gone are no longer invited, unless -add is given. The import is whole or not at all; with -dry-run nothing is changed. While a row is doubtful nothing is imported: -same ROWS and -different ROWS say whether those rows are the members whom they resemble. Unused columns of dates, shares or few values are left out with a question, which -columns answers. One person in several rows is one member, but members who are stored already are never joined. Dates that can be read in two ways get a question too. Of several possible readings it takes the one that agrees with the stored members. With -remembered the columns and values are read as an organiser last chose on the page. With -max-gone 20 or -max-gone 10% nothing is imported if more members would lose their vote or be gone. Organisers see on their first page if an import fails, or undoes a correction of theirs. What it has guessed can be corrected: -sheet NAME; -header ROW or -header none; -columns with a word for each column (skip, ${roles.join(', ')}); -dates dmy, mdy or ymd; -decimal comma or point; -votes and -no-vote with the statuses or groups that give a vote or none, and -left with those of people who have left; -member ROWS and -no-member ROWS for rows that are members or not, and -no-member hidden for all that a workbook hides. With -site DBURL in place of FILE it reads the paid-up members of a pgeu-system database, whose user ids are their numbers and rows; an id that was imported before is the same member. It then imports nothing if there are none, or if more than a tenth are gone before their last day, unless -goneknown is given; and it exits with 1 after the import while a voter lacks an address or a day of joining.`,
   flags,
   parse,
   run,

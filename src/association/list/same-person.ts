@@ -73,7 +73,7 @@ const ofBoth = ({ groups, joined, left }: Listed, later: Listed): Partial<Listed
   ...(later.left && (!left || left > later.left) && { left }),
 })
 
-const personalFields = [
+export const personalFields = [
   'number',
   'email',
   'account',
@@ -146,17 +146,9 @@ export function onePerPerson(listed: readonly Listed[], source: ListSource, note
     if (member.number) byNumber.set(member.number, person)
     index?.add(person, member)
   }
-  return people.map(({ member, rows }) => {
-    if (!rows) return member
-    const isIdentified = Boolean(member.number ?? member.account ?? member.born)
-    const joinedRows = rows.map(({ row, entitled, isVoteless = false, left }) => ({
-      row,
-      entitled,
-      isVoteless,
-      left,
-    }))
-    return { ...withRenewals(member, rows), ...(!isIdentified && { joinedRows }) }
-  })
+  return people.map(({ member, rows }) =>
+    rows ? { ...withRenewals(member, rows), joinedRows: rows } : member,
+  )
 }
 
 function sharingKey(members: readonly Listed[], keyOf: (member: Listed) => string): Listed[] {

@@ -176,17 +176,9 @@ export type ListSetup = Readonly<{ layout: Layout; choices: Choices }>
 export type ListSource = ListSetup &
   Readonly<{ sheet: Sheet; today: string; entries: readonly Entry[]; captions: ReadonlyMap<Entry, string> }>
 
-type JoinedRow = Readonly<{
+/** What a row says beside the name. A field is absent if the list has no such column; `row` counts from 1. */
+type ListedRow = Readonly<{
   row: number
-  entitled: boolean
-  isVoteless?: boolean | undefined
-  left?: string | null | undefined
-}>
-
-/** A member as a list has them. A field is absent if the list has no such column; `row` counts from 1. */
-export type Listed = Readonly<{
-  row: number
-  name: string
   number?: string | null | undefined
   email?: string | null | undefined
   account?: string | null | undefined
@@ -199,7 +191,10 @@ export type Listed = Readonly<{
   isPresumed?: boolean | undefined
   /** The list names only this year or month for their joining, so `joined` is today. An earlier day of this year stays stored. */
   isJoiningVague?: boolean | undefined
-  /** The rows that were joined, if only a name and an address say that they are one person. */
-  joinedRows?: readonly JoinedRow[] | undefined
 }> &
   SomeParticulars
+
+type JoinedRow = ListedRow & Readonly<{ name?: string | undefined }>
+
+/** A member as a list has them. `joinedRows` are their rows, if they have several. */
+export type Listed = ListedRow & Readonly<{ name: string; joinedRows?: readonly JoinedRow[] | undefined }>

@@ -13,6 +13,8 @@ export type ImportRequest = Readonly<{
   keepsOthers: boolean
   /** The numbers are a site's ids, so the same number is the same member. */
   hasStableIds?: boolean
+  /** Only an organiser who has seen the preview joins members who are stored twice. */
+  joinsTwins?: boolean
   /** The file's captions and sums, which are remembered for the next import. */
   leftOut?: readonly LeftOutRow[] | undefined
   stamp?: string | undefined

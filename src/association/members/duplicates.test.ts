@@ -4,6 +4,7 @@ import { column, fileOf, read, remarks, today } from '../../../test/support/list
 import { Random, seed } from '../../../test/support/random.ts'
 import { type Known, planImport } from './match.ts'
 import { compareRights } from './rights.ts'
+import { findTwins } from './twins.ts'
 
 const stored = (id: number, fields: Partial<Known>): Known => ({
   name: '',
@@ -16,8 +17,16 @@ const stored = (id: number, fields: Partial<Known>): Known => ({
   weight: fields.weight ?? '1',
 })
 
-const plan = (members: Known[], text: string, uses = new Map<number, number>()) =>
-  planImport(members, read(text).members, { answers: {}, keepsOthers: false, today, uses })
+const plan = (members: Known[], text: string, options = {}) =>
+  planImport(members, read(text).members, { answers: {}, keepsOthers: false, today, ...options })
+
+const changesOf = ({ added, changed, gone, freed, doubts }) => [
+  ...added,
+  ...changed,
+  ...gone,
+  ...freed,
+  ...doubts,
+]
 
 test('the same account, or the same name and address, is one member', () => {
   assert.deepEqual(column(fileOf('exports/account-twice.csv'), 'account'), [
@@ -81,7 +90,7 @@ test('equal rows stay two members if the stored ones have shares, or differ in w
   }
 })
 
-test('whichever rows were stored twice, each person keeps one vote, by the record in use', () => {
+test('whichever rows were stored twice, only joining leaves each person one vote, by the record in use', () => {
   const random = new Random(seed)
   const people = ['Ada', 'Bo', 'Cy', 'Di', 'Eva']
   for (let round = 0; round < 60; round++) {
@@ -95,9 +104,16 @@ test('whichever rows were stored twice, each person keeps one vote, by the recor
     const text = [headings, ...rows].join('\n')
     const before = rows.map((row, id) => stored(id, read(`${headings}\n${row}`).members[0] as Partial<Known>))
     const inUse = random.below(rows.length)
-    const first = plan(before, text, new Map([[inUse, 1]]))
+    assert.deepEqual(changesOf(plan(before, text)), [], text)
+    assert.equal(findTwins(before, () => false).length, people.length, text)
+
+    const first = plan(before, text, { joinsTwins: true, uses: new Map([[inUse, 1]]) })
     const { dropped, voters } = compareRights(before, first, today)
-    assert.deepEqual([first.doubts, first.added, dropped, voters], [[], [], 0, people.length], text)
+    assert.deepEqual(
+      [first.doubts, first.added, dropped, voters],
+      [[], [], people.length, people.length],
+      text,
+    )
 
     const changes = [...first.changed, ...first.gone, ...first.freed]
     const after = before.map((one) => changes.find((change) => change.before === one)?.after ?? one)
@@ -106,4 +122,53 @@ test('whichever rows were stored twice, each person keeps one vote, by the recor
     const next = plan(after, text)
     assert.deepEqual([next.unchanged, next.gone, next.doubts], [people.length, [], []], text)
   }
+})
+
+const bo = { name: 'Bo Lind', email: 'lind@x.org' }
+const [father, son] = [stored(1, { ...bo, joined: '1990-03-15' }), stored(2, { ...bo, joined: '2021-06-20' })]
+const listOf = (...rows: string[]): string =>
+  ['Name,Email,Joined,Status', ...rows.map((row) => `Bo Lind,lind@x.org,${row}`)].join('\n')
+const losersOf = ({ changed, gone }) =>
+  [...changed, ...gone].flatMap(({ after }) => (after.entitled ? [] : after.id))
+
+test('each twin follows its own row, in whichever order', () => {
+  assert.deepEqual(changesOf(plan([father, son], listOf('2021-06-20,Active', '1990-03-15,Active'))), [])
+  assert.deepEqual(losersOf(plan([father, son], listOf('2021-06-20,Resigned', '1990-03-15,Active'))), [2])
+})
+
+test('a twin without a row stays, gains no vote, and leaves with the person', () => {
+  assert.deepEqual(changesOf(plan([father, son], listOf('2021-06-20,Active'))), [])
+  const voteless = { ...father, entitled: false, isVoteless: true }
+  assert.deepEqual(changesOf(plan([voteless, son], listOf('2021-06-20,Active'))), [])
+  assert.equal(
+    compareRights([father, son], plan([father, son], listOf('2021-06-20,Resigned')), today).dropped,
+    2,
+  )
+})
+
+test('two people are never joined, and each needs a row', () => {
+  const options = { joinsTwins: true, areTwoPeople: () => true }
+  assert.deepEqual(
+    changesOf(plan([father, son], listOf('1990-03-15,Active', '2021-06-20,Active'), options)),
+    [],
+  )
+  assert.deepEqual(losersOf(plan([father, son], listOf('2021-06-20,Active'), options)), [1])
+})
+
+test('an entry that was joined does not return', () => {
+  const members = [{ ...father, entitled: false, isUnlisted: true }, son]
+  for (const text of [
+    'Name,Email\nBo Lind,lind@x.org',
+    'Name,Email\nBo Lind,lind@x.org\nBo Lind,lind@x.org',
+    'Name,Email,Votes\nBo Lind,lind@x.org,1',
+  ])
+    assert.deepEqual(changesOf(plan(members, text)), [], text)
+})
+
+test('those who differ from the first of their name can be twins of each other', () => {
+  const third = stored(3, bo)
+  assert.deepEqual(
+    findTwins([father, son, third], (one) => one === father),
+    [[son, third]],
+  )
 })

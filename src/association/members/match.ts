@@ -4,7 +4,8 @@ import { particularsIn } from '../list/particulars.ts'
 import type { Listed, Particulars } from '../list/types.ts'
 import { type KnownGroup, regrouping } from '../list/groups.ts'
 import { isNamedByAddress } from '../list/same-person.ts'
-import { type Pair, pairNamesakes, type RecordUses, takeDuplicates } from './duplicates.ts'
+import { type Pair, shareRows, takeDuplicates, takeNamesakes } from './duplicates.ts'
+import type { AreTwoPeople, RecordUses } from './twins.ts'
 
 /** A member as the association has them. */
 export type Member = Readonly<{
@@ -54,6 +55,8 @@ export type Plan = Readonly<{
   voteless: Member[]
   /** The ids of the unlisted whom this list has again, with a vote or without. */
   relisted: number[]
+  /** The further records of those who stay stored twice. */
+  twins: Member[]
   doubts: Doubt[]
   unchanged: number
 }>
@@ -114,6 +117,8 @@ export function planImport(
     today,
     groups = [],
     fromSite,
+    joinsTwins = false,
+    areTwoPeople = () => false,
     uses = new Map(),
   }: Readonly<{
     answers: Answers
@@ -122,11 +127,13 @@ export function planImport(
     groups?: KnownGroup[]
     /** The members whose number is their id at the site that the list comes from. */
     fromSite?: ReadonlySet<number> | undefined
+    joinsTwins?: boolean
+    areTwoPeople?: AreTwoPeople
     uses?: RecordUses
   }>,
 ): Plan {
   const [rows, others] = [new Set(list), new Set(members)]
-  const pairs: Pair[] = []
+  let pairs: Pair[] = []
   const doubts: Doubt[] = []
   const strangers: Listed[] = []
 
@@ -185,8 +192,10 @@ export function planImport(
   pair(emailOf, (listed, member, rivals) =>
     isNamedByAddress(listed) && rivals === 0 && !mayBeNamesake(listed, member) ? null : 'apart',
   )
-  const duplicates = takeDuplicates(pairs, others, uses)
-  for (const further of pairNamesakes(pairs, others)) pairs.push(further)
+  // A record that is not invited loses nothing, and must not return.
+  const mayJoin = (record: Known): boolean => joinsTwins || !isInvited(record)
+  const { duplicates, claims } = takeDuplicates(pairs, others, { mayJoin, areTwoPeople, uses })
+  pairs = shareRows(pairs, [...claims, ...takeNamesakes(pairs, others)], others)
   pair(numberOf, (listed, member) =>
     isAlike(listed, member) || (fromSite?.has(member.id) && answers[listed.row] !== false) ? null : 'number',
   )
@@ -224,6 +233,7 @@ export function planImport(
       .filter(({ after }, at) => !after.entitled && pairs[at]?.listed.entitled)
       .map(({ after }) => after),
     relisted: pairs.flatMap(({ member }) => (member.isUnlisted ? member.id : [])),
+    twins: claims.flatMap(({ member, isTwin }) => (isTwin ? member : [])),
     doubts: doubts.sort((a, b) => a.listed.row - b.listed.row),
     unchanged: changes.length - changed.length,
   }

@@ -25,6 +25,7 @@ export const associationColumns: MemberColumns = {
   'plenum.link_log': ['meeting_id', 'action', 'organiser', 'done_at'],
   'plenum.list_link': ['address', 'expires_at'],
   'plenum.member': 'It comes first in the file.',
+  'plenum.namesake': 'It names another member. The activity log has what the organiser said.',
   'plenum.post': 'A receipt tells when and how a member voted, and a waiting mail may have a held result.',
   'plenum.reading_pass': 'Its members are organisers at a desk.',
   'plenum.sign_in': 'It would tell an organiser when a member voted. Their own page shows it.',

@@ -180,7 +180,8 @@ export function planLines({ added, changed, gone, freed, voteless, doubts, uncha
 }
 
 /** It gives only names, as a program that sends a list may not be allowed to read the members. */
-export const duplicateLines = ({ gone }: Plan): string[] =>
-  gone.flatMap(({ before, duplicateOf }) =>
-    duplicateOf === undefined ? [] : `${printable(before.name)} ${t('storedTwice')}`,
+export const twinLines = ({ twins }: Plan): string[] =>
+  twins.map(
+    ({ name }) =>
+      `${printable(name)} may be stored twice; both entries stay until an organiser joins them under Members`,
   )

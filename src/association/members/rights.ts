@@ -22,13 +22,8 @@ type Names = { gaining: string[]; losing: string[] }
 export function compareRights(members: readonly Known[], plan: Plan, today: string): RightsChange {
   const vote: Names = { gaining: [], losing: [] }
   const groups = new Map<string, Names>()
-  // Nobody loses anything with their second record.
-  const duplicates = new Set(
-    plan.gone.flatMap(({ before, duplicateOf }) => (duplicateOf !== undefined ? before.id : [])),
-  )
-  const people = members.filter(({ id }) => !duplicates.has(id))
-  const counts = { members: people.filter((one) => isMember(one, today)).length, dropped: 0 }
   const membersBefore = members.filter((one) => isMember(one, today)).length
+  const counts = { members: membersBefore, dropped: 0 }
   const namesFor = (group: string): Names => {
     const names = groups.get(group) ?? { gaining: [], losing: [] }
     groups.set(group, names)
@@ -49,13 +44,12 @@ export function compareRights(members: readonly Known[], plan: Plan, today: stri
     for (const group of had) if (!has.includes(group)) namesFor(group).losing.push(after.name)
     for (const group of has) if (!had.includes(group)) namesFor(group).gaining.push(after.name)
   }
-  for (const { before, after, duplicateOf } of [...plan.changed, ...plan.gone, ...plan.freed])
-    if (duplicateOf === undefined) compare(before, after)
+  for (const { before, after } of [...plan.changed, ...plan.gone, ...plan.freed]) compare(before, after)
   for (const added of plan.added) compare(null, added)
   return {
     ...counts,
     membersBefore,
-    voters: people.filter((one) => mayVote(one, today)).length + vote.gaining.length - vote.losing.length,
+    voters: members.filter((one) => mayVote(one, today)).length + vote.gaining.length - vote.losing.length,
     gaining: someOf(vote.gaining),
     losing: someOf(vote.losing),
     groups: Array.from(groups, ([name, { gaining, losing }]) => ({

@@ -132,3 +132,11 @@ export const boardColumn = `
   alter table plenum.member_group add is_board boolean not null default false;
   update plenum.member_group set is_board = true where id = 1;
   create unique index member_group_board on plenum.member_group (is_board) where is_board`
+
+export const namesakeTable = `
+  -- Two members who look like one person, and of whom an organiser has said that they are two.
+  create table plenum.namesake (
+    member_id integer not null references plenum.member on delete cascade,
+    other_id integer not null references plenum.member on delete cascade,
+    primary key (member_id, other_id)
+  )`

@@ -17,6 +17,7 @@ import type { Found, ImportRequest, RightsChange } from './data.ts'
 import { limits, ListError } from '../list/remark.ts'
 import { isInvited, type Known, type Plan, planImport } from './match.ts'
 import { joinedRecords } from './duplicates.ts'
+import { moveNamesakes, readNamesakes } from './namesakes.ts'
 import { compareRights } from './rights.ts'
 import { readGroupNames, type Regrouped, storeListedGroups, requirePlannableGroups } from './groups.ts'
 import { confirmSiteIds, readSiteMembers } from './site-ids.ts'
@@ -36,6 +37,9 @@ export const readMembers = async (sql: ISql): Promise<Known[]> =>
 
 export const readMembersFrom = async (sql: ISql, first: number, limit: number): Promise<Known[]> =>
   await sql<Known[]>`select * from (${members(sql)}) m where id >= ${first} order by id limit ${limit}`
+
+export const readMembersById = async (sql: ISql, ids: readonly number[]): Promise<Known[]> =>
+  await sql<Known[]>`${members(sql)} where m.member_id = any(${ids}::int[]) order by id`
 
 export const readMember = async (sql: ISql, id: number): Promise<Known | undefined> =>
   (await sql<Known[]>`${members(sql)} where m.member_id = ${id}`)[0]
@@ -132,7 +136,8 @@ export async function planOf(sql: ISql, request: ImportRequest): Promise<Planned
   const before = await readMembers(sql)
   const today = todayIn((await readSettings(sql)).zone)
   const fromSite = request.hasStableIds ? await readSiteMembers(sql) : undefined
-  const options = { ...request, today, fromSite, groups: await readGroupNames(sql) }
+  const areTwoPeople = await readNamesakes(sql)
+  const options = { ...request, today, fromSite, areTwoPeople, groups: await readGroupNames(sql) }
   let plan = planImport(before, request.members, options)
   if (plan.gone.some(({ duplicateOf }) => duplicateOf !== undefined))
     plan = planImport(before, request.members, { ...options, uses: await readRecordUses(sql) })
@@ -150,6 +155,43 @@ export async function planOf(sql: ISql, request: ImportRequest): Promise<Planned
 /** One statement's worth, which keeps the memory of a large import small. */
 const batch = 5000
 
+/** Stores a plan, with all that follows for groups, links and open votes. The caller has locked the list. */
+export async function storeChanges(
+  tx: ISql,
+  plan: Pick<Plan, 'changed' | 'gone'> & Partial<Plan>,
+  organiser: Actor,
+): Promise<void> {
+  const { added: newcomers = [], freed = [], relisted = [] } = plan
+  const changed = [...plan.changed, ...plan.gone, ...freed].map(({ after }) => after)
+  const concerned = [...relisted]
+  for (let at = 0; at < changed.length; at += batch)
+    concerned.push(...(await updateMembers(tx, changed.slice(at, at + batch), organiser)))
+  await tx`update plenum.member set is_unlisted = false where member_id = any(${relisted}::int[])`
+  const regrouped: Regrouped[] = plan.changed.flatMap(({ before, after }) =>
+    before.groups === after.groups ? [] : after,
+  )
+  for (let at = 0; at < newcomers.length; at += batch) {
+    const added = newcomers.slice(at, at + batch)
+    const ids = await addMembers(
+      tx,
+      added.map(({ number = null, email = null, left = null, weight = '1', ...rest }) => ({
+        ...rest,
+        number,
+        email,
+        leftOn: left,
+        weight,
+      })),
+    )
+    concerned.push(...ids)
+    regrouped.push(...ids.map((id, n) => ({ id, groups: added[n]?.groups })).filter(({ groups }) => groups))
+  }
+  await storeListedGroups(tx, regrouped)
+  for (const { before, duplicateOf } of plan.gone)
+    if (duplicateOf !== undefined) await moveNamesakes(tx, before.id, duplicateOf)
+  await giveKeys(tx, organiser, { members: concerned })
+  await recordListedTwice(tx, joinedRecords(plan))
+}
+
 /**
  * Imports a list in the transaction `tx`, unless a doubt is open.
  *
@@ -165,33 +207,8 @@ export async function importList(
   const { plan, stamp } = planned
   if ((request.stamp ?? stamp) !== stamp) throw new ListError('changedMeanwhile')
   if (plan.doubts.some(({ isSame }) => isSame === null)) return { ...planned, isMade: false }
-  const changed = [...plan.changed, ...plan.gone, ...plan.freed].map(({ after }) => after)
-  const concerned = [...plan.relisted]
-  for (let at = 0; at < changed.length; at += batch)
-    concerned.push(...(await updateMembers(tx, changed.slice(at, at + batch), organiser)))
-  await tx`update plenum.member set is_unlisted = false where member_id = any(${plan.relisted}::int[])`
-  const regrouped: Regrouped[] = plan.changed.flatMap(({ before, after }) =>
-    before.groups === after.groups ? [] : after,
-  )
-  for (let at = 0; at < plan.added.length; at += batch) {
-    const added = plan.added.slice(at, at + batch)
-    const ids = await addMembers(
-      tx,
-      added.map(({ number = null, email = null, left = null, weight = '1', ...rest }) => ({
-        ...rest,
-        number,
-        email,
-        leftOn: left,
-        weight,
-      })),
-    )
-    concerned.push(...ids)
-    regrouped.push(...ids.map((id, n) => ({ id, groups: added[n]?.groups })).filter(({ groups }) => groups))
-  }
-  await storeListedGroups(tx, regrouped)
+  await storeChanges(tx, plan, organiser)
   if (request.leftOut) await storeLeftOutRows(tx, request.leftOut, request.keepsOthers)
   if (request.hasStableIds) await confirmSiteIds(tx, request.members)
-  await giveKeys(tx, organiser, { members: concerned })
-  await recordListedTwice(tx, joinedRecords(plan))
   return { ...planned, isMade: true }
 }

@@ -175,8 +175,9 @@ export const incidentKinds = {
   sharedLinkAnswer: kind<Member>({ ...toConcerned, keepsFormat: true }),
   sharedLinkBallot: kind<object>({ keepsFormat: true }),
   // `entries` are the ids of one person on the voting list. `member` is one of them.
+  // With `isJoined` an organiser has joined them. Without, an import of 0.5.0 has.
   // It holds no count, as an organiser can cause it, and could then call off a vote that has ended.
-  listedTwice: kind<Member & { entries: number[] }>({
+  listedTwice: kind<Member & { entries: number[]; isJoined?: true }>({
     shown: 'concerned',
     mailed: ['concerned', 'chairs'],
     keepsFormat: true,

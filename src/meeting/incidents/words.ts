@@ -39,6 +39,7 @@ function valuesOf(incident: Happening, { t, time, end, day, isForOutsiders }: In
 /** What the term `oneOffice` does has no officer and no typed reason. */
 function keyOf(incident: Happening, { isForOutsiders }: IncidentWording): keyof typeof english {
   if (incident.type === 'notice' && isForOutsiders) return 'notice.withheld'
+  if ('isJoined' in incident) return 'listedTwice.joined'
   if ('gaps' in incident) return 'providerDown.atTimes'
   if (!('successors' in incident)) return incident.type
   if (incident.cause === 'otherOffice') return `${incident.type}.otherOffice`

@@ -1,4 +1,4 @@
-// An import can find that two voters of an open vote are one person. It takes no vote away: an officer has to do that.
+// An organiser can find that two voters of an open vote are one person. It takes no vote away: an officer has to do that.
 import type { ISql } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
 import { countingEntries } from '../incidents/kinds.ts'
@@ -7,13 +7,19 @@ import type { MemberId } from '../model/member.ts'
 import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import { phasesWith } from '../voting/phase-kinds.ts'
 
+/** Locks the open votes that have one of these members, and returns them. */
+export async function holdVotesOf(tx: ISql, members: readonly MemberId[]): Promise<number[]> {
+  const votes = await tx<{ meeting: number }[]>`
+    select distinct meeting_id::int meeting from plenum.long_vote join plenum.roll using (meeting_id)
+    where phase in ${phasesWith(tx, 'awaitsCount')} and member_id = any(${members}::bigint[]) order by 1`
+  for (const { meeting } of votes) await holdMeetingWrites(tx, meeting)
+  return votes.map(({ meeting }) => meeting)
+}
+
 /** Records it in each vote that has several entries of one of these people. The main entry is one that has voted, or else the first. */
 export async function recordListedTwice(tx: ISql, people: readonly MemberId[][]): Promise<void> {
   if (people.length === 0) return
-  const votes = await tx<{ meeting: number }[]>`
-    select meeting_id::int meeting from plenum.long_vote where phase in ${phasesWith(tx, 'awaitsCount')} order by 1`
-  for (const { meeting } of votes) {
-    await holdMeetingWrites(tx, meeting)
+  for (const meeting of await holdVotesOf(tx, people.flat())) {
     // The vote may have closed while this waited for the lock.
     const voters = await tx<{ member: MemberId; name: string; hasVoted: boolean }[]>`
       select member_id::int member, name, (meeting_id, member_id) in (
@@ -34,6 +40,7 @@ export async function recordListedTwice(tx: ISql, people: readonly MemberId[][])
         member: main.member,
         name: [...names].join(' / '),
         entries: entries.map(({ member }) => member),
+        isJoined: true,
       })
     }
   }

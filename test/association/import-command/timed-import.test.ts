@@ -175,16 +175,13 @@ test('organisers are asked when stored shares overrule the decimal mark or the c
   }
 })
 
-test('a chair who is stored twice keeps the record that chairs, and -max-gone does not count the other', async () => {
+test('an unchanged list takes no vote from twins, and -max-gone counts each of them', async () => {
   await assertImport('eligible_voters:\n- no\n- null', 0, /^new: no\nnew: null$/m)
   const kim = { name: 'Kim Aho', email: 'kim@example.org' }
-  const [, chair] = await club.addMembers([kim, kim])
-  await club.schedule(chair)
-  const list = 'Name,Email,GitHub\n,,no\n,,@null\nKim Aho,kim@example.org,\nKim Aho,kim@example.org,'
-  await assertImport(list, 0, /^gone: Kim Aho .* stored twice/m, '-max-gone', '0')
-  const { members } = await club.ok('GET', '/members?search=Kim')
-  assert.deepEqual(
-    members.flatMap(({ id, entitled }) => (entitled ? id : [])),
-    [chair],
-  )
+  await club.addMembers([kim, kim])
+  const others = 'Name,Email,GitHub\n,,no\n,,@null'
+  const list = `${others}\nKim Aho,kim@example.org,\nKim Aho,kim@example.org,`
+  await assertImport(list, 0, /^note: "Kim Aho" may be stored twice[^]* 0 gone/m, '-max-gone', '0')
+  assert.deepEqual(await counts(), [4, 4])
+  await assertImport(others, 1, /2 of 4 members would lose their vote/, '-max-gone', '1')
 })

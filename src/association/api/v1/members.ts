@@ -14,7 +14,7 @@ import { mailingNewLinks } from '../../mail/queue.ts'
 import { type ImportRequest, type Some, someOf } from '../../members/data.ts'
 import { clearImportNotices, leaveImportNotice, noteUndoneCorrections } from '../../members/import-notices.ts'
 import type { Change } from '../../members/match.ts'
-import { duplicateLines, remarkLine } from '../../members/report.ts'
+import { remarkLine, twinLines } from '../../members/report.ts'
 import { tooManyGone } from '../../members/rights.ts'
 import { importList, type PlannedImport, planOf } from '../../members/store.ts'
 import { touchedLines } from '../../members/touched.ts'
@@ -181,7 +181,7 @@ async function reportOf(
       resembles: member.name,
       by: sign,
     })),
-    warnings: [...(await readMeetingWarnings(sql, planned, program)), ...duplicateLines(plan)],
+    warnings: [...(await readMeetingWarnings(sql, planned, program)), ...twinLines(plan)],
     obstacle: obstacleTo(planned, doubts.length, list),
   }
 }

@@ -71,6 +71,7 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   importFailed: timedImport,
   importUndid: timedImport,
   importAsks: timedImport,
+  twins: 'organiser/members#somebody-is-stored-twice',
   reworded: 'chair/minutes#what-is-resolved',
   noChair: 'organiser/meetings#call-a-meeting',
   newBoard: 'organiser/members#groups',

@@ -7,7 +7,6 @@ import { assertInSight, button, press, smallPhone } from '../../../support/in-si
 import { answersOf, election, inHours, makeLongVote } from '../../../support/long-vote.ts'
 import { field, link, pick, see, voteOn, write, unfold } from '../../../support/organise-vote.ts'
 import { pressInMore, scrollAndPress } from '../../../support/preparing.ts'
-import { connectProgram } from '../../../support/program.ts'
 import { currentRuntime } from '../../../support/server.ts'
 import { assertAtTop } from '../../../support/vote-page.ts'
 import { houseRules } from '../../../support/assembly.ts'
@@ -180,10 +179,9 @@ suite('corrections on the pages of a vote', { skip }, async () => {
 
   test('the second entry of a voter who is listed twice can be told from the first', async (t) => {
     const kim = { name: 'Kim', email: 'kim@example.org' }
-    await club.addMembers([kim, kim])
+    const [first, second] = await club.addMembers([kim, kim])
     const vote = await makeLongVote(club, { chair: ada })
-    const members = [{ name: 'Ada' }, { name: 'Ben' }, { name: 'Cem' }, kim]
-    await (await connectProgram(club, 'Register', true)).ok('PUT', '/members', { members, maxGone: '100%' })
+    await club.ok('POST', `/members/${first}/twins/${second}`)
     const page = await visit(t, vote)
     const warning = page.getByText(/more than once\. Strike the extra entry off/)
     await assertInSight(warning)

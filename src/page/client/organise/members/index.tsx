@@ -8,6 +8,7 @@ import { Import } from './import.tsx'
 import { MemberForm } from './member-form.tsx'
 import { MemberList } from './member-list.tsx'
 import { t } from './texts.ts'
+import { Twins } from './twins.tsx'
 import { GroupLinks } from './groups.tsx'
 
 type Step =
@@ -57,8 +58,12 @@ export function Members({
         {association.members > association.invited &&
           t('others', { count: association.members - association.invited })}
       </p>
+      <Twins onDone={done} />
       <GroupLinks />
-      <MemberList onEdit={(member, hasWeights) => go({ type: 'edit', member, hasWeights })}>
+      <MemberList
+        key={association.invited}
+        onEdit={(member, hasWeights) => go({ type: 'edit', member, hasWeights })}
+      >
         <button type="button" onClick={() => go({ type: 'choose' })}>
           {t('importList')}
         </button>

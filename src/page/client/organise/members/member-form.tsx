@@ -20,6 +20,7 @@ import { EraseMember } from '../erase-member.tsx'
 import { MemberAccount } from './member-account.tsx'
 import { Standing } from './standing.tsx'
 import { t } from './texts.ts'
+import { askIfAnotherPerson } from './twins.tsx'
 import { t as common } from '../texts.ts'
 import { reconcile } from '../../kit/reconcile.tsx'
 
@@ -97,7 +98,15 @@ export function MemberForm({ member, hasWeights, hasProvider, onDone, onCancel }
       ...((standing !== 'left' || !member?.isUnlisted) && { isVoteless: standing === 'voteless' }),
     }
     const name = typed.name.trim()
-    if (!member) return await onDone(t('saved', { name }), (await call('POST', '/members', fields)).id)
+    async function add(differsFrom: number[]): Promise<void> {
+      try {
+        await onDone(t('saved', { name }), (await call('POST', '/members', { ...fields, differsFrom })).id)
+      } catch (error) {
+        if (!(error instanceof Refused && error.code === 'twin')) throw error
+        if (await askIfAnotherPerson(error)) await add([...differsFrom, Number(error.values['id'])])
+      }
+    }
+    if (!member) return await add([])
     const merged = await reconcile(seen, fields, await call('GET', `/members/${member.id}`))
     if (!merged) return
     const { touched } = await call('PUT', `/members/${member.id}`, merged)

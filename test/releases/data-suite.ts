@@ -22,6 +22,9 @@ import { type DumpAge, dumpsOf } from './saved-votes.ts'
 
 // Each dump was made by a release (make-dump.ts), and is never changed.
 
+/** The schema of 0.5.0. */
+const firstWithShortMinutes = 136
+
 const folder = new URL('dumps/', import.meta.url)
 const read = (name: string): string => readFileSync(new URL(name, folder), 'utf8')
 
@@ -127,11 +130,13 @@ export function testDataDumps(age: DumpAge): void {
             assert.match(await verify(text), path.includes('minutes') ? /^ok +Signed by key/m : /^ok /m)
       })
 
-      test('its approved minutes lead to their full version, since that is what was approved', async () => {
+      test('its approved minutes have a short version only if they had one when they were approved', async () => {
         const path = Object.keys(downloads).find((one) => one.includes('minutes'))!
         assert.ok(JSON.parse(downloads[path]).notes.some(({ kind }) => kind === 'approval'))
         const { body } = await plenum.get(path.replace('.json', '?form=short'))
-        assert.match(body, /Rules in force/)
+        const hadShort = Number(name.split('-')[1]) >= firstWithShortMinutes
+        assert.equal(body.includes('Rules in force'), !hadShort)
+        assert.equal(body.includes('Full version'), hadShort)
         assert.doesNotMatch(body, /Short version/)
       })
 

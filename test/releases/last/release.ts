@@ -1,47 +1,47 @@
 // The last release, whose own tests `npm run test:release` runs against today's build.
 
-export const commit = '030a1b8ea73da989a89ec95de8639d364936c12f'
-export const schema = 111
+export const commit = '61c430049de17dbbfe3b86d17fa4eca50831f7f9'
+export const schema = 136
 
-/** Parts of paths in that release. These files drive the built program, and need no browser or broker. */
-export const usualPatterns = [
+/** Parts of paths in that release. These files drive the built program, and need no broker. */
+const usualPatterns = [
   'test/association/',
   'test/chat/chat.',
+  'test/counting/count.',
+  ...['clock-set-back', 'restore', 'slow-upgrade', 'takeover'].map((name) => `test/db/${name}.`),
   'test/document/document.',
-  'test/files/commands',
+  'test/files/commands.',
   ...[
-    'agenda',
-    'annul-and-bloc',
-    'assembly',
-    'booth',
-    'casting-vote',
-    'conformance',
-    'count',
-    'election',
-    'floor',
-    'guests',
-    'hall',
-    'history',
-    'join',
-    'lifecycle',
-    'long-minutes',
-    'minutes',
-    'minutes-extract',
-    'minutes-readers',
-    'minutes-versions',
-    'paper-votes',
-    'plenum-v1',
-    'polls',
-    'preparing',
-    'ranked',
-    'record',
-    'roles',
-    'sealed',
-    'secret',
-    'shares',
-    'voting',
-  ].map((name) => `test/meeting/${name}.`),
-  ...['backup', 'check', 'commands', 'doors', 'metrics', 'status'].map((name) => `test/operations/${name}.`),
+    'assembly/',
+    'documents/',
+    'live/history.',
+    'live/join.',
+    'live/lifecycle.',
+    'long/',
+    'minutes/',
+    'parts/',
+    'plenum-v1.',
+    'polls.',
+    'preparation/',
+    'real/',
+    'store/',
+    'voting/',
+  ].map((name) => `test/meeting/${name}`),
   'test/presence/presence.',
-  'test/topic/wires',
+  'test/quick/doors.',
+  'test/runtimes/conformance.',
+  ...['backup', 'check', 'commands', 'metrics', 'offsite/offsite-faults', 'status'].map(
+    (name) => `test/server/${name}.`,
+  ),
+  'test/topic/wires.',
 ]
+
+/** The test files that the patterns name, without those of pages. A pattern that names none is a fault, as after a move. */
+export function chooseFiles(paths: readonly string[], patterns = usualPatterns): string[] {
+  const tests = paths.filter((path) => path.endsWith('.test.ts') && !path.includes('/browser/'))
+  return patterns.flatMap((pattern) => {
+    const files = tests.filter((path) => path.includes(pattern))
+    if (files.length === 0) throw new Error(`no test file of the release has "${pattern}" in its path`)
+    return files
+  })
+}

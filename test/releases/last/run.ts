@@ -4,14 +4,14 @@
 // from src/ stays the release's: its verifiers, its voters' and tellers' code, and fixtures that write to tables.
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { chmod, cp, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
+import { chmod, cp, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { amend } from './amend.ts'
 import { amendments } from './amendments.ts'
-import { commit, usualPatterns } from './release.ts'
+import { chooseFiles, commit } from './release.ts'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 
@@ -36,6 +36,9 @@ async function checkOut(folder: string): Promise<void> {
   await chmod(folder, 0o755)
 }
 
+const testPaths = async (folder: string): Promise<string[]> =>
+  (await readdir(join(folder, 'test'), { recursive: true })).map((path) => `test/${path}`)
+
 /** Returns the runner's exit status. */
 async function runTests(folder: string, args: string[]): Promise<number> {
   const env = { ...process.env, PLENUM_BUNDLE: join(folder, 'dist', 'plenum.js'), PLENUM_STRICT: '' }
@@ -49,10 +52,10 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { concurrency: { type: 'string', default: '4' } },
 })
-const patterns = positionals.length > 0 ? positionals : usualPatterns
 const folder = await mkdtemp(join(tmpdir(), 'plenum-release-'))
 try {
   await checkOut(folder)
+  const patterns = positionals.length > 0 ? positionals : chooseFiles(await testPaths(folder))
   process.exitCode = await runTests(folder, ['--concurrency', values.concurrency, ...patterns])
 } finally {
   await rm(folder, { recursive: true, force: true })

@@ -105,7 +105,8 @@ function mannerOrCounts(poll: MinutesPoll, outcome: Outcome, wording: DecisionWo
   if (!declared) return countedText(poll, outcome, wording)
   if (declared.result === 'accepted' && !declared.words) return ''
   // The chair's words can name voters, as in "with Bo against". They are public only where they are the outcome itself.
-  const words = reader === 'member' || declared.result === 'disposed' ? declared.words : undefined
+  // An extract keeps them, as a register may need "unanimously".
+  const words = reader !== 'public' || declared.result === 'disposed' ? declared.words : undefined
   return words ? outcomes('declared.words', { words }) : outcomes('declared')
 }
 

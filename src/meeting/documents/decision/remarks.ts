@@ -30,12 +30,13 @@ function reasonRemarks({ poll, passings }: Vote, { t, outcomes, reader }: Decisi
 }
 
 /** That a winner declined or is not eligible rests on an officer's word. */
-const passingRemarks = ({ passings }: Vote, { outcomes, isForOutsiders }: DecisionWording): string[] =>
-  isForOutsiders
-    ? []
-    : passings
-        .filter(({ cause }) => cause !== 'otherOffice')
-        .map(({ by, name, reason }) => outcomes('passedOverBy', { by, name, reason }))
+function passingRemarks({ passings }: Vote, { outcomes, reader }: DecisionWording): string[] {
+  if (reader === 'public') return []
+  const hasReason = reader === 'member' ? 'true' : 'withheld'
+  return passings
+    .filter(({ cause }) => cause !== 'otherOffice')
+    .map(({ by, name, reason }) => outcomes('passedOverBy', { by, name, reason, hasReason }))
+}
 
 /** Who could not vote, and whether the meeting could decide. */
 function electorateRemarks(

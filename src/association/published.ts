@@ -32,10 +32,20 @@ async function readPublication(sql: ISql, meeting: number): Promise<Publication 
   return row
 }
 
-const withoutWarnings = (row: Listed): Listed => ({
-  ...row,
-  worded: row.worded && { ...row.worded, warnings: [] },
-})
+/** A preview from before 0.5.0 had no warnings, and only these remarks. Today's would say more, such as who is not eligible. */
+function asPreviewed(row: Listed, language: Language): Listed {
+  const t = decisionTextsIn(language)
+  const { bars, repeats, otherOffices = [] } = row.figures
+  const out = bars
+    .filter(({ isOut, name }) => isOut && otherOffices.every((one) => one.name !== name))
+    .map(({ name }) => name)
+  const remarks = [
+    ...(repeats ? [t('repetition', repeats)] : []),
+    ...(out.length > 0 ? [t('public.out', { names: t.list(out) })] : []),
+    ...otherOffices.map((one) => t('public.otherOffice', one)),
+  ]
+  return { ...row, worded: row.worded && { ...row.worded, remarks, warnings: [] } }
+}
 
 function questionOf(
   { subject, verdict, figures, worded }: Listed,
@@ -99,7 +109,7 @@ export async function readResult(
     .filter(Boolean)
     .join(' · ')
   const questions = rows.map((row) =>
-    questionOf(hasWarnings ? row : withoutWarnings(row), runOffs.get(row.subject) ?? null, language),
+    questionOf(hasWarnings ? row : asPreviewed(row, language), runOffs.get(row.subject) ?? null, language),
   )
   return { association, title, body: bodyText(rows[0], language), day, code, turnout, summary, questions }
 }

@@ -365,6 +365,10 @@ export const associationSchema: DoorSchema = {
     '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after,opened_agenda}')`,
     133: `
   alter table plenum.association add postal_address text not null default ''`,
+    // 0.5.0 listed these without the figures from which their published remarks come.
+    139: `
+  update plenum.minutes set is_listed = false
+  where meeting_id in (select meeting_id from plenum.published_result where not has_words)`,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

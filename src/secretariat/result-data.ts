@@ -17,6 +17,10 @@ export type Figures = Readonly<{
   bars: ResultBar[]
   hasRunOff: boolean
   isDeclared?: true
+  /** Those who were passed over because they hold another office. */
+  otherOffices?: { name: string; office: string }[]
+  /** The erased run-off that this vote has repeated, and whose result stands. */
+  repeats?: { title: string; code: string }
 }>
 
 /** A decision in one language, as the minutes word it. The public gets no `detail` of a warning. */

@@ -29,10 +29,12 @@ function countsOf({ election, shares, tally }: Outcome): [Figures['unit'], Count
 /** `vote` is missing for a row on which none was taken. */
 export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
   const voided = warningReader(facts).countVoided(facts)
+  const erased = facts.long?.incidents.find((one) => one.type === 'runOffErased')
   const whole = {
     code: digestText(facts.seals.at(-1)?.hash ?? ''),
     turnout: turnoutOf(facts),
     ...(voided > 0 && { voided }),
+    ...(erased && { repeats: { title: erased.title, code: erased.code } }),
   }
   const { outcome, election, bloc = [] } = vote?.poll.decision ?? {}
   if (!vote || !outcome) return { ...whole, unit: 'votes', bars: [], hasRunOff: false }
@@ -50,6 +52,7 @@ export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
     hasWon: winners.includes(name) && !out.has(name),
     isOut: out.has(name),
   })
+  const otherOffices = passings.flatMap(({ name, office }) => (office === undefined ? [] : { name, office }))
   const [unit, counts] = countsOf(outcome)
   const counted =
     isUncounted(outcome) && !outcome.declared?.winners
@@ -62,6 +65,7 @@ export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
     unit,
     bars: [...bloc.map((name) => barOf(name)), ...counted],
     ...(outcome.declared && { isDeclared: true }),
+    ...(otherOffices.length > 0 && { otherOffices }),
     hasRunOff: isWritten && runOffIn({ answers, election, outcome, passings }) !== null,
   }
 }

@@ -55,9 +55,27 @@ test("what would be mailed to all voters is posted without a mail server, but no
   }
   await assertPosted(
     /“Boat” is open/,
-    /^About “Boat”:\nNotice from .*＠all It is blue.*\n.*\/join$/,
+    /^About “Boat”:\nOrganiser gave a notice\. [^\n]*\n.*\/join$/,
     /“Boat” was extended until/,
   )
+})
+
+test('a chat learns who stands and who is elected, but not what an officer has typed about them', async () => {
+  const questions = [election('Bosun', ['Pia', 'Quin', 'Rae'], 'approval')]
+  const vote = await makeLongVote(club, { chair: ada, questions })
+  await assertPosted(/is open/)
+  const reason = 'She is in hospital'
+  for (const stands of [false, true]) await vote.desk('withdrawal', { item: 1, answer: 2, stands, reason })
+  await assertPosted(
+    /\nRae withdrew from “Bosun”[^“]* Organiser recorded this\.[^“]*$/,
+    /\nOrganiser undid the withdrawal of Rae from “Bosun”\.[^“]*$/,
+  )
+  await vote.cast(ada, [1, 1, 0])
+  await vote.cast(bo, [1, 0, 0])
+  await vote.end()
+  await assertPosted(/Elected: Pia/)
+  await vote.desk('passover', { item: 1, name: 'Pia', cause: 'ineligible', reason })
+  await assertPosted(/Pia is not eligible\. Organiser recorded this\. Elected in their place: Quin\.[^“]*$/)
 })
 
 test('a vote or a meeting is posted once it is sent, and not while it is prepared', async () => {

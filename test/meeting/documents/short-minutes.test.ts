@@ -42,6 +42,18 @@ test('a committee’s minutes have few words that nobody typed, and each item’
   assert.match(await read(''), /Rules in force/)
 })
 
+test('an outcome stands only beside the words that were put, so a refused application is not called carried', async (t) => {
+  const meeting = await RealMeeting.found(t, 6, 'Sue')
+  const application = 'Membership application of Kim Lark'
+  const titles = ['Rents', 'Hens', 'Water', 'Gate', 'Paths', application]
+  await meeting.call(titles.map((title) => report(title)))
+  await meeting.open(...memberNames(6))
+  for (const title of titles) await meeting.hands(title, [6, 0, 0], { text: 'It is refused.' })
+  const { short } = await meeting.finish()
+  assert.deepEqual(short.match(/.*Kim Lark.*/g), [`6 ${application}`])
+  assert.deepEqual(short.match(/.*(?:Carried|Resolved).*/g), Array(6).fill('Resolved: It is refused.'))
+})
+
 test('an assembly is minuted in the order taken, with each decision only at its item, and a crowd as a number', async (t) => {
   const meeting = await RealMeeting.found(t, 40, 'Sue')
   const motions = ['Rents', 'Hens', 'Water', 'Gate', 'Paths'].map((title) =>

@@ -18,22 +18,13 @@ import { presenceFolder } from '../support/presence-client.ts'
 import { stampOf } from '../support/secret-vote.ts'
 import { runPlenum, startPlenum } from '../support/server.ts'
 import { doorFlags, signingFlags, v1 } from './evening.ts'
-import { type DumpAge, dumpsOf } from './saved-votes.ts'
+import { type DumpAge, dumpsOf, schemaOf050 } from './saved-votes.ts'
+import { within } from './within.ts'
 
 // Each dump was made by a release (make-dump.ts), and is never changed.
 
-/** The schema of 0.5.0. */
-const firstWithShortMinutes = 136
-
 const folder = new URL('dumps/', import.meta.url)
 const read = (name: string): string => readFileSync(new URL(name, folder), 'utf8')
-
-/** `now` without the fields that `then` lacks: a later version may add some. */
-function within(now: unknown, then: unknown): unknown {
-  if (typeof now !== 'object' || typeof then !== 'object' || !now || !then) return now
-  if (Array.isArray(now)) return now.map((item, n) => within(item, then[n]))
-  return Object.fromEntries(Object.keys(then).map((name) => [name, within(now[name], then[name])]))
-}
 
 /** `asOf` is the time of the download. */
 const parse = (text: string): unknown => ({ ...JSON.parse(text), asOf: null })
@@ -134,7 +125,7 @@ export function testDataDumps(age: DumpAge): void {
         const path = Object.keys(downloads).find((one) => one.includes('minutes'))!
         assert.ok(JSON.parse(downloads[path]).notes.some(({ kind }) => kind === 'approval'))
         const { body } = await plenum.get(path.replace('.json', '?form=short'))
-        const hadShort = Number(name.split('-')[1]) >= firstWithShortMinutes
+        const hadShort = Number(name.split('-')[1]) >= schemaOf050
         assert.equal(body.includes('Rules in force'), !hadShort)
         assert.equal(body.includes('Full version'), hadShort)
         assert.doesNotMatch(body, /Short version/)

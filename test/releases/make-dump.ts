@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { existsSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
 import { fileURLToPath } from 'node:url'
 import { type Association, openAssociation } from '../support/association.ts'
@@ -8,15 +8,26 @@ import { createCluster, type Database } from '../support/database.ts'
 import { runPlenum, startPlenum } from '../support/server.ts'
 import { doorFlags, Evening, signingFlags } from './evening.ts'
 import { startVotes, voteFlags } from './running-votes.ts'
+import { leftBy, upgrade } from './saved-votes.ts'
+import { importList, settle } from './settled.ts'
 import { startStages } from './stages.ts'
+import { openReceiver, readStatements, readVoters } from './statements.ts'
 
-// Lets the built server (or PLENUM_BUNDLE) fill three databases, and saves each with what its users have in hand:
-// schema-N after an evening on a site's tables, and votes-N and stages-N for associations whose votes are running.
+// Lets the built server (or PLENUM_BUNDLE) fill some databases, and saves each with what its users have in hand:
+// schema-N after an evening on a site's tables, votes-N and stages-N for associations whose votes are running, and
+// settled-N for one with approved minutes. settled-M-via-N is that of the release before, once this one has run on it.
+
+const dumps = new URL('dumps/', import.meta.url)
+
+async function schemaOf({ sql }: Database): Promise<number> {
+  const [{ version }] = await sql`select max(version) as version from plenum.migration`
+  return version
+}
 
 /** Returns the files' path without an ending, or null if this schema has them already: a dump is never replaced. */
-async function newPath({ sql }: Database, kind: string): Promise<string | null> {
-  const [{ version }] = await sql`select max(version) as version from plenum.migration`
-  const path = fileURLToPath(new URL(`dumps/${kind}-${version}`, import.meta.url))
+async function newPath(db: Database, kind: string): Promise<string | null> {
+  const version = await schemaOf(db)
+  const path = fileURLToPath(new URL(`${kind}-${version}`, dumps))
   const exists = existsSync(`${path}.sql`)
   console.log(`${kind}-${version}: ${exists ? 'exists, and stays as it is' : 'new'}`)
   return exists ? null : path
@@ -59,7 +70,7 @@ async function saveEvening(db: Database): Promise<void> {
 
 async function saveVotes(kind: string, start: (club: Association) => Promise<object>): Promise<void> {
   const signing = await signingFlags()
-  const club = await openAssociation({ after: (end) => ends.push(end) }, [...voteFlags, ...signing])
+  const club = await openAssociation({ after }, [...voteFlags, ...signing])
   const path = await newPath(club.db, kind)
   if (!path) return
   const left = await start(club)
@@ -72,14 +83,50 @@ async function saveVotes(kind: string, start: (club: Association) => Promise<obj
   await saveBackup(club.db, path, signing)
 }
 
+async function saveStatements(club: Association, path: string, left): Promise<void> {
+  const statements = await readStatements(club, left, receiver.calls)
+  const voters = await readVoters(club)
+  await club.plenum.stop()
+  await saveDump(club.db, path, { ...left, voters, statements })
+}
+
+/** Returns the build's schema. */
+async function saveSettled(): Promise<number> {
+  const signing = await signingFlags()
+  const club = await openAssociation({ after }, [...voteFlags, ...signing, ...receiver.flags])
+  const schema = await schemaOf(club.db)
+  const path = await newPath(club.db, 'settled')
+  if (path) {
+    const left = await settle(club, schema)
+    await saveStatements(club, path, { signingKey: await readFile(signing[1], 'utf8'), ...left })
+  }
+  return schema
+}
+
+async function savePassedThrough(schema: number): Promise<void> {
+  const schemas = readdirSync(dumps).map((file) => Number(/^settled-(\d+)\.sql$/.exec(file)?.[1]))
+  const earlier = schemas.filter((one) => one < schema)
+  if (earlier.length === 0) return
+  const name = `settled-${Math.max(...earlier)}`
+  const club = await upgrade({ after }, name, [...voteFlags, ...receiver.flags])
+  const path = await newPath(club.db, `${name}-via`)
+  if (!path) return
+  await importList(club)
+  await saveStatements(club, path, leftBy(name))
+}
+
 const ends: (() => Promise<void>)[] = []
+const after = (end: () => Promise<void>): void => void ends.push(end)
+const receiver = await openReceiver()
 const cluster = await createCluster()
 process.env['PLENUM_TEST_PG'] = cluster.postgres.url('postgres')
 try {
   await saveEvening(await cluster.createDatabase())
   await saveVotes('votes', startVotes)
   await saveVotes('stages', startStages)
+  await savePassedThrough(await saveSettled())
 } finally {
+  receiver.close()
   await Promise.allSettled(ends.map((end) => end()))
   await cluster.remove()
 }

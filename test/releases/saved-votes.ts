@@ -3,10 +3,12 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { Association } from '../support/association.ts'
+import { freePort } from '../../demo/port.ts'
+import { Association, createEmptyDatabase } from '../support/association.ts'
 import { connect } from '../support/database.ts'
 import { Electorate } from '../support/election.ts'
 import { LongVote } from '../support/long-vote.ts'
+import { presenceFolder } from '../support/presence-client.ts'
 import { verifyBoth } from '../support/verifiers.ts'
 import type { Access } from './running-votes.ts'
 import { schema } from './last/release.ts'
@@ -15,6 +17,9 @@ import { schema } from './last/release.ts'
 
 const dumps = fileURLToPath(new URL('dumps/', import.meta.url))
 const read = (name: string): string => readFileSync(join(dumps, name), 'utf8')
+
+/** That release brought sub-items, warnings and the short minutes. */
+export const schemaOf050 = 136
 
 /** The dumps of the `last` release are played in the first tier, and `older` ones in the second. */
 export type DumpAge = 'last' | 'older'
@@ -46,6 +51,25 @@ export const load = {
     const { code, stderr } = await club.run('restore', join(dumps, `${name}.backup`), '-files', folder)
     assert.equal(code, 0, stderr)
   },
+}
+
+/** Starts the built server on a dump, and signs the organiser in. */
+export async function upgrade(
+  t: { after: (end: () => Promise<void>) => void },
+  name: string,
+  flags: string[],
+): Promise<Association> {
+  const folder = await presenceFolder()
+  const origin = `http://127.0.0.1:${await freePort()}`
+  const club = new Association(await createEmptyDatabase(), origin, leftBy(name).link)
+  t.after(async () => {
+    await club.plenum?.kill()
+    await club.db.drop()
+  })
+  await load.dump(club, name, folder)
+  await club.start([...flags, '-signkey', join(folder, 'signing.pem')])
+  club.cookie = await club.signIn()
+  return club
 }
 
 /** The vote as people reach it with the links that the release gave them. */

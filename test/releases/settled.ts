@@ -1,0 +1,240 @@
+import assert from 'node:assert/strict'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { houseRules } from '../support/assembly.ts'
+import type { Association } from '../support/association.ts'
+import { decisionsOf } from '../support/decisions.ts'
+import { election, makeLongVote, motion } from '../support/long-vote.ts'
+import { give } from '../support/officers.ts'
+import { presenceFolder } from '../support/presence-client.ts'
+import { connectProgram } from '../support/program.ts'
+import { motion as item, RealMeeting, report, subItems } from '../support/real-meeting.ts'
+import { until } from '../support/until.ts'
+import { schemaOf050 } from './saved-votes.ts'
+import { enterForm } from './running-votes.ts'
+
+// What an association has settled before an upgrade: its voters, approved minutes and published results.
+// settled.test.ts names what may differ in the dumps of all releases, so add meetings here and change none.
+
+const [yes, no] = [0, 1]
+
+/** Father and son share a name and a mailbox. */
+const list = `Name,Email,Joined
+Ada Berg,ada@example.org,2019-03-15
+Bo Lind,lind@example.org,1990-03-15
+Bo Lind,lind@example.org,2021-06-20
+Cy Holm,cy@example.org,2019-03-15
+Di Nash,di@example.org,2019-03-15
+Ed Olsen,ed@example.org,2019-03-15
+Fay Gill,fay@example.org,2019-03-15
+Gus Ek,gus@example.org,2019-03-15
+`
+
+/** Members' ids by their first names. */
+type Ids = Record<string, number>
+
+/** `key` is the chair's. */
+export type Settled = Readonly<{ id: number; title: string; key: string; isApproved: boolean }>
+
+/** Imports the unchanged list, as a timer does each night. */
+export async function importList(club: Association): Promise<void> {
+  const file = join(await presenceFolder(), 'members.csv')
+  await writeFile(file, list)
+  const { code, stdout, stderr } = await club.run('import', file, '-max-gone', '0')
+  assert.equal(code, 0, stdout + stderr)
+}
+
+const invite = (club: Association, id: number) => club.ok('GET', `/meetings/${id}/invitations/links.csv`)
+
+/** The minutes' moments have whole seconds, and their notes say what came before what. */
+const nextSecond = () => sleep(1100)
+
+/** Two proxies that came by letter carry a fee. A member is struck off before the last vote. */
+async function closeMeeting(club: Association, { Ada, Bo, Cy, Di, Ed, Fay, Gus }: Ids): Promise<number> {
+  const id = await club.schedule(Ada, { title: 'Fees', zone: 'UTC' })
+  const [ada, bo, cy, di, ed] = await Promise.all([Ada, Bo, Cy, Di, Ed].map((one) => club.join(id, one)))
+  async function put(item: number, question: string, votes, terms = {}): Promise<void> {
+    await give(ada, { type: 'newpoll', kind: 'motion', item, question, minutes: 5, ...terms })
+    for (const [by, vote, principal] of votes)
+      await give(by, { type: 'vote', question, vote, for: principal })
+    await ada.next('pollend', ({ data }) => data.question === question)
+  }
+  const byProxy = [
+    [ada, yes, Fay],
+    [cy, yes, Gus],
+  ]
+  const all = [...byProxy, [ada, yes], [cy, yes], [bo, no], [di, no], [ed, no]]
+  await give(
+    ada,
+    { type: 'rules', rules: { ...houseRules, quorum: null } },
+    { type: 'item', ...item('Fee', 'The fee is 50 euros.') },
+    { type: 'item', ...item('Lease', 'The shed is let to a member.') },
+  )
+  await invite(club, id)
+  await give(
+    ada,
+    { type: 'mandate', principal: Fay, holder: Ada },
+    { type: 'mandate', principal: Gus, holder: Cy },
+  )
+  await nextSecond()
+  await give(ada, { type: 'open' }, { type: 'goto', item: 1 })
+  await put(1, 'Raise the fee?', all)
+  await give(
+    ada,
+    { type: 'item', item: 1, notes: 'After this vote the treasurer thanked the meeting.' },
+    { type: 'goto', item: 2 },
+  )
+  await put(2, 'Let the shed?', all)
+  await nextSecond()
+  await give(
+    ada,
+    { type: 'annul', item: 2, reason: 'Di is the tenant' },
+    { type: 'roll', user: Ed, entitled: false, reason: 'Ed has resigned' },
+  )
+  await put(2, 'Let the shed after all?', [...byProxy, [ada, no], [cy, yes], [bo, no]], { barred: [Di] })
+  await give(ada, { type: 'finish' })
+  return id
+}
+
+/** A paper answer decides, a voter is struck off, one candidate withdraws and the winner declines. */
+async function closeVote(club: Association, { Ada, Bo, Cy, Di, Fay, Gus }: Ids): Promise<number> {
+  const questions = [motion('Buy a boat?'), election('Captain', ['Pia', 'Quin', 'Rae'], 'approval')]
+  const meeting = { title: 'Boat' }
+  const vote = await makeLongVote(club, { chair: Ada, meeting, questions, terms: { holdDays: 7 } })
+  await invite(club, vote.id)
+  await vote.desk('elector', { member: Gus, entitled: false, reason: 'Two years of fees unpaid' })
+  await vote.desk('withdrawal', { item: 2, answer: 2, stands: false, reason: 'She is in hospital' })
+  await vote.desk('notice', { text: 'Ed is ill, so ring Cy.' })
+  for (const member of [Ada, Bo]) await vote.cast(member, yes, [1, 1, 0])
+  for (const member of [Cy, Di]) await vote.cast(member, no, [1, 0, 0])
+  await enterForm(vote, Fay, yes, [1, 1, 0])
+  await vote.timeUp()
+  await vote.reaches('counted')
+  await vote.desk('passover', { item: 2, name: 'Pia', cause: 'declined', reason: 'She is getting divorced' })
+  await vote.desk('announce', {})
+  await vote.reaches('over')
+  return vote.id
+}
+
+/** A paper answer decides, one candidate wins two offices, and no invitation is on record. */
+async function uninvitedVote(club: Association, { Ada, Bo, Fay }: Ids): Promise<number> {
+  const questions = [
+    motion('Paint the shed?'),
+    election('Warden', ['Pia', 'Quin']),
+    election('Cox', ['Pia', 'Rae'], 'approval'),
+  ]
+  const vote = await makeLongVote(club, {
+    chair: Ada,
+    meeting: { title: 'Shed' },
+    questions,
+    terms: { oneOffice: true },
+  })
+  await vote.cast(Ada, yes, [1, 0], [1, 1])
+  await vote.cast(Bo, no, [1, 0], [1, 1])
+  await enterForm(vote, Fay, yes, [1, 0], [1, 0])
+  await vote.end()
+  return vote.id
+}
+
+const nestedAgenda = [
+  item('Statutes', 'The statutes are replaced.'),
+  ...subItems(item('Clause 1', 'Members pay yearly.'), item('Clause 2', 'The board has five seats.')),
+  item('Party', 'Up to 2,000 euros are spent on a party.'),
+  report('Name'),
+  ...subItems(item('Club', 'We are a club.'), item('Society', 'We are a society.')),
+  item('Membership application of Kim Lark', 'The application is refused.'),
+  item('Gate', 'The gate is locked at night.'),
+  item('Hens', 'Hens are allowed.'),
+  report('Juniors'),
+  ...subItems(item('Budget', 'The juniors get 300 euros.')),
+  report('Seniors'),
+  ...subItems(item('Budget', 'The seniors get 900 euros.')),
+]
+
+/** Results that depend on each other. Only a release from 0.5.0 on can hold this meeting. */
+async function nestedMeeting(club: Association, ids: Ids): Promise<number> {
+  const meeting = new RealMeeting(club, ids)
+  await meeting.call(nestedAgenda, {}, { title: 'Assembly', zone: 'UTC' })
+  await meeting.open('Ada', 'Bo', 'Cy', 'Di', 'Ed', 'Fay', 'Gus')
+  await meeting.hands('Clause 1', [6, 1, 0])
+  await meeting.hands('Clause 2', [5, 2, 0])
+  await meeting.hands('Statutes', [4, 3, 0], { majority: 'statutes' })
+
+  const text = 'Up to 1,500 euros are spent on a party.'
+  await meeting.take('Party')
+  await meeting.on('Party', 'amend', {
+    original: meeting.item('Party').text,
+    text,
+    title: 'Less',
+    mover: 'Cy',
+  })
+  await meeting.hands('Less', [5, 1, 1])
+  await meeting.on('Party', 'item', { text })
+  await meeting.hands('Party', [6, 1, 0])
+  await meeting.on('Party', 'minute', { text: 'After this vote there was a recess.' })
+
+  const answers = ['Club', 'Society']
+  await meeting.hands('Name', [2, 5], {
+    kind: 'choice',
+    answers,
+    items: answers.map((one) => meeting.item(one).id),
+  })
+  await meeting.declare('Membership application of Kim Lark', { result: 'carried', words: 'unanimously' })
+  await meeting.hands('Gate', [3, 4, 0])
+  const repeats = meeting.desk.frames.findLast(({ type }) => type === 'pollend').data.id
+  await meeting.hands('Gate', [5, 2, 0], { question: 'Gate, once more', repeats })
+
+  await meeting.take('Hens')
+  await meeting.on('Hens', 'newpoll', { kind: 'motion', manner: 'hands', question: 'Hens', minutes: 5 })
+  await meeting.give({ type: 'abortpoll' })
+
+  const { data } = await meeting.desk.next('agenda', ({ data }) => data.items.length >= nestedAgenda.length)
+  const [juniors, seniors] = data.items.filter(({ title }) => title === 'Budget')
+  await meeting.give(
+    ...[
+      { item: juniors.id, declared: { result: 'carried' } },
+      { item: seniors.id, declared: { result: 'rejected' } },
+    ].flatMap((terms) => [
+      { type: 'goto', item: terms.item },
+      { type: 'newpoll', kind: 'motion', question: 'Budget', minutes: 5, ...terms },
+    ]),
+    { type: 'finish' },
+  )
+  return meeting.id
+}
+
+async function publish(club: Association, id: number, chair: number, isApproved: boolean): Promise<Settled> {
+  await until('it is listed', async () => (await decisionsOf(club)).some(({ meeting }) => meeting === id))
+  const key = (await club.keys(id)).get(chair)!
+  if (isApproved) {
+    const path = `/meeting/${id}/${key}/minutes`
+    const { status, text } = await club.request('POST', path, {}, Buffer.from('kind=approval'))
+    assert.equal(status, 303, text)
+  }
+  await decisionsOf(club)
+  const { result } = await club.ok('GET', `/meetings/${id}/published`)
+  await club.ok('PUT', `/meetings/${id}/published`, { code: result.code })
+  return { id, title: result.title, key, isApproved }
+}
+
+/** Fills an empty association, and returns what its people have in hand. */
+export async function settle(club: Association, schema: number) {
+  await club.ok('PUT', '/association', {
+    name: 'Rowing Club',
+    language: 'en',
+    zone: 'UTC',
+    organiser: 'Olga',
+  })
+  await importList(club)
+  const { members } = await club.ok('GET', '/members')
+  const ids: Ids = Object.fromEntries(members.map(({ id, name }) => [name.split(' ')[0], id]))
+  const meetings = [
+    await publish(club, await closeMeeting(club, ids), ids.Ada, true),
+    await publish(club, await closeVote(club, ids), ids.Ada, true),
+    await publish(club, await uninvitedVote(club, ids), ids.Ada, false),
+    ...(schema >= schemaOf050 ? [await publish(club, await nestedMeeting(club, ids), ids.Ada, true)] : []),
+  ]
+  const { token } = await connectProgram(club, 'Website')
+  return { link: club.link, token, meetings }
+}

@@ -39,6 +39,7 @@ function entryOf(described: DescribedRoute, table: readonly DescribedRoute[]): s
     Query: namesOf(query),
     Body: route.body === 'file' ? 'the file' : namesOf(body),
     Answer: [like && `as \`${like}\``, namesOf(more)].filter(Boolean).join(', and '),
+    'Sent again with the same id': route.once && 'acts once',
     'Not in the activity log': route.unlogged,
   }
   const lines = Object.entries(parts).flatMap(([part, text]) => (text ? [`  - ${part}: ${text}`] : []))
@@ -76,6 +77,9 @@ ${sectionsOf(program)}
 ## Below /organise/api
 
 A change needs the page's \`Origin\`. A refusal has \`error\`, \`values\` and \`message\`.
+
+Where a route acts once, send an id of your own as the header \`Idempotency-Key\`. For a day, the same request with the same id then changes
+nothing more, and gets the \`id\` of what it has made. A form below /meeting sends its id as \`?request=\`.
 
 ${sectionsOf(organiser)}
 

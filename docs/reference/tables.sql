@@ -1151,6 +1151,15 @@ CREATE TABLE plenum.erased_meeting (
   PRIMARY KEY (meeting)
 );
 
+CREATE TABLE plenum.form_request (
+  id text NOT NULL,
+  made integer,
+  meeting_id bigint,
+  member_id bigint,
+  done_at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (id)
+);
+
 CREATE TABLE plenum.former_identity (
   subject text NOT NULL,
   issuer text NOT NULL,

@@ -19,6 +19,8 @@ export type Route<Deps, Types extends Signature = Signature> = Readonly<{
   /** Its entry in the activity log, or why it has none. */
   log?: string | ((request: never) => string | null)
   unlogged?: string
+  /** Set if a request that repeats a form's id does not act again (secretariat/form-requests.ts). */
+  once?: object | true
   query?: GenericSchema | undefined
   /** A schema for JSON, or `file` for the bytes as they are. */
   body?: GenericSchema | 'file' | undefined

@@ -43,6 +43,7 @@ export const personalTables = [
   'plenum.sign_in',
   'plenum.site_member',
   'plenum.namesake',
+  'plenum.form_request',
 ]
 
 const memberColumns = ['member_id', 'principal_id', 'holder_id']

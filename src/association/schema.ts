@@ -369,6 +369,15 @@ export const associationSchema: DoorSchema = {
     139: `
   update plenum.minutes set is_listed = false
   where meeting_id in (select meeting_id from plenum.published_result where not has_words)`,
+    140: `
+  -- The requests of forms that have acted. id: a hash of the form's id, the caller and the request. made: the new row's id.
+  create table plenum.form_request (
+    id text primary key,
+    made integer,
+    meeting_id bigint,
+    member_id bigint,
+    done_at timestamptz not null default now()
+  )`,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

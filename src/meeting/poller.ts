@@ -6,6 +6,7 @@ import { describeError } from '../db/pool.ts'
 import type { Metrics } from '../edge/metrics/metrics.ts'
 import { LogThrottle } from '../edge/log/log-throttle.ts'
 import { forgetCommands } from '../hub/forget.ts'
+import { formRequestKeys } from '../secretariat/form-requests.ts'
 import type { Nodes } from '../hub/nodes/nodes.ts'
 import { runInBatches } from '../hub/batch-limit.ts'
 import type { Log } from './events.ts'
@@ -21,6 +22,7 @@ const maxBackoffMs = 5000
 /** The site numbers its meetings from 1. */
 const noMeeting = 0
 const forgetEveryMs = 3_600_000
+const keyTables = [{ table: 'plenum.command', rememberedMs }, formRequestKeys] as const
 /** Minimum interval between `notFollowed` log entries. */
 const unfollowedEveryMs = 60_000
 
@@ -182,8 +184,10 @@ export class Poller {
     const told = { level: 'warn', event: 'commandsNotForgotten', door: 'meetings' } as const
     try {
       const isClosed = (): boolean => this.#closed
-      const refused = await forgetCommands(sql, { table: 'plenum.command', rememberedMs, retry, isClosed })
-      if (refused) log({ ...told, count: refused.count, error: describeError(refused.error) })
+      for (const keys of keyTables) {
+        const refused = await forgetCommands(sql, { ...keys, retry, isClosed })
+        if (refused) log({ ...told, count: refused.count, error: describeError(refused.error) })
+      }
     } catch (error) {
       // A refusal is not an outage, so it is only logged.
       if (!isRefused(error)) throw error

@@ -47,6 +47,7 @@ export const backupRoutes = [
     summary: 'Says that a restored copy is the real server.',
     allows: ['administrator'],
     log: 'madeReal',
+    repeatable: 'The server is the real one by then.',
     async handle({ transaction, upkeep }) {
       await transaction((tx) => upkeep.confirmReal(tx))
     },
@@ -67,6 +68,7 @@ export const backupRoutes = [
     summary: 'Accepts a new signing key in place of a lost one.',
     allows: ['administrator'],
     log: 'keyAccepted',
+    repeatable: 'The key is accepted by then.',
     async handle({ upkeep }) {
       await upkeep.acceptKey()
     },
@@ -78,6 +80,7 @@ export const backupRoutes = [
     summary: 'Downloads a backup.',
     allows: ['administrator'],
     log: 'backupMade',
+    repeatable: 'It only reads.',
     handle: downloadBackup,
   }),
 ] as const

@@ -33,6 +33,7 @@ export const businessRoutes = [
     summary: 'Adds an item that attaches earlier minutes for approval.',
     allows: everyRole,
     log: 'minutesAttached',
+    once: {},
     body: v.object({ minutesOf: Id }),
     guardsAdvance: true,
     handle: ({ transaction, caller, params, body }) =>
@@ -63,6 +64,7 @@ export const businessRoutes = [
     summary: 'Puts such items on the agenda.',
     allows: everyRole,
     log: 'itemsTakenUp',
+    once: {},
     body: v.object({ matters: Matters }),
     guardsAdvance: true,
     handle: ({ transaction, params, body }) =>

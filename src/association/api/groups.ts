@@ -34,7 +34,8 @@ const BoardFields = v.object({ members: v.pipe(v.array(Id), v.maxLength(groupLim
 const changeGroup = (
   { transaction, caller, body }: ApiRequest<never, unknown, GroupChange>,
   group: number | null,
-): Promise<number> => transaction((tx) => storeGroup(tx, group, body, caller.name))
+): Promise<{ id: number }> =>
+  transaction(async (tx) => ({ id: await storeGroup(tx, group, body, caller.name) }))
 
 export const groupRoutes = [
   route({
@@ -55,9 +56,10 @@ export const groupRoutes = [
     summary: 'Makes a group.',
     allows: wholeAssociation,
     log: 'groupAdded',
+    once: { makes: 'group' },
     body: NewFields,
     guardsAdvance: true,
-    handle: async (request) => ({ id: await changeGroup(request, null) }),
+    handle: (request) => changeGroup(request, null),
   }),
   route({
     method: 'PUT',

@@ -23,6 +23,7 @@ export const guestRoutes = [
     summary: 'Invites a guest.',
     allows: everyRole,
     log: 'guestAdded',
+    once: { makes: 'member' },
     body: GuestFields,
     handle: ({ transaction, caller, params, body }) =>
       transaction(async (tx) => {

@@ -29,10 +29,16 @@ export const homeRoutes = [
     summary: 'Reminds the tellers who are late.',
     allows: everyRole,
     log: 'tellersReminded',
-    async handle({ transaction, params }) {
-      if (await transaction((tx) => remindTellers(tx, params.meeting))) return
-      throw new Refusal(409, 'noReminder', 'no late teller can be mailed, or they were within the last hour')
-    },
+    once: {},
+    handle: ({ transaction, params }) =>
+      transaction(async (tx) => {
+        if (await remindTellers(tx, params.meeting)) return
+        throw new Refusal(
+          409,
+          'noReminder',
+          'no late teller can be mailed, or they were within the last hour',
+        )
+      }),
   }),
   route({
     method: 'DELETE',

@@ -166,6 +166,7 @@ export const invitationRoutes = [
     summary: 'Mails invitations, reminders, changes or the minutes.',
     allows: everyRole,
     log: 'linksMailed',
+    once: { answer: { queued: 0 } },
     body: Mailing,
     async handle({ sql, config, transaction, caller, params: { meeting }, body: { whom, insists } }) {
       const url = await baseUrl(sql, config)
@@ -240,6 +241,7 @@ export const invitationRoutes = [
     summary: "Shows one member's link.",
     allows: everyRole,
     log: 'linkShown',
+    repeatable: 'It shows the same link.',
     body: OneMember,
     async handle({ sql, config, transaction, caller, params: { meeting }, body }) {
       const asking = { meeting, whom: body, organiser: caller.name }
@@ -253,6 +255,7 @@ export const invitationRoutes = [
     summary: "Replaces one member's link.",
     allows: everyRole,
     log: 'linkReplaced',
+    once: {},
     body: OneMember,
     handle: ({ transaction, caller, params, body }) =>
       transaction(async (tx) => {

@@ -83,6 +83,7 @@ export const mailRoutes = [
     summary: 'Sends a test mail.',
     allows: ['administrator'],
     unlogged: 'The mail has a fixed text, and no link.',
+    repeatable: 'Each request is a test of its own.',
     body: v.object({ to: Address }),
     async handle({ sql, transaction, body: { to } }) {
       const server = await readMailServer(sql)

@@ -82,6 +82,7 @@ export const meetingRoutes = [
     summary: 'Makes a meeting, or with `until` a vote without one.',
     allows: everyRole,
     log: 'meetingAdded',
+    once: { makes: 'meeting' },
     body: NewFields,
     handle: ({ transaction, caller, body: { copyOf, rulesOf, madeAs, table, ...plan } }) =>
       transaction(async (tx) => {
@@ -145,6 +146,7 @@ export const meetingRoutes = [
     summary: 'Copies a vote to a new draft.',
     allows: everyRole,
     log: 'voteCopied',
+    once: { makes: 'meeting' },
     handle: ({ transaction, params }) =>
       transaction(async (tx) => await inheritGroup(tx, params.meeting, await copyVote(tx, params.meeting))),
   }),
@@ -154,6 +156,7 @@ export const meetingRoutes = [
     summary: 'Makes the draft of a run-off.',
     allows: everyRole,
     log: 'runOffAdded',
+    once: { makes: 'meeting' },
     body: v.object({ title: v.optional(PlanFields.entries.title) }),
     handle: ({ transaction, params, body }) =>
       transaction(
@@ -167,6 +170,7 @@ export const meetingRoutes = [
     summary: 'Gives a forgotten member a link to a running vote.',
     allows: everyRole,
     log: 'invitedLate',
+    once: {},
     body: v.object({ member: Id }),
     handle: ({ transaction, caller, params, body }) =>
       transaction(async (tx) => {
@@ -180,6 +184,7 @@ export const meetingRoutes = [
     summary: 'Gives the address below which the organiser runs a written vote, or prepares a meeting.',
     allows: everyRole,
     unlogged: 'What is done with the pass is logged.',
+    repeatable: 'A further pass opens nothing more.',
     query: v.object({ to: v.optional(v.picklist(['prepare'])) }),
     async handle({ transaction, caller, params: { meeting }, query }) {
       const pass = await transaction(async (tx) => {

@@ -206,17 +206,17 @@ export const memberRoutes = [
       'Adds a member. With `differsFrom`, it refuses one who looks like a member whose id is not in there.',
     allows: wholeAssociation,
     log: 'memberAdded',
+    once: { makes: 'member' },
     body: NewMemberFields,
     async handle({ transaction, caller, body: { differsFrom, ...member } }) {
-      const [id] = await transaction(async (tx) => {
+      return await transaction(async (tx) => {
         await refuseTakenNumber(tx, member.number, 0)
         await refuseTakenAccount(tx, member.account, 0)
         const ids = await addMembers(tx, [{ ...member, leftOn: member.left }])
         if (differsFrom) for (const id of ids) await refuseTwin(tx, id, differsFrom)
         await giveKeys(tx, caller.name, { members: ids })
-        return ids
+        return { id: ids[0] }
       })
-      return { id }
     },
   }),
   route({
@@ -259,6 +259,7 @@ export const memberRoutes = [
       "Shows what a list would change. With that preview's `stamp`, it imports the list, and remembers `choices`.",
     allows: wholeAssociation,
     log: ({ body }) => (body.stamp === undefined ? null : 'imported'),
+    repeatable: 'The stamp fits only the list as it was before.',
     body: ImportFields,
     maxBytes: maxImportBytes,
     guardsAdvance: true,

@@ -46,6 +46,7 @@ export const organiserRoutes = [
     summary: 'Adds an organiser, by default an administrator. It gives their link, or mails it.',
     allows: ['administrator'],
     log: ({ body }) => (body.mailsLink ? 'organiserInvited' : 'organiserAdded'),
+    repeatable: 'The name is taken by then.',
     body: NewFields,
     async handle({ sql, config, transaction, caller, body: { name, email, account, mailsLink, ...role } }) {
       const secret = await transaction(async (tx) => {
@@ -66,6 +67,7 @@ export const organiserRoutes = [
     summary: "Replaces an organiser's link, and ends their sessions.",
     allows: ['administrator'],
     log: 'organiserRelinked',
+    repeatable: 'Only a new link can stand in for one whose reply was lost.',
     async handle({ sql, config, transaction, params }) {
       const secret = await transaction(
         async (tx) => await linkOrganiser(tx, await lockOrganiser(tx, params.organiser)),
@@ -79,6 +81,7 @@ export const organiserRoutes = [
     summary: "Ends an organiser's link and sessions, and mails them a new link.",
     allows: ['administrator'],
     log: 'organiserLinkMailed',
+    once: {},
     handle: ({ transaction, caller, params }) =>
       transaction(async (tx) => {
         const name = await lockOrganiser(tx, params.organiser)

@@ -64,6 +64,7 @@ export const paperRoutes = [
     summary: 'Adds a PDF file.',
     allows: everyRole,
     log: 'papersChanged',
+    once: { makes: 'paper' },
     query: NewFields,
     body: 'file',
     maxBytes: maxPaperMegabytes * 1024 * 1024,

@@ -4,11 +4,13 @@ import type { Organiser } from '../../access/caller.ts'
 import type { Method, Route } from '../../access/route.ts'
 import { sendingMs } from '../../edge/http/request-body.ts'
 import { aboutOf, actOf, type LoggingOf, recordReading } from '../../secretariat/activity/record.ts'
+import { formRequestOf } from '../../secretariat/form-requests.ts'
 import { performAct } from '../activity/tell.ts'
 import { notAllowed } from '../refusal.ts'
 import { guarded } from './advance.ts'
 import { type ApiDeps, check, idOf, readBytes, readJson } from './api.ts'
 import { requireOwnMeeting } from './group-scope.ts'
+import { actingOnce, Repeated, type RepeatingOf } from './once.ts'
 import { requireOrganiser } from './session.ts'
 
 type ParamsOf<Path extends string> = Path extends `${string}:${infer Name}/${infer Rest}`
@@ -34,6 +36,7 @@ type Declaration<Verb, Path extends string, Query, Body, Answer> = LoggingOf<
   NoInfer<Verb>,
   { query: Read<Query>; body: Read<Body> }
 > &
+  RepeatingOf<NoInfer<Verb>, NoInfer<Answer>> &
   Readonly<{
     method: Verb
     path: Path
@@ -54,6 +57,14 @@ async function readDeclaredBody(c: Context, form: BodyForm, maxBytes = 1024 * 10
   return form === 'file'
     ? await readBytes(c, maxBytes, 'trusted')
     : await readJson(c, form, maxBytes, 'trusted')
+}
+
+/** Null unless a page or a program has sent an id. */
+function requestOf(c: Context, caller: Organiser, query: unknown, body: unknown): string | null {
+  const id = c.req.header('idempotency-key')
+  return body instanceof Buffer
+    ? formRequestOf(id, caller.id, [c.req.path, query], body)
+    : formRequestOf(id, caller.id, [c.req.path, query, body])
 }
 
 /** Declares a route below /organise/api. */
@@ -84,15 +95,25 @@ export function route<
     const act = actOf(declared, { query, body })
     const actor = { type: 'organiser', name: caller.name } as const
     const entry = act && { actor, act, meeting: idOf(c, 'meeting'), ...aboutOf(params, body, query) }
+    const { once } = declared
+    const request = once && requestOf(c, caller, query, body)
     let isLogged = false
     const transaction: ApiDeps['transaction'] = (work) => {
       if (!declared.log && !declared.unlogged)
         throw new Error(`${declared.path} names no entry of the activity log`)
       const whole = declared.guardsAdvance ? guarded(c, work) : work
       isLogged = true
-      return deps.transaction((tx) => (entry ? performAct(tx, entry, () => whole(tx)) : whole(tx)))
+      const logged: typeof work = (tx) => (entry ? performAct(tx, entry, () => whole(tx)) : whole(tx))
+      return deps.transaction(
+        request ? actingOnce(request, once, idOf(c, 'meeting') || null, logged) : logged,
+      )
     }
-    const answer = await declared.handle({ ...deps, transaction, c, caller, params, query, body })
+    const answer = await declared
+      .handle({ ...deps, transaction, c, caller, params, query, body })
+      .catch((error: unknown) => {
+        if (error instanceof Repeated) return error.answer
+        throw error
+      })
     if (entry && !isLogged) await deps.transaction((tx) => recordReading(tx, entry))
     return answer instanceof Response ? answer : c.json(answer ?? {})
   }

@@ -18,6 +18,7 @@ export const tokenRoutes = [
     summary: 'Makes a token, and shows it this once.',
     allows: ['administrator'],
     log: ({ body }) => actOfNewToken(body),
+    repeatable: 'The name is taken by then.',
     body: v.object({
       name: filledLine(maxTokenName),
       mayWrite: v.optional(v.boolean(), false),

@@ -18,6 +18,7 @@ export const twinRoutes = [
     summary: 'Joins two members who are one person. The entry on which more depends stays.',
     allows: wholeAssociation,
     log: 'twinsJoined',
+    once: {},
     guardsAdvance: true,
     handle: ({ transaction, caller, params: { member, twin } }) =>
       transaction((tx) => joinTwins(tx, [member, twin], caller.name)),

@@ -15,6 +15,7 @@ export const associationColumns: MemberColumns = {
   membership_meeting_members: ['meeting_id'],
   membership_membermeetingkey: ['meeting_id', 'proxyname'],
   'plenum.delivery': ['meeting_id', 'way', 'address', 'sent_at'],
+  'plenum.form_request': 'It says only that they were added, and goes after a day.',
   'plenum.group_member': 'The member has the names of their groups.',
   'plenum.identity': ['issuer', 'subject', 'way', 'shown_as'],
   'plenum.former_identity': ['issuer', 'subject'],

@@ -8,6 +8,8 @@ import {
   type NewEntry,
   recordReading,
 } from '../../secretariat/activity/record.ts'
+import { findDone, storeDone } from '../../secretariat/form-requests.ts'
+import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import { type Added, appendNote, type Unadded } from '../store/minutes-notes.ts'
 import type { KeyRequest } from './route.ts'
 import { type Signing, threadedWithSigner } from '../store/threaded.ts'
@@ -17,11 +19,22 @@ type EditorsNote = Omit<Added, 'meeting' | 'by'>
 /** A note's signature covers the hash of the whole minutes. */
 const storeNote = threadedWithSigner(
   'storeNote',
-  ({ sql, retry, signer }: Signing<Sql>, _meeting, note: Added, entry: NewEntry | null) =>
+  (
+    { sql, retry, signer }: Signing<Sql>,
+    meeting,
+    note: Added,
+    entry: NewEntry | null,
+    formRequest: string | null,
+  ) =>
     retry(() =>
       sql.begin(async (tx) => {
+        if (await findDone(tx, formRequest)) return 'added'
+        // An erasure that is under way would miss what this stores.
+        await holdMeetingWrites(tx, meeting)
         const result = await appendNote(tx, note, signer)
-        if (result === 'added' && entry) await recordReading(tx, entry)
+        if (result !== 'added') return result
+        if (entry) await recordReading(tx, entry)
+        await storeDone(tx, formRequest, { made: null, meeting, member: null })
         return result
       }),
     ),
@@ -37,6 +50,7 @@ export function addEditorsNote(
   }: Pick<KeyRequest<MinutesEditor['type']>, 'sql' | 'read' | 'signer' | 'caller'>,
   note: EditorsNote,
   act: Act | null,
+  formRequest: string | null = null,
 ): Promise<'added' | Unadded> {
   const { meeting, name } = caller
   const isOrganiser = caller.type === 'editingOrganiser'
@@ -47,6 +61,7 @@ export function addEditorsNote(
     meeting,
     { ...note, meeting, by },
     act && { actor, act, meeting },
+    formRequest,
   )
 }
 

@@ -18,7 +18,8 @@ export const noteRoute = keyRoute({
   unknown: 'There are no minutes here',
   forbidden: () => 'Only who chairs the meeting and its secretary may do this',
   form: { maxBytes: 64 * 1024 },
-  async handle(request, body): Promise<Response> {
+  once: true,
+  async handle(request, body, formRequest): Promise<Response> {
     const { c, caller } = request
     const form = await readForm(c.req.header('content-type'), body)
     const kind = form?.get('kind')?.toString()
@@ -40,6 +41,7 @@ export const noteRoute = keyRoute({
       request,
       { kind, text, seen },
       kind === 'correction' ? 'minutesCorrected' : null,
+      formRequest,
     )
     if (result === 'otherKey')
       return c.text(

@@ -6,6 +6,7 @@ import type { Retry } from '../../db/contention.ts'
 import type { ConnectionLimits } from '../../edge/http/connection-limits.ts'
 import { isOwnForm } from '../../edge/http/own-page.ts'
 import type { Logging } from '../../secretariat/activity/record.ts'
+import { formRequestOf } from '../../secretariat/form-requests.ts'
 import type { Language } from '../../texts/languages.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { chooseWords } from '../documents/record/words.ts'
@@ -52,8 +53,10 @@ type Declaration<Type extends MeetingCaller['type'], Verb, Path extends string, 
     forbidden?: (language: Language) => string
     /** The longest form that is posted, and what to do about a longer one. */
     form?: { maxBytes: number; advice?: string }
+    /** A plain form cannot send a header, so its id is `?request=`. The handler gets `formRequest` for its transaction. */
+    once?: true
     /** Returns data, a `Response`, or null if there is no such thing. */
-    handle: (request: KeyRequest<Type>, form: Buffer) => Promise<Answer | null>
+    handle: (request: KeyRequest<Type>, form: Buffer, formRequest: string | null) => Promise<Answer | null>
   }>
 
 export const languageOf = (c: Context): Language =>
@@ -71,10 +74,12 @@ export function keyRoute<
   const { method, unknown, forbidden, form, handle } = declared
 
   async function answer(request: KeyRequest<Type>): Promise<object | null> {
-    if (!form) return await handle(request, Buffer.alloc(0))
+    if (!form) return await handle(request, Buffer.alloc(0), null)
     const { c, readers, caller } = request
     const body = await readers.readBody(c, declared, caller, form.maxBytes)
-    if (body) return await handle(request, body)
+    const id = declared.once && c.req.query('request')
+    // The key in the path names the caller.
+    if (body) return await handle(request, body, formRequestOf(id, c.req.path, null, body))
     return c.text(
       `at most ${form.maxBytes} bytes${form.advice ? `: ${form.advice}` : ''}\n`,
       413,

@@ -65,7 +65,7 @@ function show(
     isLocked && typed.size === 0
       ? markup`<p>${faultText(fault, t)}</p>`
       : writeUpForm({ facts: withReports(facts, notes), seen, typed, fault: fault && faultText(fault, t) }, t)
-  const form = markup`${reports}${isLocked ? markup`<div class="add">${correctionForm(t)}</div>` : null}`
+  const form = markup`${reports}${isLocked ? markup`<div class="add">${correctionForm(minutes, true, t)}</div>` : null}`
   const status = fault === null ? 200 : fault === 'long' ? 422 : 409
   const back = addressFor(caller, 'minutes?form=short')
   return { status, html: formPage(head, t('write'), form, { t, brand, facts, back }) }

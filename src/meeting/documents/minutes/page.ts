@@ -254,11 +254,12 @@ ${facts.long ? null : markup`<li><a href="minutes.csv" download>${t('file.attend
 
 /** These forms only append notes. An approval is permanent, so its button is behind a question. */
 function forms(
-  { text, notes }: Minutes,
+  minutes: Minutes,
   hasApproved: boolean,
   { isShort = false }: Printing,
   t: MinutesTexts,
 ): Markup {
+  const { text, notes } = minutes
   const action = `minutes${queryOf({ isShort })}#corrections`
   const approval = hasApproved
     ? markup`<p>✓ ${t('youApproved')}</p>`
@@ -267,15 +268,17 @@ function forms(
 <input type="hidden" name="seen" value="${newestCode(sha256(text ?? ''), notes)}">
 <button class="main" name="kind" value="approval">${t('approveNow')}</button></form>
 </details>`
-  return markup`<div class="add">${correctionForm(t, action)}
+  return markup`<div class="add">${correctionForm(minutes, isShort, t)}
 ${approval}</div>
 `
 }
 
+/** Readers share this page, so the form's id is not drawn. It is new after each note that is saved. */
 export const correctionForm = (
+  { facts, notes }: Minutes,
+  isShort: boolean,
   t: MinutesTexts,
-  action = 'minutes?form=short#corrections',
-): Markup => markup`<form method="post" action="${action}">
+): Markup => markup`<form method="post" action="minutes?${isShort ? 'form=short&' : ''}request=${facts.version}-${notes.length}#corrections">
 <label for="text">${t('correction')}</label>
 <textarea id="text" name="text" rows="3" required></textarea>
 <button name="kind" value="correction">${t('correct')}</button>

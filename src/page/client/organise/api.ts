@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
+import { randomId } from '../kit/id.ts'
 import { read, request } from '../kit/request.ts'
 import { useAwaiting } from './awaiting.ts'
 import type { ApiAnswer, ApiBody, ApiMethod, ApiPath, PassAnswer, PassBody, PassPath } from './routes.ts'
@@ -34,10 +35,19 @@ const changeMs = 120_000
 /** A browser does not say how far an upload has come, so it gets the time that a slow line would need. */
 const bytesPerMs = 10
 
-/** A change is sent once: it may have been made although its answer was lost. */
-function change(method: string, address: string, body: unknown): Promise<Response> {
-  if (body instanceof Blob) return request(address, { method, body }, changeMs + body.size / bytesPerMs)
-  return request(address, { method, body: body === undefined ? null : JSON.stringify(body) }, changeMs)
+/**
+ * The ids of changes that have not succeeded, by what they ask for. One may have been made although its answer was lost,
+ * so another try has the same id. A form that is edited, saved or left gets a new one.
+ */
+const changeIds = new Map<string, string>()
+addEventListener('hashchange', () => changeIds.clear())
+
+function change(method: string, address: string, body: unknown, asked: string): Promise<Response> {
+  const id = changeIds.get(asked) ?? randomId()
+  changeIds.set(asked, id)
+  const init = { method, headers: { 'idempotency-key': id } }
+  if (body instanceof Blob) return request(address, { ...init, body }, changeMs + body.size / bytesPerMs)
+  return request(address, { ...init, body: body === undefined ? null : JSON.stringify(body) }, changeMs)
 }
 
 /** The association names a refusal by `error` and `message`, and the meeting door by `code` and `text`. */
@@ -54,17 +64,21 @@ export async function send(
   const query = address.startsWith(`${location.pathname}/api/`)
     ? `${address.includes('?') ? '&' : '?'}advanceKnown=${advanceKnown}`
     : ''
+  const asked = JSON.stringify([method, address, body])
   let response: Response
   let answer: unknown
   try {
-    response = await (method === 'GET' ? read(address) : change(method, address + query, body))
+    response = await (method === 'GET' ? read(address) : change(method, address + query, body, asked))
     const type = response.headers.get('content-type') ?? ''
     if (type === 'application/octet-stream') answer = await response.blob()
     else answer = type.includes('json') ? await response.json() : null
   } catch {
     throw new Refused('unreachable')
   }
-  if (response.ok && answer !== null) return answer
+  if (response.ok && answer !== null) {
+    changeIds.delete(asked)
+    return answer
+  }
   const { code, text, error = code, message = text, values } = (answer ?? {}) as RefusalData
   if (error === 'advanceAffected' && (await askAboutAdvance(values ?? {})))
     return await send(method, address, body, true)

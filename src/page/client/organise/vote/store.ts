@@ -2,6 +2,7 @@ import { call, reconcile, Refused } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import { type Edited, editedOf, noticeOf, planOf } from './edited.ts'
 import { firstFault } from './faults.ts'
+import { wallTimeOf } from './times.ts'
 
 const later = (one: string, other: string): string => (one > other ? one : other)
 
@@ -36,14 +37,23 @@ export async function withOthersChanges(edited: Edited): Promise<Edited | null> 
   return { ...whole, questions }
 }
 
-/** Stores a vote at both doors, and returns its id. `onKnown` runs as soon as it has one, and before it can open. */
-export async function storeVote(edited: Edited, onKnown: (id: number) => Promise<void>): Promise<number> {
+/**
+ * Stores a vote at both doors, and returns its id. `onKnown` runs as soon as it has one, and before it can open.
+ * `begun` is when its form was opened.
+ */
+export async function storeVote(
+  edited: Edited,
+  begun: string,
+  onKnown: (id: number) => Promise<void>,
+): Promise<number> {
   const fault = firstFault(edited)
   if (fault !== null) throw new Refused('worded', {}, fault)
   const notice = noticeOf(edited)
   if (edited.id === null) {
     const { rulesOf, madeAs } = edited
-    const { id } = await call('POST', '/meetings', { ...notice, rulesOf, madeAs })
+    // With the present minute, a later try would be another request, and make a second vote.
+    const when = edited.when ?? wallTimeOf(begun, edited.zone)
+    const { id } = await call('POST', '/meetings', { ...notice, when, rulesOf, madeAs })
     await onKnown(id)
     await askDesk(id, 'plan', planOf(edited))
     return id

@@ -88,6 +88,7 @@ export function VoteForm({
     const chosen = members && new Set(members)
     return (people ?? []).filter(({ id }) => chosen?.has(id) ?? true)
   }, [people, members])
+  const [begun] = useState(() => new Date().toISOString())
   const roster = useMemo(() => rosterOf(voters, groups), [voters, groups])
   useEffect(() => {
     if (first.id === null) document.querySelector<HTMLElement>('[id$=-question]')?.focus()
@@ -115,7 +116,7 @@ export function VoteForm({
   const save = async (): Promise<void> => {
     const merged = await withOthersChanges(edited)
     if (!merged) return
-    const id = await storeVote(merged, (known) => {
+    const id = await storeVote(merged, begun, (known) => {
       if (edited.id === null) remember(known)
       return attachments.store(known)
     })

@@ -21,6 +21,7 @@ export const folderTiers: Readonly<Record<string, Tier>> = {
   'test/document': 'second',
   'test/presence': 'second',
   'test/topic': 'second',
+  'test/association/mix': 'second',
   'test/acme': 'second',
   'test/server': 'second',
   'test/hostile': 'second',

@@ -466,9 +466,9 @@ class Model {
         return holdersOf(names, outcome, (await vote.desk()).results![item - 1].passings)
       }
       const after = await change('passover', 'passedOver')
-      // A method that counts again finds all successors afresh.
+      // Until the announcement, a method that counts again finds all successors afresh.
       const isRecounted = ['schulze', 'scottish', 'meek'].includes(this.questions[item - 1].election.method)
-      const safe = isRecounted ? [sent.name, ...holdersOf(names, outcome)] : before
+      const safe = isRecounted && phase === 'counted' ? [sent.name, ...holdersOf(names, outcome)] : before
       assert.deepEqual(
         before.filter((name) => safe.includes(name) && !after.includes(name)),
         [sent.name],

@@ -43,15 +43,16 @@ function randomCount(random: Random, method: (typeof allMethods)[number]): Seats
 }
 
 /** Settles the seats for each of these sets in turn. */
-function resultAfter(seats: Seats, history: Exclusion[][]) {
+function resultAfter(seats: Seats, history: Exclusion[][], announcedFrom = Infinity) {
   const rounds = { runOff: null, kept: [], out: [] }
-  for (const exclusions of history) {
+  for (const [step, exclusions] of history.entries()) {
     const added = planSeats({
       item,
       seats,
       exclusions,
       rounds,
       hasRunOff: false,
+      isAnnounced: step >= announcedFrom,
       lot: lotOf(seats, item),
     })
     const changes = [...seats.changes, ...added]
@@ -67,7 +68,7 @@ const permutationsOf = <One>(all: One[]): One[][] =>
     : all.flatMap((one, n) => permutationsOf(all.toSpliced(n, 1)).map((rest) => [one, ...rest]))
 
 for (const method of allMethods)
-  test(`${method}: the seats depend on who is out, and not on the order or on who was out before`, () => {
+  test(`${method}: until they are announced, the seats depend on who is out, and not on the order or on who was out before`, () => {
     const random = new Random(seed)
     for (let round = 0; round < 30; round++) {
       const count = randomCount(random, method)
@@ -86,6 +87,25 @@ for (const method of allMethods)
       for (const order of permutationsOf(out)) {
         const history = [all.slice(2, 4), ...order.map((_, n) => order.slice(0, n + 1))]
         assert.deepEqual(resultAfter(count, history), expected, `round ${round}`)
+      }
+    }
+  })
+
+for (const method of allMethods)
+  test(`${method}: whoever has an announced seat keeps it when others drop out`, () => {
+    const random = new Random(seed)
+    for (let round = 0; round < 100; round++) {
+      const count = randomCount(random, method)
+      const announcedFrom = random.below(3)
+      const history: Exclusion[][] = []
+      for (let holders = holdersIn(count); holders.length > 0;) {
+        const name = random.pick(holders)
+        const cause = random.pick(['declined', 'otherOffice'] as const)
+        history.push([...(history.at(-1) ?? []), { name, cause, by: 'Olga', reason: '' }])
+        const after = resultAfter(count, history, announcedFrom).holders
+        const losers = holders.filter((one) => !after.includes(one))
+        if (history.length > announcedFrom) assert.deepEqual(losers, [name], `round ${round}`)
+        holders = after
       }
     }
   })

@@ -15,6 +15,7 @@ export type SeatInputs = Readonly<{
   exclusions: readonly Exclusion[]
   rounds: Rounds
   hasRunOff: boolean
+  isAnnounced: boolean
   lot: Lot
 }>
 
@@ -67,13 +68,13 @@ const resultOf = (seats: Seats): unknown => [holdersIn(seats).toSorted(), runOff
 
 /**
  * The changes that lead to the seats which the count gives without those who are out. Stored passings stay if going on
- * from them gives those same seats. With `bound`, so many of them stay in any case.
+ * from them gives those same seats, or if members have been told of them. With `bound`, so many of them stay in any case.
  */
 export function planSeats(inputs: SeatInputs, bound?: number): SeatChange[] {
   const kept = bound ?? countJustified(inputs)
   const stored = inputs.seats.passings
   const continued = passOverAll(inputs, stored.slice(0, kept))
-  const afresh = bound !== undefined || kept === 0 ? continued : passOverAll(inputs, [])
+  const afresh = inputs.isAnnounced || bound !== undefined || kept === 0 ? continued : passOverAll(inputs, [])
   return isDeepStrictEqual(resultOf(continued), resultOf(afresh))
     ? [...undoingOf(stored.slice(kept)), ...continued.passings.slice(kept)]
     : [...undoingOf(stored), ...afresh.passings]

@@ -84,6 +84,7 @@ async function readSeatInputs({ tx, rounds, drawsLots }: Settling, contest: Cont
     exclusions: [...entered, ...officeHolders(rounds, contest)],
     rounds: { ...others, out: skipped.filter((name) => !holdersIn(seats).includes(name)) },
     hasRunOff: wholeRunOffFor(await readMadeRunOffs(tx, vote.meeting), item) !== undefined,
+    isAnnounced: vote.phase !== 'counted',
     lot: drawsLots ? lotOf(seats, item) : knownLots(contest),
   }
 }

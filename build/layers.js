@@ -159,6 +159,8 @@ export const boundaries = [
       'meeting/parts/agenda/still-open.ts',
       'meeting/parts/agenda/invitation/*',
       'meeting/parts/agenda/{joint-words,tree}.ts',
+      'meeting/parts/agenda/standing/{data,relations,wording}.ts',
+      'meeting/voting/{ancestors,item-terms}.ts',
       'meeting/parts/ballot/{blind,check,published,root,sealed,texts}.ts',
       'meeting/voting/{data,declaration,marks,needed,parts,ranked-count,ranks,reasons,repeat,verdict}.ts',
       'meeting/voting/{answer-roles,item-kinds,reason-words,seats,uncontested,usual-rules,words}.ts',

@@ -427,8 +427,11 @@ CREATE TABLE plenum.item (
   follow_up jsonb,
   followed_up_at timestamp with time zone,
   origin jsonb,
+  relation text,
+  separately boolean,
   PRIMARY KEY (meeting_id, id),
   CHECK (kind = ANY (ARRAY['report'::text, 'motion'::text, 'amendment'::text, 'election'::text, 'other'::text])),
+  CHECK (relation = ANY (ARRAY['clause'::text, 'rival'::text, 'independent'::text])),
   CHECK (state = ANY (ARRAY['planned'::text, 'now'::text, 'done'::text, 'withdrawn'::text, 'postponed'::text]))
 );
 CREATE INDEX item_approves ON plenum.item (approves) WHERE approves IS NOT NULL;
@@ -550,7 +553,9 @@ CREATE TABLE plenum.minutes (
   is_listed boolean NOT NULL DEFAULT false,
   rewording text,
   was_approved_in_full boolean NOT NULL DEFAULT false,
+  rereading text,
   PRIMARY KEY (meeting_id, version),
+  CHECK (rereading = ANY (ARRAY['possible'::text, 'found'::text])),
   CHECK (rewording = ANY (ARRAY['possible'::text, 'found'::text]))
 );
 CREATE INDEX minutes_made ON plenum.minutes (made_at);
@@ -639,12 +644,15 @@ CREATE TABLE plenum.poll (
   declared jsonb,
   demands_closed_at timestamp with time zone,
   hall_totals boolean,
+  purpose text,
+  subjects jsonb,
   PRIMARY KEY (id),
   CHECK ((ended_at IS NULL) = (ending IS NULL)),
   CHECK (ending = ANY (ARRAY['voted'::text, 'time'::text, 'ended'::text, 'finished'::text, 'aborted'::text])),
   CHECK (kind = ANY (ARRAY['plain'::text, 'motion'::text, 'choice'::text, 'election'::text])),
   CHECK (manner = ANY (ARRAY['hands'::text, 'paper'::text, 'assent'::text, 'declared'::text])),
   CHECK (mode = ANY (ARRAY['named'::text, 'hidden'::text, 'secret'::text])),
+  CHECK (purpose = ANY (ARRAY['motion'::text, 'clause'::text, 'amendment'::text, 'choice'::text, 'side'::text])),
   CHECK (seal = 'tellers'::text)
 );
 CREATE INDEX poll_meeting ON plenum.poll (meeting_id, ended_at);

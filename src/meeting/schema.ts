@@ -14,6 +14,7 @@ import { countersignedPapers, lastCalls, sealedUrns } from './parts/ballot/schem
 import { assemblyTables, unsaidMandates } from './assembly/schema.ts'
 import { floorTables } from './parts/floor/schema.ts'
 import { timedNoteTable } from './parts/timed-notes/schema.ts'
+import { purposesMigration } from './parts/agenda/standing/schema.ts'
 import { declaredMigration } from './parts/declared/schema.ts'
 import {
   approvedInFull,
@@ -319,6 +320,7 @@ const migrations: Migrations = {
   131: hallTotalsColumn,
   // 0.5.0 listed these with warnings that nobody had approved.
   137: 'update plenum.minutes set is_listed = false where was_approved_in_full',
+  141: purposesMigration,
 }
 
 const site: ForeignTables = {

@@ -49,6 +49,7 @@ const kinds = {
   twins: { place: 'members', isAboutMembers: true },
   activity: { place: 'activity' },
   reworded: { place: 'meeting/ID' },
+  reread: { place: 'meeting/ID' },
   noChair: { place: 'meeting/ID/change' },
   newBoard: { place: 'meeting/ID', canWait: true },
   motion: { place: 'meeting/ID' },

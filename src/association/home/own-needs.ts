@@ -44,7 +44,7 @@ async function findUninvited(sql: ISql): Promise<Need[]> {
 }
 
 const findReworded = async (sql: ISql): Promise<Need[]> =>
-  (await listReworded(sql)).map(({ meeting, title }) => ({ kind: 'reworded', meeting, values: { title } }))
+  (await listReworded(sql)).map(({ kind, meeting, title }) => ({ kind, meeting, values: { title } }))
 
 /** What one organiser finds on their first page. Only administrators are asked to look after the server. */
 export async function findNeedsOf(

@@ -15,6 +15,7 @@ import { parseForPart } from './parts.ts'
 import { parseRules } from './rules.ts'
 import { hasTerms, readTerms } from './terms.ts'
 import { fault, invalid, missing } from '../model/rejections.ts'
+import { purposes } from '../voting/words.ts'
 import { maxPapersEach } from '../voting/several-papers.ts'
 
 const maxReason = 500
@@ -175,6 +176,8 @@ const AnywayFields = v.object({
   advanceKnown: v.exactOptional(v.boolean(invalid('advanceKnown'))),
 })
 
+const PurposeField = v.object({ purpose: v.exactOptional(v.picklist(purposes, invalid('purpose'))) })
+
 /** Parses `newpoll` from a client that may request a question decided by rules. */
 export function parseDraft(json: Readonly<Record<string, unknown>>): PollDraft | Rejection {
   // Without these fields it is a plain poll. With any of them, a mistake must not turn it into one.
@@ -182,8 +185,10 @@ export function parseDraft(json: Readonly<Record<string, unknown>>): PollDraft |
   const [terms, anyway] = [readTerms(json), readFields(AnywayFields, json)]
   if (isRejection(terms)) return terms
   if (isRejection(anyway)) return anyway
+  const purpose = readFields(PurposeField, json)
+  if (isRejection(purpose)) return purpose
   const { question, answers, minutes, ...decision } = terms
-  return { question, answers, minutes, assembly: { ...decision, ...anyway } }
+  return { question, answers, minutes, assembly: { ...decision, ...anyway, ...purpose } }
 }
 
 const VoteForFields = v.object({ for: v.optional(v.nullable(idField(missing('for'))), null) })

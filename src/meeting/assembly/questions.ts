@@ -25,31 +25,18 @@ import { agreedLines } from '../parts/hall/few.ts'
 import { fewOnPaper, mannerLines, hallRefusal, hallTotalsIn } from '../parts/hall/put.ts'
 import { minVoters } from '../voting/secrecy.ts'
 import { newLedger } from '../voting/ledger.ts'
-import { holdAdvance } from '../voting/advance.ts'
 import { electorsOf } from '../voting/right.ts'
 import { classIn, type Counted, withoutAdvance } from '../voting/franchise.ts'
 import { namesOn } from '../voting/marks.ts'
 import { type Basis, type Held, putQuestion } from '../voting/question.ts'
 import { wordsIn } from '../voting/words.ts'
-import { impliedWords } from '../voting/item-votes.ts'
-import { decidingCounts, standing } from '../parts/agenda/outcome.ts'
+import { impliedWords } from '../parts/agenda/standing/adapter/guess-whole.ts'
+import { standing } from '../parts/agenda/outcome.ts'
+import { putWithPurpose } from '../parts/agenda/put-purpose.ts'
+import { withItemsMajority } from './items-majority.ts'
+import { advanceOn } from './advance-on.ts'
 import { presidingIn } from '../parts/office/presiding.ts'
 import { putJointly } from '../parts/agenda/joint-vote.ts'
-import { ancestorsOf, isAmendment } from '../parts/agenda/tree.ts'
-import type { Item } from '../parts/agenda/types.ts'
-
-/** The undecided motion whose votes in advance a vote on this sub-item would pass over. */
-function motionAnsweredAbove(
-  { parts, advance }: Pick<Assembly, 'parts' | 'advance'>,
-  item: Item | undefined,
-): Item | undefined {
-  const isAnswered = ({ id }: Item): boolean => advance.given.some((given) => given.item === id)
-  if (!item || isAmendment(item) || isAnswered(item)) return undefined
-  return ancestorsOf(parts.agenda, item).find(
-    (above) =>
-      above.kind === 'motion' && isAnswered(above) && decidingCounts(above, above.counts ?? []).length === 0,
-  )
-}
 
 function quorumRefusal(census: Census): Rejection {
   const { entitled, needed, presentAlone } = census
@@ -87,7 +74,9 @@ export function putToMeeting(
   const { rules, roll, census, isFixed, recorded, valid } = meeting.assembly
   if (!roll || !isFixed || !census || recorded === null) return refuse('rollNotRead')
   const whole = { ...meeting.assembly, roll, census }
-  const draft = { ...given, ...asked }
+  const withMajority = withItemsMajority(meeting.assembly, given)
+  if (isRejection(withMajority)) return withMajority
+  const draft = { ...withMajority, ...asked }
   const holders = new Map(Array.from(valid.values(), ({ holder }) => [holder, nameIn(meeting, holder) ?? '']))
   const putBy = by.isOrganiser ? (presidingIn(meeting)?.id ?? by.id) : by.id
   const put = putQuestion({ rules, roll, draft, chair: chairOf(whole, putBy), holders }, (basis) =>
@@ -121,20 +110,26 @@ function withAttendance(
   const { majority, barred } = basis.terms
   const { question: wording, answers, minutes, declared, anyway, manner, bloc, office } = draft
   const mode = manner ? 'hidden' : draft.mode
-  const { item = defaultItem(assembly.parts.agenda) } = draft
-  const notNow =
-    item === null ? null : putRefusal(assembly.parts.agenda, item, draft.election ? namesOn(draft) : bloc)
+  const { agenda } = assembly.parts
+  const { item = defaultItem(agenda), purpose } = draft
+  const onItem = itemOf(agenda, item)
+  // A side question can come up while an amendment waits.
+  const isAside = item === null || (purpose === 'side' && onItem !== undefined)
+  const notNow = isAside ? null : putRefusal(agenda, item, draft.election ? namesOn(draft) : bloc)
   if (notNow) return notNow
+  const named = putWithPurpose(assembly, draft)
+  if (isRejection(named)) return named
   const joint = putJointly(assembly, item, draft)
   if (isRejection(joint)) return joint
+  const words = { ...named, ...joint }
   // The role comes with the acceptance, which is recorded on an item.
   if (office && item === null) return refuse('invalid', { field: 'office' })
   if ((mode === 'secret' || manner === 'paper') && !rules.secretVotes) return refuse('noSecretVotes')
   const barredGuests = barred.filter((member) => !isEntitled(roll, member)).length
   const number = questions.size + 1
-  const onItem = itemOf(assembly.parts.agenda, item)
-  const implied = onItem && draft.kind === 'motion' && impliedWords(onItem, standing(onItem.counts), draft)
-  const subject = subjectIn({ ...implied, ...draft, ...joint, item })
+  const implied =
+    !purpose && onItem && draft.kind === 'motion' && impliedWords(onItem, standing(onItem.counts), draft)
+  const subject = subjectIn({ ...implied, ...draft, ...words, item })
   const notDeclared = declarationRefusal(assembly, subject)
   if (notDeclared) return notDeclared
   const repeats = findReplaced(assembly, subject)?.poll ?? draft.repeats
@@ -143,7 +138,7 @@ function withAttendance(
   const common = {
     ...basis.terms,
     ...implied,
-    ...wordsIn({ ...draft, ...joint }),
+    ...wordsIn({ ...draft, ...words }),
     mode,
     repeats,
     ...(manner && { manner }),
@@ -154,13 +149,7 @@ function withAttendance(
     answers,
     census: { ...assembly.census, ...basis.franchise },
   }
-  const wholeMotion = motionAnsweredAbove(assembly, onItem)
-  const advance = holdAdvance(meeting, wholeMotion ?? onItem, {
-    ...putting,
-    number,
-    chosen: { ...draft, ...joint },
-    isOnClause: wholeMotion !== undefined,
-  })
+  const advance = advanceOn(meeting, assembly, onItem, { ...putting, number, chosen: { ...draft, ...words } })
   const unknown = !draft.advanceKnown && advance?.notice
   const held = advance?.held ?? []
   const censusWithout = (members: readonly MemberId[]): Census | Rejection => {
@@ -220,7 +209,7 @@ function withAttendance(
     lines: [
       ...(mode === 'secret' ? signingLines(terms) : []),
       ...mannerLines(terms),
-      ...wordLines(number, { ...draft, ...joint }),
+      ...wordLines(number, { ...draft, ...words }),
       ...agreedLines(meeting, by, number, agreed),
       ...(repeated === null ? [] : [systemLine('repeats', { number, earlier: repeated })]),
     ],

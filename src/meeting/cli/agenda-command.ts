@@ -27,7 +27,6 @@ import { readAssembly } from '../store/assembly.ts'
 import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import { guardAdvance } from '../preparation/advance/guard.ts'
 import { advanceFlag, advanceKnownIn, askFirst, withAdvanceWarning } from '../preparation/advance/flag.ts'
-import { withInheritedTerms } from '../parts/agenda/inherited-terms.ts'
 import { withGuesses, withLevels } from '../parts/agenda/invitation/levels.ts'
 
 type Asked = {
@@ -154,11 +153,7 @@ async function run(sql: Sql, { meeting, file, replace, preview, levels, isKnown 
       return failed(`meeting ${meeting} has been opened: its agenda is changed on its page`)
     if (!assembly) return failed(`meeting ${meeting} has no rules: "plenum rules" sets them`)
     const before: Agenda = assembly.parts?.agenda ?? []
-    const imported = replace ? replaceItems(before, read.items) : appendItems(before, read.items, false)
-    const after = withInheritedTerms(before, imported, {
-      ...assembly.rules,
-      board: assembly.parts?.details?.board,
-    })
+    const after = replace ? replaceItems(before, read.items) : appendItems(before, read.items, false)
     if (isRejection(after)) return failed(`nothing is imported: ${after.text}`)
     const aside = describe(read, before, after, replace, assembly.rules)
     if (preview) return { text: `${aside}\nthis is a preview: nothing is changed`, ok: true }

@@ -4,6 +4,7 @@ import type { MemberId } from '../model/member.ts'
 import { closeItem } from '../parts/agenda/agenda.ts'
 import { type AssemblyCommand, decideAssembly, isTieOpen, noRules } from '../assembly/commands.ts'
 import { putToMeeting } from '../assembly/questions.ts'
+import { endDemanded } from '../parts/declared/effects.ts'
 import { settleAdvance, settledLines } from '../voting/advance.ts'
 import { nameIn } from '../voting/names.ts'
 import { voteRefusal, awaitsHall } from '../voting/right.ts'
@@ -237,7 +238,7 @@ function openPoll(
   if (isRejection(put)) return put
   const quorate = meeting.assembly?.census?.quorate === true
   const minutes = draft.minutes + (assembly.mode === 'secret' ? papersMinutes : 0)
-  return changeOf(
+  const opened = changeOf(
     {
       lines: [...lines, ...put.lines],
       openPoll: { ...plain, minutes, by: by.id, assembly: put.question },
@@ -245,6 +246,9 @@ function openPoll(
     },
     { type: 'quorumRecorded', quorate },
   )
+  const ended =
+    meeting.assembly && endDemanded({ ...meeting, assembly: meeting.assembly }, put.question.terms)
+  return ended ? both(opened, ended) : opened
 }
 
 /**

@@ -1,7 +1,7 @@
 // Compares items and votes with the agenda at the opening.
 
 import type { MinutesFacts, MinutesItem, MinutesPoll } from './facts.ts'
-import { pollsOnWhole } from './item-polls.ts'
+import { pollsOnWhole } from './standings.ts'
 import { isSameQuestion } from '../voting/asked.ts'
 import { isLastBusiness } from '../voting/item-kinds.ts'
 import { proposedText } from '../voting/words.ts'
@@ -54,11 +54,11 @@ function isBeyondAgenda(
 }
 
 /** This is sealed with the facts, so that minutes which were signed without such marks never gain one. */
-export function findUnannounced({
-  items,
-  polls,
-}: Pick<MinutesFacts, 'items' | 'polls'>): Pick<MinutesFacts, 'unannounced'> {
-  const onWhole = new Set(items.flatMap((item) => pollsOnWhole(item, polls)))
+export function findUnannounced(
+  meeting: Pick<MinutesFacts, 'items' | 'polls' | 'standings'>,
+): Pick<MinutesFacts, 'unannounced'> {
+  const { items, polls } = meeting
+  const onWhole = pollsOnWhole(meeting)
   const unannounced = polls
     .filter((poll) => isBeyondAgenda(items, poll, onWhole.has(poll)))
     .map(({ id }) => id)

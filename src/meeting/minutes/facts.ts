@@ -1,4 +1,5 @@
 import type { ItemAct, ItemData } from '../parts/agenda/data.ts'
+import type { Relation, Standings } from '../parts/agenda/standing/data.ts'
 import type { Census, Choice, Mandate, Outcome, QuestionResult, Rules } from '../assembly/data.ts'
 import type { Published } from '../parts/ballot/published.ts'
 import type { Convened } from '../parts/details/data.ts'
@@ -70,6 +71,8 @@ export type TimedItemAct = ItemAct & { at: Moment }
 export type MinutesItem = Pick<ItemData, 'id' | 'label' | 'kind' | 'title' | 'text' | 'mover' | 'state'> & {
   notes: string
   parent?: number | null
+  relation?: Relation
+  separately?: boolean
   acts?: TimedItemAct[]
   /** The text as it was moved; null if `text` is still that. */
   moved?: string | null
@@ -307,6 +310,8 @@ export type MinutesFacts = {
   visitors?: string[]
   /** The ids of the items as they were first called; absent if that is the order of the agenda. */
   taken?: number[]
+  /** What stands of the votes. Read it by `standingsOf`, as a long vote and minutes from before 0.6.0 lack it. */
+  standings?: Standings
   /** The polls whose words go beyond the agenda at the opening; absent if none does. */
   unannounced?: number[]
   /** Those who were given proxies and were never on the roll; absent if there are none, or the rules allow none. */

@@ -1,7 +1,8 @@
 // After the meeting the secretary writes its reports up. Each write-up is a signed note, and makes a new version of the
 // minutes. The facts stay as they were sealed, so the digest of the evening proves them in every version.
 
-import type { Minutes, MinutesFacts, Note, Report } from './facts.ts'
+import { titleOf } from '../parts/agenda/standing/wording.ts'
+import type { Minutes, MinutesFacts, MinutesItem, Note, Report } from './facts.ts'
 import { sha256 } from './hashes.ts'
 import { noteTexts } from './notes.ts'
 
@@ -35,11 +36,13 @@ export function withReports(facts: MinutesFacts, notes: readonly Note[]): Minute
 
 export type PrintedFacts = MinutesFacts & Pick<Minutes, 'wasApprovedInFull'>
 
-/** What a document is printed from. */
-export const printedFacts = ({ facts, notes, wasApprovedInFull = false }: Minutes): PrintedFacts => ({
-  ...withReports(facts, notes),
-  wasApprovedInFull,
-})
+/** What a document is printed from. Since 0.6.0 a title that was amended appears only as the text that was moved. */
+export function printedFacts({ facts, notes, wasApprovedInFull = false }: Minutes): PrintedFacts {
+  const { items, ...written } = withReports(facts, notes)
+  const renamed = (item: MinutesItem): MinutesItem =>
+    item.moved === item.title ? { ...item, title: titleOf({ ...item, original: item.moved }) } : item
+  return { ...written, items: facts.standings ? items.map(renamed) : items, wasApprovedInFull }
+}
 
 /** Why the write-ups are no line of versions; null if they are one. */
 export function faultOfVersions(

@@ -3,7 +3,7 @@ import type { Terms } from '../assembly/terms.ts'
 import type { HeldVotes } from './advance.ts'
 import type { MemberId } from './member.ts'
 import type { PackedSecret } from './secret.ts'
-import type { HallVote } from '../voting/data.ts'
+import type { HallVote, Purpose } from '../voting/data.ts'
 import type { Happening } from '../incidents/kinds.ts'
 
 /**
@@ -12,6 +12,7 @@ import type { Happening } from '../incidents/kinds.ts'
  * advance will not count, or were cast on another wording.
  */
 export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes'> & {
+  purpose?: Purpose
   anyway: boolean
   fewAgree?: boolean
   advanceKnown?: boolean

@@ -332,6 +332,26 @@ export const refusalCodes = {
     'The motion was voted on with this amendment settled: annul that vote first',
     '`annul`, for the vote on an amendment',
   ),
+  purposeUnfit: forPeople(
+    'A vote with the purpose "{purpose}" cannot be put on these items',
+    '`newpoll` with `purpose`: also for an election, or with words or a `repeats` that the purpose does not have',
+  ),
+  wholeDecided: forPeople(
+    'The whole motion was voted on: annul that vote first',
+    '`newpoll` with the `purpose` `clause`; `annul`, for such a vote',
+  ),
+  rivalStands: forPeople(
+    'Item {item} is resolved, so no rival of it can be put: annul that vote first',
+    '`newpoll` with `purpose`',
+  ),
+  decidedSeparately: forPeople(
+    'The clauses of this motion are decided separately, so the whole is not put',
+    '`newpoll` with `purpose`',
+  ),
+  clausesBegun: forPeople(
+    'A clause was voted on, so the procedure cannot change: annul that vote first',
+    '`item` with `separately`',
+  ),
   countedBefore: forPeople(
     'This was put to a count, or a count was demanded, so only a count can decide it',
     '`newpoll` with `declared`, also if that vote was annulled or cancelled; with `manner: "assent"` after a demand',

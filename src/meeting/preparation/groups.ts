@@ -59,6 +59,11 @@ export async function followGroups(tx: ISql, meeting: number): Promise<string | 
   return null
 }
 
+/** SQL for the members of the board who are invited to meeting `m`; null if there are none. */
+export const invitedBoard = (sql: ISql): PendingQuery<Row[]> => sql`(
+  select jsonb_agg(b.member_id order by b.member_id) from plenum.group_member b join membership_membermeetingkey k using (member_id)
+  where k.meeting_id = m.id and b.group_id = (select id from plenum.member_group where is_board))`
+
 /** The titles of the meetings that have yet to discharge the board, and will bar whoever is on it by then. */
 export async function readDischarging(sql: ISql): Promise<string[]> {
   const items = await sql<{ name: string; title: string }[]>`

@@ -51,9 +51,9 @@ export async function copyAgenda(tx: ISql, from: number, meeting: number): Promi
       select *, place path from lasting where parent_id is null
       union all select lasting.*, tree.path || '.' || lasting.place from lasting join tree on tree.id = lasting.parent_id),
     item as (select *, row_number() over (order by position) n from tree)
-    insert into plenum.item (meeting_id, id, position, label, parent_id, kind, title, text, mover, draft)
+    insert into plenum.item (meeting_id, id, position, label, parent_id, kind, title, text, mover, relation, separately, draft)
     select ${meeting}, n, n, path, (select n from item above where above.id = item.parent_id),
-      kind, title, coalesce(moved_text, original_text, text), mover,
+      kind, title, coalesce(moved_text, original_text, text), mover, relation, separately,
       case when kind = 'election' then draft - 'barred' - 'answers' else draft - 'barred' end
     from item`
   if (count > 0)

@@ -23,7 +23,7 @@ import type { Manner } from '../parts/hall/data.ts'
 import type { HallVote } from '../voting/data.ts'
 import type { ElectedOffice } from '../parts/office/data.ts'
 import { reviewProxies, tellOfProxy } from '../preparation/proxies.ts'
-import { wordsIn } from '../voting/words.ts'
+import { type PutWords, type StoredWords, wordsIn } from '../voting/words.ts'
 import { inBatches } from '../../db/batches.ts'
 
 const json = (value: unknown): string => JSON.stringify(value)
@@ -208,6 +208,8 @@ export async function writeQuestion(
     text = null,
     wordings = null,
     items = null,
+    purpose = null,
+    subjects,
   } = terms
   await requireOne(
     tx,
@@ -220,6 +222,7 @@ export async function writeQuestion(
         bloc = ${bloc}::text[], office = ${office && JSON.stringify(office)}::text::jsonb, text = ${text}::text, wordings = ${wordings}::text[],
         signers = ${signers ? json(signers) : null}::text::jsonb, hall = ${hall ? json(hall) : null}::text::jsonb,
         declared = ${terms.declared ? json(terms.declared) : null}::text::jsonb,
+        purpose = ${purpose}::text, subjects = ${subjects ? json(subjects) : null}::text::jsonb,
         hall_totals = ${hallTotals}::boolean, items = ${items}::int[], held = ${held ? json(held) : null}::text::jsonb
       where id = ${poll}`,
   )
@@ -344,6 +347,7 @@ export const storedTerms = (sql: ISql): PendingQuery<Row[]> => sql`
   json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode, 'roles', o.roles, 'majority', o.majority,
     'repeats', o.repeats, 'census', o.census, 'outcome', o.outcome, 'item', o.item_id, 'election', o.election, 'seal', o.seal, 'signers', o.signers,
     'bloc', o.bloc, 'office', o.office, 'text', o.text, 'wordings', o.wordings, 'items', o.items, 'annulled', o.annulled,
+    'purpose', o.purpose, 'subjects', o.subjects,
     'declared', o.declared, 'manner', o.manner, 'hallTotals', o.hall_totals, 'minutes', o.minutes, 'barred', coalesce((select json_agg(e.member_id) from plenum.elector e where e.poll_id = o.id and e.barred), '[]'))`
 
 /** SQL for the running question: its terms, its electors, and who has voted for others. */
@@ -381,25 +385,21 @@ export type StoredTerms = Omit<
   | 'bloc'
   | 'office'
   | 'annulled'
-  | 'text'
-  | 'wordings'
-  | 'items'
-> & {
-  text: string | null
-  wordings: string[] | null
-  items: number[] | null
-  bloc: string[] | null
-  office: ElectedOffice | null
-  annulled: Annulment | null
-  minutes: number | null
-  signers: QuestionResult['signers'] | null
-  item: number | null
-  election: Election | null
-  seal: 'tellers' | null
-  manner: Manner | null
-  hallTotals: boolean | null
-  declared: Declaration | null
-}
+  | keyof PutWords
+> &
+  StoredWords & {
+    bloc: string[] | null
+    office: ElectedOffice | null
+    annulled: Annulment | null
+    minutes: number | null
+    signers: QuestionResult['signers'] | null
+    item: number | null
+    election: Election | null
+    seal: 'tellers' | null
+    manner: Manner | null
+    hallTotals: boolean | null
+    declared: Declaration | null
+  }
 
 export const termsFrom = ({
   item,
@@ -415,6 +415,8 @@ export const termsFrom = ({
   text,
   wordings,
   items,
+  purpose,
+  subjects,
   annulled,
   ...terms
 }: StoredTerms): QuestionResult => ({
@@ -428,7 +430,7 @@ export const termsFrom = ({
   ...(item !== null && { item }),
   ...(election && { election }),
   ...(bloc && { bloc }),
-  ...wordsIn({ text, wordings, items }),
+  ...wordsIn({ purpose, subjects, text, wordings, items }),
   ...(office && { office }),
   ...(annulled && { annulled }),
 })

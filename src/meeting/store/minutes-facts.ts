@@ -11,6 +11,7 @@ import { type Published, readChoices } from '../parts/ballot/published.ts'
 import { shownOutcome } from '../voting/withheld.ts'
 import type { AdvanceFacts, AdvanceVoter, MinutesFacts, MinutesPoll, Standing } from '../minutes/facts.ts'
 import { findUnannounced } from '../minutes/announced-words.ts'
+import { findStandings } from '../minutes/standings.ts'
 import { withFormat } from '../minutes/format.ts'
 import { presentIn } from '../minutes/presence.ts'
 import { type RollHistory, type RollMark, rollMarks } from '../minutes/roll.ts'
@@ -74,10 +75,10 @@ async function readPeople(
         from plenum.office f where f.meeting_id = y.meeting_id and f.to_at is null), '[]') officers,
       coalesce((select json_agg(json_build_object('id', i.id, 'label', i.label, 'kind', i.kind, 'title', i.title,
           'text', i.text, 'mover', i.mover, 'state', i.state, 'notes', i.notes, 'parent', i.parent_id,
-          'moved', i.moved_text, 'isProposal', i.proposed_by is not null)::jsonb || jsonb_strip_nulls(jsonb_build_object(
+          'moved', coalesce(i.moved_text, case when i.kind = 'motion' and i.original_text = '' and i.text <> '' then i.title end), 'isProposal', i.proposed_by is not null)::jsonb || jsonb_strip_nulls(jsonb_build_object(
           'original', case when i.kind = 'amendment' then i.original_text end, 'seconder', nullif(i.seconder, ''),
           'movedTitle', nullif(i.moved_title, i.title),
-          'isTask', i.is_task, 'origin', i.origin, 'followUp', i.follow_up || jsonb_build_object('at', ${moment(sql, 'i.followed_up_at')}),
+          'relation', i.relation, 'separately', i.separately, 'isTask', i.is_task, 'origin', i.origin, 'followUp', i.follow_up || jsonb_build_object('at', ${moment(sql, 'i.followed_up_at')}),
           'submitter', (select nullif(fullname, i.mover) from membership_member where user_id = i.proposed_by
             and (i.mover <> '' or exists (select from plenum.roll where meeting_id = i.meeting_id and member_id = user_id))),
           'acceptances', (select jsonb_agg(jsonb_build_object('name', c -> 'name', 'accepts', c -> 'accepts') order by n)
@@ -379,6 +380,13 @@ export async function readPoll(sql: ISql, basis: Basis, id: number): Promise<Min
 export const sealsOf = async (sql: ISql, meeting: number): Promise<MinutesFacts['seals']> =>
   (await readSeals(sql, meeting)).map(({ id: line, hash, isChanged }) => ({ line, hash, isChanged }))
 
+function judgementsOn(
+  meeting: Pick<MinutesFacts, 'items' | 'polls'>,
+): Pick<MinutesFacts, 'standings' | 'unannounced'> {
+  const standings = findStandings(meeting)
+  return { standings, ...findUnannounced({ ...meeting, standings }) }
+}
+
 /** Reads the data for an assembly's minutes; null if the meeting has no rules or was never opened. */
 export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promise<MinutesFacts | null> {
   const { meeting: id, name, scheduled, timezone, opened, finished } = head
@@ -431,7 +439,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     ...(await read(() => readFirstCall(sql, rules))),
     ...(await read(() => readGuests(sql, id))),
     ...(apologies.length > 0 && { apologies }),
-    ...(long ? { long } : findUnannounced({ items: people.items, polls })),
+    ...(long ? { long } : judgementsOn({ items: people.items, polls })),
     ...(await read(() => readOrderTaken(sql, id, people.items))),
     ...(incidents.length > 0 && { incidents }),
     ...(advanceVoters.length > 0 && {

@@ -5,7 +5,6 @@ import { groupOfMeeting } from '../../access/group-scope.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { agenda as agendaPart } from '../parts/agenda/agenda.ts'
 import { difference, lastBusinessOf } from '../parts/agenda/items.ts'
-import { decidingCounts } from '../parts/agenda/outcome.ts'
 import { isStillOpen, keptOpenAs, type OpenReason } from '../parts/agenda/still-open.ts'
 import { agendaStore } from '../parts/agenda/store.ts'
 import { firstReadingOf, type LeftOpen, takeUp } from '../parts/agenda/take-up.ts'
@@ -106,7 +105,7 @@ export async function readOwnedItems(sql: ISql, member: number): Promise<OpenIte
 /** A second reading begins with the majority by which the first was carried, unless that was the ordinary one. */
 async function withMajorityUsed(sql: ISql, matter: LeftOpen): Promise<LeftOpen> {
   const { item } = matter
-  const poll = decidingCounts(item, item.counts ?? []).at(-1)?.poll
+  const poll = item.decidedBy
   if (keptOpenAs(item) !== 'reading' || poll === undefined || item.draft?.['majority']) return matter
   const [special] = await sql<{ majority: unknown }[]>`
     select o.majority from plenum.poll o join plenum.assembly y using (meeting_id)

@@ -5,7 +5,6 @@ import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { difference, itemOf, type Patch } from '../parts/agenda/items.ts'
 import { agendaStore } from '../parts/agenda/store.ts'
 import { readAssembly } from './assembly.ts'
-import { withInheritedTerms } from '../parts/agenda/inherited-terms.ts'
 import { appendItems } from '../parts/agenda/import.ts'
 
 /** Adds items at the start or the end of the agenda, and returns their ids. Call `holdMeetingWrites` first. */
@@ -15,18 +14,12 @@ export async function planItems(
   items: readonly (Pick<Patch, 'title' | 'text' | 'kind'> & { level?: number })[],
   place: 'first' | 'last',
 ): Promise<number[] | Rejection> {
-  const assembly = await readAssembly(tx, meeting)
-  const setting = { majorities: assembly?.rules.majorities ?? {}, board: assembly?.parts?.details?.board }
-  const known = assembly?.parts?.agenda ?? []
+  const known = (await readAssembly(tx, meeting))?.parts?.agenda ?? []
   const before = place === 'first' ? (known[0]?.id ?? null) : null
-  const agenda = withInheritedTerms(
+  const agenda = appendItems(
     known,
-    appendItems(
-      known,
-      items.map((item) => ({ ...item, before })),
-      false,
-    ),
-    setting,
+    items.map((item) => ({ ...item, before })),
+    false,
   )
   if (isRejection(agenda)) return agenda
   await agendaStore.write(tx, meeting, difference(known, agenda))

@@ -14,7 +14,7 @@ import type { MessageData } from '../model/lines.ts'
 import { saidOf, storedCode } from './line-codes.ts'
 import type { Manner } from '../parts/hall/data.ts'
 import { type LineOrder, orderLines } from './line-order.ts'
-import { wordsIn } from '../voting/words.ts'
+import { type PutWords, type StoredWords, wordsIn } from '../voting/words.ts'
 
 /** A moment in the zone of the record, in ISO 8601 with its offset: 2026-03-14T19:02:11+01:00. */
 export type Moment = string
@@ -290,14 +290,12 @@ async function readLines(
 }
 
 type Decision = Exclude<RecordPoll['decision'], undefined>
-type StoredDecision = Omit<Decision, 'election' | 'manner' | 'bloc' | 'text' | 'wordings' | 'items'> & {
-  text: string | null
-  wordings: string[] | null
-  items: number[] | null
-  bloc: string[] | null
-  election: Election | null
-  manner: Manner | null
-}
+type StoredDecision = Omit<Decision, 'election' | 'manner' | 'bloc' | keyof PutWords> &
+  StoredWords & {
+    bloc: string[] | null
+    election: Election | null
+    manner: Manner | null
+  }
 
 /** Omits `election` if the question is not an election. */
 const decisionFrom = ({
@@ -307,6 +305,8 @@ const decisionFrom = ({
   text,
   wordings,
   items,
+  purpose,
+  subjects,
   ...decision
 }: StoredDecision): Decision => ({
   ...decision,
@@ -314,7 +314,13 @@ const decisionFrom = ({
   ...(election && { election }),
   ...(manner && { manner }),
   ...(bloc && { bloc: bloc.map(withoutDirections) }),
-  ...wordsIn({ text: text && withoutDirections(text), wordings: wordings?.map(withoutDirections), items }),
+  ...wordsIn({
+    purpose,
+    subjects,
+    text: text && withoutDirections(text),
+    wordings: wordings?.map(withoutDirections),
+    items,
+  }),
 })
 
 /** Reads a page of the polls whose ids are above `after`. */
@@ -340,7 +346,8 @@ export async function readPolls(sql: ISql, meeting: number, after: number): Prom
       ${storedChoices(sql)} choices,
       case when o.number is not null then json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode,
         'roles', o.roles, 'majority', o.majority, 'census', o.census, 'outcome', o.outcome,
-        'election', o.election, 'manner', o.manner, 'bloc', o.bloc, 'text', o.text, 'wordings', o.wordings, 'items', o.items) end decision
+        'election', o.election, 'manner', o.manner, 'bloc', o.bloc, 'text', o.text, 'wordings', o.wordings, 'items', o.items,
+        'purpose', o.purpose, 'subjects', o.subjects) end decision
     from plenum.poll o left join membership_member p on p.user_id = o.opened_by
     where o.meeting_id = ${meeting} and o.id > ${after} order by o.id limit ${page.polls}`
   return rows.map(({ opened_by: id, opener: name, choices, decision, annulled, ...poll }) => ({

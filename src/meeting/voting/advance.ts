@@ -31,8 +31,11 @@ import {
 import type { Happening } from '../incidents/kinds.ts'
 import { putsOtherWords } from './words.ts'
 
-/** `chosen` are the terms as the chair gave them, before the rules filled in what was left out. `isOnClause`: it is put on a sub-item. */
-type Putting = Pick<
+/**
+ * `chosen` are the terms as the chair gave them, before the rules filled in what was left out. `isOnClause`: it is put on a
+ * sub-item. `isOnItsWords`: its purpose and its text show that it puts the item, however the question is worded.
+ */
+export type Putting = Pick<
   Question,
   | 'number'
   | 'question'
@@ -46,7 +49,8 @@ type Putting = Pick<
   | 'manner'
   | 'barred'
   | 'census'
-> & { chosen: Draft; isOnClause?: boolean }
+  | 'purpose'
+> & { chosen: Draft; isOnClause?: boolean; isOnItsWords?: boolean }
 
 type OnItem = { id: number; title: string; text: string; draft: { question?: string } | null }
 
@@ -72,9 +76,11 @@ function fitOf(
     now.needs = repeats === null ? { ...now.needs, by: asked.needs.by && now.needs.by } : asked.needs
   const change = changeOf(asked, now)
   // Only the item can be amended. Other words at the desk may ask anything, such as whether to postpone it.
-  const isOwn = [asked.question, item.draft?.question?.trim() || null].some((own) =>
-    isSameQuestion(item.title, own, question),
-  )
+  const isOwn =
+    putting.isOnItsWords === true ||
+    [asked.question, item.draft?.question?.trim() || null].some((own) =>
+      isSameQuestion(item.title, own, question),
+    )
   const isRunOff = election !== undefined && repeats !== null && change?.cause === 'answers'
   if (putting.bloc || putting.isOnClause || putsOtherWords(chosen, item.text) || !(isOwn || isRunOff))
     return 'question'

@@ -121,3 +121,5 @@ export type Declaration = {
 
 /** With fewer voters, everybody could tell how each voted. */
 export const minVoters = 5
+
+export type { Purpose } from './words.ts'

@@ -1,6 +1,6 @@
 // Pages import this file, so it must import nothing server-only.
 
-import type { Annulment, Kind, Outcome } from '../assembly/data.ts'
+import type { Annulment, Census, Kind, Outcome } from '../assembly/data.ts'
 
 /**
  * What a question has decided. `answer` and `names` are indexes of its answers. An election may have elected nobody,
@@ -31,6 +31,15 @@ export function verdictOf(
   if (winner !== null) return { type: 'chosen', answer: winner }
   if (kind !== 'motion') return { type: 'none' }
   return { type: carried === null ? 'tied' : carried ? 'carried' : 'rejected' }
+}
+
+/** Why a vote may not replace one that had a quorum. */
+export function lackOf(
+  { quorate }: Pick<Census, 'quorate'>,
+  outcome: Pick<Outcome, 'leastCast'> | null,
+): { lacks?: 'quorum' | 'turnout' } {
+  if (outcome && lacksTurnout(outcome)) return { lacks: 'turnout' }
+  return quorate ? {} : { lacks: 'quorum' }
 }
 
 /** Whether a question has decided nothing because too few have voted on it. */

@@ -3,7 +3,19 @@
 /** In characters: a vote's text, or all of its wordings together. */
 export const maxWords = 10_000
 
+export const purposes = ['motion', 'clause', 'amendment', 'choice', 'side'] as const
+
+/** What a vote is on. `choice` is among rival motions or wordings, and `side` a question that decides no item. */
+export type Purpose = (typeof purposes)[number]
+
+/** An item as it was named when it was put. `headings` are the titles above it, from the top. */
+export type PutItem = { id: number; title: string; headings: string[] }
+
 export type PutWords = {
+  /** Absent for an election, in a long vote, and if the sender has named none. */
+  purpose?: Purpose
+  /** The items that a vote with a purpose decides on. */
+  subjects?: PutItem[]
   /** What a motion resolves if it is carried. It is empty if the question says all, and absent if nobody has named it. */
   text?: string
   /** What each answer of a choice resolves if it is chosen. An empty one resolves nothing. */
@@ -12,10 +24,12 @@ export type PutWords = {
   items?: number[]
 }
 
-type StoredWords = { [Field in keyof PutWords]?: PutWords[Field] | null | undefined }
+export type StoredWords = { [Field in keyof PutWords]?: PutWords[Field] | null | undefined }
 
 /** Leaves out what a vote does not have, because its fingerprint covers each field that is there. */
-export const wordsIn = ({ text, wordings, items }: StoredWords): PutWords => ({
+export const wordsIn = ({ purpose, subjects, text, wordings, items }: StoredWords): PutWords => ({
+  ...(purpose && { purpose }),
+  ...(subjects && { subjects }),
   ...(typeof text === 'string' && { text }),
   ...(wordings && { wordings }),
   ...(items && { items }),

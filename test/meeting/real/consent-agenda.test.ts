@@ -92,7 +92,7 @@ test('a board approves its reports by consent, and hands what is open to its nex
   assertDecided(
     decisions,
     'Minutes of 16 June 2010 | postponed',
-    `${putOff} | postponed`,
+    `Projects: ${putOff} | postponed`,
     'Hour of meetings | disposed',
     ...resolutions.map((title) => `${title} | carried | ${wholeText(title)} | Carried`),
   )

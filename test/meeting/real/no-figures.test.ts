@@ -115,7 +115,12 @@ async function hold(t, secondClause: string) {
 
 test('a rejected clause is nowhere called resolved', async (t) => {
   const { text, decisions, extract } = await hold(t, 'rejected')
-  assertDecided(decisions, 'Board’s first | carried', 'Board’s second', 'Board’s second | rejected')
+  assertDecided(
+    decisions,
+    'Shelves: Board’s first | carried',
+    'Shelves: Board’s second',
+    'Shelves: Board’s second | rejected',
+  )
   for (const document of [text, await extract('Shelves')]) {
     assert.match(document, /The board reports in May/)
     assert.doesNotMatch(document, /(Resolved|decided)\W+The board reports/)

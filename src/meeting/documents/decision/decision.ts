@@ -28,7 +28,7 @@ export type VoteResult = Readonly<{
 
 export type Decision = VoteResult &
   Readonly<{
-    /** Absent for an item that was postponed, or for which nobody stood. */
+    /** Absent for an item that was postponed or not decided, or for which nobody stood. */
     vote?: Vote
     /** The number of its item, if it has one. */
     label: string
@@ -56,13 +56,16 @@ export function resultOf(vote: Vote, votes: readonly Vote[], wording: DecisionWo
 export const ownQuestion = (vote: Vote): string =>
   vote.poll.item !== null && subjectOf(vote) === vote.item?.title ? '' : vote.poll.question
 
-function withoutVote(sentence: string, { facts, outcomes }: DecisionWording): VoteResult {
-  const verdict = facts.long ? 'nobody' : 'postponed'
+function withoutVote(
+  sentence: string,
+  verdict: 'nobody' | 'postponed' | 'none',
+  { facts, outcomes }: DecisionWording,
+): VoteResult {
   const remarks = facts.long ? [sentence] : []
   return {
     verdict,
     isAdopted: false,
-    outcome: outcomes(verdict),
+    outcome: outcomes(verdict === 'none' ? 'undecided' : verdict),
     words: '',
     figures: '',
     remarks,
@@ -76,8 +79,10 @@ export function decisionsOf(facts: MinutesFacts, language: Language, reader: Rea
   const votes = votesOf(facts)
   const { t } = wording
   return decisionRows(facts, votes, t).map(
-    ({ place, subject, result, vote, item = vote?.item, staysOpen }) => {
-      const decided = vote ? { vote, ...resultOf(vote, votes, wording) } : withoutVote(result, wording)
+    ({ place, subject, result, vote, item = vote?.item, verdict, staysOpen }) => {
+      const decided = vote
+        ? { vote, ...resultOf(vote, votes, wording) }
+        : withoutVote(result, verdict ?? 'nobody', wording)
       return {
         ...decided,
         remarks: [...decided.remarks, ...(staysOpen ? [t('open.stays', { title: staysOpen })] : [])],

@@ -18,7 +18,7 @@ export function verdictCode(vote: Vote): string {
   if (winnersOf(vote).length > 0) return 'elected'
   // A further round of an election fills the other seats, and unseats nobody.
   if (repeatedIn !== undefined) return 'repeated'
-  if (!decision?.outcome || lacksTurnout(decision.outcome)) return 'none'
+  if (!decision?.outcome || lacksTurnout(decision.outcome) || vote.yieldsTo !== undefined) return 'none'
   const { type } = verdictOf({ ...decision, annulled }, decision.outcome)
   if (type === 'elected' || type === 'bloc') return 'nobody'
   return type === 'assented' ? 'carried' : type
@@ -34,11 +34,19 @@ export function commonAnswer(vote: Vote): 'accepted' | 'declined' | null {
   return only ? 'accepted' : 'declined'
 }
 
+/** An annulled vote has no standing, but its purpose still says what it was on. */
+const isClause = ({ whole, poll }: Vote): boolean =>
+  whole !== undefined || (poll.annulled !== undefined && poll.decision?.purpose === 'clause')
+
 function carriedWord(vote: Vote, { outcomes }: DecisionWording): string {
   const { item, isOnWhole, carriedItems } = vote
   if (isFirstReading(vote)) return outcomes('firstReading')
+  if (isClause(vote)) return outcomes('clause')
   const approvesReports = carriedItems.length > 0 && carriedItems.every(({ kind }) => kind === 'report')
-  if (isAdopted(vote) && (approvesReports || (isOnWhole && item?.approves)))
+  if (
+    isAdopted(vote) &&
+    (approvesReports || (isOnWhole && item?.approves && !vote.departures.includes('wordsUnknown')))
+  )
     return outcomes('carried', { as: 'approved' })
   return outcomes('carried', { as: adoptedText(vote) === '' ? 'carried' : 'resolved' })
 }
@@ -50,6 +58,7 @@ function carriedText(vote: Vote, wording: DecisionWording): string {
 
 export function outcomeText(vote: Vote, wording: DecisionWording): string {
   const { annulled } = vote.poll
+  if (vote.yieldsTo !== undefined) return wording.outcomes('undecided')
   if (!annulled) return countedOutcomeText(vote, wording)
   return wording.outcomes(annulled.replacedBy ? 'replaced' : 'annulled')
 }
@@ -68,8 +77,9 @@ export function countedOutcomeText(vote: Vote, wording: DecisionWording): string
     case 'assented':
       return carriedText(vote, wording)
     case 'rejected':
+      return outcomes(isClause(vote) ? 'struck' : 'rejected')
     case 'disposed':
-      return outcomes(verdict.type)
+      return outcomes('disposed')
     case 'chosen':
       if (decidedWords(vote) !== '') return carriedText(vote, wording)
       return outcomes('chosen', { answer: answerText(answers[verdict.answer] ?? '', t) })

@@ -8,6 +8,7 @@ import { reasonsFor } from '../../voting/reasons.ts'
 import { acceptanceText } from '../minutes/acceptance.ts'
 import { announcementMarks } from '../minutes/announced.ts'
 import { isFirstReading, itemsToReadAgain } from '../minutes/decisions.ts'
+import { standingTexts } from '../minutes/standing.ts'
 import type { Vote } from '../minutes/votes.ts'
 import { reasonTexts } from '../minutes/wording.ts'
 import { warningReader } from '../warnings/reader.ts'
@@ -116,6 +117,7 @@ export function remarksOn(vote: Vote, votes: readonly Vote[], wording: DecisionW
       : []),
     ...demandRemarks(vote, wording),
     ...laterRemarks(vote, wording),
+    ...standingTexts(vote, t),
     ...(vote.isWritten ? [] : announcementMarks(facts.items, vote, votes, t)),
   ]
 }

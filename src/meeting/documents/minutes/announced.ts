@@ -47,7 +47,7 @@ export function announcement(
   if (isLate(item)) return lines(lateTexts(items, item, votes, t))
   const { title, text } = announcedWords(item)
   return [
-    ...([item.title, item.movedTitle].includes(title) ? [] : written(t('late.title'), title)),
+    ...([item.title, item.movedTitle, item.moved].includes(title) ? [] : written(t('late.title'), title)),
     ...([item.text, item.moved].includes(text) ? [] : written(t('late.text'), text)),
   ]
 }

@@ -3,6 +3,9 @@ import { acceptanceText, electedIn } from './acceptance.ts'
 import { announcementMarks } from './announced.ts'
 import { isPutIn } from './joint.ts'
 import { subItemsOf } from '../../parts/agenda/tree.ts'
+import { wholeOf } from '../../parts/agenda/standing/relations.ts'
+import { headingsOf, withHeadings } from '../../parts/agenda/standing/wording.ts'
+import { standingTexts } from './standing.ts'
 import { proposedText } from '../../voting/words.ts'
 import { type Block, type Decision, lines } from './block.ts'
 import { verdictText } from './verdict.ts'
@@ -16,19 +19,21 @@ export function decisions(facts: MinutesFacts, votes: readonly Vote[], t: Minute
     : [{ type: 'decisions', head: [t('numberColumn'), t('subject'), t('result')], rows }]
 }
 
-/** `staysOpen` is the title of its item, if that was put off after the vote. */
-type DecisionRow = Decision & { vote?: Vote; item?: MinutesItem; staysOpen?: string }
+/** `verdict` is that of a row without a vote. `staysOpen` is the title of its item, if that was put off after the vote. */
+type DecisionRow = Decision & {
+  vote?: Vote
+  item?: MinutesItem
+  verdict?: 'postponed' | 'none'
+  staysOpen?: string
+}
 
 /** The list of decisions, in the order of the agenda. An amendment is a step towards one, and stands under its item. */
-export function decisionRows(
-  { items, long }: MinutesFacts,
-  votes: readonly Vote[],
-  t: MinutesTexts,
-): DecisionRow[] {
+export function decisionRows(facts: MinutesFacts, votes: readonly Vote[], t: MinutesTexts): DecisionRow[] {
+  const { items, long } = facts
   const decided = byItem(standing(votes).filter((vote) => !isStep(vote)))
   return [...items, undefined].flatMap((item): DecisionRow[] => {
     const own: (DecisionRow & { vote: Vote })[] = (decided.get(item) ?? []).flatMap((vote) =>
-      rowOf(items, vote, votes, t).map((row) => ({ ...row, vote })),
+      rowOf(facts, vote, votes, t).map((row) => ({ ...row, vote })),
     )
     if (long && item?.state === 'withdrawn') {
       const place = [t('long.question', { label: item.label })]
@@ -43,7 +48,13 @@ export function decisionRows(
       ]
     }
     if (!item || item.isTask || item.label === '' || item.kind === 'amendment') return own
-    if (item.state !== 'postponed' && item.followUp?.status !== 'open') return own
+    const withoutVote = (verdict: 'postponed' | 'none', result: string): DecisionRow[] => [
+      ...own,
+      { item, verdict, place: placeOf(item, t), subject: nameOutside(facts, item), wording: '', result },
+    ]
+    const isClause = facts.standings !== undefined && wholeOf(items, item) !== undefined
+    if (item.state !== 'postponed' && item.followUp?.status !== 'open')
+      return isLeftUndecided(facts, item) && !isClause ? withoutVote('none', t('notDecided')) : own
     // The vote after which an item was put off is the same decision.
     const last = own.at(-1)
     if (last && (isAdopted(last.vote) || last.vote.poll.item !== null))
@@ -52,34 +63,48 @@ export function decisionRows(
         staysOpen: item.title,
         result: `${last.result} ${t('open.stays', { title: item.title })}`,
       })
-    return [
-      ...own,
-      { item, place: placeOf(item, t), subject: item.title, wording: '', result: t('postponed') },
-    ]
+    // A clause is put off with its motion.
+    return isClause && own.length === 0 ? [] : withoutVote('postponed', t('postponed'))
   })
 }
 
-/** A round of an election that elected nobody, and was followed by another, is a step too. */
-const isStep = ({ poll, item, repeatedIn }: Vote): boolean =>
-  (item?.kind === 'amendment' && poll.item !== null) ||
+/** Whether its vote was stopped, or only its clauses were put. */
+export const isLeftUndecided = ({ standings }: MinutesFacts, { id, state }: MinutesItem): boolean =>
+  standings?.undecided.includes(id) === true && state !== 'withdrawn' && state !== 'postponed'
+
+/** Minutes from before 0.6.0 name an item by its own title. */
+const headingsAbove = ({ standings, items }: MinutesFacts, item: MinutesItem | undefined): string[] =>
+  standings && item ? headingsOf(items, item) : []
+
+const nameOutside = (facts: MinutesFacts, item: MinutesItem): string =>
+  withHeadings(headingsAbove(facts, item), item.title)
+
+/** A clause is a step too, and so is a round of an election that elected nobody, and was followed by another. */
+const isStep = ({ poll, item, repeatedIn, whole }: Vote): boolean =>
+  (item?.kind === 'amendment' && poll.item !== null && poll.decision?.purpose !== 'side') ||
+  whole !== undefined ||
   (repeatedIn !== undefined && poll.decision?.election !== undefined && electedIn(poll).length === 0)
 
 const placeOf = (item: MinutesItem | undefined, t: MinutesTexts): string[] =>
   item?.label ? [t('item', { label: item.label })] : []
 
 /** The words that a vote has decided on: those of a motion, or the wording that was chosen. */
-export function decidedWords({ poll: { decision, standing }, item, isOnWhole }: Vote, ifEmpty = ''): string {
+export function decidedWords(vote: Vote, ifEmpty = ''): string {
+  const { poll, item, isOnWhole, departures } = vote
+  const { decision, standing } = poll
   if (decision?.wordings && decision.outcome?.carried)
     return decision.wordings[decision.outcome.winner ?? -1] ?? ''
-  if (decision?.kind !== 'motion') return ''
+  if (decision?.kind !== 'motion' || departures.includes('wordsUnknown')) return ''
   return isOnWhole && item?.kind === 'motion'
-    ? (standing?.text ?? item.text) || ifEmpty
-    : (decision.text ?? '')
+    ? decision.text || (standing?.text ?? item.text) || ifEmpty
+    : (vote.wordsLeft ?? decision.text ?? '')
 }
 
-/** Whether a vote was carried, and neither taken again nor annulled. */
-export const isAdopted = ({ poll, repeatedIn }: Vote): boolean =>
-  poll.decision?.outcome?.carried === true && repeatedIn === undefined && !poll.annulled
+/** Whether a vote was carried and stands. A clause is adopted only as a part of its motion. */
+export const isAdopted = ({ poll, repeatedIn, yieldsTo, whole }: Vote): boolean =>
+  poll.decision?.outcome?.carried === true &&
+  (repeatedIn ?? yieldsTo ?? whole) === undefined &&
+  !poll.annulled
 
 /** Whether a vote has carried what needs a second meeting. A side question on a motion has not. */
 export function isFirstReading(vote: Vote): boolean {
@@ -106,12 +131,8 @@ const takesAllSubItems = (items: readonly MinutesItem[], vote: Vote): boolean =>
   proposedText(vote.item) === undefined &&
   subItemsOf(items, vote.poll.item).every((item) => isPutIn(vote, item))
 
-function rowOf(
-  items: readonly MinutesItem[],
-  vote: Vote,
-  votes: readonly Vote[],
-  t: MinutesTexts,
-): Decision[] {
+function rowOf(facts: MinutesFacts, vote: Vote, votes: readonly Vote[], t: MinutesTexts): Decision[] {
+  const { items } = facts
   const { poll, item, number, repeatedIn, isWritten } = vote
   const verdict = verdictText(poll, t, reasonTexts(t.language), vote.passings)
   if (verdict === null) return []
@@ -121,16 +142,22 @@ function rowOf(
   const adopted = adoptedText(vote, question === poll.question ? '' : question)
   // The public page has the subject alone, which could stand for the whole motion.
   const hasOwnWords = poll.item !== null && item?.kind === 'motion' && Boolean(poll.decision?.text)
-  const isPartial = (question === title || hasOwnWords) && poll.decision?.kind === 'motion' && !vote.isOnWhole
+  const isPartial =
+    (question === title || hasOwnWords) &&
+    poll.decision?.kind === 'motion' &&
+    !vote.isOnWhole &&
+    !poll.decision.purpose
   const subject =
     isPartial && !takesAllSubItems(items, vote) ? t('otherWords', { title: question }) : question
   const isNamed = question.toLowerCase().includes(title.toLowerCase())
+  const asPut = poll.decision?.subjects?.find(({ id }) => id === item?.id)
+  const headings = asPut?.headings ?? headingsAbove(facts, poll.item === null ? undefined : item)
   return [
     {
       place: isWritten
         ? [t('long.question', { label: item?.label ?? number })]
         : [t('vote', { number }), ...placeOf(item, t)],
-      subject: isNamed ? subject : t('labelled', { label: title, text: subject }),
+      subject: withHeadings(headings, isNamed ? subject : t('labelled', { label: title, text: subject })),
       wording: adopted && t('labelled', { label: t('resolved'), text: adopted }),
       result: [
         verdict,
@@ -149,6 +176,7 @@ function rowOf(
             }),
           ),
         ...(repeatedIn === undefined ? [] : [t('repeated', { number: repeatedIn })]),
+        ...standingTexts(vote, t),
         ...(isWritten ? [] : announcementMarks(items, vote, votes, t)),
       ].join(' '),
     },

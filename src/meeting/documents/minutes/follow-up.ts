@@ -1,10 +1,11 @@
 // What the minutes say of tasks, and of other items that stay open.
 
 import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
+import { motionsAbove } from '../../parts/agenda/standing/relations.ts'
 import { descendantsOf } from '../../parts/agenda/tree.ts'
 import { formatsOf } from '../record/formats.ts'
 import { type Block, lines, withFullStop, written } from './block.ts'
-import { isFirstReading, itemsToReadAgain } from './decisions.ts'
+import { isFirstReading, isLeftUndecided, itemsToReadAgain } from './decisions.ts'
 import { isPutIn } from './joint.ts'
 import type { Vote } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
@@ -48,7 +49,12 @@ function undecidedTexts(
   const { id, state, label, kind } = item
   if (state === 'postponed' || state === 'withdrawn') return [t(label === '' ? 'declined' : state)]
   const isForVote = kind === 'motion' || kind === 'amendment' || kind === 'election'
+  if (facts.finished !== null && isLeftUndecided(facts, item)) return [t('notDecided')]
   if (facts.finished === null || !isForVote) return []
+  const above = motionsAbove(facts.items, item)
+  const isInWhole = ({ poll, item: voted, isOnWhole }: Vote): boolean =>
+    isOnWhole && poll.decision?.purpose !== undefined && above.some((one) => one === voted)
+  if (kind === 'motion' && votes.some(isInWhole)) return []
   const parts = descendantsOf(facts.items, id).filter((one) => one.kind === kind)
   const wasPut = (vote: Vote): boolean =>
     vote.poll.item === id ||

@@ -11,12 +11,12 @@ export const isPutIn = ({ poll }: Vote, { id }: MinutesItem): boolean =>
 export function jointOutcomes(item: MinutesItem, votes: readonly Vote[], t: MinutesTexts): string[] {
   return standing(votes)
     .filter((vote) => isPutIn(vote, item))
-    .flatMap(({ poll: { decision }, number, repeatedIn, putAgain }) => {
+    .flatMap(({ poll: { decision }, number, repeatedIn, putAgain, whole }) => {
       if (!decision?.outcome) return []
       const { kind, items = [], outcome } = decision
       const carried = carriesPlace({ ...outcome, kind }, items.indexOf(item.id))
       const isRepeated = repeatedIn !== undefined || putAgain.some((one) => one.item.id === item.id)
-      if (carried === null || outcome.declared?.result === 'disposed' || isRepeated)
+      if (carried === null || outcome.declared?.result === 'disposed' || isRepeated || whole)
         return [t('joint.put', { number })]
       const verdict = carried ? 'carried' : 'lost'
       return [t(outcome.declared ? `joint.${verdict}Declared` : `joint.${verdict}`, { number })]

@@ -1,7 +1,9 @@
 // Releases up to 0.4.0 printed a motion's text as resolved by any question that was carried under it. Such copies may have
-// been handed out, so organisers are told which minutes read differently now.
+// been handed out, so organisers are told which minutes read differently now. Minutes from before 0.6.0 keep what they
+// say of clauses, rivals and repeats, so organisers are also told where today's rules would say otherwise.
 import type { ISql } from 'postgres'
 import type { MinutesFacts } from '../../minutes/facts.ts'
+import { findStandings } from '../../minutes/standings.ts'
 import { isAdopted } from './decisions.ts'
 import { type Vote, votesOf } from './votes.ts'
 
@@ -11,18 +13,38 @@ function wasMisprinted(vote: Vote): boolean {
   return isUnderMotion && poll.decision?.kind === 'motion' && isAdopted(vote) && !isOnWhole
 }
 
-/** Decides for minutes that the upgrade has marked whether they are affected. */
+/** What minutes give as resolved, and where they say that a vote went by other rules. */
+const resolutionsIn = (facts: MinutesFacts): string =>
+  JSON.stringify(
+    votesOf(facts)
+      .filter((vote) => isAdopted(vote) || vote.whole === 'included')
+      .map(({ poll, departures }) => [poll.id, departures]),
+  )
+
+const wouldReadDifferently = (facts: MinutesFacts): boolean =>
+  !facts.standings && resolutionsIn(facts) !== resolutionsIn({ ...facts, standings: findStandings(facts) })
+
+/** Decides for minutes that an upgrade has marked whether they are affected. */
 export async function settleRewording(tx: ISql, meeting: number, facts: MinutesFacts): Promise<void> {
+  const [marked] =
+    await tx`select from plenum.minutes where meeting_id = ${meeting} and 'possible' in (rewording, rereading)`
+  if (!marked) return
   const rewording = votesOf(facts).some(wasMisprinted) ? 'found' : null
   await tx`update plenum.minutes set rewording = ${rewording} where meeting_id = ${meeting} and rewording = 'possible'`
+  const rereading = wouldReadDifferently(facts) ? 'found' : null
+  await tx`update plenum.minutes set rereading = ${rereading} where meeting_id = ${meeting} and rereading = 'possible'`
 }
 
-type RewordedMeeting = { meeting: number; title: string }
+type RewordedMeeting = { kind: 'reworded' | 'reread'; meeting: number; title: string }
 
+/** One entry for each meeting, as one reading and one press settle both. */
 export const listReworded = (sql: ISql): Promise<RewordedMeeting[]> => sql<RewordedMeeting[]>`
-  select id meeting, name title from membership_meeting
-  where id in (select meeting_id from plenum.minutes where rewording = 'found') order by id`
+  select case when bool_or(rereading = 'found') then 'reread' else 'reworded' end kind, id meeting, name title
+  from membership_meeting join plenum.minutes on meeting_id = id
+  where 'found' in (rewording, rereading) group by id, name order by id`
 
 export async function dismissRewording(tx: ISql, meeting: number): Promise<void> {
-  await tx`update plenum.minutes set rewording = null where meeting_id = ${meeting} and rewording = 'found'`
+  await tx`
+    update plenum.minutes set rewording = nullif(rewording, 'found'), rereading = nullif(rereading, 'found')
+    where meeting_id = ${meeting}`
 }

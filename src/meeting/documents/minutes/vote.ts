@@ -17,6 +17,7 @@ import { isBlankAbstention } from '../../voting/parts.ts'
 import { boothTexts, hallTexts } from './hall.ts'
 import { partsTable } from './parts.ts'
 import { postalTexts } from './postal.ts'
+import { standingTexts } from './standing.ts'
 import { nameThresholds } from './shares.ts'
 import { isClerk } from '../../../secretariat/organiser-id.ts'
 
@@ -57,7 +58,7 @@ export function voteBlocks(vote: Vote, wording: Wording): Block[] {
     ...nameThresholds(poll, t),
     ...rankedBlocks(poll, t),
     ...(result === null ? [] : [{ type: 'lines', texts: [result], look: 'result' } satisfies Block]),
-    ...lines(acceptanceText(vote, t)),
+    ...lines([...standingTexts(vote, t), ...acceptanceText(vote, t)]),
   ]
 }
 

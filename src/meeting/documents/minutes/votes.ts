@@ -2,8 +2,9 @@ import { isSameQuestion } from '../../voting/asked.ts'
 import type { Census } from '../../assembly/data.ts'
 import type { MinutesFacts, MinutesItem, MinutesPoll } from '../../minutes/facts.ts'
 import { type Passing, passingsOn } from '../../voting/seats.ts'
-import { pollsOnWhole } from '../../minutes/item-polls.ts'
-import { carriesPlace } from '../../parts/agenda/joint-words.ts'
+import { standingsOf } from '../../minutes/standings.ts'
+import type { Departure, WholeFate } from '../../parts/agenda/standing/data.ts'
+import { carriesPlace, jointWords } from '../../parts/agenda/joint-words.ts'
 
 /** A poll with its place in the minutes. */
 export type Vote = Readonly<{
@@ -21,8 +22,15 @@ export type Vote = Readonly<{
   /** The numbers of the vote that this one takes up again, and of the one that takes this up. */
   repeats: number | undefined
   repeatedIn: number | undefined
+  /** The number of the earlier vote that stands in its place, as only that one had a quorum. */
+  yieldsTo: number | undefined
+  /** Set for a clause, which resolves nothing by itself. */
+  whole: WholeFate | undefined
+  departures: readonly Departure[]
   /** The items that a later vote has put again, where one of the two took several. */
   putAgain: readonly { item: MinutesItem; number: number }[]
+  /** The words of a joint motion that still stand, if some of its items were put again. */
+  wordsLeft?: string
   /** Whether its words go beyond what was announced. */
   isUnannounced: boolean
   /** Whether it is a question of a long vote, which is its item's only vote and has no attendance. */
@@ -31,27 +39,29 @@ export type Vote = Readonly<{
   passings: readonly Passing[]
 }>
 
-export function votesOf({ polls, items, opening, long, unannounced = [] }: MinutesFacts): Vote[] {
-  const decisions = polls.flatMap(({ decision }) => decision ?? [])
-  const taken = new Set(decisions.map(({ number }) => number))
-  const repeats = new Map(
-    polls.flatMap(({ decision, annulled }) =>
-      decision?.outcome && !annulled ? [[decision.repeats, decision.number]] : [],
-    ),
-  )
+export function votesOf(facts: MinutesFacts): Vote[] {
+  const { polls, items, opening, long, unannounced = [] } = facts
+  const taken = new Set(polls.map(({ decision }) => decision?.number))
   const numbers = new Map(polls.map(({ id, decision }) => [id, decision?.number]))
   const byId = new Map(items.map((item) => [item.id, item]))
-  const onWhole = new Set(items.flatMap((item) => pollsOnWhole(item, polls)))
+  const standings = new Map(standingsOf(facts).votes.map((vote) => [vote.poll, vote]))
   let census = opening
   const votes = polls.map((poll, n): Vote => {
     const { decision, item, standing } = poll
+    const {
+      items: decided = [],
+      replacedBy = -1,
+      replacedItems = [],
+      whole,
+      departures = [],
+    } = standings.get(poll.id) ?? {}
     const censusBefore = census
     census = decision?.census ?? census
     return {
       poll,
       number: decision ? `${decision.number}` : `${n + 1}${taken.has(n + 1) ? 'a' : ''}`,
       item: byId.get(item ?? standing?.during ?? -1),
-      isOnWhole: onWhole.has(poll),
+      isOnWhole: decided.length > 0 && !decision?.items && !decision?.wordings,
       carriedItems: (decision?.items ?? []).flatMap((id, place) =>
         decision?.outcome && carriesPlace({ ...decision.outcome, kind: decision.kind }, place)
           ? (byId.get(id) ?? [])
@@ -59,35 +69,26 @@ export function votesOf({ polls, items, opening, long, unannounced = [] }: Minut
       ),
       censusBefore,
       repeats: numbers.get(decision?.repeats ?? -1),
-      repeatedIn: repeats.get(poll.id),
-      putAgain: [],
+      repeatedIn: replacedBy > poll.id ? numbers.get(replacedBy) : undefined,
+      yieldsTo: replacedBy < poll.id ? numbers.get(replacedBy) : undefined,
+      whole,
+      departures,
+      putAgain: replacedItems.flatMap(({ item: id, by }) => {
+        const [again, number] = [byId.get(id), numbers.get(by)]
+        return again && number !== undefined ? { item: again, number } : []
+      }),
       isUnannounced: unannounced.includes(poll.id),
       isWritten: long !== undefined,
       passings: passingsOn(item, long?.incidents ?? []),
     }
   })
-  if (!decisions.some((decision) => decision.items)) return votes
-  return votes.map((vote, n) => withLaterVotes(vote, votes.slice(n + 1), items))
+  return facts.standings ? votes.map(withWordsLeft) : votes
 }
 
-function decidesItem({ poll: { decision, annulled }, item, isOnWhole }: Vote, { id }: MinutesItem): boolean {
-  if (!decision?.outcome || annulled) return false
-  return decision.items?.includes(id) ?? (isOnWhole && item?.id === id)
-}
-
-/** A vote counts as repeated once all that it has carried, or else all that it has put, was put again. */
-function withLaterVotes(vote: Vote, later: readonly Vote[], items: readonly MinutesItem[]): Vote {
-  const rivals = later.filter(({ poll }) => poll.decision?.items ?? vote.poll.decision?.items)
-  const decided = items.filter((item) => decidesItem(vote, item))
-  const putAgain = decided.flatMap((item) => {
-    const number = rivals.find((one) => decidesItem(one, item))?.poll.decision?.number
-    return number === undefined ? [] : [{ item, number }]
-  })
-  if (putAgain.length === 0) return vote
-  const deciding = vote.carriedItems.length > 0 ? vote.carriedItems : decided
-  const numbers = putAgain.filter(({ item }) => deciding.includes(item)).map(({ number }) => number)
-  const last = numbers.length === deciding.length ? Math.max(...numbers) : undefined
-  return { ...vote, putAgain, repeatedIn: vote.repeatedIn ?? last }
+function withWordsLeft(vote: Vote): Vote {
+  const left = vote.carriedItems.filter((item) => vote.putAgain.every((again) => again.item !== item))
+  if (left.length === 0 || left.length === vote.carriedItems.length) return vote
+  return { ...vote, wordsLeft: jointWords({ answers: [] }, left).text ?? '' }
 }
 
 /** The votes of each item. Those of none are under `undefined`. */

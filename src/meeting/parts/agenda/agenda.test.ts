@@ -9,6 +9,7 @@ import type { PollEnding } from '../../model/poll.ts'
 import { type Attendee, type InAssembly, isInAssembly, type MeetingState } from '../../model/view.ts'
 import { authorise, decide } from '../../commands/commands.ts'
 import { apply } from '../../commands/view.ts'
+import { deskItems } from './desk-data.ts'
 import { difference, itemNow, putRefusal, defaultItem } from './items.ts'
 
 /** A meeting of Ada, its chair, Bob, its secretary, and Eve. */
@@ -86,16 +87,19 @@ test('items hold items three levels deep, and a motion there can be amended', ()
   assert.deepEqual(listed(meeting), ['1 Other'])
 })
 
-test('a clause begins with the terms of the item above it', () => {
+test('a clause has the terms of the item above it, also after those have changed', () => {
   const { meeting, ask } = agendaOf('pending')
   ask(add('Sale', { draft: { question: 'Sell?', majority: 'statutes', mode: 'secret', barred: [2] } }))
   ask(add('Boat', { parent: 1, kind: 'motion' }))
-  assert.deepEqual(meeting.assembly.parts.agenda[1]?.draft, {
+  assert.deepEqual(deskItems(meeting.assembly)[1]?.draft, {
     question: '',
     majority: 'statutes',
     mode: 'secret',
     barred: [2],
   })
+  ask({ type: 'item', item: 1, draft: { question: 'Sell?', barred: [3] } })
+  assert.deepEqual(deskItems(meeting.assembly)[1]?.draft, { question: '', barred: [3] })
+  assert.equal(meeting.assembly.parts.agenda[1]?.draft, null)
 })
 
 test('a sub-item is no amendment, and the last one closes its item', () => {

@@ -34,7 +34,6 @@ import {
   addItem,
   changedBy,
   changeItem,
-  deskData,
   difference,
   goTo,
   hasProposedLittle,
@@ -46,8 +45,6 @@ import {
   type Patch,
   proposeItem,
   removeItem,
-  votedOn,
-  withCounts,
 } from './items.ts'
 import { annul } from './annul.ts'
 import { officersAfter } from './elected-office.ts'
@@ -59,7 +56,11 @@ import { isGuest } from '../../voting/names.ts'
 import { wordsIn } from '../../voting/words.ts'
 import { erasesUnseen } from '../../../hub/base-stamps.ts'
 import { notingLateChanges, withActs } from './acts.ts'
-import { withInheritedTerms } from './inherited-terms.ts'
+import { deskItems, deskNews, mayChangeTerms } from './desk-data.ts'
+import { votedOn, withResults } from './results.ts'
+import { rivalsOf } from './standing/relations.ts'
+import { descendantsOf } from './tree.ts'
+import { lackOf } from '../../voting/verdict.ts'
 
 const notOpen = refuse('notOpen')
 const noTitle = refuse('noTitle')
@@ -76,7 +77,7 @@ export function become(
   wording?: Wording,
 ): Change | Rejection {
   if (isRejection(after)) return after
-  const changed = difference(before, after)
+  const changed = difference(before, withResults(after))
   const { known, items, order } = changed
   const write = { known, items, order, ...(wording && { wording }) }
   if (items.length === 0 && !changed.isMoved) return changeIn('agenda', lines, wording && write)
@@ -95,12 +96,6 @@ export function withOffices(
   return both(changed, changeOffices(meeting, officersAfter(meeting, agenda), by.id))
 }
 
-const inheriting = (
-  { parts, rules }: InAssembly['assembly'],
-  after: Agenda | Rejection,
-): Agenda | Rejection =>
-  withInheritedTerms(parts.agenda, after, { majorities: rules.majorities, board: parts.details.board })
-
 function patchItem(
   { assembly, state, poll }: InAssembly,
   { item: id, base, ...patch }: v.InferOutput<typeof ItemFields>,
@@ -108,9 +103,7 @@ function patchItem(
   const before = assembly.parts.agenda
   const isFixed = state !== 'pending'
   if (id === null)
-    return patch.title === undefined
-      ? noTitle
-      : become(before, inheriting(assembly, addItem(before, patch, null, isFixed)))
+    return patch.title === undefined ? noTitle : become(before, addItem(before, patch, null, isFixed))
   const after = changeItem(before, id, patch, { asked: itemAsked(before, poll, id), isFixed })
   if (isRejection(after)) return after
   const [known, item] = [itemOf(before, id), itemOf(after, id)]
@@ -130,11 +123,8 @@ function importItems(
   { items, replace, wording }: v.InferOutput<typeof ItemsFields>,
 ): Change | Rejection {
   const before = assembly.parts.agenda
-  if (!replace)
-    return become(before, inheriting(assembly, appendItems(before, items, state !== 'pending')), [], wording)
-  return state !== 'pending'
-    ? isOpened
-    : become(before, inheriting(assembly, replaceItems(before, items)), [], wording)
+  if (!replace) return become(before, appendItems(before, items, state !== 'pending'), [], wording)
+  return state !== 'pending' ? isOpened : become(before, replaceItems(before, items), [], wording)
 }
 
 /** The line that lists the candidates so far: none was recorded before the opening. */
@@ -240,35 +230,44 @@ export const mayChangeDesk = (fact: Fact): boolean =>
 
 const eventOf = (data: AgendaData) => ({ type: 'agenda', data }) as const
 
-/** The item on which this fact ends a vote with a result, or breaks a tie; otherwise null. */
-function votedBy(fact: Fact, { result }: InAssembly): number | null {
-  const isEnd = fact.type === 'pollEnded' && fact.ending !== 'aborted'
-  const isDecided = fact.type === 'assembly' && fact.fact.type === 'tieBroken'
-  return isEnd || isDecided ? (result?.item ?? null) : null
-}
-
-function lastCount({ result }: InAssembly): Count | null {
-  if (!result?.kind || !result.outcome) return null
-  const { carried, winner, election } = result.outcome
-  const { id: poll, kind, answers, question, repeats = null, bloc = null, office = null } = result
+/** The question on an item that this fact ends, or whose tie it breaks. One that was stopped counts only with a purpose. */
+function countEndedBy(fact: Fact, { result }: InAssembly): Count | null {
+  const isEnd = fact.type === 'pollEnded' || (fact.type === 'assembly' && fact.fact.type === 'tieBroken')
+  if (!isEnd || !result?.kind || !result.census || result.item === undefined) return null
+  const { id: poll, item, kind, answers, question, outcome = null } = result
+  const { subjects: _, ...words } = wordsIn(result)
+  if (!outcome && !words.purpose) return null
   return {
-    poll,
-    question,
-    repeats,
-    ...wordsIn(result),
+    ...{ poll, item, question, kind, answers, ...words },
+    repeats: result.repeats ?? null,
     ...(result.declared && { declared: result.declared }),
-    kind,
-    answers,
-    carried,
-    winner,
-    elected: election?.elected ?? null,
-    bloc,
-    office,
-    isAnnulled: false,
+    carried: outcome?.carried ?? null,
+    winner: outcome?.winner ?? null,
+    elected: outcome?.election?.elected ?? null,
+    bloc: result.bloc ?? null,
+    office: result.office ?? null,
+    ...lackOf(result.census, outcome),
+    isAnnulled: !outcome,
+    ...(!outcome && { isStopped: true }),
   }
 }
 
-function tellItems(meeting: InAssembly, { order, isMoved, shown, forDesk }: Changed): PartTelling[] {
+/** The items whose state a vote can have changed. */
+function itemsConcerned(agenda: Agenda, { item, items = [], purpose }: Count): Item[] {
+  const own = agenda.filter(({ id }) => id === item || items.includes(id))
+  const below = own
+    .flatMap(({ id }) => descendantsOf(agenda, id))
+    .filter(({ outcome }) => purpose ?? outcome?.whole)
+  const rivals = own
+    .flatMap((one) => rivalsOf(agenda, one))
+    .flatMap((one) => [one, ...descendantsOf(agenda, one.id)])
+  const parent = itemOf(agenda, item)?.parent
+  return agenda.filter((one) => one.id === parent || [own, below, rivals].some((list) => list.includes(one)))
+}
+
+function tellItems(meeting: InAssembly, changed: Changed): PartTelling[] {
+  const { order, isMoved, shown } = changed
+  const forDesk = deskNews(meeting.assembly, changed)
   const isSeen = isMoved || shown.length > 0
   const forAll = eventOf({ items: shown, ...(isMoved && { order }) })
   return [
@@ -280,15 +279,11 @@ function tellItems(meeting: InAssembly, { order, isMoved, shown, forDesk }: Chan
 function tell(meeting: InAssembly, fact: Fact): PartTelling[] {
   const { agenda } = meeting.assembly.parts
   if (fact.type === 'part' && fact.part === 'agenda') return tellItems(meeting, fact.fact)
-  const item = itemOf(agenda, votedBy(fact, meeting))
-  if (item) {
-    const concerned = agenda.filter(
-      (one) => one === item || one.id === item.parent || meeting.result?.items?.includes(one.id),
-    )
-    return [{ to: 'everyone', event: eventOf({ items: concerned.map(itemData) }) }]
-  }
-  return mayChangeDesk(fact) && agenda.length > 0
-    ? [{ to: atDesk(meeting), event: eventOf({ items: agenda.map(deskData) }) }]
+  const count = countEndedBy(fact, meeting)
+  if (count)
+    return [{ to: 'everyone', event: eventOf({ items: itemsConcerned(agenda, count).map(itemData) }) }]
+  return (mayChangeDesk(fact) && agenda.length > 0) || mayChangeTerms(agenda, fact)
+    ? [{ to: atDesk(meeting), event: eventOf({ items: deskItems(meeting.assembly) }) }]
     : []
 }
 
@@ -373,13 +368,13 @@ export const agenda: Part<'agenda'> = {
       }
     }
   }),
-  build: (stored = []) => stored.map(({ counts, ...item }) => (counts ? withCounts(item, counts) : item)),
+  build: (stored = []) => withResults(stored),
   pack: (items) => items,
   apply(meeting, fact) {
     const { assembly } = meeting
     const { parts } = assembly
-    const item = votedBy(fact, meeting)
-    if (item !== null) parts.agenda = votedOn(parts.agenda, item, lastCount(meeting))
+    const count = countEndedBy(fact, meeting)
+    if (count) parts.agenda = votedOn(parts.agenda, count)
     if (fact.type !== 'part' || fact.part !== 'agenda') return
     parts.agenda = changedBy(parts.agenda, fact.fact)
     assembly.revision = ++meeting.revision
@@ -389,7 +384,7 @@ export const agenda: Part<'agenda'> = {
     const items = meeting.assembly.parts.agenda
     const order = items.map(({ id }) => id)
     const whole = [eventOf({ items: items.map(itemData), order })]
-    const desk = [...whole, eventOf({ items: items.map(deskData) })]
+    const desk = [...whole, eventOf({ items: deskItems(meeting.assembly) })]
     const seers = new Set(atDesk(meeting))
     return (member) => (member !== null && seers.has(member) && items.length > 0 ? desk : whole)
   },

@@ -1,6 +1,7 @@
 import type { Rejection } from '../../../hub/rejection.ts'
 import { foldText } from '../../model/fields.ts'
 import { isOn, itemOf, noItem, noMotion, underVote, wasVotedOn } from './items.ts'
+import { titleOf, wordingOf } from './standing/wording.ts'
 import type { Agenda, Amending, Item } from './types.ts'
 import { refuse } from '../../model/rejections.ts'
 
@@ -41,9 +42,12 @@ export function amendmentOf(
   if (motion.kind !== 'motion') return noMotion
   if (motion.voted) return wasVotedOn
   if (asked === item) return underVote
-  if (original !== undefined && original !== motion.text) return isOutdated
-  const change = changeOf(motion.text, text)
+  if (original !== undefined && original !== motion.text && original !== wordingOf(motion)) return isOutdated
+  const edited = original ?? motion.text
+  const change = changeOf(edited, text)
   if (change === null) return changesNothing
-  const usual = foldText(`${quoted(wordsOf(motion.title), maxNamed)}: ${change}`)
-  return { kind: 'amendment', parent: item, title: title ?? usual, text, original: motion.text }
+  // A title that is the motion's wording would stand beside the amendment's outcome.
+  const isTitleEdited = edited === motion.title || titleOf(motion) !== motion.title
+  const usual = foldText(isTitleEdited ? change : `${quoted(wordsOf(motion.title), maxNamed)}: ${change}`)
+  return { kind: 'amendment', parent: item, title: title ?? usual, text, original: edited }
 }

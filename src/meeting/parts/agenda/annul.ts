@@ -6,8 +6,9 @@ import type { Attendee, InAssembly } from '../../model/view.ts'
 import { refuse } from '../../model/rejections.ts'
 import type { Annulment } from '../../assembly/data.ts'
 import { annulmentLine } from '../../voting/lines.ts'
-import { itemOf, noItem, withCounts } from './items.ts'
-import { carriesAmendment, electedBy, standing } from './outcome.ts'
+import { itemOf, noItem } from './items.ts'
+import { electedBy, standing } from './outcome.ts'
+import { amendingPolls, whatStandsOn, withResults } from './results.ts'
 import type { Agenda, Annulling, Item } from './types.ts'
 import { amendedMotion } from './tree.ts'
 
@@ -21,20 +22,17 @@ function without(item: Item, poll: number): Item {
     const { accepts: _, ...unasked } = one
     return elected.includes(one.name) ? one : unasked
   })
-  return withCounts({ ...item, candidates }, counts)
+  return { ...item, candidates, counts }
 }
 
 /**
  * A motion as it was moved. One change cannot be taken out of a text that a chair has worded, so the amendments that
  * still stand have to be confirmed once more.
  */
-const asMoved = (motion: Item, agenda: Agenda): Item => ({
+const asMoved = (motion: Item, amended: boolean): Item => ({
   ...motion,
   text: motion.original ?? motion.text,
-  amended: agenda.some(
-    (one) =>
-      amendedMotion(one) === motion.id && standing(one.counts).some((count) => carriesAmendment(one, count)),
-  ),
+  amended,
 })
 
 type UndoneResult = { change: Change; agenda: Agenda; lines: SystemLine[] }
@@ -48,7 +46,10 @@ export function annul(
   const { agenda } = meeting.assembly.parts
   if (meeting.poll) return refuse('pollUnderWay')
   if (named.item !== undefined && !itemOf(agenda, named.item)) return noItem
-  const poll = named.poll ?? standing(itemOf(agenda, named.item ?? null)?.counts).at(-1)?.poll ?? 0
+  const item = itemOf(agenda, named.item ?? null)
+  const last = standing(item?.counts).at(-1)
+  // A side question is annulled by its poll.
+  const poll = named.poll ?? (last?.purpose ? item?.decidedBy : last?.poll) ?? 0
   return undoResult(meeting, poll, { by: withoutDirections(by.name), reason })
 }
 
@@ -64,17 +65,21 @@ export function undoResult(
   const [item] = decided
   const parent = itemOf(agenda, amendedMotion(item))
   if (parent?.voted) return refuse('motionDecided')
-  const motion = item?.counts?.some((count) => count.poll === poll && carriesAmendment(item, count))
-    ? parent
-    : undefined
-  const undone = agenda.map((one) => (decided.includes(one) ? without(one, poll) : one))
+  const count = item?.counts?.find((one) => one.poll === poll)
+  const clause = count?.purpose === 'clause' ? itemOf(agenda, count.items?.[0] ?? count.item) : undefined
+  if (itemOf(agenda, clause?.parent ?? null)?.voted) return refuse('wholeDecided')
+  const undone = withResults(agenda.map((one) => (decided.includes(one) ? without(one, poll) : one)))
+  const [before, after] = [agenda, undone].map((one) =>
+    parent ? amendingPolls(one, parent, whatStandsOn(one)) : [],
+  )
+  const motion = before?.join() === after?.join() ? undefined : parent
   const lines = [systemLine('annulled', { number }), annulmentLine(number, annulled)]
   return {
     change: changeOf(
       { lines, assembly: { annul: { poll, annulled, motion: motion?.id ?? null } } },
       { type: 'annulled', poll, annulled },
     ),
-    agenda: undone.map((one) => (one === motion ? asMoved(one, undone) : one)),
+    agenda: undone.map((one) => (one.id === motion?.id ? asMoved(one, Boolean(after?.length)) : one)),
     lines:
       motion && (motion.original ?? motion.text) !== motion.text
         ? [systemLine('itemRestored', { item: motion.label })]

@@ -1,6 +1,7 @@
 // The agenda data sent to `plenum.v1` clients (docs/clients/assembly-protocol.md). Pages import these types.
 
 import type { MemberId } from '../../model/member.ts'
+import type { Relation, WholeFate } from './standing/data.ts'
 
 /** An amendment belongs to a motion, and is put before it. */
 export type ItemKind = 'report' | 'motion' | 'amendment' | 'election' | 'other'
@@ -37,6 +38,10 @@ export type ItemOutcome = {
   isDeclared?: true
   /** Set for an amendment that its motion's mover has accepted. */
   isAccepted?: true
+  /** The words that a vote with a purpose has decided on, unless they are the item's text, or its title if it has none. */
+  words?: string
+  /** Set for a clause. Its `verdict` is that of its own vote, and resolves nothing. */
+  whole?: WholeFate
 }
 
 /** What a meeting has said about an item's future. `isStillOpen` has the rule. */
@@ -71,6 +76,10 @@ export type ItemData = {
   kind: ItemKind
   /** The item that it stands under. For an amendment, that is the motion that it would change. */
   parent: number | null
+  /** Absent until somebody has said so: see `relationOf`. */
+  relation?: Relation
+  /** Whether the motion's clauses stand alone. The whole is then not put. */
+  separately?: boolean
   title: string
   text: string
   /**
@@ -85,9 +94,9 @@ export type ItemData = {
   /** Whether it is a member's proposal that no chair has accepted yet. */
   proposed: boolean
   state: ItemState
-  /** Whether there was a vote on it that is not annulled. */
+  /** Whether there was a vote on it, or on the motion of this clause, that is not annulled. */
   voted: boolean
-  /** This is absent until a vote on it has been counted. */
+  /** This is absent until a vote on it has been counted, or one with a purpose was stopped. */
   outcome?: ItemOutcome
   /** Whether an amendment was carried, and the text as amended is still to be confirmed. */
   amended: boolean
@@ -141,5 +150,7 @@ export type AgendaData = { items: readonly ItemNews[]; order?: readonly number[]
 export const maxReason = 500
 
 export { wordingLimits } from '../../../hub/wording.ts'
+
+export type { Relation, WholeFate } from './standing/data.ts'
 
 export type { ElectedOffice } from '../office/data.ts'

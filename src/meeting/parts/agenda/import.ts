@@ -1,6 +1,7 @@
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import { addItem, changeItem, type Patch } from './items.ts'
 import { keptItems, pairUp } from './invitation/replace.ts'
+import type { Relation } from './data.ts'
 import type { Agenda, Item } from './types.ts'
 import { parentIndexes } from './tree.ts'
 
@@ -10,6 +11,7 @@ export type Imported = Readonly<{
   text: string
   kind?: Item['kind']
   draft?: Item['draft']
+  relation?: Relation
   level?: number
 }>
 
@@ -42,12 +44,13 @@ export function replaceItems(agenda: Agenda, items: readonly Imported[]): Agenda
   const ids = twins.map((twin) => twin?.id ?? ++lastId)
   const parents = parentIndexes(items).map((index) => ids[index] ?? null)
   const waiting = after.find(({ proposed, parent }) => proposed && parent === null)?.id ?? null
-  for (const [at, { title, text, kind = 'other', draft = null }] of items.entries()) {
+  for (const [at, { title, text, kind = 'other', draft = null, relation }] of items.entries()) {
     const twin: Item | undefined = twins[at]
     const patch = {
       title,
       text: text || (twin?.text ?? ''),
       state: 'planned',
+      ...(relation && { relation }),
       before: parents[at] ? null : waiting,
     } as const
     const changed = twin

@@ -3,8 +3,8 @@ import { isDeepStrictEqual } from 'node:util'
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { MemberId } from '../../model/member.ts'
 import type { DeskData, ItemData, ItemNews, ItemState } from './data.ts'
-import { carriesAmendment, lessDeclined, outcomeOf, standing } from './outcome.ts'
-import type { Agenda, Changed, Count, Item } from './types.ts'
+import { decidingCount, lessDeclined } from './outcome.ts'
+import type { Agenda, Changed, Item } from './types.ts'
 import { refuse } from '../../model/rejections.ts'
 import {
   amendedMotion,
@@ -15,13 +15,24 @@ import {
   maxLevels,
   subItemsOf,
 } from './tree.ts'
-import { carriesPlace } from './joint-words.ts'
+import { allClausesOf, motionsAbove, wholeOf } from './standing/relations.ts'
 
 /** A requested change to an item. Omitted fields stay unchanged. */
 export type Patch = Partial<
   Pick<
     Item,
-    'kind' | 'parent' | 'title' | 'text' | 'original' | 'mover' | 'seconder' | 'notes' | 'draft' | 'closed'
+    | 'kind'
+    | 'parent'
+    | 'relation'
+    | 'separately'
+    | 'title'
+    | 'text'
+    | 'original'
+    | 'mover'
+    | 'seconder'
+    | 'notes'
+    | 'draft'
+    | 'closed'
   > & {
     state: Exclude<ItemState, 'now' | 'done'>
     /** The item to place it before, or null for the end. */
@@ -65,13 +76,13 @@ export const itemNow = (agenda: Agenda): Item | undefined => agenda.find(({ stat
 export const isOn = ({ proposed, state }: Item): boolean => !proposed && state !== 'withdrawn'
 
 export function itemData(item: Item): ItemData {
-  const { notes: _, draft, by: __, counts: ___, ...open } = item
+  const { notes: _, draft, by: __, counts: ___, decidedBy: ____, ...open } = item
   const titled = item.kind === 'election' ? seatsIn(item.title) : 1
   const { seats } = (draft?.['election'] ?? (titled > 1 ? { seats: titled } : {})) as { seats?: unknown }
   const shown = typeof seats === 'number' ? { ...open, seats } : open
   return item.outcome ? { ...shown, outcome: lessDeclined(item.outcome, item.candidates) } : shown
 }
-export const deskData = ({ id, notes, draft }: Item): DeskData => ({ id, notes, draft })
+const deskData = ({ id, notes, draft }: Item): DeskData => ({ id, notes, draft })
 
 /** The changed fields of each item; unchanged items are left out. */
 function newsOf(before: Agenda, items: readonly Item[], dataOf: (item: Item) => ItemNews): ItemNews[] {
@@ -171,6 +182,14 @@ export function addItem(
   return checked(agenda, item, before, isFixed)
 }
 
+/** The meeting has to know from the first clause on whether a vote on the whole will follow. */
+function changesProcedure(agenda: Agenda, motion: Item, separately: boolean | undefined): boolean {
+  if (separately === undefined || separately === (motion.separately ?? false)) return false
+  const together = { ...motion, separately: false }
+  const ifTogether = agenda.map((one) => (one === motion ? together : one))
+  return allClausesOf(ifTogether, together).some(({ voted }) => voted)
+}
+
 /** Edits an item, moves it, or sets whether it will be dealt with. `asked` is the item being voted on. */
 export function changeItem(
   agenda: Agenda,
@@ -180,10 +199,13 @@ export function changeItem(
 ): Agenda | Rejection {
   const known = itemOf(agenda, id)
   if (!known) return noItem
-  const { kind, parent, title, text, mover, seconder, state } = patch
-  const isOther = [kind, parent, title, text, mover, seconder, state].some((field) => field !== undefined)
+  const { kind, parent, relation, separately, title, text, mover, seconder, state } = patch
+  const isOther = [kind, parent, relation, separately, title, text, mover, seconder, state].some(
+    (field) => field !== undefined,
+  )
   if (isOther && asked === id) return underVote
   if (isOther && known.voted) return wasVotedOn
+  if (changesProcedure(agenda, known, separately)) return refuse('clausesBegun')
   if (known.proposed && state === 'planned' && isAmendment(known)) {
     if (asked === known.parent) return underVote
     if (itemOf(agenda, known.parent)?.voted) return wasVotedOn
@@ -241,14 +263,18 @@ function parentRefusal(agenda: Agenda, item: Item): Rejection | null {
 function checked(agenda: Agenda, item: Item, before: number | null, isFixed: boolean): Agenda | Rejection {
   const misplaced = parentRefusal(agenda, item)
   if (misplaced) return misplaced
-  const all = placed(agenda, item, before)
+  // A motion that comes under a decided one is a further decision.
+  const whole = item.voted ? undefined : wholeOf(agenda, item)
+  const isLate = whole !== undefined && decidingCount(whole)?.purpose !== undefined
+  if (isLate && item.relation) return refuse('wholeDecided')
+  const all = placed(agenda, isLate ? { ...item, relation: 'independent' } : item, before)
   if (all.some((one) => !isAmendment(one) && levelOf(all, one) > maxLevels))
     return refuse('itemTooDeep', { max: maxLevels })
   return lengthRefusal(agenda, all) ?? labelled(all, isFixed)
 }
 
 /** Returns why an agenda cannot grow to `all`, or null. */
-export function lengthRefusal(agenda: Agenda, all: Agenda): Rejection | null {
+function lengthRefusal(agenda: Agenda, all: Agenda): Rejection | null {
   const isTooLong = (lengthOf: (item: Item) => number, max: number): boolean =>
     sumOf(all, lengthOf) > Math.max(max, sumOf(agenda, lengthOf))
   if (isTooLong(textOf, maxTexts)) return tooLong
@@ -317,45 +343,17 @@ export function putRefusal(agenda: Agenda, id: number, names: readonly string[] 
   return agenda.some((one) => amendedMotion(one) === id && isOpen(one)) ? amendmentsFirst : null
 }
 
-/** A vote on several items, as if it had been on this one alone. */
-function asOwnCount({ id, title, text }: Item, count: Count): Count {
-  const { items = [], wordings: _, ...shared } = count
-  if (!items.includes(id)) return count
-  const carried = carriesPlace(count, items.indexOf(id))
-  const own = { ...shared, question: title, text }
-  return carried === null ? own : { ...own, kind: 'motion', carried, winner: null }
-}
-
 /** The item of a running vote that stands in the way of changing item `id`. */
 export function itemAsked(
   agenda: Agenda,
-  poll: { item?: number | null; items?: number[] } | null,
+  poll: { item?: number | null; items?: number[]; purpose?: string } | null,
   id: number,
 ): number | null {
-  const concerned = [id, amendedMotion(itemOf(agenda, id)), ...descendantsOf(agenda, id).map((one) => one.id)]
-  const asked = [poll?.item, ...(poll?.items ?? [])]
-  return concerned.find((one) => one !== null && asked.includes(one)) ?? null
-}
-
-/** An item with these counts, and what they have come to. */
-export const withCounts = (item: Item, counts: readonly Count[]): Item => ({
-  ...item,
-  voted: standing(counts).length > 0,
-  counts,
-  outcome: outcomeOf(
-    item,
-    counts.map((count) => asOwnCount(item, count)),
-  ),
-})
-
-/** Returns the agenda after a vote on one item, or after its tie was decided. */
-export function votedOn(agenda: Agenda, id: number, count: Count | null): Agenda {
   const item = itemOf(agenda, id)
-  const amended = item && count && carriesAmendment(item, count) ? amendedMotion(item) : null
-  return agenda.map((one) => {
-    if (one !== item && !count?.items?.includes(one.id))
-      return one.id === amended ? { ...one, amended: true } : one
-    if (!count) return { ...one, voted: true }
-    return withCounts(one, [...(one.counts ?? []).filter(({ poll }) => poll !== count.poll), count])
-  })
+  const asked = [poll?.item, ...(poll?.items ?? [])]
+  // The ballot of a motion has the words of its clauses, and that of a clause says whether the whole will follow.
+  const related = item && poll?.purpose ? [...motionsAbove(agenda, item), ...allClausesOf(agenda, item)] : []
+  if (related.some((one) => asked.includes(one.id))) return id
+  const concerned = [id, amendedMotion(item), ...descendantsOf(agenda, id).map((one) => one.id)]
+  return concerned.find((one) => one !== null && asked.includes(one)) ?? null
 }

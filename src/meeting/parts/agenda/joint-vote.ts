@@ -8,7 +8,10 @@ import { refuse } from '../../model/rejections.ts'
 import { areWordsTooLong, maxWords, type PutWords } from '../../voting/words.ts'
 import { itemOf, noItem, putRefusal } from './items.ts'
 import { canBeJoined, differsFrom, jointWords } from './joint-words.ts'
+import { termsSettingOf } from './desk-data.ts'
 import { standing } from './outcome.ts'
+import { clausesOf } from './standing/relations.ts'
+import { termsFor } from '../../voting/item-terms.ts'
 import { descendantsOf } from './tree.ts'
 import type { Item } from './types.ts'
 
@@ -19,7 +22,10 @@ const isSecret = ({ mode, manner }: { mode?: unknown; manner?: unknown }): boole
   mode === 'secret' || manner === 'paper'
 
 /** Whether this vote would pass over the majority, the secrecy or the voters that were prepared for an item. */
-function hasOtherTerms({ rules }: Setting, { draft: prepared }: Item, draft: JointDraft): boolean {
+function hasOtherTerms(assembly: Setting, item: Item, draft: JointDraft): boolean {
+  const { rules, parts } = assembly
+  const setting = termsSettingOf(assembly)
+  const prepared = draft.purpose ? { ...item.draft, ...termsFor(parts.agenda, item, setting) } : item.draft
   if (!prepared) return false
   const spelledOut = (majority: unknown): unknown =>
     typeof majority === 'string' ? rules.majorities[majority] : majority
@@ -41,7 +47,9 @@ function joinRefusal(assembly: Setting, item: Item, draft: JointDraft): Rejectio
   if (item.state === 'postponed' || (item.outcome?.verdict === 'carried' && !isRepeated))
     return refuse('itemSettled', named)
   const hasAdvanceVotes = assembly.advance.given.some((given) => given.item === item.id)
-  if (!canBeJoined(item) || hasAdvanceVotes || hasOtherTerms(assembly, item, draft))
+  // The words of a joint vote have no room for clauses.
+  const hasClauses = draft.purpose !== undefined && clausesOf(assembly.parts.agenda, item).length > 0
+  if (!canBeJoined(item) || hasAdvanceVotes || hasClauses || hasOtherTerms(assembly, item, draft))
     return refuse('ownVoteNeeded', named)
   return putRefusal(assembly.parts.agenda, item.id)
 }
@@ -56,8 +64,10 @@ export function putJointly(
   if (!ids) return {}
   const fits = kind === 'choice' ? ids.length <= answers.length : kind === 'motion' && !bloc
   if (parent === null || !fits || new Set(ids).size < ids.length) return refuse('invalid', { field: 'items' })
-  const below = descendantsOf(assembly.parts.agenda, parent)
-  const items = ids.flatMap((id) => itemOf(below, id) ?? [])
+  const { agenda } = assembly.parts
+  // A motion competes with the rivals under it.
+  const own = draft.purpose === 'choice' ? agenda.filter(({ id }) => id === parent) : []
+  const items = ids.flatMap((id) => itemOf([...own, ...descendantsOf(agenda, parent)], id) ?? [])
   if (items.length < ids.length) return noItem
   const [refusal] = items.flatMap((item) => joinRefusal(assembly, item, draft) ?? [])
   if (refusal) return refusal

@@ -2,7 +2,9 @@ import type { Candidate, ItemOutcome } from './data.ts'
 import type { Count, Item } from './types.ts'
 import { type Verdict, verdictOf } from '../../voting/verdict.ts'
 import { isProposal, putsOtherWords } from '../../voting/words.ts'
-import { votesOnWhole } from '../../voting/item-votes.ts'
+import { carriesPlace } from './joint-words.ts'
+import type { VoteStanding } from './standing/data.ts'
+import { wordingOf } from './standing/wording.ts'
 
 const decidedBy = ({ kind, bloc, carried, winner, elected, declared }: Count): Verdict =>
   verdictOf(
@@ -20,27 +22,59 @@ export function electedBy(count: Count): readonly string[] {
 export const standing = (counts: readonly Count[] = []): Count[] =>
   counts.filter(({ isAnnulled }) => !isAnnulled)
 
-/** The counts that say what has become of an item. A side question does not. */
-export function decidingCounts(item: Item, counts: readonly Count[]): Count[] {
-  const elections = standing(counts).filter(({ kind, bloc }) => kind === 'election' || bloc)
-  if (elections.length > 0 && !isProposal(item)) return elections
-  const whole = votesOnWhole(item, counts)
-  return standing(counts).filter((count) => whole.includes(count) || count.wordings)
+/** The count that stands for an item. An election can have several, and so has none here. */
+export const decidingCount = ({ counts, decidedBy: poll }: Item): Count | undefined =>
+  counts?.find((count) => count.poll === poll)
+
+/** A vote on several items, as if it had been on this one alone. */
+function asOwnCount({ id }: Item, count: Count): Count {
+  const carried = count.items?.includes(id) ? carriesPlace(count, count.items.indexOf(id)) : null
+  return carried === null ? count : { ...count, kind: 'motion', carried, winner: null }
 }
 
-/** What an item's counts, of which there is at least one, have come to. */
-export function outcomeOf(item: Item, counts: readonly Count[]): ItemOutcome {
-  const verdict = standing(counts).length > 0 ? 'voted' : 'annulled'
-  const deciding = decidingCounts(item, counts)
-  const outcome = deciding.reduce<ItemOutcome>(outcomeAfter, { verdict, names: [] })
+function wordsDecided(item: Item, count: Count): Pick<ItemOutcome, 'words'> {
+  const { purpose, items, wordings, winner, text, question, kind } = count
+  if (!purpose || items) return {}
+  const words = kind === 'motion' ? text || question : wordings?.[winner ?? -1]
+  return words && words !== wordingOf(item) ? { words } : {}
+}
+
+function outcomeOfAll(item: Item, deciding: readonly Count[], verdict: ItemOutcome['verdict']): ItemOutcome {
+  const outcome = deciding
+    .map((count) => asOwnCount(item, count))
+    .reduce<ItemOutcome>(outcomeAfter, { verdict, names: [] })
   if (deciding.at(-1)?.declared?.result === 'accepted')
     return { ...outcome, isDeclared: true, isAccepted: true }
   return deciding.some(({ declared }) => declared) ? { ...outcome, isDeclared: true } : outcome
 }
 
-/** Whether a count changes the motion of this amendment. */
+/** What an item has come to. `counts` are those that concern it, and `stands` is the one of them that stands. */
+export function outcomeOf(
+  item: Item,
+  counts: readonly Count[],
+  stands: VoteStanding | undefined,
+): ItemOutcome {
+  const count = counts.find(({ poll }) => poll === stands?.poll)
+  const valid = standing(counts)
+  const elections = valid.filter(({ kind, bloc }) => kind === 'election' || bloc)
+  if (elections.length > 0 && !(count && isProposal(item))) return outcomeOfAll(item, elections, 'voted')
+  if (!count) {
+    const amongSubItems = valid.filter(({ wordings, items }) => wordings && !items?.includes(item.id))
+    const without = counts.at(-1)?.isStopped ? 'undecided' : 'annulled'
+    return outcomeOfAll(item, amongSubItems.slice(-1), valid.length > 0 ? 'voted' : without)
+  }
+  const outcome = outcomeOfAll(item, [count], 'voted')
+  return {
+    ...outcome,
+    ...(count.lacks === 'turnout' && { verdict: 'undecided' }),
+    ...wordsDecided(item, count),
+    ...(stands?.whole && { whole: stands.whole }),
+  }
+}
+
+/** Whether a count changes the motion of this amendment, as long as it stands. */
 export const carriesAmendment = ({ text }: Item, count: Count): boolean =>
-  count.carried === true && !putsOtherWords(count, text)
+  count.carried === true && count.purpose !== 'side' && !putsOtherWords(count, text)
 
 /**
  * What an item has come to after one more count. An election keeps whoever was elected before and is not on this paper:

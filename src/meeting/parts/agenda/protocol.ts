@@ -5,6 +5,7 @@ import { atMost, baseField, foldText, idField, isDay, textField } from '../../mo
 import { trimAroundCells, withPlainSigns } from '../../../hub/controls.ts'
 import { fault, invalid, missing } from '../../model/rejections.ts'
 import { maxReason } from './data.ts'
+import { relations } from './standing/data.ts'
 import { maxLevels } from './tree.ts'
 
 const maxTitle = 200
@@ -49,6 +50,8 @@ const Draft = v.pipe(
 
 const kinds = ['report', 'motion', 'amendment', 'election', 'other'] as const
 
+const relation = v.exactOptional(v.picklist(relations, invalid('relation')))
+
 /** A missing `item` creates a new one. */
 export const ItemFields = v.object({
   item: v.optional(v.nullable(id('item')), null),
@@ -56,6 +59,8 @@ export const ItemFields = v.object({
   text: v.exactOptional(text('text', maxText)),
   kind: v.exactOptional(v.picklist(kinds, invalid('kind'))),
   parent: v.exactOptional(v.nullable(id('parent'))),
+  relation,
+  separately: v.exactOptional(v.boolean(invalid('separately'))),
   mover: v.exactOptional(line('mover')),
   seconder: v.exactOptional(line('seconder')),
   notes: v.exactOptional(text('notes', maxNotes)),
@@ -106,6 +111,7 @@ export const ImportedFields = v.object(
     ...ProposalFields.entries,
     kind: v.exactOptional(v.picklist(['report', 'motion', 'election', 'other'], invalid('kind'))),
     draft: v.exactOptional(Draft),
+    relation,
     level: v.exactOptional(
       v.pipe(
         v.number(invalid('level')),

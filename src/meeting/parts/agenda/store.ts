@@ -1,3 +1,4 @@
+import type { ISql, PendingQuery, Row } from 'postgres'
 import { Conflict } from '../../../hub/room-rules.ts'
 import type { PartStore } from '../../store/part-store.ts'
 import { followGroups, withOfferedGroups } from '../../preparation/groups.ts'
@@ -5,9 +6,14 @@ import { readMotions, tellOfMotions } from '../../preparation/motions.ts'
 import { storeWording } from '../../../secretariat/wording.ts'
 import { writeItemActs } from './act-store.ts'
 
+/** SQL for `lackOf` of poll `q`. */
+export const storedLack = (sql: ISql): PendingQuery<Row[]> => sql`case
+  when q.outcome #> '{leastCast,met}' = 'false' then 'turnout' when q.census -> 'quorate' = 'false' then 'quorum' end`
+
 export const agendaStore: PartStore<'agenda'> = {
   stored: (sql) => sql`coalesce((
     select json_agg(jsonb_strip_nulls(jsonb_build_object('original', i.original_text, 'closed', i.nominations_closed, 'vote', i.vote_id,
+        'relation', i.relation, 'separately', i.separately,
         'seconder', i.seconder, 'approves', i.approves, 'isTask', i.is_task, 'followUp', i.follow_up, 'origin', i.origin)) || jsonb_build_object('id', i.id, 'label', i.label, 'kind', i.kind, 'parent', i.parent_id, 'title', i.title,
       'text', i.text, 'mover', i.mover, 'by', i.proposed_by, 'proposed', i.proposed, 'draft', i.draft, 'state', i.state, 'notes', i.notes,
       'candidates', i.candidates,
@@ -16,12 +22,14 @@ export const agendaStore: PartStore<'agenda'> = {
       'amended', exists (select from plenum.item a join plenum.poll q on q.meeting_id = a.meeting_id and q.item_id = a.id
         where a.meeting_id = m.id and a.parent_id = i.id and a.kind = 'amendment' and q.ended_at > i.whole_at and (q.outcome ->> 'carried')::boolean
           and q.annulled is null and coalesce(q.text, a.text) = a.text))
-      || coalesce((select jsonb_build_object('counts', jsonb_agg(jsonb_build_object('poll', q.id, 'kind', q.kind, 'answers', q.answers,
-          'question', q.question, 'repeats', q.repeats, 'bloc', q.bloc, 'office', q.office, 'isAnnulled', q.annulled is not null,
+      || coalesce((select jsonb_build_object('counts', jsonb_agg(jsonb_build_object('poll', q.id, 'item', q.item_id, 'kind', q.kind, 'answers', q.answers,
+          'question', q.question, 'repeats', q.repeats, 'bloc', q.bloc, 'office', q.office, 'isAnnulled', q.annulled is not null or q.outcome is null,
           'carried', q.outcome -> 'carried', 'winner', q.outcome -> 'winner', 'elected', q.outcome #> '{election,elected}')
-          || jsonb_strip_nulls(jsonb_build_object('text', q.text, 'wordings', q.wordings, 'items', q.items, 'declared', q.declared))
+          || jsonb_strip_nulls(jsonb_build_object('purpose', q.purpose, 'text', q.text, 'wordings', q.wordings, 'items', q.items, 'declared', q.declared,
+            'lacks', ${storedLack(sql)}, 'isStopped', nullif(q.outcome is null, false)))
           order by q.id))
-        from plenum.poll q where q.meeting_id = m.id and i.id = any(q.item_id || q.items) and q.outcome is not null having count(*) > 0), '{}')
+        from plenum.poll q where q.meeting_id = m.id and i.id = any(q.item_id || q.items)
+          and (q.outcome is not null or q.purpose is not null and q.ended_at is not null) having count(*) > 0), '{}')
       order by i.position)
     from plenum.item i where i.meeting_id = m.id), '[]')`,
 
@@ -47,15 +55,16 @@ export const agendaStore: PartStore<'agenda'> = {
     const allowed = namesGroups ? await withOfferedGroups(tx, meeting, items) : items
     const written = await tx`
       insert into plenum.item as known (meeting_id, id, position, label, kind, parent_id, title, text, mover, proposed_by, proposed,
-        draft, state, notes, candidates, original_text, nominations_closed, seconder, started_at)
+        draft, state, notes, candidates, original_text, nominations_closed, seconder, relation, separately, started_at)
       select ${meeting}::bigint, i.id, 0, i.label, i.kind, i.parent, i.title, i.text, i.mover, i.by, i.proposed, i.draft, i.state, i.notes, i.candidates, i.original, i.closed, i.seconder,
-        case when i.state = 'now' then now() end
+        i.relation, i.separately, case when i.state = 'now' then now() end
       from jsonb_to_recordset(${JSON.stringify(allowed)}::text::jsonb) i(id integer, label text, kind text, parent integer, title text,
-        text text, mover text, by bigint, proposed boolean, draft jsonb, state text, notes text, amended boolean, candidates jsonb, original text, closed boolean, seconder text)
+        text text, mover text, by bigint, proposed boolean, draft jsonb, state text, notes text, amended boolean, candidates jsonb, original text, closed boolean, seconder text,
+        relation text, separately boolean)
       on conflict (meeting_id, id) do update set label = excluded.label, kind = excluded.kind, parent_id = excluded.parent_id,
         title = excluded.title, text = excluded.text, original_text = excluded.original_text, mover = excluded.mover, proposed = excluded.proposed, draft = excluded.draft,
         seconder = excluded.seconder, state = excluded.state, notes = excluded.notes, candidates = excluded.candidates, nominations_closed = excluded.nominations_closed,
-        started_at = coalesce(known.started_at, excluded.started_at),
+        relation = excluded.relation, separately = excluded.separately, started_at = coalesce(known.started_at, excluded.started_at),
         moved_title = coalesce(known.moved_title, case when known.proposed_by is not null then nullif(known.title, excluded.title) end),
         moved_text = coalesce(known.moved_text, case when known.proposed_by is not null then nullif(known.text, excluded.text)
           when known.text not in ('', excluded.text) and (known.started_at is not null

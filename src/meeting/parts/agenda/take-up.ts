@@ -3,8 +3,8 @@
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { Origin } from './data.ts'
 import { addItem, itemOf } from './items.ts'
-import { decidingCounts, standing } from './outcome.ts'
-import { handedDown } from './inherited-terms.ts'
+import { decidingCount, standing } from './outcome.ts'
+import { handedDown } from '../../voting/item-terms.ts'
 import { keptOpenAs } from './still-open.ts'
 import type { Agenda, Item } from './types.ts'
 import { proposedText } from '../../voting/words.ts'
@@ -22,10 +22,12 @@ export type LeftOpen = Readonly<{
 export function firstReadingOf(item: Item): string | undefined {
   if (keptOpenAs(item) !== 'reading') return item.origin?.carried
   if (standing(item.counts).at(-1)?.items?.includes(item.id)) return proposedText(item) ?? item.title
-  const last = decidingCounts(item, item.counts ?? []).at(-1)
+  const last = decidingCount(item)
   if (item.outcome?.verdict === 'chosen')
     return last?.wordings?.[last.winner ?? -1] ?? item.outcome.names.join()
-  return (item.kind === 'motion' && item.text) || last?.text || last?.question || item.text
+  return (
+    item.outcome?.words || (item.kind === 'motion' && item.text) || last?.text || last?.question || item.text
+  )
 }
 
 /** Notes, candidates and those who could not vote belong to the earlier day. */

@@ -1,9 +1,11 @@
 // Items within items. Pages and the minutes import this file, so it must import nothing server-only.
 
+import { ancestorsOf, type TreeItem } from '../../voting/ancestors.ts'
+
+export { ancestorsOf, type TreeItem }
+
 /** An amendment is no level: a motion at the deepest one can still be amended. */
 export const maxLevels = 3
-
-export type TreeItem = { id: number; kind: string; parent?: number | null; isTask?: true }
 
 export const isAmendment = ({ kind }: Pick<TreeItem, 'kind'>): boolean => kind === 'amendment'
 
@@ -14,19 +16,6 @@ export const amendedMotion = (item: TreeItem | undefined): number | null =>
 /** The items directly under one, or with null the main items. Amendments and tasks are not among them. */
 export const subItemsOf = <Item extends TreeItem>(items: readonly Item[], id: number | null): Item[] =>
   items.filter((item) => (item.parent ?? null) === id && !isAmendment(item) && !item.isTask)
-
-/** The items above one, nearest first. In a circle, it ends once it has gone round. */
-export function ancestorsOf<Item extends TreeItem>(
-  items: readonly Item[],
-  item: TreeItem | undefined,
-): Item[] {
-  const parentOf = (child: TreeItem | undefined): Item | undefined =>
-    child?.parent ? items.find(({ id }) => id === child.parent) : undefined
-  const ancestors: Item[] = []
-  for (let above = parentOf(item); above && !ancestors.includes(above); above = parentOf(above))
-    ancestors.push(above)
-  return ancestors
-}
 
 /** A main item has level 1. */
 export const levelOf = (items: readonly TreeItem[], item: TreeItem): number =>

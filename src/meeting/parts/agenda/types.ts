@@ -9,16 +9,20 @@ import type {
   KeepOpenFields,
   TaskFields,
 } from './protocol.ts'
-import type { Declaration } from '../../voting/data.ts'
+import type { Declaration, Purpose } from '../../voting/data.ts'
 
-/** `by` is the member who proposed the item. `counts` are those of its questions, oldest first. */
-export type Item = ItemData & DeskData & { by: MemberId | null; counts?: readonly Count[] }
+/** `by` is the member who proposed the item. `counts` are its questions, oldest first, and `decidedBy` the poll that stands. */
+export type Item = ItemData &
+  DeskData & { by: MemberId | null; counts?: readonly Count[]; decidedBy?: number }
 
-/** What a counted question says about its item. `winner` and `elected` are indexes of `answers`. */
+/** What an ended question says about its item. `winner` and `elected` are indexes of `answers`. */
 export type Count = {
   poll: number
+  /** The item that it was put on. */
+  item: number
   question: string
   repeats: number | null
+  purpose?: Purpose
   text?: string
   wordings?: string[]
   items?: number[]
@@ -30,7 +34,10 @@ export type Count = {
   elected: readonly number[] | null
   bloc: readonly string[] | null
   office: ElectedOffice | null
+  lacks?: 'quorum' | 'turnout'
   isAnnulled: boolean
+  /** Set if it has no result. It then counts as annulled too. */
+  isStopped?: true
 }
 
 /** All items in order. Each is followed by those under it. */

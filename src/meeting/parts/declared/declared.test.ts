@@ -5,16 +5,18 @@ import { seed } from '../../../../test/support/random.ts'
 import { SeededAssembly } from '../../../../test/support/seeded-assembly.ts'
 import { adoptedText } from '../../documents/minutes/decisions.ts'
 import { votesOf } from '../../documents/minutes/votes.ts'
+import { findStandings } from '../../minutes/standings.ts'
 import { figuresOf } from '../../documents/result-figures.ts'
 
 const seen = new Set<string>()
 const clauses = [2, 3, 4]
+const hasQuorum = ({ census, outcome }) => census.quorate && outcome.leastCast?.met !== false
 
 /** Three clauses under one heading are declared, counted, challenged and annulled, alone and in pairs. */
 class DeclaringAssembly extends SeededAssembly {
   /** The result of each question on them. */
   readonly #results = new Map()
-  /** The polls that should stand, each with its clauses. */
+  /** The polls that should not be annulled, each with its clauses. */
   readonly #standing = new Map<number, number[]>()
   /** The clauses that only a count may decide. */
   readonly #counted = new Set<number>()
@@ -92,13 +94,14 @@ class DeclaringAssembly extends SeededAssembly {
     if (this.#taken.length === 0) return
     for (const id of this.#taken) this.#counted.add(id)
     if (!result.outcome) return
+    this.#results.set(result.id, result)
     for (const [poll, ids] of this.#standing)
       if (this.#results.get(poll).declared && ids.some((id) => this.#taken.includes(id))) {
         assert.deepEqual(ids, this.#taken)
+        if (hasQuorum(this.#results.get(poll)) && !hasQuorum(result)) continue
         this.#standing.delete(poll)
         seen.add('replaced')
       }
-    this.#results.set(result.id, result)
     this.#standing.set(result.id, this.#taken)
     this.#checkResolved()
   }
@@ -110,11 +113,16 @@ class DeclaringAssembly extends SeededAssembly {
       decision: result,
       annulled: !decided.has(result.id),
     }))
-    const facts = { polls, items: parts.agenda, seals: [] } as never
+    const meeting = { polls, items: parts.agenda, seals: [] }
+    const facts = { ...meeting, standings: findStandings(meeting as never) } as never
     for (const vote of votesOf(facts)) {
       const { id, outcome } = this.#results.get(vote.poll.id)
       const resolved = Array.from(adoptedText(vote).matchAll(/<(\d)>/g), ([, clause]) => Number(clause))
-      assert.deepEqual(resolved, (outcome.carried && this.#standing.get(id)) || [])
+      const stands = (clause: number): boolean => {
+        const on = polls.filter((one) => this.#standing.get(one.id)?.includes(clause))
+        return (on.findLast(hasQuorum) ?? on.at(-1))?.id === id
+      }
+      assert.deepEqual(resolved, outcome.carried ? clauses.filter(stands) : [])
       const { bars, isDeclared } = figuresOf(facts, vote)
       assert.deepEqual([bars.length, isDeclared], outcome.declared ? [0, true] : [3, undefined])
     }

@@ -3,6 +3,7 @@ import type { PartEvent } from '../../assembly/data.ts'
 import type { Fact } from '../../model/facts.ts'
 import type { Part } from '../../model/part.ts'
 import type { InAssembly } from '../../model/view.ts'
+import { lackOf } from '../../voting/verdict.ts'
 import { demandCount, DemandFields, openDeclarations } from './demand.ts'
 import { applyAccepted, replaceDeclaration } from './effects.ts'
 import { subjectIn } from './subjects.ts'
@@ -10,11 +11,12 @@ import type { DeclaredTypes, EndedQuestion } from './types.ts'
 
 function lastEnded({ result }: InAssembly): EndedQuestion[] {
   if (!result?.kind) return []
-  const { id: poll, kind, declared, barred = [], census } = result
+  const { id: poll, kind, declared, barred = [], census, outcome = null } = result
+  const hasQuorum = census !== undefined && !lackOf(census, outcome).lacks
   const openTo = declared
     ? { barred: barred.toSorted((a, b) => a - b), only: census?.class?.members ?? null }
     : null
-  return [{ ...subjectIn({ ...result, kind }), poll, openTo, demands: [] }]
+  return [{ ...subjectIn({ ...result, kind }), poll, hasQuorum, openTo, demands: [] }]
 }
 
 function afterFact(question: EndedQuestion, fact: DeclaredTypes['fact']): EndedQuestion {

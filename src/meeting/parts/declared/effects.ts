@@ -1,6 +1,8 @@
-// What follows by itself from the last result. Both are derived from the state, so a restart cannot lose them.
+// What a count does to a declaration, and an accepted amendment to its motion. What follows a result is derived from the
+// state, so a restart cannot lose it.
 
 import { isRejection } from '../../../hub/rejection.ts'
+import type { QuestionTerms } from '../../assembly/data.ts'
 import { both, type Change } from '../../model/change.ts'
 import { systemLine } from '../../model/lines.ts'
 import type { InAssembly } from '../../model/view.ts'
@@ -8,26 +10,48 @@ import { become, withOffices } from '../agenda/agenda.ts'
 import { undoResult } from '../agenda/annul.ts'
 import { changeItem, itemOf } from '../agenda/items.ts'
 import { amendedMotion } from '../agenda/tree.ts'
+import { wordingOf } from '../agenda/standing/wording.ts'
 import { isByCount } from './subjects.ts'
+import type { EndedQuestion } from './types.ts'
 
 /** No member gives or takes the roles that go with a replaced election. */
 const nobody = { id: 0 }
 
-/** Annuls the declaration that the last question has counted. */
-export function replaceDeclaration(meeting: InAssembly): Change | null {
-  const { parts, decided, questions } = meeting.assembly
-  const count = parts.declared.at(-1)
-  if (!count?.repeats || !isByCount(count) || !decided.has(count.poll) || !decided.has(count.repeats))
-    return null
-  if (!parts.declared.some(({ poll, declared }) => declared && poll === count.repeats)) return null
-  const undone = undoResult(meeting, count.repeats, {
-    by: '',
-    reason: '',
-    replacedBy: questions.get(count.poll) ?? 0,
-  })
+type Replacing = Readonly<{ number: number; repeats: number | null; hasQuorum: boolean; isElection: boolean }>
+
+/** The declaration that stands, and that this count takes up again. A count without a quorum leaves one that had it. */
+function declarationBefore({ assembly }: InAssembly, count: Replacing): EndedQuestion | undefined {
+  const earlier = assembly.parts.declared.find(({ poll, declared }) => declared && poll === count.repeats)
+  if (!earlier || !assembly.decided.has(earlier.poll)) return undefined
+  return count.isElection || count.hasQuorum || !earlier.hasQuorum ? earlier : undefined
+}
+
+function annulFor(meeting: InAssembly, { poll }: EndedQuestion, { number }: Replacing): Change | null {
+  const undone = undoResult(meeting, poll, { by: '', reason: '', replacedBy: number })
   if (isRejection(undone)) return null
   const changed = withOffices(meeting, nobody, undone)
   return isRejection(changed) ? null : both(undone.change, changed)
+}
+
+/** Annuls the declaration that the last question has counted. */
+export function replaceDeclaration(meeting: InAssembly): Change | null {
+  const { parts, decided, questions } = meeting.assembly
+  const last = parts.declared.at(-1)
+  if (!last || !isByCount(last) || !decided.has(last.poll)) return null
+  const isElection = last.kind === 'election' || last.bloc !== null
+  const count = { ...last, number: questions.get(last.poll) ?? 0, isElection }
+  const declaration = declarationBefore(meeting, count)
+  return declaration ? annulFor(meeting, declaration, count) : null
+}
+
+/** Annuls a declaration as soon as its demanded count starts, so that cancelling the count cannot bring it back. */
+export function endDemanded(
+  meeting: InAssembly,
+  { purpose, number, repeats, census }: QuestionTerms,
+): Change | null {
+  const count = { number, repeats, hasQuorum: census.quorate, isElection: false }
+  const declaration = purpose && declarationBefore(meeting, count)
+  return declaration?.demands.length ? annulFor(meeting, declaration, count) : null
 }
 
 /**
@@ -39,7 +63,8 @@ export function applyAccepted({ assembly, result }: InAssembly): Change | null {
   const { agenda } = assembly.parts
   const amendment = itemOf(agenda, result.item ?? null)
   const motion = itemOf(agenda, amendedMotion(amendment))
-  if (!amendment || !motion?.amended || amendment.original !== motion.text) return null
+  if (!amendment || !motion?.amended) return null
+  if (amendment.original !== motion.text && amendment.original !== wordingOf(motion)) return null
   const carried = agenda.filter(
     (one) => amendedMotion(one) === motion.id && one.outcome?.verdict === 'carried',
   )

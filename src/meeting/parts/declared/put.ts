@@ -2,11 +2,14 @@ import type { Rejection } from '../../../hub/rejection.ts'
 import type { Assembly } from '../../model/assembly.ts'
 import { refuse } from '../../model/rejections.ts'
 import { itemOf } from '../agenda/items.ts'
-import { amendedMotion } from '../agenda/tree.ts'
-import { asksAgain, couldOverrule, idsDecided, isByCount, itemsTouched } from './subjects.ts'
+import { termsSettingOf } from '../agenda/desk-data.ts'
+import { idsDecided } from '../agenda/standing/adapter/guess-again.ts'
+import { draftFor } from '../../voting/item-terms.ts'
+import { amendedMotion, isAmendment } from '../agenda/tree.ts'
+import { asksAgain, couldOverrule, isByCount, itemsTouched } from './subjects.ts'
 import type { EndedQuestion, QuestionSubject } from './types.ts'
 
-type KnownVotes = Pick<Assembly, 'parts' | 'decided' | 'advance'>
+type KnownVotes = Pick<Assembly, 'parts' | 'decided' | 'advance' | 'rules'>
 
 /** The declaration that a count on this subject would replace. */
 export function findReplaced(
@@ -43,7 +46,11 @@ export function declarationRefusal(assembly: KnownVotes, subject: QuestionSubjec
     if (motion.amended) return refuse('textUnconfirmed')
   }
   const touched = itemsTouched(agenda, subject)
-  if (touched.some(({ draft }) => draft?.['mode'] === 'secret' || draft?.['manner'] === 'paper'))
+  // A mover can accept an amendment of a motion that will be decided in secret.
+  const drafts = touched.map((one) =>
+    isAmendment(one) ? one.draft : draftFor(agenda, one, termsSettingOf(assembly)),
+  )
+  if (drafts.some((draft) => draft?.['mode'] === 'secret' || draft?.['manner'] === 'paper'))
     return refuse('secretPrepared')
   if (
     assembly.advance.given.some(

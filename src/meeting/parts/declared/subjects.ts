@@ -1,15 +1,23 @@
 // Tells whether two questions are about the same thing.
 
-import { isSameQuestion } from '../../voting/asked.ts'
-import { isProposal } from '../../voting/words.ts'
 import { itemOf } from '../agenda/items.ts'
-import { ancestorsOf, descendantsOf, isAmendment } from '../agenda/tree.ts'
+import {
+  guessAsksAgain,
+  guessCouldOverrule,
+  guessTouched,
+  idsDecided,
+  plainWords,
+  wordsPut,
+} from '../agenda/standing/adapter/guess-again.ts'
+import { allClausesOf, motionsAbove } from '../agenda/standing/relations.ts'
+import { isAmendment } from '../agenda/tree.ts'
 import type { Agenda, Item } from '../agenda/types.ts'
 import type { EndedQuestion, QuestionSubject } from './types.ts'
 
 type GivenSubject = Pick<QuestionSubject, 'question' | 'answers' | 'kind'> & Partial<QuestionSubject>
 
 export const subjectIn = (given: GivenSubject): QuestionSubject => ({
+  purpose: given.purpose ?? null,
   item: given.item ?? null,
   items: given.items ?? null,
   question: given.question,
@@ -26,85 +34,44 @@ export const subjectIn = (given: GivenSubject): QuestionSubject => ({
 export const isByCount = ({ manner }: QuestionSubject): boolean =>
   manner !== 'assent' && manner !== 'declared'
 
-const plainWords = (text: string): string =>
-  text
-    .toLowerCase()
-    .replace(/[\s.?!]+/g, ' ')
-    .trim()
+const itemsDecided = (agenda: Agenda, subject: QuestionSubject): Item[] =>
+  subject.purpose === 'side' ? [] : idsDecided(subject).flatMap((id) => itemOf(agenda, id) ?? [])
 
-const candidatesIn = ({ kind, answers, bloc }: QuestionSubject): readonly string[] =>
-  bloc ?? (kind === 'election' ? answers : [])
-
-const wordsPut = ({ text, wordings }: QuestionSubject): string[] =>
-  (wordings ?? [text ?? '']).map(plainWords).filter(Boolean)
-
-/** Whether it may settle its item, and not only a clause or a side question. */
-function isOnWhole(subject: QuestionSubject, item: Item): boolean {
-  if (candidatesIn(subject).length > 0 || subject.wordings) return true
-  if (subject.kind !== 'motion' || !(isProposal(item) || item.kind === 'election' || item.approves))
-    return false
-  return (subject.text ?? item.text) === item.text
-}
-
-export const idsDecided = ({ item, items }: QuestionSubject): (number | null)[] =>
-  items?.toSorted((a, b) => a - b) ?? [item]
-
-/** The items that a question would decide: its own, or those that it names though it is put on none. */
-function itemsOf(agenda: Agenda, subject: QuestionSubject): Item[] {
-  const { item, question } = subject
-  if (item !== null) return agenda.filter(({ id }) => idsDecided(subject).includes(id))
-  const words = [plainWords(question), ...wordsPut(subject)]
-  return agenda.filter(
-    ({ title, text, draft }) =>
-      isSameQuestion(title, question, null) ||
-      draft?.['question'] === question ||
-      (text !== '' && words.includes(plainWords(text))),
+/** Its items, their clauses, and the motions that they are clauses of. An amendment is decided apart. */
+export function itemsTouched(agenda: Agenda, subject: QuestionSubject): Item[] {
+  if (!subject.purpose) return guessTouched(agenda, subject)
+  return itemsDecided(agenda, subject).flatMap((item) =>
+    isAmendment(item) ? [item] : [item, ...allClausesOf(agenda, item), ...motionsAbove(agenda, item)],
   )
 }
-
-/** Those items with all under them, and the motions that they are part of. An amendment is decided apart. */
-export const itemsTouched = (agenda: Agenda, subject: QuestionSubject): Item[] =>
-  itemsOf(agenda, subject).flatMap((item) => {
-    if (isAmendment(item)) return [item]
-    const below = descendantsOf(agenda, item.id).filter((one) => !isAmendment(one))
-    return [item, ...below, ...ancestorsOf(agenda, item).filter(isProposal)]
-  })
 
 /** Whether `later` asks again what `earlier` has decided, so that both cannot stand. */
 export function asksAgain(agenda: Agenda, earlier: EndedQuestion, later: QuestionSubject): boolean {
-  if (later.repeats === earlier.poll) return true
-  if (earlier.items ?? later.items) return idsDecided(earlier).some((id) => idsDecided(later).includes(id))
-  const isSameAsked = plainWords(earlier.question) === plainWords(later.question)
-  const item = itemOf(agenda, earlier.item)
-  // A question on no item, such as on a break, can come up again under a later item.
-  if (!item || later.item === null) return isSameAsked && earlier.openTo !== null
-  if (earlier.item !== later.item) return false
-  const elected = candidatesIn(earlier).filter(
-    (_, index) => earlier.declared?.winners?.includes(index) ?? true,
-  )
-  // Further seats may be filled on the same item.
-  if (elected.length > 0) return elected.some((name) => candidatesIn(later).includes(name))
-  const [before, now] = [wordsPut(earlier), wordsPut(later)]
-  if (before.length === 0 || now.length === 0) return isSameAsked
-  return before.some((words) => now.includes(words)) || (isOnWhole(earlier, item) && isOnWhole(later, item))
+  if (!earlier.purpose || !later.purpose) return guessAsksAgain(agenda, earlier, later)
+  const items = itemsDecided(agenda, later)
+  if (items.length === 0) return later.repeats === earlier.poll
+  return itemsDecided(agenda, earlier).some((item) => items.includes(item))
+}
+
+/** Words that were counted cannot be declared under another item. Those of an amendment or a clause become their motion's. */
+function hasSameWords(earlier: EndedQuestion, later: QuestionSubject): boolean {
+  if (earlier.purpose === 'amendment' || earlier.purpose === 'clause') return false
+  const wordsOf = (subject: QuestionSubject): string[] => {
+    const words = wordsPut(subject)
+    return words.length === 0 && [earlier, later].some(({ purpose }) => purpose === 'side')
+      ? [plainWords(subject.question)]
+      : words
+  }
+  return wordsOf(earlier).some((words) => wordsOf(later).includes(words))
 }
 
 /** Whether `later` could undo or bypass any part of `earlier`. In doubt it could: a count is always possible. */
 export function couldOverrule(agenda: Agenda, earlier: EndedQuestion, later: QuestionSubject): boolean {
-  if (asksAgain(agenda, earlier, later)) return true
-  const item = itemOf(agenda, earlier.item)
-  const [before, now] = [wordsPut(earlier), wordsPut(later)]
-  if (item && earlier.item === later.item && !earlier.items && !later.items) {
-    const isSideChoice = earlier.kind === 'choice' && !earlier.wordings && later.kind !== 'choice'
-    const isSettling = isOnWhole(earlier, item) || isOnWhole(later, item)
-    const overlaps = before.some((one) => now.some((other) => one.includes(other) || other.includes(one)))
-    return !isSideChoice && (isSettling || overlaps)
-  }
-  // The words of an amendment that was carried become those of its motion.
-  const isWorkedIn = item && isAmendment(item) && item.outcome?.verdict === 'carried'
-  if (!isWorkedIn && before.some((words) => now.includes(words))) return true
-  if ((!item || later.item === null) && plainWords(earlier.question) === plainWords(later.question))
-    return true
+  if (!earlier.purpose || !later.purpose) return guessCouldOverrule(agenda, earlier, later)
   const touched = itemsTouched(agenda, later)
-  return itemsOf(agenda, earlier).some((one) => touched.includes(one))
+  return (
+    asksAgain(agenda, earlier, later) ||
+    itemsDecided(agenda, earlier).some((item) => touched.includes(item)) ||
+    hasSameWords(earlier, later)
+  )
 }

@@ -1,8 +1,9 @@
-import type { Declaration } from '../../voting/data.ts'
+import type { Declaration, Purpose } from '../../voting/data.ts'
 import type { MemberId } from '../../model/member.ts'
 
 /** What a question is about. */
 export type QuestionSubject = {
+  purpose: Purpose | null
   item: number | null
   /** The sub-items that it takes together. */
   items: readonly number[] | null
@@ -26,6 +27,7 @@ type DemandRight = { barred: MemberId[]; only: MemberId[] | null }
 /** A question that has ended, with a result or without. */
 export type EndedQuestion = QuestionSubject & {
   poll: number
+  hasQuorum: boolean
   /** Null unless it was declared, and no item has begun since. */
   openTo: DemandRight | null
   demands: CountDemand[]

@@ -1,3 +1,4 @@
+import { invitedBoard } from '../../preparation/groups.ts'
 import type { ISql } from 'postgres'
 import { readConvening } from '../../preparation/convening.ts'
 import type { PartStore } from '../../store/part-store.ts'
@@ -28,9 +29,7 @@ export const detailsStore: PartStore<'details'> = {
         'isAtTable', nullif(d.at_table, false)))
       || coalesce((select jsonb_build_object('papers', jsonb_agg(jsonb_build_object('id', f.id, 'item', f.item_id, 'name', f.name)
         order by f.id)) from plenum.attachment f where f.meeting_id = m.id and not f.is_filed_later having count(*) > 0), '{}')
-      || coalesce((select jsonb_build_object('board', jsonb_agg(b.member_id order by b.member_id)) from plenum.group_member b
-        join membership_membermeetingkey k using (member_id) where k.meeting_id = m.id
-          and b.group_id = (select id from plenum.member_group where is_board) having count(*) > 0), '{}')
+      || jsonb_strip_nulls(jsonb_build_object('board', ${invitedBoard(sql)}))
       || coalesce((select jsonb_build_object('motions', jsonb_build_object('lastDay', last_day,
           'isOver', last_day < (now() at time zone coalesce(plenum.known_zone(d.timezone), current_setting('timezone')))::date))
         from (select plenum.meeting_day(m.id) - (a.rules ->> 'motionDays')::int last_day from plenum.assembly a

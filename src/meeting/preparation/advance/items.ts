@@ -4,6 +4,8 @@ import { isUncontested, onEachName } from '../../voting/uncontested.ts'
 import { formTextsIn } from '../../voting/form-texts.ts'
 import type { AdvanceRules } from '../../assembly/rules.ts'
 import type { Terms } from '../../assembly/terms.ts'
+import { withDrafts } from '../../voting/item-terms.ts'
+import { invitedBoard } from '../groups.ts'
 import { usualRoles } from '../../voting/answer-roles.ts'
 
 // What members can vote on before a meeting. The meeting door takes their answers, and the association door prints the forms.
@@ -38,6 +40,13 @@ type StoredItem = Pick<AskedItem, 'item' | 'label' | 'title' | 'text' | 'papers'
   /** The desk also prepares plain polls, which no rules decide. */
   draft: Partial<Draft> | { kind: 'plain'; question: string } | null
   candidates: { name: string; stands: boolean }[]
+}
+
+type StoredAgenda = {
+  items: (StoredItem & { id: number; parent: number | null; isAsked: boolean })[]
+  majorities: object
+  board: number[]
+  language: string | null
 }
 
 /** SQL for when the votes in advance of meeting `m` with details `d` end, given the `days` of its rules. Null for a long vote. */
@@ -92,17 +101,23 @@ function draftOn(item: StoredItem, f: ReturnType<typeof formTextsIn>): Draft | n
 
 /** The items that can be voted on in advance, in the order of the agenda. */
 export async function readAskedItems(sql: ISql, meeting: number): Promise<AskedItem[]> {
-  const items = await sql<(StoredItem & { language: string | null })[]>`
-    select id item, label, kind, title, text, draft, candidates, (select language from plenum.association) "language",
-      ${papersOn(sql, sql`i.meeting_id`, sql`i.id`)} papers
-    from plenum.item i
-    where meeting_id = ${meeting} and not proposed and kind <> 'amendment' and state not in ('withdrawn', 'postponed')
-    order by position`
-  return items.flatMap((stored) => {
-    const { item, label, title, text, papers } = stored
-    const draft = draftOn(stored, textsOf(stored.language))
-    return draft ? [{ item, label, title, text, draft, papers }] : []
-  })
+  const [agenda] = await sql<StoredAgenda[]>`
+    select coalesce(y.rules -> 'majorities', '{}') majorities, coalesce(${invitedBoard(sql)}, '[]') board, (select language from plenum.association) "language",
+      to_json(array(select json_build_object('id', id, 'parent', parent_id, 'item', id, 'label', label, 'kind', kind, 'title', title, 'text', text,
+          'draft', draft, 'candidates', candidates, 'papers', ${papersOn(sql, sql`i.meeting_id`, sql`i.id`)},
+          'isAsked', not proposed and kind <> 'amendment' and state not in ('withdrawn', 'postponed'))
+        from plenum.item i where meeting_id = m.id order by position)) items
+    from membership_meeting m left join plenum.assembly y on y.meeting_id = m.id where m.id = ${meeting}`
+  if (!agenda) return []
+  const { majorities, board, language } = agenda
+  const items = withDrafts(agenda.items, { majorities, board: board.length > 0 ? board : undefined })
+  return items
+    .filter(({ isAsked }) => isAsked)
+    .flatMap((stored) => {
+      const { item, label, title, text, papers } = stored
+      const draft = draftOn(stored, textsOf(language))
+      return draft ? [{ item, label, title, text, draft, papers }] : []
+    })
 }
 
 /** SQL for whether meeting `m` has had votes in advance, and an incident. */

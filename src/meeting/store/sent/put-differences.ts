@@ -14,7 +14,8 @@ import { decisionFields } from '../../assembly/terms.ts'
 import type { Happening } from '../../incidents/kinds.ts'
 import type { MemberId } from '../../model/member.ts'
 import { itemOf } from '../../parts/agenda/items.ts'
-import { decidingCounts, standing } from '../../parts/agenda/outcome.ts'
+import { standing } from '../../parts/agenda/outcome.ts'
+import { knownVotes } from '../../parts/agenda/standing/adapter/known-votes.ts'
 import { amendedMotion, ancestorsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import type { Agenda, Count, Item } from '../../parts/agenda/types.ts'
 import { isSameQuestion } from '../../voting/asked.ts'
@@ -97,14 +98,16 @@ export function membersNamedBy(put: PutQuestion, opened: readonly OpenedItem[]):
 }
 
 /** Whether it puts the item itself, by the rule that the minutes use, and not a clause or a side question. */
-function isOnWhole({ put, is, prepared }: Comparison): boolean {
-  const { kind, question, answers, repeats, bloc = null } = put
+function isOnWhole({ put, is, prepared, agenda }: Comparison): boolean {
+  const { kind, question, answers, repeats, bloc = null, purpose } = put
+  if (purpose) return purpose !== 'side'
   if (put.item !== is.id || question === prepared.question) return true
   const count: Count = {
-    ...{ poll: Infinity, kind, question, answers, repeats, bloc, ...wordsIn(put) },
+    ...{ poll: Infinity, item: is.id, kind, question, answers, repeats, bloc, ...wordsIn(put) },
     ...{ carried: null, winner: null, elected: null, office: null, isAnnulled: false },
   }
-  return decidingCounts(is, [...(is.counts ?? []), count]).includes(count)
+  const known = knownVotes(agenda, [...(is.counts ?? []), count]).at(-1)
+  return known?.purpose === 'election' || known?.items.length !== 0
 }
 
 /** A run-off, or a round for seats that are left, is meant to have fewer names and other terms. */

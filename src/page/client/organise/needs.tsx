@@ -98,7 +98,7 @@ function Entry({
       {kind === 'activity' &&
         acting(t('activity.seen'), () => call('PUT', '/activity/seen', { entry: Number(values['entry']) }))}
       {importNotice && acting(t('activity.seen'), () => call('PUT', '/import/seen', { kind: importNotice }))}
-      {kind === 'reworded' &&
+      {(kind === 'reworded' || kind === 'reread') &&
         meeting !== undefined &&
         acting(t('activity.seen'), () => call('DELETE', `/meetings/${meeting}/rewording`))}
       {kind === 'keyLost' && acting(label, () => call('POST', '/upkeep/key'))}

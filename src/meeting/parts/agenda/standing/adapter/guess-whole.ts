@@ -1,7 +1,8 @@
-// Tells the votes that decide an item from the other questions that were asked under it.
+// Guesses by their words which of the questions under an item have put the item itself. Sealed minutes are read by these
+// guesses, so they must not change.
 
-import { isSameQuestion } from './asked.ts'
-import { isProposal, proposedText, putsOtherWords, type PutWords } from './words.ts'
+import { isSameQuestion } from '../../../../voting/asked.ts'
+import { isProposal, proposedText, putsOtherWords, type PutWords } from '../../../../voting/words.ts'
 
 type ItemVote = PutWords & {
   poll: number
@@ -51,6 +52,9 @@ export function votesOnWhole<Vote extends ItemVote>(item: VotedItem, votes: read
   return findOnWhole(item, known).filter(({ isAnnulled }) => !isAnnulled)
 }
 
+export const isNamedByQuestion = ({ title, text }: VotedItem, question: string): boolean =>
+  question === text || isSameQuestion(title, question, null)
+
 /** The words of a motion whose sender has named none, where they are beyond doubt. `earlier` are the item's votes that stand. */
 export function impliedWords(
   item: VotedItem & { draft: { question?: unknown } | null },
@@ -60,8 +64,6 @@ export function impliedWords(
   if (!isProposal(item) || item.text === '') return {}
   const same = earlier.findLast((vote) => vote.poll === repeats || vote.question === question)
   if (same) return same.text === undefined ? {} : { text: same.text }
-  const isOwn =
-    [item.draft?.question, item.text].includes(question) || isSameQuestion(item.title, question, null)
-  if (isOwn) return { text: item.text }
+  if (question === item.draft?.question || isNamedByQuestion(item, question)) return { text: item.text }
   return earlier.length > 0 ? { text: '' } : {}
 }

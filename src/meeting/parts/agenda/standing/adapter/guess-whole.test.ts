@@ -1,13 +1,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { isLong } from '../../../test/support/long-form.ts'
-import { seed } from '../../../test/support/random.ts'
-import { SeededAssembly } from '../../../test/support/seeded-assembly.ts'
-import { adoptedText } from '../documents/minutes/decisions.ts'
-import { votesOf } from '../documents/minutes/votes.ts'
-import { approvedMinutes } from '../minutes/approvals.ts'
-import { votesOnWhole } from './item-votes.ts'
-import { textToShow } from './words.ts'
+import { isLong } from '../../../../../../test/support/long-form.ts'
+import { seed } from '../../../../../../test/support/random.ts'
+import { SeededAssembly } from '../../../../../../test/support/seeded-assembly.ts'
+import { adoptedText } from '../../../../documents/minutes/decisions.ts'
+import { votesOf } from '../../../../documents/minutes/votes.ts'
+import { approvedMinutes } from '../../../../minutes/approvals.ts'
+import { findStandings } from '../../../../minutes/standings.ts'
+import { votesOnWhole } from './guess-whole.ts'
+import { textToShow } from '../../../../voting/words.ts'
 
 const motion = { kind: 'motion', title: 'Travel', text: 'Clause 1: 200 euros. Clause 2: by train.' }
 
@@ -47,7 +48,13 @@ function storedFacts(item: object, questions: readonly string[]): never {
     id,
     item: 1,
     question: one.slice(1),
-    decision: { kind: 'motion', number: id + 1, repeats: null, outcome: { carried: one[0] === '+' } },
+    decision: {
+      kind: 'motion',
+      number: id + 1,
+      repeats: null,
+      census: { quorate: true },
+      outcome: { carried: one[0] === '+' },
+    },
     ...(one[0] === '!' && { annulled: { by: 'Ada', reason: 'Miscounted' } }),
   }))
   return { polls, items: [{ id: 1, ...item }] } as never
@@ -123,13 +130,19 @@ class WordedAssembly extends SeededAssembly {
     const held = [...this.#held.values()].filter(({ result }) => result.outcome)
     if (held.length === 0) return
     const polls = held.map(({ result }) => ({ ...result, decision: result }))
-    const votes = votesOf({ polls, items: [this.#item] } as never)
+    const facts = { polls, items: [this.#item] }
+    const votes = votesOf({ ...facts, standings: findStandings(facts as never) } as never)
+    const hasQuorum = ({ result }) => result.census.quorate && result.outcome.leastCast?.met !== false
+    const onWhole = held.filter(({ way }) => way !== 'part' && way !== 'side')
+    const deciding = (onWhole.findLast(hasQuorum) ?? onWhole.at(-1))?.result
     for (const [n, { way, words, result }] of held.entries()) {
       const { carried, winner } = result.outcome
-      assert.equal(adoptedText(votes[n]), carried ? words[way === 'rivals' ? winner : 0] : '', way)
-      if (carried) seen.add(way)
+      // A part that was put before the whole falls with it.
+      const hasFallen = onWhole.some((one) => one.result.id > result.id) && deciding.outcome.carried !== true
+      const stands = way === 'side' || (way === 'part' ? !hasFallen : result === deciding)
+      assert.equal(adoptedText(votes[n]), carried && stands ? words[way === 'rivals' ? winner : 0] : '', way)
+      if (carried && stands) seen.add(way)
     }
-    const deciding = held.findLast(({ way }) => way !== 'part' && way !== 'side')?.result
     const { verdict } = this.#item.outcome
     assert.equal(verdict === 'carried', deciding?.kind === 'motion' && deciding.outcome.carried === true)
     assert.equal(verdict === 'voted', deciding === undefined)

@@ -1,0 +1,62 @@
+// Finds the votes in advance that a question concerns.
+
+import type { Assembly } from '../model/assembly.ts'
+import { refuse } from '../model/rejections.ts'
+import type { Meeting } from '../model/view.ts'
+import { allClausesOf, relationOf } from '../parts/agenda/standing/relations.ts'
+import { wordsAsMoved, wordsOfWhole } from '../parts/agenda/standing/wording.ts'
+import { ancestorsOf, isAmendment } from '../parts/agenda/tree.ts'
+import type { Item } from '../parts/agenda/types.ts'
+import { holdAdvance, type Holding, type Putting } from '../voting/advance.ts'
+
+type Setting = Pick<Assembly, 'parts' | 'advance'>
+
+const votersOn = ({ advance }: Setting, { id }: Item): number[] =>
+  advance.given.flatMap(({ item, votes }) => (item === id ? votes.map(([member]) => member) : []))
+
+/** The undecided motion whose votes in advance a vote on this sub-item would pass over, if none on the whole follows. */
+function motionAnsweredAbove(assembly: Setting, item: Item): Item | undefined {
+  const isAnswered = ({ id }: Item): boolean => assembly.advance.given.some((given) => given.item === id)
+  if (isAmendment(item) || isAnswered(item)) return undefined
+  return ancestorsOf(assembly.parts.agenda, item).find(
+    (above) => above.kind === 'motion' && isAnswered(above) && above.decidedBy === undefined,
+  )
+}
+
+/** A motion's ballot has the words of its clauses. For votes in advance, a clause that is changed or struck is an amendment. */
+function asAnswered({ parts: { agenda } }: Setting, item: Item, putting: Putting): [Item, Putting] {
+  const { text } = putting.chosen
+  if (text !== wordsOfWhole(agenda, item)) return [item, putting]
+  const isAmended = text !== wordsAsMoved(agenda, item)
+  const answered = { ...item, text: isAmended ? text : item.text }
+  return [answered, { ...putting, chosen: { ...putting.chosen, text: answered.text }, isOnItsWords: true }]
+}
+
+/** The chair has to know that a vote on the whole passes over what members have answered on its clauses alone. */
+function withClausesPassed(assembly: Setting, motion: Item, holding: Holding | null): Holding | null {
+  const onWhole = new Set(votersOn(assembly, motion))
+  const unput = allClausesOf(assembly.parts.agenda, motion).filter(({ voted }) => !voted)
+  const passed = new Set(
+    unput.flatMap((clause) => votersOn(assembly, clause)).filter((one) => !onWhole.has(one)),
+  )
+  if (passed.size === 0) return holding
+  const notice = holding?.notice ?? refuse('advanceOther', { votes: passed.size })
+  return { held: [], leftOut: [], terms: null, incidents: [], ...holding, notice }
+}
+
+export function advanceOn(
+  meeting: Meeting,
+  assembly: Setting,
+  item: Item | undefined,
+  putting: Putting,
+): Holding | null {
+  const { purpose } = putting
+  if (!item || purpose === 'side' || (purpose === 'clause' && putting.chosen.items)) return null
+  // After a clause or a further decision, the vote on the motion still counts what was answered on it.
+  const leavesMotion =
+    purpose === 'clause' || (purpose && relationOf(assembly.parts.agenda, item) === 'independent')
+  const above = leavesMotion ? undefined : motionAnsweredAbove(assembly, item)
+  if (above) return holdAdvance(meeting, above, { ...putting, isOnClause: true })
+  if (!purpose) return holdAdvance(meeting, item, putting)
+  return withClausesPassed(assembly, item, holdAdvance(meeting, ...asAnswered(assembly, item, putting)))
+}

@@ -1,0 +1,69 @@
+// Enters what stands in the agenda: each item's outcome, and what follows from it.
+
+import { isDeepStrictEqual } from 'node:util'
+import { carriesAmendment, outcomeOf, standing } from './outcome.ts'
+import { knownVotes } from './standing/adapter/known-votes.ts'
+import { allClausesOf } from './standing/relations.ts'
+import { type WhatStands, whatStands } from './standing/what-stands.ts'
+import { amendedMotion } from './tree.ts'
+import type { Agenda, Count, Item } from './types.ts'
+
+export function whatStandsOn(agenda: Agenda): WhatStands {
+  const byPoll = new Map(agenda.flatMap(({ counts = [] }) => counts.map((count) => [count.poll, count])))
+  const votes = [...byPoll.values()].sort((one, other) => one.poll - other.poll)
+  return whatStands(agenda, knownVotes(agenda, votes))
+}
+
+/** The polls that have carried an amendment of this motion, and stand. */
+export function amendingPolls(agenda: Agenda, motion: Item, { votes }: WhatStands): number[] {
+  const replaced = new Set(votes.flatMap(({ poll, replacedBy }) => (replacedBy === undefined ? [] : poll)))
+  return agenda
+    .filter((one) => amendedMotion(one) === motion.id)
+    .flatMap((one) => standing(one.counts).filter((count) => carriesAmendment(one, count)))
+    .flatMap(({ poll }) => (replaced.has(poll) ? [] : poll))
+}
+
+/** Without a purpose, any question that was put on an item may be about it. */
+const isAbout = ({ id }: Item, { purpose, items }: Count): boolean =>
+  !purpose || (purpose !== 'side' && (items?.includes(id) ?? true))
+
+/** The clauses that a vote has decided with their motion, whether they were put or not. */
+const clausesInWholes = (agenda: Agenda): Item[] =>
+  agenda.flatMap((motion) =>
+    standing(motion.counts).some((count) => count.purpose && isAbout(motion, count))
+      ? allClausesOf(agenda, motion)
+      : [],
+  )
+
+/** An item that does not change stays the same object, by which changes of the agenda are found. */
+export function withResults(agenda: Agenda): Agenda {
+  if (agenda.every(({ counts }) => !counts)) return agenda
+  const stands = whatStandsOn(agenda)
+  const settled = new Set(clausesInWholes(agenda))
+  return agenda.map((item) => {
+    const { decidedBy: _, ...rest } = item
+    const counts = item.counts?.filter((count) => isAbout(item, count)) ?? []
+    const own = stands.byItem.get(item.id)
+    const next = {
+      ...rest,
+      voted: standing(counts).length > 0 || settled.has(item),
+      amended: item.amended && amendingPolls(agenda, item, stands).length > 0,
+      ...(counts.length > 0 && { outcome: outcomeOf(item, counts, own) }),
+      ...(own && { decidedBy: own.poll }),
+    }
+    return isDeepStrictEqual(next, item) ? item : next
+  })
+}
+
+/** Returns the agenda after a question has ended, or after its tie was decided. */
+export function votedOn(agenda: Agenda, count: Count): Agenda {
+  const item = agenda.find(({ id }) => id === count.item)
+  const amended = item && carriesAmendment(item, count) ? amendedMotion(item) : null
+  return withResults(
+    agenda.map((one) => {
+      if (one !== item && !count.items?.includes(one.id))
+        return one.id === amended ? { ...one, amended: true } : one
+      return { ...one, counts: [...(one.counts ?? []).filter(({ poll }) => poll !== count.poll), count] }
+    }),
+  )
+}

@@ -1,0 +1,12 @@
+/** Adds what a vote is on, and what a sub-item is to the item above it. */
+export const purposesMigration = `
+  -- Both are null for a question that names no purpose.
+  alter table plenum.poll add purpose text check (purpose in ('motion', 'clause', 'amendment', 'choice', 'side')),
+    add subjects jsonb;
+  -- "separately": the motion's clauses stand alone, and the whole is not put.
+  alter table plenum.item add relation text check (relation in ('clause', 'rival', 'independent')), add separately boolean;
+  -- Set for minutes that were sealed before, and that today's rules may read differently.
+  alter table plenum.minutes add rereading text check (rereading in ('possible', 'found'));
+  update plenum.minutes set is_listed = false, rereading = 'possible'
+  where meeting_id in (select meeting_id from plenum.poll where item_id is not null)
+    and meeting_id not in (select meeting_id from plenum.long_vote)`

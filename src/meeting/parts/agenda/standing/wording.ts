@@ -1,0 +1,62 @@
+// A motion's one wording, and its name. Pages import this file, so it must import nothing server-only.
+
+import type { ItemOutcome } from '../data.ts'
+import { ancestorsOf, type TreeItem } from '../tree.ts'
+import { clausesOf, type RelatedItem } from './relations.ts'
+
+/** `original` is a motion's text as it was moved, once it is amended. */
+type WordedItem = { kind: string; title: string; text: string; original?: string | undefined }
+
+type Clause = RelatedItem & WordedItem & { state: string; proposed?: boolean; outcome?: ItemOutcome }
+
+/** A motion without a text has its title as wording. */
+export const wordingOf = ({ title, text }: Pick<WordedItem, 'title' | 'text'>): string => text || title
+
+const wordingAsMoved = (item: WordedItem): string => (item.original ?? item.text) || item.title
+
+/** A title that was the motion's wording is outdated by an amendment, so the amended words take its place. */
+export function titleOf(item: WordedItem): string {
+  const { kind, title, text, original } = item
+  const isOutdated = kind === 'motion' && original !== undefined && wordingAsMoved(item) === title
+  return isOutdated && text !== '' ? text.replace(/\s+/g, ' ') : title
+}
+
+/** The titles of the items above one, from the top. */
+export const headingsOf = (items: readonly (TreeItem & WordedItem)[], item: TreeItem): string[] =>
+  ancestorsOf(items, item).map(titleOf).toReversed()
+
+/** Names an item outside its agenda, as in "Clubhouse roof: Budget". A heading that the title has already is left out. */
+export const withHeadings = (headings: readonly string[], title: string): string =>
+  headings.reduceRight((name, heading) => (name.includes(heading) ? name : `${heading}: ${name}`), title)
+
+function isStruck({ state, outcome }: Clause): boolean {
+  const isDropped = state === 'withdrawn' || state === 'postponed'
+  return isDropped || outcome?.verdict === 'rejected' || outcome?.verdict === 'disposed'
+}
+
+/** A clause that quotes a part of the text is changed in its place. Any other follows the text. */
+function withClause(text: string, asMoved: string, words: string): string {
+  const at = text.indexOf(asMoved)
+  if (at === -1) return [text, words].filter(Boolean).join('\n')
+  const [before, after] = [text.slice(0, at), text.slice(at + asMoved.length)]
+  return words === '' ? (before + after.trimStart()).trim() : before + words + after
+}
+
+function composed(items: readonly Clause[], motion: Clause, isAsMoved: boolean): string {
+  const text = isAsMoved ? (motion.original ?? motion.text) : motion.text
+  const clauses = clausesOf(items, motion).filter(({ proposed }) => !proposed)
+  const whole = clauses.reduce((words, clause) => {
+    if (isAsMoved) return withClause(words, wordingAsMoved(clause), composed(items, clause, true))
+    const kept = isStruck(clause) ? '' : (clause.outcome?.words ?? composed(items, clause, false))
+    return withClause(words, wordingAsMoved(clause), kept)
+  }, text)
+  return whole || motion.title
+}
+
+/** The words that the chair is asked to confirm for the vote on the whole: with amendments, and without failed clauses. */
+export const wordsOfWhole = (items: readonly Clause[], motion: Clause): string =>
+  composed(items, motion, false)
+
+/** The same, before the meeting had changed anything. */
+export const wordsAsMoved = (items: readonly Clause[], motion: Clause): string =>
+  composed(items, motion, true)

@@ -2,6 +2,10 @@ import type { Amendment } from './amend.ts'
 
 const withheld =
   'A leak is closed: extracts and webhooks name no voter, and have no text that an officer has typed.'
+const notJoined =
+  'Corrected: an unattended import took a vote by joining stored members. An organiser joins them now.'
+const joinTwins = `for (const [one, other] of (await club.ok('GET', '/twins')).first)
+  await club.ok('POST', '/members/' + one.id + '/twins/' + other.id)`
 
 /** Where today's program differs on purpose from what the last release's tests expect. */
 export const amendments: readonly Amendment[] = [
@@ -36,4 +40,24 @@ export const amendments: readonly Amendment[] = [
     after: 'Organiser gave a notice',
     reason: withheld,
   },
+  {
+    file: 'test/association/import-command/timed-import.test.ts',
+    before: "/^gone: Kim Aho .* stored twice/m, '-max-gone', '0')",
+    after: `/^note: "Kim Aho" may be stored twice/m, '-max-gone', '0'); ${joinTwins}`,
+    reason: notJoined,
+  },
+  ...['const kept = await', 'const { holds, incidents } = await'].map((before) => ({
+    file: 'test/association/members/stored-twice.test.ts',
+    before,
+    after: `${joinTwins}; ${before}`,
+    reason: notJoined,
+  })),
+  ...[
+    { before: "includes('Fay is still')", after: "includes('Ann')" },
+    { before: '/go to: Eve and Cy\\. Not elected after all: Dan\\./', after: '/^(?!.*(Dan|Eve)).*Ann.*Cy/' },
+  ].map((change) => ({
+    file: 'test/meeting/long/result/seats-afresh.test.ts',
+    ...change,
+    reason: 'Corrected: a successor whose seat was announced keeps it.',
+  })),
 ]

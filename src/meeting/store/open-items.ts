@@ -2,12 +2,20 @@
 
 import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
 import { groupOfMeeting } from '../../access/group-scope.ts'
+import { shortened } from '../../edge/text/shortened.ts'
+import { maxTitle } from '../parts/agenda/invitation/items.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { agenda as agendaPart } from '../parts/agenda/agenda.ts'
 import { difference, lastBusinessOf } from '../parts/agenda/items.ts'
 import { isStillOpen, keptOpenAs, type OpenReason } from '../parts/agenda/still-open.ts'
 import { agendaStore } from '../parts/agenda/store.ts'
-import { firstReadingOf, type LeftOpen, takeUp } from '../parts/agenda/take-up.ts'
+import {
+  firstReadingOf,
+  goesWithMotion,
+  type LeftOpen,
+  nameOutside,
+  takeUp,
+} from '../parts/agenda/take-up.ts'
 import type { Agenda } from '../parts/agenda/types.ts'
 import { readAssembly } from './assembly.ts'
 import { attachMinutes, listUnapproved } from './planned-items.ts'
@@ -62,7 +70,10 @@ const wasOpened = ({ state }: Appearance): boolean => state !== codeOf('pending'
 
 function lastIfOpen(all: readonly Appearance[]): Appearance[] {
   const last = new Map(all.map((one) => [one.matter, one]))
-  return all.filter((one) => last.get(one.matter) === one && isStillOpen(one.item, one.agenda))
+  return all
+    .filter(({ item, agenda }) => isStillOpen(item, agenda) && !goesWithMotion(item, agenda))
+    .filter((one) => last.get(one.matter) === one)
+    .map((one) => ({ ...one, name: shortened(nameOutside(one.agenda, one.item), maxTitle) }))
 }
 
 /** What the body of a meeting, or a group, has left open, and has on no coming agenda. */
@@ -83,11 +94,17 @@ export async function readOffered(
   )
 }
 
-export function describeOpenItem({ matter, meeting, meetingTitle, item }: Appearance): OpenItem {
+export function describeOpenItem({
+  matter,
+  meeting,
+  meetingTitle,
+  item,
+  name = item.title,
+}: Appearance): OpenItem {
   const { owner = null, due = null } = item.followUp ?? {}
   const carried = firstReadingOf(item)
   const reason = item.isTask ? 'task' : carried === undefined ? 'postponed' : 'reading'
-  return { matter, meeting, meetingTitle, reason, title: item.title, text: carried ?? item.text, owner, due }
+  return { matter, meeting, meetingTitle, reason, title: name, text: carried ?? item.text, owner, due }
 }
 
 /** The open items that a member looks after. */

@@ -83,7 +83,7 @@ test('tasks, postponements and second readings reach each meeting of the body un
   assert.match(await home(di), /Write to the &#60;five&#62;.*by 31 January 2099/)
   assert.doesNotMatch(await home(ed), /Write to the/)
 
-  const all = ['Write to the <five>', 'Mend the gate', 'Name', 'Bonfires']
+  const all = ['Rents: Write to the <five>', 'Rents: Mend the gate', 'Name', 'Bonfires']
   await hold(await prepare(group, 'Skips them'))
   const deleted = await prepare(group, 'Deleted')
   await takeAll(deleted)
@@ -124,10 +124,10 @@ test('tasks, postponements and second readings reach each meeting of the body un
   )
   assert.match(
     second.text,
-    /Resolved: We are Riverside.*Done: Write to.*To do: Mend the gate.*Second reading/,
+    /Resolved: We are Riverside.*Done: Rents: Write to.*To do: Rents: Mend the gate.*Second reading/,
   )
   assert.doesNotMatch(second.text, /needs a second meeting/)
-  assert.deepEqual(await titlesIn(group), ['Mend the gate', 'Bonfires'])
+  assert.deepEqual(await titlesIn(group), ['Rents: Mend the gate', 'Bonfires'])
   assert.doesNotMatch(await home(di), /Write to the/)
 })
 
@@ -160,6 +160,58 @@ test('one of several items in a vote can need a second meeting, and only its wor
     (await club.ok('GET', `/groups/${group}/open-items`)).map(({ text }) => text),
     ['Two.'],
   )
+})
+
+const decide = (item, purpose, question, vote) => [
+  { type: 'newpoll', kind: 'motion', question, minutes: 5, item, purpose },
+  { type: 'vote', question, vote },
+]
+
+test('a matter reaches the next meeting as it was left: amended, with its clauses, its terms and its heading', async () => {
+  const group = await newGroup('Works')
+  const may = await prepare(group, 'May', [
+    { title: 'The fee is 40', kind: 'motion' },
+    { title: 'Pond', kind: 'motion', text: 'We dig a pond. We borrow 900.' },
+    { title: 'Loan', kind: 'motion', text: 'We borrow 900.', parent: 2 },
+    { title: 'Fence', kind: 'motion', text: 'It gets a fence.', parent: 2 },
+    { title: 'Roof', kind: 'other', draft: { question: '', majority: 'statutes', barred: [di] } },
+    { title: 'Budget', kind: 'motion', text: 'Up to 500.', parent: 5 },
+  ])
+  await hold(
+    may,
+    { type: 'amend', item: 1, original: 'The fee is 40', text: 'The fee is 35' },
+    ...decide(7, 'amendment', '35?', 0),
+    { type: 'keepopen', item: 1 },
+    ...decide(3, 'clause', 'Loan', 1),
+    ...decide(4, 'clause', 'Fence', 0),
+    {
+      type: 'newpoll',
+      kind: 'motion',
+      question: 'Pond',
+      item: 2,
+      purpose: 'side',
+      declared: { result: 'disposed', words: 'deferred' },
+    },
+    { type: 'keepopen', item: 2 },
+    { type: 'keepopen', item: 6 },
+    { type: 'task', title: 'Get three quotes', parent: 5 },
+  )
+  assert.deepEqual(await titlesIn(group), ['The fee is 35', 'Pond', 'Roof: Budget', 'Roof: Get three quotes'])
+
+  const june = await prepare(group, 'June')
+  await takeAll(june)
+  const items = await club.db.sql`
+    select label, title, text, draft from plenum.item where meeting_id = ${june.id} and kind = 'motion' order by position`
+  assert.deepEqual(
+    items.map(({ label, title, text }) => [label, title, text]),
+    [
+      ['1', 'The fee is 35', 'The fee is 35'],
+      ['2', 'Pond', 'We dig a pond.'],
+      ['2.1', 'Fence', 'It gets a fence.'],
+      ['3', 'Roof: Budget', 'Up to 500.'],
+    ],
+  )
+  assert.deepEqual(items[3].draft, { question: '', majority: 'statutes', barred: [di] })
 })
 
 test('notes with a time stand among the votes, can be corrected, and decide nothing', async () => {

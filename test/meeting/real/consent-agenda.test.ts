@@ -105,9 +105,12 @@ test('a board approves its reports by consent, and hands what is open to its nex
   assert.deepEqual((await june.vote.minutes()).json.notes, [])
 
   await meeting.call([], rules, { title: 'August', when: '2099-04-14T19:00' })
-  const newTasks = ['Start hiring', ...Object.values(groups).map(([first]) => `Write to ${first}`)]
+  const newTasks = [
+    'Assistant: Start hiring',
+    ...Object.entries(groups).map(([group, [first]]) => `${group}: Write to ${first}`),
+  ]
   assert.deepEqual(
     (await offered()).map(({ title }) => title).sort(),
-    ['Minutes of 16 June 2010', putOff, ...tasks.slice(4), ...newTasks].sort(),
+    ['Minutes of 16 June 2010', `Projects: ${putOff}`, ...tasks.slice(4), ...newTasks].sort(),
   )
 })

@@ -26,7 +26,9 @@ function isDealtWith(
 ): boolean {
   if (followUp?.status === 'done') return true
   if (voted) return outcome?.verdict !== 'undecided' && outcome?.verdict !== 'tied'
-  const isTakenInParts = agenda.some((one) => one.parent === id && one.kind === kind && one.voted)
+  const isTakenInParts = agenda.some(
+    (one) => one.parent === id && one.kind === kind && one.voted && !one.outcome?.whole,
+  )
   return state === 'done' && (isTakenInParts || (kind !== 'motion' && kind !== 'election'))
 }
 

@@ -4,14 +4,25 @@ import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { Origin } from './data.ts'
 import { addItem, itemOf } from './items.ts'
 import { decidingCount, standing } from './outcome.ts'
-import { handedDown } from '../../voting/item-terms.ts'
-import { keptOpenAs } from './still-open.ts'
+import { draftFor, handedDown } from '../../voting/item-terms.ts'
+import { clausesOf, motionsAbove, relationOf } from './standing/relations.ts'
+import {
+  hasFailed,
+  headingsOf,
+  textWithClauses,
+  titleOf,
+  withHeadings,
+  wordingOf,
+} from './standing/wording.ts'
+import { isStillOpen, keptOpenAs } from './still-open.ts'
+import { amendedMotion, isAmendment } from './tree.ts'
 import type { Agenda, Item } from './types.ts'
 import { proposedText } from '../../voting/words.ts'
 
-/** An item, with the agenda and the title of its meeting. `majority` is that of its first reading. */
+/** An item, with the agenda and the title of its meeting. `name` has its headings, and `majority` is that of its first reading. */
 export type LeftOpen = Readonly<{
   matter: string
+  name?: string
   meetingTitle: string
   item: Item
   agenda: Agenda
@@ -30,10 +41,34 @@ export function firstReadingOf(item: Item): string | undefined {
   )
 }
 
-/** Notes, candidates and those who could not vote belong to the earlier day. */
-function copiedFields(item: Item): Partial<Item> {
-  const { kind, title, text, mover, draft } = item
-  const { barred: _, items: __, answers, ...terms } = draft ?? {}
+/** The amendments that were carried, and that the chair had yet to work into the motion's text. */
+function amendmentsLeft(agenda: Agenda, motion: Item): Item[] {
+  const isOfThisText = ({ original = motion.text }: Item): boolean =>
+    [motion.text, wordingOf(motion)].includes(original)
+  const isLeft = (one: Item): boolean =>
+    amendedMotion(one) === motion.id && one.outcome?.verdict === 'carried' && isOfThisText(one)
+  return motion.amended ? agenda.filter(isLeft) : []
+}
+
+/** Only a single amendment that was moved by editing gives the whole text. Others have to be put again. */
+function asAmended(agenda: Agenda, motion: Item): { item: Item; amendments: Item[] } {
+  const amendments = amendmentsLeft(agenda, motion)
+  const [only, other] = amendments
+  if (only?.original === undefined || other) return { item: motion, amendments }
+  return { item: { ...motion, text: only.text, original: motion.original ?? motion.text }, amendments: [] }
+}
+
+/** An item's name on another agenda. A task that was taken up before has its heading already. */
+export function nameOutside(agenda: Agenda, left: Item): string {
+  const { item } = asAmended(agenda, left)
+  return withHeadings(item.isTask && item.origin ? [] : headingsOf(agenda, item), titleOf(item))
+}
+
+/** Notes and candidates belong to the earlier day. */
+function copiedFields(item: Item, agenda: Agenda): Partial<Item> {
+  const { kind, text, mover, draft, separately } = item
+  const title = titleOf(item)
+  const { items: _, answers, ...terms } = draft ?? {}
   if (keptOpenAs(item) === 'reading') {
     const kept = Object.entries(terms).filter(([field]) => handedDown.includes(field))
     return {
@@ -44,11 +79,24 @@ function copiedFields(item: Item): Partial<Item> {
       draft: kept.length > 0 ? { question: '', ...Object.fromEntries(kept) } : null,
     }
   }
-  return { kind, title, text, mover, draft: draft && (kind === 'election' ? terms : { ...terms, answers }) }
+  return {
+    ...{ kind, title, mover, ...(separately && { separately }) },
+    text:
+      item.outcome?.whole && item.outcome.words ? item.outcome.words : textWithClauses(agenda, item, text),
+    draft: draft && (kind === 'election' ? terms : { ...terms, answers }),
+  }
 }
 
-function takenFields({ matter, meetingTitle, item, majority }: LeftOpen): Partial<Item> {
-  const copied = copiedFields(majority ? { ...item, draft: { ...item.draft, majority } } : item)
+/** Whether an item is a clause of a motion that stays open, and so is not offered by itself. */
+export const goesWithMotion = (item: Item, agenda: Agenda): boolean =>
+  !isAmendment(item) && motionsAbove(agenda, item).some((motion) => takesClauses(motion, agenda))
+
+/** The words of a first reading have their clauses in them. */
+const takesClauses = (motion: Item, agenda: Agenda): boolean =>
+  isStillOpen(motion, agenda) && keptOpenAs(motion) !== 'reading'
+
+function takenFields({ matter, meetingTitle, item, agenda, majority }: LeftOpen): Partial<Item> {
+  const copied = copiedFields(majority ? { ...item, draft: { ...item.draft, majority } } : item, agenda)
   const { status: _, by: __, ...followUp } = item.followUp ?? {}
   const carried = firstReadingOf(item)
   const origin: Origin = { matter, meeting: meetingTitle, ...(carried !== undefined && { carried }) }
@@ -70,11 +118,30 @@ export function takeUp(
   }
   let heading = known.find(({ title, parent }) => title === tasksTitle && parent === null)?.id
   const newIds = new Map<Item | undefined, number>()
+  /** Adds what an item needs to be decided: its clauses, and the amendments that are not in its text. */
+  function addWithParts(old: Item, fields: (item: Item) => Partial<Item>, from: Agenda): number {
+    const { item, amendments } = asAmended(from, old)
+    const id = add(fields(item))
+    for (const { kind, title, text, original, mover } of amendments)
+      add({ kind, title, text, mover, parent: id, ...(original !== undefined && { original }) })
+    const clauses = takesClauses(old, from) || goesWithMotion(old, from) ? clausesOf(from, old) : []
+    for (const clause of clauses.filter((one) => !one.proposed && !hasFailed(one)))
+      addWithParts(clause, (one) => ({ ...copiedFields(one, from), parent: id, relation: 'clause' }), from)
+    return id
+  }
   for (const matter of matters) {
-    const { item, agenda } = matter
+    const { item, agenda, name } = matter
     if (item.isTask) heading ??= add({ title: tasksTitle })
-    const parent = item.isTask ? heading : newIds.get(itemOf(agenda, item.parent))
-    newIds.set(item, add({ ...takenFields(matter), parent: parent ?? null }))
+    const above = newIds.get(itemOf(agenda, item.parent))
+    const fields = (one: Item): Partial<Item> => {
+      if (above !== undefined && !item.isTask)
+        return { ...takenFields({ ...matter, item: one }), parent: above, relation: relationOf(agenda, item) }
+      // Apart from its agenda, it needs its headings and the terms that it had from them.
+      const alone = { ...one, draft: draftFor(agenda, one, { majorities: {} }) }
+      const parent = item.isTask ? (heading ?? null) : null
+      return { ...takenFields({ ...matter, item: alone }), ...(name && { title: name }), parent }
+    }
+    newIds.set(item, addWithParts(item, fields, agenda))
   }
   let agenda = known
   for (const { id, state, ...fields } of added) {

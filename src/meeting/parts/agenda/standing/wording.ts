@@ -29,10 +29,13 @@ export const headingsOf = (items: readonly (TreeItem & WordedItem)[], item: Tree
 export const withHeadings = (headings: readonly string[], title: string): string =>
   headings.reduceRight((name, heading) => (name.includes(heading) ? name : `${heading}: ${name}`), title)
 
-function isStruck({ state, outcome }: Clause): boolean {
-  const isDropped = state === 'withdrawn' || state === 'postponed'
-  return isDropped || outcome?.verdict === 'rejected' || outcome?.verdict === 'disposed'
-}
+/** Whether a clause is no longer part of its motion, now or at a later meeting. */
+export const hasFailed = ({ state, outcome }: Clause): boolean =>
+  state === 'withdrawn' || outcome?.verdict === 'rejected' || outcome?.verdict === 'disposed'
+
+const isStruck = (clause: Clause): boolean => hasFailed(clause) || clause.state === 'postponed'
+
+const wordingLeft = (clause: Clause): string => clause.outcome?.words ?? wordingOf(clause)
 
 /** A clause that quotes a part of the text is changed in its place. Any other follows the text. */
 function withClause(text: string, asMoved: string, words: string): string {
@@ -57,6 +60,16 @@ function composed(items: readonly Clause[], motion: Clause, isAsMoved: boolean):
 export const wordsOfWhole = (items: readonly Clause[], motion: Clause): string =>
   composed(items, motion, false)
 
-/** The same, before the meeting had changed anything. */
+/** A motion's text with the clauses that quote it as the meeting has left them. The other clauses stay items of their own. */
+export const textWithClauses = (items: readonly Clause[], motion: Clause, text: string): string =>
+  clausesOf(items, motion)
+    .filter((clause) => text.includes(wordingAsMoved(clause)))
+    .reduce(
+      (words, clause) =>
+        withClause(words, wordingAsMoved(clause), hasFailed(clause) ? '' : wordingLeft(clause)),
+      text,
+    )
+
+/** The same as `wordsOfWhole`, before the meeting had changed anything. */
 export const wordsAsMoved = (items: readonly Clause[], motion: Clause): string =>
   composed(items, motion, true)

@@ -26,6 +26,7 @@ import { meetingClosed, notPermitted, refuse } from '../model/rejections.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { CastVote } from '../model/facts.ts'
+import { revokeForLate } from '../parts/hall/late.ts'
 import { hasOffice, type Role } from '../parts/office/data.ts'
 import { castVote, endingLines, sameQuestionMs, type Vote } from './poll.ts'
 import { depart } from '../model/departure.ts'
@@ -301,6 +302,11 @@ export function countUrn(meeting: Meeting, asked: number, opened: Opened): Chang
 }
 
 function countPoll(poll: Poll, ending: PollEnding, meeting: Meeting): Change {
+  const [counted, revoked] = [countVotes(poll, ending, meeting), revokeForLate(meeting, poll)]
+  return revoked ? both(counted, revoked) : counted
+}
+
+function countVotes(poll: Poll, ending: PollEnding, meeting: Meeting): Change {
   const isSecret = poll.secret && { isSecret: true }
   if (poll.kind === 'plain' || ending === 'aborted')
     return change(

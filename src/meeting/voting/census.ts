@@ -12,31 +12,35 @@ export type People = Readonly<{
   barred?: readonly MemberId[]
   /** Whoever is checked in is present, with or without a connection. */
   hall?: ReadonlyMap<MemberId, unknown> | undefined
+  /** Their check-in does not count for this question. */
+  late?: readonly MemberId[] | undefined
 }>
 
 /** Returns the people who can cast votes now, optionally on a given question. */
 export const peopleIn = (
   { attendees, assembly }: Pick<Meeting, 'attendees' | 'assembly'>,
-  question?: { barred: readonly MemberId[] },
+  question?: { barred: readonly MemberId[]; hall?: Pick<People, 'late'> | undefined },
 ): People => ({
   attendees,
   mandates: assembly?.valid ?? new Map(),
   barred: question?.barred ?? [],
   hall: assembly?.parts.hall,
+  late: question?.hall?.late,
 })
+
+export const isCheckedIn = ({ hall, late }: People, person: MemberId): boolean =>
+  hall?.has(person) === true && !late?.includes(person)
 
 /**
  * Returns how a member could vote now: in person, through somebody using their key, or through a mandate holder who is
  * present in person and not barred. Returns null if they could not.
  */
-export function standingOf(
-  { attendees, mandates, barred = [], hall }: People,
-  member: MemberId,
-): 'present' | MemberId | null {
-  if (attendees.has(member) || hall?.has(member)) return 'present'
+export function standingOf(people: People, member: MemberId): 'present' | MemberId | null {
+  const { attendees, mandates, barred = [] } = people
+  if (attendees.has(member) || isCheckedIn(people, member)) return 'present'
   const mandate = mandates.get(member)
   const holder = mandate && attendees.get(mandate.holder)
-  const isHere = mandate && (hall?.has(mandate.holder) || (holder && !holder.proxyName))
+  const isHere = mandate && (isCheckedIn(people, mandate.holder) || (holder && !holder.proxyName))
   return isHere && !barred.includes(mandate.holder) ? mandate.holder : null
 }
 

@@ -93,7 +93,9 @@ export type HallVote = {
   entered?: { member: MemberId; name: string; version: number }
   /** In place of `entered`, the version of an entry that was made for fewer voters. `count` stays, to begin the next with. */
   outdated?: number
-  /** Once this is set, nothing changes. */
+  /** Those who were checked in when they could no longer vote that way. It counts from the next question. */
+  late?: readonly MemberId[]
+  /** Once this is set, nothing but `late` changes. */
   confirmedBy?: string
 }
 

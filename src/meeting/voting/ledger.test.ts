@@ -21,6 +21,8 @@ class AnyAssembly extends SeededAssembly {
   #entered: { voters: number; count } | null = null
   #confirmed = null
   #ballots: unknown[] = []
+  /** Those whose check-in does not count for the running question. */
+  #tooLate = new Set<number>()
   #hasChairVote = true
   #inClass: number[] | null = null
   #hands = new Random(++handsPlayed)
@@ -102,7 +104,8 @@ class AnyAssembly extends SeededAssembly {
           (one) =>
             one &&
             !barred.includes(one) &&
-            (assembly.parts.hall.has(one) || attendees.get(one)?.presence.type === 'here'),
+            ((assembly.parts.hall.has(one) && !this.#tooLate.has(one)) ||
+              attendees.get(one)?.presence.type === 'here'),
         )
         const isAmongHands = !manner && this.#hall?.form === 'totals' && this.#onPaper.includes(member)
         if (isAmongHands && replacedBy === 'voting')
@@ -145,6 +148,7 @@ class AnyAssembly extends SeededAssembly {
       if (terms.majority) terms.majority.by = 'shares'
       else if (terms.election.method !== 'each') terms.election.by = 'shares'
     }
+    this.#tooLate.clear()
     if (terms.kind && this.#hands.chance(0.6)) terms.hallTotals = true
     this.#answerBefore(terms)
   }
@@ -176,6 +180,31 @@ class AnyAssembly extends SeededAssembly {
     if (wasLate) assert.deepEqual(this.#onPaper, before, 'nobody joins on paper after the deadline')
   }
 
+  /** Who is left without a way to vote by their check-in takes no vote from anybody, and is no elector. */
+  override checkIn(one: number, way: string | null, fewAgree = false): void {
+    const before = this.ways.get(one)
+    if (!this.#isRunning || !this.#now.kind || this.poll.manner || way === null || way === before)
+      return super.checkIn(one, way, fewAgree)
+    const { ledger } = this.meeting.view.poll
+    const isTooLate =
+      !ledger.bound.has(one) &&
+      (this.#isLate
+        ? !before || this.#tooLate.has(one)
+        : way === 'paper' && this.#hall?.confirmedBy !== undefined)
+    const rights = () => [
+      ledger.entries.size,
+      this.members.map((member) => this.members.map((by) => this.#stateOf(by, member))),
+    ]
+    const had = rights()
+    super.checkIn(one, way, fewAgree)
+    if (this.ways.get(one) !== way) return
+    if (!isTooLate) return void this.#tooLate.delete(one)
+    this.#tooLate.add(one)
+    if (before || !this.#isRunning) return
+    seen.add('checked in too late')
+    assert.deepEqual(rights(), had, `the check-in of ${one} changes nothing in this question`)
+  }
+
   /** The booth draws the papers that it is told to. Then it is opened for somebody, who may forget to leave it. */
   #visitBooth(one: number): void {
     const { meeting, random } = this
@@ -192,6 +221,7 @@ class AnyAssembly extends SeededAssembly {
     if (isWaiting && !this.#isLate) assert.equal(answer, 'done', `${one} is said to wait for the booth`)
     if (answer === 'done') {
       this.ways.set(one, 'booth')
+      this.#tooLate.delete(one)
       if (way === 'paper') seen.add('from paper to the booth')
       assert.ok(this.#wasAtBooth(one))
       for (const vote of this.#visit?.votes ?? [])
@@ -437,6 +467,7 @@ test('whatever happens, each vote counts at most once, who is there has one way 
   const expected = [
     ...['lost', 'link replaced', 'left out of an import', 'checked out by going', 'shares on paper'],
     ...['online though checked in on paper', 'confirmation: done', 'confirmation: moreOnPaper'],
+    'checked in too late',
     ...['paper drawn by the booth', 'proxy at the booth', 'from paper to the booth'],
     ...['booth: boothTaken', 'booth: noBoothVote', 'booth: onOwnDevice'],
     ...[

@@ -3,7 +3,7 @@
 import type { MemberId } from '../model/member.ts'
 import type { Meeting } from '../model/view.ts'
 import type { Poll } from '../model/poll.ts'
-import { peopleIn, standingOf, type People } from './census.ts'
+import { isCheckedIn, peopleIn, standingOf, type People } from './census.ts'
 import { nameIn } from './names.ts'
 import { isEntitled } from './roll.ts'
 import type { Elector } from '../model/question.ts'
@@ -63,7 +63,9 @@ export function rightTo(
     advance &&
     (!entry ||
       poll.hall?.undone?.includes(member) === true ||
-      (!isAmongHands && entry.state === 'open' && (advance.replacedBy === 'voting' || !attends(view, voter))))
+      (!isAmongHands &&
+        entry.state === 'open' &&
+        (advance.replacedBy === 'voting' || !attends(view, poll, voter))))
   const is = (state: Right['state']): Right => ({ state, voter, by, ...(stands && { isInAdvance: true }) })
   if (!entry) {
     const roll = view.assembly?.roll
@@ -82,9 +84,9 @@ export function rightTo(
 }
 
 /** A check-in that was undone, or a connection that has ended, cancels no vote in advance. */
-const attends = ({ attendees, assembly }: Attendance, voter: MemberId | null): boolean =>
+const attends = (view: Attendance, poll: Asked, voter: MemberId | null): boolean =>
   voter !== null &&
-  (assembly?.parts.hall.has(voter) === true || attendees.get(voter)?.presence.type === 'here')
+  (isCheckedIn(peopleIn(view, poll), voter) || view.attendees.get(voter)?.presence.type === 'here')
 
 /** The rules may keep the vote of somebody who has voted in advance from their holder. */
 function voterFor(
@@ -98,7 +100,7 @@ function voterFor(
   return ledger.held.has(member) && assembly?.rules.advance?.byHolder === false ? null : standing
 }
 
-/** Whether more votes can go on paper. After that, whoever is checked in on paper votes online in this question. */
+/** Whether more votes can go on paper. After that, whoever is checked in on paper can vote only online in this question. */
 export const takesPaper = ({ hall, secret, isPastDeadline, census }: Asked): boolean =>
   hall?.confirmedBy === undefined &&
   secret?.phase !== 'closed' &&

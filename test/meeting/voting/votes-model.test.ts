@@ -32,7 +32,7 @@ const latecomers = [5, 6, 7, 8]
 const onPaper = [9, 10]
 /** They are members without a vote: by their status, by their age, and by a future day of joining. They attend all the time. */
 const voteless = [12, 13, 14]
-/** They vote in advance. The last of them never comes. */
+/** They vote in advance. The last of them comes without a phone, and always when the hall is counted. */
 const inAdvance = [4, 5, 6, 8, 11]
 const advanceAnswer = (one: number, item: number): number => (one + item) % 3
 /** The items that were answered in advance. */
@@ -263,6 +263,8 @@ class Assembly {
     this.#electors = new Set()
     this.#used = new Map()
     await this.#countPapers(mode)
+    const tooLate = { type: 'checkin', user: this.#meeting.user(inAdvance.at(-1)) }
+    await this.#chair({ ...tooLate, way: 'paper' })
     await this.#settle()
     await this.#playPhase()
     if (checker) {
@@ -275,6 +277,7 @@ class Assembly {
       )
     } else if (!this.#poll.isOver) await this.#chair({ type: 'endpoll', poll: told.id, to: 'count' })
     await this.#checkResult(mode, this.#addAdvance(mode, atStart))
+    await this.#chair({ ...tooLate, way: null })
   }
 
   async #countPapers(mode: Mode): Promise<void> {

@@ -1,6 +1,7 @@
 import { hashOf } from '../../../edge/tokens/secret.ts'
 import { readFields } from '../../../hub/json.ts'
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
+import type { Millis } from '../../../hub/telling.ts'
 import type { PartEvent } from '../../assembly/data.ts'
 import { checkIn } from '../hall/door.ts'
 import { tellOfficers } from '../hall/frames.ts'
@@ -19,11 +20,17 @@ import { boothVoters, hasBoothVote } from './voters.ts'
 import { boundTo } from '../../voting/ledger.ts'
 
 /** Checks a member in for the booth, and lets it cast their votes in the running question. */
-function open(meeting: InAssembly, by: Attendee, member: MemberId, anyway = false): Change | Rejection {
+function open(
+  meeting: InAssembly,
+  by: Attendee,
+  member: MemberId,
+  now: Millis,
+  anyway = false,
+): Change | Rejection {
   const { at, visited } = meeting.assembly.parts.booth
   if (at === member) return changeIn('booth', [])
   if (at !== null) return refuse('boothTaken', { name: nameIn(meeting, at) ?? '' })
-  const checkedIn = checkIn(meeting, by, { type: 'checkin', user: member, way: 'booth' })
+  const checkedIn = checkIn(meeting, by, { type: 'checkin', user: member, way: 'booth' }, now)
   if (isRejection(checkedIn)) return checkedIn
   const [question, name = ''] = [questionOf(meeting.poll), nameIn(meeting, member)]
   if (!question || !hasBoothVote(meeting, member)) return refuse('noBoothVote', { name })
@@ -62,11 +69,11 @@ export const booth: Part<'booth'> = {
     closebooth: { for: 'usher', read: (json) => readFields(BoothFor, json) },
     leavebooth: { for: 'everybody', read: () => ({ type: 'leavebooth' }) },
   },
-  decide(meeting, by, command) {
+  decide(meeting, by, command, now) {
     if (command.type === 'leavebooth') return close(meeting, by.id)
     if (command.type !== 'setbooth')
       return command.type === 'openbooth'
-        ? open(meeting, by, command.user, command.anyway)
+        ? open(meeting, by, command.user, now, command.anyway)
         : close(meeting, command.user)
     if (meeting.state === 'finished') return refuse('alreadyFinished')
     const key = hashOf(command.key)

@@ -17,7 +17,8 @@ export function hasBoothVote(meeting: InAssembly, person: MemberId): boolean {
   const question = questionOf(meeting.poll)
   const { phase = null } = question?.secret ?? {}
   if (!question || question.manner || question.isPastDeadline || phase === 'closed') return false
-  const people = { ...peopleIn(meeting, question), hall: new Map(parts.hall).set(person, 'booth') }
+  const late = question.hall?.late?.filter((one) => one !== person)
+  const people = { ...peopleIn(meeting, question), hall: new Map(parts.hall).set(person, 'booth'), late }
   return [person, ...mandates.heldBy(person), ...boundTo(question.ledger, person)].some((member) => {
     const { state, voter, by } = rightTo(meeting, question, member, people)
     if (state === 'drawn' || state === 'cast') return by === person

@@ -1,4 +1,5 @@
 import type { Rejection } from '../../../hub/rejection.ts'
+import type { Millis } from '../../../hub/telling.ts'
 import { revokeOnJoin } from '../../voting/mandate.ts'
 import { findMembers, isEntitled, isVoteless } from '../../voting/roll.ts'
 import { both, type Change } from '../../model/change.ts'
@@ -18,6 +19,7 @@ import { minVoters } from '../../voting/secrecy.ts'
 import { boundTo, hallVoteOf } from '../../voting/ledger.ts'
 import { rightTo, takesPaper } from '../../voting/right.ts'
 import { noteDisplaced } from '../displaced/displaced.ts'
+import { cameLate, isTooLate, markLate } from './late.ts'
 import { cancelsAdvance, correctHands } from './mistake.ts'
 
 /** A holder of proxies may be a guest, who is not on the roll. */
@@ -39,6 +41,7 @@ export function checkIn(
   meeting: InAssembly,
   by: Attendee,
   { user: member, way, fewAgree }: Extract<HallCommand, { type: 'checkin' }>,
+  now: Millis,
 ): Change | Rejection {
   const { assembly, state, banned, poll } = meeting
   const { roll, parts } = assembly
@@ -67,8 +70,11 @@ export function checkIn(
     { member, way, by: by.id },
     { type: 'checkedIn', member, way },
   )
-  const made = ofVote ? both(checkedIn, ofVote) : checkedIn
-  const revoked = before === null && revokeOnJoin(meeting, [member])
+  const isLate = way !== null && isTooLate(meeting, member, way, now)
+  // The question has to know this before it hears of the check-in.
+  const marked = isLate && markLate(meeting, member)
+  const made = marked ? both(marked, checkedIn) : ofVote ? both(checkedIn, ofVote) : checkedIn
+  const revoked = before === null && !isLate && revokeOnJoin(meeting, [member])
   return revoked ? both(both(made, revoked), noteDisplaced(meeting, member)) : made
 }
 
@@ -121,6 +127,7 @@ export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]
     if (!question) return null
     const { state, voter, by } = rightTo(meeting, question, member)
     if (by !== null) return state === 'hall' ? 'paper' : 'device'
+    if (cameLate(question, member)) return 'device'
     return state === 'open' && voter === member && !takesPaper(question) ? 'device' : null
   }
   const unlisted = findNewcomers(meeting, wanted)

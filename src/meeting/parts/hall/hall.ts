@@ -3,6 +3,7 @@ import type { Part } from '../../model/part.ts'
 import { changeVote, decideCount, withVoters } from './count.ts'
 import { checkIn, checkOut } from './door.ts'
 import { greetInHall, tellHall } from './frames.ts'
+import { admitLate } from './late.ts'
 import { undoCheckIn } from './mistake.ts'
 import { Assent, CheckIn, ConfirmCount, EnterCount } from './protocol.ts'
 import { newOnPaper } from '../../voting/right.ts'
@@ -19,7 +20,7 @@ export const hall: Part<'hall'> = {
   },
   decide: (meeting, by, command, now) =>
     command.type === 'checkin'
-      ? (undoCheckIn(meeting, by, command, now) ?? checkIn(meeting, by, command))
+      ? (undoCheckIn(meeting, by, command, now) ?? checkIn(meeting, by, command, now))
       : decideCount(meeting, by, command),
   build: (stored = []) => new Map(stored),
   pack: (state) => Array.from(state).sort(([one], [other]) => one - other),
@@ -39,6 +40,8 @@ export const hall: Part<'hall'> = {
     const { poll, banned } = meeting
     const expelled = banned.size > 0 && checkOut(meeting, banned)
     if (expelled) return { at: -Infinity, change: () => expelled }
+    const admitted = admitLate(meeting)
+    if (admitted) return { at: -Infinity, change: () => admitted }
     const added = poll ? newOnPaper(meeting, poll) : []
     if (!poll || added.length === 0) return null
     const vote = withVoters(meeting, poll, added)

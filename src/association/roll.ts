@@ -68,21 +68,15 @@ type Changed = Readonly<{ members?: readonly number[]; meeting?: number }>
  */
 export async function giveKeys(tx: ISql, organiser: Actor = null, changed: Changed = {}): Promise<void> {
   const scope = changed.members ? scopeOf(changed.members) : null
-  const isConcerned = (): PendingQuery<Row[]> =>
-    changed.meeting === undefined ? tx`true` : tx`id = ${changed.meeting}`
   await lockRoll(tx)
   await tx`
     update membership_member p set paiduntil = ${paidUntil(tx)} from plenum.member m
     where m.member_id = p.user_id and ${isInScope(tx, scope)} and p.paiduntil is distinct from ${paidUntil(tx)}`
-  // The lock keeps those that follow a group from opening meanwhile.
-  const following = await tx<{ id: number }[]>`
-    select id from membership_meeting m where state = 0 and ${isConcerned()}
-      and exists (select from ${groupUses(tx)} u where meeting_id = m.id and group_id is not null) order by id for no key update`
-  const meetings = await tx<{ id: number; state: number }[]>`
-    select id, state from membership_meeting where state < 2 and ${isConcerned()}
+  const meetings = await tx<{ id: number; state: number; follows: boolean }[]>`
+    select id, state, state = 0 and exists (select from ${groupUses(tx)} u where meeting_id = m.id and group_id is not null) follows
+    from membership_meeting m where state < 2 and ${changed.meeting === undefined ? tx`true` : tx`id = ${changed.meeting}`}
       and ${scope ? tx`(state = 0 or id in (${mayNeedKeys(tx, scope)}))` : tx`true`} order by id`
-  for (const { id: meeting, state } of meetings) {
-    const follows = following.some(({ id }) => id === meeting)
+  for (const { id: meeting, state, follows } of meetings) {
     const title = await settleMeeting(tx, meeting, { isOpen: state > 0, follows, organiser, scope })
     if (title !== null)
       throw new Refusal(409, 'groupTooLarge', `a group would be too large for the question "${title}"`, {

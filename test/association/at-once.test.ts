@@ -43,17 +43,17 @@ const isUsed = async (meeting: number, member: number) =>
 beforeEach(() => importList('Ada', 'Bo', 'Cy', 'Di', 'Ed'))
 
 const openings = {
-  async 'the clock opens a vote'() {
-    const vote = await makeLongVote(club, { chair: ada, phase: 'waiting' })
+  async 'the clock opens a vote'(meeting = {}) {
+    const vote = await makeLongVote(club, { chair: ada, meeting, phase: 'waiting' })
     return { id: vote.id, open: () => vote.begin() }
   },
-  async 'an organiser opens a vote'() {
-    const vote = await makeLongVote(club, { chair: ada, phase: 'draft' })
+  async 'an organiser opens a vote'(meeting = {}) {
+    const vote = await makeLongVote(club, { chair: ada, meeting, phase: 'draft' })
     await sql`update membership_meeting set dateandtime = now() where id = ${vote.id}`
     return { id: vote.id, open: () => vote.desk('release', {}) }
   },
-  async 'the chair opens a meeting'() {
-    const id = await club.schedule(ada)
+  async 'the chair opens a meeting'(meeting = {}) {
+    const id = await club.schedule(ada, meeting)
     const chair = await club.join(id, ada)
     async function open() {
       assert.equal(await ask(chair, { type: 'open' }), 'done')
@@ -74,6 +74,20 @@ for (const [opening, prepare] of Object.entries(openings))
     await imported
     assert.deepEqual([...(await club.keys(id)).keys()], [ada, bo, cy, di])
     assert.deepEqual(await votersOf(id), [ada, bo, cy, di])
+  })
+
+for (const [opening, prepare] of Object.entries(openings))
+  test(`if ${opening} while its group changes, the list has the group's new members`, async () => {
+    const { id: group } = await club.ok('POST', '/groups', { name: opening, members: [ada, bo, cy] })
+    const { id, open } = await prepare({ group })
+    await mails()
+    const pause = await pauseAt(club.db, 'insert on plenum.suspended_key')
+    const changed = club.ok('PUT', `/groups/${group}`, { members: [ada, bo, di] })
+    await pause.reached()
+    await pause.resumeBeside(open())
+    await changed
+    assert.deepEqual([...(await club.keys(id)).keys()], [ada, bo, di])
+    assert.deepEqual(await votersOf(id), [ada, bo, di])
   })
 
 test('answers that wait for one vote hold up no other vote', async () => {

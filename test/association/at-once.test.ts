@@ -96,7 +96,11 @@ test('answers that wait for one vote hold up no other vote', async () => {
   const held = await holdTransaction(url, (tx) => holdMeetingWrites(tx, locked.id))
   const waiting = [ada, bo, cy].map((member) => locked.as(member, 'answers', yes))
   await held.waitedFor()
-  await free.cast(bo, 0).finally(held.commit)
+  try {
+    await free.cast(bo, 0)
+  } finally {
+    await held.commit()
+  }
   // Had the other vote waited for these, they would have given up first.
   for (const { status, text } of await Promise.all(waiting)) assert.equal(status, 200, text)
 })
@@ -115,7 +119,11 @@ test('apologies that wait for one meeting hold up no minutes', async () => {
     ),
   )
   await held.waitedFor()
-  assert.equal((await free.minutes().finally(held.commit)).status, 200)
+  try {
+    assert.equal((await free.minutes()).status, 200)
+  } finally {
+    await held.commit()
+  }
   for (const { status, text } of await Promise.all(waiting)) assert.equal(status, 303, text)
 })
 
@@ -187,7 +195,7 @@ test('a link that is replaced while its answer is being stored leaves the new on
 
 test('a request gives way to a transaction that takes the same locks in the other order', async () => {
   const id = await club.schedule(ada)
-  let changed
+  let changed: Promise<unknown> | undefined
   await sql.begin(async (tx) => {
     await lockRoll(tx)
     changed = club.ok('PUT', `/meetings/${id}`, { ...somePlan, chairs: [ada], place: 'Boathouse' })

@@ -32,7 +32,7 @@ const pdf = (text: string) => Buffer.from(`%PDF-${text}`)
 const meeting = await club.schedule(ada)
 const vote = await makeLongVote(club, { chair: ada })
 
-const makers = {
+const makers: Record<string, [table: string, path: string, body: unknown]> = {
   'a member': ['plenum.member', '/members', person('Flo')],
   'a guest': ['plenum.invited_guest', `/meetings/${meeting}/guests`, { name: 'Gus' }],
   'a group': ['plenum.member_group', '/groups', { name: 'Crew' }],

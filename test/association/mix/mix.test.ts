@@ -125,8 +125,9 @@ const erase = (path: string) => () =>
   until(`${path} is erased`, async () => expect(await club.call('DELETE', path), 200, 409), 30_000)
 
 test('whatever arrives together, voters have links, counts are exact, and repeats and erasures leave nothing', async (t) => {
-  const [erasedMeetings, erasedMembers] = [[], []]
-  let [made, answers] = [{ meetings: [], members: [] }, 0]
+  const [erasedMeetings, erasedMembers]: number[][] = [[], []]
+  let made: Record<'meetings' | 'members', number[]> = { meetings: [], members: [] }
+  let answers = 0
   for (let round = 0; round < rounds; round++) {
     const { votes, meeting, desk } = await openAll()
     const [kept, doomed] = random.shuffled(votes)

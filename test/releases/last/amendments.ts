@@ -60,4 +60,11 @@ export const amendments: readonly Amendment[] = [
     ...change,
     reason: 'Corrected: a successor whose seat was announced keeps it.',
   })),
+  {
+    file: 'test/association/activity/activity.test.ts',
+    before: 'new Set(Object.keys({ ...associationColumns, ...meetingColumns }))',
+    after:
+      "new Set([...Object.keys({ ...associationColumns, ...meetingColumns }), 'plenum.form_request', 'plenum.namesake'])",
+    reason: 'The release’s source does not list the newer tables.',
+  },
 ]

@@ -196,7 +196,7 @@ suite('in a container', () => {
       const programs = {
         podman: `if [ "$1" = run ]; then shift; set -- run --timeout=240 ${limits.join(' ')} "$@"; fi; exec ${podman.command} "$@"`,
         systemctl: `echo "$1" >>${folder}/asked
-          if [ "$1" = stop ]; then podman stop plenum; else podman run --detach --replace --log-driver=k8s-file ${options.join(' ')} ${image}; fi`,
+          if [ "$1" = stop ]; then podman stop plenum; else podman run --detach --replace ${options.join(' ')} --log-driver=k8s-file ${image}; fi`,
       }
       for (const [name, text] of Object.entries(programs))
         await writeFile(join(folder, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 })

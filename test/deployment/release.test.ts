@@ -381,6 +381,25 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
   )
 
   test(
+    'the package takes the user that was made for a container',
+    { skip: noDebianMachine() || lacks('dpkg') || lacks('adduser') },
+    async (t) => {
+      const machine = await DebianMachine.open(t, base)
+      const manual = await readFile(join(root, 'docs/operator/containers.md'), 'utf8')
+      const { status, output } = await machine.run(
+        [
+          'rm -f /var/lib/man-db/auto-update',
+          /useradd .*/.exec(manual)?.[0],
+          `DEBIAN_FRONTEND=noninteractive dpkg --ignore-depends=nodejs --install /mnt/dist/${deb}`,
+          "stat -c '%u %G' /var/lib/plenum /etc/default/plenum",
+        ].join(' && '),
+      )
+      assert.equal(status, 0, output)
+      assert.match(output, /^65532 plenum\n0 plenum$/m)
+    },
+  )
+
+  test(
     'the package asks for the domain only, keeps it in an upgrade, and opens the sandbox as far as the settings need',
     { skip: noDebianMachine() || lacks('dpkg') || lacks('adduser') || lacks('systemctl') },
     async (t) => {

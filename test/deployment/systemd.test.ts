@@ -23,7 +23,7 @@ const generator = ['/usr/libexec/podman/quadlet', '/usr/lib/podman/quadlet'].fin
 /** The arguments that the quadlet generator adds by itself. */
 const addedByQuadlet = [
   ...['--replace', '--rm', '--detach', '--pull=never'],
-  ...['--sdnotify=conmon', '--cgroups=no-conmon', '--log-driver=passthrough'],
+  ...['--sdnotify=conmon', '--cgroups=no-conmon'],
 ]
 
 const has = (program: string, ...args: string[]): boolean => spawnSync(program, args).status === 0
@@ -239,6 +239,14 @@ suite('under systemd', { concurrency: 3 }, () => {
     const theirs = readSection(quadlet, 'Container').flatMap(([key, value]) => podmanArguments(key, value))
     assert.deepEqual(theirs.sort(), ours.sort())
     assert.deepEqual(commandOf(quadlet, 'ExecStartPre'), commandOf(unit, 'ExecStartPre'))
+  })
+
+  test('both quadlets pass the log on to the journal as it is', async () => {
+    for (const name of ['plenum.container', 'plenum-data.container']) {
+      const settings = readSection(await readFile(join(deploy, name), 'utf8'), 'Container')
+      const options = settings.flatMap(([key, value]) => podmanArguments(key, value))
+      assert.ok(options.includes('--log-driver=passthrough'), name)
+    }
   })
 
   test(

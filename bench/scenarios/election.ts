@@ -1,6 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { makeBallot } from '../../src/belenios/make-ballot.ts'
 import { loadSodiumCurve } from '../../src/belenios/sodium.ts'
+import { asDriver } from '../../src/db/driver.ts'
 import { usualTerms } from '../../src/meeting/long/data.ts'
 import { createAssociation, createMeeting } from '../../test/support/database.ts'
 import type { Plenum } from '../../test/support/server.ts'
@@ -37,7 +38,7 @@ async function openElection(stage: Stage, plenum: Plenum, count: number): Promis
         select meeting_id, member_id from membership_membermeetingkey where meeting_id = ${id} returning member_id),
       paid as (update membership_member set paiduntil = '2999-12-31' from listed where user_id = member_id),
       ruled as (
-        insert into plenum.assembly (meeting_id, rules, changed_by) values (${id}, ${stage.sql.json(secretRules)}, 0)),
+        insert into plenum.assembly (meeting_id, rules, changed_by) values (${id}, ${asDriver(stage.sql).json(secretRules)}, 0)),
       detailed as (insert into plenum.details (meeting_id) values (${id}))
     insert into plenum.long_vote (meeting_id, until) values (${id}, now() + interval '1 day')`
   const addresses = members.map((member) => plenum.url(`/meeting/${id}/${keys.get(member.id)}/vote`))

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
+import { asDriver } from '../../src/db/driver.ts'
 import { connect } from '../../test/support/database.ts'
 import { launch, runPlenum } from '../../test/support/server.ts'
 import type { Scenario } from '../scenario.ts'
@@ -40,7 +41,7 @@ async function measure(stage: Stage, folder: string, count: number): Promise<Mea
 
   await sql`create table plain (number text, name text, email text)`
   const copyBegun = performance.now()
-  await pipeline(Readable.from([rows]), await sql`copy plain from stdin csv`.writable())
+  await pipeline(Readable.from([rows]), await asDriver(sql)`copy plain from stdin csv`.writable())
   const copyMs = performance.now() - copyBegun
 
   const begun = performance.now()

@@ -1,5 +1,8 @@
+import type postgres from 'postgres'
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { nameSearch, readingsOf } from '../edge/text/search-text.ts'
+
+type Person = { id: number; text: string }
 
 /**
  * Runs `nameSearch()` on a query of ids and texts, and returns the ids that fit, or null for an empty search. SQL cannot
@@ -16,13 +19,12 @@ export async function findPeople(
     /^[ -~]+$/.test(word) ? word : null,
   )
   const ids: number[] = []
-  await sql<{ id: number; text: string }[]>`
+  const query: Promise<Person[]> = sql<Person[]>`
     select id, text from (${people}) p (id, text), lower(text collate "C") lowered
-    where text ~ '[^ -&(-~]' or strpos(lowered, ${plain}::text) > 0 or strpos(lowered, ${spelled}::text) > 0`.forEach(
-    ({ id, text }) => {
-      if (fits(text)) ids.push(id)
-    },
-  )
+    where text ~ '[^ -&(-~]' or strpos(lowered, ${plain}::text) > 0 or strpos(lowered, ${spelled}::text) > 0`
+  await (query as postgres.PendingQuery<Person[]>).forEach(({ id, text }) => {
+    if (fits(text)) ids.push(id)
+  })
   return ids
 }
 

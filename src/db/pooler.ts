@@ -1,4 +1,5 @@
 import type { ISql, Sql } from 'postgres'
+import { asDriver } from './driver.ts'
 import { codeOf } from './pool.ts'
 import { SetupError } from './schema.ts'
 
@@ -44,6 +45,6 @@ export async function refuseSharedSessions(sql: Sql, openAnother: () => Sql): Pr
 }
 
 async function askPid(sql: ISql): Promise<{ pid: number; announced: number | undefined }> {
-  const rows = await sql<{ pid: number }[]>`select pg_backend_pid() pid`
+  const rows = await asDriver(sql)<{ pid: number }[]>`select pg_backend_pid() pid`
   return { pid: rows[0]?.pid ?? 0, announced: rows.state?.pid }
 }

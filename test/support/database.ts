@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 import postgres from 'postgres'
-import type { Options, Sql } from 'postgres'
+import type { Sql } from 'postgres'
+import { asDriver } from '../../src/db/driver.ts'
 import { newKey, pgeuSchema } from '../../src/secretariat/site-tables.ts'
 import { rememberChance } from './chance.ts'
 import { openPostgres } from './postgres.ts'
@@ -78,7 +79,7 @@ export function connect(url: string, max = 1, idleSeconds = 2): Sql {
     array_types: arrayTypes,
     types: { bigint },
   }
-  return postgres(url, options as unknown as Options<Record<string, never>>)
+  return postgres(url, options as unknown as postgres.Options<Record<string, never>>)
 }
 
 /** Creates a database with empty pgeu tables, and Plenum's own tables if the runner has created them. */
@@ -222,7 +223,7 @@ export async function createMeeting(sql: Sql, options: MeetingOptions): Promise<
     ), keys as (
       insert into membership_membermeetingkey (key, meeting_id, member_id, proxyname, proxyaccesskey, allowrejoin)
       select k.key, meeting.id, k.member, k.proxy, case when k.proxy is not null then md5(k.key) end, k.rejoin
-      from meeting, jsonb_to_recordset(${sql.json(rows)}) as k (key text, member bigint, proxy text, rejoin boolean)
+      from meeting, jsonb_to_recordset(${asDriver(sql).json(rows)}) as k (key text, member bigint, proxy text, rejoin boolean)
       returning id, member_id
     )
     select meeting.id as "meetingId", keys.id as "keyId", keys.member_id as "memberId"

@@ -73,7 +73,7 @@ async function forgetErasedActors(tx: ISql): Promise<void> {
 type LoggedItem = Readonly<{ candidates?: StoredNominee[] }> | null
 
 async function forgetErasedNominees(tx: ISql): Promise<void> {
-  const kept = new Set((await keptPeople(tx).values()).map(([id]) => Number(id)))
+  const kept = new Set((await keptPeople(tx)).map((row) => Number(row['member_id'])))
   const cleared = (item: LoggedItem): LoggedItem =>
     item?.candidates ? { ...item, candidates: withoutErasedPeople(item.candidates, kept) } : item
   for (const row of await readLoggedChanges(tx, { subjects: ['item'] }))

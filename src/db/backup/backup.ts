@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { ISql, Sql } from 'postgres'
 import { machineName } from '../../edge/process/machine-name.ts'
+import { asDriver } from '../driver.ts'
 import { type ForeignTables, lacksAll } from '../rights.ts'
 import { lockSpace, locks, type Migrations, quoteName, SetupError } from '../schema.ts'
 import { listSequences, listTables, type OutsideTables, qualified, type Table } from './catalog.ts'
@@ -164,7 +165,7 @@ async function* longValue(sql: Sql, table: Table, place: string): AsyncGenerator
   const column = quoteName(table.columns[Number(index)]?.name ?? '')
   yield String.raw`\\x`
   for (let start = 1; ; start += fetchBytes) {
-    const [{ hex }] = await sql.unsafe<[{ hex: string }]>(
+    const [{ hex }] = await asDriver(sql).unsafe<[{ hex: string }]>(
       `select encode(substring(${column} from ${start} for ${fetchBytes}), 'hex') as hex
       from ${qualified(table)} where ctid = $1::text::tid`,
       [row],

@@ -1,4 +1,5 @@
 import type { Sql, TransactionSql } from 'postgres'
+import { asDriver } from '../driver.ts'
 import { describeError } from '../pool.ts'
 import {
   applyMigrations,
@@ -90,10 +91,10 @@ async function load(
         pieced.add(column)
         await tx`insert into plenum.restored_piece (place, body) values (${column}, decode(${hex}, 'hex'))`
       } else if ('rows' in entry && pieced.size > 0) {
-        await tx.unsafe(insertInto(head, tables, pieced), [entry.rows])
+        await asDriver(tx).unsafe(insertInto(head, tables, pieced), [entry.rows])
         await tx`truncate plenum.restored_piece`
         pieced.clear()
-      } else if ('rows' in entry) await tx.unsafe(insert, [entry.rows])
+      } else if ('rows' in entry) await asDriver(tx).unsafe(insert, [entry.rows])
       else {
         rows = entry.end.rows
         for (const sequence of entry.end.sequences)

@@ -19,6 +19,14 @@ class BorrowedQuery {
   then(resolve: (rows: Row[]) => unknown, reject: (error: unknown) => unknown): Promise<unknown> {
     return this.run().then(resolve, reject)
   }
+
+  catch(reject: (error: unknown) => unknown): Promise<unknown> {
+    return this.run().catch(reject)
+  }
+
+  finally(settle: () => void): Promise<Row[]> {
+    return this.run().finally(settle)
+  }
 }
 
 function partOf(value: unknown): SqlPart {
@@ -55,7 +63,7 @@ export const borrowerOffer: Omit<ThreadOffer, 'runJob'> = {
   runScope: async (scope, loan) => await scopes.get(scope)?.(loan),
 }
 
-/** Of the driver it has templates, helpers such as `sql(name)`, `unsafe(text)`, `begin(work)` and `savepoint(work)`. */
+/** It has what build/narrow-driver.d.ts declares for statements and transactions. */
 export function borrowSql(server: Channel<ServerOffer>, loan: number): ISql {
   async function execute(part: SqlPart): Promise<Row[]> {
     const statement = ++lastId
@@ -73,7 +81,11 @@ export function borrowSql(server: Channel<ServerOffer>, loan: number): ISql {
   async function inScope(kind: ScopeKind, work: (tx: ISql) => unknown): Promise<unknown> {
     const scope = ++lastId
     let result: unknown
-    scopes.set(scope, async (inner) => void (result = await work(borrowSql(server, inner))))
+    scopes.set(scope, async (inner) => {
+      const returned = work(borrowSql(server, inner))
+      // Like the driver, this runs the statements of a returned array.
+      result = await (Array.isArray(returned) ? Promise.all(returned) : returned)
+    })
     await server.call('openScope', loan, scope, kind).finally(() => scopes.delete(scope))
     return result
   }

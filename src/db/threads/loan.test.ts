@@ -53,6 +53,22 @@ test('transactions and savepoints roll back, errors keep their kind, and a loan 
   assert.deepEqual([...(await db.sql`select n from lent`)], [{ n: 2 }])
 })
 
+test('the statements that a transaction returns in an array are run, as by the driver', async () => {
+  await db.sql`create table listed (n int primary key)`
+  const store = (tx: ISql, n: number) => tx`insert into listed values (${n}) returning n`
+  const returned = await borrowing(async (sql) => {
+    await assert.rejects(
+      sql.begin((tx) => [store(tx, 0), store(tx, 0)]),
+      isRefused,
+    )
+    await sql.begin((tx) => tx.savepoint((inner) => [store(inner, 1)]))
+    assert.equal(await store(sql, 1).catch(({ code }) => code), '23505')
+    return await sql.begin((tx) => [store(tx, 2), store(tx, 3)])
+  })
+  assert.deepEqual(returned, [[{ n: 2 }], [{ n: 3 }]])
+  assert.deepEqual([...(await db.sql`select n from listed order by n`)], [{ n: 1 }, { n: 2 }, { n: 3 }])
+})
+
 test('a long text comes back whole, wherever its pieces end', async () => {
   for (const text of ['', '😀'.repeat(2 ** 19), `Å${'😀'.repeat(2 ** 19)}`]) {
     const back = await borrowing((sql) =>

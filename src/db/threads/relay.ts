@@ -1,6 +1,7 @@
 // Runs a thread's statement on one of the server's connections.
 
-import type { Column, ISql, PendingQuery, Row } from 'postgres'
+import type postgres from 'postgres'
+import type { Column, ISql, Row } from 'postgres'
 import type { ColumnForm, RowBatch, SqlPart } from './protocol.ts'
 
 const batchBytes = 64 * 1024
@@ -55,7 +56,7 @@ export async function relayStatement(
   statement: SqlPart,
   send: (batch: RowBatch) => void,
 ): Promise<{ last: RowBatch; count: number }> {
-  const query = rebuild(sql, statement) as PendingQuery<Row[]> & { binary?: boolean[] | null }
+  const query = rebuild(sql, statement) as postgres.PendingQuery<Row[]> & { binary?: boolean[] | null }
   let batch: RowBatch = { from: 0, columns: [], rows: [] }
   let size = 0
   const { count } = await query.raw().forEach((row: (Buffer | null)[], result) => {

@@ -1,4 +1,5 @@
 import type { Sql } from 'postgres'
+import { asDriver } from '../../../db/driver.ts'
 import { newKey, pgeuSchema } from '../../../secretariat/site-tables.ts'
 
 export { newKey }
@@ -38,16 +39,16 @@ export async function ensureMeeting(
   return sql.begin(async (tx) => {
     await tx`
       insert into country (iso, printable_name)
-      select distinct country, country from jsonb_to_recordset(${tx.json([...people])}) as p (country text)
+      select distinct country, country from jsonb_to_recordset(${asDriver(tx).json([...people])}) as p (country text)
       on conflict do nothing`
     await tx`
       insert into auth_user (username, first_name)
-      select username, name from jsonb_to_recordset(${tx.json([...people])}) as p (username text, name text)
+      select username, name from jsonb_to_recordset(${asDriver(tx).json([...people])}) as p (username text, name text)
       on conflict do nothing`
     await tx`
       insert into membership_member (user_id, fullname, country_id, paiduntil, membersince)
       select u.id, p.name, p.country, current_date + 300, current_date - 400
-      from jsonb_to_recordset(${tx.json([...people])}) as p (username text, name text, country text)
+      from jsonb_to_recordset(${asDriver(tx).json([...people])}) as p (username text, name text, country text)
       join auth_user u using (username)
       on conflict do nothing`
     const [current] = await tx<{ id: number }[]>`
@@ -64,7 +65,7 @@ export async function ensureMeeting(
     await tx`
       insert into membership_meeting_meetingadmins (meeting_id, member_id)
       select ${id}, u.id
-      from jsonb_to_recordset(${tx.json([...people])}) as p (username text, "isChair" boolean)
+      from jsonb_to_recordset(${asDriver(tx).json([...people])}) as p (username text, "isChair" boolean)
       join auth_user u using (username)
       where p."isChair"
       on conflict do nothing`
@@ -72,7 +73,7 @@ export async function ensureMeeting(
     await tx`
       insert into membership_membermeetingkey (key, meeting_id, member_id, proxyname, proxyaccesskey)
       select p.key, ${id}, u.id, p."proxyName", case when p."proxyName" is not null then md5(p.key) end
-      from jsonb_to_recordset(${tx.json(keyed)}) as p (username text, key text, "proxyName" text)
+      from jsonb_to_recordset(${asDriver(tx).json(keyed)}) as p (username text, key text, "proxyName" text)
       join auth_user u using (username)
       on conflict do nothing`
     const members = await tx<SampleMember[]>`

@@ -2,10 +2,11 @@
 import { commonStyle, inlinePolicy } from './document.ts'
 import { beginning, ending } from './html.ts'
 import { type Markup, markup } from './markup.ts'
+import { printScript } from './print-script.ts'
 
-/** The sizes fit both A4 and Letter. Empty margin boxes take the place of the browser's header and footer, where it knows them. */
+/** The sizes fit both A4 and Letter. */
 export const sheetStyle = `${commonStyle}
-@page { margin: 12mm; @top-left { content: ''; } @bottom-left { content: ''; } }
+@page { margin: 12mm; }
 .tools { position: sticky; left: 0; display: flex; flex-wrap: wrap; align-items: start; gap: .5rem 1rem; max-width: 206mm; margin: 0 auto; padding: 1rem; }
 .tools > div { display: grid; flex: 1 1 14rem; align-content: center; gap: .5rem; min-height: 2.75rem; }
 .caution { padding: .5rem .75rem; border-radius: .6rem; background: var(--call-soft); color: var(--call); }
@@ -14,15 +15,7 @@ export const sheetStyle = `${commonStyle}
 @media print { :root { background: #fff; } .tools { display: none; } .sheet { margin: 0 auto; padding: 0; } }
 `
 
-// A browser prints the page's address in its footer. That may hold a key, and the sheets are handed to others.
-const script = `const address = location.href
-onafterprint = () => history.replaceState(null, '', address)
-document.querySelector('button').onclick = () => {
-  history.replaceState(null, '', '/')
-  print()
-}`
-
-export const printPolicyFor = (style: string): string => inlinePolicy(style, script)
+export const printPolicyFor = (style: string): string => inlinePolicy(style, printScript)
 
 export const sheet = (look: string, content: Markup | readonly Markup[]): Markup =>
   markup`<section class="sheet ${look}">${content}</section>\n`
@@ -38,7 +31,7 @@ type PrintPage = Readonly<{
 }>
 
 export function printPage({ language, title, style, button, advice, sheets }: PrintPage): string {
-  const body = markup`<header class="tools"><button type="button" class="main">${button}</button>
+  const body = markup`<header class="tools"><button type="button" id="print" class="main">${button}</button>
 <div>${advice}</div></header>\n<main>${sheets}</main>`
-  return `${beginning(language, title, style)}${body.text}<script>${script}</script>\n${ending}`
+  return `${beginning(language, title, style)}${body.text}<script>${printScript}</script>\n${ending}`
 }

@@ -3,6 +3,7 @@ import { brandingStyle, documentHeader, noticeHeader } from '../../../edge/brand
 import { inlinePolicy } from '../../../edge/html/document.ts'
 import { beginning, ending, saying } from '../../../edge/html/html.ts'
 import { Markup, markup } from '../../../edge/html/markup.ts'
+import { printScript } from '../../../edge/html/print-script.ts'
 import { annulmentLine, censusLine, percent } from '../../voting/lines.ts'
 import { resultLines } from '../../voting/result-lines.ts'
 import type { Said } from '../../model/line-codes.ts'
@@ -23,11 +24,6 @@ import { lineWordsIn, type Words } from './words.ts'
 import { localIn } from './zone.ts'
 import { answerLabel } from '../../voting/answer-roles.ts'
 import { reasonTexts } from '../../voting/reason-texts.ts'
-
-/** The print button stays hidden unless this script runs. */
-export const printScript = `const print = document.getElementById('print')
-print.hidden = false
-print.onclick = () => window.print()`
 
 export const styleFor = (brand: Brand | null): string => style + brandingStyle(brand)
 

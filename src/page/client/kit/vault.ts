@@ -12,9 +12,22 @@ export type Vault = {
   inherit: (owner: string, isPassed: (name: string) => boolean) => void
 }
 
+const pointerOf = (owner: string): string => `plenum:${nameFor(owner)}:vault`
+
 /** `secret` identifies the owner, and appears in no storage key. */
-export function openVault(secret: string): Vault {
-  const prefix = `plenum:${nameFor(secret)}:`
+export const openVault = (secret: string): Vault => vaultAt(`plenum:${nameFor(secret)}:`)
+
+/** The vault from which `owner` would inherit; null if there is none. */
+export function openLastVault(owner: string): Vault | null {
+  try {
+    const prefix = localStorage.getItem(pointerOf(owner))
+    return prefix === null ? null : vaultAt(prefix)
+  } catch {
+    return null
+  }
+}
+
+function vaultAt(prefix: string): Vault {
   /** The serialized values that could not be stored. */
   const unstored = new Map<string, string | null>()
   /** Tells a later vault of the same owner where to look. It is stored only once there is something to pass on. */
@@ -52,7 +65,7 @@ export function openVault(secret: string): Vault {
       }
     },
     inherit(owner, isPassed) {
-      const pointer = `plenum:${nameFor(owner)}:vault`
+      const pointer = pointerOf(owner)
       notePassed = (name) => {
         if (isPassed(name)) localStorage.setItem(pointer, prefix)
       }

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useCallback, useEffect, useState } from 'preact/hooks'
+import { useCallback, useEffect, useMemo, useState } from 'preact/hooks'
 import { obstacleText } from '../kit/door-errors.ts'
 import { Awaited } from '../kit/awaited.tsx'
 import { useBack } from '../kit/back.ts'
@@ -28,9 +28,13 @@ import type { Draft, Person } from '../live/protocol.ts'
 import { currentResult, isAttending, isChair } from '../live/state.ts'
 import { TalkView } from './talk-view.tsx'
 import { t } from '../live/texts.ts'
+import { isKeptByDesk, ownerName } from '../forms/unsaved/names.ts'
 
 type View = 'talk' | 'people' | 'desk'
 const noAdmins: readonly number[] = []
+
+/** What a person gets back in the same meeting under a new key or pass. */
+const isInherited = (name: string): boolean => isOfSecretVote(name) || isKeptByDesk(name)
 
 /** The page of a meeting. */
 export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean) => void }): JSX.Element {
@@ -68,9 +72,11 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   }, [isAssembly])
 
   const { meeting, you, phase, poll, people } = state
-  const owner = meeting && you && `meeting ${meeting.id}, member ${you.id}`
-  useEffect(() => {
-    if (owner) vault.inherit(owner, isOfSecretVote)
+  const owner = meeting && you && ownerName(meeting.id, you.id)
+  // The desk reads what was kept when it is first drawn, which an effect would come too late for.
+  const wasAtDesk = useMemo(() => {
+    if (owner) vault.inherit(owner, isInherited)
+    return vault.names().some(isKeptByDesk)
   }, [owner])
   const result = currentResult(state)
   const chair = isChair(state)
@@ -78,7 +84,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   const isGone = phase.type === 'ended' || phase.type === 'left'
   const isOver = wasAssembly && phase.type === 'ended' && phase.code === finishedCode
   const { part, isMissing } = usePart('assembly', isGone ? hasBallots || wasAssembly : isAssembly && !hasDesk)
-  const { part: desk, isMissing: isDeskMissing } = usePart('desk', hasDesk || wantsRules)
+  const { part: desk, isMissing: isDeskMissing } = usePart('desk', hasDesk || wantsRules || wasAtDesk)
   const { part: polls, isMissing: arePollsMissing } = usePart('polls', state.wasIn && !isAssembly)
   const Page = hasDesk ? desk?.Desk : part?.MemberPage
   // Until an assembly's own page is loaded, and once the member is out of it, this one shows neither talk nor polls.
@@ -90,6 +96,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   }
   const around = (page: JSX.Element): JSX.Element => (
     <>
+      {desk && <desk.Unsaved state={state} />}
       {page}
       <Announcer readsLines={readsLines} wording={part ?? desk} />
       {ask &&

@@ -1,6 +1,10 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import type { MeetingData } from '../../../association/data.ts'
+import { clerkIdOf } from '../../../secretariat/organiser-id.ts'
+import { ownerName } from '../forms/unsaved/names.ts'
+import { UnsavedTexts } from '../forms/unsaved/unsaved-texts.tsx'
+import { openLastVault } from '../kit/vault.ts'
 import { call, useAnswer, useLoaded } from './api.ts'
 import { useAwaiting } from './awaiting.ts'
 import { Apologies, EarlierMinutes } from './business.tsx'
@@ -112,7 +116,7 @@ function Prepare({ meeting, onChange }: { meeting: MeetingData; onChange: () => 
 
 function Overview({
   meeting,
-  association: { mailsOnly, url },
+  association: { mailsOnly, url, organiser },
 }: { meeting: MeetingData } & SectionProps): JSX.Element {
   const { id, state, chairs, items, place, hasMinutes, isAtTable } = meeting
   const { data: board } = useLoaded('/board')
@@ -123,8 +127,10 @@ function Overview({
   const isToInvite = awaitsInvitations(meeting, invitations.data)
   const isReady = isToInvite && open.length === 0 && meeting.motions === 0
   const isToHold = state === 'open' || (isAtTable && !isToInvite && meeting.motions === 0)
+  const deskVault = state === 'over' ? openLastVault(ownerName(id, clerkIdOf(organiser.id))) : null
   return (
     <>
+      {deskVault && <UnsavedTexts vault={deskVault} agenda={[]} />}
       <section class="card stack">
         <h3>{state === 'over' ? t('minutes') : t(isAtTable ? 'new.table' : 'desk')}</h3>
         <p>

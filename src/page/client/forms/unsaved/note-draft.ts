@@ -4,6 +4,9 @@ import { mergeText } from '../../kit/merge-text.ts'
 /** Notes as they are typed. `base` is the stored text that they include, and `sent` one that may have been stored since. */
 export type NoteDraft = { text: string; base: string; sent?: string }
 
+/** By item, the notes that the server has not confirmed. */
+export type NoteDrafts = Readonly<Record<number, NoteDraft | string>>
+
 /** A text that the server stores unchanged, so that the page knows it again. */
 export const asStored = (text: string): string =>
   trimAroundCells(withPlainSigns(withoutControls(text)).replace(/\p{Cs}/gu, '\ufffd'))

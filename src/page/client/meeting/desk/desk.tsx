@@ -141,7 +141,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
               />
             </div>
           )}
-          {!isChair(state) && meeting?.state !== 'pending' && (
+          {!isChair(state) && hasNotes && (
             <div class="desk-noting" hidden={isPanelShown}>
               {notes}
             </div>

@@ -6,12 +6,13 @@ import type { Vault } from '../../kit/vault.ts'
 import type { OwnerAndDay } from '../../live/assembly/protocol.ts'
 import { useTools } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
+import { entryPrefix } from '../../forms/unsaved/names.ts'
 import { Warning } from './heading.tsx'
 import { nameOf } from './order.ts'
 
 export type UnsavedEntry = { form: 'task' | 'note'; text: string; owner?: OwnerAndDay }
 
-const storedName = (item: number | null): string => `entry.${item ?? 'between'}`
+const storedName = (item: number | null): string => `${entryPrefix}${item ?? 'between'}`
 
 export const readUnsaved = (vault: Vault, item: number | null): UnsavedEntry | null =>
   vault.read(storedName(item), null)

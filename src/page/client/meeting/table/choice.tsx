@@ -1,33 +1,39 @@
 import type { JSX } from 'preact'
-import { useLayoutEffect, useState } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { maxAtTable } from '../../../../meeting/parts/hall/data.ts'
 import { useKept, useTools } from '../../live/hooks.ts'
 import { isChair, type State } from '../../live/state.ts'
 import { Desk } from '../desk/desk.tsx'
+import { NoteSender } from '../desk/note-sender.tsx'
+import { useIsWriting } from '../desk/writing.ts'
 import { onlyPrepares } from '../../forms/prepare/who.ts'
 import type { Common } from '../member/page.tsx'
-import { Table, unfoldedItemKey } from './table.tsx'
+import { hasVoteForDesk, Table, unfoldedItemKey } from './table.tsx'
 
 function fitsTable(state: State): boolean {
   const { entitled = 0, voteless = 0 } = state.assembly ?? {}
   return isChair(state) && !onlyPrepares(state) && entitled + voteless <= maxAtTable
 }
 
-/** A chair of a small meeting has the one page or the whole desk. Any vote but a show of hands on a motion needs the desk. */
+/** A chair of a small meeting has the one page or the whole desk. */
 export function DeskOrTable(props: Common & { state: State }): JSX.Element {
   const { state, connection } = props
-  const { poll, details, agenda } = state
+  const { details } = state
   const { vault } = useTools()
   const [broughtItem, bringItem] = useState<number | null>(null)
   const [chosen, choose] = useKept<boolean | null>('table', null)
   const [isFormLinked, setFormLinked] = useState(() => ['#proxy', '#motion'].includes(location.hash))
   const wantsTable = !isFormLinked && (chosen ?? details.isAtTable === true)
-  const isOtherVote =
-    poll !== null && (poll.manner !== 'hands' || poll.kind !== 'motion' || agenda.length === 0)
+  const isOtherVote = hasVoteForDesk(state)
+  const isWriting = useIsWriting()
   useLayoutEffect(() => {
-    if (wantsTable && isOtherVote) choose(false)
-  }, [wantsTable, isOtherVote])
+    if (wantsTable && isOtherVote && !isWriting) choose(false)
+  }, [wantsTable, isOtherVote, isWriting])
   const mayUseTable = fitsTable(state) && !isOtherVote
+  const wasAtTable = useRef(false)
+  // Somebody who is writing is not moved.
+  const isAtTable = wantsTable && (mayUseTable || (wasAtTable.current && isWriting))
+  wasAtTable.current = isAtTable
   const toTable = (): void => {
     setFormLinked(false)
     bringItem(null)
@@ -39,9 +45,13 @@ export function DeskOrTable(props: Common & { state: State }): JSX.Element {
     bringItem(item)
     choose(false)
   }
-  return wantsTable && mayUseTable ? (
-    <Table state={state} connection={connection} onDesk={toDesk} />
-  ) : (
-    <Desk {...props} broughtItem={broughtItem} onTable={mayUseTable ? toTable : null} />
+  return (
+    <NoteSender state={state}>
+      {isAtTable ? (
+        <Table state={state} connection={connection} onDesk={toDesk} />
+      ) : (
+        <Desk {...props} broughtItem={broughtItem} onTable={mayUseTable ? toTable : null} />
+      )}
+    </NoteSender>
   )
 }

@@ -59,24 +59,36 @@ function questionOn(item: Item, typed: TypedDecision, state: State): Draft {
   }
 }
 
+/** `isBesideVote`: another vote is open, so that this one can be typed, but not taken. */
 type DecisionProps = {
   state: State
   item: Item
   typed: TypedDecision
   recorder: HandsRecorder
+  isBesideVote: boolean
   onType: (typed: TypedDecision) => void
   onAdded: (item: Item) => void
 }
 
-export function Decision({ state, item, typed, recorder, onType, onAdded }: DecisionProps): JSX.Element {
-  const { poll, assembly, limits } = state
+export function Decision({
+  state,
+  item,
+  typed,
+  recorder,
+  isBesideVote,
+  onType,
+  onAdded,
+}: DecisionProps): JSX.Element {
+  const { assembly, limits } = state
+  const poll = isBesideVote ? null : state.poll
   const [isCounting, setCounting] = useState(false)
+  useLayoutEffect(() => setCounting(false), [state.result?.id])
   const terms = questionOn(item, typed, state)
   const { question, answers, roles } = poll ?? tidy(terms)
   const votes = countIn(state)?.size ?? (assembly ? assembly.present + assembly.represented : 0)
   const isTooLong = excess(question, limits.question) > 0
   const isBusy = recorder.isBusy || (poll !== null && poll.id === state.result?.id)
-  const isOff = question === '' || isTooLong || isBusy || state.phase.type !== 'in'
+  const isOff = question === '' || isTooLong || isBusy || isBesideVote || state.phase.type !== 'in'
   const isWaiting = poll !== null && !isBusy
 
   async function record(

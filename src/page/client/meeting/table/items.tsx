@@ -16,10 +16,11 @@ type RowProps = {
   indent: string
   isOpen: boolean
   onOpen: () => void
+  onFocus: (target: EventTarget | null) => void
   children: ComponentChildren
 }
 
-export function ItemRow({ item, indent, isOpen, onOpen, children }: RowProps): JSX.Element {
+export function ItemRow({ item, indent, isOpen, onOpen, onFocus, children }: RowProps): JSX.Element {
   const { label, title, outcome, approves, state, proposed } = item
   const isNotable = outcome !== undefined || proposed || state === 'withdrawn' || state === 'postponed'
   return (
@@ -34,7 +35,11 @@ export function ItemRow({ item, indent, isOpen, onOpen, children }: RowProps): J
           )}
         </button>
       </h2>
-      {isOpen && <div class="table-item">{children}</div>}
+      {isOpen && (
+        <div class="table-item" onFocusIn={({ target }) => onFocus(target)}>
+          {children}
+        </div>
+      )}
     </li>
   )
 }

@@ -19,6 +19,8 @@ import { itemAfter, itemNow, itemWith } from '../desk/order.ts'
 import { isTieOpen } from '../desk/phase.ts'
 import { Tie } from '../desk/result-step.tsx'
 import { ConvenedPanel, useConvening } from '../prepare/convened-panel.tsx'
+import { decisionsName } from '../../forms/unsaved/names.ts'
+import { isTextField } from '../desk/writing.ts'
 import { Papers } from '../papers.tsx'
 import { Attendance, useSeating } from './attendance.tsx'
 import { Decision, needsDesk, type TypedDecision } from './decision.tsx'
@@ -40,11 +42,15 @@ const nothingTyped: TypedByItem = {}
 const noItems: readonly number[] = []
 const ignore = (): void => undefined
 
+/** Any vote but a show of hands on a motion needs the desk. */
+export const hasVoteForDesk = ({ poll, agenda }: State): boolean =>
+  poll !== null && (poll.manner !== 'hands' || poll.kind !== 'motion' || agenda.length === 0)
+
 /** One page for whoever takes the minutes of a meeting round a table. */
 export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
   const { meeting, result } = state
   const seating = useSeating(state)
-  const [typed, keepTyped] = useKept('table.decisions', nothingTyped)
+  const [typed, keepTyped] = useKept(decisionsName, nothingTyped)
   const [isFinishing, setFinishing] = useState(false)
   const isPending = meeting?.state === 'pending'
   const isOpen = meeting?.state === 'open'
@@ -83,6 +89,11 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
           )}
         </div>
         {connection}
+        {hasVoteForDesk(state) && (
+          <p class="desk-warning" role="status">
+            {t('voteAtDesk')}
+          </p>
+        )}
         <Refusals state={state} step={`${meeting?.state} ${result?.id}`} />
       </header>
       <main aria-busy={isOpen && sent === 'loading'}>
@@ -120,7 +131,10 @@ type BusinessProps = Pick<TableProps, 'state' | 'onDesk'> & {
   onType: (typed: TypedByItem) => void
 }
 
-/** The agenda, with one item unfolded. That is this page's own choice, so that notes can be taken without a connection. */
+/**
+ * The agenda, with one item unfolded. That is this page's own choice, so that notes can be taken without a connection, and
+ * another chair cannot fold it. A vote on another item unfolds that one too.
+ */
 function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element {
   const { client } = useTools()
   const { agenda, poll, result } = state
@@ -128,7 +142,10 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
   const recorder = useShowOfHands(state)
   const isOpen = state.meeting?.state === 'open'
   const isConnected = state.phase.type === 'in'
-  const shown = itemWith(agenda, poll?.item ?? picked) ?? itemNow(agenda) ?? agenda[0]
+  const votedItem = hasVoteForDesk(state) ? null : poll?.item
+  const shown = itemWith(agenda, votedItem ?? picked) ?? itemNow(agenda) ?? agenda[0]
+  const beside = picked === shown?.id ? undefined : itemWith(agenda, picked)
+  const isUnfolded = (item: Item): boolean => item === shown || item === beside
   const draft = useFetched('minutes.json', isConnected && result ? `${result?.id} ${state.log.last}` : null)
 
   function unfold(item: Item | undefined): void {
@@ -170,7 +187,7 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
     if (
       result.outcome.carried &&
       decided === shown &&
-      !document.activeElement?.matches('textarea, .follow-ups input')
+      !document.activeElement?.matches('textarea, .follow-ups input, .table-add input')
     )
       unfold(itemAfter(known, itemWith(known, decided.id)))
   }, [result?.id, poll?.id])
@@ -178,8 +195,9 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
   function decisionOn(item: Item): JSX.Element {
     const tie = result && isTieOpen(state) && aftermathOf(state, result).tie
     if (tie) return <Tie tie={tie} state={state} result={result} onChange={ignore} />
-    if (!poll && (item.isTask || item.state === 'postponed')) return <></>
-    if (!poll && needsDesk(item, state))
+    const isVoting = poll !== null && item === shown && !hasVoteForDesk(state)
+    if (!isVoting && (item.isTask || item.state === 'postponed')) return <></>
+    if (!isVoting && needsDesk(item, state))
       return (
         <button type="button" class="link" onClick={() => onDesk(item.id)}>
           {t(item.voted ? 'seeAtDesk' : 'needsDesk')}
@@ -187,8 +205,8 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
       )
     return (
       <Decision
-        key={result?.id}
         {...{ state, item, recorder }}
+        isBesideVote={poll !== null && !isVoting}
         typed={typed[item.id] ?? {}}
         onAdded={unfold}
         onType={(next) => onType({ ...typed, [item.id]: next })}
@@ -199,22 +217,28 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
   return (
     <ol class="table-items" aria-busy={isConnected && result !== null && !draft}>
       {agenda
-        .filter((item) => !item.isTask || item.parent === null || item === shown)
+        .filter((item) => !item.isTask || item.parent === null || isUnfolded(item))
         .map((item) => (
           <ItemRow
             key={item.id}
             item={item}
             indent={indentOf(agenda, item)}
-            isOpen={item === shown}
+            isOpen={isUnfolded(item)}
+            onFocus={(target) => isTextField(target) && pick(item.id)}
             onOpen={() => (recorder.isBusy && isConnected) || unfold(item)}
           >
             <Wording item={item} />
             <Papers state={state} item={item.id} />
             <div onInput={() => isOpen && !written.includes(item.id) && keepWritten([...written, item.id])}>
-              <Notes state={state} item={item} isBrief />
+              <Notes
+                state={state}
+                item={item}
+                isBrief
+                {...(beside && item === shown && { fieldId: 'vote-notes' })}
+              />
             </div>
             <Decided state={state} item={item} polls={draft?.facts.polls ?? []} />
-            {isOpen && item === shown && decisionOn(item)}
+            {isOpen && isUnfolded(item) && decisionOn(item)}
             <FollowUps state={state} item={item}>
               {takesSubItems(agenda, item) && <AddItem state={state} parent={item.id} onAdded={ignore} />}
             </FollowUps>

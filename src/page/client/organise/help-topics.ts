@@ -73,6 +73,7 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   importAsks: timedImport,
   twins: 'organiser/members#somebody-is-stored-twice',
   reworded: 'chair/minutes#what-is-resolved',
+  reread: 'chair/minutes#what-is-resolved',
   noChair: 'organiser/meetings#call-a-meeting',
   newBoard: 'organiser/members#groups',
   motion: 'chair/prepare#write-the-agenda',

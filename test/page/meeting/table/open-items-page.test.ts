@@ -90,7 +90,7 @@ suite('what a meeting leaves open', { skip: noChromium }, async () => {
 
     const next = await club.schedule(ada, { group })
     const office = await club.visit(t, browser, `meeting/${next}`, { viewport: laptop })
-    await scrollAndPress(office.getByLabel('Task: Write to the five'))
+    await scrollAndPress(office.getByLabel(/^Task: .+: Write to the five/))
     await lookAt(office, 'open-offer')
     await scrollAndPress(button(office, 'Take these up'))
     await office.getByLabel('Second reading: Name').waitFor({ state: 'detached' })

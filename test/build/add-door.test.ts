@@ -47,7 +47,7 @@ async function buildWithDoor(folder: string): Promise<string> {
 }
 
 suite(
-  'a door added by following docs/contributor/architecture.md',
+  'a door added by following docs/contributor/recipes.md',
   { skip: currentRuntime() !== 'node' && 'what is built is played on Node' },
   () => {
     let folder: string

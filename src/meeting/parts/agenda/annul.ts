@@ -7,7 +7,7 @@ import { refuse } from '../../model/rejections.ts'
 import type { Annulment } from '../../assembly/data.ts'
 import { annulmentLine } from '../../voting/lines.ts'
 import { itemOf, noItem } from './items.ts'
-import { electedBy, standing } from './outcome.ts'
+import { carriesAmendment, electedBy, standing } from './outcome.ts'
 import { amendingPolls, whatStandsOn, withResults } from './results.ts'
 import type { Agenda, Annulling, Item } from './types.ts'
 import { amendedMotion } from './tree.ts'
@@ -72,7 +72,9 @@ export function undoResult(
   const [before, after] = [agenda, undone].map((one) =>
     parent ? amendingPolls(one, parent, whatStandsOn(one)) : [],
   )
-  const motion = before?.join() === after?.join() ? undefined : parent
+  // A declaration has ceased to stand with the result of its count, but its words are still in the motion.
+  const isOverruled = annulled.replacedBy !== undefined && item && count && carriesAmendment(item, count)
+  const motion = isOverruled || before?.join() !== after?.join() ? parent : undefined
   const lines = [systemLine('annulled', { number }), annulmentLine(number, annulled)]
   return {
     change: changeOf(

@@ -57,13 +57,13 @@ export function withResults(agenda: Agenda): Agenda {
 
 /** Returns the agenda after a question has ended, or after its tie was decided. */
 export function votedOn(agenda: Agenda, count: Count): Agenda {
-  const item = agenda.find(({ id }) => id === count.item)
-  const amended = item && carriesAmendment(item, count) ? amendedMotion(item) : null
-  return withResults(
-    agenda.map((one) => {
-      if (one !== item && !count.items?.includes(one.id))
-        return one.id === amended ? { ...one, amended: true } : one
-      return { ...one, counts: [...(one.counts ?? []).filter(({ poll }) => poll !== count.poll), count] }
-    }),
+  const counted = agenda.map((one) =>
+    one.id === count.item || count.items?.includes(one.id)
+      ? { ...one, counts: [...(one.counts ?? []).filter(({ poll }) => poll !== count.poll), count] }
+      : one,
   )
+  const amended = amendedMotion(agenda.find(({ id }) => id === count.item))
+  const isAmended = (one: Item): boolean =>
+    one.id === amended && amendingPolls(counted, one, whatStandsOn(counted)).includes(count.poll)
+  return withResults(counted.map((one) => (isAmended(one) ? { ...one, amended: true } : one)))
 }

@@ -37,7 +37,7 @@ const isStruck = (clause: Clause): boolean => hasFailed(clause) || clause.state 
 
 const wordingLeft = (clause: Clause): string => clause.outcome?.words ?? wordingOf(clause)
 
-/** A clause that quotes a part of the text is changed in its place. Any other follows the text. */
+/** Changes a clause in its place in the text. If another clause has taken that place, it follows the text. */
 function withClause(text: string, asMoved: string, words: string): string {
   const at = text.indexOf(asMoved)
   if (at === -1) return [text, words].filter(Boolean).join('\n')
@@ -48,12 +48,18 @@ function withClause(text: string, asMoved: string, words: string): string {
 function composed(items: readonly Clause[], motion: Clause, isAsMoved: boolean): string {
   const text = isAsMoved ? (motion.original ?? motion.text) : motion.text
   const clauses = clausesOf(items, motion).filter(({ proposed }) => !proposed)
-  const whole = clauses.reduce((words, clause) => {
-    if (isAsMoved) return withClause(words, wordingAsMoved(clause), composed(items, clause, true))
-    const kept = isStruck(clause) ? '' : (clause.outcome?.words ?? composed(items, clause, false))
-    return withClause(words, wordingAsMoved(clause), kept)
-  }, text)
-  return whole || motion.title
+  const wordsOf = (clause: Clause): string => {
+    if (isAsMoved) return composed(items, clause, true)
+    return isStruck(clause) ? '' : (clause.outcome?.words ?? composed(items, clause, false))
+  }
+  // A clause can quote only the motion's own text, and never another clause that has the same words.
+  const quoting = clauses.filter((clause) => text.includes(wordingAsMoved(clause)))
+  const own = quoting.reduce(
+    (words, clause) => withClause(words, wordingAsMoved(clause), wordsOf(clause)),
+    text,
+  )
+  const following = clauses.filter((clause) => !quoting.includes(clause)).map(wordsOf)
+  return [own, ...following].filter(Boolean).join('\n') || motion.title
 }
 
 /** The words that the chair is asked to confirm for the vote on the whole: with amendments, and without failed clauses. */

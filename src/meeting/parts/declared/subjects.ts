@@ -53,9 +53,9 @@ export function asksAgain(agenda: Agenda, earlier: EndedQuestion, later: Questio
   return itemsDecided(agenda, earlier).some((item) => items.includes(item))
 }
 
-/** Words that were counted cannot be declared under another item. Those of an amendment or a clause become their motion's. */
+/** Words that were counted cannot be declared under another item. Those of an amendment become their motion's. */
 function hasSameWords(earlier: EndedQuestion, later: QuestionSubject): boolean {
-  if (earlier.purpose === 'amendment' || earlier.purpose === 'clause') return false
+  if (earlier.purpose === 'amendment') return false
   const wordsOf = (subject: QuestionSubject): string[] => {
     const words = wordsPut(subject)
     return words.length === 0 && [earlier, later].some(({ purpose }) => purpose === 'side')

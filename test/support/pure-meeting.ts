@@ -5,6 +5,7 @@ import { countAssembly } from '../../src/meeting/assembly/state.ts'
 import type { PackedRoll } from '../../src/meeting/voting/roll.ts'
 import { meetingCodec } from '../../src/meeting/live/codec.ts'
 import { atDoor } from '../../src/meeting/parts/hall/door.ts'
+import type { ItemNews } from '../../src/meeting/parts/agenda/data.ts'
 import type { StoredAdvance } from '../../src/meeting/model/advance.ts'
 import type { Meeting } from '../../src/meeting/model/view.ts'
 import { parseRequest } from '../../src/meeting/commands/protocol.ts'
@@ -34,6 +35,8 @@ export class PureMeeting {
   readonly log: unknown[] = []
   /** The text of each line of the record. */
   readonly lines: string[] = []
+  /** The items by their ids, as the chair has been told of them. */
+  agenda: Readonly<Record<number, ItemNews>> = {}
   /** The data of the newest frame of each type: for a member, for `admins`, or for `everyone`. */
   readonly #told = new Map<string, unknown>()
   readonly #roll: PackedRoll
@@ -131,6 +134,20 @@ export class PureMeeting {
     this.wait(0)
   }
 
+  /** Returns a function that makes meetings which go on from here, as after a takeover. Their logs begin anew. */
+  snapshot(): () => PureMeeting {
+    const { now, agenda } = this
+    const packed = JSON.stringify(meetingCodec.view(this.view, now))
+    const roll = this.#roll
+    const polls = this.#polls
+    return () => {
+      const view = meetingCodec.viewFrom(JSON.parse(packed), now)
+      const copy = Object.assign(new PureMeeting(roll), { view, now, agenda })
+      copy.#polls = polls
+      return copy
+    }
+  }
+
   #commit(decision: MeetingDecision): void {
     const { write } = decision
     if (write) this.log.push(write)
@@ -171,6 +188,9 @@ export class PureMeeting {
   #hear(to: number | string, ...frames: (Buffer | null)[]): void {
     for (const text of frames.flatMap((bytes) => (bytes ? textsOf(bytes) : []))) {
       const { type, data } = JSON.parse(text)
+      if (type === 'agenda' && [1, 'admins', 'everyone'].includes(to))
+        for (const news of data.items)
+          this.agenda = { ...this.agenda, [news.id]: { ...this.agenda[news.id], ...news } }
       if (!ofVoting.test(type)) continue
       this.log.push(`${to} ${text}`)
       this.#told.set(`${to} ${type}`, data)

@@ -49,7 +49,7 @@ export function runOffOf(terms: Terms, poll: number, outcome: Outcome): Terms | 
   // If others than the tied could still win, a lot lets the count go on at once.
   if (election && found && found.answers.length === outcome.election?.runOff.length)
     return { ...repeatOf(terms, poll), answers: found.answers, election: { ...election, ...found.election } }
-  const left = kind === 'choice' && !outcome.carried ? leadersIn(outcome) : []
+  const left = kind === 'choice' && !outcome.carried ? leadersIn(outcome, 2) : []
   if (left.length === 0) return null
   const isLeft = (_: unknown, n: number): boolean => left.includes(n)
   const wordings = terms.wordings?.filter(isLeft)
@@ -63,12 +63,13 @@ export function runOffOf(terms: Terms, poll: number, outcome: Outcome): Terms | 
   }
 }
 
-/** The two answers with the most votes, and all that are level with the second. */
-function leadersIn({ tally, shares, thresholds }: Outcome): number[] {
+/** The answers in the first `places` by their votes, and all that are level with the last of them. */
+export function leadersIn({ tally, shares, thresholds }: Outcome, places: 1 | 2): number[] {
   const isByShares = shares && thresholds?.[0]?.by === 'shares'
   const votes = isByShares
     ? shares.tally.map((one) => millionths(one ?? '0'))
     : tally.map((count) => BigInt(count ?? 0))
   const [first = 0n, second = 0n] = votes.toSorted((a, b) => Number(b - a))
-  return first === 0n ? [] : votes.flatMap((count, answer) => (count >= second ? [answer] : []))
+  const least = places === 1 ? first : second
+  return first === 0n ? [] : votes.flatMap((count, answer) => (count >= least ? [answer] : []))
 }

@@ -1,9 +1,8 @@
-const ofDecided = { base: 'decided', tie: 'fails' } as const
-const fraction = (numerator: number, denominator: number): [number, number] => [numerator, denominator]
+type Fraction = [number, number]
 
 /**
  * What most statutes say, and the law where they are silent. An association's new meeting has these rules, and the
- * desk's form begins with them.
+ * desk's form begins with them. They are plain data, so that a page that does not use them does not load them.
  */
 export const usualRules = {
   version: 1,
@@ -17,8 +16,8 @@ export const usualRules = {
   latecomersVote: true,
   secretVotes: true,
   majorities: {
-    ordinary: { ...ofDecided, need: fraction(1, 2), atLeast: false },
-    statutes: { ...ofDecided, need: fraction(2, 3), atLeast: true },
+    ordinary: { base: 'decided', tie: 'fails', need: [1, 2] as Fraction, atLeast: false },
+    statutes: { base: 'decided', tie: 'fails', need: [2, 3] as Fraction, atLeast: true },
   },
 } as const
 

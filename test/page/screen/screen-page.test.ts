@@ -59,12 +59,12 @@ suiteInEachFont('an assembly on the big screen', { skip }, async (font) => {
     await vote(question, 0, 1)
     await shows('vote', question, text, '2 of 3 have voted')
     await vote(question, 0)
-    await shows('result', /^Carried$/, /^Abstain$/, /It needed 2/)
+    await shows('result', /^Resolved$/, /^Abstain$/, /It needed 2/)
     await assertAccessible(page, 'a result')
 
     await chairs({ type: 'goto', item: 2 })
     await page.getByRole('heading', { name: 'The board' }).waitFor()
-    assert.equal(await shown('Carried').count(), 0)
+    assert.equal(await shown('Resolved').count(), 0)
     const electing = {
       type: 'newpoll',
       kind: 'election',
@@ -79,6 +79,6 @@ suiteInEachFont('an assembly on the big screen', { skip }, async (font) => {
     await shows('elected', /^Elected: Åsa Lindström and Grete/, 'Sean Smith')
 
     await chairs({ type: 'finish' })
-    await shows('end', 'Decisions', 'Carried', /Åsa Lindström and Grete/)
+    await shows('end', 'Decisions', 'Resolved', /Åsa Lindström and Grete/)
   })
 })

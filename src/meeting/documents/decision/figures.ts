@@ -51,7 +51,7 @@ export function majorityRemarks({ poll }: Vote, wording: DecisionWording): strin
 }
 
 /** Each answer with its votes, the highest first. */
-function answerCounts(poll: MinutesPoll, outcome: Outcome, { t, outcomes }: DecisionWording): string {
+function answerCounts(poll: MinutesPoll, outcome: Outcome, { t, figureTexts }: DecisionWording): string {
   const { shares, election, tally } = outcome
   const { election: terms } = poll.decision ?? {}
   const written = (count: Count): string => (count === null || count === undefined ? '–' : t.number(count))
@@ -68,16 +68,16 @@ function answerCounts(poll: MinutesPoll, outcome: Outcome, { t, outcomes }: Deci
     .sort((one, other) => Number(other.count ?? -1) - Number(one.count ?? -1))
     .map(({ name, count, against }) =>
       isYesOrNo && count !== null
-        ? outcomes('forName', { name, yes: written(count), no: written(against) })
+        ? figureTexts('forName', { name, yes: written(count), no: written(against) })
         : `${name} ${needsBrackets ? `(${written(count)})` : written(count)}`,
     )
     .join(isYesOrNo ? '; ' : ', ')
-  if (election?.ranked) return outcomes('ranked', { method: terms?.method ?? '', counts: each })
-  return shares ? outcomes('inShares', { counts: each }) : each
+  if (election?.ranked) return figureTexts('ranked', { method: terms?.method ?? '', counts: each })
+  return shares ? figureTexts('inShares', { counts: each }) : each
 }
 
 function countedText(poll: MinutesPoll, outcome: Outcome, wording: DecisionWording): string {
-  const { outcomes } = wording
+  const { figureTexts } = wording
   const { decision, hall, ending } = poll
   const { yes, no, abstain, blank, notVoted, unread = 0 } = outcome
   const invalid = unread + ((hall ?? poll.totals?.post)?.invalid ?? 0)
@@ -85,29 +85,32 @@ function countedText(poll: MinutesPoll, outcome: Outcome, wording: DecisionWordi
   const cutOff = ending === 'ended' && !decision?.manner && !wording.facts.long ? notVoted : 0
   const counts = [
     decision?.kind === 'motion'
-      ? outcomes('forAndAgainst', { yes, no })
+      ? figureTexts('forAndAgainst', { yes, no })
       : answerCounts(poll, outcome, wording),
-    ...(decision?.kind === 'motion' && abstain > 0 ? [outcomes('abstained', { n: abstain })] : []),
-    ...(blank > 0 ? [outcomes(isBlankAbstention(poll.decision) ? 'abstained' : 'blank', { n: blank })] : []),
-    ...(invalid > 0 ? [outcomes('invalid', { n: invalid })] : []),
-    ...(cutOff > 0 ? [outcomes('notVoted', { n: cutOff })] : []),
+    ...(decision?.kind === 'motion' && abstain > 0 ? [figureTexts('abstained', { n: abstain })] : []),
+    ...(blank > 0
+      ? [figureTexts(isBlankAbstention(poll.decision) ? 'abstained' : 'blank', { n: blank })]
+      : []),
+    ...(invalid > 0 ? [figureTexts('invalid', { n: invalid })] : []),
+    ...(cutOff > 0 ? [figureTexts('notVoted', { n: cutOff })] : []),
   ].join(', ')
-  return isSecret(poll) ? outcomes('secret', { counts }) : counts
+  return isSecret(poll) ? figureTexts('secret', { counts }) : counts
 }
 
 export const isSecret = ({ decision }: MinutesPoll): boolean =>
   decision?.mode === 'secret' || decision?.manner === 'paper'
 
 function mannerOrCounts(poll: MinutesPoll, outcome: Outcome, wording: DecisionWording): string {
-  const { outcomes, reader } = wording
+  const { figureTexts, reader } = wording
   const { declared, assent } = outcome
-  if (assent) return poll.decision?.bloc ? outcomes('acclaimed') : ''
+  if (assent) return poll.decision?.bloc ? figureTexts('acclaimed') : ''
   if (!declared) return countedText(poll, outcome, wording)
   if (declared.result === 'accepted' && !declared.words) return ''
+  if (declared.result === 'disposed' && poll.decision?.purpose) return figureTexts('declared')
   // The chair's words can name voters, as in "with Bo against". They are public only where they are the outcome itself.
   // An extract keeps them, as a register may need "unanimously".
   const words = reader !== 'public' || declared.result === 'disposed' ? declared.words : undefined
-  return words ? outcomes('declared.words', { words }) : outcomes('declared')
+  return words ? figureTexts('declared.words', { words }) : figureTexts('declared')
 }
 
 export function figuresText({ poll }: Vote, wording: DecisionWording): string {
@@ -116,5 +119,5 @@ export function figuresText({ poll }: Vote, wording: DecisionWording): string {
   const figures = mannerOrCounts(poll, outcome, wording)
   const majority = unusualMajority(poll, wording)
   if (figures === '' || !majority || !hasName(majority)) return figures
-  return wording.outcomes('needing', { figures, part: spokenPart(majority.need) })
+  return wording.figureTexts('needing', { figures, part: spokenPart(majority.need) })
 }

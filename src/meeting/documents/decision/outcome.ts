@@ -6,6 +6,7 @@ import { electedIn } from '../minutes/acceptance.ts'
 import { adoptedText, decidedWords, isAdopted, isFirstReading } from '../minutes/decisions.ts'
 import { answerText } from '../minutes/verdict.ts'
 import type { Vote } from '../minutes/votes.ts'
+import { type MotionOutcome, outcomeWord } from './outcome-word.ts'
 import type { DecisionWording } from './texts.ts'
 
 export const winnersOf = ({ poll, passings }: Vote): string[] => seatHolders(electedIn(poll), passings)
@@ -38,18 +39,24 @@ export function commonAnswer(vote: Vote): 'accepted' | 'declined' | null {
 const isClause = ({ whole, poll }: Vote): boolean =>
   whole !== undefined || (poll.annulled !== undefined && poll.decision?.purpose === 'clause')
 
-function carriedWord(vote: Vote, { outcomes }: DecisionWording): string {
-  const { item, isOnWhole, carriedItems } = vote
-  if (isFirstReading(vote)) return outcomes('firstReading')
-  if (isClause(vote)) return outcomes('clause')
+/** A vote with a purpose resolves the words on its ballot, even if they are only its question. */
+function putAs(vote: Vote): MotionOutcome['on'] {
+  const { poll, item, isOnWhole, carriedItems, departures } = vote
+  if (isClause(vote)) return 'clause'
+  if (!isAdopted(vote)) return 'step'
+  const { purpose, text } = poll.decision ?? {}
   const approvesReports = carriedItems.length > 0 && carriedItems.every(({ kind }) => kind === 'report')
-  if (
-    isAdopted(vote) &&
-    (approvesReports || (isOnWhole && item?.approves && !vote.departures.includes('wordsUnknown')))
-  )
-    return outcomes('carried', { as: 'approved' })
-  return outcomes('carried', { as: adoptedText(vote) === '' ? 'carried' : 'resolved' })
+  const isBareReport =
+    purpose !== undefined && item?.kind === 'report' && (text || poll.question) === item.title
+  const approvesMinutes = Boolean(item?.approves) && !departures.includes('wordsUnknown')
+  if (approvesReports || (isOnWhole && (isBareReport || approvesMinutes))) return 'approval'
+  return adoptedText(vote) !== '' || (purpose && purpose !== 'amendment') ? 'motion' : 'step'
 }
+
+const carriedWord = (vote: Vote, { outcomes }: DecisionWording): string =>
+  isFirstReading(vote)
+    ? outcomes('firstReading')
+    : outcomeWord({ verdict: 'carried', on: putAs(vote) }, outcomes)
 
 function carriedText(vote: Vote, wording: DecisionWording): string {
   const outcome = carriedWord(vote, wording)
@@ -77,9 +84,10 @@ export function countedOutcomeText(vote: Vote, wording: DecisionWording): string
     case 'assented':
       return carriedText(vote, wording)
     case 'rejected':
-      return outcomes(isClause(vote) ? 'struck' : 'rejected')
-    case 'disposed':
-      return outcomes('disposed')
+    case 'disposed': {
+      const how = decision.purpose && outcome.declared?.words
+      return outcomeWord({ verdict: verdict.type, on: putAs(vote), how }, outcomes)
+    }
     case 'chosen':
       if (decidedWords(vote) !== '') return carriedText(vote, wording)
       return outcomes('chosen', { answer: answerText(answers[verdict.answer] ?? '', t) })

@@ -77,13 +77,13 @@ function wordsOf(vote: Vote, words: string): string {
 function figuresOf(
   vote: Vote,
   figures: string,
-  { short, outcomes }: ShortWording,
+  { short, figureTexts }: ShortWording,
   printing: VotePrinting,
 ): string {
   const manner = openManner(vote)
   if (manner !== null && manner !== printing.usualManner)
     return short('byManner', { manner: mannerSaid(manner, [vote]), figures })
-  return printing.hasManyDeclarations ? figures.replace(outcomes('declared'), short('declared')) : figures
+  return printing.hasManyDeclarations ? figures.replace(figureTexts('declared'), short('declared')) : figures
 }
 
 const withoutCommon = (warnings: readonly Warning[], common: readonly Warning[]): Warning[] =>

@@ -38,8 +38,10 @@ export type ItemOutcome = {
   isDeclared?: true
   /** Set for an amendment that its motion's mover has accepted. */
   isAccepted?: true
-  /** The words that a vote with a purpose has decided on, unless they are the item's text, or its title if it has none. */
+  /** The words that a vote with a purpose has decided on, unless a motion has put the item's text, or its title if it has none. */
   words?: string
+  /** The chair's words for how it was `disposed` of. */
+  how?: string
   /** Set for a clause. Its `verdict` is that of its own vote, and resolves nothing. */
   whole?: WholeFate
 }

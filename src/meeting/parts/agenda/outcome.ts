@@ -36,7 +36,7 @@ function wordsDecided(item: Item, count: Count): Pick<ItemOutcome, 'words'> {
   const { purpose, items, wordings, winner, text, question, kind } = count
   if (!purpose || items) return {}
   const words = kind === 'motion' ? text || question : wordings?.[winner ?? -1]
-  return words && words !== wordingOf(item) ? { words } : {}
+  return words && (wordings || words !== wordingOf(item)) ? { words } : {}
 }
 
 function outcomeOfAll(item: Item, deciding: readonly Count[], verdict: ItemOutcome['verdict']): ItemOutcome {
@@ -68,6 +68,7 @@ export function outcomeOf(
     ...outcome,
     ...(count.lacks === 'turnout' && { verdict: 'undecided' }),
     ...wordsDecided(item, count),
+    ...(outcome.verdict === 'disposed' && count.declared?.words && { how: count.declared.words }),
     ...(stands?.whole && { whole: stands.whole }),
   }
 }

@@ -12,7 +12,8 @@ import { ClippedText, fromFirstChange, Title, wordingOf } from './step.tsx'
 import { sealSentences } from './tellers.tsx'
 import { needsSentence } from './terms.ts'
 import { t } from './texts.ts'
-import { maxWords, textToShow } from '../../../meeting/voting/words.ts'
+import { maxWords } from '../../../meeting/voting/words.ts'
+import { wordsBelow } from './words.ts'
 
 type BallotProps = {
   state: State
@@ -49,7 +50,7 @@ export function Question({ state, poll }: BallotProps): JSX.Element {
   const [isExplained, explain] = useState(false)
   const { mode = 'named', phase = 'urn' } = poll
   const item = state.agenda.find(({ id }) => id === poll.item)
-  const words = textToShow(poll, item)
+  const words = wordsBelow(poll, item)
   const hasVote = votesIn(state, poll).length > 0
   return (
     <>

@@ -8,18 +8,28 @@ import { Thresholds } from './shares.tsx'
 import { reasonsOf, turnoutOf, verdictOf } from './verdict.ts'
 import { reasonTexts } from './texts.ts'
 import type { VoteHead } from '../../../meeting/long/data.ts'
+import type { Item } from '../live/assembly/items.ts'
+import { ClippedText, wordingOf } from './step.tsx'
+import { decidedWords } from './words.ts'
 
 /** A longer verdict is set in smaller type. */
 const shortVerdict = 14
 
-type DecidedProps = { result: Result; isFinal?: boolean; children: ComponentChildren }
+/** A vote without a meeting has no `agenda`, and its page shows its words. */
+type DecidedProps = {
+  result: Result
+  agenda?: readonly Item[]
+  isFinal?: boolean
+  children: ComponentChildren
+}
 
 /** The verdict of a vote and the numbers of its method. Stages and pairs are left to `children`, which come last. */
-export function Decided({ result, isFinal, children }: DecidedProps): JSX.Element {
+export function Decided({ result, agenda, isFinal, children }: DecidedProps): JSX.Element {
   // The numbers of an annulled vote are in the minutes, and would mislead here.
   const { outcome, tally } =
     result.annulled || isUncounted(result.outcome) ? { outcome: null, tally: null } : result
-  const { word, isWon } = verdictOf(result)
+  const { word, isWon } = verdictOf(result, agenda)
+  const text = agenda ? decidedWords(result) : ''
   const counted = outcome?.election
   const reasons = reasonsOf(result, isFinal).join(' ')
   return (
@@ -30,6 +40,7 @@ export function Decided({ result, isFinal, children }: DecidedProps): JSX.Elemen
           {word}
         </p>
       )}
+      {text !== '' && <ClippedText lines={3}>{wordingOf({ text })}</ClippedText>}
       <Thresholds outcome={outcome} />
       {tally && !counted && <AnswerTallies terms={result} tally={tally} outcome={outcome} />}
       {reasons !== '' && <p dir="auto">{reasons}</p>}

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
-import { t } from './texts.ts'
 import { type CountProps, votesText } from './result-stages.tsx'
+import { detailTexts } from './detail-texts.ts'
+import './ranked.css'
 
 /** A count by pairs: each name against all that come after it. A list fits a phone, where a table would not. */
 export function Pairs({ answers, count: { pairs = [], order = [] } }: CountProps): JSX.Element {
@@ -8,7 +9,7 @@ export function Pairs({ answers, count: { pairs = [], order = [] } }: CountProps
   const votesOf = (name: number, other: number): string => votesText(pairs[name]?.[other] ?? '')
   return (
     <>
-      <p class="hint">{t('ranked.pairsMore')}</p>
+      <p class="hint">{detailTexts('ranked.pairsMore')}</p>
       <ol class="stage-list">
         {names.slice(0, -1).map((name, index) => (
           <li key={name}>
@@ -18,8 +19,10 @@ export function Pairs({ answers, count: { pairs = [], order = [] } }: CountProps
             <ul class="duels">
               {names.slice(index + 1).map((other) => (
                 <li key={other} class="spread">
-                  <span dir="auto">{t('ranked.against', { name: answers[other] ?? '' })}</span>{' '}
-                  <b>{t('ranked.score', { one: votesOf(name, other), other: votesOf(other, name) })}</b>
+                  <span dir="auto">{detailTexts('ranked.against', { name: answers[other] ?? '' })}</span>{' '}
+                  <b>
+                    {detailTexts('ranked.score', { one: votesOf(name, other), other: votesOf(other, name) })}
+                  </b>
                 </li>
               ))}
             </ul>

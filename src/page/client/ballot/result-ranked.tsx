@@ -2,11 +2,11 @@ import type { JSX } from 'preact'
 import type { RankedCount } from '../../../meeting/assembly/data.ts'
 import type { Result } from '../live/protocol.ts'
 import { answersOf, needsSentence } from './terms.ts'
-import { t } from './texts.ts'
 import { namesIn } from './verdict.ts'
 import { Pairs } from './result-pairs.tsx'
 import { Stages } from './result-stages.tsx'
 import { namesOn } from '../../../meeting/voting/marks.ts'
+import { detailTexts } from './detail-texts.ts'
 
 const settledKeys = { lot: 'lot', 'earlier-stage': 'stage', order: 'order' } as const
 
@@ -22,13 +22,13 @@ export function Ranked({ result, count, blt, isFolded }: RankedProps & { isFolde
       <p class="hint">{needsSentence(result)}</p>
       {(pairs !== undefined || stages.length > 0) && (
         <details open={!isFolded}>
-          <summary>{t(pairs ? 'ranked.pairs' : 'ranked.stages')}</summary>
+          <summary>{detailTexts(pairs ? 'ranked.pairs' : 'ranked.stages')}</summary>
           <Count answers={answersOf(result)} count={count} people={namesOn(result).length} />
           {settled.map((tie, index) => (
             <p key={index} class="hint">
-              {t('ranked.level', { names: namesIn(result, tie.among) })}{' '}
-              {t(`ranked.settled.${settledKeys[tie.by]}`, {
-                pick: t(`ranked.${tie.for}`, { name: namesIn(result, [tie.picked]) }),
+              {detailTexts('ranked.level', { names: namesIn(result, tie.among) })}{' '}
+              {detailTexts(`ranked.settled.${settledKeys[tie.by]}`, {
+                pick: detailTexts(`ranked.${tie.for}`, { name: namesIn(result, [tie.picked]) }),
               })}
             </p>
           ))}
@@ -36,7 +36,7 @@ export function Ranked({ result, count, blt, isFolded }: RankedProps & { isFolde
       )}
       <p class="step-links">
         <a class="link" href={blt} download="">
-          {t('ranked.blt')}
+          {detailTexts('ranked.blt')}
         </a>
       </p>
     </>

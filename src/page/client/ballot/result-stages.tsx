@@ -2,6 +2,8 @@ import type { JSX } from 'preact'
 import type { RankedCount, Stage } from '../../../meeting/assembly/data.ts'
 import { t } from './texts.ts'
 import { Tallies } from './result-tallies.tsx'
+import { detailTexts } from './detail-texts.ts'
+import './ranked.css'
 
 export type CountProps = { answers: readonly string[]; count: RankedCount; people: number }
 
@@ -10,7 +12,7 @@ export const votesText = (votes: string): string =>
   votes.replace(/\.0+$|(\.\d*?)0+$/, '$1').replace('.', t.number(0.5).charAt(1))
 
 const titleOf = ({ step, candidate }: Stage, answers: readonly string[]): string =>
-  t(`ranked.${step}`, { name: answers[candidate ?? -1] ?? '' })
+  detailTexts(`ranked.${step}`, { name: answers[candidate ?? -1] ?? '' })
 
 /** The stages of a single transferable vote: a chart for each, all to one scale, with the quota marked. */
 export function Stages({ answers, count: { stages }, people }: CountProps): JSX.Element {
@@ -38,7 +40,10 @@ export function Stages({ answers, count: { stages }, people }: CountProps): JSX.
             </b>
             <Tallies rows={rows} />
             <p class="hint">
-              {t('ranked.sums', { quota: votesText(stage.quota), exhausted: votesText(stage.exhausted) })}
+              {detailTexts('ranked.sums', {
+                quota: votesText(stage.quota),
+                exhausted: votesText(stage.exhausted),
+              })}
             </p>
           </li>
         )

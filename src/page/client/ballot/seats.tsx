@@ -2,7 +2,9 @@ import type { ComponentChildren, JSX } from 'preact'
 import type { WrittenResult } from '../../../meeting/long/data.ts'
 import { reasonText } from '../../../meeting/voting/reason-words.ts'
 import { holdersOf, passingReasons } from '../../../meeting/voting/seats.ts'
-import { reasonTexts, t } from './texts.ts'
+import { outcomeTexts, reasonTexts } from './texts.ts'
+import { detailTexts } from './detail-texts.ts'
+import './seats.css'
 
 type Props = { answers: readonly string[]; result: WrittenResult; children: ComponentChildren }
 
@@ -22,7 +24,7 @@ export function Seats({ answers, result: { outcome, passings = [] }, children }:
   return (
     <div class="decided">
       <ul class="seats">
-        {names.length === 0 && <li>{t('verdict.nobody')}</li>}
+        {names.length === 0 && <li>{outcomeTexts('nobody')}</li>}
         {names.map((holder) => {
           const former = plain.find(({ successors }) => successors.includes(holder))
           return (
@@ -31,7 +33,7 @@ export function Seats({ answers, result: { outcome, passings = [] }, children }:
                 {holder}
                 {former && (
                   <p class="hint">
-                    {t('seats.inPlace', {
+                    {detailTexts('seats.inPlace', {
                       name: former.name,
                       cause: former.cause,
                       office: former.office ?? '',
@@ -39,7 +41,7 @@ export function Seats({ answers, result: { outcome, passings = [] }, children }:
                   </p>
                 )}
               </div>
-              <b>{t('seats.elected')}</b>
+              <b>{detailTexts('seats.elected')}</b>
             </li>
           )
         })}
@@ -49,7 +51,7 @@ export function Seats({ answers, result: { outcome, passings = [] }, children }:
         children
       ) : (
         <details>
-          <summary>{t('seats.count')}</summary>
+          <summary>{detailTexts('seats.count')}</summary>
           {children}
         </details>
       )}

@@ -2,7 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { presets } from '../../../meeting/assembly/presets.ts'
 import type { Majority } from '../live/assembly/protocol.ts'
-import { answersOf, type Asked, needsSentence, termsLine } from './terms.ts'
+import { answersOf, type Asked, needsSentence } from './terms.ts'
+import { termsLine } from './terms-line.ts'
 
 const motion: Asked = {
   question: '?',

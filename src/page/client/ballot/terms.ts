@@ -52,7 +52,10 @@ export function answersOf({ answers, roles, election }: Asked): readonly string[
 }
 
 /** The majority of a question; null if the most votes decide. Without rules the terms must spell it out. */
-function majorityOf({ kind, majority = null, election, ...terms }: Asked, rules?: Rules): Majority | null {
+export function majorityOf(
+  { kind, majority = null, election, ...terms }: Asked,
+  rules?: Rules,
+): Majority | null {
   if (!kind || kind === 'plain') return null
   if (rules) return majorityFor(rules, { ...terms, kind, majority, ...(election && { election }) }) ?? null
   return typeof majority === 'string' ? null : majority
@@ -68,10 +71,10 @@ export function shareOf([n, d]: Fraction, atLeast: boolean): string {
   return t(atLeast ? 'share.atLeast' : 'share.moreThan', { part })
 }
 
-const isHalf = ({ need: [n, d], atLeast }: Majority): boolean => n * 2 === d && !atLeast
+export const isHalf = ({ need: [n, d], atLeast }: Majority): boolean => n * 2 === d && !atLeast
 
 /** What a majority is counted of. Nobody abstains in a choice, and an election counts papers. */
-function baseOf({ kind, election }: Asked, { base }: Majority): Majority['base'] | 'votes' | 'papers' {
+export function baseOf({ kind, election }: Asked, { base }: Majority): Majority['base'] | 'votes' | 'papers' {
   if (base === 'present' || base === 'entitled' || election?.method === 'each') return base
   if (election) return base === 'decided' ? 'papers' : 'votes'
   return kind === 'choice' ? 'votes' : base
@@ -126,34 +129,6 @@ export const onlySentences = ({
   ...(only ? [t('only.class', { name: only.name })] : []),
   ...(presiding ? [t('only.casting', { name: presiding.name })] : []),
 ]
-
-/** The terms in a few words, such as "Secret ballot · at least two thirds". */
-export function termsLine(terms: Asked, rules?: Rules): string {
-  const { kind = 'plain', mode = 'named', election } = terms
-  if (kind === 'plain') return t('mode.plain')
-  if (terms.manner === 'declared') return t('mode.declared')
-  if (terms.bloc && terms.manner === 'assent') return t('short.acclamation')
-  const majority = majorityOf(terms, rules)
-  const needs = isRanked(election?.method)
-    ? t('short.ranked')
-    : !majority
-      ? t('short.most')
-      : baseOf(terms, majority) === 'decided' && isHalf(majority)
-        ? t('short.simple')
-        : shareOf(majority.need, majority.atLeast)
-  const counted = majority?.and
-    ? [t('short.double')]
-    : (majority ?? election)?.by === 'shares'
-      ? [t('short.shares')]
-      : []
-  return [
-    t(`mode.${terms.manner ?? mode}`),
-    ...(election ? [t('short.seats', { n: election.seats })] : []),
-    ...(terms.bloc ? [t('short.bloc')] : []),
-    needs,
-    ...counted,
-  ].join(' · ')
-}
 
 /** How an election's paper is marked. */
 export function howTo(election: Election, names: number): string {

@@ -5,10 +5,13 @@ import { sumOf } from '../live/results.ts'
 import { sharesTurnout, thresholdSentence } from './shares.tsx'
 import { isUncounted } from '../../../meeting/voting/declaration.ts'
 import { answersOf, onlySentences } from './terms.ts'
-import { reasonTexts, t } from './texts.ts'
+import { outcomeTexts, reasonTexts, t } from './texts.ts'
 import { isByHand } from '../../../meeting/voting/parts.ts'
 import { reasonsFor } from '../../../meeting/voting/reasons.ts'
 import { reasonText } from '../../../meeting/voting/reason-words.ts'
+import { type MotionOutcome, outcomeWord } from '../../../meeting/documents/decision/outcome-word.ts'
+import type { Item } from '../live/assembly/items.ts'
+import { putAs } from './words.ts'
 
 /** `isWon`: something was carried, chosen or elected. */
 export type Verdict = { word: string; isWon: boolean }
@@ -16,40 +19,80 @@ export type Verdict = { word: string; isWon: boolean }
 export const namesIn = ({ answers }: Pick<Result, 'answers'>, indexes: readonly number[]): string =>
   t.list(indexes.map((index) => answers[index] ?? ''))
 
-/** What came of a vote, in a word or a few. */
-export function verdictOf(result: Result): Verdict {
+type PutVote = Pick<Result, 'purpose' | 'item' | 'items' | 'question' | 'text'>
+
+function putIn(
+  { purpose, item, items, question, text }: PutVote,
+  agenda: readonly Item[],
+): MotionOutcome['on'] {
+  if (purpose === 'clause') return purpose
+  if (purpose === 'side') return 'motion'
+  const put = agenda.filter(({ id }) => (items ?? [item]).includes(id))
+  const [first] = put
+  if (!first) return text ? 'motion' : 'step'
+  if (items) return put.every(({ kind }) => kind === 'report') ? 'approval' : 'motion'
+  return putAs(first, text || question)
+}
+
+/** What a vote for or against some words has come to. */
+export function motionVerdict(
+  vote: PutVote,
+  { carried, declared }: Outcome,
+  agenda: readonly Item[],
+): Verdict {
+  const { result, words: how } = declared ?? {}
+  const verdict = result === 'accepted' || result === 'disposed' ? result : carried ? 'carried' : 'rejected'
+  return {
+    word: outcomeWord({ verdict, on: putIn(vote, agenda), how }, outcomeTexts),
+    isWon: carried === true,
+  }
+}
+
+/** A vote without a quorum leaves an earlier one standing, which the item's outcome then goes by. */
+function isOutranked({ census, purpose, item, items, outcome }: Result, agenda: readonly Item[]): boolean {
+  if (census?.quorate !== false || !purpose || purpose === 'side' || outcome?.carried === null) return false
+  const id = items ? items[outcome?.winner ?? 0] : item
+  const verdict = agenda.find((one) => one.id === id)?.outcome?.verdict
+  return verdict === 'voted' || verdict === (outcome?.carried ? 'rejected' : 'carried')
+}
+
+/** What came of a vote, in a word or a few. A vote without a meeting has no `agenda`. */
+export function verdictOf(result: Result, agenda: readonly Item[] = []): Verdict {
   const { outcome, tally, kind = 'choice' } = result
   const lost = (word: string): Verdict => ({ word, isWon: false })
+  const elected = (names: string): Verdict => ({
+    word: outcomeTexts('elected', { names, answer: 'none' }),
+    isWon: true,
+  })
+  const undecided = lost(outcomeTexts('undecided'))
   if (!outcome)
     return tally ? { word: t('verdict.votes', { n: sumOf(tally) }), isWon: true } : lost(t('verdict.stopped'))
   const verdict = verdictIn({ ...result, kind }, outcome)
+  if (verdict.type !== 'annulled' && isOutranked(result, agenda)) return undecided
   switch (verdict.type) {
     case 'annulled':
-      return lost(t('verdict.annulled'))
+      return lost(outcomeTexts('annulled'))
     case 'bloc':
-      return verdict.elected.length > 0
-        ? { word: t('verdict.elected', { names: t.list(verdict.elected) }), isWon: true }
-        : lost(t('verdict.nobody'))
+      return verdict.elected.length > 0 ? elected(t.list(verdict.elected)) : lost(outcomeTexts('nobody'))
     case 'elected':
-      return verdict.names.length > 0
-        ? { word: t('verdict.elected', { names: namesIn(result, verdict.names) }), isWon: true }
-        : lost(t(outcome.tied ? 'verdict.tied' : 'verdict.nobody'))
+      if (verdict.names.length > 0) return elected(namesIn(result, verdict.names))
+      return lost(outcome.tied ? t('verdict.tied') : outcomeTexts('nobody'))
     case 'chosen':
-      return { word: t('verdict.chosen', { answer: answersOf(result)[verdict.answer] ?? '' }), isWon: true }
-    case 'carried':
-    case 'assented':
+      if (result.wordings?.[verdict.answer])
+        return { word: outcomeWord({ verdict: 'carried', on: 'motion' }, outcomeTexts), isWon: true }
       return {
-        word: t(outcome.declared?.result === 'accepted' ? 'verdict.accepted' : 'verdict.carried'),
+        word: outcomeTexts('chosen', { answer: answersOf(result)[verdict.answer] ?? '' }),
         isWon: true,
       }
+    case 'carried':
+    case 'assented':
     case 'disposed':
-      return lost(t('verdict.disposed'))
     case 'rejected':
-      return lost(t(lacksTurnout(outcome) ? 'verdict.undecided' : 'verdict.rejected'))
+      return lacksTurnout(outcome) ? undecided : motionVerdict(result, outcome, agenda)
     case 'tied':
       return lost(t('verdict.tied'))
     case 'none':
-      return lost(t(lacksTurnout(outcome) ? 'verdict.undecided' : 'verdict.noWinner'))
+      return lacksTurnout(outcome) ? undecided : lost(t('verdict.noWinner'))
   }
 }
 
@@ -67,10 +110,6 @@ export function reasonsOf(result: Result, isFinal = false): string[] {
     ...onlySentences(result.census),
   ]
 }
-
-/** The words of a declared outcome, which no ballot has shown. */
-export const declaredWording = ({ outcome, text = '', wordings }: Result): string =>
-  outcome?.declared ? (wordings?.[outcome.winner ?? -1] ?? text) : ''
 
 export const turnoutOf = (
   { electors, notVoted, blank, unread = 0, ...outcome }: Outcome,
@@ -90,17 +129,17 @@ export const turnoutOf = (
   ].join(' ')
 
 /** A result for screen readers, or null if no rule decided it. */
-export function spokenResult(result: Result): string | null {
+export function spokenResult(result: Result, agenda: readonly Item[] = []): string | null {
   const { outcome } = result
   if (!outcome) return null
   if (outcome.assent && !result.bloc && !result.annulled) return t('result.assent')
   if (isUncounted(outcome) || result.annulled)
-    return [`${verdictOf(result).word}.`, ...reasonsOf(result)].join(' ')
+    return [`${verdictOf(result, agenda).word}.`, ...reasonsOf(result)].join(' ')
   const sums = outcome.election
     ? []
     : answersOf(result).map((answer, index) => `${answer} ${outcome.tally[index] ?? 0}.`)
   return [
-    `${verdictOf(result).word}.`,
+    `${verdictOf(result, agenda).word}.`,
     ...sums,
     ...(outcome.thresholds ?? []).map(thresholdSentence),
     ...reasonsOf(result),

@@ -10,6 +10,7 @@ import { ballotKey, secondsLeft } from './results.ts'
 import { t } from './texts.ts'
 import { inWords } from './translated.ts'
 import { resultSentence, wordsOf } from './words.ts'
+import type { Item } from './assembly/items.ts'
 
 /** Lines are announced at most once per `pauseMs`. Above `maxLines`, only their count is announced. */
 const pauseMs = 1000
@@ -23,7 +24,10 @@ type AnnouncerProps = {
   readsLines: boolean
   /** How an assembly's pages word things. `spokenResult` returns null for a result that rules did not decide. */
   wording:
-    | { answersOf: (poll: Poll) => readonly string[]; spokenResult: (result: Result) => string | null }
+    | {
+        answersOf: (poll: Poll) => readonly string[]
+        spokenResult: (result: Result, agenda: readonly Item[]) => string | null
+      }
     | null
     | undefined
 }
@@ -81,7 +85,8 @@ export function Announcer({ readsLines, wording }: AnnouncerProps): JSX.Element 
               setCalm,
               t('tell.result', {
                 question: notice.result.question,
-                sentence: words.current?.spokenResult(notice.result) ?? resultSentence(notice.result),
+                sentence:
+                  words.current?.spokenResult(notice.result, state.agenda) ?? resultSentence(notice.result),
               }),
             )
             break

@@ -1,7 +1,7 @@
 import { maxNames } from '../../../meeting/voting/marks.ts'
 import type { Draft } from './protocol.ts'
 import { areWordsTooLong } from '../../../meeting/voting/words.ts'
-import { hasCrossedAnswer, usualRoles } from '../../../meeting/voting/answer-roles.ts'
+import { hasCrossedAnswer, meaningOf, usualRoles } from '../../../meeting/voting/answer-roles.ts'
 
 /** A poll that the chair has prepared. `held`: it was started once. */
 export type Prepared = Draft & { id: string; held: boolean }
@@ -31,7 +31,7 @@ export const remove = (polls: PreparedPolls, id: string): PreparedPolls =>
  * shown at its field: see `excess`.
  */
 export type Fault =
-  | { type: 'question' | 'minutes' | 'long' | 'roles' }
+  | { type: 'question' | 'minutes' | 'long' | 'roles' | 'abstain' }
   | { type: 'answers' | 'equal'; index: number }
 
 /** Whether both polls ask the same thing. */
@@ -85,6 +85,8 @@ export function faultOf(
   if (areWordsTooLong(draft)) return { type: 'long' }
   if (draft.kind === 'motion' && !draft.roles && hasCrossedAnswer({ answers, roles: usualRoles(answers) }))
     return { type: 'roles' }
+  if (draft.kind === 'choice' && answers.some((text) => meaningOf(text) === 'abstain'))
+    return { type: 'abstain' }
   if (!Number.isInteger(minutes) || minutes < 1 || minutes > limits.minutes) return { type: 'minutes' }
   return null
 }

@@ -18,6 +18,9 @@ type Parts = {
   ranked: typeof ranked
 }
 
+/** What has been loaded is there from a component's first drawing on. */
+const loaded: Partial<Parts> = {}
+
 /** After this many failures the page suggests a reload. */
 const manyTimes = 3
 
@@ -26,13 +29,13 @@ export function usePart<Name extends keyof Parts>(
   name: Name,
   isNeeded: boolean,
 ): { part: Parts[Name] | null; isMissing: boolean } {
-  const [part, set] = useState<Parts[Name] | null>(null)
+  const [part, set] = useState<Parts[Name] | null>(loaded[name] ?? null)
   const [failures, fail] = useState(0)
   const [isAsked, ask] = useState(false)
   useEffect(() => {
     if (!isNeeded || isAsked) return
     ask(true)
-    void loadPart<Parts[Name]>(name, hooks, fail).then(set)
+    void loadPart<Parts[Name]>(name, hooks, fail).then((found) => set((loaded[name] = found)))
   }, [isNeeded])
   return { part, isMissing: part === null && failures >= manyTimes }
 }

@@ -4,16 +4,19 @@ import type { State } from '../live/state.ts'
 import { openBadge, OwnerLine } from './open-badge.tsx'
 import { t } from './texts.ts'
 import { subItemsOf } from '../../../meeting/parts/agenda/tree.ts'
+import { relationOf } from '../../../meeting/parts/agenda/standing/relations.ts'
+import { titleOf } from '../../../meeting/parts/agenda/standing/wording.ts'
+import { outcomeShown } from './decisions.ts'
+import { OutcomeBadge, OutcomeWords } from './outcome.tsx'
 
-export const nameOf = ({ label, title }: Item): string => (label === '' ? title : `${label} ${title}`)
+export const nameOf = (item: Item): string => `${item.label} ${titleOf(item)}`.trim()
 
 /** Whether members can still move amendments to an item. */
 export const takesAmendments = (
-  { id, kind, text, voted, proposed, state }: Item,
+  { id, kind, voted, proposed, state }: Item,
   { meeting, poll }: State,
 ): boolean =>
   kind === 'motion' &&
-  text !== '' &&
   !voted &&
   !proposed &&
   state !== 'withdrawn' &&
@@ -21,49 +24,48 @@ export const takesAmendments = (
   !poll?.items?.includes(id) &&
   (meeting?.state === 'pending' || meeting?.state === 'open')
 
-/** What has become of an item, in a word. */
-export function ItemBadge({ item }: { item: Item }): JSX.Element | null {
+type LineProps = { agenda: readonly Item[]; item: Item }
+
+/** What has become of an item, in a word, or else whether it is a clause or a rival. */
+function ItemBadge({ agenda, item }: LineProps): JSX.Element | null {
   const { state, proposed, outcome } = item
   const open = openBadge(item)
   if (open) return open
-  if (outcome && state !== 'withdrawn' && state !== 'postponed') {
-    const { verdict } = outcome
-    if (verdict === 'voted') return <span class="badge plain">{t('outcome.voted')}</span>
-    if (outcome.isAccepted) return <span class="badge">{t('outcome.taken')}</span>
-    const word = t(`outcome.${verdict}`)
-    const isWon = verdict === 'carried' || verdict === 'chosen' || verdict === 'elected'
-    return (
-      <span class={isWon ? 'badge' : 'badge no'}>
-        {outcome.isDeclared ? t('outcome.declared', { outcome: word }) : word}
-      </span>
-    )
-  }
-  if (state === 'planned') return proposed ? <span class="badge plain">{t('item.proposed')}</span> : null
-  return <span class={state === 'now' ? 'badge' : 'badge plain'}>{t(`item.${state}`)}</span>
+  if (outcome && state !== 'withdrawn' && state !== 'postponed') return <OutcomeBadge item={item} />
+  if (state !== 'planned')
+    return <span class={state === 'now' ? 'badge' : 'badge plain'}>{t(`item.${state}`)}</span>
+  const relation = relationOf(agenda, item)
+  if (proposed) return <span class="badge plain">{t('item.proposed')}</span>
+  return relation === 'independent' ? null : <span class="badge plain">{t(`item.${relation}`)}</span>
 }
 
-/** An item in a list: its name and outcome, with who was elected or what was chosen. */
-export const ItemLine = ({ item }: { item: Item }): JSX.Element => (
-  <span class="item-line">
-    <span class="spread">
-      <bdi>{nameOf(item)}</bdi> <ItemBadge item={item} />
-    </span>{' '}
-    <OwnerLine item={item} />
-    {item.outcome && item.outcome.names.length > 0 && <b dir="auto">{t.list(item.outcome.names)}</b>}
-  </span>
-)
+/** An item in a list: its name and outcome, with the words that were decided, who was elected or what was chosen. */
+export function ItemLine({ agenda, item }: LineProps): JSX.Element {
+  const { names = [] } = outcomeShown(item) ?? {}
+  return (
+    <span class="item-line">
+      <span class="spread">
+        <bdi>{nameOf(item)}</bdi> <ItemBadge agenda={agenda} item={item} />
+      </span>{' '}
+      <OutcomeWords item={item} /> <OwnerLine item={item} />
+      {names.length > 0 && <b dir="auto">{t.list(names)}</b>}
+    </span>
+  )
+}
 
-export const ItemList = ({ items }: { items: readonly Item[] }): JSX.Element => (
+type ListProps = { items: readonly Item[]; agenda?: readonly Item[] }
+
+export const ItemList = ({ items, agenda = items }: ListProps): JSX.Element => (
   <ol class="entries">
     {items.map((item) => (
       <li key={item.id} class={indentOf(items, item)}>
-        <ItemLine item={item} />
+        <ItemLine agenda={agenda} item={item} />
       </li>
     ))}
   </ol>
 )
 
-export function SubItemList({ agenda, item }: { agenda: readonly Item[]; item: Item }): JSX.Element | null {
+export function SubItemList({ agenda, item }: LineProps): JSX.Element | null {
   const items = subItemsOf(agenda, item.id).filter(({ label }) => label !== '')
-  return items.length > 0 ? <ItemList items={items} /> : null
+  return items.length > 0 ? <ItemList agenda={agenda} items={items} /> : null
 }

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import type { Item } from '../live/assembly/items.ts'
+import { type Item, textBelow } from '../live/assembly/items.ts'
 import type { Assembly } from '../live/assembly/protocol.ts'
 import { candidatesOf } from '../live/assembly/candidates.ts'
 import { ItemList, SubItemList } from '../proceedings/items.tsx'
@@ -15,28 +15,30 @@ import { isUncounted } from '../../../meeting/voting/declaration.ts'
 import { sharesHere, Thresholds } from '../ballot/shares.tsx'
 import { SoFar } from '../ballot/standing.tsx'
 import { wordingOf } from '../ballot/step.tsx'
-import { answersOf, termsLine } from '../ballot/terms.ts'
+import { answersOf } from '../ballot/terms.ts'
+import { termsLine } from '../ballot/terms-line.ts'
 import { reasonsOf, turnoutOf, verdictOf } from '../ballot/verdict.ts'
 import { Asked, Names } from './asked.tsx'
 import { t } from './texts.ts'
 import { reasonTexts, t as ofVotes } from '../ballot/texts.ts'
 import { namesOn } from '../../../meeting/voting/marks.ts'
-import { textToShow } from '../../../meeting/voting/words.ts'
+import { decidedWords, wordsBelow } from '../ballot/words.ts'
 import { hasCrossedAnswer } from '../../../meeting/voting/answer-roles.ts'
+import { titleOf } from '../../../meeting/parts/agenda/standing/wording.ts'
+import { shortened } from '../../../edge/text/shortened.ts'
+import { AsMoved, DecisionList } from '../proceedings/outcome.tsx'
 
 /** The agenda before the opening and between items, or the decisions at the end. */
 export function Overview({ state: { agenda, meeting } }: { state: State }): JSX.Element {
   const isOver = meeting?.state !== 'pending' && meeting?.state !== 'open'
-  const items = agenda.filter(({ voted, proposed, state }) =>
-    isOver ? voted : !proposed && state !== 'withdrawn',
-  )
+  const items = agenda.filter(({ proposed, state }) => !proposed && state !== 'withdrawn')
   return (
     <section class="overview" aria-labelledby="question">
       <p class="eyebrow" role="status">
         {t(`standing.${meeting?.state ?? 'pending'}`)}
       </p>
       <Asked question={ofMembers(isOver ? 'end.decisions' : 'tab.agenda')} />
-      <ItemList items={items} />
+      {isOver ? <DecisionList state={{ agenda }} /> : <ItemList items={items} />}
       {!isOver && <p class="ending">{t('takePart')}</p>}
     </section>
   )
@@ -61,8 +63,9 @@ export function Debate({ agenda, item }: { agenda: readonly Item[]; item: Item }
     <section aria-labelledby="question">
       {item.mover !== '' && <p class="eyebrow">{ofMembers('item.mover', { name: item.mover })}</p>}
       {candidates.length > 0 && <p class="eyebrow">{ofMembers('names.title')}</p>}
-      <Asked question={item.title} />
-      <Wording item={item} />
+      <Asked question={titleOf(item)} />
+      <Wording item={textBelow(item)} />
+      <AsMoved item={item} />
       <SubItemList agenda={agenda} item={item} />
       {candidates.length > 0 && <Names names={candidates} />}
     </section>
@@ -75,7 +78,7 @@ export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element
       <p class="eyebrow">{termsLine(poll)}</p>
       <Asked question={poll.question} />
       <Wording
-        item={textToShow(
+        item={wordsBelow(
           poll,
           state.agenda.find(({ id }) => id === poll.item),
         )}
@@ -92,15 +95,17 @@ export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element
   )
 }
 
-/** A longer text would shrink the verdict, and push out that it was declared. */
-const maxDeclaredText = 400
+/** A longer text would shrink the verdict, and push out the numbers. */
+const maxDecidedText = 400
+
+type DecidedProps = { result: Result; agenda: readonly Item[]; isDemanded: boolean }
 
 /** Of a transferable vote it shows the last stage: members have them all on their pages. */
-export function Decided({ result, isDemanded }: { result: Result; isDemanded: boolean }): JSX.Element {
-  const { question, answers, bloc, text = '' } = result
+export function Decided({ result, agenda, isDemanded }: DecidedProps): JSX.Element {
+  const { question, answers, bloc } = result
   const { outcome, tally } =
     result.annulled || isUncounted(result.outcome) ? { outcome: null, tally: null } : result
-  const { word, isWon } = verdictOf(result)
+  const { word, isWon } = verdictOf(result, agenda)
   const counted = outcome?.election
   const ranked = counted?.ranked
   return (
@@ -109,7 +114,7 @@ export function Decided({ result, isDemanded }: { result: Result; isDemanded: bo
       <p class={`verdict${isWon ? '' : ' no'}${(counted ?? bloc) ? ' names' : ''}`} dir="auto">
         {word}
       </p>
-      {result.declared && !result.annulled && text.length <= maxDeclaredText && <Wording item={{ text }} />}
+      <Wording item={{ text: shortened(decidedWords(result), maxDecidedText) }} />
       <Thresholds outcome={outcome} />
       {tally && !counted && <AnswerTallies terms={result} tally={tally} outcome={outcome} />}
       {counted && !ranked && <Elected result={result} counted={counted} />}

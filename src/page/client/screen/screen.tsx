@@ -74,7 +74,11 @@ export function Screen(): JSX.Element {
     if (poll) return isPlain ? <PlainPoll poll={poll} /> : <Vote state={state} poll={poll} />
     if (floor?.hands) return <HandsView hands={floor.hands} />
     if (last)
-      return isPlain ? <PlainResult result={last} /> : <Decided result={last} isDemanded={isDemanded} />
+      return isPlain ? (
+        <PlainResult result={last} />
+      ) : (
+        <Decided result={last} agenda={agenda} isDemanded={isDemanded} />
+      )
     if (floor && speaker && isSpeakerLarge) return <SpeakerView floor={floor} speaker={speaker} />
     if (item) return <Debate agenda={agenda} item={asDebated(agenda, item)} />
     const hasOverview = agenda.some(({ outcome }) => outcome || isOpen || meeting.state === 'pending')

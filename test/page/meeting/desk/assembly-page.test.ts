@@ -109,10 +109,10 @@ suite('the desk of an assembly', { skip }, async () => {
       await stage.getByText(`Missing: ${meeting.name(3)}.`).waitFor()
       await goOn(chair, 'End and count')
       await confirm(chair, 'End and count')
-      await assertInSight(stage.getByText('Carried', { exact: true }))
+      await assertInSight(stage.getByText('Resolved', { exact: true }))
       await see('06-result')
       await goOn(chair, 'Next: 2 Annual fee')
-      await stage.getByText('Carried', { exact: true }).waitFor({ state: 'detached' })
+      await stage.getByText('Resolved', { exact: true }).waitFor({ state: 'detached' })
 
       // An amendment, then the motion: six presses.
       const everybody = [...members, await meeting.join(6, v1)]
@@ -198,8 +198,8 @@ suite('the desk of an assembly', { skip }, async () => {
       await stage.getByRole('heading', { name: 'Budget' }).waitFor()
       await show(/^Agenda/)
       await assertInSight(
-        button(chair, '1 Discharge of the board Carried'),
-        button(chair, '2 Annual fee Rejected'),
+        button(chair, /^1 Discharge of the board Resolved/),
+        button(chair, /^2 Annual fee Rejected/),
         button(chair, '4 The board 2 elected Åsa Lindström and Ivan Petrov'),
       )
       await see('20-agenda')

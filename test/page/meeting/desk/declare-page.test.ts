@@ -71,7 +71,7 @@ suite('outcomes without a further count', { skip }, async () => {
     await lookAt(chair, 'declare-table')
     await press(button(chair, 'Hold a count'))
     await press(button(chair, 'All 6 in favour'))
-    await assertInSight(chair.getByText('Carried 6–0'))
+    await assertInSight(chair.getByText('Resolved 6–0'))
   })
 
   test('the desk accounts for an invalid paper, and a withdrawal ends the tie', async (t) => {

@@ -131,7 +131,7 @@ suite('the votes that statutes ask for, in the browser', { skip }, async () => {
     await goOn(chair, /^Start/)
     await assertFits(ivan, 'statutes-outside', said(ivan, 'Only this class of members votes: Juniors.'))
     await castAll(others.slice(0, 3), /boats/, [0, 0, 1])
-    await said(ivan, 'Carried').waitFor()
+    await said(ivan, 'Resolved').waitFor()
 
     await goOn(chair, 'Next: the end of the meeting', 'Finish the meeting')
     await others[0].line('This meeting is now finished')

@@ -74,33 +74,20 @@ suite('the terms of a question at the desk', { skip }, async () => {
     assert.deepEqual([item, answers, kind], [undefined, ['Hall', 'Bar'], 'choice'])
   })
 
-  test('voters see the words that are put: a clause, a side question without any, and rival wordings', async (t) => {
-    const { meeting, members, member, chair } = await atDesk(t, served, [
+  test('voters see the words that are put: a side question without any, and rival wordings', async (t) => {
+    const { meeting, member, chair } = await atDesk(t, served, [
       { type: 'rules', rules: secretRules },
       { type: 'item', title: 'Travel', kind: 'motion', text: '200 euros are set aside. All go by train.' },
       ...underWay,
     ])
     const voter = await visit(t, served.browser, served.plenum, meeting, 6, { viewport: smallPhone })
     const question = chair.getByLabel('Question', { exact: true })
-    const carry = async (asked: RegExp): Promise<void> => {
-      await castAll(members, asked, [0, 0, 0, 0, 0])
-      await goOn(chair, /count/i)
-      await press(chair.getByRole('dialog').getByRole('button', { name: /count/i, disabled: false }))
-    }
-    await goOn(chair, 'Put to the vote')
-    await question.fill('Clause 1')
-    await assertInSight(chair.getByText('This still puts the whole motion'))
-    await picture(chair, 'words-clause')
-    await chair.getByLabel('Words that are resolved').fill('200 euros are set aside.')
-    await goOn(chair, 'Start the vote')
-    await assertInSight(voter.getByText('200 euros are set aside.', { exact: true }))
-    await carry(/^Clause 1/)
-    await assertInSight(chair.getByText('Voted on', { exact: true }))
-
     await press(button(chair, 'Ask another question'))
     await assertInSight(chair.getByText('A side question, which does not decide'))
     await press(button(chair, 'Back'))
-    await press(button(chair, 'Put another part or wording'))
+    await goOn(chair, 'Put to the vote')
+    await question.fill('Clause 1')
+    await assertInSight(chair.getByText('This still puts the whole motion'))
     await question.fill('How do we go?')
     await scrollAndPress(chair.getByText('Other answers, or another kind of question'))
     await chair.getByLabel('Kind of question').selectOption('choice')
@@ -110,7 +97,9 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await chair.getByLabel('Answers, one per line').fill('Neither\nBoat\nBus')
     await picture(chair, 'words-rivals')
     await goOn(chair, 'Start the vote')
-    assert.deepEqual((await pollOf(member, /^How/))['wordings'], ['', 'All go by boat.', 'All go by bus.'])
+    const { wordings, purpose, majority } = await pollOf(member, /^How/)
+    assert.deepEqual([wordings, purpose], [['', 'All go by boat.', 'All go by bus.'], 'choice'])
+    assert.deepEqual(majority.need, [1, 2])
     await assertInSight(voter.getByText(/Boat: All go by boat.\s+Bus: All go by bus./))
     await picture(voter, 'words-ballot')
   })

@@ -75,7 +75,7 @@ suite('what the secretary types while the chair goes on', { skip: noChromium }, 
     await page.keyboard.type('We ask ')
     await give(chair, { type: 'papercount', poll, totals: { papers: 2, tally: [2, 0, 0], blank: 0 } })
     await give(chair, { type: 'confirmcount', poll, version: 1 })
-    await page.getByRole('button', { name: '2. Fee Carried' }).waitFor()
+    await page.getByRole('button', { name: '2. Fee Resolved' }).waitFor()
     await page.keyboard.type('another.')
     assert.equal(await page.getByRole('textbox', { name: 'Decision' }).inputValue(), 'We ask another.')
     await stored(id, 1, begun + rest)

@@ -254,7 +254,7 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   await announced(german, /Ja, Nein und Enthaltung/, 'assertive')
   await vote(german, 'Ja', 'Stimme abgeben: Ja')
   await vote(holder, 'Yes', 'Cast 3 votes: Yes')
-  await typist.isAlerted('A vote begins: Accounts: do you agree?')
+  await typist.isAlerted('A vote begins: Accounts')
   await type('Abstain')
   await assertInSight(shown(screen, '5 of 8 have voted'), said(holder, '5 of 8 have voted'))
   await see('04-voting', { desk, secretary, holder, german, late, screen })
@@ -263,13 +263,13 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   chair.begins('end a vote early')
   await chair.goesOn('End and count')
   await chair.presses(button(desk.getByRole('dialog'), 'End and count'))
-  await assertInSight(shown(screen, /^Carried$/), said(german, /^Angenommen$/), said(late, /^Carried$/))
-  await typist.isTold(/Carried\. Yes 6\. No 0\. Abstain 1\./)
+  await assertInSight(shown(screen, /^Resolved$/), said(german, /^Beschlossen$/), said(late, /^Resolved$/))
+  await typist.isTold(/Resolved\. Yes 6\. No 0\. Abstain 1\./)
   await see('05-result', { desk, secretary, german, screen })
 
   await next('5 Discharge of the board')
   await screen.getByRole('heading', { name: 'Discharge of the board' }).waitFor()
-  assert.equal(await shown(screen, 'Carried').count(), 0)
+  assert.equal(await shown(screen, 'Resolved').count(), 0)
   chair.begins('a discharge with three barred')
   await chair.presses(button(desk, 'Put to the vote'))
   for (const name of [marit, jose, zoe]) {
@@ -416,7 +416,7 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   // The talk has only what was said. Votes, keys and check codes are in the transcript.
   for (const page of [desk, secretary]) {
     const talk = await page.locator('.log .line .text').allTextContents()
-    assert.equal(talk.filter((line) => /do you agree|^New vote/.test(line)).length, 0)
+    assert.equal(talk.filter((line) => /^Question \d|^New vote/.test(line)).length, 0)
     assert.doesNotMatch(talk.join('\n'), /[\da-f]{4}-[\da-f]{4}|check code|KEY| voted|is closed|stands for/i)
   }
 

@@ -125,7 +125,7 @@ suite('a secret vote on a member’s page', { skip }, async () => {
     await assertFits(
       member,
       'secret-result',
-      said(member, /^Carried$/),
+      said(member, /^Resolved$/),
       said(member, 'It needed 3 of the 4 yes and no votes.'),
       said(member, 'Your ballot was counted'),
     )

@@ -97,21 +97,21 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await assertFits(
       page,
       'result',
-      said(page, /^Carried$/),
+      said(page, /^Resolved$/),
       said(page, 'It needed 2 of the 3 yes and no votes.'),
     )
     assert.deepEqual(await page.locator('.tallies li').allTextContents(), ['Yes  2', 'No  1', 'Abstain  1'])
-    await announced(page, /Carried\. Yes 2\. No 1\. Abstain 1\./)
+    await announced(page, /Resolved\. Yes 2\. No 1\. Abstain 1\./)
     await assertAccessible(page, 'a result')
 
     // A new item clears the result, and the agenda keeps it.
 
     await chairs({ type: 'goto', item: 2 })
     await page.getByRole('heading', { name: 'Other business' }).waitFor()
-    assert.equal(await said(page, 'Carried').count(), 0)
+    assert.equal(await said(page, 'Resolved').count(), 0)
     await press(tab(page, 'Agenda'))
     await press(said(page, '1 Annual fee'))
-    await assertFits(page, 'agenda', said(page, 'Carried'), said(page, text))
+    await assertFits(page, 'agenda', said(page, 'Resolved'), said(page, text))
     await assertAccessible(page, 'the agenda')
     await press(tab(page, 'People'))
     await assertFits(page, 'people', said(page, 'A quorum needs 3.'))
@@ -125,7 +125,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await press(tab(page, 'Now'))
     await chairs({ type: 'finish' })
     const minutes = page.getByRole('link', { name: 'Read the minutes' })
-    await assertFits(page, 'end', said(page, 'Carried'), said(page, /^✓ Checked/), minutes)
+    await assertFits(page, 'end', said(page, 'Resolved'), said(page, /^✓ Checked/), minutes)
     await assertAccessible(page, 'the closing screen')
     const code = await page.locator('.check-code code').innerText()
     await press(button(page, 'Copy'))

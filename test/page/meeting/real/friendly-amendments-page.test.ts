@@ -140,7 +140,7 @@ suite('a student society at the desk', { skip: noChromium }, async () => {
       await goOn(desk, 'Back to the motion')
     }
     await declare(desk, ['Carried'])
-    await assertAnnounced('Carried', party('$1,700'))
+    await assertAnnounced('Resolved', party('$1,700'))
     await picture(screen, 'real-screen')
     await assertAccessible(screen, 'a declaration on the big screen')
 

@@ -204,7 +204,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await lookAt(page, 'sub-items-table')
     await scrollAndPress(button(page, 'All 7 in favour'))
     await unfolded(page, 'The bar')
-    await scrollAndPress(button(page, /Budget Carried/))
+    await scrollAndPress(button(page, /Budget Resolved/))
     await write(field(page, 'A further decision'), 'Ask for three quotes.')
     await lookAt(page, 'sub-items-further')
     await scrollAndPress(button(page, 'Put to the vote'))
@@ -217,6 +217,54 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     const { text } = await minutesOf(id)
     assert.match(text, /Resolved: \d.1 Accounts\s+\d.2 Budget\s+Carried/)
     assert.match(text, /Item \d.2.1: Ask for three quotes\W+Not announced.*Moved by: Di/)
+  })
+
+  test('clauses lead back to their motion, which is put without the one that failed', async (t) => {
+    const id = await call(
+      [],
+      {
+        type: 'items',
+        replace: true,
+        items: [{ title: 'Pond', kind: 'motion', text: 'A pond is dug.' }, { title: 'Hens' }],
+      },
+      ...[...members, ...others].map((user) => ({ type: 'checkin', user, way: 'paper' })),
+      { type: 'open' },
+    )
+    const page = await open(t, `/meeting/${await keyPath(id, ada)}`)
+    for (const clause of ['It gets a fence.', 'We borrow the money.']) {
+      await scrollAndPress(button(page, 'Add a sub-item'))
+      await page.keyboard.type(`${clause}\n`)
+      await page.getByRole('heading', { name: clause }).waitFor()
+      await page.getByLabel('New item').waitFor({ state: 'detached' })
+    }
+    await button(page, 'Decide each separately').waitFor()
+    await lookAt(page, 'table-clauses')
+    await scrollAndPress(button(page, 'Next: 1.1 It gets a fence.'))
+    await unfolded(page, 'fence')
+    await scrollAndPress(button(page, 'All 7 in favour'))
+    await unfolded(page, 'borrow')
+    await countHands(page, 2, 5)
+    await scrollAndPress(button(page, 'Record the vote'))
+    await unfolded(page, 'Pond')
+    await button(page, /money. Clause struck out/).waitFor()
+    assert.equal(
+      await page.getByLabel('Words that are resolved').inputValue(),
+      'A pond is dug.\nIt gets a fence.',
+    )
+    await lookAt(page, 'table-whole')
+    await press(button(page, 'Finish the minutes'))
+    await page.getByText('Only clauses were put of 1 Pond').waitFor()
+    await confirm(page, 'Back')
+    await scrollAndPress(button(page, 'All 7 in favour'))
+    await unfolded(page, 'Hens')
+    await button(page, /Pond Resolved A pond is dug. It gets a fence./).waitFor()
+    await lookAt(page, 'table-resolved')
+    await finish(page)
+    const { file } = await minutesOf(id)
+    assert.deepEqual(
+      file.facts.polls.map(({ decision }) => decision.purpose),
+      ['clause', 'clause', 'motion'],
+    )
   })
 
   test('what is typed survives a reload and a lost connection, and a slip can be annulled', async (t) => {
@@ -289,7 +337,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await lookAt(page, 'table-tie')
     await scrollAndPress(button(page, 'Yes'))
     await confirm(page, 'Record it')
-    await page.getByText('Carried 3–3').waitFor()
+    await page.getByText('Resolved 3–3').waitFor()
     await scrollAndPress(button(page, /^2. Election/))
     await scrollAndPress(button(page, 'Deal with this at the full desk'))
     await press(button(page, 'More'))

@@ -14,10 +14,13 @@ import type { State } from '../../live/state.ts'
 import { hasVote } from './kinds.ts'
 import { shareName } from '../rules/rules-words.ts'
 import { t } from '../rules/texts.ts'
+import { relationOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
+import type { Relation } from '../../../../meeting/parts/agenda/data.ts'
 
 type RowProps = {
   item: Item
   indent: string
+  relation: Relation
   /** What its vote needs, in words. It is no object, so that a row is drawn again only when it changes. */
   needs: string
   isSecret: boolean
@@ -41,6 +44,7 @@ function needsOf(
 const Row = memo(function Row({
   item,
   indent,
+  relation,
   needs,
   isSecret,
   barred,
@@ -78,7 +82,7 @@ const Row = memo(function Row({
           ? t(`state.${state}`)
           : kind === 'election'
             ? t('table.election', { seats: item.seats ?? 1, n: standing })
-            : kind !== 'other' && t(`kind.${kind}`)}
+            : kind !== 'other' && t(relation === 'independent' ? `kind.${kind}` : `relation.${relation}`)}
       </td>
       <td class={needs === t('table.unknown') ? 'fault' : ''}>{needs}</td>
       <td>{isSecret && t('table.isSecret')}</td>
@@ -131,6 +135,7 @@ export function AgendaTable({ state, onEdit }: { state: State; onEdit: RowProps[
             key={item.id}
             {...{ item, onEdit, onMove }}
             indent={indentOf(items, item)}
+            relation={relationOf(items, item)}
             isSecret={isSecretBallot(proposedAhead(termsOf(item, state), item, state))}
             barred={termsOf(item, state).barred?.length ?? 0}
             needs={assembly && hasVote(item) ? needsOf(termsOf(item, state), assembly) : ''}

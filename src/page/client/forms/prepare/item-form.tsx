@@ -7,7 +7,7 @@ import { type Item, takesSubItems } from '../../live/assembly/items.ts'
 import type { ItemPatch } from '../../live/assembly/protocol.ts'
 import { proposedAhead } from '../terms/contested.ts'
 import { TermsForm } from '../terms/terms-form.tsx'
-import { termsOf, usuallyBarred, usualQuestion } from '../terms/terms.ts'
+import { termsOf, termsSettingOf } from '../terms/terms.ts'
 import { useTools } from '../../live/hooks.ts'
 import type { Draft } from '../../live/protocol.ts'
 import { isChair, type State } from '../../live/state.ts'
@@ -20,7 +20,9 @@ import { reconcile, useSeen } from '../../kit/reconcile.tsx'
 import { withBase } from '../../../../hub/base-stamps.ts'
 import { t as ofDesk } from '../terms/texts.ts'
 import { SubItemList } from '../../proceedings/items.tsx'
-import { ParentField, SubItemForm } from './sub-item-form.tsx'
+import { ParentField, RelationField, SubItemForm } from './sub-item-form.tsx'
+import { ownDraft } from './own-draft.ts'
+import { draftFor } from '../../../../meeting/voting/item-terms.ts'
 
 type ItemProps = PanelProps & { item: Item }
 type Changed = Omit<ItemPatch, 'item' | 'state'>
@@ -32,13 +34,6 @@ const candidatesAfter = (known: readonly Candidate[], changes: readonly Candidac
   ...known.filter((one) => !changes.some((change) => isSame(one, change))),
   ...changes.filter(({ leaves }) => !leaves),
 ]
-
-/** A question that nobody has worded is stored empty, so that it follows the title. Likewise the barred follow the board. */
-const asDraft = ({ barred = [], ...terms }: Draft, item: Item, { details }: State): Draft => ({
-  ...terms,
-  ...(barred.join() !== usuallyBarred(item, details).join() && { barred }),
-  question: terms.question === usualQuestion(item) ? '' : terms.question,
-})
 
 /** Takes the item off the agenda, or puts it back. */
 function Fate({ state, item, onClose }: ItemProps): JSX.Element {
@@ -128,7 +123,10 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
     setChanged({ ...changed, ...more })
     setTyped(null)
   }
-  const terms = typed ?? termsOf(item, state)
+  // What is inherited depends on the item's place and kind, which this form can change.
+  const { draft: own = known.draft ? ownDraft(termsOf(known, state), known, state) : null } = changed
+  const draft = draftFor(state.agenda, { ...item, draft: own }, termsSettingOf(state))
+  const terms = typed ?? termsOf({ ...item, draft }, state)
   const isElection = kind === 'election' && item.state !== 'done'
   const seen = useSeen(known, changed)
   const store = async (): Promise<void> => {
@@ -217,6 +215,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
               onChange={(parent) => change({ parent, before: null })}
             />
           )}
+          <RelationField agenda={state.agenda} item={item} onChange={(relation) => change({ relation })} />
           {subItems}
         </div>
         <div class="prepare-body" role="group" aria-label={t('item.vote')}>
@@ -224,7 +223,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
             <Tick
               label={t('item.hasVote')}
               value={hasVote(item)}
-              onChange={(isOn) => change({ draft: isOn ? asDraft(terms, item, state) : null })}
+              onChange={(isOn) => change({ draft: isOn ? ownDraft(terms, item, state) : null })}
             />
           )}
           {hasVote(item) && (
@@ -233,7 +232,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
               {...{ state, item, terms }}
               proposed={proposedAhead(terms, item, state)}
               onChange={(next) => {
-                setChanged({ ...changed, draft: asDraft(next, item, state) })
+                setChanged({ ...changed, draft: ownDraft(next, item, state) })
                 setTyped(next)
               }}
             />

@@ -44,7 +44,8 @@ export const namedMajorities = ({ majorities }: Rules): (readonly [string, strin
 export function MajorityField({ id, rules, terms, inherited, onChange }: FieldProps): JSX.Element {
   const { election, majority = null } = terms
   const named = Object.entries(rules.majorities)
-  const ofRules = defaultMajority(rules.majorities, terms)
+  // A choice that resolves words needs what a motion needs.
+  const ofRules = terms.purpose === 'choice' ? 'ordinary' : defaultMajority(rules.majorities, terms)
   const spelled = typeof majority === 'object' ? majority : null
   const byDefault = ofRules && !inherited ? ofRules : ''
   const hasHalf = !ofRules && (election?.method === 'limited' || election?.method === 'approval')

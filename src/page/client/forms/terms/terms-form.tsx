@@ -188,7 +188,8 @@ function faultInAnswers(terms: Draft, limits: FormState['limits']): string | nul
   const fault = faultOf({ ...terms, question: '?', minutes: 1 }, limits)
   if (!fault || terms.answers.every((text) => text.trim() === '')) return null
   if (fault.type === 'long') return t('fault.long', { max: limits.answer })
-  if (fault.type === 'equal' || fault.type === 'roles') return t(`fault.${fault.type}`)
+  if (fault.type === 'equal' || fault.type === 'roles' || fault.type === 'abstain')
+    return t(`fault.${fault.type}`)
   const [min, max] = terms.election ? [1, maxNames] : [2, limits.answers]
   return t('fault.count', { min, max })
 }
@@ -231,6 +232,11 @@ function Answers(props: FormProps): JSX.Element {
   const fault = faultInAnswers(terms, state.limits)
   // An election item takes its names from its candidates, so a second place for them is not on show.
   const isFolded = (kind === 'motion' && !hadClass) || (item?.kind === 'election' && answers.length === 0)
+  const isKindFixed =
+    item?.kind === 'election' ||
+    item?.kind === 'amendment' ||
+    terms.purpose === 'clause' ||
+    terms.items !== undefined
   return (
     <details open={!isFolded || fault !== null || undefined}>
       <summary>
@@ -239,7 +245,7 @@ function Answers(props: FormProps): JSX.Element {
       {kind !== 'plain' && !written && !isInHall({ state, terms: proposed }) && (
         <MannerField id={id} state={state} terms={proposed} onChange={onChange} />
       )}
-      {!written && item?.kind !== 'election' && item?.kind !== 'amendment' && <KindField {...props} />}
+      {!written && !isKindFixed && <KindField {...props} />}
       <AnswerLines {...props} />
       {/* A phone has no room for another row between a motion's terms and its ballot. */}
       {kind === 'motion' && (written ? <ClassFields {...props} /> : <RareTerms {...props} />)}

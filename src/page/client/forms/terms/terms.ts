@@ -1,16 +1,20 @@
-import { guess, isBoardsDischarge, majorityOn, seatsIn } from '../../../../meeting/voting/item-kinds.ts'
+import { seatsIn } from '../../../../meeting/voting/item-kinds.ts'
 import { defaultMajority } from '../../../../meeting/voting/usual-rules.ts'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import type { Roster } from '../../live/assembly/names.ts'
 import type { Election, Mode, Role, Rules } from '../../live/assembly/protocol.ts'
-import type { Draft, Limits } from '../../live/protocol.ts'
+import { type Draft, type Limits, usualLimits } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { t } from './texts.ts'
 import { countsShares, moreThanHalf, usesShares } from '../../../../meeting/voting/needed.ts'
 import { officeIn } from './office.ts'
 import { usualRoles } from '../../../../meeting/voting/answer-roles.ts'
+import { termsFor, type TermsSetting } from '../../../../meeting/voting/item-terms.ts'
+import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { purposeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
+import { shortened } from '../../../../edge/text/shortened.ts'
 
 export type Kind = Exclude<Draft['kind'], undefined>
 
@@ -35,29 +39,24 @@ export const blankTerms = (): Draft => ({
 })
 
 /** The question that an item is put with, until somebody words another. */
-export function usualQuestion({ kind, title }: Pick<Item, 'kind' | 'title'>): string {
-  if (kind === 'election' || /[?？]$/u.test(title)) return title
-  return t(kind === 'amendment' ? 'usual.amendment' : 'usual.motion', { title })
+export function usualQuestion(item: Item): string {
+  const title = titleOf(item)
+  return shortened(item.kind === 'amendment' ? t('usual.amendment', { title }) : title, usualLimits.question)
 }
 
-/** A motion to change the statutes, or the like, begins with the majority that the rules have for that. */
-function usualMajority({ kind, title }: Item, rules: Rules | undefined): string | null {
-  if (kind === 'election' || kind === 'amendment' || !rules) return null
-  return majorityOn(guess({ title }).matter, rules.majorities)
-}
-
-/** The board has no vote on its own discharge. */
-export const usuallyBarred = ({ kind, title }: Item, { board = [] }: State['details']): number[] =>
-  kind !== 'election' && kind !== 'amendment' && isBoardsDischarge(title) ? [...board] : []
+export const termsSettingOf = ({ assembly, details }: Pick<State, 'assembly' | 'details'>): TermsSetting => ({
+  majorities: assembly?.rules.majorities ?? {},
+  board: details.board,
+})
 
 /** An item's question, with defaults for all that was not prepared. */
-export function termsOf(item: Item, { assembly, details }: Pick<State, 'assembly' | 'details'>): Draft {
-  const majority = usualMajority(item, assembly?.rules)
-  const barred = usuallyBarred(item, details)
+export function termsOf(item: Item, state: Pick<State, 'assembly' | 'details'>): Draft {
+  const { assembly } = state
   // Only a desk can have written the draft, and the server validates it when the question is put.
-  const draft = item.draft as Partial<Draft> | null
-  const blank = draft?.election ? withoutMode(blankTerms()) : blankTerms()
-  const known: Draft = { ...blank, majority, barred, ...draft }
+  const { purpose: _, ...draft } = (item.draft ?? {}) as Partial<Draft>
+  const blank = draft.election ? withoutMode(blankTerms()) : blankTerms()
+  // The draft has what the item inherits already, so no items above it are given.
+  const known: Draft = { ...blank, ...draft, ...termsFor([], item, termsSettingOf(state)) }
   const terms = { ...known, question: known.question.trim() || usualQuestion(item) }
   // The item's kind may have changed since the draft was written.
   const isOpenKind = item.kind === 'other' || item.kind === 'report'
@@ -73,6 +72,15 @@ export function termsOf(item: Item, { assembly, details }: Pick<State, 'assembly
       )
   const office = isElection && officeIn(item.title)
   return office ? { office, ...fitted } : fitted
+}
+
+/** The question that decides an item. A clause gets a yes or a no, whatever was prepared before it became one. */
+export function termsToPut(item: Item, state: Pick<State, 'assembly' | 'details' | 'agenda'>): Draft {
+  const prepared = termsOf(item, state)
+  const purpose = purposeOf(state.agenda, item)
+  const isUnfit = purpose === 'clause' && prepared.kind !== 'motion'
+  const terms = isUnfit ? withKind(prepared, 'motion', state.assembly?.rules) : prepared
+  return { ...terms, item: item.id, ...(purpose && { purpose }) }
 }
 
 /** An election has no mode until somebody chooses one. `contested.ts` proposes it meanwhile. */

@@ -1,5 +1,13 @@
 import type { AgendaData, DeskData, ItemData } from '../../../../meeting/parts/agenda/data.ts'
 import { amendedMotion, isAmendment, levelOf, maxLevels } from '../../../../meeting/parts/agenda/tree.ts'
+import {
+  allClausesOf,
+  motionsAbove,
+  rivalsOf,
+  wholeOf,
+} from '../../../../meeting/parts/agenda/standing/relations.ts'
+import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { fold } from '../prepared.ts'
 
 /** Only chairs and secretaries get notes and prepared questions. */
 export type Item = ItemData & Partial<DeskData>
@@ -13,6 +21,31 @@ export function takeItems(known: readonly Item[], { items, order }: AgendaData):
 
 export const carriedAmendments = (agenda: readonly Item[], motion: Item): Item[] =>
   agenda.filter((item) => amendedMotion(item) === motion.id && item.outcome?.verdict === 'carried')
+
+/** A motion as it is once this amended text is confirmed. */
+export const withText = (motion: Item, text: string): Item => ({
+  ...motion,
+  text,
+  original: motion.original ?? motion.text,
+})
+
+/** While a rival is resolved, neither this item nor its clauses are put. */
+export const hasLostToRival = (agenda: readonly Item[], item: Item): boolean =>
+  [item, ...motionsAbove(agenda, item)]
+    .flatMap((one) => rivalsOf(agenda, one))
+    .some(({ outcome }) => outcome?.verdict === 'carried' || outcome?.verdict === 'chosen')
+
+/** Whether a motion's vote was stopped, or only clauses of it were put. A clause shares the fate of its motion. */
+export function isLeftUndecided(agenda: readonly Item[], item: Item): boolean {
+  const { voted, state, outcome } = item
+  if (voted || state === 'withdrawn' || state === 'postponed' || wholeOf(agenda, item)) return false
+  if (hasLostToRival(agenda, item)) return false
+  return outcome?.verdict === 'undecided' || allClausesOf(agenda, item).some((clause) => clause.voted)
+}
+
+/** The text that stands below an item's name. It is empty if the name has all its words. */
+export const textBelow = (item: Item): Pick<Item, 'text' | 'original'> =>
+  item.kind === 'motion' && titleOf(item) === fold(item.text) ? { text: '' } : item
 
 /** The classes that indent an item in a list of these items. */
 export const indentOf = (items: readonly Item[], item: Item): string =>

@@ -38,6 +38,7 @@ import type { FollowUp } from '../../../../meeting/parts/agenda/data.ts'
 import type { DoorData, Way } from '../../../../meeting/parts/hall/data.ts'
 import type { Count } from '../../../../meeting/voting/data.ts'
 import type { BaseStamps } from '../../../../hub/base-stamps.ts'
+import type { Purpose } from '../../../../meeting/voting/words.ts'
 
 export type Base = Majority['base']
 export type Assembly = AssemblyData
@@ -75,7 +76,20 @@ export type Officer = Extract<PartEvent, { type: 'offices' }>['data'][number]
 
 /** A chair's or secretary's change to an item. Without `item` it creates one. */
 export type ItemPatch = Partial<
-  Pick<Item, 'title' | 'text' | 'kind' | 'parent' | 'mover' | 'seconder' | 'notes' | 'draft' | 'closed'>
+  Pick<
+    Item,
+    | 'title'
+    | 'text'
+    | 'kind'
+    | 'parent'
+    | 'relation'
+    | 'separately'
+    | 'mover'
+    | 'seconder'
+    | 'notes'
+    | 'draft'
+    | 'closed'
+  >
 > & {
   item?: number
   state?: 'planned' | 'postponed' | 'withdrawn'
@@ -86,6 +100,7 @@ export type ItemPatch = Partial<
 /** The chair's options for deciding a question. `plain` is an ordinary poll, for which no rule is sent. */
 export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes' | 'kind'> & {
   kind: Terms['kind'] | 'plain'
+  purpose?: Purpose
   anyway: boolean
   fewAgree?: boolean
   advanceKnown?: boolean

@@ -310,7 +310,7 @@ test('the chair is warned before a secret vote with a published result is put ag
   )
 })
 
-test('the main button walks through sub-items, and returns only to a motion that they have not decided', () => {
+test('the main button walks through sub-items, and from the last clause back to the whole', () => {
   const nextOf = (...agenda: Item[]) => {
     const state = stateOf(agenda)
     return actionsOf(state, phaseOf(state, { at: '' })).main.give?.[0]?.['item']
@@ -319,11 +319,14 @@ test('the main button walks through sub-items, and returns only to a motion that
   const decided = { ...carried, state: 'now' } as const
   assert.equal(nextOf(motion({ state: 'now' }), clause(2), item(9)), 2)
   assert.equal(nextOf(motion(), clause(2, decided), clause(3), item(9)), 3)
-  assert.equal(nextOf(motion(), clause(2, decided), item(9)), 9)
+  assert.equal(nextOf(motion(), clause(2, decided), item(9)), 1)
+  assert.equal(nextOf(motion({ separately: true }), clause(2, decided), item(9)), 9)
+  const rival = (id: number) => clause(id, { relation: 'rival' })
+  assert.equal(nextOf(item(1), { ...rival(2), ...decided }, rival(3), item(9)), 9)
   assert.equal(nextOf(motion(), item(2, { parent: 1, state: 'now' }), item(9)), 1)
   assert.equal(nextOf(item(1, decided), clause(2, { voted: true }), clause(3)), 3)
   assert.equal(nextOf(item(1), clause(2, decided)), undefined)
-  assert.deepEqual(leftOpen([motion(), clause(2, decided), clause(3)]), [clause(3)])
+  assert.deepEqual(leftOpen([motion(), clause(2, decided), clause(3)]), [motion()])
 })
 
 test('the desk asks for the hall’s totals while somebody has no phone, unless a roll call was chosen', () => {
@@ -342,4 +345,51 @@ test('the desk says before the start that too few have a device for a secret bal
       reviewOf({ ...blankTerms(), mode }),
     ).lacksDevices
   assert.deepEqual([warns(1), warns(2), warns(2, 'named')], [false, true, false])
+})
+
+test('each question names the purpose of its button, but an election and a plain poll name none', () => {
+  const purposeAt = (agenda: Item[], says?: string, terms = {}) => {
+    const state = stateOf(agenda)
+    const { main, beside, links } = desk(state)
+    const { review } = (says ? [beside, ...links].find((one) => one?.says === says) : main).set
+    const edited = { ...review, terms: { ...review.terms, question: 'Shall we?', ...terms } }
+    return pollIn(desk(state, 0, { review: edited }).give.slice(-1)).purpose
+  }
+  const now = { state: 'now' } as const
+  const below = [2, 3].map((id) => item(id, { kind: 'motion', parent: 1 }))
+  assert.equal(purposeAt([motion(now)]), 'motion')
+  assert.equal(purposeAt([motion(), motion({ id: 2, parent: 1, ...now })]), 'clause')
+  assert.equal(purposeAt([motion(), amendment(2, 'Pay 110 in May', now)]), 'amendment')
+  assert.equal(purposeAt([motion(now)], 'do.question'), 'side')
+  assert.equal(purposeAt([item(1, { kind: 'report', voted: true, ...now })], 'do.question'), 'side')
+  assert.equal(purposeAt([motion(now), ...below], 'do.together'), 'clause')
+  assert.equal(purposeAt([item(1, now), ...below], 'do.chooseAmong'), 'choice')
+  assert.equal(purposeAt([motion(now)], 'do.question', { kind: 'plain' }), undefined)
+  assert.equal(
+    purposeAt([motion(now)], 'do.question', { kind: 'election', election: { method: 'single', seats: 1 } }),
+    undefined,
+  )
+})
+
+test('a choice of rivals without a majority goes on to its leader, unless that is "None" or there are two', () => {
+  const rival = (id: number) => motion({ id, parent: 1, relation: 'rival', voted: true })
+  const after = (tally: number[], presses = 0) => {
+    const terms = { kind: 'choice', purpose: 'choice', items: [2, 3], roles: null }
+    const words = { answers: ['Sell', 'Mend', 'None'], wordings: ['Sell it.', 'Mend it.', ''] }
+    const result = resultOf({ carried: false, winner: null, tally }, { ...terms, ...words })
+    return desk(stateOf([item(1, { state: 'now' }), rival(2), rival(3), item(4)], { result }), presses)
+  }
+  const { item: put, purpose, kind } = pollIn(after([3, 4, 3], 1).give)
+  assert.deepEqual([put, purpose, kind], [3, 'motion', 'motion'])
+  assert.deepEqual([after([3, 3, 4]).main.says, after([4, 4, 3]).main.says], ['do.next', 'do.runOff'])
+})
+
+test('a choice with an answer for abstaining cannot start', () => {
+  const review = reviewOf({
+    ...blankTerms(),
+    question: 'Where?',
+    kind: 'choice',
+    answers: ['Hall', 'Enthaltung'],
+  })
+  assert.deepEqual(reviewed(stateOf([]), review).fault, { type: 'abstain' })
 })

@@ -1,19 +1,32 @@
-import type { Item } from '../../live/assembly/items.ts'
+import { hasLostToRival, type Item, takesSubItems, withText } from '../../live/assembly/items.ts'
 import { isLastCall } from '../../live/log.ts'
-import { draftOf } from '../../live/prepared.ts'
+import { draftOf, fold } from '../../live/prepared.ts'
 import type { Command, Draft, Poll, Result } from '../../live/protocol.ts'
 import { isAsked, isChair, type State } from '../../live/state.ts'
 import { aftermathOf } from './aftermath.ts'
-import { itemAfter, itemNow, nameOf, nextPartOf, openAmendments } from './order.ts'
-import { isTieOpen, type Local, type Phase, type Review } from './phase.ts'
+import {
+  hasClauses,
+  itemAfter,
+  itemNow,
+  itemWith,
+  nameOf,
+  nextClauseOf,
+  nextPartOf,
+  openAmendments,
+  wholesLeft,
+} from './order.ts'
+import { type Amending, isTieOpen, type Local, type Phase, type Review } from './phase.ts'
 import { isAdvanceTold, namesIn, reviewed, reviewOf } from './review.ts'
-import { blankTerms, termsOf } from '../../forms/terms/terms.ts'
+import { blankTerms, termsOf, termsToPut } from '../../forms/terms/terms.ts'
 import { type Key, t } from '../../forms/terms/texts.ts'
 import { countIn, mayConfirm } from '../hall/duties.ts'
 import { onlyPrepares } from '../../forms/prepare/who.ts'
 import { withBase } from '../../../../hub/base-stamps.ts'
-import { amendedMotion, descendantsOf } from '../../../../meeting/parts/agenda/tree.ts'
+import { amendedMotion, ancestorsOf, descendantsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import { jointTerms } from './joint.ts'
+import { clausesOf, wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
+import { wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { shortened } from '../../../../edge/text/shortened.ts'
 
 /** What a button says and does. With none of `give`, `set`, `opens`, `declares`, `reports` and `annuls` it says what is awaited, and cannot be pressed. */
 export type Action = {
@@ -38,15 +51,25 @@ export type Action = {
 export type Actions = { main: Action; beside?: Action | undefined; links: Action[] }
 
 const toReview = (terms: Draft): Partial<Local> => ({ review: reviewOf(terms) })
-const begin = ({ id }: Item): Pick<Action, 'give'> => ({ give: [{ type: 'goto', item: id }] })
 
-/** A question on this item; with null, one that decides no item. */
+/** It asks first if that leaves a motion of which only clauses were put. */
+function begin({ agenda }: State, item: Item): Pick<Action, 'give' | 'ask'> {
+  const [left] = wholesLeft(agenda, itemNow(agenda), item)
+  return {
+    give: [{ type: 'goto', item: item.id }],
+    ...(left && {
+      ask: { title: 'ask.leave', more: 'ask.leaveMore', yes: 'ask.leaveYes', also: nameOf(left) },
+    }),
+  }
+}
+
+/** A side question, which the minutes have under this item, or with null under the one that is under way. */
 const anotherQuestion = (item: number | null): Action => ({
   says: 'do.question',
-  set: toReview({ ...blankTerms(), item }),
+  set: toReview({ ...blankTerms(), item, purpose: 'side' }),
 })
 
-const put = (state: State, item: Item): Partial<Local> => toReview({ ...termsOf(item, state), item: item.id })
+const put = (state: State, item: Item): Partial<Local> => toReview(termsToPut(item, state))
 
 /** Whatever could be put to a count can be declared instead, unless it repeats one. */
 function declaring(state: State, review: Review | null | undefined): Action[] {
@@ -85,34 +108,37 @@ function withDemanded(state: State, actions: Actions): Actions {
 }
 
 /** What can be asked after an item's vote. Only an item that proposes nothing takes further questions as its own. */
-function furtherQuestions(state: State, item: Item | undefined): Action[] {
-  if (item?.kind === 'report' || item?.kind === 'other') return [anotherQuestion(item.id)]
-  if (item?.kind !== 'motion' || item.text === '' || item.outcome?.verdict === 'carried')
-    return [anotherQuestion(null)]
-  const { majority = null, barred = [], class: voters } = termsOf(item, state)
-  const terms = {
-    ...blankTerms(),
-    majority,
-    barred,
-    ...(voters && { class: voters }),
-    item: item.id,
-    text: '',
-  }
-  return [anotherQuestion(null), { says: 'do.putMore', set: toReview(terms) }]
-}
+const furtherQuestion = (item: Item | undefined): Action =>
+  anotherQuestion(item?.kind === 'report' || item?.kind === 'other' ? item.id : null)
 
-function goOn({ agenda }: State, now: Item | undefined): Action {
+function goOn(state: State, now: Item | undefined): Action {
+  const { agenda } = state
   const next = itemAfter(agenda, now)
   if (!next) return { says: 'do.toEnd', set: { isEnding: true } }
-  if (next.id === amendedMotion(now)) return { says: 'do.toMotion', ...begin(next) }
-  return toItem(next)
+  const isAbove = next.id === amendedMotion(now) || (now && next === wholeOf(agenda, now))
+  return isAbove ? { says: 'do.toMotion', ...begin(state, next) } : toItem(state, next)
 }
 
-const toItem = (item: Item): Action => ({
+const toItem = (state: State, item: Item): Action => ({
   says: item.kind === 'amendment' ? 'do.nextAmendment' : 'do.next',
   values: { item: nameOf(item) },
-  ...begin(item),
+  ...begin(state, item),
 })
+
+/** Until its first clause is put, the chair can let a motion's clauses stand alone, or take that back. */
+export function procedureOf({ agenda }: State, item: Item): Action[] {
+  const together = agenda.map((one) => (one.id === item.id ? { ...one, separately: false } : one))
+  const clauses = clausesOf(together, item).filter(({ proposed }) => !proposed)
+  if (item.voted || wholeOf(agenda, item) || clauses.length === 0 || clauses.some(({ voted }) => voted))
+    return []
+  const separately = !item.separately
+  return [
+    {
+      says: separately ? 'do.separately' : 'do.asWhole',
+      give: [{ type: 'item', item: item.id, separately }],
+    },
+  ]
+}
 
 /** Postponing and withdrawing. If the item is under way, the meeting goes on to the next one. */
 function dropping(state: State, item: Item): Action[] {
@@ -141,31 +167,73 @@ export const annulling = (annuls: Required<Action>['annuls'], subject: string): 
   ask: { title: 'poll' in annuls ? 'ask.annul' : 'ask.annulLast', more: 'ask.annulMore', yes: 'do.annul' },
 })
 
-const annullingOn = (item: Item): Action[] => (item.voted ? [annulling({ item: item.id }, nameOf(item))] : [])
+const annullingOn = ({ agenda }: State, item: Item): Action[] =>
+  item.voted && !wholeOf(agenda, item)?.voted ? [annulling({ item: item.id }, nameOf(item))] : []
+
+function putting(state: State, item: Item): Action {
+  const ofMotion = hasClauses(state.agenda, item) ? 'do.putWhole' : 'do.put'
+  return { says: item.kind === 'amendment' ? 'do.putAmendment' : ofMotion, set: put(state, item) }
+}
+
+/** The ways to change a motion's words before its vote. */
+function rewording({ agenda }: State, item: Item): { amend: Action; putPart: Action[] } {
+  const amending = { text: wordingOf(item), mover: '', known: Math.max(...agenda.map(({ id }) => id)) }
+  const hasParts = item.text !== '' && takesSubItems(agenda, item)
+  return {
+    amend: { says: 'do.amend', set: { amending } },
+    putPart: hasParts ? [{ says: 'do.putPart', set: { amending: { ...amending, isPart: true } } }] : [],
+  }
+}
 
 function atItem(state: State, item: Item): Actions {
   const { agenda } = state
-  const { kind, voted, text } = item
-  const [next, drop] = [goOn(state, item), dropping(state, item)]
-  if (voted) return { main: next, links: [...furtherQuestions(state, item), ...annullingOn(item)] }
+  const { kind, voted, text, outcome } = item
+  const [next, drop, vote] = [goOn(state, item), dropping(state, item), putting(state, item)]
+  const hasLost = hasLostToRival(agenda, item)
+  // A choice that nobody has won leaves its rivals open.
+  const isStillOpen = kind === 'motion' && outcome?.verdict === 'undecided' && !hasLost
+  if (voted || hasLost || item.separately)
+    return {
+      main: next,
+      links: [
+        ...(isStillOpen && voted ? [vote] : []),
+        ...procedureOf(state, item),
+        furtherQuestion(item),
+        ...annullingOn(state, item),
+        ...drop,
+      ],
+    }
   // The report puts the vote's check code into the text.
   if (item.vote && !/([0-9a-f]{4}-){7}/.test(text))
     return { main: { says: 'do.report', reports: item }, links: [next, ...drop] }
-  const vote: Action = { says: kind === 'amendment' ? 'do.putAmendment' : 'do.put', set: put(state, item) }
   if (kind === 'report' || kind === 'other')
     return item.draft ? { main: vote, links: [next, ...drop] } : { main: next, beside: vote, links: drop }
-  const known = Math.max(...agenda.map((one) => one.id))
-  const amend: Action = { says: 'do.amend', set: { amending: { text, mover: '', known } } }
   const [amendment] = openAmendments(agenda, item)
+  const main = amendment ? toItem(state, amendment) : vote
+  const declare = declaring(state, vote.set?.review)
+  if (kind !== 'motion') return { main, links: [...declare, anotherQuestion(null), ...drop] }
+  const { amend, putPart } = rewording(state, item)
+  const skip: Action = { ...next, says: 'do.skip' }
   return {
-    main: amendment ? toItem(amendment) : vote,
-    links: [
-      ...declaring(state, vote.set?.review),
-      ...(kind === 'motion' ? [amend] : []),
-      anotherQuestion(null),
-      ...(kind === 'motion' ? [{ ...next, says: 'do.skip' } as const] : []),
-      ...drop,
-    ],
+    main,
+    links: [...procedureOf(state, item), ...declare, amend, anotherQuestion(null), skip, ...putPart, ...drop],
+  }
+}
+
+/** A clause that is cut from a text is named by its first words. */
+const maxPartTitle = 60
+
+function atAmending(item: Item, { text, mover, isPart }: Amending): Action {
+  const [original, words] = [wordingOf(item), text.trim()]
+  if (!isPart)
+    return words === original
+      ? { says: 'wait.change' }
+      : { says: 'do.addAmendment', give: [{ type: 'amend', item: item.id, text, original, mover }] }
+  if (words === '' || words === original || !original.includes(words)) return { says: 'wait.part' }
+  const title = shortened(fold(words), maxPartTitle)
+  return {
+    says: 'do.addClause',
+    give: [{ type: 'item', parent: item.id, kind: 'motion', relation: 'clause', title, text: words }],
   }
 }
 
@@ -180,10 +248,12 @@ function jointActions(state: State, item: Item | undefined): Action[] {
 function withSubItems(state: State, item: Item, actions: Actions): Actions {
   const { main, links } = actions
   const joint = jointActions(state, item)
-  const part = (main.says === 'do.put' || main.says === 'wait.candidate') && nextPartOf(state.agenda, item)
+  const isDue = ['do.put', 'do.putWhole', 'wait.candidate'].includes(main.says)
+  const part = isDue && nextPartOf(state.agenda, item)
   if (!part) return { ...actions, links: [...joint, ...links] }
   const others = links.filter(({ says }) => says !== 'do.skip' && says !== 'do.next')
-  return { main: toItem(part), beside: main.set && main, links: [...joint, ...others] }
+  const beside: Action | undefined = main.set && { ...main, says: 'do.put' }
+  return { main: toItem(state, part), beside, links: [...joint, ...others] }
 }
 
 const nominations = ({ id }: Item, closed: boolean): Pick<Action, 'give'> => ({
@@ -215,9 +285,13 @@ function atNominations(state: State, item: Item, seats: number | null): Actions 
 function atAmended(state: State, item: Item, text: string): Actions {
   const give: Command[] = [{ type: 'item', item: item.id, ...withBase({ text }, item) }]
   const confirm: Action = { says: 'do.confirm', give }
-  return openAmendments(state.agenda, item).length > 0 || !isChair(state)
-    ? { main: confirm, links: [] }
-    : { main: { says: 'do.confirmAndPut', give, set: put(state, item) }, beside: confirm, links: [] }
+  if (openAmendments(state.agenda, item).length > 0 || nextClauseOf(state.agenda, item) || !isChair(state))
+    return { main: confirm, links: [] }
+  return {
+    main: { says: 'do.confirmAndPut', give, set: put(state, withText(item, text)) },
+    beside: confirm,
+    links: [],
+  }
 }
 
 function start(state: State, review: Review): Action {
@@ -300,7 +374,10 @@ function atVote(
 }
 
 function atResult(state: State, result: Result): Actions {
-  const { tie, runOff, runnersUp, repeat, elected, emptySeats, hasDecided } = aftermathOf(state, result)
+  const { tie, runOff, leader, runnersUp, repeat, elected, emptySeats, hasDecided } = aftermathOf(
+    state,
+    result,
+  )
   const annul = result.outcome && !result.annulled ? [annulling({ poll: result.id }, result.question)] : []
   const awaited: Action = { says: tie?.by === 'lot' ? 'wait.lot' : 'wait.tie' }
   if (isTieOpen(state)) return { main: awaited, links: annul }
@@ -315,13 +392,17 @@ function atResult(state: State, result: Result): Actions {
   const again: Action[] = repeat
     ? [count ?? { ...first, says: 'do.repeat', set: toReview(repeat) }, ...annul]
     : []
+  const voted = itemWith(state.agenda, result.item)
+  const isOnNow = result.item === now?.id || ancestorsOf(state.agenda, voted).some((one) => one === now)
   // A side question, or a vote without a result, leaves the item where it was.
-  if (now && (result.item !== now.id || !result.outcome || result.annulled))
+  if (now && (!isOnNow || !result.outcome || result.annulled))
     return {
       main: { says: 'do.backTo', values: { item: nameOf(now) }, set: { isResultClosed: true } },
       links: again,
     }
-  const next = goOn(state, now)
+  const isBeforeWhole = now !== undefined && result.purpose === 'clause' && result.items !== undefined
+  const next = isBeforeWhole ? withSubItems(state, now, atItem(state, now)).main : goOn(state, now)
+  const toRunOff: Action[] = runOff ? [{ says: 'do.runOff', set: toReview(runOff) }] : tie ? [awaited] : []
   const refill: Action[] =
     emptySeats > 0 && now?.kind === 'election' && !tie
       ? [
@@ -356,15 +437,19 @@ function atResult(state: State, result: Result): Actions {
           } as const,
         ]
       : []),
-    ...(runOff ? [{ says: 'do.runOff', set: toReview(runOff) } as const] : tie ? [awaited] : []),
+    ...(leader?.terms
+      ? [{ says: 'do.putLeader', values: { name: leader.name }, set: toReview(leader.terms) } as const]
+      : []),
+    ...(leader ? [] : toRunOff),
     ...(elected.some(({ accepts }) => accepts === false) ? refill : []),
     next,
+    ...(leader ? toRunOff : []),
   ]
   const [main = next, ...later] = due
   const others = [
     ...refill.filter((one) => !due.includes(one)),
     ...again,
-    ...furtherQuestions(state, now),
+    furtherQuestion(now),
     ...jointActions(state, now),
   ]
   return { main, links: [...later.filter((one) => one !== awaited), ...others] }
@@ -375,9 +460,9 @@ function atPicked(state: State, item: Item): Actions {
   const isOff = item.proposed || item.state === 'withdrawn' || item.state === 'postponed'
   const takeUp: Action = { says: 'do.takeUp', give: [{ type: 'item', item: item.id, state: 'planned' }] }
   return {
-    main: { says: 'do.begin', values: { item: nameOf(item) }, ...begin(item) },
+    main: { says: 'do.begin', values: { item: nameOf(item) }, ...begin(state, item) },
     beside: back,
-    links: [...(isOff && !item.voted ? [takeUp] : []), ...dropping(state, item), ...annullingOn(item)],
+    links: [...(isOff && !item.voted ? [takeUp] : []), ...dropping(state, item), ...annullingOn(state, item)],
   }
 }
 
@@ -429,17 +514,12 @@ function forChair(state: State, phase: Phase): Actions {
       return atPicked(state, phase.item)
     case 'nominations':
       return withSubItems(state, phase.item, atNominations(state, phase.item, phase.seats))
-    case 'amending': {
-      const { item, amending } = phase
-      const { text, mover } = amending
-      const amend: Command = { type: 'amend', item: item.id, text, original: item.text, mover }
+    case 'amending':
       return {
-        main:
-          text.trim() === item.text ? { says: 'wait.change' } : { says: 'do.addAmendment', give: [amend] },
+        main: atAmending(phase.item, phase.amending),
         beside: { says: 'do.back', set: { amending: null } },
         links: [],
       }
-    }
     case 'amended':
       return atAmended(state, phase.item, phase.text)
     case 'review':

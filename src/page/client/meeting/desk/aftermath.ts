@@ -1,13 +1,14 @@
-import { repeatOf, runOffOf, termsPut } from '../../../../meeting/voting/repeat.ts'
+import { leadersIn, repeatOf, runOffOf, termsPut } from '../../../../meeting/voting/repeat.ts'
 import type { QuestionResult } from '../../live/assembly/protocol.ts'
 import type { Draft, Result } from '../../live/protocol.ts'
 import { isChair, type State } from '../../live/state.ts'
 import { itemWith } from './order.ts'
-import { withoutMode } from '../../forms/terms/terms.ts'
+import { usualQuestion, withKind, withoutMode } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
-import { verdictOf } from '../../../../meeting/voting/verdict.ts'
+import { lacksTurnout, verdictOf } from '../../../../meeting/voting/verdict.ts'
 import { mayBreakTie } from './who.ts'
+import { shortened } from '../../../../edge/text/shortened.ts'
 
 /** What a result leaves to do. */
 export type Aftermath = {
@@ -15,6 +16,8 @@ export type Aftermath = {
   tie: { by: 'chair' | 'lot'; among: number[] } | null
   runOff: Draft | null
   repeat: Draft | null
+  /** Set if one answer has led a choice of rivals without the majority. `terms` put it to a yes or no, unless it resolves nothing. */
+  leader?: { name: string; terms: Draft | null }
   /** The motion that elects the next in line to the seats that were declined. */
   runnersUp?: Draft & { bloc: string[] }
   /** `accepts` is undefined until the person has been asked. */
@@ -42,13 +45,33 @@ function tieOf(
 /** The form has only people as names. The answer that re-opens the nominations is added at the start. */
 const forForm = (terms: Draft): Draft => ({ ...terms, answers: [...namesOn(terms)] })
 
+function leaderOf({ agenda, limits }: State, { id, outcome }: Result, put: Draft): Pick<Aftermath, 'leader'> {
+  if (put.purpose !== 'choice' || !outcome || outcome.carried || lacksTurnout(outcome)) return {}
+  const [place, level] = leadersIn(outcome, 1)
+  if (place === undefined || level !== undefined) return {}
+  const { items, wordings, ...rest } = put
+  const [name = '', text = ''] = [put.answers[place], wordings?.[place]]
+  if (text === '') return { leader: { name, terms: null } }
+  const rival = itemWith(agenda, items?.[place])
+  const words = rival
+    ? { item: rival.id, question: usualQuestion(rival) }
+    : { text, question: shortened(text, limits.question) }
+  return {
+    leader: {
+      name,
+      terms: { ...withKind(rest, 'motion', undefined), ...words, purpose: 'motion', repeats: id },
+    },
+  }
+}
+
 export function aftermathOf(state: State, result: Result): Aftermath {
   if (!isOfQuestion(result))
     return { tie: null, runOff: null, repeat: null, elected: [], emptySeats: 0, hasDecided: false }
   const { id, question, answers, election, bloc } = result
   const outcome = result.annulled ? null : result.outcome
   const verdict = outcome && verdictOf(result, outcome)
-  const terms = termsPut(result, 5)
+  const { subjects: _, ...asked } = result
+  const terms = termsPut(asked, 5)
   const runOff = outcome && runOffOf(terms, id, outcome)
   const repeat = forForm(repeatOf(terms, id))
   const item = itemWith(state.agenda, result.item)
@@ -73,6 +96,7 @@ export function aftermathOf(state: State, result: Result): Aftermath {
           manner: 'assent',
         },
       }),
+    ...(outcome && leaderOf(state, result, terms)),
     tie: outcome && tieOf(state, result),
     runOff: runOff && { ...forForm(runOff), question: t('usual.runOff', { question }) },
     // Nobody has chosen how a declared election would be counted.

@@ -5,6 +5,8 @@ import { indentOf, type Item } from '../../live/assembly/items.ts'
 import { openBadge } from '../../proceedings/open-badge.tsx'
 import { nameOf } from './order.ts'
 import { t } from '../../forms/terms/texts.ts'
+import { outcomeShown } from '../../proceedings/decisions.ts'
+import { OutcomeBadge, OutcomeWords } from '../../proceedings/outcome.tsx'
 
 /** What has become of an item or, before that, what is special about it. */
 export function Standing({ item }: { item: Item }): JSX.Element | null {
@@ -12,16 +14,11 @@ export function Standing({ item }: { item: Item }): JSX.Element | null {
   const open = openBadge(item)
   if (open) return open
   if (outcome && state !== 'withdrawn' && state !== 'postponed') {
-    const { verdict, names } = outcome
-    if (verdict === 'voted') return <span class="badge plain">{t('verdict.voted')}</span>
-    if (outcome.isAccepted) return <span class="badge">{t('verdict.taken')}</span>
-    const word = t(`verdict.${verdict}`, { n: names.length })
-    const isWon = verdict === 'carried' || names.length > 0
-    return (
-      <span class={isWon ? 'badge' : 'badge no'}>
-        {outcome.isDeclared ? t('verdict.declared', { outcome: word }) : word}
-      </span>
-    )
+    const shown = outcomeShown(item)
+    const elected = outcome.verdict === 'elected' && {
+      outcome: t('verdict.elected', { n: outcome.names.length }),
+    }
+    return <OutcomeBadge item={item} shown={shown && { ...shown, ...elected }} />
   }
   if (proposed && state === 'planned') return <span class="badge no">{t('state.proposed')}</span>
   if (state !== 'planned' && state !== 'now') return <span class="hint">{t(`state.${state}`)}</span>
@@ -61,7 +58,7 @@ export const AgendaColumn = memo(function AgendaColumn({ agenda, picked, onPick 
 type LineProps = { item: Item; indent: string; isPicked: boolean; onPick: (item: number) => void }
 
 const Line = memo(function Line({ item, indent, isPicked, onPick }: LineProps): JSX.Element {
-  const names = item.outcome?.names ?? []
+  const names = outcomeShown(item)?.names ?? []
   return (
     <li class={indent}>
       <button
@@ -71,7 +68,7 @@ const Line = memo(function Line({ item, indent, isPicked, onPick }: LineProps): 
         title={nameOf(item)}
         onClick={() => onPick(item.id)}
       >
-        <bdi>{nameOf(item)}</bdi> <Standing item={item} />
+        <bdi>{nameOf(item)}</bdi> <Standing item={item} /> <OutcomeWords item={item} />
         {names.length > 0 && <small dir="auto">{t.list(names)}</small>}
       </button>
     </li>

@@ -15,6 +15,7 @@ import { Text, Tick } from '../../forms/terms/fields.tsx'
 import { excess } from '../../live/prepared.ts'
 import { maxReason } from '../../../../meeting/parts/agenda/data.ts'
 import { ReportButton } from './report.tsx'
+import { withRivals } from './joint.ts'
 
 export type Change = (changes: Partial<Local>) => void
 
@@ -56,7 +57,7 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
         key={action.declares.item}
         {...{ state, look, isHeld }}
         terms={action.declares}
-        onDeclare={(command) => client.give(command)}
+        onDeclare={(command) => withRivals(command, state).forEach((one) => client.give(one))}
       />
     )
   if (opens)
@@ -71,7 +72,8 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
   const isTooLong = excess(reason, maxReason) > 0
   const perform = (): void => {
     if (annuls) client.give({ type: 'annul', ...annuls, reason })
-    for (const command of give ?? []) client.give(withDrawnOrder(command, state))
+    for (const command of (give ?? []).flatMap((one) => withRivals(one, state)))
+      client.give(withDrawnOrder(command, state))
     if (set) onChange(set)
   }
   return (

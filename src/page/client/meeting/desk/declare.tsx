@@ -11,6 +11,7 @@ import { draftOf, excess } from '../../live/prepared.ts'
 import type { Command, Draft } from '../../live/protocol.ts'
 import { isUnderWay, type State } from '../../live/state.ts'
 import { itemWith } from './order.ts'
+import { Wording } from './heading.tsx'
 
 type DeclareProps = {
   state: State
@@ -60,6 +61,7 @@ export function DeclareButton({ state, terms, look, isHeld, onDeclare }: Declare
           }
           onClose={() => setAsking(false)}
         >
+          {terms.text && terms.text !== terms.question && <Wording item={{ text: terms.text }} />}
           <fieldset>
             <legend>{terms.election ? t('declare.elected', { n: seats }) : t('declare.outcome')}</legend>
             {options.map(({ value, label }) => (

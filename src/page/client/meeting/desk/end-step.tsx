@@ -1,21 +1,26 @@
 import type { JSX } from 'preact'
 import { digestText } from '../../../../meeting/parts/ballot/texts.ts'
 import { CheckCode, OwnCheck } from '../member/closing.tsx'
+import type { Item } from '../../live/assembly/items.ts'
 import type { State } from '../../live/state.ts'
-import { Standing } from './agenda-column.tsx'
 import { Heading, Warning } from './heading.tsx'
-import { leftOpen, nameOf } from './order.ts'
+import { isHalfDecided, leftOpen, nameOf } from './order.ts'
 import { UnsavedWarning } from './unsaved-entries.tsx'
 import { t } from '../../forms/terms/texts.ts'
+import { decisionsShown } from '../../proceedings/decisions.ts'
+import { DecisionList } from '../../proceedings/outcome.tsx'
 
 const fewItems = 8
+
+export const UndecidedWholes = ({ motions }: { motions: readonly Item[] }): JSX.Element | null =>
+  motions.length === 0 ? null : <Warning>{t('end.wholes', { items: t.list(motions.map(nameOf)) })}</Warning>
 
 /** The decisions and what was left open, before and after the chair finishes. */
 export function EndStep({ state }: { state: State }): JSX.Element {
   const { agenda, meeting, seal } = state
   const isOver = meeting?.state !== 'open'
   const open = leftOpen(agenda)
-  const decided = agenda.filter(({ voted }) => voted)
+  const decided = decisionsShown(state).filter(({ item }) => item.voted)
   const items = open.slice(0, fewItems).map(nameOf).join('; ') + (open.length > fewItems ? '; …' : '')
   return (
     <>
@@ -24,18 +29,10 @@ export function EndStep({ state }: { state: State }): JSX.Element {
         title={t(isOver ? 'end.over' : 'end.title')}
       />
       {open.length > 0 && <Warning>{t('end.open', { n: open.length, items })}</Warning>}
+      {!isOver && <UndecidedWholes motions={agenda.filter((item) => isHalfDecided(agenda, item))} />}
       {!isOver && <UnsavedWarning state={state} />}
       {!isOver && <p class="hint">{t('end.more')}</p>}
-      <ul class="desk-rows">
-        {decided.map((item) => (
-          <li key={item.id}>
-            <span dir="auto">
-              {nameOf(item)} <small>{t.list(item.outcome?.names ?? [])}</small>
-            </span>
-            <Standing item={item} />
-          </li>
-        ))}
-      </ul>
+      <DecisionList state={state} look="desk-rows" />
       {isOver && seal && (
         <>
           <CheckCode code={digestText(seal.hash)} />

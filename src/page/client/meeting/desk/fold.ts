@@ -6,7 +6,8 @@ const maxInView = 3
 /** The usual next steps. Any act that is not named here stands under "More". */
 const usualActs: ReadonlySet<Action['says']> = new Set([
   ...(['do.next', 'do.nextAmendment', 'do.toMotion', 'do.toEnd', 'do.back', 'do.backTo'] as const),
-  ...(['do.amend', 'do.confirm', 'do.question', 'do.skip', 'do.putMore', 'do.takeUp'] as const),
+  ...(['do.amend', 'do.confirm', 'do.question', 'do.skip', 'do.takeUp'] as const),
+  ...(['do.separately', 'do.asWhole'] as const),
   ...(['do.reopenNominations', 'do.accept', 'do.runnerUp', 'do.runOff', 'do.refill'] as const),
   ...([
     'do.extend',

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { Changes } from '../../kit/changes.tsx'
-import type { Item } from '../../live/assembly/items.ts'
+import { type Item, textBelow, withText } from '../../live/assembly/items.ts'
 import { Papers } from '../papers.tsx'
 import type { State } from '../../live/state.ts'
 import { termsLine } from '../question/index.ts'
@@ -15,12 +15,14 @@ import { termsOf } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { amendedMotion, ancestorsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import { SubItemList } from '../../proceedings/items.tsx'
+import { titleOf, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { AsMoved, OutcomeWords } from '../../proceedings/outcome.tsx'
 
 type ItemProps = { state: State; item: Item }
 
 /** Which item this is, and the terms of its vote. */
 export function ItemHeading({ state, item }: ItemProps): JSX.Element {
-  const { label, kind, draft, voted, original, proposed, title } = item
+  const { label, kind, draft, voted, original, proposed } = item
   const motion = itemWith(state.agenda, amendedMotion(item))
   const [above] = motion ? [] : ancestorsOf(state.agenda, item)
   const terms = proposedAhead(termsOf(item, state), item, state)
@@ -38,7 +40,7 @@ export function ItemHeading({ state, item }: ItemProps): JSX.Element {
     isToPut && termsLine(terms, state.assembly?.rules),
     isToPut && barred > 0 && t('item.barred', { n: barred }),
   ]
-  return <Heading over={over} title={title} />
+  return <Heading over={over} title={titleOf(item)} />
 }
 
 export function ItemStep({ state, item }: ItemProps): JSX.Element {
@@ -47,13 +49,15 @@ export function ItemStep({ state, item }: ItemProps): JSX.Element {
   return (
     <>
       <ItemHeading state={state} item={item} />
-      <Wording item={item} />
+      <Wording item={textBelow(item)} />
+      <AsMoved item={item} />
       <Papers state={state} item={item.id} />
       {mover !== '' && <p class="hint">{t('item.mover', { name: mover })}</p>}
       {item.seconder && <p class="hint">{t('item.seconder', { name: item.seconder })}</p>}
       {(outcome ?? (item.state !== 'now' && item.state !== 'planned')) && (
         <p dir="auto">
-          <Standing item={item} /> {t.list(outcome?.names ?? [])}
+          <Standing item={item} /> {t.list(outcome?.names ?? [])}{' '}
+          {outcome?.words && <OutcomeWords item={item} />}
         </p>
       )}
       <SubItemList agenda={state.agenda} item={item} />
@@ -106,20 +110,28 @@ const Marked = ({ before, after }: { before: string; after: string }): JSX.Eleme
 
 type AmendingProps = { item: Item; amending: Amending; onChange: Change }
 
-/** The desk takes down an amendment that was moved aloud. */
+/** The desk takes down an amendment that was moved aloud, or the part of a text that is put by itself. */
 export function AmendingStep({ item, amending, onChange }: AmendingProps): JSX.Element {
-  const { text, mover } = amending
+  const { text, mover, isPart } = amending
+  const field = {
+    id: 'amending-text',
+    rows: rowsFor(wordingOf(item)),
+    value: text,
+    onWrite: (typed: string) => onChange({ amending: { ...amending, text: typed } }),
+  }
+  if (isPart)
+    return (
+      <>
+        <Heading over={[nameOf(item)]} title={t('do.putPart')} />
+        <Text {...field} label={t('part.text')} />
+        <p class="hint">{t('part.more')}</p>
+      </>
+    )
   return (
     <>
       <Heading over={[nameOf(item)]} title={t('amending.title')} />
-      <Text
-        id="amending-text"
-        label={t('amending.text')}
-        rows={rowsFor(item.text)}
-        value={text}
-        onWrite={(typed) => onChange({ amending: { ...amending, text: typed } })}
-      />
-      <Marked before={item.text} after={text} />
+      <Text {...field} label={t('amending.text')} />
+      <Marked before={wordingOf(item)} after={text} />
       <Text
         id="amending-mover"
         label={t('amending.mover')}
@@ -136,18 +148,21 @@ type AmendedProps = Extract<Phase, { type: 'amended' }> & { onChange: Change }
 export function AmendedStep({ item, text, toWord, onChange }: AmendedProps): JSX.Element {
   return (
     <>
-      <Heading over={[t('item.label', { label: item.label }), t('amended.over')]} title={item.title} />
+      <Heading
+        over={[t('item.label', { label: item.label }), t('amended.over')]}
+        title={titleOf(withText(item, text))}
+      />
       {toWord && (
         <Warning>
           <p>{t('amended.byHand', { item: nameOf(toWord) })}</p>
           <Wording item={toWord} />
         </Warning>
       )}
-      <Marked before={item.text} after={text} />
+      <Marked before={wordingOf(item)} after={text} />
       <Text
         id="amended-text"
         label={t('amended.text')}
-        rows={rowsFor(item.text)}
+        rows={rowsFor(text)}
         value={text}
         onWrite={(wording) => onChange({ wording })}
       />

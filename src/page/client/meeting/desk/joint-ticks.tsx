@@ -14,7 +14,7 @@ export function JointTicks({ state, terms, onChange }: TicksProps): JSX.Element 
   const { items: chosen } = terms
   const parent = itemWith(state.agenda, terms.item)
   if (!chosen || !parent) return null
-  const joinable = joinableItems(state, parent)
+  const joinable = joinableItems(state, parent, terms.kind)
   const offered = state.agenda.filter((item) => chosen.includes(item.id) || joinable.includes(item))
   function tick(ticked: number, isOn: boolean): void {
     const ids = offered.map(({ id }) => id).filter((id) => (id === ticked ? isOn : chosen?.includes(id)))

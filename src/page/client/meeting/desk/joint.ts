@@ -6,32 +6,68 @@ import { termsOf, withKind } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import { fold } from '../../live/prepared.ts'
-import type { Draft } from '../../live/protocol.ts'
+import type { Command, Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
-import { itemWith, nameOf } from './order.ts'
+import { hasClauses, isSettled, itemWith, nameOf } from './order.ts'
+import {
+  clausesOf,
+  purposeOf,
+  relationOf,
+  wholeOf,
+} from '../../../../meeting/parts/agenda/standing/relations.ts'
+import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { shortened } from '../../../../edge/text/shortened.ts'
+import { maxTitle } from '../../../../meeting/parts/agenda/invitation/items.ts'
 
 function gistOf(item: Item, state: State): string {
   const { majority, mode, hallTotals, barred, class: voters } = termsOf(item, state)
   return JSON.stringify([majority ?? 'ordinary', mode, hallTotals ?? true, barred, voters])
 }
 
+/** Rivals exclude each other, and a clause goes only with others of its motion. */
+function takenTogether(agenda: readonly Item[], open: readonly Item[]): Item[] {
+  const items = open.filter((item) => relationOf(agenda, item) !== 'rival')
+  const wholes = items.map((item) => wholeOf(agenda, item))
+  return items.filter((_, n) => wholes[n] === wholes[0])
+}
+
+/** The rivals under an item, with that item if it proposes something itself. Without rivals, all its motions can become such. */
+function chosenAmong(agenda: readonly Item[], parent: Item, open: readonly Item[]): Item[] {
+  if (wholeOf(agenda, parent)) return []
+  const motions = open.filter((item) => item.kind === 'motion' && item.parent === parent.id)
+  const rivals = motions.filter((item) => relationOf(agenda, item) === 'rival')
+  if (rivals.length === 0) return clausesOf(agenda, parent).some(({ voted }) => voted) ? [] : motions
+  const competes = parent.kind === 'motion' && parent.text !== '' && !parent.voted && !parent.separately
+  return competes && !hasClauses(agenda, parent) ? [parent, ...rivals] : rivals
+}
+
 /** The undecided sub-items that one vote can take: no headings, and only those with the terms of the first. */
-export function joinableItems(state: State, parent: Item): Item[] {
+export function joinableItems(state: State, parent: Item, kind: Draft['kind'] = 'motion'): Item[] {
   const { agenda } = state
-  const isHeading = ({ id, kind }: Item): boolean =>
-    subItemsOf(agenda, id).some((one) => one.kind === kind || kind === 'other')
+  const isHeading = (item: Item): boolean =>
+    subItemsOf(agenda, item.id).some((one) => one.kind === item.kind || item.kind === 'other')
   const open = descendantsOf(agenda, parent.id).filter(
     (item) =>
       canBeJoined(item) &&
-      !item.voted &&
+      !isSettled(agenda, item) &&
       !item.proposed &&
       item.state !== 'withdrawn' &&
       item.state !== 'postponed' &&
       !isHeading(item) &&
       termsOf(item, state).kind === 'motion',
   )
-  const gists = open.map((item) => gistOf(item, state))
-  return open.filter((_, n) => gists[n] === gists[0])
+  const items = kind === 'choice' ? chosenAmong(agenda, parent, open) : takenTogether(agenda, open)
+  const gists = items.map((item) => gistOf(item, state))
+  return items.filter((_, n) => gists[n] === gists[0])
+}
+
+/** A command, after those that make rivals of the sub-items that it chooses among. */
+export function withRivals(command: Command, { agenda }: State): Command[] {
+  if (command.type !== 'newpoll' || command.purpose !== 'choice') return [command]
+  const others = agenda.filter(
+    ({ id, relation }) => command.items?.includes(id) && id !== command.item && relation !== 'rival',
+  )
+  return [...others.map(({ id }): Command => ({ type: 'item', item: id, relation: 'rival' })), command]
 }
 
 /** The terms with these sub-items. In a choice they are the first answers, and those that the chair has added follow. */
@@ -46,13 +82,14 @@ export function withItems({ agenda, limits }: State, given: Draft, ids: number[]
 
 /** Null unless the item has several to take together, or to choose among. */
 export function jointTerms(state: State, parent: Item, kind: 'motion' | 'choice'): Draft | null {
-  const items = joinableItems(state, parent).filter((item) => kind === 'motion' || item.kind === 'motion')
+  const items = joinableItems(state, parent, kind)
   const [first, second] = items
   if (!first || !second) return null
-  const terms = {
+  const terms: Draft = {
     ...termsOf(first, state),
     item: parent.id,
-    question: t(`joint.${kind}`, { title: parent.title }),
+    purpose: kind === 'choice' ? kind : (purposeOf(state.agenda, first) ?? kind),
+    question: t(`joint.${kind}`, { title: shortened(titleOf(parent), maxTitle) }),
   }
   const asked =
     kind === 'choice'

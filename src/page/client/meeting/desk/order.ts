@@ -1,10 +1,13 @@
-import type { Item } from '../../live/assembly/items.ts'
+import { hasLostToRival, isLeftUndecided, type Item } from '../../live/assembly/items.ts'
 import {
   amendedMotion,
   ancestorsOf,
   descendantsOf,
   isAmendment,
 } from '../../../../meeting/parts/agenda/tree.ts'
+import { clausesOf, motionsAbove, wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
+import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import type { Result } from '../../live/protocol.ts'
 
 // In which order an agenda is dealt with.
 
@@ -15,7 +18,7 @@ export const itemNow = (agenda: Agenda): Item | undefined => agenda.find(({ stat
 export const itemWith = (agenda: Agenda, id: number | null | undefined): Item | undefined =>
   agenda.find((item) => item.id === id)
 
-export const nameOf = ({ label, title }: Item): string => `${label} ${title}`.trim()
+export const nameOf = (item: Item): string => `${item.label} ${titleOf(item)}`.trim()
 
 const isDropped = ({ state }: Item): boolean => state === 'withdrawn' || state === 'postponed'
 
@@ -23,35 +26,68 @@ const isDropped = ({ state }: Item): boolean => state === 'withdrawn' || state =
 export const openAmendments = (agenda: Agenda, motion: Item): Item[] =>
   agenda.filter((item) => amendedMotion(item) === motion.id && !item.voted && !isDropped(item))
 
-/** The clauses of a motion, or the offices of an election. They are put in its place. */
-const partsOf = (agenda: Agenda, item: Item): Item[] =>
-  descendantsOf(agenda, item.id).filter((one) => one.kind === item.kind && !one.proposed && !isDropped(one))
+export const isSettled = (agenda: Agenda, item: Item): boolean => item.voted || hasLostToRival(agenda, item)
+
+/** Whether the item's words are put after those of its clauses. */
+export const hasClauses = (agenda: Agenda, item: Item): boolean =>
+  clausesOf(agenda, item).some(({ proposed }) => !proposed)
+
+/** The sub-items that are put in its place: an election's offices, or the motions under one that is only their heading. */
+function partsOf(agenda: Agenda, item: Item): Item[] {
+  const isPutItself =
+    item.kind === 'motion' && !item.separately && (item.text !== '' || hasClauses(agenda, item))
+  const below = isPutItself ? [] : descendantsOf(agenda, item.id)
+  return below.filter((one) => one.kind === item.kind && !one.proposed && !isDropped(one))
+}
 
 const awaitsVote = (agenda: Agenda, item: Item): boolean =>
   (item.kind === 'motion' || item.kind === 'election') &&
-  !item.voted &&
+  !item.separately &&
+  !isSettled(agenda, item) &&
   !partsOf(agenda, item).some(({ voted }) => voted)
 
 /** A heading whose sub-items were all decided from above is dealt with too. */
 function isAhead(agenda: Agenda, item: Item): boolean {
   if (isAmendment(item) || item.isTask || item.state !== 'planned' || item.proposed) return false
+  if (hasLostToRival(agenda, item)) return false
   if (item.parent === null) return true
   const below = descendantsOf(agenda, item.id).filter((one) => !isAmendment(one) && !isDropped(one))
-  return !item.voted && (below.length === 0 || awaitsVote(agenda, item) || below.some(({ voted }) => !voted))
+  const isOpenBelow = below.length === 0 || below.some((one) => !isSettled(agenda, one))
+  return !item.voted && (isOpenBelow || awaitsVote(agenda, item))
 }
 
-export const nextPartOf = (agenda: Agenda, item: Item): Item | undefined =>
-  partsOf(agenda, item).some((one) => isAhead(agenda, one)) ? itemAfter(agenda, item) : undefined
+export const nextClauseOf = (agenda: Agenda, motion: Item): Item | undefined =>
+  clausesOf(agenda, motion).find((clause) => isAhead(agenda, clause))
 
-/** The item that follows `now`. An amendment leads back to its motion, and the last item to those that were skipped. */
+/** The sub-item that comes before this item's own vote, or in its place. */
+export const nextPartOf = (agenda: Agenda, item: Item): Item | undefined =>
+  partsOf(agenda, item).some((one) => isAhead(agenda, one))
+    ? itemAfter(agenda, item)
+    : nextClauseOf(agenda, item)
+
+/** The motions that stay undecided, though clauses of them were put, if the meeting goes from `now` to `next`. */
+export function wholesLeft(agenda: Agenda, now: Item | undefined, next: Item): Item[] {
+  const within = [next, ...ancestorsOf(agenda, next)]
+  return [...(now ? [now] : []), ...ancestorsOf(agenda, now)].filter(
+    (item) => isHalfDecided(agenda, item) && !within.includes(item),
+  )
+}
+
+export const isHalfDecided = (agenda: Agenda, item: Item): boolean =>
+  isLeftUndecided(agenda, item) && hasClauses(agenda, item)
+
+/** The item that follows `now`. An amendment or the last clause leads back to its motion, and the last item to those that were skipped. */
 export function itemAfter(agenda: Agenda, now: Item | undefined): Item | undefined {
   const motion = itemWith(agenda, amendedMotion(now))
   if (motion && !motion.voted && !isDropped(motion)) {
     const other = openAmendments(agenda, motion).find((item) => item !== now)
     return motion.amended ? motion : (other ?? motion)
   }
+  const whole = now && wholeOf(agenda, motion ?? now)
+  if (whole && awaitsVote(agenda, whole) && !isDropped(whole)) return nextClauseOf(agenda, whole) ?? whole
   const above = ancestorsOf(agenda, now)
-  const isToCome = (item: Item): boolean => isAhead(agenda, item) && !above.includes(item)
+  const isToCome = (item: Item): boolean =>
+    isAhead(agenda, item) && !above.includes(item) && !motionsAbove(agenda, item).some((one) => one === now)
   // A sub-item of an amendment's motion may stand before that amendment.
   const from = motion ?? now
   const next = agenda.slice(from ? agenda.indexOf(from) + 1 : 0).find(isToCome)
@@ -59,12 +95,24 @@ export function itemAfter(agenda: Agenda, now: Item | undefined): Item | undefin
   return left.find((item) => awaitsVote(agenda, item)) ?? next ?? agenda.find(isToCome)
 }
 
+/** Where a result leads on to from its item. The agenda hears of it a moment later, so it is worked in here. */
+export function itemAfterResult(agenda: Agenda, { item, items, purpose, outcome }: Result): Item | undefined {
+  const decided = items ?? [item]
+  const verdict = outcome?.carried ? 'carried' : 'rejected'
+  const known = agenda.map((one): Item =>
+    decided.includes(one.id) ? { ...one, voted: true, outcome: { verdict, names: [] } } : one,
+  )
+  const now = itemWith(known, item)
+  return now && items && purpose === 'clause' ? nextClauseOf(known, now) : itemAfter(known, now)
+}
+
 /** The items that were never begun, and those that were there to be decided and were not. */
 export const leftOpen = (agenda: Agenda): Item[] =>
   agenda.filter((item) => {
     const { proposed, voted, outcome } = item
     if (isAmendment(item) || proposed || isDropped(item)) return false
-    if (item.followUp?.status) return false
+    // A clause is left open with its motion.
+    if (item.followUp?.status || wholeOf(agenda, item) || hasLostToRival(agenda, item)) return false
     if (outcome && voted) return outcome.verdict === 'tied' || outcome.verdict === 'undecided'
     const isBegun = descendantsOf(agenda, item.id).some(({ state }) => state === 'now' || state === 'done')
     return awaitsVote(agenda, item) || (!voted && !isBegun && isAhead(agenda, item))

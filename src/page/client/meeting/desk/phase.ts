@@ -5,6 +5,7 @@ import type { Draft, Poll, Result } from '../../live/protocol.ts'
 import { currentResult, isChair, type State } from '../../live/state.ts'
 import { itemAfter, itemNow, itemWith } from './order.ts'
 import { mayBreakTie } from './who.ts'
+import { wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 
 /**
  * A question under review. `asksEach`: whether an unopposed election asks yes or no for each name. `fewAgree`: whether
@@ -19,8 +20,8 @@ export type Review = {
   together?: Together | undefined
 }
 
-/** An amendment that the desk is writing. `known` is the highest item id when it began. */
-export type Amending = { text: string; mover: string; known: number }
+/** An amendment that the desk is writing, or with `isPart` a clause that it cuts from the text. `known` is the highest item id when it began. */
+export type Amending = { text: string; mover: string; known: number; isPart?: true }
 
 /** Where this desk has gone without telling the server. */
 export type Local = {
@@ -74,7 +75,7 @@ export function isTieOpen(state: State): boolean {
 function amendedOf({ agenda, result }: State, item: Item, wording: string | undefined): Phase {
   const carried = carriedAmendments(agenda, item)
   const last = itemWith(carried, result?.item) ?? carried.at(-1)
-  const text = withAmendments(item.text, carried)
+  const text = withAmendments(wordingOf(item), carried)
   const toWord = last && asAmended(text, last) === null ? last : null
   return { type: 'amended', item, text: wording ?? text, toWord }
 }

@@ -26,7 +26,7 @@ export function ResultStep({ state, result, onChange }: ResultProps): JSX.Elemen
       />
       {tie && <Tie state={state} result={result} tie={tie} onChange={onChange} />}
       <div class="desk-result">
-        <Result result={result} />
+        <Result result={result} agenda={state.agenda} />
         {item && elected.length > 0 && <Acceptance state={state} item={item.id} elected={elected} />}
         {item && <WithoutRole state={state} item={item.id} office={result.office} elected={elected} />}
       </div>

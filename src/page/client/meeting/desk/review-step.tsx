@@ -15,8 +15,8 @@ import { TermsForm } from '../../forms/terms/terms-form.tsx'
 import { withMode } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { FewOnPaper } from './hall.tsx'
-import { textToShow } from '../../../../meeting/voting/words.ts'
-import { EditWordsLink, MotionWords, RivalWordings } from './words-fields.tsx'
+import { wordsBelow } from '../../ballot/words.ts'
+import { MotionWords, RivalWordings } from './words-fields.tsx'
 import { withItems } from './joint.ts'
 import { JointTicks } from './joint-ticks.tsx'
 
@@ -109,7 +109,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
           id="review"
           state={state}
           item={item}
-          terms={review.terms}
+          terms={terms.purpose === 'choice' ? { ...review.terms, purpose: 'choice' } : review.terms}
           proposed={proposed}
           isEach={(isUnopposed && review.asksEach) || together !== undefined}
           together={together}
@@ -131,11 +131,10 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
           ) : (
             <>
               <h3 id="review-paper">{t('review.paper')}</h3>
-              <PaperPreview terms={terms} rules={rules} text={textToShow(terms, item).text} />
+              <PaperPreview terms={terms} rules={rules} text={wordsBelow(terms, item).text} />
             </>
           )}
           {terms.election && !terms.repeats && isDrawn(rules) && <p class="hint">{t('review.drawn')}</p>}
-          {!terms.items && <EditWordsLink {...words} />}
         </section>
       </div>
     </>

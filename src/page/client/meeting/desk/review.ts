@@ -5,7 +5,7 @@ import { byLastName } from '../../../../meeting/model/last-name.ts'
 import { type Fault, faultOf, tidy } from '../../live/prepared.ts'
 import type { Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
-import { itemWith, openAmendments } from './order.ts'
+import { hasClauses, itemWith, openAmendments } from './order.ts'
 import type { Review } from './phase.ts'
 import type { Together } from '../../forms/terms/terms.ts'
 import { blankTerms, electionOf, rolesOf, withMode } from '../../forms/terms/terms.ts'
@@ -13,6 +13,7 @@ import { hasFewDevices, proposedNow } from '../../forms/terms/contested.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { proposedText, wordsIn } from '../../../../meeting/voting/words.ts'
 import { withItems } from './joint.ts'
+import { wordsOfWhole } from '../../../../meeting/parts/agenda/standing/wording.ts'
 
 /** A question as it would start now, and what the chair should know first. */
 export type Reviewed = {
@@ -154,19 +155,38 @@ function asBloc(listing: Draft, together: Together, { assembly }: State): Draft 
   return together === 'bloc' ? motion : { ...withMode(motion, 'named'), manner: 'assent' }
 }
 
-/** The terms with the words that they put. A motion is put whole, unless the chair has typed other words. */
-function withWords({ text, ...terms }: Draft, item: Item | undefined, typed: Review['wordings'] = {}): Draft {
-  if (terms.kind === 'motion') return { ...terms, ...wordsIn({ text: text?.trim() ?? proposedText(item) }) }
+/** The words with which an item is put, unless the chair edits those of a motion with clauses. */
+export function usualWords({ agenda }: State, item: Item | undefined): string | undefined {
+  return item && hasClauses(agenda, item) ? wordsOfWhole(agenda, item) : proposedText(item)
+}
+
+/** The terms with the words that they put. A side question has none but its own. */
+function withWords(
+  { text, ...terms }: Draft,
+  usual: string | undefined,
+  typed: Review['wordings'] = {},
+): Draft {
+  if (terms.purpose === 'side') return terms
+  if (terms.kind === 'motion') return { ...terms, ...wordsIn({ text: text?.trim() || usual }) }
   const byAnswer = new Map(Object.entries(typed))
   const wordings = terms.answers.map((answer) => byAnswer.get(answer)?.trim() ?? '')
   return terms.kind === 'choice' && wordings.some(Boolean) ? { ...terms, wordings } : terms
 }
 
+/** The form can turn the button's question into an election or a plain poll, which have no purpose, or into a choice of wordings. */
+function withPurpose({ purpose, ...terms }: Draft): Draft {
+  if (!purpose || terms.kind === 'election' || terms.kind === 'plain') return terms
+  if (terms.wordings) return { ...terms, purpose: 'choice', majority: terms.majority ?? 'ordinary' }
+  return { ...terms, purpose: purpose === 'choice' ? 'motion' : purpose }
+}
+
 export function reviewed(state: State, { terms: given, asksEach, fewAgree, ...review }: Review): Reviewed {
   const item = itemWith(state.agenda, given.item)
-  const tidied = given.items
-    ? withItems(state, tidy(given), given.items)
-    : withWords(tidy(given), item, review.wordings)
+  const tidied = withPurpose(
+    given.items
+      ? withItems(state, tidy(given), given.items)
+      : withWords(tidy(given), usualWords(state, item), review.wordings),
+  )
   const isFirst = tidied.election !== undefined && !tidied.repeats
   const listed = isFirst && item && item.candidates.length > 0 ? item : null
   const names = listed ? namesIn(listed) : tidied.answers

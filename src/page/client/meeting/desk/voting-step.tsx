@@ -12,7 +12,7 @@ import { missingNow } from './missing.ts'
 import { itemWith } from './order.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { AtBooth, HallCount } from './hall.tsx'
-import { textToShow } from '../../../../meeting/voting/words.ts'
+import { wordsBelow } from '../../ballot/words.ts'
 
 type VoteProps = { state: State; poll: Poll }
 
@@ -22,7 +22,7 @@ const shortText = 200
 /** A vote under way: the count, and beside it the user's own ballot. */
 export function VotingStep({ state, poll }: VoteProps): JSX.Element {
   const item = itemWith(state.agenda, poll.item)
-  const words = textToShow(poll, item)
+  const words = wordsBelow(poll, item)
   const isShort = words.text.length <= shortText
   return (
     <>

@@ -9,6 +9,7 @@ import type { Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { Warning } from './heading.tsx'
 import type { Review } from './phase.ts'
+import { hasClauses } from './order.ts'
 
 /** `terms` are those that would be put now. */
 type WordsProps = {
@@ -25,45 +26,29 @@ const lengthFault = (terms: Draft): string | null =>
 const isReworded = ({ state, item, terms }: WordsProps): boolean =>
   item !== undefined && terms.question !== fold(termsOf(item, state).question)
 
-/** A chair who rewords the question may mean only a part, and so gets the field unasked. */
-const isEditing = (props: WordsProps): boolean => isReworded(props) || props.review.terms.text !== undefined
-
-/** It stands below the ballot: a phone has no room for another row above that. */
-export function EditWordsLink(props: WordsProps): JSX.Element | null {
-  const { item, review, terms, onChange } = props
-  if (item?.kind !== 'motion' || terms.text === undefined || isEditing(props)) return null
-  const edit = (): void => {
-    onChange({ ...review, terms: { ...review.terms, text: item.text } })
-    requestAnimationFrame(() => document.getElementById('review-words')?.focus())
-  }
-  return (
-    <button type="button" class="link" onClick={edit}>
-      {t('words.change')}
-    </button>
-  )
-}
-
+/** The chair confirms the words of a motion with clauses. Rewording any other question does not change what it puts. */
 export function MotionWords(props: WordsProps): JSX.Element | null {
-  const { item, review, terms, onChange } = props
-  if (item?.kind !== 'motion' || terms.text === undefined || !isEditing(props)) return null
+  const { state, item, review, terms, onChange } = props
+  if (item?.kind !== 'motion' || terms.text === undefined) return null
+  if (!hasClauses(state.agenda, item))
+    return isReworded(props) && terms.text === item.text && !terms.repeats ? (
+      <Warning>{t('words.whole')}</Warning>
+    ) : null
   return (
-    <>
-      <Text
-        id="review-words"
-        label={t('words.text')}
-        rows={3}
-        value={review.terms.text ?? item.text}
-        fault={lengthFault(terms)}
-        onWrite={(text) => onChange({ ...review, terms: { ...review.terms, text } })}
-      />
-      {isReworded(props) && terms.text === item.text && <Warning>{t('words.whole')}</Warning>}
-    </>
+    <Text
+      id="review-words"
+      label={t('words.text')}
+      rows={3}
+      value={review.terms.text ?? terms.text}
+      fault={lengthFault(terms)}
+      onWrite={(text) => onChange({ ...review, terms: { ...review.terms, text } })}
+    />
   )
 }
 
 /** What each answer of a choice would resolve. */
 export function RivalWordings({ item, review, terms, onChange }: WordsProps): JSX.Element | null {
-  if (terms.kind !== 'choice' || terms.answers.length === 0) return null
+  if (terms.kind !== 'choice' || terms.purpose === 'side' || terms.answers.length === 0) return null
   const typed = new Map(Object.entries(review.wordings ?? {}))
   return (
     <details open={item?.kind === 'motion' || typed.size > 0 || undefined}>

@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { indentOf, type Item } from '../../live/assembly/items.ts'
+import { indentOf, type Item, textBelow } from '../../live/assembly/items.ts'
 import { Papers } from '../papers.tsx'
 import type { State } from '../../live/state.ts'
 import { Link, MainButton, Title, wordingOf } from '../../ballot/step.tsx'
@@ -10,6 +10,7 @@ import { ItemLine, takesAmendments } from '../../proceedings/items.tsx'
 import type { Open } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
+import { AsMoved } from '../../proceedings/outcome.tsx'
 
 /** `instead` takes the place of the main button. */
 type AgendaProps = { state: State; open: Open; instead: ComponentChildren }
@@ -53,19 +54,19 @@ export function Agenda({ state, open, instead }: AgendaProps): JSX.Element {
 function Entry({ item, state, open }: { item: Item; state: State; open: Open }): JSX.Element {
   const [isOpen, unfold] = useState(false)
   const { id, text, mover, kind } = item
-  if (text === '' && mover === '' && kind !== 'election') return <ItemLine item={item} />
+  const line = <ItemLine agenda={state.agenda} item={item} />
+  if (text === '' && mover === '' && kind !== 'election' && !takesAmendments(item, state)) return line
   return (
     <details onToggle={({ currentTarget }) => unfold(currentTarget.open)}>
-      <summary>
-        <ItemLine item={item} />
-      </summary>
+      <summary>{line}</summary>
       {isOpen && (
         <div class="step">
-          {text !== '' && (
+          {textBelow(item).text !== '' && (
             <p class="step-text" dir="auto">
               {wordingOf(item)}
             </p>
           )}
+          <AsMoved item={item} />
           {mover !== '' && <p class="hint">{t('item.mover', { name: mover })}</p>}
           {item.seconder && <p class="hint">{t('item.seconder', { name: item.seconder })}</p>}
           {kind === 'election' && <Candidates item={item} state={state} />}

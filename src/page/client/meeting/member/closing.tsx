@@ -12,13 +12,15 @@ import * as hooks from '../../live/hooks.ts'
 import { useKept } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
 import { Alarm, Link, Title } from '../../ballot/step.tsx'
-import { ItemList } from '../../proceedings/items.tsx'
+import { decisionsShown } from '../../proceedings/decisions.ts'
+import { DecisionList } from '../../proceedings/outcome.tsx'
 import { t } from '../../proceedings/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
+import { s } from './sheet-texts.ts'
 
 /** The last screen: what was decided, the check code, and the way to the minutes. */
 export function Closing({ state }: { state: State }): JSX.Element {
-  const { agenda, seal, meeting } = state
+  const { seal, meeting } = state
   // A finished meeting lets nobody in, so after a reload the page has only what the browser has kept.
   const [kept, keep] = useKept('checkCode', '')
   const given = seal && meeting?.state !== 'open' ? digestText(seal.hash) : ''
@@ -26,12 +28,11 @@ export function Closing({ state }: { state: State }): JSX.Element {
     if (given !== '') keep(given)
   }, [given])
   const code = given || (state.wasIn ? '' : kept)
-  const decided = agenda.filter(({ voted }) => voted)
   return (
     <section class="step">
-      <Title>{t('end.title')}</Title>
-      {decided.length > 0 && <h3>{t('end.decisions')}</h3>}
-      <ItemList items={decided} />
+      <Title>{s('end.title')}</Title>
+      {decisionsShown(state).length > 0 && <h3>{t('end.decisions')}</h3>}
+      <DecisionList state={state} />
       {code !== '' && <CheckCode code={code} />}
       {seal && given !== '' && <OwnCheck state={state} seal={seal} />}
       <Footer class="step-foot">
@@ -42,10 +43,10 @@ export function Closing({ state }: { state: State }): JSX.Element {
             target="_blank"
             rel="noopener"
           >
-            {t('end.check')}
+            {s('end.check')}
           </a>
           <a class="link" href={recordAddress} target="_blank" rel="noopener">
-            {t('transcript')}
+            {s('transcript')}
           </a>
         </p>
         <a class="big" href={minutesAddress} target="_blank" rel="noopener">
@@ -72,11 +73,11 @@ export function CheckCode({ code }: { code: string }): JSX.Element {
       <p class="step-text check-code">
         <code>{code}</code>
         <button type="button" class="slim" onClick={() => void copy()}>
-          {t('end.copy')}
+          {s('end.copy')}
         </button>
       </p>
       <p class="hint" role="status">
-        {t(copied ?? 'end.codeMore')}
+        {s(copied ?? 'end.codeMore')}
       </p>
     </>
   )
@@ -108,11 +109,11 @@ export function OwnCheck({ state, seal }: { state: State; seal: Seal }): JSX.Ele
     return () => (isCurrent = false)
   }, [of])
   const found = attempt === 0 ? 'unknown' : known?.of === of ? known.found.type : 'busy'
-  if (found === 'other') return <Alarm text={t('computed.other')} />
+  if (found === 'other') return <Alarm text={s('computed.other')} />
   return (
     <p class="hint">
-      {t(`computed.${found}`)}{' '}
-      {found === 'unknown' && <Link onPress={() => setAttempt(attempt + 1)}>{t('computed.again')}</Link>}
+      {s(`computed.${found}`)}{' '}
+      {found === 'unknown' && <Link onPress={() => setAttempt(attempt + 1)}>{s('computed.again')}</Link>}
     </p>
   )
 }

@@ -20,6 +20,7 @@ import { canGiveProxy, Proxies } from './proxies.tsx'
 import { canMove, motionDeadline } from './motions.ts'
 import { s } from './sheet-texts.ts'
 import { fits, LimitedArea, LimitedInput } from '../../kit/limited.tsx'
+import { wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 
 type FormProps = { state: State; onClose: () => void }
 
@@ -141,7 +142,7 @@ function ProposalForm(props: FormProps): JSX.Element {
 
 function AmendmentForm({ item, ...props }: FormProps & { item: Item }): JSX.Element {
   const [draft, keep] = useKept<{ original: string; text: string } | null>(`amendment.${item.id}`, null)
-  const original = item.text
+  const original = wordingOf(item)
   // Another amendment may have been carried since the draft was begun.
   const text = !draft
     ? original

@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect } from 'preact/hooks'
-import type { Item } from '../../live/assembly/items.ts'
+import { type Item, textBelow } from '../../live/assembly/items.ts'
 import type { Floor } from '../../live/assembly/floor.ts'
 import { currentResult, useKept } from '../../live/hooks.ts'
 import { Papers } from '../papers.tsx'
@@ -11,8 +11,7 @@ import { Link, MainButton, Title, wordingOf } from '../../ballot/step.tsx'
 import { Before } from './before.tsx'
 import { CandidacyLinks, candidacyOf, Candidates, takesNames } from './candidates.tsx'
 import { DemandLinks } from './demand.tsx'
-import { declaredWording } from '../../ballot/verdict.ts'
-import { Closing } from './closing.tsx'
+import { Closing } from './afterwards.tsx'
 import { CallLink } from './details.tsx'
 import { HandButton, hasFloor, requestsIn, Speaking } from './floor.tsx'
 import { ItemLine, nameOf, SubItemList, takesAmendments } from '../../proceedings/items.tsx'
@@ -23,6 +22,8 @@ import { t } from '../../proceedings/texts.ts'
 import { TimeLeft } from '../../proceedings/time-left.tsx'
 import { Footer } from '../../ballot/footer.tsx'
 import { amendedMotion, ancestorsOf } from '../../../../meeting/parts/agenda/tree.ts'
+import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { AsMoved } from '../../proceedings/outcome.tsx'
 
 type NowProps = { state: State; open: Open }
 
@@ -51,7 +52,7 @@ export function Now({ state, open }: NowProps): JSX.Element {
 }
 
 const Wording = ({ item }: { item: Item | undefined }): JSX.Element | null =>
-  item && item.text !== '' ? (
+  item && textBelow(item).text !== '' ? (
     <p class="step-text" dir="auto">
       {wordingOf(item)}
     </p>
@@ -118,18 +119,19 @@ function Foot({ state, open, links, button }: FootProps): JSX.Element {
 type DecidedProps = NowProps & { result: Ended; item: Item | undefined; onClose: () => void }
 
 function Decided({ state, open, result, item, onClose }: DecidedProps): JSX.Element {
-  const label = state.agenda.find(({ id }) => id === result.item)?.label ?? ''
+  const voted = state.agenda.find(({ id }) => id === result.item)
+  const { label = '', kind, original } = voted ?? {}
+  const isAmended = kind === 'motion' && original !== undefined
+  const [above] = result.items ? [] : ancestorsOf(state.agenda, voted)
   return (
     <section class="step">
-      <p class="step-over">{label === '' ? t('result') : t('result.of', { label })}</p>
+      <p class="step-over" dir="auto">
+        {above && kind !== 'amendment' && `${nameOf(above)} · `}
+        {label === '' ? t('result') : t(isAmended ? 'result.ofAmended' : 'result.of', { label })}
+      </p>
       <Title>{result.question}</Title>
-      <Result result={result} />
+      <Result result={result} agenda={state.agenda} />
       <DemandLinks state={state} shown={result.id} />
-      {declaredWording(result) && (
-        <p class="step-text" dir="auto">
-          {declaredWording(result)}
-        </p>
-      )}
       <Foot state={state} open={open} links={item && <Link onPress={onClose}>{t('result.back')}</Link>} />
     </section>
   )
@@ -146,7 +148,7 @@ function Debate({ state, open, item }: NowProps & { item: Item | undefined }): J
   const of = agenda.filter(({ parent, label }) => parent === null && label !== '').length
   const place = (one: Item): string =>
     motion && motion !== one
-      ? t('item.amends', { label: one.label, title: motion.title })
+      ? t('item.amends', { label: one.label, title: titleOf(motion) })
       : above
         ? `${nameOf(above)} · ${one.label}`
         : t('item.place', { label: one.label, of })
@@ -155,14 +157,15 @@ function Debate({ state, open, item }: NowProps & { item: Item | undefined }): J
       <p class="step-over">
         <span dir="auto">{item && place(item)}</span> {assembly && <QuorumBadge assembly={assembly} />}
       </p>
-      <Title>{item?.title ?? t('open.title')}</Title>
+      <Title>{item ? titleOf(item) : t('open.title')}</Title>
       {!item && next && <p dir="auto">{t('open.next', { item: nameOf(next) })}</p>}
       {!item && <p class="hint">{t('open.more')}</p>}
       <Wording item={item} />
+      {item && <AsMoved item={item} />}
       <Papers state={state} item={item?.id ?? null} />
       {item && item.mover !== '' && <p class="hint">{t('item.mover', { name: item.mover })}</p>}
       {item?.seconder && <p class="hint">{t('item.seconder', { name: item.seconder })}</p>}
-      {item?.outcome && <ItemLine item={item} />}
+      {item?.outcome && <ItemLine agenda={agenda} item={item} />}
       <DemandLinks state={state} />
       {item?.kind === 'election' && (
         <>
@@ -175,7 +178,7 @@ function Debate({ state, open, item }: NowProps & { item: Item | undefined }): J
       {amendments.map((one) => (
         <details key={one.id} class="amendment">
           <summary>
-            <ItemLine item={one} />
+            <ItemLine agenda={agenda} item={one} />
           </summary>
           <Wording item={one} />
           {one.mover !== '' && <p class="hint">{t('item.mover', { name: one.mover })}</p>}

@@ -8,7 +8,6 @@ import type { State } from '../../live/state.ts'
 import { usePart } from '../use-part.ts'
 import { Ballot } from '../../ballot/ballot.tsx'
 import { MainButton } from '../../ballot/step.tsx'
-import { Agenda } from './agenda.tsx'
 import { FloorAnnouncer, FloorBar, hasFloor } from './floor.tsx'
 import { focusBallot, useFront, useIsToVote } from './front.ts'
 import { arrivingMs } from '../../../../meeting/parts/details/data.ts'
@@ -47,7 +46,10 @@ export function MemberPage({
   const [wanted, setTab] = useState<Tab>('now')
   const [asked, open] = useState<Sheet | null>(takeLinkedSheet)
   const isAhead = meeting?.state === 'pending' && (state.details.begins ?? 0) - wallNow() > arrivingMs
-  const { part: forms } = usePart('forms', asked !== null || isAhead || wanted === 'people')
+  const { part: forms } = usePart(
+    'forms',
+    asked !== null || isAhead || wanted === 'agenda' || wanted === 'people',
+  )
   const sheet = forms && asked
   const tabs: Tab[] = isWide ? ['now', 'agenda', 'people'] : ['now', 'agenda', 'talk', 'people']
   if (hasHallDuty(state)) tabs.push('hall')
@@ -127,9 +129,10 @@ export function MemberPage({
             )}
           </div>
           <div {...panel('agenda')}>
-            {tab === 'agenda' && (
+            {tab === 'agenda' && !forms && <Awaited />}
+            {tab === 'agenda' && forms && (
               <Contained>
-                <Agenda state={state} open={open} instead={backToVote} />
+                <forms.Agenda state={state} open={open} instead={backToVote} />
               </Contained>
             )}
           </div>

@@ -9,6 +9,7 @@ import type { Open } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
 import { HelpLink } from '../../kit/help.tsx'
+import { s } from './sheet-texts.ts'
 
 type PeopleProps = {
   state: State
@@ -31,20 +32,20 @@ export function People({ state, open, settings, instead, children }: PeopleProps
         {canGiveProxy(state) && <Link onPress={() => open({ type: 'proxy' })}>{t('proxy.title')}</Link>}
         {meeting?.state !== 'pending' && (
           <a class="link" href={recordAddress} target="_blank" rel="noopener">
-            {t('transcript')}
+            {s('transcript')}
           </a>
         )}
         <HelpLink to="member/taking-part" />
       </p>
       <div class="settings">{settings}</div>
       <LegalLinks />
-      <h3>{t('people.here')}</h3>
+      <h3>{s('people.here')}</h3>
       {assembly && <Quorum assembly={assembly} />}
       {offices.length > 0 && (
-        <ul class="entries" aria-label={t('people.roles')}>
+        <ul class="entries" aria-label={s('people.roles')}>
           {offices.map(({ name, role }, index) => (
             <li key={index} class="spread">
-              <bdi>{name}</bdi> <span class="badge plain">{t(`role.${role}`)}</span>
+              <bdi>{name}</bdi> <span class="badge plain">{s(`role.${role}`)}</span>
             </li>
           ))}
         </ul>

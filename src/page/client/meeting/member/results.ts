@@ -5,7 +5,8 @@ import type { Item } from '../../live/assembly/items.ts'
 import type { Result } from '../../live/protocol.ts'
 import { declaredOutcome } from '../../../../meeting/voting/declaration.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
-import { putsOtherWords } from '../../../../meeting/voting/words.ts'
+import { lacksTurnout } from '../../../../meeting/voting/verdict.ts'
+import { rivalsOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { carriesPlace } from '../../../../meeting/parts/agenda/joint-words.ts'
 
 export const plain = (text: string): string => text.replace(/\p{Bidi_Control}/gu, '')
@@ -85,7 +86,8 @@ function isTold(shown: Result, texts: readonly string[]): boolean {
 
 /** Whether what the agenda says of an item follows from the results. Where the page has missed a vote, it cannot tell. */
 function isOutcomeOf(
-  { id, outcome, text: itemText }: Item,
+  { id, outcome }: Item,
+  hasRivals: boolean,
   results: readonly Result[],
   texts: readonly string[],
 ): boolean {
@@ -96,13 +98,14 @@ function isOutcomeOf(
     )
   if (outcome.verdict === 'elected') return outcome.names.map(plain).every(isElected)
   const isAnnulled = ({ number }: Result): boolean => texts.includes(`Question ${number} is annulled`)
-  const own = results.filter(
-    (one) => (one.item === id || one.items?.includes(id)) && one.outcome && !isAnnulled(one),
-  )
-  // Unless a vote names the item's text, any of its questions may be the one that put it.
-  const onWhole = own.findLast(
-    (one) => one.item !== id || (one.wordings ?? (itemText !== '' && one.text === itemText)),
-  )
+  const isOnItem = ({ purpose, item, items }: Result): boolean =>
+    purpose ? purpose !== 'side' && (items ?? [item]).includes(id) : [item, ...(items ?? [])].includes(id)
+  const own = results.filter((one) => isOnItem(one) && one.outcome && !isAnnulled(one))
+  const hasQuorum = ({ census, outcome: counted }: Result): boolean =>
+    census?.quorate !== false && !(counted && lacksTurnout(counted))
+  // Of questions without a purpose, any may be the one that put the item.
+  const isKnown = own.length > 0 && own.every(({ purpose }) => purpose)
+  const stands = isKnown ? own.findLast(hasQuorum) : undefined
   const seen = new Set(results.map(({ number }) => number))
   const isMissed = (text: string): boolean => {
     const number = Number(
@@ -110,32 +113,24 @@ function isOutcomeOf(
         text,
       )?.[1],
     )
-    return number > (onWhole?.number ?? 0) && !seen.has(number)
+    return number > (stands?.number ?? 0) && !seen.has(number)
   }
   if (texts.some(isMissed)) return true
-  if (own.length === 0) return outcome.verdict === 'annulled'
-  const place = onWhole?.items?.indexOf(id) ?? -1
-  if (onWhole?.kind && onWhole.outcome && place !== -1) {
-    const carried =
-      onWhole.kind === 'choice' ? carriesPlace({ ...onWhole.outcome, kind: 'choice' }, place) : null
-    const isJoint =
-      carried === null
-        ? followsFrom(outcome, onWhole)
-        : outcome.verdict === (carried ? 'carried' : 'rejected')
-    // An item without a text may have been put again by its title.
-    return isJoint || own.slice(own.indexOf(onWhole) + 1).some((one) => followsFrom(outcome, one))
-  }
-  const possible = own.filter((one) => !putsOtherWords(one, itemText))
-  if (outcome.verdict === 'voted') return !onWhole && (own.length > 1 || possible.length === 0)
-  const lastOfEach = new Map(possible.map((one) => [one.question, one]))
-  return (onWhole ? [onWhole] : [...lastOfEach.values()]).some((one) => followsFrom(outcome, one))
+  if (own.length === 0) return outcome.verdict === 'annulled' || outcome.verdict === 'undecided'
+  if (outcome.verdict === 'voted') return !isKnown || hasRivals
+  return (stands ? [stands] : own).some((one) => followsFrom(outcome, id, one))
 }
 
-function followsFrom(outcome: Required<Item>['outcome'], last: Result): boolean {
+function followsFrom(outcome: Required<Item>['outcome'], id: number, last: Result): boolean {
   if (!last.outcome) return false
   const { carried, winner, election } = last.outcome
   // The page may have missed how a tie was decided, and whoever declines an election holds no seat.
   if (carried === null || election || last.bloc) return true
+  if (lacksTurnout(last.outcome) && outcome.verdict === 'undecided') return true
+  const place = last.items?.indexOf(id) ?? -1
+  const isChosen =
+    last.kind === 'choice' && place !== -1 ? carriesPlace({ carried, winner, kind: 'choice' }, place) : null
+  if (isChosen !== null) return outcome.verdict === (isChosen ? 'carried' : 'rejected')
   if (last.outcome.declared?.result === 'disposed') return outcome.verdict === 'disposed'
   if (last.kind === 'motion') return outcome.verdict === (carried ? 'carried' : 'rejected')
   return winner === null ? outcome.verdict === 'undecided' : outcome.names.join() === last.answers[winner]
@@ -148,4 +143,4 @@ export const areTold = (
   texts: readonly string[],
 ): boolean =>
   results.every((result) => isTold(result, texts)) &&
-  agenda.every((item) => isOutcomeOf(item, results, texts))
+  agenda.every((item) => isOutcomeOf(item, rivalsOf(agenda, item).length > 0, results, texts))

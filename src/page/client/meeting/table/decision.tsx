@@ -1,10 +1,11 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { answersOf, termsLine } from '../../ballot/terms.ts'
+import { answersOf } from '../../ballot/terms.ts'
+import { termsLine } from '../../ballot/terms-line.ts'
 import { Text } from '../../forms/terms/fields.tsx'
-import { rolesOf, termsOf } from '../../forms/terms/terms.ts'
+import { rolesOf, termsOf, termsToPut } from '../../forms/terms/terms.ts'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
-import type { Item } from '../../live/assembly/items.ts'
+import { hasLostToRival, type Item } from '../../live/assembly/items.ts'
 import { excess, tidy } from '../../live/prepared.ts'
 import type { Command, Draft } from '../../live/protocol.ts'
 import { DeclareButton } from '../desk/declare.tsx'
@@ -15,15 +16,17 @@ import { moverCommands, type TypedMovers } from './movers.ts'
 import { sumOf } from '../../live/results.ts'
 import type { State } from '../../live/state.ts'
 import { GiveButton } from '../desk/buttons.tsx'
-import { openAmendments } from '../desk/order.ts'
+import { hasClauses, nextClauseOf, openAmendments } from '../desk/order.ts'
 import { countIn } from '../hall/duties.ts'
 import type { HandsRecorder } from './show-of-hands.ts'
 import { t } from './texts.ts'
-import { proposedText, wordsIn } from '../../../../meeting/voting/words.ts'
-import { FurtherDecision, TakeTogether, tickedTerms } from './sub-items.tsx'
+import { areWordsTooLong, maxWords, wordsIn } from '../../../../meeting/voting/words.ts'
+import { FurtherDecision, TakeTogether, tickedTerms, ToClauses } from './sub-items.tsx'
+import { usualWords } from '../desk/review.ts'
 
-/** What has been typed for an item's next decision. */
-export type TypedDecision = TypedMovers & Readonly<{ items?: number[]; question?: string }>
+/** What has been typed for an item's next decision. `whole` has a motion's words, and those that they were edited from. */
+export type TypedDecision = TypedMovers &
+  Readonly<{ items?: number[]; question?: string; whole?: { text: string; base: string } }>
 
 /** Whether an item takes more than a show of hands on a motion. */
 export function needsDesk(item: Item, state: State): boolean {
@@ -41,21 +44,23 @@ export function needsDesk(item: Item, state: State): boolean {
 }
 
 /** A motion that has its words is put as it stands. */
-const isWorded = ({ kind, text, draft }: Item): boolean =>
-  ((kind === 'motion' || kind === 'amendment') && text !== '') || Boolean(draft?.['question'])
+const isWorded = (item: Item, state: State): boolean =>
+  usualWords(state, item) !== undefined || Boolean(item.draft?.['question'])
 
 function questionOn(item: Item, typed: TypedDecision, state: State): Draft {
   const joint = tickedTerms(state, item, typed.items)
   if (joint) return { ...joint, roles: rolesOf(tidy(joint)), manner: 'hands' }
-  const { text = proposedText(item), ...terms } = termsOf(item, state)
+  const words = usualWords(state, item)
+  const { text = words, ...terms } = termsToPut(item, state)
+  // An edit is outdated once another clause is decided.
+  const edited = typed.whole?.base === words ? typed.whole?.text : undefined
   const usual = item.kind === 'motion' ? item.title : ''
   return {
     ...terms,
-    question: isWorded(item) ? terms.question : (typed.question ?? usual),
+    question: isWorded(item, state) ? terms.question : (typed.question ?? usual),
     roles: rolesOf(tidy(terms)),
     manner: 'hands',
-    item: item.id,
-    ...wordsIn({ text }),
+    ...wordsIn({ text: edited ?? text }),
   }
 }
 
@@ -67,7 +72,7 @@ type DecisionProps = {
   recorder: HandsRecorder
   isBesideVote: boolean
   onType: (typed: TypedDecision) => void
-  onAdded: (item: Item) => void
+  onUnfold: (item: Item) => void
 }
 
 export function Decision({
@@ -77,7 +82,7 @@ export function Decision({
   recorder,
   isBesideVote,
   onType,
-  onAdded,
+  onUnfold,
 }: DecisionProps): JSX.Element {
   const { assembly, limits } = state
   const poll = isBesideVote ? null : state.poll
@@ -88,7 +93,8 @@ export function Decision({
   const votes = countIn(state)?.size ?? (assembly ? assembly.present + assembly.represented : 0)
   const isTooLong = excess(question, limits.question) > 0
   const isBusy = recorder.isBusy || (poll !== null && poll.id === state.result?.id)
-  const isOff = question === '' || isTooLong || isBusy || isBesideVote || state.phase.type !== 'in'
+  const isUnfit = question === '' || isTooLong || terms.text?.trim() === '' || areWordsTooLong(terms)
+  const isOff = isUnfit || isBusy || isBesideVote || state.phase.type !== 'in'
   const isWaiting = poll !== null && !isBusy
 
   async function record(
@@ -120,12 +126,24 @@ export function Decision({
     <TakeTogether {...{ state, item, terms }} onChange={(items) => onType({ ...typed, items })} />
   )
 
-  if (item.voted && !poll && !terms.items)
+  const toClauses = !terms.items && <ToClauses state={state} item={item} onNext={onUnfold} />
+  const isClauseAhead = !poll && !terms.items && nextClauseOf(state.agenda, item) !== undefined
+
+  if (item.separately && !poll && !terms.items)
+    return (
+      <div class="table-decision">
+        {demands}
+        {toClauses}
+        {together}
+      </div>
+    )
+  if ((item.voted || hasLostToRival(state.agenda, item)) && !poll && !terms.items)
     return (
       <div class="table-decision">
         {demands}
         <FurtherDecision
-          {...{ state, item, onAdded }}
+          {...{ state, item }}
+          onAdded={onUnfold}
           words={typed.question ?? ''}
           onWrite={(words) => onType({ question: words })}
         />
@@ -136,12 +154,22 @@ export function Decision({
   return (
     <div class="table-decision" aria-busy={isBusy && state.phase.type === 'in'}>
       {demands}
+      {toClauses}
       {together}
       {isWaiting ? (
         <p role="status" dir="auto">
           <b>{question}</b> {t('waiting', { n: votes })}
         </p>
-      ) : terms.items ? null : isWorded(item) ? (
+      ) : terms.items ? null : hasClauses(state.agenda, item) ? (
+        <Text
+          id="table-words"
+          label={ofDesk('words.text')}
+          rows={3}
+          value={terms.text ?? ''}
+          fault={areWordsTooLong(terms) ? ofDesk('fault.long', { max: maxWords }) : null}
+          onWrite={(text) => onType({ ...typed, whole: { text, base: usualWords(state, item) ?? '' } })}
+        />
+      ) : isWorded(item, state) ? (
         Boolean(item.draft?.['question']) && <p dir="auto">{question}</p>
       ) : (
         <Text
@@ -164,7 +192,7 @@ export function Decision({
         <div class="row">
           <button
             type="button"
-            class="main"
+            class={isClauseAhead ? '' : 'main'}
             aria-disabled={isOff}
             // The next item's button may be in the same place by the second click of a double click.
             onClick={({ detail }) => !isOff && detail < 2 && void record(allInFavour, true)}

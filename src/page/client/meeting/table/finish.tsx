@@ -6,10 +6,11 @@ import { AskDialog } from '../../kit/dialog.tsx'
 import { useNow, useTools } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
 import { unsavedNotes } from '../desk/note-sender.tsx'
-import { leftOpen, nameOf } from '../desk/order.ts'
+import { isHalfDecided, leftOpen, nameOf } from '../desk/order.ts'
 import { UnsavedWarning } from '../desk/unsaved-entries.tsx'
 import type { TypedDecision } from './decision.tsx'
 import { t } from './texts.ts'
+import { UndecidedWholes } from '../desk/end-step.tsx'
 
 /** `onState` is null unless the minutes would say that no invitation is on record. */
 type FinishProps = {
@@ -54,6 +55,7 @@ export function AskToFinish({ state, typed, onClose, onState }: FinishProps): JS
         </div>
       )}
       <UnsavedWarning state={state} />
+      <UndecidedWholes motions={agenda.filter((item) => isHalfDecided(agenda, item))} />
       {undecided.length > 0 && (
         <p class="fault" dir="auto">
           {t('finish.undecided', { items: t.list(undecided.map(nameOf)) })}

@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
-import type { MinutesPoll } from '../../../../meeting/minutes/facts.ts'
+import type { MinutesFacts } from '../../../../meeting/minutes/facts.ts'
 import { Text } from '../../forms/terms/fields.tsx'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import type { Item } from '../../live/assembly/items.ts'
@@ -10,6 +10,14 @@ import { annulling } from '../desk/actions.ts'
 import { Standing } from '../desk/agenda-column.tsx'
 import { ActionButton } from '../desk/buttons.tsx'
 import { t } from './texts.ts'
+import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { motionVerdict } from '../../ballot/verdict.ts'
+import { t as ofVotes } from '../../ballot/texts.ts'
+import { t as ofMembers } from '../../proceedings/texts.ts'
+import { OutcomeWords } from '../../proceedings/outcome.tsx'
+import { proposedRelation, RelationField } from '../../forms/prepare/sub-item-form.tsx'
+import type { Relation } from '../../../../meeting/parts/agenda/data.ts'
+import { itemWith } from '../desk/order.ts'
 
 type RowProps = {
   item: Item
@@ -21,18 +29,15 @@ type RowProps = {
 }
 
 export function ItemRow({ item, indent, isOpen, onOpen, onFocus, children }: RowProps): JSX.Element {
-  const { label, title, outcome, approves, state, proposed } = item
+  const { label, outcome, state, proposed } = item
+  const title = titleOf(item)
   const isNotable = outcome !== undefined || proposed || state === 'withdrawn' || state === 'postponed'
   return (
     <li class={indent}>
       <h2>
         <button type="button" aria-expanded={isOpen} onClick={onOpen}>
           <bdi>{label === '' ? title : `${label}${label.includes('.') ? '' : '.'} ${title}`}</bdi>{' '}
-          {approves && outcome?.verdict === 'carried' ? (
-            <span class="badge">{t('approved')}</span>
-          ) : (
-            isNotable && <Standing item={item} />
-          )}
+          {isNotable && <Standing item={item} />} {!isOpen && <OutcomeWords item={item} />}
         </button>
       </h2>
       {isOpen && (
@@ -44,24 +49,29 @@ export function ItemRow({ item, indent, isOpen, onOpen, onFocus, children }: Row
   )
 }
 
-type DecidedProps = { state: State; item: Item; polls: readonly MinutesPoll[] }
+type DecidedProps = { state: State; item: Item; facts: MinutesFacts | undefined }
 
 /** The motions that were decided under an item, as the draft minutes have them. */
-export function Decided({ state, item, polls }: DecidedProps): JSX.Element {
+export function Decided({ state, item, facts }: DecidedProps): JSX.Element {
+  const replaced = facts?.standings?.votes.flatMap(({ poll, replacedBy }) => (replacedBy ? [poll] : []))
+  const polls = facts?.polls.filter(({ id }) => !replaced?.includes(id)) ?? []
   const own = polls.filter((poll) => (poll.item ?? poll.standing?.during) === item.id && !poll.annulled)
   return (
     <>
       {item.outcome?.verdict === 'elected' && <b dir="auto">{t.list(item.outcome.names)}</b>}
-      {own.map(({ id, question, decision }) => {
+      {own.map(({ id, question, decision, item: on }) => {
         if (decision?.kind !== 'motion' || !decision.outcome) return null
         const { carried, yes, no, assent, declared } = decision.outcome
-        const verdict = carried === null ? 'tied' : carried ? 'carried' : 'rejected'
-        const word = ofDesk(`verdict.${declared?.result === 'disposed' ? 'disposed' : verdict}`)
+        const vote = { ...decision, question, ...(on !== null && { item: on }) }
+        const word =
+          carried === null
+            ? ofVotes('verdict.tied')
+            : motionVerdict(vote, decision.outcome, state.agenda).word
         return (
           <p key={id} class="row">
-            <bdi>{question}</bdi>
+            <bdi>{decision.text || question}</bdi>
             <b>
-              {declared ? ofDesk('verdict.declared', { outcome: word }) : word}{' '}
+              {declared ? ofMembers('outcome.declared', { outcome: word }) : word}{' '}
               {!assent && !declared && `${yes}–${no}`}
             </b>
             <ActionButton
@@ -83,6 +93,13 @@ export function AddItem({ state, parent = null, onAdded }: AddProps): JSX.Elemen
   const says = parent === null ? t('addItem') : ofDesk('do.addSubItem')
   const id = `table-title-${parent}`
   const [title, write] = useState<string | null>(null)
+  const above = itemWith(state.agenda, parent)
+  const [chosen, choose] = useState<Relation | null>(null)
+  // Any other sub-item is a topic, whose decision is typed when it comes up.
+  const motion =
+    above && proposedRelation(above) === 'clause'
+      ? ({ kind: 'motion', relation: chosen ?? 'clause' } as const)
+      : null
   const send = useSend(state, () => {
     write(null)
     onAdded()
@@ -99,10 +116,13 @@ export function AddItem({ state, parent = null, onAdded }: AddProps): JSX.Elemen
       class="table-decision"
       onSubmit={(event) => {
         event.preventDefault()
-        send?.({ type: 'item', title, parent })
+        send?.({ type: 'item', title, parent, ...motion })
       }}
     >
       <Text id={id} label={t('newItem')} value={title} onWrite={write} />
+      {motion && (
+        <RelationField agenda={state.agenda} item={{ id: 0, parent, ...motion }} onChange={choose} />
+      )}
       <div class="row">
         <button aria-disabled={!send}>{says}</button>
         <button type="button" onClick={() => write(null)}>

@@ -11,6 +11,9 @@ import type { State } from '../../live/state.ts'
 import { JointTicks } from '../desk/joint-ticks.tsx'
 import { joinableItems, jointTerms, withItems } from '../desk/joint.ts'
 import { t } from './texts.ts'
+import { procedureOf } from '../desk/actions.ts'
+import { ActionButton } from '../desk/buttons.tsx'
+import { hasClauses, nameOf, nextPartOf } from '../desk/order.ts'
 
 /** The terms of one vote on those of the ticked sub-items that are still open; null if there are none. */
 export function tickedTerms(state: State, item: Item, ticked: readonly number[] = []): Draft | null {
@@ -46,6 +49,25 @@ export function TakeTogether({ state, item, terms, onChange }: TogetherProps): J
   )
 }
 
+type ClausesProps = { state: State; item: Item; onNext: (item: Item) => void }
+
+/** Leads to a motion's next clause, and lets the chair choose whether its clauses stand alone. */
+export function ToClauses({ state, item, onNext }: ClausesProps): JSX.Element | null {
+  const next = (item.separately || hasClauses(state.agenda, item)) && nextPartOf(state.agenda, item)
+  const [procedure] = procedureOf(state, item)
+  if (state.poll || (!next && !procedure)) return null
+  return (
+    <div class="row">
+      {next && (
+        <button type="button" class="main" onClick={({ detail }) => detail < 2 && onNext(next)}>
+          {ofDesk('do.next', { item: nameOf(next) })}
+        </button>
+      )}
+      {procedure && <ActionButton action={procedure} state={state} onChange={() => undefined} look="link" />}
+    </div>
+  )
+}
+
 type FurtherProps = {
   state: State
   item: Item
@@ -75,7 +97,14 @@ export function FurtherDecision({ state, item, words, onWrite, onAdded }: Furthe
         event.preventDefault()
         if (title === '' || !send) return
         setLastKnown(Math.max(...agenda.map(({ id }) => id)))
-        send({ type: 'item', kind: 'motion', parent, title, text: isLong ? words : '' })
+        send({
+          type: 'item',
+          kind: 'motion',
+          parent,
+          relation: 'independent',
+          title,
+          text: isLong ? words : '',
+        })
       }}
     >
       <Text id="table-question" label={t('further')} value={words} onWrite={onWrite} />

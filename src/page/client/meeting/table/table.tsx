@@ -2,20 +2,20 @@ import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { minutesAddress } from '../../live/addresses.ts'
-import { indentOf, type Item, takesSubItems } from '../../live/assembly/items.ts'
+import { indentOf, type Item, takesSubItems, textBelow } from '../../live/assembly/items.ts'
 import { useKept, useTools } from '../../live/hooks.ts'
 import { fold } from '../../live/prepared.ts'
 import { isUnderWay, type State } from '../../live/state.ts'
 import { opening } from '../desk/actions.ts'
 import { aftermathOf } from '../desk/aftermath.ts'
 import { ActionButton } from '../desk/buttons.tsx'
-import { EndStep } from '../desk/end-step.tsx'
+import { EndStep, UndecidedWholes } from '../desk/end-step.tsx'
 import { AskAboutAdvance, Refusals, Unconfirmed } from '../../forms/prepare/refusals.tsx'
 import { Door } from '../desk/head.tsx'
 import { Wording } from '../desk/heading.tsx'
 import { FollowUps } from '../desk/follow-ups.tsx'
 import { Notes } from '../desk/notes.tsx'
-import { itemAfter, itemNow, itemWith } from '../desk/order.ts'
+import { isHalfDecided, itemAfterResult, itemNow, itemWith } from '../desk/order.ts'
 import { isTieOpen } from '../desk/phase.ts'
 import { Tie } from '../desk/result-step.tsx'
 import { ConvenedPanel, useConvening } from '../prepare/convened-panel.tsx'
@@ -31,6 +31,8 @@ import { useShowOfHands } from './show-of-hands.ts'
 import { t } from './texts.ts'
 import { HelpLink } from '../../kit/help.tsx'
 import { NoChair } from '../desk/no-chair.tsx'
+import { AsMoved } from '../../proceedings/outcome.tsx'
+import { ancestorsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import './table.css'
 
 type TableProps = { state: State; connection: ComponentChildren; onDesk: (item: number | null) => void }
@@ -179,18 +181,19 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
     if (fold(question) === result.question) onType({ ...typed, [decided.id]: {} })
     // The next item would end the time to demand a count.
     if (result.declared) return
-    // The agenda hears of a result a moment later.
-    const known = agenda.map((item) =>
-      item.id === result.item || result.items?.includes(item.id) ? { ...item, voted: true } : item,
-    )
+    const leadsOn =
+      result.outcome.carried || (result.purpose === 'clause' && result.outcome.carried === false)
     // Somebody who is writing is not moved.
     if (
-      result.outcome.carried &&
+      leadsOn &&
       decided === shown &&
       !document.activeElement?.matches('textarea, .follow-ups input, .table-add input')
     )
-      unfold(itemAfter(known, itemWith(known, decided.id)))
+      unfold(itemAfterResult(agenda, { ...result, item: decided.id }))
   }, [result?.id, poll?.id])
+
+  const isLeft = (motion: Item, at: Item): boolean =>
+    at === shown && isHalfDecided(agenda, motion) && ![at, ...ancestorsOf(agenda, at)].includes(motion)
 
   function decisionOn(item: Item): JSX.Element {
     const tie = result && isTieOpen(state) && aftermathOf(state, result).tie
@@ -208,7 +211,7 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
         {...{ state, item, recorder }}
         isBesideVote={poll !== null && !isVoting}
         typed={typed[item.id] ?? {}}
-        onAdded={unfold}
+        onUnfold={unfold}
         onType={(next) => onType({ ...typed, [item.id]: next })}
       />
     )
@@ -227,7 +230,9 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
             onFocus={(target) => isTextField(target) && pick(item.id)}
             onOpen={() => (recorder.isBusy && isConnected) || unfold(item)}
           >
-            <Wording item={item} />
+            {isOpen && <UndecidedWholes motions={agenda.filter((one) => isLeft(one, item))} />}
+            <Wording item={textBelow(item)} />
+            <AsMoved item={item} />
             <Papers state={state} item={item.id} />
             <div onInput={() => isOpen && !written.includes(item.id) && keepWritten([...written, item.id])}>
               <Notes
@@ -237,7 +242,7 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
                 {...(beside && item === shown && { fieldId: 'vote-notes' })}
               />
             </div>
-            <Decided state={state} item={item} polls={draft?.facts.polls ?? []} />
+            <Decided state={state} item={item} facts={draft?.facts} />
             {isOpen && isUnfolded(item) && decisionOn(item)}
             <FollowUps state={state} item={item}>
               {takesSubItems(agenda, item) && <AddItem state={state} parent={item.id} onAdded={ignore} />}

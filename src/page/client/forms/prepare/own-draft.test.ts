@@ -1,0 +1,34 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
+import { termsOf } from '../terms/terms.ts'
+import { ownDraft } from './own-draft.ts'
+
+const voters = { name: 'Plot holders', members: [1, 2] }
+const above = { majority: 'statutes', mode: 'secret', barred: [3], class: voters }
+const motion = {
+  id: 1,
+  kind: 'motion',
+  parent: null,
+  title: 'Pond',
+  text: '',
+  draft: { question: '', ...above },
+}
+const clause = { ...motion, id: 2, parent: 1, title: 'Digging' }
+const state = { agenda: [motion, clause], assembly: { rules: usualRules }, details: {} }
+
+function storedTerms(item, changes = {}) {
+  const draft = ownDraft({ ...termsOf(item, state), ...changes }, item, state)
+  return Object.fromEntries(Object.entries(draft).filter(([field]) => field in above))
+}
+
+test('a draft stores no term that its item inherits, or that is the default', () => {
+  assert.deepEqual(storedTerms(clause), {})
+  assert.deepEqual(storedTerms({ ...motion, draft: null }), {})
+  assert.deepEqual(storedTerms(motion), above)
+})
+
+test('a draft lifts an inherited term by naming the default', () => {
+  const lifted = storedTerms(clause, { majority: null, mode: 'named', barred: [], class: undefined })
+  assert.deepEqual(lifted, { majority: 'ordinary', mode: 'named', barred: [], class: null })
+})

@@ -1,0 +1,63 @@
+// What has become of the items, by their outcomes.
+
+import { outcomeWord } from '../../../meeting/documents/decision/outcome-word.ts'
+import { wholeOf } from '../../../meeting/parts/agenda/standing/relations.ts'
+import {
+  headingsOf,
+  titleOf,
+  withHeadings,
+  wordingOf,
+} from '../../../meeting/parts/agenda/standing/wording.ts'
+import { isProposal } from '../../../meeting/voting/words.ts'
+import { outcomeTexts, t as ofVotes } from '../ballot/texts.ts'
+import { putAs } from '../ballot/words.ts'
+import { hasLostToRival, isLeftUndecided, type Item } from '../live/assembly/items.ts'
+import type { State } from '../live/state.ts'
+import { t } from './texts.ts'
+
+export type ShownOutcome = Readonly<{
+  /** Such as "Resolved". */
+  outcome: string
+  /** The words that it is about. They are empty for an election, and if nothing stands. */
+  words: string
+  /** Who was elected, or what was chosen. */
+  names: readonly string[]
+  /** Whether it is in force. A clause never is by itself. */
+  isAdopted: boolean
+}>
+
+/** Null for an item that has had no vote. */
+export function outcomeShown(item: Item): ShownOutcome | null {
+  if (!item.outcome) return null
+  const { verdict, names, words: ownWords, isAccepted, how, whole } = item.outcome
+  const words = ownWords ?? (isProposal(item) ? wordingOf(item) : item.title)
+  const bare = (outcome: string): ShownOutcome => ({ outcome, words: '', names, isAdopted: names.length > 0 })
+  if (verdict === 'voted' || verdict === 'elected' || (verdict === 'chosen' && !ownWords))
+    return bare(t(`outcome.${verdict}`))
+  if (verdict === 'undecided' || verdict === 'annulled') return bare(outcomeTexts(verdict))
+  if (verdict === 'tied') return { ...bare(ofVotes('verdict.tied')), words }
+  const found = isAccepted ? 'accepted' : verdict === 'chosen' ? 'carried' : verdict
+  return {
+    outcome: outcomeWord({ verdict: found, on: putAs(item, words), how }, outcomeTexts),
+    words,
+    names: [],
+    isAdopted: (found === 'carried' || found === 'accepted') && !whole,
+  }
+}
+
+/** `name` has the item's number and its headings. */
+export type ShownDecision = ShownOutcome & Readonly<{ item: Item; name: string }>
+
+/** The decisions of the closing screen. Amendments and clauses are only steps towards one, and a resolved rival ends the others. */
+export function decisionsShown({ agenda }: Pick<State, 'agenda'>): ShownDecision[] {
+  return agenda.flatMap((item) => {
+    const { kind, label, voted, outcome } = item
+    if (kind === 'amendment' || (outcome && voted ? outcome.whole : wholeOf(agenda, item))) return []
+    if (outcome?.verdict !== 'rejected' && hasLostToRival(agenda, item)) return []
+    const name = `${label} ${withHeadings(headingsOf(agenda, item), titleOf(item))}`
+    if (isLeftUndecided(agenda, item))
+      return { item, name, outcome: outcomeTexts('undecided'), words: '', names: [], isAdopted: false }
+    const shown = voted && outcomeShown(item)
+    return shown ? { item, name, ...shown } : []
+  })
+}

@@ -1,0 +1,159 @@
+import assert from 'node:assert/strict'
+import { suite, test } from 'node:test'
+import { noChromium, openPage, picture, servePages, visit } from '../../../support/browser.ts'
+import { atDesk, castAll, confirm, goOn, mainButton, pollOf } from '../../../support/desk-page.ts'
+import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
+import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
+import { secretRules } from '../../../support/secret-vote.ts'
+
+const motion = (title: string, text: string, level = 2) => ({ title, text, kind: 'motion', level })
+const shown = (page, text: string | RegExp) =>
+  page.getByText(text, { exact: true }).filter({ visible: true }).first()
+
+async function pressInMore(chair, name: string): Promise<void> {
+  await scrollAndPress(chair.getByText('More actions'))
+  await scrollAndPress(button(chair, name))
+}
+
+suite('a motion, its clauses and its rivals on the pages', { skip: noChromium }, async () => {
+  const served = await servePages(() => ['-rate', '0'])
+
+  /** A meeting at its first item, with a phone and the big screen. */
+  async function meetingOn(t, items: object[]) {
+    const { browser, plenum } = served
+    const desk = await atDesk(t, served, [
+      { type: 'rules', rules: secretRules },
+      { type: 'items', items },
+      { type: 'open' },
+      { type: 'goto', item: 1 },
+    ])
+    const { meeting, members, chair } = desk
+    const phone = await visit(t, browser, plenum, meeting, 6, { viewport: smallPhone })
+    const hall = `/meeting/${meeting.id}/${meeting.key(0)}/hall`
+    const screen = await openPage(t, browser, plenum, hall, { viewport: laptop })
+    async function count(question: RegExp, votes: number[]): Promise<void> {
+      await castAll(members, question, votes)
+      await goOn(chair, 'End and count')
+      await confirm(chair, 'End and count')
+    }
+    async function assertShown(name: string, ...texts: (string | RegExp)[]): Promise<void> {
+      for (const [where, page] of Object.entries({ phone, screen, desk: chair })) {
+        await assertInSight(...texts.map((text) => shown(page, text)))
+        await picture(page, `purposes-${name}-${where}`)
+      }
+    }
+    async function assertNowhere(text: RegExp): Promise<void> {
+      for (const page of [phone, screen, chair])
+        assert.deepEqual(
+          await page
+            .locator('main, .desk-agenda, .afterwards')
+            .getByText(text)
+            .filter({ visible: true })
+            .allInnerTexts(),
+          [],
+        )
+    }
+    return { ...desk, phone, count, assertShown, assertNowhere }
+  }
+
+  test('two clauses are carried and the whole fails: nothing is resolved', async (t) => {
+    const [dig, loan] = ['A pond is dug.', 'The society borrows £20,000.']
+    const items = [motion('Pond', '', 1), motion('Digging', dig), motion('Loan', loan), { title: 'Hens' }]
+    const { chair, count, assertShown, assertNowhere } = await meetingOn(t, items)
+    await assertInSight(button(chair, 'Decide each separately'))
+    await lookAt(chair, 'purposes-pond-start')
+    await goOn(chair, 'Next: 1.1 Digging', 'Put to the vote', 'Start the vote')
+    await count(/^Digging$/, [0, 0, 0, 0, 1])
+    await assertShown('clause', 'Clause agreed', dig)
+    await goOn(chair, 'Next: 1.2 Loan', 'Put to the vote', 'Start the vote')
+    await count(/^Loan$/, [0, 0, 0, 1, 1])
+    await goOn(chair, 'Back to the motion')
+
+    await mainButton(chair, 'Put the whole motion').waitFor()
+    await press(button(chair, '2 Hens'))
+    await goOn(chair, 'Begin: 2 Hens')
+    await assertInSight(chair.getByText('Leave this motion undecided?'))
+    await confirm(chair, 'Back')
+    await press(button(chair, 'Back'))
+
+    await goOn(chair, 'Put the whole motion')
+    assert.equal(await chair.getByLabel('Words that are resolved').inputValue(), `${dig}\n${loan}`)
+    await lookAt(chair, 'purposes-pond-whole')
+    await goOn(chair, 'Start the vote')
+    await count(/^Pond$/, [0, 1, 1, 1, 1])
+    await assertShown('pond', 'Rejected', /^A pond is dug.\sThe society borrows/)
+    await goOn(chair, 'Next: 2 Hens', 'Next: the end of the meeting', 'Finish the meeting')
+    await assertShown(
+      'pond-end',
+      'The meeting is finished',
+      'Rejected',
+      /^A pond is dug.\sThe society borrows/,
+    )
+    await assertNowhere(/^(Resolved|Carried)/)
+  })
+
+  test('a rival that only leads is not resolved, and gets a yes or a no', async (t) => {
+    const rivals = [
+      motion('Sell', 'The hut is sold.'),
+      motion('Mend', 'It is mended.'),
+      motion('Rebuild', 'It is rebuilt.'),
+    ]
+    const desk = await meetingOn(t, [{ title: 'The hut' }, ...rivals, { title: 'Hens' }])
+    const { chair, count, assertShown, assertNowhere } = desk
+    await pressInMore(chair, 'Choose among the sub-items')
+    assert.match(await chair.getByLabel('Majority').innerText(), /^Simple majority/)
+    await goOn(chair, 'Start the vote')
+    await count(/which proposal/, [0, 0, 1, 2, 3])
+    await assertShown('hut', 'No answer has the majority')
+    await assertNowhere(/^(Resolved|Carried|Chosen)/)
+    await goOn(chair, 'Yes or no on 1.1 Sell', 'Start the vote')
+    await count(/^Sell$/, [0, 0, 0, 1, 1])
+    await assertShown('hut-leader', 'Resolved', 'The hut is sold.')
+    await goOn(chair, 'Next: 2 Hens', 'Next: the end of the meeting')
+    assert.equal(await chair.getByText('left open').count(), 0)
+    await goOn(chair, 'Finish the meeting')
+    await assertShown(
+      'hut-end',
+      'The meeting is finished',
+      '1.1 The hut: Sell',
+      'Resolved',
+      'The hut is sold.',
+    )
+  })
+
+  test('a motion without a text is amended from its title, which then gives way', async (t) => {
+    const rent = (pounds: number) => `That the annual rent be raised from £40 to £${pounds}.`
+    const { chair, phone, count, assertShown, assertNowhere } = await meetingOn(t, [motion(rent(50), '', 1)])
+    await press(button(chair, 'Add an amendment'))
+    const text = chair.getByLabel('Change the motion’s text')
+    assert.equal(await text.inputValue(), rent(50))
+    await text.fill(rent(45))
+    await goOn(chair, 'Add the amendment', /^Next: amendment/, 'Vote on the amendment', 'Start the vote')
+    await count(/^Amendment/, [0, 0, 0, 0, 1])
+    await assertShown('amendment', 'Carried', rent(45))
+    await goOn(chair, 'Back to the motion', 'Confirm and put to the vote', 'Start the vote')
+    await assertInSight(phone.getByRole('heading', { name: rent(45) }))
+    await count(/£45\.$/, [0, 0, 0, 0, 1])
+    await assertShown('rent', 'Resolved', rent(45))
+    await assertInSight(shown(phone, 'Item 1, as amended'))
+    await goOn(chair, 'Next: the end of the meeting', 'Finish the meeting')
+    await assertShown('rent-end', 'The meeting is finished', 'Resolved', `1 ${rent(45)}`)
+    await assertNowhere(/raised from £40 to £50/)
+  })
+
+  test('a part of a text becomes a clause, and is missing from the whole once it fails', async (t) => {
+    const [money, train] = ['200 euros are set aside.', 'All go by train.']
+    const { chair, member, count, assertShown } = await meetingOn(t, [
+      motion('Travel', `${money} ${train}`, 1),
+    ])
+    await pressInMore(chair, 'Put only a part')
+    await chair.getByLabel('Delete all but the part').fill(train)
+    await lookAt(chair, 'purposes-part')
+    await goOn(chair, 'Add it as a clause', /^Next: 1.1/, 'Put to the vote', 'Start the vote')
+    await count(/train/, [0, 1, 1, 1, 1])
+    await assertShown('struck', 'Clause struck out', train)
+    await goOn(chair, 'Back to the motion', 'Put the whole motion', 'Start the vote')
+    const { purpose, text } = await pollOf(member, /^Travel$/)
+    assert.deepEqual([purpose, text], ['motion', money])
+  })
+})

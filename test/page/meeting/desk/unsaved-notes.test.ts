@@ -94,6 +94,31 @@ suite('what the secretary types while the chair goes on', { skip: noChromium }, 
     await stored(id, 1, `${begun}${rest} No.`)
   })
 
+  test('notes that go on after a pause do not reach the chat, when a vote has brought up the desk', async (t) => {
+    const { id, chair, page } = await openTable(t)
+    await page.keyboard.type('The roof leaks.')
+    await give(chair, { type: 'newpoll', kind: 'motion', minutes: 5, question: 'Is the fee 40?', item: 2 })
+    await page.locator('.desk-page.at-voting').waitFor()
+    await page.locator('.composer textarea').waitFor({ state: 'attached' })
+    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))))
+    await page.keyboard.type('Bo is in arrears.')
+    assert.equal(await page.locator('.composer textarea').inputValue(), '')
+    await stored(id, 1, 'The roof leaks.')
+  })
+
+  test('the rest of a decision does not go into the next notes, when the chair records another', async (t) => {
+    const { chair, page } = await openTable(t)
+    await press(page.getByRole('textbox', { name: 'Decision' }))
+    await page.keyboard.type('We spend 4')
+    const poll = await putInHall(chair, 'Repair it.', { item: 1 })
+    await give(chair, { type: 'papercount', poll, totals: { papers: 2, tally: [2, 0, 0], blank: 0 } })
+    await give(chair, { type: 'confirmcount', poll, version: 1 })
+    await page.getByRole('button', { name: /^1\. Roof (Carried|Resolved)/ }).waitFor()
+    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))))
+    await page.keyboard.type(',500.')
+    assert.equal(await notesField(page).inputValue(), '')
+  })
+
   test('a secretary who is offline at the finish sees their notes, also once the meeting is closed', async (t) => {
     const id = await club.schedule(ada)
     const chair = await club.join(id, ada)

@@ -113,7 +113,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
     hasNotes && isChair(state) && !state.details.convened && ['between', 'end'].includes(phase.type)
   const notes = <Notes state={state} item={itemWith(agenda, local.picked) ?? itemNow(agenda)} />
   return (
-    <div class={`desk-page at-${phase.type}`}>
+    <div class={`desk-page at-${phase.type}`} tabIndex={-1}>
       <Head
         state={state}
         assembly={isPreparing ? null : assembly}

@@ -33,7 +33,12 @@ export function DeskOrTable(props: Common & { state: State }): JSX.Element {
   const wasAtTable = useRef(false)
   // Somebody who is writing is not moved.
   const isAtTable = wantsTable && (mayUseTable || (wasAtTable.current && isWriting))
+  const hasLeftTable = wasAtTable.current && !isAtTable
   wasAtTable.current = isAtTable
+  // Otherwise the chat would take the cursor, and send the next sentence of the notes to all members.
+  useLayoutEffect(() => {
+    if (hasLeftTable) document.querySelector<HTMLElement>('.desk-page')?.focus({ preventScroll: true })
+  }, [isAtTable])
   const toTable = (): void => {
     setFormLinked(false)
     bringItem(null)

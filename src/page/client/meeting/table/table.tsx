@@ -178,7 +178,9 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
     const decided = itemWith(agenda, result?.item) ?? shown
     if (!isNew || !result?.outcome || !decided) return
     const { question = result.question } = typed[decided.id] ?? {}
-    if (fold(question) === result.question) onType({ ...typed, [decided.id]: {} })
+    // Other words were being typed here, and their next letters must not go into the notes of another item.
+    if (fold(question) !== result.question) return
+    onType({ ...typed, [decided.id]: {} })
     // The next item would end the time to demand a count.
     if (result.declared) return
     const leadsOn =

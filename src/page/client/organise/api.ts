@@ -37,7 +37,8 @@ const bytesPerMs = 10
 
 /**
  * The ids of changes that have not succeeded, by what they ask for. One may have been made although its answer was lost,
- * so another try has the same id. A form that is edited, saved or left gets a new one.
+ * so another try has the same id. A form that is edited or left gets a new one. So does each after any change has succeeded:
+ * the same request can then mean something new, such as sending a link that has been replaced.
  */
 const changeIds = new Map<string, string>()
 addEventListener('hashchange', () => changeIds.clear())
@@ -76,7 +77,9 @@ export async function send(
     throw new Refused('unreachable')
   }
   if (response.ok && answer !== null) {
-    changeIds.delete(asked)
+    // A page renews its pass by itself, and that changes nothing.
+    if (address.endsWith('/pass')) changeIds.delete(asked)
+    else if (method !== 'GET') changeIds.clear()
     return answer
   }
   const { code, text, error = code, message = text, values } = (answer ?? {}) as RefusalData

@@ -739,6 +739,8 @@ CREATE TABLE plenum.sent_plan (
   voters jsonb NOT NULL,
   last_entry bigint NOT NULL,
   is_difference boolean NOT NULL DEFAULT false,
+  is_links_only boolean NOT NULL DEFAULT false,
+  kept_at timestamp with time zone,
   PRIMARY KEY (id),
   CHECK (since = ANY (ARRAY['invitation'::text, 'source'::text]))
 );

@@ -5,7 +5,13 @@ import type { ForeignTables } from '../db/rights.ts'
 import { meetingLockSpace } from './preparation/meeting-tables.ts'
 import { checkSite } from './cli/site-check.ts'
 import { entitledByMember } from './assembly/entitled.ts'
-import { openedAgenda, sentDifferences, sentTables, toldLosses } from './store/sent/schema.ts'
+import {
+  openedAgenda,
+  sentAnnouncements,
+  sentDifferences,
+  sentTables,
+  toldLosses,
+} from './store/sent/schema.ts'
 import { ballotExposure } from './store/ballot.ts'
 import type { Trial } from '../db/trial.ts'
 import type { DoorSchema } from '../hub/door.ts'
@@ -321,6 +327,7 @@ const migrations: Migrations = {
   // 0.5.0 listed these with warnings that nobody had approved.
   137: 'update plenum.minutes set is_listed = false where was_approved_in_full',
   141: purposesMigration,
+  142: sentAnnouncements,
 }
 
 const site: ForeignTables = {

@@ -42,7 +42,7 @@ export async function noteHandedOut(
   const told = members.filter((id) => !known.has(id))
   if (told.length === 0) return
   // One link is shown to let a chair prepare, or a teller make a key.
-  if (form !== 'shown') await keepSent(tx, meeting)
+  if (form !== 'shown') await keepSent(tx, meeting, { isLinksOnly: form === 'exported' })
   const way = form === 'letters' ? 'letter' : 'link'
   await noteDelivery(tx, { meeting, version: await presentVersion(tx, meeting), way }, told)
 }

@@ -45,6 +45,8 @@ type Answers = { members: number[]; votes: number; titles: string[] }
 /** Set for the holder of proxies. `members` are the holder and those whom they represent. */
 export type Represented = { members?: number[]; represented?: string[] }
 
+/** The id that the item has at the opening. One that was removed has none, and nor have incidents from before 0.6.0. */
+type OfItem = { item?: number }
 type Nomination = { question: string; name: string }
 export type LeftOffCause = 'unaccepted' | 'unproposed' | 'unseconded' | 'ineligible' | 'declined' | 'removed'
 /** `nominee` and `proposer` are members' ids. `seconders` is their number. */
@@ -77,7 +79,13 @@ type OtherOffice = { office?: string; heldIn?: number }
 /** What the opening is compared with: an invitation, or the vote of which this is a copy or a run-off. */
 export type Since = 'invitation' | 'source'
 export type LossCause = 'left' | 'voteless' | 'terms' | 'uninvited' | 'question'
-type Voters = { since: Since; cause: LossCause; question: string; members: number[]; names: string[] }
+type Voters = OfItem & {
+  since: Since
+  cause: LossCause
+  question: string
+  members: number[]
+  names: string[]
+}
 const toConcerned = { shown: 'concerned', mailed: ['concerned'] } as const
 const byOfficer = { mailed: ['concerned'], keepsFormat: true, isOfMeeting: true } as const
 
@@ -122,21 +130,21 @@ export const incidentKinds = {
 
   // What was sent, against what opens
   copied: kind<{ title: string; fate: 'calledOff' | 'decided' | 'open' }>({}),
-  changed: kind<{ since: Since; what: string; question: string; before: string; after: string }>({
+  changed: kind<OfItem & { since: Since; what: string; question: string; before: string; after: string }>({
     shown: 'all',
     isDifference: true,
   }),
-  itemChanged: kind<{ since: Since; how: 'added' | 'removed'; question: string }>({
+  itemChanged: kind<OfItem & { since: Since; how: 'added' | 'removed'; question: string }>({
     shown: 'all',
     isDifference: true,
   }),
   timeMoved: kind<Span & { edge: 'opens' | 'until' }>({ shown: 'all', isDifference: true }),
-  candidateDropped: kind<Nomination & { since: Since; members: number[] }>({
+  candidateDropped: kind<OfItem & Nomination & { since: Since; members: number[] }>({
     shown: 'all',
     mailed: ['concerned'],
     isDifference: true,
   }),
-  candidateRenamed: kind<Nomination & { former: string; members: number[] }>({
+  candidateRenamed: kind<OfItem & Nomination & { former: string; members: number[] }>({
     shown: 'all',
     mailed: ['concerned'],
     isDifference: true,

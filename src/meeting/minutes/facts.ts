@@ -94,6 +94,12 @@ export type MinutesItem = Pick<ItemData, 'id' | 'label' | 'kind' | 'title' | 'te
   approves?: AttachedMinutes
 }
 
+/** `under` is the label of the announced item above a late one. `title` and `text` are as announced, or empty if they are the same. */
+export type ItemMark =
+  | { how: 'added'; under?: string }
+  | { how: 'unnumbered' }
+  | { how: 'reworded'; title: string; text: string }
+
 /** `afterItem` and `afterPoll` had ended last when it was made. */
 export type MinutedNote = Omit<TimedNote, 'item'> & {
   item?: number
@@ -314,6 +320,8 @@ export type MinutesFacts = {
   standings?: Standings
   /** The polls whose words go beyond the agenda at the opening; absent if none does. */
   unannounced?: number[]
+  /** The same for items. Read it by `markOn`, as minutes without `standings` lack it. */
+  unannouncedItems?: (ItemMark & { item: number })[]
   /** Those who were given proxies and were never on the roll; absent if there are none, or the rules allow none. */
   guestHolders?: { id: number; name: string; principals: { id: number; name: string }[] }[]
   /** Those who sent apologies and did not attend; absent if nobody did. */

@@ -13,8 +13,10 @@ type Expression = PendingQuery<Row[]>
  */
 export const outdatedNotices = (sql: ISql, meeting: Expression): Expression => sql`(
   select n.version, array(select key from jsonb_each(n.told - settled) where value <> present -> key) changed,
-    array(select item ->> 1 from jsonb_array_elements(present -> 'agenda') item
-      where item -> 1 not in (select was -> 1 from jsonb_array_elements(n.told -> 'agenda') was)) new_items
+    array(select title from (
+        select item ->> 1 title, place, row_number() over (partition by item -> 1 order by place) nth
+        from jsonb_array_elements(present -> 'agenda') with ordinality listed(item, place)) titled
+      where nth > (select count(*) from jsonb_array_elements(n.told -> 'agenda') was where was ->> 1 = title) order by place) new_items
   from plenum.notice n,
     (select plenum.notice_of(${meeting}) present, case when exists (
       select from plenum.item where meeting_id = ${meeting} and started_at is not null) then '{agenda,papers,terms}'::text[] else '{}' end settled offset 0) p

@@ -10,7 +10,7 @@ import { readBallots } from '../parts/ballot/list.ts'
 import { type Published, readChoices } from '../parts/ballot/published.ts'
 import { shownOutcome } from '../voting/withheld.ts'
 import type { AdvanceFacts, AdvanceVoter, MinutesFacts, MinutesPoll, Standing } from '../minutes/facts.ts'
-import { findUnannounced } from '../minutes/announced-words.ts'
+import { findUnannounced } from './sent/marks.ts'
 import { findStandings } from '../minutes/standings.ts'
 import { withFormat } from '../minutes/format.ts'
 import { presentIn } from '../minutes/presence.ts'
@@ -381,8 +381,8 @@ export const sealsOf = async (sql: ISql, meeting: number): Promise<MinutesFacts[
   (await readSeals(sql, meeting)).map(({ id: line, hash, isChanged }) => ({ line, hash, isChanged }))
 
 function judgementsOn(
-  meeting: Pick<MinutesFacts, 'items' | 'polls'>,
-): Pick<MinutesFacts, 'standings' | 'unannounced'> {
+  meeting: Pick<MinutesFacts, 'items' | 'polls' | 'incidents'>,
+): Pick<MinutesFacts, 'standings' | 'unannounced' | 'unannouncedItems'> {
   const standings = findStandings(meeting)
   return { standings, ...findUnannounced({ ...meeting, standings }) }
 }
@@ -439,7 +439,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     ...(await read(() => readFirstCall(sql, rules))),
     ...(await read(() => readGuests(sql, id))),
     ...(apologies.length > 0 && { apologies }),
-    ...(long ? { long } : judgementsOn({ items: people.items, polls })),
+    ...(long ? { long } : judgementsOn({ items: people.items, polls, incidents })),
     ...(await read(() => readOrderTaken(sql, id, people.items))),
     ...(incidents.length > 0 && { incidents }),
     ...(advanceVoters.length > 0 && {

@@ -11,10 +11,12 @@ export type PreparedItem = TreeItem & { title: string; draft?: Draft | null }
 /** What gives a title its usual terms: the rules' majorities, and the members of the board. */
 export type TermsSetting = Readonly<{ majorities: object; board?: readonly number[] | undefined }>
 
+export const secrecyFields: readonly string[] = ['mode', 'manner', 'seal', 'signers']
+
 /** The terms that pass to sub-items. The fields of one term pass together, as a mix of two settings can be invalid. */
 export const handedDownTerms: readonly (readonly string[])[] = [
   ['majority'],
-  ['mode', 'manner', 'seal', 'signers'],
+  secrecyFields,
   ['hallTotals'],
   ['barred', 'barredGroup'],
   ['class'],

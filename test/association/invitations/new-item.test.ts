@@ -17,6 +17,8 @@ test("the mail about a changed agenda names what is new, and the invitation's pa
   assert.doesNotMatch(await send('toInvite'), /New on the agenda/)
   await give({ type: 'item', title: 'Gutters', before: 1 })
   assert.match(await send('toUpdate'), /New on the agenda: Gutters(?!;)/)
+  await give({ type: 'item', title: 'Gutters', parent: 1 })
+  assert.match(await send('toUpdate'), /New on the agenda: Gutters(?!;)/)
   const { text } = await club.request('GET', (await vote.pathOf(members[1])).replace('meeting', 'join'), {})
   assert.match(text, /<a href="https:\/\/video.example.org\/a\?b&(amp|#38);c"/)
 })

@@ -64,8 +64,9 @@ test('a decision that was not announced says so, in the list too', async () => {
   const { decisions, extract } = await meeting.finish()
   assert.deepEqual(
     decisions.filter((row) => row.includes('Not announced')).map((row) => row.split(/ [|(]/)[0]),
-    ['Boat: Side', 'Loose', 'Fees', 'Kit', 'Any other business: Expel Bo', 'Late'],
+    ['Boat: Side', 'Loose', 'Kit', 'Any other business: Expel Bo', 'Late'],
   )
+  assert.match(await extract('Fees'), /wording differs from what was sent/)
   assert.match(decisions.join(), /Item 4.2: Not announced/)
   assert.equal(occurrences(await extract('Boat'), 'Not announced'), 2)
 })

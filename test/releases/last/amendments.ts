@@ -22,6 +22,12 @@ export const amendments: readonly Amendment[] = [
     reason: 'Corrected: the opening list could call a refused application "Carried", and is deleted.',
   },
   {
+    file: 'test/meeting/documents/disputed.test.ts',
+    before: "'Loose', 'Fees', 'Kit'",
+    after: "'Loose', 'Kit'",
+    reason: 'Corrected: a reworded motion was told twice. It keeps its note, which quotes the change.',
+  },
+  {
     file: 'test/meeting/long/long-minutes.test.ts',
     before: 'changed this result\\..* Di Nash\\./m',
     after: 'changed this result\\..* paper answer of one member\\./m',

@@ -118,6 +118,6 @@ export function remarksOn(vote: Vote, votes: readonly Vote[], wording: DecisionW
     ...demandRemarks(vote, wording),
     ...laterRemarks(vote, wording),
     ...standingTexts(vote, t),
-    ...(vote.isWritten ? [] : announcementMarks(facts.items, vote, votes, t)),
+    ...(vote.isWritten ? [] : announcementMarks(facts, vote, votes, t)),
   ]
 }

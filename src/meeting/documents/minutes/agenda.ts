@@ -30,7 +30,7 @@ export function agenda(
   const votesOn = (item: MinutesItem): Vote[] => votes.filter((vote) => vote.item === item)
   const opening = (item: MinutesItem): Block[] => [
     headingOf(facts, item, t),
-    ...announcement(items, item, votes, t),
+    ...announcement({ ...facts, items }, item, votes, t),
     ...lines(item.mover === '' ? [] : [t('labelled', { label: t('mover'), text: item.mover })]),
     ...lines(item.submitter ? [t('labelled', { label: t('submitter'), text: item.submitter })] : []),
     ...lines(item.seconder ? [t('labelled', { label: t('seconder'), text: item.seconder })] : []),

@@ -177,7 +177,7 @@ function rowOf(facts: MinutesFacts, vote: Vote, votes: readonly Vote[], t: Minut
           ),
         ...(repeatedIn === undefined ? [] : [t('repeated', { number: repeatedIn })]),
         ...standingTexts(vote, t),
-        ...(isWritten ? [] : announcementMarks(items, vote, votes, t)),
+        ...(isWritten ? [] : announcementMarks(facts, vote, votes, t)),
       ].join(' '),
     },
   ]

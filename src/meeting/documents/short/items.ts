@@ -4,7 +4,7 @@ import { backingText } from '../../long/participation/nomination-words.ts'
 import type { MinutesItem } from '../../minutes/facts.ts'
 import { isLate } from '../../minutes/announced-words.ts'
 import { amendedMotion, isAmendment } from '../../parts/agenda/tree.ts'
-import { announcement, lateTexts } from '../minutes/announced.ts'
+import { announcement, markOn } from '../minutes/announced.ts'
 import { asides, type Block, type Heading, lines, type Piece, written } from '../minutes/block.ts'
 import { changesOf } from '../minutes/changes.ts'
 import { decidedWords } from '../minutes/decisions.ts'
@@ -29,8 +29,8 @@ export const typed = (text: string): Block[] =>
     return block.pieces.some((piece) => piece.text !== '') ? [{ ...block, isContinued: true }] : []
   })
 
-const isMarkedLate = (item: MinutesItem, { facts, votes, t }: ShortWording): boolean =>
-  !isAmendment(item) && isLate(item) && lateTexts(facts.items, item, votes, t).length > 0
+const isMarkedLate = (item: MinutesItem, { facts, votes }: ShortWording): boolean =>
+  !isAmendment(item) && markOn(facts, item, votes)?.how === 'added'
 
 function headingOf(item: MinutesItem, wording: ShortWording): Heading {
   const { facts, t, short } = wording
@@ -114,7 +114,7 @@ function openingBlocks(item: MinutesItem, wording: ShortWording): Block[] {
   const papers = (facts.papers ?? []).filter((paper) => paper.item === item.id).map(({ name }) => name)
   const textBlocks = item.kind === 'motion' ? written(t('asMoved'), moved) : typed(moved)
   const blocks = [
-    ...(isLate(item) ? [] : announcement(facts.items, item, votes, t)),
+    ...(isLate(item) ? [] : announcement(facts, item, votes, t)),
     ...lines(backingTexts(item, wording)),
     ...originBlocks(item, t),
     ...(isPrintedAtVote(moved, item, votes) ? [] : textBlocks),

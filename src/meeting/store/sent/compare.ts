@@ -16,7 +16,7 @@ import {
 } from './differences.ts'
 import { tellOfEarlyChanges } from './early-changes.ts'
 import { hasOutdatedForms } from './forms.ts'
-import { readPresent, readSent, type SentSnapshot } from './snapshot.ts'
+import { readPresent, readSent, readUnheeded, type SentSnapshot } from './snapshot.ts'
 import { activityTextsIn, readAssociationLanguage } from '../../../secretariat/activity/field-words.ts'
 import { scopeOf } from '../../../secretariat/keys/member-scope.ts'
 import { entitledWithWeights } from '../../parts/shares/store.ts'
@@ -46,7 +46,7 @@ export async function readPeople(
 async function incidentsOfVoters(
   sql: ISql,
   meeting: number,
-  { how, question, members }: VoterChange,
+  { how, item, question, members }: VoterChange,
   sent: SentSnapshot,
   now: Voters,
 ): Promise<Happening[]> {
@@ -66,6 +66,7 @@ async function incidentsOfVoters(
         type,
         since: sent.since,
         cause,
+        ...(item !== undefined && { item }),
         question,
         members: some.map(({ id }) => id),
         names: some.map(nameOf),
@@ -110,7 +111,7 @@ async function withName(sql: ISql, meeting: number, incident: Happening): Promis
 /** A long vote's ballot takes its names from the list of members, so swapping two names there would swap their votes. */
 async function renamedCandidates(sql: ISql, meeting: number, { items }: WholePlan): Promise<Happening[]> {
   const found: Happening[] = []
-  for (const { title: question, candidates } of items.filter(({ isNominated }) => isNominated)) {
+  for (const { id: item, title: question, candidates } of items.filter(({ isNominated }) => isNominated)) {
     const standing = candidates.flatMap(({ user, stands }) => (stands && user !== null ? [user] : []))
     const renamings = await readLoggedChanges(sql, {
       subjects: ['membership_member'],
@@ -129,6 +130,7 @@ async function renamedCandidates(sql: ISql, meeting: number, { items }: WholePla
     for (const { member, former, name } of renamed)
       found.push({
         type: 'candidateRenamed',
+        item,
         question,
         members: [member],
         former: withoutDirections(former),
@@ -147,12 +149,15 @@ export async function compareWithSent(tx: ISql, meeting: number): Promise<void> 
   const t = activityTextsIn(await readAssociationLanguage(tx))
   const found = await renamedCandidates(tx, meeting, now.plan)
   const named = new Set<string>()
+  const unheeded = await readUnheeded(tx, meeting)
   for (const sent of all) {
     found.push(...(await movedTimes(tx, meeting, sent, now.plan)))
+    // A candidate who was dropped is told, whatever has been sent since.
     for (const one of planDifferences(sent.plan, now.plan, sent.since, t))
-      found.push(await withName(tx, meeting, one))
+      if (one.type === 'candidateDropped' || !unheeded.includes(sent.id))
+        found.push(await withName(tx, meeting, one))
     for (const change of voterDifferences(sent, now)) {
-      const keyOf = (member: MemberId): string => `${change.how} ${change.question} ${member}`
+      const keyOf = (member: MemberId): string => `${change.how} ${change.item} ${member}`
       const members = change.members.filter((member) => !named.has(keyOf(member)))
       for (const member of members) named.add(keyOf(member))
       found.push(...(await incidentsOfVoters(tx, meeting, { ...change, members }, sent, now.voters)))

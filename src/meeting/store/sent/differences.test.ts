@@ -50,3 +50,56 @@ test('each way to gain, lose or reweigh a vote names its member', () => {
     ['1 lost', '5 gained', '2 reweighed', '3 lost Boat?', '4 lost Boat?'],
   )
 })
+
+const heading = (id, title) => ({ ...item, id, title, kind: 'other', parent: null, text: '', draft: null })
+const budget = (id, parent, text) => ({ ...heading(id, 'Budget'), kind: 'motion', parent, text })
+const [rowing, sailing] = [heading(1, 'Rowing'), heading(3, 'Sailing')]
+const [forRowing, forSailing] = [budget(2, 1, 'It gets 500.'), budget(4, 3, 'It gets 90,000.')]
+const both = [rowing, forRowing, sailing, forSailing]
+const between = (was, is): string[] =>
+  planDifferences({ ...sent, items: was }, { ...sent, items: is }, 'invitation', activityTextsIn('en')).map(
+    ({ what, how, item, question }) => [what ?? how, item, question].filter(Boolean).join(' '),
+  )
+
+test('items with equal titles are told apart, also in a plan that an earlier release has kept', () => {
+  const asKeptEarlier = both.map((one) => ({ ...one, kind: undefined, parent: undefined }))
+  assert.deepEqual(between(asKeptEarlier, both), [])
+  assert.deepEqual(between(asKeptEarlier.slice(0, 3), both), ['added 4 Sailing: Budget'])
+  assert.deepEqual(between(asKeptEarlier, [rowing, sailing, forSailing]), ['removed Budget'])
+  assert.deepEqual(between(both, [rowing, sailing, forSailing]), ['removed Rowing: Budget'])
+})
+
+test('an id that is given again does not make two items one', () => {
+  const typedAgain = [
+    heading(1, 'Sailing'),
+    budget(2, 1, forSailing.text),
+    heading(3, 'Rowing'),
+    budget(4, 3, forRowing.text),
+  ]
+  assert.deepEqual(between(both, typedAgain), [])
+  const before = both.slice(0, 3)
+  assert.deepEqual(between(both, [...before, heading(4, 'Party')]), [
+    'removed Sailing: Budget',
+    'added 4 Party',
+  ])
+  assert.deepEqual(between(both, [...before, { ...forSailing, title: 'Party', isMoved: true }]), [
+    'removed Sailing: Budget',
+  ])
+})
+
+test('the terms that a clause inherited are compared, and a change above it is told once', () => {
+  const pond = (majority) => ({ ...budget(1, null, 'We dig.'), title: 'Pond', draft: { majority } })
+  const clause = budget(2, 1, 'We borrow.')
+  const announced = [pond('statutes'), clause]
+  const prepared = (draft) => [pond('statutes'), { ...clause, draft }]
+  assert.deepEqual(between(announced, prepared({ majority: 'ordinary' })), ['counting 2 Pond: Budget'])
+  assert.deepEqual(between(announced, prepared({ question: 'Borrow?' })), [])
+  assert.deepEqual(between(announced, [pond('ordinary'), clause]), ['counting 1 Pond'])
+})
+
+test('added secrecy and first words are no difference before a meeting, but their removal is', () => {
+  const open = [{ ...budget(1, null, ''), draft: { mode: 'open' } }]
+  const secret = [{ ...budget(1, null, 'It gets 5.'), draft: { mode: 'secret' } }]
+  assert.deepEqual(between(open, secret), [])
+  assert.deepEqual(between(secret, open), ['explanation 1 Budget', 'counting 1 Budget'])
+})

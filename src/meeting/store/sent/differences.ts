@@ -1,11 +1,20 @@
 // Says how what opens differs from what members were sent. It compares whole values, so a new term or rule is covered.
 
+import { isDeepStrictEqual } from 'node:util'
 import { differingFields, differingPassages } from '../../../edge/text/differing.ts'
 import type { Happening, Since } from '../../incidents/kinds.ts'
 import type { MemberId } from '../../model/member.ts'
 import { type ActivityTexts, fieldName, fieldValue } from '../../../secretariat/activity/field-words.ts'
+import type { Relation } from '../../parts/agenda/standing/data.ts'
+import { headingsOf, withHeadings } from '../../parts/agenda/standing/wording.ts'
+import { ancestorsOf, type TreeItem } from '../../parts/agenda/tree.ts'
+import { draftFor, handedDown, secrecyFields } from '../../voting/item-terms.ts'
+import { counterpartsOf } from './counterparts.ts'
+import { type Aspect, itemDifferences, type Offer } from './item-differences.ts'
 
 type WholeDraft = Readonly<{
+  mode?: string
+  manner?: string
   answers?: string[]
   barred?: MemberId[]
   barredGroup?: object
@@ -14,8 +23,12 @@ type WholeDraft = Readonly<{
   election?: { seats?: number; method?: string }
 }>
 
+/** Earlier releases kept no `parent`, `relation` or `kind`. Only what has a `parent` is asked for its kind. */
 export type WholeItem = Readonly<{
   id: number
+  kind: string
+  parent?: number | null
+  relation?: Relation | null
   title: string
   text: string
   draft: WholeDraft | null
@@ -34,7 +47,7 @@ export type WholePlan = Readonly<{
   text: string
   place: string
   terms: { oneOffice?: boolean } | null
-  rules: object
+  rules: { majorities?: object }
   papers: string[]
   /** Those in charge of a long vote. They matter only for a casting vote: see `compareChairs`. */
   chairs?: MemberId[] | null
@@ -66,18 +79,11 @@ export function differenceTexts(was: unknown, is: unknown, t: ActivityTexts): [s
   return differingPassages(side('before'), side('after'))
 }
 
-/** One incident for each of the `parts` that differs. */
-function changesIn<Whole>(
-  parts: (whole: Whole) => Record<string, unknown>,
-  [sent, now]: [Whole, Whole],
-  about: { since: Since; question: string },
-  t: ActivityTexts,
-): Happening[] {
-  const [was, is] = [parts(sent), parts(now)]
-  return Object.keys(is).flatMap((what): Happening[] => {
-    const [before, after] = differenceTexts(was[what], is[what], t)
-    return before === after ? [] : [{ type: 'changed', what, ...about, before, after }]
-  })
+type Change = Readonly<{ what: string; before: string; after: string }>
+
+function changeIn(what: string, was: unknown, is: unknown, t: ActivityTexts): Change[] {
+  const [before, after] = differenceTexts(was, is, t)
+  return before === after ? [] : [{ what, before, after }]
 }
 
 const partsOfPlan = ({
@@ -88,24 +94,121 @@ const partsOfPlan = ({
   ...parts
 }: WholePlan): Record<string, unknown> => parts
 
+export const isSecret = ({
+  mode,
+  manner,
+}: {
+  mode?: string | undefined
+  manner?: string | undefined
+}): boolean => mode === 'secret' || manner === 'paper'
+
+type TitledItem = TreeItem & { title: string; text: string }
+
+export const fullTitleOf = (items: readonly TitledItem[], item: TitledItem): string =>
+  [...headingsOf(items, item), item.title].join(': ')
+
+/** How an incident names an item. */
+const about = ({ items }: WholePlan, item: WholeItem): { item: number; question: string } => ({
+  item: item.id,
+  question: withHeadings(headingsOf(items, item), item.title),
+})
+
+/** An item that was sent and is still there. `drafts` are what it was and is prepared with, as far as that is compared. */
+type Pair = Readonly<{ was: WholeItem; is: WholeItem; drafts: [WholeDraft, WholeDraft] }>
+
+/** A chair is meant to word a meeting's questions after the invitation. The terms that an item inherited hold all the same. */
+function pairsOf(sent: WholePlan, now: WholePlan): Pair[] {
+  const termsOf = ({ items, rules }: WholePlan, item: WholeItem): [string, unknown][] =>
+    Object.entries(draftFor(items, item, { majorities: rules.majorities ?? {} }) ?? {}).filter(
+      ([field, value]) => handedDown.includes(field) && value !== null,
+    )
+  const counterparts = counterpartsOf(sent.items, now.items)
+  return sent.items.flatMap((was): Pair[] => {
+    const is = counterparts.get(was)
+    if (!is) return []
+    const announced = Object.fromEntries(termsOf(sent, was))
+    const present = Object.fromEntries(termsOf(now, is).filter(([field]) => field in announced))
+    return [
+      {
+        was,
+        is,
+        drafts: [
+          { ...was.draft, ...announced },
+          { ...(was.draft && is.draft), ...present },
+        ],
+      },
+    ]
+  })
+}
+
+/** What `find` gives for each item. What it gives for an item above is told there, and not again. */
+function foundOnce<Found>(
+  now: WholePlan,
+  pairs: readonly Pair[],
+  find: (pair: Pair) => Found[],
+): (Found & ReturnType<typeof about>)[] {
+  const found = new Map(pairs.map((pair) => [pair.is, find(pair)]))
+  return [...found].flatMap(([is, own]) => {
+    const above = ancestorsOf(now.items, is).flatMap((one) => found.get(one) ?? [])
+    return own
+      .filter((one) => !above.some((other) => isDeepStrictEqual(one, other)))
+      .map((one) => ({ ...one, ...about(now, is) }))
+  })
+}
+
 /** Who may answer is compared with the voters. */
-function partsOfItem({ title, text, draft, isNominated }: WholeItem): Record<string, unknown> {
+function offerOf({ title, text, isNominated }: WholeItem, draft: WholeDraft, isLong: boolean): Offer {
   const {
     question,
-    answers,
+    answers = null,
     barred: _barred,
     barredGroup: _group,
     class: _class,
     election,
     ...rest
   } = { question: title, ...draft }
-  const { seats, ...method } = election ?? {}
+  const { seats = null, ...method } = election ?? {}
   return {
-    question: question === title ? title : [title, question],
-    explanation: text,
-    answers: isNominated ? null : election ? answers?.toSorted() : answers,
+    title: question === title ? title : [title, question],
+    [isLong ? 'explanation' : 'words']: text,
+    answers: isNominated ? null : election && answers ? answers.toSorted() : answers,
     seats,
     counting: { ...rest, ...method },
+  }
+}
+
+/** Where only one of two is secret, that is all there is to say about their manner. */
+function withSecrecyApart(offer: Offer, draft: WholeDraft): Offer {
+  const entries = Object.entries(offer.counting ?? {}).filter(([field]) => !secrecyFields.includes(field))
+  return { ...offer, counting: Object.fromEntries(entries), isSecret: isSecret(draft) }
+}
+
+/** The `what` of an incident, where it is not the aspect's name. */
+const whats: Partial<Record<Aspect, string>> = { title: 'question', words: 'explanation' }
+
+function changesOf(
+  sent: WholePlan,
+  now: WholePlan,
+  pairs: readonly Pair[],
+  t: ActivityTexts,
+): (pair: Pair) => Change[] {
+  return ({ was, is, drafts }) => {
+    const isLong = now.until !== null
+    const isManner = isLong || isSecret(drafts[0]) === isSecret(drafts[1])
+    const offerFor = (item: WholeItem, draft: WholeDraft): Offer => {
+      const offer = offerOf(item, { ...draft, ...(was.relation && { relation: item.relation }) }, isLong)
+      return isManner ? offer : withSecrecyApart(offer, draft)
+    }
+    const heading = was.parent && (pairs.find((pair) => pair.was.id === was.parent)?.is.id ?? NaN)
+    const before: Offer = { ...offerFor(was, drafts[0]), heading }
+    const after: Offer = { ...offerFor(is, drafts[1]), heading: is.parent }
+    return itemDifferences(before, after).flatMap((aspect) => {
+      if (aspect === 'heading')
+        return changeIn('question', fullTitleOf(sent.items, was), fullTitleOf(now.items, is), t)
+      if (aspect !== 'isSecret') return changeIn(whats[aspect] ?? aspect, before[aspect], after[aspect], t)
+      const [secret, open] = drafts.map(({ mode, manner }) => ({ mode, manner }))
+      return changeIn('counting', secret, open, t)
+    })
   }
 }
 
@@ -116,25 +219,20 @@ function droppedCandidates(sent: WholeItem, now: WholeItem | undefined, since: S
     .map(({ user, name }) => ({
       type: 'candidateDropped',
       since,
+      ...(now && { item: now.id }),
       question: sent.title,
       name,
       members: user === null ? [] : [user],
     }))
 }
 
-/** An item that was deleted and entered again is still the same one. */
-const counterpartOf = (item: WholeItem, own: WholePlan, other: WholePlan): WholeItem | undefined =>
-  other.items.find(({ id, title }) => id === item.id && title === item.title) ??
-  other.items.find(({ title }) => title === item.title) ??
-  other.items.find(({ id, title }) => id === item.id && own.items.every((one) => one.title !== title))
-
 /** With one office each, the order of the elections decides who gets which. */
-function reorderedOffices(sent: WholePlan, now: WholePlan, since: Since): Happening[] {
-  const was = sent.items.flatMap((one) => (one.draft?.election && counterpartOf(one, sent, now)) ?? [])
+function reorderedOffices(pairs: readonly Pair[], now: WholePlan): Change[] {
+  const was = pairs.flatMap((pair) => (pair.was.draft?.election ? pair.is : []))
   const is = now.items.filter((one) => was.includes(one))
   if (!now.terms?.oneOffice || is.every((one, n) => one === was[n])) return []
   const titles = (items: WholeItem[]): string => items.map(({ title }) => title).join('; ')
-  return [{ type: 'changed', what: 'order', since, question: '', before: titles(was), after: titles(is) }]
+  return [{ what: 'order', before: titles(was), after: titles(is) }]
 }
 
 /** The differences in all but the times and the voters. Terms and rules are quoted in the language of `t`. */
@@ -144,35 +242,40 @@ export function planDifferences(
   since: Since,
   t: ActivityTexts,
 ): Happening[] {
+  const pairs = pairsOf(sent, now)
+  const changed = (change: Change): Happening => ({ type: 'changed', since, question: '', ...change })
+  const changes = foundOnce(now, pairs, changesOf(sent, now, pairs, t))
   // After its invitation, a long vote records each nomination that ends as it happens.
   const followsNominations = now.until !== null && since === 'invitation'
   const ofItems = sent.items.flatMap((was): Happening[] => {
-    const is = counterpartOf(was, sent, now)
+    const is = pairs.find((pair) => pair.was === was)?.is
     const dropped = followsNominations ? [] : droppedCandidates(was, is, since)
-    if (!is) return [{ type: 'itemChanged', since, how: 'removed', question: was.title }, ...dropped]
-    // A chair is meant to word a meeting's questions after the invitation.
-    const worded = was.draft ? is : { ...is, draft: null }
-    return [...changesIn(partsOfItem, [was, worded], { since, question: is.title }, t), ...dropped]
+    if (is) return [...changes.filter(({ item }) => item === is.id).map(changed), ...dropped]
+    return [{ type: 'itemChanged', since, how: 'removed', question: about(sent, was).question }, ...dropped]
   })
-  const added = now.items.filter((one) => !one.isMoved && !counterpartOf(one, now, sent))
+  const added = now.items.filter((one) => !one.isMoved && pairs.every(({ is }) => is !== one))
+  const sentParts = partsOfPlan(sent)
   return [
-    ...changesIn(partsOfPlan, [sent, now], { since, question: '' }, t),
+    ...Object.entries(partsOfPlan(now))
+      .flatMap(([what, is]) => changeIn(what, sentParts[what], is, t))
+      .map(changed),
     ...ofItems,
-    ...reorderedOffices(sent, now, since),
-    ...added.map(({ title }): Happening => ({ type: 'itemChanged', since, how: 'added', question: title })),
+    ...reorderedOffices(pairs, now).map(changed),
+    ...added.map((one): Happening => ({ type: 'itemChanged', since, how: 'added', ...about(now, one) })),
   ]
 }
 
 /** `question` is empty if it is about the whole voting list. */
 export type VoterChange = Readonly<{
   how: 'lost' | 'gained' | 'reweighed'
+  item?: number
   question: string
   members: MemberId[]
 }>
 
-function answering({ draft }: WholeItem): (member: MemberId) => boolean {
-  const barred = new Set(draft?.barred)
-  const within = draft?.class && new Set(draft.class.members)
+function answering(draft: WholeDraft): (member: MemberId) => boolean {
+  const barred = new Set(draft.barred)
+  const within = draft.class && new Set(draft.class.members)
   return (member) => !barred.has(member) && within?.has(member) !== false
 }
 
@@ -184,15 +287,17 @@ export function voterDifferences(sent: KeptSnapshot, now: Snapshot): VoterChange
     ? named.filter((id) => id in now.voters)
     : Object.keys(now.voters).map(Number)
   const staying = before.filter((id) => id in now.voters)
-  const ofItems = sent.plan.items.flatMap((was): VoterChange[] => {
-    const is = counterpartOf(was, sent.plan, now.plan)
-    if (!is || !was.draft) return []
-    const [could, can] = [answering(was), answering(is)]
-    return [
-      { how: 'lost', question: is.title, members: staying.filter((id) => could(id) && !can(id)) },
-      { how: 'gained', question: is.title, members: staying.filter((id) => !could(id) && can(id)) },
-    ]
-  })
+  const ofItems = foundOnce(
+    now.plan,
+    pairsOf(sent.plan, now.plan),
+    ({ drafts }): Pick<VoterChange, 'how' | 'members'>[] => {
+      const [could, can] = [answering(drafts[0]), answering(drafts[1])]
+      return [
+        { how: 'lost', members: staying.filter((id) => could(id) && !can(id)) },
+        { how: 'gained', members: staying.filter((id) => !could(id) && can(id)) },
+      ]
+    },
+  )
   return [
     { how: 'lost', question: '', members: before.filter((id) => !(id in now.voters)) },
     { how: 'gained', question: '', members: after.filter((id) => !hadVote(id)) },

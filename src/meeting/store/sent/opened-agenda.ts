@@ -10,12 +10,14 @@ import type { Write } from '../../model/writes.ts'
 import { agenda as agendaPart } from '../../parts/agenda/agenda.ts'
 import { agendaStore } from '../../parts/agenda/store.ts'
 import type { Agenda } from '../../parts/agenda/types.ts'
-import { membersNamedBy, type OpenedItem, putDifferences, type Withdrawal } from './put-differences.ts'
+import type { OpenedItem } from './left-by-meeting.ts'
+import { membersNamedBy, putDifferences, type Withdrawal } from './put-differences.ts'
 
 export async function keepOpenedAgenda(tx: ISql, meeting: number): Promise<void> {
   await tx`
     update plenum.assembly set opened_agenda = (
-      select jsonb_agg(jsonb_build_object('id', id, 'kind', kind, 'title', title, 'text', text, 'draft', draft, 'candidates', candidates))
+      select jsonb_agg(jsonb_build_object('id', id, 'kind', kind, 'parent', parent_id, 'relation', relation,
+        'title', title, 'text', text, 'draft', draft, 'candidates', candidates))
       from plenum.item where meeting_id = ${meeting} and not proposed)
     where meeting_id = ${meeting}`
 }
@@ -44,10 +46,10 @@ export async function compareWithOpened(
     from membership_meeting m join plenum.assembly y on y.meeting_id = m.id where m.id = ${meeting}`
   if (!stored) return
   const put = { ...openPoll.assembly.terms, question: openPoll.question, answers: openPoll.answers }
+  const setting = { ...stored, agenda: agendaPart.build(stored.agenda, 0) }
   const differences = putDifferences(put, {
-    ...stored,
-    agenda: agendaPart.build(stored.agenda, 0),
-    entitled: await readEntitled(tx, meeting, membersNamedBy(put, stored.opened)),
+    ...setting,
+    entitled: await readEntitled(tx, meeting, membersNamedBy(put, setting)),
     language: await readAssociationLanguage(tx),
   })
   for (const difference of differences)

@@ -13,22 +13,32 @@ import type { Rules } from '../../assembly/rules.ts'
 import { decisionFields } from '../../assembly/terms.ts'
 import type { Happening } from '../../incidents/kinds.ts'
 import type { MemberId } from '../../model/member.ts'
-import { itemOf } from '../../parts/agenda/items.ts'
 import { standing } from '../../parts/agenda/outcome.ts'
-import { knownVotes } from '../../parts/agenda/standing/adapter/known-votes.ts'
-import { amendedMotion, ancestorsOf, isAmendment } from '../../parts/agenda/tree.ts'
-import type { Agenda, Count, Item } from '../../parts/agenda/types.ts'
+import { guessNamesItem, guessPutsItem } from '../../parts/agenda/standing/adapter/guess-announced.ts'
+import { clausesOf, motionsAbove } from '../../parts/agenda/standing/relations.ts'
+import { hasSentences } from '../../parts/agenda/standing/sentences.ts'
+import { wordsOfWhole } from '../../parts/agenda/standing/wording.ts'
+import { ancestorsOf, isAmendment } from '../../parts/agenda/tree.ts'
+import type { Agenda, Item } from '../../parts/agenda/types.ts'
 import { isSameQuestion } from '../../voting/asked.ts'
 import { isBoardsDischarge } from '../../voting/item-kinds.ts'
+import { draftFor } from '../../voting/item-terms.ts'
 import { namesOn } from '../../voting/marks.ts'
 import { majorityFor } from '../../voting/needed.ts'
 import { isUncontested } from '../../voting/uncontested.ts'
-import { isProposal, proposedText, wordsIn } from '../../voting/words.ts'
-import { differenceTexts } from './differences.ts'
+import { isProposal, proposedText } from '../../voting/words.ts'
+import { differenceTexts, fullTitleOf, isSecret } from './differences.ts'
+import { type Aspect, itemDifferences, type Offer } from './item-differences.ts'
+import {
+  carriedAmendments,
+  leftByMeeting,
+  type LeftItem,
+  type OpenedItem,
+  openedMotionAbove,
+} from './left-by-meeting.ts'
 
 export const incidentTextsIn = catalogue('incidents', english)
 
-export type OpenedItem = Pick<Item, 'id' | 'kind' | 'title' | 'text' | 'draft' | 'candidates'>
 export type PutQuestion = QuestionTerms & Readonly<{ question: string; answers: readonly string[] }>
 
 /** A candidacy that has ended since the opening. */
@@ -66,101 +76,146 @@ const PreparedFields = v.object({
 })
 type Prepared = v.InferOutput<typeof PreparedFields>
 
-const preparedFor = ({ draft }: OpenedItem): Prepared => v.parse(PreparedFields, draft ?? {})
-
 /** A question, and one item that it is about: as it `was` at the opening, and as it `is`. */
-type Comparison = Setting & Readonly<{ put: PutQuestion; was: OpenedItem; is: Item; prepared: Prepared }>
+type Subject = Readonly<{
+  put: PutQuestion
+  was: OpenedItem
+  is: Item
+  prepared: Prepared
+  left: readonly LeftItem[]
+}>
+type Comparison = Setting & Subject
 
-function differing(what: Difference['what'], planned: string, put: string): Difference[] {
+/** One aspect as it was planned and as it is put, and how an incident words a difference in it. */
+type Sides = Readonly<{ planned: Offer; put: Offer; told: Difference }>
+
+const sides = <Name extends Aspect>(
+  aspect: Name,
+  [planned, put]: Offer[Name][],
+  told: Difference,
+): Sides[] => [{ planned: { [aspect]: planned }, put: { [aspect]: put }, told }]
+
+function passages(what: Difference['what'], planned: string, put: string): Difference {
   const [before, after] = differingPassages(foldText(planned), foldText(put))
-  return before === after ? [] : [{ what, before: before || '–', after: after || '–' }]
+  return { what, before: before || '–', after: after || '–' }
 }
 
-/** The items that a question is put on. One that is put on none can still name an item by its title or its text. */
-const itemsAsked = (
-  { item, items, question, text }: PutQuestion,
-  opened: readonly OpenedItem[],
-): OpenedItem[] =>
-  opened.filter((one) => {
-    if (item !== undefined && item !== null) return (items ?? [item]).includes(one.id)
-    return (
-      isSameQuestion(one.title, question, null) || (one.text !== '' && [question, text].includes(one.text))
+const wordSides = (planned: string, put: string): Sides[] =>
+  sides('words', [planned, put], passages('words', planned, put))
+
+/** A clause that is made during the meeting has the terms of its motion. Any other late item is marked as such. */
+function subjectsOf(
+  put: PutQuestion,
+  { opened: kept, agenda, rules }: Pick<Setting, 'opened' | 'agenda' | 'rules'>,
+): Subject[] {
+  if (put.purpose === 'side') return []
+  const left = leftByMeeting(kept, agenda)
+  const opened = kept.map((one) => ({ parent: left.find(({ id }) => id === one.id)?.parent ?? null, ...one }))
+  function asOpened(is: Item): OpenedItem | undefined {
+    const motion = openedMotionAbove(opened, agenda, is)
+    const part = left.find(({ id }) => id === is.id)
+    const isClause = motion && (part ?? motionsAbove(agenda, is).find(({ id }) => id === motion.id))
+    const late = isClause && { ...is, parent: motion.id, title: '', text: part?.original ?? '', draft: null }
+    return opened.find(({ id }) => id === is.id) ?? late
+  }
+  const ids = put.items ?? (typeof put.item === 'number' ? [put.item] : null)
+  return agenda
+    .filter(({ id }) =>
+      ids ? ids.includes(id) : opened.some((one) => one.id === id && guessNamesItem(one, put)),
     )
-  })
+    .flatMap((is) => {
+      const was = asOpened(is)
+      if (!was) return []
+      // An amendment can be accepted by its mover, whatever terms its motion has.
+      const draft = isAmendment(was) ? was.draft : draftFor(opened, was, rules)
+      return { put, was, is, left, prepared: v.parse(PreparedFields, draft ?? {}) }
+    })
+}
 
 /** The members whose names a difference in the voters can need. */
-export function membersNamedBy(put: PutQuestion, opened: readonly OpenedItem[]): MemberId[] {
-  const prepared = itemsAsked(put, opened).map(preparedFor)
+export function membersNamedBy(
+  put: PutQuestion,
+  setting: Pick<Setting, 'opened' | 'agenda' | 'rules'>,
+): MemberId[] {
+  const prepared = subjectsOf(put, setting).map((one) => one.prepared)
   return [{ barred: put.barred, class: put.census.class }, ...prepared].flatMap((terms) => [
     ...(terms.barred ?? []),
     ...(terms.class?.members ?? []),
   ])
 }
 
-/** Whether it puts the item itself, by the rule that the minutes use, and not a clause or a side question. */
-function isOnWhole({ put, is, prepared, agenda }: Comparison): boolean {
-  const { kind, question, answers, repeats, bloc = null, purpose } = put
-  if (purpose) return purpose !== 'side'
-  if (put.item !== is.id || question === prepared.question) return true
-  const count: Count = {
-    ...{ poll: Infinity, item: is.id, kind, question, answers, repeats, bloc, ...wordsIn(put) },
-    ...{ carried: null, winner: null, elected: null, office: null, isAnnulled: false },
-  }
-  const known = knownVotes(agenda, [...(is.counts ?? []), count]).at(-1)
-  return known?.purpose === 'election' || known?.items.length !== 0
-}
-
-/** A run-off, or a round for seats that are left, is meant to have fewer names and other terms. */
-const isLaterRound = ({ put, is }: Comparison): boolean =>
-  standing(is.counts).some(
-    ({ kind, bloc, declared, poll }) => (kind !== 'motion' || bloc) && !(declared && poll === put.repeats),
+/** A run-off, or a round for seats that are left, is meant to have fewer names and other terms. Yes or no on a leader is not. */
+function isLaterRound({ put, is }: Comparison): boolean {
+  const isYesOrNo = put.purpose !== undefined && put.kind === 'motion'
+  return standing(is.counts).some(
+    ({ kind, bloc, declared, poll, purpose, wordings }) =>
+      (kind !== 'motion' || bloc) &&
+      purpose !== 'side' &&
+      !(isYesOrNo && wordings) &&
+      !(declared && poll === put.repeats),
   )
-
-/**
- * A motion's text as its carried amendments leave it. Null if only the chair can work them in: one is no whole text, or
- * two have changed the same text.
- */
-function amendedText({ was, is, agenda }: Comparison): string | null {
-  const carried = agenda.filter((one) => amendedMotion(one) === is.id && one.outcome?.verdict === 'carried')
-  // An amendment does not excuse what was rewritten before it.
-  if (foldText(is.original ?? is.text) !== foldText(was.text)) return was.text
-  return carried.reduce<string | null>((text, one) => (one.original === text ? one.text : null), was.text)
 }
 
-function wordDifferences(comparison: Comparison): Difference[] {
-  const { put, was, is, prepared } = comparison
-  const titles = isAmendment(is) ? [] : differing('words', was.title, is.title)
-  if (put.kind === 'election' || put.bloc || isLaterRound(comparison)) return titles
-  const offered = ({
-    answers = [],
-    wordings,
-  }: Pick<Prepared, 'wordings'> & { answers?: readonly string[] | undefined }): string =>
-    answers
-      .map((answer, n) => [answer, wordings?.[n]].filter(Boolean).join(': '))
-      .toSorted()
-      .join('; ')
+function nameSides({ was, is, opened, agenda }: Comparison): Sides[] {
+  if (isAmendment(is) || opened.every(({ id }) => id !== is.id)) return []
+  const titles = [was.title, is.title].map(foldText)
+  return [
+    ...sides('title', titles, passages('words', was.title, is.title)),
+    ...sides(
+      'heading',
+      [was.parent, is.parent],
+      passages('words', fullTitleOf(opened, was), fullTitleOf(agenda, is)),
+    ),
+  ]
+}
+
+/** The words that the item should have by now: empty if it was announced without any, and null if nobody can tell. */
+function plannedWords({ put, was, prepared, left }: Comparison): string | null {
+  const item = left.find(({ id }) => id === was.id)
+  if (!item || item.isWorkedIn) return null
+  const whole = wordsOfWhole(left, item)
+  if (clausesOf(left, item).length > 0 && !put.items && (put.purpose ?? put.text === whole)) return whole
+  return proposedText(was) === undefined ? (prepared.text ?? '') : item.text
+}
+
+const offered = ({
+  answers = [],
+  wordings,
+}: Pick<Prepared, 'wordings'> & { answers?: readonly string[] | undefined }): string =>
+  answers
+    .map((answer, n) => [answer, wordings?.[n]].filter(Boolean).join(': '))
+    .toSorted()
+    .join('; ')
+
+function textSides(comparison: Comparison): Sides[] {
+  const { put, is, prepared, agenda } = comparison
+  const text = (put.items ? undefined : put.text) || is.text || is.title
+  // The wordings of a choice were compared when that was put.
+  const wasOffered = standing(is.counts).some(({ items, wordings }) => !items && wordings?.includes(text))
+  if (put.kind === 'election' || put.bloc || isLaterRound(comparison) || wasOffered) return []
   if (prepared.kind === 'choice' && prepared.answers?.length && !put.items)
-    return [...titles, ...differing('words', offered(prepared), offered(put))]
-  // Rival wordings have their own mark in the minutes.
-  if (put.wordings && !put.items) return titles
-  const text = (put.items ? undefined : put.text) || is.text
-  if (prepared.text === text) return titles
-  const planned = proposedText(was) === undefined ? prepared.text : amendedText(comparison)
-  if (planned === null) return titles
-  if (planned) return [...titles, ...differing('words', planned, text)]
+    return wordSides(offered(prepared), offered(put))
+  const planned = plannedWords(comparison)
+  if (planned === null) return []
+  if (put.wordings && !put.items) {
+    const further = put.wordings.filter((words) => words !== '' && !hasSentences(planned, words))
+    // Without a purpose they get a mark.
+    return put.purpose && further.length > 0 ? wordSides(planned, further.join('; ')) : []
+  }
+  if (prepared.text === text) return []
   // Without a text, the question says all.
   const isOwn = put.item !== is.id || put.repeats !== null || isSameQuestion(is.title, put.question, null)
-  return prepared.question && !isOwn
-    ? [...titles, ...differing('words', prepared.question, put.question)]
-    : titles
+  return planned !== '' || isOwn || carriedAmendments(agenda, is).length > 0
+    ? wordSides(planned, text)
+    : wordSides(prepared.question ?? '', put.question)
 }
 
-function majorityDifferences({ put, prepared, rules, language }: Comparison): Difference[] {
+function majoritySides({ put, prepared, rules, language }: Comparison): Sides[] {
   const { kind = put.kind, majority, election } = prepared
   const isUsualMotion = majority === null && kind === 'motion' && put.kind === 'motion' && !put.bloc
   if (!majority && !isUsualMotion) return []
   const planned = majorityFor(rules, { kind, majority: majority ?? null, ...(election && { election }) })
-  if (!planned || isDeepStrictEqual(planned, put.majority)) return []
+  if (!planned) return []
   const needed = (one: Majority | null): string =>
     incidentTextsIn(language)('putDiffers.need', {
       reach: one ? (one.atLeast ? 'atLeast' : 'above') : 'most',
@@ -170,36 +225,36 @@ function majorityDifferences({ put, prepared, rules, language }: Comparison): Di
     needed(planned) === needed(put.majority)
       ? differenceTexts(planned, put.majority, activityTextsIn(language))
       : [needed(planned), needed(put.majority)]
-  return differing('majority', before, after)
+  return sides('majority', [planned, put.majority], passages('majority', before, after))
 }
 
-function countingDifferences(comparison: Comparison): Difference[] {
+function countingSides(comparison: Comparison): Sides[] {
   const { put, prepared, language } = comparison
   const { election } = prepared
   // Those who stand unopposed can be elected together, by a motion.
   if (isLaterRound(comparison) || (election && put.bloc && put.bloc.length <= election.seats)) return []
-  if (!election || !put.election) return majorityDifferences(comparison)
+  if (!election || !put.election) return majoritySides(comparison)
   // Or the desk asks yes or no for each of them.
   const isUnopposed = put.election.method === 'each' && isUncontested(election, namesOn(put))
-  const [before, after] = differenceTexts(
-    { method: isUnopposed ? 'each' : election.method, seats: Math.min(election.seats, namesOn(put).length) },
-    { method: put.election.method, seats: put.election.seats },
-    activityTextsIn(language),
-  )
-  return [...differing('majority', before, after), ...majorityDifferences(comparison)]
+  const planned = {
+    method: isUnopposed ? 'each' : election.method,
+    seats: Math.min(election.seats, namesOn(put).length),
+  }
+  const now = { method: put.election.method, seats: put.election.seats }
+  const told = passages('majority', ...differenceTexts(planned, now, activityTextsIn(language)))
+  return [...sides('counting', [planned, now], told), ...majoritySides(comparison)]
 }
 
-function secrecyDifferences({ put, prepared, language }: Comparison): Difference[] {
-  const isSecret = ({ mode, manner }: Pick<Prepared, 'mode' | 'manner'>): boolean =>
-    mode === 'secret' || manner === 'paper'
+function secrecySides({ put, prepared, language }: Comparison): Sides[] {
   const t = incidentTextsIn(language)
-  return isSecret(prepared) && !isSecret(put)
-    ? differing('majority', t('putDiffers.secret'), t('putDiffers.open'))
-    : []
+  return sides(
+    'isSecret',
+    [prepared, put].map(isSecret),
+    passages('majority', t('putDiffers.secret'), t('putDiffers.open')),
+  )
 }
 
-/** A further name is a nomination from the floor, so only a missing one is a difference. */
-function candidateDifferences(comparison: Comparison): Difference[] {
+function candidateSides(comparison: Comparison): Sides[] {
   const { put, was, is, prepared, withdrawals } = comparison
   const names = put.bloc ?? (put.election && namesOn(put))
   if (!names || isLaterRound(comparison)) return []
@@ -213,11 +268,14 @@ function candidateDifferences(comparison: Comparison): Difference[] {
   const members = [...ended.values()].flatMap(({ name, member }) => (member === null ? [] : name))
   const stayed = [...announced, ...members].filter((name) => !ended.get(name)?.isOwn)
   const planned = [...new Set([...stayed, ...standingIn(is)].map(foldText))].filter(Boolean)
-  if (planned.every((name) => names.includes(name))) return []
-  return [{ what: 'candidates', before: planned.join(', '), after: names.join(', ') }]
+  return sides('candidates', [planned, names], {
+    what: 'candidates',
+    before: planned.join(', '),
+    after: names.join(', '),
+  })
 }
 
-function voterDifferences({ put, is, agenda, prepared, entitled, language }: Comparison): Difference[] {
+function voterSides({ put, is, agenda, prepared, entitled, language }: Comparison): Sides[] {
   // The desk itself bars the board from its discharge, and an amendment follows its motion.
   const isLeftToDesk =
     isAmendment(is) || [is, ...ancestorsOf(agenda, is)].some(({ title }) => isBoardsDischarge(title))
@@ -234,29 +292,31 @@ function voterDifferences({ put, is, agenda, prepared, entitled, language }: Com
   }
   const planned = votersBy(prepared.barred ?? (isLeftToDesk ? put.barred : []), prepared.class)
   const now = votersBy(put.barred, put.census.class)
-  return isDeepStrictEqual(planned.voting, now.voting)
-    ? []
-    : [{ what: 'voters', before: planned.text, after: now.text }]
+  return sides('voters', [planned.voting, now.voting], {
+    what: 'voters',
+    before: planned.text,
+    after: now.text,
+  })
 }
 
-function itemDifferences(comparison: Comparison): Difference[] {
-  const { put, was } = comparison
-  const isWhole = isOnWhole(comparison)
-  // A clause of a motion needs that motion's terms. A side question does not.
+function sidesOf(comparison: Comparison): Sides[] {
+  const { put, was, is, prepared, agenda } = comparison
+  const isNamed = put.purpose !== undefined || put.item !== is.id || put.question === prepared.question
+  const isWhole = isNamed || guessPutsItem(agenda, is, put)
+  // A part of a motion's text needs that motion's terms. A side question does not.
   if (!isWhole && !(isProposal(was) && put.text)) return []
   return [
-    ...(isWhole ? [...wordDifferences(comparison), ...candidateDifferences(comparison)] : []),
-    ...countingDifferences(comparison),
-    ...secrecyDifferences(comparison),
-    ...voterDifferences(comparison),
+    ...(isWhole ? [...nameSides(comparison), ...textSides(comparison), ...candidateSides(comparison)] : []),
+    ...countingSides(comparison),
+    ...secrecySides(comparison),
+    ...voterSides(comparison),
   ]
 }
 
-/** Items that came after the opening have none: the minutes mark them as late. */
 export function putDifferences(put: PutQuestion, setting: Setting): Difference[] {
-  const all = itemsAsked(put, setting.opened).flatMap((was) => {
-    const is = itemOf(setting.agenda, was.id)
-    return is ? itemDifferences({ ...setting, put, was, is, prepared: preparedFor(was) }) : []
-  })
+  const all = subjectsOf(put, setting)
+    .flatMap((subject) => sidesOf({ ...setting, ...subject }))
+    .filter((one) => itemDifferences(one.planned, one.put).length > 0)
+    .map(({ told }) => told)
   return all.filter((one, n) => all.findIndex((other) => isDeepStrictEqual(one, other)) === n)
 }

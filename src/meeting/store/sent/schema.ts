@@ -39,3 +39,7 @@ export const openedAgenda = `
 export const sentDifferences = `
   -- Set if the plan is that of the row before. Then "voters" has only those who differ from it, and null for each who is gone.
   alter table plenum.sent_plan add is_difference boolean not null default false`
+
+export const sentAnnouncements = `
+  -- "is_links_only": no agenda went with the links. "kept_at" is null for what earlier releases have kept.
+  alter table plenum.sent_plan add is_links_only boolean not null default false, add kept_at timestamptz`

@@ -8,14 +8,15 @@ import { readAttachedVersions } from '../attached-minutes.ts'
 import type { KeptSnapshot, Snapshot, Voters, WholePlan } from './differences.ts'
 import { tellOfEarlyChanges } from './early-changes.ts'
 
-export type SentSnapshot = KeptSnapshot & Readonly<{ since: Since; lastEntry: string }>
+export type SentSnapshot = KeptSnapshot & Readonly<{ id: string; since: Since; lastEntry: string }>
 
 export async function readWholePlan(sql: ISql, meeting: number): Promise<WholePlan> {
   const [plan] = await sql<[Omit<WholePlan, 'papers'>]>`
     select to_json(m.dateandtime) opens, to_json(l.until) "until", m.name title, coalesce(l.text, '') as text,
       coalesce(d.place, '') place, l.terms, y.rules,
       (select json_agg(member_id order by member_id) from membership_meeting_meetingadmins where meeting_id = l.meeting_id) chairs,
-      coalesce((select json_agg(json_build_object('id', id, 'title', title, 'text', text, 'draft', draft,
+      coalesce((select json_agg(json_build_object('id', id, 'kind', kind, 'parent', parent_id, 'relation', relation,
+          'title', title, 'text', text, 'draft', draft,
           'isMoved', proposed_by is not null, 'isNominated', l.until is not null and nominations_closed is not null,
           'candidates', (select coalesce(json_agg(json_build_object('user', one -> 'user', 'stands', one -> 'stands',
             'name', case when one ->> 'user' is null then one ->> 'name' else '' end)), '[]') from jsonb_array_elements(candidates) one)) order by position)
@@ -57,21 +58,22 @@ async function keep(
   since: Since,
   plan: WholePlan,
   votersOf: number,
+  isLinksOnly = false,
 ): Promise<void> {
   // The rows since the last whole one add up to the list that was sent last.
   await tx`
     with present as materialized (select ${JSON.stringify(plan)}::text::jsonb plan, ${presentVoters(tx, votersOf)} voters),
       chain as (
         select id, voters from plenum.sent_plan where meeting_id = ${meeting} and since = ${since} and plan = (select plan from present)
-          and id >= (select max(id) from plenum.sent_plan where meeting_id = ${meeting} and not is_difference)),
+          and is_links_only = ${isLinksOnly} and id >= (select max(id) from plenum.sent_plan where meeting_id = ${meeting} and not is_difference)),
       sent as (select distinct on (key collate "C") key, value from chain, jsonb_each_text(voters) order by key collate "C", id desc),
       kept as (
         select exists (table chain) is_difference, case when not exists (table chain) then voters else (
           select jsonb_object_agg(key, listed.value) from sent full join jsonb_each_text((select voters from present)) listed using (key)
           where sent.value is distinct from listed.value) end voters
         from present offset 0)
-    insert into plenum.sent_plan (meeting_id, since, plan, voters, is_difference, last_entry)
-    select ${meeting}, ${since}, plan, kept.voters, is_difference, (select coalesce(max(id), 0) from plenum.activity)
+    insert into plenum.sent_plan (meeting_id, since, plan, voters, is_difference, last_entry, is_links_only, kept_at)
+    select ${meeting}, ${since}, plan, kept.voters, is_difference, (select coalesce(max(id), 0) from plenum.activity), ${isLinksOnly}, now()
     from present, kept where kept.voters is not null`
 }
 
@@ -86,17 +88,33 @@ export async function readSent(
     ? sql`(select coalesce(jsonb_object_agg(member, voters -> member), '{}') from unnest(${ids}::text[]) member where voters ? member)`
     : sql`voters`
   return await sql<SentSnapshot[]>`
-    select since, plan, ${voters} voters, is_difference "isDifference", last_entry::text "lastEntry" from plenum.sent_plan
-    where meeting_id = ${meeting} and ${ids ? sql`(not is_difference or voters ?| ${ids}::text[])` : sql`true`} order by id`
+    select id::text, since, plan, ${voters} voters, is_difference "isDifference", last_entry::text "lastEntry" from plenum.sent_plan
+    where meeting_id = ${meeting} and ${ids ? sql`(not is_difference or voters ?| ${ids}::text[])` : sql`true`} order by sent_plan.id`
+}
+
+/**
+ * The ids of the plans that announce nothing: links alone, and those of which all who were invited have had a later one.
+ * A long vote has none, as its links lead to its questions, and its printed forms stay in use.
+ */
+export async function readUnheeded(sql: ISql, meeting: number): Promise<string[]> {
+  const rows = await sql<{ id: string }[]>`
+    with last_sent as (
+      select max(sent_at) sent_at from plenum.delivery join membership_membermeetingkey using (meeting_id, member_id)
+      where meeting_id = ${meeting} and way <> 'link' group by member_id)
+    select id::text from plenum.sent_plan
+    where meeting_id = ${meeting} and meeting_id not in (select meeting_id from plenum.long_vote)
+      and (is_links_only or id < (select max(id) from plenum.sent_plan
+        where meeting_id = ${meeting} and not is_links_only and kept_at <= (select min(sent_at) from last_sent)))`
+  return rows.map(({ id }) => id)
 }
 
 /** Call it whenever members are told of a meeting or vote. After the opening it does nothing. */
-export async function keepSent(tx: ISql, meeting: number): Promise<void> {
+export async function keepSent(tx: ISql, meeting: number, { isLinksOnly = false } = {}): Promise<void> {
   const [unopened] =
     await tx`select from plenum.assembly where meeting_id = ${meeting} and roll_fixed_at is null`
   if (!unopened) return
   await tellOfEarlyChanges(tx, meeting)
-  await keep(tx, meeting, 'invitation', await readWholePlan(tx, meeting), meeting)
+  await keep(tx, meeting, 'invitation', await readWholePlan(tx, meeting), meeting, isLinksOnly)
 }
 
 /**

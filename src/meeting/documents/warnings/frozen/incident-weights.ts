@@ -58,12 +58,12 @@ function withRepresented(
 }
 
 const several = (kind: TouchKind) => ({
-  touches: ({ members, names, question }: Of<'voteLost' | 'voteGained'>): Touch[] =>
+  touches: ({ members, names, item, question }: Of<'voteLost' | 'voteGained'>): Touch[] =>
     members.map((member, n) => ({
       kind,
       member,
       name: names[n] ?? '',
-      ...(question && { titles: [question] }),
+      ...(item ? { items: [item] } : question && { titles: [question] }),
     })),
 })
 
@@ -77,6 +77,25 @@ const otherCandidates = {
   always: ({ question }: { question: string }): Irregularity => ({ lead: 'candidates', title: question }),
 }
 
+/** Since 0.6.0, a difference from what was sent has the id of its item. */
+const onItem = ({
+  item,
+  question,
+}: {
+  item?: number
+  question: string
+}): Pick<Irregularity, 'title' | 'item'> => ({
+  ...(question && { title: question }),
+  ...(item && { item }),
+})
+
+const sentCandidates = {
+  always: (incident: Of<'candidateDropped' | 'candidateRenamed'>): Irregularity => ({
+    lead: 'candidates',
+    ...onItem(incident),
+  }),
+}
+
 /** The incident has each name as "Ada (2 → 3)". */
 function reweighed({ members, names }: Of<'sharesChanged'>): Touch[] {
   return members.map((member, n) => {
@@ -87,8 +106,9 @@ function reweighed({ members, names }: Of<'sharesChanged'>): Touch[] {
 
 const hashesIn = (papers: string): string[] => papers.match(/\([0-9a-f]{16}\)/g) ?? []
 
-function changedPart({ what, question, before, after }: Of<'changed'>): Irregularity | null {
-  const about = { change: { before, after }, ...(question && { title: question }) }
+function changedPart(incident: Of<'changed'>): Irregularity | null {
+  const { what, before, after } = incident
+  const about = { change: { before, after }, ...onItem(incident) }
   if (what === 'title' || what === 'place') return null
   if (what === 'text' || what === 'question' || what === 'explanation') return { lead: 'words', ...about }
   if (what === 'answers') return { lead: 'candidates', ...about }
@@ -127,12 +147,12 @@ const weights: { readonly [Type in IncidentType]: Weight<Type> } = {
   copied: 'full',
   changed: { always: changedPart },
   itemChanged: {
-    always: ({ how, question }) =>
-      how === 'added' ? { lead: 'added', title: question, change: null } : null,
+    always: (incident) =>
+      incident.how === 'added' ? { lead: 'added', ...onItem(incident), change: null } : null,
   },
   timeMoved: 'full',
-  candidateDropped: otherCandidates,
-  candidateRenamed: otherCandidates,
+  candidateDropped: sentCandidates,
+  candidateRenamed: sentCandidates,
   chairChanged: { always: () => ({ lead: 'castingVote', only: 'castingVotes' }) },
   voteLost: several('taken'),
   voteGained: several('given'),

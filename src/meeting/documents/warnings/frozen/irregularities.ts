@@ -30,6 +30,8 @@ function concerns(
   if (only === 'castingVotes') return decision?.outcome?.tiebreak?.by === 'chair'
   if (only === 'seenTotals') return facts.long?.terms.showsTotals === true
   if (number !== undefined) return number === decision?.number
+  if (decision?.purpose === 'side' && (item ?? title) !== undefined) return false
+  if (item !== undefined && poll.item === null) return poll.question === title
   if (item !== undefined) return itemsOf(facts, poll).some(({ id }) => id === item)
   return title === undefined || titlesOf(facts, poll).includes(title)
 }

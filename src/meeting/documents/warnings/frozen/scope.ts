@@ -2,6 +2,7 @@
 
 import type { MinutesFacts, MinutesItem, MinutesPoll } from '../../../minutes/facts.ts'
 import { announcedWords } from '../../../minutes/announced-words.ts'
+import { allClausesOf } from '../../../parts/agenda/standing/relations.ts'
 import { amendedMotion, ancestorsOf } from '../../../parts/agenda/tree.ts'
 import { needsWeights } from '../../../voting/needed.ts'
 import type { Touch } from './touch.ts'
@@ -9,7 +10,13 @@ import type { Touch } from './touch.ts'
 /** The items whose words a poll puts. An amendment is no part of its motion. */
 export function itemsOf({ items }: MinutesFacts, { item, decision }: MinutesPoll): MinutesItem[] {
   const own = items.filter(({ id }) => id === item || decision?.items?.includes(id))
-  return own.flatMap((one) => (one.kind === 'amendment' ? one : [one, ...ancestorsOf(items, one)]))
+  // Only a vote that names its purpose includes its clauses, and none did before 0.6.0.
+  const clauses =
+    decision?.purpose === 'motion' && !decision.items ? own.flatMap((one) => allClausesOf(items, one)) : []
+  return [
+    ...own.flatMap((one) => (one.kind === 'amendment' ? one : [one, ...ancestorsOf(items, one)])),
+    ...clauses,
+  ]
 }
 
 /** Incidents name an item by the title that it had then. */

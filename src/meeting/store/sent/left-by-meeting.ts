@@ -1,0 +1,67 @@
+// The agenda as it would be if only the meeting had changed it since the opening: by amendments, and by its clauses.
+
+import { foldText } from '../../../hub/text.ts'
+import { hasSentences } from '../../parts/agenda/standing/sentences.ts'
+import { amendedMotion, ancestorsOf } from '../../parts/agenda/tree.ts'
+import type { Agenda, Item } from '../../parts/agenda/types.ts'
+
+/** Earlier releases kept no `parent` and no `relation`. */
+export type OpenedItem = Pick<Item, 'id' | 'kind' | 'title' | 'text' | 'draft' | 'candidates' | 'relation'> &
+  Partial<Pick<Item, 'parent'>>
+
+/** `isWorkedIn`: only the chair could work its amendments in, so nobody can tell what its words should be. */
+export type LeftItem = Item & { isWorkedIn?: boolean }
+
+/** A vote on a clause resolves nothing by itself, so that may be on less than a sentence. */
+export const isPartOf = (texts: readonly string[], words: string, isPutAsClause: boolean): boolean =>
+  texts.some((text) => hasSentences(text, words) || (isPutAsClause && text.includes(words)))
+
+export const carriedAmendments = (agenda: Agenda, { id }: Item): Item[] =>
+  agenda.filter((one) => amendedMotion(one) === id && one.outcome?.verdict === 'carried')
+
+const wordsAsEntered = ({ original, text, title }: Item): string => (original ?? text) || title
+
+/** Null if one of its amendments is no whole text, or two have changed the same text. */
+function amendedText(agenda: Agenda, announced: string, is: Item): string | null {
+  // An amendment does not excuse what was rewritten before it.
+  if (foldText(wordsAsEntered(is)) !== foldText(announced)) return announced
+  return carriedAmendments(agenda, is).reduce<string | null>(
+    (text, one) => ((one.original === '' ? is.title : one.original) === text ? one.text : null),
+    announced,
+  )
+}
+
+function leftOf(agenda: Agenda, was: OpenedItem, is: Item): LeftItem {
+  const { title, parent = is.parent, relation } = was
+  const placed = { ...is, title, parent, ...(relation && { relation }) }
+  if (was.text === '') return placed
+  const text = amendedText(agenda, was.text, is)
+  if (text === null) return { ...placed, isWorkedIn: true }
+  const outcome = is.outcome && { verdict: is.outcome.verdict, names: [] }
+  return { ...placed, text, original: was.text, ...(outcome && { outcome }) }
+}
+
+/** The nearest item above a late one that is not late itself, if that is a motion. */
+export function openedMotionAbove(
+  opened: readonly OpenedItem[],
+  agenda: Agenda,
+  late: Item,
+): OpenedItem | undefined {
+  const [above] = ancestorsOf(agenda, late).flatMap(({ id }) => opened.filter((one) => one.id === id))
+  return late.kind === 'motion' && above?.kind === 'motion' ? above : undefined
+}
+
+/** Of the items that came later, it has only those that were made from a part of their motion. */
+export function leftByMeeting(opened: readonly OpenedItem[], agenda: Agenda): LeftItem[] {
+  return agenda.flatMap((is) => {
+    const was = opened.find(({ id }) => id === is.id)
+    if (was) return leftOf(agenda, was, is)
+    const motion = openedMotionAbove(opened, agenda, is)
+    const present = agenda.find(({ id }) => id === motion?.id)
+    if (!motion || !present) return []
+    const texts = motion.text === '' ? [] : [motion.text, leftOf(agenda, motion, present).text]
+    const isPutAsClause = is.counts?.some(({ purpose }) => purpose === 'clause') ?? false
+    const text = wordsAsEntered(is)
+    return isPartOf(texts, text, isPutAsClause) ? leftOf(agenda, { ...is, text }, is) : []
+  })
+}

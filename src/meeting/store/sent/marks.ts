@@ -1,0 +1,104 @@
+// Marks what was not on the agenda at the opening, unless an incident tells it. The marks are sealed with the facts.
+
+import { announcedWords, formerWords, isLate } from '../../minutes/announced-words.ts'
+import type { ItemMark, MinutesFacts, MinutesItem, MinutesPoll } from '../../minutes/facts.ts'
+import { pollsOnWhole } from '../../minutes/standings.ts'
+import {
+  guessNamesItem,
+  guessGoesBeyond,
+  guessStaysWithin,
+} from '../../parts/agenda/standing/adapter/guess-announced.ts'
+import { motionsAbove } from '../../parts/agenda/standing/relations.ts'
+import { amendedMotion, ancestorsOf, isAmendment } from '../../parts/agenda/tree.ts'
+import { isLastBusiness } from '../../voting/item-kinds.ts'
+import { isProposal, proposedText, wordsIn } from '../../voting/words.ts'
+import { isPartOf } from './left-by-meeting.ts'
+
+type Facts = Pick<MinutesFacts, 'items' | 'polls' | 'standings' | 'incidents'>
+
+/** `told` are the polls whose other words are an incident. */
+type Meeting = Facts & Readonly<{ onWhole: ReadonlySet<MinutesPoll>; told: readonly MinutesPoll[] }>
+
+const isOn = ({ item, decision }: MinutesPoll, { id }: MinutesItem): boolean =>
+  decision !== undefined &&
+  decision.purpose !== 'side' &&
+  (item === id || decision.items?.includes(id) === true)
+
+const isValid = ({ decision, annulled }: MinutesPoll): boolean => Boolean(decision?.outcome) && !annulled
+
+/** A question on a late item is not: that item is marked itself. */
+function isBeyondAgenda({ items, onWhole, told }: Meeting, poll: MinutesPoll): boolean {
+  const { item: id, question, decision } = poll
+  if (!decision || decision.items || decision.purpose === 'side' || told.includes(poll)) return false
+  const put = { question, ...wordsIn(decision) }
+  const announced = items.filter((one) => one.label !== '' && !isLate(one))
+  if (id === null)
+    return announced.length > 0 && !announced.some((one) => guessStaysWithin(announcedWords(one), put))
+  const item = announced.find((one) => one.id === id)
+  if (!item || isAmendment(item)) return false
+  // "Any other business" announces not even a subject.
+  if (item.kind !== 'motion') return item.kind !== 'election' && isLastBusiness(item.title)
+  return !put.purpose && !onWhole.has(poll) && guessGoesBeyond(item, announcedWords(item), put)
+}
+
+const firstAmendmentOf = ({ items, polls }: Meeting, motion: MinutesItem): MinutesItem | undefined =>
+  items.find(
+    (one) =>
+      amendedMotion(one) === motion.id &&
+      polls.some((poll) => isOn(poll, one) && isValid(poll) && poll.decision?.outcome?.carried),
+  )
+
+function isMadeFrom(meeting: Meeting, motion: MinutesItem, item: MinutesItem): boolean {
+  const own = meeting.polls.filter((poll) => isOn(poll, item) && isValid(poll))
+  const amendment = firstAmendmentOf(meeting, item)
+  const asMoved = amendment ? (amendment.original ?? item.moved ?? item.text) : proposedText(item)
+  const texts = [announcedWords(motion).text, ...(firstAmendmentOf(meeting, motion) ? [motion.text] : [])]
+  // A purpose and a text were compared as they were put. Without a text, it is the question that is decided.
+  const putsItsWords = (poll: MinutesPoll): boolean =>
+    Boolean(poll.decision?.items ?? (poll.decision?.purpose && poll.decision.text)) ||
+    (meeting.onWhole.has(poll) && (proposedText(item) !== undefined || guessNamesItem(item, poll)))
+  const isClause = own.some(({ decision }) => decision?.purpose === 'clause')
+  return isPartOf(texts, asMoved || item.title, isClause) && own.every(putsItsWords)
+}
+
+/** A late sub-item needs no notice if it decides nothing, as a task or a report, or only a part of an announced motion. */
+function lateMark(meeting: Meeting, item: MinutesItem): ItemMark[] {
+  const above = ancestorsOf(meeting.items, item)
+  const decides = ['motion', 'election'].includes(item.kind) || meeting.polls.some((poll) => isOn(poll, item))
+  if (above.length > 0 && !decides) return []
+  const announced = above.find((one) => !isLate(one))
+  if (announced?.kind === 'motion' && isMadeFrom(meeting, announced, item)) return []
+  return [{ how: 'added', ...(announced && { under: announced.label }) }]
+}
+
+function marksOn(meeting: Meeting, item: MinutesItem): ItemMark[] {
+  const { items, polls, told } = meeting
+  // One under a withdrawn or proposed item has no number, and can be put all the same.
+  if (item.label === '' && polls.some((poll) => poll.item === item.id)) return [{ how: 'unnumbered' }]
+  if (isLate(item)) return lateMark(meeting, item)
+  const { title, text } = formerWords(item)
+  if (title + text === '') return []
+  const isTold = [item, ...motionsAbove(items, item)].some((one) =>
+    told.some((poll) => isOn(poll, one) && isValid(poll)),
+  )
+  // The text of any other item only explains it, and no question is compared with that.
+  if (isTold) return isProposal(item) || text === '' ? [] : [{ how: 'reworded', title: '', text }]
+  return [{ how: 'reworded', title, text }]
+}
+
+export function findUnannounced(facts: Facts): Pick<MinutesFacts, 'unannounced' | 'unannouncedItems'> {
+  const { items, polls, incidents = [] } = facts
+  const numbers = incidents.flatMap((one) =>
+    one.type === 'putDiffers' && one.what === 'words' ? one.number : [],
+  )
+  const told = polls.filter(({ decision }) => decision && numbers.includes(decision.number))
+  const meeting = { ...facts, onWhole: pollsOnWhole(facts), told }
+  const unannounced = polls.filter((poll) => isBeyondAgenda(meeting, poll)).map(({ id }) => id)
+  const unannouncedItems = items.flatMap((item) =>
+    marksOn(meeting, item).map((mark) => ({ item: item.id, ...mark })),
+  )
+  return {
+    ...(unannounced.length > 0 && { unannounced }),
+    ...(unannouncedItems.length > 0 && { unannouncedItems }),
+  }
+}

@@ -1,0 +1,222 @@
+// What the minutes say of the differences between what was announced and what was put.
+
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { memberNames, motion, RealMeeting, report, subItems } from '../../../support/real-meeting.ts'
+
+const meeting = await RealMeeting.found({ after }, 6, 'Sue')
+const { club } = meeting
+const carried = { result: 'carried' }
+const rejected = { result: 'rejected' }
+
+const print = (query = '') => club.ok('GET', `/meetings/${meeting.id}/invitations/print?form=letters${query}`)
+const open = () => meeting.open(...memberNames(6))
+const carry = (item: number) =>
+  meeting.give({ type: 'newpoll', kind: 'motion', question: 'Budget', item, declared: carried })
+const decide = (title: string, purpose: string, result = carried, terms = {}) =>
+  meeting.declare(title, result, { purpose, ...terms })
+
+/** `told` has each incident about what was announced, and `notes` what each decision says of that. */
+async function finish() {
+  const { facts, short, text } = await meeting.finish()
+  const told = (facts.incidents ?? []).flatMap(({ type, how, what, question, number, before, after }) =>
+    type === 'itemChanged'
+      ? `${how} ${question}`
+      : type === 'changed' || type === 'putDiffers'
+        ? `${question ?? number} ${what}: ${before} → ${after}`
+        : [],
+  )
+  const decisions = await club.db.sql`
+    select subject, worded from plenum.decision where meeting_id = ${meeting.id} order by place`
+  const notes = decisions.flatMap(({ subject, worded }) => {
+    const found = JSON.stringify(worded).match(
+      /Not announced|differs? from what was sent|added after the invitation/g,
+    )
+    return found ? `${subject}: ${[...new Set(found)].join(', ')}` : []
+  })
+  return { told, notes, facts, short, text }
+}
+
+const rowing = [report('Rowing'), ...subItems(motion('Budget', 'Rowing gets 500.')), report('Sailing')]
+const forSailing = motion('Budget', 'Sailing gets 90,000.')
+
+test('a late motion has its note, and another of the same title has none', async () => {
+  await meeting.call(rowing)
+  await print()
+  await meeting.add(forSailing, 'Sailing')
+  await open()
+  for (const item of [2, 4]) await carry(item)
+  const { told, notes } = await finish()
+  assert.deepEqual(told, ['added Sailing: Budget'])
+  assert.deepEqual(notes, ['Sailing: Budget: added after the invitation'])
+})
+
+test('a motion that is removed does not become another of the same title', async () => {
+  await meeting.call([...rowing, ...subItems(forSailing)])
+  await print()
+  await meeting.give({ type: 'removeitem', item: 4 })
+  await open()
+  await carry(2)
+  const { told, notes } = await finish()
+  assert.deepEqual([told, notes], [['removed Sailing: Budget'], []])
+})
+
+for (const when of ['before', 'after'])
+  test(`an item that is moved under another heading ${when} the opening differs`, async () => {
+    await meeting.call(rowing)
+    await print()
+    if (when === 'after') await open()
+    await meeting.give({ type: 'item', item: 2, parent: 3 })
+    if (when === 'before') await open()
+    await carry(2)
+    const { told, notes } = await finish()
+    assert.match(told.join('\n'), /^[^\n]*: Rowing: Budget → Sailing: Budget$/)
+    assert.deepEqual(notes, ['Sailing: Budget: differs from what was sent'])
+  })
+
+test('announced is what each member was last sent, and links announce nothing', async () => {
+  const exportLinks = () => club.ok('GET', `/meetings/${meeting.id}/invitations/links.csv`)
+  const printOne = () => print(`&member=${meeting.ids.Bo}`)
+  for (const [name, before, since, expected] of [
+    ['links, then letters', exportLinks, print, []],
+    ['only links', exportLinks, exportLinks, []],
+    ['new letters for all', print, print, []],
+    ['a new letter for one', print, printOne, ['added Boat']],
+    ['letters, then links', print, exportLinks, ['added Boat']],
+  ] as const) {
+    await meeting.call([report('Welcome')])
+    await before()
+    await meeting.add(motion('Boat', 'We buy it.'))
+    await since()
+    await open()
+    assert.deepEqual((await finish()).told, expected, name)
+  }
+})
+
+const pond = [
+  motion('Pond', 'We dig a pond.'),
+  ...subItems(motion('Loan', 'We borrow 20,000.'), motion('Fence', 'We fence it.')),
+]
+
+test("a clause that a program puts without its motion's terms differs", async () => {
+  await meeting.call(pond, { secretVotes: true })
+  const draft = { kind: 'motion', question: 'Pond', majority: 'statutes', mode: 'secret' }
+  await meeting.on('Pond', 'item', { draft })
+  await print()
+  await open()
+  await meeting.hands('Loan', [4, 2, 0])
+  await meeting.add(motion('Digging', 'We dig a pond.'), 'Pond')
+  await meeting.hands('Digging', [4, 2, 0], { majority: 'statutes' })
+  const { told, notes } = await finish()
+  assert.deepEqual(told, [
+    '1 majority: at least 2/3 → more than 1/2',
+    '1 majority: secret ballot → no secret ballot',
+    '2 majority: secret ballot → no secret ballot',
+  ])
+  assert.deepEqual(notes, [
+    'Pond: Loan: differ from what was sent',
+    'Pond: Digging: differ from what was sent',
+  ])
+})
+
+async function amend(title: string, text: string): Promise<void> {
+  await meeting.take(title)
+  await meeting.on(title, 'amend', {
+    original: meeting.item(title).text || title,
+    text,
+    title: `${title} amended`,
+  })
+  await decide(`${title} amended`, 'amendment')
+  await meeting.on(title, 'item', { text })
+}
+
+const fee = motion('Fee', 'The fee is 10, and is due in May. Children are free.')
+const rivals = [motion('Sell', 'We sell it.'), motion('Mend', 'We mend it.')].map((one) => ({
+  ...one,
+  relation: 'rival',
+}))
+
+const ordinaryCourse = {
+  'the whole, with an amended clause and without a struck one': [
+    pond,
+    async () => {
+      await amend('Loan', 'We borrow 10,000.')
+      await decide('Loan', 'clause')
+      await decide('Fence', 'clause', rejected)
+      await decide('Pond', 'motion')
+      return 'We dig a pond.\nWe borrow 10,000.'
+    },
+  ],
+  'a motion that had only a title, and was amended': [
+    [motion('The rent is 50', '', { draft: { kind: 'motion', question: 'Is the rent 50?' } })],
+    async () => {
+      await amend('The rent is 50', 'The rent is 45')
+      await decide('The rent is 50', 'motion', carried, { question: 'The rent is 45' })
+      return 'The rent is 45'
+    },
+  ],
+  'clauses that are made from parts of the text': [
+    [fee],
+    async () => {
+      await meeting.add(motion('Day', ', and is due in May', { relation: 'clause' }), 'Fee')
+      await meeting.add(motion('Children', 'Children are free.', { relation: 'clause' }), 'Fee')
+      await decide('Day', 'clause', rejected)
+      await amend('Children', 'Children pay 2.')
+      await decide('Children', 'clause')
+      await decide('Fee', 'motion')
+      return 'The fee is 10. Children pay 2.'
+    },
+  ],
+  'yes or no on the rival that led': [
+    [report('Hut'), ...subItems(...rivals)],
+    async () => {
+      await meeting.hands('Hut', [3, 2, 1], {
+        purpose: 'choice',
+        kind: 'choice',
+        answers: ['Sell', 'Mend', 'None'],
+        items: [2, 3],
+      })
+      await meeting.hands('Sell', [4, 2, 0], { purpose: 'motion' })
+      return 'We sell it.'
+    },
+  ],
+  'side questions': [
+    [{ ...fee, draft: { kind: 'motion', question: 'Fee', majority: 'statutes' } }],
+    async () => {
+      await decide('Fee', 'side', carried, { question: 'A break?', item: null })
+      await decide('Fee', 'side', carried, { question: 'Close it?', text: 'The debate is closed.' })
+      return 'The debate is closed.'
+    },
+  ],
+}
+
+for (const [name, [items, hold]] of Object.entries(ordinaryCourse))
+  test(`no difference: ${name}`, async () => {
+    await meeting.call(items)
+    await print()
+    await open()
+    const lastWords = await hold()
+    const { told, notes, facts, short, text } = await finish()
+    assert.equal(facts.polls.at(-1).decision.text, lastWords)
+    assert.deepEqual([told, notes], [[], []])
+    assert.doesNotMatch(short + text, /announced|that was sent/)
+  })
+
+test('a whole whose words the chair has changed differs, and that is told once', async () => {
+  await meeting.call([...pond, fee, motion('Roof', 'We mend it.')])
+  await print()
+  await meeting.on('Fence', 'item', { text: 'We wall it.' })
+  await open()
+  await decide('Pond', 'motion')
+  await meeting.on('Fee', 'item', { text: 'The fee is 99.' })
+  await decide('Fee', 'motion')
+  await meeting.add(motion('Bonus', 'We pay Ada.'), 'Roof')
+  await decide('Roof', 'motion')
+  const { notes, facts, text } = await finish()
+  assert.deepEqual(
+    notes,
+    ['Pond', 'Fee', 'Roof'].map((title) => `${title}: differs from what was sent`),
+  )
+  assert.deepEqual(facts.unannouncedItems, [{ item: 6, how: 'added', under: '3' }])
+  assert.doesNotMatch(text, /Text as announced/)
+})

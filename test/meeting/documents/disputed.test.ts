@@ -83,7 +83,7 @@ test('of a joint vote and another on the same sub-item, the earlier points to th
   })
   await meeting.hands('Red', lost)
   const { decisions, text } = await meeting.finish()
-  assertDecided(decisions, 'Oars | repeated', 'Kit | carried', 'Ropes | rejected', 'Paint | repeated')
+  assertDecided(decisions, 'Kit: Oars | repeated', 'Kit | carried', 'Kit: Ropes | rejected', 'Paint | repeated')
   assert.match(decisions[0], /Item 1.2: .*vote 3/)
   assert.deepEqual(
     [occurrences(text, 'Carried: see vote'), occurrences(text, 'Resolved: We buy Red')],
@@ -180,6 +180,6 @@ test('a program can put a sub-item under a withdrawn item, and its decision is m
   await meeting.open(...memberNames(6))
   await meeting.hands('Hidden', won)
   const { decisions, text } = await meeting.finish()
-  assert.match(decisions.join(), /^Hidden \| carried.*Not announced/)
+  assert.match(decisions.join(), /^Dropped: Hidden \| carried.*Not announced/)
   assert.equal(occurrences(text, 'Not announced'), 2)
 })

@@ -53,6 +53,19 @@ function inOrderTaken(siblings: readonly MinutesItem[], facts: MinutesFacts): Mi
 
 const inOrder = (events: Timed[]): Timed[] => events.sort((one, other) => one.time - other.time)
 
+/** Breaks a sub-item off where the item above it was put, so that no vote is printed before an earlier one. */
+function brokenAt(times: readonly number[], subItem: Timed): Timed[] {
+  const { entries } = subItem
+  const next = times.find((time) => time > subItem.time) ?? Infinity
+  const later = entries.find((entry) => entry.type === 'vote' && entry.vote.poll.id > next)
+  if (later?.type !== 'vote') return [subItem]
+  const at = entries.indexOf(later)
+  return [
+    { ...subItem, entries: entries.slice(0, at) },
+    ...brokenAt(times, { ...subItem, time: later.vote.poll.id, entries: entries.slice(at) }),
+  ]
+}
+
 /** The order before 0.5.0. A report came last, and so may speak of the vote above it. */
 function entriesInAgendaOrder(facts: MinutesFacts, votes: readonly Vote[]): Entry[] {
   const items = printedItems(facts)
@@ -104,13 +117,15 @@ export function entriesOf(facts: PrintedFacts, votes: readonly Vote[]): Entry[] 
   function entriesOn(item: MinutesItem): Entry[] {
     const children = items.filter(({ parent }) => parent === item.id)
     const subItems = children.filter((one) => !isAmendment(one) && !one.isTask)
+    // Minutes from before 0.6.0 keep each sub-item in one piece.
+    const breaks = facts.standings ? timedVotes(item).map(({ time }) => time) : []
     const events = inOrder([
       ...notesOn(facts, item).map((note): Timed => ({
         time: (note.afterPoll ?? 0) + noteDelay,
         entries: [{ type: 'note', item, note }],
       })),
       ...timedItems(children.filter(isAmendment)),
-      ...timedItems(inOrderTaken(subItems, facts)),
+      ...timedItems(inOrderTaken(subItems, facts)).flatMap((subItem) => brokenAt(breaks, subItem)),
       ...timedVotes(item),
     ])
     const end = events.findLastIndex(({ isSubItem }) => !isSubItem) + 1

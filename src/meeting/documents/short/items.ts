@@ -113,11 +113,13 @@ function openingBlocks(item: MinutesItem, wording: ShortWording): Block[] {
   const moved = item.moved ?? item.text
   const papers = (facts.papers ?? []).filter((paper) => paper.item === item.id).map(({ name }) => name)
   const textBlocks = item.kind === 'motion' ? written(t('asMoved'), moved) : typed(moved)
+  const isInChoice =
+    facts.standings && votes.some((vote) => isPutIn(vote, item) && vote.poll.decision?.wordings)
   const blocks = [
     ...(isLate(item) ? [] : announcement(facts, item, votes, t)),
     ...lines(backingTexts(item, wording)),
     ...originBlocks(item, t),
-    ...(isPrintedAtVote(moved, item, votes) ? [] : textBlocks),
+    ...(isPrintedAtVote(moved, item, votes) && !isInChoice ? [] : textBlocks),
     ...asides(papers.length > 0 ? [t('labelled', { label: t('attached'), text: papers.join(', ') })] : []),
     ...nominationBlocks(item, wording),
   ]

@@ -4,7 +4,7 @@ import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { digestText } from '../../parts/ballot/texts.ts'
 import { type Block, cautions, type Heading, lines, written } from './block.ts'
 import { changesOf } from './changes.ts'
-import { adoptedText } from './decisions.ts'
+import { adoptedText, isAdopted } from './decisions.ts'
 import { type Entry, entriesOf, printedItems } from './entries.ts'
 import { nominations } from './long.ts'
 import { fateBlocks, originBlocks, taskBlocks } from './follow-up.ts'
@@ -51,7 +51,7 @@ export function agenda(
       case 'report':
         return written(t('notes'), entry.item.notes)
       case 'lastText':
-        return amendedText(entry.item, votesOn(entry.item), t)
+        return amendedText(facts, entry.item, votesOn(entry.item), t)
       case 'fate':
         return [...lines(jointOutcomes(entry.item, votes, t)), ...fateBlocks(facts, entry.item, votes, t)]
       case 'task':
@@ -100,9 +100,15 @@ function movedText(
   return written(kind === 'motion' || first !== text ? t('asMoved') : '', first)
 }
 
-function amendedText(item: MinutesItem, votes: readonly Vote[], t: MinutesTexts): Block[] {
+function amendedText(
+  facts: MinutesFacts,
+  item: MinutesItem,
+  votes: readonly Vote[],
+  t: MinutesTexts,
+): Block[] {
   if ((item.moved ?? item.text) === item.text) return []
-  const last = votes.findLast(({ isOnWhole }) => isOnWhole)?.poll
+  // Minutes from before 0.6.0 go by the last vote, whether it stands or not.
+  const last = votes.findLast((vote) => vote.isOnWhole && (!facts.standings || isAdopted(vote)))?.poll
   const isDecided =
     last?.decision?.outcome?.carried === true && (last.standing?.text ?? item.text) === item.text
   return written(t(isDecided ? 'asDecided' : 'asAmended'), item.text)

@@ -1,5 +1,6 @@
 import { type Markup, markup } from '../../../edge/html/markup.ts'
 import type { Minutes, Particulars } from '../../minutes/facts.ts'
+import { printedFacts } from '../../minutes/versions.ts'
 import { headingOf } from '../minutes/agenda.ts'
 import { listTitle, nameLists } from '../minutes/document.ts'
 import { type Elected, electedOf, particularsOf } from '../minutes/elected.ts'
@@ -31,7 +32,7 @@ export function chooseForms(
   { persons, isSaved, fault }: Choosing,
   t: MinutesTexts,
 ): Markup {
-  const { facts } = minutes
+  const facts = printedFacts(minutes)
   const items = choicesOf(facts).map((item) => {
     if (item === outside) return tick('item', outside, t('otherVotes'))
     const { number, title } = headingOf(facts, item, t)

@@ -6,6 +6,7 @@ import { type Association, openAssociation } from '../support/association.ts'
 import { findPgDump } from '../support/postgres.ts'
 import { createCluster, type Database } from '../support/database.ts'
 import { runPlenum, startPlenum } from '../support/server.ts'
+import { carryClauses } from './clauses.ts'
 import { doorFlags, Evening, signingFlags } from './evening.ts'
 import { startVotes, voteFlags } from './running-votes.ts'
 import { leftBy, upgrade } from './saved-votes.ts'
@@ -16,6 +17,7 @@ import { openReceiver, readStatements, readVoters } from './statements.ts'
 // Lets the built server (or PLENUM_BUNDLE) fill some databases, and saves each with what its users have in hand:
 // schema-N after an evening on a site's tables, votes-N and stages-N for associations whose votes are running, and
 // settled-N for one with approved minutes. settled-M-via-N is that of the release before, once this one has run on it.
+// clauses-N has an open meeting between a motion's clauses and the vote on its whole.
 
 const dumps = new URL('dumps/', import.meta.url)
 
@@ -83,6 +85,16 @@ async function saveVotes(kind: string, start: (club: Association) => Promise<obj
   await saveBackup(club.db, path, signing)
 }
 
+async function saveClauses(): Promise<void> {
+  const signing = await signingFlags()
+  const club = await openAssociation({ after }, [...voteFlags, ...signing])
+  const path = await newPath(club.db, 'clauses')
+  if (!path) return
+  const left = await carryClauses(club)
+  await club.plenum.stop()
+  await saveDump(club.db, path, { signingKey: await readFile(signing[1], 'utf8'), ...left })
+}
+
 async function saveStatements(club: Association, path: string, left): Promise<void> {
   const statements = await readStatements(club, left, receiver.calls)
   const voters = await readVoters(club)
@@ -124,6 +136,7 @@ try {
   await saveEvening(await cluster.createDatabase())
   await saveVotes('votes', startVotes)
   await saveVotes('stages', startStages)
+  await saveClauses()
   await savePassedThrough(await saveSettled())
 } finally {
   receiver.close()

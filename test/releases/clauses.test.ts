@@ -1,0 +1,47 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { decisionsOf } from '../support/decisions.ts'
+import { RealMeeting } from '../support/real-meeting.ts'
+import { voteFlags } from './running-votes.ts'
+import { leftBy, upgrade } from './saved-votes.ts'
+
+// Release 0.5.0 gave a clause as resolved even if its motion failed.
+
+for (const [by, terms] of [
+  ['a page', { purpose: 'motion' }],
+  ['an older program', {}],
+] as const)
+  test(`clauses that were carried before the upgrade fall with their motion, when ${by} puts it`, async (t) => {
+    const club = await upgrade(t, 'clauses-136', voteFlags)
+    const meeting = Object.assign(new RealMeeting(club, {}), { id: leftBy('clauses-136').meeting })
+    // The organiser's commands are in the dump, and would be taken for repeated ones.
+    const { members } = await club.ok('GET', '/members')
+    meeting.desk = await club.join(meeting.id, members.find(({ name }) => name === 'Ada Berg').id)
+    await meeting.desk.next('agenda')
+    assert.deepEqual(meeting.item('Loan').outcome.verdict, 'carried')
+    await meeting.hands('Pond', [2, 5, 0], terms)
+    const { short, text, decisions, facts } = await meeting.finish()
+    assert.deepEqual(
+      facts.standings.votes.map(({ whole }) => whole),
+      ['failed', 'failed', undefined],
+    )
+    assert.deepEqual(
+      decisions.map((line) => line.split(' | ', 2).join()),
+      ['Pond,rejected'],
+    )
+    assert.doesNotMatch(short + text, /Resolved/)
+    for (const title of ['Loan', 'Fish']) assert.equal(meeting.item(title).outcome.whole, 'failed')
+  })
+
+test('"Needs you" names the finished meeting whose motion failed after its clauses, and no other, until it is dismissed', async (t) => {
+  const club = await upgrade(t, 'settled-136', voteFlags)
+  const { id } = leftBy('settled-136').meetings.find(({ title }) => title === 'Assembly')
+  async function named(): Promise<number[]> {
+    await decisionsOf(club)
+    return (await club.ok('GET', '/needs')).flatMap(({ kind, meeting }) => (kind === 'reread' ? meeting : []))
+  }
+  assert.deepEqual(await named(), [id])
+  await club.ok('DELETE', `/meetings/${id}/rewording`)
+  await club.db.sql`update plenum.minutes set is_listed = false`
+  assert.deepEqual(await named(), [])
+})

@@ -52,11 +52,12 @@ function open(start: Meeting): PureMeeting {
   return meeting
 }
 
-/** Has the frames told the chair what the reference says of each item? */
+/** Has the frames told a client what the reference says of each item? */
 export function checkItems(expected: Meeting, agenda: PureMeeting['agenda'], hasDrafts: boolean): void {
   for (const { id, state, role } of expected.items) {
     if (state === 'unmoved' || role === 'heading') continue
-    const { outcome, draft, text, voted, amended, state: told } = agenda[id]
+    const { outcome, draft, voted, amended, state: told } = agenda[id]
+    const text = agenda[id].text || agenda[id].title
     assert.deepEqual(
       {
         ...{ id, text, voted, amended, verdict: outcome?.verdict, whole: outcome?.whole },

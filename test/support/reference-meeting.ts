@@ -92,16 +92,16 @@ function rivalsOf(meeting: Meeting, id: number): Item[] {
   return all.filter((rival) => rival !== matter)
 }
 
-/** If an annulment leaves two rivals carried, the later one stands. */
+/** If an annulment leaves two rivals carried, the later one stands, unless only the earlier had a quorum. */
 function isResolved(meeting: Meeting, id: number): boolean {
-  const isOutdone = (rival: Item): boolean =>
-    isCarried(meeting, rival.id) && placeOf(meeting, rival.id) > placeOf(meeting, id)
-  const { role } = itemOf(meeting, id)
-  return (
-    (role === 'motion' || role === 'rival') &&
-    isCarried(meeting, id) &&
-    !rivalsOf(meeting, id).some(isOutdone)
+  const carried = [id, ...rivalsOf(meeting, id).map((rival) => rival.id)].filter((one) =>
+    isCarried(meeting, one),
   )
+  const last = lastOf(
+    meeting.votes.filter((vote) => carried.some((one) => standingOn(meeting, one) === vote)),
+  )
+  const { role } = itemOf(meeting, id)
+  return (role === 'motion' || role === 'rival') && isCarried(meeting, id) && standingOn(meeting, id) === last
 }
 
 function sideStands(meeting: Meeting, vote: Vote): boolean {
@@ -150,6 +150,18 @@ export function undecidedIn(meeting: Meeting): number[] {
     meeting.votes.some(({ ending, items }) => ending === 'stopped' && items.includes(id)) ||
     under(meeting, id, 'clause').some((clause) => standingOn(meeting, clause.id))
   return meeting.items.map(({ id }) => id).filter((id) => wasBegun(id) && !standingOn(meeting, id))
+}
+
+/** What the next meeting gets: each postponed item, and the clauses of a postponed motion that have not failed. */
+export function leftOpenIn(meeting: Meeting): { text: string; majority: Majority }[] {
+  const goesWithMotion = ({ id, role, parent, state }: Item): boolean =>
+    role === 'clause' &&
+    itemOf(meeting, parent).state === 'postponed' &&
+    state !== 'withdrawn' &&
+    outcomeOf(meeting, id).verdict !== 'rejected'
+  return meeting.items
+    .filter((item) => item.role !== 'amendment' && (item.state === 'postponed' || goesWithMotion(item)))
+    .map(({ id }) => ({ text: textOf(meeting, id), majority: majorityOf(meeting, id) }))
 }
 
 /** Why neither a vote on this clause or amendment can be taken, nor one annulled. */

@@ -10,6 +10,7 @@ import {
   questionOf,
   sideWords,
   standingOn,
+  textOf,
   placeOf,
 } from './reference-meeting.ts'
 
@@ -28,11 +29,11 @@ export const rules = {
 
 export const [motion, first, second, rival, amendment] = [1, 2, 3, 4, 5]
 
-/** A motion with two clauses, a rival and an amendment, which have these texts and one title. */
-export function motionWith(texts: readonly string[]): Meeting {
+/** A motion with two clauses, a rival and an amendment, which have these texts. Their titles are equal unless given. */
+export function motionWith(texts: readonly string[], titles: readonly string[] = []): Meeting {
   const roles = ['motion', 'clause', 'clause', 'rival', 'amendment'] as const
   const items = roles.map((role, n): Item => ({
-    ...{ id: n + 1, parent: n === 0 ? null : motion, role, title: 'Pond', text: texts[n] },
+    ...{ id: n + 1, parent: n === 0 ? null : motion, role, title: titles[n] ?? 'Pond', text: texts[n] },
     ...(role === 'amendment' && { state: 'unmoved' }),
   }))
   return { items, votes: [] }
@@ -54,7 +55,7 @@ export const [narrow, wide, lost] = [
 ]
 
 export const put = (items: number[], tally: number[]): Act => ({ type: 'put', items, tally })
-const putWithoutQuorum = (items: number[], tally: number[]): Act => ({
+export const putWithoutQuorum = (items: number[], tally: number[]): Act => ({
   type: 'put',
   items,
   tally,
@@ -118,25 +119,33 @@ export function stepsOf(meeting: Meeting, act: Act): Act[] {
   return item?.state === 'postponed' && question ? [{ type: 'resume', item: item.id }, act] : [act]
 }
 
+/** A motion whose title is its wording gets no text. */
 export const commandsToPrepare = ({ items }: Meeting): object[] =>
   items
     .filter(({ state }) => state !== 'unmoved')
     .map(({ role, parent, title, text }) => ({
-      ...{ type: 'item', kind: role === 'heading' ? 'other' : 'motion', parent, title, text },
+      ...{ type: 'item', kind: role === 'heading' ? 'other' : 'motion', parent, title },
+      text: text === title ? '' : text,
       ...(parent !== null && { relation: role }),
     }))
 
 /** `polls` has the id of each of the meeting's votes, and `leaver` is who goes out to break the quorum. */
 type Ids = { polls: readonly number[]; leaver: number }
 
+function nameOf(meeting: Meeting, id: number): string {
+  const { title, text } = meeting.items[id - 1]
+  return title === text ? textOf(meeting, id) : title
+}
+
 function newPoll(meeting: Meeting, question: Question, { polls }: Ids): object {
   const { purpose, items, repeats, lacksQuorum } = ballotOf(meeting, question)
+  const item = items.length === 1 ? items[0] : 1
   const isChoice = purpose === 'choice'
   return {
     ...{ type: 'newpoll', kind: isChoice ? 'choice' : 'motion', purpose, minutes: 5 },
     ...{
-      item: items.length === 1 ? items[0] : 1,
-      question: purpose === 'side' ? sideWords : meeting.items[0].title,
+      item,
+      question: purpose === 'side' ? sideWords : nameOf(meeting, item),
     },
     ...(items.length > 1 && { items }),
     ...(purpose === 'side' && { text: sideWords }),
@@ -163,7 +172,7 @@ export function commandOf(meeting: Meeting, act: Act, ids: Ids): object {
     }
     case 'move': {
       const { parent, title, text } = meeting.items[act.item - 1]
-      return { type: 'amend', item: parent, title, text }
+      return { type: 'amend', item: parent, title, text, original: meeting.items[parent - 1].text }
     }
     case 'withdraw':
       return { type: 'item', item: act.item, state: 'withdrawn' }
@@ -175,7 +184,7 @@ export function commandOf(meeting: Meeting, act: Act, ids: Ids): object {
       return {
         type: 'item',
         item: act.item,
-        draft: { question: meeting.items[0].title, majority: act.majority },
+        draft: { question: nameOf(meeting, act.item), majority: act.majority },
       }
   }
 }

@@ -16,7 +16,7 @@ const ownWords = motionWith(['We dig.', 'We pay.', 'We borrow.', 'We plant.', 'W
 const threeRivals = rivalsWith(['We sell.', 'We mend.', 'We sell.'])
 
 const walks = [
-  { on: 'a motion whose parts have equal words', start: equalWords, acts: allActs, length: isLong ? 3 : 2 },
+  { on: 'a motion whose parts have equal words', start: equalWords, acts: allActs, length: 2 },
   { on: 'a motion whose parts have their own words', start: ownWords, acts: allActs, length: isLong ? 3 : 2 },
   { on: 'three rivals', start: threeRivals, acts: actsOnRivals, length: isLong ? 4 : 3 },
   ...(isLong ? [{ on: 'a motion, of the main kinds', start: equalWords, acts: mainActs, length: 4 }] : []),

@@ -20,7 +20,7 @@ import { countersignedPapers, lastCalls, sealedUrns } from './parts/ballot/schem
 import { assemblyTables, unsaidMandates } from './assembly/schema.ts'
 import { floorTables } from './parts/floor/schema.ts'
 import { timedNoteTable } from './parts/timed-notes/schema.ts'
-import { purposesMigration } from './parts/agenda/standing/schema.ts'
+import { answeredKeepTerms, purposesMigration } from './parts/agenda/standing/schema.ts'
 import { declaredMigration } from './parts/declared/schema.ts'
 import {
   approvedInFull,
@@ -328,6 +328,7 @@ const migrations: Migrations = {
   137: 'update plenum.minutes set is_listed = false where was_approved_in_full',
   141: purposesMigration,
   142: sentAnnouncements,
+  143: answeredKeepTerms,
 }
 
 const site: ForeignTables = {

@@ -3,13 +3,15 @@
 import type { Assembly } from '../model/assembly.ts'
 import { refuse } from '../model/rejections.ts'
 import type { Meeting } from '../model/view.ts'
+import { termsSettingOf } from '../parts/agenda/desk-data.ts'
 import { allClausesOf, relationOf } from '../parts/agenda/standing/relations.ts'
 import { wordsAsMoved, wordsOfWhole } from '../parts/agenda/standing/wording.ts'
 import { ancestorsOf, isAmendment } from '../parts/agenda/tree.ts'
 import type { Item } from '../parts/agenda/types.ts'
 import { holdAdvance, type Holding, type Putting } from '../voting/advance.ts'
+import { inheritedTerms } from '../voting/item-terms.ts'
 
-type Setting = Pick<Assembly, 'parts' | 'advance'>
+type Setting = Pick<Assembly, 'parts' | 'advance' | 'rules'>
 
 const votersOn = ({ advance }: Setting, { id }: Item): number[] =>
   advance.given.flatMap(({ item, votes }) => (item === id ? votes.map(([member]) => member) : []))
@@ -21,6 +23,12 @@ function motionAnsweredAbove(assembly: Setting, item: Item): Item | undefined {
   return ancestorsOf(assembly.parts.agenda, item).find(
     (above) => above.kind === 'motion' && isAnswered(above) && above.decidedBy === undefined,
   )
+}
+
+/** A question without a purpose inherits no majority. Its votes in advance still count, and the minutes note the difference. */
+function lacksInherited(assembly: Setting, item: Item, { chosen }: Putting): boolean {
+  const { majority } = inheritedTerms(assembly.parts.agenda, item, termsSettingOf(assembly))
+  return !chosen.majority && !item.draft?.['majority'] && majority !== undefined
 }
 
 /** A motion's ballot has the words of its clauses. For votes in advance, a clause that is changed or struck is an amendment. */
@@ -57,6 +65,7 @@ export function advanceOn(
     purpose === 'clause' || (purpose && relationOf(assembly.parts.agenda, item) === 'independent')
   const above = leavesMotion ? undefined : motionAnsweredAbove(assembly, item)
   if (above) return holdAdvance(meeting, above, { ...putting, isOnClause: true })
-  if (!purpose) return holdAdvance(meeting, item, putting)
+  if (!purpose)
+    return holdAdvance(meeting, item, { ...putting, lacksInherited: lacksInherited(assembly, item, putting) })
   return withClausesPassed(assembly, item, holdAdvance(meeting, ...asAnswered(assembly, item, putting)))
 }

@@ -34,6 +34,7 @@ import { putsOtherWords } from './words.ts'
 /**
  * `chosen` are the terms as the chair gave them, before the rules filled in what was left out. `isOnClause`: it is put on a
  * sub-item. `isOnItsWords`: its purpose and its text show that it puts the item, however the question is worded.
+ * `lacksInherited`: it has the ordinary majority only because it names no purpose.
  */
 export type Putting = Pick<
   Question,
@@ -50,7 +51,7 @@ export type Putting = Pick<
   | 'barred'
   | 'census'
   | 'purpose'
-> & { chosen: Draft; isOnClause?: boolean; isOnItsWords?: boolean }
+> & { chosen: Draft; isOnClause?: boolean; isOnItsWords?: boolean; lacksInherited?: boolean }
 
 type OnItem = { id: number; title: string; text: string; draft: { question?: string } | null }
 
@@ -73,7 +74,10 @@ function fitOf(
   const now = wordingOf({ ...item, papers, draft: chosen }, rules).asked
   // The terms allow a second vote by another majority. An election that named no measure leaves that to the chair.
   if (asked.needs)
-    now.needs = repeats === null ? { ...now.needs, by: asked.needs.by && now.needs.by } : asked.needs
+    now.needs =
+      repeats === null && !putting.lacksInherited
+        ? { ...now.needs, by: asked.needs.by && now.needs.by }
+        : asked.needs
   const change = changeOf(asked, now)
   // Only the item can be amended. Other words at the desk may ask anything, such as whether to postpone it.
   const isOwn =

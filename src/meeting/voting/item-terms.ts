@@ -51,7 +51,7 @@ export function inheritedTerms(
   item: PreparedItem,
   setting: TermsSetting,
 ): Draft {
-  if (!isProposal(item)) return {}
+  if (!isProposal(item) || item.draft?.['inherits'] === false) return {}
   const above = nearestOf(ancestorsOf(items, item).flatMap((one) => settingsOn(one, setting)))
   const { majority: _, ...ofAmendment } = above
   return item.kind === 'amendment' ? ofAmendment : above

@@ -83,7 +83,13 @@ test('of a joint vote and another on the same sub-item, the earlier points to th
   })
   await meeting.hands('Red', lost)
   const { decisions, text } = await meeting.finish()
-  assertDecided(decisions, 'Kit: Oars | repeated', 'Kit | carried', 'Kit: Ropes | rejected', 'Paint | repeated')
+  assertDecided(
+    decisions,
+    'Kit: Oars | repeated',
+    'Kit | carried',
+    'Kit: Ropes | rejected',
+    'Paint | repeated',
+  )
   assert.match(decisions[0], /Item 1.2: .*vote 3/)
   assert.deepEqual(
     [occurrences(text, 'Carried: see vote'), occurrences(text, 'Resolved: We buy Red')],

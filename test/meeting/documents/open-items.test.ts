@@ -214,6 +214,22 @@ test('a matter reaches the next meeting as it was left: amended, with its clause
   assert.deepEqual(items[3].draft, { question: '', majority: 'statutes', barred: [di] })
 })
 
+test('a sub-item that was resolved by itself does not return with its postponed motion', async () => {
+  const group = await newGroup('Bees')
+  const items = ['Hives', 'Honey', 'Wax'].map((title, n) => ({
+    title,
+    kind: 'motion',
+    text: `${title}.`,
+    ...(n > 0 && { parent: 1 }),
+  }))
+  await hold(await prepare(group, 'May', items), ...carry(2, 'Honey'), { type: 'keepopen', item: 1 })
+  const taken = await takeAll(await prepare(group, 'June'))
+  assert.deepEqual(
+    taken.map(({ title }) => title),
+    ['Hives', 'Wax'],
+  )
+})
+
 test('notes with a time stand among the votes, can be corrected, and decide nothing', async () => {
   const meeting = await prepare(await newGroup('Notes'), 'Notes', [{ title: 'Hens' }, { title: 'Bees' }])
   const { text, file } = await hold(

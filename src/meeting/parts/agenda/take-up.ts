@@ -91,6 +91,9 @@ function copiedFields(item: Item, agenda: Agenda): Partial<Item> {
 export const goesWithMotion = (item: Item, agenda: Agenda): boolean =>
   !isAmendment(item) && motionsAbove(agenda, item).some((motion) => takesClauses(motion, agenda))
 
+/** A sub-item that was put without a purpose is a decision of its own, unless a vote on its motion has followed. */
+const isResolvedAlone = ({ outcome }: Item): boolean => outcome?.verdict === 'carried' && !outcome.whole
+
 /** The words of a first reading have their clauses in them. */
 const takesClauses = (motion: Item, agenda: Agenda): boolean =>
   isStillOpen(motion, agenda) && keptOpenAs(motion) !== 'reading'
@@ -125,7 +128,7 @@ export function takeUp(
     for (const { kind, title, text, original, mover } of amendments)
       add({ kind, title, text, mover, parent: id, ...(original !== undefined && { original }) })
     const clauses = takesClauses(old, from) || goesWithMotion(old, from) ? clausesOf(from, old) : []
-    for (const clause of clauses.filter((one) => !one.proposed && !hasFailed(one)))
+    for (const clause of clauses.filter((one) => !one.proposed && !hasFailed(one) && !isResolvedAlone(one)))
       addWithParts(clause, (one) => ({ ...copiedFields(one, from), parent: id, relation: 'clause' }), from)
     return id
   }

@@ -13,6 +13,7 @@ import { counterpartsOf } from './counterparts.ts'
 import { type Aspect, itemDifferences, type Offer } from './item-differences.ts'
 
 type WholeDraft = Readonly<{
+  inherits?: boolean
   mode?: string
   manner?: string
   answers?: string[]
@@ -161,6 +162,7 @@ function offerOf({ title, text, isNominated }: WholeItem, draft: WholeDraft, isL
   const {
     question,
     answers = null,
+    inherits: _inherits,
     barred: _barred,
     barredGroup: _group,
     class: _class,

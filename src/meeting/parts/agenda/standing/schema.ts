@@ -10,3 +10,10 @@ export const purposesMigration = `
   update plenum.minutes set is_listed = false, rereading = 'possible'
   where meeting_id in (select meeting_id from plenum.poll where item_id is not null)
     and meeting_id not in (select meeting_id from plenum.long_vote)`
+
+/** Members have answered these sub-items on the terms that 0.5.0 showed them. Inheriting others would void their votes. */
+export const answeredKeepTerms = `
+  update plenum.item i set draft = coalesce(draft, '{"question": ""}') || '{"inherits": false}'
+  where kind = 'motion' and parent_id is not null
+    and exists (select from plenum.written_vote where meeting_id = i.meeting_id and item_id = i.id)
+    and meeting_id not in (select meeting_id from plenum.minutes union all select meeting_id from plenum.long_vote)`

@@ -184,6 +184,9 @@ function refusalsOfPutting(meeting: Meeting, { items }: Question): string[] {
       // Several are put on the item above them.
       amendmentFirst: under(meeting, items.length > 1 ? item.parent : id, 'amendment').some(isWaiting),
       rivalStands: rivals.some((rival) => isResolved(meeting, rival.id)),
+      clauseFirst: under(meeting, id, 'clause').some(
+        (clause) => isWaiting(clause) && majorityOf(meeting, clause.id) !== majorityOf(meeting, id),
+      ),
       decidedBefore: item.role === 'amendment' && vote?.isCarried && !vote.isDeclared,
     }
     return [...closedBy(meeting, id), ...namesOf(reasons)]

@@ -342,7 +342,11 @@ export const refusalCodes = {
   ),
   rivalStands: forPeople(
     'Item {item} is resolved, so no rival of it can be put: annul that vote first',
-    '`newpoll` with `purpose`',
+    '`newpoll` with `purpose`; `item`, if it would end the rivalry',
+  ),
+  clauseFirst: forPeople(
+    'Clause {item} has terms of its own: put it before the whole',
+    '`newpoll` with `purpose`, unless the whole has that majority, that secrecy and those voters',
   ),
   decidedSeparately: forPeople(
     'The clauses of this motion are decided separately, so the whole is not put',

@@ -75,7 +75,7 @@ async function readPeople(
         from plenum.office f where f.meeting_id = y.meeting_id and f.to_at is null), '[]') officers,
       coalesce((select json_agg(json_build_object('id', i.id, 'label', i.label, 'kind', i.kind, 'title', i.title,
           'text', i.text, 'mover', i.mover, 'state', i.state, 'notes', i.notes, 'parent', i.parent_id,
-          'moved', coalesce(i.moved_text, case when i.kind = 'motion' and i.original_text = '' and i.text <> '' then i.title end), 'isProposal', i.proposed_by is not null)::jsonb || jsonb_strip_nulls(jsonb_build_object(
+          'moved', case when i.kind = 'motion' and i.original_text = '' and i.text <> '' then i.title else i.moved_text end, 'isProposal', i.proposed_by is not null)::jsonb || jsonb_strip_nulls(jsonb_build_object(
           'original', case when i.kind = 'amendment' then i.original_text end, 'seconder', nullif(i.seconder, ''),
           'movedTitle', nullif(i.moved_title, i.title),
           'relation', i.relation, 'separately', i.separately, 'isTask', i.is_task, 'origin', i.origin, 'followUp', i.follow_up || jsonb_build_object('at', ${moment(sql, 'i.followed_up_at')}),

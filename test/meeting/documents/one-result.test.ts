@@ -101,6 +101,13 @@ const knownScripts: Script[] = [
     resolves: [asAmended],
   },
   {
+    what: 'the amendment of a motion of one line is annulled',
+    start: { ...rent },
+    acts: [put([2], wide), { type: 'annul', item: 2 }, put([2], lost), put([motion], wide)],
+    resolves: [asMoved],
+    prints: /^(?!.*As moved: We charge 45)/,
+  },
+  {
     what: 'a declared amendment fails its count',
     start: pond,
     acts: [declare(amendment), put([amendment], lost), put([first], lost), put([motion], wide)],
@@ -228,6 +235,8 @@ suite('short meetings on a server that is restarted', () => {
         assert.deepEqual(resolvedIn(text).toSorted(), expected.toSorted(), `${outlet}:\n${text}`)
       for (const [, words] of record.matchAll(/decided: (We [\w, ]+\.)/g))
         assert.ok(expected.join().includes(words), record)
+      if (resolves && !scripts[n].acts.includes(twoThirds))
+        assert.doesNotMatch(outlets['the short minutes'], /differs from what|Not announced/)
       if (prints) assert.match(plain(outlets['the short minutes']), prints)
       if (start === rent)
         for (const text of [record, chooser, ...Object.values(outlets)])

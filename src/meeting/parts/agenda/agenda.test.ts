@@ -10,7 +10,7 @@ import { type Attendee, type InAssembly, isInAssembly, type MeetingState } from 
 import { authorise, decide } from '../../commands/commands.ts'
 import { apply } from '../../commands/view.ts'
 import { deskItems } from './desk-data.ts'
-import { difference, itemNow, putRefusal, defaultItem } from './items.ts'
+import { changeItem, difference, itemNow, putRefusal, defaultItem } from './items.ts'
 
 /** A meeting of Ada, its chair, Bob, its secretary, and Eve. */
 function agendaOf(state: MeetingState): { meeting: InAssembly; ask: typeof ask } {
@@ -100,6 +100,21 @@ test('a clause has the terms of the item above it, also after those have changed
   ask({ type: 'item', item: 1, draft: { question: 'Sell?', barred: [3] } })
   assert.deepEqual(deskItems(meeting.assembly)[1]?.draft, { question: '', barred: [3] })
   assert.equal(meeting.assembly.parts.agenda[1]?.draft, null)
+})
+
+test('a rival stays one while another is resolved', () => {
+  const { meeting, ask } = agendaOf('open')
+  ask(add('The hut'))
+  for (const title of ['Sell', 'Mend']) ask(add(title, { parent: 1, kind: 'motion', relation: 'rival' }))
+  voteOn(meeting, 2, true)
+  const { agenda } = meeting.assembly.parts
+  for (const patch of [{ relation: 'independent' }, { parent: null }, { kind: 'other' }] as const)
+    assert.equal(changeItem(agenda, 3, patch, { asked: null, isFixed: true }).code, 'rivalStands')
+  assert.ok(
+    Array.isArray(
+      changeItem(agenda, 3, { relation: 'rival', title: 'Repair' }, { asked: null, isFixed: true }),
+    ),
+  )
 })
 
 test('a sub-item is no amendment, and the last one closes its item', () => {

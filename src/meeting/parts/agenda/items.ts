@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { MemberId } from '../../model/member.ts'
 import type { DeskData, ItemData, ItemNews, ItemState } from './data.ts'
-import { decidingCount, lessDeclined } from './outcome.ts'
+import { decidingCount, isCarried, lessDeclined } from './outcome.ts'
 import type { Agenda, Changed, Item } from './types.ts'
 import { refuse } from '../../model/rejections.ts'
 import {
@@ -15,7 +15,7 @@ import {
   maxLevels,
   subItemsOf,
 } from './tree.ts'
-import { allClausesOf, motionsAbove, wholeOf } from './standing/relations.ts'
+import { allClausesOf, motionsAbove, rivalsOf, wholeOf } from './standing/relations.ts'
 
 /** A requested change to an item. Omitted fields stay unchanged. */
 export type Patch = Partial<
@@ -205,6 +205,12 @@ export function changeItem(
   )
   if (isOther && asked === id) return underVote
   if (isOther && known.voted) return wasVotedOn
+  // A rival that has lost must not be put as a decision of its own.
+  const isRecast = (['kind', 'parent', 'relation'] as const).some(
+    (field) => field in patch && patch[field] !== known[field],
+  )
+  const winner = isRecast ? rivalsOf(agenda, known).find(isCarried) : undefined
+  if (winner) return refuse('rivalStands', { item: winner.label })
   if (changesProcedure(agenda, known, separately)) return refuse('clausesBegun')
   if (known.proposed && state === 'planned' && isAmendment(known)) {
     if (asked === known.parent) return underVote

@@ -22,7 +22,7 @@ const isSecret = ({ mode, manner }: { mode?: unknown; manner?: unknown }): boole
   mode === 'secret' || manner === 'paper'
 
 /** Whether this vote would pass over the majority, the secrecy or the voters that were prepared for an item. */
-function hasOtherTerms(assembly: Setting, item: Item, draft: JointDraft): boolean {
+export function hasOtherTerms(assembly: Setting, item: Item, draft: QuestionDraft): boolean {
   const { rules, parts } = assembly
   const setting = termsSettingOf(assembly)
   const prepared = draft.purpose ? { ...item.draft, ...termsFor(parts.agenda, item, setting) } : item.draft

@@ -26,6 +26,9 @@ export const standing = (counts: readonly Count[] = []): Count[] =>
 export const decidingCount = ({ counts, decidedBy: poll }: Item): Count | undefined =>
   counts?.find((count) => count.poll === poll)
 
+export const isCarried = ({ decidedBy: poll, outcome }: Item): boolean =>
+  poll !== undefined && (outcome?.verdict === 'carried' || outcome?.verdict === 'chosen')
+
 /** A vote on several items, as if it had been on this one alone. */
 function asOwnCount({ id }: Item, count: Count): Count {
   const carried = count.items?.includes(id) ? carriesPlace(count, count.items.indexOf(id)) : null

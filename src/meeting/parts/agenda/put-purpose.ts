@@ -1,15 +1,19 @@
 // Checks that a question's purpose fits its items, and gives it their words.
 
+import { isDeepStrictEqual } from 'node:util'
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { Assembly } from '../../model/assembly.ts'
 import type { QuestionDraft } from '../../model/question.ts'
 import { refuse } from '../../model/rejections.ts'
 import { areWordsTooLong, maxWords, type PutWords } from '../../voting/words.ts'
+import { termsFor } from '../../voting/item-terms.ts'
+import { termsSettingOf } from './desk-data.ts'
+import { hasOtherTerms } from './joint-vote.ts'
 import { isOn, itemOf, noItem, putRefusal } from './items.ts'
-import { decidingCount } from './outcome.ts'
+import { decidingCount, isCarried } from './outcome.ts'
 import { allClausesOf, clausesOf, motionsAbove, purposeOf, rivalsOf, wholeOf } from './standing/relations.ts'
 import { headingsOf, titleOf, wordsOfWhole } from './standing/wording.ts'
-import { isAmendment } from './tree.ts'
+import { amendedMotion, isAmendment } from './tree.ts'
 import type { Agenda, Item } from './types.ts'
 
 /** The items that a question with a purpose decides on. */
@@ -63,11 +67,6 @@ function fits(
   return fitsItems(agenda, draft, items)
 }
 
-const isCarried = (item: Item): boolean => {
-  const verdict = item.outcome?.verdict
-  return item.decidedBy !== undefined && (verdict === 'carried' || verdict === 'chosen')
-}
-
 /** Why an item cannot be put now, beside the others of this vote. */
 function orderRefusal(agenda: Agenda, item: Item, all: readonly Item[]): Rejection | null {
   const above = motionsAbove(agenda, item)
@@ -84,19 +83,37 @@ function orderRefusal(agenda: Agenda, item: Item, all: readonly Item[]): Rejecti
   return clauses.map(({ id }) => putRefusal(agenda, id)).find(Boolean) ?? null
 }
 
+/** The whole must not resolve a clause on other terms than the clause's own, unless that has had its vote. */
+function clauseRefusal(assembly: Assembly, motion: Item, draft: QuestionDraft): Rejection | null {
+  const { agenda } = assembly.parts
+  const termsOf = (item: Item): object => termsFor(agenda, item, termsSettingOf(assembly))
+  const clause = allClausesOf(agenda, motion).find(
+    (one) =>
+      isOn(one) &&
+      one.state !== 'postponed' &&
+      one.decidedBy === undefined &&
+      !isDeepStrictEqual(termsOf(one), termsOf(motion)) &&
+      hasOtherTerms(assembly, one, draft),
+  )
+  return clause ? refuse('clauseFirst', { item: clause.label }) : null
+}
+
 /** Without a text, the question itself is what is decided. */
 function wordsPut(agenda: Agenda, item: Item, { kind, text, items }: QuestionDraft): PutWords | Rejection {
   if (kind !== 'motion' || items) return {}
   if (isAmendment(item))
     return text && text !== item.text ? refuse('motionChanged') : item.text ? { text: item.text } : {}
-  const hasWords = item.kind === 'motion' && (item.text !== '' || clausesOf(agenda, item).length > 0)
+  // After an amendment, a title alone would leave open which wording was put.
+  const hasParts = clausesOf(agenda, item).length > 0 || agenda.some((one) => amendedMotion(one) === item.id)
+  const hasWords = item.kind === 'motion' && (item.text !== '' || hasParts)
   const words = text || (hasWords ? wordsOfWhole(agenda, item) : '')
   if (areWordsTooLong({ text: words })) return refuse('jointTooLong', { max: maxWords })
   return words === '' ? {} : { text: words }
 }
 
 /** The words and the names with which a question is stored. It adds nothing to one that names no purpose. */
-export function putWithPurpose({ parts }: Assembly, draft: QuestionDraft): PutWords | Rejection {
+export function putWithPurpose(assembly: Assembly, draft: QuestionDraft): PutWords | Rejection {
+  const { parts } = assembly
   const { agenda } = parts
   const { purpose } = draft
   if (!purpose) return {}
@@ -105,7 +122,7 @@ export function putWithPurpose({ parts }: Assembly, draft: QuestionDraft): PutWo
   const [first] = items
   if (!first) return { purpose }
   const refusal = items.map((item) => orderRefusal(agenda, item, items)).find(Boolean)
-  const words = refusal ?? wordsPut(agenda, first, draft)
+  const words = refusal ?? clauseRefusal(assembly, first, draft) ?? wordsPut(agenda, first, draft)
   if (isRejection(words)) return words
   const subjects = items.map((item) => ({
     id: item.id,

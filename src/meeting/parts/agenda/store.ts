@@ -67,7 +67,7 @@ export const agendaStore: PartStore<'agenda'> = {
         relation = excluded.relation, separately = excluded.separately, started_at = coalesce(known.started_at, excluded.started_at),
         moved_title = coalesce(known.moved_title, case when known.proposed_by is not null then nullif(known.title, excluded.title) end),
         moved_text = coalesce(known.moved_text, case when known.proposed_by is not null then nullif(known.text, excluded.text)
-          when known.text not in ('', excluded.text) and (known.started_at is not null
+          when known.text not in ('', excluded.text) and (known.kind <> 'motion' or known.original_text is null) and (known.started_at is not null
           or exists (select from plenum.item a join plenum.poll q on q.meeting_id = a.meeting_id and q.item_id = a.id
             where a.meeting_id = known.meeting_id and known.id in (a.id, a.parent_id))) then known.text end),
         ended_at = case when excluded.state = 'now' then null when known.state = 'now' then now() else known.ended_at end`

@@ -4,9 +4,10 @@ import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { Origin } from './data.ts'
 import { addItem, itemOf } from './items.ts'
 import { decidingCount, standing } from './outcome.ts'
-import { draftFor, handedDown } from '../../voting/item-terms.ts'
-import { clausesOf, motionsAbove, relationOf } from './standing/relations.ts'
+import { draftFor, handedDown, termsFor } from '../../voting/item-terms.ts'
+import { motionsAbove, relationOf, rivalsOf } from './standing/relations.ts'
 import {
+  clausesLeft,
   hasFailed,
   headingsOf,
   textWithClauses,
@@ -43,18 +44,22 @@ export function firstReadingOf(item: Item): string | undefined {
 
 /** The amendments that were carried, and that the chair had yet to work into the motion's text. */
 function amendmentsLeft(agenda: Agenda, motion: Item): Item[] {
-  const isOfThisText = ({ original = motion.text }: Item): boolean =>
-    [motion.text, wordingOf(motion)].includes(original)
+  const isAsMoved = motion.text === (motion.original ?? motion.text)
   const isLeft = (one: Item): boolean =>
-    amendedMotion(one) === motion.id && one.outcome?.verdict === 'carried' && isOfThisText(one)
+    amendedMotion(one) === motion.id &&
+    one.outcome?.verdict === 'carried' &&
+    (isAsMoved || isOfText(one, motion))
   return motion.amended ? agenda.filter(isLeft) : []
 }
+
+const isOfText = ({ original }: Item, motion: Item): boolean =>
+  original === undefined || original === motion.text || original === wordingOf(motion)
 
 /** Only a single amendment that was moved by editing gives the whole text. Others have to be put again. */
 function asAmended(agenda: Agenda, motion: Item): { item: Item; amendments: Item[] } {
   const amendments = amendmentsLeft(agenda, motion)
   const [only, other] = amendments
-  if (only?.original === undefined || other) return { item: motion, amendments }
+  if (only?.original === undefined || other || !isOfText(only, motion)) return { item: motion, amendments }
   return { item: { ...motion, text: only.text, original: motion.original ?? motion.text }, amendments: [] }
 }
 
@@ -82,7 +87,13 @@ function copiedFields(item: Item, agenda: Agenda): Partial<Item> {
   return {
     ...{ kind, title, mover, ...(separately && { separately }) },
     text:
-      item.outcome?.whole && item.outcome.words ? item.outcome.words : textWithClauses(agenda, item, text),
+      item.outcome?.whole && item.outcome.words
+        ? item.outcome.words
+        : textWithClauses(
+            agenda.map((one) => asAmended(agenda, one).item),
+            item,
+            text,
+          ),
     draft: draft && (kind === 'election' ? terms : { ...terms, answers }),
   }
 }
@@ -93,6 +104,27 @@ export const goesWithMotion = (item: Item, agenda: Agenda): boolean =>
 
 /** A sub-item that was put without a purpose is a decision of its own, unless a vote on its motion has followed. */
 const isResolvedAlone = ({ outcome }: Item): boolean => outcome?.verdict === 'carried' && !outcome.whole
+
+/** A rival that was put is not postponed with the item above it. One that is open itself is offered by itself. */
+const isUndecidedRival = (item: Item, parent: Item, agenda: Agenda): boolean =>
+  item.parent === parent.id &&
+  relationOf(agenda, item) === 'rival' &&
+  (item.outcome?.verdict === 'undecided' || item.outcome?.verdict === 'tied') &&
+  !isStillOpen(item, agenda)
+
+/** Rivals that come without the item above them need a heading, or each could be resolved. */
+function headingOfRivals(
+  { item, agenda }: LeftOpen,
+  matters: readonly LeftOpen[],
+): Partial<Item> | undefined {
+  const parent = itemOf(agenda, item.parent)
+  if (!parent || !matters.some((other) => rivalsOf(agenda, item).includes(other.item))) return undefined
+  const terms = termsFor(agenda, parent, { majorities: {} })
+  return {
+    title: nameOutside(agenda, parent),
+    draft: Object.keys(terms).length > 0 ? { question: '', ...terms } : null,
+  }
+}
 
 /** The words of a first reading have their clauses in them. */
 const takesClauses = (motion: Item, agenda: Agenda): boolean =>
@@ -121,21 +153,27 @@ export function takeUp(
   }
   let heading = known.find(({ title, parent }) => title === tasksTitle && parent === null)?.id
   const newIds = new Map<Item | undefined, number>()
-  /** Adds what an item needs to be decided: its clauses, and the amendments that are not in its text. */
+  /** Adds what an item needs to be decided: its clauses and rivals, and the amendments that are not in its text. */
   function addWithParts(old: Item, fields: (item: Item) => Partial<Item>, from: Agenda): number {
     const { item, amendments } = asAmended(from, old)
     const id = add(fields(item))
     for (const { kind, title, text, original, mover } of amendments)
       add({ kind, title, text, mover, parent: id, ...(original !== undefined && { original }) })
-    const clauses = takesClauses(old, from) || goesWithMotion(old, from) ? clausesOf(from, old) : []
-    for (const clause of clauses.filter((one) => !one.proposed && !hasFailed(one) && !isResolvedAlone(one)))
+    const clauses = takesClauses(old, from) || goesWithMotion(old, from) ? clausesLeft(from, item) : []
+    for (const clause of clauses.filter((one) => !hasFailed(one) && !isResolvedAlone(one)))
       addWithParts(clause, (one) => ({ ...copiedFields(one, from), parent: id, relation: 'clause' }), from)
+    const rivals = takesClauses(old, from) ? from.filter((one) => isUndecidedRival(one, old, from)) : []
+    for (const rival of rivals)
+      addWithParts(rival, (one) => ({ ...copiedFields(one, from), parent: id, relation: 'rival' }), from)
     return id
   }
   for (const matter of matters) {
     const { item, agenda, name } = matter
     if (item.isTask) heading ??= add({ title: tasksTitle })
-    const above = newIds.get(itemOf(agenda, item.parent))
+    const oldParent = itemOf(agenda, item.parent)
+    const ofRivals = newIds.has(oldParent) ? undefined : headingOfRivals(matter, matters)
+    if (ofRivals) newIds.set(oldParent, add(ofRivals))
+    const above = newIds.get(oldParent)
     const fields = (one: Item): Partial<Item> => {
       if (above !== undefined && !item.isTask)
         return { ...takenFields({ ...matter, item: one }), parent: above, relation: relationOf(agenda, item) }

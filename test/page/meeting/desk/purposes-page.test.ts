@@ -77,17 +77,17 @@ suite('a motion, its clauses and its rivals on the pages', { skip: noChromium },
     await press(button(chair, 'Back'))
 
     await goOn(chair, 'Put the whole motion')
-    assert.equal(await chair.getByLabel('Words that are resolved').inputValue(), `${dig}\n${loan}`)
+    assert.equal(await chair.getByLabel('Words that are resolved').inputValue(), `Pond\n${dig}\n${loan}`)
     await lookAt(chair, 'purposes-pond-whole')
     await goOn(chair, 'Start the vote')
     await count(/^Pond$/, [0, 1, 1, 1, 1])
-    await assertShown('pond', 'Rejected', /^A pond is dug.\sThe society borrows/)
+    await assertShown('pond', 'Rejected', /^Pond\sA pond is dug.\sThe society borrows/)
     await goOn(chair, 'Next: 2 Hens', 'Next: the end of the meeting', 'Finish the meeting')
     await assertShown(
       'pond-end',
       'The meeting is finished',
       'Rejected',
-      /^A pond is dug.\sThe society borrows/,
+      /^Pond\sA pond is dug.\sThe society borrows/,
     )
     await assertNowhere(/^(Resolved|Carried)/)
   })

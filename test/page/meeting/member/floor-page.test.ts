@@ -111,7 +111,7 @@ suiteInEachFont('the floor on a member’s page', { skip }, async (font) => {
     await press(button(page, 'Vote Yes'))
     await said(page, 'Your vote is cast').waitFor()
     await chairs({ type: 'endpoll' })
-    await assertFits(page, 'speaker-result', said(page, 'Carried'), button(page, 'I have finished'))
+    await assertFits(page, 'speaker-result', said(page, 'Resolved'), button(page, 'I have finished'))
     await press(button(page, 'I have finished'))
     await speak()
   })

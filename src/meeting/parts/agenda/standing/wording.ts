@@ -1,8 +1,9 @@
 // A motion's one wording, and its name. Pages import this file, so it must import nothing server-only.
 
 import type { ItemOutcome } from '../data.ts'
-import { ancestorsOf, type TreeItem } from '../tree.ts'
+import { amendedMotion, ancestorsOf, type TreeItem } from '../tree.ts'
 import { clausesOf, type RelatedItem } from './relations.ts'
+import { hasSentences } from './sentences.ts'
 
 /** `original` is a motion's text as it was moved, once it is amended. */
 type WordedItem = { kind: string; title: string; text: string; original?: string | undefined }
@@ -33,7 +34,25 @@ export const withHeadings = (headings: readonly string[], title: string): string
 export const hasFailed = ({ state, outcome }: Clause): boolean =>
   state === 'withdrawn' || outcome?.verdict === 'rejected' || outcome?.verdict === 'disposed'
 
-const isStruck = (clause: Clause): boolean => hasFailed(clause) || clause.state === 'postponed'
+const isStruck = (clause: Clause): boolean =>
+  hasFailed(clause) || clause.state === 'postponed' || clause.outcome?.verdict === 'tied'
+
+/** A mere title, such as "Loan", is no quotation of a text that has this word. */
+function quotes(clause: Clause, text: string): boolean {
+  const words = wordingAsMoved(clause)
+  return text.includes(words) && (words !== clause.title || hasSentences(text, words))
+}
+
+/** The clauses that are still part of a motion. An amendment that rewrites what a clause had quoted takes its place. */
+export function clausesLeft<Item extends Clause>(items: readonly Item[], motion: Item): Item[] {
+  const amendments = items.filter((one) => amendedMotion(one) === motion.id)
+  const earlier = [wordingAsMoved(motion), ...amendments.flatMap(({ original }) => original ?? [])]
+  return clausesOf(items, motion).filter(
+    (clause) =>
+      !clause.proposed &&
+      (quotes(clause, wordingOf(motion)) || !earlier.some((text) => quotes(clause, text))),
+  )
+}
 
 const wordingLeft = (clause: Clause): string => clause.outcome?.words ?? wordingOf(clause)
 
@@ -46,14 +65,16 @@ function withClause(text: string, asMoved: string, words: string): string {
 }
 
 function composed(items: readonly Clause[], motion: Clause, isAsMoved: boolean): string {
-  const text = isAsMoved ? (motion.original ?? motion.text) : motion.text
-  const clauses = clausesOf(items, motion).filter(({ proposed }) => !proposed)
+  const text = isAsMoved ? wordingAsMoved(motion) : wordingOf(motion)
+  const clauses = isAsMoved
+    ? clausesOf(items, motion).filter(({ proposed }) => !proposed)
+    : clausesLeft(items, motion)
   const wordsOf = (clause: Clause): string => {
     if (isAsMoved) return composed(items, clause, true)
     return isStruck(clause) ? '' : (clause.outcome?.words ?? composed(items, clause, false))
   }
   // A clause can quote only the motion's own text, and never another clause that has the same words.
-  const quoting = clauses.filter((clause) => text.includes(wordingAsMoved(clause)))
+  const quoting = clauses.filter((clause) => quotes(clause, text))
   const own = quoting.reduce(
     (words, clause) => withClause(words, wordingAsMoved(clause), wordsOf(clause)),
     text,
@@ -69,7 +90,7 @@ export const wordsOfWhole = (items: readonly Clause[], motion: Clause): string =
 /** A motion's text with the clauses that quote it as the meeting has left them. The other clauses stay items of their own. */
 export const textWithClauses = (items: readonly Clause[], motion: Clause, text: string): string =>
   clausesOf(items, motion)
-    .filter((clause) => text.includes(wordingAsMoved(clause)))
+    .filter((clause) => quotes(clause, text))
     .reduce(
       (words, clause) =>
         withClause(words, wordingAsMoved(clause), hasFailed(clause) ? '' : wordingLeft(clause)),

@@ -1,0 +1,111 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { takeUp } from '../take-up.ts'
+import { wordsOfWhole } from './wording.ts'
+
+const blank = { kind: 'motion', label: '1', state: 'planned', parent: null, text: '', mover: '', draft: null }
+/** Each item's id is its place. All but the first stand under it, unless they name another parent. */
+const agendaOf = (...items) =>
+  items.map((item, n) => ({
+    ...blank,
+    id: n + 1,
+    title: `Item ${n + 1}`,
+    ...(n > 0 && { parent: 1 }),
+    ...item,
+  }))
+const verdict = (word: string) => ({ voted: true, outcome: { verdict: word, names: [], whole: 'undecided' } })
+const amendment = (original: string, text: string, more = {}) => ({
+  kind: 'amendment',
+  original,
+  text,
+  ...verdict('carried'),
+  ...more,
+})
+
+for (const [title, items, words] of [
+  [
+    'an amendment replaces the clause whose passage it rewrites',
+    [
+      { original: 'Rent is 50. Due in May.', text: 'Rent is 45. Due in May.' },
+      { text: 'Rent is 50.', ...verdict('carried') },
+    ],
+    'Rent is 45. Due in May.',
+  ],
+  [
+    'so does a second amendment, of a part that the first had brought in',
+    [
+      { original: 'Rent is 50.', text: 'Rent is 40.' },
+      { text: 'Rent is 45.' },
+      amendment('Rent is 45.', 'Rent is 40.'),
+    ],
+    'Rent is 40.',
+  ],
+  [
+    'a motion without a text keeps its title beside its clauses',
+    [{ title: 'That the hut be sold' }, { text: 'The roof gets the money.' }],
+    'That the hut be sold\nThe roof gets the money.',
+  ],
+  [
+    'a tied clause is left out',
+    [{ text: 'We dig.' }, { text: 'Ada is paid.', ...verdict('tied') }],
+    'We dig.',
+  ],
+  [
+    'a struck title is not cut out of a sentence',
+    [{ text: 'No Loan is repaid early.' }, { title: 'Loan', ...verdict('rejected') }],
+    'No Loan is repaid early.',
+  ],
+] as const)
+  test(title, () => {
+    const agenda = agendaOf(...items)
+    assert.equal(wordsOfWhole(agenda, agenda[0]), words)
+  })
+
+const postponed = { state: 'postponed' }
+const rival = (text: string, more = {}) => ({ text, relation: 'rival', ...more })
+const undecided = { voted: true, outcome: { verdict: 'undecided', names: [] } }
+
+for (const [title, items, open, expected] of [
+  [
+    'a clause that is amended and not confirmed is changed in its motion too',
+    [
+      { text: 'Rent is 50. Due in May.', ...postponed },
+      { text: 'Rent is 50.', amended: true, ...postponed },
+      amendment('Rent is 50.', 'Rent is 45.', { parent: 2 }),
+    ],
+    [1],
+    ['motion: Rent is 45. Due in May.', 'clause: Rent is 45.'],
+  ],
+  [
+    'an amendment that stands is put again, if the one before it was annulled',
+    [{ original: 'Ten.', text: 'Ten.', amended: true, ...postponed }, amendment('Nine.', 'Nine, in May.')],
+    [1],
+    ['motion: Ten.', 'amendment: Nine, in May.'],
+  ],
+  [
+    'the rivals of an undecided choice come with their heading',
+    [{ kind: 'other', ...postponed }, rival('Sell.', undecided), rival('Mend.', undecided)],
+    [1],
+    ['other: ', 'rival: Sell.', 'rival: Mend.'],
+  ],
+  [
+    'rivals that were postponed one by one stay rivals',
+    [{ kind: 'other' }, rival('Sell.', postponed), rival('Mend.', postponed)],
+    [2, 3],
+    ['other: ', 'rival: Sell.', 'rival: Mend.'],
+  ],
+] as const)
+  test(`at the next meeting, ${title}`, () => {
+    const agenda = agendaOf(...items)
+    const matters = open.map((id) => ({
+      item: agenda[id - 1],
+      agenda,
+      matter: `1.${id}`,
+      meetingTitle: 'May',
+    }))
+    const taken = takeUp([], matters, { tasksTitle: 'Tasks', before: null })
+    assert.deepEqual(
+      taken.map(({ kind, relation, text }) => `${relation ?? kind}: ${text}`),
+      expected,
+    )
+  })

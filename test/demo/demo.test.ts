@@ -86,7 +86,8 @@ async function vote(page: Page, answer: string): Promise<void> {
 async function counted(desk: Page): Promise<unknown[]> {
   await mainButton(desk, /^Next/).waitFor()
   const shown = await desk.locator('#desk-now').innerText()
-  const [, verdict, ...numbers] = /(\w+)\s+Yes\s+(\d+)\s+No\s+(\d+)\s+Abstain\s+(\d+)/.exec(shown) ?? []
+  const [, verdict, ...numbers] =
+    /(Resolved|Carried|Rejected)\s[^]*Yes\s+(\d+)\s+No\s+(\d+)\s+Abstain\s+(\d+)/.exec(shown) ?? []
   return [verdict, ...numbers.map(Number)]
 }
 
@@ -156,7 +157,7 @@ suite('the demo', { skip }, () => {
       await goOn(desk, 'Set up the big screen', 'Done', 'Next: the opening', 'Open the meeting')
       await goOn(desk, /^Next: 1/, /^Next: 2/, 'Put to the vote', 'Start the vote')
       await vote(desk, 'No')
-      assert.deepEqual(await counted(desk), ['Carried', 6, 3, 1])
+      assert.deepEqual(await counted(desk), ['Resolved', 6, 3, 1])
 
       await goOn(desk, /^Next: 3/)
       await mainButton(desk, /^Next: amendment 3\.1/).waitFor()
@@ -172,7 +173,7 @@ suite('the demo', { skip }, () => {
         .waitFor()
       await vote(desk, 'Yes')
       await vote(member, 'Abstain')
-      assert.deepEqual(await counted(desk), ['Carried', 6, 2, 3])
+      assert.deepEqual(await counted(desk), ['Resolved', 6, 2, 3])
 
       await folder.query((sql) => sql`update membership_meeting set state = 2`)
       await demo.stop()

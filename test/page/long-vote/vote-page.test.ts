@@ -152,7 +152,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     await vote.end()
     await lookAgain(phone)
     const minutes = phone.getByRole('link', { name: 'Read the minutes' })
-    await assertAtTop(phone, 'result', phone.getByText('was not sent'), phone.getByText('Carried'), minutes)
+    await assertAtTop(phone, 'result', phone.getByText('was not sent'), phone.getByText('Resolved'), minutes)
     await questionOn(phone, 'Treasurer').locator('.seats').getByText('Eva Lund').waitFor()
     await assertAccessible(phone, 'the result')
     const blt = await phone.getByRole('link', { name: 'Save the ballots' }).getAttribute('href')

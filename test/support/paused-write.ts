@@ -21,8 +21,8 @@ export async function pauseAt({ sql, url }: Database, write: string) {
   }
 
   return {
-    reached: held.waitedFor,
-    resume: held.commit,
+    reached: () => held.waitedFor(),
+    resume: () => held.commit(),
     /** Goes on when `other` has ended, or waits for the stopped transaction. Returns its result. */
     async resumeBeside<Result>(other: Promise<Result>): Promise<Result> {
       let hasEnded = false

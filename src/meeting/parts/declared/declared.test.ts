@@ -114,7 +114,7 @@ class DeclaringAssembly extends SeededAssembly {
       annulled: !decided.has(result.id),
     }))
     const meeting = { polls, items: parts.agenda, seals: [] }
-    const facts = { ...meeting, standings: findStandings(meeting as never) } as never
+    const facts = { ...meeting, standings: findStandings(meeting) } as never
     for (const vote of votesOf(facts)) {
       const { id, outcome } = this.#results.get(vote.poll.id)
       const resolved = Array.from(adoptedText(vote).matchAll(/<(\d)>/g), ([, clause]) => Number(clause))

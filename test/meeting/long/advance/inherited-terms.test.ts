@@ -31,7 +31,7 @@ test('a program that puts a sub-item without its inherited majority still counts
 })
 
 for (const terms of [{ majority: 'statutes' }, { mode: 'secret' }])
-  test(`the upgrade keeps an answer to a sub-item that had not inherited the ${Object.keys(terms)}`, async () => {
+  test(`the upgrade keeps an answer to a sub-item that had not inherited the ${Object.keys(terms).join()}`, async () => {
     const { id, vote } = await answered(null)
     // 0.5.0 left the sub-item as it was.
     await club.db.sql`

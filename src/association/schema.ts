@@ -365,10 +365,6 @@ export const associationSchema: DoorSchema = {
     '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after,opened_agenda}')`,
     133: `
   alter table plenum.association add postal_address text not null default ''`,
-    // 0.5.0 listed these without the figures from which their published remarks come.
-    139: `
-  update plenum.minutes set is_listed = false
-  where meeting_id in (select meeting_id from plenum.published_result where not has_words)`,
     140: `
   -- The requests of forms that have acted. id: a hash of the form's id, the caller and the request. made: the new row's id.
   create table plenum.form_request (

@@ -326,6 +326,8 @@ const migrations: Migrations = {
   131: hallTotalsColumn,
   // 0.5.0 listed these with warnings that nobody had approved.
   137: 'update plenum.minutes set is_listed = false where was_approved_in_full',
+  // 0.5.0 listed published results without the figures from which their remarks come.
+  139: 'update plenum.minutes set is_listed = false',
   141: purposesMigration,
   142: sentAnnouncements,
   143: answeredKeepTerms,

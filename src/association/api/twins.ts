@@ -14,7 +14,7 @@ export const twinRoutes = [
   }),
   route({
     method: 'POST',
-    path: '/members/:member/twins/:twin',
+    path: '/twins/:member/:twin',
     summary: 'Joins two members who are one person. The entry on which more depends stays.',
     allows: wholeAssociation,
     log: 'twinsJoined',
@@ -25,7 +25,7 @@ export const twinRoutes = [
   }),
   route({
     method: 'DELETE',
-    path: '/members/:member/twins/:twin',
+    path: '/twins/:member/:twin',
     summary: 'Records that two members who look like one person are two.',
     allows: wholeAssociation,
     log: 'twinsToldApart',

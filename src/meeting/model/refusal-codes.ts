@@ -333,7 +333,7 @@ export const refusalCodes = {
     '`annul`, for the vote on an amendment',
   ),
   purposeUnfit: forPeople(
-    'A vote with the purpose "{purpose}" cannot be put on these items',
+    'The purpose of this vote does not fit its items',
     '`newpoll` with `purpose`: also for an election, or with words or a `repeats` that the purpose does not have',
   ),
   wholeDecided: forPeople(

@@ -28,7 +28,9 @@ function allLines(): LineDraft[] {
     outcomeOf(decide(meetingOf({ state: 'finished' }), ada, { type: 'open' }, 0)),
     outcomeOf(decide(meetingOf(), ada, { type: 'newPoll', draft }, 0)),
     ...votes.map((one) => vote(polling, [one], 50_000).change),
-    ...(['voted', 'time', 'aborted'] as const).map((ending) => endPoll(teaPoll([[3, 1]]), ending)),
+    ...(['voted', 'time', 'aborted'] as const).map((ending) =>
+      endPoll(teaPoll([[3, 1]]), ending, meetingOf()),
+    ),
     outcomeOf(decide(meetingOf(), ada, { type: 'finish' }, 0)),
   ]
   return [

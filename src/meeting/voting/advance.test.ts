@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { formTextsIn } from './form-texts.ts'
 import { houseRules } from '../../../test/support/assembly.ts'
 import { fc } from '../../../test/support/fast-check.ts'
 import { PureMeeting } from '../../../test/support/pure-meeting.ts'
@@ -256,7 +257,7 @@ test('marks follow their names into another order, and into a run-off if the rul
 test('the usual words of each desk ask the same, and no other words do, whatever the rule for amendments', () => {
   for (const language of languages) {
     const desk = translation(language, 'desk')
-    const question = desk['usual.motion'].replace('{title}', 'Roof')
+    const question = formTextsIn(language)('usual', { title: 'Roof' })
     const answers = roles.map((role) => desk[`answer.${role}`])
     assert.equal(put(opened([[5, 0]]), { question, answers, roles }), 'done', language)
   }

@@ -20,7 +20,7 @@ async function importOnPage(club, list): Promise<void> {
 
 async function joinEach(club): Promise<void> {
   for (const [one, other] of (await club.ok('GET', '/twins')).first)
-    await club.ok('POST', `/members/${one.id}/twins/${other.id}`)
+    await club.ok('POST', `/twins/${one.id}/${other.id}`)
 }
 
 for (const [way, join] of Object.entries({ 'by hand': joinEach, 'by an import on the page': importOnPage }))
@@ -68,7 +68,7 @@ test('a program joins nobody, an organiser does, and the next list undoes nothin
   await joinEach(club)
   const { number, groups } = await club.ok('GET', `/members/${first}`)
   assert.deepEqual([number, groups], ['7', 'Board'])
-  assert.equal((await club.call('POST', `/members/${first}/twins/${second}`)).json.error, 'noTwins')
+  assert.equal((await club.call('POST', `/twins/${first}/${second}`)).json.error, 'noTwins')
   await program.ok('PUT', '/members', list)
   assert.deepEqual([await votersOf(club), await twinNeeds(club)], [[first], []])
 })
@@ -76,8 +76,8 @@ test('a program joins nobody, an organiser does, and the next list undoes nothin
 test('two people are not asked about again, cannot be joined, and can be erased', async (t) => {
   const club = await openAssociation(t)
   const [father, son] = await club.addMembers([kim, kim])
-  await club.ok('DELETE', `/members/${son}/twins/${father}`)
-  assert.equal((await club.call('POST', `/members/${father}/twins/${son}`)).json.error, 'noTwins')
+  await club.ok('DELETE', `/twins/${son}/${father}`)
+  assert.equal((await club.call('POST', `/twins/${father}/${son}`)).json.error, 'noTwins')
   await importOnPage(club, [{ ...kim, joinedRows: [2, 3].map((row) => ({ row, entitled: true })) }])
   assert.deepEqual([await votersOf(club), await twinNeeds(club)], [[father, son], []])
   await importOnPage(club, [kim])

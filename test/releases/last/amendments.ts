@@ -5,7 +5,7 @@ const withheld =
 const notJoined =
   'Corrected: an unattended import took a vote by joining stored members. An organiser joins them now.'
 const joinTwins = `for (const [one, other] of (await club.ok('GET', '/twins')).first)
-  await club.ok('POST', '/members/' + one.id + '/twins/' + other.id)`
+  await club.ok('POST', '/twins/' + one.id + '/' + other.id)`
 
 const headed =
   'Corrected: outside its agenda an item is named with its heading, as its own title can say nothing.'

@@ -118,7 +118,7 @@ export function putWithPurpose(assembly: Assembly, draft: QuestionDraft): PutWor
   const { purpose } = draft
   if (!purpose) return {}
   const items = itemsPut(agenda, draft)
-  if (!fits(parts, draft, items)) return refuse('purposeUnfit', { purpose })
+  if (!fits(parts, draft, items)) return refuse('purposeUnfit')
   const [first] = items
   if (!first) return { purpose }
   const refusal = items.map((item) => orderRefusal(agenda, item, items)).find(Boolean)

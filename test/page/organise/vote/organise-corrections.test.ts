@@ -181,7 +181,7 @@ suite('corrections on the pages of a vote', { skip }, async () => {
     const kim = { name: 'Kim', email: 'kim@example.org' }
     const [first, second] = await club.addMembers([kim, kim])
     const vote = await makeLongVote(club, { chair: ada })
-    await club.ok('POST', `/members/${first}/twins/${second}`)
+    await club.ok('POST', `/twins/${first}/${second}`)
     const page = await visit(t, vote)
     const warning = page.getByText(/more than once\. Strike the extra entry off/)
     await assertInSight(warning)

@@ -21,7 +21,7 @@ export function Twins({ onDone }: { onDone: (news: string) => Promise<void> }): 
   const { data, fault, reload } = useLoaded('/twins')
   if (!data?.count) return <Fault>{fault}</Fault>
   async function settle(method: 'POST' | 'DELETE', [first, second]: readonly [Known, Known]): Promise<void> {
-    await call(method, `/members/${first.id}/twins/${second.id}`)
+    await call(method, `/twins/${first.id}/${second.id}`)
     await onDone(t(method === 'POST' ? 'twins.joined' : 'twins.toldApart', { name: first.name }))
     await reload()
   }

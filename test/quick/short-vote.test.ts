@@ -30,6 +30,6 @@ suite('a short vote in the browser', { skip }, async () => {
     // The chair abstains, so the member's vote decides.
     await press(radio(desk, 'Abstain'))
     await press(button(desk, 'Vote Abstain'))
-    await assertInSight(said(member, /^Carried$/), desk.locator('.desk-stage').getByText(/^Carried$/))
+    await assertInSight(said(member, /^Resolved$/), desk.locator('.desk-stage').getByText(/^Resolved$/))
   })
 })

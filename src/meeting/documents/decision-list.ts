@@ -10,7 +10,7 @@ import { type Decision, decisionsOf } from './decision/decision.ts'
 import { repetitionRemarks } from './decision/remarks.ts'
 import { settleRewording } from './minutes/rewording.ts'
 import { minutesTexts } from './minutes/wording.ts'
-import { localIn } from './record/zone.ts'
+import { localIn } from '../minutes/zone.ts'
 import { figuresOf } from './result-figures.ts'
 import { threaded } from '../../db/threads/threaded.ts'
 

@@ -4,6 +4,7 @@ import type { Census, Choice, Mandate, Outcome, QuestionResult, Rules } from '..
 import type { Published } from '../parts/ballot/published.ts'
 import type { Convened } from '../parts/details/data.ts'
 import type { SealData } from './data.ts'
+import type { Statement } from './restated/statements.ts'
 import type { RollMark } from './roll.ts'
 import type { Officer } from '../parts/office/data.ts'
 import type { TimedNote } from '../parts/timed-notes/data.ts'
@@ -337,6 +338,8 @@ export type MinutesFacts = {
   /** Absent if there are none. Those that were struck out are only in the record. */
   timedNotes?: MinutedNote[]
   circumstances?: Circumstances
+  /** Set if it was typed up after its day, which is then `meeting.scheduled`. All other moments are those of the typing. */
+  typedUp?: { by: string }
   opened: Moment
   finished: Moment | null
   /** Who held the office; else the admins who put questions; else those who were there. */
@@ -365,7 +368,34 @@ export type MinutesFacts = {
   polls: MinutesPoll[]
   /** The record's digests up to certain lines. The last one covers the whole record. */
   seals: (SealData & { isChanged: boolean })[]
+  /** Never sealed. `restate` sets it on the facts that it has changed. */
+  restated?: Restated
 }
+
+/** A statement in force, with the value that it replaces, and who made it when. */
+export type RestatedValue = Statement & { sealed: string; by: string; at: Moment }
+
+export type Shortfall = 'figures' | 'quorum'
+
+export type RestatedDecision = Readonly<{
+  /** Its restated titles and candidates. */
+  putAs: RestatedValue[]
+  corrections: { text: string; by: string; at: Moment }[]
+  /** What the restated attendance cannot give. */
+  shortfalls: Shortfall[]
+}>
+
+export type Restated = Readonly<{
+  /** Judgements, such as warnings, are made from these facts, so that no edit can remove one. */
+  sealed: MinutesFacts
+  changes: RestatedValue[]
+  /** About so many members were present. The attendance then names only some of them. */
+  about: number | null
+  hasDay: boolean
+  hasAttendance: boolean
+  /** By the poll's id. */
+  decisions: Record<number, RestatedDecision>
+}>
 
 /** What the minutes report of an item, in place of its `notes`. */
 export type Report = { item: number; text: string }
@@ -378,6 +408,10 @@ export type Note = {
   /** Only a write-up has these: the reports that it changes, and the code of the version that it replaces. */
   reports?: Report[]
   replaces?: string
+  /** What else a write-up changes; absent if nothing. */
+  restated?: Statement[]
+  /** The poll at whose decision a correction stands; absent if it is about the minutes as a whole. */
+  poll?: number
   name: string
   text: string
   added: Moment

@@ -67,8 +67,9 @@ export function findStandings(meeting: Meeting): Standings {
 }
 
 /** A long vote seals none, as each of its questions is its item's only vote. Nor did meetings before 0.6.0. */
-export function standingsOf(facts: Meeting & Pick<MinutesFacts, 'standings'>): Standings {
-  return facts.standings ?? readAsReleased(askedItems(facts), facts.polls.flatMap(askedVote))
+export function standingsOf(facts: Meeting & Pick<MinutesFacts, 'standings' | 'restated'>): Standings {
+  const sealed = facts.restated?.sealed ?? facts
+  return sealed.standings ?? readAsReleased(askedItems(sealed), sealed.polls.flatMap(askedVote))
 }
 
 /** The polls that have put an item by itself and in its own words, and are not annulled. */

@@ -5,6 +5,7 @@ import { titleOf } from '../parts/agenda/standing/wording.ts'
 import type { Minutes, MinutesFacts, MinutesItem, Note, Report } from './facts.ts'
 import { sha256 } from './hashes.ts'
 import { noteTexts } from './notes.ts'
+import { restate } from './restated/restate.ts'
 
 export const isWriteUp = ({ kind }: Pick<Note, 'kind'>): boolean => kind === 'writeup'
 
@@ -41,7 +42,8 @@ export function printedFacts({ facts, notes, wasApprovedInFull = false }: Minute
   const { items, ...written } = withReports(facts, notes)
   const renamed = (item: MinutesItem): MinutesItem =>
     item.moved === item.title ? { ...item, title: titleOf({ ...item, original: item.moved }) } : item
-  return { ...written, items: facts.standings ? items.map(renamed) : items, wasApprovedInFull }
+  const sealed = { ...written, items: facts.standings ? items.map(renamed) : items }
+  return { ...restate(sealed, notes), wasApprovedInFull }
 }
 
 /** Why the write-ups are no line of versions; null if they are one. */

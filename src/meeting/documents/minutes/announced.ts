@@ -4,12 +4,15 @@ import type { ItemMark, MinutesFacts, MinutesItem } from '../../minutes/facts.ts
 import { type Block, lines, written } from './block.ts'
 import { isPutIn } from './joint.ts'
 import { markAsReleased } from './released-marks.ts'
-import type { Vote } from './votes.ts'
+import { type Vote, votesOf } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
 
-type Marked = Pick<MinutesFacts, 'items' | 'standings' | 'unannouncedItems'>
+type Marked = Pick<MinutesFacts, 'items' | 'standings' | 'unannouncedItems' | 'restated'>
 
 export function markOn(facts: Marked, item: MinutesItem, votes: readonly Vote[]): ItemMark | null {
+  const sealed = facts.restated?.sealed
+  if (sealed && !facts.standings)
+    return markOn(sealed, sealed.items.find(({ id }) => id === item.id) ?? item, votesOf(sealed))
   if (!facts.standings) return markAsReleased(facts.items, item, votes)
   return facts.unannouncedItems?.find((mark) => mark.item === item.id) ?? null
 }

@@ -1,6 +1,6 @@
 import { dayOf, type Formats } from '../record/formats.ts'
 import type { Moment } from '../../store/record.ts'
-import { localIn } from '../record/zone.ts'
+import { localIn } from '../../minutes/zone.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { lastMinute } from '../../../secretariat/last-moment.ts'
 

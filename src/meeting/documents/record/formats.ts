@@ -1,7 +1,7 @@
 import type { Moment } from '../../store/record.ts'
 import { withoutZeroOffset } from '../../../texts/zone-name.ts'
 import type { Words } from './words.ts'
-import { localIn } from './zone.ts'
+import { localIn } from '../../minutes/zone.ts'
 
 export const dayOf = (moment: Moment): string => moment.slice(0, 10)
 export const minuteOf = (moment: Moment): string => moment.slice(0, 16)

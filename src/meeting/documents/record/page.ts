@@ -21,7 +21,7 @@ import type {
 } from '../../store/record.ts'
 import { style } from './style.ts'
 import { lineWordsIn, type Words } from './words.ts'
-import { localIn } from './zone.ts'
+import { localIn } from '../../minutes/zone.ts'
 import { answerLabel } from '../../voting/answer-roles.ts'
 import { reasonTexts } from '../../voting/reason-texts.ts'
 

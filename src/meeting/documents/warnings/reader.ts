@@ -27,5 +27,24 @@ const silent: WarningReader = {
   countVoided: () => 0,
 }
 
-export const warningReader = (facts: PrintedFacts): WarningReader =>
-  facts.wasApprovedInFull ? silent : frozen
+/** Reads the facts as they were sealed, so that no edit of a title or of the attendance removes a warning. */
+function sealedReader(sealed: MinutesFacts): WarningReader {
+  const asSealed = (vote: Vote): Vote => ({
+    ...vote,
+    poll: sealed.polls.find(({ id }) => id === vote.poll.id) ?? vote.poll,
+    item: sealed.items.find(({ id }) => id === vote.item?.id),
+  })
+  return {
+    warningsAt: (_, vote, wording) => frozen.warningsAt(sealed, asSealed(vote), wording),
+    warningsAtAll: (_, some, wording) => frozen.warningsAtAll(sealed, some.map(asSealed), wording),
+    closingRemarks: (_, wording) => frozen.closingRemarks(sealed, wording),
+    touchLines: (_, wording) => frozen.touchLines(sealed, wording),
+    couldReplacedVotesDecide: (_, vote) => frozen.couldReplacedVotesDecide(sealed, asSealed(vote)),
+    countVoided: () => frozen.countVoided(sealed),
+  }
+}
+
+export function warningReader({ wasApprovedInFull, restated }: PrintedFacts): WarningReader {
+  if (wasApprovedInFull) return silent
+  return restated ? sealedReader(restated.sealed) : frozen
+}

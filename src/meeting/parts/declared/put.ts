@@ -46,9 +46,9 @@ export function declarationRefusal(assembly: KnownVotes, subject: QuestionSubjec
     if (motion.amended) return refuse('textUnconfirmed')
   }
   const touched = itemsTouched(agenda, subject)
-  // A mover can accept an amendment of a motion that will be decided in secret.
+  // A mover can accept an amendment of a motion that will be decided in secret. A question without a purpose inherits nothing.
   const drafts = touched.map((one) =>
-    isAmendment(one) ? one.draft : draftFor(agenda, one, termsSettingOf(assembly)),
+    isAmendment(one) || !subject.purpose ? one.draft : draftFor(agenda, one, termsSettingOf(assembly)),
   )
   if (drafts.some((draft) => draft?.['mode'] === 'secret' || draft?.['manner'] === 'paper'))
     return refuse('secretPrepared')

@@ -3,6 +3,7 @@
 
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { completeEarlier, readPresentForm } from './forms.ts'
+import { type AskedItem, ownTermsMark, readOnOwnTerms } from './items.ts'
 import { type Asked, changeOf, type Wording, wordingOf } from '../../voting/asked.ts'
 import type { Happening } from '../../incidents/kinds.ts'
 import { recordIncident } from '../../incidents/store.ts'
@@ -102,19 +103,34 @@ function judge(
   ]
 }
 
-/** Stores the fate of all answers, and returns what is new. Like news is merged, so that a member gets one mail of it. */
-async function review(tx: ISql, meeting: number, setting: Setting): Promise<News[]> {
+/** `onOwnTerms` has the sub-items as `readOnOwnTerms` gives them. */
+type Review = { found: { item: number; news: News }[]; onOwnTerms: ReadonlyMap<number, Wording> }
+
+/** Stores the fate of all answers, and returns what is new. */
+async function review(tx: ISql, meeting: number, setting: Setting): Promise<Review> {
   const form = await readPresentForm(tx, meeting)
-  const present = new Map(form?.items.map((one) => [one.item, wordingOf(one, form.rules)]))
+  const wordingsOf = (items: readonly AskedItem[] = []): Map<number, Wording> =>
+    new Map(form && items.map((one) => [one.item, wordingOf(one, form.rules)]))
+  const present = wordingsOf(form?.items)
+  const onOwnTerms = wordingsOf(await readOnOwnTerms(tx, meeting))
   await followItems(tx, meeting, present)
-  const merged = new Map<string, News>()
+  const found: Review['found'] = []
   for (const group of await readGroups(tx, meeting)) {
-    const [fate = null, news] =
-      judge(group, present.get(group.item) ?? (form ? 'removed' : 'rules'), setting) ?? []
+    const now = (group.version.startsWith(ownTermsMark) ? onOwnTerms : present).get(group.item)
+    const [fate = null, news] = judge(group, now ?? (form ? 'removed' : 'rules'), setting) ?? []
     if (!news || fate === group.fate) continue
     await tx`
       update plenum.written_vote set fate = ${fate}
       where meeting_id = ${meeting} and item_id = ${group.item} and member_id = any(${group.members}::int[])`
+    found.push({ item: group.item, news })
+  }
+  return { found, onOwnTerms }
+}
+
+/** Like news is merged, so that a member gets one mail of it. */
+function newsIn({ found }: Review): News[] {
+  const merged = new Map<string, News>()
+  for (const { news } of found) {
     const key = JSON.stringify(news, ['type', 'cause', 'rule'])
     const { members = [], titles = [], votes = 0 } = merged.get(key) ?? {}
     merged.set(key, {
@@ -154,6 +170,13 @@ const isCostly = (news: News): boolean =>
   (news.type === 'advanceLapsed' && news.cause !== 'voter') ||
   (news.type === 'advanceChanged' && news.rule === 'yesLapses')
 
+/** A program need not confirm what a sub-item only inherits, as in 0.5.0 that changed nothing. */
+function hasCostlyNews(before: Review | null, { found, onOwnTerms }: Review): boolean {
+  const isInherited = (item: number): boolean =>
+    onOwnTerms.has(item) && onOwnTerms.get(item)?.version === before?.onOwnTerms.get(item)?.version
+  return found.some(({ item, news }) => isCostly(news) && !isInherited(item))
+}
+
 function requireKnown({ votes, lapsing, isCostly }: AdvanceEffect, isKnown: AdvanceKnown): void {
   const mayGoOn = isKnown ?? !isCostly
   if (votes > 0 && !mayGoOn) throw new AdvanceAffected(votes, lapsing)
@@ -173,11 +196,13 @@ export async function guardAdvance<Result>(
   const before = await readSetting(tx, meeting)
   if (before) await completeEarlier(tx, meeting)
   // What an earlier release did to the answers is not this act's doing.
-  const earlier = before && !before.isOver ? await review(tx, meeting, before) : []
+  const firstReview = before && !before.isOver ? await review(tx, meeting, before) : null
+  const earlier = firstReview ? newsIn(firstReview) : []
   const result = await act()
   const after = await readSetting(tx, meeting)
   if (!after || (before?.isOver && after.isOver)) return { result, hasNews: false, effect: noEffect }
-  const news = await review(tx, meeting, after)
+  const secondReview = await review(tx, meeting, after)
+  const news = newsIn(secondReview)
   const standing = (await readGroups(tx, meeting)).flatMap(({ fate, members }) =>
     fate === 'lapsed' ? [] : members,
   )
@@ -185,7 +210,7 @@ export async function guardAdvance<Result>(
   const lapsing = votesIn(news, 'advanceLapsed')
   const losesPaper = notices.some(({ type }) => type === 'advancePaperRemoved')
   const votes = lapsing + (losesPaper ? standing.length : votesIn(news, 'advanceChanged'))
-  const effect = { votes, lapsing, isCostly: news.some(isCostly) }
+  const effect = { votes, lapsing, isCostly: hasCostlyNews(firstReview, secondReview) }
   requireKnown(effect, isKnown)
   for (const incident of [...earlier, ...news, ...notices]) await recordIncident(tx, meeting, incident)
   return { result, hasNews: earlier.length + news.length > 0, effect }

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { readIncidents } from '../../../../src/meeting/incidents/store.ts'
 import { answeredKeepTerms } from '../../../../src/meeting/parts/agenda/standing/schema.ts'
 import { prepareMeeting } from '../../../support/advance.ts'
 import { houseRules } from '../../../support/assembly.ts'
@@ -43,3 +44,62 @@ for (const terms of [{ majority: 'statutes' }, { mode: 'secret' }])
       [[2, 0]],
     )
   })
+
+for (const terms of [{ mode: 'secret' }, { barred: [bo] }])
+  test(`a program's answer to a sub-item counts in its question, although the ${Object.keys(terms)} is inherited`, async () => {
+    const { desk, give } = await answered({ question: '', ...terms })
+    await give({ type: 'item', title: 'Later' })
+    await give({ type: 'open' })
+    await give({ type: 'newpoll', kind: 'motion', question: 'Seats', minutes: 5, item: 2 })
+    await give({ type: 'vote', question: 'Seats', vote: 0 })
+    assert.equal((await desk.next('pollend')).data.outcome.yes, 2)
+  })
+
+test('such an answer is not offered, and stays out of a vote on the inherited terms', async () => {
+  const secret = await answered({ question: '', mode: 'secret' })
+  assert.deepEqual((await secret.vote.as(bo, 'json')).json.questions, [])
+  const { desk, give } = await answered({ question: '', barred: [bo] })
+  await give({ type: 'open' })
+  const clause = { kind: 'motion', question: 'Seats', minutes: 5, item: 2, purpose: 'clause', barred: [bo] }
+  await give({ type: 'newpoll', ...clause, advanceKnown: true })
+  await give({ type: 'vote', question: 'Seats', vote: 0 })
+  assert.equal((await desk.next('pollend')).data.outcome.yes, 1)
+})
+
+for (const terms of [{ majority: 'statutes' }, { mode: 'secret' }])
+  test(`a page asks before it sets the ${Object.keys(terms)} above an answered sub-item, and a program goes on with a record`, async () => {
+    const { id, give } = await answered(null)
+    const draft = { question: '', ...terms }
+    await assert.rejects(give({ type: 'item', item: 1, draft, advanceKnown: false }), /in advance/)
+    await assert.rejects(give({ type: 'item', item: 2, draft }), /in advance/)
+    await give({ type: 'item', item: 1, draft })
+    const incidents = await readIncidents(club.db.sql, id, 'advanceLapsed')
+    assert.deepEqual(
+      incidents.map(({ members }) => members),
+      [[bo]],
+    )
+  })
+
+test('a program can declare a sub-item under a secret heading, with a record', async () => {
+  const { id, give } = await prepareMeeting(club, {
+    chair: ada,
+    items: [
+      { title: 'Staff', draft: { question: '', mode: 'secret' } },
+      { kind: 'motion', title: 'Pay', text: 'It rises.', parent: 1 },
+    ],
+  })
+  await give({ type: 'open' })
+  const declared = {
+    type: 'newpoll',
+    kind: 'motion',
+    question: 'Pay',
+    minutes: 5,
+    item: 2,
+    manner: 'declared',
+    declared: { result: 'carried' },
+  }
+  await assert.rejects(give({ ...declared, purpose: 'motion' }), /secret/)
+  await give(declared)
+  const [{ before, after: put }] = await readIncidents(club.db.sql, id, 'putDiffers')
+  assert.deepEqual([before, put], ['secret ballot', 'no secret ballot'])
+})

@@ -2,8 +2,8 @@
 
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { Origin } from './data.ts'
-import { addItem, itemOf } from './items.ts'
-import { decidingCount, standing } from './outcome.ts'
+import { addItem, isOn, itemOf } from './items.ts'
+import { decidingCount, isCarried } from './outcome.ts'
 import { draftFor, handedDown, termsFor } from '../../voting/item-terms.ts'
 import { motionsAbove, relationOf, rivalsOf } from './standing/relations.ts'
 import {
@@ -33,8 +33,8 @@ export type LeftOpen = Readonly<{
 /** The words that await their second reading, if any. */
 export function firstReadingOf(item: Item): string | undefined {
   if (keptOpenAs(item) !== 'reading') return item.origin?.carried
-  if (standing(item.counts).at(-1)?.items?.includes(item.id)) return proposedText(item) ?? item.title
   const last = decidingCount(item)
+  if (last?.items?.includes(item.id)) return proposedText(item) ?? item.title
   if (item.outcome?.verdict === 'chosen')
     return last?.wordings?.[last.winner ?? -1] ?? item.outcome.names.join()
   return (
@@ -105,11 +105,13 @@ export const goesWithMotion = (item: Item, agenda: Agenda): boolean =>
 /** A sub-item that was put without a purpose is a decision of its own, unless a vote on its motion has followed. */
 const isResolvedAlone = ({ outcome }: Item): boolean => outcome?.verdict === 'carried' && !outcome.whole
 
-/** A rival that was put is not postponed with the item above it. One that is open itself is offered by itself. */
+/** A rival that is still in the running goes with the item above it. One that is open itself is offered by itself. */
 const isUndecidedRival = (item: Item, parent: Item, agenda: Agenda): boolean =>
   item.parent === parent.id &&
   relationOf(agenda, item) === 'rival' &&
-  (item.outcome?.verdict === 'undecided' || item.outcome?.verdict === 'tied') &&
+  isOn(item) &&
+  !hasFailed(item) &&
+  ![item, ...rivalsOf(agenda, item)].some(isCarried) &&
   !isStillOpen(item, agenda)
 
 /** Rivals that come without the item above them need a heading, or each could be resolved. */

@@ -1,0 +1,38 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { addItem } from './items.ts'
+import { firstReadingOf, takeUp } from './take-up.ts'
+
+const agendaOf = (...items) => items.reduce((agenda, item) => addItem(agenda, item, null, false), [])
+const hut = { title: 'Hut', followUp: { status: 'open' } }
+const rival = (title, more) => ({ title, kind: 'motion', parent: 1, relation: 'rival', ...more })
+const put = (verdict) => ({ voted: true, decidedBy: 1, outcome: { verdict, names: [] } })
+const nextAgenda = (agenda) =>
+  takeUp([], [{ matter: '1.1', meetingTitle: 'May', item: agenda[0], agenda }], {
+    tasksTitle: 'Tasks',
+    before: null,
+  })
+const titlesOf = (agenda) => agenda.map(({ title, relation }) => [title, relation].join(' ').trim())
+
+test('undecided rivals stay with their heading through a meeting that does not reach them', () => {
+  const may = agendaOf(
+    hut,
+    rival('Sell', put('tied')),
+    rival('Mend', put('tied')),
+    rival('Burn', put('rejected')),
+  )
+  assert.deepEqual(titlesOf(nextAgenda(nextAgenda(may))), ['Hut', 'Sell rival', 'Mend rival'])
+})
+
+test('no rival returns once one is resolved', () => {
+  assert.deepEqual(titlesOf(nextAgenda(agendaOf(hut, rival('Sell', put('carried')), rival('Mend')))), ['Hut'])
+})
+
+test('a first reading has the words of the vote that stands, and not of a later one without a quorum', () => {
+  const [name] = agendaOf({
+    ...{ kind: 'motion', title: 'Name', text: 'We are Riverside.', followUp: { status: 'reading' } },
+    ...{ decidedBy: 1, counts: [{ poll: 1 }, { poll: 2, items: [1, 2] }] },
+    outcome: { verdict: 'carried', names: [], words: 'We are Hillside.' },
+  })
+  assert.equal(firstReadingOf(name), 'We are Hillside.')
+})

@@ -4,7 +4,7 @@
 import type { ISql } from 'postgres'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { findStandings } from '../../minutes/standings.ts'
-import { isAdopted } from './decisions.ts'
+import { isAdopted, isLeftUndecided } from './decisions.ts'
 import { type Vote, votesOf } from './votes.ts'
 
 function wasMisprinted(vote: Vote): boolean {
@@ -21,8 +21,13 @@ const resolutionsIn = (facts: MinutesFacts): string =>
       .map(({ poll, departures }) => [poll.id, departures]),
   )
 
-const wouldReadDifferently = (facts: MinutesFacts): boolean =>
-  !facts.standings && resolutionsIn(facts) !== resolutionsIn({ ...facts, standings: findStandings(facts) })
+function wouldReadDifferently(facts: MinutesFacts): boolean {
+  if (facts.standings) return false
+  const today = { ...facts, standings: findStandings(facts) }
+  return (
+    resolutionsIn(facts) !== resolutionsIn(today) || facts.items.some((item) => isLeftUndecided(today, item))
+  )
+}
 
 /** Decides for minutes that an upgrade has marked whether they are affected. */
 export async function settleRewording(tx: ISql, meeting: number, facts: MinutesFacts): Promise<void> {

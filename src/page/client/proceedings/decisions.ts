@@ -55,8 +55,16 @@ export function decisionsShown({ agenda }: Pick<State, 'agenda'>): ShownDecision
     if (kind === 'amendment' || (outcome && voted ? outcome.whole : wholeOf(agenda, item))) return []
     if (outcome?.verdict !== 'rejected' && hasLostToRival(agenda, item)) return []
     const name = `${label} ${withHeadings(headingsOf(agenda, item), titleOf(item))}`
-    if (isLeftUndecided(agenda, item))
-      return { item, name, outcome: outcomeTexts('undecided'), words: '', names: [], isAdopted: false }
+    const isPutOff = item.state === 'postponed' && label !== ''
+    if (isPutOff || isLeftUndecided(agenda, item))
+      return {
+        item,
+        name,
+        outcome: outcomeTexts(isPutOff ? 'postponed' : 'undecided'),
+        words: '',
+        names: [],
+        isAdopted: false,
+      }
     const shown = voted && outcomeShown(item)
     return shown ? { item, name, ...shown } : []
   })

@@ -199,6 +199,8 @@ export type Decision = Readonly<{
   isCorrected: boolean
   place: number
   subject: string
+  /** The subject with the headings of its item. Pages print this. */
+  name: string
   /** The text of a motion as it was voted on, with its amendments. */
   wording: string
   /** A code such as `carried`. `outcome` has it in a few words, and `result` in the minutes' sentences, with the reason. */

@@ -1,7 +1,7 @@
 // Reads the list of decisions, and says which member may read which minutes.
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { coversMeeting, groupOfMeeting, type Scope } from '../access/group-scope.ts'
-import { bodyOf, readCheckCode, readLaterRounds, wordedFor } from '../meeting/api.ts'
+import { bodyOf, decisionName, readCheckCode, readLaterRounds, wordedFor } from '../meeting/api.ts'
 import { lexemesOf } from '../secretariat/decision-search.ts'
 import { bodyText, decisionTextsIn, hasWords, verdictWord } from '../secretariat/decisions.ts'
 import { bareDecision, type Figures, type WordedDecision } from '../secretariat/result-data.ts'
@@ -102,7 +102,7 @@ export async function readDecisionsWithCursor(
   >`
     (select m.id meeting, m.name title, ${isForAll(sql)} "isOfAll", ${bodyOf(sql, sql`m.id`)} "group",
       ${isShared()} "isShared", d.place, to_json(d.day) as day,
-      d.is_corrected "isCorrected", d.subject, d.wording, d.verdict, d.score, d.result results, d.decided_at "at", null::json erasure,
+      d.is_corrected "isCorrected", d.subject, ${decisionName(sql)} as name, d.wording, d.verdict, d.score, d.result results, d.decided_at "at", null::json erasure,
       ${decidedAt(sql)}::text micros, d.figures, ${wordedFor(sql, 'member', language)} worded
     from plenum.decision d join membership_meeting m on m.id = d.meeting_id
     where m.state > 1 and ${hasWords(sql, search, settings.language)} and (d.verdict <> 'noted' or ${search !== ''})
@@ -110,7 +110,7 @@ export async function readDecisionsWithCursor(
       and ${readsGroups ? sql`true` : isForAll(sql)}
       and ${coversMeeting(sql, scope, sql`m.id`)} and ${isAfter(sql, cursor, sql`d.meeting_id, -d.place`)}
     order by d.decided_at desc, d.meeting_id desc, d.place limit ${fetched})
-    union all select meeting::int, title, is_of_all, body, is_shared, 0, to_json(day), false, title, '', 'erased', '', '{}', decided_at,
+    union all select meeting::int, title, is_of_all, body, is_shared, 0, to_json(day), false, title, title, '', 'erased', '', '{}', decided_at,
       json_build_object('by', erased_by, 'code', code), ${decidedAt(sql)}::text, null, null
     from plenum.erased_meeting d where (${readsGroups} or is_of_all) and ${hasWords(sql, search, settings.language)}
       and ${member === undefined ? sql`true` : sql`(is_shared or ${member} = any(readers))`}

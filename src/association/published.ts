@@ -1,6 +1,6 @@
 // Results that anybody may read. They come from the list of decisions, which has no held result and follows changes of seats.
 import type { ISql } from 'postgres'
-import { answerText, bodyOf, minutesTexts, readLaterRounds, wordedFor } from '../meeting/api.ts'
+import { answerText, bodyOf, decisionName, minutesTexts, readLaterRounds, wordedFor } from '../meeting/api.ts'
 import { bodyText, decisionTextsIn, verdictWord } from '../secretariat/decisions.ts'
 import {
   bareDecision,
@@ -12,7 +12,7 @@ import {
 import type { Language } from '../texts/languages.ts'
 import { isForAll } from './outlines.ts'
 
-type Listed = Record<'association' | 'title' | 'day' | 'subject' | 'verdict', string> & {
+type Listed = Record<'association' | 'title' | 'day' | 'subject' | 'name' | 'verdict', string> & {
   figures: Figures
   worded: WordedDecision | null
   isCorrected: boolean
@@ -48,7 +48,7 @@ function asPreviewed(row: Listed, language: Language): Listed {
 }
 
 function questionOf(
-  { subject, verdict, figures, worded }: Listed,
+  { subject, name, verdict, figures, worded }: Listed,
   runOff: number | null,
   language: Language,
 ): PublicQuestion {
@@ -59,6 +59,7 @@ function questionOf(
   const remarks = [...decision.remarks, ...(hasRunOff ? [t('public.open')] : [])]
   return {
     subject,
+    name,
     verdict,
     outcome,
     unit,
@@ -82,7 +83,7 @@ export async function readResult(
   language: Language,
 ): Promise<PublicResult | null> {
   const rows = await sql<Listed[]>`
-    select a.name association, m.name title, to_json(d.day) as day, subject, verdict, figures, is_corrected "isCorrected",
+    select a.name association, m.name title, to_json(d.day) as day, subject, ${decisionName(sql)} as name, verdict, figures, is_corrected "isCorrected",
       ${wordedFor(sql, 'public', language)} worded, ${bodyOf(sql, sql`m.id`)} "group", ${isForAll(sql)} "isOfAll"
     from plenum.association a, plenum.decision d join membership_meeting m on m.id = d.meeting_id
     where m.id = ${meeting} and m.state > 1 and figures is not null order by place`

@@ -42,10 +42,11 @@ export const bareDecision = (outcome: string, words = '', remark = ''): WordedDe
   warnings: [],
 })
 
-/** Pages print `decision`. `outcome` and `remarks` are for programs. `runOff` is the id of a later round, once that is published too. */
+/** Pages print `name` and `decision`. `subject`, `outcome` and `remarks` are for programs. `runOff` is the id of a later round, once that is published too. */
 export type PublicQuestion = Pick<Figures, 'unit' | 'bars'> &
   Readonly<{
     subject: string
+    name: string
     verdict: string
     outcome: string
     remarks: string[]

@@ -164,8 +164,10 @@ export class RealMeeting {
     const rows = await club.db.sql`select * from plenum.decision where meeting_id = ${id} order by place`
     const decisions = rows
       .filter(({ verdict }) => verdict !== 'noted')
-      .map(({ verdict, subject, wording, result }) =>
-        [subject, verdict, wording, result.en.replaceAll('\u00a0', ' ')].filter(Boolean).join(' | '),
+      .map(({ verdict, subject, worded, wording, result }) =>
+        [worded?.name ?? subject, verdict, wording, result.en.replaceAll('\u00a0', ' ')]
+          .filter(Boolean)
+          .join(' | '),
       )
     const extract = async (title: string) =>
       (await vote.minutes(`minutes.extract?item=${this.item(title).id}`)).text.replaceAll(/<[^>]*>/g, ' ')

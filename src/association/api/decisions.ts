@@ -44,9 +44,14 @@ export const decisionRoutes = [
           one.verdict === 'erased' ? '' : `${base}/organise#meeting/${one.meeting}`,
           decisionLines({ ...one.decision, warnings: [] }, query.language).join('\n'),
           one.decision.warnings.map(({ lead, detail }) => `${lead} ${detail}`.trim()).join('\n'),
+          one.name,
         ),
       )
-      return csvAnswer(c, 'decisions.csv', row(...columns, 'link', 'decision', 'warnings') + rows.join(''))
+      return csvAnswer(
+        c,
+        'decisions.csv',
+        row(...columns, 'link', 'decision', 'warnings', 'name') + rows.join(''),
+      )
     },
   }),
   route({

@@ -5,6 +5,7 @@ import {
   hasVoted,
   isOpenVote,
   outdatedNotices,
+  readNewItems,
 } from '../../meeting/api.ts'
 import { findPeople, isFound } from '../../db/find-people.ts'
 import { today } from '../settings.ts'
@@ -72,7 +73,7 @@ const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
     not signs_in and (e.email is null or is_refused) and (num_nonnulls(u.used_at, i.printed_at, i.exported_at) = 0 and not is_sent or old.changed is not null
       or (greatest(i.printed_at, i.exported_at, '-infinity') < v.opened_at and ${ballotWaitsForOpening(sql)} and ${owesVote(sql)}) is true) "toPrint",
     i.sent_at, case when v.opened_at is not null then ${isVoter(sql)} end is_voter,
-    old.new_items, old.changed, old.changed is not null outdated, old.changed is not null and e.email is not null and not is_waiting "toUpdate",
+    old.notice, old.changed, old.changed is not null outdated, old.changed is not null and e.email is not null and not is_waiting "toUpdate",
     json_build_object('street', street, 'postcode', postcode, 'town', town, 'country', country) postal,
     i.minutes_sent is not null has_minutes, is_member,
     is_member and e.email is not null and i.minutes_sent is null and not is_waiting "toReport"
@@ -84,7 +85,7 @@ const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
     left join plenum.member own on own.member_id = k.member_id
     cross join lateral (
       select (select jsonb_object_agg(version, changed) from ${outdatedNotices(sql, sql`${meeting}::bigint`)} notices) -> max(version)::text changed,
-        (select jsonb_object_agg(version, new_items) from ${outdatedNotices(sql, sql`${meeting}::bigint`)} notices) -> max(version)::text new_items
+        max(version) notice
       from plenum.delivery where meeting_id = k.meeting_id and member_id = k.member_id) old
     cross join lateral (select ${firstUse(sql)} used_at, v.phase is not null and ${comesBySignIn(sql)} signs_in offset 0) u
     cross join lateral (select count(*) > 0 is_posted from plenum.post
@@ -108,11 +109,16 @@ export async function readHolders(
   { from = 0, limit = null }: { from?: number; limit?: number | null } = {},
 ): Promise<Holder[]> {
   const only = typeof whom === 'string' ? null : whom.member
-  return await sql<Holder[]>`
-    select id, key_id "keyId", key, name, number, email, postal, "isGuest", coalesce(changed, '[]') changed, new_items "newItems",
+  const holders = await sql<(Holder & { notice: number })[]>`
+    select id, key_id "keyId", key, name, number, email, postal, "isGuest", coalesce(changed, '[]') changed, notice,
       coalesce(is_voter, id in (select member_id from plenum.invited(${meeting}::bigint, ${only}::bigint) where not is_voteless)) "hasVote"
     from (${chosen(sql, meeting, whom)}) invited
     order by lower(normalize(name, nfd)), id offset ${from} limit ${limit}`
+  const newItems = new Map<number, string[]>()
+  for (const { changed, notice } of holders)
+    if (changed.includes('agenda') && !newItems.has(notice))
+      newItems.set(notice, await readNewItems(sql, meeting, notice))
+  return holders.map(({ notice, ...holder }) => ({ ...holder, newItems: newItems.get(notice) ?? null }))
 }
 
 export async function countInvited(sql: ISql, meeting: number): Promise<Counts> {

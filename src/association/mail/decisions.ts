@@ -1,6 +1,6 @@
 // A meeting's decisions in a mail. They are worded once, when its minutes are listed, however many members get them.
 import type { ISql } from 'postgres'
-import { bodyOf, decisionLines, wordedFor } from '../../meeting/api.ts'
+import { bodyOf, decisionLines, decisionName, wordedFor } from '../../meeting/api.ts'
 import { bodyText, decisionTextsIn } from '../../secretariat/decisions.ts'
 import type { WordedDecision } from '../../secretariat/result-data.ts'
 import type { Holder } from '../invitations/list.ts'
@@ -18,7 +18,7 @@ export async function readMailedDecisions(
 ): Promise<Body> {
   const reader = isGuest ? 'public' : 'member'
   const rows = await sql<Told[]>`
-    select subject, ${wordedFor(sql, reader, language)} decision, "group", "isOfAll"
+    select ${decisionName(sql)} subject, ${wordedFor(sql, reader, language)} decision, "group", "isOfAll"
     from plenum.decision d,
       (select ${bodyOf(sql, sql`m.id`)} "group", ${isForAll(sql)} "isOfAll" from membership_meeting m where m.id = ${id}) voters
     where d.meeting_id = ${id} and d.worded is not null order by place`

@@ -2,7 +2,7 @@
 
 import type { ISql } from 'postgres'
 import { groupOfMeeting } from '../../access/group-scope.ts'
-import { isBoardOffice } from '../../meeting/api.ts'
+import { decisionName, isBoardOffice } from '../../meeting/api.ts'
 import type { Figures } from '../../secretariat/result-data.ts'
 import type { OfficeHolder, Succession } from '../data.ts'
 import { isMemberOn } from '../roll.ts'
@@ -23,7 +23,7 @@ export async function readBoardElections(
 ): Promise<(BoardElection & { title: string })[]> {
   const { id: board } = await readBoardGroup(sql)
   const rows = await sql<Row[]>`
-    select m.id meeting, m.name title, d.subject office, d.figures,
+    select m.id meeting, m.name title, ${decisionName(sql)} office, d.figures,
       case when m.id = ${meeting} then true when n.made_at < now() - make_interval(days => ${days}) then false
         else not exists (select from plenum.activity a join plenum.activity_change c on c.activity_id = a.id
           where a.done_at > n.made_at and a.act = 'groupChanged' and c.subject = 'group_member' and c.key like ${`${board} %`}) end "isDue"

@@ -44,8 +44,8 @@ function resultLines(
 ): string[] {
   const linesOf = (all: readonly PublicQuestion[]): string[] => [
     ...(group === null && !isForAll ? [decisionTextsIn(language)('voters', { body })] : []),
-    ...all.flatMap(({ subject, decision }) => [
-      `• ${subject} – ${decisionLines({ ...decision, warnings: [] }, language).join(' · ')}`,
+    ...all.flatMap(({ name, decision }) => [
+      `• ${name} – ${decisionLines({ ...decision, warnings: [] }, language).join(' · ')}`,
       ...decision.warnings.map(({ lead }) => `⚠ ${lead}`),
     ]),
     summary,

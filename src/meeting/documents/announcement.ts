@@ -16,7 +16,7 @@ export function announcementOf(facts: MinutesFacts, t: MinutesTexts): string {
   const d = decisionTextsIn(t.language)
   const voters = [...(facts.body ? [d('voters', { body: facts.body })] : []), d('public.turnout', turnout)]
   const textOf = (all: readonly Decision[]): string =>
-    [...all.map((one) => [one.subject, ...decisionLines(one, t.language)]), voters]
+    [...all.map((one) => [one.name, ...decisionLines(one, t.language)]), voters]
       .map((lines) => lines.join('\n'))
       .join('\n\n')
   const texts = [decisions, decisions.map(withShortWords)].map(textOf)

@@ -22,7 +22,7 @@ type Listed = {
   verdict: string
   score?: string
   result: Translated<string>
-  worded?: Record<'member' | 'public', Translated<WordedDecision>> & { poll: number | null }
+  worded?: Record<'member' | 'public', Translated<WordedDecision>> & { poll: number | null; name: string }
   figures: Figures | null
   /** What else a search finds it by. */
   sought: readonly string[]
@@ -65,6 +65,7 @@ function decisionRowsOf(facts: MinutesFacts): Listed[] {
       ),
       worded: {
         poll: decision.vote?.poll.id ?? null,
+        name: decision.name,
         member: inEachLanguage((language) => wordingOf(pick(forMembers, language))),
         public: inEachLanguage((language) => wordingOf(pick(forPublic, language))),
       },
@@ -103,6 +104,9 @@ function notesOf({ facts, notes, wrong }: Minutes): Pick<Listed, 'subject' | 'wo
 export const wordedFor = (sql: ISql, reader: 'member' | 'public', language: Language): PendingQuery<Row[]> =>
   sql`coalesce(d.worded -> ${reader}::text -> ${language}::text, d.worded -> ${reader}::text -> 'en')`
 
+/** SQL for the subject of decision `d` with its headings. */
+export const decisionName = (sql: ISql): PendingQuery<Row[]> => sql`coalesce(d.worded ->> 'name', d.subject)`
+
 /** Has the clock list all minutes again, as their index depends on the association's language. */
 export async function unlistDecisions(tx: ISql): Promise<void> {
   await tx`update plenum.minutes set is_listed = false`
@@ -120,7 +124,9 @@ export const listDecisions = threaded('listDecisions', async (tx: ISql, meeting:
   const decided = rowsOf(minutes).map(({ sought, ...row }) => ({
     ...row,
     words: lexemesOf(
-      [row.subject, row.wording, ...sought, facts.meeting.name, facts.long?.text].join('\n'),
+      [row.worded?.name ?? row.subject, row.wording, ...sought, facts.meeting.name, facts.long?.text].join(
+        '\n',
+      ),
       language,
     ),
   }))

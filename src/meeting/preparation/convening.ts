@@ -9,14 +9,11 @@ type Expression = PendingQuery<Row[]>
 
 /**
  * SQL for a table of the versions of a meeting's notice that no longer hold, with the names of what has
- * `changed`. Once business has begun, agenda, papers and rules are the chair's.
+ * `changed`. Once business has begun, agenda, papers and rules are the chair's. This only finds who
+ * needs a new invitation; `store/sent/` says how an item differs.
  */
 export const outdatedNotices = (sql: ISql, meeting: Expression): Expression => sql`(
-  select n.version, array(select key from jsonb_each(n.told - settled) where value <> present -> key) changed,
-    array(select title from (
-        select item ->> 1 title, place, row_number() over (partition by item -> 1 order by place) nth
-        from jsonb_array_elements(present -> 'agenda') with ordinality listed(item, place)) titled
-      where nth > (select count(*) from jsonb_array_elements(n.told -> 'agenda') was where was ->> 1 = title) order by place) new_items
+  select n.version, array(select key from jsonb_each(n.told - settled) where value <> present -> key) changed
   from plenum.notice n,
     (select plenum.notice_of(${meeting}) present, case when exists (
       select from plenum.item where meeting_id = ${meeting} and started_at is not null) then '{agenda,papers,terms}'::text[] else '{}' end settled offset 0) p

@@ -11,6 +11,7 @@ import { type Published, readChoices } from '../parts/ballot/published.ts'
 import { shownOutcome } from '../voting/withheld.ts'
 import type { AdvanceFacts, AdvanceVoter, MinutesFacts, MinutesPoll, Standing } from '../minutes/facts.ts'
 import { findUnannounced } from './sent/marks.ts'
+import { readLateParts } from './sent/opened-agenda.ts'
 import { findStandings } from '../minutes/standings.ts'
 import { withFormat } from '../minutes/format.ts'
 import { presentIn } from '../minutes/presence.ts'
@@ -382,9 +383,10 @@ export const sealsOf = async (sql: ISql, meeting: number): Promise<MinutesFacts[
 
 function judgementsOn(
   meeting: Pick<MinutesFacts, 'items' | 'polls' | 'incidents'>,
+  lateParts: readonly number[],
 ): Pick<MinutesFacts, 'standings' | 'unannounced' | 'unannouncedItems'> {
   const standings = findStandings(meeting)
-  return { standings, ...findUnannounced({ ...meeting, standings }) }
+  return { standings, ...findUnannounced({ ...meeting, standings }, lateParts) }
 }
 
 /** Reads the data for an assembly's minutes; null if the meeting has no rules or was never opened. */
@@ -439,7 +441,9 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     ...(await read(() => readFirstCall(sql, rules))),
     ...(await read(() => readGuests(sql, id))),
     ...(apologies.length > 0 && { apologies }),
-    ...(long ? { long } : judgementsOn({ items: people.items, polls, incidents })),
+    ...(long
+      ? { long }
+      : judgementsOn({ items: people.items, polls, incidents }, await read(() => readLateParts(sql, id)))),
     ...(await read(() => readOrderTaken(sql, id, people.items))),
     ...(incidents.length > 0 && { incidents }),
     ...(advanceVoters.length > 0 && {

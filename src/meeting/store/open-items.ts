@@ -33,6 +33,8 @@ export type OpenItem = Readonly<{
   meetingTitle: string
   reason: OpenReason
   title: string
+  /** The title with its headings, which it gets on the next agenda. */
+  name: string
   text: string
   owner: string | null
   due: string | null
@@ -104,7 +106,17 @@ export function describeOpenItem({
   const { owner = null, due = null } = item.followUp ?? {}
   const carried = firstReadingOf(item)
   const reason = item.isTask ? 'task' : carried === undefined ? 'postponed' : 'reading'
-  return { matter, meeting, meetingTitle, reason, title: name, text: carried ?? item.text, owner, due }
+  return {
+    matter,
+    meeting,
+    meetingTitle,
+    reason,
+    title: item.title,
+    name,
+    text: carried ?? item.text,
+    owner,
+    due,
+  }
 }
 
 /** The open items that a member looks after. */

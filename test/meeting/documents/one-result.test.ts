@@ -177,7 +177,7 @@ async function mailOfMinutes(meeting: number): Promise<string> {
 }
 
 const printed = (entries): string =>
-  entries.map(({ subject = '', decision }) => `${subject} ${decision.outcome}: ${decision.words}`).join('\n')
+  entries.map(({ name = '', decision }) => `${name} ${decision.outcome}: ${decision.words}`).join('\n')
 
 /** Finishes a meeting, whose minutes both verifiers have to accept, and reads what each outlet says of it. The `record` is the full minutes' items. */
 async function outletsOf(meeting: PlayedMeeting, title: string): Promise<Record<string, string>> {

@@ -23,7 +23,7 @@ const prepare = (group, title, items = []) =>
   })
 const offeredTo = ({ id }) => club.ok('GET', `/meetings/${id}/open-items`)
 const titlesIn = async (group) =>
-  (await club.ok('GET', `/groups/${group}/open-items`)).map(({ title }) => title)
+  (await club.ok('GET', `/groups/${group}/open-items`)).map(({ name }) => name)
 const home = async (member) => (await club.request('GET', await homeOf(club, member), {})).text
 
 async function takeAll(meeting) {

@@ -110,7 +110,7 @@ test('a board approves its reports by consent, and hands what is open to its nex
     ...Object.entries(groups).map(([group, [first]]) => `${group}: Write to ${first}`),
   ]
   assert.deepEqual(
-    (await offered()).map(({ title }) => title).sort(),
+    (await offered()).map(({ name }) => name).sort(),
     ['Minutes of 16 June 2010', `Projects: ${putOff}`, ...tasks.slice(4), ...newTasks].sort(),
   )
 })

@@ -8,7 +8,7 @@ const joinTwins = `for (const [one, other] of (await club.ok('GET', '/twins')).f
   await club.ok('POST', '/twins/' + one.id + '/' + other.id)`
 
 const headed =
-  'Corrected: outside its agenda an item is named with its heading, as its own title can say nothing.'
+  'Corrected: the item that is made on the next agenda has its heading, as its own title can say nothing.'
 
 /** A name in an expectation, and the heading that it has now. */
 const withHeading = (file: string, heading: string, before: string, name: string): Amendment => ({
@@ -84,32 +84,9 @@ export const amendments: readonly Amendment[] = [
       "new Set([...Object.keys({ ...associationColumns, ...meetingColumns }), 'plenum.form_request', 'plenum.namesake'])",
     reason: 'The release’s source does not list the newer tables.',
   },
-  withHeading('documents/disputed', 'Kit', "'Oars | repeated'", 'Oars'),
-  withHeading('documents/disputed', 'Kit', "'Ropes | rejected'", 'Ropes'),
-  withHeading('documents/disputed', 'Dropped', '/^Hidden ', 'Hidden'),
-  withHeading('documents/open-items', 'Rents', "['Write to the <five>',", 'Write'),
-  withHeading('documents/open-items', 'Rents', "'Mend the gate', 'Name'", 'Mend'),
   withHeading('documents/open-items', 'Rents', "['Mend the gate', 'Bonfires']", 'Mend'),
   withHeading('documents/open-items', 'Rents', 'Done: Write to.*', 'Write'),
   withHeading('documents/open-items', 'Rents', 'Mend the gate.*Second', 'Mend'),
-  withHeading(
-    'real/no-figures',
-    'Shelves',
-    "'Board’s first | carried', 'Board’s second', 'Board’s second |",
-    'Board',
-  ),
-  ...[1, 2, 3, 4].map((n) => withHeading('real/hands-and-paper', 'Statutes', `'Change ${n} |`, 'Change')),
-  withHeading('real/hands-and-paper', 'Fees', "'Reduced fee |", 'Reduced'),
-  withHeading('real/hands-and-paper', 'Fees', "'Full fee |", 'Full'),
-  withHeading('real/consent-agenda', 'Assistant', "['Start hiring',", 'Start'),
-  ...[
-    {
-      before: 'values(groups).map(([first]) => `Write',
-      after: "entries(groups).map(([group, [first]]) => group + ': ' + `Write",
-    },
-    { before: "2010', putOff,", after: "2010', 'Projects: ' + putOff," },
-    { before: '} | postponed`,', after: "} | postponed`.replace(/^/, 'Projects: ')," },
-  ].map((change) => ({ file: 'test/meeting/real/consent-agenda.test.ts', ...change, reason: headed })),
   ...[
     {
       before: "  const [brief] = await club.addMembers([{ name: 'Brief' }])",

@@ -72,7 +72,7 @@ function cardOf(card: Card, link: Link, t: InvitationTexts): Markup {
 ${card.hasVoted ? markup`<p>✓ ${p('list.voted')}</p>` : null}</div>${ways ?? null}${enter}</form>\n`
 }
 
-function openItemCard({ title, text, due, meetingTitle }: OpenItem, t: InvitationTexts): Markup {
+function openItemCard({ name: title, text, due, meetingTitle }: OpenItem, t: InvitationTexts): Markup {
   const day = due && minutesTexts(t.language)('open.due', { day: dayText(new Date(due), { zone: 'UTC' }, t) })
   const wording = markup`<details><summary>${decisionTextsIn(t.language)('wording')}</summary><p dir="auto">${text}</p></details>`
   return markup`<div class="card"><div><h3 dir="auto">${title}</h3><p class="hint"><bdi>${meetingTitle}</bdi>${day && ` · ${day}`}</p>${text && wording}</div></div>\n`
@@ -90,7 +90,7 @@ function rowOf(one: Decision, search: string, link: Link, t: InvitationTexts): M
   const d = decisionTextsIn(t.language)
   const minutes = markup` · <a href="${link({ minutes: `${one.meeting}`, form: 'short' })}">${d('minutes')}</a>`
   const { decision } = one
-  return markup`<li><p dir="auto">${marked(one.subject, search)}</p>${outcomeMarkup(one.verdict, decision)}
+  return markup`<li><p dir="auto">${marked(one.name, search)}</p>${outcomeMarkup(one.verdict, decision)}
 ${wordsMarkup(decision.words, t.language, marked(decision.words, search))}
 ${decision.remarks.length > 0 ? markup`<p class="hint">${decision.remarks.join(' ')}</p>` : null}${warningsMarkup(decision)}
 <p class="hint"><bdi>${one.body}</bdi> · ${dayText(new Date(one.day), { zone: 'UTC' }, t)}${one.verdict === 'erased' ? null : minutes}</p></li>\n`

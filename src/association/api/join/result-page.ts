@@ -19,7 +19,7 @@ import { textsFor } from './join-steps.ts'
 import { pageRoutes } from './route.ts'
 
 function questionOf(question: PublicQuestion, t: InvitationTexts): Markup {
-  const { subject, verdict, decision, runOff } = question
+  const { name, verdict, decision, runOff } = question
   const bars = chartOf(question)
   const rows = bars.map(({ name, count, hasWon }) => {
     const figure =
@@ -27,7 +27,7 @@ function questionOf(question: PublicQuestion, t: InvitationTexts): Markup {
       markup`<span>${t.number(count)}</span><progress aria-hidden="true" value="${count}" max="${longestOf(bars)}"></progress>`
     return markup`<li data-won="${String(hasWon)}"><bdi>${name}${hasWon ? ' ✓' : ''}</bdi>${figure}</li>`
   })
-  return markup`<section class="published"><h2 dir="auto">${subject}</h2>${outcomeMarkup(verdict, decision)}
+  return markup`<section class="published"><h2 dir="auto">${name}</h2>${outcomeMarkup(verdict, decision)}
 ${wordsMarkup(decision.words, t.language)}${rows.length > 0 ? markup`<ul>${rows}</ul>` : null}
 <p class="hint">${decision.remarks.join(' ')} ${runOff && markup`<a href="${runOff}">${decisionTextsIn(t.language)('public.runOff')}</a>`}</p>${warningsMarkup(decision)}</section>\n`
 }

@@ -41,6 +41,8 @@ export const OutlineFields = v.object({
   isPractice,
 })
 
+const name = described(v.string(), 'The subject with the headings of its item, as in "Roof: Budget".')
+
 const WordedFields = described(
   v.object({
     outcome: described(v.string(), 'Such as "Resolved", or "Elected: Di Holm, who accepted".'),
@@ -76,6 +78,7 @@ export const ResultFields = v.object({
   questions: v.array(
     v.object({
       subject: v.string(),
+      name,
       verdict,
       outcome: v.string(),
       remarks: v.array(v.string()),
@@ -101,6 +104,7 @@ const DecisionFields = v.object({
   body,
   day: v.pipe(v.string(), v.isoDate()),
   subject: v.string(),
+  name,
   wording: v.string(),
   verdict,
   outcome: v.string(),

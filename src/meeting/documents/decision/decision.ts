@@ -33,7 +33,9 @@ export type Decision = VoteResult &
     /** The number of its item, if it has one. */
     label: string
     place: string[]
+    /** For programs. People get `name`, which has the item's headings too. */
     subject: string
+    name: string
     /** The result as the full version and released fields have it. It can name voters, so it is empty for the public. */
     sentence: string
   }>
@@ -79,7 +81,7 @@ export function decisionsOf(facts: MinutesFacts, language: Language, reader: Rea
   const votes = votesOf(facts)
   const { t } = wording
   return decisionRows(facts, votes, t).map(
-    ({ place, subject, result, vote, item = vote?.item, verdict, staysOpen }) => {
+    ({ place, subject, name, result, vote, item = vote?.item, verdict, staysOpen }) => {
       const decided = vote
         ? { vote, ...resultOf(vote, votes, wording) }
         : withoutVote(result, verdict ?? 'nobody', wording)
@@ -89,6 +91,7 @@ export function decisionsOf(facts: MinutesFacts, language: Language, reader: Rea
         label: item?.label ?? '',
         place,
         subject,
+        name,
         sentence: wording.isForOutsiders ? '' : result,
       }
     },

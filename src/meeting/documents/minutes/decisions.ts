@@ -13,7 +13,7 @@ import { byItem, standing, subjectOf, type Vote } from './votes.ts'
 import { type MinutesTexts, reasonTexts } from './wording.ts'
 
 export function decisions(facts: MinutesFacts, votes: readonly Vote[], t: MinutesTexts): Block[] {
-  const rows = decisionRows(facts, votes, t)
+  const rows = decisionRows(facts, votes, t).map((row) => ({ ...row, subject: row.name }))
   return rows.length === 0
     ? lines([t('noDecisions')])
     : [{ type: 'decisions', head: [t('numberColumn'), t('subject'), t('result')], rows }]
@@ -21,6 +21,8 @@ export function decisions(facts: MinutesFacts, votes: readonly Vote[], t: Minute
 
 /** `verdict` is that of a row without a vote. `staysOpen` is the title of its item, if that was put off after the vote. */
 type DecisionRow = Decision & {
+  /** The subject with its headings. */
+  name: string
   vote?: Vote
   item?: MinutesItem
   verdict?: 'postponed' | 'none'
@@ -42,6 +44,7 @@ export function decisionRows(facts: MinutesFacts, votes: readonly Vote[], t: Min
         {
           place,
           subject: item.title,
+          name: item.title,
           wording: '',
           result: reasonTexts(t.language)('nobodyStood', { seats }),
         },
@@ -50,7 +53,14 @@ export function decisionRows(facts: MinutesFacts, votes: readonly Vote[], t: Min
     if (!item || item.isTask || item.label === '' || item.kind === 'amendment') return own
     const withoutVote = (verdict: 'postponed' | 'none', result: string): DecisionRow[] => [
       ...own,
-      { item, verdict, place: placeOf(item, t), subject: nameOutside(facts, item), wording: '', result },
+      {
+        item,
+        verdict,
+        place: placeOf(item, t),
+        ...named(headingsAbove(facts, item), item.title),
+        wording: '',
+        result,
+      },
     ]
     const isClause = facts.standings !== undefined && wholeOf(items, item) !== undefined
     if (item.state !== 'postponed' && item.followUp?.status !== 'open')
@@ -76,8 +86,10 @@ export const isLeftUndecided = ({ standings }: MinutesFacts, { id, state }: Minu
 const headingsAbove = ({ standings, items }: MinutesFacts, item: MinutesItem | undefined): string[] =>
   standings && item ? headingsOf(items, item) : []
 
-const nameOutside = (facts: MinutesFacts, item: MinutesItem): string =>
-  withHeadings(headingsAbove(facts, item), item.title)
+const named = (headings: readonly string[], subject: string): Pick<DecisionRow, 'subject' | 'name'> => ({
+  subject,
+  name: withHeadings(headings, subject),
+})
 
 /** A clause is a step too, and so is a round of an election that elected nobody, and was followed by another. */
 const isStep = ({ poll, item, repeatedIn, whole }: Vote): boolean =>
@@ -131,7 +143,7 @@ const takesAllSubItems = (items: readonly MinutesItem[], vote: Vote): boolean =>
   proposedText(vote.item) === undefined &&
   subItemsOf(items, vote.poll.item).every((item) => isPutIn(vote, item))
 
-function rowOf(facts: MinutesFacts, vote: Vote, votes: readonly Vote[], t: MinutesTexts): Decision[] {
+function rowOf(facts: MinutesFacts, vote: Vote, votes: readonly Vote[], t: MinutesTexts): DecisionRow[] {
   const { items } = facts
   const { poll, item, number, repeatedIn, isWritten } = vote
   const verdict = verdictText(poll, t, reasonTexts(t.language), vote.passings)
@@ -157,7 +169,7 @@ function rowOf(facts: MinutesFacts, vote: Vote, votes: readonly Vote[], t: Minut
       place: isWritten
         ? [t('long.question', { label: item?.label ?? number })]
         : [t('vote', { number }), ...placeOf(item, t)],
-      subject: withHeadings(headings, isNamed ? subject : t('labelled', { label: title, text: subject })),
+      ...named(headings, isNamed ? subject : t('labelled', { label: title, text: subject })),
       wording: adopted && t('labelled', { label: t('resolved'), text: adopted }),
       result: [
         verdict,

@@ -2,11 +2,13 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { foldText } from '../../../hub/text.ts'
+import type { Relation } from '../../parts/agenda/standing/data.ts'
 
 type Aspects = {
   title: string | string[]
   /** The id of the item above it. */
   heading: number | null
+  relation: Relation
   words: string
   /** A long vote's text. Its question is complete without one, so one that is added differs too. */
   explanation: string
@@ -29,6 +31,8 @@ const isOther = (was: unknown, is: unknown): boolean => !isDeepStrictEqual(was, 
 const rules: { [Name in Aspect]: (was: Aspects[Name], is: Aspects[Name]) => boolean } = {
   title: isOther,
   heading: isOther,
+  // On its own it can be resolved although its motion fails, or beside its rival.
+  relation: (was, is) => was !== is && is === 'independent',
   // An item that announces only a subject is meant to get its words later.
   words: (was, is) => was !== '' && foldText(was) !== foldText(is),
   explanation: isOther,

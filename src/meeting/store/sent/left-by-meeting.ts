@@ -13,7 +13,7 @@ export type OpenedItem = Pick<Item, 'id' | 'kind' | 'title' | 'text' | 'draft' |
 export type LeftItem = Item & { isWorkedIn?: boolean }
 
 /** A vote on a clause resolves nothing by itself, so that may be on less than a sentence. */
-export const isPartOf = (texts: readonly string[], words: string, isPutAsClause: boolean): boolean =>
+const isPartOf = (texts: readonly string[], words: string, isPutAsClause: boolean): boolean =>
   texts.some((text) => hasSentences(text, words) || (isPutAsClause && text.includes(words)))
 
 export const carriedAmendments = (agenda: Agenda, { id }: Item): Item[] =>

@@ -1,6 +1,6 @@
 // Marks what was not on the agenda at the opening, unless an incident tells it. The marks are sealed with the facts.
 
-import { announcedWords, formerWords, isLate } from '../../minutes/announced-words.ts'
+import { announcedWords, isLate } from '../../minutes/announced-words.ts'
 import type { ItemMark, MinutesFacts, MinutesItem, MinutesPoll } from '../../minutes/facts.ts'
 import { pollsOnWhole } from '../../minutes/standings.ts'
 import {
@@ -9,15 +9,16 @@ import {
   guessStaysWithin,
 } from '../../parts/agenda/standing/adapter/guess-announced.ts'
 import { motionsAbove } from '../../parts/agenda/standing/relations.ts'
-import { amendedMotion, ancestorsOf, isAmendment } from '../../parts/agenda/tree.ts'
+import { ancestorsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import { isLastBusiness } from '../../voting/item-kinds.ts'
 import { isProposal, proposedText, wordsIn } from '../../voting/words.ts'
-import { isPartOf } from './left-by-meeting.ts'
+import { type Aspect, itemDifferences } from './item-differences.ts'
 
 type Facts = Pick<MinutesFacts, 'items' | 'polls' | 'standings' | 'incidents'>
 
-/** `told` are the polls whose other words are an incident. */
-type Meeting = Facts & Readonly<{ onWhole: ReadonlySet<MinutesPoll>; told: readonly MinutesPoll[] }>
+/** `told` are the polls whose other words are an incident, and `parts` are from `readLateParts`. */
+type Meeting = Facts &
+  Readonly<{ onWhole: ReadonlySet<MinutesPoll>; told: readonly MinutesPoll[]; parts: readonly number[] }>
 
 const isOn = ({ item, decision }: MinutesPoll, { id }: MinutesItem): boolean =>
   decision !== undefined &&
@@ -41,33 +42,34 @@ function isBeyondAgenda({ items, onWhole, told }: Meeting, poll: MinutesPoll): b
   return !put.purpose && !onWhole.has(poll) && guessGoesBeyond(item, announcedWords(item), put)
 }
 
-const firstAmendmentOf = ({ items, polls }: Meeting, motion: MinutesItem): MinutesItem | undefined =>
-  items.find(
-    (one) =>
-      amendedMotion(one) === motion.id &&
-      polls.some((poll) => isOn(poll, one) && isValid(poll) && poll.decision?.outcome?.carried),
-  )
-
-function isMadeFrom(meeting: Meeting, motion: MinutesItem, item: MinutesItem): boolean {
-  const own = meeting.polls.filter((poll) => isOn(poll, item) && isValid(poll))
-  const amendment = firstAmendmentOf(meeting, item)
-  const asMoved = amendment ? (amendment.original ?? item.moved ?? item.text) : proposedText(item)
-  const texts = [announcedWords(motion).text, ...(firstAmendmentOf(meeting, motion) ? [motion.text] : [])]
-  // A purpose and a text were compared as they were put. Without a text, it is the question that is decided.
+/** A purpose and a text were compared as they were put. Without a text, it is the question that is decided. */
+function isPutAsPart({ polls, parts, onWhole }: Meeting, item: MinutesItem): boolean {
   const putsItsWords = (poll: MinutesPoll): boolean =>
     Boolean(poll.decision?.items ?? (poll.decision?.purpose && poll.decision.text)) ||
-    (meeting.onWhole.has(poll) && (proposedText(item) !== undefined || guessNamesItem(item, poll)))
-  const isClause = own.some(({ decision }) => decision?.purpose === 'clause')
-  return isPartOf(texts, asMoved || item.title, isClause) && own.every(putsItsWords)
+    (onWhole.has(poll) && (proposedText(item) !== undefined || guessNamesItem(item, poll)))
+  return (
+    parts.includes(item.id) && polls.filter((poll) => isOn(poll, item) && isValid(poll)).every(putsItsWords)
+  )
+}
+
+/** What was announced of an item, as far as the minutes print it neither as its words nor as moved. */
+function unprintedWords(item: MinutesItem): { title: string; text: string } {
+  const { title, text } = announcedWords(item)
+  const printed = [
+    { title: item.title, words: item.text },
+    { title: item.movedTitle ?? item.moved ?? item.title, words: item.moved ?? item.text },
+  ]
+  const differs = (aspect: Aspect): boolean =>
+    printed.every((one) => itemDifferences({ title, words: text }, one).includes(aspect))
+  return { title: differs('title') ? title : '', text: differs('words') ? text : '' }
 }
 
 /** A late sub-item needs no notice if it decides nothing, as a task or a report, or only a part of an announced motion. */
 function lateMark(meeting: Meeting, item: MinutesItem): ItemMark[] {
   const above = ancestorsOf(meeting.items, item)
   const decides = ['motion', 'election'].includes(item.kind) || meeting.polls.some((poll) => isOn(poll, item))
-  if (above.length > 0 && !decides) return []
+  if ((above.length > 0 && !decides) || isPutAsPart(meeting, item)) return []
   const announced = above.find((one) => !isLate(one))
-  if (announced?.kind === 'motion' && isMadeFrom(meeting, announced, item)) return []
   return [{ how: 'added', ...(announced && { under: announced.label }) }]
 }
 
@@ -76,7 +78,7 @@ function marksOn(meeting: Meeting, item: MinutesItem): ItemMark[] {
   // One under a withdrawn or proposed item has no number, and can be put all the same.
   if (item.label === '' && polls.some((poll) => poll.item === item.id)) return [{ how: 'unnumbered' }]
   if (isLate(item)) return lateMark(meeting, item)
-  const { title, text } = formerWords(item)
+  const { title, text } = unprintedWords(item)
   if (title + text === '') return []
   const isTold = [item, ...motionsAbove(items, item)].some((one) =>
     told.some((poll) => isOn(poll, one) && isValid(poll)),
@@ -86,13 +88,16 @@ function marksOn(meeting: Meeting, item: MinutesItem): ItemMark[] {
   return [{ how: 'reworded', title, text }]
 }
 
-export function findUnannounced(facts: Facts): Pick<MinutesFacts, 'unannounced' | 'unannouncedItems'> {
+export function findUnannounced(
+  facts: Facts,
+  parts: readonly number[],
+): Pick<MinutesFacts, 'unannounced' | 'unannouncedItems'> {
   const { items, polls, incidents = [] } = facts
   const numbers = incidents.flatMap((one) =>
     one.type === 'putDiffers' && one.what === 'words' ? one.number : [],
   )
   const told = polls.filter(({ decision }) => decision && numbers.includes(decision.number))
-  const meeting = { ...facts, onWhole: pollsOnWhole(facts), told }
+  const meeting = { ...facts, onWhole: pollsOnWhole(facts), told, parts }
   const unannounced = polls.filter((poll) => isBeyondAgenda(meeting, poll)).map(({ id }) => id)
   const unannouncedItems = items.flatMap((item) =>
     marksOn(meeting, item).map((mark) => ({ item: item.id, ...mark })),

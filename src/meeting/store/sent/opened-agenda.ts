@@ -10,7 +10,7 @@ import type { Write } from '../../model/writes.ts'
 import { agenda as agendaPart } from '../../parts/agenda/agenda.ts'
 import { agendaStore } from '../../parts/agenda/store.ts'
 import type { Agenda } from '../../parts/agenda/types.ts'
-import type { OpenedItem } from './left-by-meeting.ts'
+import { leftByMeeting, type OpenedItem } from './left-by-meeting.ts'
 import { membersNamedBy, putDifferences, type Withdrawal } from './put-differences.ts'
 
 export async function keepOpenedAgenda(tx: ISql, meeting: number): Promise<void> {
@@ -23,6 +23,21 @@ export async function keepOpenedAgenda(tx: ISql, meeting: number): Promise<void>
 }
 
 type Stored = { opened: OpenedItem[]; agenda: Agenda; rules: Rules; withdrawals: Withdrawal[] }
+
+async function readSinceOpening(sql: ISql, meeting: number): Promise<Stored | undefined> {
+  const [stored] = await sql<Stored[]>`
+    select coalesce(y.opened_agenda, '[]') opened, ${agendaStore.stored(sql)} agenda, y.rules,
+      coalesce((select json_agg(json_build_object('item', item_id, 'member', member_id, 'name', act -> 'name', 'isOwn', act ? 'isOwn') order by id)
+        from plenum.item_act where meeting_id = m.id and act ->> 'type' = 'withdrew' and acted_at >= y.roll_fixed_at), '[]') withdrawals
+    from membership_meeting m join plenum.assembly y on y.meeting_id = m.id where m.id = ${meeting}`
+  return stored && { ...stored, agenda: agendaPart.build(stored.agenda, 0) }
+}
+
+/** The ids of the items that the meeting has made from a part of an announced motion. */
+export async function readLateParts(sql: ISql, meeting: number): Promise<number[]> {
+  const { opened = [], agenda = [] } = (await readSinceOpening(sql, meeting)) ?? {}
+  return leftByMeeting(opened, agenda).flatMap(({ id }) => (opened.some((one) => one.id === id) ? [] : id))
+}
 
 async function readEntitled(tx: ISql, meeting: number, members: MemberId[]): Promise<Map<MemberId, string>> {
   if (members.length === 0) return new Map()
@@ -39,14 +54,9 @@ export async function compareWithOpened(
   { openPoll, putBy }: Write,
 ): Promise<void> {
   if (!openPoll?.assembly || putBy === undefined) return
-  const [stored] = await tx<Stored[]>`
-    select coalesce(y.opened_agenda, '[]') opened, ${agendaStore.stored(tx)} agenda, y.rules,
-      coalesce((select json_agg(json_build_object('item', item_id, 'member', member_id, 'name', act -> 'name', 'isOwn', act ? 'isOwn') order by id)
-        from plenum.item_act where meeting_id = m.id and act ->> 'type' = 'withdrew' and acted_at >= y.roll_fixed_at), '[]') withdrawals
-    from membership_meeting m join plenum.assembly y on y.meeting_id = m.id where m.id = ${meeting}`
-  if (!stored) return
+  const setting = await readSinceOpening(tx, meeting)
+  if (!setting) return
   const put = { ...openPoll.assembly.terms, question: openPoll.question, answers: openPoll.answers }
-  const setting = { ...stored, agenda: agendaPart.build(stored.agenda, 0) }
   const differences = putDifferences(put, {
     ...setting,
     entitled: await readEntitled(tx, meeting, membersNamedBy(put, setting)),

@@ -21,7 +21,7 @@ const amendment = (id, original, text) => ({
 const electing = (...answers) => ({ kind: 'election', election, answers, majority: null })
 
 /** Puts item 1, which `was` so at the opening and has had these changes since. */
-function differences(was, put, { changes = {}, others = [], withdrawals = [] } = {}) {
+function differences(was, put, { changes = {}, others = [], above = [], withdrawals = [] } = {}) {
   const question = {
     kind: 'motion',
     question: 'Fee',
@@ -32,10 +32,10 @@ function differences(was, put, { changes = {}, others = [], withdrawals = [] } =
     census: {},
   }
   const entitled = new Map(['Ada', 'Bo', 'Cy'].map((name, n) => [n + 1, name]))
-  const agenda = [{ ...was, ...changes }, ...others]
+  const agenda = [...above, { ...was, ...changes }, ...others]
   return putDifferences(
     { ...question, majority: ordinary, ...put },
-    { opened: [was], agenda, rules: usualRules, withdrawals, entitled, language: 'en' },
+    { opened: [...above, was], agenda, rules: usualRules, withdrawals, entitled, language: 'en' },
   ).map(({ what, before, after }) => `${what}: ${before} → ${after}`)
 }
 
@@ -107,4 +107,22 @@ test('yes or no for each name is no other method where nobody is opposed', () =>
   const each = { election: { method: 'each', seats: 1 } }
   assert.deepEqual(differences({ ...office, candidates: standing('Bo') }, { ...electing('Bo'), ...each }), [])
   assert.equal(differences(office, { ...electing('Bo', 'Cy'), ...each }).length, 1)
+})
+
+test('a clause or a rival that is made independent differs, but not one that joins a choice', () => {
+  const pond = { ...fee, id: 2, title: 'Pond' }
+  const recast = (from, relation) =>
+    differences(
+      { ...fee, parent: 2, relation: from },
+      { purpose: 'motion' },
+      { changes: { relation }, above: [pond] },
+    )
+  assert.deepEqual(recast(undefined, 'independent'), [
+    'majority: a clause of its motion → a decision of its own',
+  ])
+  assert.deepEqual(recast('rival', 'independent'), [
+    'majority: one of several rivals → a decision of its own',
+  ])
+  assert.deepEqual(recast('clause', 'rival'), [])
+  assert.deepEqual(recast('independent', 'independent'), [])
 })

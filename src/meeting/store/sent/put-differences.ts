@@ -15,7 +15,7 @@ import type { Happening } from '../../incidents/kinds.ts'
 import type { MemberId } from '../../model/member.ts'
 import { standing } from '../../parts/agenda/outcome.ts'
 import { guessNamesItem, guessPutsItem } from '../../parts/agenda/standing/adapter/guess-announced.ts'
-import { clausesOf, motionsAbove } from '../../parts/agenda/standing/relations.ts'
+import { clausesOf, motionsAbove, relationOf } from '../../parts/agenda/standing/relations.ts'
 import { hasSentences } from '../../parts/agenda/standing/sentences.ts'
 import { wordsOfWhole } from '../../parts/agenda/standing/wording.ts'
 import { ancestorsOf, isAmendment } from '../../parts/agenda/tree.ts'
@@ -169,6 +169,18 @@ function nameSides({ was, is, opened, agenda }: Comparison): Sides[] {
   ]
 }
 
+/** An item that was moved under another heading is told as that. */
+function relationSides({ was, is, opened, agenda, language }: Comparison): Sides[] {
+  if (was.parent !== is.parent) return []
+  const planned = relationOf(opened, was)
+  const t = incidentTextsIn(language)
+  return sides('relation', [planned, relationOf(agenda, is)], {
+    what: 'majority',
+    before: t('putDiffers.relation', { relation: planned }),
+    after: t('putDiffers.relation', { relation: 'independent' }),
+  })
+}
+
 /** The words that the item should have by now: empty if it was announced without any, and null if nobody can tell. */
 function plannedWords({ put, was, prepared, left }: Comparison): string | null {
   const item = left.find(({ id }) => id === was.id)
@@ -307,6 +319,7 @@ function sidesOf(comparison: Comparison): Sides[] {
   if (!isWhole && !(isProposal(was) && put.text)) return []
   return [
     ...(isWhole ? [...nameSides(comparison), ...textSides(comparison), ...candidateSides(comparison)] : []),
+    ...relationSides(comparison),
     ...countingSides(comparison),
     ...secrecySides(comparison),
     ...voterSides(comparison),

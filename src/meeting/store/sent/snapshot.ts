@@ -5,6 +5,7 @@ import { isInScope, type MemberScope } from '../../../secretariat/keys/member-sc
 import type { Since } from '../../incidents/kinds.ts'
 import { entitledWithWeights } from '../../parts/shares/store.ts'
 import { readAttachedVersions } from '../attached-minutes.ts'
+import { counterpartsOf } from './counterparts.ts'
 import type { KeptSnapshot, Snapshot, Voters, WholePlan } from './differences.ts'
 import { tellOfEarlyChanges } from './early-changes.ts'
 
@@ -106,6 +107,18 @@ export async function readUnheeded(sql: ISql, meeting: number): Promise<string[]
       and (is_links_only or id < (select max(id) from plenum.sent_plan
         where meeting_id = ${meeting} and not is_links_only and kept_at <= (select min(sent_at) from last_sent)))`
   return rows.map(({ id }) => id)
+}
+
+/** The titles of the items that this version of the invitation lacked. */
+export async function readNewItems(sql: ISql, meeting: number, version: number): Promise<string[]> {
+  const [sent] = await sql<Pick<Snapshot, 'plan'>[]>`
+    select plan from plenum.sent_plan where meeting_id = ${meeting} and since = 'invitation' and coalesce(kept_at, '-infinity') <= (
+      select min(sent_at) from plenum.delivery where meeting_id = ${meeting} and version = ${version} and way <> 'link')
+    order by id desc limit 1`
+  if (!sent) return []
+  const { items } = await readWholePlan(sql, meeting)
+  const known = new Set(counterpartsOf(sent.plan.items, items).values())
+  return items.filter((item) => !known.has(item)).map(({ title }) => title)
 }
 
 /** Call it whenever members are told of a meeting or vote. After the opening it does nothing. */

@@ -37,7 +37,7 @@ export function DecisionList({
     <ul class="decision-list">
       {decisions.map((one) => (
         <li key={`${one.meeting} ${one.place}`}>
-          <p dir="auto">{one.subject}</p>
+          <p dir="auto">{one.name}</p>
           <Outcome {...one} />
           {isWhole && <Words {...one} />}
           <Remarks {...one} />

@@ -11,7 +11,7 @@ import { t } from './texts.ts'
 /** A tick for each item, set at first, and the matters that are ticked. */
 export function useOpenItemTicks(offered: readonly OpenItem[]): { ticks: JSX.Element[]; matters: string[] } {
   const [skipped, skip] = useState<Readonly<Record<string, boolean>>>({})
-  const ticks = offered.map(({ matter, reason, title, owner, due, meetingTitle }) => (
+  const ticks = offered.map(({ matter, reason, name, owner, due, meetingTitle }) => (
     <label key={matter} class="choice">
       <input
         type="checkbox"
@@ -19,7 +19,7 @@ export function useOpenItemTicks(offered: readonly OpenItem[]): { ticks: JSX.Ele
         onChange={() => skip({ ...skipped, [matter]: !skipped[matter] })}
       />
       <span>
-        <bdi>{t(`open.${reason}`, { title })}</bdi>{' '}
+        <bdi>{t(`open.${reason}`, { title: name })}</bdi>{' '}
         <bdi class="hint">
           {[owner, due && dayText(due, t.language), meetingTitle].filter(Boolean).join(' · ')}
         </bdi>

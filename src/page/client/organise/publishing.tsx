@@ -11,7 +11,7 @@ function Question(question: PublicQuestion): JSX.Element {
   const bars = chartOf(question)
   return (
     <section class="published">
-      <h3 dir="auto">{question.subject}</h3>
+      <h3 dir="auto">{question.name}</h3>
       <Outcome {...question} />
       <Words {...question} />
       {bars.length > 0 && (

@@ -27,12 +27,12 @@ async function finish() {
         : [],
   )
   const decisions = await club.db.sql`
-    select subject, worded from plenum.decision where meeting_id = ${meeting.id} order by place`
-  const notes = decisions.flatMap(({ subject, worded }) => {
+    select worded from plenum.decision where meeting_id = ${meeting.id} order by place`
+  const notes = decisions.flatMap(({ worded }) => {
     const found = JSON.stringify(worded).match(
       /Not announced|differs? from what was sent|added after the invitation/g,
     )
-    return found ? `${subject}: ${[...new Set(found)].join(', ')}` : []
+    return found ? `${worded.name}: ${[...new Set(found)].join(', ')}` : []
   })
   return { told, notes, facts, short, text }
 }

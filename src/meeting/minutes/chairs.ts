@@ -1,5 +1,6 @@
 import { isClerk } from '../../secretariat/organiser-id.ts'
 import type { MemberId } from '../model/member.ts'
+import type { MinutesFacts } from './facts.ts'
 
 type Named = Readonly<{ id: MemberId; name: string }>
 
@@ -21,6 +22,18 @@ function chairsByDefault({ askers, admins, isHeldAtEnd, hasClerk }: ChairEvidenc
   if (members.length > 0) return members
   if (askers.length === 0 && isHeldAtEnd) return []
   return hasClerk ? admins.slice(0, 1) : admins
+}
+
+type Terms = Required<MinutesFacts>['offices']
+
+/** Somebody who hands the chair over and is then appointed to it again has also chaired from the opening. */
+export function withOpeningTerm(terms: Terms, opened: string, evidence: ChairEvidence): Terms {
+  const first = terms.find(({ role }) => role === 'chair')
+  if (!first || Date.parse(first.from) < Date.parse(opened)) return terms
+  const [opener, ...others] = chairsByDefault({ ...evidence, isHeldAtEnd: false })
+  const returned = evidence.holders.slice(1).find(({ id }) => id === opener?.id)
+  if (!returned || others.length > 0) return terms
+  return [{ name: returned.name, role: 'chair', from: opened, to: first.from }, ...terms]
 }
 
 export function namesOfChairs(evidence: ChairEvidence): string[] {

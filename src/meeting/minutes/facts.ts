@@ -42,6 +42,9 @@ export type Attendee = {
 export type GivenMandate = {
   principal: string
   holder: string
+  /** Minutes without an `edition` have only the names. */
+  principalId?: number
+  holderId?: number
   source: Mandate['source']
   note: string | null
   given: Moment
@@ -295,6 +298,8 @@ export const formats = [
  */
 export type MinutesFacts = {
   format: (typeof formats)[number]
+  /** The rules by which the short minutes choose what to state. Older minutes lack it, and so keep their statements. */
+  edition?: 2
   /** The version increases each time the meeting finishes. `previous` is the SHA-256 of the prior version. */
   version: number
   previous: string | null

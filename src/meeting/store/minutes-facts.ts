@@ -26,7 +26,7 @@ import { readNamesakes } from '../parts/hall/store.ts'
 import { togetherWith } from '../parts/hall/together.ts'
 import { readOrderTaken } from './order-taken.ts'
 import { bodyOf } from '../preparation/groups.ts'
-import { namesOfChairs, type ChairEvidence } from '../minutes/chairs.ts'
+import { namesOfChairs, type ChairEvidence, withOpeningTerm } from '../minutes/chairs.ts'
 import { withItemActs } from './item-acts.ts'
 
 type GuestFacts = Pick<MinutesFacts, 'guestSpeakers' | 'guestHolders' | 'visitors'>
@@ -105,6 +105,7 @@ async function readPeople(
           group by s.member_id) a), '[]') attendance,
       coalesce((select json_agg(json_build_object('principal', ${nameOf(sql, sql`d.principal_id`)},
           'holder', ${nameOf(sql, sql`d.holder_id`)}, 'source', d.source, 'note', d.note,
+          'principalId', d.principal_id, 'holderId', d.holder_id,
           'given', ${moment(sql, 'd.granted_at')}, 'ended', ${moment(sql, 'd.ended_at')})::jsonb
           || jsonb_strip_nulls(jsonb_build_object('toChair', nullif(d.to_chair, false))) order by d.id)
         from plenum.mandate d where d.meeting_id = y.meeting_id), '[]') mandates
@@ -116,7 +117,8 @@ async function readChairs(
   sql: ISql,
   meeting: number,
   opened: string,
-): Promise<Pick<MinutesFacts, 'chairs' | 'clerks'>> {
+  offices: MinutesFacts['offices'] = [],
+): Promise<Pick<MinutesFacts, 'chairs' | 'clerks' | 'offices'>> {
   const name = nameOf(sql, sql`a.member_id`)
   const person = sql`json_build_object('id', a.member_id, 'name', ${name})`
   const since = sql`${opened}::text::timestamptz`
@@ -136,9 +138,11 @@ async function readChairs(
       to_json(array(select ${person} from membership_meeting_meetingadmins a where a.meeting_id = ${meeting} and exists (
         select from (select meeting_id, member_id, went from plenum.stay union all select meeting_id, member_id, went from plenum.check_in where undone_by is null) s
         where s.meeting_id = a.meeting_id and s.member_id = a.member_id and coalesce(s.went, 'infinity') >= ${since}) order by a.id)) admins`
-  const { inCharge, clerks, ...evidence } = bare(row)
+  const { inCharge, clerks, ...found } = bare(row)
+  const evidence = { ...found, hasClerk: clerks !== null }
   return {
-    chairs: inCharge ?? namesOfChairs({ ...evidence, hasClerk: clerks !== null }),
+    chairs: inCharge ?? namesOfChairs(evidence),
+    offices: withOpeningTerm(offices, opened, evidence),
     ...(clerks && { clerks }),
   }
 }
@@ -433,11 +437,11 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
   for (const one of people.attendance) if (voteless.has(one.id)) one.isVoteless = true
   return withFormat({
     ...(voteless.size > 0 && { voteless: voteless.size }),
+    edition: 2,
     ...{ version: 1, previous: null, key: null },
     meeting: { id, name, scheduled, timezone },
     ...(await read(() => readDetails(sql, id))),
     ...(await read(() => readPapers(sql, id, opened))),
-    ...(await read(() => readChairs(sql, id, opened))),
     ...(await read(() => readFirstCall(sql, rules))),
     ...(await read(() => readGuests(sql, id))),
     ...(apologies.length > 0 && { apologies }),
@@ -454,5 +458,6 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     ...(namesakes.length > 0 && { namesakes }),
     ...(await read(() => readLinkLog(sql, id, finished))),
     ...{ opened, finished, rules, opening, roll, ...people, polls, seals },
+    ...(await read(() => readChairs(sql, id, opened, people.offices))),
   })
 }

@@ -122,3 +122,31 @@ test('minutes and extract say that members were left out, or removed before an o
     assert.match(document, /Officers made entries for one voter\./)
   }
 })
+
+test('a chair who hands over keeps her first term, a member who steps out is named, and the bank gets one sub-item', async (t) => {
+  const meeting = await RealMeeting.found(t, 5, 'Sue')
+  await meeting.call([report('Motions'), motion('Statutes', 'They are replaced.')])
+  await meeting.add(motion('Rent', 'The rent rises.'), 'Motions')
+  await meeting.add(motion('Account', 'Dag may sign.'), 'Motions')
+  await meeting.add(motion('Seats', 'There are five seats.'), 'Statutes')
+  await meeting.open(...memberNames(5))
+  const chair = (name, appointed) => ({ type: 'appoint', user: meeting.ids[name], role: 'chair', appointed })
+  await meeting.take('Motions', 'There was a quarrel.')
+  await meeting.hands('Rent', [3, 2, 0])
+  await meeting.give(chair('Bo', true))
+  await meeting.leave('Dag')
+  await meeting.hands('Account', [4, 0, 0])
+  await meeting.arrive('Dag')
+  await meeting.give(chair('Bo', false), chair('Ada', true))
+  const { short, extract, vote } = await meeting.finish()
+
+  assert.match(short, /Chair: Ada \(.*\), Bo \(.*\), Ada \(.*–end\)/)
+  assert.match(flat(short), /3 for, 2 against 1\.2 Account .* 4 for, 0 against Not present for this: Dag\./)
+  const forBank = flat(await extract('Account'))
+  assert.match(forBank, /1 Motions 1\.2 Account Resolved: Dag may sign\./)
+  assert.doesNotMatch(forBank, /quarrel|rent rises/)
+  assert.match(flat(await extract('Motions')), /quarrel.*rent rises.*Dag may sign/)
+  const choices = (await vote.minutes('minutes.choose')).text
+  assert.match(choices, />Account</)
+  assert.doesNotMatch(choices, />Seats</)
+})

@@ -50,6 +50,8 @@ export function majorityRemarks({ poll }: Vote, wording: DecisionWording): strin
   return needsText(majority, baseOf(majority, election), wording.t, second)
 }
 
+const hasCommas = ({ answers }: MinutesPoll): boolean => answers.some((answer) => answer.includes(','))
+
 /** Each answer with its votes, the highest first. */
 function answerCounts(poll: MinutesPoll, outcome: Outcome, { t, figureTexts }: DecisionWording): string {
   const { shares, election, tally } = outcome
@@ -71,7 +73,7 @@ function answerCounts(poll: MinutesPoll, outcome: Outcome, { t, figureTexts }: D
         ? figureTexts('forName', { name, yes: written(count), no: written(against) })
         : `${name} ${needsBrackets ? `(${written(count)})` : written(count)}`,
     )
-    .join(isYesOrNo ? '; ' : ', ')
+    .join(isYesOrNo || hasCommas(poll) ? '; ' : ', ')
   if (election?.ranked) return figureTexts('ranked', { method: terms?.method ?? '', counts: each })
   return shares ? figureTexts('inShares', { counts: each }) : each
 }
@@ -93,7 +95,7 @@ function countedText(poll: MinutesPoll, outcome: Outcome, wording: DecisionWordi
       : []),
     ...(invalid > 0 ? [figureTexts('invalid', { n: invalid })] : []),
     ...(cutOff > 0 ? [figureTexts('notVoted', { n: cutOff })] : []),
-  ].join(', ')
+  ].join(decision?.kind !== 'motion' && hasCommas(poll) ? '; ' : ', ')
   return isSecret(poll) ? figureTexts('secret', { counts }) : counts
 }
 
@@ -101,16 +103,17 @@ export const isSecret = ({ decision }: MinutesPoll): boolean =>
   decision?.mode === 'secret' || decision?.manner === 'paper'
 
 function mannerOrCounts(poll: MinutesPoll, outcome: Outcome, wording: DecisionWording): string {
-  const { figureTexts, reader } = wording
+  const { figureTexts, reader, hasManyDeclarations } = wording
   const { declared, assent } = outcome
   if (assent) return poll.decision?.bloc ? figureTexts('acclaimed') : ''
   if (!declared) return countedText(poll, outcome, wording)
   if (declared.result === 'accepted' && !declared.words) return ''
-  if (declared.result === 'disposed' && poll.decision?.purpose) return figureTexts('declared')
+  const mark = hasManyDeclarations ? '' : figureTexts('declared')
+  if (declared.result === 'disposed' && poll.decision?.purpose) return mark
   // The chair's words can name voters, as in "with Bo against". They are public only where they are the outcome itself.
   // An extract keeps them, as a register may need "unanimously".
   const words = reader !== 'public' || declared.result === 'disposed' ? declared.words : undefined
-  return words ? figureTexts('declared.words', { words }) : figureTexts('declared')
+  return words ? figureTexts(hasManyDeclarations ? 'declared.quoted' : 'declared.words', { words }) : mark
 }
 
 export function figuresText({ poll }: Vote, wording: DecisionWording): string {
@@ -118,6 +121,10 @@ export function figuresText({ poll }: Vote, wording: DecisionWording): string {
   if (!outcome) return ''
   const figures = mannerOrCounts(poll, outcome, wording)
   const majority = unusualMajority(poll, wording)
-  if (figures === '' || !majority || !hasName(majority)) return figures
-  return wording.figureTexts('needing', { figures, part: spokenPart(majority.need) })
+  if (!majority || !hasName(majority)) return figures
+  const part = spokenPart(majority.need)
+  if (figures !== '') return wording.figureTexts('needing', { figures, part })
+  return outcome.assent || outcome.declared?.result === 'accepted'
+    ? ''
+    : wording.figureTexts('needed', { part })
 }

@@ -5,7 +5,7 @@ import { lacksTurnout, verdictOf } from '../../voting/verdict.ts'
 import { electedIn } from '../minutes/acceptance.ts'
 import { adoptedText, decidedWords, isAdopted, isFirstReading } from '../minutes/decisions.ts'
 import { answerText } from '../minutes/verdict.ts'
-import type { Vote } from '../minutes/votes.ts'
+import { itemAsPut, type Vote } from '../minutes/votes.ts'
 import { type MotionOutcome, outcomeWord } from './outcome-word.ts'
 import type { DecisionWording } from './texts.ts'
 
@@ -47,7 +47,9 @@ function putAs(vote: Vote): MotionOutcome['on'] {
   const { purpose, text } = poll.decision ?? {}
   const approvesReports = carriedItems.length > 0 && carriedItems.every(({ kind }) => kind === 'report')
   const isBareReport =
-    purpose !== undefined && item?.kind === 'report' && (text || poll.question) === item.title
+    purpose !== undefined &&
+    item?.kind === 'report' &&
+    (text || poll.question) === itemAsPut(vote, item).title
   const approvesMinutes = Boolean(item?.approves) && !departures.includes('wordsUnknown')
   if (approvesReports || (isOnWhole && (isBareReport || approvesMinutes))) return 'approval'
   return adoptedText(vote) !== '' || (purpose && purpose !== 'amendment') ? 'motion' : 'step'

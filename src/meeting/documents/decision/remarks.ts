@@ -6,6 +6,7 @@ import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { reasonText, type Reason } from '../../voting/reason-words.ts'
 import { reasonsFor } from '../../voting/reasons.ts'
 import { acceptanceText } from '../minutes/acceptance.ts'
+import { restatedVoteTexts } from '../minutes/afterwards.ts'
 import { announcementMarks } from '../minutes/announced.ts'
 import { isFirstReading, itemsToReadAgain } from '../minutes/decisions.ts'
 import { standingTexts } from '../minutes/standing.ts'
@@ -119,5 +120,6 @@ export function remarksOn(vote: Vote, votes: readonly Vote[], wording: DecisionW
     ...laterRemarks(vote, wording),
     ...standingTexts(vote, t),
     ...(vote.isWritten ? [] : announcementMarks(facts, vote, votes, t)),
+    ...restatedVoteTexts(vote, t, wording.reader === 'public'),
   ]
 }

@@ -20,6 +20,8 @@ export type DecisionWording = Wording &
   Readonly<{
     facts: MinutesFacts
     reader: Reader
+    /** Set if the document says once that outcomes without figures were declared. */
+    hasManyDeclarations?: boolean
     outcomes: Texts<typeof english>
     figureTexts: Texts<typeof figures>
   }>

@@ -30,7 +30,10 @@ const titled = (title: string, blocks: Block[]): Block[] =>
 const doorMs = 5 * 60_000
 
 /** When somebody was there between the opening and the end. A page that was open in the hall is no stay of its own. */
-function staysText({ stays }: Attendee, { opened }: MinutesFacts, { t, times }: Wording): string {
+function staysText({ stays }: Attendee, { opened, polls }: MinutesFacts, { t, times }: Wording): string {
+  const coversAllVotes = ({ came, went }: Stay): boolean =>
+    went === null && polls.every(({ ended }) => ended === null || Date.parse(came) <= Date.parse(ended))
+  if (times.areOfTyping) return t(stays.some(coversAllVotes) ? 'stay.whole' : 'stay.part')
   const from = ({ came }: Stay): number => Math.max(Date.parse(came), Date.parse(opened))
   const to = ({ went }: Stay): number => (went === null ? Infinity : Date.parse(went))
   const isInHall = (stay: Stay): boolean =>
@@ -60,7 +63,9 @@ function stays(facts: MinutesFacts, wording: Wording): Block[] {
   const mayVote = ({ id, isEntitled }: Attendee): string => {
     const changes = rollChanges.filter((change) => change.id === id)
     const later = changes.map(({ isEntitled, at }) =>
-      at ? t('since', { state: said(isEntitled), time: times.short(at) }) : said(isEntitled),
+      at && !times.areOfTyping
+        ? t('since', { state: said(isEntitled), time: times.short(at) })
+        : said(isEntitled),
     )
     return [said(changes[0] ? !changes[0].isEntitled : isEntitled), ...later].join(' → ')
   }
@@ -120,7 +125,9 @@ const mandates = ({ mandates }: MinutesFacts, { t, times }: Wording): Block[] =>
     mandates.map(({ principal, holder, given, ended, note, toChair }) => [
       principal,
       toChair ? t('asChair', { name: holder }) : holder,
-      `${times.moment(given)} – ${ended === null ? t('untilEnd') : times.short(ended, given)}`,
+      times.areOfTyping
+        ? t(ended === null ? 'yes' : 'stay.part')
+        : `${times.moment(given)} – ${ended === null ? t('untilEnd') : times.short(ended, given)}`,
       note ?? '',
     ]),
   )
@@ -131,7 +138,7 @@ const rollChanges = ({ rollChanges }: MinutesFacts, { t, times }: Wording): Bloc
     rollChanges.map(({ name, isEntitled, at, reason }) => [
       name,
       t(isEntitled ? 'yes' : 'no'),
-      at ? times.short(at) : '–',
+      at && !times.areOfTyping ? times.short(at) : '–',
       reason,
     ]),
   )

@@ -1,5 +1,6 @@
 import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { acceptanceText, electedIn } from './acceptance.ts'
+import { restatedVoteTexts } from './afterwards.ts'
 import { announcementMarks } from './announced.ts'
 import { isPutIn } from './joint.ts'
 import { subItemsOf } from '../../parts/agenda/tree.ts'
@@ -190,6 +191,7 @@ function rowOf(facts: MinutesFacts, vote: Vote, votes: readonly Vote[], t: Minut
         ...(repeatedIn === undefined ? [] : [t('repeated', { number: repeatedIn })]),
         ...standingTexts(vote, t),
         ...(isWritten ? [] : announcementMarks(facts, vote, votes, t)),
+        ...restatedVoteTexts(vote, t),
       ].join(' '),
     },
   ]

@@ -1,4 +1,7 @@
 import type { MinutesFacts } from '../../minutes/facts.ts'
+import { heldOf } from '../../minutes/restated/held.ts'
+import { formatsOf } from '../record/formats.ts'
+import { enteredTexts, restatedHeadTexts, statedHours } from './afterwards.ts'
 import { type Block, type Fact, facts as factBlocks } from './block.ts'
 import { censusText, quorumText } from './census.ts'
 import { convening, firstCall } from './convened.ts'
@@ -11,10 +14,10 @@ export const associationOf = ({ details, rules }: MinutesFacts): string =>
   details?.association || (rules.association ?? '')
 
 /** What each sheet says, so that none can pass for a part of other minutes. */
-export const footOf = (facts: MinutesFacts, { times }: Wording): string =>
-  [associationOf(facts), facts.meeting.name, times.date(facts.long?.closed ?? facts.opened)]
-    .filter(Boolean)
-    .join(', ')
+export function footOf(facts: MinutesFacts, { t, times }: Wording): string {
+  const day = facts.long?.closed ? times.date(facts.long.closed) : formatsOf(t).date(heldOf(facts).day)
+  return [associationOf(facts), facts.meeting.name, day].filter(Boolean).join(', ')
+}
 
 /** Whose meeting it was, when and where, who led it, and whether it could decide. */
 export function head(facts: MinutesFacts, wording: Wording, more: readonly Fact[]): Block[] {
@@ -35,8 +38,8 @@ export function head(facts: MinutesFacts, wording: Wording, more: readonly Fact[
   return factBlocks([
     ...whose,
     [t('kind'), details?.kind ?? ''],
-    [t('date'), times.day(opened)],
-    [t('time'), t('hours', hours)],
+    [t('date'), formatsOf(t).day(heldOf(facts).day)],
+    [t('time'), statedHours(facts, wording) ?? t('hours', hours)],
     [t('place'), details?.place ?? ''],
     [t('held'), facts.convened ? t(`held.${facts.convened.held}`) : ''],
     [t('participation'), rules.participation ?? ''],
@@ -52,6 +55,7 @@ export function head(facts: MinutesFacts, wording: Wording, more: readonly Fact[
     [t('voteless'), votelessText(facts, wording)],
     [t('atOpening'), opening ? censusText(opening, t) : ''],
     [t('quorum'), opening ? quorumText(opening, t) : ''],
+    [t('note'), [...enteredTexts(facts, wording), ...restatedHeadTexts(facts, t)].join(' ')],
     ...more,
   ])
 }

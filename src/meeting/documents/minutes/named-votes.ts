@@ -44,11 +44,15 @@ export function groupsOf(poll: MinutesPoll, t: MinutesTexts, facts: MinutesFacts
   const others = decision?.manner ? [] : electors.filter(({ id }) => !voted.has(id))
   const isInTotals = ({ id }: { id: number }): boolean => hasHandsBesideVotes(poll) && onPaper.has(id)
   const namesOf = (people: typeof electors): string[] => people.map(({ id, name }) => weighed(name, id))
+  const namesAbstainers = facts.edition !== undefined && decision?.election?.method === 'each'
+  const abstainedOn = (n: number): string[] =>
+    who((one) => namesAbstainers && Array.isArray(one) && one[n] === 0 && one.some((mark) => mark !== 0))
   const groupsFor = (name: string, n: number): Group[] =>
     decision?.election
       ? [
           [t('forName', { name }), marked(n, 1)],
           [t('againstName', { name }), marked(n, -1)],
+          [t('abstainedOn', { name }), abstainedOn(n)],
         ]
       : [[answerText(name, t), who((one) => one === n)]]
   return [

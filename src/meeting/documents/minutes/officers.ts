@@ -12,13 +12,18 @@ function holdersOf(facts: MinutesFacts, role: Role, { t, times }: Wording, isBri
     isBrief &&
     holdersByDefault(facts, role).length === 0 &&
     terms.every((term) => term.role !== role || term.to === null)
-  return terms
-    .filter((term) => term.role === role)
-    .map(({ name, from, to }) =>
-      to === null && (isTimeless || !offices || Date.parse(from) < Date.parse(opened))
-        ? name
-        : `${name} (${spanText(times, from, to, t('untilEnd'))})`,
-    )
+  const own = terms.filter((term) => term.role === role)
+  if (times.areOfTyping && !isTimeless)
+    return [
+      ...new Set(
+        own.map(({ name, to }) => (to === null && own.length === 1 ? name : `${name} (${t('stay.part')})`)),
+      ),
+    ]
+  return own.map(({ name, from, to }) =>
+    to === null && (isTimeless || !offices || Date.parse(from) < Date.parse(opened))
+      ? name
+      : `${name} (${spanText(times, from, to, t('untilEnd'))})`,
+  )
 }
 
 /** Those who had a role whenever nobody was appointed or elected to it. */

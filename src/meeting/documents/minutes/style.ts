@@ -53,6 +53,7 @@ ins { background: var(--accent-soft); font-weight: 650; }
 .sheet label { display: block; margin: 1.2rem 0 .3rem; font-weight: 600; }
 .sheet legend { margin-top: .4rem; padding: 0; }
 .sheet .tick { display: flex; align-items: center; gap: .7rem; min-height: 2.75rem; margin: 0; font-weight: inherit; }
+.sheet .below { margin-inline-start: 2rem; }
 .apart { margin-top: .4rem; padding-top: .4rem; border-top: 1px solid var(--line); }
 details.add { margin-top: 1rem; padding-block: .2rem; }
 details.add button { margin: .8rem 0; }

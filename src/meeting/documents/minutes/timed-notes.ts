@@ -6,7 +6,10 @@ import type { Wording } from './wording.ts'
 export function noteBlock({ at, text, hands }: MinutedNote, { t, times }: Wording): Block {
   return {
     type: 'text',
-    label: t(hands ? 'timed.hands' : 'timed.note', { time: times.short(at) }),
+    label: t(hands ? 'timed.hands' : 'timed.note', {
+      time: times.short(at),
+      hasTime: String(!times.areOfTyping),
+    }),
     pieces: [{ text, mark: 'same' }],
     ...(hands && { aside: t('timed.figures', hands) }),
   }

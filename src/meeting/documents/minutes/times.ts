@@ -2,6 +2,7 @@ import { dayOf, type Formats } from '../record/formats.ts'
 import type { Moment } from '../../store/record.ts'
 import { localIn } from '../../minutes/zone.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
+import { heldOf } from '../../minutes/restated/held.ts'
 import { lastMinute } from '../../../secretariat/last-moment.ts'
 
 /** How one set of minutes writes its times. */
@@ -16,6 +17,8 @@ export type Times = {
   /** The time alone if the meeting has one day, and this is it. With `since`: if it is the day of that moment. */
   short: (moment: Moment, since?: Moment) => string
   oClock: string
+  /** Set if the meeting was typed in afterwards. Its moments are then not those at which anything happened in it. */
+  areOfTyping: boolean
 }
 
 type Zone = Readonly<{ zone: string; local: (moment: Moment) => Moment }>
@@ -29,6 +32,12 @@ function zoneOf({ meeting, details }: MinutesFacts): Zone {
 }
 
 const offsetOf = (moment: Moment): string => moment.slice(19)
+
+function wasTypedLater(facts: MinutesFacts): boolean {
+  if (facts.typedUp || facts.restated?.hasDay) return true
+  const { start, end } = heldOf(facts)
+  return start < end && end < heldOf(facts.restated?.sealed ?? facts).start
+}
 
 /** If the clocks changed between any two times of the minutes, each has its offset. */
 export function timesOf(facts: MinutesFacts, formats: Formats): Times {
@@ -45,11 +54,15 @@ export function timesOf(facts: MinutesFacts, formats: Formats): Times {
     ...rollChanges.map(({ at }) => at),
   ]
   const hasOffsets = new Set(all.flatMap((one) => (one ? [offsetOf(local(one))] : []))).size > 1
-  const day = during.every((one) => !one || localDay(one) === localDay(opened)) ? localDay(opened) : null
+  const areOfTyping = wasTypedLater(facts)
+  const day =
+    !areOfTyping && during.every((one) => !one || localDay(one) === localDay(opened))
+      ? localDay(opened)
+      : null
   const offset = (one: Moment): string => (hasOffsets ? ` (UTC${offsetOf(local(one))})` : '')
   const moment = (one: Moment): string => formats.moment(local(one)) + oClock + offset(one)
   return {
-    ...{ zone: formats.zone(zone, opened), moment, oClock },
+    ...{ zone: formats.zone(zone, opened), moment, oClock, areOfTyping },
     end: (one) => formats.moment(lastMinute(local(one))) + oClock + offset(one),
     day: (one) => formats.day(local(one)),
     date: (one) => formats.date(local(one)),

@@ -3,6 +3,7 @@ import { isByPairs, isByPoints, isRanked } from '../../voting/ranks.ts'
 import type { MinutesPoll } from '../../minutes/facts.ts'
 import { acceptanceText } from './acceptance.ts'
 import { advanceTexts } from './advance.ts'
+import { restatedVoteTexts } from './afterwards.ts'
 import { type Block, lines, written } from './block.ts'
 import { censusText, quorumText } from './census.ts'
 import { counts } from './counts.ts'
@@ -58,7 +59,7 @@ export function voteBlocks(vote: Vote, wording: Wording): Block[] {
     ...nameThresholds(poll, t),
     ...rankedBlocks(poll, t),
     ...(result === null ? [] : [{ type: 'lines', texts: [result], look: 'result' } satisfies Block]),
-    ...lines([...standingTexts(vote, t), ...acceptanceText(vote, t)]),
+    ...lines([...standingTexts(vote, t), ...acceptanceText(vote, t), ...restatedVoteTexts(vote, t)]),
   ]
 }
 
@@ -76,12 +77,13 @@ function howHeld({ poll, repeats }: Vote, { t, times }: Wording): string[] {
   const manner = decision?.manner
     ? t('manner', { manner: decision.manner })
     : t(`mode.${decision?.mode ?? 'plain'}`)
+  const putBy = isClerk(by.id) ? 'putByClerk' : 'putBy'
   const tellers = ballots?.tellers?.map(({ name }) => name) ?? []
   return [
     // The result says that it was declared.
     ...(decision?.manner === 'declared' ? [] : [manner]),
     ...(tellers.length > 0 ? [t('sealedBy', { names: t.list(tellers) })] : []),
-    t(isClerk(by.id) ? 'putByClerk' : 'putBy', {
+    t(times.areOfTyping ? 'later.enteredBy' : putBy, {
       name: by.name ?? t('someone'),
       span: spanText(times, opened, ended, '…'),
     }),

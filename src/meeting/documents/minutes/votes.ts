@@ -1,6 +1,6 @@
 import { isSameQuestion } from '../../voting/asked.ts'
 import type { Census } from '../../assembly/data.ts'
-import type { MinutesFacts, MinutesItem, MinutesPoll } from '../../minutes/facts.ts'
+import type { MinutesFacts, MinutesItem, MinutesPoll, RestatedDecision } from '../../minutes/facts.ts'
 import { type Passing, passingsOn } from '../../voting/seats.ts'
 import { standingsOf } from '../../minutes/standings.ts'
 import type { Departure, WholeFate } from '../../parts/agenda/standing/data.ts'
@@ -37,6 +37,7 @@ export type Vote = Readonly<{
   isWritten: boolean
   /** Its winners who were passed over. */
   passings: readonly Passing[]
+  restated?: RestatedDecision | undefined
 }>
 
 export function votesOf(facts: MinutesFacts): Vote[] {
@@ -80,15 +81,23 @@ export function votesOf(facts: MinutesFacts): Vote[] {
       isUnannounced: unannounced.includes(poll.id),
       isWritten: long !== undefined,
       passings: passingsOn(item, long?.incidents ?? []),
+      restated: facts.restated?.decisions[poll.id],
     }
   })
   return facts.standings ? votes.map(withWordsLeft) : votes
 }
 
+/** An item with the title under which a vote has put it. What was decided never goes by a restated one. */
+export function itemAsPut({ restated }: Vote, item: MinutesItem): MinutesItem {
+  const change = restated?.putAs.find(({ field, id }) => field === 'title' && id === item.id)
+  return change ? { ...item, title: change.sealed } : item
+}
+
 function withWordsLeft(vote: Vote): Vote {
   const left = vote.carriedItems.filter((item) => vote.putAgain.every((again) => again.item !== item))
   if (left.length === 0 || left.length === vote.carriedItems.length) return vote
-  return { ...vote, wordsLeft: jointWords({ answers: [] }, left).text ?? '' }
+  const asPut = left.map((item) => itemAsPut(vote, item))
+  return { ...vote, wordsLeft: jointWords({ answers: [] }, asPut).text ?? '' }
 }
 
 /** The votes of each item. Those of none are under `undefined`. */

@@ -36,7 +36,12 @@ export function chooseForms(
   const items = choicesOf(facts).map((item) => {
     if (item === outside) return tick('item', outside, t('otherVotes'))
     const { number, title } = headingOf(facts, item, t)
-    return tick('item', item.id, markup`<span class="number">${number}</span> <bdi lang="">${title}</bdi>`)
+    const box = tick(
+      'item',
+      item.id,
+      markup`<span class="number">${number}</span> <bdi lang="">${title}</bdi>`,
+    )
+    return item.parent ? markup`<div class="below">${box}</div>` : box
   })
   const elected = persons ? electedOf(minutes) : []
   const withPersons =

@@ -128,9 +128,30 @@ test('the head says if a count was abandoned by people who knew the postal total
   for (const type of ['postEntered', 'abandoned']) assert.doesNotMatch(after(type), /knew the totals/)
 })
 
-test('the head names whoever has confirmed their own count in the hall', () => {
-  const confirmedBy = (name: string): string =>
-    print({ polls: [{ ...facts.polls[0], hall: { voters: [], enteredBy: 'Ada', confirmedBy: name } }] })
-  assert.match(confirmedBy('Ada'), /Ada entered and confirmed a count in the hall alone/)
-  assert.doesNotMatch(confirmedBy('Ben'), /alone/)
+test('answers that have commas are kept apart', () => {
+  const polls = [{ ...facts.polls[2], answers: ['Paris, Texas', 'Oslo'] }]
+  assert.match(print({ polls }), /Oslo 3; Paris, Texas 1; 1 did not vote/)
+})
+
+test('French co-owners’ minutes name with their shares all who did not say yes to a candidate, also under adapted rules', () => {
+  const [first] = facts.polls
+  const marks = [
+    [1, 1],
+    [-1, 1],
+    [1, 0],
+    [0, 0],
+  ]
+  const electors = facts.attendance.map(({ id, name }) => ({ id, name, holder: null, weight: `${id}00` }))
+  const poll = {
+    ...first,
+    electors,
+    answers: ['Pia', 'Quin'],
+    votes: electors.map(({ id, name }, n) => ({ id, name, answer: marks[n], by: null })),
+    decision: { ...first.decision, roles: null, election: { method: 'each', seats: 2 } },
+  }
+  for (const rules of [{ preset: 'fr-copro' }, { advance: { form: 'fr-copro' } }]) {
+    const printed = print({ edition: 2, polls: [poll], rules: { ...facts.rules, ...rules } })
+    assert.match(printed, /Against Pia: Ben \[200\]\s+Abstained on Quin: Cleo \[300\]\s+Blank.*: Dan \[400\]/)
+    assert.doesNotMatch(printed, /Ada \[/)
+  }
 })

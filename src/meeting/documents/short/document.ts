@@ -13,6 +13,7 @@ import { warningReader } from '../warnings/reader.ts'
 import { codeLines, laterBlocks, signatureBlock } from './end.ts'
 import { headBlocks, letterheadOf } from './head.ts'
 import { itemBlocks, typed } from './items.ts'
+import { needsAttendanceSheet } from './law.ts'
 import { shortWording } from './texts.ts'
 
 function shortDocument(
@@ -36,7 +37,7 @@ function shortDocument(
     ...section(
       'annex-1',
       listTitle(facts, 'attendance', t),
-      withAttendance ? attendance(facts, wording) : [],
+      withAttendance || needsAttendanceSheet(facts) ? attendance(facts, wording) : [],
     ),
   ]
   return {

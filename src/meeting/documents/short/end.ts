@@ -1,6 +1,7 @@
 // What follows the items: later changes, and the lines to sign on.
 
 import type { Minutes } from '../../minutes/facts.ts'
+import { enteredTexts } from '../minutes/afterwards.ts'
 import { type Block, closing } from '../minutes/block.ts'
 import { draftText } from '../minutes/long.ts'
 import { checkCode } from '../minutes/proof.ts'
@@ -8,16 +9,20 @@ import { corrections, laterChanges, signersOf } from '../minutes/signatures.ts'
 import type { ShortWording } from './texts.ts'
 
 export function laterBlocks(minutes: Minutes, wording: ShortWording): Block[] {
-  const { notes } = minutes
+  // A correction of one decision stands at that decision.
+  const notes = minutes.notes.filter(({ poll }) => poll === undefined)
   const isByPerson = ({ kind, text }: Minutes['notes'][number]): boolean =>
     kind === 'correction' || (kind === 'approval' && text === '')
   const added = corrections({ ...minutes, notes: notes.filter(isByPerson) }, wording)
   const others = laterChanges({ ...minutes, notes: notes.filter((note) => !isByPerson(note)) }, wording)
+  const history = [...enteredTexts(wording.facts, wording), ...others.map(([, text]) => text)]
+    .join(' ')
+    .trim()
   const heading: Block = { type: 'item', number: '', title: wording.t('corrections'), id: 'corrections' }
   return [
     ...(notes.some(({ kind }) => kind === 'correction') ? [heading] : []),
     ...added,
-    ...closing(others.map(([, text]) => text).filter(Boolean)),
+    ...closing(history === '' ? [] : [history]),
   ]
 }
 

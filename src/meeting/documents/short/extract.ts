@@ -1,7 +1,8 @@
 // An extract is the short minutes with fewer entries, so a decision's warnings stay with it.
 
 import { digestText } from '../../parts/ballot/texts.ts'
-import { ancestorsOf } from '../../parts/agenda/tree.ts'
+import { relationOf, wholeOf } from '../../parts/agenda/standing/relations.ts'
+import { ancestorsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import { codeOfExtract, type ExtractFile, extractFormat } from '../../minutes/extract.ts'
 import type { Minutes, MinutesFacts, MinutesItem, Particulars } from '../../minutes/facts.ts'
 import { canonical, sha256 } from '../../minutes/hashes.ts'
@@ -10,10 +11,11 @@ import { newestCode } from '../../minutes/versions.ts'
 import { isUncounted } from '../../voting/declaration.ts'
 import { asides, type Block, closing, lines, type Printed } from '../minutes/block.ts'
 import { particulars } from '../minutes/elected.ts'
-import { type Entry, entriesOf, mainItems } from '../minutes/entries.ts'
+import { type Entry, entriesOf, mainItems, printedItems } from '../minutes/entries.ts'
 import { footOf } from '../minutes/head.ts'
+import { isPutIn } from '../minutes/joint.ts'
 import { textOf } from '../minutes/text.ts'
-import { votesOf } from '../minutes/votes.ts'
+import { type Vote, votesOf } from '../minutes/votes.ts'
 import type { MinutesTexts } from '../minutes/wording.ts'
 import { warningReader } from '../warnings/reader.ts'
 import { codeLines, laterBlocks, signatureBlock } from './end.ts'
@@ -24,11 +26,29 @@ import { type ShortWording, shortWording } from './texts.ts'
 /** Stands for the votes outside the agenda, among the ids of items. */
 export const outside = 0
 
-/** What can be chosen for an extract. An amendment goes with its motion. */
-export const choicesOf = (facts: MinutesFacts): (MinutesItem | typeof outside)[] => [
-  ...mainItems(facts),
-  ...(votesOf(facts).some(({ item }) => !item) ? [outside as typeof outside] : []),
-]
+/** An amendment, a clause or a rival would mislead without the vote on the item above it. */
+function standsAlone(item: MinutesItem, items: readonly MinutesItem[], votes: readonly Vote[]): boolean {
+  const isRival =
+    relationOf(items, item) === 'rival' ||
+    votes.some((vote) => isPutIn(vote, item) && vote.poll.decision?.kind === 'choice')
+  return !isAmendment(item) && !item.isTask && !isRival && !wholeOf(items, item)
+}
+
+/** What can be chosen for an extract, in the order of the agenda. */
+export function choicesOf(facts: MinutesFacts): (MinutesItem | typeof outside)[] {
+  const votes = votesOf(facts)
+  const items = printedItems(facts)
+  const withSubItems = (parent: MinutesItem): MinutesItem[] => [
+    parent,
+    ...items
+      .filter((item) => item.parent === parent.id && standsAlone(item, items, votes))
+      .flatMap(withSubItems),
+  ]
+  return [
+    ...mainItems(facts).flatMap(withSubItems),
+    ...(votes.some(({ item }) => !item) ? [outside as typeof outside] : []),
+  ]
+}
 
 /** `checkAt` is the address of the page "Check", if it is known. */
 export type Excerpt = Readonly<{
@@ -40,16 +60,23 @@ export type Excerpt = Readonly<{
 
 function bodyOf(minutes: Minutes, { items, persons }: Excerpt, wording: ShortWording): Block[] {
   const { facts, t } = wording
-  const isChosen = ({ type, item }: Entry): boolean =>
-    item
-      ? [item, ...ancestorsOf(facts.items, item)].some(({ id }) => items.has(id))
-      : type === 'vote' && items.has(outside)
-  const entries = entriesOf(facts, wording.votes).filter(isChosen)
+  const chosen = facts.items.filter((item) =>
+    [item, ...ancestorsOf(facts.items, item)].some(({ id }) => items.has(id)),
+  )
+  const headings = chosen
+    .flatMap((item) => ancestorsOf(facts.items, item))
+    .filter((item) => !chosen.includes(item))
+  const entries = entriesOf(facts, wording.votes).filter((entry: Entry): boolean => {
+    const { type, item } = entry
+    if (!item) return type === 'vote' && items.has(outside)
+    if (!headings.includes(item)) return chosen.includes(item)
+    return type === 'opening' || (type === 'vote' && chosen.some((one) => isPutIn(entry.vote, one)))
+  })
   const votes = votesAmong(entries)
   return [
     ...headBlocks(votes, wording),
     ...typed(facts.long?.text ?? ''),
-    ...itemBlocks(entries, wording),
+    ...itemBlocks(entries, wording, headings),
     ...particulars(votes, persons, t),
     ...laterBlocks(minutes, wording),
     // An outcome without figures gets no note, so the reader needs this to know of touched votes.

@@ -2,26 +2,32 @@
 
 import { incidentText } from '../../incidents/words.ts'
 import type { LongFacts } from '../../minutes/facts.ts'
+import { heldOf } from '../../minutes/restated/held.ts'
+import { restatedHeadTexts, statedHours } from '../minutes/afterwards.ts'
 import { asides, type Block, cautions, lines } from '../minutes/block.ts'
 import { associationOf } from '../minutes/head.ts'
 import { incidentWording, votersIn } from '../minutes/long.ts'
 import { spanText } from '../minutes/times.ts'
 import type { Vote } from '../minutes/votes.ts'
+import { formatsOf } from '../record/formats.ts'
 import { warningReader } from '../warnings/reader.ts'
-import { hasCrowd, leadingOfficers, peopleBlocks } from './people.ts'
+import { leadingOfficers, peopleBlocks } from './people.ts'
 import { noticeTexts, quorumTexts, votingTexts } from './terms.ts'
 import type { ShortWording } from './texts.ts'
 
 export const letterheadOf = ({ facts }: ShortWording): string =>
   [associationOf(facts), facts.details?.register].filter(Boolean).join(' · ')
 
-function whenAndWhere({ facts, t, times }: ShortWording): string[] {
+function whenAndWhere(wording: ShortWording): string[] {
+  const { facts, t, times } = wording
   const { opened, finished, details, long } = facts
   if (long)
     return [
       t('long.title'),
       `${times.moment(opened)} – ${long.ending === 'time' || !long.closed ? times.end(long.until) : times.moment(long.closed)} (${times.zone})`,
     ]
+  const hours = statedHours(facts, wording)
+  if (hours !== null) return [formatsOf(t).day(heldOf(facts).day), hours, details?.place ?? '']
   const span = spanText(times, opened, finished, '…')
   const day = span.includes(times.date(opened)) ? '' : times.day(opened)
   // Those who meet in one place know its time.
@@ -61,7 +67,7 @@ export function headBlocks(votes: readonly Vote[], wording: ShortWording): Block
   const inCharge: Block[] = [{ type: 'runOn', rows: [[t('role.inCharge'), facts.chairs.join(', ')]] }]
   const sentences = long
     ? longTexts(long, wording)
-    : [...noticeTexts(wording), ...quorumTexts(wording, !isExtract && !hasCrowd(facts))]
+    : [...noticeTexts(wording), ...restatedHeadTexts(facts, t), ...quorumTexts(wording)]
   const n = facts.circumstances?.unselected
   const terms = [
     ...sentences,

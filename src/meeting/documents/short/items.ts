@@ -146,7 +146,12 @@ function endBlocks(item: MinutesItem, { facts, votes, t }: ShortWording): Block[
 export const votesAmong = (entries: readonly Entry[]): Vote[] =>
   entries.flatMap((entry) => (entry.type === 'vote' ? entry.vote : []))
 
-export function itemBlocks(entries: readonly Entry[], wording: ShortWording): Block[] {
+/** The items among `headings` open with their title alone. */
+export function itemBlocks(
+  entries: readonly Entry[],
+  wording: ShortWording,
+  headings: readonly MinutesItem[] = [],
+): Block[] {
   const { facts, votes, t, short } = wording
   const printed = votesAmong(entries)
   const terms = {
@@ -160,7 +165,7 @@ export function itemBlocks(entries: readonly Entry[], wording: ShortWording): Bl
     const { type, item } = entry
     switch (type) {
       case 'opening': {
-        const blocks = openingBlocks(item, wording)
+        const blocks = headings.includes(item) ? [headingOf(item, wording)] : openingBlocks(item, wording)
         if (blocks.length > 0) headed.add(item)
         return blocks
       }

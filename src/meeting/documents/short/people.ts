@@ -7,6 +7,7 @@ import type { Block, Fact } from '../minutes/block.ts'
 import { guestsText, isGuestIn } from '../minutes/guests.ts'
 import { namingIn } from '../minutes/namesakes.ts'
 import { officersOf, roleLabel } from '../minutes/officers.ts'
+import type { Vote } from '../minutes/votes.ts'
 import type { ShortWording } from './texts.ts'
 
 const maxNamed = 25
@@ -24,29 +25,59 @@ function absences({ stays }: Attendee, { facts: { polls }, t, times }: ShortWord
     : stays.map((stay) => stay.went ?? '').sort((a, b) => Date.parse(b) - Date.parse(a))[0]
   const missedFirst = came && polls.some(({ ended }) => ended && Date.parse(ended) < Date.parse(came))
   const missedLast = went && polls.some(({ opened }) => Date.parse(opened) > Date.parse(went))
+  if (times.areOfTyping) return missedFirst || missedLast ? [t('stay.part')] : []
   return [
     ...(missedFirst ? [t('stay.from', { time: times.short(came) })] : []),
     ...(missedLast ? [t('stay.until', { time: times.short(went) })] : []),
   ]
 }
 
+/** Those who had left before a vote, and came back after it. Who came late or left early is in the head, if that has times. */
+export function awayTexts({ poll }: Vote, { facts, reader, t, times, short }: ShortWording): string[] {
+  const { opened, ended, electors = [], decision } = poll
+  if (!facts.edition || ended === null) return []
+  const members = membersIn(facts)
+  // A page that is closed says nothing of who was in the hall, and in a crowd some always are.
+  const goesByPages = !decision?.manner && !poll.hall && members.length <= maxNamed
+  const inPerson = new Set(electors.flatMap(({ id, holder }) => (holder === null ? id : [])))
+  const away = members.filter(({ id, stays }) => {
+    const before = stays.filter(({ went }) => went !== null && Date.parse(went) <= Date.parse(opened))
+    const others = stays.filter((stay) => !before.includes(stay))
+    const hasLeft = before.some(({ hall, undone }) => (hall ? !undone : goesByPages))
+    const isAway = !inPerson.has(id) && others.every(({ came }) => Date.parse(came) >= Date.parse(ended))
+    return isAway && ((hasLeft && others.length > 0) || (times.areOfTyping && reader !== 'extract'))
+  })
+  if (away.length === 0) return []
+  if (reader === 'extract' || away.length > maxNamed) return [short('awayCount', { n: away.length })]
+  const named = namingIn(facts)
+  return [short('away', { names: t.list(away.map(({ name, id }) => named(name, id))) })]
+}
+
 /** The proxies that were valid at some time of the meeting, if their holder came and stood in. */
 function representedText({ facts, t }: ShortWording): string {
   const { mandates, opened, polls } = facts
-  const present = new Set(presentIn(facts).map(({ name }) => name))
-  const isUsed = ({ principal, holder }: GivenMandate): boolean =>
-    !present.has(principal) ||
-    polls.some(
-      ({ electors = [], votes }) =>
-        electors.some((one) => one.name === principal && one.holder === holder) ||
-        votes?.some(({ name, by }) => name === principal && by === holder),
+  // Older minutes know the two sides of a proxy only by name.
+  const present = new Set(presentIn(facts).flatMap(({ id, name }) => [id, name]))
+  const isUsed = ({ principal, principalId, holder }: GivenMandate): boolean => {
+    const isPrincipal = ({ id, name }: { id?: number; name: string }): boolean =>
+      principalId === undefined ? name === principal : id === principalId
+    return (
+      !present.has(principalId ?? principal) ||
+      polls.some(
+        ({ electors = [], votes }) =>
+          electors.some((one) => isPrincipal(one) && one.holder === holder) ||
+          votes?.some((one) => isPrincipal(one) && one.by === holder),
+      )
     )
+  }
   const used = mandates
     .filter(({ ended }) => ended === null || Date.parse(ended) > Date.parse(opened))
-    .filter((mandate) => present.has(mandate.holder) && isUsed(mandate))
-  const names = [
-    ...new Set(used.map(({ principal, holder }) => t('byProxy', { what: principal, name: holder }))),
-  ]
+    .filter((mandate) => present.has(mandate.holderId ?? mandate.holder) && isUsed(mandate))
+  const named = namingIn(facts)
+  const texts = used.map(({ principal, principalId, holder, holderId }) =>
+    t('byProxy', { what: named(principal, principalId), name: named(holder, holderId) }),
+  )
+  const names = [...new Set(texts)]
   return names.length > maxNamed ? t.number(names.length) : names.join(', ')
 }
 
@@ -94,7 +125,7 @@ export function peopleBlocks(wording: ShortWording): Block[] {
     return remarks.length > 0 ? `${name} (${remarks.join(', ')})` : name
   }
   return runOn([
-    [short('present'), present.map(entryOf).join(', ')],
+    [short(facts.restated?.about ? 'amongPresent' : 'present'), present.map(entryOf).join(', ')],
     ...officers.map(([role, names]): Fact => [
       roleLabel(role, t),
       names.filter((name) => !isListed(name)).join(', '),

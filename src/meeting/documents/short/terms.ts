@@ -3,13 +3,15 @@
 import { isDeepStrictEqual } from 'node:util'
 import { inShares, millionths } from '../../../counting/shares.ts'
 import type { Census, Majority } from '../../assembly/data.ts'
-import { countMistakenAt } from '../../minutes/presence.ts'
+import { countMistakenAt, presentIn } from '../../minutes/presence.ts'
 import { maxAtTable } from '../../parts/hall/data.ts'
 import { isUncounted } from '../../voting/declaration.ts'
 import { isSecret, isSimpleMajority } from '../decision/figures.ts'
 import { formatsOf } from '../record/formats.ts'
 import { shareText, spokenPart } from '../minutes/share.ts'
 import type { Vote } from '../minutes/votes.ts'
+import { isUnderGermanLaw } from './law.ts'
+import { hasCrowd } from './people.ts'
 import type { ShortWording } from './texts.ts'
 
 export function noticeTexts({ facts, t, short }: ShortWording): string[] {
@@ -47,18 +49,56 @@ function decidingCensus(opening: Census, votes: readonly Vote[]): Census {
   return takingPart(first) > takingPart(opening) ? first : opening
 }
 
-/** With `isNamed` the head lists those present, and one number is enough. */
-export function quorumTexts({ facts, votes, t, short }: ShortWording, isNamed: boolean): string[] {
-  const { opening } = facts
+const isCounted = ({ poll: { decision } }: Vote): boolean =>
+  Boolean(decision?.outcome) && !isUncounted(decision?.outcome)
+
+/** Where nothing depends on the number, often only the officers are marked present. */
+const wasAttendanceTaken = (opening: Census, { facts, votes }: ShortWording): boolean =>
+  needsQuorum(opening) ||
+  opening.shares !== undefined ||
+  votes.some(isCounted) ||
+  hasCrowd(facts) ||
+  isUnderGermanLaw(facts)
+
+/** Where the head lists those present, one number is enough. */
+const listsNames = ({ facts, reader }: ShortWording): boolean => reader !== 'extract' && !hasCrowd(facts)
+
+/** Nothing is counted again after a correction, so quorum and shares stay as they were sealed. */
+function attendanceTexts(opening: Census, wording: ShortWording): string[] {
+  const { facts, short } = wording
+  const { edition, restated } = facts
+  if (!restated?.hasAttendance)
+    return !edition || wasAttendanceTaken(opening, wording) ? censusTexts(opening, wording) : []
+  const n = presentIn(facts).filter(({ isEntitled }) => isEntitled).length
+  const text = censusTexts(opening, wording).join(' ')
+  return [
+    ...(restated.about === null && !listsNames(wording) ? [short('attended', { n })] : []),
+    ...(needsQuorum(opening) || opening.shares ? [short('firstRecorded', { text })] : []),
+  ]
+}
+
+export function quorumTexts(wording: ShortWording): string[] {
+  const { facts, votes, reader, short } = wording
+  const { opening, edition } = facts
   if (!opening) return []
+  const censuses = [opening, ...votes.flatMap(({ poll }) => poll.decision?.census ?? [])]
+  const isAsked = edition && (reader === 'extract' || isUnderGermanLaw(facts))
+  return [
+    ...attendanceTexts(opening, wording),
+    ...(isAsked && !censuses.some(needsQuorum) ? [short('alwaysQuorate')] : []),
+  ]
+}
+
+function censusTexts(opening: Census, wording: ShortWording): string[] {
+  const { facts, votes, t, short } = wording
   const census = decidingCensus(opening, votes)
   const { present, represented, advance = 0, entitled, shares } = census
   const countedAt = votes.find(({ poll }) => poll.decision?.census === census)?.poll.opened ?? facts.opened
-  const mistaken = countMistakenAt(facts, countedAt)
+  const mistaken = countMistakenAt(facts.restated?.sealed ?? facts, countedAt)
   const quorum = needsQuorum(opening) ? (census.quorate ? 'met' : 'missed') : 'none'
   const held = [shares?.present, shares?.represented, shares?.advance].map((part = '0') => millionths(part))
   return [
-    isNamed && advance === 0
+    listsNames(wording) && advance === 0
       ? short('quorum', { count: takingPart(census), entitled, quorum })
       : short('attendance', { present, represented, advance, entitled, quorum }),
     ...(mistaken > 0 ? [short('mistaken', { n: mistaken })] : []),
@@ -95,11 +135,34 @@ export function usualManner(votes: readonly Vote[]): OpenManner | null {
   return manners.filter((manner) => manner === 'hands').length * 2 >= manners.length ? 'hands' : 'online'
 }
 
-/** From so many declared outcomes on, the head explains their mark once. */
+export const hasAdvanceVotes = ({ poll }: Vote, { facts }: ShortWording): boolean =>
+  facts.edition !== undefined && (poll.advance?.voters.length ?? 0) > 0
+
+/** That a mover has accepted an amendment is no outcome of the chair's. */
+function isDeclared({ poll }: Vote): boolean {
+  const declared = poll.decision?.outcome?.declared
+  return declared !== undefined && declared.result !== 'accepted'
+}
+
+/** Fewer are exceptions, and are marked where they stand. */
 const manyDeclarations = 4
 
 export const hasManyDeclarations = (votes: readonly Vote[]): boolean =>
-  votes.filter(({ poll }) => poll.decision?.outcome?.declared).length >= manyDeclarations
+  votes.filter(isDeclared).length >= manyDeclarations
+
+function declarationTexts(votes: readonly Vote[], { short }: ShortWording): string[] {
+  const isAlways = votes.filter(({ poll }) => isUncounted(poll.decision?.outcome)).every(isDeclared)
+  return hasManyDeclarations(votes) ? [short('declared', { isAlways: String(isAlways) })] : []
+}
+
+function majorityTexts(counted: readonly Vote[], { t, short }: ShortWording): string[] {
+  const majority = usualMajority(counted)
+  if (!majority) return []
+  const isAlways = counted.every(
+    ({ poll: { decision } }) => decision?.kind !== 'motion' || isDeepStrictEqual(decision.majority, majority),
+  )
+  return [short('majority', { share: shareText(majority, majority.base, t), isAlways: String(isAlways) })]
+}
 
 /** The majority of the motions that needed half of something, if they all had the same, and it is not just more yes than no. */
 function usualMajority(votes: readonly Vote[]): Majority | null {
@@ -117,20 +180,27 @@ function soleCounter({ poll: { hall, decision } }: Vote): string | null {
 }
 
 /** The manner and the majority of `votes`, which are those that are printed. */
-export function votingTexts(votes: readonly Vote[], { t, short }: ShortWording): string[] {
+export function votingTexts(votes: readonly Vote[], wording: ShortWording): string[] {
+  const { short } = wording
   const manner = usualManner(votes)
-  const counted = votes.filter(
-    ({ poll: { decision } }) => decision?.outcome && !isUncounted(decision.outcome),
-  )
+  const counted = votes.filter(isCounted)
   const isAlways = counted.every((vote) => openManner(vote) === manner)
-  const majority = usualMajority(counted)
+  const hasAdvance = counted.some((vote) => openManner(vote) === manner && hasAdvanceVotes(vote, wording))
   const alone = counted.flatMap((vote) => soleCounter(vote) ?? [])
   return [
-    ...(manner ? [short('manner', { manner: mannerSaid(manner, votes), isAlways: String(isAlways) })] : []),
+    ...(manner
+      ? [
+          short('manner', {
+            manner: mannerSaid(manner, votes),
+            isAlways: String(isAlways),
+            hasAdvance: String(hasAdvance),
+          }),
+        ]
+      : []),
     ...Array.from(new Set(alone), (name) =>
       short('countedAlone', { name, n: alone.filter((one) => one === name).length }),
     ),
-    ...(hasManyDeclarations(votes) ? [short('declared.means')] : []),
-    ...(majority ? [short('majority', { share: shareText(majority, majority.base, t) })] : []),
+    ...declarationTexts(votes, wording),
+    ...majorityTexts(counted, wording),
   ]
 }

@@ -7,17 +7,21 @@ import type { AttachedMinutes } from '../../minutes/facts.ts'
 import { isAmendment } from '../../parts/agenda/tree.ts'
 import { proposedText } from '../../voting/words.ts'
 import { ownQuestion, resultOf } from '../decision/decision.ts'
+import { electedIn } from '../minutes/acceptance.ts'
+import { restatedVoteTexts } from '../minutes/afterwards.ts'
 import { asides, type Block, cautions } from '../minutes/block.ts'
 import { groupsOf } from '../minutes/named-votes.ts'
 import { answerText } from '../minutes/verdict.ts'
-import type { Vote } from '../minutes/votes.ts'
+import { itemAsPut, type Vote } from '../minutes/votes.ts'
 import type { Warning } from '../warnings/warning.ts'
-import { mannerSaid, openManner } from './terms.ts'
+import { isForFrenchCoOwners } from './law.ts'
+import { awayTexts } from './people.ts'
+import { hasAdvanceVotes, mannerSaid, openManner } from './terms.ts'
 import type { ShortWording } from './texts.ts'
 
 export type VotePrinting = Readonly<{
   usualManner: string | null
-  /** Set if the head explains what a declared outcome is. */
+  /** Set if the head says that outcomes without figures were declared. */
   hasManyDeclarations: boolean
   /** The warnings that the head has. */
   commonWarnings: readonly Warning[]
@@ -25,18 +29,25 @@ export type VotePrinting = Readonly<{
   isMarked: boolean
 }>
 
-/** The presets whose law wants the minutes to name those who voted against, or abstained: in France article 17 of the decree of 1967. */
-const namingOpponents = new Set<string | null>(['fr-copro'])
-
+/** Names every voter who did not say yes. Older minutes name only those who gave another answer. */
 function opponentTexts({ poll }: Vote, { facts, t }: ShortWording): string[] {
-  if (!namingOpponents.has(facts.rules.preset)) return []
+  if (!isForFrenchCoOwners(facts)) return []
   const { answers, decision } = poll
-  const labels = answers.flatMap((answer, n) => {
-    if (decision?.election) return t('againstName', { name: answer })
-    return decision?.roles?.[n] === 'yes' ? [] : answerText(answer, t)
+  const labels = answers.flatMap((name, n) => {
+    if (!decision?.election) return decision?.roles?.[n] === 'yes' ? [] : answerText(name, t)
+    return t('againstName', { name })
   })
+  // Unless each name is put by itself, a vote for a loser is one against the winner.
+  const favoured = decision?.election?.method === 'each' ? answers : electedIn(poll)
+  const unnamed = [
+    ...favoured.map((name) => t('forName', { name })),
+    ...answers.flatMap((answer, n) => (decision?.roles?.[n] === 'yes' ? answerText(answer, t) : [])),
+    t('hall.inTotals'),
+  ]
+  const isNamed = (label: string): boolean =>
+    facts.edition ? !unnamed.includes(label) : [...labels, t('advance.lapsedOf')].includes(label)
   return groupsOf(poll, t, facts)
-    .filter(([label, names]) => names.length > 0 && [...labels, t('advance.lapsedOf')].includes(label))
+    .filter(([label, names]) => names.length > 0 && isNamed(label))
     .map(([label, names]) => t('labelled', { label, text: names.join(', ') }))
 }
 
@@ -74,16 +85,11 @@ function wordsOf(vote: Vote, words: string): string {
   return isListOfTitles ? words.replaceAll('\n', '; ') : words
 }
 
-function figuresOf(
-  vote: Vote,
-  figures: string,
-  { short, figureTexts }: ShortWording,
-  printing: VotePrinting,
-): string {
+function figuresOf(vote: Vote, figures: string, wording: ShortWording, printing: VotePrinting): string {
   const manner = openManner(vote)
-  if (manner !== null && manner !== printing.usualManner)
-    return short('byManner', { manner: mannerSaid(manner, [vote]), figures })
-  return printing.hasManyDeclarations ? figures.replace(figureTexts('declared'), short('declared')) : figures
+  if (manner === null || manner === printing.usualManner) return figures
+  const hasAdvance = String(hasAdvanceVotes(vote, wording))
+  return wording.short('byManner', { manner: mannerSaid(manner, [vote]), hasAdvance, figures })
 }
 
 const withoutCommon = (warnings: readonly Warning[], common: readonly Warning[]): Warning[] =>
@@ -92,14 +98,21 @@ const withoutCommon = (warnings: readonly Warning[], common: readonly Warning[])
 export function voteBlocks(vote: Vote, wording: ShortWording, printing: VotePrinting): Block[] {
   const { facts, votes, t, short } = wording
   const { decision } = vote.poll
-  if (!decision?.outcome) return facts.long ? [] : asides([undecidedText(vote, wording)])
-  const { outcome, remarks, warnings, isAdopted, ...result } = resultOf(vote, votes, wording)
+  const restated = restatedVoteTexts(vote, t)
+  if (!decision?.outcome) return asides([...(facts.long ? [] : [undecidedText(vote, wording)]), ...restated])
+  const { outcome, remarks, warnings, isAdopted, ...result } = resultOf(vote, votes, {
+    ...wording,
+    hasManyDeclarations: printing.hasManyDeclarations,
+  })
   const words = wordsOf(vote, result.words)
-  const question = ownQuestion(vote)
+  const question = ownQuestion({ ...vote, item: vote.item && itemAsPut(vote, vote.item) })
+  const saidApart = [...restated, ...(printing.isMarked ? [t('late.words')] : [])]
   const details = [
     figuresOf(vote, result.figures, wording, printing),
-    remarks.filter((remark) => !printing.isMarked || remark !== t('late.words')).join(' '),
+    remarks.filter((remark) => !saidApart.includes(remark)).join(' '),
+    ...awayTexts(vote, wording),
     ...(wording.reader === 'extract' ? [] : opponentTexts(vote, wording)),
+    ...restated,
   ].filter(Boolean)
   const isAccepted = decision.outcome.declared?.result === 'accepted' && words === '' && details.length === 0
   return [

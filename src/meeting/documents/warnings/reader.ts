@@ -3,9 +3,11 @@
 
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import type { PrintedFacts } from '../../minutes/versions.ts'
+import { isUncounted } from '../../voting/declaration.ts'
 import type { Vote } from '../minutes/votes.ts'
 import type { Wording } from '../minutes/wording.ts'
 import * as frozen from './frozen/warnings.ts'
+import { touchesOf } from './frozen/touches.ts'
 import type { Warning } from './warning.ts'
 
 type WarningReader = Readonly<{
@@ -27,6 +29,16 @@ const silent: WarningReader = {
   countVoided: () => 0,
 }
 
+/** A count has its own note if entries mattered, and proxies are routine. But without a count, one voter less can be one objection less. */
+function closingRemarks(facts: MinutesFacts, wording: Wording): string[] {
+  const mayMatter =
+    facts.polls.some(({ decision }) => isUncounted(decision?.outcome)) &&
+    touchesOf(facts).some(({ kind }) =>
+      ['given', 'taken', 'regrouped', 'removed', 'uninvited'].includes(kind),
+    )
+  return mayMatter || !facts.edition ? frozen.closingRemarks(facts, wording) : []
+}
+
 /** Reads the facts as they were sealed, so that no edit of a title or of the attendance removes a warning. */
 function sealedReader(sealed: MinutesFacts): WarningReader {
   const asSealed = (vote: Vote): Vote => ({
@@ -37,7 +49,7 @@ function sealedReader(sealed: MinutesFacts): WarningReader {
   return {
     warningsAt: (_, vote, wording) => frozen.warningsAt(sealed, asSealed(vote), wording),
     warningsAtAll: (_, some, wording) => frozen.warningsAtAll(sealed, some.map(asSealed), wording),
-    closingRemarks: (_, wording) => frozen.closingRemarks(sealed, wording),
+    closingRemarks: (_, wording) => closingRemarks(sealed, wording),
     touchLines: (_, wording) => frozen.touchLines(sealed, wording),
     couldReplacedVotesDecide: (_, vote) => frozen.couldReplacedVotesDecide(sealed, asSealed(vote)),
     countVoided: () => frozen.countVoided(sealed),
@@ -46,5 +58,5 @@ function sealedReader(sealed: MinutesFacts): WarningReader {
 
 export function warningReader({ wasApprovedInFull, restated }: PrintedFacts): WarningReader {
   if (wasApprovedInFull) return silent
-  return restated ? sealedReader(restated.sealed) : frozen
+  return restated ? sealedReader(restated.sealed) : { ...frozen, closingRemarks }
 }

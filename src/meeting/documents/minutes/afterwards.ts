@@ -1,0 +1,46 @@
+// What the minutes say of an officer's later statements, where those stand.
+
+import type { MinutesFacts } from '../../minutes/facts.ts'
+import { heldOf } from '../../minutes/restated/held.ts'
+import { formatsOf } from '../record/formats.ts'
+import type { Vote } from './votes.ts'
+import type { MinutesTexts, Wording } from './wording.ts'
+
+/** The meeting's hours as an officer has given them; null if they are the clock's. */
+export function statedHours(facts: MinutesFacts, { times }: Wording): string | null {
+  const { start, end, isStated } = heldOf(facts)
+  if (!isStated) return null
+  const span = end === '' ? start : `${start || '…'}–${end}`
+  return span && span + times.oClock
+}
+
+export const enteredTexts = ({ typedUp, opened }: MinutesFacts, { t, times }: Wording): string[] =>
+  typedUp ? [t('later.entered', { day: times.date(opened), name: typedUp.by })] : []
+
+/** The few words in the head on a restated day or attendance. */
+export function restatedHeadTexts({ restated }: MinutesFacts, t: MinutesTexts): string[] {
+  if (!restated) return []
+  const { sealed, hasDay, hasAttendance, about } = restated
+  const attendance = about === null ? t('later.attendance') : t('later.about', { n: about })
+  return [
+    ...(hasDay ? [t('later.day', { day: formatsOf(t).date(heldOf(sealed).day) })] : []),
+    ...(hasAttendance ? [attendance] : []),
+  ]
+}
+
+/** A correction can name anybody, so the public learns only that there is one. */
+export function restatedVoteTexts({ restated, poll }: Vote, t: MinutesTexts, isPublic = false): string[] {
+  if (!restated) return []
+  const { putAs, shortfalls, corrections } = restated
+  const corrected = corrections.map(({ text, by, at }) =>
+    // On one line, no part of it can pass for an outcome.
+    t('later.correction', { name: by, day: formatsOf(t).date(at), text: text.replaceAll(/\s+/g, ' ') }),
+  )
+  return [
+    ...putAs.map(({ field, id, sealed, value }) =>
+      t(field === 'title' && id === poll.item ? 'later.putAs' : 'later.partPutAs', { sealed, value }),
+    ),
+    ...shortfalls.map((shortfall) => t(`later.${shortfall}`)),
+    ...(isPublic && corrected.length > 0 ? [t('later.hasCorrection')] : corrected),
+  ]
+}

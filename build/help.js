@@ -5,6 +5,8 @@ import { gzipSync } from 'node:zlib'
 import { Marked } from 'marked'
 
 const folders = ['organiser', 'chair', 'member']
+/** The addresses of earlier releases, and the pages that have their subjects now. */
+const moved = { 'operator/online': 'operator/install' }
 const read = (page) => readFileSync(`docs/${page}.md`, 'utf8')
 const pageAt = (from, file) => posix.join(posix.dirname(from), file).replace(/\.md$/, '')
 const linkedFrom = (page) =>
@@ -76,8 +78,8 @@ export function buildHelp() {
     .sort((a, b) => a.localeCompare(b))
   const served = [...new Set([...own, 'pgeu-system', ...own.flatMap(linkedFrom)])]
   const contents = read('README').split('\n## Operators')[0]
-  const pages = ['', ...served].map((page) => {
-    const markdown = page === '' ? contents : read(page)
+  const pages = ['', ...served, ...Object.keys(moved)].map((page) => {
+    const markdown = page === '' ? contents : read(moved[page] ?? page)
     const sections = sectionsOf(page, markdown)
     const html = rendererFor(page, served)
       .parse(markdown)

@@ -20,7 +20,7 @@ export const domainFlags = {
     filled: true,
     help: "serve https under this name, with a certificate by ACME; this agrees to the authority's terms",
     meaning:
-      "[Serves https under this name](../operator/tls.md), with a certificate that Plenum orders and renews. This agrees to the authority's terms, whose address the log gives. `-listen` then defaults to `:443`, and `-origin` and `-publicurl` to this name",
+      "[Serves https under this name](../operator/web-server.md), with a certificate that Plenum orders and renews. This agrees to the authority's terms, whose address the log gives. `-listen` then defaults to `:443`, and `-origin` and `-publicurl` to this name",
     takes: 'the name under which members reach the server, such as vote.example.org',
     parse: parseDomain,
   }),

@@ -73,3 +73,7 @@ test('each section of the organiser’s page has a help topic of its own', () =>
     [],
   )
 })
+
+test('the released address of a page that has moved still leads to its subject', async () => {
+  assert.match((await get('?page=operator/online')).text, /id="if-the-link-does-not-open"/)
+})

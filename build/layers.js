@@ -67,7 +67,7 @@ export const layers = {
     ['model'],
   ],
   'meeting/documents/': [
-    ['announcement.ts', 'ballot-paper.ts', 'decision-list.ts', 'erasure.ts', 'word'],
+    ['announcement.ts', 'ballot-paper.ts', 'decision-list.ts', 'edit', 'erasure.ts', 'word'],
     ['result-figures.ts', 'short'],
     ['decision'],
     ['guide', 'minutes'],
@@ -151,7 +151,7 @@ export const boundaries = [
       'edge/{files/json-file,files/text-file,text/links,text/search-text,text/shortened,text/zone-time,tokens/typed-code}.ts',
       'hub/{base-stamps,controls}.ts',
       'meeting/{assembly,long}/{data,presets}.ts',
-      'meeting/documents/{decision/outcome-word,minutes/verdict,record/line-words}.ts',
+      'meeting/documents/{decision/outcome-word,minutes/restated,minutes/verdict,record/line-words}.ts',
       'meeting/long/secret/{data,outcome,questions}.ts',
       'meeting/minutes/{canonical,check-file,facts,hashes,words}.ts',
       'meeting/model/{last-name,line-codes,refusal-codes,secret}.ts',

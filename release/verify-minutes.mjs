@@ -35,7 +35,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
   if (minutes?.format === 'plenum-extract-1') return checkExtract(minutes, digest, { key, code })
   const format = isText(minutes?.format) && /^plenum-minutes-([1-9]\d*)$/.exec(minutes.format)?.[1]
   if (!format) return { status: 2, lines: ['there are no minutes in it'] }
-  if (Number(format) > 6)
+  if (Number(format) > 7)
     return {
       status: 2,
       lines: ['its minutes are of a newer format: check it with a newer release of this script'],
@@ -50,6 +50,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
     const has = (field) => passings.some((one) => one[field] !== undefined)
     const isSixth = has('hadNoSeat') || (has('runOff') && has('heldIn'))
     const least = Math.max(
+      minutes.notes.some((note) => 'restated' in note || 'poll' in note) ? 7 : 1,
       isSixth ? 6 : 1,
       minutes.notes.some(isWriteUp) ? 3 : 1,
       ...minutes.notes.map(formatOfNote),
@@ -78,9 +79,11 @@ export function checkMinutes(text, digest, { key, code } = {}) {
         ...changes,
         signed,
         ...tellVersions(versions),
+        ...minutes.notes.flatMap(tellStatements),
         ...counted.map(
           ({ verdict }, n) => `${quoted(facts.polls[n].question)}: ${withEffects(facts.polls[n], verdict)}`,
         ),
+        ...(facts.standings?.votes ?? []).flatMap((vote) => tellStanding(vote, facts)),
         ...checkSeats(facts, counted, [...(facts.long?.incidents ?? []), ...supplements]),
         ...checkOneOffice(facts, [...(facts.long?.incidents ?? []), ...supplements]),
         ...(facts.guestHolders ?? []).map((holder) => checkGuestHolder(holder, facts)),
@@ -168,6 +171,28 @@ const hasFields = (object, fields) =>
 const isText = (value) => typeof value === 'string'
 const isTextOrNull = (value) => value === null || isText(value)
 
+const restatable = [
+  ...['day', 'start', 'end', 'place', 'chair', 'secretary', 'about', 'guests', 'presence', 'name'],
+  ...['title', 'mover', 'seconder', 'task', 'owner', 'due', 'nominee', 'note', 'correction'],
+]
+
+const isStatement = ({
+  field,
+  value,
+  id = 0,
+  under = 0,
+  user = 0,
+  name = '',
+  weight = '',
+  isVoteless = true,
+  ...others
+}) =>
+  restatable.includes(field) &&
+  [value, name, weight].every(isText) &&
+  [id, under, user].every(Number.isSafeInteger) &&
+  same(isVoteless, true) &&
+  same(others, {})
+
 /** Checks what no fingerprint covers, and so nothing at all if the minutes are not signed. */
 function checkForm({ facts: { version, previous, seals }, signature, notes }) {
   const isLater = Number.isSafeInteger(version) && version > 1
@@ -191,7 +216,10 @@ function checkForm({ facts: { version, previous, seals }, signature, notes }) {
     reports: (all) => Array.isArray(all) && all.every(isReport),
   }
   const supplement = { ...note, kind: (kind) => kind === 'supplement', incident: isSeatChange }
-  const isNote = (one) => [note, writeUp, supplement].some((fields) => hasFields(one, fields))
+  const restating = { ...writeUp, restated: (all) => Array.isArray(all) && all.every(isStatement) }
+  const atDecision = { ...note, kind: (kind) => kind === 'correction', poll: Number.isSafeInteger }
+  const isNote = (one) =>
+    [note, writeUp, restating, atDecision, supplement].some((fields) => hasFields(one, fields))
   need(Array.isArray(notes) && notes.every(isNote), 'a note is damaged')
 }
 
@@ -294,6 +322,22 @@ const tellVersions = (codes) =>
         `This is version ${codes.length}, with the code ${short(codes.at(-1))}; each names the one before`,
         'No digest of the meeting covers the reports that were written up after it',
       ]
+
+const tellStatements = ({ name: by, restated = [] }) =>
+  restated.map(({ field, id, name, value }) => {
+    const subject = [field, id, name && quoted(name)].filter(Boolean).join(' ')
+    return `Restated by ${quoted(by)}, and not proven: ${subject} is ${quoted(value)}`
+  })
+
+/** A right count can still resolve nothing. This repeats what was sealed about that. */
+function tellStanding({ poll, replacedBy, replacedItems = [], whole }, { polls }) {
+  const find = (id) => polls.find((one) => one.id === id)
+  const named = (id) => `vote ${find(id)?.decision?.number}, ${quoted(find(id)?.question ?? '')}`
+  if (replacedBy !== undefined) return `As sealed, ${named(poll)}, gives way to ${named(replacedBy)}`
+  if (whole && whole !== 'included' && find(poll)?.decision?.outcome?.carried)
+    return `As sealed, ${named(poll)}, resolves nothing: it is a clause of a motion that was not ${whole === 'failed' ? 'carried' : 'decided'}`
+  return replacedItems.map(({ by }) => `As sealed, ${named(poll)}, gives way in part to ${named(by)}`)
+}
 
 const quoted = (text) =>
   JSON.stringify(text).replace(/[\p{Cc}\p{Cf}]/gu, (one) => `\\u{${one.codePointAt(0).toString(16)}}`)

@@ -92,7 +92,6 @@ export async function readResult(
     association,
     title,
     day,
-    isCorrected,
     figures: { code, turnout, voided },
   } = rows[0]
   const published = await readPublication(sql, meeting)
@@ -105,7 +104,7 @@ export async function readResult(
     turnout && t('public.turnout', turnout),
     turnout?.advance && t('public.advance', { count: turnout.advance }),
     hasWarnings && voided && t('public.voided', { n: voided }),
-    isCorrected && t('corrected'),
+    rows.some(({ isCorrected }) => isCorrected) && t('corrected'),
   ]
     .filter(Boolean)
     .join(' · ')

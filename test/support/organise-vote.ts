@@ -114,6 +114,7 @@ export async function assertMinutes(page: Page, label: string, ...texts: (string
 /** Goes from the short minutes, to which every page leads, to their full version. */
 export async function openFullVersion(minutes: Page): Promise<void> {
   await minutes.waitForURL(/\/minutes\?form=short$/)
-  await scrollAndPress(minutes.locator('.buttons a[href="minutes"]'))
+  await scrollAndPress(minutes.locator('.minutes-bar summary'))
+  await scrollAndPress(minutes.locator('.minutes-bar a[href="minutes"]'))
   await minutes.waitForURL(/\/minutes$/)
 }

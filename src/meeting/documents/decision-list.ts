@@ -4,13 +4,13 @@ import { lexemesOf } from '../../secretariat/decision-search.ts'
 import type { Figures, WordedDecision } from '../../secretariat/result-data.ts'
 import { type Language, languages } from '../../texts/languages.ts'
 import type { Minutes, MinutesFacts } from '../minutes/facts.ts'
-import { printedFacts, withReports } from '../minutes/versions.ts'
+import { atPlace, heldOf } from '../minutes/restated/held.ts'
+import { printedFacts } from '../minutes/versions.ts'
 import { readStoredMinutes } from '../store/minutes.ts'
 import { type Decision, decisionsOf } from './decision/decision.ts'
 import { repetitionRemarks } from './decision/remarks.ts'
 import { settleRewording } from './minutes/rewording.ts'
 import { minutesTexts } from './minutes/wording.ts'
-import { localIn } from '../minutes/zone.ts'
 import { figuresOf } from './result-figures.ts'
 import { threaded } from '../../db/threads/threaded.ts'
 
@@ -24,6 +24,7 @@ type Listed = {
   result: Translated<string>
   worded?: Record<'member' | 'public', Translated<WordedDecision>> & { poll: number | null; name: string }
   figures: Figures | null
+  hasCorrection?: boolean
   /** What else a search finds it by. */
   sought: readonly string[]
 }
@@ -70,6 +71,9 @@ function decisionRowsOf(facts: MinutesFacts): Listed[] {
         public: inEachLanguage((language) => wordingOf(pick(forPublic, language))),
       },
       figures: figuresOf(facts, decision.vote),
+      hasCorrection: Boolean(
+        decision.vote && facts.restated?.decisions[decision.vote.poll.id]?.corrections.length,
+      ),
       sought: soughtBy(decision),
     }
   })
@@ -90,14 +94,26 @@ function rowsOf(minutes: Minutes): Listed[] {
 }
 
 /** The notes on each item, and the corrections. */
-function notesOf({ facts, notes, wrong }: Minutes): Pick<Listed, 'subject' | 'wording'>[] {
+function notesOf(minutes: Minutes): Pick<Listed, 'subject' | 'wording'>[] {
+  const { notes, wrong } = minutes
   if (wrong.length > 0) return []
+  const facts = printedFacts(minutes)
+  const corrections = (facts.restated?.changes ?? []).filter(({ field }) => field === 'correction')
   return [
-    ...withReports(facts, notes).items.map((item) => ({ subject: item.title, wording: item.notes })),
+    ...facts.items.map((item) => ({ subject: item.title, wording: item.notes })),
     ...facts.items.flatMap(({ isTask, title }) => (isTask ? { subject: '', wording: title } : [])),
     ...(facts.timedNotes ?? []).map(({ text }) => ({ subject: '', wording: text })),
     ...notes.filter(({ kind }) => kind === 'correction').map(({ text }) => ({ subject: '', wording: text })),
+    ...corrections.map(({ value }) => ({ subject: '', wording: value })),
   ].filter(({ wording }) => wording !== '')
+}
+
+/** The moment by which the list is sorted, at the meeting's place. */
+function decidedAt(facts: MinutesFacts): string {
+  const local = atPlace(facts)
+  const { day, start, isStated } = heldOf(facts)
+  if (!isStated) return local(facts.long?.closed ?? facts.opened)
+  return `${day}T${start || '12:00'}:00${local(`${day}T12:00:00${facts.opened.slice(19)}`).slice(19)}`
 }
 
 /** SQL for the wording of decision `d`; null where its row has none. */
@@ -137,15 +153,15 @@ export const listDecisions = threaded('listDecisions', async (tx: ISql, meeting:
     words: lexemesOf(`${row.subject}\n${row.wording}`, language),
   }))
   const rows = [...decided, ...noted].map((row, place) => ({ ...row, place }))
-  const at = facts.long?.closed ?? facts.opened
-  const day = (localIn(facts.details?.timezone)?.(at) ?? at).slice(0, 10)
+  const at = decidedAt(minutes.wrong.length > 0 ? facts : printedFacts(minutes))
+  const day = at.slice(0, 10)
   await tx`delete from plenum.decision where meeting_id = ${meeting}`
   await tx`
     insert into plenum.decision (meeting_id, version, place, decided_at, day, subject, wording, verdict, score, result, is_corrected, words, figures, worded)
     select ${meeting}, (select max(version) from plenum.minutes where meeting_id = ${meeting}), place,
       ${at}::text::timestamptz, ${day}::text::date, subject, wording, verdict, coalesce(score, ''), result,
-      ${minutes.notes.some(({ kind }) => kind === 'correction')},
+      ${minutes.notes.some(({ kind, poll }) => kind === 'correction' && poll === undefined)} or "hasCorrection" is true,
       array_to_tsvector(words), figures, worded
     from json_to_recordset(${JSON.stringify(rows)}::text::json)
-      as r (place int, subject text, wording text, verdict text, score text, result jsonb, words text[], figures jsonb, worded jsonb)`
+      as r (place int, subject text, wording text, verdict text, score text, result jsonb, words text[], figures jsonb, worded jsonb, "hasCorrection" boolean)`
 })

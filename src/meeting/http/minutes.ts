@@ -4,7 +4,7 @@ import { attachedPage, minutesPage, minutesPolicy, queryOf } from '../documents/
 import { printedMinutes } from '../documents/short/document.ts'
 import { hasCrowd } from '../documents/short/people.ts'
 import { textOf } from '../documents/minutes/text.ts'
-import { isApproved } from '../minutes/versions.ts'
+import { isApproved, printedFacts } from '../minutes/versions.ts'
 import { listAttachedMinutes } from '../store/attached-minutes.ts'
 import { readHead } from '../store/record.ts'
 import {
@@ -69,7 +69,7 @@ const page: Write = async ({
       mayAttend,
       printing,
       isOnlyFull,
-      isCrowded: hasCrowd(minutes.facts),
+      isCrowded: hasCrowd(printedFacts(minutes)),
     }),
   )
   return [bytes]
@@ -133,7 +133,7 @@ const signature: Write = ({ minutes }) => [
 ]
 
 const attendance: Write = ({ minutes, shelf }) => [
-  shelf.written(minutes, 'attendance', () => attendanceTable(minutes.facts)),
+  shelf.written(minutes, 'attendance', () => attendanceTable(printedFacts(minutes))),
 ]
 const questions: Write = ({ minutes }) => [questionTable(minutes)]
 

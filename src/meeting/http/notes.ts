@@ -4,10 +4,15 @@ import { cleanText } from '../../hub/text.ts'
 import { minutesTexts } from '../documents/minutes/document.ts'
 import { maxNotes } from '../store/minutes-notes.ts'
 import { addEditorsNote, addressFor } from './editing.ts'
+import { threadedOnMinutes } from './minutes-job.ts'
 import { readerHeaders as headers } from './readers.ts'
 import { keyRoute, languageOf } from './route.ts'
 
 const maxNote = 10_000
+
+const hasDecision = threadedOnMinutes('hasDecision', ({ minutes }, poll: number) =>
+  minutes.facts.polls.some(({ id, decision }) => id === poll && decision?.outcome),
+)
 
 export const noteRoute = keyRoute({
   method: 'POST',
@@ -36,10 +41,14 @@ export const noteRoute = keyRoute({
       )
     if (kind === 'approval' && caller.type === 'editingOrganiser')
       return c.text('Only the chair, the secretary or a later meeting approves minutes\n', 403, headers)
+    const chosen = kind === 'correction' && form?.get('poll')?.toString()
+    const poll = chosen ? Number(chosen) : undefined
+    if (poll !== undefined && !(await hasDecision(request, caller.meeting, poll)))
+      return c.text('"poll" names no decision of these minutes\n', 422, headers)
     const seen = form?.get('seen')?.toString()
     const result = await addEditorsNote(
       request,
-      { kind, text, seen },
+      { kind, text, seen, poll },
       kind === 'correction' ? 'minutesCorrected' : null,
       formRequest,
     )

@@ -13,8 +13,9 @@ import { electByRanks, pilesOf } from '../voting/ranked-count.ts'
 import { isRanked } from '../voting/ranks.ts'
 import type { Read } from '../model/secret.ts'
 import { checkExtract, type Extract } from './extract.ts'
-import type { MinutesCheck, MinutesFacts, Minutes } from './facts.ts'
+import type { MinutesCheck, MinutesFacts, Minutes, RestatedValue } from './facts.ts'
 import { hashOfKey } from './hashes.ts'
+import { changesIn } from './restated/restate.ts'
 import { checkMinutes, isNewer } from './verify.ts'
 import { withReports } from './versions.ts'
 
@@ -34,6 +35,7 @@ export type FoundBallot = Readonly<{ list: Published; says: Read }>
 export type Findings = Readonly<{
   checks: readonly Finding[]
   facts?: MinutesFacts
+  restated?: readonly RestatedValue[]
   extract?: Extract
   list?: Published | null
   ballot?: FoundBallot
@@ -60,11 +62,12 @@ async function check({ text, json }: JsonFile, { code, digest, key }: Kept): Pro
     if (minutes.some(({ check }) => check === 'form')) return { checks: minutes }
     const file = json as Pick<Minutes, 'facts' | 'notes'>
     const facts = holds({ checks: minutes }) ? withReports(file.facts, file.notes) : file.facts
-    if (code === null) return { checks: minutes, facts }
+    const restated = holds({ checks: minutes }) ? changesIn(facts, file.notes) : []
+    if (code === null) return { checks: minutes, facts, restated }
     const lists = await Promise.all(
       facts.polls.map(({ ballots }) => checkBallots(JSON.stringify(ballots ?? null))),
     )
-    return withCode({ checks: minutes, facts }, lists, code)
+    return withCode({ checks: minutes, facts, restated }, lists, code)
   }
   if (isNewer(json)) return 'newer'
   const extract = checkExtract(json, digest, key)

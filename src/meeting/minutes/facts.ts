@@ -290,6 +290,7 @@ export const formats = [
   'plenum-minutes-4',
   'plenum-minutes-5',
   'plenum-minutes-6',
+  'plenum-minutes-7',
 ] as const
 
 /**
@@ -450,6 +451,8 @@ export type MinutesCheck = Readonly<{
     | 'notes'
     | 'extract'
     | 'reports'
+    | 'restated'
+    | 'standing'
     | 'version'
     | 'votes'
     | 'ballots'

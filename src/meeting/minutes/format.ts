@@ -111,8 +111,10 @@ export const withFormat = (facts: Content): MinutesFacts => ({ format: oldestFor
 /** The format of the whole file. Facts keep theirs, as they are signed, when reports are written up later. */
 export function fileFormat(
   { format, long }: Pick<MinutesFacts, 'format'> & { long?: { incidents: readonly Happening[] } },
-  notes: readonly Pick<Note, 'kind' | 'incident'>[],
+  notes: readonly Pick<Note, 'kind' | 'incident' | 'restated' | 'poll'>[],
 ): MinutesFacts['format'] {
+  // Older verifiers would call these notes damaged.
+  if (notes.some(({ restated, poll }) => (restated ?? poll) !== undefined)) return 'plenum-minutes-7'
   const incidents = [...(long?.incidents ?? []), ...notes.flatMap(({ incident }) => incident ?? [])]
   if (format === 'plenum-minutes-6' || needsSixth(incidents)) return 'plenum-minutes-6'
   if (format === 'plenum-minutes-5' || notes.some(({ incident }) => hasLaterFacts(incident)))

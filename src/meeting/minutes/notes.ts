@@ -10,7 +10,7 @@ export const noteText = (
   before: string | null,
   note: Omit<Note, 'key' | 'signature'>,
 ): string => {
-  const { kind, name, text, added, reports, replaces, incident } = note
+  const { kind, name, text, added, reports, replaces, incident, restated, poll } = note
   const previous = before === null ? null : sha256(before)
   return canonical({
     format: 'plenum-note-1',
@@ -23,6 +23,8 @@ export const noteText = (
     reports,
     replaces,
     incident,
+    restated,
+    poll,
   })
 }
 

@@ -11,6 +11,7 @@ import { checkGuestHolders } from './guest-holders.ts'
 import { forgedNote } from './notes.ts'
 import { checkPapers } from './papers.ts'
 import { checkSecret, recount } from './recount.ts'
+import { StatementFields, tellStatements } from './restated/findings.ts'
 import { checkSeals } from './seals.ts'
 import { faultOfVersions, isWriteUp, newestCode, versionCodes, withReports } from './versions.ts'
 import { canonical, hashOfKey, isSignedBy, sha256 } from './hashes.ts'
@@ -28,7 +29,8 @@ const noteFields = { name: v.string(), text: v.string(), added: v.string(), key:
 const MinutesFields = v.strictObject({
   format,
   facts: v.looseObject({
-    format,
+    // The seventh format differs only in its notes.
+    format: v.pipe(format, v.notValue('plenum-minutes-7')),
     meeting: v.looseObject({ id }),
     version: v.pipe(id, v.minValue(1)),
     previous: v.nullable(v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/))),
@@ -40,7 +42,8 @@ const MinutesFields = v.strictObject({
   signature: v.nullable(Signature),
   notes: v.array(
     v.variant('kind', [
-      v.strictObject({ ...noteFields, kind: v.picklist(['correction', 'approval']) }),
+      v.strictObject({ ...noteFields, kind: v.literal('approval') }),
+      v.strictObject({ ...noteFields, kind: v.literal('correction'), poll: v.exactOptional(id) }),
       v.strictObject({
         ...noteFields,
         kind: v.literal('supplement'),
@@ -49,6 +52,7 @@ const MinutesFields = v.strictObject({
       v.strictObject({
         ...{ ...noteFields, kind: v.literal('writeup'), replaces: v.string() },
         reports: v.array(v.strictObject({ item: id, text: v.string() })),
+        restated: v.exactOptional(v.array(StatementFields)),
       }),
     ]),
   ),
@@ -100,7 +104,7 @@ export async function checkMinutes(
         !facts.polls.some(({ item, decision }) => item === one.item && decision?.outcome)
       )
         checks.push({ check: 'votes', ok: false, text: 'Somebody is passed over who is in no election' })
-    checks.push(...checkOneOffice(whole))
+    checks.push(...checkOneOffice(whole), ...tellStandings(facts))
     const said = minutes.lines.flatMap(({ sender, text }) => (sender === null ? [text] : []))
     for (const poll of facts.polls) if (poll.ballots) checks.push(await checkSecret(poll, facts, said))
     checks.push(...checkGuestHolders(facts), ...checkPapers(facts))
@@ -195,7 +199,23 @@ function checkVersions(facts: MinutesFacts, { notes }: Fields): MinutesCheck[] {
       ok: null,
       text: 'No digest of the meeting covers the reports that were written up after it',
     },
+    ...tellStatements(notes),
   ]
+}
+
+/** A right count can still resolve nothing. This repeats what was sealed about that. */
+function tellStandings({ polls, standings }: MinutesFacts): MinutesCheck[] {
+  const find = (poll: number): MinutesPoll | undefined => polls.find((one) => one.id === poll)
+  const named = (poll: number): string =>
+    `vote ${find(poll)?.decision?.number}, ${printable(find(poll)?.question ?? '')}`
+  return (standings?.votes ?? [])
+    .flatMap(({ poll, replacedBy, replacedItems = [], whole }) => {
+      if (replacedBy !== undefined) return `As sealed, ${named(poll)}, gives way to ${named(replacedBy)}`
+      if (whole && whole !== 'included' && find(poll)?.decision?.outcome?.carried)
+        return `As sealed, ${named(poll)}, resolves nothing: it is a clause of a motion that was not ${whole === 'failed' ? 'carried' : 'decided'}`
+      return replacedItems.map(({ by }) => `As sealed, ${named(poll)}, gives way in part to ${named(by)}`)
+    })
+    .map((text) => ({ check: 'standing', ok: true, text }))
 }
 
 const questionsOf = (polls: readonly MinutesPoll[]): string =>

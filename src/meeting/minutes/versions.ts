@@ -37,13 +37,18 @@ export function withReports(facts: MinutesFacts, notes: readonly Note[]): Minute
 
 export type PrintedFacts = MinutesFacts & Pick<Minutes, 'wasApprovedInFull'>
 
-/** What a document is printed from. Since 0.6.0 a title that was amended appears only as the text that was moved. */
-export function printedFacts({ facts, notes, wasApprovedInFull = false }: Minutes): PrintedFacts {
+/** The facts before any statement is applied. Since 0.6.0 a title that was amended appears only as the text that was moved. */
+export function sealedFacts({ facts, notes }: Pick<Minutes, 'facts' | 'notes'>): MinutesFacts {
   const { items, ...written } = withReports(facts, notes)
   const renamed = (item: MinutesItem): MinutesItem =>
     item.moved === item.title ? { ...item, title: titleOf({ ...item, original: item.moved }) } : item
-  const sealed = { ...written, items: facts.standings ? items.map(renamed) : items }
-  return { ...restate(sealed, notes), wasApprovedInFull }
+  return { ...written, items: facts.standings ? items.map(renamed) : items }
+}
+
+/** What a document is printed from. */
+export function printedFacts(minutes: Minutes): PrintedFacts {
+  const { notes, wasApprovedInFull = false } = minutes
+  return { ...restate(sealedFacts(minutes), notes), wasApprovedInFull }
 }
 
 /** Why the write-ups are no line of versions; null if they are one. */

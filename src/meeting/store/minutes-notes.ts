@@ -2,13 +2,16 @@ import type { ISql } from 'postgres'
 import type { MinutesFacts, Note, Report } from '../minutes/facts.ts'
 import { sha256 } from '../minutes/hashes.ts'
 import { forgedNote, noteText, noteTexts } from '../minutes/notes.ts'
+import { carriedStatements } from '../minutes/restated/edit.ts'
+import type { Listed } from '../minutes/restated/fields.ts'
+import type { Statement } from '../minutes/restated/statements.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { carriedOver, isApproved, isWriteUp, newestCode } from '../minutes/versions.ts'
 import type { Credential } from '../commands/attendance.ts'
 import { moment } from './record.ts'
 
 export async function readNotes(sql: ISql, meeting: number, version: number): Promise<Note[]> {
-  const rows = await sql<(Note & { written: Pick<Note, 'reports' | 'replaces' | 'incident'> | null })[]>`
+  const rows = await sql<(Note & { written: Partial<Note> | null })[]>`
     select kind, name, text, added, key, signature, written from plenum.minutes_note
     where meeting_id = ${meeting} and version = ${version} order by id`
   return rows.map(({ written, ...note }) => ({ ...note, ...written }))
@@ -34,6 +37,8 @@ export type Added = Readonly<{
   text: string
   by: Pick<Credential, 'id' | 'name'>
   reports?: Report[]
+  restated?: Statement[]
+  poll?: number | undefined
   incident?: Note['incident']
   /** The code of the version that the writer had before them, if it is known. */
   seen: string | undefined
@@ -54,7 +59,7 @@ export type Unadded = 'closed' | 'otherKey' | 'stale' | 'approved' | 'underVote'
 /** Adds a note to a meeting's newest minutes, with a signature chained to the earlier notes. */
 export async function appendNote(
   tx: ISql,
-  { meeting, kind, text, by, reports, incident, seen }: Added,
+  { meeting, kind, text, by, reports, restated = [], poll, incident, seen }: Added,
   signer: Signer | null,
 ): Promise<'added' | Unadded> {
   // The row lock serializes notes, because each refers to the previous one.
@@ -73,9 +78,13 @@ export async function appendNote(
   if (reports && isApproved(notes)) return 'approved'
   if (reports && (await areMinutesUnderVote(tx, meeting))) return 'underVote'
   if (seen !== undefined && seen !== replaces) return 'stale'
-  if (reports && !hasRoom(notes, reports)) return 'full'
+  if (reports && !hasRoom(notes, { reports, restated })) return 'full'
   const before = noteTexts(minutes, notes).at(-1) ?? null
-  const written = reports ? { reports, replaces } : incident && { incident }
+  const written = reports
+    ? { reports, replaces, ...(restated.length > 0 && { restated }) }
+    : poll === undefined
+      ? incident && { incident }
+      : { poll }
   const note = { kind, name: by.name, text, added, ...written }
   const own = newest.key === null ? null : signer
   const { key = null, signature = null } = own?.sign(noteText(minutes, before, note)) ?? {}
@@ -100,10 +109,32 @@ async function areMinutesUnderVote(sql: ISql, meeting: number): Promise<boolean>
   return items.count > 0
 }
 
-function hasRoom(notes: readonly Note[], added: readonly Report[]): boolean {
-  const all = [...notes.flatMap(({ reports = [] }) => reports), ...added]
-  const characters = all.reduce((sum, { text }) => sum + text.length, 0)
+function hasRoom(notes: readonly Note[], added: Pick<Note, 'reports' | 'restated'>): boolean {
+  const all = [...notes, added].flatMap(({ reports = [], restated = [] }) => [
+    ...reports.map(({ text }) => text),
+    ...restated.map((one) => JSON.stringify(one)),
+  ])
+  const characters = all.reduce((sum, text) => sum + text.length, 0)
   return notes.filter(isWriteUp).length + 1 < maxWritten.versions && characters <= maxWritten.characters
+}
+
+/** The form names everybody who can be added to those present, and would be too large for more. */
+const maxListed = 5000
+
+/** The voting list as the meeting has left it. It is empty for a long vote, and if it is too long to choose from. */
+export async function readListed(
+  sql: ISql,
+  { meeting, long, entitled, opening }: MinutesFacts,
+): Promise<Listed[]> {
+  if (long || entitled > maxListed) return []
+  const rows = await sql<{ id: number; name: string; struck: boolean; weight: string }[]>`
+    select member_id::int id, name, struck, trim_scale(weight)::text weight from plenum.roll
+    where meeting_id = ${meeting.id} order by member_id`
+  return rows.map(({ id, name, struck, weight }) => ({
+    id,
+    name,
+    ...(struck ? { isVoteless: true } : opening?.shares && { weight }),
+  }))
 }
 
 /** Adds to new minutes what was written up in those that they replace, in the name of whoever wrote last. */
@@ -122,6 +153,11 @@ export async function carryReports(
   if (forgedNote(before, sha256(replaced.text), notes) !== null) return
   const reports = carriedOver(before, notes, facts)
   const by = { id: 0, name: last.name }
-  if (reports.length > 0)
-    await appendNote(tx, { meeting, kind: 'writeup', text: '', by, reports, seen: undefined }, signer)
+  const restated = carriedStatements(before, notes, facts, await readListed(tx, facts))
+  if (reports.length + restated.length > 0)
+    await appendNote(
+      tx,
+      { meeting, kind: 'writeup', text: '', by, reports, restated, seen: undefined },
+      signer,
+    )
 }

@@ -5,6 +5,7 @@ import { groupOfMeeting } from '../../access/group-scope.ts'
 import { shortened } from '../../edge/text/shortened.ts'
 import { maxTitle } from '../parts/agenda/invitation/items.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
+import type { Statement } from '../minutes/restated/statements.ts'
 import { agenda as agendaPart } from '../parts/agenda/agenda.ts'
 import { difference, lastBusinessOf } from '../parts/agenda/items.ts'
 import { isStillOpen, keptOpenAs, type OpenReason } from '../parts/agenda/still-open.ts'
@@ -19,6 +20,7 @@ import {
 import type { Agenda } from '../parts/agenda/types.ts'
 import { readAssembly } from './assembly.ts'
 import { attachMinutes, listUnapproved } from './planned-items.ts'
+import { meetingsStating, statementsOf, withRestatedTasks } from './restated-tasks.ts'
 import { codeOf } from './states.ts'
 
 type Fragment = PendingQuery<Row[]>
@@ -50,15 +52,16 @@ const bodyKey = (sql: ISql): Fragment => sql`coalesce('group ' || ${groupOfMeeti
 
 /** The items of the meetings `m` that `condition` picks, in the order in which those were opened. */
 async function readAppearances(sql: ISql, condition: Fragment): Promise<Appearance[]> {
-  const rows = await sql<MeetingRow[]>`
-    select m.id meeting, m.name "meetingTitle", m.state, ${agendaStore.stored(sql)} agenda,
+  const rows = await sql<(MeetingRow & { statements: Statement[] })[]>`
+    select m.id meeting, m.name "meetingTitle", m.state, ${agendaStore.stored(sql)} agenda, ${statementsOf(sql)} statements,
       m.state = ${codeOf('pending')} and m.dateandtime > now() - interval '1 day' "isComing"
     from membership_meeting m left join plenum.assembly y on y.meeting_id = m.id
-    where m.id in (select meeting_id from plenum.item where state = 'postponed' or follow_up is not null)
+    where m.id in (select meeting_id from plenum.item where state = 'postponed' or follow_up is not null
+        union all ${meetingsStating(sql, { field: 'task' })})
       and not exists (select from plenum.long_vote where meeting_id = m.id) and ${condition}
     order by y.roll_fixed_at, m.id`
-  return rows.flatMap((row) => {
-    const agenda = agendaPart.build(row.agenda, 0)
+  return rows.flatMap(({ statements, ...row }) => {
+    const agenda = withRestatedTasks(agendaPart.build(row.agenda, 0), statements)
     return agenda.map((item) => ({
       ...row,
       agenda,
@@ -121,10 +124,16 @@ export function describeOpenItem({
 
 /** The open items that a member looks after. */
 export async function readOwnedItems(sql: ISql, member: number): Promise<OpenItem[]> {
+  const owned = await readAppearances(
+    sql,
+    sql`m.id in (select meeting_id from plenum.item where follow_up ->> 'user' = ${String(member)}
+      union all ${meetingsStating(sql, { user: member })})`,
+  ).then((some) => some.filter(({ item }) => item.followUp?.user === member))
+  if (owned.length === 0) return []
   const all = await readAppearances(
     sql,
-    sql`m.id in (select meeting_id from plenum.item i where follow_up is not null and ${matterOf(sql)} in (
-      select ${matterOf(sql)} from plenum.item i where follow_up ->> 'user' = ${String(member)}))`,
+    sql`(m.id = any(${owned.map(({ meeting }) => meeting)}::int[]) or m.id in (
+      select meeting_id from plenum.item i where follow_up is not null and ${matterOf(sql)} = any(${owned.map(({ matter }) => matter)}::text[])))`,
   )
   return lastIfOpen(all.filter(wasOpened))
     .filter(({ item }) => item.followUp?.user === member)

@@ -57,7 +57,7 @@ async function decide({ give, desk }, question, vote) {
 test('an organiser edits and corrects minutes under their own name, by a pass that does nothing else', async () => {
   const held = await heldMeeting()
   const reading = await visit(held.id, 'minutes')
-  assert.match((await get(reading)).text, /visit\?to=minutes.write">Edit the minutes/)
+  assert.match((await get(reading)).text, /visit\?to=minutes.write">Edit</)
   assert.equal((await get(`${reading}.write`)).status, 403)
   assert.match(
     (await edit(held, 'Two <b>quotes</b>.')).headers.get('location'),

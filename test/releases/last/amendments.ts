@@ -27,6 +27,12 @@ export const amendments: readonly Amendment[] = [
     reason: 'The version.',
   },
   {
+    file: 'test/meeting/documents/minutes-life.test.ts',
+    before: '>Edit the minutes/',
+    after: '>Edit</',
+    reason: 'Wording: the bar above the minutes has short labels.',
+  },
+  {
     file: 'test/meeting/documents/short-minutes.test.ts',
     before: 'assert.match(said, /Decisions Result 2 Rents Resolved 3 Hens Resolved 4 Water.* Rejected/)',
     after: 'assert.doesNotMatch(said, /Decisions Result/)',

@@ -4,7 +4,7 @@ import { formatsOf } from '../record/formats.ts'
 import { warningReader } from '../warnings/reader.ts'
 import { agenda } from './agenda.ts'
 import { attendance } from './attendance.ts'
-import { lines, type Printed, section } from './block.ts'
+import { lines, type Printed, section, table } from './block.ts'
 import { circumstanceLines } from './circumstances.ts'
 import { decisions } from './decisions.ts'
 import { particulars } from './elected.ts'
@@ -15,6 +15,7 @@ import { changeLines } from './long.ts'
 import { namedVotes } from './named-votes.ts'
 import { invalidity, proof } from './proof.ts'
 import { papersSection } from './papers.ts'
+import { restatedRows } from './restated.ts'
 import { rulesSections } from './rules-in-force.ts'
 import { corrections, laterChanges, signatures } from './signatures.ts'
 import { timesOf } from './times.ts'
@@ -76,6 +77,8 @@ export function minutesDocument(
       title: t('annex', { number: n + 1, title: annex.title }),
     }))
   const leftOut = annexes.flatMap(({ title, isLeftOut }) => (isLeftOut ? [title] : []))
+  const changes = facts.restated?.changes ?? []
+  const restated = restatedRows(facts, changes, t).map((row, n) => [...row, changes[n]?.by ?? ''])
   const blocks = [
     ...invalidity(minutes, t),
     ...head(facts, wording, [[t('guests'), guestsText(facts, t)], ...laterChanges(minutes, wording)]),
@@ -84,6 +87,11 @@ export function minutesDocument(
       'circumstances',
       t('circumstances'),
       lines([...changeLines(facts, wording), ...warningReader(facts).touchLines(facts, wording), ...weighty]),
+    ),
+    ...section(
+      'restated',
+      t('restated'),
+      table([t('subject'), t('restated.sealed'), t('restated.now'), t('restated.by')], restated),
     ),
     ...section('elected', t('elected.title'), particulars(votes, persons, t)),
     ...section('agenda', t(facts.long ? 'long.questions' : 'agenda'), items),

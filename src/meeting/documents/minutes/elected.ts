@@ -5,7 +5,7 @@ import { type Block, lines, table } from './block.ts'
 import { type Vote, votesOf } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
 import { seatHolders } from '../../voting/seats.ts'
-import { withReports } from '../../minutes/versions.ts'
+import { printedFacts } from '../../minutes/versions.ts'
 
 /** Somebody who was elected on an item, which is 0 outside the agenda. */
 export type Elected = Readonly<{ item: number; name: string; office: string }>
@@ -21,8 +21,7 @@ function electedBy(votes: readonly Vote[]): Elected[] {
   return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()]
 }
 
-export const electedOf = ({ facts, notes }: Minutes): Elected[] =>
-  electedBy(votesOf(withReports(facts, notes)))
+export const electedOf = (minutes: Minutes): Elected[] => electedBy(votesOf(printedFacts(minutes)))
 
 export const particularsOf = (known: readonly Particulars[], { item, name }: Elected): Particulars =>
   known.find((one) => one.item === item && one.name === name) ?? { item, name, born: '', residence: '' }

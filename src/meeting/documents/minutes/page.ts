@@ -5,7 +5,7 @@ import { Markup, markup } from '../../../edge/html/markup.ts'
 import { printScript } from '../../../edge/html/print-script.ts'
 import type { Minutes } from '../../minutes/facts.ts'
 import { sha256 } from '../../minutes/hashes.ts'
-import { newestCode } from '../../minutes/versions.ts'
+import { isApproved, newestCode } from '../../minutes/versions.ts'
 import { baseName } from '../record/file-name.ts'
 import { headerWithTools, styleFor, tools } from '../record/page.ts'
 import type { RecordHead } from '../../store/record.ts'
@@ -16,6 +16,7 @@ import { minutesTexts, type Printing } from './document.ts'
 import { associationOf } from './head.ts'
 import { draftText } from './long.ts'
 import { minutesStyle } from './style.ts'
+import { subjectOf, votesOf } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
 
 /**
@@ -36,7 +37,7 @@ addEventListener('DOMContentLoaded', () => {
   history.replaceState(null, '', '../check')
 })`
 
-const styleOf = (brand: Brand | null): string => styleFor(brand) + minutesStyle
+export const styleOf = (brand: Brand | null): string => styleFor(brand) + minutesStyle
 
 /** The record's content security policy, but forms may post to the same origin. */
 export const minutesPolicy = (brand: Brand | null): string => inlinePolicy(styleOf(brand), script, true)
@@ -101,15 +102,24 @@ function printedMarkup({ blocks }: Printed, t: MinutesTexts): Markup {
   return markup`${blocksMarkup(first, t)}${sections.map((some) => sectionMarkup(some, t))}`
 }
 
-function buttons({ editAddress, printing, isOnlyFull }: Reader, t: MinutesTexts): Markup {
+/** The bar above the minutes. `state` says what they still need. */
+export const barMarkup = (state: string, buttons: Markup, t: MinutesTexts): Markup =>
+  markup`<nav class="minutes-bar" aria-label="${t('minutes')}"><p>${state}</p>${buttons}</nav>\n`
+
+function barOf(
+  { text, notes, facts }: Minutes,
+  { editAddress, printing, isOnlyFull, words }: Reader,
+  t: MinutesTexts,
+): Markup {
   const otherForm = queryOf({ isShort: !printing.isShort, persons: printing.persons ?? [] })
-  const links = [
-    editAddress && markup`<a href="${editAddress}">${t('write')}</a>`,
+  const more = [
     isOnlyFull ? null : markup`<a href="minutes${otherForm}">${t(printing.isShort ? 'full' : 'short')}</a>`,
     markup`<a href="minutes.choose">${t('choose')}</a>`,
     markup`<a href="minutes.docx${queryOf(printing)}" download>${t('file.docx')}</a>`,
   ]
-  return markup`<p class="buttons">${links}</p>\n`
+  const buttons = markup`<details><summary>${t('bar.more')}</summary><div>${more}</div></details>
+${editAddress && markup`<a href="${editAddress}">${t('bar.edit')}</a>`}<button type="button" id="print" hidden>${words('print')}</button>`
+  return barMarkup(text === null || facts.long || isApproved(notes) ? '' : t('bar.unapproved'), buttons, t)
 }
 
 function shortBody(minutes: Minutes, printed: Printed, reader: Reader, t: MinutesTexts): Markup {
@@ -140,17 +150,13 @@ export function minutesPage(head: RecordHead, minutes: Minutes, printed: Printed
   const isKeyless = without.length + persons.length > 0
   const warning = markup`<footer><p>${minutes.facts.long ? t('long.keepAddress') : words('keepAddress')}</p></footer>`
   const draft = head.final ? null : markup`<p class="provisional">${draftText(minutes.facts, t)}</p>\n`
-  const actions = markup`${draft}${buttons(reader, t)}`
+  const back = markup`<a href="./">${minutes.facts.long ? t('long.back') : words('back')}</a>`
   const body = (isShort ? shortBody : fullBody)(minutes, printed, reader, t)
   return [
     beginning(t.language, `${baseName(head)} – ${t('minutes')}`, styleOf(brand)),
-    headerWithTools(
-      brand,
-      associationOf(minutes.facts),
-      t('minutes'),
-      tools(head, words, mayAttend, minutes.facts.long && t('long.back')),
-    ),
-    sheetMarkup(printed, brand, { isShort, isKeyless, actions, body }).text,
+    headerWithTools(brand, associationOf(minutes.facts), t('minutes'), markup`${mayAttend ? back : null}`),
+    barOf(minutes, reader, t).text,
+    sheetMarkup(printed, brand, { isShort, isKeyless, actions: draft, body }).text,
     markup`${isKeyless ? markup`<noscript>${warning}</noscript>` : warning}\n`.text,
     ending,
   ].join('')
@@ -187,8 +193,7 @@ export function attachedPage(
   ].join('')
 }
 
-const backLink = (t: MinutesTexts, address = 'minutes?form=short'): Markup =>
-  markup`<a href="${address}">${t('toMinutes')}</a>`
+const backLink = (t: MinutesTexts): Markup => markup`<a href="minutes?form=short">${t('toMinutes')}</a>`
 
 /** An extract as an HTML document. `query` asks for the same extract as a file. */
 export function extractPage(
@@ -213,16 +218,11 @@ export function formPage(
   head: RecordHead,
   title: string,
   form: Markup,
-  {
-    t,
-    brand,
-    facts,
-    back,
-  }: Pick<Minutes, 'facts'> & Readonly<{ t: MinutesTexts; brand: Brand | null; back?: string }>,
+  { t, brand, facts }: Pick<Minutes, 'facts'> & Readonly<{ t: MinutesTexts; brand: Brand | null }>,
 ): string {
   return [
     beginning(t.language, `${baseName(head)} – ${title}`, styleOf(brand)),
-    headerWithTools(brand, associationOf(facts), t('minutes'), backLink(t, back)),
+    headerWithTools(brand, associationOf(facts), t('minutes'), backLink(t)),
     markup`<main class="minutes">\n<h1>${title}</h1>\n${form}</main>\n`.text,
     ending,
   ].join('')
@@ -269,18 +269,30 @@ function forms(
 <input type="hidden" name="seen" value="${newestCode(sha256(text ?? ''), notes)}">
 <button class="main" name="kind" value="approval">${t('approveNow')}</button></form>
 </details>`
-  return markup`<div class="add">${correctionForm(minutes, isShort, t)}
+  return markup`<div class="add">${correctionForm(minutes, { isShort, isLocked: isApproved(notes) }, t)}
 ${approval}</div>
 `
 }
 
+/** Until the minutes are locked, a correction at one decision is an edit like any other. */
+function decisionChoice({ facts }: Minutes, t: MinutesTexts): Markup | null {
+  const options = votesOf(facts)
+    .filter(({ poll }) => poll.decision?.outcome)
+    .map(
+      (vote) =>
+        markup`<option value="${vote.poll.id}">${t('labelled', { label: t('vote', { number: vote.number }), text: subjectOf(vote) })}</option>`,
+    )
+  if (options.length === 0) return null
+  return markup`<select name="poll" aria-label="${t('correct.where')}"><option value="">${t('choose.whole')}</option>${options}</select>`
+}
+
 /** Readers share this page, so the form's id is not drawn. It is new after each note that is saved. */
 export const correctionForm = (
-  { facts, notes }: Minutes,
-  isShort: boolean,
+  minutes: Minutes,
+  { isShort, isLocked }: Readonly<{ isShort: boolean; isLocked: boolean }>,
   t: MinutesTexts,
-): Markup => markup`<form method="post" action="minutes?${isShort ? 'form=short&' : ''}request=${facts.version}-${notes.length}#corrections">
+): Markup => markup`<form method="post" action="minutes?${isShort ? 'form=short&' : ''}request=${minutes.facts.version}-${minutes.notes.length}#corrections">
 <label for="text">${t('correction')}</label>
-<textarea id="text" name="text" rows="3" required></textarea>
+${isLocked ? decisionChoice(minutes, t) : null}<textarea id="text" name="text" rows="3" required></textarea>
 <button name="kind" value="correction">${t('correct')}</button>
 </form>`

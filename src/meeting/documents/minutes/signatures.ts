@@ -14,7 +14,13 @@ export function laterChanges({ facts, notes }: Minutes, { t, times }: Wording): 
   const count = notes.filter(({ kind }) => kind === 'correction').length
   const changes = [
     ...(last
-      ? [t('writtenUp', { number: writeUps.length + 1, name: last.name, at: times.moment(last.added) })]
+      ? [
+          t(writeUps.some(({ restated }) => restated) ? 'edited' : 'writtenUp', {
+            number: writeUps.length + 1,
+            name: last.name,
+            at: times.moment(last.added),
+          }),
+        ]
       : []),
     ...notes.flatMap(({ kind, name, text, added }) =>
       kind === 'approval' && text !== ''

@@ -60,7 +60,20 @@ details.add button { margin: .8rem 0; }
 .person { display: grid; grid-template-columns: repeat(auto-fit, minmax(12rem, 1fr)); gap: .3rem 1rem; margin-top: .9rem; }
 .person legend { padding: 0; font-weight: 600; }
 .add .person label { font-weight: inherit; }
-.minutes .reports .buttons { position: sticky; bottom: 0; padding: .7rem 0; background: var(--paper); }
+.minutes-bar {
+  position: relative; display: flex; flex-wrap: wrap; align-items: center; justify-content: end; gap: .4rem;
+  max-width: 49rem; margin: 0 auto; padding: .5rem clamp(1rem, 4vw, 1.5rem); background: var(--paper);
+}
+.minutes-bar > p { flex: 1 1 5rem; color: var(--soft); line-height: 1.2; }
+.minutes-bar > a, .minutes-bar summary {
+  display: flex; align-items: center; min-height: 2.75rem; padding: .4rem 1rem; border: 1px solid var(--edge); border-radius: .6rem;
+  background: var(--card); color: inherit; font-weight: 550; text-decoration: none; cursor: pointer;
+}
+.minutes-bar details div {
+  position: absolute; inset-inline-end: 1rem; top: 100%; z-index: 1; display: grid; padding: .3rem 1rem;
+  border: 1px solid var(--line); border-radius: .6rem; background: var(--card); box-shadow: var(--shadow);
+}
+@media screen { .minutes-bar ~ main { padding-top: .4rem; } }
 .caution { padding: .45em .75em; border: 1px solid currentcolor; break-inside: avoid; break-before: avoid; }
 .minutes .caution, .outcome { margin-top: .5em; }
 .outcome { padding-inline-start: .75em; border-inline-start: 3px solid var(--accent); }
@@ -74,7 +87,6 @@ details.add button { margin: .8rem 0; }
 .short .terms { font-size: inherit; font-weight: 400; }
 .short .written b { color: inherit; font-weight: 700; }
 .minutes.short .buttons { gap: 0 1.2rem; margin: -1rem 0 .6rem; font-size: .9375rem; }
-.minutes.short .provisional + .buttons { margin-top: .2rem; }
 .short .buttons a { padding: .5rem 0; border: 0; background: none; color: var(--accent); text-decoration: underline; }
 .closing { color: var(--soft); }
 .minutes.short .closing { margin-top: 1.4em; }
@@ -102,7 +114,7 @@ details.add button { margin: .8rem 0; }
   @media print { :root { --below-foot: 0mm; } }
 }
 @media print {
-  .add, .beside, .minutes .buttons { display: none; }
+  .add, .beside, .minutes-bar, .minutes .buttons { display: none; }
   body { padding-bottom: calc(var(--below-foot, 10mm) + 15mm); }
   .foot { position: fixed; inset: auto 20mm var(--below-foot, 10mm); font-size: 7.5pt; }
   .foot p { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }

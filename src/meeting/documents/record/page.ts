@@ -82,13 +82,8 @@ export const headerWithTools = (
   }).text
 
 /** The link back to the meeting and, once there is something to print, a print button. */
-export const tools = (
-  { opened }: RecordHead,
-  words: Words,
-  mayAttend: boolean,
-  back = words('back'),
-): Markup =>
-  markup`${mayAttend ? markup`<a href="./">${back}</a>` : null}${opened === null ? null : markup`<button type="button" id="print" hidden>${words('print')}</button>`}`
+export const tools = ({ opened }: RecordHead, words: Words, mayAttend: boolean): Markup =>
+  markup`${mayAttend ? markup`<a href="./">${words('back')}</a>` : null}${opened === null ? null : markup`<button type="button" id="print" hidden>${words('print')}</button>`}`
 
 function facts(head: RecordHead, words: Words, formats: Formats): Markup {
   const { name, scheduled, opened, finished, final, asOf, timezone, lines, speakers } = head

@@ -7,16 +7,27 @@ import { isUncounted } from '../../voting/declaration.ts'
 import type { Attendee, MinutesFacts, MinutesPoll, RestatedValue, Shortfall } from '../facts.ts'
 import { valueIn } from './statements.ts'
 
-/** The ids of the attendees who have cast a vote from a device in the meeting, their own or another's. */
+/** Who has cast a vote from a device, their own or another's. The facts have only the name of a holder. */
+export function castersIn({
+  decision,
+  votes,
+  ballots,
+  hall,
+  advance,
+  electors = [],
+}: MinutesPoll): (number | string)[] {
+  if (decision?.manner) return []
+  const elsewhere = new Set<number | undefined>([...(hall?.voters ?? []), ...(advance?.voters ?? [])])
+  const holders = new Map(electors.map(({ id, holder }) => [id, holder]))
+  return [
+    ...(votes ?? []).filter(({ id }) => !elsewhere.has(id)).map(({ id, name, by }) => by ?? id ?? name),
+    ...(ballots?.papers ?? []).map(({ id }) => holders.get(id) ?? id),
+  ]
+}
+
+/** The ids of the attendees who have voted from a device in the meeting. */
 export function deviceVoters({ polls, attendance }: MinutesFacts): Set<number> {
-  const casters = new Set<number | string>()
-  for (const { decision, votes, ballots, hall, advance, electors = [] } of polls) {
-    if (decision?.manner) continue
-    const elsewhere = new Set<number | undefined>([...(hall?.voters ?? []), ...(advance?.voters ?? [])])
-    const holders = new Map(electors.map(({ id, holder }) => [id, holder]))
-    for (const { id, name, by } of votes ?? []) if (!elsewhere.has(id)) casters.add(by ?? id ?? name)
-    for (const { id } of ballots?.papers ?? []) casters.add(holders.get(id) ?? id)
-  }
+  const casters = new Set(polls.flatMap(castersIn))
   return new Set(
     attendance.filter(({ id, name }) => casters.has(id) || casters.has(name)).map(({ id }) => id),
   )

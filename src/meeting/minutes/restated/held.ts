@@ -11,9 +11,14 @@ export type Held = Readonly<{
   isStated: boolean
 }>
 
+/** Rewrites moments into the zone of the meeting's place. */
+export const atPlace = ({ details }: MinutesFacts): ((moment: string) => string) =>
+  localIn(details?.timezone) ?? ((moment) => moment)
+
 /** When a meeting was held. Every outlet takes its day from here. */
-export function heldOf({ meeting, typedUp, opened, finished, details, restated }: MinutesFacts): Held {
-  const local = localIn(details?.timezone) ?? ((moment: string): string => moment)
+export function heldOf(facts: MinutesFacts): Held {
+  const { meeting, typedUp, opened, finished, restated } = facts
+  const local = atPlace(facts)
   const [day, start, end] = (['day', 'start', 'end'] as const).map((field) =>
     valueIn(restated?.changes ?? [], field),
   )

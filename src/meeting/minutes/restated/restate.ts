@@ -70,8 +70,8 @@ function restateItem(item: MinutesItem, { field, name, value, user, at }: Restat
 }
 
 function restateItems(items: readonly MinutesItem[], changes: readonly RestatedValue[]): MinutesItem[] {
-  const added = changes.flatMap(({ id = 0, under }): MinutesItem[] => {
-    const parent = items.find((item) => item.id === under)
+  const added = changes.flatMap(({ field, id = 0, under }): MinutesItem[] => {
+    const parent = field === 'task' && items.find((item) => item.id === under)
     const blank = { title: '', text: '', mover: '', notes: '' }
     return parent
       ? [
@@ -118,9 +118,13 @@ export function restate(sealed: MinutesFacts, notes: readonly Note[]): MinutesFa
     ],
   })
   const items = restateItems(sealed.items, changes)
+  const timedNotes = (sealed.timedNotes ?? []).map((note) => ({
+    ...note,
+    text: valueIn(changes, 'note', note.id) ?? note.text,
+  }))
   const about = valueIn(changes, 'about')
   return {
-    ...respell(withHead(withAttendance({ ...sealed, items }, changes), changes), changes),
+    ...respell(withHead(withAttendance({ ...sealed, items, timedNotes }, changes), changes), changes),
     restated: {
       sealed,
       changes,

@@ -21,6 +21,8 @@ export const statementFields = [
   'owner',
   'due',
   'nominee',
+  // Of a timed note.
+  'note',
   // Of a poll.
   'correction',
 ] as const
@@ -30,7 +32,7 @@ export type StatementField = (typeof statementFields)[number]
 /** One value that a write-up puts in the place of the sealed one. */
 export type Statement = {
   field: StatementField
-  /** The member, the item or the poll. A person whom the facts know only by name has none. */
+  /** The member, the item, the timed note or the poll. A person whom the facts know only by name has none. */
   id?: number
   /** The person's name as it was sealed. */
   name?: string

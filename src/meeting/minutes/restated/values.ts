@@ -43,6 +43,8 @@ export function sealedValues(facts: MinutesFacts): (subject: Subject) => string 
       case 'owner':
       case 'due':
         return item?.followUp?.[field] ?? ''
+      case 'note':
+        return facts.timedNotes?.find((note) => note.id === id)?.text ?? ''
       case 'about':
       case 'nominee':
       case 'correction':

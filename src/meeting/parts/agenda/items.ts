@@ -62,7 +62,7 @@ const tooManyProposed = refuse('tooManyProposals')
 const unconfirmed = refuse('textUnconfirmed')
 const amendmentsFirst = refuse('amendmentFirst')
 
-const blank: Omit<Item, 'id'> = {
+export const blank: Omit<Item, 'id'> = {
   ...{ label: '', kind: 'other', parent: null, title: '', text: '', mover: '', proposed: false },
   ...{ state: 'planned', voted: false, amended: false, candidates: [], notes: '', draft: null, by: null },
 }

@@ -142,6 +142,7 @@ function openPoints(findings: Findings, { digest }: Kept): string[] {
         'extract',
         'facts',
         'reports',
+        'restated',
         'record',
         'stamps',
         'list',

@@ -2,8 +2,9 @@ import type { JSX } from 'preact'
 import type { Published } from '../../../meeting/parts/ballot/published.ts'
 import { isRanked, rankingText } from '../../../meeting/voting/ranks.ts'
 import { answerText, verdictText } from '../../../meeting/documents/minutes/verdict.ts'
+import { restatedRows } from '../../../meeting/documents/minutes/restated.ts'
 import type { Findings, FoundBallot } from '../../../meeting/minutes/check-file.ts'
-import type { MinutesPoll } from '../../../meeting/minutes/facts.ts'
+import type { MinutesFacts, MinutesPoll } from '../../../meeting/minutes/facts.ts'
 import { minutesTexts as words, reasonTexts, t } from './texts.ts'
 import { type Passing, passingsOn } from '../../../meeting/voting/seats.ts'
 
@@ -17,6 +18,15 @@ function pollText(poll: MinutesPoll, passings: Passing[]): string {
   const { ending, answers, tally } = poll
   if (ending === null || ending === 'aborted') return words(ending === null ? 'underWay' : 'aborted')
   return verdictText(poll, words, reasonTexts, passings) ?? tallyText(answers, tally ?? [])
+}
+
+/** Why a vote resolves nothing, or not all that it carried. */
+function standingLines({ polls, standings }: MinutesFacts, { id, decision }: MinutesPoll): string[] {
+  const { replacedBy, replacedItems = [], whole } = standings?.votes.find(({ poll }) => poll === id) ?? {}
+  const questionOf = (poll: number): string => polls.find((one) => one.id === poll)?.question ?? ''
+  if (replacedBy !== undefined) return [t('replaced', { question: questionOf(replacedBy) })]
+  if (whole && whole !== 'included' && decision?.outcome?.carried) return [words(`standing.${whole}`)]
+  return replacedItems.map(({ by }) => t('replacedInPart', { question: questionOf(by) }))
 }
 
 function listLines({ answers, tally, against, blank, unread = 0, election, onPaper }: Published): string[] {
@@ -33,18 +43,30 @@ function listLines({ answers, tally, against, blank, unread = 0, election, onPap
 }
 
 /** The results of a file whose numbers the check has computed too. */
-export function Recounted({ findings: { facts, list } }: { findings: Findings }): JSX.Element | null {
+export function Recounted({
+  findings: { facts, list, restated = [] },
+}: {
+  findings: Findings
+}): JSX.Element | null {
   const votes = list
     ? [{ isDeclared: false, question: list.question, lines: listLines(list) }]
     : (facts?.polls ?? []).map((poll) => ({
         isDeclared: poll.decision?.manner === 'declared',
         question: poll.question,
-        lines: [pollText(poll, passingsOn(poll.item, facts?.long?.incidents ?? []))],
+        lines: [
+          pollText(poll, passingsOn(poll.item, facts?.long?.incidents ?? [])),
+          ...(facts ? standingLines(facts, poll) : []),
+        ],
       }))
+  const changes = (facts ? restatedRows(facts, restated, words) : []).map(([subject, sealed, now]) => ({
+    question: subject,
+    lines: [labelled(words('restated.sealed'), sealed), labelled(words('restated.now'), now)],
+  }))
   return (
     <>
       <VoteList title={t('recounted')} votes={votes.filter(({ isDeclared }) => !isDeclared)} />
       <VoteList title={t('onlyDeclared')} votes={votes.filter(({ isDeclared }) => isDeclared)} />
+      <VoteList title={words('restated')} votes={changes} />
     </>
   )
 }

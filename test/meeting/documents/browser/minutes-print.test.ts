@@ -91,12 +91,13 @@ test(
       }
       await own.goto(server.plenum.url(`/meeting/${meeting.id}/${meeting.key(2)}/minutes`))
       await look('secretary')
-      await reach('link', 'Edit the minutes')
+      await reach('link', 'Edit')
       await own.getByLabel('Election of the auditor').fill('Both candidates\nintroduced themselves.')
       await look('write')
-      await reach('button', 'Save as a new version')
+      await reach('button', 'Save')
       await own.getByText(`Version 2: reports written up by ${meeting.name(2)}`).waitFor()
 
+      await press(own.getByText('More', { exact: true }))
       await reach('link', 'Extract, or print without names')
       await press(own.getByText('Dates of birth and residences'))
       const auditor = own.getByRole('group', { name: 'Election of the auditor: Fay Gill' })

@@ -49,6 +49,7 @@ test('a committee’s minutes fit one sheet, and lead to the full version', { sk
   await press(page.getByRole('button', { name: 'Add a correction' }))
   await assertInSight(page.locator('p', { hasText: 'Cleo came late' }))
   await page.evaluate('scrollTo(0, 0)')
+  await press(page.getByText('More', { exact: true }))
   await press(page.getByRole('link', { name: 'Full version' }))
   await page.getByRole('heading', { name: 'Rules in force' }).waitFor()
 })

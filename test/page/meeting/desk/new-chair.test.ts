@@ -69,6 +69,7 @@ suite('what a new chair meets', { skip: noChromium }, async () => {
     assert.match((await club.request('GET', `${path}/record`, {})).text, /2 Mar 2099, 00:30\)/)
     await ask(again, { type: 'finish' })
     await page.goto(`${club.origin}${path}/minutes`)
+    await press(page.getByText('More', { exact: true }))
     await assertInSight(page.getByRole('link', { name: 'Word processor (.docx)' }))
     await page.getByText('The meeting has a quorum, however many attend.').first().waitFor()
     await lookAt(page, 'new-chair-minutes')

@@ -395,6 +395,7 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   await see('18-end', { desk, secretary, holder, german, screen })
 
   const code = await holder.locator('.check-code code').innerText()
+  await minutes.getByText('More', { exact: true }).click()
   await minutes.getByRole('link', { name: 'Full version' }).first().click()
   await minutes.waitForURL(/\/minutes$/)
   await minutes.emulateMedia({ media: 'print' })

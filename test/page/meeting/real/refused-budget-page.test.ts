@@ -129,6 +129,7 @@ suite('a professional association round a table', { skip: noChromium }, async ()
       assert.match(text, told)
 
     const extract = await openTab(link(page, 'Open the minutes'))
+    await scrollAndPress(extract.getByText('More', { exact: true }))
     await scrollAndPress(link(extract, 'Extract, or print without names'))
     await scrollAndPress(extract.getByLabel('Travel'))
     await pressEach(extract, 'Show the extract')

@@ -174,9 +174,9 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     assert.match((await minutesOf(december)).text, /Approved at “Board, /)
 
     const minutes = await openTab(link(page, 'Open the minutes'))
-    await press(link(minutes, 'Edit the minutes'))
+    await press(link(minutes, 'Edit'))
     await write(minutes.getByLabel('The pontoon'), 'Two planks are rotten.')
-    await scrollAndPress(button(minutes, 'Save as a new version'))
+    await scrollAndPress(button(minutes, 'Save'))
     await minutes.getByText('written up by Olga').first().waitFor()
     await lookAt(minutes, 'table-minutes')
   })

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { trimAroundCells } from '../../../hub/controls.ts'
 import { cleanText } from '../../../hub/text.ts'
@@ -56,4 +57,47 @@ test('in plain text, no line after a table can pass for a result', () => {
     ),
     /^Carried/m,
   )
+})
+
+const sample = (name: string) => readFileSync(`test/files/pasted/${name}.txt`, 'utf8').trimEnd()
+
+test('a cell of several lines stays one cell', () => {
+  assert.deepEqual(printed(sample('two-line-cell')).slice(1), [
+    [
+      ['Item', 'Budget', 'Spent'],
+      ['Rent', '900', '850'],
+      ['Insurance (two boats)', '400', '410'],
+      ['Fuel', '', '75'],
+    ],
+  ])
+  assert.deepEqual(
+    printed('Item\tNote\tIn\t"Paid\nout"\nRent\t"paid\n\n""late"""\t\t400\nFees\t\t900\t').slice(1),
+    [
+      [
+        ['Item', 'Note', 'In', 'Paid out'],
+        ['Rent', 'paid "late"', '', '400'],
+        ['Fees', '', '900', ''],
+      ],
+    ],
+  )
+})
+
+test('ditto marks, quoted names and wide tables are printed as they were typed', () => {
+  for (const text of ['Rent\tMay\t1\nFees\t"\t2\nOars\t"\t3', '"Swan"\t1\n"Gull" II\t2', sample('wide')])
+    assert.deepEqual(
+      printed(text)[1],
+      text.split('\n').map((line) => line.split('\t')),
+    )
+})
+
+test('rows whose columns are in doubt stay text', () => {
+  for (const text of [
+    sample('aligned'),
+    'Item\t\tBudget\tSpent\nBoat maintenance\t300\t\t120',
+    'Item\tBudget\tSpent\nFuel\t75',
+    'Budget\tSpent\nFuel\t80\t75',
+    'Item\tNote\tIn\tOut\nRent\t"paid\nlate\t\t400',
+    '"We pay,\nand gladly"',
+  ])
+    assert.deepEqual(printed(text), [text])
 })

@@ -16,7 +16,12 @@ export async function addItems(...given: Parameters<typeof planItems>): Promise<
   return added
 }
 
-export async function planApproval(tx: TransactionSql, meeting: number, earlier: number): Promise<void> {
+/** The motion that approves earlier minutes, if this meeting may put it. */
+export async function approvalItem(
+  tx: TransactionSql,
+  meeting: number,
+  earlier: number,
+): Promise<{ kind: 'motion'; title: string; text: string }> {
   await holdMeetingWrites(tx, meeting)
   const state = await lockMeeting(tx, meeting)
   const { vote, language } = await readNotice(tx, meeting)
@@ -32,10 +37,10 @@ export async function planApproval(tx: TransactionSql, meeting: number, earlier:
   const held = await readNotice(tx, earlier)
   const p = postTextsIn(language)
   const values = { title: held.title, day: dayText(held.start, held, textsIn(language)) }
-  const item = {
-    kind: 'motion',
-    title: p('approval.title', values),
-    text: p('approval.text', values),
-  } as const
+  return { kind: 'motion', title: p('approval.title', values), text: p('approval.text', values) }
+}
+
+export async function planApproval(tx: TransactionSql, meeting: number, earlier: number): Promise<void> {
+  const item = await approvalItem(tx, meeting, earlier)
   await attachMinutes(tx, meeting, await addItems(tx, meeting, [item], 'first'), earlier)
 }

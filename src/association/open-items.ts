@@ -21,6 +21,7 @@ export async function takeUpMatters(
   tx: TransactionSql,
   meeting: number,
   matters: readonly string[],
+  tasksTitle?: string,
 ): Promise<void> {
   if (matters.length === 0) return
   await holdMeetingWrites(tx, meeting)
@@ -36,7 +37,8 @@ export async function takeUpMatters(
       'notOffered',
       'a meeting takes up items before its opening, if its own body has left them open and they are on no other agenda',
     )
-  if (await planOpenItems(tx, meeting, chosen, postTextsIn(language)('openTasks'))) throw agendaFull()
+  if (await planOpenItems(tx, meeting, chosen, tasksTitle ?? postTextsIn(language)('openTasks')))
+    throw agendaFull()
 }
 
 /** A member's open items, the earliest day first. Somebody who has left a body learns nothing of its later meetings. */

@@ -1,11 +1,20 @@
 import type { TransactionSql } from 'postgres'
 import * as v from 'valibot'
-import { holdMeetingWrites, ImportedFields, kindOf, maxAtTable, seatAtTable } from '../meeting/api.ts'
-import { addItems, planApproval } from './approvals.ts'
+import {
+  attachMinutes,
+  holdMeetingWrites,
+  ImportedFields,
+  kindOf,
+  maxAtTable,
+  seatAtTable,
+} from '../meeting/api.ts'
+import { addItems, approvalItem, planApproval } from './approvals.ts'
 import { Matters, takeUpMatters } from './open-items.ts'
 import { filledLine, Id } from './fields.ts'
 import { readMeeting } from './meetings.ts'
 import { Refusal } from './refusal.ts'
+
+const AgendaIndex = v.nullish(v.pipe(v.number(), v.integer(), v.minValue(0)), null)
 
 /** What the one form for a meeting round a table adds to its plan. */
 export const TableFields = v.object({
@@ -15,12 +24,15 @@ export const TableFields = v.object({
   quorum: v.nullish(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(maxAtTable)), null),
   minutesOf: v.nullish(Id, null),
   matters: v.optional(Matters, []),
+  /** The items of `agenda` that approve the minutes and that have the tasks, in place of items that Plenum adds. */
+  minutesAt: AgendaIndex,
+  tasksAt: AgendaIndex,
 })
 
 export async function planTable(
   tx: TransactionSql,
   meeting: number,
-  { items, agenda, quorum, minutesOf, matters }: v.InferOutput<typeof TableFields>,
+  { items, agenda, quorum, minutesOf, matters, minutesAt, tasksAt }: v.InferOutput<typeof TableFields>,
 ): Promise<void> {
   const { until, invited } = await readMeeting(tx, meeting)
   if (until !== null || invited > maxAtTable)
@@ -32,7 +44,20 @@ export async function planTable(
     )
   await holdMeetingWrites(tx, meeting)
   await seatAtTable(tx, meeting, quorum)
-  await addItems(tx, meeting, [...items.map((title) => ({ title, kind: kindOf(title) })), ...agenda], 'last')
-  await takeUpMatters(tx, meeting, matters)
-  if (minutesOf !== null) await planApproval(tx, meeting, minutesOf)
+  await addItems(
+    tx,
+    meeting,
+    items.map((title) => ({ title, kind: kindOf(title) })),
+    'last',
+  )
+  const own = agenda[minutesAt ?? -1]
+  if (own && minutesOf !== null) {
+    const { kind, text } = await approvalItem(tx, meeting, minutesOf)
+    const at = agenda.indexOf(own)
+    const approval = { ...own, kind, text: `${text}\n${own.text}`.trim() }
+    const ids = await addItems(tx, meeting, agenda.with(at, approval), 'last')
+    await attachMinutes(tx, meeting, ids.slice(at, at + 1), minutesOf)
+  } else await addItems(tx, meeting, agenda, 'last')
+  await takeUpMatters(tx, meeting, matters, agenda[tasksAt ?? -1]?.title)
+  if (!own && minutesOf !== null) await planApproval(tx, meeting, minutesOf)
 }

@@ -25,7 +25,7 @@ export async function openTable(t: TestContext, browser: Browser, club: Associat
   await write(field(office, 'Date and time'), '2098-11-24T19:00')
   await pick(office.getByRole('combobox', { name: 'Chaired by' }), 'Ada')
   await write(office.getByLabel('Agenda, one item'), agenda.join('\n'))
-  await office.getByText('This is how it was read.').waitFor()
+  await office.getByText(/items? (?:was|were) found/).waitFor()
   await pressEach(office, 'Create the meeting')
   await scrollAndPress(link(office, 'Overview'))
   const page = await openTab(link(office, 'Take the minutes'))

@@ -27,7 +27,8 @@ import { readAssembly } from '../store/assembly.ts'
 import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import { guardAdvance } from '../preparation/advance/guard.ts'
 import { advanceFlag, advanceKnownIn, askFirst, withAdvanceWarning } from '../preparation/advance/flag.ts'
-import { withGuesses, withLevels } from '../parts/agenda/invitation/levels.ts'
+import { isSameNumber, itemsOf, withGuesses } from '../parts/agenda/invitation/levels.ts'
+import { outlineOf, type PlacedLine } from '../parts/agenda/invitation/outline.ts'
 
 type Asked = {
   meeting: number
@@ -37,7 +38,14 @@ type Asked = {
   levels: boolean
   isKnown: boolean | null
 }
-type Read = { invitation: Invitation; items: Imported[]; encoding: string }
+type FoundItem = Imported & { line: number; number: string | number | null }
+type Read = {
+  invitation: Invitation
+  outline: PlacedLine[]
+  found: readonly FoundItem[]
+  items: Imported[]
+  encoding: string
+}
 
 const failed = (text: string): Outcome => ({ text, ok: false })
 
@@ -63,18 +71,18 @@ function readItems(file: string, levels: boolean): Read | string {
     if (error instanceof FileError) return error.message
     throw error
   }
-  const flat = readInvitation(decoded.text)
-  if ('doubt' in flat) return explain(flat)
-  const invitation: Invitation = levels ? { ...flat, items: withLevels(decoded.text, flat) } : flat
-  if (invitation.items.length > maxItems)
-    return `has ${invitation.items.length} items, and may have ${maxItems}`
+  const invitation = readInvitation(decoded.text)
+  if ('doubt' in invitation) return explain(invitation)
+  const outline = outlineOf(decoded.text, invitation)
+  const found: readonly FoundItem[] = levels ? itemsOf(outline) : invitation.items
+  if (found.length > maxItems) return `has ${found.length} items, and may have ${maxItems}`
   const items: Imported[] = []
-  for (const item of withGuesses(invitation.items)) {
+  for (const item of withGuesses(found)) {
     const fields = readFields(ProposalFields, item)
     if (isRejection(fields)) return `has an item in line ${item.line} that cannot be taken: ${fields.text}`
     items.push({ ...fields, kind: item.kind, ...(item.level && { level: item.level }) })
   }
-  return { invitation, items, encoding: decoded.encoding }
+  return { invitation, outline, found, items, encoding: decoded.encoding }
 }
 
 const maxTextLines = 8
@@ -108,7 +116,7 @@ function kindLines(item: Item | undefined, { majorities }: Rules): string[] {
 
 /** Says what was understood, with the numbers that the items get, and what else changes. */
 function describe(
-  { invitation, items, encoding }: Read,
+  { invitation, outline, found, items, encoding }: Read,
   before: Agenda,
   after: Agenda,
   replace: boolean,
@@ -117,9 +125,11 @@ function describe(
   const { from, to, leftOut } = invitation
   const placed = replace ? pairUp(after, items) : after.slice(-items.length)
   const listed = placed.flatMap((item, at) => {
-    const number = invitation.items[at]?.number ?? null
+    const number = found[at]?.number ?? null
     const differs =
-      number === null || `${number}` === item?.label ? '' : `  (but ${number} in the invitation)`
+      number === null || isSameNumber(`${number}`, item?.label ?? '')
+        ? ''
+        : `  (but ${number} in the invitation)`
     return item
       ? [
           `${item.label.padStart(3)}  ${bare(item.title)}${differs}`,
@@ -132,6 +142,9 @@ function describe(
     `read as ${encoding}, lines ${from} to ${to}${leftOut > 0 ? `; lines with other text, left out: ${leftOut}` : ''}`,
     ...listed,
     ...placed.flatMap((item) => kindLines(item, rules)),
+    ...outline
+      .filter(({ place, hasMarker }) => place === 'out' && hasMarker)
+      .map(({ line, written }) => `left out, line ${line}: ${textLines(written).join(' ')}`),
     ...before.filter(({ id }) => !itemOf(after, id)).map(({ title }) => `removed: ${printable(title)}`),
     ...(isRepeated
       ? ['some of these titles are on the agenda twice: -replace makes the file the whole agenda']

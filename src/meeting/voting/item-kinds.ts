@@ -39,6 +39,10 @@ const office = words(
     'sortants?|commissaires?|trésori~|pr[eé]sident~|cargos?|junta|vocal~|~vorstand~|~prüfer~|~beirat~|styrelse~|revisor~|bestuur~',
 )
 
+/** Whether a title names an office, or says only "Elections". "Our stall at the town election" does neither. */
+export const namesOffices = (title: string): boolean =>
+  office.test(title) || (!/\p{L}{4}/u.test(title.replace(election, '')) && election.test(title))
+
 /** Offices that watch over the board, or last for one meeting. */
 const outsideBoard = words(
   'audit~|examiners?|tellers?|scrutineers?|delegates?|nominat(?:ing|ions?) committee|election committee|meeting|minute.?takers?|' +

@@ -1,7 +1,7 @@
 // One form calls a committee's meeting. It begins with what the group's last one had.
 
 import type { JSX } from 'preact'
-import { useMemo, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import type { GroupData, MeetingSummary, OpenItem, Person } from '../../../association/data.ts'
 import { sortedByLastName } from '../../../meeting/model/last-name.ts'
 import { maxAtTable } from '../../../meeting/parts/hall/data.ts'
@@ -13,8 +13,7 @@ import { goTo, type SectionProps } from './section.ts'
 import { t } from './texts.ts'
 import { WhenField } from './when-field.tsx'
 import { ownZone } from './zone-field.tsx'
-import { withGuesses } from '../../../meeting/parts/agenda/invitation/levels.ts'
-import { AgendaPreview, readTypedAgenda } from './agenda-preview.tsx'
+import { useTableAgenda } from './table-agenda.tsx'
 
 /** `wanted` is a group's id, or 0 for the first that fits. The board is listed first. */
 async function readPrecedent(wanted: number): Promise<Precedent | null> {
@@ -98,9 +97,13 @@ function TableForm({
   onAgenda,
 }: FormProps): JSX.Element {
   const action = useAction()
-  const read = useMemo(() => readTypedAgenda(agenda), [agenda])
   const { ticks, matters } = useOpenItemTicks(openItems)
   const [approves, setApproves] = useState(true)
+  const { preview, fields } = useTableAgenda(
+    agenda,
+    approves ? toApprove?.title : undefined,
+    openItems.filter(({ matter }) => matters.includes(matter)),
+  )
   const [plan, setPlan] = useState({
     when: '',
     place: last?.place ?? '',
@@ -114,7 +117,7 @@ function TableForm({
   })
 
   async function save(): Promise<void> {
-    if (!read) throw new Refused('unclearAgenda')
+    if (!fields) throw new Refused('unclearAgenda')
     const locale = association.language === 'en' ? 'en-GB' : association.language
     const day = new Date(`${plan.when}Z`).toLocaleDateString(locale, {
       day: 'numeric',
@@ -133,7 +136,7 @@ function TableForm({
       rulesOf: last?.id ?? null,
       table: {
         items: [],
-        agenda: withGuesses(read.items).map(({ title, text, kind, level }) => ({ title, text, kind, level })),
+        ...fields,
         quorum: quorum === null ? null : Number(plan.quorum),
         matters,
         minutesOf: approves ? toApprove?.id : null,
@@ -188,7 +191,7 @@ function TableForm({
           onInput={({ currentTarget }) => onAgenda(currentTarget.value)}
         />
       </Field>
-      <AgendaPreview agenda={read} first={toApprove && approves ? 2 : 1} />
+      {preview}
       {quorum !== null && (
         <Field label={t('table.quorum')} hint={last ? '' : t('table.majority')}>
           <input required class="short" type="number" min={0} max={members.length} {...typed('quorum')} />

@@ -238,27 +238,18 @@ suite('the terms of a question at the desk', { skip }, async () => {
     assert.deepEqual(answers, ['Ben Brown'])
   })
 
-  test('a pasted election with sub-items is stored as one for each office, unless the chair keeps it whole', async (t) => {
+  test('a pasted election with sub-items is stored as one for each office', async (t) => {
     const { member, chair } = await atDesk(t, served, [{ type: 'rules', rules: secretRules }])
     await press(button(chair, 'Add items').first())
     await chair
       .getByLabel(/^One item per line/)
       .fill('1. Begrüßung\n2. Neuwahlen\n  a) Vorsitz\n  b) Kasse\n3. Verschiedenes')
     await lookAt(chair, 'agenda-offices')
-    await press(chair.getByLabel('One election for each office'))
-    await mainButton(chair, 'Add 3 items').waitFor()
-    await press(chair.getByLabel('One election for each office'))
     await goOn(chair, 'Add 5 items')
     const { items } = await toldOf(member, 'agenda', (told) => told.items.length > 0)
     assert.deepEqual(
       items.map(({ title, kind }) => `${title} ${kind}`),
-      [
-        'Begrüßung other',
-        'Neuwahlen other',
-        'Neuwahlen: Vorsitz election',
-        'Neuwahlen: Kasse election',
-        'Verschiedenes other',
-      ],
+      ['Begrüßung other', 'Neuwahlen other', 'Vorsitz election', 'Kasse election', 'Verschiedenes other'],
     )
   })
 

@@ -47,9 +47,11 @@ suite('preparing the agenda in the browser', { skip }, async () => {
       'Dear all,\n\nAgenda\n1. Welcome\n2. Reports\n   a. Board\n   b. Auditors\n3. Fees\n4. Election of the board\n\nYours, Ann',
     )
     await chair.getByRole('list', { name: '6 items were found.' }).waitFor()
-    await press(chair.getByLabel('Make sub-items of the lists'))
+    for (const title of ['Board', 'Auditors'])
+      await chair.getByLabel(`Level of “${title}”`).selectOption('Item’s text')
     const preview = chair.getByRole('list', { name: '4 items were found.' })
-    await preview.getByText('a. Board\nb. Auditors').waitFor()
+    await preview.getByText('b. Auditors').waitFor()
+    await chair.getByText('3 lines are left out').waitFor()
     await preview.getByLabel('Kind of “Fees”').selectOption('Motion')
     await lookAt(chair, 'agenda-paste')
     await press(button(chair, 'Add 4 items'))

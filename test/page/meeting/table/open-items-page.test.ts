@@ -8,8 +8,9 @@ import { confirm } from '../../../support/desk-page.ts'
 import { button, laptop, press } from '../../../support/in-sight.ts'
 import { LongVote } from '../../../support/long-vote.ts'
 import { openMailingClub } from '../../../support/mailing-club.ts'
-import { field, link, write } from '../../../support/organise-vote.ts'
+import { field, link, pick, write } from '../../../support/organise-vote.ts'
 import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
+import { meetingOn } from '../../../support/secretary-pages.ts'
 
 const pasted =
   'Report:\n\uf0b7\tFees are in\nLot 4\u2028500 planks\n\nItem\tBudget\tSpent\nInsurance\t1,200\t1,150\nOars\t\t300'
@@ -101,8 +102,32 @@ suite('what a meeting leaves open', { skip: noChromium }, async () => {
     )
     const form = await club.visit(t, browser, `table/${group}`, { viewport: laptop })
     await write(field(form, 'Date and time'), '2099-02-01T19:00')
+    await write(
+      form.getByLabel('Agenda, one item'),
+      'Agenda\n\n1 Apologies\n2 Last minutes\n3 Matters arising\n\n3 Fees',
+    )
+    await form.getByText('1 Minutes of “January”').waitFor()
+    await form.getByText('5 Tasks from earlier meetings').waitFor()
+    await form.getByText('2 lines are left out').scrollIntoViewIfNeeded()
+    await lookAt(form, 'open-agenda')
+    await pick(form.getByLabel('Level of “Minutes of'), 'Under “Last minutes”')
+    await pick(form.getByLabel('Level of “Tasks'), 'Under “Matters arising”')
+    await pick(form.getByLabel('Level of “Fees”'), 'Main item')
+    await pick(form.getByLabel('Kind of “Fees”'), 'Motion')
+    await lookAt(form, 'open-agenda-corrected')
     await scrollAndPress(button(form, 'Create the meeting'))
     await form.waitForURL(/invitations/)
+    const stored = await club.db
+      .sql`select title, kind, approves from plenum.item where meeting_id = ${meetingOn(form)} and origin is null order by id`
+    assert.deepEqual(
+      stored.map(({ title, kind, approves }) => [title, kind, approves]),
+      [
+        ['Apologies', 'other', null],
+        ['Last minutes', 'motion', vote.id],
+        ['Matters arising', 'other', null],
+        ['Fees', 'motion', null],
+      ],
+    )
     assert.deepEqual(await club.ok('GET', `/groups/${group}/open-items`), [])
   })
 

@@ -284,8 +284,8 @@ test('the invitation’s own numbers, a title that is too long, and what is left
   const long = 'word '.repeat(50).trim()
   assert.deepEqual(readInvitation(`Agenda\n\n1. One\n3. ${long}\n\nBye\n`), {
     items: [
-      { title: 'One', text: '', number: 1, line: 3 },
-      { title: `${'word '.repeat(39)}…`, text: long, number: 3, line: 4 },
+      { title: 'One', text: '', number: 1, line: 3, titleEnd: 3 },
+      { title: `${'word '.repeat(39)}…`, text: long, number: 3, line: 4, titleEnd: 4 },
     ],
     ...{ from: 3, to: 4, leftOut: 2 },
   })

@@ -1,6 +1,6 @@
 // Finds the agenda in the text of an invitation, for `plenum agenda` and for the desk alike.
 import { type Found, fromHeadings, fromLines, fromList, type Invited, maxTitle, numberedOf } from './items.ts'
-import { type Line, linesOf } from './lines.ts'
+import { type Line, lineBreak, linesOf } from './lines.ts'
 import { isWrapped, type List, listsOf } from './lists.ts'
 import { isCrowded, nestedAgenda } from './misread.ts'
 import {
@@ -255,8 +255,7 @@ function find(lines: readonly Line[]): Found | Doubt {
 
 /** Finds the items of an invitation, or says why it takes none. */
 export function readInvitation(text: string): Invitation | Doubt {
-  if (text.split(/\r\n|[\n\r\v\f\u2028\u2029]/, maxInvitationLines + 1).length > maxInvitationLines)
-    return doubt('long')
+  if (text.split(lineBreak, maxInvitationLines + 1).length > maxInvitationLines) return doubt('long')
   if (source.test(text)) return doubt('source')
   const lines = linesOf(text)
   const found = find(lines)

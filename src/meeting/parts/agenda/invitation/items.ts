@@ -2,8 +2,8 @@ import { type Line, linksOf, shown } from './lines.ts'
 import { isWrapped, type List } from './lists.ts'
 import { isAnnex, isBusiness } from './words.ts'
 
-/** An item as the invitation has it. `number` is its number there, if it has one; `line` is where it begins. */
-export type Invited = { title: string; text: string; number: number | null; line: number; level?: number }
+/** An item as the invitation has it. `number` is its number there, if it has one; its title runs from `line` to `titleEnd`. */
+export type Invited = { title: string; text: string; number: number | null; line: number; titleEnd: number }
 
 /** `end` is the number of the last line that the items were taken from. */
 export type Found = { items: Invited[]; end: number }
@@ -18,7 +18,7 @@ export function itemOf(line: Line, whole: string, texts: readonly string[], numb
   const start = full.slice(0, maxTitle - 2)
   const title = isLong ? `${start.replace(/ \S{0,30}$|[\ud800-\udbff]$/, '')} …` : full
   const text = [...(isLong ? [full] : []), ...linksOf(line), ...texts].join('\n').trim()
-  return { title, text, number, line: line.number }
+  return { title, text, number, line: line.number, titleEnd: line.number }
 }
 
 /** The lines after `line`, up to the one with the number `end`. */
@@ -48,7 +48,8 @@ export function fromList(lines: readonly Line[], { entries, end, first, last }: 
     for (let line = body[taken]; line && isWrapped(body[taken - 1] ?? entry, line); line = body[++taken])
       title.push(line.text)
     const texts = body.slice(taken).filter(({ level }) => level === 0)
-    return itemOf(entry, unwrapped(title), texts.map(shown), isCounted ? entry.marker.value : null)
+    const item = itemOf(entry, unwrapped(title), texts.map(shown), isCounted ? entry.marker.value : null)
+    return { ...item, titleEnd: entry.number + taken }
   })
   return { items, end }
 }
@@ -56,10 +57,13 @@ export function fromList(lines: readonly Line[], { entries, end, first, last }: 
 /** The headings that count 1, 2, 3 at one level; empty if they do not. */
 export function numberedOf(headings: readonly Line[]): Line[] {
   const start = headings.find(({ marker }) => marker && marker.value !== null && marker.value <= 1)
-  const same = headings.filter(
-    ({ level, marker, number }) =>
-      start && number >= start.number && level === start.level && marker?.style === start.marker?.style,
-  )
+  if (!start) return []
+  const same: Line[] = []
+  for (const heading of headings.slice(headings.indexOf(start))) {
+    const { level, marker } = heading
+    const isNext = marker?.isArabic && start.marker?.isArabic && marker.value === same.length + 1
+    if (level === start.level && (isNext || marker?.style === start.marker?.style)) same.push(heading)
+  }
   return same.length > 1 ? same : []
 }
 

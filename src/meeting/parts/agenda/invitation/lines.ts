@@ -16,6 +16,8 @@ export type Line = {
   marker: Marker | null
 }
 
+export const lineBreak = /\r\n|[\n\r\v\f\u2028\u2029]/
+
 const link = /!?\[([^[\]]*)\]\(([^()\s]*)\)/g
 
 /** Takes Markdown's marks off a text, and folds its spaces. */
@@ -182,8 +184,8 @@ export function linesOf(source: string): Line[] {
     .replace(/\p{M}{31,}/gu, (marks) => marks.slice(0, 30))
     .normalize('NFC')
     .replace(/[\ufb00-\ufb06]/g, (ligature) => ligature.normalize('NFKC'))
-    .replace(/<!--[^]*?(?:-->|$)/g, (comment) => comment.replace(/[^\n]+/g, ''))
-    .split(/\r\n|[\n\r\v\f\u2028\u2029]/)
+    .replace(/<!--[^]*?(?:-->|$)/g, (comment) => comment.replace(/[^\n\r\v\f\u2028\u2029]+/g, ''))
+    .split(lineBreak)
   const skipped = frontMatter(raws)
   const lines = withoutPageBreaks(raws).map((raw, at) => lineOf(at < skipped ? '' : raw, at + 1))
   let isCode = false

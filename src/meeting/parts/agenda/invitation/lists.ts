@@ -42,13 +42,24 @@ function continued(open: readonly List[], line: Entry, since: number): List | un
     [first.marker.value, last.marker.value, value].every((one) => one === 1)
   const isFirm = style !== '1' || /^\p{Lu}/u.test(rest)
   const isBare = ({ marker }: Entry): boolean => marker.style.startsWith('1')
+  // A line that is level with an outer list does not go on with one that is indented below that.
+  const isInner = (list: List): boolean =>
+    list.last.indent > line.indent + 1 &&
+    open.slice(0, open.indexOf(list)).some((one) => isSame(one) && isLevel(one))
   return (
     open.findLast(
       (list) => isSame(list) && isLevel(list) && (isNext(list) || (isLazy(list) && isNear(list))),
     ) ??
-    open.findLast((list) => value > 1 && isNext(list) && isNear(list) && isSame(list)) ??
+    open.findLast((list) => value > 1 && isNext(list) && isNear(list) && isSame(list) && !isInner(list)) ??
     open.findLast(
-      (list) => value > 1 && isNext(list) && isNear(list) && isFirm && isBare(line) && isBare(list.last),
+      (list) =>
+        value > 1 &&
+        isNext(list) &&
+        isNear(list) &&
+        isFirm &&
+        isBare(line) &&
+        isBare(list.last) &&
+        !isInner(list),
     ) ??
     open.findLast((list) => value > 1 && style !== '1' && isSame(list) && isLevel(list) && isNear(list))
   )

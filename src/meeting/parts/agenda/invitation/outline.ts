@@ -1,0 +1,137 @@
+// Gives each pasted line a place. Items are made of these lines alone, so a preview of them hides nothing.
+
+import { kindOf } from '../../../voting/item-kinds.ts'
+import { maxLevels } from '../tree.ts'
+import type { Invitation } from './invitation.ts'
+import { type Invited, itemOf, unwrapped } from './items.ts'
+import { type Line, lineBreak, linesOf, shown } from './lines.ts'
+import { isWrapped } from './lists.ts'
+
+/** The level of an item, or the text of the item above, or left out. */
+export type Place = number | 'text' | 'out'
+
+/** A line, joined with those up to `end` if it was wrapped. As an item it has `title` and `text`; otherwise it is `written`. */
+export type PlacedLine = Readonly<{
+  line: number
+  end: number
+  place: Place
+  written: string
+  title: string
+  text: string
+  /** Such as "3", "3.1" or "3a". */
+  number: string | null
+  hasMarker: boolean
+}>
+
+/** Such as "2.1", "2.1.3", "2 a)" or "TOP 2a". */
+const partNumber = /^\D{0,20}(\d+(?:(?:\.\d+)+|\.? ?[a-z](?=[.):\s])))[.):]?\s*/
+
+const partNumberOf = ({ marker }: Line): string | null =>
+  (marker?.style === 'part' && partNumber.exec(marker.rest)?.[1]) || null
+
+/** Entries of one level have the same look. */
+function lookOf(line: Line): string {
+  if (line.level > 0) return `heading ${line.level}`
+  if (line.marker?.style !== 'part') return line.marker?.style ?? 'plain'
+  return `part ${partNumberOf(line)?.match(/\.\d/g)?.length ?? 0}`
+}
+
+/** "50 years" and "§ 5" begin a text, unless the items are numbered like that. */
+const isBareNumber = ({ marker }: Line): boolean => marker?.style === '1' || marker?.style === '§'
+
+function titleOf(line: Line, mainStyle?: string): string {
+  const { marker, text } = line
+  if (!marker || (isBareNumber(line) && marker.style !== mainStyle)) return text
+  return (marker.style === 'part' ? marker.rest.replace(partNumber, '') : marker.rest) || text
+}
+
+function placed(head: Line, wrapped: readonly Line[], place: Place, mainStyle?: string): PlacedLine {
+  const whole = unwrapped([titleOf(head, mainStyle), ...wrapped.map(({ text }) => text)])
+  const { title, text } = itemOf(head, whole, [], null)
+  const isCounted = head.marker?.isArabic && head.marker.style === mainStyle
+  return {
+    line: head.number,
+    end: (wrapped.at(-1) ?? head).number,
+    place,
+    written: [head, ...wrapped].map(shown).join('\n'),
+    title,
+    text,
+    number: isCounted ? String(head.marker?.value) : partNumberOf(head),
+    hasMarker: head.marker !== null,
+  }
+}
+
+/** `main` is the number of its main item. `isVotedOn`: it is a motion or an election, or stands under one. */
+type Parent = Readonly<{ head: Line; level: number; main: number | null; isVotedOn: boolean }>
+
+const namesVote = (title: string): boolean => ['motion', 'election'].includes(kindOf(title))
+
+/** Under a motion or an election, bullets are its terms or its candidates. */
+function beginsSubItems(line: Line, { head, level, isVotedOn }: Parent): boolean {
+  const { marker } = line
+  if (level >= maxLevels) return false
+  if (line.level > 0 || marker?.style === 'part') return true
+  if (marker && marker.value !== null) return marker.value === 1 && !isBareNumber(line)
+  if (isVotedOn) return false
+  if (marker) return true
+  return !head.marker && head.level === 0 && line.indent > head.indent + 1 && !line.text.endsWith('.')
+}
+
+/** The lines under an item. A list that a sentence leads to is part of its text. */
+function placeBody(body: readonly Line[], parent: Parent): PlacedLine[] {
+  const filled = body.filter(({ text }) => text !== '')
+  const [first] = filled
+  if (!first || !beginsSubItems(first, parent)) return filled.map((line) => placed(line, [], 'text'))
+  const starts = body.flatMap((line, at) =>
+    line.text !== '' && lookOf(line) === lookOf(first) && line.indent <= first.indent + 1 ? [at] : [],
+  )
+  return starts.flatMap((start, n) => {
+    const [head = first, ...below] = body.slice(start, starts[n + 1])
+    const end = below.findIndex((line, at) => !isWrapped(below[at - 1] ?? head, line))
+    const wrapped = below.splice(0, end === -1 ? below.length : end)
+    const part = partNumberOf(head)
+    const main = part === null || parent.main === null ? parent.main : Number.parseInt(part, 10)
+    // "3a" is no part of item 2, even if no line has the 3.
+    const level = main === parent.main ? parent.level + 1 : 1
+    const entry = placed(head, wrapped, level)
+    const isVotedOn = namesVote(entry.title) || (level > 1 && parent.isVotedOn)
+    return [entry, ...placeBody(below, { head, level, main, isVotedOn })]
+  })
+}
+
+function placeItem(item: Invited, level: number, head: Line, below: readonly Line[]): PlacedLine[] {
+  const { title, titleEnd, number: main } = item
+  const wrapped = below.filter(({ number }) => number <= titleEnd)
+  // A heading between the entries of a list names a section, and belongs to no item.
+  const body = below.slice(wrapped.length).filter((line) => line.level === 0 || head.level > 0)
+  return [
+    {
+      ...placed(head, wrapped, level, head.marker?.style),
+      title,
+      number: main === null ? null : String(main),
+    },
+    ...placeBody(body, { head, level, main, isVotedOn: namesVote(title) }),
+  ]
+}
+
+/** Every line of a text that has a letter or a digit, in their order. */
+export function outlineOf(text: string, { items, from, to }: Invitation): PlacedLine[] {
+  const lines = linesOf(text)
+  let headings: number[] = []
+  const taken = items.flatMap((item, at) => {
+    const [head, ...below] = lines.slice(item.line - 1, (items[at + 1]?.line ?? to + 1) - 1)
+    if (!head) return []
+    headings = [...headings.filter((level) => level < head.level), head.level]
+    return placeItem(item, Math.min(headings.length, maxLevels), head, below)
+  })
+  const used = new Set(taken.flatMap(({ line, end }) => lines.slice(line - 1, end)))
+  const sources = text.split(lineBreak)
+  const leftOut = lines.flatMap((line, at) => {
+    const source = sources[at]?.trim() ?? ''
+    if (used.has(line) || !/[\p{L}\p{N}]/u.test(source)) return []
+    // Comments and the feet of pages were read as empty lines.
+    const restored = line.text === '' ? { ...line, raw: source, text: source } : line
+    return placed(restored, [], 'out', lines[from - 1]?.marker?.style)
+  })
+  return [...taken, ...leftOut].sort((one, other) => one.line - other.line)
+}

@@ -1,0 +1,160 @@
+// Shows what becomes of each pasted line, at the desk and in the form for a meeting round a table.
+
+import type { ComponentChildren, JSX } from 'preact'
+import { isSameNumber, labelsOf, placesAfter } from '../../../../meeting/parts/agenda/invitation/levels.ts'
+import { List, type Options } from '../rules/fields.tsx'
+import { t } from '../rules/texts.ts'
+import '../agenda-preview.css'
+import { kinds } from './kinds.ts'
+import type { PastedAgenda, PastedItem, PastedLine } from './pasted-agenda.ts'
+
+/** What Plenum adds before the pasted line with the number `before`. Without a `level` it is no item of its own. */
+export type Addition = Readonly<{
+  key: string
+  before: number
+  level: number | null
+  title: string
+  control: ComponentChildren
+}>
+
+type PreviewProps = Readonly<{
+  agenda: PastedAgenda
+  /** The number of the first item. */
+  first?: number
+  majorities?: Options<string>
+  additions?: readonly Addition[]
+  /** The words that stand in place of an item's kind, if that cannot be chosen. */
+  fixedKindOf: (item: PastedItem) => string | undefined
+}>
+
+function PlaceList({ agenda, line }: { agenda: PastedAgenda; line: PastedLine }): JSX.Element {
+  const places = placesAfter(agenda.items.findLast((item) => item.line < line.line)?.level ?? 0, line)
+  return (
+    <List
+      label={t('paste.placeOf', { title: line.title })}
+      isLabelHidden
+      value={String(line.place)}
+      options={places.map((place) => [
+        String(place),
+        typeof place === 'number' ? t('paste.level', { level: place }) : t(`paste.${place}`),
+      ])}
+      onChange={(chosen) =>
+        agenda.correct(line.key, { place: places.find((place) => String(place) === chosen) ?? line.place })
+      }
+    />
+  )
+}
+
+function Majority({
+  agenda,
+  item,
+  options,
+}: {
+  agenda: PastedAgenda
+  item: PastedItem
+  options: Options<string>
+}): JSX.Element | null {
+  const { key, title, kind, majority, isUnsure } = item
+  if (!isUnsure && kind !== 'motion') return null
+  return (
+    <div class="agenda-preview-wide">
+      {isUnsure && <p class="fault">{t('paste.unsure')}</p>}
+      {kind === 'motion' && (
+        <List
+          label={t('paste.majorityOf', { title })}
+          isLabelHidden
+          value={majority}
+          options={options}
+          onChange={(majority) => agenda.correct(key, { majority })}
+        />
+      )}
+    </div>
+  )
+}
+
+function LineRow({
+  line,
+  label = '',
+  agenda,
+  majorities,
+  fixedKindOf,
+}: PreviewProps & { line: PastedLine; label?: string | undefined }): JSX.Element {
+  const { place, title, text, written, number } = line
+  const item = agenda.items.find(({ key }) => key === line.key)
+  const fixedKind = item && fixedKindOf(item)
+  return (
+    <li data-place={place}>
+      {item ? (
+        <p>
+          {label} <bdi>{title}</bdi>{' '}
+          {number !== null && !isSameNumber(number, label) && (
+            <span class="hint">{t('paste.otherNumber', { number })} </span>
+          )}
+          <bdi class="hint">{text}</bdi>
+        </p>
+      ) : (
+        <p class={place === 'out' && line.hasMarker ? 'fault' : 'hint'} dir="auto">
+          {written}
+        </p>
+      )}
+      <div class="agenda-preview-choices">
+        <PlaceList agenda={agenda} line={line} />
+        {fixedKind && <span class="hint">{fixedKind}</span>}
+        {item && !fixedKind && (
+          <List
+            label={t('item.kindOf', { title })}
+            isLabelHidden
+            value={item.kind}
+            options={kinds.map((kind) => [kind, t(`kind.${kind}`)])}
+            onChange={(kind) => agenda.correct(line.key, { kind })}
+          />
+        )}
+      </div>
+      {item && !fixedKind && majorities && <Majority agenda={agenda} item={item} options={majorities} />}
+    </li>
+  )
+}
+
+export function AgendaPreview(props: PreviewProps): JSX.Element {
+  const { agenda, first = 1, additions = [] } = props
+  const { invitation, lines, items, fault } = agenda
+  // The letter around them would push the items out of sight, so it comes last.
+  const isLetter = ({ line, place, hasMarker }: PastedLine): boolean =>
+    place === 'out' && !hasMarker && invitation !== null && (line < invitation.from || line > invitation.to)
+  const positionOf = (row: Addition | PastedLine): number => ('before' in row ? row.before : row.line)
+  const rows = [...additions, ...lines.filter((line) => !isLetter(line))].sort(
+    (one, other) => positionOf(one) - positionOf(other),
+  )
+  const numbered = rows.flatMap((row) => {
+    const level = 'before' in row ? row.level : row.place
+    return typeof level === 'number' ? { row, level } : []
+  })
+  const labels = new Map(labelsOf(numbered, first).map((label, at) => [numbered[at]?.row, label]))
+  const leftOut = lines.filter(({ place }) => place === 'out').length
+  const found = invitation ? t('paste.found', { n: items.length }) : t('paste.more')
+  return (
+    <div class="agenda-preview">
+      <p role="status" class={fault ? 'fault' : 'hint'}>
+        {fault ?? found} {leftOut > 0 && t('paste.leftOut', { n: leftOut })}
+      </p>
+      {rows.length > 0 && (
+        <ol aria-label={found}>
+          {[...rows, ...lines.filter(isLetter)].map((row) =>
+            'before' in row ? (
+              <li key={row.key} data-place={row.level ?? 'text'}>
+                <p>
+                  {labels.get(row)} <bdi>{row.title}</bdi>
+                </p>
+                <div class="agenda-preview-choices">
+                  <div class="agenda-preview-wide">{row.control}</div>
+                </div>
+              </li>
+            ) : (
+              <LineRow key={row.key} {...props} line={row} label={labels.get(row)} />
+            ),
+          )}
+        </ol>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,95 @@
+// A typed or pasted agenda, with what somebody has corrected in its preview.
+
+import { useMemo, useState } from 'preact/hooks'
+import {
+  type Invitation,
+  maxInvitationBytes,
+  readInvitation,
+} from '../../../../meeting/parts/agenda/invitation/invitation.ts'
+import {
+  itemsOf,
+  withGuesses,
+  withPossiblePlaces,
+} from '../../../../meeting/parts/agenda/invitation/levels.ts'
+import {
+  outlineOf,
+  type Place,
+  type PlacedLine,
+} from '../../../../meeting/parts/agenda/invitation/outline.ts'
+import { type Kind, majorityOn } from '../../../../meeting/voting/item-kinds.ts'
+import { t } from '../rules/texts.ts'
+
+/** The items travel in one frame, and a larger one ends the connection. */
+export const maxCommandBytes = 60_000
+/** The preview has controls for each line. */
+const maxLines = 1000
+
+type Correction = Readonly<{ place?: Place; kind?: Kind; majority?: string }>
+
+/** `key` stays the same while other lines are typed. */
+export type PastedLine = PlacedLine & Readonly<{ key: string }>
+
+/** `isOwnMajority`: it is not the one that the title suggests, and so has to be stored. */
+export type PastedItem = PastedLine &
+  Readonly<{ level: number; kind: Kind; majority: string; isOwnMajority: boolean; isUnsure: boolean }>
+
+/** `fault` is a sentence that says why nothing can be taken. */
+type Reading = Readonly<{ invitation: Invitation | null; lines: readonly PastedLine[]; fault: string | null }>
+
+export type PastedAgenda = Reading &
+  Readonly<{ items: readonly PastedItem[]; correct: (key: string, correction: Correction) => void }>
+
+const unread = (fault: string | null): Reading => ({ invitation: null, lines: [], fault })
+
+function understand(text: string): Reading {
+  if (text.trim() === '') return unread(null)
+  if (text.length >= maxInvitationBytes) return unread(t('paste.tooMuch'))
+  const read = readInvitation(text)
+  if ('doubt' in read) {
+    const starts = read.starts.map((text) => t('quoted', { text })).join(', ')
+    if (read.doubt === 'several') return unread(t('paste.several', { starts }))
+    return unread(read.doubt === 'long' ? t('paste.tooMuch') : t('paste.none'))
+  }
+  const times = new Map<string, number>()
+  const lines = outlineOf(text, read).map((line) => {
+    times.set(line.title, (times.get(line.title) ?? 0) + 1)
+    return { ...line, key: `${times.get(line.title)} ${line.title}` }
+  })
+  return lines.length > maxLines ? unread(t('paste.tooMuch')) : { invitation: read, lines, fault: null }
+}
+
+export const bytesOf = (items: readonly PastedItem[], more?: object): number =>
+  new Blob([
+    JSON.stringify([
+      items.map(({ title, text, kind, level, majority }) => ({ title, text, kind, level, majority })),
+      more,
+    ]),
+  ]).size
+
+export function usePastedAgenda(text: string, majorities: object = {}): PastedAgenda {
+  const reading = useMemo(() => understand(text), [text])
+  const [corrections, setCorrections] = useState<Readonly<Record<string, Correction>>>({})
+  const lines = withPossiblePlaces(
+    reading.lines.map((line) => ({ ...line, place: corrections[line.key]?.place ?? line.place })),
+  )
+  const items = withGuesses(itemsOf(lines)).map((item): PastedItem => {
+    const { kind = item.kind, majority } = corrections[item.key] ?? {}
+    const suggested = majorityOn(item.matter, majorities) ?? 'ordinary'
+    const isDoubtful = item.isUnsure || (item.matter !== null && suggested === 'ordinary')
+    return {
+      ...item,
+      kind,
+      majority: majority ?? suggested,
+      isOwnMajority: majority !== undefined && majority !== suggested,
+      isUnsure: isDoubtful && majority === undefined,
+    }
+  })
+  return {
+    invitation: reading.invitation,
+    lines,
+    items,
+    fault: bytesOf(items) > maxCommandBytes ? t('paste.tooMuch') : reading.fault,
+    correct: (key, correction) =>
+      setCorrections((before) => ({ ...before, [key]: { ...before[key], ...correction } })),
+  }
+}

@@ -6,6 +6,7 @@ import { memberData, memberDataHeaders } from '../members/member-data.ts'
 import { csvAnswer } from './api.ts'
 import { route } from './route.ts'
 import { Account, filledLine, line } from '../fields.ts'
+import { mailingNewLinks } from '../mail/queue.ts'
 import { noMember, Refusal } from '../refusal.ts'
 import { addMembers, giveKeys, lockRoll } from '../roll.ts'
 import { readSettings } from '../settings.ts'
@@ -114,6 +115,7 @@ const ImportFields = v.object({
   keepsOthers: v.boolean(),
   choices: v.optional(RememberedFields),
   leftOut: v.optional(LeftOutFields),
+  mailsLinks: v.optional(v.boolean()),
   stamp: v.optional(v.string()),
 })
 
@@ -256,7 +258,7 @@ export const memberRoutes = [
     method: 'POST',
     path: '/members/import',
     summary:
-      "Shows what a list would change. With that preview's `stamp`, it imports the list, and remembers `choices`.",
+      "Shows what a list would change. With that preview's `stamp`, it imports the list, and remembers `choices`. `mailsLinks` mails the new links of votes whose invitations were mailed.",
     allows: wholeAssociation,
     log: ({ body }) => (body.stamp === undefined ? null : 'imported'),
     repeatable: 'The stamp fits only the list as it was before.',
@@ -268,11 +270,12 @@ export const memberRoutes = [
       try {
         if (body.stamp === undefined) return previewOf(await planOf(sql, request))
         return await transaction(async (tx) => {
-          const made = await importList(tx, request, caller.name)
+          const store = (): ReturnType<typeof importList> => importList(tx, request, caller.name)
+          const made = await (body.mailsLinks ? mailingNewLinks(tx, store, caller.name) : store())
           if (!made.isMade) throw new ListError('answerDoubts')
           if (body.choices) {
             await storeImportChoices(tx, body.choices)
-            await clearImportNotices(tx, 'importAsks')
+            await clearImportNotices(tx, 'importAsks', 'importGuessed')
           }
           return previewOf(made)
         })

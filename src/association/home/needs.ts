@@ -87,8 +87,9 @@ async function ofProvider(sql: ISql): Promise<Found> {
 
 async function ofImports(sql: ISql): Promise<Found> {
   return (await readImportNotices(sql)).map(({ kind, since, isRecent, reason, names }): Found[number] => {
-    if (kind === 'importAsks') return { kind, occurrence: since, values: { columns: reason } }
-    if (kind !== 'importUndid')
+    if (kind === 'importAsks' || kind === 'importGuessed')
+      return { kind, occurrence: since, values: { columns: reason } }
+    if (kind === 'importFailed' || kind === 'siteFailed')
       return { kind, occurrence: isRecent ? null : since, values: { when: since, reason } }
     const some = names.slice(0, 10).join(', ') + (names.length > 10 ? ', …' : '')
     return names.length > 0 && { kind, occurrence: since, values: { n: names.length, names: some } }

@@ -17,7 +17,13 @@ import { mailingNewLinks } from '../mail/queue.ts'
 import { gapLines, readSite, requireFewGone } from '../members/site.ts'
 import type { ImportRequest } from '../members/data.ts'
 import { tooManyGone } from '../members/rights.ts'
-import { clearImportNotices, leaveImportNotice, noteUndoneCorrections } from '../members/import-notices.ts'
+import {
+  clearImportNotices,
+  leaveImportNotice,
+  noteDoubtfulChanges,
+  noteUndoneCorrections,
+  setImportNotice,
+} from '../members/import-notices.ts'
 import { Refusal } from '../refusal.ts'
 import { type Asked, flags, parse } from './flags.ts'
 import { type Read, readFile } from './read-file.ts'
@@ -61,7 +67,10 @@ async function storeList(
   if (site && !asked.isGoneKnown) requireFewGone(result.plan, today)
   const excess = tooManyGone(result.rights, asked.maxGone, '-max-gone')
   if (excess) throw new Refusal(409, 'tooManyGone', `nothing is imported: ${excess}; -dry-run names them`)
-  if (result.isMade) await clearImportNotices(tx, failureKind(asked))
+  if (result.isMade) {
+    await clearImportNotices(tx, failureKind(asked))
+    await noteDoubtfulChanges(tx, result.plan)
+  }
   return { ...result, effect, undone: await noteUndoneCorrections(tx) }
 }
 
@@ -89,7 +98,16 @@ async function tryImport(sql: Sql, asked: Asked): Promise<ImportOutcome> {
   const file = site ? 'the site' : printable(asked.file)
   try {
     const today = todayIn((await readSettings(sql)).zone)
-    const { members, leftOut, lines, isOpen, inDoubt, guessesLoss, isOverruled }: Read = site
+    const {
+      members,
+      leftOut,
+      lines,
+      isOpen,
+      inDoubt,
+      guessed = [],
+      guessesLoss,
+      isOverruled,
+    }: Read = site
       ? { members: await readSite(site, today), lines: [], isOpen: false, inDoubt: [] }
       : await readFile(sql, asked, today)
     const request = {
@@ -102,10 +120,15 @@ async function tryImport(sql: Sql, asked: Asked): Promise<ImportOutcome> {
     const { plan, isMade, touched, effect, rights, undone }: Imported = asked.isDryRun
       ? { ...(await planOf(sql, request)), isMade: false, effect: null, undone: [] }
       : await sql.begin((tx) => storeList(tx, asked, request, today))
-    if (isMade && (asked.usesRemembered || isOverruled || (guessesLoss && rights.dropped > 0)))
-      await (inDoubt.length > 0
-        ? leaveImportNotice(sql, 'importAsks', inDoubt.join(', '))
-        : clearImportNotices(sql, 'importAsks'))
+    if (isMade && !site) {
+      const isMailed = asked.usesRemembered || isOverruled || (guessesLoss && rights.dropped > 0)
+      if (isMailed) await setImportNotice(sql, 'importAsks', inDoubt)
+      await setImportNotice(
+        sql,
+        'importGuessed',
+        guessed.filter((one) => !isMailed || !inDoubt.includes(one)),
+      )
+    }
     const excess = tooManyGone(rights, asked.maxGone, '-max-gone')
     if (excess) lines.push(`note: The import would be refused: ${excess}.`)
     for (const line of twinLines(plan)) lines.push(`note: ${line}.`)

@@ -5,9 +5,17 @@ import { mib } from '../../edge/files/text-file.ts'
 import { withKnownRows } from '../list/known-rows.ts'
 import { guessLayout, likeliestSheet } from '../list/layout.ts'
 import { type List, readList } from '../list/list.ts'
-import { limits, ListError } from '../list/remark.ts'
+import { limits, ListError, shortened } from '../list/remark.ts'
 import { findMarkDoubt } from '../list/shares.ts'
-import type { Choices, Listed, ListSetup, RememberedColumn, Sheet } from '../list/types.ts'
+import type { ColumnReading } from '../list/columns.ts'
+import {
+  captionColumn,
+  type Choices,
+  type Listed,
+  type ListSetup,
+  type RememberedColumn,
+  type Sheet,
+} from '../list/types.ts'
 import { sheetOfYaml } from '../list/yaml.ts'
 import { numberAdvice, questionLines, readingLines, remarkLine, valueLines } from '../members/report.ts'
 import { chooseRole } from '../list/choosing.ts'
@@ -18,7 +26,7 @@ import { Refusal } from '../refusal.ts'
 import type { Asked } from './flags.ts'
 
 /**
- * `isOpen`: an unused column very likely counts. `inDoubt` has the headings of all columns with a question.
+ * `isOpen`: an unused column very likely counts. `inDoubt` has the headings of the columns whose question can be mailed.
  * `guessesLoss`: one of them has a value that gives no vote by a guess, or dates in a guessed order.
  * `isOverruled`: one is read as the stored members have it, against the look of the list.
  */
@@ -28,6 +36,8 @@ export type Read = Readonly<{
   lines: string[]
   isOpen: boolean
   inDoubt: string[]
+  /** The headings of the columns whose question is about what is stored, not only about what else might count. */
+  guessed?: string[]
   guessesLoss?: boolean
   isOverruled?: boolean
 }>
@@ -67,6 +77,13 @@ function readWithStatuses(sheet: Sheet, setup: ListSetup, today: string): ListSe
   return column ? readWithStatuses(sheet, chooseRole(setup, column.at, 'status'), today) : { ...setup, list }
 }
 
+/** Captions and remarks have no heading, so their words stand for one. */
+const headingOf = ({ heading, at, samples }: ColumnReading): string =>
+  heading || (at === captionColumn ? shortened(samples.join(', ')) : `#${at + 1}`)
+
+const isGuessed = ({ role, question }: ColumnReading): boolean =>
+  role === null ? Boolean(question?.isRival ?? question?.needsAnswer) : role !== 'groups'
+
 export async function readFile(sql: Sql, asked: Asked, today: string): Promise<Read> {
   const bytes = readBytes(asked.file === '-' ? 0 : asked.file, limits.fileMegabytes * mib)
   // Its libraries are loaded only here, not at every start.
@@ -83,8 +100,15 @@ export async function readFile(sql: Sql, asked: Asked, today: string): Promise<R
     const { members, columns } = list
     const isUnknown = asked.usesRemembered && !columns.some(({ choice }) => choice.remembered)
     const hasMarkDoubt = findMarkDoubt(list.remarks) !== undefined
-    const inDoubt = columns.filter(({ doubt, role }) => doubt !== null || (hasMarkDoubt && role === 'weight'))
+    const questioned = columns.filter(
+      ({ doubt, role }) => doubt !== null || (hasMarkDoubt && role === 'weight'),
+    )
     const ownRoles = guessLayout(chosen, layout.header).columns
+    // Doubtful names and a second column for a field are no news by themselves, so they cause no mail.
+    const inDoubt = questioned.filter(
+      ({ doubt, choice, at }) =>
+        doubt !== 'names' && (doubt !== 'rival' || choice.origin === 'new' || ownRoles[at]),
+    )
     const isPassedOver = inDoubt.some(({ role, at }) => role === null && ownRoles[at])
     return {
       members,
@@ -112,7 +136,8 @@ export async function readFile(sql: Sql, asked: Asked, today: string): Promise<R
         inDoubt.some(
           ({ dates, values }) => dates?.overruled ?? values?.all.some(({ isOverruled }) => isOverruled),
         ),
-      inDoubt: inDoubt.map(({ heading, at }) => heading || `#${at + 1}`),
+      inDoubt: inDoubt.map(headingOf),
+      guessed: questioned.filter(isGuessed).map(headingOf),
     }
   } catch (error) {
     if (!(error instanceof ListError) || error.remark.code !== 'numberTwice') throw error

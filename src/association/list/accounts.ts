@@ -18,6 +18,13 @@ export function bareAccount(written: string): string {
   )
 }
 
+/** Takes off what follows a mention or a profile's address after a dash, unless that names another account. */
+export const withoutRemark = (text: string): string =>
+  text.replace(
+    /^((?:@|https:\/\/github\.com\/)[\w-]+) [-–—] (?!.*(?:@|github\.com\/[\w-]+\/?(?:\)|$))).*/,
+    '$1',
+  )
+
 /** A spreadsheet shows a long id as 1.23457E+11 or as 583,231. */
 const isFormattedNumber = (cell: string): boolean =>
   /^\d(?:[.,]\d+)?E\+\d+$|^\d{1,3}(?:[, ]\d{3})+$/i.test(cell)

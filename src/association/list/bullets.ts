@@ -1,5 +1,5 @@
 // Reads accounts behind bullets or numbers, alone or on a page of Markdown.
-import { bareAccount } from './accounts.ts'
+import { bareAccount, withoutRemark } from './accounts.ts'
 import { cleaned } from './cells.ts'
 import { limits } from './remark.ts'
 import type { Aside, Sheet } from './types.ts'
@@ -35,10 +35,10 @@ const bareItem = (text: string): string =>
     .replace(/^(\S+) \([^@]*\)$/, '$1')
     .replace(/^(["'`]|\*\*)(.*)\1$/, '$2')
 
-/** Looks in parentheses, other than a link's, and in a comment. */
+/** Looks in parentheses, other than a link's, in a comment, and after a dash. */
 const statusBeside = (line: string): string | undefined =>
   line
-    .match(/(?<= \()[^()@]+(?=\))|(?<= #).+/g)
+    .match(/(?<= \()[^()@]+(?=\))|(?<= #).+|(?<=\S [-–—] \[?)[^[\]()#]+/g)
     ?.map((remark) => cleaned(remark))
     .find(mayDenyVote)
 
@@ -56,7 +56,8 @@ function readLines(written: readonly string[]): Line[] {
   for (const [at, line] of written.entries()) {
     const text = cleaned(line.replace(bullet, ''))
     const isItem = bullet.test(line) || (lines.at(-1)?.isItem === true && isPlainlyLogin(text))
-    if (/[\p{L}\d]/u.test(text)) lines.push({ at, text: isItem ? bareItem(text) : text, isItem })
+    if (/[\p{L}\d]/u.test(text))
+      lines.push({ at, text: isItem ? withoutRemark(bareItem(text)) : text, isItem })
   }
   return lines
 }

@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { fileOf } from '../../../test/support/lists.ts'
 import { planImport } from '../members/match.ts'
 import { changeColumn, chooseRole, chooseValue } from './choosing.ts'
 import { countQuestions } from './columns.ts'
+import { withKnownRows } from './known-rows.ts'
 import { readList } from './list.ts'
 import { choicesToRemember, recallSetup } from './remembered.ts'
 import { sheetOfText } from './sheets.ts'
@@ -73,9 +75,9 @@ for (const [name, at, ...right] of [
     assert.deepEqual(list.field('joined'), right)
   })
 
-test('a second day of joining is not suggested, and can be chosen', () => {
+test('a second day of joining is asked about, and can be chosen', () => {
   const list = exported('two-dates')
-  assert.deepEqual(list.doubts(), [])
+  assert.deepEqual(list.doubts(), ['Date de première adhésion: joined'])
   list.setRole(3, 'joined')
   assert.deepEqual(list.field('joined'), ['2004-09-15'])
 })
@@ -257,4 +259,46 @@ test('an unused column of days that are written as plain numbers is named, but n
   assert.deepEqual(doubtsOf('', '45473'), ['Sarake: end'])
   assert.deepEqual(doubtsOf('190305', '211127'), ['Sarake: joined'])
   assert.deepEqual(doubtsOf('45473', '44100'), [])
+})
+
+const pasted = (name: string) => readFileSync(`test/files/pasted/${name}`, 'utf8')
+
+test('a second column that fits a field is asked about, unless it says the same or is a later day', () => {
+  for (const [text, doubts] of [
+    ['Name,Joined,Admitted\nAda Berg,2020-01-15,2020-03-15', ['Admitted: joined']],
+    ['Name,Member number,Membership no\nAda Berg,A17,B4', ['Membership no: number']],
+    ['Name,Joined,Admitted\nAda Berg,2020-01-15,2020-01-15', []],
+    ['Name,Joined,Last login\nAda Berg,2020-01-15,2026-03-15', []],
+  ] as const)
+    assert.deepEqual(open(text).doubts(), doubts, text)
+})
+
+test('nobody is named after their company unasked', () => {
+  const list = open(pasted('company.csv'))
+  assert.ok(list.doubts().includes('Company: names'))
+  list.setRole(0, 'name')
+  assert.deepEqual(list.field('name'), ['Ada Amsel', 'Ben Birk', 'Cleo Clay'])
+  assert.deepEqual(list.doubts(), [])
+  assert.deepEqual(open('Company,Email\nAcme Boats,a@example.org').doubts(), [])
+})
+
+test('a whole name beside a surname has it once; one that is stored with it twice stays, with a question', () => {
+  const text = pasted('surname-twice.csv')
+  assert.equal(open(text).field('name')[0], 'Amsel, A. (Ada)')
+  const stored = { name: 'Amsel, A. (Ada) Amsel', email: 'ada@example.org', entitled: true }
+  const sheet = withKnownRows(sheetOfText(text), { members: [stored], leftOut: [] })
+  const { members, columns } = readList(sheet, recallSetup(sheet, []).layout, {}, today)
+  assert.deepEqual([members[0]?.name, columns[0]?.doubt], [stored.name, 'names'])
+})
+
+test('a remark after a linked account is no part of it, also for a member who was stored with it', () => {
+  const text = pasted('remark.md')
+  const name = 'https://github.com/ben-example - [on the council until May]'
+  const ben = { id: 1, name, number: null, email: null, entitled: true, left: null, weight: '1' }
+  const { changed } = planImport([ben], open(text).read().members, { answers: {}, keepsOthers: false, today })
+  assert.deepEqual(
+    changed.map(({ after }) => [after.name, after.account]),
+    [['ben-example', 'ben-example']],
+  )
+  assert.deepEqual(open(text.replace('on the council until May', 'emeritus')).doubts(), [': values'])
 })

@@ -4,6 +4,7 @@ import { type ColumnDates, findDateOrders } from './date-orders.ts'
 import { isZeroDate } from './dates.ts'
 import { hasName } from './layout.ts'
 import { limits } from './remark.ts'
+import { givesDoubtfulNames, rivalRoleOf } from './rivals.ts'
 import {
   captionColumn,
   type Choices,
@@ -18,7 +19,7 @@ import { type ColumnValues, fewValues, readValues } from './values.ts'
 import { roleOf } from './words.ts'
 
 /** Its words are `check.DOUBT` in the catalogue `members`. */
-export type ColumnDoubt = 'unused' | 'new' | 'values' | 'dates' | 'guessed'
+export type ColumnDoubt = 'unused' | 'new' | 'values' | 'dates' | 'guessed' | 'names' | 'rival'
 
 export type ColumnReading = Column &
   Readonly<{
@@ -67,7 +68,7 @@ export const isUniform = ({ role, question, samples }: Omit<ColumnReading, 'doub
 /** The unused columns in doubt that are unlikely to decide who votes. If there are several, they share one question. */
 export function askedTogether(columns: readonly ColumnReading[]): ColumnReading[] {
   const minor = columns.filter(
-    ({ role, doubt, question }) => role === null && doubt && !question?.needsAnswer,
+    ({ role, doubt, question }) => role === null && doubt && doubt !== 'rival' && !question?.needsAnswer,
   )
   return minor.length > 1 ? minor : []
 }
@@ -75,14 +76,14 @@ export function askedTogether(columns: readonly ColumnReading[]): ColumnReading[
 export const countQuestions = (columns: readonly ColumnReading[]): number =>
   columns.filter(({ doubt }) => doubt).length - Math.max(0, askedTogether(columns).length - 1)
 
-function findDoubt(column: Omit<ColumnReading, 'doubt'>): ColumnDoubt | null {
+function findDoubt(column: Omit<ColumnReading, 'doubt'>, source: ListSource): ColumnDoubt | null {
   const { role, heading, choice, values, dates, question } = column
   const { remembered, origin } = choice
   if (dates?.isInDoubt && (!choice.isConfirmed || dates.order === null)) return 'dates'
   if (choice.isConfirmed || column.samples.length === 0) return null
   if (role === null) {
     if (origin === 'chosen' || remembered || isUniform(column)) return null
-    if (question) return 'unused'
+    if (question) return question.isRival ? 'rival' : 'unused'
     return origin === 'new' ? 'new' : null
   }
   const unknown = values?.all.filter(({ isKnown }) => !isKnown) ?? []
@@ -91,8 +92,10 @@ function findDoubt(column: Omit<ColumnReading, 'doubt'>): ColumnDoubt | null {
     (unknown.length <= fewValues && values?.all.length !== 1) ||
     unknown.some(({ meaning, isOverruled }) => meaning !== 'votes' || isOverruled)
   if ((unknown.length > 0 && isWorthAsking) || origin === 'proposed') return 'values'
+  if (remembered || origin === 'chosen') return null
   const isByContent = hasName([role]) && heading !== '' && roleOf(heading) === null
-  return isByContent && !remembered && origin !== 'chosen' ? 'guessed' : null
+  if (isByContent) return 'guessed'
+  return givesDoubtfulNames(column, source) ? 'names' : null
 }
 
 function readUnused(column: Column, source: ListSource): Pick<ColumnReading, 'values' | 'question'> {
@@ -101,6 +104,10 @@ function readUnused(column: Column, source: ListSource): Pick<ColumnReading, 'va
   if (counted?.all.length === 1 && source.entries.length > 1) return { values: null, question: null }
   const values = counted && areCategories(counted.all) ? counted : null
   const question = questionAbout(column, source, values !== null)
+  const rival = rivalRoleOf(column, source)
+  // Earlier days may be those of birth or of leaving, which is the better question.
+  if (rival && (!question || roleOf(column.heading)))
+    return { values, question: { role: rival, needsAnswer: false, isRival: true } }
   return { values, question }
 }
 
@@ -130,6 +137,6 @@ export function readColumns(source: ListSource): ColumnReading[] {
         ? readUnused(column, source)
         : { values: kindOf(column.role).hasMeanings ? readValues(column, source) : null, question: null }),
     }
-    return { ...read, doubt: findDoubt(read) }
+    return { ...read, doubt: findDoubt(read, source) }
   })
 }

@@ -1,6 +1,8 @@
 import { cleaned, isAddress, isNothing, isNumberLike, isPhone, nameAndAddress } from './cells.ts'
 import { areRepeating, settleColumns } from './known-columns.ts'
+import { knownRowsOf, nameKey, pickAgreeing } from './known-rows.ts'
 import { limits } from './remark.ts'
+import { containsNamePart } from './rivals.ts'
 import { isParticular, kindOf, type Layout, type Role, type Sheet } from './types.ts'
 import {
   isFormerStatus,
@@ -63,6 +65,22 @@ const areLabels = (cells: readonly string[]): boolean =>
   areRepeating(cells.filter((cell) => !isNothing(cell))) ||
   (cells.length > 0 && cells.every((cell) => isYes(cell) || isNo(cell)))
 
+/** Members who are stored with a part of their name twice keep it, or a timed import would not know them. */
+function isWholeName(sheet: Sheet, below: readonly Row[], name: number, part: number): boolean {
+  return pickAgreeing(
+    knownRowsOf(sheet),
+    containsNamePart(
+      below.map(({ cells }) => cells),
+      name,
+      part,
+    )
+      ? [true, false]
+      : [false],
+    (isWhole, { line, member }) =>
+      nameKey(member.name) === nameKey(cleaned(isWhole ? line[name] : `${line[name]} ${line[part]}`)),
+  )
+}
+
 function byHeadings(sheet: Sheet, header: readonly string[], below: readonly Row[]): Columns {
   const found = header.map((heading, column) => {
     const said = roleOf(heading)
@@ -107,7 +125,12 @@ function byHeadings(sheet: Sheet, header: readonly string[], below: readonly Row
   ]
   if (name === -1) return columns
   // "Name" beside "Vorname" is the surname, and "Nombre" beside "Apellidos" the first name.
-  if (hasFirst !== hasLast && found[name]?.doubt === 1) return columns.with(name, hasFirst ? 'last' : 'first')
+  if (
+    hasFirst !== hasLast &&
+    found[name]?.doubt === 1 &&
+    !isWholeName(sheet, below, name, columns.indexOf(hasFirst ? 'first' : 'last'))
+  )
+    return columns.with(name, hasFirst ? 'last' : 'first')
   if (hasFirst && hasLast) return columns.with(name, null)
   return columns.map((role) => (role === 'first' || role === 'middle' || role === 'last' ? null : role))
 }

@@ -8,8 +8,13 @@ import { areOffices, hintsOf, isFormerStatus, isNo, isVotelessStatus, isYes } fr
 
 /** Does this column hold `role`? `needsAnswer`: that is likely, and no other column has the role. */
 export type Question = Readonly<{
-  role: Extract<Role, 'weight' | 'end' | 'joined' | 'born' | 'entitled' | 'status' | 'groups' | 'email'>
+  role: Extract<
+    Role,
+    'weight' | 'end' | 'joined' | 'born' | 'entitled' | 'status' | 'groups' | 'email' | 'number' | 'account'
+  >
   needsAnswer: boolean
+  /** It fits as well as the column that has the role. */
+  isRival?: true
 }>
 
 /** `sample` is the first of the filled cells; `all` gives every one. */

@@ -177,6 +177,9 @@ export const isLabelHeading = (heading: string): boolean =>
     plain(heading),
   )
 
+export const mentionsBirth = (heading: string): boolean =>
+  /birth|geburt|naiss|nacim|fodel/.test(plain(heading))
+
 export const isStreet = (heading: string): boolean =>
   /\b(?:street|road|rue|voie|calle|via|adresse?|address)\b|(?:stra(?:ss|ß)e|str|straat|gata|gade|vej)\b/.test(
     plain(heading),

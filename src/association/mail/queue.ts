@@ -94,7 +94,7 @@ export async function storeMails(
 }
 
 /**
- * Runs a timed import, and mails the links that it makes for votes whose invitations went out by mail. Nobody else would, and
+ * Runs an import, and mails the links that it makes for votes whose invitations went out by mail. Otherwise
  * a member who has changed their address would be left with a link that no longer works.
  */
 export async function mailingNewLinks<Done>(

@@ -41,7 +41,15 @@ export type RightsChange = GainsAndLosses &
     groups: (GainsAndLosses & Readonly<{ name: string }>)[]
   }>
 
-export const importNoticeKinds = ['siteFailed', 'importFailed', 'importUndid', 'importAsks'] as const
+export const importNoticeKinds = [
+  'siteFailed',
+  'importFailed',
+  'importUndid',
+  'importAsks',
+  'importGuessed',
+  'importChanged',
+  'importDropped',
+] as const
 export type ImportNoticeKind = (typeof importNoticeKinds)[number]
 
 export type Preview = Readonly<{

@@ -1,5 +1,5 @@
 import { addressKey, keptSpelling } from '../../secretariat/mail-address.ts'
-import { accountKey, bareAccount } from '../list/accounts.ts'
+import { accountKey, bareAccount, withoutRemark } from '../list/accounts.ts'
 import { particularsIn } from '../list/particulars.ts'
 import type { Listed, Particulars } from '../list/types.ts'
 import { type KnownGroup, regrouping } from '../list/groups.ts'
@@ -91,14 +91,16 @@ function sharedAccounts(list: readonly Listed[]): Set<string> {
 /** A list without names gives each member their account as one. */
 const isNamedByAccount = (person: Person): boolean => accountKey(person.name) === accountOf(person)
 
-/** An earlier release took a bulleted account for a name. */
+/** Earlier releases took an account with a bullet or a remark for a name. */
+const accountInName = ({ name }: Person): string => bareAccount(withoutRemark(name))
+
 const accountOrBulletOf = (person: Person): string =>
   accountOf(person) ||
-  (person.email || bareAccount(person.name) === person.name ? '' : accountKey(bareAccount(person.name)))
+  (person.email || accountInName(person) === person.name ? '' : accountKey(accountInName(person)))
 
 /** A row without a name leaves the member the one that they have. */
 function keepsName(listed: Listed, before: Member): boolean {
-  if (isNamedByAccount(listed)) return accountKey(bareAccount(before.name)) !== accountOrBulletOf(before)
+  if (isNamedByAccount(listed)) return accountKey(accountInName(before)) !== accountOrBulletOf(before)
   return isNamedByAddress(listed) && !isNamedByAddress(before)
 }
 

@@ -76,6 +76,8 @@ const questions: Readonly<Record<Question['role'], string>> = {
   born: 'Is it the date of birth?',
   entitled: 'Does it say who may vote?',
   status: 'Does the right to vote depend on it?',
+  number: 'Is it the member number?',
+  account: 'Are these the accounts by which members sign in?',
   groups: 'Is it a group?',
   email: 'Are these the members’ own addresses?',
 }
@@ -126,6 +128,8 @@ function unusedQuestion(column: ColumnReading, { columns }: Layout): string {
 function questionOf(column: ColumnReading, file: ReadFile): string {
   const { at, role, doubt, dates, values } = column
   if (role === null) return unusedQuestion(column, file.layout)
+  if (doubt === 'names')
+    return `is taken for names, which is a guess. If they are wrong, correct ${columnsFlag(file.layout.columns)}.`
   if (doubt === 'guessed')
     return `is taken for names, which is a guess. If it has none, give ${columnsFlag(withRole(file.layout.columns, at, null))}.`
   if (doubt === 'values') {

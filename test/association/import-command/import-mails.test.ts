@@ -3,6 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
+import { election, inHours, makeLongVote } from '../../support/long-vote.ts'
 import { openMailingClub } from '../../support/mailing-club.ts'
 import { runPlenum } from '../../support/server.ts'
 import { until } from '../../support/until.ts'
@@ -46,4 +47,28 @@ test('organisers are told if a guess at the name of a group takes a vote away', 
   const notice = (await club.ok('GET', '/needs')).find(({ kind }) => kind === 'importAsks')
   assert.deepEqual(notice?.values, { columns: 'Groupes' })
   await until('it is mailed', async () => /^olga@example.org: .*had to guess.*Groupes/m.test(await mails()))
+})
+
+test('a command goes on despite a doubt, which organisers see without a mail', async () => {
+  async function noticeAfter(list: string, wanted: string) {
+    await writeFile(join(folder, 'doubt.txt'), list)
+    assert.equal(await importFile('doubt.txt'), 0)
+    return (await club.ok('GET', '/needs')).find(({ kind }) => kind === wanted)?.values
+  }
+  assert.deepEqual(await noticeAfter('- @kim\n- @lou\n- @max (emeritus)', 'importGuessed'), {
+    columns: 'emeritus',
+  })
+  const [kim, lou] = (await club.ok('GET', '/members')).members
+  await makeLongVote(club, {
+    chair: kim.id,
+    phase: 'waiting',
+    questions: [{ ...election('Captain'), nominees: [{ member: lou.id, name: lou.name }] }],
+    plan: { nominationsUntil: `${inHours(12)}:00Z` },
+  })
+  assert.deepEqual(await noticeAfter('- @kim\n- @louise', 'importDropped'), { n: 1, names: 'lou' })
+  assert.equal(await noticeAfter('- @kim\n- @louise', 'importGuessed'), undefined)
+  const shares = 'Name,Shares\nIda Roos,1/4\nJan Roos,1/2'
+  assert.equal(await noticeAfter(shares, 'importChanged'), undefined)
+  assert.equal((await noticeAfter(`${shares}\nKai Roos,1/8`, 'importChanged')).names, 'Ida Roos, Jan Roos')
+  assert.doesNotMatch(await mails(), /An import/)
 })

@@ -12,7 +12,12 @@ import { limits, ListError } from '../../list/remark.ts'
 import type { Listed } from '../../list/types.ts'
 import { mailingNewLinks } from '../../mail/queue.ts'
 import { type ImportRequest, type Some, someOf } from '../../members/data.ts'
-import { clearImportNotices, leaveImportNotice, noteUndoneCorrections } from '../../members/import-notices.ts'
+import {
+  clearImportNotices,
+  leaveImportNotice,
+  noteDoubtfulChanges,
+  noteUndoneCorrections,
+} from '../../members/import-notices.ts'
 import type { Change } from '../../members/match.ts'
 import { remarkLine, twinLines } from '../../members/report.ts'
 import { tooManyGone } from '../../members/rights.ts'
@@ -206,6 +211,7 @@ async function storeList(
       `nothing is imported: ${report.obstacle.message}; a dry run names them`,
     )
   await clearImportNotices(tx, 'importFailed')
+  await noteDoubtfulChanges(tx, result.plan)
   const undone = await noteUndoneCorrections(tx)
   if (undone.length > 0)
     report.warnings.push(`members whose correction by an organiser is undone: ${undone.length}`)

@@ -5,7 +5,9 @@ import { openAssociation } from '../../../support/association.ts'
 import { assertAccessible, launchChromium, noChromium, picture } from '../../../support/browser.ts'
 import { assertInSight, button, laptop, press, settled, smallPhone } from '../../../support/in-sight.ts'
 import { fileOf } from '../../../support/lists.ts'
-import { scrollAndPress } from '../../../support/preparing.ts'
+import { election, inHours, makeLongVote } from '../../../support/long-vote.ts'
+import { openMailingClub } from '../../../support/mailing-club.ts'
+import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
 import { currentRuntime } from '../../../support/server.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the page is the same on both runtimes')
@@ -121,6 +123,7 @@ const lists: Record<string, { rows: string[]; steps: Step[]; stored: string[] }>
 suite('the columns of an import', { skip }, async () => {
   const club = await openAssociation({ after })
   await club.ok('PUT', '/association', { name: 'Sailing Club', language: 'en', zone: 'UTC' })
+  const mailing = await openMailingClub()
   const browser = await launchChromium()
   after(() => browser.close())
   beforeEach(
@@ -147,6 +150,36 @@ suite('the columns of an import', { skip }, async () => {
       await press(button(page, /^Import \d/))
       await page.getByText('Imported: 0 new, 0 changed.').waitFor()
     })
+
+  test('the page waits for a lost nominee and a second date, and mails the link for a new address', async (t) => {
+    const {
+      club,
+      members: [ada, bo],
+      mails,
+    } = mailing
+    const vote = await makeLongVote(club, { chair: ada })
+    await club.ok('POST', `/meetings/${vote.id}/invitations/mails`, { whom: 'toInvite' })
+    await makeLongVote(club, {
+      chair: ada,
+      phase: 'waiting',
+      questions: [{ ...election('Captain'), nominees: [{ member: bo, name: 'Bo' }] }],
+      plan: { nominationsUntil: `${inHours(12)}:00Z` },
+    })
+    await mails()
+    const page = await club.visit(t, browser, 'members', { viewport: laptop })
+    await press(button(page, 'Import a list'))
+    await chooseList(page, ['Name,Email,Joined,Admitted', 'Ada,new@example.org,2020-01-15,2020-03-15'])
+    await assertInSight(button(page, '3 questions are open'))
+    await scrollAndPress(page.getByLabel('The same person'))
+    await lookAt(page, 'import-nominee')
+    await scrollAndPress(page.getByLabel('Yes, end the nomination of Bo'))
+    await press(button(page, '1 question is open'))
+    await picture(page, 'import-rival')
+    await answer(page, [['Admitted', asJoined]])
+    await press(button(page, /^Import \d/))
+    await page.getByText(/^Imported/).waitFor()
+    assert.match(await mails(), /^new@example.org: .*Circular resolution/m)
+  })
 
   for (const viewport of [smallPhone, laptop])
     test(`next year only a new value is asked about, and losses are in sight, at ${viewport.width} pixels`, async (t) => {

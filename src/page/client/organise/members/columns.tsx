@@ -64,7 +64,7 @@ export function Columns({ columns, ...props }: ColumnsProps): JSX.Element {
 }
 
 function UnusedQuestion({ columns, setup, onChange }: ColumnsProps): JSX.Element {
-  const unused = columns.filter(({ role, doubt }) => !role && doubt)
+  const unused = columns.filter(({ role, doubt }) => !role && doubt && doubt !== 'rival')
   return (
     <ul class="list-columns">
       <li data-open>

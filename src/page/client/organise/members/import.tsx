@@ -99,6 +99,7 @@ function SheetImport({
   const [setup, setSetup] = useState(() => recallSetup(sheet, remembered))
   const [answers, setAnswers] = useState<Answers>({})
   const [keepsOthers, setKeepsOthers] = useState(false)
+  const [endedNominees, endNominees] = useState('')
   const [attempt, setAttempt] = useState(0)
   const [fault, setFault] = useState<string | null>(null)
   const [isSending, setSending] = useState(false)
@@ -125,7 +126,9 @@ function SheetImport({
   // The first preview would push the columns aside, so they wait for it.
   const isDrawn = useRef(false)
   isDrawn.current ||= !isLoading
-  const open = countQuestions(columns) + (preview?.open.length ?? 0)
+  const nominees = t.list([...new Set(preview?.touched.flatMap((one) => one.nominees ?? []))])
+  const asksAboutNominees = nominees !== '' && nominees !== endedNominees
+  const open = countQuestions(columns) + Number(asksAboutNominees) + (preview?.open.length ?? 0)
   const isReady = preview && shown?.of === request && open === 0 && !isLoading && !isSending
   async function send(): Promise<void> {
     setFault(null)
@@ -136,6 +139,7 @@ function SheetImport({
       const { added, changed, gone } = await call('POST', '/members/import', {
         ...request,
         stamp: preview.stamp,
+        mailsLinks: true,
         choices: choicesToRemember(sheet, setup, columns),
       })
       await onDone(t('imported', { added: added.count, changed: changed.count, gone: gone.count }))
@@ -176,6 +180,16 @@ function SheetImport({
         <>
           <h3>{t('afterImport', { members: preview.rights.members, voters: preview.rights.voters })}</h3>
           <TouchedLinks touched={preview.touched} />
+          {nominees !== '' && (
+            <label class="tick" data-open={asksAboutNominees || undefined}>
+              <input
+                type="checkbox"
+                checked={!asksAboutNominees}
+                onChange={() => endNominees(asksAboutNominees ? nominees : '')}
+              />
+              {t('endNominations', { names: nominees })}
+            </label>
+          )}
           <Doubts preview={preview} onAnswer={(more) => setAnswers({ ...answers, ...more })} />
           {!isFirst && <Rights rights={preview.rights} />}
         </>

@@ -103,6 +103,13 @@ export class FirefoxPage implements Engine {
     return String((await this.#send('browsingContext.captureScreenshot', { context: this.#context }))['data'])
   }
 
+  /** Prints the page as a PDF. The paper's size is in centimetres. */
+  async print(page: { width: number; height: number }): Promise<Buffer> {
+    const margin = { top: 0, bottom: 0, left: 0, right: 0 }
+    const { data } = await this.#send('browsingContext.print', { context: this.#context, page, margin })
+    return Buffer.from(String(data), 'base64')
+  }
+
   async inNewTab(look: () => Promise<void>): Promise<void> {
     const first = this.#context
     await until(

@@ -13,7 +13,8 @@ import { warningReader } from './warnings/reader.ts'
 function turnoutOf(facts: MinutesFacts): Figures['turnout'] {
   const { long, opening } = facts
   if (long) return { of: 'voters', count: long.voted.members, entitled: votersIn(facts) }
-  if (!opening) return null
+  // The sealed number would contradict a corrected attendance.
+  if (!opening || facts.restated?.hasAttendance) return null
   const { present, represented, entitled, advance } = opening
   return { of: 'attendance', count: present + represented, entitled, ...(advance && { advance }) }
 }

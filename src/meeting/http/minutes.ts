@@ -2,6 +2,7 @@ import { isOneOf, keyHolders, minutesReaders, minutesWriters, participants } fro
 import { minutesTexts, nameLists, type Printing } from '../documents/minutes/document.ts'
 import { attachedPage, minutesPage, minutesPolicy, queryOf } from '../documents/minutes/page.ts'
 import { printedMinutes } from '../documents/short/document.ts'
+import { needsAttendanceSheet } from '../documents/short/law.ts'
 import { hasCrowd } from '../documents/short/people.ts'
 import { textOf } from '../documents/minutes/text.ts'
 import { isApproved, printedFacts } from '../minutes/versions.ts'
@@ -69,7 +70,7 @@ const page: Write = async ({
       mayAttend,
       printing,
       isOnlyFull,
-      isCrowded: hasCrowd(printedFacts(minutes)),
+      isCrowded: hasCrowd(printedFacts(minutes)) && !needsAttendanceSheet(minutes.facts),
     }),
   )
   return [bytes]

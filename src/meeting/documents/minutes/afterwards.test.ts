@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { minutesOf } from '../../../../test/support/minutes-sample.ts'
 import { printedFacts } from '../../minutes/versions.ts'
 import { decisionsOf } from '../decision/decision.ts'
+import { figuresOf } from '../result-figures.ts'
 import { printedMinutes } from '../short/document.ts'
 import { extractOf } from '../short/extract.ts'
 import { textOf } from './text.ts'
@@ -24,7 +25,8 @@ function printWith(restated, changes = {}, later = []) {
   const [listed, published] = ['member', 'public'].map(
     (reader) => decisionsOf(printedFacts(minutes), 'en', reader)[0],
   )
-  return { short, extract, documents: [short, full, extract], listed, published }
+  const { turnout } = figuresOf(printedFacts(minutes))
+  return { turnout, short, extract, documents: [short, full, extract], listed, published }
 }
 
 const typed = '2026-03-14T19:12:30+01:00'
@@ -80,10 +82,11 @@ test('a restated attendance is told, and the sealed quorum does not read as a co
 
 test('an estimate replaces the number of those who were ticked', () => {
   const opening = { ...facts.opening, needed: 0, entitled: 140 }
-  const { short, extract } = printWith([{ field: 'about', value: '70' }], { opening, polls: [] })
+  const { short, extract, turnout } = printWith([{ field: 'about', value: '70' }], { opening, polls: [] })
   assert.match(short, /Among those present: Ada.*About 70 members were present/s)
   assert.match(extract, /About 70 members were present/)
   assert.doesNotMatch(short + extract, /140/)
+  assert.equal(turnout, null)
 })
 
 test('a decision says if the restated attendance cannot give its figures or its quorum', () => {
@@ -100,6 +103,7 @@ test('a restated title says how it was put, and never becomes the words that wer
   const { documents, listed, published } = printWith([{ field: 'title', id: 2, value: 'Ada is paid' }], {
     polls,
   })
+  assert.equal(listed.subject, 'Ada is paid')
   for (const text of [...documents, listed.sentence, published.remarks.join(' ')]) {
     assert.match(text, /Put as “Accounts of 2025”\./)
     assert.doesNotMatch(text, /(?:Resolved|Carried): Ada is paid/)

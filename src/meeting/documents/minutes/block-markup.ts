@@ -3,13 +3,56 @@
 import { type Markup, markup } from '../../../edge/html/markup.ts'
 import { withPlainSigns } from '../../../hub/controls.ts'
 import { type Block, type Decision, type Heading, type Piece, withFullStop } from './block.ts'
+import { figureColumns, isFigure, isKeptWithNext, isSmall, tenthsToFit } from './layout.ts'
 import type { MinutesTexts } from './wording.ts'
 
 /** An item's heading is one level below that of its section, or of the document. */
 export function blocksMarkup(blocks: readonly Block[], t: MinutesTexts): Markup[] {
   const item = blocks[0]?.type === 'section' ? 3 : 2
   const part = blocks.some(({ type }) => type === 'item') ? item + 1 : item
-  return blocks.map((block) => blockMarkup(block, { item, part }, t))
+  return keptTogether(blocks.flatMap(breakable)).map((group) => {
+    const parts = group.map((block) => blockMarkup(block, { item, part }, t))
+    return group.length > 1 ? markup`<div class="kept">${parts}</div>\n` : markup`${parts}`
+  })
+}
+
+/** Firefox and Safari cannot avoid a break between two elements, but only inside one. */
+function keptTogether(blocks: readonly Block[]): Block[][] {
+  const starts = blocks.flatMap((block, n) => {
+    const before = blocks[n - 1]
+    const isSigned = block.type === 'signatures'
+    // The counts of a vote float beside its terms, and so stay with them.
+    const isBeside = block.type === 'table' && block.look === 'counts'
+    const isResult = block.type === 'lines' && block.look === 'result'
+    const isKept = before && isKeptWithNext(blocks, n - 1) && isSmall(before) && isSmall(block)
+    return before && (isSigned || isBeside || isResult || isKept) ? [] : n
+  })
+  return starts.map((start, n) => blocks.slice(start, starts[n + 1]))
+}
+
+const maxKeptLines = 8
+
+/** Parts a long text, so that only its first lines stay with a heading, and only its last with the signatures. */
+function breakable(block: Block): Block[] {
+  const [piece, ...others] = block.type === 'text' && !block.aside ? block.pieces : []
+  const lines = piece?.text.split(/(?<=\n)(?!\n)/) ?? []
+  if (block.type !== 'text' || !piece || others.length > 0) return [block]
+  if (lines.length <= maxKeptLines && isSmall(block)) return [block]
+  return lines.map((text, n) => ({
+    ...block,
+    pieces: [{ ...piece, text }],
+    ...(n > 0 && { label: '', isNextLine: true }),
+  }))
+}
+
+function gridMarkup(grid: Extract<Block, { type: 'grid' }>): Markup {
+  const areFigures = figureColumns(grid.rows)
+  const cellMarkup = (cell: string, n: number): Markup => {
+    const classes = [areFigures[n] && 'right', isFigure(cell) && 'figure'].filter(Boolean).join(' ')
+    return markup`<td${classes === '' ? null : markup` class="${classes}"`} dir="auto">${cell}</td>`
+  }
+  const rows = grid.rows.map((row) => markup`<tr>${row.map(cellMarkup)}</tr>\n`)
+  return markup`<div class="pasted tenths-${tenthsToFit(grid.rows)}${isSmall(grid) ? ' kept' : ''}" tabindex="0"><table lang="">${rows}</table></div>\n`
 }
 
 const labelOf = (label: string, t: MinutesTexts): string => t('labelled', { label, text: '' })
@@ -68,14 +111,10 @@ function blockMarkup(
     case 'text': {
       const label = block.label === '' ? null : markup`<b>${labelOf(block.label, t)}</b>`
       const aside = block.aside ? markup` <bdi class="terms">${block.aside}</bdi>` : null
-      return markup`<p class="written">${label}<bdi lang="">${block.pieces.map(pieceMarkup)}</bdi>${aside}</p>\n`
+      return markup`<p class="written${block.isNextLine ? ' next-line' : ''}">${label}<bdi lang="">${block.pieces.map(pieceMarkup)}</bdi>${aside}</p>\n`
     }
-    case 'grid': {
-      const rows = block.rows.map(
-        (row) => markup`<tr>${row.map((cell) => markup`<td dir="auto">${cell}</td>`)}</tr>\n`,
-      )
-      return markup`<div class="pasted" tabindex="0"><table lang="">${rows}</table></div>\n`
-    }
+    case 'grid':
+      return gridMarkup(block)
     case 'decisions':
       return markup`<table class="decisions">
 ${headMarkup(block.head)}
@@ -97,6 +136,6 @@ ${block.rows.map(([first = '', ...cells]) => markup`<tr><th scope="row" lang="" 
         ? markup`<p class="beside"><a href="${block.path}">${block.label}</a></p>\n`
         : markup`<p class="beside"><a href="${block.path}" download>${block.label}</a> <code lang="en">${block.command}</code></p>\n`
     case 'signatures':
-      return markup`<ul class="signatures">${block.roles.map((role) => markup`<li>${role}</li>\n`)}</ul>\n`
+      return markup`<ul class="signatures">${[t('placeAndDate'), ...block.roles].map((role) => markup`<li>${role}</li>\n`)}</ul>\n`
   }
 }

@@ -22,7 +22,7 @@ export type Block =
   /** `result` is the outcome of a vote, and `terms` how it was held. `closing` is about the whole meeting, and stands apart from its last item. */
   | { type: 'lines'; texts: string[]; look?: 'result' | 'terms' | 'closing' }
   /** What people have written, such as a motion. It `isContinued` after a table; `aside` follows it in grey. */
-  | { type: 'text'; label: string; pieces: Piece[]; isContinued?: true; aside?: string }
+  | { type: 'text'; label: string; pieces: Piece[]; isContinued?: true; isNextLine?: true; aside?: string }
   /** A table within such a text. Its first row need not be a heading. */
   | { type: 'grid'; rows: string[][] }
   /** `wide` marks columns of numbers, which must not be broken to fit a narrow screen. */
@@ -47,6 +47,8 @@ export type Printed = Readonly<{
   blocks: readonly Block[]
   foot: string
   codes: readonly string[]
+  /** Set if a word processor's file is for US Letter. A page takes the printer's paper. */
+  isOnLetter?: boolean
 }>
 
 export const withFullStop = (text: string): string => (/[.!?…]$/.test(text) ? text : `${text}.`)

@@ -10,7 +10,7 @@ import { standingTexts } from './standing.ts'
 import { proposedText } from '../../voting/words.ts'
 import { type Block, type Decision, lines } from './block.ts'
 import { verdictText } from './verdict.ts'
-import { byItem, standing, subjectOf, type Vote } from './votes.ts'
+import { byItem, itemAsPut, standing, subjectOf, type Vote } from './votes.ts'
 import { type MinutesTexts, reasonTexts } from './wording.ts'
 
 export function decisions(facts: MinutesFacts, votes: readonly Vote[], t: MinutesTexts): Block[] {
@@ -146,10 +146,11 @@ const takesAllSubItems = (items: readonly MinutesItem[], vote: Vote): boolean =>
 
 function rowOf(facts: MinutesFacts, vote: Vote, votes: readonly Vote[], t: MinutesTexts): DecisionRow[] {
   const { items } = facts
-  const { poll, item, number, repeatedIn, isWritten } = vote
+  const { poll, number, repeatedIn, isWritten } = vote
+  const item = vote.item && itemAsPut(vote, vote.item)
   const verdict = verdictText(poll, t, reasonTexts(t.language), vote.passings)
   if (verdict === null) return []
-  const question = subjectOf(vote)
+  const question = subjectOf({ poll, item })
   const title = poll.item === null ? '' : (item?.title ?? '')
   // The title of a motion that has no text is all that was resolved.
   const adopted = adoptedText(vote, question === poll.question ? '' : question)
@@ -163,6 +164,8 @@ function rowOf(facts: MinutesFacts, vote: Vote, votes: readonly Vote[], t: Minut
   const subject =
     isPartial && !takesAllSubItems(items, vote) ? t('otherWords', { title: question }) : question
   const isNamed = question.toLowerCase().includes(title.toLowerCase())
+  const titleNow = vote.item?.title ?? ''
+  const name = isNamed ? subject : t('labelled', { label: titleNow, text: subject })
   const asPut = poll.decision?.subjects?.find(({ id }) => id === item?.id)
   const headings = asPut?.headings ?? headingsAbove(facts, poll.item === null ? undefined : item)
   return [
@@ -170,7 +173,7 @@ function rowOf(facts: MinutesFacts, vote: Vote, votes: readonly Vote[], t: Minut
       place: isWritten
         ? [t('long.question', { label: item?.label ?? number })]
         : [t('vote', { number }), ...placeOf(item, t)],
-      ...named(headings, isNamed ? subject : t('labelled', { label: title, text: subject })),
+      ...named(headings, name === title ? titleNow : name),
       wording: adopted && t('labelled', { label: t('resolved'), text: adopted }),
       result: [
         verdict,

@@ -34,10 +34,13 @@ ins { background: var(--accent-soft); font-weight: 650; }
 .wide, .pasted { overflow-x: auto; }
 .minutes .pasted table { width: auto; }
 .minutes .pasted td { padding-inline: 0 1.2em; overflow-wrap: normal; }
+.minutes .pasted .right { text-align: end; }
+.minutes .pasted .figure { white-space: nowrap; }
+.minutes .next-line { margin-top: 0; }
 .beside a { display: inline-block; padding: .4rem 0; }
 .beside code { display: block; color: var(--soft); font-size: .8125rem; }
 .signatures { display: grid; grid-template-columns: repeat(auto-fill, minmax(15rem, 1fr)); gap: 3.5rem 2rem; margin-top: 3.5rem; }
-.minutes .signatures + p { margin-top: 1.2rem; }
+.minutes .kept:has(> .signatures) + p { margin-top: 1.2rem; }
 .signatures li { padding-top: .3rem; border-top: 1px solid currentcolor; color: var(--soft); font-size: .875rem; }
 .add { margin-top: 2.2rem; padding: 1rem; border: 1px solid var(--line); border-radius: .75rem; background: var(--card); }
 .add label { display: block; font-weight: 600; }
@@ -90,8 +93,8 @@ details.add button { margin: .8rem 0; }
 .short .buttons a { padding: .5rem 0; border: 0; background: none; color: var(--accent); text-decoration: underline; }
 .closing { color: var(--soft); }
 .minutes.short .closing { margin-top: 1.4em; }
-.short .signatures + .terms { font-size: .8em; }
-.minutes.short p:not(.letterhead, .closing, .buttons, .signatures + p, .caution, .outcome p, .foot p, .add p) { margin-top: .4em; }
+.short .kept:has(> .signatures) + .terms { font-size: .8em; }
+.minutes.short p:not(.letterhead, .closing, .buttons, .caution, .outcome p, .next-line, .foot p, .add p) { margin-top: .4em; }
 .short .signatures li { color: inherit; }
 .short .pasted td { padding-block: 0; border: 0; }
 .short nav { margin-top: 1.5rem; }
@@ -125,7 +128,7 @@ details.add button { margin: .8rem 0; }
   .minutes.short .terms { break-after: auto; }
   .outcome { orphans: 3; widows: 3; }
   .outcome .terms, .short .signatures, .minutes.short :has(+ .signatures) { break-before: avoid; }
-  .signatures { break-inside: avoid; }
+  .kept, .signatures { break-inside: avoid; }
   .minutes { font-size: 9.5pt; line-height: 1.3; }
   .minutes h1 { margin-top: 8pt; font-size: 17pt; }
   .minutes h2 { margin-top: 12pt; font-size: 13pt; }
@@ -136,7 +139,7 @@ details.add button { margin: .8rem 0; }
   .minutes dl div { grid-template-columns: 15.5em 1fr; gap: 6pt; padding: .06em 0; }
   .minutes thead th { font-size: 8.5pt; }
   /* The numbers of a vote stand beside its terms. */
-  .minutes section > * { clear: both; }
+  .minutes :is(section, .kept) > * { clear: both; }
   .minutes .terms:has(+ .counts) { float: left; width: 50%; }
   .minutes .terms:has(+ .counts) + .counts { float: right; clear: none; width: 48%; min-width: 0; margin: 2pt 0; font-size: 8.5pt; }
   .minutes .counts :is(th, td) { padding-block: .08em; }
@@ -144,7 +147,9 @@ details.add button { margin: .8rem 0; }
   .minutes .counts thead th { font-size: 7.5pt; }
   .minutes .terms + .counts + .result { clear: left; }
   .minutes .decisions td { padding-inline-start: 8pt; }
-  .minutes .pasted td { overflow-wrap: anywhere; }
+  .pasted { overflow: visible; }
+  .minutes .pasted td { max-width: 22em; padding-inline-end: .9em; overflow-wrap: break-word; }
+  ${[4, 5, 6, 7, 8, 9].map((tenths) => `.tenths-${tenths} { font-size: ${tenths}pt; }`).join('\n  ')}
   .minutes section { display: flow-root; }
   .signatures { grid-template-columns: repeat(3, 1fr); gap: 34pt 16pt; margin-top: 34pt; }
   .signatures li { font-size: 8.5pt; }

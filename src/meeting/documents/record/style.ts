@@ -80,7 +80,7 @@ footer { margin-top: 3.5rem; padding-block: 1.2rem 4rem; border-top: 1px solid v
   ol li { grid-template-columns: 3.1rem 1fr; }
 }
 /* No room for the browser's own header and footer, which would put the address on paper, and with it the key. */
-@page { size: A4; margin: 0; }
+@page { margin: 0; }
 @media print {
   :root {
     --track: #e8e8e8; --accent-soft: #fff; --bar: #b5b5b5;

@@ -13,7 +13,7 @@ import { warningReader } from '../warnings/reader.ts'
 import { codeLines, laterBlocks, signatureBlock } from './end.ts'
 import { headBlocks, letterheadOf } from './head.ts'
 import { itemBlocks, typed } from './items.ts'
-import { needsAttendanceSheet } from './law.ts'
+import { isOnLetterPaper, needsAttendanceSheet } from './law.ts'
 import { shortWording } from './texts.ts'
 
 function shortDocument(
@@ -50,5 +50,7 @@ function shortDocument(
 }
 
 /** The minutes in the form that `printing` asks for. */
-export const printedMinutes = (minutes: Minutes, t: MinutesTexts, printing: Printing): Printed =>
-  (printing.isShort ? shortDocument : minutesDocument)(minutes, t, printing)
+export const printedMinutes = (minutes: Minutes, t: MinutesTexts, printing: Printing): Printed => ({
+  ...(printing.isShort ? shortDocument : minutesDocument)(minutes, t, printing),
+  isOnLetter: isOnLetterPaper(minutes.facts),
+})

@@ -21,6 +21,7 @@ import { warningReader } from '../warnings/reader.ts'
 import { codeLines, laterBlocks, signatureBlock } from './end.ts'
 import { headBlocks, letterheadOf } from './head.ts'
 import { itemBlocks, typed, votesAmong } from './items.ts'
+import { isOnLetterPaper } from './law.ts'
 import { type ShortWording, shortWording } from './texts.ts'
 
 /** Stands for the votes outside the agenda, among the ids of items. */
@@ -103,6 +104,7 @@ export function extractOf(
     blocks: bodyOf(minutes, excerpt, wording),
     foot: footOf(facts, wording),
     codes: [],
+    isOnLetter: isOnLetterPaper(facts),
   }
   // Another key would vouch for minutes that it has not signed.
   const own = signer?.key === facts.key ? signer : null

@@ -74,7 +74,7 @@ const written = (met) => ({
 })
 
 /** A sentence, a meeting of which it is true, and meetings of which it would be false or unknown. */
-const sentences = [
+const sentences: [string, object, Record<string, object>][] = [
   ['Ada (chair)', {}, { 'another chaired': { chairs: ['Ben'] } }],
   [
     'Dan, Eve.',

@@ -15,3 +15,5 @@ export const needsAttendanceSheet = (facts: MinutesFacts): boolean =>
 /** A German register looks for the number of those present, and for a sentence that they could decide. */
 export const isUnderGermanLaw = ({ rules }: MinutesFacts): boolean =>
   rules.preset === 'de' || rules.preset === 'de-weg'
+
+export const isOnLetterPaper = ({ rules }: MinutesFacts): boolean => rules.preset === 'us'

@@ -45,7 +45,9 @@ export function awayTexts({ poll }: Vote, { facts, reader, t, times, short }: Sh
     const others = stays.filter((stay) => !before.includes(stay))
     const hasLeft = before.some(({ hall, undone }) => (hall ? !undone : goesByPages))
     const isAway = !inPerson.has(id) && others.every(({ came }) => Date.parse(came) >= Date.parse(ended))
-    return isAway && ((hasLeft && others.length > 0) || (times.areOfTyping && reader !== 'extract'))
+    if (hasLeft && others.length > 0) return isAway
+    // Moments have whole seconds, so somebody who came in that of the vote may have been in time.
+    return isAway && times.areOfTyping && reader !== 'extract' && others.every(({ came }) => came !== ended)
   })
   if (away.length === 0) return []
   if (reader === 'extract' || away.length > maxNamed) return [short('awayCount', { n: away.length })]

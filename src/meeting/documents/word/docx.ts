@@ -20,14 +20,22 @@ import type { Brand } from '../../../edge/branding/brand.ts'
 import { cleanText } from '../../../hub/text.ts'
 import { type Block, type Piece, type Printed, withFullStop } from '../minutes/block.ts'
 import { withPlainSigns } from '../../../hub/controls.ts'
+import {
+  figureColumns,
+  isKeptWithNext,
+  isSmall,
+  leastWidths,
+  lettersInLine,
+  tenthsToFit,
+} from '../minutes/layout.ts'
 import { blank, fillRows } from './docx-rows.ts'
 import type { MinutesTexts } from '../minutes/wording.ts'
 
 // Lengths are in twentieths of a point, and sizes of type in half points.
-const sheet = { width: 11_906, height: 16_838 }
+const a4 = { width: 11_906, height: 16_838 }
+const letter = { width: 12_240, height: 15_840 }
 const margin = 1134
-const textWidth = sheet.width - 2 * margin
-const letterWidth = 120
+const textWidth = a4.width - 2 * margin
 const grey = '555555'
 
 const heading = (size: number, before: number, outlineLevel: number) => ({
@@ -64,6 +72,8 @@ const marks: Readonly<Record<Piece['mark'], IRunOptions>> = {
 const none = { style: 'none' } as const
 const rule = { style: 'single', size: 4, color: 'BBBBBB' } as const
 
+const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, number) => sum + number, 0)
+
 /** `shares` are the widths of the columns, in any unit. A first row of `head` is repeated on each page. */
 function table(
   shares: readonly number[],
@@ -71,7 +81,7 @@ function table(
   rows: readonly Paragraph[][][],
   width = textWidth,
 ): Table {
-  const sum = shares.reduce((all, share) => all + share, 0)
+  const sum = sumOf(shares)
   const widths = shares.map((share) => Math.floor((width * share) / sum))
   const cells = (row: readonly Paragraph[][]): TableCell[] =>
     row.map((children, n) => new TableCell({ children, width: { size: widths[n] ?? 0, type: 'dxa' } }))
@@ -99,6 +109,24 @@ const sharesOf = (rows: readonly (readonly string[])[]): number[] =>
   (rows[0] ?? []).map((_, n) =>
     rows.reduce((most, row) => Math.max(most, Math.min(50, (row[n] ?? '').length + 4)), 0),
   )
+
+/** Each column gets room for its longest number or word, and a share of what is left. */
+function gridTable(grid: Extract<Block, { type: 'grid' }>): Table {
+  const tenths = tenthsToFit(grid.rows)
+  const room = (lettersInLine * 10) / tenths
+  const least = leastWidths(grid.rows)
+  const wanted = sharesOf(grid.rows).map((share, n) => share - (least[n] ?? 0))
+  const granted = Math.min(1, Math.max(0, room - sumOf(least)) / sumOf(wanted))
+  const shares = least.map((width, n) => width + granted * (wanted[n] ?? 0))
+  const model = figureColumns(grid.rows).map((hasFigures) => [
+    new Paragraph({
+      keepNext: isSmall(grid),
+      ...(hasFigures && { alignment: 'right' }),
+      children: [new TextRun({ text: blank, size: 2 * tenths })],
+    }),
+  ])
+  return table(shares, null, [model], Math.floor(textWidth * Math.min(1, sumOf(shares) / room)))
+}
 
 const signaturesInRow = 3
 
@@ -207,16 +235,12 @@ function contentOf(block: Block, isKept: boolean, t: MinutesTexts): (Paragraph |
       const model = block.head.map(() => [new Paragraph({ keepNext, children: [new TextRun(blank)] })])
       return [table(sharesOf([block.head, ...block.rows]), block.head, [model])]
     }
-    case 'grid': {
-      const shares = sharesOf(block.rows)
-      const model = shares.map(() => [new Paragraph({ children: [new TextRun(blank)] })])
-      const width = Math.min(textWidth, letterWidth * shares.reduce((sum, share) => sum + share))
-      return [table(shares, null, [model], width)]
-    }
+    case 'grid':
+      return [gridTable(block)]
     case 'link':
       return []
     case 'signatures':
-      return [signatureTable(block.roles)]
+      return [signatureTable([t('placeAndDate'), ...block.roles])]
   }
 }
 
@@ -247,10 +271,6 @@ function footerOf({ foot, codes }: Printed): Footer {
   return new Footer({ children: [new Paragraph({ children })] })
 }
 
-/** The lines to sign on keep the two blocks before them on their page, and a warning its decision. */
-const isKeptWithNext = (blocks: readonly Block[], n: number): boolean =>
-  blocks[n + 1]?.type === 'caution' || blocks.slice(n + 1, n + 3).some(({ type }) => type === 'signatures')
-
 /** Renders minutes for a word processor. */
 export async function docxOf(
   printed: Printed,
@@ -280,7 +300,10 @@ export async function docxOf(
     sections: [
       {
         properties: {
-          page: { size: sheet, margin: { top: margin, bottom: margin, left: margin, right: margin } },
+          page: {
+            size: printed.isOnLetter ? letter : a4,
+            margin: { top: margin, bottom: margin, left: margin, right: margin },
+          },
         },
         footers: { default: footerOf(printed) },
         children: [

@@ -24,7 +24,7 @@ test(
       const page = await (await browser.newContext({ locale, viewport: laptop })).newPage()
       await page.goto(server.plenum.url(`${path}/minutes`))
       // As a browser prints by default: with its own header and footer, which hold the address.
-      const pdf = await page.pdf({ preferCSSPageSize: true, displayHeaderFooter: true })
+      const pdf = await page.pdf({ format: 'A4', displayHeaderFooter: true })
       await picture(page, `minutes-${locale}`)
       if (process.env['PLENUM_PICTURES']) await writeFile(`test/screens/minutes-${locale}.pdf`, pdf)
       return { page, sheets: sheetsOf(pdf) }
@@ -113,7 +113,7 @@ test(
       await reach('button', 'Show the extract')
       await own.getByText('This extract agrees with the minutes.').waitFor()
       await look('extract')
-      const pdf = await own.pdf({ preferCSSPageSize: true, displayHeaderFooter: true })
+      const pdf = await own.pdf({ format: 'A4', displayHeaderFooter: true })
       if (process.env['PLENUM_PICTURES']) await writeFile('test/screens/minutes-extract.pdf', pdf)
       const paper = sheetsOf(pdf).join(' ')
       assert.match(

@@ -118,7 +118,7 @@ suite('the record page in Chromium', { skip }, () => {
 
   test('a printout is black on white, omits screen-only elements, and spans several pages', async () => {
     const { page } = await visit({ colorScheme: 'dark' })
-    const pdf = await page.pdf({ preferCSSPageSize: true })
+    const pdf = await page.pdf({ format: 'A4' })
     const pages = /\/Type \/Pages[^>]*\/Count (\d+)/.exec(pdf.toString('latin1'))?.[1]
     assert.ok(Number(pages) >= 4 && Number(pages) <= 12, `${pages} pages`)
     await page.emulateMedia({ media: 'print', colorScheme: 'dark' })

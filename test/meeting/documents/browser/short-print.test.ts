@@ -18,7 +18,7 @@ async function printBothWays(browser, name: string, address: string, locale = 'e
   await page.goto(address)
   const file = await fetch(address.replace('?', '.docx?'), { headers: { 'accept-language': locale } })
   const pdfs = [
-    await page.pdf({ preferCSSPageSize: true, displayHeaderFooter: true }),
+    await page.pdf({ format: 'A4', displayHeaderFooter: true }),
     ...(await printInWriter(new Uint8Array(await file.arrayBuffer()))),
   ]
   if (process.env['PLENUM_PICTURES'])

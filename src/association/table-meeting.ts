@@ -17,17 +17,20 @@ import { Refusal } from './refusal.ts'
 const AgendaIndex = v.nullish(v.pipe(v.number(), v.integer(), v.minValue(0)), null)
 
 /** What the one form for a meeting round a table adds to its plan. */
-export const TableFields = v.object({
-  items: v.pipe(v.array(filledLine(200)), v.maxLength(100)),
-  /** Items with their texts and levels. They follow the bare titles of `items`. */
-  agenda: v.optional(v.pipe(v.array(v.omit(ImportedFields, ['draft'])), v.maxLength(100)), []),
-  quorum: v.nullish(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(maxAtTable)), null),
-  minutesOf: v.nullish(Id, null),
-  matters: v.optional(Matters, []),
-  /** The items of `agenda` that approve the minutes and that have the tasks, in place of items that Plenum adds. */
-  minutesAt: AgendaIndex,
-  tasksAt: AgendaIndex,
-})
+export const TableFields = v.pipe(
+  v.object({
+    items: v.pipe(v.array(filledLine(200)), v.maxLength(100)),
+    /** Items with their texts and levels. They follow the bare titles of `items`. */
+    agenda: v.optional(v.pipe(v.array(v.omit(ImportedFields, ['draft'])), v.maxLength(100)), []),
+    quorum: v.nullish(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(maxAtTable)), null),
+    minutesOf: v.nullish(Id, null),
+    matters: v.optional(Matters, []),
+    /** The items of `agenda` that approve the minutes and that have the tasks, in place of items that Plenum adds. */
+    minutesAt: AgendaIndex,
+    tasksAt: AgendaIndex,
+  }),
+  v.check(({ agenda, minutesAt, tasksAt }) => Math.max(minutesAt ?? -1, tasksAt ?? -1) < agenda.length),
+)
 
 export async function planTable(
   tx: TransactionSql,

@@ -100,6 +100,7 @@ suite('what a meeting leaves open', { skip: noChromium }, async () => {
         .text,
       'We are Riverside.',
     )
+    await assert.rejects(club.schedule(ada, { group, table: { items: [], minutesAt: 0 } }), /table/)
     const form = await club.visit(t, browser, `table/${group}`, { viewport: laptop })
     await write(field(form, 'Date and time'), '2099-02-01T19:00')
     await write(

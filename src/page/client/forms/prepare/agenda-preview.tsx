@@ -4,7 +4,6 @@ import type { ComponentChildren, JSX } from 'preact'
 import { isSameNumber, labelsOf, placesAfter } from '../../../../meeting/parts/agenda/invitation/levels.ts'
 import { List, type Options } from '../rules/fields.tsx'
 import { t } from '../rules/texts.ts'
-import '../agenda-preview.css'
 import { kinds } from './kinds.ts'
 import type { PastedAgenda, PastedItem, PastedLine } from './pasted-agenda.ts'
 

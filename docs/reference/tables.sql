@@ -264,6 +264,7 @@ CREATE TABLE plenum.details (
   convened jsonb,
   unseen text[] NOT NULL DEFAULT '{}'::text[],
   at_table boolean NOT NULL DEFAULT false,
+  typed_up_by text,
   PRIMARY KEY (meeting_id),
   CHECK (call_url = ''::text OR call_url ~* '^https?://'::text)
 );
@@ -573,6 +574,7 @@ CREATE TABLE plenum.minutes_note (
   signature text,
   added text NOT NULL,
   written jsonb,
+  made_at timestamp with time zone DEFAULT clock_timestamp(),
   PRIMARY KEY (id),
   CHECK (kind = ANY (ARRAY['correction'::text, 'approval'::text, 'writeup'::text, 'supplement'::text]))
 );
@@ -646,6 +648,7 @@ CREATE TABLE plenum.poll (
   hall_totals boolean,
   purpose text,
   subjects jsonb,
+  correction text,
   PRIMARY KEY (id),
   CHECK ((ended_at IS NULL) = (ending IS NULL)),
   CHECK (ending = ANY (ARRAY['voted'::text, 'time'::text, 'ended'::text, 'finished'::text, 'aborted'::text])),

@@ -3,7 +3,7 @@
 import type { TransactionSql } from 'postgres'
 import { isRejection } from '../hub/rejection.ts'
 import { attachMinutes, holdMeetingWrites, listUnapproved, planItems } from '../meeting/api.ts'
-import { dayText, postTextsIn, readNotice, textsIn } from './invitations/notice.ts'
+import { heldDayText, postTextsIn, readNotice, textsIn } from './invitations/notice.ts'
 import { lockMeeting, pending } from './meetings.ts'
 import { Refusal } from './refusal.ts'
 
@@ -36,7 +36,7 @@ export async function approvalItem(
     )
   const held = await readNotice(tx, earlier)
   const p = postTextsIn(language)
-  const values = { title: held.title, day: dayText(held.start, held, textsIn(language)) }
+  const values = { title: held.title, day: await heldDayText(tx, held, textsIn(language)) }
   return { kind: 'motion', title: p('approval.title', values), text: p('approval.text', values) }
 }
 

@@ -331,6 +331,12 @@ const migrations: Migrations = {
   141: purposesMigration,
   142: sentAnnouncements,
   143: answeredKeepTerms,
+  144: `
+  -- typed_up_by: who has entered the meeting after its day. made_at is null for the notes of earlier releases.
+  alter table plenum.details add typed_up_by text;
+  alter table plenum.poll add correction text;
+  alter table plenum.minutes_note add made_at timestamptz;
+  alter table plenum.minutes_note alter made_at set default clock_timestamp()`,
 }
 
 const site: ForeignTables = {

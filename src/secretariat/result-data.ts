@@ -71,3 +71,6 @@ export const chartOf = ({ verdict, bars, decision }: PublicQuestion): ResultBar[
 
 export const longestOf = (bars: readonly ResultBar[]): number =>
   Math.max(1, ...bars.map(({ count }) => Number(count)))
+
+/** How many members have the newest minutes. No mail gets to the `unreached`: they have no address, or it was refused. */
+export type MinutesMailing = Readonly<Record<'unsent' | 'waiting' | 'sent' | 'unreached', number>>

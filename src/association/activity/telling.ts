@@ -56,7 +56,7 @@ const valueForms = new Map([
   ),
   ...all(
     'derived',
-    `association.created_at assembly.rules.version member.legacy_joined_on
+    `association.created_at assembly.rules.version member.legacy_joined_on details.typed_up_by
     membership_member.country_id membership_member.listed membership_member.membersince
     membership_member.expiry_warning_sent membership_member.country_exception
     long_vote.held_until long_vote.run_off_of long_vote.made_as long_vote.terms.standingGroup.group

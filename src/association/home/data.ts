@@ -53,6 +53,7 @@ const kinds = {
   activity: { place: 'activity' },
   reworded: { place: 'meeting/ID' },
   reread: { place: 'meeting/ID' },
+  unsentMinutes: { place: 'meeting/ID/send' },
   noChair: { place: 'meeting/ID/change' },
   newBoard: { place: 'meeting/ID', canWait: true },
   motion: { place: 'meeting/ID' },

@@ -13,6 +13,7 @@ import { findNewBoard } from './new-board.ts'
 import { findNeeds } from './needs.ts'
 import { languageOf } from '../../texts/languages.ts'
 import { findLettersDue } from './letters.ts'
+import { listRecentMinutes, readMinutesMailing } from '../../secretariat/minutes-mail.ts'
 
 /** The oldest weighty act of somebody else that this organiser has not ticked off. */
 async function findUnseenAct(sql: ISql, { id, name, group }: Organiser): Promise<Need[]> {
@@ -43,6 +44,18 @@ async function findUninvited(sql: ISql): Promise<Need[]> {
   return needs
 }
 
+/** An association that hands its minutes out in another way is asked for no longer than this. */
+const unsentDays = 14
+
+async function findUnsentMinutes(sql: ISql): Promise<Need[]> {
+  const needs: Need[] = []
+  for (const { meeting, title } of await listRecentMinutes(sql, unsentDays)) {
+    const { unsent: n } = await readMinutesMailing(sql, meeting)
+    if (n > 0) needs.push({ kind: 'unsentMinutes', meeting, values: { title, n } })
+  }
+  return needs
+}
+
 const findReworded = async (sql: ISql): Promise<Need[]> =>
   (await listReworded(sql)).map(({ kind, meeting, title }) => ({ kind, meeting, values: { title } }))
 
@@ -61,6 +74,7 @@ export async function findNeedsOf(
     ...letters,
     ...uninvited,
     ...(await findReworded(deps.sql)),
+    ...(await findUnsentMinutes(deps.sql)),
     ...(await findTwinNeeds(deps.sql)),
     ...(await findNewBoard(deps.sql)),
   ]

@@ -8,7 +8,7 @@ import {
   readNewItems,
 } from '../../meeting/api.ts'
 import { findPeople, isFound } from '../../db/find-people.ts'
-import { today } from '../settings.ts'
+import { hasNewestMinutes, isStillMember } from '../../secretariat/minutes-mail.ts'
 import { type Counts, type Group, type Invited, listedAtOnce, type Mailing } from './data.ts'
 import { comesBySignIn } from '../../secretariat/provider.ts'
 
@@ -75,8 +75,8 @@ const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
     i.sent_at, case when v.opened_at is not null then ${isVoter(sql)} end is_voter,
     old.notice, old.changed, old.changed is not null outdated, old.changed is not null and e.email is not null and not is_waiting "toUpdate",
     json_build_object('street', street, 'postcode', postcode, 'town', town, 'country', country) postal,
-    i.minutes_sent is not null has_minutes, is_member,
-    is_member and e.email is not null and i.minutes_sent is null and not is_waiting "toReport"
+    has_minutes, is_member,
+    is_member and e.email is not null and not has_minutes and not is_waiting "toReport"
   from membership_membermeetingkey k
     join membership_member p on p.user_id = k.member_id
     join ${addressees(sql)} e on e.member_id = k.member_id
@@ -92,8 +92,7 @@ const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
       where meeting_id = k.meeting_id and member_id = k.member_id and due_at is not null and kind = any(${notices}::text[])) post
     cross join lateral (select (i.due_at is not null or is_posted) and e.email is not null is_waiting,
       i.due_at is null and i.refusal is not null is_refused, coalesce(i.sent_to = e.email, false) is_sent,
-      coalesce((own.entitled or own.is_voteless) and not own.is_unlisted, false)
-        and coalesce(own.left_on >= ${today(sql)}, true) is_member) mail
+      ${isStillMember(sql)} is_member, ${hasNewestMinutes(sql, meeting)} has_minutes) mail
   where k.meeting_id = ${meeting}`
 
 /** SQL for a table of some of those who have a key. */

@@ -12,6 +12,8 @@ import {
   termsAbout,
   termSentences,
   usualTerms,
+  minutesTexts,
+  readRestatedValue,
 } from '../../meeting/api.ts'
 import type { Wording } from '../../hub/wording.ts'
 import { catalogue } from '../../texts/catalogue.ts'
@@ -276,3 +278,12 @@ export const itemLine = ({ label, title }: Readonly<{ label: string; title: stri
   `${label}${/^\d+$/.test(label) ? '.' : ''} ${title}`
 
 export const agendaLines = ({ agenda }: Notice): string[] => agenda.map(itemLine)
+
+export const dueText = (due: string, t: InvitationTexts): string =>
+  minutesTexts(t.language)('open.due', { day: dayText(new Date(due), { zone: 'UTC' }, t) })
+
+/** The day that the secretary has restated in a meeting's minutes, or else the one for which it was called. */
+export async function heldDayText(sql: ISql, notice: Notice, t: InvitationTexts): Promise<string> {
+  const day = await readRestatedValue(sql, notice.id, { field: 'day' })
+  return day ? dayText(new Date(day), { zone: 'UTC' }, t) : dayText(notice.start, notice, t)
+}

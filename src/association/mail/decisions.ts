@@ -8,7 +8,13 @@ import type { Notice } from '../invitations/notice.ts'
 import { isForAll } from '../outlines.ts'
 import { type Body, indented, strong, warning } from './body.ts'
 
-type Told = Readonly<{ subject: string; decision: WordedDecision; group: string | null; isOfAll: boolean }>
+type Told = Readonly<{
+  subject: string
+  decision: WordedDecision
+  group: string | null
+  isOfAll: boolean
+  isTypedUp: boolean
+}>
 
 /** Says who could vote only if that was not everybody. A guest gets what the public would. */
 export async function readMailedDecisions(
@@ -18,18 +24,23 @@ export async function readMailedDecisions(
 ): Promise<Body> {
   const reader = isGuest ? 'public' : 'member'
   const rows = await sql<Told[]>`
-    select ${decisionName(sql)} subject, ${wordedFor(sql, reader, language)} decision, "group", "isOfAll"
+    select ${decisionName(sql)} subject, ${wordedFor(sql, reader, language)} decision, "group", "isOfAll",
+      exists (select from plenum.details where meeting_id = ${id} and typed_up_by is not null) "isTypedUp"
     from plenum.decision d,
       (select ${bodyOf(sql, sql`m.id`)} "group", ${isForAll(sql)} "isOfAll" from membership_meeting m where m.id = ${id}) voters
     where d.meeting_id = ${id} and d.worded is not null order by place`
   const [first] = rows
   if (!first) return []
+  // A mail says only once when they were entered.
+  const entered = first.isTypedUp ? first.decision.remarks.at(-1) : undefined
+  const ownRemarks = ({ remarks }: WordedDecision): string[] => remarks.filter((one) => one !== entered)
   return [
     first.isOfAll ? '' : decisionTextsIn(language)('voters', { body: bodyText(first, language) }),
     ...rows.map(({ subject, decision }) => [
       strong(subject),
-      ...decisionLines({ ...decision, warnings: [] }, language).map(indented),
+      ...decisionLines({ ...decision, remarks: ownRemarks(decision), warnings: [] }, language).map(indented),
       ...decision.warnings.map(warning),
     ]),
+    entered ?? '',
   ]
 }

@@ -3,14 +3,15 @@ import type { Language } from '../../texts/languages.ts'
 import { type Body, button, heading, indented, link, small, strong, textOf } from './body.ts'
 import type { MailLine } from './data.ts'
 import { readMailedDecisions } from './decisions.ts'
-import { formTextsIn, wasCheckedIn } from '../../meeting/api.ts'
+import { formTextsIn, readOwnedItems, readRestatedValue, wasCheckedIn } from '../../meeting/api.ts'
 import { calendarFile, type Edition } from './calendar.ts'
 import { linkOf } from '../invitations/links.ts'
 import type { Holder } from '../invitations/list.ts'
 import {
   agendaLines,
-  dayText,
+  dueText,
   factLines,
+  heldDayText,
   type InvitationTexts,
   isElection,
   itemLine,
@@ -33,6 +34,7 @@ import {
   withoutPhone,
 } from '../invitations/passages.ts'
 import { readQuestionNotes } from '../invitations/question-notes.ts'
+import { hasNewestMinutes } from '../../secretariat/minutes-mail.ts'
 
 export type Mail = Readonly<{
   /** The name that is shown as the sender. */
@@ -160,15 +162,30 @@ async function voteBody(
   ]
 }
 
+/** What the reader has to do after this meeting. */
+async function ownTasks(sql: ISql, { id, language }: Notice, holder: Holder): Promise<Body[number]> {
+  const t = textsIn(language)
+  const own = (await readOwnedItems(sql, holder.id)).filter(({ meeting }) => meeting === id)
+  const lines = own.map(({ name, due }) => indented(due ? `${name} · ${dueText(due, t)}` : name))
+  return headed(strong(t('mail.tasks')), lines)
+}
+
 /** The link leads to the newest version, and shows each reader only what they may see. */
 async function minutesBody(sql: ISql, notice: Notice, holder: Holder, base: string): Promise<Body> {
   const [t, p] = [textsIn(notice.language), postTextsIn(notice.language)]
+  const [isOutdated] = await sql`
+    select from plenum.invitation i where key_id = ${holder.keyId} and minutes_sent is not null and not ${hasNewestMinutes(sql, notice.id)}`
+  const presence = await readRestatedValue(sql, notice.id, { field: 'presence', id: holder.id })
+  const isListed =
+    presence === undefined ? await wasCheckedIn(sql, notice.id, holder.id) : presence === 'present'
   return [
     heading(notice.title),
     t('notice.greeting', { name: holder.name }),
-    t('mail.minutes', { title: notice.title, day: dayText(notice.start, notice, t) }),
+    t('mail.minutes', { title: notice.title, day: await heldDayText(sql, notice, t) }),
     button(p('result.minutes'), `${documentsOf(base, notice, holder)}/minutes?form=short`),
-    (await wasCheckedIn(sql, notice.id, holder.id)) ? t('mail.checkedIn') : '',
+    isOutdated ? t('mail.minutesChanged') : '',
+    await ownTasks(sql, notice, holder),
+    isListed ? t('mail.checkedIn') : '',
     ...(await readMailedDecisions(sql, notice, holder)),
     small(t('mail.personalMinutes', { name: holder.name })),
     notice.association,

@@ -49,6 +49,7 @@ const trueEvents = (sql: ISql): PendingQuery<Row[]> => sql`(
       where m.state = 0 and not exists (select from plenum.long_vote where meeting_id = m.id) and ${isConvened(sql, sql`m.id`)}
     union all select meeting_id, 'meeting.opened', roll_fixed_at from plenum.assembly join membership_meeting m on m.id = meeting_id
       where m.state = 1 and not exists (select from plenum.long_vote where meeting_id = m.id)
+        and not exists (select from plenum.details where meeting_id = m.id and typed_up_by is not null)
     union all select meeting_id, case verdict when 'calledOff' then 'vote.called_off' else 'result.announced' end, made_at
       from plenum.minutes join plenum.decision using (meeting_id, version) join membership_meeting m on m.id = meeting_id
       where m.state > 1 and place = 0 and figures is not null

@@ -217,6 +217,8 @@ export type Annulment = {
   reason: string
   /** The number of the question whose count has replaced a declaration. `by` and `reason` are then empty. */
   replacedBy?: number
+  /** Set if it was the last entry, and was taken back as a slip: the id of `by`. */
+  slipBy?: MemberId
 }
 
 /** A teller who countersigns the papers of a secret vote. */

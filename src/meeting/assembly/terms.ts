@@ -115,6 +115,7 @@ const wordFields = {
     v.pipe(v.array(idField(invalid('items')), invalid('items')), v.nonEmpty(invalid('items'))),
   ),
   text: v.exactOptional(words('text')),
+  correction: v.exactOptional(words('correction')),
   wordings: v.exactOptional(
     v.pipe(
       v.array(v.unknown(), invalid('wordings')),

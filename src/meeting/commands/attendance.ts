@@ -6,6 +6,7 @@ import { type LineDraft, systemLine } from '../model/lines.ts'
 import { type Attendee, type Meeting, type MeetingState, type Person, subscriberOf } from '../model/view.ts'
 import { depart, leftLine } from '../model/departure.ts'
 import { onlyPrepares } from './organisers.ts'
+import { isTypedUp } from '../parts/details/typed-up.ts'
 
 /** The database's data about a member who wants to join. */
 export type Credential = Person & {
@@ -59,6 +60,7 @@ export function refusal(
   if (credential.isProxyForbidden) return disconnects.proxyForbidden
   if (onlyPrepares(credential) && meeting && meeting.state !== 'pending') return disconnects.inProgress
   if (credential.admin) return null
+  if (meeting && isTypedUp(meeting)) return disconnects.finished
   if (states.includes('open') && !credential.allowRejoin && credential.late !== 'enters')
     return credential.late ? disconnects.waiting : disconnects.inProgress
   // A member away for less than the grace period has not left. Without a view, only the stored state is

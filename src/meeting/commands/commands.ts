@@ -34,6 +34,7 @@ import { closingLines } from '../voting/question.ts'
 import { outcomeOf } from '../voting/poll.ts'
 import { onlyPrepares } from './organisers.ts'
 import { isClerk } from '../../secretariat/organiser-id.ts'
+import { beginTypingUp, isTypedUp } from '../parts/details/typed-up.ts'
 
 /** A command about the running poll may name it: it is then refused if that poll is over. */
 export type OfPoll = { poll?: number }
@@ -41,7 +42,7 @@ export type OfPoll = { poll?: number }
 export type Command =
   | { type: 'say'; text: string }
   | ({ type: 'vote' } & Omit<Vote, 'by'>)
-  | { type: 'open' }
+  | { type: 'open'; isTypedUp?: true }
   | { type: 'finish' }
   | { type: 'newPoll'; draft: PollDraft | Rejection }
   | ({ type: 'abortPoll' } & OfPoll)
@@ -152,7 +153,7 @@ export function decide(
     return meeting.poll ? refuse('otherPoll') : noPoll
   switch (command.type) {
     case 'open':
-      return open(meeting, by)
+      return command.isTypedUp ? openToTypeUp(meeting, by) : open(meeting, by)
     case 'finish':
       return finish(meeting, by)
     case 'newPoll':
@@ -194,6 +195,13 @@ function open({ state, attendees }: Meeting, by: Attendee): Change | Rejection {
   return organisers.length === 0 ? opened : both(depart(organisers, []), opened)
 }
 
+function openToTypeUp(meeting: Meeting, by: Attendee): Change | Rejection {
+  const opened = open(meeting, by)
+  if (isRejection(opened)) return opened
+  const begun = beginTypingUp(meeting, by)
+  return isRejection(begun) ? begun : both(opened, begun)
+}
+
 function finish(meeting: Meeting, by: Attendee): Change | Rejection {
   const { state, poll } = meeting
   if (state === 'finished') return refuse('alreadyFinished')
@@ -227,10 +235,12 @@ function openPoll(
   if (state !== 'open') return refuse('notOpen')
   if (poll) return refuse('pollUnderWay')
   if (isTieOpen(meeting)) return tieFirst
+  if (isTypedUp(meeting) && !draft.assembly?.manner) return refuse('notDatedBack')
   const endedAt = endedPolls.get(draft.question)
-  // No vote can be on its way to a declaration.
+  // No vote can be on its way to a declaration, or to hands that are entered again.
   const last = meeting.assembly?.parts.declared.findLast(({ question }) => question === draft.question)
-  const takesVotes = !draft.assembly?.declared && !last?.declared
+  const mendsSlip = draft.assembly?.manner === 'hands' && meeting.result?.annulled?.slipBy !== undefined
+  const takesVotes = !draft.assembly?.declared && !last?.declared && !mendsSlip
   if (takesVotes && endedAt !== undefined && now < endedAt + sameQuestionMs) return refuse('justAsked')
   const lines = [systemLine('pollOpened', { question: draft.question })]
   const { assembly, ...plain } = draft

@@ -166,7 +166,7 @@ function parseCommand(
       return { type: 'vote', question: parsed.question, poll: named.poll, answer: parsed.vote, ...whose }
     }
     case 'open':
-      return { type: 'open' }
+      return { type: 'open', ...(isV1 && json['isTypedUp'] === true && { isTypedUp: true }) }
     case 'finish':
       return { type: 'finish' }
     case 'newpoll':

@@ -6,7 +6,7 @@ import { needsAttendanceSheet } from '../documents/short/law.ts'
 import { hasCrowd } from '../documents/short/people.ts'
 import { textOf } from '../documents/minutes/text.ts'
 import { isApproved, printedFacts } from '../minutes/versions.ts'
-import { listAttachedMinutes } from '../store/attached-minutes.ts'
+import { listAttachedMinutes, readChangedVersions } from '../store/attached-minutes.ts'
 import { readHead } from '../store/record.ts'
 import {
   type DocumentName,
@@ -23,7 +23,7 @@ import { fileFormat } from '../minutes/format.ts'
 import { canonical } from '../minutes/hashes.ts'
 import { addressFor } from './editing.ts'
 import { personsFor } from './elected.ts'
-import { keyRoute } from './route.ts'
+import { type KeyRequest, keyRoute, languageOf } from './route.ts'
 import { attendanceTable, questionTable } from '../documents/minutes/table.ts'
 import {
   asDocument,
@@ -33,6 +33,9 @@ import {
   streamPieces,
   threadedOnMinutes,
 } from './minutes-job.ts'
+import { cautions } from '../documents/minutes/block.ts'
+import { sinceSentTexts } from '../documents/minutes/since-sent.ts'
+import { readSending } from './send-minutes.ts'
 
 type Found = MinutesRequest & Readonly<{ printing: Printing; query: string; isOnlyFull: boolean }>
 type Write = (found: Found) => Piece[] | Promise<Piece[]>
@@ -59,14 +62,16 @@ const page: Write = async ({
   const adding = mayAdd
     ? { hasApproved: await read(() => hasApproved(sql, caller.meeting, minutes.facts.version, caller.id)) }
     : null
+  const sending = isSigned ? await read(() => readSending(sql, caller)) : null
   const mayAttend = isOneOf(caller, keyHolders)
-  const form = JSON.stringify(['page', words.language, adding, editAddress, brand, mayAttend, query])
+  const form = JSON.stringify(['page', words.language, adding, editAddress, sending, brand, mayAttend, query])
   const bytes = shelf.written(minutes, form, () =>
     minutesPage(head, minutes, printedMinutes(minutes, minutesTexts(words.language), printing), {
       words,
       brand,
       adding,
       editAddress,
+      sending,
       mayAttend,
       printing,
       isOnlyFull,
@@ -191,18 +196,29 @@ const minutesRoute = ({ write, ...form }: DocumentName & { write: WriterName }):
     },
   })
 
-const renderAttached = threadedOnMinutes('renderAttached', (request, item: number): Rendered | null => {
-  const { head, minutes, asked, shelf, words, brand } = request
-  if (!minutes.text) return null
-  const isShort = asked.get('form') === 'short' && !minutes.wasApprovedInFull
-  const fullAddress = isShort ? `minutes.attached?item=${item}` : null
-  const form = JSON.stringify(['attached', words.language, brand, fullAddress])
-  const bytes = shelf.written(minutes, form, () => {
-    const printed = printedMinutes(minutes, minutesTexts(words.language), { isShort })
-    return attachedPage(head, printed, { words, brand, facts: minutes.facts, fullAddress })
-  })
-  return { head, pieces: [bytes] }
-})
+const renderAttached = threadedOnMinutes(
+  'renderAttached',
+  (request, item: number, changes: string[]): Rendered | null => {
+    const { head, minutes, asked, shelf, words, brand } = request
+    if (!minutes.text) return null
+    const isShort = asked.get('form') === 'short' && !minutes.wasApprovedInFull
+    const fullAddress = isShort ? `minutes.attached?item=${item}` : null
+    const form = JSON.stringify(['attached', words.language, brand, fullAddress, changes])
+    const bytes = shelf.written(minutes, form, () => {
+      const printed = printedMinutes(minutes, minutesTexts(words.language), { isShort })
+      const [lead, ...details] = changes
+      const blocks = [...cautions(lead ? [{ lead, detail: details.join(' ') }] : []), ...printed.blocks]
+      return attachedPage(head, { ...printed, blocks }, { words, brand, facts: minutes.facts, fullAddress })
+    })
+    return { head, pieces: [bytes] }
+  },
+)
+
+async function changesByItem({ c, sql, read, caller }: KeyRequest): Promise<Record<number, string[]>> {
+  const t = minutesTexts(languageOf(c))
+  const attached = await read(() => readChangedVersions(sql, caller.meeting))
+  return Object.fromEntries(Array.from(attached, ([item, minutes]) => [item, sinceSentTexts(minutes, t)]))
+}
 
 /** Those invited to the approving meeting get the document alone: not its transcript, its papers or its files. */
 const attachedMinutes = documentRoute({
@@ -216,7 +232,9 @@ const attachedMinutes = documentRoute({
     const { sql, read, caller } = request
     const all = await read(() => listAttachedMinutes(sql, caller.meeting))
     const attached = all.find(({ item }) => String(item) === asked.get('item'))
-    return attached ? asDocument(await renderAttached(request, attached.meeting, attached.item)) : null
+    if (!attached) return null
+    const changes = (await changesByItem(request))[attached.item] ?? []
+    return asDocument(await renderAttached(request, attached.meeting, attached.item, changes))
   },
 })
 
@@ -273,6 +291,14 @@ export const minutesRoutes = [
   }),
   sealedLines,
   attachedMinutes,
+  keyRoute({
+    method: 'GET',
+    path: 'minutes.changes',
+    summary: 'Says for each item how the minutes that it attaches have changed since members got them.',
+    allows: participants,
+    unknown: 'There is no such meeting',
+    handle: changesByItem,
+  }),
   // A page that was not let in cannot tell an assembly from a plain meeting, which has no minutes.
   keyRoute({
     method: 'GET',

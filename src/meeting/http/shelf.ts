@@ -6,6 +6,8 @@ import { localIn } from '../minutes/zone.ts'
 import { openMinutes } from '../store/minutes.ts'
 import type { Minutes } from '../minutes/facts.ts'
 import type { Signer } from '../minutes/sign.ts'
+import { heldOf } from '../minutes/restated/held.ts'
+import { printedFacts } from '../minutes/versions.ts'
 
 export type Opened = Readonly<{ minutes: Minutes; head: RecordHead }>
 type Asked = Readonly<{ sql: Sql; read: Retry; meeting: number; signer: Signer | null }>
@@ -72,6 +74,7 @@ export class Shelf {
     const { name, scheduled } = minutes.facts.meeting
     // Files are named after the day at the meeting's place.
     const opened = localIn(minutes.facts.details?.timezone)?.(minutes.facts.opened) ?? head.opened
-    return { minutes, head: { ...head, name, scheduled, opened } }
+    const held = heldOf(printedFacts(minutes))
+    return { minutes, head: { ...head, name, scheduled, opened, ...(held.isStated && { day: held.day }) } }
   }
 }

@@ -10,6 +10,7 @@ import { minutesRoutes } from './minutes.ts'
 import { noteRoute } from './notes.ts'
 import { recordRoutes } from './record.ts'
 import { reportRoute } from './report.ts'
+import { sendingRoutes } from './send-minutes.ts'
 import { deskRoutes } from './vote-desk.ts'
 import { voterRoutes } from './vote.ts'
 import { writeUpRoutes } from './write-up.ts'
@@ -24,6 +25,7 @@ export const meetingTable = [
   ...minutesRoutes,
   noteRoute,
   ...writeUpRoutes,
+  ...sendingRoutes,
   ...extractRoutes,
   ...electedRoutes,
   ...detailRoutes,

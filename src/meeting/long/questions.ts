@@ -39,6 +39,7 @@ const ofSitting = [
   'signers',
   'repeats',
   'office',
+  'correction',
   'wordings',
   'items',
 ]

@@ -66,8 +66,17 @@ export type AdvanceVoter = {
 /** What has become of the votes in advance that a question held, by member. `voters` are among its `votes`. */
 export type AdvanceFacts = Record<'voters' | 'lapsed' | 'replaced', number[]>
 
+/** What was changed in minutes after members got them. `subject` names an item, a person or a question, or is empty. */
+export type ChangeSinceSent = {
+  field: Statement['field'] | 'notes' | 'reopened'
+  subject: string
+  before: string
+  after: string
+  by: string
+}
+
 /** The minutes of an earlier meeting. `code` is that of their version. */
-export type AttachedMinutes = { meeting: number; title: string; code: string }
+export type AttachedMinutes = { meeting: number; title: string; code: string; changes?: ChangeSinceSent[] }
 
 export type TimedItemAct = ItemAct & { at: Moment }
 
@@ -325,6 +334,8 @@ export type MinutesFacts = {
   taken?: number[]
   /** What stands of the votes. Read it by `standingsOf`, as a long vote and minutes from before 0.6.0 lack it. */
   standings?: Standings
+  /** The annulled polls that were only slips of whoever entered them. Only the full version tells of them. */
+  mendedEntries?: number[]
   /** The polls whose words go beyond the agenda at the opening; absent if none does. */
   unannounced?: number[]
   /** The same for items. Read it by `markOn`, as minutes without `standings` lack it. */

@@ -153,6 +153,7 @@ export const lineCodes = {
   opened: milestone('This meeting is now open'),
   finished: milestone('This meeting is now finished'),
   recording: notice('Anything sent from now on will be part of the permanent record'),
+  typedUp: notice('The meeting is entered after its day by {by}'),
   unopened: notice('The opening was taken back by {by}'),
   reopened: notice('This meeting is being re-opened by {by}'),
 

@@ -324,6 +324,18 @@ export const refusalCodes = {
     'This question is decided by a vote',
     '`adopt` or `object`, unless the question has the `manner` `assent`',
   ),
+  dayNotPassed: forPeople(
+    'Only a meeting whose day has passed, and that was never opened, can be typed up',
+    '`open` with `isTypedUp`',
+  ),
+  notDatedBack: forPeople(
+    'A meeting that is typed up cannot have votes from devices, or votes in advance',
+    '`open` with `isTypedUp` after a vote in advance; in such a meeting, `newpoll` without a `manner`',
+  ),
+  memberOnline: forPeople(
+    '{name} is connected, and would count as present',
+    '`open` with `isTypedUp`, while anybody but a chair is connected',
+  ),
   nothingToAnnul: forPeople(
     'There is no result that could be annulled',
     '`annul`, for a plain poll, a question without a result, or one that is annulled already',

@@ -240,6 +240,7 @@ const ofAssembly = [
   'Note 1 was corrected by Ada: A break.',
   'Note 1 was struck out by Ada',
   'The opening was taken back by Bob',
+  'The meeting is entered after its day by Bob',
   'Bob raised a point of order: nobody has voted yet',
   'Bob raised a point of order',
   'Bob gave Eve a proxy (recorded by the operator)',

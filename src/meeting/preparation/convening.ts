@@ -22,7 +22,8 @@ export const outdatedNotices = (sql: ISql, meeting: Expression): Expression => s
 /** SQL for a meeting's `Convening`. It is null on a site's database, where Plenum invites nobody. */
 const convening = (sql: ISql, meeting: number, noticeDays: number | null): Expression => sql`(
   with planned as materialized (
-    select held.id, zone, (held.dateandtime at time zone zone)::date as day, ${noticeDays}::int days
+    select held.id, zone, (held.dateandtime at time zone zone)::date as day, ${noticeDays}::int days,
+      case when d.typed_up_by is null then 'infinity' else held.dateandtime end last_notice
     from membership_meeting held left join plenum.details d on d.meeting_id = held.id
       cross join coalesce(plenum.known_zone(d.timezone), current_setting('timezone')) zone
     where held.id = ${meeting}::bigint and exists (select from plenum.association)),
@@ -38,7 +39,7 @@ const convening = (sql: ISql, meeting: number, noticeDays: number | null): Expre
         select (array_agg(s.way order by s.sent_at))[1] way, max(s.version) as version,
           (min(s.sent_at) at time zone zone)::date as first,
           bool_or((s.sent_at at time zone zone)::date <= day - days and s.version in (select version from same_day)) is_timely
-        from plenum.delivery s where s.meeting_id = k.meeting_id and s.member_id = k.member_id) reached)
+        from plenum.delivery s where s.meeting_id = k.meeting_id and s.member_id = k.member_id and s.sent_at < last_notice) reached)
   select jsonb_build_object('day', day, 'today', (now() at time zone zone)::date, 'noticeDays', days, 'lastDay', day - days,
     'members', (select count(*) from roll),
     'ways', (select coalesce(jsonb_agg(one order by one.first, one.members desc, one.way), '[]') from (

@@ -206,6 +206,7 @@ export async function writeQuestion(
     bloc = null,
     office = null,
     text = null,
+    correction = null,
     wordings = null,
     items = null,
     purpose = null,
@@ -222,7 +223,7 @@ export async function writeQuestion(
         bloc = ${bloc}::text[], office = ${office && JSON.stringify(office)}::text::jsonb, text = ${text}::text, wordings = ${wordings}::text[],
         signers = ${signers ? json(signers) : null}::text::jsonb, hall = ${hall ? json(hall) : null}::text::jsonb,
         declared = ${terms.declared ? json(terms.declared) : null}::text::jsonb,
-        purpose = ${purpose}::text, subjects = ${subjects ? json(subjects) : null}::text::jsonb,
+        correction = ${correction}::text, purpose = ${purpose}::text, subjects = ${subjects ? json(subjects) : null}::text::jsonb,
         hall_totals = ${hallTotals}::boolean, items = ${items}::int[], held = ${held ? json(held) : null}::text::jsonb
       where id = ${poll}`,
   )
@@ -347,7 +348,7 @@ export const storedTerms = (sql: ISql): PendingQuery<Row[]> => sql`
   json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode, 'roles', o.roles, 'majority', o.majority,
     'repeats', o.repeats, 'census', o.census, 'outcome', o.outcome, 'item', o.item_id, 'election', o.election, 'seal', o.seal, 'signers', o.signers,
     'bloc', o.bloc, 'office', o.office, 'text', o.text, 'wordings', o.wordings, 'items', o.items, 'annulled', o.annulled,
-    'purpose', o.purpose, 'subjects', o.subjects,
+    'correction', o.correction, 'purpose', o.purpose, 'subjects', o.subjects,
     'declared', o.declared, 'manner', o.manner, 'hallTotals', o.hall_totals, 'minutes', o.minutes, 'barred', coalesce((select json_agg(e.member_id) from plenum.elector e where e.poll_id = o.id and e.barred), '[]'))`
 
 /** SQL for the running question: its terms, its electors, and who has voted for others. */
@@ -413,6 +414,7 @@ export const termsFrom = ({
   bloc,
   office,
   text,
+  correction,
   wordings,
   items,
   purpose,
@@ -430,7 +432,7 @@ export const termsFrom = ({
   ...(item !== null && { item }),
   ...(election && { election }),
   ...(bloc && { bloc }),
-  ...wordsIn({ purpose, subjects, text, wordings, items }),
+  ...wordsIn({ purpose, subjects, text, correction, wordings, items }),
   ...(office && { office }),
   ...(annulled && { annulled }),
 })

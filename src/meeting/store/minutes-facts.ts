@@ -28,6 +28,7 @@ import { readOrderTaken } from './order-taken.ts'
 import { bodyOf } from '../preparation/groups.ts'
 import { namesOfChairs, type ChairEvidence, withOpeningTerm } from '../minutes/chairs.ts'
 import { withItemActs } from './item-acts.ts'
+import { findMendedEntries } from '../minutes/mended-entries.ts'
 
 type GuestFacts = Pick<MinutesFacts, 'guestSpeakers' | 'guestHolders' | 'visitors'>
 type PeopleRow = Pick<
@@ -161,19 +162,21 @@ async function readFirstCall(
 async function readDetails(
   sql: ISql,
   meeting: number,
-): Promise<Pick<MinutesFacts, 'details' | 'convened' | 'body'>> {
+): Promise<Pick<MinutesFacts, 'details' | 'convened' | 'body' | 'typedUp'>> {
   const [row] = await sql<
-    (Required<Required<MinutesFacts>['details']> & Pick<MinutesFacts, 'convened' | 'body'>)[]
+    (Required<Required<MinutesFacts>['details']> &
+      Pick<MinutesFacts, 'convened' | 'body'> & { typist: string | null })[]
   >`
-    select association, kind, place, timezone, register, convened, ${bodyOf(sql, sql`d.meeting_id`)} body
+    select association, kind, place, timezone, register, convened, typed_up_by typist, ${bodyOf(sql, sql`d.meeting_id`)} body
     from plenum.details d where meeting_id = ${meeting}`
   if (!row) return {}
-  const { register, convened, body, ...usual } = bare(row)
+  const { register, convened, body, typist, ...usual } = bare(row)
   const details = { ...usual, ...(register && { register }) }
   return {
     ...(Object.values(details).some(Boolean) && { details }),
     ...(convened && { convened }),
     ...(body && { body }),
+    ...(typist !== null && { typedUp: { by: typist } }),
   }
 }
 
@@ -388,9 +391,13 @@ export const sealsOf = async (sql: ISql, meeting: number): Promise<MinutesFacts[
 function judgementsOn(
   meeting: Pick<MinutesFacts, 'items' | 'polls' | 'incidents'>,
   lateParts: readonly number[],
-): Pick<MinutesFacts, 'standings' | 'unannounced' | 'unannouncedItems'> {
+): Pick<MinutesFacts, 'standings' | 'unannounced' | 'unannouncedItems' | 'mendedEntries'> {
   const standings = findStandings(meeting)
-  return { standings, ...findUnannounced({ ...meeting, standings }, lateParts) }
+  return {
+    standings,
+    ...findUnannounced({ ...meeting, standings }, lateParts),
+    ...findMendedEntries(meeting.polls),
+  }
 }
 
 /** Reads the data for an assembly's minutes; null if the meeting has no rules or was never opened. */

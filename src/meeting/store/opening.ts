@@ -17,7 +17,7 @@ export async function forgetOpening(tx: ISql, meeting: number, by: string): Prom
   for (const table of ['plenum.seal', 'plenum.roll', 'plenum.roll_change'])
     await tx`delete from ${tx(table)} where meeting_id = ${meeting}`
   await tx`delete from plenum.guest where meeting_id = ${meeting} and member_id > 0`
-  await tx`update plenum.details set convened = null where meeting_id = ${meeting}`
+  await tx`update plenum.details set convened = null, typed_up_by = null where meeting_id = ${meeting}`
   await tx`update plenum.attendance set attended_at = null, acted_at = null where meeting_id = ${meeting}`
   await followGroupsAgain(tx, meeting, by)
 }

@@ -26,6 +26,8 @@ export type RecordHead = {
   state: MeetingState
   timezone: string
   scheduled: Moment
+  /** Set for minutes whose day an officer has stated, as YYYY-MM-DD. */
+  day?: string
   /** When this was read. Later lines are not included. */
   asOf: Moment
   /** This is null if the meeting was never opened and so has no record. */
@@ -303,6 +305,7 @@ const decisionFrom = ({
   manner,
   bloc,
   text,
+  correction,
   wordings,
   items,
   purpose,
@@ -318,6 +321,7 @@ const decisionFrom = ({
     purpose,
     subjects,
     text: text && withoutDirections(text),
+    correction: correction && withoutDirections(correction),
     wordings: wordings?.map(withoutDirections),
     items,
   }),
@@ -347,7 +351,7 @@ export async function readPolls(sql: ISql, meeting: number, after: number): Prom
       case when o.number is not null then json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode,
         'roles', o.roles, 'majority', o.majority, 'census', o.census, 'outcome', o.outcome,
         'election', o.election, 'manner', o.manner, 'bloc', o.bloc, 'text', o.text, 'wordings', o.wordings, 'items', o.items,
-        'purpose', o.purpose, 'subjects', o.subjects) end decision
+        'correction', o.correction, 'purpose', o.purpose, 'subjects', o.subjects) end decision
     from plenum.poll o left join membership_member p on p.user_id = o.opened_by
     where o.meeting_id = ${meeting} and o.id > ${after} order by o.id limit ${page.polls}`
   return rows.map(({ opened_by: id, opener: name, choices, decision, annulled, ...poll }) => ({

@@ -18,6 +18,8 @@ export type PutWords = {
   subjects?: PutItem[]
   /** What a motion resolves if it is carried. It is empty if the question says all, and absent if nobody has named it. */
   text?: string
+  /** The correction with which earlier minutes are approved. Voters read it as the end of `text`. */
+  correction?: string
   /** What each answer of a choice resolves if it is chosen. An empty one resolves nothing. */
   wordings?: string[]
   /** The sub-items whose words these are. In a choice, they go with the first answers. */
@@ -27,13 +29,20 @@ export type PutWords = {
 export type StoredWords = { [Field in keyof PutWords]?: PutWords[Field] | null | undefined }
 
 /** Leaves out what a vote does not have, because its fingerprint covers each field that is there. */
-export const wordsIn = ({ purpose, subjects, text, wordings, items }: StoredWords): PutWords => ({
+export const wordsIn = ({ purpose, subjects, text, correction, wordings, items }: StoredWords): PutWords => ({
   ...(purpose && { purpose }),
   ...(subjects && { subjects }),
   ...(typeof text === 'string' && { text }),
+  ...(correction && { correction }),
   ...(wordings && { wordings }),
   ...(items && { items }),
 })
+
+export const withCorrection = (text: string | undefined, correction = ''): PutWords =>
+  wordsIn({ text: text && correction ? `${text}\n${correction}` : text, correction })
+
+export const textBeforeCorrection = ({ text, correction }: PutWords): string | undefined =>
+  correction && text?.endsWith(`\n${correction}`) ? text.slice(0, -correction.length - 1) : text
 
 export const areWordsTooLong = ({ text = '', wordings = [] }: PutWords): boolean =>
   Array.from(text + wordings.join('')).length > maxWords

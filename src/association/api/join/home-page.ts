@@ -1,6 +1,6 @@
 // A member's home: what they can do now, what is coming, and what was decided. It holds no key: a button gets one.
 import { type Markup, markup } from '../../../edge/html/markup.ts'
-import { formTextsIn, minutesTexts, type OpenItem } from '../../../meeting/api.ts'
+import { formTextsIn, type OpenItem } from '../../../meeting/api.ts'
 import { wordMarker } from '../../../secretariat/decision-search.ts'
 import { decisionTextsIn } from '../../../secretariat/decisions.ts'
 import type { ShownEntry } from '../../activity/data.ts'
@@ -9,6 +9,7 @@ import { type Decision, type DecisionPage, maxSearch } from '../../data.ts'
 import type { Holder } from '../../invitations/list.ts'
 import {
   dayText,
+  dueText,
   type InvitationTexts,
   lastMomentText,
   type Notice,
@@ -73,7 +74,7 @@ ${card.hasVoted ? markup`<p>✓ ${p('list.voted')}</p>` : null}</div>${ways ?? n
 }
 
 function openItemCard({ name: title, text, due, meetingTitle }: OpenItem, t: InvitationTexts): Markup {
-  const day = due && minutesTexts(t.language)('open.due', { day: dayText(new Date(due), { zone: 'UTC' }, t) })
+  const day = due && dueText(due, t)
   const wording = markup`<details><summary>${decisionTextsIn(t.language)('wording')}</summary><p dir="auto">${text}</p></details>`
   return markup`<div class="card"><div><h3 dir="auto">${title}</h3><p class="hint"><bdi>${meetingTitle}</bdi>${day && ` · ${day}`}</p>${text && wording}</div></div>\n`
 }

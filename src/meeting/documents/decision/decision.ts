@@ -10,6 +10,7 @@ import { figuresText } from './figures.ts'
 import { outcomeText, verdictCode, winnersOf } from './outcome.ts'
 import { remarksOn } from './remarks.ts'
 import { type DecisionWording, decisionWording, type Reader } from './texts.ts'
+import { enteredTexts } from '../minutes/afterwards.ts'
 
 /** What one vote came to. */
 export type VoteResult = Readonly<{
@@ -75,7 +76,7 @@ function withoutVote(
   }
 }
 
-/** The decisions that stand, in the order of the agenda. `facts` are those of `printedFacts()`. */
+/** The decisions that stand, in the order of the agenda. If they were typed up, the last remark says so. `facts` are those of `printedFacts()`. */
 export function decisionsOf(facts: MinutesFacts, language: Language, reader: Reader): Decision[] {
   const wording = decisionWording(facts, language, reader)
   const votes = votesOf(facts)
@@ -87,7 +88,11 @@ export function decisionsOf(facts: MinutesFacts, language: Language, reader: Rea
         : withoutVote(result, verdict ?? 'nobody', wording)
       return {
         ...decided,
-        remarks: [...decided.remarks, ...(staysOpen ? [t('open.stays', { title: staysOpen })] : [])],
+        remarks: [
+          ...decided.remarks,
+          ...(staysOpen ? [t('open.stays', { title: staysOpen })] : []),
+          ...enteredTexts(facts, wording),
+        ],
         label: item?.label ?? '',
         place,
         subject,

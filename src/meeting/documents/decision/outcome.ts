@@ -61,7 +61,7 @@ const carriedWord = (vote: Vote, { outcomes }: DecisionWording): string =>
     : outcomeWord({ verdict: 'carried', on: putAs(vote) }, outcomes)
 
 function carriedText(vote: Vote, wording: DecisionWording): string {
-  const outcome = carriedWord(vote, wording)
+  const outcome = vote.poll.decision?.correction ? wording.t('approvedCorrected') : carriedWord(vote, wording)
   return vote.poll.decision?.outcome?.assent ? wording.outcomes('unopposed', { outcome }) : outcome
 }
 

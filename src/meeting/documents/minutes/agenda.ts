@@ -17,6 +17,7 @@ import { announcement } from './announced.ts'
 import { jointOutcomes } from './joint.ts'
 import { nominees } from './nominees.ts'
 import { warningReader } from '../warnings/reader.ts'
+import { sinceSentTexts } from './since-sent.ts'
 
 /** Each item as it was dealt with. `others` are the votes of no item. */
 export function agenda(
@@ -42,6 +43,7 @@ export function agenda(
         ? [t('attached.minutes', { title: item.approves.title, code: digestText(item.approves.code) })]
         : [],
     ),
+    ...lines(sinceSentTexts(item.approves, t)),
     ...(long ? nominations(long, item, wording) : nominees(item, votesOn(item), t)),
   ]
   function blocksOf(entry: Entry): Block[] {

@@ -48,6 +48,7 @@ type Reader = Readonly<{
   brand: Brand | null
   adding: { hasApproved: boolean } | null
   editAddress: string | null
+  sending: Sending | null
   mayAttend: boolean
   printing: Printing
   /** Set if the short minutes give those present only as a number. */
@@ -106,9 +107,17 @@ function printedMarkup({ blocks }: Printed, t: MinutesTexts): Markup {
 export const barMarkup = (state: string, buttons: Markup, t: MinutesTexts): Markup =>
   markup`<nav class="minutes-bar" aria-label="${t('minutes')}"><p>${state}</p>${buttons}</nav>\n`
 
+/** `address` is that of another page that sends the minutes, if this one cannot. */
+export type Sending = Readonly<{ state: 'unsent' | 'waiting' | 'sent'; address: string | null }>
+
+const sendButton = ({ address }: Sending, t: MinutesTexts): Markup =>
+  address
+    ? markup`<a class="main" href="${address}">${t('bar.send')}</a>`
+    : markup`<form method="post" action="minutes.mails"><button class="main">${t('bar.send')}</button></form>`
+
 function barOf(
   { text, notes, facts }: Minutes,
-  { editAddress, printing, isOnlyFull, words }: Reader,
+  { editAddress, sending, printing, isOnlyFull, words }: Reader,
   t: MinutesTexts,
 ): Markup {
   const otherForm = queryOf({ isShort: !printing.isShort, persons: printing.persons ?? [] })
@@ -119,6 +128,9 @@ function barOf(
   ]
   const buttons = markup`<details><summary>${t('bar.more')}</summary><div>${more}</div></details>
 ${editAddress && markup`<a href="${editAddress}">${t('bar.edit')}</a>`}<button type="button" id="print" hidden>${words('print')}</button>`
+  if (sending?.state === 'unsent')
+    return barMarkup(t('bar.unsent'), markup`${buttons}${sendButton(sending, t)}`, t)
+  if (sending && !isApproved(notes)) return barMarkup(t(`bar.${sending.state}`), buttons, t)
   return barMarkup(text === null || facts.long || isApproved(notes) ? '' : t('bar.unapproved'), buttons, t)
 }
 

@@ -1,4 +1,4 @@
-import type { Minutes, MinutesFacts } from '../../minutes/facts.ts'
+import type { Minutes, MinutesFacts, Note } from '../../minutes/facts.ts'
 import { isWriteUp } from '../../minutes/versions.ts'
 import { type Block, type Fact, lines, written } from './block.ts'
 import { draftText } from './long.ts'
@@ -7,8 +7,14 @@ import type { MinutesTexts, Wording } from './wording.ts'
 import { signingAs } from './officers.ts'
 import { allRoles, type Role } from '../../parts/office/data.ts'
 
+/** The lines of a meeting's approval. Only one that was typed up states when it was `held`. */
+function approvalIn(text: string): { code: string; grounds: string; held: string | undefined } {
+  const [code = '', grounds = '', held] = text.split('\n')
+  return { code, grounds, held }
+}
+
 /** What the first page says of the time after the meeting: the version, and whether there are corrections. */
-export function laterChanges({ facts, notes }: Minutes, { t, times }: Wording): Fact[] {
+export function laterChanges({ facts, notes }: Minutes, { t, times }: Wording, withGrounds = true): Fact[] {
   const writeUps = notes.filter(isWriteUp)
   const last = writeUps.at(-1)
   const count = notes.filter(({ kind }) => kind === 'correction').length
@@ -24,7 +30,10 @@ export function laterChanges({ facts, notes }: Minutes, { t, times }: Wording): 
       : []),
     ...notes.flatMap(({ kind, name, text, added }) =>
       kind === 'approval' && text !== ''
-        ? [t('approvedAt', { name, day: times.day(added) }), ...text.split('\n').slice(1)]
+        ? [
+            t('approvedAt', { name, day: times.day(approvalIn(text).held ?? added) }),
+            withGrounds ? approvalIn(text).grounds : '',
+          ].filter(Boolean)
         : [],
     ),
     ...(count > 0 ? [t('corrected', { count })] : []),
@@ -35,18 +44,32 @@ export function laterChanges({ facts, notes }: Minutes, { t, times }: Wording): 
   return [[t(facts.long ? 'long.afterwards' : 'afterwards'), changes.join(' ')]]
 }
 
+/** A correction that was stored with a meeting's approval bears that meeting's time. */
+function timeOfCorrection({ name, added }: Pick<Note, 'name' | 'added'>, notes: readonly Note[]): string {
+  const approval = notes.find((one) => one.kind === 'approval' && one.name === name && one.added === added)
+  return approvalIn(approval?.text ?? '').held ?? added
+}
+
 /** What was added to the minutes after the meeting. */
-export const corrections = ({ notes }: Minutes, { t, times }: Wording): Block[] =>
-  notes
+export const corrections = (
+  { notes }: Minutes,
+  { t, times }: Wording,
+  shown: readonly Note[] = notes,
+): Block[] =>
+  shown
     .filter((note) => !isWriteUp(note) && !note.incident)
     .flatMap(({ kind, name, text, added }) =>
       kind === 'approval'
         ? lines([
             text === ''
               ? t('approved', { name, at: times.moment(added) })
-              : t('approvedByMeeting', { name, at: times.moment(added), code: text.split('\n')[0] ?? '' }),
+              : t('approvedByMeeting', {
+                  name,
+                  at: times.moment(approvalIn(text).held ?? added),
+                  code: approvalIn(text).code,
+                }),
           ])
-        : written(`${times.moment(added)}, ${name}`, text),
+        : written(`${times.moment(timeOfCorrection({ name, added }, notes))}, ${name}`, text),
     )
 
 /** The lines to sign on, below the check code that they confirm. */

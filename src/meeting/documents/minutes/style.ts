@@ -72,6 +72,7 @@ details.add button { margin: .8rem 0; }
   display: flex; align-items: center; min-height: 2.75rem; padding: .4rem 1rem; border: 1px solid var(--edge); border-radius: .6rem;
   background: var(--card); color: inherit; font-weight: 550; text-decoration: none; cursor: pointer;
 }
+.minutes-bar > a.main { border-color: var(--accent); background: var(--accent); color: var(--card); }
 .minutes-bar details div {
   position: absolute; inset-inline-end: 1rem; top: 100%; z-index: 1; display: grid; padding: .3rem 1rem;
   border: 1px solid var(--line); border-radius: .6rem; background: var(--card); box-shadow: var(--shadow);

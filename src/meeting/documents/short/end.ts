@@ -13,8 +13,12 @@ export function laterBlocks(minutes: Minutes, wording: ShortWording): Block[] {
   const notes = minutes.notes.filter(({ poll }) => poll === undefined)
   const isByPerson = ({ kind, text }: Minutes['notes'][number]): boolean =>
     kind === 'correction' || (kind === 'approval' && text === '')
-  const added = corrections({ ...minutes, notes: notes.filter(isByPerson) }, wording)
-  const others = laterChanges({ ...minutes, notes: notes.filter((note) => !isByPerson(note)) }, wording)
+  const added = corrections(minutes, wording, notes.filter(isByPerson))
+  const others = laterChanges(
+    { ...minutes, notes: notes.filter((note) => !isByPerson(note)) },
+    wording,
+    !minutes.facts.edition,
+  )
   const history = [...enteredTexts(wording.facts, wording), ...others.map(([, text]) => text)]
     .join(' ')
     .trim()

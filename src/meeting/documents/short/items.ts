@@ -21,6 +21,8 @@ import { warningReader } from '../warnings/reader.ts'
 import { hasManyDeclarations, usualManner } from './terms.ts'
 import type { ShortWording } from './texts.ts'
 import { voteBlocks } from './votes.ts'
+import { sinceSentTexts } from '../minutes/since-sent.ts'
+import { textBeforeCorrection } from '../../voting/words.ts'
 
 /** Typed text without a label. Plain text indents it, so that it cannot pass for a decision. */
 export const typed = (text: string): Block[] =>
@@ -87,7 +89,7 @@ function isPrintedAtVote(words: string, item: MinutesItem, votes: readonly Vote[
     const { decision } = vote.poll
     if (!decision?.outcome) return false
     if (isPutIn(vote, item)) return decision.kind === 'motion' && decidedWords(vote).includes(words)
-    return vote.item === item && decidedWords(vote) === words
+    return vote.item === item && textBeforeCorrection({ ...decision, text: decidedWords(vote) }) === words
   })
 }
 
@@ -121,6 +123,7 @@ function openingBlocks(item: MinutesItem, wording: ShortWording): Block[] {
     ...originBlocks(item, t),
     ...(isPrintedAtVote(moved, item, votes) && !isInChoice ? [] : textBlocks),
     ...asides(papers.length > 0 ? [t('labelled', { label: t('attached'), text: papers.join(', ') })] : []),
+    ...asides(sinceSentTexts(item.approves, t).slice(0, wording.isForOutsiders ? 1 : undefined)),
     ...nominationBlocks(item, wording),
   ]
   // The joint decision names a sub-item of which there is nothing else to say.

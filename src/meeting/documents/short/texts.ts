@@ -6,6 +6,7 @@ import type { Minutes } from '../../minutes/facts.ts'
 import { printedFacts } from '../../minutes/versions.ts'
 import { type DecisionWording, decisionWording, type Reader } from '../decision/texts.ts'
 import { type Vote, votesOf } from '../minutes/votes.ts'
+import { withoutMendedEntries } from '../../minutes/mended-entries.ts'
 
 const shortTexts = catalogue('short', english)
 
@@ -14,6 +15,6 @@ export type ShortWording = DecisionWording &
   Readonly<{ votes: readonly Vote[]; short: Texts<typeof english> }>
 
 export function shortWording(minutes: Minutes, language: Language, reader: Reader): ShortWording {
-  const facts = printedFacts(minutes)
+  const facts = withoutMendedEntries(printedFacts(minutes))
   return { ...decisionWording(facts, language, reader), votes: votesOf(facts), short: shortTexts(language) }
 }

@@ -5,7 +5,7 @@ import postInEnglish from '../../../texts/en/post.json' with { type: 'json' }
 import { languages } from '../../../texts/languages.ts'
 import type { AttachedMinutes } from '../../minutes/facts.ts'
 import { isAmendment } from '../../parts/agenda/tree.ts'
-import { proposedText } from '../../voting/words.ts'
+import { proposedText, textBeforeCorrection } from '../../voting/words.ts'
 import { ownQuestion, resultOf } from '../decision/decision.ts'
 import { electedIn } from '../minutes/acceptance.ts'
 import { restatedVoteTexts } from '../minutes/afterwards.ts'
@@ -79,7 +79,9 @@ function wordsOf(vote: Vote, words: string): string {
   const { item, poll, carriedItems } = vote
   if (words === '') return poll.decision?.kind === 'motion' && !poll.decision.bloc ? ownQuestion(vote) : ''
   if (item && isAmendment(item) && words === item.text) return ''
-  if (item?.approves && isUsualApproval(words, item.approves)) return ''
+  const correction = (poll.decision?.outcome?.carried && poll.decision.correction) || ''
+  const moved = textBeforeCorrection({ text: words, correction }) ?? words
+  if (item?.approves && isUsualApproval(moved, item.approves)) return correction
   const isListOfTitles =
     carriedItems.length > 1 && carriedItems.every((one) => proposedText(one) === undefined)
   return isListOfTitles ? words.replaceAll('\n', '; ') : words

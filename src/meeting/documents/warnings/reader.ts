@@ -9,6 +9,7 @@ import type { Wording } from '../minutes/wording.ts'
 import * as frozen from './frozen/warnings.ts'
 import { touchesOf } from './frozen/touches.ts'
 import type { Warning } from './warning.ts'
+import { withoutMendedEntries } from '../../minutes/mended-entries.ts'
 
 type WarningReader = Readonly<{
   warningsAt: (facts: MinutesFacts, vote: Vote, wording: Wording) => Warning[]
@@ -56,7 +57,10 @@ function sealedReader(sealed: MinutesFacts): WarningReader {
   }
 }
 
-export function warningReader({ wasApprovedInFull, restated }: PrintedFacts): WarningReader {
+export function warningReader(facts: PrintedFacts): WarningReader {
+  const { wasApprovedInFull, restated, mendedEntries } = facts
   if (wasApprovedInFull) return silent
-  return restated ? sealedReader(restated.sealed) : { ...frozen, closingRemarks }
+  return (restated ?? mendedEntries)
+    ? sealedReader(withoutMendedEntries(restated?.sealed ?? facts))
+    : { ...frozen, closingRemarks }
 }

@@ -235,7 +235,7 @@ function countEndedBy(fact: Fact, { result }: InAssembly): Count | null {
   const isEnd = fact.type === 'pollEnded' || (fact.type === 'assembly' && fact.fact.type === 'tieBroken')
   if (!isEnd || !result?.kind || !result.census || result.item === undefined) return null
   const { id: poll, item, kind, answers, question, outcome = null } = result
-  const { subjects: _, ...words } = wordsIn(result)
+  const { subjects: _, correction: __, ...words } = wordsIn(result)
   if (!outcome && !words.purpose) return null
   return {
     ...{ poll, item, question, kind, answers, ...words },

@@ -41,7 +41,7 @@ type UndoneResult = { change: Change; agenda: Agenda; lines: SystemLine[] }
 export function annul(
   meeting: InAssembly,
   by: Attendee,
-  { reason, ...named }: Annulling,
+  { reason, isSlip, ...named }: Annulling,
 ): UndoneResult | Rejection {
   const { agenda } = meeting.assembly.parts
   if (meeting.poll) return refuse('pollUnderWay')
@@ -50,7 +50,8 @@ export function annul(
   const last = standing(item?.counts).at(-1)
   // A side question is annulled by its poll.
   const poll = named.poll ?? (last?.purpose ? item?.decidedBy : last?.poll) ?? 0
-  return undoResult(meeting, poll, { by: withoutDirections(by.name), reason })
+  const slip = isSlip && poll === meeting.result?.id && { slipBy: by.id }
+  return undoResult(meeting, poll, { by: withoutDirections(by.name), reason, ...slip })
 }
 
 export function undoResult(

@@ -172,6 +172,7 @@ export const AnnulFields = v.pipe(
   v.object({
     poll: v.exactOptional(id('poll')),
     item: v.exactOptional(id('item')),
+    isSlip: v.exactOptional(v.boolean(invalid('isSlip'))),
     reason: v.pipe(
       textField(fault('noReason')),
       v.transform((given) => foldText(withoutDirections(given))),

@@ -5,7 +5,13 @@ import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { Assembly } from '../../model/assembly.ts'
 import type { QuestionDraft } from '../../model/question.ts'
 import { refuse } from '../../model/rejections.ts'
-import { areWordsTooLong, maxWords, type PutWords } from '../../voting/words.ts'
+import {
+  areWordsTooLong,
+  maxWords,
+  type PutWords,
+  textBeforeCorrection,
+  withCorrection,
+} from '../../voting/words.ts'
 import { termsFor } from '../../voting/item-terms.ts'
 import { termsSettingOf } from './desk-data.ts'
 import { hasOtherTerms } from './joint-vote.ts'
@@ -99,14 +105,16 @@ function clauseRefusal(assembly: Assembly, motion: Item, draft: QuestionDraft): 
 }
 
 /** Without a text, the question itself is what is decided. */
-function wordsPut(agenda: Agenda, item: Item, { kind, text, items }: QuestionDraft): PutWords | Rejection {
+function wordsPut(agenda: Agenda, item: Item, draft: QuestionDraft): PutWords | Rejection {
+  const { kind, text, correction, items } = draft
   if (kind !== 'motion' || items) return {}
   if (isAmendment(item))
     return text && text !== item.text ? refuse('motionChanged') : item.text ? { text: item.text } : {}
   // After an amendment, a title alone would leave open which wording was put.
   const hasParts = clausesOf(agenda, item).length > 0 || agenda.some((one) => amendedMotion(one) === item.id)
   const hasWords = item.kind === 'motion' && (item.text !== '' || hasParts)
-  const words = text || (hasWords ? wordsOfWhole(agenda, item) : '')
+  const moved = textBeforeCorrection(draft) || (hasWords ? wordsOfWhole(agenda, item) : '')
+  const { text: words = '' } = withCorrection(correction ? moved || item.title : moved, correction)
   if (areWordsTooLong({ text: words })) return refuse('jointTooLong', { max: maxWords })
   return words === '' ? {} : { text: words }
 }
@@ -116,8 +124,10 @@ export function putWithPurpose(assembly: Assembly, draft: QuestionDraft): PutWor
   const { parts } = assembly
   const { agenda } = parts
   const { purpose } = draft
-  if (!purpose) return {}
   const items = itemsPut(agenda, draft)
+  const approvesMinutes = draft.kind === 'motion' && !draft.items && items[0]?.approves !== undefined
+  if (draft.correction && !approvesMinutes) return refuse('invalid', { field: 'correction' })
+  if (!purpose) return {}
   if (!fits(parts, draft, items)) return refuse('purposeUnfit')
   const [first] = items
   if (!first) return { purpose }

@@ -43,6 +43,10 @@ export type Details = Readonly<{
   unseen?: readonly ('rules' | 'agenda')[]
   /** Set if it was called as a meeting round a table. No command sets it. */
   isAtTable?: true
+  /** Set once the day of an association's meeting is over at its place. */
+  isPast?: true
+  /** Who has opened it after its day, in order to type it up. */
+  typedUpBy?: string
   /** PDF files, of an item or of the whole meeting. This is absent if there are none. */
   papers?: readonly Readonly<{ id: number; item: number | null; name: string }>[]
 }>

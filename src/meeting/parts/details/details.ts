@@ -12,7 +12,7 @@ import { erasesUnseen } from '../../../hub/base-stamps.ts'
 const isOver = refuse('detailsFixed')
 const notOpen = refuse('notOpen')
 
-/** The chair's statement goes with the opening. */
+/** The chair's statement goes with the opening, and so does typing up. */
 const isUnopened = (fact: Fact): boolean => fact.type === 'assembly' && fact.fact.type === 'unopened'
 
 const eventOf = (details: Details) => ({ type: 'details', data: details }) as const
@@ -49,7 +49,7 @@ export const details: Part<'details'> = {
   pack: (state) => state,
   apply(meeting, fact) {
     if (isUnopened(fact)) {
-      const { convened: _, ...others } = meeting.assembly.parts.details
+      const { convened: _, typedUpBy: __, ...others } = meeting.assembly.parts.details
       meeting.assembly.parts.details = others
     }
     if (fact.type !== 'part' || fact.part !== 'details') return

@@ -156,6 +156,9 @@ export async function storeCircumstances(tx: ISql, meeting: number): Promise<voi
   const counts = await countActs(tx, meeting)
   const issuers = await readIssuers(tx, meeting)
   const noneInvited = await isNoneInvited(tx, meeting)
+  // Plenum cannot know how a meeting was called that it has learnt of afterwards.
+  const [isTypedUp] =
+    await tx`select from plenum.details where meeting_id = ${meeting} and typed_up_by is not null`
   const all: Circumstances = {
     ...counts,
     ...(await countChangedVoters(tx, meeting)),
@@ -173,7 +176,7 @@ export async function storeCircumstances(tx: ISql, meeting: number): Promise<voi
     uninvited: await countNeverInvited(tx, meeting),
     unselected: await countUnselected(tx, meeting),
     ...(await readSignInFacts(tx, meeting)),
-    ...(noneInvited && { noneInvited }),
+    ...(noneInvited && !isTypedUp && { noneInvited }),
   }
   const facts: Circumstances = Object.fromEntries(
     Object.entries(all).filter(([, value]) => (Array.isArray(value) ? value.length : value) !== 0),

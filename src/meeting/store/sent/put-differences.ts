@@ -26,7 +26,7 @@ import { draftFor } from '../../voting/item-terms.ts'
 import { namesOn } from '../../voting/marks.ts'
 import { majorityFor } from '../../voting/needed.ts'
 import { isUncontested } from '../../voting/uncontested.ts'
-import { isProposal, proposedText } from '../../voting/words.ts'
+import { isProposal, proposedText, textBeforeCorrection } from '../../voting/words.ts'
 import { differenceTexts, fullTitleOf, isSecret } from './differences.ts'
 import { type Aspect, itemDifferences, type Offer } from './item-differences.ts'
 import {
@@ -201,7 +201,7 @@ const offered = ({
 
 function textSides(comparison: Comparison): Sides[] {
   const { put, is, prepared, agenda } = comparison
-  const text = (put.items ? undefined : put.text) || is.text || is.title
+  const text = (put.items ? undefined : textBeforeCorrection(put)) || is.text || is.title
   // The wordings of a choice were compared when that was put.
   const wasOffered = standing(is.counts).some(({ items, wordings }) => !items && wordings?.includes(text))
   if (put.kind === 'election' || put.bloc || isLaterRound(comparison) || wasOffered) return []

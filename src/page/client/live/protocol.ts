@@ -123,7 +123,7 @@ export type Command =
   | { type: 'message'; message: string }
   /** `for` is the principal, if the vote is cast by proxy. */
   | { type: 'vote'; poll: number; question: string; vote: Choice; for?: number }
-  | { type: 'open' }
+  | { type: 'open'; isTypedUp?: true }
   | { type: 'finish'; advanceKnown?: boolean }
   | ({ type: 'newpoll' } & Draft)
   | { type: 'abortpoll'; poll?: number }

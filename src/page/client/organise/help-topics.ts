@@ -77,6 +77,7 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   twins: 'organiser/members#somebody-is-stored-twice',
   reworded: 'chair/minutes#what-is-resolved',
   reread: 'chair/minutes#what-is-resolved',
+  unsentMinutes: 'organiser/table#send-the-minutes',
   noChair: 'organiser/meetings#call-a-meeting',
   newBoard: 'organiser/members#groups',
   motion: 'chair/prepare#write-the-agenda',

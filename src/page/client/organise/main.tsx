@@ -43,6 +43,7 @@ function App(): JSX.Element {
 function SignedIn({ place }: { place: string }): JSX.Element {
   const { data, fault, reload } = useLoaded('/association')
   const [isAsking, setAsking] = useState(false)
+  const [hasMainNeed, setMainNeed] = useState(false)
   const leaving = useAction()
   const leave = async (): Promise<void> => {
     await send('DELETE', sessionAddress)
@@ -52,7 +53,7 @@ function SignedIn({ place }: { place: string }): JSX.Element {
     <>
       <HelpLink to={helpFor(place)} />
       {data.entitled > 0 && (
-        <a class={place === 'home' ? 'button main' : 'button'} href="#kinds">
+        <a class={place === 'home' && !hasMainNeed ? 'button main' : 'button'} href="#kinds">
           {t('new')}
         </a>
       )}
@@ -84,7 +85,7 @@ function SignedIn({ place }: { place: string }): JSX.Element {
       <Fault>{leaving.fault ?? fault}</Fault>
       {data && (
         <OwnRole.Provider value={data.role}>
-          <Office place={place} association={data} onChange={reload} />
+          <Office place={place} association={data} onChange={reload} onMainNeed={setMainNeed} />
         </OwnRole.Provider>
       )}
     </>

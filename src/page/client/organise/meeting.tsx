@@ -45,6 +45,7 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
   }, [isVote])
   if (!meeting || isVote) return <Fault>{fault}</Fault>
   const here = `meeting/${id}`
+  const isOverview = tab === '' || tab === 'send'
   const mayPrepare = meeting.state === 'pending' && !props.association.mailsOnly
   const tabs = [
     { place: here, label: t('meeting.overview') },
@@ -65,11 +66,16 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
         <h2 dir="auto">{meeting.title}</h2>
         <Standing meeting={meeting} />
 
-        {tab === '' && <RareActs {...props} meeting={meeting} />}
+        {isOverview && <RareActs {...props} meeting={meeting} />}
       </div>
       <Fault>{fault}</Fault>
       {tab !== 'change' && (
-        <Places label={meeting.title} look="tabs" places={tabs} current={tab ? `${here}/${tab}` : here} />
+        <Places
+          label={meeting.title}
+          look="tabs"
+          places={tabs}
+          current={isOverview ? here : `${here}/${tab}`}
+        />
       )}
       {tab === 'change' ? (
         <MeetingForm association={props.association} meeting={meeting} onSaved={saved} />
@@ -124,7 +130,10 @@ function Overview({
   const apologies = useLoaded(`/meetings/${id}/apologies`).data ?? []
   const open = toPrepare(meeting)
   const invitations = useList(`/meetings/${id}/invitations`)
-  const isToInvite = awaitsInvitations(meeting, invitations.data)
+  const { server, counts, convening } = invitations.data ?? {}
+  const isToTypeUp = isAtTable && convening && convening.day < convening.today
+  const isToInvite = !isToTypeUp && awaitsInvitations(meeting, invitations.data)
+  const isToSend = Boolean(server && counts?.toReport)
   const isReady = isToInvite && open.length === 0 && meeting.motions === 0
   const isToHold = state === 'open' || (isAtTable && !isToInvite && meeting.motions === 0)
   const deskVault = state === 'over' ? openLastVault(ownerName(id, clerkIdOf(organiser.id))) : null
@@ -158,7 +167,7 @@ function Overview({
             </Visit>
           )}
           {hasMinutes && (
-            <Visit meeting={meeting} to="minutes" isMain={state === 'over'}>
+            <Visit meeting={meeting} to="minutes" isMain={state === 'over' && !isToSend}>
               {t('minutes.open')}
             </Visit>
           )}

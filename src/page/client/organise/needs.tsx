@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { useLayoutEffect } from 'preact/hooks'
 import { type Need, needKinds, placeOf, valuesOf } from '../../../association/home/data.ts'
 import type { MailServerData, Trouble } from '../../../association/mail/data.ts'
 import { importNoticeKinds } from '../../../association/members/data.ts'
@@ -17,11 +18,16 @@ import { usePutOff } from './put-off.ts'
 
 const t = catalogue(english)
 
+/** `onMainNeed` is told whether an entry has the page's main button. */
+type NeedsProps = { isHome: boolean; association: Overview; onMainNeed: (hasOne: boolean) => void }
+
 /** Other sections than the first show only what concerns the whole server. */
-export function Needs({ isHome, association }: { isHome: boolean; association: Overview }): JSX.Element {
+export function Needs({ isHome, association, onMainNeed }: NeedsProps): JSX.Element {
   const { data, fault, reload } = useLoaded('/needs')
   const { isPutOff, putOff } = usePutOff(association.organiser.id)
   const needs = data?.filter(({ kind }) => (isHome || needKinds[kind].isEverywhere) && !isPutOff(kind)) ?? []
+  const main = needs.findLast(({ kind }) => kind === 'unsentMinutes')
+  useLayoutEffect(() => onMainNeed(main !== undefined), [main])
   if (needs.length === 0) return <Fault>{isHome ? fault : null}</Fault>
   return (
     <section class="home" aria-label={t('title')}>
@@ -31,6 +37,7 @@ export function Needs({ isHome, association }: { isHome: boolean; association: O
           <Entry
             key={`${need.kind} ${need.meeting}`}
             need={need}
+            isMain={need === main}
             association={association}
             reload={reload}
             onPutOff={() => putOff(need.kind)}
@@ -43,11 +50,13 @@ export function Needs({ isHome, association }: { isHome: boolean; association: O
 
 function Entry({
   need,
+  isMain,
   association: { url, language },
   reload,
   onPutOff,
 }: {
   need: Need
+  isMain: boolean
   association: Overview
   reload: () => Promise<void>
   onPutOff: () => void
@@ -83,7 +92,7 @@ function Entry({
         <Fault>{fault}</Fault>
       </div>
       {place && (
-        <a class="button" href={`#${place}${isReplaceable ? '/tellers' : ''}`}>
+        <a class={isMain ? 'button main' : 'button'} href={`#${place}${isReplaceable ? '/tellers' : ''}`}>
           {isReplaceable ? t('replace') : label}
         </a>
       )}

@@ -41,7 +41,11 @@ function stepsOf({ name, members, firstMeeting, isPrepared, hasInvited }: Overvi
 }
 
 /** The sections of a signed-in organiser. Until links have gone out or a vote is made, five steps lead through them. */
-export function Office({ place: asked, ...props }: SectionProps & { place: string }): JSX.Element {
+export function Office({
+  place: asked,
+  onMainNeed,
+  ...props
+}: SectionProps & { place: string; onMainNeed: (hasOne: boolean) => void }): JSX.Element {
   const { association } = props
   const steps =
     association.role !== 'administrator' ||
@@ -81,7 +85,7 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
         />
       )}
       <main class="stack">
-        <Needs key={section} association={association} isHome={section === 'home'} />
+        <Needs key={section} association={association} isHome={section === 'home'} onMainNeed={onMainNeed} />
         {section === 'name' ? (
           <>
             <h2>{t('welcome')}</h2>

@@ -7,13 +7,14 @@ import { sortedByLastName } from '../../../meeting/model/last-name.ts'
 import { maxAtTable } from '../../../meeting/parts/hall/data.ts'
 import { LimitedInput } from '../kit/limited.tsx'
 import { useOpenItemTicks } from './open-items.tsx'
-import { call, Refused, useAction, useLoaded } from './api.ts'
+import { addressOf, call, Refused, useAction, useLoaded } from './api.ts'
 import { Fault, Field, Form } from './controls.tsx'
 import { goTo, type SectionProps } from './section.ts'
 import { t } from './texts.ts'
 import { WhenField } from './when-field.tsx'
 import { ownZone } from './zone-field.tsx'
 import { useTableAgenda } from './table-agenda.tsx'
+import { wallNow } from '../kit/clock.ts'
 
 /** `wanted` is a group's id, or 0 for the first that fits. The board is listed first. */
 async function readPrecedent(wanted: number): Promise<Precedent | null> {
@@ -116,6 +117,10 @@ function TableForm({
       setPlan((before) => ({ ...before, [name]: value })),
   })
 
+  const zone = last?.zone ?? association.zone ?? ownZone()
+  const today = new Date(wallNow()).toLocaleDateString('sv', { timeZone: zone })
+  const isToTypeUp = plan.when !== '' && plan.when < today && !association.mailsOnly
+
   async function save(): Promise<void> {
     if (!fields) throw new Refused('unclearAgenda')
     const locale = association.language === 'en' ? 'en-GB' : association.language
@@ -127,7 +132,7 @@ function TableForm({
     const { id } = await call('POST', '/meetings', {
       title: `${Array.from(group.name).slice(0, 75).join('')}, ${day}`,
       when: plan.when,
-      zone: last?.zone ?? association.zone ?? ownZone(),
+      zone,
       place: plan.place,
       call: '',
       chairs: [Number(plan.chair)],
@@ -142,12 +147,13 @@ function TableForm({
         minutesOf: approves ? toApprove?.id : null,
       },
     })
+    if (isToTypeUp) return location.assign(addressOf(`/meetings/${id}/visit?to=run`))
     await onChange()
     goTo(`meeting/${id}/invitations`)
   }
 
   return (
-    <Form action={action} submit={t('meeting.create')} onSubmit={save}>
+    <Form action={action} submit={t(isToTypeUp ? 'table.open' : 'meeting.create')} onSubmit={save}>
       <div class="pair">
         <Field label={t('meeting.who')}>
           <select

@@ -51,6 +51,11 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     return id
   }
 
+  async function goOnTo(page, name) {
+    await scrollAndPress(button(page, new RegExp(`^Next: .*${name}`)))
+    await unfolded(page, name)
+  }
+
   async function countHands(page, ...hands) {
     await scrollAndPress(button(page, 'Count hands'))
     for (const number of hands) {
@@ -146,17 +151,17 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await press(button(page, 'Open the meeting'))
     await page.getByText('Present: 6 of 7, quorate').waitFor()
     await press(button(page, 'All 6 in favour'))
-    await unfolded(page, 'Mooring fees')
+    await goOnTo(page, 'Mooring fees')
     await page.locator('textarea:focus').fill('Costs are the same as last year.')
     await write(field(page, 'Decision'), 'Keep the mooring fees for 2027.')
     await lookAt(page, 'table-open')
     await press(button(page, 'All 6 in favour'))
-    await unfolded(page, 'The pontoon')
+    await goOnTo(page, 'The pontoon')
     await write(field(page, 'Decision'), 'Mend the <b>pontoon</b>.')
     await countHands(page, 4, 1, 1)
     await lookAt(page, 'table-hands')
-    await press(button(page, 'Record the vote'))
-    await unfolded(page, 'Any other business')
+    await page.keyboard.press('Enter')
+    await page.getByText('Resolved 4–1').waitFor()
     await finish(page)
     await lookAt(page, 'table-finished')
     // One of them only confirms that these links lead to this computer.
@@ -203,7 +208,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await scrollAndPress(page.getByRole('checkbox', { name: 'The bar' }))
     await lookAt(page, 'sub-items-table')
     await scrollAndPress(button(page, 'All 7 in favour'))
-    await unfolded(page, 'The bar')
+    await goOnTo(page, 'The bar')
     await scrollAndPress(button(page, /Budget Resolved/))
     await write(field(page, 'A further decision'), 'Ask for three quotes.')
     await lookAt(page, 'sub-items-further')
@@ -212,7 +217,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await scrollAndPress(page.getByText('Mover and seconder'))
     await write(field(page, 'Moved by'), 'Di')
     await scrollAndPress(button(page, 'All 7 in favour'))
-    await unfolded(page, 'The bar')
+    await goOnTo(page, 'The bar')
     await finish(page)
     const { text } = await minutesOf(id)
     assert.match(text, /Resolved: \d.1 Accounts\s+\d.2 Budget\s+Carried/)
@@ -242,10 +247,10 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await scrollAndPress(button(page, 'Next: 1.1 It gets a fence.'))
     await unfolded(page, 'fence')
     await scrollAndPress(button(page, 'All 7 in favour'))
-    await unfolded(page, 'borrow')
+    await goOnTo(page, 'borrow')
     await countHands(page, 2, 5)
     await scrollAndPress(button(page, 'Record the vote'))
-    await unfolded(page, 'Pond')
+    await goOnTo(page, 'Pond')
     await button(page, /money. Clause struck out/).waitFor()
     assert.equal(
       await page.getByLabel('Words that are resolved').inputValue(),
@@ -256,7 +261,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await page.getByText('Only clauses were put of 1 Pond').waitFor()
     await confirm(page, 'Back')
     await scrollAndPress(button(page, 'All 7 in favour'))
-    await unfolded(page, 'Hens')
+    await goOnTo(page, 'Hens')
     await button(page, /Pond Resolved A pond is dug. It gets a fence./).waitFor()
     await lookAt(page, 'table-resolved')
     await finish(page)
@@ -288,7 +293,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await page.getByText('at most 5 in all').waitFor()
     await scrollAndPress(button(page, 'Back'))
     await scrollAndPress(button(page, 'All 5 in favour'))
-    await unfolded(page, 'Regatta')
+    await goOnTo(page, 'Regatta')
 
     await club.plenum.kill()
     await write(field(page, 'Notes'), 'Without a server.')

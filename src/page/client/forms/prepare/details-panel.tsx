@@ -26,7 +26,7 @@ export function DetailsPanel({ state, onClose }: PanelProps): JSX.Element {
   const field = (
     name: Exclude<
       keyof Details,
-      'papers' | 'isAtTable' | 'begins' | 'board' | 'motions' | 'convened' | 'unseen'
+      'papers' | 'isAtTable' | 'isPast' | 'typedUpBy' | 'begins' | 'board' | 'motions' | 'convened' | 'unseen'
     >,
   ) => ({
     label: t(`details.${name}`),

@@ -1,7 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { AskDialog } from '../../kit/dialog.tsx'
-import { minutesAddress } from '../../live/addresses.ts'
 import { isDrawn, shuffled } from '../../live/assembly/candidates.ts'
 import { useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
@@ -16,6 +15,7 @@ import { excess } from '../../live/prepared.ts'
 import { maxReason } from '../../../../meeting/parts/agenda/data.ts'
 import { ReportButton } from './report.tsx'
 import { withRivals } from './joint.ts'
+import { MinutesButtons } from './minutes-buttons.tsx'
 
 export type Change = (changes: Partial<Local>) => void
 
@@ -60,12 +60,7 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
         onDeclare={(command) => withRivals(command, state).forEach((one) => client.give(one))}
       />
     )
-  if (opens)
-    return (
-      <a class={look} href={minutesAddress} target="_blank" rel="noopener">
-        {t(says, values)}
-      </a>
-    )
+  if (opens) return <MinutesButtons state={state} look="big" />
   // Notes are saved with `item` all the time, which must not hold up a button.
   const isBusy = give?.some(({ type }) => type !== 'item' && isUnderWay(state, type))
   const isOff = isHeld || isBusy || ((give ?? annuls) ? state.phase.type !== 'in' : !set)

@@ -17,6 +17,7 @@ import { amendedMotion, ancestorsOf } from '../../../../meeting/parts/agenda/tre
 import { SubItemList } from '../../proceedings/items.tsx'
 import { titleOf, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { AsMoved, OutcomeWords } from '../../proceedings/outcome.tsx'
+import { ChangedSinceSent } from './approval.tsx'
 
 type ItemProps = { state: State; item: Item }
 
@@ -52,6 +53,7 @@ export function ItemStep({ state, item }: ItemProps): JSX.Element {
       <Wording item={textBelow(item)} />
       <AsMoved item={item} />
       <Papers state={state} item={item.id} />
+      {item.approves !== undefined && <ChangedSinceSent item={item} />}
       {mover !== '' && <p class="hint">{t('item.mover', { name: mover })}</p>}
       {item.seconder && <p class="hint">{t('item.seconder', { name: item.seconder })}</p>}
       {(outcome ?? (item.state !== 'now' && item.state !== 'planned')) && (

@@ -11,7 +11,12 @@ import type { Together } from '../../forms/terms/terms.ts'
 import { blankTerms, electionOf, rolesOf, withMode } from '../../forms/terms/terms.ts'
 import { hasFewDevices, proposedNow } from '../../forms/terms/contested.ts'
 import { t } from '../../forms/terms/texts.ts'
-import { proposedText, wordsIn } from '../../../../meeting/voting/words.ts'
+import {
+  proposedText,
+  textBeforeCorrection,
+  withCorrection,
+  wordsIn,
+} from '../../../../meeting/voting/words.ts'
 import { withItems } from './joint.ts'
 import { wordsOfWhole } from '../../../../meeting/parts/agenda/standing/wording.ts'
 
@@ -97,6 +102,7 @@ export function isAdvanceTold({ refusals }: State, terms: Draft): boolean {
     majority,
     barred,
     text,
+    correction,
     wordings,
   }: Draft): string =>
     JSON.stringify([
@@ -110,6 +116,7 @@ export function isAdvanceTold({ refusals }: State, terms: Draft): boolean {
       majority,
       barred,
       text,
+      correction,
       wordings,
     ])
   return refusals.some(
@@ -124,6 +131,8 @@ export function reviewOf({ bloc, wordings, ...terms }: Draft): Review {
     const byAnswer = Object.fromEntries(terms.answers.map((answer, n) => [answer, wordings[n] ?? '']))
     return { terms, asksEach: true, wordings: byAnswer }
   }
+  if (terms.correction)
+    return { terms: { ...terms, ...wordsIn({ text: textBeforeCorrection(terms) }) }, asksEach: true }
   if (!bloc) return { terms, asksEach: true }
   const { manner, ...rest } = terms
   const election = { method: 'each', seats: bloc.length } as const
@@ -162,12 +171,18 @@ export function usualWords({ agenda }: State, item: Item | undefined): string | 
 
 /** The terms with the words that they put. A side question has none but its own. */
 function withWords(
-  { text, ...terms }: Draft,
+  { text, correction, ...terms }: Draft,
   usual: string | undefined,
   typed: Review['wordings'] = {},
 ): Draft {
   if (terms.purpose === 'side') return terms
-  if (terms.kind === 'motion') return { ...terms, ...wordsIn({ text: text?.trim() || usual }) }
+  if (terms.kind === 'motion') {
+    const words = withCorrection(text?.trim() || usual, correction?.trim())
+    // A phone folds the text, and with it the correction. A repeat has this question already.
+    const question =
+      words.correction && !terms.repeats ? t('words.corrected', { question: terms.question }) : terms.question
+    return { ...terms, ...words, question }
+  }
   const byAnswer = new Map(Object.entries(typed))
   const wordings = terms.answers.map((answer) => byAnswer.get(answer)?.trim() ?? '')
   return terms.kind === 'choice' && wordings.some(Boolean) ? { ...terms, wordings } : terms

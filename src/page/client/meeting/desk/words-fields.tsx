@@ -10,6 +10,7 @@ import type { State } from '../../live/state.ts'
 import { Warning } from './heading.tsx'
 import type { Review } from './phase.ts'
 import { hasClauses } from './order.ts'
+import { CorrectionField } from './approval.tsx'
 
 /** `terms` are those that would be put now. */
 type WordsProps = {
@@ -30,6 +31,13 @@ const isReworded = ({ state, item, terms }: WordsProps): boolean =>
 export function MotionWords(props: WordsProps): JSX.Element | null {
   const { state, item, review, terms, onChange } = props
   if (item?.kind !== 'motion' || terms.text === undefined) return null
+  if (item.approves !== undefined && !hasClauses(state.agenda, item))
+    return (
+      <CorrectionField
+        value={review.terms.correction}
+        onWrite={(correction) => onChange({ ...review, terms: { ...review.terms, correction } })}
+      />
+    )
   if (!hasClauses(state.agenda, item))
     return isReworded(props) && terms.text === item.text && !terms.repeats ? (
       <Warning>{t('words.whole')}</Warning>

@@ -8,7 +8,7 @@ import { useKept, useNow, useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
 import { isUnderWay, type State } from '../../live/state.ts'
 import { GuestButtons } from '../hall/guests.tsx'
-import { useFetched } from './fetched.ts'
+import { useFetched } from '../desk/fetched.ts'
 import { t } from './texts.ts'
 
 /** Somebody who is `online` has their page open, and counts as present wherever they are. */

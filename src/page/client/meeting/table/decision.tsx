@@ -20,13 +20,20 @@ import { hasClauses, nextClauseOf, openAmendments } from '../desk/order.ts'
 import { countIn } from '../hall/duties.ts'
 import type { HandsRecorder } from './show-of-hands.ts'
 import { t } from './texts.ts'
-import { areWordsTooLong, maxWords, wordsIn } from '../../../../meeting/voting/words.ts'
+import { areWordsTooLong, maxWords, withCorrection } from '../../../../meeting/voting/words.ts'
 import { FurtherDecision, TakeTogether, tickedTerms, ToClauses } from './sub-items.tsx'
 import { usualWords } from '../desk/review.ts'
+import { CorrectionField } from '../desk/approval.tsx'
 
 /** What has been typed for an item's next decision. `whole` has a motion's words, and those that they were edited from. */
 export type TypedDecision = TypedMovers &
-  Readonly<{ items?: number[]; question?: string; whole?: { text: string; base: string } }>
+  Readonly<{
+    items?: number[]
+    question?: string
+    correction?: string
+    hands?: readonly (number | null)[]
+    whole?: { text: string; base: string }
+  }>
 
 /** Whether an item takes more than a show of hands on a motion. */
 export function needsDesk(item: Item, state: State): boolean {
@@ -60,7 +67,7 @@ function questionOn(item: Item, typed: TypedDecision, state: State): Draft {
     question: isWorded(item, state) ? terms.question : (typed.question ?? usual),
     roles: rolesOf(tidy(terms)),
     manner: 'hands',
-    ...wordsIn({ text: edited ?? text }),
+    ...withCorrection(edited ?? text, typed.correction?.trim()),
   }
 }
 
@@ -87,7 +94,7 @@ export function Decision({
   const { assembly, limits } = state
   const poll = isBesideVote ? null : state.poll
   const [isCounting, setCounting] = useState(false)
-  useLayoutEffect(() => setCounting(false), [state.result?.id])
+  useLayoutEffect(() => setCounting(typed.hands !== undefined), [state.result?.id, typed.hands?.join()])
   const terms = questionOn(item, typed, state)
   const { question, answers, roles } = poll ?? tidy(terms)
   const votes = countIn(state)?.size ?? (assembly ? assembly.present + assembly.represented : 0)
@@ -180,10 +187,17 @@ export function Decision({
           onWrite={(text) => onType({ ...typed, question: text })}
         />
       )}
+      {item.approves !== undefined && !isWaiting && !terms.items && !hasClauses(state.agenda, item) && (
+        <CorrectionField
+          value={typed.correction}
+          onWrite={(correction) => onType({ ...typed, correction })}
+        />
+      )}
       {terms.majority && <p class="hint">{termsLine(terms, assembly?.rules)}</p>}
       {isCounting ? (
         <HandCount
           {...{ votes, isOff }}
+          entered={typed.hands}
           answers={answersOf({ question, answers, roles })}
           onCount={(tally) => void record(tally, false)}
           onBack={() => setCounting(false)}
@@ -194,7 +208,7 @@ export function Decision({
             type="button"
             class={isClauseAhead ? '' : 'main'}
             aria-disabled={isOff}
-            // The next item's button may be in the same place by the second click of a double click.
+            // Another button may be in the same place by the second click of a double click.
             onClick={({ detail }) => !isOff && detail < 2 && void record(allInFavour, true)}
           >
             {t('allInFavour', { n: votes })}
@@ -245,14 +259,17 @@ export function Decision({
 
 type CountProps = {
   answers: readonly string[]
+  entered: TypedDecision['hands']
   votes: number
   isOff: boolean
   onCount: (tally: number[]) => void
   onBack: () => void
 }
 
-function HandCount({ answers, votes, isOff, onCount, onBack }: CountProps): JSX.Element {
-  const [typed, type] = useState<Readonly<Record<number, string>>>({})
+function HandCount({ answers, entered = [], votes, isOff, onCount, onBack }: CountProps): JSX.Element {
+  const [typed, type] = useState<Readonly<Record<number, string>>>(
+    Object.fromEntries(entered.map((hands, n) => [n, String(hands ?? 0)])),
+  )
   const form = useRef<HTMLFormElement>(null)
   useLayoutEffect(() => form.current?.querySelector('input')?.focus(), [])
   const tally = answers.map((_, n) => (/^\s*\d*\s*$/.test(typed[n] ?? '') ? Number(typed[n] ?? 0) : NaN))

@@ -24,7 +24,7 @@ type FinishProps = {
 export function lacksInvitation({ meeting, details }: State, { ways, unreached }: Sent): boolean {
   const reached = ways.reduce((sum, { members }) => sum + members, 0)
   const chairs = meeting?.admins.filter((id) => !isOrganiser(id)).length ?? 0
-  return !details.convened?.invitedOn && unreached > 0 && reached <= chairs
+  return details.typedUpBy === undefined && !details.convened?.invitedOn && unreached > 0 && reached <= chairs
 }
 
 /** Asks before the minutes are signed, and waits until the server has every note. */

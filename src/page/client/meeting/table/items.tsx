@@ -1,11 +1,11 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
-import type { MinutesFacts } from '../../../../meeting/minutes/facts.ts'
+import type { MinutesFacts, MinutesPoll } from '../../../../meeting/minutes/facts.ts'
 import { Text } from '../../forms/terms/fields.tsx'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import { useSend } from '../../live/send.ts'
-import type { State } from '../../live/state.ts'
+import { isUnderWay, type State } from '../../live/state.ts'
 import { annulling } from '../desk/actions.ts'
 import { Standing } from '../desk/agenda-column.tsx'
 import { ActionButton } from '../desk/buttons.tsx'
@@ -17,7 +17,10 @@ import { t as ofMembers } from '../../proceedings/texts.ts'
 import { OutcomeWords } from '../../proceedings/outcome.tsx'
 import { proposedRelation, RelationField } from '../../forms/prepare/sub-item-form.tsx'
 import type { Relation } from '../../../../meeting/parts/agenda/data.ts'
-import { itemWith } from '../desk/order.ts'
+import { hasClauses, itemWith } from '../desk/order.ts'
+import { useTools } from '../../live/hooks.ts'
+import { usualWords } from '../desk/review.ts'
+import type { TypedDecision } from './decision.tsx'
 
 type RowProps = {
   item: Item
@@ -49,17 +52,66 @@ export function ItemRow({ item, indent, isOpen, onOpen, onFocus, children }: Row
   )
 }
 
-type DecidedProps = { state: State; item: Item; facts: MinutesFacts | undefined }
+type DecidedProps = {
+  state: State
+  item: Item
+  facts: MinutesFacts | undefined
+  onChange: (entry: TypedDecision) => void
+}
+
+/** An entry as it was typed. Hands that were all in favour need no count. */
+function asTyped({ question, tally, decision }: MinutesPoll, item: Item, state: State): TypedDecision {
+  const { items, correction, text, outcome, census } = decision ?? {}
+  const wasCounted = !outcome?.declared && census && outcome?.yes !== census.present + census.represented
+  const isWhole = text && !items && !correction && hasClauses(state.agenda, item)
+  return {
+    question,
+    ...(items && { items }),
+    ...(correction && { correction }),
+    ...(wasCounted && tally && { hands: tally }),
+    ...(isWhole && { whole: { text, base: usualWords(state, item) ?? '' } }),
+  }
+}
+
+/** Takes one's own last entry back into the fields. */
+function ChangeButton({
+  state,
+  item,
+  poll,
+  onChange,
+}: Omit<DecidedProps, 'facts'> & { poll: MinutesPoll }): JSX.Element | null {
+  const { client } = useTools()
+  const { result, you } = state
+  const isEntered = result?.manner === 'hands' || result?.manner === 'declared'
+  const isOwnLast = poll.id === result?.id && poll.by.id === you?.id && !result.annulled && !state.poll
+  if (!isEntered || !isOwnLast || result.purpose === 'side') return null
+  const isOff = state.phase.type !== 'in' || isUnderWay(state, 'annul')
+  const change = (): void => {
+    client.give({ type: 'annul', poll: poll.id, reason: t('change.reason'), isSlip: true })
+    onChange(asTyped(poll, item, state))
+  }
+  return (
+    <button
+      type="button"
+      class="link"
+      aria-disabled={isOff}
+      onClick={({ detail }) => !isOff && detail < 2 && change()}
+    >
+      {t('change')}
+    </button>
+  )
+}
 
 /** The motions that were decided under an item, as the draft minutes have them. */
-export function Decided({ state, item, facts }: DecidedProps): JSX.Element {
+export function Decided({ state, item, facts, onChange }: DecidedProps): JSX.Element {
   const replaced = facts?.standings?.votes.flatMap(({ poll, replacedBy }) => (replacedBy ? [poll] : []))
   const polls = facts?.polls.filter(({ id }) => !replaced?.includes(id)) ?? []
   const own = polls.filter((poll) => (poll.item ?? poll.standing?.during) === item.id && !poll.annulled)
   return (
     <>
       {item.outcome?.verdict === 'elected' && <b dir="auto">{t.list(item.outcome.names)}</b>}
-      {own.map(({ id, question, decision, item: on }) => {
+      {own.map((poll) => {
+        const { id, question, decision, item: on } = poll
         if (decision?.kind !== 'motion' || !decision.outcome) return null
         const { carried, yes, no, assent, declared } = decision.outcome
         const vote = { ...decision, question, ...(on !== null && { item: on }) }
@@ -74,6 +126,7 @@ export function Decided({ state, item, facts }: DecidedProps): JSX.Element {
               {declared ? ofMembers('outcome.declared', { outcome: word }) : word}{' '}
               {!assent && !declared && `${yes}–${no}`}
             </b>
+            <ChangeButton {...{ state, item, poll, onChange }} />
             <ActionButton
               action={annulling({ poll: id }, question)}
               state={state}

@@ -1,21 +1,18 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
-import { minutesAddress } from '../../live/addresses.ts'
 import { indentOf, type Item, takesSubItems, textBelow } from '../../live/assembly/items.ts'
 import { useKept, useTools } from '../../live/hooks.ts'
 import { fold } from '../../live/prepared.ts'
 import { isUnderWay, type State } from '../../live/state.ts'
-import { opening } from '../desk/actions.ts'
 import { aftermathOf } from '../desk/aftermath.ts'
-import { ActionButton } from '../desk/buttons.tsx'
 import { EndStep, UndecidedWholes } from '../desk/end-step.tsx'
 import { AskAboutAdvance, Refusals, Unconfirmed } from '../../forms/prepare/refusals.tsx'
 import { Door } from '../desk/head.tsx'
 import { Wording } from '../desk/heading.tsx'
 import { FollowUps } from '../desk/follow-ups.tsx'
 import { Notes } from '../desk/notes.tsx'
-import { isHalfDecided, itemAfterResult, itemNow, itemWith } from '../desk/order.ts'
+import { isHalfDecided, itemAfterResult, itemNow, itemWith, nameOf } from '../desk/order.ts'
 import { isTieOpen } from '../desk/phase.ts'
 import { Tie } from '../desk/result-step.tsx'
 import { ConvenedPanel, useConvening } from '../prepare/convened-panel.tsx'
@@ -24,7 +21,7 @@ import { isTextField } from '../desk/writing.ts'
 import { Papers } from '../papers.tsx'
 import { Attendance, useSeating } from './attendance.tsx'
 import { Decision, needsDesk, type TypedDecision } from './decision.tsx'
-import { useFetched } from './fetched.ts'
+import { useFetched } from '../desk/fetched.ts'
 import { AskToFinish, lacksInvitation } from './finish.tsx'
 import { AddItem, Decided, ItemRow } from './items.tsx'
 import { useShowOfHands } from './show-of-hands.ts'
@@ -33,6 +30,9 @@ import { HelpLink } from '../../kit/help.tsx'
 import { NoChair } from '../desk/no-chair.tsx'
 import { AsMoved } from '../../proceedings/outcome.tsx'
 import { ancestorsOf } from '../../../../meeting/parts/agenda/tree.ts'
+import { ChangedSinceSent } from '../desk/approval.tsx'
+import { MinutesButtons } from '../desk/minutes-buttons.tsx'
+import { OpenButtons, TypingUp } from './opening.tsx'
 import './table.css'
 
 type TableProps = { state: State; connection: ComponentChildren; onDesk: (item: number | null) => void }
@@ -72,22 +72,11 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
           <button type="button" class="link" onClick={() => onDesk(null)}>
             {t('toDesk')}
           </button>
-          {isPending ? (
-            <ActionButton
-              action={{ ...opening(state), give: [...seating.checkIns, { type: 'open' }] }}
-              state={state}
-              onChange={ignore}
-              look="main"
-              isHeld={seating.isBusy}
-            />
-          ) : isOpen ? (
+          {isPending && <OpenButtons state={state} seating={seating} />}
+          {isOpen && (
             <button type="button" class="main" onClick={({ detail }) => detail < 2 && setFinishing(true)}>
               {t('finish')}
             </button>
-          ) : (
-            <a class="table-minutes" href={minutesAddress} target="_blank" rel="noopener">
-              {ofDesk('do.minutes')}
-            </a>
           )}
         </div>
         {connection}
@@ -105,12 +94,14 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
           <ConvenedPanel state={state} onClose={() => askHowCalled(false)} />
         ) : isPending || isOpen ? (
           <>
+            <TypingUp state={state} />
             <Attendance state={state} seating={seating} />
             <NoChair state={state} />
             <Business state={state} typed={typed} onType={keepTyped} onDesk={onDesk} />
           </>
         ) : (
           <div class="step">
+            <MinutesButtons state={state} look="table-minutes" />
             <EndStep state={state} />
           </div>
         )}
@@ -178,21 +169,15 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
     const decided = itemWith(agenda, result?.item) ?? shown
     if (!isNew || !result?.outcome || !decided) return
     const { question = result.question } = typed[decided.id] ?? {}
-    // Other words were being typed here, and their next letters must not go into the notes of another item.
+    // Other words were being typed here.
     if (fold(question) !== result.question) return
     onType({ ...typed, [decided.id]: {} })
-    // The next item would end the time to demand a count.
-    if (result.declared) return
-    const leadsOn =
-      result.outcome.carried || (result.purpose === 'clause' && result.outcome.carried === false)
-    // Somebody who is writing is not moved.
-    if (
-      leadsOn &&
-      decided === shown &&
-      !document.activeElement?.matches('textarea, .follow-ups input, .table-add input')
-    )
-      unfold(itemAfterResult(agenda, { ...result, item: decided.id }))
   }, [result?.id, poll?.id])
+
+  // The button waits for the decision's line above it, which would move it.
+  const isListed = draft?.facts.polls.some(({ id, ended }) => id === result?.id && ended !== null)
+  const isDecided = isListed && result?.outcome && !result.annulled && !poll && !isTieOpen(state)
+  const next = isDecided ? itemAfterResult(agenda, result) : undefined
 
   const isLeft = (motion: Item, at: Item): boolean =>
     at === shown && isHalfDecided(agenda, motion) && ![at, ...ancestorsOf(agenda, at)].includes(motion)
@@ -236,6 +221,7 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
             <Wording item={textBelow(item)} />
             <AsMoved item={item} />
             <Papers state={state} item={item.id} />
+            {item.approves !== undefined && <ChangedSinceSent item={item} />}
             <div onInput={() => isOpen && !written.includes(item.id) && keepWritten([...written, item.id])}>
               <Notes
                 state={state}
@@ -244,7 +230,21 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
                 {...(beside && item === shown && { fieldId: 'vote-notes' })}
               />
             </div>
-            <Decided state={state} item={item} facts={draft?.facts} />
+            <Decided
+              state={state}
+              item={item}
+              facts={draft?.facts}
+              onChange={(entry) => onType({ ...typed, [item.id]: entry })}
+            />
+            {next && item.id === result?.item && (
+              <button
+                type="button"
+                class="main table-next"
+                onClick={({ detail }) => detail < 2 && unfold(next)}
+              >
+                {ofDesk('do.next', { item: nameOf(next) })}
+              </button>
+            )}
             {isOpen && isUnfolded(item) && decisionOn(item)}
             <FollowUps state={state} item={item}>
               {takesSubItems(agenda, item) && <AddItem state={state} parent={item.id} onAdded={ignore} />}

@@ -187,10 +187,23 @@ export function MailProgress({ meeting, isMain, children, ...props }: ProgressPr
 
 function Reporting(props: ListProps & { action: Action }): JSX.Element {
   const { toReport, unreported, refused } = props.list.counts
+  const asksAtOnce = location.hash.endsWith('/send')
+  // Otherwise a later edit would bring the question up again.
+  useLayoutEffect(() => {
+    if (asksAtOnce) history.replaceState(history.state, '', location.hash.replace(/\/send$/, ''))
+  }, [])
   return (
     <>
       <div class="row">
-        {toReport > 0 && <SendButton {...props} whom="toReport" label={t('report.send', { n: toReport })} />}
+        {toReport > 0 && (
+          <SendButton
+            {...props}
+            whom="toReport"
+            isMain
+            asksAtOnce={asksAtOnce}
+            label={t('report.send', { n: toReport })}
+          />
+        )}
       </div>
       <p class="hint">
         {t('report.about')} {unreported > 0 && t('report.unreached', { n: unreported })}{' '}

@@ -21,6 +21,8 @@ type Props = ListProps & {
   whom: Whom
   label: string
   isMain?: boolean
+  /** Set if a button on another page has led here. */
+  asksAtOnce?: boolean
   action: Action
   children?: ComponentChildren
 }
@@ -34,10 +36,11 @@ export function SendButton({
   whom,
   label,
   isMain,
+  asksAtOnce = false,
   action,
   children,
 }: Props): JSX.Element {
-  const [isAsking, setAsking] = useState(false)
+  const [isAsking, setAsking] = useState(asksAtOnce)
   const [insists, insist] = useState(false)
   const send = (): void =>
     action.run(async () => {

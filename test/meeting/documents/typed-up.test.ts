@@ -1,0 +1,187 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { signedMinutes } from '../../support/advance.ts'
+import { ask, toldOf } from '../../support/assembly.ts'
+import { openMailingClub } from '../../support/mailing-club.ts'
+import { motion, RealMeeting, report } from '../../support/real-meeting.ts'
+
+const { club, members, mails } = await openMailingClub(['-rate', '0'])
+const [Ada, Bo, Cy] = members
+const typeUp = { type: 'open', isTypedUp: true }
+const flat = (text) => text.replace(/\s+/g, ' ')
+
+async function call(when, items = [], minutesOf = null) {
+  const meeting = new RealMeeting(club, { Ada, Bo, Cy })
+  await meeting.call(items, {}, { title: 'Committee', when, zone: 'UTC', place: 'The hut' })
+  if (minutesOf) {
+    await club.ok('POST', `/meetings/${meeting.id}/approval`, { minutesOf: minutesOf.id })
+    await toldOf(meeting.desk, 'agenda', (agenda) => agenda.items.some(({ approves }) => approves))
+  }
+  return meeting
+}
+
+async function typedUp(when, items = [], minutesOf = null) {
+  const meeting = await call(when, items, minutesOf)
+  await meeting.arrive('Ada', 'Bo', 'Cy')
+  await meeting.give(typeUp)
+  await toldOf(meeting.desk, 'assembly', ({ forecast }) => !forecast)
+  return meeting
+}
+
+async function asChair({ id }, page, form = null) {
+  const path = `/meeting/${id}/${(await club.keys(id)).get(Ada)}/${page}`
+  const { status, text } = form
+    ? await club.request(
+        'POST',
+        path,
+        { origin: club.origin },
+        Buffer.from(new URLSearchParams(form).toString()),
+      )
+    : await club.request('GET', path, {})
+  return { status, text: flat(text) }
+}
+
+async function edit(meeting, text) {
+  const [, seen] = /name="seen" value="(\w+)"/.exec((await asChair(meeting, 'minutes.write')).text)
+  assert.equal((await asChair(meeting, 'minutes.write', { seen, 'item-1': text })).status, 303)
+}
+
+test('nothing from a device is dated back, and a program that opens a past meeting holds it today', async () => {
+  assert.match(await ask((await call('2099-01-01T19:30')).desk, typeUp), /whose day has passed/)
+  const meeting = await typedUp('2020-01-09T19:30')
+  const question = { type: 'newpoll', kind: 'motion', question: 'Hens?', minutes: 5 }
+  assert.match(await ask(meeting.desk, question), /cannot have votes from devices/)
+  await meeting.give({ type: 'unopen' })
+  await club.join(meeting.id, Bo)
+  assert.match(await ask(meeting.desk, typeUp), /Bo is connected/)
+  await meeting.open()
+  const { facts, short } = await meeting.finish()
+  assert.equal(facts.typedUp, undefined)
+  assert.doesNotMatch(short, /2020|Entered on/)
+})
+
+test('every outlet has the meeting’s own day and the day of entry, and the minutes no time of the typing', async () => {
+  const meeting = await typedUp('2020-01-16T19:30', [
+    motion('Hens', 'Hens are allowed.'),
+    motion('Bees', 'Bees too.'),
+  ])
+  await meeting.hands('Hens', [3, 0, 0])
+  await meeting.give({ type: 'minute', text: 'A recess.' })
+  await meeting.leave('Cy')
+  await meeting.hands('Bees', [2, 0, 0])
+  const { short, text, extract, vote } = await meeting.finish()
+  const { result } = await club.ok('GET', `/meetings/${meeting.id}/published`)
+  await club.ok('PUT', `/meetings/${meeting.id}/published`, { code: result.code })
+  await asChair(meeting, 'minutes.mails', {})
+  const [mail] = (await mails()).split('\n')
+  const outlets = {
+    ...{ short, text, mail },
+    extract: await extract('Hens'),
+    list: (await club.call('GET', '/decisions?search=Hens')).text,
+    result: JSON.stringify(result),
+    page: (await club.request('GET', `/result/${meeting.id}`, {})).text,
+  }
+  for (const [name, told] of Object.entries(outlets)) {
+    assert.match(flat(told), /16 January 2020|2020-01-16/, name)
+    assert.match(flat(told), /Entered on \d+ \w+ \d{4} by Olga/, name)
+  }
+  assert.equal(mail.match(/Entered on/g).length, 1)
+  assert.deepEqual(new Set(`${short} ${text}`.match(/\d\d:\d\d/g)), new Set(['19:30']))
+  const word = await club.request('GET', `${vote.officers}/minutes.docx`, {})
+  assert.match(word.headers.get('content-disposition'), /2020-01-16/)
+})
+
+test('each version is sent once, with the reader’s own tasks', async () => {
+  const meeting = await typedUp('2020-02-06T19:30', [report('Rents')])
+  const send = async () => (await asChair(meeting, 'minutes.mails', {})).status
+  const isOnHome = async () =>
+    (await club.ok('GET', '/needs')).some(
+      (need) => need.kind === 'unsentMinutes' && need.meeting === meeting.id,
+    )
+  await meeting.take('Rents')
+  await meeting.give({ type: 'task', title: 'Write to the five', user: Bo, due: '2020-02-29' })
+  assert.equal(await send(), 409)
+  await meeting.finish()
+  for (const notes of ['Five are unpaid.', 'Four are unpaid.']) {
+    await edit(meeting, notes)
+    assert.equal(await isOnHome(), true)
+    assert.deepEqual(await Promise.all([send(), send()]), [303, 303])
+    const sent = (await mails()).split('\n')
+    assert.equal(sent.length, 5)
+    assert.equal(sent[0].includes('changed since you last got them'), notes.startsWith('Four'))
+    const withTask = sent.filter((mail) => mail.includes('Write to the five'))
+    assert.match(
+      withTask.join('\n'),
+      /^bo@.*6 February 2020.*For you to do Rents: Write to the five.*29 February 2020.*$/,
+    )
+    await send()
+    assert.equal(await mails(), '')
+    assert.equal(await isOnHome(), false)
+  }
+})
+
+test('the approving meeting learns what was changed since the sending, and both minutes have its correction', async () => {
+  const march = await typedUp('2020-03-05T19:30', [report('Accounts')])
+  const { vote } = await march.finish()
+  await edit(march, 'We have £4,120.')
+  await asChair(march, 'minutes.mails', {})
+  await mails()
+  await edit(march, 'We have £120.')
+  const april = await typedUp('2020-04-02T19:30', [motion('Hens', 'Hens are allowed.')], march)
+  const title = 'Minutes of 5 March 2020'
+  const change = /Notes, Accounts: Ada changed “We have £4,120.” to “We have £120.”/
+  assert.match((await asChair(april, `minutes.attached?item=${april.item(title).id}`)).text, change)
+  const terms = { purpose: 'motion', correction: 'We have £4,210.' }
+  await assert.rejects(april.hands('Hens', [3, 0, 0], terms), /correction/)
+  await april.hands(title, [3, 0, 0], terms)
+  const { short, text, facts } = await april.finish()
+  for (const form of [flat(short), text]) assert.match(form, change)
+  assert.match(flat(short), /Approved with a correction: We have £4,210/)
+  assert.equal(facts.incidents, undefined)
+  assert.match(
+    (await signedMinutes(vote)).text,
+    /Approved at “Committee” on Thursday, 2 April 2020.*2 April 2020, 19:30, Committee: We have £4,210/,
+  )
+})
+
+test('an amended approval is a correction too', async () => {
+  const may = await typedUp('2020-05-07T19:30')
+  const { vote } = await may.finish()
+  const june = await typedUp('2020-06-04T19:30', [], may)
+  const title = 'Minutes of 7 May 2020'
+  await june.amendAmicably(title, 'Bo', 'Add Di', 'They are approved, with Di as present.')
+  await june.hands(title, [3, 0, 0], { purpose: 'motion' })
+  await june.finish()
+  assert.match((await signedMinutes(vote)).text, /Committee: They are approved, with Di as present/)
+})
+
+test('a slip stays in the short minutes if it is reversed, left open, not the last entry, or another’s', async () => {
+  const titles = ['Mended', 'Reversed', 'Open', 'Late', 'Other']
+  const meeting = await typedUp(
+    '2020-07-02T19:30',
+    titles.map((title) => motion(title, `${title} words.`)),
+  )
+  const enter = (title, tally = [3, 0, 0], question = title) =>
+    meeting.hands(title, tally, { purpose: 'motion', question })
+  const slip = (title) => ({
+    type: 'annul',
+    item: meeting.item(title).id,
+    reason: `Slip-${title}`,
+    isSlip: true,
+  })
+  await enter('Late')
+  for (const [title, tally] of Object.entries({ Mended: [2, 1, 0], Reversed: [1, 2, 0], Open: null })) {
+    await enter(title)
+    await meeting.give(slip(title))
+    if (tally) await enter(title, tally)
+  }
+  await meeting.give(slip('Late'))
+  await enter('Late', [2, 1, 0], 'Late, again')
+  await enter('Other')
+  assert.equal(await ask(await club.join(meeting.id, Ada), slip('Other')), 'done')
+  await enter('Other')
+  const { short, text } = await meeting.finish()
+  const toldIn = (minutes) => titles.filter((title) => minutes.includes(`Slip-${title}`))
+  assert.deepEqual(toldIn(text), titles)
+  assert.deepEqual(toldIn(short), titles.slice(1))
+})

@@ -1,0 +1,167 @@
+import assert from 'node:assert/strict'
+import { after, suite, test } from 'node:test'
+import { signedMinutes } from '../../../support/advance.ts'
+import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
+import { confirm } from '../../../support/desk-page.ts'
+import { button, laptop, press } from '../../../support/in-sight.ts'
+import { LongVote } from '../../../support/long-vote.ts'
+import { openMailingClub } from '../../../support/mailing-club.ts'
+import { finishedMinutes, give, openAsClerk } from '../../../support/officers.ts'
+import { confirmMails, field, link, openTab, write } from '../../../support/organise-vote.ts'
+import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
+
+suite('minutes from a notebook', { skip: noChromium }, async () => {
+  const { club, members, mails } = await openMailingClub()
+  const [ada] = members
+  await club.ok('PUT', '/board', { members })
+  const [{ id: group }] = await club.ok('GET', '/groups')
+  const browser = await launchChromium()
+  after(() => browser.close())
+
+  const call = (title, when, table = {}) =>
+    club.schedule(ada, {
+      title,
+      when,
+      group,
+      place: 'The site hut',
+      table: { items: [], quorum: 3, ...table },
+    })
+  const chairsPath = async (id) => `/meeting/${id}/${(await club.keys(id)).get(ada)}`
+
+  async function holdEarlier(title, when) {
+    const id = await call(title, when)
+    const { desk } = await openAsClerk(club, id)
+    await give(desk, { type: 'open', isTypedUp: true })
+    await finishedMinutes(club, id, desk)
+    return id
+  }
+
+  async function minutesOf(id) {
+    const vote = new LongVote(club, id, await chairsPath(id))
+    const { text: full } = await signedMinutes(vote)
+    return { full, short: (await vote.minutes('minutes.txt?form=short')).text.replace(/\s+/g, ' ') }
+  }
+
+  test('four items go from a notebook to sent minutes in 20 clicks', async (t) => {
+    const november = await holdEarlier('November', '2020-11-05T19:30')
+    const page = await club.visit(t, browser, 'home', { viewport: laptop })
+    // The count has to outlast the step from the organiser's page to the table.
+    const counting = `addEventListener('mousedown', () => sessionStorage.clicks = Number(sessionStorage.clicks ?? 0) + 1)`
+    await page.addInitScript(counting)
+    await page.evaluate(counting)
+    await press(link(page, 'New…'))
+    await scrollAndPress(link(page, 'A meeting round a table'))
+    await write(field(page, 'Date and time'), '2020-12-03T19:30')
+    await scrollAndPress(page.getByLabel('Agenda, one item'))
+    await page.keyboard.press('Control+End')
+    await page.keyboard.type('\nAccounts\nWater leak\nBonfires')
+    await scrollAndPress(button(page, 'Take the minutes'))
+    await press(button(page, '✓ Ed'))
+    await lookAt(page, 'notebook-before')
+    await press(button(page, 'Type it up'))
+    await write(page.getByLabel('Approve with this correction'), 'The balance was £4,210.')
+    await lookAt(page, 'notebook-correction')
+    await scrollAndPress(button(page, 'All 4 in favour'))
+    await scrollAndPress(button(page, 'Next: 2 Accounts'))
+    await page.locator('textarea:focus').fill('Five rents are unpaid.')
+    await scrollAndPress(button(page, '3. Water leak'))
+    await page.locator('textarea:focus').fill('Di has two quotes.')
+    await write(field(page, 'Decision'), 'The pipe is replaced for £340.')
+    await scrollAndPress(button(page, 'All 4 in favour'))
+    await button(page, 'Change').waitFor()
+    await lookAt(page, 'notebook-decided')
+    await scrollAndPress(button(page, 'Next: 4 Bonfires'))
+    await page.locator('textarea:focus').waitFor()
+    await write(field(page, 'Decision'), 'No bonfires on Sundays.')
+    await scrollAndPress(button(page, 'All 4 in favour'))
+    await press(button(page, 'Finish the minutes'))
+    await confirm(page, 'Finish')
+    await button(page, 'Send the minutes').waitFor()
+    await lookAt(page, 'notebook-finished')
+    await press(button(page, 'Send the minutes'))
+    await button(page, 'Send the minutes').waitFor({ state: 'detached' })
+    const clicks = Number(await page.evaluate('sessionStorage.clicks'))
+    t.diagnostic(`${clicks} clicks`)
+    assert.ok(clicks <= 20, `${clicks} clicks`)
+
+    assert.equal((await mails()).match(/of 3 December 2020.*The pipe is replaced/g).length, 5)
+    const { short } = await minutesOf(Number(/meeting\/(\d+)/.exec(page.url())[1]))
+    assert.match(short, /Approved with a correction: The balance was £4,210.*Five rents.*No bonfires/)
+    assert.match((await minutesOf(november)).short, /The balance was £4,210/)
+  })
+
+  test('her last entry comes back into the fields, and only the full version tells of it', async (t) => {
+    const id = await call('January', '2021-01-07T19:30', { items: ['Gate', 'Hens'] })
+    const page = await openPage(t, browser, club.plenum, await chairsPath(id), { viewport: laptop })
+    await press(button(page, 'Type it up'))
+    await write(field(page, 'Decision'), 'The gaet is mended.')
+    await scrollAndPress(button(page, 'All 5 in favour'))
+    await scrollAndPress(button(page, 'Change'))
+    await scrollAndPress(button(page, 'Count hands'))
+    await page.keyboard.type('4')
+    await write(field(page, 'No'), '1')
+    await scrollAndPress(button(page, 'Record the vote'))
+    await page.getByText('Resolved 4–1').waitFor()
+    await scrollAndPress(button(page, 'Change'))
+    await write(field(page, 'Decision'), 'The gate is mended.')
+    await lookAt(page, 'notebook-change')
+    await scrollAndPress(button(page, 'Record the vote'))
+    await press(button(page, 'Finish the minutes'))
+    await confirm(page, 'Finish')
+    const { short, full } = await minutesOf(id)
+    assert.match(short, /The gate is mended\W+4 for, 1 against/)
+    assert.doesNotMatch(short, /gaet|annul/i)
+    assert.match(full, /gaet.*Entered by mistake/)
+
+    const home = await club.visit(t, browser, 'home', { viewport: laptop })
+    const entry = home.getByRole('listitem').filter({ hasText: '“January” are not yet sent' })
+    await entry.waitFor()
+    await lookAt(home, 'notebook-home')
+    await press(link(entry, 'Send the minutes'))
+    await confirmMails(home)
+    assert.equal((await mails()).match(/The gate is mended/g).length, 5)
+
+    const minutes = await openPage(t, browser, club.plenum, `${await chairsPath(id)}/minutes.write`, {
+      viewport: laptop,
+    })
+    await write(minutes.locator('[name=item-1]'), 'Its hinge is broken.')
+    await press(button(minutes, 'Save'))
+    await minutes.getByText('Not yet sent').waitFor()
+    await lookAt(minutes, 'notebook-minutes')
+    const organisers = await openTab(link(home, 'Open the minutes'))
+    await link(organisers, 'Send the minutes').waitFor()
+    await lookAt(organisers, 'notebook-minutes-organiser')
+    await press(link(organisers, 'Send the minutes'))
+    await button(organisers, 'Send now').waitFor()
+    await press(button(minutes, 'Send the minutes'))
+    await minutes.getByText(/^(Being sent|Sent, not yet approved)$/).waitFor()
+    assert.equal((await mails()).split('\n').length, 5)
+  })
+
+  test('the desk shows what was changed, approves with a correction, and sends', async (t) => {
+    const february = await holdEarlier('February', '2021-02-04T19:30')
+    const id = await call('March', '2021-03-04T19:30', { minutesOf: february })
+    const page = await openPage(t, browser, club.plenum, await chairsPath(id), { viewport: laptop })
+    await press(button(page, 'Type it up'))
+    await button(page, 'Finish the minutes').waitFor()
+    const form = { kind: 'correction', text: 'Bo came late.' }
+    await page.request.post(new URL(`${await chairsPath(february)}/minutes`, page.url()).href, { form })
+    await press(button(page, 'Full desk'))
+    await press(button(page, /^Next: 1 Minutes/))
+    await page.getByText('Ada added “Bo came late.”').waitFor()
+    await lookAt(page, 'notebook-desk-changed')
+    await press(button(page, 'Put to the vote'))
+    await write(page.getByLabel('Approve with this correction'), 'Cy came late.')
+    await lookAt(page, 'notebook-desk-correction')
+    await scrollAndPress(button(page, 'Declare the outcome'))
+    await press(page.getByRole('dialog').getByRole('radio').first())
+    await confirm(page, 'Declare')
+    await press(button(page, 'Next: the end of the meeting'))
+    await press(button(page, 'Finish the meeting'))
+    await button(page, 'Send the minutes').waitFor()
+    await lookAt(page, 'notebook-desk-finished')
+    await press(button(page, 'Send the minutes'))
+    await button(page, 'Send the minutes').waitFor({ state: 'detached' })
+    assert.match(await mails(), /Approved with a correction.*Cy came late/)
+  })
+})

@@ -90,6 +90,12 @@ export const amendments: readonly Amendment[] = [
       "new Set([...Object.keys({ ...associationColumns, ...meetingColumns }), 'plenum.form_request', 'plenum.namesake'])",
     reason: 'The release’s source does not list the newer tables.',
   },
+  {
+    file: 'test/meeting/documents/open-items.test.ts',
+    before: 'await hold(idle)',
+    after: "await hold(idle); for (const n of [0, 1]) all[n] = 'Rents: ' + all[n]",
+    reason: headed,
+  },
   withHeading('documents/open-items', 'Rents', "['Mend the gate', 'Bonfires']", 'Mend'),
   withHeading('documents/open-items', 'Rents', 'Done: Write to.*', 'Write'),
   withHeading('documents/open-items', 'Rents', 'Mend the gate.*Second', 'Mend'),

@@ -29,11 +29,15 @@ const usualWords: Readonly<Record<Role, readonly string[]>> = {
   ],
 }
 
-const roleByWord = new Map(
-  (['yes', 'no', 'abstain'] as const).flatMap((role) =>
-    usualWords[role].flatMap((row) => row.split(', ')).map((word) => [word, role] as const),
-  ),
-)
+/** It is made at its first use, so that a page that never asks does not carry the words. */
+let roleByWord: Map<string, Role> | undefined
+
+const indexWords = (): Map<string, Role> =>
+  new Map(
+    (['yes', 'no', 'abstain'] as const).flatMap((role) =>
+      usualWords[role].flatMap((row) => row.split(', ')).map((word) => [word, role] as const),
+    ),
+  )
 
 /** What can stand around a usual word without changing it, as in "2. I vote against the motion". */
 const numbering = /^\W*(\d+|[a-z])[.)]/
@@ -49,6 +53,7 @@ export function meaningOf(answer: string): Role | undefined {
     .toLowerCase()
   const [lead = ''] = plain.replace(numbering, '').split(/[,:;!(/|–—]|\s-\s|\.\s+\p{L}/u)
   const words = lead.replace(/[^\p{L}\p{N}]+/gu, ' ').trim()
+  roleByWord ??= indexWords()
   return roleByWord.get(words.replace(stockOpening, '').replace(stockEnding, ''))
 }
 

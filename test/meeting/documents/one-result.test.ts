@@ -29,6 +29,7 @@ import {
   wide,
 } from '../../support/short-meetings.ts'
 import { until } from '../../support/until.ts'
+import { verifyBoth } from '../../support/verifiers.ts'
 
 // A sample of the short meetings of what-stands.test.ts. Each outlet has to give as resolved what the reference does.
 
@@ -64,7 +65,14 @@ const rent: Meeting = {
 const twoThirds: Act = { type: 'terms', item: motion, majority: 'twoThirds' }
 const declare = (item: number): Act => ({ type: 'declare', items: [item], isCarried: true })
 
-type Script = { what: string; start: Meeting; acts: Act[]; resolves?: string[]; prints?: RegExp }
+type Script = {
+  what: string
+  start: Meeting
+  acts: Act[]
+  resolves?: string[]
+  prints?: RegExp
+  verifies?: RegExp
+}
 
 const knownScripts: Script[] = [
   {
@@ -73,6 +81,7 @@ const knownScripts: Script[] = [
     acts: [put([first], [8, 5]), put([second], narrow), put([motion], lost)],
     resolves: [],
     prints: /Clause agreed: We borrow.*Clause agreed: We stock.*Rejected: We dig/,
+    verifies: /vote 1, .* resolves nothing: it is a clause of a motion that was not carried/,
   },
   {
     what: 'a chosen wording fails its final vote',
@@ -80,6 +89,7 @@ const knownScripts: Script[] = [
     acts: [put(rivals, [8, 5, 0, 0]), put([2], [5, 8])],
     resolves: [],
     prints: /As moved: We sell.*Sell 8, Mend 5.*Rejected: We sell/,
+    verifies: /vote 1, .* gives way (in part )?to vote 2/,
   },
   {
     what: 'a clause misses the two thirds of its motion',
@@ -180,9 +190,15 @@ const printed = (entries): string =>
   entries.map(({ name = '', decision }) => `${name} ${decision.outcome}: ${decision.words}`).join('\n')
 
 /** Finishes a meeting, whose minutes both verifiers have to accept, and reads what each outlet says of it. The `record` is the full minutes' items. */
-async function outletsOf(meeting: PlayedMeeting, title: string): Promise<Record<string, string>> {
+async function outletsOf(
+  meeting: PlayedMeeting,
+  title: string,
+  verifies?: RegExp,
+): Promise<Record<string, string>> {
   const { id } = meeting
   const { short, text, vote } = await meeting.finish()
+  if (verifies)
+    for (const said of (await verifyBoth((await vote.minutes()).json)).texts) assert.match(said, verifies)
   const { result } = await club.ok('GET', `/meetings/${id}/published`)
   await club.ok('PUT', `/meetings/${id}/published`, { code: result.code })
   const own = (entries) => entries.filter((one) => one.meeting === id)
@@ -230,7 +246,7 @@ suite('short meetings on a server that is restarted', () => {
     test(`all outlets agree on what is resolved: ${what}`, async () => {
       const expected = resolutionsOf(meetings[n].expected).map(({ words }) => words.join(' '))
       if (resolves) assert.deepEqual(expected, resolves)
-      const { record, chooser, ...outlets } = await outletsOf(meetings[n], titleOf(n))
+      const { record, chooser, ...outlets } = await outletsOf(meetings[n], titleOf(n), scripts[n].verifies)
       for (const [outlet, text] of Object.entries(outlets))
         assert.deepEqual(resolvedIn(text).toSorted(), expected.toSorted(), `${outlet}:\n${text}`)
       for (const [, words] of record.matchAll(/decided: (We [\w, ]+\.)/g))

@@ -74,6 +74,6 @@ ${folded(
   names.some((one) => isTyped(editing, one)),
   markup`<div class="row">${names.map((one) => control(editing, one))}</div>`,
 )}
-${optionalRow(editing, t('write.addGuests'), fieldsAt(editing, ['guests']))}
-${optionalRow(editing, t('write.addNumber'), fieldsAt(editing, ['about']))}`
+${optionalRow(editing, t('write.addNumber'), fieldsAt(editing, ['about']))}
+${optionalRow(editing, t('write.addGuests'), fieldsAt(editing, ['guests']))}`
 }

@@ -6,6 +6,7 @@ import { reportName, taskFields } from '../../minutes/restated/fields.ts'
 import { ownQuestion, resultOf } from '../decision/decision.ts'
 import { blocksMarkup } from '../minutes/block-markup.ts'
 import { entriesOf, type Entry } from '../minutes/entries.ts'
+import { fateBlocks } from '../minutes/follow-up.ts'
 import type { Vote } from '../minutes/votes.ts'
 import {
   allFields,
@@ -49,10 +50,12 @@ function decisionMarkup(editing: Editing, vote: Vote): Markup | null {
 ${optionalRow(editing, t('correct'), fieldsAt(editing, ['correction'], { id: vote.poll.id }))}`
 }
 
-function endMarkup(editing: Editing, { id }: MinutesItem): Markup {
-  const { t } = editing
+function endMarkup(editing: Editing, item: MinutesItem): Markup {
+  const { facts, votes, t } = editing
+  const { id } = item
+  const fate = fateBlocks(facts, item, votes, t).filter(({ type }) => type === 'lines')
   const added = allFields(editing, 'task').flatMap((task) => (task.under === id ? (task.id ?? []) : []))
-  return markup`${optionalRow(editing, t('write.addMover'), fieldsAt(editing, ['mover', 'seconder'], { id }))}
+  return markup`${blocksMarkup(fate, t)}${optionalRow(editing, t('write.addMover'), fieldsAt(editing, ['mover', 'seconder'], { id }))}
 ${labelledRow(editing, fieldsAt(editing, ['owner', 'due'], { id }))}
 ${added.map((task) => labelledRow(editing, fieldsAt(editing, taskFields, { id: task })))}
 ${optionalRow(editing, t('write.addTask'), fieldsAt(editing, taskFields, { under: id }))}`

@@ -32,7 +32,7 @@ form.onsubmit = document.querySelector('.minutes-bar a').onclick = () => void (o
 
 const style = `
 html { scroll-padding-top: 5rem; }
-.minutes-bar { position: sticky; top: 0; z-index: 1; }
+.minutes-bar { position: sticky; top: 0; z-index: 1; border-bottom: 1px solid var(--line); }
 main { padding-bottom: 3rem; }
 #edit .row { display: flex; flex-wrap: wrap; align-items: end; gap: .4rem; margin-top: .5rem; }
 #edit :is(input, select, textarea) { min-height: 2.4rem; padding: .3rem .6rem; }

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { minutesOf } from '../../../../test/support/minutes-sample.ts'
+import { decisionsOf } from '../../documents/decision/decision.ts'
 import { sha256 } from '../hashes.ts'
 import { newestCode, printedFacts } from '../versions.ts'
 import { carriedStatements, readEdit } from './edit.ts'
@@ -125,4 +126,10 @@ test('minutes that are finished again keep the statements that the meeting has n
   const { notes } = save(table, { place: 'Hut', chair: 'Dan', 'presence-3': '' })
   const again = { ...online.facts, chairs: ['Ben'] }
   assert.deepEqual(carriedStatements(table.facts, notes, again, roll), [{ field: 'place', value: 'Hut' }])
+})
+
+test('no edit changes a warning', () => {
+  const warningsIn = (minutes) => decisionsOf(printedFacts(minutes), 'en', 'member')[0].warnings
+  assert.equal(warningsIn(table).length, 1)
+  assert.deepEqual(warningsIn(save(table, { 'presence-4': '', 'name-4': 'Don' })), warningsIn(table))
 })

@@ -48,7 +48,7 @@ function placesOn(facts: MinutesFacts, item: MinutesItem): Place[] {
   return [
     ...own('title'),
     ...(kind === 'motion' || mover !== '' || (wasPut && kind !== 'election') ? own('mover', 'seconder') : []),
-    ...(followUp?.status === 'open' ? own('owner', 'due') : []),
+    ...(followUp?.status === 'open' || item.state === 'postponed' ? own('owner', 'due') : []),
     ...nomineesOf(item)
       .filter((name) => mayBeMistake(facts, item, name))
       .map((name): Place => ({ field: 'nominee', id, name })),

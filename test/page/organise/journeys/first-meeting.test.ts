@@ -237,6 +237,7 @@ test(
     ])
       assert.ok(full.includes(part), `${part}\n${full}`)
 
+    await scrollAndPress(minutes.getByText('Mehr', { exact: true }))
     await scrollAndPress(minutes.getByRole('link', { name: /^Auszug/ }).first())
     await scrollAndPress(minutes.getByRole('checkbox', { name: 'Satzungsänderung' }))
     await scrollAndPress(button(minutes, 'Auszug anzeigen'))

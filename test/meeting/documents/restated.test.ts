@@ -4,6 +4,7 @@ import { readOwnedItems } from '../../../src/meeting/api.ts'
 import { signedMinutes } from '../../support/advance.ts'
 import { holdCommittee, typedByCommittee as typed } from '../../support/committee.ts'
 import { decisionsOf } from '../../support/decisions.ts'
+import { changeMember } from '../../support/organisers.ts'
 import { verifyBoth } from '../../support/verifiers.ts'
 
 test('what the secretary restates reaches each outlet, beside facts that stay sealed', async (t) => {
@@ -69,6 +70,7 @@ test('what the secretary restates reaches each outlet, beside facts that stay se
     /3 December 2020.*Book the plumber/,
   )
 
+  await changeMember(club, latecomer, { entitled: false })
   await club.ok('DELETE', `/members/${latecomer}`)
   assert.equal(
     (await signedMinutes(vote)).file.notes[0].restated.find((one) => one.field === 'presence').id,

@@ -31,11 +31,13 @@ function lacksInherited(assembly: Setting, item: Item, { chosen }: Putting): boo
   return !chosen.majority && !item.draft?.['majority'] && majority !== undefined
 }
 
-/** A motion's ballot has the words of its clauses. For votes in advance, a clause that is changed or struck is an amendment. */
-function asAnswered({ parts: { agenda } }: Setting, item: Item, putting: Putting): [Item, Putting] {
+/** A motion's ballot has the words of its clauses. For votes in advance, any change in those since the opening is an amendment. */
+function asAnswered({ parts: { agenda }, advance }: Setting, item: Item, putting: Putting): [Item, Putting] {
   const { text } = putting.chosen
-  if (text !== wordsOfWhole(agenda, item)) return [item, putting]
-  const isAmended = text !== wordsAsMoved(agenda, item)
+  const isOnWhole = text === wordsOfWhole(agenda, item) || allClausesOf(agenda, item).length > 0
+  if (!text || !isOnWhole) return [item, putting]
+  const whole = advance.given.find((given) => given.item === item.id)?.whole
+  const isAmended = text !== (whole ?? wordsAsMoved(agenda, item))
   const answered = { ...item, text: isAmended ? text : item.text }
   return [answered, { ...putting, chosen: { ...putting.chosen, text: answered.text }, isOnItsWords: true }]
 }

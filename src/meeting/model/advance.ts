@@ -9,6 +9,8 @@ export type Given = {
   votes: [MemberId, Choice][]
   papers?: string[]
   isLapsed?: boolean
+  /** The item's words with its clauses at the opening; null if an earlier release opened the meeting. */
+  whole?: string | null
 }
 
 /** Who has a vote in advance that has not lapsed. How they voted is read when the roll is fixed, after which nobody can. */

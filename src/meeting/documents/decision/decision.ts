@@ -2,7 +2,9 @@
 
 import type { Language } from '../../../texts/languages.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
+import { allClausesOf } from '../../parts/agenda/standing/relations.ts'
 import { decidedWords, decisionRows, isAdopted, isFirstReading } from '../minutes/decisions.ts'
+import { isPutIn } from '../minutes/joint.ts'
 import { subjectOf, type Vote, votesOf } from '../minutes/votes.ts'
 import { warningReader } from '../warnings/reader.ts'
 import type { Warning } from '../warnings/warning.ts'
@@ -41,9 +43,18 @@ export type Decision = VoteResult &
     sentence: string
   }>
 
-export function resultOf(vote: Vote, votes: readonly Vote[], wording: DecisionWording): VoteResult {
+/** It also gets the warnings of `steps`, unless it has one of the same kind. */
+export function resultOf(
+  vote: Vote,
+  votes: readonly Vote[],
+  wording: DecisionWording,
+  steps: readonly Vote[] = [],
+): VoteResult {
   const { facts, reader } = wording
-  const warnings = warningReader(facts).warningsAt(facts, vote, wording)
+  const { warningsAt } = warningReader(facts)
+  const warnings = warningsAt(facts, vote, wording)
+  for (const warning of steps.flatMap((step) => warningsAt(facts, step, wording)))
+    if (warnings.every(({ lead }) => lead !== warning.lead)) warnings.push(warning)
   return {
     verdict: verdictCode(vote),
     isAdopted: winnersOf(vote).length > 0 || (isAdopted(vote) && !isFirstReading(vote)),
@@ -76,6 +87,15 @@ function withoutVote(
   }
 }
 
+/** A list has no row for a clause, so its warnings go with the motion that it has shaped. */
+function clauseVotesOf({ item, isOnWhole }: Vote, votes: readonly Vote[], { items }: MinutesFacts): Vote[] {
+  const clauses = item && isOnWhole ? allClausesOf(items, item) : []
+  return votes.filter(
+    (one) =>
+      one.whole === 'included' && clauses.some((clause) => one.item === clause || isPutIn(one, clause)),
+  )
+}
+
 /** The decisions that stand, in the order of the agenda. If they were typed up, the last remark says so. `facts` are those of `printedFacts()`. */
 export function decisionsOf(facts: MinutesFacts, language: Language, reader: Reader): Decision[] {
   const wording = decisionWording(facts, language, reader)
@@ -84,7 +104,7 @@ export function decisionsOf(facts: MinutesFacts, language: Language, reader: Rea
   return decisionRows(facts, votes, t).map(
     ({ place, subject, name, result, vote, item = vote?.item, verdict, staysOpen }) => {
       const decided = vote
-        ? { vote, ...resultOf(vote, votes, wording) }
+        ? { vote, ...resultOf(vote, votes, wording, clauseVotesOf(vote, votes, facts)) }
         : withoutVote(result, verdict ?? 'nobody', wording)
       return {
         ...decided,

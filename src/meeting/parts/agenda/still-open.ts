@@ -1,6 +1,7 @@
 // Which items the body's next meeting is offered. Pages import this file.
 
 import type { ItemData } from './data.ts'
+import { rivalsOf } from './standing/relations.ts'
 
 export type OpenReason = 'task' | 'postponed' | 'reading'
 
@@ -20,11 +21,10 @@ export function keptOpenAs(item: ItemData): OpenReason | null {
   return status === 'open' || item.state === 'postponed' ? 'postponed' : null
 }
 
-function isDealtWith(
-  { id, kind, state, voted, outcome, followUp }: ItemData,
-  agenda: readonly ItemData[],
-): boolean {
+function isDealtWith(item: ItemData, agenda: readonly ItemData[]): boolean {
+  const { id, kind, state, voted, outcome, followUp } = item
   if (followUp?.status === 'done') return true
+  if (rivalsOf(agenda, item).some((rival) => rival.outcome?.verdict === 'carried')) return true
   if (voted) return outcome?.verdict !== 'undecided' && outcome?.verdict !== 'tied'
   const isTakenInParts = agenda.some(
     (one) => one.parent === id && one.kind === kind && one.voted && !one.outcome?.whole,

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { addItem } from './items.ts'
+import { isStillOpen } from './still-open.ts'
 import { firstReadingOf, takeUp } from './take-up.ts'
 
 const agendaOf = (...items) => items.reduce((agenda, item) => addItem(agenda, item, null, false), [])
@@ -35,4 +36,15 @@ test('a first reading has the words of the vote that stands, and not of a later 
     outcome: { verdict: 'carried', names: [], words: 'We are Hillside.' },
   })
   assert.equal(firstReadingOf(name), 'We are Hillside.')
+})
+
+test('a motion that was taken up is dealt with once its rival is resolved', () => {
+  const boat = { title: 'Boat', kind: 'motion', origin: { matter: '1.1' }, ...put('undecided') }
+  for (const [verdict, isOpen] of [
+    ['carried', false],
+    ['rejected', true],
+  ]) {
+    const agenda = agendaOf(boat, rival('Hire', put(verdict)))
+    assert.equal(isStillOpen(agenda[0], agenda), isOpen)
+  }
 })

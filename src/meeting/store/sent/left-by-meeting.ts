@@ -34,11 +34,11 @@ function amendedText(agenda: Agenda, announced: string, is: Item): string | null
 function leftOf(agenda: Agenda, was: OpenedItem, is: Item): LeftItem {
   const { title, parent = is.parent, relation } = was
   const placed = { ...is, title, parent, ...(relation && { relation }) }
-  if (was.text === '') return placed
-  const text = amendedText(agenda, was.text, is)
+  if (was.text === '' && carriedAmendments(agenda, is).length === 0) return placed
+  const text = amendedText(agenda, was.text || wordsAsEntered(is), is)
   if (text === null) return { ...placed, isWorkedIn: true }
   const outcome = is.outcome && { verdict: is.outcome.verdict, names: [] }
-  return { ...placed, text, original: was.text, ...(outcome && { outcome }) }
+  return { ...placed, text, original: was.text || (is.original ?? is.text), ...(outcome && { outcome }) }
 }
 
 /** The nearest item above a late one that is not late itself, if that is a motion. */

@@ -8,18 +8,21 @@ import { recordIncident } from '../../incidents/store.ts'
 import type { MemberId } from '../../model/member.ts'
 import type { Write } from '../../model/writes.ts'
 import { agenda as agendaPart } from '../../parts/agenda/agenda.ts'
+import { wordsAsMoved } from '../../parts/agenda/standing/wording.ts'
 import { agendaStore } from '../../parts/agenda/store.ts'
 import type { Agenda } from '../../parts/agenda/types.ts'
 import { leftByMeeting, type OpenedItem } from './left-by-meeting.ts'
 import { membersNamedBy, putDifferences, type Withdrawal } from './put-differences.ts'
 
 export async function keepOpenedAgenda(tx: ISql, meeting: number): Promise<void> {
-  await tx`
-    update plenum.assembly set opened_agenda = (
-      select jsonb_agg(jsonb_build_object('id', id, 'kind', kind, 'parent', parent_id, 'relation', relation,
-        'title', title, 'text', text, 'draft', draft, 'candidates', candidates))
-      from plenum.item where meeting_id = ${meeting} and not proposed)
-    where meeting_id = ${meeting}`
+  const { agenda = [] } = (await readSinceOpening(tx, meeting)) ?? {}
+  const opened = agenda
+    .filter(({ proposed }) => !proposed)
+    .map((item) => {
+      const { id, kind, parent, relation, title, text, draft, candidates } = item
+      return { id, kind, parent, relation, title, text, draft, candidates, whole: wordsAsMoved(agenda, item) }
+    })
+  await tx`update plenum.assembly set opened_agenda = ${JSON.stringify(opened)}::text::jsonb where meeting_id = ${meeting}`
 }
 
 type Stored = { opened: OpenedItem[]; agenda: Agenda; rules: Rules; withdrawals: Withdrawal[] }

@@ -126,3 +126,12 @@ test('a clause or a rival that is made independent differs, but not one that joi
   assert.deepEqual(recast('clause', 'rival'), [])
   assert.deepEqual(recast('independent', 'independent'), [])
 })
+
+test('a motion of one line has to be put in the words of its amendment', () => {
+  const line = { ...fee, title: 'We charge 50.', text: '' }
+  const others = [amendment(2, line.title, 'We charge 45.')]
+  const confirmed = (text) =>
+    differences(line, { purpose: 'motion', text }, { changes: { original: '', text }, others })
+  assert.deepEqual(confirmed('We charge 45.'), [])
+  assert.deepEqual(confirmed('We charge 95.'), ['words: We charge 45. → We charge 95.'])
+})

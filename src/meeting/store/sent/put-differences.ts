@@ -15,9 +15,9 @@ import type { Happening } from '../../incidents/kinds.ts'
 import type { MemberId } from '../../model/member.ts'
 import { standing } from '../../parts/agenda/outcome.ts'
 import { guessNamesItem, guessPutsItem } from '../../parts/agenda/standing/adapter/guess-announced.ts'
-import { clausesOf, motionsAbove, relationOf } from '../../parts/agenda/standing/relations.ts'
+import { allClausesOf, clausesOf, motionsAbove, relationOf } from '../../parts/agenda/standing/relations.ts'
 import { hasSentences } from '../../parts/agenda/standing/sentences.ts'
-import { wordsOfWhole } from '../../parts/agenda/standing/wording.ts'
+import { isStruck, wordsOfWhole } from '../../parts/agenda/standing/wording.ts'
 import { ancestorsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import type { Agenda, Item } from '../../parts/agenda/types.ts'
 import { isSameQuestion } from '../../voting/asked.ts'
@@ -132,12 +132,31 @@ function subjectsOf(
     })
 }
 
+/** The clauses that a vote on the whole resolves without a vote of their own, and whose terms have changed since the opening. */
+function clausesWithin(whole: Subject, setting: Pick<Setting, 'opened' | 'agenda' | 'rules'>): Subject[] {
+  const { put, is } = whole
+  const { agenda } = setting
+  if (put.purpose !== 'motion') return []
+  const items = allClausesOf(agenda, is)
+    .filter(
+      (clause) =>
+        clause.decidedBy === undefined &&
+        ![clause, ...motionsAbove(agenda, clause).slice(0, -1)].some(isStruck),
+    )
+    .map(({ id }) => id)
+  return subjectsOf({ ...put, items }, setting).filter(
+    (clause) => !isDeepStrictEqual(clause.was.draft, clause.is.draft),
+  )
+}
+
 /** The members whose names a difference in the voters can need. */
 export function membersNamedBy(
   put: PutQuestion,
   setting: Pick<Setting, 'opened' | 'agenda' | 'rules'>,
 ): MemberId[] {
-  const prepared = subjectsOf(put, setting).map((one) => one.prepared)
+  const prepared = subjectsOf(put, setting)
+    .flatMap((one) => [one, ...clausesWithin(one, setting)])
+    .map((one) => one.prepared)
   return [{ barred: put.barred, class: put.census.class }, ...prepared].flatMap((terms) => [
     ...(terms.barred ?? []),
     ...(terms.class?.members ?? []),
@@ -182,12 +201,13 @@ function relationSides({ was, is, opened, agenda, language }: Comparison): Sides
 }
 
 /** The words that the item should have by now: empty if it was announced without any, and null if nobody can tell. */
-function plannedWords({ put, was, prepared, left }: Comparison): string | null {
+function plannedWords({ put, was, is, agenda, prepared, left }: Comparison): string | null {
   const item = left.find(({ id }) => id === was.id)
   if (!item || item.isWorkedIn) return null
   const whole = wordsOfWhole(left, item)
   if (clausesOf(left, item).length > 0 && !put.items && (put.purpose ?? put.text === whole)) return whole
-  return proposedText(was) === undefined ? (prepared.text ?? '') : item.text
+  const hasWords = proposedText(was) !== undefined || carriedAmendments(agenda, is).length > 0
+  return hasWords ? item.text : (prepared.text ?? '')
 }
 
 const offered = ({
@@ -311,6 +331,12 @@ function voterSides({ put, is, agenda, prepared, entitled, language }: Compariso
   })
 }
 
+const termSides = (comparison: Comparison): Sides[] => [
+  ...countingSides(comparison),
+  ...secrecySides(comparison),
+  ...voterSides(comparison),
+]
+
 function sidesOf(comparison: Comparison): Sides[] {
   const { put, was, is, prepared, agenda } = comparison
   const isNamed = put.purpose !== undefined || put.item !== is.id || put.question === prepared.question
@@ -320,9 +346,8 @@ function sidesOf(comparison: Comparison): Sides[] {
   return [
     ...(isWhole ? [...nameSides(comparison), ...textSides(comparison), ...candidateSides(comparison)] : []),
     ...relationSides(comparison),
-    ...countingSides(comparison),
-    ...secrecySides(comparison),
-    ...voterSides(comparison),
+    ...termSides(comparison),
+    ...clausesWithin(comparison, comparison).flatMap((clause) => termSides({ ...comparison, ...clause })),
   ]
 }
 

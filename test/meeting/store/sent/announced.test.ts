@@ -119,6 +119,19 @@ test("a clause that a program puts without its motion's terms differs", async ()
   ])
 })
 
+for (const isPut of [false, true])
+  test(`a motion has the note of a clause that lost its own terms, and was ${isPut ? 'put' : 'not put'}`, async () => {
+    await meeting.call(pond)
+    await meeting.on('Loan', 'item', { draft: { question: '', majority: 'statutes' } })
+    await open()
+    await meeting.on('Loan', 'item', { draft: null })
+    if (isPut) await decide('Loan', 'clause')
+    await decide('Pond', 'motion')
+    const { told, notes } = await finish()
+    assert.deepEqual(told, ['1 majority: at least 2/3 → more than 1/2'])
+    assert.deepEqual(notes, ['Pond: differ from what was sent'])
+  })
+
 async function amend(title: string, text: string): Promise<void> {
   await meeting.take(title)
   await meeting.on(title, 'amend', {

@@ -55,6 +55,31 @@ for (const [title, items, words] of [
     [{ text: 'No Loan is repaid early.' }, { title: 'Loan', ...verdict('rejected') }],
     'No Loan is repaid early.',
   ],
+  ...[
+    ['rejected', 'We build a shower for all.'],
+    ['carried', 'We build a shower and a sauna for all.'],
+  ].map(([result, left]) => [
+    `a part of a sentence that is ${result} is found in its place, although it is its own title`,
+    [
+      { text: 'We build a shower and a sauna for all.' },
+      { title: 'and a sauna', text: 'and a sauna', ...verdict(result) },
+    ],
+    left,
+  ]),
+  [
+    'a part that is struck from the end of a line leaves the next line apart',
+    [{ text: 'a) a boat, a trailer,\nb) oars.' }, { text: 'a trailer,', ...verdict('rejected') }],
+    'a) a boat,\nb) oars.',
+  ],
+  [
+    'a struck clause is not cut out of a later amendment that brings its words back',
+    [
+      { original: 'We buy.', text: 'We buy. We borrow. We repay.' },
+      { text: 'We borrow.', ...verdict('rejected') },
+      amendment('We buy.', 'We buy. We borrow. We repay.'),
+    ],
+    'We buy. We borrow. We repay.',
+  ],
 ] as const)
   test(title, () => {
     const agenda = agendaOf(...items)

@@ -34,23 +34,33 @@ export const withHeadings = (headings: readonly string[], title: string): string
 export const hasFailed = ({ state, outcome }: Clause): boolean =>
   state === 'withdrawn' || outcome?.verdict === 'rejected' || outcome?.verdict === 'disposed'
 
-const isStruck = (clause: Clause): boolean =>
+export const isStruck = (clause: Clause): boolean =>
   hasFailed(clause) || clause.state === 'postponed' || clause.outcome?.verdict === 'tied'
 
 /** A mere title, such as "Loan", is no quotation of a text that has this word. */
 function quotes(clause: Clause, text: string): boolean {
   const words = wordingAsMoved(clause)
-  return text.includes(words) && (words !== clause.title || hasSentences(text, words))
+  return text.includes(words) && ((clause.original ?? clause.text) !== '' || hasSentences(text, words))
 }
 
-/** The clauses that are still part of a motion. An amendment that rewrites what a clause had quoted takes its place. */
+/**
+ * The clauses that are still part of a motion. An amendment takes a clause's place if it rewrites what that had quoted,
+ * or brings back what was struck.
+ */
 export function clausesLeft<Item extends Clause>(items: readonly Item[], motion: Item): Item[] {
   const amendments = items.filter((one) => amendedMotion(one) === motion.id)
   const earlier = [wordingAsMoved(motion), ...amendments.flatMap(({ original }) => original ?? [])]
+  const isBroughtBack = (clause: Item): boolean =>
+    isStruck(clause) &&
+    amendments.some(
+      ({ id, original }) => id > clause.id && original !== undefined && !quotes(clause, original),
+    )
   return clausesOf(items, motion).filter(
     (clause) =>
       !clause.proposed &&
-      (quotes(clause, wordingOf(motion)) || !earlier.some((text) => quotes(clause, text))),
+      (quotes(clause, wordingOf(motion))
+        ? !isBroughtBack(clause)
+        : !earlier.some((text) => quotes(clause, text))),
   )
 }
 
@@ -61,7 +71,8 @@ function withClause(text: string, asMoved: string, words: string): string {
   const at = text.indexOf(asMoved)
   if (at === -1) return [text, words].filter(Boolean).join('\n')
   const [before, after] = [text.slice(0, at), text.slice(at + asMoved.length)]
-  return words === '' ? (before + after.trimStart()).trim() : before + words + after
+  if (words !== '') return before + words + after
+  return (/^[\n.,;]/.test(after) ? before.trimEnd() + after : before + after.trimStart()).trim()
 }
 
 function composed(items: readonly Clause[], motion: Clause, isAsMoved: boolean): string {
@@ -89,7 +100,7 @@ export const wordsOfWhole = (items: readonly Clause[], motion: Clause): string =
 
 /** A motion's text with the clauses that quote it as the meeting has left them. The other clauses stay items of their own. */
 export const textWithClauses = (items: readonly Clause[], motion: Clause, text: string): string =>
-  clausesOf(items, motion)
+  clausesLeft(items, motion)
     .filter((clause) => quotes(clause, text))
     .reduce(
       (words, clause) =>

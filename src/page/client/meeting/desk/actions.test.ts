@@ -393,3 +393,9 @@ test('a choice with an answer for abstaining cannot start', () => {
   })
   assert.deepEqual(reviewed(stateOf([]), review).fault, { type: 'abstain' })
 })
+
+test('an amendment of a motion starts from its amended clause', () => {
+  const clause = motion({ id: 2, parent: 1, original: 'Pay 120', text: 'Pay 90', ...carried })
+  const { links } = desk(stateOf([motion({ state: 'now' }), clause]))
+  assert.equal(links.find(({ says }) => says === 'do.amend').set.amending.text, 'Pay 90 in May')
+})

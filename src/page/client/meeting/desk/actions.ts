@@ -25,7 +25,7 @@ import { withBase } from '../../../../hub/base-stamps.ts'
 import { amendedMotion, ancestorsOf, descendantsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import { jointTerms } from './joint.ts'
 import { clausesOf, wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
-import { wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { hasFailed, textWithClauses, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
 
 /** What a button says and does. With none of `give`, `set`, `opens`, `declares`, `reports` and `annuls` it says what is awaited, and cannot be pressed. */
@@ -179,8 +179,14 @@ function putting(state: State, item: Item): Action {
 function rewording({ agenda }: State, item: Item): { amend: Action; putPart: Action[] } {
   const amending = { text: wordingOf(item), mover: '', known: Math.max(...agenda.map(({ id }) => id)) }
   const hasParts = item.text !== '' && takesSubItems(agenda, item)
+  // An amendment replaces the clause that it rewrites, so it starts from what that clause has become.
+  const text = textWithClauses(
+    agenda.filter((one) => !hasFailed(one)),
+    item,
+    amending.text,
+  )
   return {
-    amend: { says: 'do.amend', set: { amending } },
+    amend: { says: 'do.amend', set: { amending: { ...amending, text } } },
     putPart: hasParts ? [{ says: 'do.putPart', set: { amending: { ...amending, isPart: true } } }] : [],
   }
 }

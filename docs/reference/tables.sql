@@ -1270,6 +1270,7 @@ CREATE TABLE plenum.invitation (
   occasion text,
   minutes_sent integer,
   by_sign_in boolean NOT NULL DEFAULT false,
+  minutes_first_sent_at timestamp with time zone,
   PRIMARY KEY (key_id),
   UNIQUE (code),
   CHECK (occasion = ANY (ARRAY['change'::text, 'minutes'::text]))

@@ -9,6 +9,7 @@ import { memberLookups } from './invitations/lookups.ts'
 import { withoutPassword } from './mail/mail-server.ts'
 import {
   chairsInNotice,
+  minutesFirstSent,
   conveningTables,
   invitationTables,
   postTables,
@@ -374,6 +375,7 @@ export const associationSchema: DoorSchema = {
     member_id bigint,
     done_at timestamptz not null default now()
   )`,
+    145: minutesFirstSent,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

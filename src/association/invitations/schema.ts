@@ -179,3 +179,8 @@ export const chairsInNotice = `
       from plenum.long_vote where meeting_id = meeting), '{}');
   end $$;
   update plenum.notice set told = coalesce(plenum.notice_of(meeting_id), '{}') || told`
+
+export const minutesFirstSent = `
+  -- The meeting that approves the minutes is told of each change since then, even if they were sent again.
+  alter table plenum.invitation add minutes_first_sent_at timestamptz;
+  update plenum.invitation set minutes_first_sent_at = sent_at where occasion = 'minutes' and minutes_sent is not null`

@@ -14,6 +14,7 @@ type Told = Readonly<{
   group: string | null
   isOfAll: boolean
   isTypedUp: boolean
+  isCorrected: boolean
 }>
 
 /** Says who could vote only if that was not everybody. A guest gets what the public would. */
@@ -24,7 +25,7 @@ export async function readMailedDecisions(
 ): Promise<Body> {
   const reader = isGuest ? 'public' : 'member'
   const rows = await sql<Told[]>`
-    select ${decisionName(sql)} subject, ${wordedFor(sql, reader, language)} decision, "group", "isOfAll",
+    select ${decisionName(sql)} subject, ${wordedFor(sql, reader, language)} decision, "group", "isOfAll", is_corrected "isCorrected",
       exists (select from plenum.details where meeting_id = ${id} and typed_up_by is not null) "isTypedUp"
     from plenum.decision d,
       (select ${bodyOf(sql, sql`m.id`)} "group", ${isForAll(sql)} "isOfAll" from membership_meeting m where m.id = ${id}) voters
@@ -41,6 +42,7 @@ export async function readMailedDecisions(
       ...decisionLines({ ...decision, remarks: ownRemarks(decision), warnings: [] }, language).map(indented),
       ...decision.warnings.map(warning),
     ]),
+    rows.some(({ isCorrected }) => isCorrected) ? decisionTextsIn(language)('corrected') : '',
     entered ?? '',
   ]
 }

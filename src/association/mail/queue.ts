@@ -246,7 +246,8 @@ async function noteTold(tx: ISql, { errand, email }: Claimed): Promise<void> {
     await tx`update plenum.invitation set sent_at = now(), sent_to = ${email} where key_id = ${holder.keyId} and address is not null`
   } else if (errand.type === 'minutes' || errand.news.kind === 'result' || errand.news.kind === 'calledOff')
     await tx`
-      update plenum.invitation set minutes_sent = (select coalesce(max(version), 0) from plenum.minutes where meeting_id = ${meeting})
+      update plenum.invitation set minutes_sent = (select coalesce(max(version), 0) from plenum.minutes where meeting_id = ${meeting}),
+        minutes_first_sent_at = coalesce(minutes_first_sent_at, now())
       where key_id = ${holder.keyId}`
 }
 

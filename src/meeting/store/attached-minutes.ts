@@ -21,9 +21,9 @@ export const listAttachedMinutes = (sql: ISql, meeting: number): Promise<Attachm
   select id item, approves meeting from plenum.item
   where meeting_id = ${meeting} and approves is not null and state <> 'withdrawn' order by id`
 
-/** SQL for when members got the `earlier` minutes: by mail, with the invitation to the `later` meeting, or at its opening. */
+/** SQL for when members first got the `earlier` minutes: by mail, with the invitation to the `later` meeting, or at its opening. */
 const whenSent = (sql: ISql, earlier: number, later: number): PendingQuery<Row[]> => sql`least(
-  (select min(sent_at) from plenum.invitation where meeting_id = ${earlier} and occasion = 'minutes' and minutes_sent is not null),
+  (select min(minutes_first_sent_at) from plenum.invitation where meeting_id = ${earlier}),
   (select min(sent_at) from plenum.delivery where meeting_id = ${later}),
   (select roll_fixed_at from plenum.assembly where meeting_id = ${later}), 'infinity')`
 

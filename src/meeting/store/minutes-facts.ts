@@ -390,12 +390,12 @@ export const sealsOf = async (sql: ISql, meeting: number): Promise<MinutesFacts[
 
 function judgementsOn(
   meeting: Pick<MinutesFacts, 'items' | 'polls' | 'incidents'>,
-  lateParts: readonly number[],
+  lateParts: readonly number[] | null,
 ): Pick<MinutesFacts, 'standings' | 'unannounced' | 'unannouncedItems' | 'mendedEntries'> {
   const standings = findStandings(meeting)
   return {
     standings,
-    ...findUnannounced({ ...meeting, standings }, lateParts),
+    ...(lateParts && findUnannounced({ ...meeting, standings }, lateParts)),
     ...findMendedEntries(meeting.polls),
   }
 }

@@ -127,6 +127,8 @@ test('the approving meeting learns what was changed since the sending, and both 
   await asChair(march, 'minutes.mails', {})
   await mails()
   await edit(march, 'We have £120.')
+  await asChair(march, 'minutes.mails', {})
+  await mails()
   const april = await typedUp('2020-04-02T19:30', [motion('Hens', 'Hens are allowed.')], march)
   const title = 'Minutes of 5 March 2020'
   const change = /Notes, Accounts: Ada changed “We have £4,120.” to “We have £120.”/
@@ -145,7 +147,8 @@ test('the approving meeting learns what was changed since the sending, and both 
 })
 
 test('an amended approval is a correction too', async () => {
-  const may = await typedUp('2020-05-07T19:30')
+  const may = await typedUp('2020-05-07T19:30', [motion('Hens', 'Hens are allowed.')])
+  await may.hands('Hens', [3, 0, 0])
   const { vote } = await may.finish()
   const june = await typedUp('2020-06-04T19:30', [], may)
   const title = 'Minutes of 7 May 2020'
@@ -153,6 +156,8 @@ test('an amended approval is a correction too', async () => {
   await june.hands(title, [3, 0, 0], { purpose: 'motion' })
   await june.finish()
   assert.match((await signedMinutes(vote)).text, /Committee: They are approved, with Di as present/)
+  await asChair(may, 'minutes.mails', {})
+  assert.match(await mails(), /Hens are allowed.*A correction was added/)
 })
 
 test('a slip stays in the short minutes if it is reversed, left open, not the last entry, or another’s', async () => {
@@ -184,4 +189,14 @@ test('a slip stays in the short minutes if it is reversed, left open, not the la
   const toldIn = (minutes) => titles.filter((title) => minutes.includes(`Slip-${title}`))
   assert.deepEqual(toldIn(text), titles)
   assert.deepEqual(toldIn(short), titles.slice(1))
+})
+
+test('what is typed in after the opening is not called unannounced, as Plenum sent no agenda', async () => {
+  const meeting = await typedUp('2020-08-06T19:30', [motion('Hens', 'Hens are allowed.')])
+  await meeting.hands('Hens', [3, 0, 0], { purpose: 'motion', text: 'Four hens are allowed.' })
+  await meeting.add(motion('Bees', 'Bees too.'))
+  await meeting.hands('Bees', [3, 0, 0], { purpose: 'motion' })
+  const { short } = await meeting.finish()
+  assert.match(flat(short), /Resolved: Four hens.*Resolved: Bees too/)
+  assert.doesNotMatch(flat(short), /was sent|announced/)
 })

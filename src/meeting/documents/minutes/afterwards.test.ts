@@ -55,7 +55,10 @@ test('a meeting that was typed up bears its own day, says who entered it, and ha
 
 test('a restated day is printed with the one that it replaces', () => {
   for (const document of printWith([{ field: 'day', value: '2026-03-07' }]).documents)
-    assert.match(document, /Saturday, 7 March 2026.*corrected afterwards, from 14 March 2026\./s)
+    assert.match(
+      document,
+      /Saturday, 7 March 2026.*corrected afterwards, from 14 March 2026\..*, 7 March 2026$/s,
+    )
 })
 
 test('the clock’s times stay unless the restated meeting was over before them', () => {

@@ -102,7 +102,7 @@ export function extractOf(
     above: letterheadOf(wording),
     title: t('extract'),
     blocks: bodyOf(minutes, excerpt, wording),
-    foot: footOf(facts, wording),
+    foot: footOf(wording.facts, wording),
     codes: [],
     isOnLetter: isOnLetterPaper(facts),
   }

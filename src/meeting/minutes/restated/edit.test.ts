@@ -41,6 +41,7 @@ test('what cannot be true is refused, and stays in the form', () => {
     [table, { about: '3' }, 'number'],
     [table, { about: '70' }, 'number'],
     [table, { 'name-2': 'Fay' }, 'otherPerson'],
+    [table, { 'name-2': 'fay.' }, 'otherPerson'],
     [online, { day: '2026-03-07' }, 'datedBack'],
     [online, { end: '19:05' }, 'datedBack'],
     [online, { 'presence-3': 'apologies' }, 'hasVoted'],

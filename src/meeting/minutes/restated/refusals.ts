@@ -1,5 +1,6 @@
 // Why an edit of the minutes cannot be saved.
 
+import { isSameName } from '../../../edge/text/search-text.ts'
 import { isAtMost } from '../../../hub/text.ts'
 import { isDay } from '../../model/fields.ts'
 import type { MinutesFacts } from '../facts.ts'
@@ -81,7 +82,8 @@ export function faultInMinutes(after: MinutesFacts, fields: Fields, statement: S
     const isTaken = Array.from(fields).some(
       ([key, other]) =>
         key !== fieldName(statement) &&
-        other.name === value &&
+        isSameName(other.name ?? '', value) &&
+        other.name !== name &&
         (areRivals(other.name) || (statement.id !== undefined && other.field === 'presence')),
     )
     return isTaken ? 'otherPerson' : null

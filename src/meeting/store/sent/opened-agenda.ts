@@ -27,18 +27,23 @@ export async function keepOpenedAgenda(tx: ISql, meeting: number): Promise<void>
 
 type Stored = { opened: OpenedItem[]; agenda: Agenda; rules: Rules; withdrawals: Withdrawal[] }
 
+/** Undefined for a meeting that is typed up and whose agenda Plenum did not send, as the order of typing tells nothing. */
 async function readSinceOpening(sql: ISql, meeting: number): Promise<Stored | undefined> {
   const [stored] = await sql<Stored[]>`
     select coalesce(y.opened_agenda, '[]') opened, ${agendaStore.stored(sql)} agenda, y.rules,
       coalesce((select json_agg(json_build_object('item', item_id, 'member', member_id, 'name', act -> 'name', 'isOwn', act ? 'isOwn') order by id)
         from plenum.item_act where meeting_id = m.id and act ->> 'type' = 'withdrew' and acted_at >= y.roll_fixed_at), '[]') withdrawals
-    from membership_meeting m join plenum.assembly y on y.meeting_id = m.id where m.id = ${meeting}`
+    from membership_meeting m join plenum.assembly y on y.meeting_id = m.id where m.id = ${meeting}
+      and (not exists (select from plenum.details where meeting_id = m.id and typed_up_by is not null)
+        or exists (select from plenum.delivery where meeting_id = m.id and way <> 'link' and sent_at < m.dateandtime))`
   return stored && { ...stored, agenda: agendaPart.build(stored.agenda, 0) }
 }
 
-/** The ids of the items that the meeting has made from a part of an announced motion. */
-export async function readLateParts(sql: ISql, meeting: number): Promise<number[]> {
-  const { opened = [], agenda = [] } = (await readSinceOpening(sql, meeting)) ?? {}
+/** The ids of the items that the meeting has made from a part of an announced motion; null if nothing was announced. */
+export async function readLateParts(sql: ISql, meeting: number): Promise<number[] | null> {
+  const stored = await readSinceOpening(sql, meeting)
+  if (!stored) return null
+  const { opened, agenda } = stored
   return leftByMeeting(opened, agenda).flatMap(({ id }) => (opened.some((one) => one.id === id) ? [] : id))
 }
 

@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { strFromU8, unzipSync } from 'fflate'
 import { readOwnedItems } from '../../../src/meeting/api.ts'
 import { signedMinutes } from '../../support/advance.ts'
 import { holdCommittee, typedByCommittee as typed } from '../../support/committee.ts'
 import { decisionsOf } from '../../support/decisions.ts'
+import { fetch } from '../../support/fetch.ts'
 import { changeMember } from '../../support/organisers.ts'
 import { verifyBoth } from '../../support/verifiers.ts'
 
@@ -46,6 +48,9 @@ test('what the secretary restates reaches each outlet, beside facts that stay se
   assert.equal((await verifyBoth(file)).status, 1)
   assert.doesNotMatch((await vote.minutes('minutes')).text, /<b>hut/)
   assert.match((await vote.minutes('minutes.csv')).text, /'=Clio/)
+  const word = await fetch(`${club.origin}${vote.officers}/minutes.docx`)
+  const files = unzipSync(new Uint8Array(await word.arrayBuffer()))
+  assert.match(strFromU8(files['word/document.xml']), /&lt;b&gt;hut/)
 
   const listed = async () => (await decisionsOf(club)).filter((one) => one.meeting === id)
   assert.deepEqual(

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { signedMinutes } from '../../support/advance.ts'
-import { ask, toldOf } from '../../support/assembly.ts'
+import { prepareMeeting, signedMinutes } from '../../support/advance.ts'
+import { ask, houseRules, toldOf } from '../../support/assembly.ts'
 import { openMailingClub } from '../../support/mailing-club.ts'
 import { motion, RealMeeting, report } from '../../support/real-meeting.ts'
 
@@ -58,6 +58,18 @@ test('nothing from a device is dated back, and a program that opens a past meeti
   const { facts, short } = await meeting.finish()
   assert.equal(facts.typedUp, undefined)
   assert.doesNotMatch(short, /2020|Entered on/)
+})
+
+test('a meeting with a vote in advance cannot be moved back and typed up', async () => {
+  const { id, desk, vote } = await prepareMeeting(club, {
+    chair: Ada,
+    rules: { majorities: houseRules.majorities },
+  })
+  assert.equal((await vote.as(Bo, 'answers', { answers: [{ item: 1, choice: 0 }] })).status, 200)
+  await club.db.sql`update membership_meeting set dateandtime = '2020-01-02' where id = ${id}`
+  await toldOf(desk, 'details', ({ isPast }) => isPast)
+  assert.match(await ask(desk, typeUp), /or votes in advance/)
+  await mails()
 })
 
 test('every outlet has the meeting’s own day and the day of entry, and the minutes no time of the typing', async () => {

@@ -13,7 +13,7 @@ export const isTypedUp = ({ assembly }: Meeting): boolean => assembly?.parts.det
 /** What goes with the opening of such a meeting. */
 export function beginTypingUp({ state, assembly, attendees }: Meeting, by: Attendee): Change | Rejection {
   if (state !== 'pending' || !assembly?.parts.details.isPast) return refuse('dayNotPassed')
-  if (assembly.advance.given.some(({ votes }) => votes.length > 0)) return refuse('notDatedBack')
+  if (assembly.advance.voters.size > 0) return refuse('notDatedBack')
   const online = Array.from(attendees.values()).find(({ admin }) => !admin)
   if (online) return refuse('memberOnline', { name: online.name })
   const typedUpBy = withoutDirections(by.name)

@@ -10,7 +10,7 @@ function correctionIn({ moved, text }: MinutesItem, put: PutWords): string | und
 /** The earlier minutes that a meeting has approved. */
 export function approvedMinutes(
   facts: Pick<MinutesFacts, 'items' | 'polls' | 'standings'>,
-): (AttachedMinutes & { question: string; correction: string | undefined })[] {
+): (AttachedMinutes & { question: string; correction?: string })[] {
   const inForce = standingsOf(facts).votes.filter(
     ({ replacedBy, whole }) => (replacedBy ?? whole) === undefined,
   )
@@ -19,8 +19,8 @@ export function approvedMinutes(
     const { id, approves } = approval
     if (!approves) return []
     const { decision, question = '' } = polls.findLast(({ item }) => item === id) ?? {}
-    return decision?.kind === 'motion' && decision.outcome?.carried
-      ? [{ ...approves, question, correction: correctionIn(approval, decision) }]
-      : []
+    if (decision?.kind !== 'motion' || !decision.outcome?.carried) return []
+    const correction = correctionIn(approval, decision)
+    return [{ ...approves, question, ...(correction && { correction }) }]
   })
 }

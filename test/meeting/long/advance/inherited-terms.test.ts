@@ -46,7 +46,7 @@ for (const terms of [{ majority: 'statutes' }, { mode: 'secret' }])
   })
 
 for (const terms of [{ mode: 'secret' }, { barred: [bo] }])
-  test(`a program's answer to a sub-item counts in its question, although the ${Object.keys(terms)} is inherited`, async () => {
+  test(`a program's answer to a sub-item counts in its question, although the ${Object.keys(terms).join()} is inherited`, async () => {
     const { desk, give } = await answered({ question: '', ...terms })
     await give({ type: 'item', title: 'Later' })
     await give({ type: 'open' })
@@ -67,7 +67,7 @@ test('such an answer is not offered, and stays out of a vote on the inherited te
 })
 
 for (const terms of [{ majority: 'statutes' }, { mode: 'secret' }])
-  test(`a page asks before it sets the ${Object.keys(terms)} above an answered sub-item, and a program goes on with a record`, async () => {
+  test(`a page asks before it sets the ${Object.keys(terms).join()} above an answered sub-item, and a program goes on with a record`, async () => {
     const { id, give } = await answered(null)
     const draft = { question: '', ...terms }
     await assert.rejects(give({ type: 'item', item: 1, draft, advanceKnown: false }), /in advance/)

@@ -19,7 +19,7 @@ for (const [title, amended, change, put, counted] of [
     { text: 'We buy one boat.' },
     1,
   ],
-])
+] as const)
   test(`a vote in advance on a whole motion ${title}`, async () => {
     const { desk, give, vote } = await prepareMeeting(club, {
       chair: ada,

@@ -58,14 +58,17 @@ for (const [title, items, words] of [
   ...[
     ['rejected', 'We build a shower for all.'],
     ['carried', 'We build a shower and a sauna for all.'],
-  ].map(([result, left]) => [
-    `a part of a sentence that is ${result} is found in its place, although it is its own title`,
-    [
-      { text: 'We build a shower and a sauna for all.' },
-      { title: 'and a sauna', text: 'and a sauna', ...verdict(result) },
-    ],
-    left,
-  ]),
+  ].map(
+    ([result, left]) =>
+      [
+        `a part of a sentence that is ${result} is found in its place, although it is its own title`,
+        [
+          { text: 'We build a shower and a sauna for all.' },
+          { title: 'and a sauna', text: 'and a sauna', ...verdict(result) },
+        ],
+        left,
+      ] as const,
+  ),
   [
     'a part that is struck from the end of a line leaves the next line apart',
     [{ text: 'a) a boat, a trailer,\nb) oars.' }, { text: 'a trailer,', ...verdict('rejected') }],

@@ -158,7 +158,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     const blt = await phone.getByRole('link', { name: 'Save the ballots' }).getAttribute('href')
     assert.equal((await club.request('GET', blt ?? '', {})).status, 200)
     await lookAgain(other)
-    await assertAtTop(other, 'result-de', other.getByText('Angenommen'))
+    await assertAtTop(other, 'result-de', other.getByText('Beschlossen'))
     assert.deepEqual(
       loaded.filter((address) => address.includes('/secret-')),
       [],

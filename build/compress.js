@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { promisify } from 'node:util'
 import { brotliCompress, constants } from 'node:zlib'
 
@@ -29,6 +29,8 @@ export async function compress(name, text, options = {}) {
   const bytes = await promisify(brotliCompress)(text, options)
   // Where the folder cannot be written, the next build takes as long as this one.
   await mkdir(folder, { recursive: true })
+    // Another checkout may share the file by a hard link, and would lose its own result.
+    .then(() => rm(file, { force: true }))
     .then(() => writeFile(file, [hashOf(bytes), bytes]))
     .catch(() => undefined)
   return bytes

@@ -16,9 +16,11 @@ import { copyCluster, createTemplate, templateName } from './support/database.ts
 import { readDurations, writeDurations } from './support/durations.ts'
 import { type Options, readArguments } from './support/arguments.ts'
 import { forgetMissingRuns, noteResults } from './support/failed.ts'
+import { buildIfChanged } from './support/fresh-build.ts'
 import { type Job, listJobs, runNamesOf, shardOf, titleOf } from './support/jobs.ts'
 import { describeMachine } from './support/machine-speed.ts'
 import { runInPlaces } from './support/places.ts'
+import { isPureTest } from './support/pure-tests.ts'
 import { builtBundle } from './support/server.ts'
 import { isSummary, Tally } from './support/tally.ts'
 import { Watchdog } from './support/watchdog.ts'
@@ -62,43 +64,21 @@ setInterval(() => meter.sample(), cpuSampleMs).unref()
 
 // The check runs while the database is being prepared, which is mostly waiting.
 const checked = check()
-if (options.prepare && !(await runScript('build'))) {
-  await checked
-  process.exit(1)
-}
 
 const interruption = new AbortController()
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => interruption.abort())
 await removeLeftovers()
 const folder = await mkdtemp(join(tmpdir(), 'plenum-test-'))
-const pristine = join(folder, 'pristine')
+await writeFile(join(folder, 'owner'), String(process.pid))
 const cpuTime = join('test', 'support', 'cpu-time.ts')
 const sharedProcess = join('test', 'support', 'shared-process.ts')
-const compiled = await compileTests(
-  [...new Set(jobs.flatMap(({ files }) => files)), cpuTime, sharedProcess],
-  join(folder, 'compiled'),
-).catch(async () => {
-  // esbuild has already printed the error.
-  await Promise.all([checked, rm(folder, { recursive: true })])
-  process.exit(1)
-})
-const cluster = await openPostgres({
-  folder,
-  durable: false,
-  settings: {
-    // This zone is neither the process's nor UTC, so it exposes code that confuses them.
-    timezone: 'Europe/Stockholm',
-    // No data is kept, so vacuuming hundreds of databases would be wasted work.
-    autovacuum: 'off',
-    wal_level: 'minimal',
-    max_wal_senders: '0',
-    max_wal_size: '4GB',
-    checkpoint_timeout: '1h',
-  },
-})
+const testFiles = [...new Set(jobs.flatMap(({ files }) => files))]
+const compiled = await compileTests([...testFiles, cpuTime, sharedProcess], join(folder, 'compiled')).catch(
+  giveUp,
+)
+const isPure = !isTier && testFiles.every((file) => isPureTest(file, compiled.inputs))
+if (options.prepare && !isPure && !(await (isTier ? runScript('build') : buildIfChanged()))) await giveUp()
 Object.assign(process.env, {
-  PLENUM_TEST_PG: cluster.url('postgres'),
-  PLENUM_TEST_PRISTINE: pristine,
   PLENUM_TEST_SECOND_BUILD: join(folder, 'second-build'),
   PLENUM_LONG: options.long ? '1' : '',
   ...(options.seed !== undefined && { PLENUM_SEED: options.seed }),
@@ -110,27 +90,8 @@ Object.assign(process.env, {
 const tally = new Tally(options.title)
 const ended = new Set<Job>()
 let postgresSeconds = 0
-try {
-  await createTemplate(cluster)
-  // Create Plenum's tables once, rather than for each test.
-  const migrate = ['migrate', '-dburl', cluster.url(templateName)]
-  await promisify(execFile)(process.execPath, [builtBundle, ...migrate])
-  // Tests that stop, crash or freeze PostgreSQL use copies of this cluster.
-  await cluster.stop('fast')
-  await copyCluster(cluster.folder, pristine)
-  await cluster.start()
-  if (await checked) {
-    // For a single file, making the cache costs more than it saves.
-    if (jobs.filter(({ name }) => name.startsWith('test')).length > 1)
-      await warmCodeCache(join(folder, 'code-cache'))
-    const postgresPid = Number.parseInt(await readFile(join(folder, 'data', 'postmaster.pid'), 'utf8'), 10)
-    await runJobs()
-    meter.sample()
-    postgresSeconds = meter.secondsOf(postgresPid)
-  }
-} finally {
-  await cluster.remove()
-}
+if (isPure) await runJobs().finally(() => rm(folder, { recursive: true }))
+else await runJobsWithPostgres()
 if (!(await checked)) process.exit(1)
 if (options.record && !interruption.signal.aborted)
   writeDurations(
@@ -168,6 +129,12 @@ async function check(): Promise<boolean> {
   return await (options.scope === 'all' ? runScript('check') : checkQuickly())
 }
 
+/** Ends a run whose code does not compile. esbuild has already printed the error. */
+async function giveUp(): Promise<never> {
+  await Promise.all([checked, rm(folder, { recursive: true })])
+  process.exit(1)
+}
+
 function describeCpu(): string {
   const inJobs = Math.round([...tally.durations.values()].reduce((sum, { cpu }) => sum + cpu, 0))
   if (!seesAllProcesses) return `with ${inJobs} s of CPU in the tests' own processes`
@@ -176,12 +143,51 @@ function describeCpu(): string {
   return `with ${all} s of CPU: ${inJobs} for the tests, ${inPostgres} for their shared PostgreSQL, ${other} to prepare and run them`
 }
 
+async function runJobsWithPostgres(): Promise<void> {
+  const cluster = await openPostgres({
+    folder,
+    durable: false,
+    settings: {
+      // This zone is neither the process's nor UTC, so it exposes code that confuses them.
+      timezone: 'Europe/Stockholm',
+      // No data is kept, so vacuuming hundreds of databases would be wasted work.
+      autovacuum: 'off',
+      wal_level: 'minimal',
+      max_wal_senders: '0',
+      max_wal_size: '4GB',
+      checkpoint_timeout: '1h',
+    },
+  })
+  const pristine = join(folder, 'pristine')
+  Object.assign(process.env, { PLENUM_TEST_PG: cluster.url('postgres'), PLENUM_TEST_PRISTINE: pristine })
+  try {
+    await createTemplate(cluster)
+    // Create Plenum's tables once, rather than for each test.
+    const migrate = ['migrate', '-dburl', cluster.url(templateName)]
+    await promisify(execFile)(process.execPath, [builtBundle, ...migrate])
+    // Tests that stop, crash or freeze PostgreSQL use copies of this cluster.
+    await cluster.stop('fast')
+    await copyCluster(cluster.folder, pristine)
+    await cluster.start()
+    if (await checked) {
+      // For a single file, making the cache costs more than it saves.
+      if (jobs.filter(({ name }) => name.startsWith('test')).length > 1)
+        await warmCodeCache(join(folder, 'code-cache'))
+      const postgresPid = Number.parseInt(await readFile(join(folder, 'data', 'postmaster.pid'), 'utf8'), 10)
+      await runJobs()
+      meter.sample()
+      postgresSeconds = meter.secondsOf(postgresPid)
+    }
+  } finally {
+    await cluster.remove()
+  }
+}
+
 async function runJobs(): Promise<void> {
   const { concurrency, long } = options
-  const files = new Set(jobs.flatMap(({ files }) => files)).size
   const onDeno = jobs.filter(({ runtime }) => runtime === 'deno').length
   console.log(
-    `\n${files} test files${long ? ' in their long form' : ''}, ${onDeno} of them with a server on Deno`,
+    `\n${testFiles.length} test files${long ? ' in their long form' : ''}, ${onDeno} of them with a server on Deno`,
   )
   if (options.seed !== undefined) console.log(`seed ${options.seed}`)
   await runInPlaces(jobs, concurrency, async (job) => {

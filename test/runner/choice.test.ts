@@ -5,8 +5,10 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { readArguments } from '../support/arguments.ts'
 import { readImporters, testsOf } from '../support/changed.ts'
+import { compileTests } from '../support/compile.ts'
 import { noteResults, readFailed } from '../support/failed.ts'
 import { listJobs, runNamesOf, shardOf, testFiles } from '../support/jobs.ts'
+import { isPureTest } from '../support/pure-tests.ts'
 
 const tests = testFiles()
 const importers = readImporters()
@@ -56,6 +58,18 @@ test('--changed finds a test for every file of test/support', () => {
 
 test('a changed test brings only itself', () => {
   assert.deepEqual(testsOf([tests[0]], tests, importers), [tests[0]])
+})
+
+test('a test is pure unless its imports lead to a database, a server or another process', async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), 'plenum-pure-'))
+  t.after(() => rmSync(folder, { recursive: true }))
+  const pure = ['src/counting/meek.test.ts', 'src/meeting/voting/right.test.ts']
+  const files = [...pure, 'src/presence/service.test.ts', 'test/chat/chat.test.ts', 'test/demo/dev.test.ts']
+  const { inputs } = await compileTests(files, folder)
+  assert.deepEqual(
+    files.filter((file) => isPureTest(file, inputs)),
+    pure,
+  )
 })
 
 test('the shards have each run once', () => {

@@ -4,7 +4,7 @@ import type { SourceMapPayload } from 'node:module'
 import { join, relative, resolve } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
-import type { Plugin } from 'esbuild'
+import type { Metafile, Plugin } from 'esbuild'
 
 /** A test's location in its source. */
 export type Place = { file: string; line: number; column: number }
@@ -12,12 +12,17 @@ export type Place = { file: string; line: number; column: number }
 /**
  * Compiles all test files into `folder` at once, because a compiler per process would take longer than many tests.
  * Shared imports remain single modules. The working directory must be the checkout.
+ * `replaced` has texts to take instead of some files' own.
  */
-export async function compileTests(files: readonly string[], folder: string): Promise<CompiledTests> {
+export async function compileTests(
+  files: readonly string[],
+  folder: string,
+  replaced: ReadonlyMap<string, string> = new Map(),
+): Promise<CompiledTests> {
   await mkdir(folder, { recursive: true })
   await symlink(resolve('node_modules'), join(folder, 'node_modules'))
   await writeFile(join(folder, 'package.json'), '{ "type": "module" }')
-  await build({
+  const { metafile } = await build({
     entryPoints: [...files],
     outdir: folder,
     outbase: '.',
@@ -29,19 +34,20 @@ export async function compileTests(files: readonly string[], folder: string): Pr
     target: `node${process.versions.node}`,
     sourcemap: true,
     sourcesContent: false,
+    metafile: true,
     logLevel: 'warning',
     define: { 'import.meta.url': 'sourceAddress' },
-    plugins: [ownAddress],
+    plugins: [ownAddress(replaced)],
   })
-  return new CompiledTests(folder)
+  return new CompiledTests(folder, metafile.inputs)
 }
 
 /** Gives modules their source URL, because they look for files next to themselves. */
-const ownAddress: Plugin = {
+const ownAddress = (replaced: ReadonlyMap<string, string>): Plugin => ({
   name: 'own address',
   setup(build) {
     build.onLoad({ filter: /\.ts$/ }, async ({ path }) => {
-      const text = await readFile(path, 'utf8')
+      const text = replaced.get(relative('', path)) ?? (await readFile(path, 'utf8'))
       // This goes into the first line, so that line numbers stay the same.
       const address = text.includes('import.meta.url')
         ? `const sourceAddress = '${pathToFileURL(path).href}'; `
@@ -49,13 +55,16 @@ const ownAddress: Plugin = {
       return { loader: 'ts', contents: address + text }
     })
   },
-}
+})
 
 export class CompiledTests {
+  /** What each source file imports. */
+  readonly inputs: Metafile['inputs']
   readonly #folder: string
   readonly #maps = new Map<string, SourceMap | null>()
 
-  constructor(folder: string) {
+  constructor(folder: string, inputs: Metafile['inputs']) {
+    this.inputs = inputs
     this.#folder = folder
   }
 

@@ -5,7 +5,7 @@ import { Header } from '../kit/header.tsx'
 import { replaceAddress } from '../kit/tab.ts'
 import { send, signedOut, useAction, useLoaded } from './api.ts'
 import { Fault } from './controls.tsx'
-import { Office } from './office.tsx'
+import { Office, Sections } from './office.tsx'
 import { OwnRole } from './role.ts'
 import { sessionAddress, SignIn } from './sign-in.tsx'
 import { t } from './texts.ts'
@@ -59,7 +59,7 @@ function SignedIn({ place }: { place: string }): JSX.Element {
       )}
       <button
         type="button"
-        class="quiet"
+        class="link"
         onClick={() =>
           (data.organiser.email && data.sender) || data.hasAccount ? leaving.run(leave) : setAsking(true)
         }
@@ -70,7 +70,10 @@ function SignedIn({ place }: { place: string }): JSX.Element {
   )
   return (
     <>
-      <Header title={data?.name || t('title')} tools={tools} />
+      <div class="sidebar">
+        <Header title={data?.name || t('title')} tools={tools} />
+        {data && <Sections association={data} place={place} />}
+      </div>
       {isAsking && (
         <AskDialog
           title={t('signOut')}

@@ -11,24 +11,26 @@ export function Standing({ meeting }: { meeting: MeetingSummary }): JSX.Element 
   const { state, invited, chairs, until, phase, zone } = meeting
   return (
     <>
-      <p>
-        {until
-          ? t('vote.times', {
-              // A vote without minutes was called off before it began.
-              phase: phaseHas(phase, 'isFinished') && !meeting.hasMinutes ? 'waiting' : (phase ?? ''),
-              when: timeOf(meeting),
-              until: timeOf({ when: lastMinute(until), zone }),
-            })
-          : timeOf(meeting)}
-      </p>
-      <p class="row hint">
-        <span class={state === 'open' ? 'pill on' : 'pill'}>
-          {phase
-            ? t('vote.phase', { phase: meeting.hasLateTellers ? 'tellers' : phase })
-            : t('meeting.state', { state })}
-        </span>
-        {t(until ? 'vote.invited' : 'meeting.invited', { n: invited })}
-      </p>
+      <div class="when-and-state">
+        <p>
+          {until
+            ? t('vote.times', {
+                // A vote without minutes was called off before it began.
+                phase: phaseHas(phase, 'isFinished') && !meeting.hasMinutes ? 'waiting' : (phase ?? ''),
+                when: timeOf(meeting),
+                until: timeOf({ when: lastMinute(until), zone }),
+              })
+            : timeOf(meeting)}
+        </p>
+        <p class="row hint">
+          <span class={state === 'open' ? 'pill on' : 'pill'}>
+            {phase
+              ? t('vote.phase', { phase: meeting.hasLateTellers ? 'tellers' : phase })
+              : t('meeting.state', { state })}
+          </span>
+          {t(until ? 'vote.invited' : 'meeting.invited', { n: invited })}
+        </p>
+      </div>
       {state !== 'over' && chairs.length === 0 && <p class="fault">{t('refused.noChair')}</p>}
     </>
   )

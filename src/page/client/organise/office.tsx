@@ -40,13 +40,8 @@ function stepsOf({ name, members, firstMeeting, isPrepared, hasInvited }: Overvi
   ]
 }
 
-/** The sections of a signed-in organiser. Until links have gone out or a vote is made, five steps lead through them. */
-export function Office({
-  place: asked,
-  onMainNeed,
-  ...props
-}: SectionProps & { place: string; onMainNeed: (hasOne: boolean) => void }): JSX.Element {
-  const { association } = props
+/** Until links have gone out or a vote is made, five steps lead through the sections. */
+function locate(association: Overview, asked: string): { steps: Place[] | null; place: string } {
   const steps =
     association.role !== 'administrator' ||
     association.hasInvited ||
@@ -55,100 +50,120 @@ export function Office({
       ? null
       : stepsOf(association)
   const place = asked || (steps?.find(({ isDone }) => !isDone)?.place ?? 'home')
-  // A step stays in view when it is done: its result may have to be read.
-  useEffect(() => {
-    // An effect runs late, and a link may have been followed meanwhile.
-    if (location.hash === '') location.replace(`#${place}`)
-  }, [asked])
-  const [section = '', id, tab = ''] = place.split('/')
+  return { steps, place }
+}
+
+export function Sections({
+  association,
+  place: asked,
+}: {
+  association: Overview
+  place: string
+}): JSX.Element {
+  const { steps, place } = locate(association, asked)
+  const [section = '', , tab] = place.split('/')
   const sections = (['home', 'decisions', 'members', 'settings'] as const)
     .filter((one) => one !== 'members' || association.role !== 'groupOrganiser')
     .map((one) => ({
       place: one,
       label: t(one),
     }))
+  return steps ? (
+    <Places
+      label={t('steps')}
+      look="steps"
+      places={steps}
+      current={tab === 'invitations' || tab === 'change' ? place : place.split('/', 2).join('/')}
+    />
+  ) : (
+    <Places
+      label={t('sections')}
+      look="sections"
+      places={sections}
+      current={sections.find((one) => one.place === (parents[section] ?? section))?.place ?? 'home'}
+    />
+  )
+}
+
+/** The section that a signed-in organiser has chosen. */
+export function Office({
+  place: asked,
+  onMainNeed,
+  ...props
+}: SectionProps & { place: string; onMainNeed: (hasOne: boolean) => void }): JSX.Element {
+  const { association } = props
+  const { steps, place } = locate(association, asked)
+  // A step stays in view when it is done: its result may have to be read.
+  useEffect(() => {
+    // An effect runs late, and a link may have been followed meanwhile.
+    if (location.hash === '') location.replace(`#${place}`)
+  }, [asked])
+  const [section = '', id, tab = ''] = place.split('/')
   return (
-    <>
-      {steps ? (
-        <Places
-          label={t('steps')}
-          look="steps"
-          places={steps}
-          current={tab === 'invitations' || tab === 'change' ? place : place.split('/', 2).join('/')}
-        />
+    <main class="stack">
+      <Needs key={section} association={association} isHome={section === 'home'} onMainNeed={onMainNeed} />
+      {section === 'name' ? (
+        <>
+          <h2>{t('welcome')}</h2>
+          <p>{t('welcome.about')}</p>
+          <AssociationForm
+            {...props}
+            isFirstStep
+            submit={t('step.toMembers')}
+            onSaved={() => goTo('members')}
+          />
+        </>
+      ) : section === 'members' ? (
+        <Members {...props}>
+          {association.entitled > 0 && association.firstMeeting === null && (
+            <Footer class="foot">
+              <a class="button main" href="#new">
+                {t('step.toMeeting')}
+              </a>
+              <a class="link" href="#kinds">
+                {t('step.toVote')}
+              </a>
+            </Footer>
+          )}
+        </Members>
+      ) : section === 'board' ? (
+        <BoardPage key={place} from={id ?? ''} isAfterElection={tab === 'elected'} />
+      ) : section === 'group' ? (
+        <GroupForm key={id} id={Number(id)} onDone={() => goTo('members')} />
+      ) : section === 'new' ? (
+        <NewMeeting key={id} {...props} copyOf={Number(id) || 0} />
+      ) : section === 'table' ? (
+        <NewTable {...props} group={Number(id) || 0} />
+      ) : section === 'kinds' ? (
+        <Kinds {...props} />
+      ) : section === 'meeting' ? (
+        <Meeting key={id} {...props} id={Number(id) || 0} tab={tab} />
+      ) : section === 'vote' ? (
+        <VotePart {...props} id={id ?? 'new'} tab={tab} />
+      ) : section === 'settings' ? (
+        <Settings {...props} />
+      ) : section === 'activity' ? (
+        <Activity key={id} member={Number(id) || null} />
+      ) : section === 'legal' ? (
+        <LegalForm />
+      ) : section === 'publish' ? (
+        <Publishing key={id} meeting={Number(id) || 0} />
+      ) : section === 'decisions' ? (
+        <Decisions />
+      ) : section === 'home' ? (
+        <Home mailsOnly={association.mailsOnly} />
       ) : (
-        <Places
-          label={t('sections')}
-          look="sections"
-          places={sections}
-          current={sections.find((one) => one.place === (parents[section] ?? section))?.place ?? 'home'}
-        />
+        <Meetings />
       )}
-      <main class="stack">
-        <Needs key={section} association={association} isHome={section === 'home'} onMainNeed={onMainNeed} />
-        {section === 'name' ? (
-          <>
-            <h2>{t('welcome')}</h2>
-            <p>{t('welcome.about')}</p>
-            <AssociationForm
-              {...props}
-              isFirstStep
-              submit={t('step.toMembers')}
-              onSaved={() => goTo('members')}
-            />
-          </>
-        ) : section === 'members' ? (
-          <Members {...props}>
-            {association.entitled > 0 && association.firstMeeting === null && (
-              <Footer class="foot">
-                <a class="button main" href="#new">
-                  {t('step.toMeeting')}
-                </a>
-                <a class="link" href="#kinds">
-                  {t('step.toVote')}
-                </a>
-              </Footer>
-            )}
-          </Members>
-        ) : section === 'board' ? (
-          <BoardPage key={place} from={id ?? ''} isAfterElection={tab === 'elected'} />
-        ) : section === 'group' ? (
-          <GroupForm key={id} id={Number(id)} onDone={() => goTo('members')} />
-        ) : section === 'new' ? (
-          <NewMeeting key={id} {...props} copyOf={Number(id) || 0} />
-        ) : section === 'table' ? (
-          <NewTable {...props} group={Number(id) || 0} />
-        ) : section === 'kinds' ? (
-          <Kinds {...props} />
-        ) : section === 'meeting' ? (
-          <Meeting key={id} {...props} id={Number(id) || 0} tab={tab} />
-        ) : section === 'vote' ? (
-          <VotePart {...props} id={id ?? 'new'} tab={tab} />
-        ) : section === 'settings' ? (
-          <Settings {...props} />
-        ) : section === 'activity' ? (
-          <Activity key={id} member={Number(id) || null} />
-        ) : section === 'legal' ? (
-          <LegalForm />
-        ) : section === 'publish' ? (
-          <Publishing key={id} meeting={Number(id) || 0} />
-        ) : section === 'decisions' ? (
-          <Decisions />
-        ) : section === 'home' ? (
-          <Home mailsOnly={association.mailsOnly} />
-        ) : (
-          <Meetings />
-        )}
-        {steps && (
-          <p class="row others">
-            {association.firstMeeting !== null && <a href="#home">{t('home')}</a>}
-            {association.firstMeeting !== null && section === 'home' && (
-              <a href="#decisions">{t('decisions')}</a>
-            )}
-            <a href="#settings">{t('settings')}</a>
-          </p>
-        )}
-      </main>
-    </>
+      {steps && (
+        <p class="row others">
+          {association.firstMeeting !== null && <a href="#home">{t('home')}</a>}
+          {association.firstMeeting !== null && section === 'home' && (
+            <a href="#decisions">{t('decisions')}</a>
+          )}
+          <a href="#settings">{t('settings')}</a>
+        </p>
+      )}
+    </main>
   )
 }

@@ -12,6 +12,7 @@ import { callingOff, extension, givingUp, isWaitingForPaper } from '../long/phas
 import { takeStep } from '../long/steps.ts'
 import { addNotice, changeElector, countNow } from '../long/amend.ts'
 import { enterPaper } from '../long/cast.ts'
+import { endNow, mayEndNow } from '../long/early-end.ts'
 import * as fields from '../long/fields.ts'
 import { noteIfAllVoted } from '../long/ledger.ts'
 import { storeWithdrawal } from '../long/nominations.ts'
@@ -40,6 +41,7 @@ import {
 const desk = {
   async show(tx: TransactionSql, vote: Vote, caller: Officer): Promise<DeskData> {
     const data = { ...(await answerDesk(tx, vote)), ...(await showPost(tx, vote, caller)) }
+    if (await mayEndNow(tx, vote, caller)) data.mayEnd = true
     if (phaseHas(vote.phase, 'isHidden') && (await standsUnchecked(tx, vote.meeting, caller)))
       return { ...data, totals: null, standsUnchecked: true }
     if (await needsOtherOfficer(tx, vote, caller)) {
@@ -184,6 +186,15 @@ export const deskRoutes = [
       if (!isWaitingForPaper(vote)) await noteOwnDecision(tx, vote, caller)
       await countNow(tx, vote, caller.name, reason)
     },
+  }),
+  voteChange({
+    path: 'vote.end',
+    summary: 'Counts a vote before its time, once all have voted or it is decided.',
+    allows: officers,
+    log: 'counted',
+    body: v.object({}),
+    view: desk,
+    change: ({ tx, vote, caller }) => endNow(tx, vote, caller),
   }),
   voteChange({
     path: 'vote.slips',

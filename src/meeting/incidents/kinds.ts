@@ -275,6 +275,7 @@ export const incidentKinds = {
   decryptionDropped: kind<Member>({ shown: 'all', mailed: ['concerned'] }),
 
   // The end
+  endedEarly: kind<By & { cause: 'allVoted' | 'decided' }>({ shown: 'all', keepsFormat: true }),
   collecting: kind<{ until: string }>({ shown: 'all', mailed: ['chairs'] }),
   collected: kind<By>({}),
   awaitsPost: kind<object>({ mailed: ['chairs'] }),

@@ -10,7 +10,7 @@ import type { Signer } from '../minutes/sign.ts'
 import { finishVote } from './close.ts'
 import { acceptUntil, type Instant, mayEndEarly } from './data.ts'
 import { acceptanceEnd } from './organising.ts'
-import { areAllDecided } from './ledger.ts'
+import { isReadyToEnd } from './early-end.ts'
 import { openVote } from './open.ts'
 import { instantOf, lockVote, openingTime, type Vote } from './read.ts'
 import {
@@ -233,11 +233,11 @@ async function closeIfDue(tx: TransactionSql, vote: Vote, pause: () => void): Pr
     await recordProviderOutage(tx, vote.meeting)
     const shortfall = await readShortfall(tx, vote)
     if (shortfall) await recordIncident(tx, vote.meeting, shortfall)
+    return await takeStep(tx, vote, closingOnTime(vote, await readHolds(tx, vote.meeting, vote)))
   }
-  const holds = await readHolds(tx, vote.meeting, vote)
-  if (isDueToClose(vote)) return await takeStep(tx, vote, closingOnTime(vote, holds))
   if (isEndDeferred(vote, (await readIncidents(tx, vote.meeting, 'paper')).at(-1))) return pause()
   await tx`update plenum.long_vote set has_news = false where meeting_id = ${vote.meeting}`
-  if (mayEndEarly(vote.terms) && holds.length === 0 && (await areAllDecided(tx, vote)))
+  const needed = vote.terms.endsWhenDecided ? 'decided' : 'allVoted'
+  if (mayEndEarly(vote.terms) && (await isReadyToEnd(tx, vote, needed)))
     await takeStep(tx, vote, closing('decided'))
 }

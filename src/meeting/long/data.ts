@@ -411,6 +411,8 @@ export type DeskData = VoteHead & {
   turnout: VoteTurnout
   /** What the vote allows now. A request can still be refused for what it contains. */
   actions: DeskAction[]
+  /** Set if this officer can have it counted before its time, by `vote.end`. */
+  mayEnd?: true
   /** Members with a link who are not on the voting list, and could be added. */
   unlisted: { id: MemberId; name: string }[]
   /** Those who were struck off the voting list, and could be put back. */
@@ -507,6 +509,7 @@ export const voteFaults = {
   noComingMeeting: [409, 'That is no meeting, or it has begun'],
   nothingToReport: [409, 'The item under way names no vote with valid minutes'],
   notInterrupted: [409, 'The vote was not interrupted'],
+  tooEarlyToCount: [409, 'The vote cannot be counted yet'],
   needsNewEnd: [409, 'The vote opened too late, and needs a new end'],
   needsReason: [422, 'Counting in spite of this incident needs a reason'],
   notLater: [

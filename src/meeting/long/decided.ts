@@ -31,3 +31,11 @@ export function isDecided(question: Answered): boolean {
 /** A chair with only a casting vote is waited for in a tie. */
 export const haveAllVoted = (question: Answered): boolean =>
   unboundIn(question.ledger).length === 0 && isDecided(question)
+
+/** Also waits for a casting vote that is not needed, so that it does not show whether there is a tie. */
+const isComplete = ({ ledger, casting }: Answered): boolean =>
+  unboundIn(ledger).length === 0 && casting !== null
+
+/** What an early end can ask of each question. */
+export const settlements = { decided: isDecided, allVoted: haveAllVoted, complete: isComplete }
+export type Settlement = keyof typeof settlements

@@ -10,7 +10,7 @@ import { rollOf } from '../voting/roll.ts'
 import type { Question } from './questions.ts'
 import { type Vote, votersOf } from './read.ts'
 import { mayEndEarly, needsWholePeriod } from './data.ts'
-import { haveAllVoted, isDecided } from './decided.ts'
+import { type Settlement, settlements } from './decided.ts'
 import { type Answered, mayAnswer, type Putting, withAnswers } from './put.ts'
 import { maxCounted } from './limits.ts'
 import { threaded } from '../../db/threads/threaded.ts'
@@ -35,12 +35,12 @@ export async function readLedger(
   return withAnswers(vote, question, roll, new Map(rows.map(({ member, choice }) => [member, choice])))
 }
 
-export const areAllDecided = threaded(
-  'areAllDecided',
-  async (sql: ISql, vote: Vote, needsEveryVote: boolean = !vote.terms.endsWhenDecided): Promise<boolean> => {
+export const areAllSettled = threaded(
+  'areAllSettled',
+  async (sql: ISql, vote: Vote, needed: Settlement): Promise<boolean> => {
     if (needsWholePeriod(vote.questions, await readIncidentsOf(sql, vote.meeting, ['struck', 'putBack'])))
       return false
-    const isSettled = needsEveryVote ? haveAllVoted : isDecided
+    const isSettled = settlements[needed]
     const roll = await readRoll(sql, vote.meeting)
     for (const question of vote.questions)
       if (!isSettled(await readLedger(sql, vote, question, roll))) return false
@@ -50,7 +50,7 @@ export const areAllDecided = threaded(
 
 /** Has the clock look again after an officer's act, if no answer is left to come that would do so. Until then the others may still vote. */
 export async function noteIfAllVoted(tx: ISql, vote: Vote): Promise<void> {
-  if (mayEndEarly(vote.terms) && (await areAllDecided(tx, vote, true)))
+  if (mayEndEarly(vote.terms) && (await areAllSettled(tx, vote, 'allVoted')))
     await tx`update plenum.long_vote set has_news = true where meeting_id = ${vote.meeting} and phase = 'open'`
 }
 

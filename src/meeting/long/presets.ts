@@ -79,3 +79,11 @@ export const followsLaw = ({ preset }: LongTerms): boolean => presetsOfLaw.inclu
 /** A preset that cites a law gives every member a vote, whatever the rules say. */
 export const hasCastingRule = ({ rules, terms }: Pick<DeskData, 'rules' | 'terms'>): boolean =>
   rules.castingVoteOnly === true && !followsLaw(terms)
+
+/** The one of those in charge whose vote can decide a tie. Where names are hidden, a tie that followed it would show it. */
+export const tiebreakerAmong = (chairs: readonly number[], { names }: LongTerms): number | null =>
+  names === 'shown' && chairs.length === 1 ? (chairs[0] ?? null) : null
+
+/** The majority as it holds where no chair can decide a tie. */
+export const withoutTiebreaker = (majority: Majority): Majority =>
+  majority.tie === 'chair' ? { ...majority, tie: 'fails' } : majority

@@ -9,7 +9,7 @@ import { entitledWithWeights } from '../parts/shares/store.ts'
 import type { Decimal } from '../voting/data.ts'
 import { type LongTerms, usualTerms, type VoteHead } from './data.ts'
 import { type Draft, type Question, readDraft } from './questions.ts'
-import { hasCastingRule } from './presets.ts'
+import { hasCastingRule, tiebreakerAmong } from './presets.ts'
 import { chairsOfVote } from '../store/long-facts.ts'
 import { castingChair, soleChair } from './chair.ts'
 import { phasesWith } from '../voting/phase-kinds.ts'
@@ -115,9 +115,8 @@ export async function findElector(sql: ISql, vote: Vote, member: MemberId): Prom
 
 /** The voter whose answer can decide a tie of a long vote, if there is one. */
 export async function findTiebreaker(sql: ISql, vote: Vote): Promise<Elector | null> {
-  // A tie that followed the chair's vote would show it.
-  if (vote.terms.names !== 'shown') return null
   const chairs = await sql<{ id: MemberId }[]>`select member_id id from ${chairsOfVote(sql, vote.meeting)} a`
-  const chair = hasCastingRule(vote) ? vote.chair : chairs.length === 1 && chairs[0]?.id
+  const inCharge = hasCastingRule(vote) ? [vote.chair ?? []].flat() : chairs.map(({ id }) => id)
+  const chair = tiebreakerAmong(inCharge, vote.terms)
   return chair ? await findElector(sql, vote, chair) : null
 }

@@ -15,6 +15,7 @@ import { readIncidents, readNotices, readUntold, readSeatChanges } from '../inci
 import { countElectors, readLedger, readRoll } from './ledger.ts'
 import { requireReady } from './open.ts'
 import { readComments } from './participation/comments.ts'
+import { withoutTiebreaker } from './presets.ts'
 import { planOf } from './plan.ts'
 import { type Question, shownQuestion, type Viewer } from './questions.ts'
 import { findElector, findTiebreaker, instantOf, type Vote, votersOf } from './read.ts'
@@ -55,9 +56,7 @@ async function shownQuestions(sql: ISql, vote: Vote, viewer: Viewer): Promise<Vo
   const chair = await findTiebreaker(sql, vote)
   const decidable = vote.questions.map((question) => chair !== null && mayAnswer(vote, question, chair.id))
   return shown.map((one, n) =>
-    one.majority?.tie === 'chair' && !decidable[n]
-      ? { ...one, majority: { ...one.majority, tie: 'fails' } }
-      : one,
+    one.majority && !decidable[n] ? { ...one, majority: withoutTiebreaker(one.majority) } : one,
   )
 }
 

@@ -81,7 +81,6 @@ export const termKinds = {
       { when: ({ holdDays }) => holdDays !== undefined, answer: 'invalid', field: 'holdDays' },
       { when: isSecret, answer: { refusal: 'secretEndsEarly' } },
     ],
-    tick: 'terms.endsWhenDecided',
     form: 'said.endsWhenDecided',
     ballot: 'terms.decided',
     mail: 'endsEarly',
@@ -158,6 +157,8 @@ export const termKinds = {
     tick: 'terms.showsTotals',
     form: 'said.showsTotals',
     ballot: 'terms.running',
+    shared: (terms): 'countsEarly' | null =>
+      mayCountOnceDecided(terms) && !terms.endsWhenDecided ? 'countsEarly' : null,
     minutes: {
       row: 11,
       label: 'long.interim',
@@ -240,6 +241,10 @@ const conflictsOf = (terms: LongTerms, name: TermName): Conflict[] =>
 
 /** Whether the other terms let this one be set. */
 export const allowsTerm = (terms: LongTerms, name: TermName): boolean => conflictsOf(terms, name).length === 0
+
+/** Whether an officer who sees the totals can end the vote while votes are missing. */
+export const mayCountOnceDecided = (terms: LongTerms): boolean =>
+  terms.showsTotals && allowsTerm(terms, 'showsTotals') && allowsTerm(terms, 'endsWhenDecided')
 
 /** The conflicts of the terms that are set. */
 export const conflictsIn = (terms: LongTerms): (Conflict & { name: TermName })[] =>

@@ -17,6 +17,7 @@ import { assertTurnout } from '../../support/turnout.ts'
 // counts them itself. Shares are in hundredths.
 
 const votesEach = isLong ? 150 : 10
+const urgentVotes = 4
 const rounds = 4
 const weights = [100, 100, 250, 250, 33, 700, 0, 100]
 const forgottenWeight = 150
@@ -104,6 +105,8 @@ class Model {
   vote!: LongVote
   days = 8
   isCalledOff = false
+  /** Its officer presses "Count now" as soon as that is offered. */
+  readonly isUrgent: boolean
   /** It is called off while it waits for its opening. */
   readonly neverOpens: boolean
   /** Each of its papers puts off an early end by a day. */
@@ -116,18 +119,21 @@ class Model {
     this.seen = seen
     this.roll = new Map(members.map((member, n) => [member, weights[n]]))
     this.presiding = place % 5 < 2 ? members[0] : null
-    const endsWhenDecided = place % 4 === 3
+    const endsWhenDecided = place % 4 === 3 && place < votesEach
     this.neverOpens = place % 10 === 9
-    this.defersEnd = place % 8 === 3 && !this.neverOpens
-    const isFinal = endsWhenDecided || random.chance(0.4)
+    this.defersEnd = endsWhenDecided && place % 8 === 3 && !this.neverOpens
+    this.isUrgent = place >= votesEach
+    const isFinal = this.isUrgent || endsWhenDecided || random.chance(0.4)
     this.terms = {
       ...{ isFinal, endsWhenDecided, turnout: random.pick(turnouts), majority: random.pick(majorities) },
-      ...(place % 8 === 7 && { endsWhenDecided: false, endsWhenAllVoted: true }),
+      ...(this.isUrgent && { showsTotals: place % 3 !== 0 }),
+      ...(endsWhenDecided && place % 8 === 7 && { endsWhenDecided: false, endsWhenAllVoted: true }),
       names: place % 3 === 0 ? 'totals' : 'shown',
       ...(place % 2 === 0 && { holdDays: 3 }),
       ...(place % 3 === 1 && { oneOffice: true }),
     }
-    const asked = endsWhenDecided ? [random.pick(kinds)] : [...kinds, 'close']
+    const usual = this.isUrgent ? ['motion'] : [...kinds, 'close']
+    const asked = endsWhenDecided ? [random.pick(kinds)] : usual
     this.questions = asked.map((kind, n) => drawQuestion(random, n + 1, kind, members))
     if (place % 3 !== 1) for (const { election } of this.questions) if (election) election.openTie = true
     this.stored = this.questions.map(() => new Map())
@@ -270,6 +276,24 @@ class Model {
     await this.finish(node)
     assert.equal((await vote.minutes()).json.facts.long.ending, 'decided')
     this.seen.add('deferred end')
+  }
+
+  /** Asks for the count before each missing answer. `checkDecided` finds an end that came too soon. */
+  async countNow(node: Association): Promise<void> {
+    const { vote, terms, questions } = this
+    for (;;) {
+      const missing = [...this.roll.keys()].filter(
+        (one) => this.mayAnswer(questions[0], one) && !this.stored[0].has(one),
+      )
+      const { mayEnd = false } = await vote.desk()
+      if (missing.length === 0 || !terms.showsTotals || terms.holdDays)
+        assert.equal(mayEnd, missing.length === 0)
+      await this.send(node, vote.officers, 'end', {}, mayEnd)
+      if (mayEnd) break
+      await this.answer(node, this.random.pick(missing))
+    }
+    await this.send(node, vote.officers, 'end', {}, false)
+    this.incidents.push('endedEarly')
   }
 
   async checkTurnout(): Promise<void> {
@@ -566,7 +590,7 @@ async function play(t, nodeCount: number): Promise<void> {
   )
   const seen = new Set<string>()
   const models = Array.from(
-    { length: votesEach },
+    { length: votesEach + urgentVotes },
     (_, n) => new Model(new Random(seed * 1000 + nodeCount * 200 + n), n, members, seen),
   )
   for (const model of models) {
@@ -594,32 +618,34 @@ async function play(t, nodeCount: number): Promise<void> {
   for (let round = 1; round <= rounds; round++) {
     await each(async (model: Model) => {
       const { random } = model
-      for (let step = 0; step < 5; step++) await model.answer(random.pick(nodes))
+      for (let step = 0; step < (model.isUrgent ? 1 : 5); step++) await model.answer(random.pick(nodes))
+      if (!model.terms.isFinal) await model.send(club, model.vote.officers, 'end', {}, false)
       if (random.chance(0.2)) await model.add(random.pick(nodes), forgotten)
       if (random.chance(0.15)) await model.extend(random.pick(nodes))
     })
     for (const model of models) await model.checkTurnout()
     if (round !== 2) continue
     for (const [n, model] of models.entries())
-      if (n % 9 === 8 || model.neverOpens) await model.callOff(nodes.at(-1)!)
+      if ((n % 9 === 8 && !model.isUrgent) || model.neverOpens) await model.callOff(nodes.at(-1)!)
     await club.plenum.kill()
     await club.start(flags)
   }
   await each((model: Model) => model.repeat(model.random.pick(nodes)))
+  for (const model of models) if (model.isUrgent) await model.countNow(model.random.pick(nodes))
   const deferred = models.filter(({ defersEnd, isCalledOff }) => defersEnd && !isCalledOff)
   for (const model of deferred) await model.enterPapers(club, [...model.roll.keys()])
   const others = models.filter((model) => !deferred.includes(model))
   // The clock looks at new answers before their time is up.
   const news = () => club.db.sql`select from plenum.long_vote where has_news`
   await until('the clock has seen all answers', async () => (await news()).length <= deferred.length)
-  await Promise.all(others.map(({ vote }) => vote.timeUp()))
+  await Promise.all(others.filter(({ isUrgent }) => !isUrgent).map(({ vote }) => vote.timeUp()))
   for (const model of others) await model.finish(model.random.pick(nodes))
   for (const model of deferred) await model.endDeferred(club)
   await each((model: Model) => model.check())
   await each((model: Model) => model.checkRunOff(club))
   t.diagnostic([...seen].sort().join('; '))
   const expected = [
-    ...['deferred end', 'called off unopened'],
+    ...['deferred end', 'called off unopened', 'endedEarly', 'tooEarlyToCount'],
     ...['added', 'changed', 'extended', 'paper', 'voteFinal', 'votedOtherWay', 'barredFromQuestion', 'tie'],
     ...['questionChanged', 'calledOff', 'overtaken', 'announced', 'passedOver', 'open tie', 'run-off'],
     'one office',

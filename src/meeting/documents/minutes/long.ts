@@ -30,7 +30,8 @@ export function longHead(facts: MinutesFacts, long: LongFacts, { t, times }: Wor
   const { opened, chairs, entitled, roll } = facts
   const { until, closed, ending, voted } = long
   const first = roll?.size ?? entitled
-  const early = long.terms.endsWhenAllVoted ? 'long.allVoted' : 'long.decided'
+  const byTerms = long.terms.endsWhenAllVoted ? 'allVoted' : 'decided'
+  const cause = long.incidents.find((one) => one.type === 'endedEarly')?.cause ?? byTerms
   const all = votersIn(facts)
   return [
     [t('long.procedure'), t('long.title')],
@@ -39,7 +40,7 @@ export function longHead(facts: MinutesFacts, long: LongFacts, { t, times }: Wor
       [
         t('long.span', { from: times.moment(opened), until: times.end(until), zone: times.zone }),
         ...(closed && ending && ending !== 'time'
-          ? [t(ending === 'decided' ? early : 'long.wasCalledOff', { at: times.moment(closed) })]
+          ? [t(ending === 'decided' ? `long.${cause}` : 'long.wasCalledOff', { at: times.moment(closed) })]
           : []),
       ].join(' '),
     ],

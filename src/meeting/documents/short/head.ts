@@ -48,8 +48,10 @@ function longTexts(long: LongFacts, wording: ShortWording): string[] {
     ({ poll }) => poll.decision?.outcome?.leastCast ?? poll.decision?.outcome?.leastShares ?? [],
   )
   const isQuorate = turnouts.length > 0 && turnouts.every(({ met }) => met)
-  const endings = long.incidents.filter(({ type }) => ['extended', 'calledOff', 'abandoned'].includes(type))
-  const isGivenUp = endings.some(({ type }) => type !== 'extended')
+  const endings = long.incidents.filter(({ type }) =>
+    ['extended', 'endedEarly', 'calledOff', 'abandoned'].includes(type),
+  )
+  const isGivenUp = endings.some(({ type }) => type === 'calledOff' || type === 'abandoned')
   const wasPostKnown = long.incidents.some(({ type }) => type === 'postEntered')
   return [
     t('long.voted', { count: long.voted.members, all: votersIn(facts), paper: long.voted.onPaper }),

@@ -244,7 +244,7 @@ suite('the organiser’s pages of a vote without a meeting', { skip }, async () 
     await see(page, 'unopened-member')
   })
 
-  test('paper defers an early end unless that is waived, and a hold says how long to extend', async (t) => {
+  test('paper defers an early end, and a hold says how long to extend', async (t) => {
     const vote = await makeLongVote(club, { chair: ada, terms: { isFinal: true, endsWhenDecided: true } })
     await vote.wasDown({ left: 5, down: 2 })
     const page = await club.visit(t, browser, `vote/${vote.id}`, { viewport: smallPhone })
@@ -255,15 +255,13 @@ suite('the organiser’s pages of a vote without a meeting', { skip }, async () 
     for (const answer of ['Yes', 'No']) {
       await tick(page, 'Who has answered on paper', (await vote.desk()).voters[0].name)
       await scrollAndPress(radio(page, answer))
-      if (answer === 'No') await scrollAndPress(page.getByText('do not wait'))
-      await see(page, 'undeferred')
       await scrollAndPress(button(page, 'Enter the answer'))
       await page.locator('input[name=paper-1]:checked').waitFor({ state: 'detached' })
     }
     const papers = (await vote.desk()).incidents.filter((one) => one.type === 'paper')
     assert.deepEqual(
       papers.map(({ defersEnd }) => defersEnd),
-      [true, undefined],
+      [true, true],
     )
   })
 

@@ -262,6 +262,7 @@ const weights: { readonly [Type in IncidentType]: Weight<Type> } = {
   // The end
   collecting: 'full',
   collected: 'full',
+  endedEarly: 'full',
   awaitsPost: 'full',
   postEntered: 'full',
   // By then those who count know what the papers say.

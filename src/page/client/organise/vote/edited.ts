@@ -158,6 +158,10 @@ function withElections(edited: Edited, preset: NonNullable<LongPreset['election'
     : changed
 }
 
+/** A board sees its totals, as it would if all replied to one mail. Programs get the preset without that. */
+export const withBoardTotals = (terms: LongTerms): LongTerms =>
+  terms.preset === 'board' ? withoutConflicts({ ...terms, showsTotals: true }) : terms
+
 export function withPreset(before: Edited, name: LongPresetName, board?: Group): Edited {
   const { terms, days, election } = longPresets[name]
   const edited = election ? withElections(before, election) : before
@@ -165,7 +169,7 @@ export function withPreset(before: Edited, name: LongPresetName, board?: Group):
   const { oneOffice } = before.terms
   const changed = {
     ...edited,
-    terms: { ...terms, ...(oneOffice && { oneOffice }) },
+    terms: { ...withBoardTotals(terms), ...(oneOffice && { oneOffice }) },
     ...(edited.id === null && { until }),
     ...(terms.names === 'secret' && edited.keys.holders === 'server' && { keys: tellersKeys }),
   }

@@ -17,7 +17,7 @@ import { t as voteText } from '../../ballot/texts.ts'
 import { usePresetTitle } from './preset-title.ts'
 import { t } from './texts.ts'
 import { DoubleEntries, Holds, Incidents, isSecondEntry, timesIn } from './incidents.tsx'
-import { Turnout } from './turnout.tsx'
+import { CountNow, Turnout } from './turnout.tsx'
 import { Comments } from './comments.tsx'
 import { Corrections } from './corrections.tsx'
 import { incidentWords } from '../../ballot/incidents.ts'
@@ -110,7 +110,9 @@ export function Overview(props: VoteProps): JSX.Element {
       )}
       {desk.post && <AwaitsPost meeting={meeting.id} post={desk.post} />}
       {phase === 'collecting' && !desk.post && <Collecting {...props} />}
-      {phaseHas(phase, 'awaitsCount') && <Turnout desk={desk} />}
+      {phaseHas(phase, 'awaitsCount') && (
+        <Turnout desk={desk}>{desk.mayEnd && <CountNow {...props} />}</Turnout>
+      )}
       <Untold desk={desk} />
       {isForKeys && tellers}
       {(isAhead || phaseHas(phase, 'takesAnswers')) && <Sending {...props} />}

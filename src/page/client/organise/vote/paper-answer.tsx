@@ -6,7 +6,6 @@ import { markedIn } from '../../../../meeting/voting/marks.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import { noMarks, Paper } from '../../ballot/paper.tsx'
 import { howTo } from '../../ballot/terms.ts'
-import { Tick } from '../../forms/terms/fields.tsx'
 import { Field, Form, Refused, useAction } from '../hooks.ts'
 import { OneMember } from './one-member.tsx'
 import { t } from './texts.ts'
@@ -34,8 +33,6 @@ export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element 
   const [choices, setChoices] = useState<Readonly<Record<number, Choice | null>>>({})
   const [voidItems, setVoidItems] = useState<number[]>([])
   const [entered, setEntered] = useState<string | null>(null)
-  const [isChecked, setChecked] = useState(false)
-  const mayEnd = mayEndEarly(desk.terms) && phaseHas(desk.phase, 'takesAnswers')
   const voter = voters.find(({ id }) => id === member)
   const mark = (item: number, choice: Choice | null, isVoid = false): void => {
     setChoices({ ...choices, [item]: choice })
@@ -63,7 +60,7 @@ export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element 
         form,
         takenBack,
         voidItems: voidItems.filter((item) => choices[item]),
-        defersEnd: mayEnd && !isChecked,
+        defersEnd: mayEndEarly(desk.terms) && phaseHas(desk.phase, 'takesAnswers'),
       })
     } finally {
       // After a refusal too, the next attempt has to know what is stored.
@@ -71,7 +68,6 @@ export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element 
     }
     setEntered(voter.name)
     choose(null)
-    setChecked(false)
     setChoices({})
     setForm(undefined)
   }
@@ -153,12 +149,6 @@ export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element 
           </fieldset>
         )
       })}
-      {mayEnd && <p class="hint">{t('mayDecide')}</p>}
-      {mayEnd && (
-        <Tick isOn={isChecked} onTick={setChecked}>
-          {t('paper.endNow')}
-        </Tick>
-      )}
     </Form>
   )
 }

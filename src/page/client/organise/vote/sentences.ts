@@ -1,8 +1,7 @@
 // What the form of a vote says in place of its folded fields.
 
 import type { Person } from '../../../../association/data.ts'
-import { neededOf } from '../../../../counting/majority.ts'
-import { hasCastingRule } from '../../../../meeting/long/presets.ts'
+import { hasCastingRule, tiebreakerAmong, withoutTiebreaker } from '../../../../meeting/long/presets.ts'
 import { hasThresholds, majorityFor, ofAll } from '../../../../meeting/voting/needed.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import { lastMinute } from '../../../../secretariat/last-moment.ts'
@@ -32,8 +31,11 @@ export function questionSentences(
   const election = electionOf(draft, rules)
   const least = election?.leastCast
   const named = draft.majority ?? (kind === 'motion' ? terms.majority : null)
-  const majority = kind === 'motion' ? ofAll(majorityFor(rules, { kind, majority: named })) : null
-  const of = voters.filter(({ id, hasVote }) => hasVote && !barred.includes(id)).length
+  const ruled = kind === 'motion' ? ofAll(majorityFor(rules, { kind, majority: named })) : null
+  const electors = voters.filter(({ id, hasVote }) => hasVote && !barred.includes(id))
+  const chair = tiebreakerAmong(edited.chairs, terms)
+  const hasTiebreaker = electors.some(({ id }) => id === chair && only?.members.includes(id) !== false)
+  const majority = ruled && !hasTiebreaker ? withoutTiebreaker(ruled) : ruled
   // A number is given only where nothing else bears on it.
   const hasMore = [
     hasThresholds(majority),
@@ -44,15 +46,14 @@ export function questionSentences(
     terms.memberDays ?? rules.memberDays,
     hasCastingRule(edited),
   ].some(Boolean)
+  const counted = majority?.base === 'entitled' && !hasMore && { voters: electors.length }
   return [
     election && !isShared ? `${bold(voteText('short.seats', { n: election.seats }))}.` : '',
     election && !isRanked(election.method)
       ? `${deskText(methodKey(election.method, isShared), { n: election.seats })}.`
       : '',
     kind === 'motion' ? `${answersOf(draft).filter(Boolean).join(' / ')}.` : '',
-    majority?.base === 'entitled' && of > 0 && !hasMore
-      ? t('said.needs', { votes: bold(t('said.votes', { n: neededOf(of, majority), of })) })
-      : needsSentence({ ...draft, election, majority: majority ?? named }, rules),
+    needsSentence({ ...draft, ...counted, election, majority: majority ?? named }, rules),
     election?.openTie ? voteText('how.openTie') : '',
     election?.reopen ? t('said.reopen', { name: deskText('usual.reopen') }) : '',
     least ? turnoutSentence('persons' in least ? least : { need: least, by: 'heads' }) : '',

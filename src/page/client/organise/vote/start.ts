@@ -5,7 +5,15 @@ import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
 import { withKind } from '../../forms/terms/terms.ts'
 import { call, ownZone } from '../hooks.ts'
 import { askDesk } from './desk.ts'
-import { type Edited, editedOf, newQuestion, newVote, withPreset, withQuestions } from './edited.ts'
+import {
+  type Edited,
+  editedOf,
+  newQuestion,
+  newVote,
+  withBoardTotals,
+  withPreset,
+  withQuestions,
+} from './edited.ts'
 import { eveningAfter, wallNow, wallTimeOf } from './times.ts'
 import { openVault } from '../../kit/vault.ts'
 
@@ -54,7 +62,9 @@ export async function startOf(
   }
   if (kind === 'board') start = withPreset({ ...start, members: [] }, 'board', board)
   if (last) {
-    const { terms, keys } = last
+    const { keys } = last
+    // The form has no tick for an end by itself, so only a preset brings that.
+    const terms = last.terms.preset ? withBoardTotals(last.terms) : { ...last.terms, endsWhenDecided: false }
     const now = wallNow(start.zone)
     const until = moved(last.until, last.when, now)
     const isKnown = typeof terms.majority !== 'string' || terms.majority in rules.majorities

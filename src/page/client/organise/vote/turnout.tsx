@@ -1,8 +1,10 @@
-import type { JSX } from 'preact'
+import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { type DeskData, mayEndEarly, needsWholePeriod } from '../../../../meeting/long/data.ts'
 import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
 import { Gauge } from '../../ballot/gauge.tsx'
+import { Asking } from '../hooks.ts'
+import { askDesk } from './desk.ts'
 import { t } from './texts.ts'
 
 const atFirst = 8
@@ -29,8 +31,26 @@ function earlyEndText({ terms, questions, incidents }: DeskData): string {
   return lastPaper?.defersEnd ? `${term} ${t('mayDecide')}` : term
 }
 
+export function CountNow({ desk, reload }: { desk: DeskData; reload: () => Promise<void> }): JSX.Element {
+  const { meeting, voters, turnout } = desk
+  return (
+    <div class="row">
+      <Asking
+        label={t('count')}
+        title={t('count')}
+        yes={t('count')}
+        isHarmless
+        onYes={() => askDesk(meeting, 'end', {}).then(reload)}
+      >
+        <p>{t('end.about', { n: voters.filter(({ onPaper }) => onPaper.length > 0).length })}</p>
+      </Asking>
+      {turnout.missing.length > 0 && <p>{t('end.decided')}</p>}
+    </div>
+  )
+}
+
 /** How many have voted and who has not. */
-export function Turnout({ desk }: { desk: DeskData }): JSX.Element {
+export function Turnout({ desk, children }: { desk: DeskData; children?: ComponentChildren }): JSX.Element {
   const { voters, turnout, terms, meeting, actions } = desk
   const { shares } = turnout
   const missing = new Set(turnout.missing)
@@ -40,9 +60,12 @@ export function Turnout({ desk }: { desk: DeskData }): JSX.Element {
         <h3 aria-live="polite">{t('turnout', { n: turnout.voted, of: turnout.voters })}</h3>
         <Gauge value={turnout.voted} of={turnout.voters} />
       </div>
-      {mayEndEarly(terms) && phaseHas(desk.phase, 'takesAnswers') && desk.holds.length === 0 && (
-        <p class="hint">{earlyEndText(desk)}</p>
-      )}
+      {children}
+      {terms.byPost && phaseHas(desk.phase, 'takesAnswers') && <p>{t('turnout.envelopes')}</p>}
+      {mayEndEarly(terms) &&
+        !desk.mayEnd &&
+        phaseHas(desk.phase, 'takesAnswers') &&
+        desk.holds.length === 0 && <p class="hint">{earlyEndText(desk)}</p>}
       {shares && (
         <p class="hint">
           {t('turnout.shares', { shares: t.number(shares.voted), of: t.number(shares.voters) })}

@@ -242,7 +242,14 @@ export function VoteForm({
           />
         </details>
       </Term>
-      <Term name="chairs" says={[inCharge, hasCastingRule(edited) && t('said.casting')]} isOpen={!hasChairs}>
+      <Term
+        name="chairs"
+        says={[
+          inCharge,
+          hasCastingRule(edited) && t(terms.names === 'shown' ? 'said.casting' : 'said.noCasting'),
+        ]}
+        isOpen={!hasChairs}
+      >
         <PeopleField
           label={t('chairs')}
           people={people}
@@ -268,7 +275,7 @@ function PresetField({ edited, board, onChange }: FieldsProps & { board: Group |
           onChange(
             isLongPreset(value)
               ? withPreset({ ...edited, isSecrecyProposed: false }, value, board)
-              : { ...edited, terms: withTerms(edited.terms, {}) },
+              : { ...edited, terms: withTerms(edited.terms, { endsWhenDecided: false }) },
           )
         }
       >

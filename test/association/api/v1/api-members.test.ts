@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { readMembers } from '../../../../src/association/members/store.ts'
-import { inHours } from '../../../support/long-vote.ts'
+import { openAssociation } from '../../../support/association.ts'
+import { election, inHours, makeLongVote } from '../../../support/long-vote.ts'
 import { openMailingClub } from '../../../support/mailing-club.ts'
 import { addOrganiser } from '../../../support/organisers.ts'
 import { connectProgram, followVote, someVote } from '../../../support/program.ts'
@@ -114,4 +115,27 @@ test('the count is held if the token of a candidate takes a rival off the ballot
     (await vote.desk()).holds.map(({ type, by }) => [type, by]),
     [['candidateActed', 'Bo']],
   )
+})
+
+test('a doubtful list is stored, and its doubts stand under "Needs you"', async (t) => {
+  const other = await openAssociation(t)
+  const [ada, bo] = await other.addMembers(members)
+  await makeLongVote(other, {
+    chair: ada,
+    phase: 'waiting',
+    questions: [{ ...election('Captain'), nominees: [{ member: bo, name: 'Bo' }] }],
+    plan: { nominationsUntil: `${inHours(12)}:00Z` },
+  })
+  const register = await connectProgram(other, 'Register', true)
+  async function doubtsAfter(body) {
+    await register.ok('PUT', '/members', body)
+    const needs = (await other.ok('GET', '/needs')).filter(({ kind }) => kind.startsWith('import'))
+    return Object.fromEntries(needs.map(({ kind, values }) => [kind, values.names]))
+  }
+  const doubtful = members.filter(({ name }) => name !== 'Bo').map((one) => ({ ...one, weight: '1000' }))
+  assert.deepEqual(await doubtsAfter({ members }), {})
+  assert.deepEqual(await doubtsAfter({ members: doubtful, dryRun: true }), {})
+  const { importDropped, importChanged } = await doubtsAfter({ members: doubtful })
+  assert.equal(importDropped, 'Bo')
+  assert.match(importChanged, /^Ada, Cy, Di/)
 })

@@ -141,7 +141,6 @@ async function evening(): Promise<void> {
     await desk.getByText(words).first().waitFor()
   }
 
-  await goOn(desk, 'Set up the big screen', 'Done', 'Next: the opening')
   await desk.getByText('10 here, 2 represented').waitFor()
   await goOn(desk, 'Open the meeting', /^Next: 1/, /^Next: 2/, 'Put to the vote', 'Start the vote')
   await voteYes()

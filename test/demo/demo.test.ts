@@ -154,7 +154,7 @@ suite('the demo', { skip }, () => {
       const count = async (sql: Sql): Promise<number> =>
         (await sql`select from plenum.attendance where left_at is null`).length
       await folder.query((sql) => until('all have come', async () => (await count(sql)) === 9))
-      await goOn(desk, 'Set up the big screen', 'Done', 'Next: the opening', 'Open the meeting')
+      await goOn(desk, 'Open the meeting')
       await goOn(desk, /^Next: 1/, /^Next: 2/, 'Put to the vote', 'Start the vote')
       await vote(desk, 'No')
       assert.deepEqual(await counted(desk), ['Resolved', 6, 3, 1])
@@ -192,8 +192,6 @@ suite('the demo', { skip }, () => {
       const desk = await (await pages(t))(demo.entrance, laptop, 'de-DE')
       await desk.getByRole('heading', { name: 'Mitgliederversammlung' }).waitFor()
       await desk.getByText('Bericht des Vorstands').first().waitFor()
-      // The talk appears once the preparation is over.
-      await goOn(desk, 'Leinwand einrichten', 'Fertig', 'Weiter zur Eröffnung')
       await desk.getByText('Guten Abend! Ich führe das Protokoll.').first().waitFor()
       const pointer = desk.getByRole('link', { name: /\/phone$/ })
       await pointer.waitFor()

@@ -5,7 +5,7 @@ import { picture } from './browser.ts'
 import { fetch } from './fetch.ts'
 import { button, laptop, press, settled, smallPhone } from './in-sight.ts'
 import { LongVote } from './long-vote.ts'
-import { lookAt, scrollAndPress } from './preparing.ts'
+import { lookAt, pressInMore, scrollAndPress } from './preparing.ts'
 import { until } from './until.ts'
 import { verifyBoth } from './verifiers.ts'
 
@@ -34,9 +34,14 @@ export async function countClicks(page: Page): Promise<() => Promise<number>> {
   return () => page.evaluate<number>('clicks')
 }
 
-/** Ticks members in one of the form's lists. */
+/** Ticks members in one of the form's lists, and searches for those whom it does not show. */
 export async function tick(page: Page, list: string, ...names: string[]): Promise<void> {
-  for (const name of names) await scrollAndPress(page.getByRole('group', { name: list }).getByLabel(name))
+  const group = page.getByRole('group', { name: list })
+  for (const name of names) {
+    await settled(group)
+    if ((await group.getByLabel(name).count()) === 0) await write(group.getByRole('searchbox'), name)
+    await scrollAndPress(group.getByLabel(name))
+  }
 }
 
 /** Answers the question before mails go, and waits until the page says that they are out. The links of these tests lead to this computer. */
@@ -117,4 +122,20 @@ export async function openFullVersion(minutes: Page): Promise<void> {
   await scrollAndPress(minutes.locator('.minutes-bar summary'))
   await scrollAndPress(minutes.locator('.minutes-bar a[href="minutes"]'))
   await minutes.waitForURL(/\/minutes$/)
+}
+
+/** Presses one of a vote's corrections. */
+export async function pressCorrection(act: Locator): Promise<void> {
+  await pressInMore(link(act.page(), 'Correct a mistake'))
+  await scrollAndPress(act)
+}
+
+/** Calls a vote off from its overview, and goes on to the form of its copy. */
+export async function callOffAndCopy(page: Page, reason: string): Promise<void> {
+  const dialog = page.getByRole('dialog')
+  await pressInMore(button(page, 'Call the vote off'))
+  await write(dialog.getByRole('textbox'), reason)
+  await press(button(dialog, 'Call the vote off'))
+  await scrollAndPress(button(page, 'Copy to a new vote'))
+  await press(button(dialog, 'Copy to a new vote'))
 }

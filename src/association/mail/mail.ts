@@ -115,7 +115,11 @@ async function meetingBody(
     deadlineOf(notice, holder, t),
     offer && [offer, link(f('join.vote'), `${own}/vote`), link(f('join.form'), `${join}/form`)],
     mayGiveProxy(notice, holder)
-      ? [`${proxyLimits(notice, t)} ${t('mail.proxy')}`, link(t('proxy.print'), `${join}/proxy`)]
+      ? [
+          proxyLimits(notice, t),
+          link(t('join.proxy'), `${join}#proxy`),
+          link(t('mail.proxy'), `${join}/proxy`),
+        ]
       : [],
     holder.isGuest ? '' : link(postTextsIn(notice.language)('apology.send'), `${join}#apologies`),
     [

@@ -10,6 +10,7 @@ import { minutesRoutes } from './minutes.ts'
 import { noteRoute } from './notes.ts'
 import { recordRoutes } from './record.ts'
 import { reportRoute } from './report.ts'
+import { resultNotesRoute } from './result-notes.ts'
 import { sendingRoutes } from './send-minutes.ts'
 import { deskRoutes } from './vote-desk.ts'
 import { voterRoutes } from './vote.ts'
@@ -27,6 +28,7 @@ export const meetingTable = [
   ...writeUpRoutes,
   ...sendingRoutes,
   ...extractRoutes,
+  resultNotesRoute,
   ...electedRoutes,
   ...detailRoutes,
   ...apologyRoutes,

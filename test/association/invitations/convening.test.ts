@@ -123,7 +123,7 @@ test('the invitation has the convener’s words, the motions, the papers and how
   for (const part of [
     /^ +„Der Vorstand <hat> fünf/m,
     /bis zum 7\. März 2099/,
-    /mehr als 3 Vollmachten/,
+    /mehr als 3 Vollmachten.*\n.*\nhttp\S+#proxy$/m,
     /ohne Handy/,
     new RegExp(`^So nehmen Sie teil, auf einer Seite\nhttp\\S+/meeting/${id}/member-guide$`, 'm'),
   ])

@@ -15,6 +15,7 @@ test('a Borda election without a meeting', { skip }, async (t) => {
   const club = await openAssociation(t)
   await club.ok('PUT', '/association', { name: 'Club', language: 'en', zone: 'UTC', organiser: 'Ada' })
   const [ada, ben] = await club.addMembers(['Ada', 'Ben', 'Cem', 'Dora', 'Eva'].map((name) => ({ name })))
+  await club.run('rules', String(await club.schedule(ada)), 'pgeu')
   const browser = await launchChromium()
   t.after(() => browser.close())
   const borda = { method: 'borda', seats: 1, openTie: true }

@@ -29,6 +29,7 @@ const screens: Readonly<Record<string, string>> = {
   '/election': 'organiser/votes#elect-several-offices',
   '/paper': 'organiser/votes#enter-a-paper-answer',
   '/extend': 'organiser/votes#extend-the-time',
+  '/correct': 'organiser/incidents#voters-and-candidates',
   '/add': 'organiser/incidents#voters-and-candidates',
   'vote/change': 'organiser/votes#choose-the-terms',
 }

@@ -92,6 +92,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
         </Field>
       )}
       <PeopleField
+        isForFew
         label={t('meeting.chairs')}
         people={[...guests, ...people]}
         chosen={plan.chairs}

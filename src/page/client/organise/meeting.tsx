@@ -225,7 +225,6 @@ function RareActs({
   onChange,
 }: { meeting: MeetingData } & SectionProps): JSX.Element {
   const { id, title, state, hasMinutes } = meeting
-  const boardName = useBoardName()
   const isToInvite = awaitsInvitations(meeting, useLoaded(`/meetings/${id}/invitations`).data)
   const erase = async (): Promise<void> => {
     await call('DELETE', `/meetings/${id}`)
@@ -249,12 +248,6 @@ function RareActs({
           {t('apologies')}
         </a>
       )}
-      {state !== 'over' && role !== 'groupOrganiser' && (
-        <a class="button" href={`#board/${id}`}>
-          {boardName ?? t('board')}
-        </a>
-      )}
-      {state !== 'over' && <NextMeeting meeting={meeting} />}
       {state !== 'open' && (role === 'administrator' || isToInvite) && (
         <Asking
           label={t('erase.meeting')}

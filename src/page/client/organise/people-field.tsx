@@ -11,14 +11,24 @@ type Props = {
   chosen: readonly number[]
   /** Whether the last choice replaces the others. */
   isSingle?: boolean
+  /** Set where one or two are wanted. A long list then shows only those who are chosen or searched for. */
+  isForFew?: boolean
   onChange: (chosen: readonly number[]) => void
 }
 
 const maxShown = 100
+const maxUnsearched = 12
 const maxNamed = 5
 
 /** Chooses some of any number of members. */
-export function PeopleField({ label, people: given, chosen, isSingle, onChange }: Props): JSX.Element {
+export function PeopleField({
+  label,
+  people: given,
+  chosen,
+  isSingle,
+  isForFew,
+  onChange,
+}: Props): JSX.Element {
   const [query, setQuery] = useState('')
   // Those who were chosen before come first, so that they can be seen. A tick does not move a name.
   const [first] = useState(() => new Set(chosen))
@@ -27,11 +37,13 @@ export function PeopleField({ label, people: given, chosen, isSingle, onChange }
       sortedByLastName(given, t.language).sort((a, b) => Number(first.has(b.id)) - Number(first.has(a.id))),
     [given],
   )
-  const found = useMemo(() => {
+  const fitting = useMemo(() => {
     const fits = nameSearch(query)
     return people.filter(({ name, number }) => fits(`${name} ${number ?? ''}`))
   }, [people, query])
   const ids = new Set(chosen)
+  const awaitsSearch = isForFew && people.length > maxUnsearched && query.trim() === ''
+  const found = awaitsSearch ? people.filter(({ id }) => ids.has(id) || first.has(id)) : fitting
   const named = people.filter(({ id }) => ids.has(id)).map(({ name }) => name)
   return (
     <fieldset class="field">
@@ -62,7 +74,7 @@ export function PeopleField({ label, people: given, chosen, isSingle, onChange }
           </li>
         ))}
         {found.length > maxShown && <li class="hint">{t('people.more', { n: found.length - maxShown })}</li>}
-        {found.length === 0 && <li class="hint">{t('people.none')}</li>}
+        {fitting.length === 0 && <li class="hint">{t('people.none')}</li>}
       </ul>
       <p class="hint" role="status">
         {named.length > 0 && named.length <= maxNamed

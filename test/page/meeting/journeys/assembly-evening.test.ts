@@ -202,7 +202,6 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   await see('02-prepared', { desk, secretary, holder, german, screen })
 
   chair.begins('open')
-  await chair.presses(button(desk, 'Skip the rest'))
   await chair.goesOn('Next: the opening')
   await assertInSight(stage.getByText('There is a quorum: it requires 6, and you have 7.'))
   await chair.goesOn('Open the meeting')

@@ -89,8 +89,7 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     await lookAt(chair, 'prepare-checklist')
     const ofTheEvening = [chair.getByLabel('Your message'), chair.getByText(/^No quorum: \d+ needed/).first()]
     for (const one of ofTheEvening) assert.equal(await one.isVisible(), false)
-    for (const step of ['Check the proxies', 'Done', 'Set up the big screen', 'Done', 'Next: the opening'])
-      await press(button(chair, step))
+    for (const step of ['Check the proxies', 'Done', 'Next: the opening']) await press(button(chair, step))
     await button(chair, 'Open the meeting').waitFor()
     await lookAt(chair, 'prepare-ready')
     await assertInSight(...ofTheEvening)

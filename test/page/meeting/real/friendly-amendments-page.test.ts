@@ -85,9 +85,9 @@ suite('a student society at the desk', { skip: noChromium }, async () => {
     await pressEach(desk, 'Check the rules', 'Use these rules')
     await addItems(desk, agenda)
     await assertInSight(button(desk, /^Roles Sue/))
-    await pressEach(desk, /^Big screen/)
-    const screen = await openTab(link(desk, 'Open the big screen in a new window'))
-    await pressEach(desk, 'Done', 'Next: the opening')
+    await pressEach(desk, 'Next: the opening', 'More')
+    const screen = await openTab(link(desk, 'Big screen'))
+    await pressEach(desk, /^Back/)
 
     const id = meetingOn(office)
     const key = (await club.keys(id)).get(ids.Hana)

@@ -17,7 +17,7 @@ import {
   voteOn,
   write,
 } from '../../../support/organise-vote.ts'
-import { pressInMore, scrollAndPress } from '../../../support/preparing.ts'
+import { scrollAndPress } from '../../../support/preparing.ts'
 
 async function attach(page: Page, files: Record<string, string>): Promise<void> {
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(button(page, 'Attach a PDF'))])
@@ -62,10 +62,7 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
     await page.keyboard.insertText('The quote is attached. Work would begin in May.')
     await attach(page, { 'quote.pdf': '%PDF-quote' })
     await see(page, 'new-board')
-    await assertInSight(
-      page.getByText('It needs 4 of the 7 votes'),
-      page.getByText('Ada Müller is in charge'),
-    )
+    await assertInSight(page.getByText('Needs 4 of the 7 votes'), page.getByText('Ada Müller is in charge'))
     assert.equal(await page.evaluate('document.scrollingElement.scrollHeight'), laptop.height)
     await press(button(page, 'Preview the invitation'))
     const vote = await voteOn(club, page)
@@ -215,8 +212,9 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
   test('a meeting is copied with its agenda, place and chair, and asks only for its time', async (t) => {
     const id = await club.schedule(members[1], { place: 'Village hall' })
     await ask(await club.join(id, members[1]), { type: 'item', title: 'Accounts' })
+    await club.db.sql`update membership_meeting set state = 3 where id = ${id}`
     const page = await club.visit(t, browser, `meeting/${id}`, options)
-    await pressInMore(link(page, 'Copy to a new meeting'))
+    await scrollAndPress(link(page, 'Copy to a new meeting'))
     await write(field(page, 'Date and time'), '2010-03-14T19:00')
     const warning = page.getByText('That day has passed')
     await assertInSight(warning)

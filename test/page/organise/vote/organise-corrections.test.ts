@@ -5,8 +5,18 @@ import { launchChromium, noChromium, openPage } from '../../../support/browser.t
 import { makeElection } from '../../../support/election.ts'
 import { assertInSight, button, press, smallPhone } from '../../../support/in-sight.ts'
 import { answersOf, election, inHours, makeLongVote } from '../../../support/long-vote.ts'
-import { field, link, pick, see, voteOn, write, unfold } from '../../../support/organise-vote.ts'
-import { pressInMore, scrollAndPress } from '../../../support/preparing.ts'
+import {
+  callOffAndCopy,
+  pressCorrection,
+  field,
+  link,
+  pick,
+  see,
+  voteOn,
+  write,
+  unfold,
+} from '../../../support/organise-vote.ts'
+import { scrollAndPress } from '../../../support/preparing.ts'
 import { currentRuntime } from '../../../support/server.ts'
 import { assertAtTop } from '../../../support/vote-page.ts'
 import { houseRules } from '../../../support/assembly.ts'
@@ -22,7 +32,7 @@ async function correct(
   picture?: string,
 ): Promise<void> {
   const dialog = page.getByRole('dialog')
-  await pressInMore(button(page, act))
+  await pressCorrection(button(page, act))
   if (who) await pick(dialog.getByRole('combobox'), who)
   await assertInSight(dialog.getByText(effect))
   await write(dialog.getByRole('textbox'), 'A <b>slip</b>')
@@ -51,8 +61,8 @@ suite('corrections on the pages of a vote', { skip }, async () => {
     const forms = page.locator('.more-menu > [href^="#vote"]')
     assert.equal(await forms.count(), 3)
     await vote.timeUp()
-    await forms.nth(1).waitFor({ state: 'detached' })
-    assert.match(await forms.innerText(), /paper/)
+    await forms.nth(2).waitFor({ state: 'detached' })
+    assert.deepEqual(await forms.allInnerTexts(), ['Enter a paper answer', 'Correct a mistake'])
   })
 
   test('many notices do not bury the question', async (t) => {
@@ -136,10 +146,8 @@ suite('corrections on the pages of a vote', { skip }, async () => {
     await correct(page, 'Put a voter back', 'Ben', /counts/)
     await correct(page, 'Undo a withdrawal', 'Ben – Treasurer', /count again/)
     await correct(page, 'Record a withdrawal', 'Cem – Treasurer', /have voted \(1\)/)
-    await pressInMore(button(page, 'Call off and copy'))
-    await write(page.getByRole('dialog').getByRole('textbox'), 'Wrong office')
-    await see(page, 'correct-copy')
-    await press(button(page.getByRole('dialog'), 'Call off and copy'))
+    await scrollAndPress(link(page, 'Overview'))
+    await callOffAndCopy(page, 'Wrong office')
     await write(field(page, 'What is the election for?'), 'Secretary')
     await unfold(page, 'terms')
     await scrollAndPress(page.getByText('Quorum and paper answers'))
@@ -187,6 +195,8 @@ suite('corrections on the pages of a vote', { skip }, async () => {
     await assertInSight(warning)
     await see(page, 'listed-twice')
     await correct(page, 'Strike a voter off', 'Kim (second entry)', /have not voted/)
+    await scrollAndPress(link(page, 'Overview'))
+    await page.getByText('Still missing').waitFor()
     await warning.waitFor({ state: 'detached' })
   })
 })

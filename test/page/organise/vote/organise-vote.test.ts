@@ -6,6 +6,8 @@ import { assertInSight, button, laptop, press, smallPhone } from '../../../suppo
 import { election, inHours, makeLongVote, motion } from '../../../support/long-vote.ts'
 import { moveTime } from '../../../support/move-time.ts'
 import {
+  callOffAndCopy,
+  pressCorrection,
   field,
   link,
   pick,
@@ -165,13 +167,13 @@ suite('the organiser’s pages of a vote without a meeting', { skip }, async () 
     await assertInSight(page.getByText('The answer of Cem Yılmaz is entered.'))
     await press(link(page, 'Back'))
 
-    await pressInMore(link(page, 'Add a missing voter'))
+    await pressCorrection(link(page, 'Add a missing voter'))
     await tick(page, 'Who was left out', 'Dora Holm')
     await write(field(page, 'Reason for adding them'), 'Elected in May')
     await see(page, 'add')
     await press(button(page, 'Add to the voting list'))
     await page.getByText('2 of 4 have voted').waitFor()
-    await pressInMore(link(page, 'Add a missing voter'))
+    await pressCorrection(link(page, 'Add a missing voter'))
     await press(button(page, 'Somebody who is not in the list of members'))
     await write(field(page, 'Name'), 'Gus Lind')
     await press(button(page, 'Save'))
@@ -231,9 +233,7 @@ suite('the organiser’s pages of a vote without a meeting', { skip }, async () 
     const vote = await makeLongVote(club, { chair: ada, phase: 'waiting', questions, plan })
     await vote.stand(ben)
     const page = await club.visit(t, browser, `vote/${vote.id}`, { viewport: smallPhone })
-    await pressInMore(button(page, 'Call off and copy'))
-    await write(field(page, /^The reason/), 'Wrong office')
-    await press(button(page.getByRole('dialog'), 'Call off and copy'))
+    await callOffAndCopy(page, 'Wrong office')
     await page.waitForURL(/change$/)
     await page.goBack()
     await assertInSight(page.getByText('called off before it opened'))

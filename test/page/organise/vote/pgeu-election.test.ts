@@ -57,6 +57,7 @@ test(
       (name) => listed.find((one) => one.name === name).id,
     )
     await club.ok('PUT', '/board', { members: [ada, sam] })
+    await club.run('rules', String(await club.schedule(ada)), 'pgeu')
     const browser = await launchChromium()
     t.after(() => browser.close())
 

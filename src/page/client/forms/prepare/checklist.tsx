@@ -12,7 +12,6 @@ import { ProxiesPanel } from './proxies-panel.tsx'
 import { RolesPanel } from './roles-panel.tsx'
 import { RulesPanel } from './rules-panel.tsx'
 import { Untimely } from './untimely.tsx'
-import { ScreenPanel } from './screen-panel.tsx'
 import { SharesPanel } from './shares-panel.tsx'
 import { type StepName, stepsOf } from './steps.ts'
 import { t } from '../rules/texts.ts'
@@ -20,7 +19,7 @@ import { HelpLink } from '../../kit/help.tsx'
 
 const panels = {
   ...{ rules: RulesPanel, details: DetailsPanel, roles: RolesPanel },
-  ...{ proxies: ProxiesPanel, screen: ScreenPanel, shares: SharesPanel, agenda: AgendaPanel },
+  ...{ proxies: ProxiesPanel, shares: SharesPanel, agenda: AgendaPanel },
 }
 
 /**

@@ -2,9 +2,8 @@ import { isClerk } from '../../../../secretariat/organiser-id.ts'
 import type { State } from '../../live/state.ts'
 import { quorumWords } from '../rules/rules-words.ts'
 import { t } from '../rules/texts.ts'
-import { onlyPrepares } from './who.ts'
 
-export type StepName = 'rules' | 'shares' | 'agenda' | 'details' | 'roles' | 'proxies' | 'screen'
+export type StepName = 'rules' | 'shares' | 'agenda' | 'details' | 'roles' | 'proxies'
 
 /** A step of the checklist. `says` is how it stands, in a few words. */
 export type Step = { name: StepName; isDone: boolean; says: string }
@@ -43,6 +42,5 @@ export function stepsOf(state: State, seen: readonly StepName[]): Step[] {
       (isForbidden && first.isDone) || mandates.length > 0,
       isForbidden ? t('step.forbidden') : t('proxies.given', { n: mandates.length }),
     ),
-    ...(onlyPrepares(state) ? [] : [step('screen', false, t('step.forHall'))]),
   ]
 }

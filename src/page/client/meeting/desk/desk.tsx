@@ -5,11 +5,12 @@ import { useMedia } from '../../kit/media.ts'
 import { useKept, useKey, useStepBack } from '../../live/hooks.ts'
 import type { Common } from '../member/page.tsx'
 import { useTalk } from '../member/talk.ts'
+import { stepsOf } from '../../forms/prepare/steps.ts'
 import { usePrepare } from '../prepare/index.ts'
 import { ballotKey } from '../../live/results.ts'
 import { isChair, type State } from '../../live/state.ts'
 import { Recounts } from '../question/index.ts'
-import { type Action, actionsOf, undoOpening } from './actions.ts'
+import { type Action, actionsOf, opening, undoOpening } from './actions.ts'
 import { AgendaColumn } from './agenda-column.tsx'
 import { ActionButton, type Change } from './buttons.tsx'
 import { foldLinks } from './fold.ts'
@@ -23,7 +24,7 @@ import { Middle } from './middle.tsx'
 import { More, needsWayBack, subItemPanel, type Panel } from './more.tsx'
 import { Notes } from './notes.tsx'
 import { itemNow, itemWith } from './order.ts'
-import { type Local, localNow, phaseOf } from './phase.ts'
+import { type Local, localNow, momentOf, phaseOf } from './phase.ts'
 import { Speakers } from './speakers.tsx'
 import { t } from '../../forms/terms/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
@@ -34,12 +35,16 @@ import { takesSubItems } from '../../live/assembly/items.ts'
 /** `onTable` is null unless the meeting can be held on one page. `broughtItem` is the item for which that page was left. */
 type DeskProps = Common & { state: State; onTable: (() => void) | null; broughtItem: number | null }
 
-const nowhere: Local = { at: '' }
+/** On its day, a meeting that needs no more preparing begins at its opening. */
+function firstLocal(state: State): Local {
+  const isReady = !opening(state).ask && stepsOf(state, []).every(({ isDone }) => isDone)
+  return isReady ? { at: momentOf(state), isPrepared: true } : { at: '' }
+}
 
 /** The page of a chair or a secretary: the agenda, the step under way, the speakers, and one main button. */
 export function Desk({ state, settings, connection, Talk, onTable, broughtItem }: DeskProps): JSX.Element {
   const { assembly, agenda, floor, meeting, poll } = state
-  const [kept, keep] = useKept('desk', nowhere)
+  const [kept, keep] = useKept('desk', useState(() => firstLocal(state))[0])
   const [tab, showTab] = useState<Tab>('now')
   const [panel, openPanel] = useState<Panel | null>(() => takeLinkedSheet()?.type ?? null)
   /** The vote that has come to the front, over a panel that stays as it was. */

@@ -85,12 +85,16 @@ function Mailing({ server, tested, onSetUp, ...props }: MailingProps): JSX.Eleme
       ) : (
         <Inviting {...props} action={action} sender={server.sender} />
       )}
-      <div class="spread">
-        <button type="button" class="link" onClick={onSetUp}>
-          {t('byMail.change')}
-        </button>
-        {waiting > 0 && <StopSending {...props} action={action} />}
-      </div>
+      {(server.trouble !== null || waiting > 0) && (
+        <div class="spread">
+          {server.trouble && (
+            <button type="button" class="link" onClick={onSetUp}>
+              {t('byMail.change')}
+            </button>
+          )}
+          {waiting > 0 && <StopSending {...props} action={action} />}
+        </div>
+      )}
     </>
   )
 }

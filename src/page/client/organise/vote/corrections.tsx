@@ -152,10 +152,13 @@ function Correction({
   )
 }
 
+export const correctionsOf = ({ actions }: DeskData): Act[] =>
+  (Object.keys(routes) as Act[]).filter((act) => actions.includes(routes[act]))
+
 /** What an officer can put right without calling the vote off. */
 export function Corrections({ desk, reload }: Props): JSX.Element | null {
   const [isDone, setDone] = useState(false)
-  const acts = (Object.keys(routes) as Act[]).filter((act) => desk.actions.includes(routes[act]))
+  const acts = correctionsOf(desk)
   return acts.length === 0 ? null : (
     <>
       {acts.map((act) => (
@@ -165,3 +168,15 @@ export function Corrections({ desk, reload }: Props): JSX.Element | null {
     </>
   )
 }
+
+export const CorrectionsCard = (props: Props): JSX.Element => (
+  <section class="card stack corrections">
+    <h3>{t('correct')}</h3>
+    {props.desk.actions.includes('newElector') && (
+      <a class="button" href={`#vote/${props.desk.meeting}/add`}>
+        {t('add')}
+      </a>
+    )}
+    <Corrections {...props} />
+  </section>
+)

@@ -9,7 +9,11 @@ function ChairsField(props: {
   onChange: (chairs: readonly number[]) => void
 }): JSX.Element {
   const { data: people, fault } = useLoaded('/people')
-  return people ? <PeopleField label={t('chairs')} people={people} {...props} /> : <Fault>{fault}</Fault>
+  return people ? (
+    <PeopleField isForFew label={t('chairs')} people={people} {...props} />
+  ) : (
+    <Fault>{fault}</Fault>
+  )
 }
 
 /** Puts others in charge of a vote that has opened, or is over. */

@@ -9,6 +9,7 @@ import { WithReason } from './with-reason.tsx'
 import { AwaitsPost } from './postal/postal-count.tsx'
 import { ProofFiles } from './proof-files.tsx'
 import { Questions } from './questions.tsx'
+import { ResultNotes } from './result-notes.tsx'
 import { RunOff } from './run-off.tsx'
 import { Sending } from './sending.tsx'
 import { Tellers } from './tellers.tsx'
@@ -19,7 +20,7 @@ import { t } from './texts.ts'
 import { DoubleEntries, Holds, Incidents, isSecondEntry, timesIn } from './incidents.tsx'
 import { CountNow, Turnout } from './turnout.tsx'
 import { Comments } from './comments.tsx'
-import { Corrections } from './corrections.tsx'
+import { correctionsOf } from './corrections.tsx'
 import { incidentWords } from '../../ballot/incidents.ts'
 import { Untold } from './untold.tsx'
 import { Vacancies } from '../../ballot/decided.tsx'
@@ -93,9 +94,15 @@ export function Overview(props: VoteProps): JSX.Element {
         </section>
       )}
       {isRunning && !secret?.isKeyLost && <Holds desk={desk} reload={props.reload} />}
+      {Boolean(desk.results?.length) && <ResultNotes desk={desk} />}
       {actions.includes('announce') && <Held {...props} />}
       {isFinished && <RunOff {...props} />}
       {isFinished && <Minutes {...props} />}
+      {isFinished && desk.calledOff !== null && (
+        <div class="row">
+          <StartingOver {...props} />
+        </div>
+      )}
       {phase === 'counting' && !secret?.tellers.length && !secret?.isKeyLost && (
         <p role="status">{t('counting')}</p>
       )}
@@ -150,11 +157,15 @@ export function Overview(props: VoteProps): JSX.Element {
 
 /** All that is seldom done to a vote. */
 export function RareActs(props: VoteProps): JSX.Element {
-  const { meeting, desk, reload } = props
-  const { phase, actions, secret } = desk
+  const { meeting, desk } = props
+  const { phase, actions, secret, questions, terms } = desk
   const isAhead = phaseHas(phase, 'isUnopened')
   const isDraft = phaseHas(phase, 'isHidden')
   const isFinished = phaseHas(phase, 'isFinished')
+  // An invitation may have to name the report of an election before its result is there.
+  const isReportable = isFinished
+    ? desk.results !== null
+    : Boolean(terms.holdDays) || questions.some(({ election }) => election)
   const formLink = (form: string, label: string): JSX.Element => (
     <a class="button" href={`#vote/${meeting.id}/${form}`}>
       {label}
@@ -170,11 +181,10 @@ export function RareActs(props: VoteProps): JSX.Element {
       )}
       {actions.includes('paper') && formLink('paper', t('paper'))}
       {actions.includes('extension') && phaseHas(phase, 'takesAnswers') && formLink('extend', t('extend'))}
-      {actions.includes('newElector') && formLink('add', t('add'))}
-      <Corrections desk={desk} reload={reload} />
+      {correctionsOf(desk).length > 0 && formLink('correct', t('correct'))}
       {!isAhead && <HandOver {...props} />}
-      {!isDraft && !actions.includes('announce') && (!isFinished || desk.results) && <Report {...props} />}
-      {!secret?.isKeyLost && <StartingOver {...props} />}
+      {!isDraft && !actions.includes('announce') && isReportable && <Report {...props} />}
+      {!secret?.isKeyLost && desk.calledOff === null && <StartingOver {...props} />}
       {(isAhead || isFinished) && <Erase {...props} />}
     </MoreMenu>
   )
@@ -200,37 +210,26 @@ function Collecting({ desk, reload }: VoteProps): JSX.Element {
   )
 }
 
-/** Calls the vote off, copies it to a new draft, or does both. */
+/** Calls the vote off, or else copies it to a new draft. */
 function StartingOver({
   meeting: { state },
   desk: { meeting, turnout, actions },
   reload,
   onChange,
 }: VoteProps): JSX.Element {
-  const mayCallOff = actions.includes('calloff')
   const copy = async (): Promise<void> => {
     const { id } = await call('POST', `/meetings/${meeting}/copy`)
     await onChange()
     goTo(`vote/${id}/change`)
   }
-  const lost = state === 'open' && <p>{t('turnout', { n: turnout.voted, of: turnout.voters })}</p>
-  return (
-    <>
-      {mayCallOff && (
-        <WithReason meeting={meeting} how="calloff" reload={reload}>
-          {lost}
-        </WithReason>
-      )}
-      {mayCallOff && (
-        <WithReason meeting={meeting} how="calloff" label={t('copy.calloff')} reload={copy}>
-          {lost}
-          <p>{t('copy.about')}</p>
-        </WithReason>
-      )}
-      <Asking label={t('copy')} title={t('copy')} yes={t('copy')} isHarmless onYes={copy}>
-        <p>{t('copy.about')}</p>
-      </Asking>
-    </>
+  return actions.includes('calloff') ? (
+    <WithReason meeting={meeting} how="calloff" reload={reload}>
+      {state === 'open' && <p>{t('turnout', { n: turnout.voted, of: turnout.voters })}</p>}
+    </WithReason>
+  ) : (
+    <Asking label={t('copy')} title={t('copy')} yes={t('copy')} isHarmless onYes={copy}>
+      <p>{t('copy.about')}</p>
+    </Asking>
   )
 }
 

@@ -19,14 +19,13 @@ import { Nominees, rosterOf } from './nominees.tsx'
 import type { VoteProps } from './overview.tsx'
 import { t } from './texts.ts'
 import { Seats } from '../../ballot/seats.tsx'
-import { Warnings } from '../../ballot/warnings.tsx'
 import { PassingOver } from './passing.tsx'
 import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
 import { nominationRules } from '../../../../meeting/voting/term-words.ts'
 
 /** Each question with what there is to know by now: its nominees, its totals or its result. */
 export function Questions(props: VoteProps): JSX.Element {
-  const { questions, results, warnings, totals, phase } = props.desk
+  const { questions, results, totals, phase } = props.desk
   return (
     <ol class="stack">
       {questions.map((question) => {
@@ -45,7 +44,6 @@ export function Questions(props: VoteProps): JSX.Element {
                 {election && props.desk.actions.includes('passover') && (
                   <PassingOver {...props} answers={answers} result={result} />
                 )}
-                <Warnings warnings={warnings?.[result.poll]?.[t.language] ?? []} />
               </>
             ) : (
               <>

@@ -251,6 +251,7 @@ export function VoteForm({
         isOpen={!hasChairs}
       >
         <PeopleField
+          isForFew
           label={t('chairs')}
           people={people}
           chosen={edited.chairs}
@@ -267,6 +268,10 @@ export function VoteForm({
 
 function PresetField({ edited, board, onChange }: FieldsProps & { board: Group | undefined }): JSX.Element {
   const titleOf = usePresetTitle()
+  // One association's own election is offered only where its rules are in use.
+  const offered = longPresetNames.filter(
+    (one) => one !== 'pgeu' || [edited.rules.preset, edited.terms.preset].includes(one),
+  )
   return (
     <Field label={t('preset')}>
       <select
@@ -280,7 +285,7 @@ function PresetField({ edited, board, onChange }: FieldsProps & { board: Group |
         }
       >
         <option value="">{t('preset.none')}</option>
-        {longPresetNames.map((one) => (
+        {offered.map((one) => (
           <option key={one} value={one}>
             {titleOf(one)}
           </option>

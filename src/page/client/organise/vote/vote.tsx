@@ -13,6 +13,7 @@ import {
   useLoaded,
 } from '../hooks.ts'
 import type { SectionProps } from '../section.ts'
+import { CorrectionsCard } from './corrections.tsx'
 import { askDesk, useDesk } from './desk.ts'
 import { editedOf } from './edited.ts'
 import { Extension } from './extension.tsx'
@@ -115,6 +116,8 @@ export function Vote({ id, tab: wanted, ...props }: SectionProps & { id: number;
         />
       ) : tab === 'post' && desk.post ? (
         <PostalCount desk={desk} post={desk.post} reload={reload} onDone={done} />
+      ) : tab === 'correct' ? (
+        <CorrectionsCard desk={desk} reload={reload} />
       ) : tab === 'add' ? (
         <Forgotten desk={desk} onDone={done} />
       ) : tab === 'extend' ? (

@@ -12,19 +12,17 @@ type Props = {
   /** Further fields of the request. */
   about?: object
   reload: () => Promise<void>
-  /** Replaces the usual words of its buttons. */
-  label?: string
   children?: ComponentChildren
 }
 
 /** Ends a vote or hides a comment, after asking for the reason. */
-export function WithReason({ meeting, how, about, reload, label = t(how), children }: Props): JSX.Element {
+export function WithReason({ meeting, how, about, reload, children }: Props): JSX.Element {
   const [reason, setReason] = useState('')
   return (
     <Asking
-      label={label}
+      label={t(how)}
       title={t(`${how}.title`)}
-      yes={label}
+      yes={t(how)}
       isIncomplete={reason.trim() === ''}
       onYes={() => askDesk(meeting, how, { ...about, reason }).then(reload)}
     >

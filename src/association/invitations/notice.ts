@@ -248,7 +248,12 @@ export function dayText(
 }
 
 export const earlyEndOf = ({ vote }: Notice, t: InvitationTexts): string[] =>
-  vote ? termSentences(vote.terms, termsAbout('end'), 'mail', postTextsIn(t.language)) : []
+  vote
+    ? [
+        ...termSentences(vote.terms, termsAbout('end'), 'mail', postTextsIn(t.language)),
+        ...termSentences(vote.terms, ['showsTotals'], 'shared', participationTextsIn(t.language)),
+      ]
+    : []
 
 /** When and where, or the times of a long vote, a line each. */
 export function factLines(notice: Notice, t: InvitationTexts, withOpening = true): string[] {

@@ -89,7 +89,6 @@ export function termsOf(notice: Notice, holder: Holder, way: 'mail' | 'letter'):
     ...(isNominating && isMail ? [p('stand')] : []),
     ...(isNominating ? nominationRules(vote.terms, participationTextsIn(language)) : []),
     ...termSentences(vote.terms, told, 'mail', p),
-    ...termSentences(vote.terms, ['showsTotals'], 'shared', participationTextsIn(language)),
     ...(vote.terms.byPost && isMail && hasSay(notice, holder) ? [p('postalPapers')] : []),
   ]
 }

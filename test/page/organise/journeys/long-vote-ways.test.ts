@@ -83,7 +83,7 @@ suite('votes without a meeting, from the organiser’s page to the minutes', { s
       page.getByText('Still missing: Ben Okafor, Cem Yılmaz'),
       button(page, 'Remind 2 members'),
     )
-    assert.equal(await page.locator('.tallies').count(), 0)
+    assert.equal(await page.locator('.tallies').count(), 1)
     await see(page, 'board-4-open')
     await press(button(page, 'Remind 2 members'))
     await confirmMails(page)

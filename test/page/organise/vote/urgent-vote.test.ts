@@ -5,8 +5,17 @@ import { launchChromium, noChromium } from '../../../support/browser.ts'
 import { makeElection } from '../../../support/election.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { answersOf, inHours, makeLongVote } from '../../../support/long-vote.ts'
-import { field, link, refresh, see, tick, unfold, voteOn, write } from '../../../support/organise-vote.ts'
-import { scrollAndPress } from '../../../support/preparing.ts'
+import {
+  field,
+  link,
+  pick,
+  refresh,
+  see,
+  tick,
+  unfold,
+  voteOn,
+  write,
+} from '../../../support/organise-vote.ts'
 
 suite('what a vote’s page says in time', { skip: noChromium }, async () => {
   const club = await openAssociation({ after })
@@ -44,7 +53,7 @@ suite('what a vote’s page says in time', { skip: noChromium }, async () => {
     await tick(page, 'In charge of the vote', 'Member A')
     await promise.waitFor()
     await unfold(page, 'terms')
-    await scrollAndPress(page.getByRole('radio', { name: /^Secret/ }))
+    await pick(page.getByLabel('Open or secret'), 'Secret')
     await promise.waitFor({ state: 'detached' })
   })
 

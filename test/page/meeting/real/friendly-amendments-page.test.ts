@@ -87,7 +87,7 @@ suite('a student society at the desk', { skip: noChromium }, async () => {
     await assertInSight(button(desk, /^Roles Sue/))
     await pressEach(desk, 'Next: the opening', 'More')
     const screen = await openTab(link(desk, 'Big screen'))
-    await pressEach(desk, /^Back/)
+    await pressEach(desk, 'Back to the meeting')
 
     const id = meetingOn(office)
     const key = (await club.keys(id)).get(ids.Hana)

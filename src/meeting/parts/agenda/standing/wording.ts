@@ -108,6 +108,17 @@ export const textWithClauses = (items: readonly Clause[], motion: Clause, text: 
       text,
     )
 
+/**
+ * The text from which an amendment starts. It replaces the clause that it rewrites, so it starts from what that clause has
+ * become. A struck clause keeps its words here, and stays struck unless the amendment rewrites them.
+ */
+export const textToAmend = (items: readonly Clause[], motion: Clause): string =>
+  textWithClauses(
+    items.filter((one) => !hasFailed(one)),
+    motion,
+    wordingOf(motion),
+  )
+
 /** The same as `wordsOfWhole`, before the meeting had changed anything. */
 export const wordsAsMoved = (items: readonly Clause[], motion: Clause): string =>
   composed(items, motion, true)

@@ -25,7 +25,7 @@ import { withBase } from '../../../../hub/base-stamps.ts'
 import { amendedMotion, ancestorsOf, descendantsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import { jointTerms } from './joint.ts'
 import { clausesOf, wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
-import { hasFailed, textWithClauses, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { textToAmend, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
 
 /** What a button says and does. With none of `give`, `set`, `opens`, `declares`, `reports` and `annuls` it says what is awaited, and cannot be pressed. */
@@ -179,14 +179,8 @@ function putting(state: State, item: Item): Action {
 function rewording({ agenda }: State, item: Item): { amend: Action; putPart: Action[] } {
   const amending = { text: wordingOf(item), mover: '', known: Math.max(...agenda.map(({ id }) => id)) }
   const hasParts = item.text !== '' && takesSubItems(agenda, item)
-  // An amendment replaces the clause that it rewrites, so it starts from what that clause has become.
-  const text = textWithClauses(
-    agenda.filter((one) => !hasFailed(one)),
-    item,
-    amending.text,
-  )
   return {
-    amend: { says: 'do.amend', set: { amending: { ...amending, text } } },
+    amend: { says: 'do.amend', set: { amending: { ...amending, text: textToAmend(agenda, item) } } },
     putPart: hasParts ? [{ says: 'do.putPart', set: { amending: { ...amending, isPart: true } } }] : [],
   }
 }
@@ -229,10 +223,10 @@ function atItem(state: State, item: Item): Actions {
 /** A clause that is cut from a text is named by its first words. */
 const maxPartTitle = 60
 
-function atAmending(item: Item, { text, mover, isPart }: Amending): Action {
+function atAmending({ agenda }: State, item: Item, { text, mover, isPart }: Amending): Action {
   const [original, words] = [wordingOf(item), text.trim()]
   if (!isPart)
-    return words === original
+    return words === original || words === textToAmend(agenda, item)
       ? { says: 'wait.change' }
       : { says: 'do.addAmendment', give: [{ type: 'amend', item: item.id, text, original, mover }] }
   if (words === '' || words === original || !original.includes(words)) return { says: 'wait.part' }
@@ -522,7 +516,7 @@ function forChair(state: State, phase: Phase): Actions {
       return withSubItems(state, phase.item, atNominations(state, phase.item, phase.seats))
     case 'amending':
       return {
-        main: atAmending(phase.item, phase.amending),
+        main: atAmending(state, phase.item, phase.amending),
         beside: { says: 'do.back', set: { amending: null } },
         links: [],
       }

@@ -20,7 +20,7 @@ import { canGiveProxy, Proxies } from './proxies.tsx'
 import { canMove, motionDeadline } from './motions.ts'
 import { s } from './sheet-texts.ts'
 import { fits, LimitedArea, LimitedInput } from '../../kit/limited.tsx'
-import { wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { textToAmend, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 
 type FormProps = { state: State; onClose: () => void }
 
@@ -143,13 +143,14 @@ function ProposalForm(props: FormProps): JSX.Element {
 function AmendmentForm({ item, ...props }: FormProps & { item: Item }): JSX.Element {
   const [draft, keep] = useKept<{ original: string; text: string } | null>(`amendment.${item.id}`, null)
   const original = wordingOf(item)
+  const start = textToAmend(props.state.agenda, item)
   // Another amendment may have been carried since the draft was begun.
   const text = !draft
-    ? original
-    : draft.original === original
+    ? start
+    : draft.original === start
       ? draft.text
-      : (asAmended(original, draft) ?? draft.text)
-  const isChanged = text.trim() !== original.trim()
+      : (asAmended(start, draft) ?? draft.text)
+  const isChanged = [original, start].every((known) => known.trim() !== text.trim())
   return (
     <Frame
       {...props}
@@ -164,7 +165,7 @@ function AmendmentForm({ item, ...props }: FormProps & { item: Item }): JSX.Elem
         value={text}
         limit={maxText}
         rows={5}
-        onWrite={(typed) => keep({ original, text: typed })}
+        onWrite={(typed) => keep({ original: start, text: typed })}
       />
       {isChanged && (
         <>

@@ -42,6 +42,8 @@ export async function unfoldItem(table: Page, title: string): Promise<void> {
 }
 
 export async function declare(page: Page, outcomes: string[], words?: string): Promise<void> {
+  const fold = page.locator('details', { hasText: 'Declare the outcome' })
+  if ((await fold.getAttribute('open')) === null) await scrollAndPress(fold.locator('summary'))
   await pressEach(page, 'Declare the outcome')
   for (const outcome of outcomes) await press(field(page.getByRole('dialog'), outcome))
   if (words) await write(page.getByLabel('such as “unanimously”'), words)

@@ -3,7 +3,7 @@ import { suite, test } from 'node:test'
 import { noChromium, picture, servePages, visit } from '../../../support/browser.ts'
 import { atDesk, castAll, confirm, goOn, mainButton } from '../../../support/desk-page.ts'
 import { assertInSight, button, press, smallPhone } from '../../../support/in-sight.ts'
-import { lookAt } from '../../../support/preparing.ts'
+import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
 import { secretRules } from '../../../support/secret-vote.ts'
 import { currentRuntime } from '../../../support/server.ts'
 
@@ -12,7 +12,7 @@ const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the sa
 suite('elections as one question, at the desk', { skip }, async () => {
   const served = await servePages(() => ['-rate', '0'])
 
-  test('the secretary is elected by acclamation, the auditors en bloc, and a repeat annuls the first vote', async (t) => {
+  test('the secretary is elected unopposed, the auditors en bloc, and a repeat annuls the first vote', async (t) => {
     const draft = { question: '', kind: 'election', answers: [], election: { method: 'limited', seats: 2 } }
     const { meeting, members, chair } = await atDesk(t, served, [
       { type: 'rules', rules: secretRules },
@@ -28,11 +28,10 @@ suite('elections as one question, at the desk', { skip }, async () => {
     // The form says what the tick above it says.
     assert.equal(await chair.getByLabel('How a ballot is marked').inputValue(), 'each')
     await lookAt(chair, 'bloc-unopposed')
-    await press(chair.getByRole('radio', { name: 'By acclamation' }))
-    await lookAt(chair, 'bloc-acclamation')
-    await goOn(chair, 'Start the vote')
-    await assertInSight(phone.getByText(`Standing for election: ${meeting.name(1)}`))
-    await goOn(chair, 'No objection: elected', /^Record that .* accepts$/)
+    assert.ok(await chair.getByRole('radio', { name: 'Secret ballot' }).isChecked())
+    await scrollAndPress(button(chair, 'Elected unopposed'))
+    await assertInSight(phone.getByText(`Elected: ${meeting.name(1)}`, { exact: true }))
+    await goOn(chair, /^Record that .* accepts$/)
     await members[0].next(
       'offices',
       ({ data }) => data[0]?.role === 'secretary' && data[0].user === meeting.user(1),
@@ -40,6 +39,7 @@ suite('elections as one question, at the desk', { skip }, async () => {
 
     await goOn(chair, 'Next: 2 Auditors', 'Close nominations')
     await press(chair.getByRole('radio', { name: 'En bloc' }))
+    await press(chair.getByRole('radio', { name: 'Open, shown live' }))
     await lookAt(chair, 'bloc-review')
     const elect = async (question: RegExp): Promise<void> => {
       await goOn(chair, 'Start the vote')

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
-import type { Page } from 'playwright-core'
 import { noChromium, picture, servePages, visit } from '../../../support/browser.ts'
 import { askAll, atDesk, castAll, confirm, goOn, pollOf, v1 } from '../../../support/desk-page.ts'
 import { assertInSight, button, press, smallPhone } from '../../../support/in-sight.ts'
 import { lookAt } from '../../../support/preparing.ts'
+import { declare } from '../../../support/secretary-pages.ts'
 import { secretRules } from '../../../support/secret-vote.ts'
 import { currentRuntime } from '../../../support/server.ts'
 
@@ -21,13 +21,6 @@ const election = (item: number) => [
   ...['Bo', 'Gus'].map((name) => ({ type: 'stand', item, name })),
 ]
 
-async function declare(chair: Page, name: string): Promise<void> {
-  await press(button(chair, 'Declare the outcome'))
-  await press(chair.getByRole('dialog').getByRole('radio', { name }))
-  if (name === 'Carried') await lookAt(chair, 'declare-dialog')
-  await confirm(chair, 'Declare')
-}
-
 suite('outcomes without a further count', { skip }, async () => {
   const served = await servePages(() => ['-rate', '0'])
 
@@ -36,7 +29,7 @@ suite('outcomes without a further count', { skip }, async () => {
     const phone = await visit(t, served.browser, served.plenum, meeting, 6, { viewport: smallPhone })
     await lookAt(chair, 'declare-motion')
     await press(phone.getByRole('tab', { name: 'People' }))
-    await declare(chair, 'Carried')
+    await press(button(chair, 'Agreed'))
     await assertInSight(phone.locator('.decided').getByText('Declared by the chair, without a count.'))
     await picture(phone, 'declare-member')
     await press(button(phone, 'Demand a count'))
@@ -51,16 +44,39 @@ suite('outcomes without a further count', { skip }, async () => {
     await goOn(chair, 'End and count')
     await confirm(chair, 'End and count')
     await goOn(chair, 'Next: 2 Treasurer', 'Close nominations')
-    await declare(chair, 'Gus')
+    await declare(chair, ['Gus'])
     await assertInSight(phone.getByText('Elected: Gus', { exact: true }))
     assert.doesNotMatch(await phone.locator('.decided').innerText(), /\d/)
+  })
+
+  test('one press elects a sole candidate or agrees, and going on without electing asks first', async (t) => {
+    const { chair } = await atDesk(t, served, opened(...election(1).slice(0, 2), fee))
+    async function assertAsks(name: string | RegExp): Promise<void> {
+      await press(button(chair, name))
+      await assertInSight(chair.getByText('Nobody is elected yet'))
+      await confirm(chair, 'Back')
+    }
+    async function toTable(): Promise<void> {
+      for (const name of ['More', 'Round a table']) await press(button(chair, name))
+    }
+    await assertAsks('Go on without electing')
+    await toTable()
+    await assertAsks(/^2 Fee/)
+    await press(button(chair, 'Full desk'))
+    await lookAt(chair, 'declare-unopposed')
+    await press(button(chair, 'Elected unopposed'))
+    await goOn(chair, 'Record that Bo accepts', 'Next: 2 Fee')
+    await toTable()
+    await lookAt(chair, 'declare-table-agreed')
+    await press(button(chair, 'Agreed'))
+    await assertInSight(chair.locator('b', { hasText: /^Resolved \(declared\)\s*$/ }))
   })
 
   test('the table declares, and records a demand', async (t) => {
     const { chair } = await atDesk(t, served, opened(fee))
     await press(button(chair, 'More'))
     await press(button(chair, 'Round a table'))
-    await declare(chair, 'Rejected')
+    await declare(chair, ['Rejected'])
     await press(button(chair, 'Record a demand for a count'))
     await chair.getByLabel('Who demands it').fill('Hana')
     await confirm(chair, 'Record it')

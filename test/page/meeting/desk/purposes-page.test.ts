@@ -141,6 +141,45 @@ suite('a motion, its clauses and its rivals on the pages', { skip: noChromium },
     await assertNowhere(/raised from £40 to £50/)
   })
 
+  test('a member’s amendment undoes neither an amended clause nor a struck one', async (t) => {
+    const money = (euros: number, month: string) => `${euros} euros are set aside in ${month}.`
+    const [moved, train] = [money(200, 'May'), 'All go by train.']
+    const clause = (text: string) => ({
+      type: 'item',
+      parent: 1,
+      kind: 'motion',
+      relation: 'clause',
+      title: text,
+      text,
+    })
+    const declared = (item: number, purpose: string, result: string) => [
+      { type: 'goto', item },
+      { type: 'newpoll', kind: 'motion', question: `Item ${item}`, item, purpose, declared: { result } },
+    ]
+    const { meeting, chair } = await atDesk(t, served, [
+      { type: 'rules', rules: secretRules },
+      { type: 'items', items: [motion('Travel', `${moved} ${train}`, 1)] },
+      ...[moved, train].map(clause),
+      { type: 'open' },
+      { type: 'amend', item: 2, original: moved, text: money(150, 'May') },
+      ...declared(4, 'amendment', 'accepted'),
+      ...declared(2, 'clause', 'carried'),
+      ...declared(3, 'clause', 'rejected'),
+      { type: 'goto', item: 1 },
+    ])
+    const phone = await visit(t, served.browser, served.plenum, meeting, 6, { viewport: smallPhone })
+    await scrollAndPress(button(phone, 'Move an amendment'))
+    const text = phone.getByLabel('Edit the text so')
+    assert.match(await text.inputValue(), /^150 euros/)
+    await button(phone, 'Edit the text', { disabled: true }).waitFor()
+    await text.fill((await text.inputValue()).replace('May', 'June'))
+    await press(button(phone, 'Move it'))
+    await goOn(chair, /^Next: amendment/)
+    await press(button(chair, 'Agreed'))
+    await goOn(chair, 'Back to the motion', 'Confirm and put to the vote')
+    assert.equal(await chair.getByLabel('Words that are resolved').inputValue(), money(150, 'June'))
+  })
+
   test('a part of a text becomes a clause, and is missing from the whole once it fails', async (t) => {
     const [money, train] = ['200 euros are set aside.', 'All go by train.']
     const { chair, member, count, assertShown } = await meetingOn(t, [

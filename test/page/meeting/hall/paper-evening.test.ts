@@ -60,7 +60,13 @@ suite('a meeting in a hall', { skip }, async () => {
     await chairs(
       { type: 'appoint', user: meeting.user(1), role: 'usher' },
       { type: 'appoint', user: meeting.user(2), role: 'teller' },
-      ...['Agenda', 'Fee', 'Summer party'].map((title) => ({ type: 'item', kind: 'motion', title })),
+      {
+        type: 'item',
+        kind: 'motion',
+        title: 'Agenda',
+        draft: { question: '', kind: 'motion', manner: 'assent' },
+      },
+      ...['Fee', 'Summer party'].map((title) => ({ type: 'item', kind: 'motion', title })),
       {
         type: 'item',
         kind: 'election',
@@ -111,16 +117,16 @@ suite('a meeting in a hall', { skip }, async () => {
     await press(button(usher, 'Camera'))
     await assertAccessible(usher, 'the door')
 
-    // The agenda is adopted without objection.
+    // The agenda was prepared for adoption without objection.
     await goOn(chair, /^Next: 1/, 'Put to the vote')
     const manner = chair.getByLabel('How members vote')
     await assertInSight(manner)
-    await manner.selectOption('assent')
+    assert.equal(await manner.inputValue(), 'assent')
     await picture(chair, 'hall-desk-review')
     await goOn(chair, 'Start the vote')
     await assertInSight(button(teller, 'I object'), screen.getByText('Does anybody object?'))
     await picture(teller, 'hall-assent-phone')
-    await goOn(chair, 'Nobody objects: adopted')
+    await goOn(chair, 'Agreed')
     await assertInSight(
       said(teller, 'Adopted without objection.'),
       screen.getByText('Adopted without objection.', { exact: true }),

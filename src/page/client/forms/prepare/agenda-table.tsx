@@ -6,7 +6,7 @@ import { Down, Up } from '../../kit/icons.tsx'
 import { memo } from '../../kit/memo.ts'
 import { indentOf, type Item } from '../../live/assembly/items.ts'
 import type { Assembly } from '../../live/assembly/protocol.ts'
-import { proposedAhead } from '../terms/contested.ts'
+import { proposedTerms } from '../terms/contested.ts'
 import { termsOf } from '../terms/terms.ts'
 import { useTools } from '../../live/hooks.ts'
 import type { Draft } from '../../live/protocol.ts'
@@ -136,7 +136,7 @@ export function AgendaTable({ state, onEdit }: { state: State; onEdit: RowProps[
             {...{ item, onEdit, onMove }}
             indent={indentOf(items, item)}
             relation={relationOf(items, item)}
-            isSecret={isSecretBallot(proposedAhead(termsOf(item, state), item, state))}
+            isSecret={isSecretBallot(proposedTerms(termsOf(item, state), item, state))}
             barred={termsOf(item, state).barred?.length ?? 0}
             needs={assembly && hasVote(item) ? needsOf(termsOf(item, state), assembly) : ''}
             isFirst={siblings.get(item.parent)?.first === item}

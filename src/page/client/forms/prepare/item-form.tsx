@@ -5,7 +5,7 @@ import { Changes } from '../../kit/changes.tsx'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { type Item, takesSubItems } from '../../live/assembly/items.ts'
 import type { ItemPatch } from '../../live/assembly/protocol.ts'
-import { proposedAhead } from '../terms/contested.ts'
+import { proposedTerms } from '../terms/contested.ts'
 import { TermsForm } from '../terms/terms-form.tsx'
 import { termsOf, termsSettingOf } from '../terms/terms.ts'
 import { useTools } from '../../live/hooks.ts'
@@ -230,7 +230,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
             <TermsForm
               id={`item-${id}`}
               {...{ state, item, terms }}
-              proposed={proposedAhead(terms, item, state)}
+              proposed={proposedTerms(terms, item, state)}
               onChange={(next) => {
                 setChanged({ ...changed, draft: ownDraft(next, item, state) })
                 setTyped(next)

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { presets } from '../../../../meeting/assembly/presets.ts'
 import { noDetails } from '../../../../meeting/parts/details/data.ts'
 import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
-import { proposedAhead, proposedNow } from './contested.ts'
+import { proposedTerms } from './contested.ts'
 import { termsOf, withKind, withMode } from './terms.ts'
 
 const itemWith = (more = {}) => ({ kind: 'election', title: 'Treasurer', candidates: [], ...more })
@@ -16,17 +16,17 @@ const stateWith = ({ rules = {}, onPaper = 0, online = [1], ...census } = {}) =>
 })
 const wayOf = ({ manner, mode }) => manner ?? mode
 
-function wayNow(setting = {}, draft = null, names = ['Ada', 'Ben']) {
+function wayNow(setting = {}, draft = null, answers = ['Ada', 'Ben']) {
   const [item, state] = [itemWith({ draft }), stateWith(setting)]
-  return wayOf(proposedNow(termsOf(item, state), names, item, state))
+  return wayOf(proposedTerms({ ...termsOf(item, state), answers }, item, state))
 }
 const prepared = (more = {}) => ({ kind: 'election', election: { method: 'limited', seats: 1 }, ...more })
 
-test('more names than seats are voted on in secret, unless somebody has chosen', () => {
+test('an election is secret, however few stand, unless somebody has chosen', () => {
   assert.equal(wayNow(), 'secret')
   assert.equal(wayNow({}, prepared()), 'secret')
-  assert.equal(wayNow({}, null, ['Ada']), 'named')
-  assert.equal(wayNow({}, prepared({ election: { method: 'limited', seats: 2 } })), 'named')
+  assert.equal(wayNow({}, null, ['Ada']), 'secret')
+  assert.equal(wayNow({}, prepared({ election: { method: 'limited', seats: 2 } })), 'secret')
   for (const mode of ['named', 'hidden']) assert.equal(wayNow({}, prepared({ mode })), mode)
   assert.equal(wayNow({}, prepared({ manner: 'hands' })), 'hands')
   assert.equal(wayNow({}, prepared({ mode: 'secret' }), ['Ada']), 'secret')
@@ -49,12 +49,12 @@ test('nothing is proposed that the server would refuse', () => {
   )
 })
 
-test('a contest is expected until the nominations close', () => {
+test('what was shown as secret stays secret when the nominations close', () => {
   const state = stateWith({ present: 0, forecast: true })
-  const ahead = (item) => wayOf(proposedAhead(termsOf(item, state), item, state))
+  const ahead = (item) => wayOf(proposedTerms(termsOf(item, state), item, state))
   const candidates = [{ name: 'Ada', stands: true }]
   assert.equal(ahead(itemWith({ candidates })), 'secret')
-  assert.equal(ahead(itemWith({ candidates, closed: true })), 'named')
+  assert.equal(ahead(itemWith({ candidates, closed: true })), 'secret')
   assert.equal(ahead(itemWith({ kind: 'motion' })), 'named')
 })
 

@@ -1,4 +1,4 @@
-// An election with more names than seats is proposed as a secret ballot, until somebody chooses a mode.
+// An election is proposed as a secret ballot, until somebody chooses a mode.
 
 import { minVoters } from '../../../../meeting/voting/data.ts'
 import { isWeighed, majorityFor } from '../../../../meeting/voting/needed.ts'
@@ -48,24 +48,8 @@ function inSecret(terms: Draft, item: Item | undefined, state: Setting): Draft |
     : withMode(terms, 'secret')
 }
 
-function withProposal(terms: Draft, isContested: boolean, item: Item | undefined, state: Setting): Draft {
+/** The terms as the desk would put them. The number of names plays no part, so that what was shown as secret stays secret. */
+export function proposedTerms(terms: Draft, item: Item | undefined, state: Setting): Draft {
   if (!terms.election || terms.mode || terms.manner) return terms
-  return (isContested && inSecret(terms, item, state)) || { ...terms, mode: 'named' }
-}
-
-const exceedsSeats = (names: number, { election }: Draft): boolean => names > (election?.seats ?? 1)
-
-/** The terms as the desk would put them with these names. */
-export const proposedNow = (
-  terms: Draft,
-  names: readonly string[],
-  item: Item | undefined,
-  state: Setting,
-): Draft => withProposal(terms, exceedsSeats(names.length, terms), item, state)
-
-/** The terms of an item that is not put yet. Until its nominations close, a contest is expected. */
-export function proposedAhead(terms: Draft, item: Item, state: Setting): Draft {
-  const names = item.candidates.filter(({ stands }) => stands).length || terms.answers.filter(Boolean).length
-  const takesNominations = item.kind === 'election' && !item.closed && !item.voted
-  return withProposal(terms, takesNominations || exceedsSeats(names, terms), item, state)
+  return inSecret(terms, item, state) ?? { ...terms, mode: 'named' }
 }

@@ -16,7 +16,8 @@ export function MannerField({ id, state, terms, onChange }: MannerProps): JSX.El
     ...(hasHands ? (['byName'] as const) : []),
     'hands' as const,
     ...(state.assembly?.rules.secretVotes ? (['paper'] as const) : []),
-    ...(terms.kind === 'motion' ? (['assent'] as const) : []),
+    // The desk has a button for this. It is listed only for a question that was stored with it.
+    ...(manner === 'assent' ? [manner] : []),
   ]
   const choose = (next: 'devices' | 'byName' | Required<Draft>['manner']): void => {
     if (next === 'devices') onChange(rest)

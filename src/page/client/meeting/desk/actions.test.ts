@@ -123,6 +123,26 @@ test('no state has more than three acts in view beside the main button, and none
   assert.ok(folded.some(({ says }) => says === 'do.withdraw'))
 })
 
+test('one press decides only what needs no second look', () => {
+  const offered = (more, assembly = {}) => {
+    const state = stateOf([motion({ state: 'now', ...more })])
+    return desk({ ...state, assembly: { ...state.assembly, ...assembly } }).beside?.says
+  }
+  const sole = { kind: 'election', candidates: standing('Bo') }
+  assert.deepEqual([offered({}), offered(sole)], ['do.agreed', 'do.unopposed'])
+  for (const one of [{}, sole]) {
+    for (const draft of [{ mode: 'secret' }, { manner: 'paper' }])
+      assert.equal(offered({ ...one, draft }), undefined)
+    assert.equal(offered(one, { advanceVoters: 1 }), undefined)
+    assert.equal(offered(one, { present: 4, quorate: false }), undefined)
+  }
+  for (const stands of [true, false])
+    assert.equal(
+      offered({ ...sole, candidates: [...sole.candidates, { user: 3, name: 'Cy', stands }] }),
+      undefined,
+    )
+})
+
 test('a review ends when the meeting goes on', () => {
   const before = stateOf([motion({ state: 'now' }), item(2)])
   const local = { at: momentOf(before), ...desk(before).main.set }

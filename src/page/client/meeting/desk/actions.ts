@@ -4,7 +4,9 @@ import { draftOf, fold } from '../../live/prepared.ts'
 import type { Command, Draft, Poll, Result } from '../../live/protocol.ts'
 import { isAsked, isChair, type State } from '../../live/state.ts'
 import { aftermathOf } from './aftermath.ts'
+import { agreementOn } from './agreement.ts'
 import {
+  awaitsElection,
   hasClauses,
   itemAfter,
   itemNow,
@@ -63,6 +65,15 @@ function begin({ agenda }: State, item: Item): Pick<Action, 'give' | 'ask'> {
   }
 }
 
+/** The question before the meeting goes on from an election that was not held. */
+function leavingElection({ agenda }: State): Pick<Action, 'ask'> {
+  const now = itemNow(agenda)
+  if (!awaitsElection(agenda, now)) return {}
+  return {
+    ask: { title: 'ask.unelected', more: 'ask.unelectedMore', yes: 'do.skipElection', also: nameOf(now) },
+  }
+}
+
 /** A side question, which the minutes have under this item, or with null under the one that is under way. */
 const anotherQuestion = (item: number | null): Action => ({
   says: 'do.question',
@@ -79,6 +90,16 @@ function declaring(state: State, review: Review | null | undefined): Action[] {
   const wasSlip = state.result?.declared && state.result.annulled
   const repeatsCount = Boolean(terms.repeats) && state.result?.manner !== 'assent' && !wasSlip
   return isPossible && !repeatsCount ? [{ says: 'do.declare', declares: terms }] : []
+}
+
+/** The one press for what nobody opposes. It never replaces a secret ballot that somebody has chosen, or passes over a nominee. */
+function agreeing(state: State, review: Review | null | undefined, first: readonly Command[] = []): Action[] {
+  if (!review || declaring(state, review).length === 0) return []
+  const { terms, silent } = reviewed(state, review)
+  const isSecret = review.terms.mode === 'secret' || review.terms.manner === 'paper'
+  const command = agreementOn(state, terms)
+  if (!command || isSecret || silent.length > 0) return []
+  return [{ says: review.terms.election ? 'do.unopposed' : 'do.agreed', give: [...first, command] }]
 }
 
 /** The count that replaces a declaration. */
@@ -211,11 +232,14 @@ function atItem(state: State, item: Item): Actions {
   const [amendment] = openAmendments(agenda, item)
   const main = amendment ? toItem(state, amendment) : vote
   const declare = declaring(state, vote.set?.review)
-  if (kind !== 'motion') return { main, links: [...declare, anotherQuestion(null), ...drop] }
+  // The chair first has to see the words that its clauses have left of a motion.
+  const [beside] = hasClauses(agenda, item) ? [] : agreeing(state, vote.set?.review)
+  if (kind !== 'motion') return { main, beside, links: [...declare, anotherQuestion(null), ...drop] }
   const { amend, putPart } = rewording(state, item)
   const skip: Action = { ...next, says: 'do.skip' }
   return {
     main,
+    beside,
     links: [...procedureOf(state, item), ...declare, amend, anotherQuestion(null), skip, ...putPart, ...drop],
   }
 }
@@ -251,7 +275,7 @@ function withSubItems(state: State, item: Item, actions: Actions): Actions {
   const isDue = ['do.put', 'do.putWhole', 'wait.candidate'].includes(main.says)
   const part = isDue && nextPartOf(state.agenda, item)
   if (!part) return { ...actions, links: [...joint, ...links] }
-  const others = links.filter(({ says }) => says !== 'do.skip' && says !== 'do.next')
+  const others = links.filter(({ says }) => !['do.skip', 'do.skipElection', 'do.next'].includes(says))
   const beside: Action | undefined = main.set && { ...main, says: 'do.put' }
   return { main: toItem(state, part), beside, links: [...joint, ...others] }
 }
@@ -266,16 +290,16 @@ function atNominations(state: State, item: Item, seats: number | null): Actions 
     seats === null ? usual : { ...usual, question: t('usual.refill', { question: usual.question, n: seats }) }
   const hasNames = (item.candidates.length > 0 ? namesIn(item) : terms.answers).length > 0
   const election = terms.election && { ...terms.election, seats: seats ?? terms.election.seats }
+  const set = toReview({ ...terms, ...(election && { election }), item: item.id })
+  const close: Action = item.closed
+    ? { says: 'do.put' }
+    : { says: 'do.closeNominations', ...nominations(item, true) }
   return {
-    main: hasNames
-      ? {
-          ...(item.closed ? { says: 'do.put' } : { says: 'do.closeNominations', ...nominations(item, true) }),
-          set: toReview({ ...terms, ...(election && { election }), item: item.id }),
-        }
-      : { says: 'wait.candidate' },
+    main: hasNames ? { ...close, set } : { says: 'wait.candidate' },
+    beside: agreeing(state, set.review, close.give)[0],
     links: [
       ...(item.closed ? [{ says: 'do.reopenNominations', ...nominations(item, false) } as const] : []),
-      { ...goOn(state, item), says: 'do.skip' },
+      { ...goOn(state, item), ...leavingElection(state), says: 'do.skipElection' },
       anotherQuestion(null),
       ...dropping(state, item),
     ],
@@ -310,7 +334,8 @@ function atReview(state: State, review: Review): Actions {
   const { terms } = reviewed(state, review)
   const main = start(state, review)
   const back: Action = { says: 'do.back', set: { review: null } }
-  if (!isAdvanceTold(state, terms)) return { main, beside: back, links: declaring(state, review) }
+  if (!isAdvanceTold(state, terms))
+    return { main, beside: back, links: [...agreeing(state, review), ...declaring(state, review)] }
   const give: Command[] = [{ type: 'newpoll', ...draftOf(terms), advanceKnown: true }]
   return { main, beside: { says: 'do.startAllTheSame', give }, links: [back] }
 }
@@ -333,7 +358,7 @@ function atVote(
   if (manner === 'assent') {
     const objected: Action = { says: 'do.objected', give: [{ type: 'abortpoll', poll }] }
     return {
-      main: { says: bloc ? 'do.acclaim' : 'do.adopt', give: [{ type: 'adopt', poll }] },
+      main: { says: bloc ? 'do.unopposed' : 'do.agreed', give: [{ type: 'adopt', poll }] },
       beside: objected,
       links: [],
     }
@@ -460,7 +485,12 @@ function atPicked(state: State, item: Item): Actions {
   const isOff = item.proposed || item.state === 'withdrawn' || item.state === 'postponed'
   const takeUp: Action = { says: 'do.takeUp', give: [{ type: 'item', item: item.id, state: 'planned' }] }
   return {
-    main: { says: 'do.begin', values: { item: nameOf(item) }, ...begin(state, item) },
+    main: {
+      says: 'do.begin',
+      values: { item: nameOf(item) },
+      ...leavingElection(state),
+      ...begin(state, item),
+    },
     beside: back,
     links: [...(isOff && !item.voted ? [takeUp] : []), ...dropping(state, item), ...annullingOn(state, item)],
   }

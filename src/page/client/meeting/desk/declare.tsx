@@ -4,12 +4,12 @@ import type { Declaration } from '../../../../meeting/voting/data.ts'
 import { fitsQuestion, maxDeclaredWords, resultsFor } from '../../../../meeting/voting/declaration.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
 import { Text } from '../../forms/terms/fields.tsx'
-import { withMode } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
-import { draftOf, excess } from '../../live/prepared.ts'
+import { excess } from '../../live/prepared.ts'
 import type { Command, Draft } from '../../live/protocol.ts'
 import { isUnderWay, type State } from '../../live/state.ts'
+import { declarationOf } from './agreement.ts'
 import { itemWith } from './order.ts'
 import { Wording } from './heading.tsx'
 
@@ -55,10 +55,7 @@ export function DeclareButton({ state, terms, look, isHeld, onDeclare }: Declare
           no={t('do.back')}
           isHarmless={!terms.anyway}
           isIncomplete={isOff || !declared || !fitsQuestion(declared, terms)}
-          onYes={() =>
-            declared &&
-            onDeclare({ type: 'newpoll', ...draftOf(withMode(terms, 'named')), manner: 'declared', declared })
-          }
+          onYes={() => declared && onDeclare(declarationOf(terms, declared))}
           onClose={() => setAsking(false)}
         >
           {terms.text && terms.text !== terms.question && <Wording item={{ text: terms.text }} />}

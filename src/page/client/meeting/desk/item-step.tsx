@@ -10,7 +10,7 @@ import { Text } from '../../forms/terms/fields.tsx'
 import { Heading, Warning, Wording } from './heading.tsx'
 import { itemWith, nameOf, openAmendments } from './order.ts'
 import type { Amending, Phase } from './phase.ts'
-import { proposedAhead } from '../../forms/terms/contested.ts'
+import { proposedTerms } from '../../forms/terms/contested.ts'
 import { termsOf } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { amendedMotion, ancestorsOf } from '../../../../meeting/parts/agenda/tree.ts'
@@ -26,7 +26,7 @@ export function ItemHeading({ state, item }: ItemProps): JSX.Element {
   const { label, kind, draft, voted, original, proposed } = item
   const motion = itemWith(state.agenda, amendedMotion(item))
   const [above] = motion ? [] : ancestorsOf(state.agenda, item)
-  const terms = proposedAhead(termsOf(item, state), item, state)
+  const terms = proposedTerms(termsOf(item, state), item, state)
   const isToPut = !voted && (Boolean(draft) || (kind !== 'report' && kind !== 'other'))
   const barred = terms.barred?.length ?? 0
   const over = [

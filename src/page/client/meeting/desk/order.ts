@@ -73,6 +73,10 @@ export function wholesLeft(agenda: Agenda, now: Item | undefined, next: Item): I
   )
 }
 
+/** Whether an election is still to be held. A heading leaves that to its sub-items. */
+export const awaitsElection = (agenda: Agenda, item: Item | undefined): item is Item =>
+  item?.kind === 'election' && !item.voted && partsOf(agenda, item).length === 0
+
 export const isHalfDecided = (agenda: Agenda, item: Item): boolean =>
   isLeftUndecided(agenda, item) && hasClauses(agenda, item)
 

@@ -92,7 +92,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
       )}
       {terms.mode === 'secret' && <PlainHttp>{!found.lacksDevices && toPaper}</PlainHttp>}
       {lacksTeller && <Warning>{t('review.teller')}</Warning>}
-      {uncontested > 0 && (
+      {(uncontested > 1 || together) && (
         <Ways
           names={uncontested}
           chosen={together}
@@ -147,16 +147,20 @@ type WaysProps = {
   onChoose: (way: Together | undefined) => void
 }
 
-/** The ways to hold an election in which there is a seat for each name. */
+/** The ways to hold an election in which there is a seat for each name. Only a runner-up or a repeat comes as an acclamation. */
 function Ways({ names, chosen, onChoose }: WaysProps): JSX.Element {
-  const ways = [undefined, ...(names > 1 ? (['bloc'] as const) : []), 'acclamation'] as const
+  const ways = [
+    undefined,
+    ...(names > 1 ? (['bloc'] as const) : []),
+    ...(chosen === 'acclamation' ? [chosen] : []),
+  ]
   return (
     <fieldset class="terms-modes">
       <legend class="hidden">{t('way.title')}</legend>
       {ways.map((way) => (
         <label key={way ?? ''}>
           <input type="radio" name="review-way" checked={way === chosen} onChange={() => onChoose(way)} />
-          {way ? t(`way.${way}`) : t('way.apart', { n: names })}
+          {way ? t(way === 'bloc' ? 'way.bloc' : 'manner.assent') : t('way.apart', { n: names })}
         </label>
       ))}
     </fieldset>

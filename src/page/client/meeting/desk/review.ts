@@ -9,7 +9,7 @@ import { hasClauses, itemWith, openAmendments } from './order.ts'
 import type { Review } from './phase.ts'
 import type { Together } from '../../forms/terms/terms.ts'
 import { blankTerms, electionOf, rolesOf, withMode } from '../../forms/terms/terms.ts'
-import { hasFewDevices, proposedNow } from '../../forms/terms/contested.ts'
+import { hasFewDevices, proposedTerms } from '../../forms/terms/contested.ts'
 import { t } from '../../forms/terms/texts.ts'
 import {
   proposedText,
@@ -215,7 +215,7 @@ export function reviewed(state: State, { terms: given, asksEach, fewAgree, ...re
   const together = mayBeTogether && (seats > 1 || review.together !== 'bloc') ? review.together : undefined
   const isUnopposed = hasNoContest && election.method !== 'each' && !together
   const listing: Draft = {
-    ...proposedNow(tidied, answers, item, state),
+    ...proposedTerms(tidied, item, state),
     answers: election?.reopen && answers.length > 0 ? [...answers, t('usual.reopen')] : answers,
     ...(election && {
       election: isUnopposed && asksEach ? onEachName({ ...election, seats }) : { ...election, seats },
@@ -236,7 +236,7 @@ export function reviewed(state: State, { terms: given, asksEach, fewAgree, ...re
       anyway: short !== null,
       ...(few && fewAgree && { fewAgree }),
     },
-    proposed: proposedNow(given, answers, item, state),
+    proposed: proposedTerms(given, item, state),
     fault: faultOf(listing, state.limits),
     ...{ short, isUnopposed, few, together },
     uncontested: mayBeTogether ? seats : 0,

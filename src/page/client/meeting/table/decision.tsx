@@ -9,6 +9,7 @@ import { hasLostToRival, type Item } from '../../live/assembly/items.ts'
 import { excess, tidy } from '../../live/prepared.ts'
 import type { Command, Draft } from '../../live/protocol.ts'
 import { DeclareButton } from '../desk/declare.tsx'
+import { agreementOn } from '../desk/agreement.ts'
 import { demandedResult } from '../desk/actions.ts'
 import { aftermathOf } from '../desk/aftermath.ts'
 import { Demanded, RecordDemand } from '../desk/demands.tsx'
@@ -117,6 +118,7 @@ export function Decision({
   const demanded = poll ? null : demandedResult(state)
   const count = demanded && aftermathOf(state, demanded).repeat
   const allInFavour = answers.map((_, n) => (n === roles?.indexOf('yes') ? votes : 0))
+  const agreement = poll ? null : agreementOn(state, tidy(terms))
   const demands = (
     <>
       <Demanded state={state} />
@@ -216,15 +218,14 @@ export function Decision({
           <button type="button" aria-disabled={isOff} onClick={() => setCounting(!isOff)}>
             {t('countHands')}
           </button>
-          {!poll && (
-            <DeclareButton
-              key={state.result?.id}
-              state={state}
-              terms={tidy(terms)}
-              look=""
-              isHeld={isOff}
-              onDeclare={(declaration) => void record([], false, declaration)}
-            />
+          {agreement && (
+            <button
+              type="button"
+              aria-disabled={isOff}
+              onClick={({ detail }) => !isOff && detail < 2 && void record([], false, agreement)}
+            >
+              {ofDesk('do.agreed')}
+            </button>
           )}
           {item.state === 'now' && <RecordDemand state={state} />}
           {isWaiting && (
@@ -237,20 +238,29 @@ export function Decision({
           )}
         </div>
       )}
-      {!item.voted && !isWaiting && (
+      {!isWaiting && (
         <details>
-          <summary>{t('movers')}</summary>
-          {(['mover', 'seconder'] as const).map((field) => (
-            <Text
-              key={field}
-              id={`table-${field}`}
-              label={t(field)}
-              value={typed[field] ?? item[field] ?? ''}
-              onWrite={(name) =>
-                onType({ ...typed, [field]: name, seen: { [field]: item[field] ?? '', ...typed.seen } })
-              }
-            />
-          ))}
+          <summary>{ofDesk('more.acts')}</summary>
+          <DeclareButton
+            key={state.result?.id}
+            state={state}
+            terms={tidy(terms)}
+            look="link"
+            isHeld={isOff}
+            onDeclare={(declaration) => void record([], false, declaration)}
+          />
+          {!item.voted &&
+            (['mover', 'seconder'] as const).map((field) => (
+              <Text
+                key={field}
+                id={`table-${field}`}
+                label={t(field)}
+                value={typed[field] ?? item[field] ?? ''}
+                onWrite={(name) =>
+                  onType({ ...typed, [field]: name, seen: { [field]: item[field] ?? '', ...typed.seen } })
+                }
+              />
+            ))}
         </details>
       )}
     </div>

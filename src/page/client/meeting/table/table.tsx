@@ -12,7 +12,7 @@ import { Door } from '../desk/head.tsx'
 import { Wording } from '../desk/heading.tsx'
 import { FollowUps } from '../desk/follow-ups.tsx'
 import { Notes } from '../desk/notes.tsx'
-import { isHalfDecided, itemAfterResult, itemNow, itemWith, nameOf } from '../desk/order.ts'
+import { awaitsElection, isHalfDecided, itemAfterResult, itemNow, itemWith, nameOf } from '../desk/order.ts'
 import { isTieOpen } from '../desk/phase.ts'
 import { Tie } from '../desk/result-step.tsx'
 import { ConvenedPanel, useConvening } from '../prepare/convened-panel.tsx'
@@ -26,6 +26,7 @@ import { AskToFinish, lacksInvitation } from './finish.tsx'
 import { AddItem, Decided, ItemRow } from './items.tsx'
 import { useShowOfHands } from './show-of-hands.ts'
 import { t } from './texts.ts'
+import { AskDialog } from '../../kit/dialog.tsx'
 import { HelpLink } from '../../kit/help.tsx'
 import { NoChair } from '../desk/no-chair.tsx'
 import { AsMoved } from '../../proceedings/outcome.tsx'
@@ -149,6 +150,10 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
     requestAnimationFrame(() => document.getElementById('desk-notes')?.focus())
   }
 
+  const [wanted, want] = useState<Item | null>(null)
+  const leavesElection = (item: Item): boolean =>
+    item.state === 'planned' && shown?.state === 'now' && awaitsElection(agenda, shown)
+
   // The first item is unfolded without being begun, and so is any while the connection is lost.
   const [written, keepWritten] = useKept('table.written', noItems)
   useLayoutEffect(() => {
@@ -215,7 +220,9 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
             indent={indentOf(agenda, item)}
             isOpen={isUnfolded(item)}
             onFocus={(target) => isTextField(target) && pick(item.id)}
-            onOpen={() => (recorder.isBusy && isConnected) || unfold(item)}
+            onOpen={() =>
+              (recorder.isBusy && isConnected) || (leavesElection(item) ? want(item) : unfold(item))
+            }
           >
             {isOpen && <UndecidedWholes motions={agenda.filter((one) => isLeft(one, item))} />}
             <Wording item={textBelow(item)} />
@@ -253,6 +260,17 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
         ))}
       <li class="table-add">
         <AddItem state={state} onAdded={() => unfold(client.state.agenda.at(-1))} />
+        {wanted && (
+          <AskDialog
+            title={ofDesk('ask.unelected')}
+            yes={ofDesk('do.skipElection')}
+            no={ofDesk('do.back')}
+            onYes={() => unfold(wanted)}
+            onClose={() => want(null)}
+          >
+            <p>{ofDesk('ask.unelectedMore')}</p>
+          </AskDialog>
+        )}
       </li>
     </ol>
   )

@@ -96,6 +96,13 @@ export async function openTab(control): Promise<Page> {
   return tab
 }
 
+/** Presses a link to another page, which has to open in the same tab. */
+export async function followLink(control): Promise<Page> {
+  const page = control.page()
+  await Promise.all([page.waitForEvent('load'), scrollAndPress(control)])
+  return page
+}
+
 export const addressOf = (name) => `${name.split(' ')[0].toLowerCase()}@example.org`
 
 /** Waits for a member's mail. */
@@ -108,12 +115,12 @@ export async function mailTo(smtp, name: string, subject: RegExp) {
 
 /** Opens the minutes from the overview, and has both verifiers check their file. */
 export async function assertMinutes(page: Page, label: string, ...texts: (string | RegExp)[]): Promise<void> {
-  const minutes = await openTab(link(page, label))
+  const minutes = await followLink(link(page, label))
   await openFullVersion(minutes)
   for (const text of texts) await minutes.getByText(text).first().waitFor()
   const file = await (await fetch(`${minutes.url()}.json`)).json()
   assert.equal((await verifyBoth(file)).status, 0)
-  await minutes.close()
+  await followLink(minutes.getByRole('banner').getByRole('link'))
 }
 
 /** Goes from the short minutes, to which every page leads, to their full version. */

@@ -7,7 +7,7 @@ import type { Association } from './association.ts'
 import { confirm } from './desk-page.ts'
 import { button, laptop, press } from './in-sight.ts'
 import { LongVote } from './long-vote.ts'
-import { field, link, openTab, pick, write } from './organise-vote.ts'
+import { field, followLink, link, pick, write } from './organise-vote.ts'
 import { scrollAndPress } from './preparing.ts'
 
 export async function pressEach(page: Page, ...names: (string | RegExp)[]): Promise<void> {
@@ -28,12 +28,12 @@ export async function openTable(t: TestContext, browser: Browser, club: Associat
   await office.getByText(/items? (?:was|were) found/).waitFor()
   await pressEach(office, 'Create the meeting')
   await scrollAndPress(link(office, 'Overview'))
-  const page = await openTab(link(office, 'Take the minutes'))
+  const page = await followLink(link(office, 'Take the minutes'))
   await button(page, '✓ Ada').waitFor()
   await pressEach(page, 'Open the meeting')
   await confirm(page, 'Open it today')
   await button(page, 'Finish the minutes').waitFor()
-  return { office, page }
+  return page
 }
 
 export async function unfoldItem(table: Page, title: string): Promise<void> {

@@ -21,7 +21,8 @@ export const ballotStyle = `
 .ballot header { padding-bottom: 2mm; border-bottom: .5mm solid #000; font-weight: 700; }
 .ballot h2 { margin-top: .9em; font-size: 1.5em; line-height: 1.2; }
 .ballot h3 { font-size: 1.08em; }
-.ballot section { display: grid; gap: 1.5mm; padding-top: 1.4em; break-inside: avoid; }
+.ballot section { display: grid; gap: 1.5mm; padding-top: 1.4em; }
+.ballot section + section { break-inside: avoid; }
 .ballot section > .boxes { display: grid; gap: 2mm; }
 .ballot .names > div { break-inside: avoid; }
 .ballot .boxes { column-gap: 6mm; }

@@ -63,8 +63,19 @@ const page: Write = async ({
     ? { hasApproved: await read(() => hasApproved(sql, caller.meeting, minutes.facts.version, caller.id)) }
     : null
   const sending = isSigned ? await read(() => readSending(sql, caller)) : null
-  const mayAttend = isOneOf(caller, keyHolders)
-  const form = JSON.stringify(['page', words.language, adding, editAddress, sending, brand, mayAttend, query])
+  const isOrganiser = isOneOf(caller, ['readingOrganiser', 'editingOrganiser', 'clerk'])
+  const overview = isOrganiser ? `../../../organise#meeting/${caller.meeting}` : null
+  const backAddress = isOneOf(caller, keyHolders) ? './' : overview
+  const form = JSON.stringify([
+    'page',
+    words.language,
+    adding,
+    editAddress,
+    sending,
+    brand,
+    backAddress,
+    query,
+  ])
   const bytes = shelf.written(minutes, form, () =>
     minutesPage(head, minutes, printedMinutes(minutes, minutesTexts(words.language), printing), {
       words,
@@ -72,7 +83,7 @@ const page: Write = async ({
       adding,
       editAddress,
       sending,
-      mayAttend,
+      backAddress,
       printing,
       isOnlyFull,
       isCrowded: hasCrowd(printedFacts(minutes)) && !needsAttendanceSheet(minutes.facts),

@@ -77,7 +77,7 @@ for (const secure of [false, true])
     assert.doesNotMatch(first.text, /Entfällt/)
     // Only the button that joins is called so, and that is on the link's page.
     assert.ok(first.text.includes(`Ihre Einladung öffnen\n${first.link}`))
-    assert.doesNotMatch(first.text, /Zur Versammlung/)
+    assert.doesNotMatch(first.text, /Teilnehmen/)
     assert.deepEqual(last.headers, first.headers)
     assert.ok(last.text.includes('<b>{n}</b>'))
     assert.ok(first.calendar.split('\r\n').every((line) => Buffer.byteLength(line) <= 75))

@@ -351,6 +351,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
         .observe(document.body, { subtree: true, attributes: true, childList: true })
       { let now = performance.now(); performance.now = () => (now += 100) }`)
     await press(button(phone, 'Send my vote'))
+    await press(phone.getByText('Your tracking code', { exact: true }))
     const code = phone.locator('.tracking .answer code')
     await assertAtTop(phone, 'secret-stored', phone.getByText('Your vote is stored'), code)
     assert.ok((await phone.evaluate<number>('drawn.size')) > 10)
@@ -372,6 +373,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     await assertAccessible(phone, 'the tracking code')
 
     const other = await open(t, path, { locale: 'de' })
+    await press(other.locator('summary:has(+ .tracking)'))
     await assertAtTop(other, 'secret-stored-de', other.getByText(trackerOf(ballot)))
     await press(button(other, 'Neu abstimmen'))
     await assertAtTop(other, 'secret-again-de', other.getByText('lässt sich nicht anzeigen'))
@@ -384,7 +386,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     await other.evaluate(`void (crypto.getRandomValues = random)`)
     for (const name of [/^Prüfen/, 'Stimme senden']) await press(button(other, name))
     await other.getByText('Ihre Stimme ist gespeichert').waitFor()
-    assert.notEqual(await other.locator('.tracking .answer code').innerText(), trackerOf(ballot))
+    assert.notEqual(await other.locator('.tracking .answer code').textContent(), trackerOf(ballot))
 
     await vote.timeUp()
     await electorate.reaches('shuffling')

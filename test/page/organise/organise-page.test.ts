@@ -98,13 +98,10 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await press(link('Overview'))
       await assertInSight(page.getByText('Saturday, 14 March 2099 at 19:00'), link('Prepare the meeting'))
       await look('meeting')
-      const [clerksDesk] = await Promise.all([
-        page.context().waitForEvent('page'),
-        scrollAndPress(link('Open the desk')),
-      ])
-      await clerksDesk.waitForURL(`${club.origin}/meeting/1/desk-*`)
-      assert.ok(!clerksDesk.url().includes((await club.keys(1)).get(ada)))
-      await clerksDesk.close()
+      await scrollAndPress(link('Open the desk'))
+      await page.waitForURL(`${club.origin}/meeting/1/desk-*`)
+      assert.ok(!page.url().includes((await club.keys(1)).get(ada)))
+      await press(link('Overview'))
 
       await club.db
         .sql`insert into plenum.item (meeting_id, id, position, label, kind, title) values (1, 1, 1, '1', 'report', 'Accounts')`
@@ -257,12 +254,9 @@ suite("the organiser's page", { skip: noChromium }, async () => {
     await until('the minutes', async () => (await club.db.sql`select from plenum.minutes`).length > 0)
     const page = await club.visit(t, browser, '', { viewport: laptop })
     await press(page.getByRole('link', { name: 'All votes and meetings' }))
-    const [minutes] = await Promise.all([
-      page.context().waitForEvent('page'),
-      press(page.getByRole('link', { name: 'Minutes' })),
-    ])
-    await minutes.getByText('Accounts').first().waitFor()
-    await minutes.close()
+    await press(page.getByRole('link', { name: 'Minutes' }))
+    await page.getByText('Accounts').first().waitFor()
+    await page.goBack()
     await press(page.getByRole('link', { name: 'New…' }))
     await press(page.getByRole('link', { name: 'A meeting', exact: true }))
     await page.getByLabel('Title').fill('Board')

@@ -272,6 +272,7 @@ test(
       await review(voter)
       await says(voter, setupCode)
       await press(button(voter, 'Send my vote'))
+      await press(voter.getByText('Your tracking code', { exact: true }))
       tracker = await voter.locator('.tracking .answer code').innerText()
       for (const cast of [null, { code: 'A'.repeat(43), at: new Date().toISOString() }])
         await lying({ 'vote.json': ({ secret }) => (secret.cast = cast) }, async () => {

@@ -85,7 +85,7 @@ test("a teller's slips", { skip: noChromium }, async (t) => {
     await press(button(phone, /^Review/))
     await phone.locator('code.setup').waitFor()
     await press(button(phone, 'Send my vote'))
-    await phone.locator('.tracking .answer code').waitFor()
+    await phone.getByText('Your tracking code', { exact: true }).waitFor()
     await phone.goto('about:blank')
     const former = await vote.pathOf(ada)
     await club.ok('POST', `/meetings/${vote.id}/invitations/replace`, { member: ada })

@@ -49,7 +49,7 @@ type Reader = Readonly<{
   adding: { hasApproved: boolean } | null
   editAddress: string | null
   sending: Sending | null
-  mayAttend: boolean
+  backAddress: string | null
   printing: Printing
   /** Set if the short minutes give those present only as a number. */
   isCrowded: boolean
@@ -156,17 +156,17 @@ function fullBody(minutes: Minutes, printed: Printed, { adding, printing }: Read
 
 /** Minutes as an HTML document. */
 export function minutesPage(head: RecordHead, minutes: Minutes, printed: Printed, reader: Reader): string {
-  const { words, brand, mayAttend, printing } = reader
+  const { words, brand, backAddress, printing } = reader
   const { isShort = false, without = [], persons = [] } = printing
   const t = minutesTexts(words.language)
   const isKeyless = without.length + persons.length > 0
   const warning = markup`<footer><p>${minutes.facts.long ? t('long.keepAddress') : words('keepAddress')}</p></footer>`
   const draft = head.final ? null : markup`<p class="provisional">${draftText(minutes.facts, t)}</p>\n`
-  const back = markup`<a href="./">${minutes.facts.long ? t('long.back') : words('back')}</a>`
+  const back = markup`<a href="${backAddress}">${minutes.facts.long ? t('long.back') : words('back')}</a>`
   const body = (isShort ? shortBody : fullBody)(minutes, printed, reader, t)
   return [
     beginning(t.language, `${baseName(head)} – ${t('minutes')}`, styleOf(brand)),
-    headerWithTools(brand, associationOf(minutes.facts), t('minutes'), markup`${mayAttend ? back : null}`),
+    headerWithTools(brand, associationOf(minutes.facts), t('minutes'), markup`${backAddress ? back : null}`),
     barOf(minutes, reader, t).text,
     sheetMarkup(printed, brand, { isShort, isKeyless, actions: draft, body }).text,
     markup`${isKeyless ? markup`<noscript>${warning}</noscript>` : warning}\n`.text,

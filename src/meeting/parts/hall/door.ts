@@ -135,7 +135,7 @@ export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]
     count,
     ...(unlisted.length > 0 && { unlisted }),
     ...(guests.length > 0 && { guests }),
-    people: people.slice(0, maxAtTable).map(({ id, name }) => {
+    people: people.map(({ id, name }) => {
       const [way = null, thisVote] = [parts.hall.get(id), fixedWay(id)]
       return {
         id,

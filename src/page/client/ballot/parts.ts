@@ -6,6 +6,8 @@ import { t } from './texts.ts'
 /** How many of the votes for an answer came in advance, online and on paper; nothing unless a vote had several, and shows them. */
 export function partsOf(result: Asked & Pick<Result, 'outcome' | 'manner'>, n: number): string[] {
   const { outcome, manner } = result
+  // A part that is unanimous would tell the room how each in it has voted.
+  if (result.mode === 'secret') return []
   if (!outcome || (outcome.tally[n] ?? null) === null) return []
   const { hall, advance, shares } = outcome
   return partsIn(outcome, manner).map(({ name, tally, against }) => {

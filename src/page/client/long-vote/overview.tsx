@@ -76,7 +76,9 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
       {left > 0 && <p class="notice">{t('review.left', { n: left })}</p>}
       {!results && <Notices data={data} isFolded={!!secret?.cast} />}
       <Times client={client} data={data} />
-      {secret?.cast && !results && <Tracking key={secret.cast.code} client={client} cast={secret.cast} />}
+      {secret?.cast && !results && (
+        <Tracking key={secret.cast.code} client={client} cast={secret.cast} isOpen={Boolean(visit)} />
+      )}
       {!hasTick && <Reading data={data} item={null} text={data.text} />}
       {rows.map((row) => {
         const { question } = row

@@ -9,10 +9,11 @@ import { readJson, type Signed } from './signed.tsx'
 import { t } from './texts.ts'
 import { timeOf } from './times.ts'
 
-type TrackingProps = { client: VoteClient; cast: NonNullable<MemberElection['cast']> }
+/** `isOpen`: the member is about to leave a device that will forget the code. */
+type TrackingProps = { client: VoteClient; isOpen: boolean; cast: NonNullable<MemberElection['cast']> }
 
 /** The tracking code of a member's secret ballot, and its place in the list of those that count. */
-export function Tracking({ client, cast: { code, at } }: TrackingProps): JSX.Element {
+export function Tracking({ client, isOpen, cast: { code, at } }: TrackingProps): JSX.Element {
   const [codes, set] = useState<string[] | 'finding' | 'unlisted' | null>(null)
   const find = async (): Promise<void> => {
     set('finding')
@@ -30,21 +31,24 @@ export function Tracking({ client, cast: { code, at } }: TrackingProps): JSX.Ele
   const list = Array.isArray(codes) ? codes : null
   const place = list?.indexOf(code) ?? -1
   return (
-    <div class="tracking">
-      <p class="step-text answer">
-        <span class="hint">{t('secret.code')}</span> <code translate={false}>{code}</code>
-      </p>
-      <p class="hint">{t('secret.stored', { time: timeOf(at) })}</p>
-      <p role="status" class="found">
-        {typeof codes === 'string' && t(`secret.${codes}`)}
-        {list && place >= 0 && `✓ ${t('secret.found', { n: list.length })}`}
-      </p>
-      {list && place < 0 && <Alarm text={t('secret.missing')} />}
-      {(codes === null || codes === 'unlisted') && (
-        <Link onPress={() => void find()}>{t('secret.find')}</Link>
-      )}
-      {list && <CodeList list={list} code={code} />}
-    </div>
+    <details open={isOpen}>
+      <summary>{t('secret.code')}</summary>
+      <div class="tracking">
+        <p class="step-text answer">
+          <code translate={false}>{code}</code>
+        </p>
+        <p class="hint">{t('secret.stored', { time: timeOf(at) })}</p>
+        <p role="status" class="found">
+          {typeof codes === 'string' && t(`secret.${codes}`)}
+          {list && place >= 0 && `✓ ${t('secret.found', { n: list.length })}`}
+        </p>
+        {list && place < 0 && <Alarm text={t('secret.missing')} />}
+        {(codes === null || codes === 'unlisted') && (
+          <Link onPress={() => void find()}>{t('secret.find')}</Link>
+        )}
+        {list && <CodeList list={list} code={code} />}
+      </div>
+    </details>
   )
 }
 

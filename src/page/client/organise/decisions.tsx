@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { type Decision, maxSearch } from '../../../association/data.ts'
-import { addressOf, call, inNewTab, useLoaded } from './api.ts'
+import { addressOf, call, useLoaded } from './api.ts'
 import { Asking, Fault, Field } from './controls.tsx'
 import { Outcome, Remarks, Words } from './decision-parts.tsx'
 import { t } from './texts.ts'
@@ -15,10 +15,7 @@ function Source({ of: { body, day, meeting, verdict } }: { of: Decision }): JSX.
       <bdi>{body}</bdi> · {dayOf(day)}
       {verdict !== 'erased' && (
         <>
-          {' · '}{' '}
-          <a href={addressOf(`/meetings/${meeting}/visit?to=minutes&form=short`)} {...inNewTab}>
-            {t('minutes')}
-          </a>
+          {' · '} <a href={addressOf(`/meetings/${meeting}/visit?to=minutes&form=short`)}>{t('minutes')}</a>
         </>
       )}
     </p>

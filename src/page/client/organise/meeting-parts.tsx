@@ -43,11 +43,11 @@ type VisitProps = {
   children: string
 }
 
-/** Opens one of the meeting's own pages, under the organiser's name. */
+/** Opens one of the meeting's own pages, under the organiser's name. Only a ballot's preview has no way back, and so gets a tab. */
 export function Visit({ meeting, to, isMain, children }: VisitProps): JSX.Element {
   const address = addressOf(`/meetings/${meeting.id}/visit?to=${to}${to === 'minutes' ? '&form=short' : ''}`)
   return (
-    <a class={isMain ? 'button main' : 'button'} href={address} {...inNewTab}>
+    <a class={isMain ? 'button main' : 'button'} href={address} {...(to === 'vote' && inNewTab)}>
       {children}
     </a>
   )

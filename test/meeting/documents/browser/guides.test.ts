@@ -65,6 +65,7 @@ suite('the guides to print', { skip }, async () => {
     await lookAt(chairs, 'guide-chair')
     await lookAt(desk, 'guide-from-checklist')
     await press(button(desk, 'More'))
+    await press(desk.getByText('Rules, people and documents'))
     const members = await openTab(desk, 'Guide for members')
     assert.equal(await members.title(), 'How to take part')
     await lookAt(desk, 'guide-from-more')

@@ -88,6 +88,7 @@ test('the meeting page ends with the check code and the way to the minutes', { s
   const record = await evening.record()
   const end = record.find((line) => line.text === 'This meeting is now finished')?.id
   const { hash } = await toldOf(leader, 'seal', ({ line }) => line === end)
+  await watcher.getByText('Check code', { exact: true }).click()
   await watcher.locator('.check-code').getByText(digestText(hash)).waitFor()
   await watcher.getByText('✓ Checked').waitFor()
   await picture(watcher, 'minutes-digest')

@@ -213,7 +213,7 @@ suite('the desk of an assembly', { skip }, async () => {
       const minutes = chair.getByRole('link', { name: 'Open the minutes' })
       await assertInSight(minutes)
       assert.match((await minutes.getAttribute('href')) ?? '', /\/minutes\?form=short$/)
-      await stage.locator('code').waitFor()
+      await stage.getByText('Check code', { exact: true }).waitFor()
       await see('23-finished')
     })
 

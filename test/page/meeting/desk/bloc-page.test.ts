@@ -70,10 +70,8 @@ suite('elections as one question, at the desk', { skip }, async () => {
     await assertInSight(chair.getByText('2 decisions'))
 
     await press(button(chair, 'More'))
-    await assertInSight(
-      chair.getByRole('heading', { name: 'Who takes part' }),
-      chair.getByRole('link', { name: 'Transcript' }),
-    )
+    await press(chair.getByText('Rules, people and documents'))
+    await assertInSight(button(chair, 'Voting list'), chair.getByRole('link', { name: 'Transcript' }))
     await lookAt(chair, 'desk-more')
     await press(button(chair, 'Back to the meeting'))
     const title = chair.getByRole('navigation', { name: 'Agenda' }).getByText('1 Secretary of the meeting')

@@ -61,7 +61,7 @@ suite('outcomes without a further count', { skip }, async () => {
     }
     await assertAsks('Go on without electing')
     await toTable()
-    await assertAsks(/^2 Fee/)
+    await assertAsks(/Fee/)
     await press(button(chair, 'Full desk'))
     await lookAt(chair, 'declare-unopposed')
     await press(button(chair, 'Elected unopposed'))

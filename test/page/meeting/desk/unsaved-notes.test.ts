@@ -136,6 +136,7 @@ suite('what the secretary types while the chair goes on', { skip: noChromium }, 
     assert.equal(await unsaved(page, 'Notes: 1 Roof').inputValue(), begun + rest)
     await lookAt(page, 'notes-unsaved-desk')
     await scrollAndPress(page.locator('.desk-head').getByRole('button', { name: 'More' }))
+    await scrollAndPress(page.getByText('Rules, people and documents'))
     await scrollAndPress(button(page, 'Leave the meeting'))
     await confirm(page, 'Leave')
     await chair.close(1000)

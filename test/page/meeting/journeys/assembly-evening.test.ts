@@ -383,16 +383,19 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
 
   chair.begins('finish and print the minutes')
   await chair.goesOn('Finish the meeting')
-  const opened = desk.context().waitForEvent('page')
+  await assertInSight(holder.getByRole('link', { name: 'Read the minutes' }), shown(screen, 'Decisions'))
+  await see('18-end', { desk, secretary, holder, german, screen })
+  const talks = await Promise.all(
+    [desk, secretary].map((page) => page.locator('.log .line .text').allTextContents()),
+  )
   await chair.presses(desk.getByRole('link', { name: 'Open the minutes' }))
-  const minutes = await opened
+  const minutes = desk
   await minutes.getByRole('button', { name: 'Print' }).waitFor()
   await minutes.evaluate('window.print = () => (document.body.dataset.printed = "yes")')
   await chair.presses(button(minutes, 'Print'))
   await minutes.locator('body[data-printed]').waitFor()
-  await assertInSight(holder.getByRole('link', { name: 'Read the minutes' }), shown(screen, 'Decisions'))
-  await see('18-end', { desk, secretary, holder, german, screen })
 
+  await holder.getByText('Check code', { exact: true }).click()
   const code = await holder.locator('.check-code code').innerText()
   await minutes.getByText('More', { exact: true }).click()
   await minutes.getByRole('link', { name: 'Full version' }).first().click()
@@ -414,8 +417,7 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   }
 
   // The talk has only what was said. Votes, keys and check codes are in the transcript.
-  for (const page of [desk, secretary]) {
-    const talk = await page.locator('.log .line .text').allTextContents()
+  for (const talk of talks) {
     assert.equal(talk.filter((line) => /^Question \d|^New vote/.test(line)).length, 0)
     assert.doesNotMatch(talk.join('\n'), /[\da-f]{4}-[\da-f]{4}|check code|KEY| voted|is closed|stands for/i)
   }

@@ -125,6 +125,8 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await press(tab(page, 'Now'))
     await chairs({ type: 'finish' })
     const minutes = page.getByRole('link', { name: 'Read the minutes' })
+    await picture(page, 'member-end-folded')
+    await press(page.getByText('Check code', { exact: true }))
     await assertFits(page, 'end', said(page, 'Resolved'), said(page, /^✓ Checked/), minutes)
     await assertAccessible(page, 'the closing screen')
     const code = await page.locator('.check-code code').innerText()

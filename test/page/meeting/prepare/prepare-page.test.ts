@@ -23,6 +23,7 @@ const v1 = { protocols: ['plenum.v1'] }
 
 async function more(page: Page, name: string): Promise<void> {
   await press(button(page, 'More'))
+  if (name === 'Rules' || name === 'People') await press(page.getByText('Rules, people and documents'))
   await press(button(page, name).last())
 }
 

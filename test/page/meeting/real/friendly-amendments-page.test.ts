@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core'
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../../../support/browser.ts'
 import { confirm, goOn, mainButton } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, smallPhone } from '../../../support/in-sight.ts'
-import { field, link, openTab, pick, tick, write } from '../../../support/organise-vote.ts'
+import { field, link, followLink, openTab, pick, tick, write } from '../../../support/organise-vote.ts'
 import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
 import { memberNames, occurrences, RealMeeting, wasDeclared } from '../../../support/real-meeting.ts'
 import {
@@ -81,7 +81,7 @@ suite('a student society at the desk', { skip: noChromium }, async () => {
     await write(field(office, 'Date and time'), '2098-11-08T15:00')
     await tick(office, 'Chaired by', 'Ada')
     await pressEach(office, 'Create the meeting')
-    const desk = await openTab(link(office, 'Open the desk'))
+    const desk = await followLink(link(office, 'Open the desk'))
     await pressEach(desk, 'Check the rules', 'Use these rules')
     await addItems(desk, agenda)
     await assertInSight(button(desk, /^Roles Sue/))

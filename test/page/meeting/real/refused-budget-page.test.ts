@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core'
 import { launchChromium, noChromium, picture } from '../../../support/browser.ts'
 import { confirm, goOn, mainButton } from '../../../support/desk-page.ts'
 import { button } from '../../../support/in-sight.ts'
-import { field, link, openTab, pick, write } from '../../../support/organise-vote.ts'
+import { field, link, followLink, pick, write } from '../../../support/organise-vote.ts'
 import { scrollAndPress } from '../../../support/preparing.ts'
 import { occurrences, RealMeeting } from '../../../support/real-meeting.ts'
 import {
@@ -77,7 +77,7 @@ suite('a professional association round a table', { skip: noChromium }, async ()
 
   test('it agrees without figures, and turns a budget down', async (t) => {
     await club.ok('POST', '/groups', { name: 'Assembly', members: Object.values(ids) })
-    const { office, page } = await openTable(t, browser, club, agenda)
+    const page = await openTable(t, browser, club, agenda)
     for (const committee of committees) {
       await unfoldItem(page, committee)
       await page.keyboard.insertText('It reported.')
@@ -111,7 +111,7 @@ suite('a professional association round a table', { skip: noChromium }, async ()
     await link(page, 'Open the minutes').waitFor()
     assert.doesNotMatch(await textOf(page), /left open/)
 
-    const text = await verifiedText(club, meetingOn(office))
+    const text = await verifiedText(club, meetingOn(page))
     assert.equal(occurrences(text, 'It reported.'), 7)
     assert.equal(occurrences(text, strawPoll), 1)
     for (const told of [
@@ -128,22 +128,24 @@ suite('a professional association round a table', { skip: noChromium }, async ()
     ])
       assert.match(text, told)
 
-    const extract = await openTab(link(page, 'Open the minutes'))
+    const extract = await followLink(link(page, 'Open the minutes'))
     await scrollAndPress(extract.getByText('More', { exact: true }))
     await scrollAndPress(link(extract, 'Extract, or print without names'))
     await scrollAndPress(extract.getByLabel('Travel'))
     await pressEach(extract, 'Show the extract')
     await extract.getByText('This extract agrees with the minutes.').waitFor()
+    const extracted = await textOf(extract)
+    await followLink(page.getByRole('banner').getByRole('link').first())
+    await followLink(link(page, 'To the meeting'))
     await until(
       'the decisions are listed',
       async () => (await club.db.sql`select from plenum.minutes where is_listed`).count > 0,
     )
-    await scrollAndPress(link(office, 'Home'))
-    await scrollAndPress(link(office, 'Decisions'))
-    await office.getByText('200 euros').waitFor()
-    const decisions = await textOf(office)
+    await scrollAndPress(link(page, 'Home'))
+    await scrollAndPress(link(page, 'Decisions'))
+    await page.getByText('200 euros').waitFor()
+    const decisions = await textOf(page)
     assert.doesNotMatch(decisions, /straw poll/)
-    const extracted = await textOf(extract)
     assert.match(extracted, /Rejected: 200 euros are set aside for travel\./)
     for (const document of [text, decisions])
       assert.match(document, /200 euros are set aside for travel\. Rejected/)

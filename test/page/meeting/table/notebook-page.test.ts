@@ -7,7 +7,7 @@ import { button, laptop, press } from '../../../support/in-sight.ts'
 import { LongVote } from '../../../support/long-vote.ts'
 import { openMailingClub } from '../../../support/mailing-club.ts'
 import { finishedMinutes, give, openAsClerk } from '../../../support/officers.ts'
-import { confirmMails, field, link, openTab, write } from '../../../support/organise-vote.ts'
+import { confirmMails, field, link, followLink, write } from '../../../support/organise-vote.ts'
 import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
 
 suite('minutes from a notebook', { skip: noChromium }, async () => {
@@ -128,7 +128,7 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await press(button(minutes, 'Save'))
     await minutes.getByText('Not yet sent').waitFor()
     await lookAt(minutes, 'notebook-minutes')
-    const organisers = await openTab(link(home, 'Open the minutes'))
+    const organisers = await followLink(link(home, 'Open the minutes'))
     await link(organisers, 'Send the minutes').waitFor()
     await lookAt(organisers, 'notebook-minutes-organiser')
     await press(link(organisers, 'Send the minutes'))

@@ -12,7 +12,7 @@ import {
   countClicks,
   field,
   link,
-  openTab,
+  followLink,
   pick,
   tick,
   write,
@@ -144,7 +144,8 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await scrollAndPress(link(office, 'Overview'))
     await link(office, 'Take the minutes').waitFor()
     await lookAt(office, 'table-overview')
-    const page = await openTab(link(office, 'Take the minutes'))
+    const clicksBefore = (await officeClicks()) + 1
+    const page = await followLink(link(office, 'Take the minutes'))
     await button(page, 'Gus: apologies').waitFor()
     const tableClicks = await countClicks(page)
     await lookAt(page, 'table-before')
@@ -165,7 +166,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await finish(page)
     await lookAt(page, 'table-finished')
     // One of them only confirms that these links lead to this computer.
-    const clicks = (await officeClicks()) + (await tableClicks())
+    const clicks = clicksBefore + (await tableClicks())
     t.diagnostic(`${clicks} clicks`)
     assert.ok(clicks <= 20, `${clicks} clicks`)
 
@@ -178,7 +179,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     assert.match(text, /Costs are the same as last year.*Apologies\W+Gus/)
     assert.match((await minutesOf(december)).text, /Approved at “Board, /)
 
-    const minutes = await openTab(link(page, 'Open the minutes'))
+    const minutes = await followLink(link(page, 'Open the minutes'))
     await press(link(minutes, 'Edit'))
     await write(minutes.getByLabel('The pontoon'), 'Two planks are rotten.')
     await scrollAndPress(button(minutes, 'Save'))

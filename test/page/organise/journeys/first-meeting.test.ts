@@ -8,7 +8,7 @@ import { castAll, confirm, goOn, v1 } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { account, openMailServer, trustingMail } from '../../../support/mail-server.ts'
 import { connect } from '../../../support/meeting-client.ts'
-import { openFullVersion } from '../../../support/organise-vote.ts'
+import { followLink, openFullVersion } from '../../../support/organise-vote.ts'
 import { radio, scrollAndPress } from '../../../support/preparing.ts'
 import { currentRuntime } from '../../../support/server.ts'
 import { until } from '../../../support/until.ts'
@@ -167,7 +167,7 @@ test(
 
     const enter = async (name: string, viewport): Promise<Page> => {
       const own = await open(mailOf(name).link, viewport)
-      await press(button(own, 'Zur Versammlung'))
+      await press(button(own, 'Teilnehmen'))
       return own
     }
     const join = (name: string) =>
@@ -180,7 +180,7 @@ test(
     const phone = await enter('Bernd Albrecht', smallPhone)
     const youth = await join('Anna Groß')
     await chair.getByText('12 von 52 anwesend').first().waitFor()
-    await goOn(chair, 'Versammlung eröffnen')
+    await goOn(chair, 'Jetzt eröffnen')
     await confirm(chair, 'Heute eröffnen')
     await press(button(chair, /^Ordnungsgemäße Einberufung feststellen/))
     await chair.getByText('Für jedes Mitglied ging eine Einladung hinaus.').waitFor()
@@ -199,7 +199,7 @@ test(
       await press(button(voter, 'Stimme abgeben: Ja'))
     }
     await goOn(chair, /^Weiter: 3 /, 'Weiter zum Schluss', 'Versammlung beenden')
-    await chair.locator('.desk-stage code').waitFor()
+    await chair.getByText('Prüfcode', { exact: true }).waitFor()
 
     await page.reload()
     await page.getByText('Link benutzt: 13 von 60.').waitFor()
@@ -210,7 +210,7 @@ test(
     await press(button(page, 'Jetzt senden'))
     await page.getByText('Das Protokoll ist an 54 Mitglieder gesendet.').waitFor()
     await picture(page, 'first-meeting-overview')
-    const minutes = await newTab(scrollAndPress(link('Protokoll öffnen')))
+    const minutes = await followLink(link('Protokoll öffnen'))
     await openFullVersion(minutes)
     await minutes.getByText(/^Vom Server signiert mit dem Schlüssel/).waitFor()
     await picture(minutes, 'first-meeting-minutes')
@@ -246,8 +246,10 @@ test(
     const extract = await minutes.locator('body').innerText()
     for (const part of ['Eingeladen wurde am', 'ordnungsgemäße Einberufung', `Beschlossen: ${clause}`])
       assert.ok(extract.includes(part), `${part}\n${extract}`)
-    assert.doesNotMatch(extract, /Clara Albrecht|nicht beschlussfähig/)
+    assert.doesNotMatch(extract, /Clara Albrecht|nicht beschlussfähig|fehlte/)
 
+    // From the extract to the minutes, and from there to the overview.
+    for (let n = 0; n < 2; n++) await followLink(page.getByRole('banner').getByRole('link').first())
     await page.setViewportSize(smallPhone)
     await scrollAndPress(link('Start'))
     await page.getByText('Das neueste Protokoll liegt nur').waitFor()

@@ -25,6 +25,7 @@ import { More, needsWayBack, subItemPanel, type Panel } from './more.tsx'
 import { Notes } from './notes.tsx'
 import { itemNow, itemWith } from './order.ts'
 import { type Local, localNow, momentOf, phaseOf } from './phase.ts'
+import { useHiddenSide } from './side.ts'
 import { Speakers } from './speakers.tsx'
 import { t } from '../../forms/terms/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
@@ -51,6 +52,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
   const [front, setFront] = useState<number | null>(null)
   const isWide = useMedia('(min-width: 60rem)')
   const talk = useTalk(state)
+  const showSide = useHiddenSide(talk)
   const preparing = usePrepare(state)
   const local = localNow(state, kept)
   const phase = phaseOf(state, local)
@@ -100,7 +102,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
   const ofPreparing = isPreparing ? preparing.main : null
   const pane = (name: Tab): object => ({
     id: `desk-${name}`,
-    hidden: isPreparing && name !== 'now',
+    hidden: isPreparing ? name !== 'now' : name === 'talk' && showSide !== null,
     ...(hasTabs && { role: 'tabpanel', 'aria-labelledby': `desk-tab-${name}`, hidden: name !== tab }),
   })
   const undo = phase.type === 'between' && undoOpening(state)
@@ -125,6 +127,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
         connection={connection}
         isMoreOpen={isPanelShown}
         onMore={() => open(isPanelShown ? null : front !== null && panel !== null ? panel : 'menu')}
+        onSide={isWide && !isPreparing ? showSide : null}
         onDoor={() => open('door')}
       />
       <main class="desk-middle">

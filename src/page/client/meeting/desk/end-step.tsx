@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { digestText } from '../../../../meeting/parts/ballot/texts.ts'
-import { CheckCode, OwnCheck } from '../member/closing.tsx'
+import { CheckCode } from '../member/closing.tsx'
 import type { Item } from '../../live/assembly/items.ts'
 import type { State } from '../../live/state.ts'
 import { Heading, Warning } from './heading.tsx'
@@ -33,12 +33,7 @@ export function EndStep({ state }: { state: State }): JSX.Element {
       {!isOver && <UnsavedWarning state={state} />}
       {!isOver && <p class="hint">{t('end.more')}</p>}
       <DecisionList state={state} look="desk-rows" />
-      {isOver && seal && (
-        <>
-          <CheckCode code={digestText(seal.hash)} />
-          <OwnCheck state={state} seal={seal} />
-        </>
-      )}
+      {isOver && seal && <CheckCode state={state} code={digestText(seal.hash)} seal={seal} />}
     </>
   )
 }

@@ -1,4 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact'
+import { isOrganiser } from '../../../../secretariat/organiser-id.ts'
+import { pagePath } from '../../live/addresses.ts'
 import { Logo } from '../../kit/brand.tsx'
 import type { Assembly, Waiting } from '../../live/assembly/protocol.ts'
 import type { State } from '../../live/state.ts'
@@ -14,14 +16,25 @@ type HeadProps = {
   isMoreOpen: boolean
   onMore: () => void
   onDoor: () => void
+  /** Null unless the column of speakers and talk is put away. */
+  onSide: (() => void) | null
 }
 
 /** The meeting, its attendance, who is at the door, and the way to all that is seldom needed. */
-export function Head({ state, assembly, connection, isMoreOpen, onMore, onDoor }: HeadProps): JSX.Element {
+export function Head({
+  state,
+  assembly,
+  connection,
+  isMoreOpen,
+  onMore,
+  onDoor,
+  onSide,
+}: HeadProps): JSX.Element {
   const [first] = state.lobby
   return (
     <header class="desk-head">
       <Logo />
+      <ToOverview state={state} />
       <h1 dir="auto">{state.meeting?.name}</h1>
       {assembly && <Here assembly={assembly} />}
       {connection}
@@ -35,12 +48,25 @@ export function Head({ state, assembly, connection, isMoreOpen, onMore, onDoor }
           </>
         )}
       </div>
+      {onSide && (
+        <button type="button" class="slim" onClick={onSide}>
+          {t('side')}
+        </button>
+      )}
       <button type="button" class="slim desk-more" aria-expanded={isMoreOpen} onClick={onMore}>
         {t('more')}
       </button>
     </header>
   )
 }
+
+/** An organiser has come from the meeting's overview, in this tab. */
+export const ToOverview = ({ state: { you } }: { state: State }): JSX.Element | null =>
+  you && isOrganiser(you.id) ? (
+    <a class="link" href={pagePath.replace(/\/meeting\/(\d+)\/[^/]+$/, '/organise#meeting/$1')}>
+      {t('toOverview')}
+    </a>
+  ) : null
 
 function Here({ assembly }: { assembly: Assembly }): JSX.Element {
   const { present, represented, entitled } = assembly

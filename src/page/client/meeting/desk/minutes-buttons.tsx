@@ -37,7 +37,7 @@ export function MinutesButtons({ state, look }: { state: State; look: string }):
       <p class="hint" role="status">
         {news.join(' ')}
       </p>
-      <a class={unsent > 0 ? 'link' : `${look} main`} href={minutesAddress} target="_blank" rel="noopener">
+      <a class={unsent > 0 ? 'link' : `${look} main`} href={minutesAddress}>
         {t('do.minutes')}
       </a>
       {unsent > 0 && (

@@ -1,4 +1,4 @@
-import { type ComponentChildren, type JSX, toChildArray } from 'preact'
+import type { ComponentChildren, JSX } from 'preact'
 import { hallAddress, minutesAddress, recordAddress } from '../../live/addresses.ts'
 import { Form } from '../member/forms.tsx'
 import { canGiveProxy, Proxies } from '../member/proxies.tsx'
@@ -34,15 +34,15 @@ type MoreProps = {
 export const needsWayBack = (panel: Panel | null): boolean =>
   panel === 'menu' || panel === 'followUps' || panel === 'checkIn' || panel === 'door' || panel === 'speakers'
 
-const ofPeople: readonly Panel[] = ['people', 'roll', 'shares', 'proxies']
+/** The panels that an evening often needs. The others are folded. */
+const usualPanels: readonly Panel[] = ['agenda', 'roles', 'roll', 'proxies']
 
-const Group = ({ title, children }: { title: string; children: ComponentChildren }): JSX.Element | null =>
-  toChildArray(children).length === 0 ? null : (
-    <section class="desk-group">
-      <h3>{title}</h3>
-      <div class="desk-menu">{children}</div>
-    </section>
-  )
+/** Leaving this page would end the user's attendance. */
+const tabLink = (address: string, title: string): JSX.Element => (
+  <a class="link" href={address} target="_blank" rel="noopener">
+    {title}
+  </a>
+)
 
 /** All that is seldom needed. It takes the place of the step. */
 export function More({ state, panel, settings, onOpen, onFinish, onTable }: MoreProps): JSX.Element {
@@ -79,22 +79,13 @@ export function More({ state, panel, settings, onOpen, onFinish, onTable }: More
       {title}
     </button>
   )
-  const links = [
-    ...(isChair(state) && !onlyPrepares(state) ? [['more.screen', hallAddress] as const] : []),
-    ...(meeting?.state === 'pending'
-      ? []
-      : [['more.transcript', recordAddress] as const, ['more.minutes', minutesAddress] as const]),
-  ]
+  const hasRecord = meeting?.state !== 'pending'
   return (
     <>
       <h2 class="step-title">{t('more')}</h2>
-      <Group title={t('more.people')}>
-        {isOpen && opener('speakers', t('floor.title'))}
+      <div class="desk-menu">
         {mayCheckIn(state) && opener('checkIn', t('more.checkIn'))}
-        {panels.flatMap(({ id, title }) => (ofPeople.includes(id) ? opener(id, title()) : []))}
-      </Group>
-      <Group title={t('more.meeting')}>
-        {panels.flatMap(({ id, title }) => (ofPeople.includes(id) ? [] : opener(id, title())))}
+        {panels.flatMap(({ id, title }) => (usualPanels.includes(id) ? opener(id, title()) : []))}
         {isOpen && opener('followUps', t('follow.title'))}
         {onTable && (
           <button type="button" onClick={onTable}>
@@ -106,24 +97,30 @@ export function More({ state, panel, settings, onOpen, onFinish, onTable }: More
             {t('more.finish')}
           </button>
         )}
-      </Group>
-      <Group title={t('more.windows')}>
-        {links.map(([key, address]) => (
-          <a key={key} href={address} target="_blank" rel="noopener">
-            {t(key)}
-          </a>
-        ))}
-        <GuideLinks />
+      </div>
+      <div class="desk-settings">
+        {isChair(state) && !onlyPrepares(state) && tabLink(hallAddress, t('more.screen'))}
         <HelpLink to="chair/assembly" />
-      </Group>
+      </div>
       {!onlyPrepares(state) && <Proxies state={state} />}
       {canGiveProxy(state) && (
         <button type="button" class="link" onClick={() => onOpen('proxy')}>
           {t('more.ownProxy')}
         </button>
       )}
-      <div class="desk-settings">{settings}</div>
       {undo && <ActionButton action={undo} state={state} onChange={() => onOpen(null)} look="link" />}
+      <details class="desk-seldom">
+        <summary>{t('more.seldom')}</summary>
+        <div class="desk-menu">
+          {panels.flatMap(({ id, title }) => (usualPanels.includes(id) ? [] : opener(id, title())))}
+        </div>
+        <div class="desk-settings">
+          {hasRecord && tabLink(recordAddress, t('more.transcript'))}
+          {hasRecord && tabLink(minutesAddress, t('more.minutes'))}
+          <GuideLinks />
+        </div>
+        <div class="desk-settings">{settings}</div>
+      </details>
     </>
   )
 }

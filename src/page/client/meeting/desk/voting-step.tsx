@@ -12,6 +12,7 @@ import { missingNow } from './missing.ts'
 import { itemWith } from './order.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { AtBooth, HallCount } from './hall.tsx'
+import { isOrganiser } from '../../../../secretariat/organiser-id.ts'
 import { wordsBelow } from '../../ballot/words.ts'
 
 type VoteProps = { state: State; poll: Poll }
@@ -36,7 +37,11 @@ export function VotingStep({ state, poll }: VoteProps): JSX.Element {
       {!poll.manner && (
         <div class="desk-voting">
           <Count state={state} poll={poll} />
-          <Ballot key={poll.id} state={state} poll={poll} compact />
+          {state.you && isOrganiser(state.you.id) ? (
+            <p class="hint">{t('voting.notHere')}</p>
+          ) : (
+            <Ballot key={poll.id} state={state} poll={poll} compact />
+          )}
         </div>
       )}
       <HallCount state={state} poll={poll} />

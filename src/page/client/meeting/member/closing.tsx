@@ -33,8 +33,7 @@ export function Closing({ state }: { state: State }): JSX.Element {
       <Title>{s('end.title')}</Title>
       {decisionsShown(state).length > 0 && <h3>{t('end.decisions')}</h3>}
       <DecisionList state={state} />
-      {code !== '' && <CheckCode code={code} />}
-      {seal && given !== '' && <OwnCheck state={state} seal={seal} />}
+      {code !== '' && <CheckCode state={state} code={code} seal={given === '' ? null : seal} />}
       <Footer class="step-foot">
         <p class="step-links">
           <a
@@ -57,7 +56,12 @@ export function Closing({ state }: { state: State }): JSX.Element {
   )
 }
 
-export function CheckCode({ code }: { code: string }): JSX.Element {
+/** `seal` is null if the page has only kept the code. */
+type CodeProps = { state: State; code: string; seal: Seal | null }
+
+/** The check code is folded, but a mismatch is not. */
+export function CheckCode({ state, code, seal }: CodeProps): JSX.Element {
+  const [found, checkAgain] = useOwnCheck(state, seal)
   const [copied, setCopied] = useState<'end.copied' | 'end.notCopied' | null>(null)
   const copy = async (): Promise<void> => {
     try {
@@ -69,16 +73,25 @@ export function CheckCode({ code }: { code: string }): JSX.Element {
   }
   return (
     <>
-      <h3>{t('end.code')}</h3>
-      <p class="step-text check-code">
-        <code>{code}</code>
-        <button type="button" class="slim" onClick={() => void copy()}>
-          {s('end.copy')}
-        </button>
-      </p>
-      <p class="hint" role="status">
-        {s(copied ?? 'end.codeMore')}
-      </p>
+      {found === 'other' && <Alarm text={s('computed.other')} />}
+      <details>
+        <summary>{t('end.code')}</summary>
+        <p class="step-text check-code">
+          <code>{code}</code>
+          <button type="button" class="slim" onClick={() => void copy()}>
+            {s('end.copy')}
+          </button>
+        </p>
+        <p class="hint" role="status">
+          {s(copied ?? 'end.codeMore')}
+        </p>
+        {seal && found !== 'other' && (
+          <p class="hint">
+            {s(`computed.${found}`)}{' '}
+            {found === 'unknown' && <Link onPress={checkAgain}>{s('computed.again')}</Link>}
+          </p>
+        )}
+      </details>
     </>
   )
 }
@@ -95,25 +108,19 @@ async function check(state: State, seal: Seal): Promise<Computed> {
 }
 
 /** Says whether this page has computed the check code itself, or has only the server's word. */
-export function OwnCheck({ state, seal }: { state: State; seal: Seal }): JSX.Element {
+function useOwnCheck(state: State, seal: Seal | null): [found: Computed['type'] | 'busy', again: () => void] {
   // In a crowd thousands of pages would fetch the transcript at once, so there it takes a click.
   const [attempt, setAttempt] = useState(state.here === 0 ? 1 : 0)
   const [known, setKnown] = useState<{ of: string; found: Computed } | null>(null)
-  const of = `${seal.hash} ${attempt} ${state.log.last >= seal.line}`
+  const of = seal ? `${seal.hash} ${attempt} ${state.log.last >= seal.line}` : ''
   useEffect(() => {
     let isCurrent = true
-    if (attempt > 0)
+    if (seal && attempt > 0)
       void check(state, seal)
         .catch((): Computed => ({ type: 'unknown' }))
         .then((found) => isCurrent && setKnown({ of, found }))
     return () => (isCurrent = false)
   }, [of])
   const found = attempt === 0 ? 'unknown' : known?.of === of ? known.found.type : 'busy'
-  if (found === 'other') return <Alarm text={s('computed.other')} />
-  return (
-    <p class="hint">
-      {s(`computed.${found}`)}{' '}
-      {found === 'unknown' && <Link onPress={() => setAttempt(attempt + 1)}>{s('computed.again')}</Link>}
-    </p>
-  )
+  return [found, () => setAttempt(attempt + 1)]
 }

@@ -8,7 +8,7 @@ import { isUnderWay, type State } from '../../live/state.ts'
 import { aftermathOf } from '../desk/aftermath.ts'
 import { EndStep, UndecidedWholes } from '../desk/end-step.tsx'
 import { AskAboutAdvance, Refusals, Unconfirmed } from '../../forms/prepare/refusals.tsx'
-import { Door } from '../desk/head.tsx'
+import { Door, ToOverview } from '../desk/head.tsx'
 import { Wording } from '../desk/heading.tsx'
 import { FollowUps } from '../desk/follow-ups.tsx'
 import { Notes } from '../desk/notes.tsx'
@@ -69,6 +69,7 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
       <header>
         <div class="desk-head">
           <h1 dir="auto">{meeting?.name}</h1>
+          <ToOverview state={state} />
           <HelpLink to="organiser/table" />
           <button type="button" class="link" onClick={() => onDesk(null)}>
             {t('toDesk')}

@@ -103,7 +103,7 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
           </>
         ) : (
           <div class="step">
-            <MinutesButtons state={state} look="table-minutes" />
+            <MinutesButtons state={state} look="button" />
             <EndStep state={state} />
           </div>
         )}

@@ -9,8 +9,8 @@ import { checkPatches } from './check-patches.js'
 const [, , bundle = 'dist/plenum.js', contents] = process.argv
 
 checkPatches()
-const { define, pages, parts, pageHash, metafiles } = await buildConstants()
-const { script, sourceMap, metafile } = await buildProgram({ oldestNode, define })
+const { constants, pages, parts, pageHash, metafiles } = await buildConstants()
+const { script, sourceMap, metafile } = await buildProgram({ oldestNode, constants })
 const inside = inOneFile([metafile, ...metafiles])
 const { licencesOfBundle } = await tsImport('./licences.ts', import.meta.url)
 

@@ -35,3 +35,9 @@ export async function compress(name, text, options = {}) {
     .catch(() => undefined)
   return bytes
 }
+
+/** Packs a text for src/edge/text/unpack.ts. The best quality would add ten seconds to most builds. */
+export async function packText(name, text) {
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 9 }
+  return (await compress(name, text, { params })).toString('base64')
+}

@@ -5,6 +5,7 @@ import { checkMigrations } from './check-migrations.js'
 import { findCommit } from './commit.js'
 import { buildHelp } from './help.js'
 import { buildPages } from './pages.js'
+import { buildTranslations } from './texts.js'
 import { buildJobs, buildThread } from './threads.js'
 
 const { version, engines } = JSON.parse(readFileSync('package.json', 'utf8'))
@@ -12,7 +13,16 @@ export const oldestNode = Number.parseInt(engines.node.replace('>=', ''), 10)
 
 export const htmlOf = ({ brotli }) => brotliDecompressSync(Buffer.from(brotli, 'base64'))
 
-/** Builds all that the server has as constants. `define` has their code by name; for `reuse` see watch.js. */
+/** The code of a text, or of an object of texts. Each is behind a getter, as V8 copies a literal once it compiles the code around it. */
+function codeOf(value) {
+  if (typeof value === 'string') return JSON.stringify(value)
+  const getters = Object.entries(value).map(
+    ([key, inner]) => `get ${JSON.stringify(key)}() { return ${codeOf(inner)} }`,
+  )
+  return `{ ${getters.join(', ')} }`
+}
+
+/** Builds all that the server has as constants. `constants` is one line that declares them; for `reuse` see watch.js. */
 export async function buildConstants(reuse = (_name, make) => make()) {
   checkMigrations()
   const commit = await reuse('commit', findCommit)
@@ -21,20 +31,23 @@ export async function buildConstants(reuse = (_name, make) => make()) {
   const { pages, modules, parts, style, metafiles } = await buildPages(reuse)
   const pageHash = createHash('sha256').update(htmlOf(pages.meeting)).digest('hex')
   const thread = await reuse('thread', buildThread)
-  const PLENUM_STYLE = JSON.stringify({ text: style })
   // A page's policy has the hash of its style, so the threads must never keep a former one.
-  const jobs = await reuse(`jobs with ${style}`, () => buildJobs({ PLENUM_STYLE }))
-  const define = {
-    PLENUM_VERSION: JSON.stringify(version),
-    PLENUM_COMMIT_NOTE: JSON.stringify(commitNote),
-    PLENUM_PAGES: JSON.stringify(pages),
-    PLENUM_PAGE_HASH: JSON.stringify(pageHash),
-    PLENUM_MODULES: JSON.stringify(modules),
-    PLENUM_PARTS: JSON.stringify(parts),
-    PLENUM_THREAD: JSON.stringify({ script: thread.script }),
-    PLENUM_HELP: JSON.stringify({ packed: await reuse('help', buildHelp) }),
-    PLENUM_JOBS: JSON.stringify({ packed: jobs.packed }),
-    PLENUM_STYLE,
+  const jobs = await reuse(`jobs with ${style}`, () => buildJobs({ PLENUM_STYLE: JSON.stringify(style) }))
+  const values = {
+    PLENUM_VERSION: version,
+    PLENUM_COMMIT_NOTE: commitNote,
+    PLENUM_PAGES: pages,
+    PLENUM_PAGE_HASH: pageHash,
+    PLENUM_MODULES: modules,
+    PLENUM_PARTS: parts,
+    PLENUM_THREAD: { packed: thread.packed },
+    PLENUM_HELP: { packed: await reuse('help', buildHelp) },
+    PLENUM_JOBS: { packed: jobs.packed },
+    PLENUM_TEXTS: await reuse('translations', buildTranslations),
+    PLENUM_STYLE: style,
   }
-  return { define, pages, parts, pageHash, metafiles: [thread.metafile, jobs.metafile, ...metafiles] }
+  const constants = Object.entries(values)
+    .map(([name, value]) => `const ${name} = ${codeOf(value)};`)
+    .join(' ')
+  return { constants, pages, parts, pageHash, metafiles: [thread.metafile, jobs.metafile, ...metafiles] }
 }

@@ -1,8 +1,8 @@
 // Renders the manual's pages for volunteers, and those that they link to, for src/page/help.ts.
 import { readdirSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
-import { gzipSync } from 'node:zlib'
 import { Marked } from 'marked'
+import { packText } from './compress.js'
 
 const folders = ['organiser', 'chair', 'member']
 /** The addresses of earlier releases, and the pages that have their subjects now. */
@@ -71,7 +71,7 @@ function withSectionList(html) {
   )
 }
 
-/** Returns the pages by name, as gzipped JSON in Base64. The list of contents has the empty name. */
+/** Returns the pages by name, as packed JSON. The list of contents has the empty name. */
 export function buildHelp() {
   const own = folders
     .flatMap((folder) => readdirSync(`docs/${folder}`).map((file) => pageAt('', `${folder}/${file}`)))
@@ -93,5 +93,5 @@ export function buildHelp() {
       },
     ]
   })
-  return gzipSync(JSON.stringify(pages)).toString('base64')
+  return packText('help', JSON.stringify(pages))
 }

@@ -36,8 +36,18 @@ export const fullModuleNames = Object.fromEntries(
   builtinModules.filter((name) => !name.startsWith('node:')).map((name) => [name, `node:${name}`]),
 )
 
+/** Only jobs write files for Word, and the threads' program has that library already. */
+const wordOnlyInThreads = {
+  name: 'Word only in threads',
+  setup({ onLoad }) {
+    onLoad({ filter: /[\\/]documents[\\/]word[\\/]docx\.ts$/ }, () => ({
+      contents: "export function docxOf() { throw new Error('only a thread can write a file for Word') }",
+    }))
+  },
+}
+
 /** Builds the server into one script. `metafile` is esbuild's word on what is in it. */
-export async function buildProgram({ define, oldestNode }) {
+export async function buildProgram({ constants, oldestNode }) {
   const { outputFiles, metafile } = await build({
     entryPoints: ['src/main.ts'],
     outfile: 'dist/plenum.js',
@@ -49,10 +59,9 @@ export async function buildProgram({ define, oldestNode }) {
     // needs instead of dying of a syntax error.
     target: 'node14.18',
     supported: { 'dynamic-import': false },
-    banner: { js: opening(oldestNode) },
+    banner: { js: `${opening(oldestNode)}\n${constants}` },
     footer: { js: '})()\n})()' },
-    define,
-    plugins: [translationsInside, leanAge],
+    plugins: [translationsInside, leanAge, wordOnlyInThreads],
     alias: fullModuleNames,
     sourcemap: 'linked',
     sourcesContent: false,

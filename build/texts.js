@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import compile from 'icu-minify/compile'
+import { packText } from './compress.js'
 
 const folder = 'src/texts'
 const read = (file) => (existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {})
@@ -54,23 +55,27 @@ export function textsScript(language, names) {
   return `Object.assign(globalThis.pageTexts??={},${json});`
 }
 
-/** For the server: the translations of the catalogues that it imports stand in the place of the module that reads their files. */
+/** The translations of the catalogues that the server imports, packed for each language. */
+export async function buildTranslations() {
+  const names = onServer()
+  const packed = {}
+  for (const language of languages.slice(1)) {
+    const catalogues = names.map((name) => [name, read(`${folder}/${language}/${name}.json`)])
+    packed[language] = await packText(`texts ${language}`, JSON.stringify(Object.fromEntries(catalogues)))
+  }
+  return packed
+}
+
+/** For the server: the module that reads the packed translations stands in the place of the one that reads their files. */
 export const translationsInside = {
   name: 'translations inside',
   setup({ onLoad }) {
-    onLoad({ filter: /[\\/]src[\\/]texts[\\/]files\.ts$/ }, () => {
-      const names = onServer()
-      const entries = languages.slice(1).flatMap((language) =>
-        names.map((name) => {
-          const messages = JSON.stringify(read(`${folder}/${language}/${name}.json`))
-          return `'${language}/${name}': () => (${messages})`
-        }),
-      )
-      return {
-        contents: `const files = { ${entries.join(', ')} }
-          export const translation = (language, name) => files[language + '/' + name]?.() ?? {}`,
-      }
-    })
+    onLoad({ filter: /[\\/]src[\\/]texts[\\/]files\.ts$/ }, () => ({
+      contents: `import { unpack } from '../edge/text/unpack.ts'
+        const opened = { en: {} }
+        export const translation = (language, name) =>
+          (opened[language] ??= JSON.parse(unpack(PLENUM_TEXTS[language])))[name] ?? {}`,
+    }))
   },
 }
 

@@ -1,11 +1,11 @@
 // Builds the scripts that the server's threads run. They get them as text, where only Node would have `require`.
 import { readdirSync, readFileSync } from 'node:fs'
-import { deflateSync } from 'node:zlib'
 import { build } from 'esbuild'
+import { packText } from './compress.js'
 import { fullModuleNames, inAscii } from './program.js'
 import { translationsInside } from './texts.js'
 
-async function buildScript(options) {
+async function buildScript(name, options) {
   const { outputFiles, metafile } = await build({
     write: false,
     bundle: true,
@@ -20,12 +20,12 @@ async function buildScript(options) {
     logLevel: 'warning',
     ...options,
   })
-  return { script: outputFiles[0].text, metafile }
+  return { packed: await packText(name, inAscii(outputFiles[0].text)), metafile }
 }
 
 /** The arithmetic of secret elections. */
 export const buildThread = () =>
-  buildScript({
+  buildScript('thread', {
     entryPoints: ['src/meeting/thread.ts'],
     minify: true,
     // libsodium asks for its own address, and does not use it.
@@ -45,13 +45,13 @@ function findJobs() {
   return files
 }
 
-/** The work over whole voting lists. It is packed, as an idle server holds it, and keeps its names for stack traces. */
-export async function buildJobs(define) {
+/** The work over whole voting lists. It keeps its names for stack traces. */
+export function buildJobs(define) {
   const loaders = Array.from(
     findJobs(),
     ([name, file]) => `${name}: () => import(${JSON.stringify(`./${file}`)})`,
   )
-  const { script, metafile } = await buildScript({
+  return buildScript('jobs', {
     stdin: {
       contents: `import { serveJobs } from './db/threads/threaded.ts'; serveJobs({ ${loaders.join(', ')} })`,
       resolveDir: 'src',
@@ -62,5 +62,4 @@ export async function buildJobs(define) {
     plugins: [translationsInside],
     define,
   })
-  return { packed: deflateSync(inAscii(script)).toString('base64'), metafile }
 }

@@ -25,12 +25,11 @@ async function writeBundle(bundle, pieces) {
     if (!pieces.has(name)) pieces.set(name, await make())
     return pieces.get(name)
   }
-  const { define } = await buildConstants(reuse)
+  const { constants } = await buildConstants(reuse)
   // The constants stand outside the server's code, so that a changed page leaves that as it is.
-  const { script } = await reuse('server', () => buildProgram({ oldestNode, define: {} }))
-  const constants = Object.entries(define).map(([name, code]) => `const ${name} = ${code};`)
+  const { script } = await reuse('server', () => buildProgram({ oldestNode, constants: '' }))
   await mkdir(dirname(bundle), { recursive: true })
-  await writeFile(bundle, constants.join(' ') + script.replace(/^#!.*/, ''))
+  await writeFile(bundle, constants + script.replace(/^#!.*/, ''))
 }
 
 /** Watches each folder by itself: on Linux, Node's recursive watch loses a file that an editor saves by renaming. */

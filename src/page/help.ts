@@ -1,11 +1,10 @@
 // Serves the manual for volunteers. Its pages are told apart by the query, so their links work below any prefix.
-import { Buffer } from 'node:buffer'
-import { gunzipSync } from 'node:zlib'
 import type { Context } from 'hono'
 import { commonStyle, documentHeaders, inlinePolicy } from '../edge/html/document.ts'
 import { beginning, ending, saying } from '../edge/html/html.ts'
 import { Markup, markup } from '../edge/html/markup.ts'
 import { shortened } from '../edge/text/shortened.ts'
+import { unpack } from '../edge/text/unpack.ts'
 import { type HelpSearch, type HelpSection, indexHelp } from './help-search.ts'
 
 /** The output of build/help.js. */
@@ -36,9 +35,7 @@ th, td { padding: .4rem .6rem .4rem 0; border-bottom: 1px solid var(--line); tex
 
 let unpacked: ReadonlyMap<string, Page> | undefined
 const pages = (): ReadonlyMap<string, Page> =>
-  (unpacked ??= new Map(
-    JSON.parse(gunzipSync(Buffer.from(PLENUM_HELP.packed, 'base64')).toString()) as [string, Page][],
-  ))
+  (unpacked ??= new Map(JSON.parse(unpack(PLENUM_HELP.packed)) as [string, Page][]))
 
 let searchHelp: HelpSearch | undefined
 

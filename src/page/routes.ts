@@ -101,7 +101,7 @@ const openedParts = new Map<string, Text>()
 export function servePart(c: Context, file: string): Promise<Response> | null {
   const brotli = Object.hasOwn(PLENUM_PARTS, file) ? PLENUM_PARTS[file] : undefined
   if (brotli === undefined) return null
-  const text = openedParts.get(file) ?? openText(brotli)
+  const text = openedParts.get(file) ?? openText({ brotli })
   openedParts.set(file, text)
   return send(c, text, chooseEncoding(c.req.header('accept-encoding') ?? ''), {
     'content-type': 'text/javascript; charset=utf-8',
@@ -129,15 +129,15 @@ async function send(
 function builtPage(name: string): Page {
   const built = PLENUM_PAGES[name]
   if (!built) throw new Error(`there is no page ${name}`)
-  const { policy, tag, brotli } = built
-  return { policy, tag, text: openText(brotli) }
+  return { policy: built.policy, tag: built.tag, text: openText(built) }
 }
 
 const compress = { br: promisify(brotliCompress), gzip: promisify(gzip) }
 const decompress = promisify(brotliDecompress)
 
-function openText(brotli: string): Text {
-  const br = keep(async () => Uint8Array.from(Buffer.from(brotli, 'base64')))
+/** A built text takes memory once it is read, so that waits for its first request. */
+function openText(built: Pick<BuiltPage, 'brotli'>): Text {
+  const br = keep(async () => Uint8Array.from(Buffer.from(built.brotli, 'base64')))
   const identity = keep(async () => Uint8Array.from(await decompress(await br())))
   return { br, identity, gzip: gzipped(identity) }
 }

@@ -2,8 +2,8 @@
 // the name that follows `threaded…(`, and bundles their files into the threads' program.
 
 import { parentPort } from 'node:worker_threads'
-import { inflateSync } from 'node:zlib'
 import type { ISql } from 'postgres'
+import { unpack } from '../../edge/text/unpack.ts'
 import { Channel } from '../../edge/threads/channel.ts'
 import { Thread } from '../../edge/threads/thread.ts'
 import type { Retry } from '../contention.ts'
@@ -12,8 +12,10 @@ import { chooseThread, type RunningJob } from './choice.ts'
 import { lend, lenderOffer } from './lender.ts'
 import type { ServerOffer, ThreadOffer } from './protocol.ts'
 
-/** The threads' program, deflated and in Base64. Without it, as in a thread or a unit test, a job runs in place. */
+/** The threads' program. Without it, as in a thread or a unit test, a job runs in place. */
 declare const PLENUM_JOBS: Readonly<{ packed: string }> | undefined
+/** The packed translations. The file has them once, and a thread gets them with its program. */
+declare const PLENUM_TEXTS: Readonly<Record<string, string>>
 
 const maxThreads = 3
 
@@ -37,7 +39,8 @@ function callByName(functions: Map<string, unknown>, name: string, args: unknown
   return found(...args) as Promise<unknown>
 }
 
-const readScript = (): string => inflateSync(Buffer.from(PLENUM_JOBS?.packed ?? '', 'base64')).toString()
+const readScript = (): string =>
+  `${unpack(PLENUM_JOBS?.packed ?? '')};const PLENUM_TEXTS = ${JSON.stringify(PLENUM_TEXTS)}`
 const serverOffer: ServerOffer = {
   ...lenderOffer,
   runService: (name, args) => callByName(services, name, args),

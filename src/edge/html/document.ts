@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto'
 
 /** client/kit/style/document.css, as compiled by build/pages.js. */
-declare const PLENUM_STYLE: Readonly<{ text: string }> | undefined
+declare const PLENUM_STYLE: string | undefined
 
 /** Colors, typeface, header, buttons and links of all pages. It is empty in unit tests, which run without a build. */
-export const commonStyle = typeof PLENUM_STYLE === 'undefined' ? '' : PLENUM_STYLE.text
+export const commonStyle = typeof PLENUM_STYLE === 'undefined' ? '' : PLENUM_STYLE
 
 /**
  * The Content-Security-Policy of a server-rendered document. It allows only the inline style and script, by

@@ -3,13 +3,14 @@ import pLimit, { type LimitFunction } from 'p-limit'
 import { Fault } from '../../../belenios/fault.ts'
 import type * as make from '../../../belenios/make.ts'
 import { onServer } from '../../../db/threads/threaded.ts'
+import { unpack } from '../../../edge/text/unpack.ts'
 import { keepAcrossThreads } from '../../../edge/threads/errors.ts'
 import { Thread } from '../../../edge/threads/thread.ts'
 
 // The arithmetic of secret elections takes seconds, and runs in threads.
 
 /** thread.ts, as bundled by the build. */
-declare const PLENUM_THREAD: Readonly<{ script: string }>
+declare const PLENUM_THREAD: Readonly<{ packed: string }>
 
 type Functions = typeof make
 type Name = keyof Functions
@@ -19,10 +20,12 @@ export type Arithmetic = Readonly<{ compute: (name: Name, args: unknown[]) => Pr
 
 keepAcrossThreads('Fault', Fault)
 
+/** All pools take an idle thread from here, so a small election needs only one. */
+const threads = new Set<Thread<Arithmetic>>()
+
 /** Up to `count` threads, of which each computes one thing at a time. */
 export class ThreadPool {
   readonly #limit: LimitFunction
-  readonly #threads = new Set<Thread<Arithmetic>>()
 
   constructor(count: number) {
     this.#limit = pLimit(count)
@@ -32,8 +35,9 @@ export class ThreadPool {
   run<One extends Name>(name: One, ...args: Parameters<Functions[One]>): Outcome<One> {
     return this.#limit(() => {
       const thread =
-        [...this.#threads].find(({ isIdle }) => isIdle) ?? new Thread<Arithmetic>(() => PLENUM_THREAD.script)
-      this.#threads.add(thread)
+        [...threads].find(({ isIdle }) => isIdle) ??
+        new Thread<Arithmetic>(() => unpack(PLENUM_THREAD.packed))
+      threads.add(thread)
       return thread.use((channel) => channel.call('compute', name, args))
     }) as Outcome<One>
   }

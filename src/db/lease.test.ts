@@ -6,7 +6,7 @@ import type { Postgres } from '../../test/support/postgres.ts'
 import { createCluster } from '../../test/support/database.ts'
 import { until as waitUntil } from '../../test/support/until.ts'
 import { parseDatabaseUrl } from './conninfo.ts'
-import { Lease, type LeaseHolder } from './lease.ts'
+import { isOnlyServer, Lease, type LeaseHolder } from './lease.ts'
 import { openPool } from './pool.ts'
 import { lockSpace, locks, migrate } from './schema.ts'
 
@@ -80,6 +80,22 @@ test('while one process fails to start, another can serve', async (t) => {
   // It may have to wait first for the lock, which the first process holds during its attempts.
   assert.equal(other.epochs().length, 1)
   assert.equal(other.events.at(-1)?.[0], 'gained')
+})
+
+test('a server is the only one while the database has its lock, and that of no standby or other node', async (t) => {
+  const node = (number: number) => ({ type: 'node', what: 'the meetings', number, wire: 1 }) as const
+  for (const [own, other] of [[], [node(1), node(2)]]) {
+    await until('nobody holds the lease', async () => (await holders()) === 0)
+    await until('this server has no lock', async () => !(await isOnlyServer(sql)))
+    const first = start(t, 0, own)
+    await until('it serves alone', async () => first.lease.waitsFor === null && (await isOnlyServer(sql)))
+    const second = start(t, 0, other)
+    await until('the other has asked for the lease', () => second.events.length > 0)
+    assert.equal(await isOnlyServer(sql), false)
+    await second.lease.close()
+    await until('it is alone again', () => isOnlyServer(sql))
+    await first.lease.close()
+  }
 })
 
 test('a fenced write from an older epoch does not affect the current epoch', async (t) => {

@@ -1,7 +1,8 @@
-import type { PendingQuery, Row, Sql, TransactionSql } from 'postgres'
+import { randomInt } from 'node:crypto'
+import type { ISql, PendingQuery, Row, Sql, TransactionSql } from 'postgres'
 import { isUnavailable } from './failure.ts'
 import { describeError } from './pool.ts'
-import { lockSpace, locks, nodeLockSpace, wireLockSpace } from './schema.ts'
+import { lockSpace, locks, nodeLockSpace, serverLockSpace, wireLockSpace } from './schema.ts'
 
 /**
  * The state of the lease. `waiting`: this process lacks the lock (a warm standby, or no database). `held`: it
@@ -17,6 +18,18 @@ const retryMs = 500
 
 /** The row of plenum.lease with the epoch of all doors. Released migrations have fixed its name. */
 const mainRow = 'meetings'
+
+const serverNumber = randomInt(2 ** 31)
+
+/** Whether the database's locks show this server, and neither another node nor a standby, which also answers requests. */
+export async function isOnlyServer(sql: ISql): Promise<boolean> {
+  const alone = await sql`
+    select from pg_locks
+    where locktype = 'advisory' and objsubid = 2 and database = (select oid from pg_database where datname = current_database())
+      and (classid = ${serverLockSpace} or (classid = ${lockSpace} and objid = ${locks.lease}))
+    having count(distinct pid) = 1 and bool_or(classid = ${serverLockSpace} and objid = ${serverNumber})`
+  return alone.count > 0
+}
 
 export type LeaseEvents = {
   /**
@@ -110,7 +123,7 @@ export class Lease {
       return await this.#step()
     }
     const [session] = await sql<{ pid: number; got: boolean }[]>`
-      select pg_backend_pid() pid, ${this.#tryLock} got`
+      select pg_backend_pid() pid, ${this.#tryLock} got, pg_advisory_lock_shared(${serverLockSpace}, ${serverNumber})`
     if (!session) return
     if (session.got) return await this.#acquired(session.pid).catch((error: unknown) => this.#giveBack(error))
     if (holding.type === 'unsure') {

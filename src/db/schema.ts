@@ -16,6 +16,9 @@ export const nodeLockSpace = lockSpace + 3
 /** The namespace of the locks that record the nodes' protocol version. The second integer is that version. */
 export const wireLockSpace = lockSpace + 5
 
+/** The namespace of the locks by which each server shows itself, also a standby. The second integer is drawn at its start. */
+export const serverLockSpace = lockSpace + 6
+
 /** SQLSTATE that `plenum.fence` raises when another process has taken the lease. */
 export const fencedState = 'PL001'
 

@@ -3,11 +3,14 @@
 
 import { randomUUID } from 'node:crypto'
 import type { ISql } from 'postgres'
-import { graceSeconds } from './phases.ts'
+import { isOnlyServer } from '../../db/lease.ts'
+import { arrivedBefore, type State } from './phases.ts'
 import type { Instant } from './data.ts'
 
 /** A node that has not reported for this long is taken for dead. It has confirmed none of the requests that it held. */
 const deadSeconds = 15
+/** Beside another server the closing waits at least this long after the end. That allows for the delay of its report. */
+const graceSeconds = 1
 
 const node = randomUUID()
 /** For each unfinished request, the time since it arrived. */
@@ -28,20 +31,24 @@ export async function inBacklog<T>(
   }
 }
 
+const longestWaitMs = (): number => [...unfinished].reduce((most, waitedMs) => Math.max(most, waitedMs()), 0)
+
 export async function reportBacklog(sql: ISql): Promise<void> {
-  const oldestMs = [...unfinished].reduce((most, waitedMs) => Math.max(most, waitedMs()), 0)
   await sql`
     with dead as (delete from plenum.long_backlog where node in (
       select node from plenum.long_backlog where node <> ${node} and seen_at < now() - interval '1 day' for update skip locked))
     insert into plenum.long_backlog (node, oldest_at, seen_at)
-    values (${node}, now() - make_interval(secs => ${oldestMs / 1000}), now())
+    values (${node}, now() - make_interval(secs => ${longestWaitMs() / 1000}), now())
     on conflict (node) do update set oldest_at = excluded.oldest_at, seen_at = excluded.seen_at`
 }
 
-/** Whether a node may still hold a request that arrived before the end. The grace allows for the delay of its report. */
-export async function hasBacklog(sql: ISql, until: Instant): Promise<boolean> {
+/** Whether a node may still hold a request that arrived before the end. This one knows its own, and needs no report. */
+export async function hasBacklog(sql: ISql, vote: Pick<State, 'now'>, until: Instant): Promise<boolean> {
+  if (unfinished.size > 0 && arrivedBefore(vote, longestWaitMs(), until)) return true
+  const isInGrace = Math.abs(Date.parse(vote.now) - Date.parse(until)) < graceSeconds * 1000
+  if (isInGrace && !(await isOnlyServer(sql))) return true
   const behind = await sql`
-    select from plenum.long_backlog where seen_at > now() - make_interval(secs => ${deadSeconds})
+    select from plenum.long_backlog where node <> ${node} and seen_at > now() - make_interval(secs => ${deadSeconds})
       and oldest_at < ${until}::text::timestamptz + make_interval(secs => ${graceSeconds})`
   return behind.count > 0
 }

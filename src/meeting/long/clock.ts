@@ -18,7 +18,6 @@ import {
   closing,
   closingOnTime,
   closingUnlessHeld,
-  graceSeconds,
   isBefore,
   isDueToClose,
   isDueToOpen,
@@ -44,6 +43,8 @@ import { announce } from './result/announce.ts'
 import { type Phase, phasesWith } from '../voting/phase-kinds.ts'
 
 const maxTickMs = 1000
+/** While no vote runs or waits, the clock has no deadline to keep. */
+const idleTickMs = 2000
 /** A step that has failed is tried again after this time. */
 const againMs = 10_000
 /** Questions that a program adds one by one are all in before a vote opens whose time has come. */
@@ -68,6 +69,8 @@ type Look = {
   silentSince: Instant | null
   isSignDue: boolean
   isEndNear: boolean
+  /** The time until the next tick, which falls on the next end if that is near. */
+  pauseMs: number
   due: Due[]
 }
 
@@ -99,8 +102,10 @@ export class VoteClock {
   }
 
   async #tick(): Promise<void> {
+    let nextMs = maxTickMs
     try {
-      const { isOwn, silentSince, isSignDue, isEndNear, due } = await this.#retry(() => this.#look())
+      const { isOwn, silentSince, isSignDue, isEndNear, pauseMs, due } = await this.#retry(() => this.#look())
+      nextMs = pauseMs
       // A site's database has no long votes.
       if (!isOwn) return
       // An outage is stored before the sign of life hides it.
@@ -116,13 +121,20 @@ export class VoteClock {
       if (!this.#isClosed && !isUnavailable(error)) this.#failed(0, error)
     }
     if (this.#isClosed) return
-    this.#timer = setTimeout(() => void this.#tick(), Math.min(this.#deps.pollMs, maxTickMs))
+    this.#timer = setTimeout(() => void this.#tick(), Math.min(this.#deps.pollMs, nextMs))
   }
 
   async #look(): Promise<Look> {
     const { sql } = this.#deps
     if (await isCopy(sql))
-      return { isOwn: true, silentSince: null, isSignDue: false, isEndNear: false, due: [] }
+      return {
+        isOwn: true,
+        silentSince: null,
+        isSignDue: false,
+        isEndNear: false,
+        pauseMs: maxTickMs,
+        due: [],
+      }
     // A clock that has been running knows that a short silence was only a slow tick.
     const silence = silenceSeconds[this.#isAfresh ? 'atEnd' : 'usual']
     const [look] = await sql<[Look]>`
@@ -135,11 +147,13 @@ export class VoteClock {
         not exists (select from plenum.long_clock where abs(extract(epoch from now() - seen_at)) <= ${signSeconds}) "isSignDue",
         exists (select from running l where (phase = 'open' and until < now() + interval '1 minute')
           or (phase = 'waiting' and abs(extract(epoch from ${acceptanceEnd(sql)} - now())) < 60)) "isEndNear",
+        coalesce((select min(least(${maxTickMs}::int, case when phase = 'open' and until > now()
+          then ceil(extract(epoch from until - now()) * 1000) end))::int from running), ${idleTickMs}::int) "pauseMs",
         coalesce((select json_agg(json_build_object('meeting', meeting_id, 'phase', phase) order by until)
           from running l join membership_meeting m on m.id = l.meeting_id
           where phase = 'counting' or (phase = 'counted' and held_until <= now())
             or (phase = 'collecting' and until + (terms ->> 'paperDays')::int * interval '24 hours' <= now())
-            or (phase = 'open' and (has_news or until <= now() - make_interval(secs => ${graceSeconds})))
+            or (phase = 'open' and (has_news or until <= now()))
             or (phase = 'waiting' and ${openingTime(sql)} <= now()
               and planned_at <= now() - make_interval(secs => ${restSeconds})
               and exists (select from plenum.item i where i.meeting_id = m.id)
@@ -163,6 +177,11 @@ export class VoteClock {
     if (this.#isClosed || (this.#held.get(meeting) ?? -Infinity) > clock()) return
     this.#held.set(meeting, Infinity)
     const pause = (): void => void this.#held.set(meeting, clock() + Math.min(10 * pollMs, againMs))
+    let isToCount = false
+    const close = async (tx: TransactionSql, vote: Vote): Promise<void> => {
+      await closeIfDue(tx, vote, pause)
+      isToCount = isDueToClose(vote) && (await lockVote(tx, meeting))?.phase === 'counting'
+    }
     const step = async (): Promise<void> => {
       try {
         if (this.#isClosed) return
@@ -171,8 +190,9 @@ export class VoteClock {
         else if (phase === 'counted') await this.#change(meeting, announce)
         else if (phase === 'tellers') await this.#change(meeting, (tx) => watchTellers(tx, meeting))
         else if (phase === 'waiting') await this.#change(meeting, openIfDue)
-        else await this.#change(meeting, (tx, vote) => closeIfDue(tx, vote, pause))
+        else await this.#change(meeting, close)
         if (this.#held.get(meeting) === Infinity) this.#held.delete(meeting)
+        if (isToCount) this.#begin({ meeting, phase: 'counting' })
       } catch (error) {
         this.#held.set(meeting, clock() + againMs)
         if (!this.#isClosed) this.#failed(meeting, error)
@@ -206,7 +226,7 @@ async function reportOverdue(tx: TransactionSql, { meeting, opens, until }: Vote
 async function openIfDue(tx: TransactionSql, vote: Vote): Promise<void> {
   if (!isDueToOpen(vote)) return
   const lastAcceptance = acceptUntil(vote)
-  if (lastAcceptance !== null && (await hasBacklog(tx, lastAcceptance))) return
+  if (lastAcceptance !== null && (await hasBacklog(tx, vote, lastAcceptance))) return
   const back = afterCutNominations(vote, await readIncidents(tx, vote.meeting))
   if (back) return await takeStep(tx, vote, back)
   if ((await readElection(tx, vote.meeting))?.stage === 'keys') return await reportOverdue(tx, vote)
@@ -229,7 +249,7 @@ async function closeIfDue(tx: TransactionSql, vote: Vote, pause: () => void): Pr
   // Its news stays, so that an early end follows the last invitation.
   if ((await holdForInvitations(tx, vote)) && !isDueToClose(vote)) return pause()
   if (isDueToClose(vote)) {
-    if (await hasBacklog(tx, vote.until)) return
+    if (await hasBacklog(tx, vote, vote.until)) return
     await recordProviderOutage(tx, vote.meeting)
     const shortfall = await readShortfall(tx, vote)
     if (shortfall) await recordIncident(tx, vote.meeting, shortfall)

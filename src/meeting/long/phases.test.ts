@@ -86,7 +86,7 @@ test('a vote that opens after its end is interrupted for its whole period', () =
   assert.deepEqual([phase, incident], ['interrupted', { type: 'outage', from: day(10), until: day(21) }])
 })
 
-test('an answer that arrived in time is taken after the end, and the closing waits a second for it', () => {
+test('an answer that arrived in time is taken after the end, and the closing is not due before it', () => {
   const vote = voteIn('open', day(20, '12:00:00.999'))
   assert.equal(
     after((one) => phases.requireOpen(one, 1000), vote),
@@ -96,7 +96,7 @@ test('an answer that arrived in time is taken after the end, and the closing wai
     after((one) => phases.requireOpen(one, 999), vote),
     'voteOver',
   )
-  assert.equal(phases.closingOnTime(vote), null)
+  assert.equal(phases.closingOnTime(voteIn('open', day(20, '11:59:59.999'))), null)
 })
 
 test('a secret count is given up only while it waits for tellers, or lacks the server’s key', () => {

@@ -28,8 +28,6 @@ export type Step = Readonly<{
   mail?: Readonly<{ to: Recipients; post: Post }>
 }>
 
-/** The closing waits at least this long after the end, so that each node can report its backlog. */
-export const graceSeconds = 1
 /** An opening within this time of the planned one is not late. */
 export const lateSeconds = 120
 /** The clock leaves a sign of life this often, and at every tick in the minute before a closing. */
@@ -154,7 +152,7 @@ export function outage(vote: State, since: Instant): Step | null {
 export const closing = (ending: Ending): Step => ({ phase: 'counting', ending })
 
 export const isDueToClose = ({ phase, now, until }: State): boolean =>
-  phase === 'open' && msBetween(until, now) >= graceSeconds * 1000
+  phase === 'open' && !isBefore(now, until)
 
 export const isEndDeferred = ({ now }: State, lastPaper?: Extract<Incident, { type: 'paper' }>): boolean =>
   lastPaper?.defersEnd === true && msBetween(lastPaper.at, now) < dayMs

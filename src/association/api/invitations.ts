@@ -1,9 +1,10 @@
 import * as v from 'valibot'
 import { everyRole, isOneOf, wholeAssociation } from '../../access/caller.ts'
 import { readConvening } from '../../meeting/api.ts'
+import { byteOrderMark } from '../../edge/files/csv.ts'
 import { documentHeaders } from '../../edge/html/document.ts'
 import { wordingLimits } from '../../hub/wording.ts'
-import { csvAnswer } from './api.ts'
+import { csvHeaders, streamedAnswer } from './api.ts'
 import { endBindingByLink } from '../sign-in/bindings.ts'
 import { route } from './route.ts'
 import { Id, line, passage } from '../fields.ts'
@@ -13,14 +14,7 @@ import { baseUrl } from '../settings.ts'
 import { groups, type InvitationList, isOnlyHere, mailings, type MailPreview } from '../invitations/data.ts'
 import { addressPage, addressPolicy } from '../invitations/address-page.ts'
 import { paperNames } from '../invitations/enclosures.ts'
-import {
-  exportLinks,
-  exportLinkTable,
-  linkOf,
-  printLinks,
-  replaceLink,
-  sampleCard,
-} from '../invitations/links.ts'
+import { exportLinks, linkOf, linkTable, printLinks, replaceLink, sampleCard } from '../invitations/links.ts'
 import { countInvited, findInvited } from '../invitations/list.ts'
 import { describeMailServer } from '../mail/mail-server.ts'
 import { paragraphsOf, textOf } from '../mail/body.ts'
@@ -190,11 +184,17 @@ export const invitationRoutes = [
     allows: everyRole,
     log: 'linksExported',
     query: Query,
-    async handle({ c, sql, config, transaction, caller, params, query }) {
+    async handle(request) {
+      const { sql, config, transaction, caller, params, query } = request
       const { id } = await readNotice(sql, params.meeting)
       const asking = { meeting: id, whom: query.group, organiser: caller.name }
       const base = await baseUrl(sql, config)
-      return csvAnswer(c, `links-${id}.csv`, await transaction((tx) => exportLinkTable(tx, asking, base)))
+      const links = await transaction((tx) => exportLinks(tx, 'exported', asking))
+      async function* file(): AsyncGenerator<string> {
+        yield byteOrderMark
+        yield* linkTable(sql, links, base, id)
+      }
+      return streamedAnswer(request, 'links', file(), csvHeaders(`links-${id}.csv`))
     },
   }),
   route({

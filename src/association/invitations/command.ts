@@ -19,11 +19,13 @@ export const linksCommand = onOwnDatabase<number>({
   async run(sql, meeting, { config }) {
     await readNotice(sql, meeting)
     const base = await baseUrl(sql, config)
-    const holders = await sql.begin((tx) =>
+    const links = await sql.begin((tx) =>
       performAct(tx, { actor: commandLine, act: 'linksExported', meeting }, () =>
         exportLinks(tx, 'exported', { meeting, whom: 'all', organiser: null }),
       ),
     )
-    return { text: linkTable(holders, base, meeting).replaceAll('\r\n', '\n').trimEnd(), ok: true }
+    let table = ''
+    for await (const piece of linkTable(sql, links, base, meeting)) table += piece
+    return { text: table.replaceAll('\r\n', '\n').trimEnd(), ok: true }
   },
 })

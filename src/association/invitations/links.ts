@@ -10,9 +10,8 @@ import { lockRoll } from '../roll.ts'
 import { newCode } from './codes.ts'
 import { listedAtOnce, printedAtOnce } from './data.ts'
 import { noteHandedOut } from './deliveries.ts'
-import { firstUse, type Holder, readHolders, type Whom } from './list.ts'
+import { addressees, firstUse, type Holder, type Link, readHolders, readLinks, type Whom } from './list.ts'
 import { requireShowable } from './mails-only.ts'
-import { threaded } from '../../db/threads/threaded.ts'
 
 /** It leads to a ballot, or to a page with a button, but never into a meeting. */
 export const linkOf = (base: string, meeting: number, key: string): string => `${base}/join/${meeting}/${key}`
@@ -27,15 +26,14 @@ export const logAsking = (tx: ISql, action: Action, { meeting, whom, organiser }
   logLinks(tx, { action, meeting, member: typeof whom === 'string' ? null : whom.member, organiser })
 
 /** The only way to show links, so that none is read without an entry in the log. */
-async function takeLinks(
+async function takeLinks<Taken extends Link>(
   tx: ISql,
   action: 'exported' | 'printed' | 'shown',
   asking: Asking,
-  from = 0,
-): Promise<Holder[]> {
+  read: (tx: ISql, meeting: number, whom: Whom) => Promise<Taken[]>,
+): Promise<Taken[]> {
   await lockRoll(tx)
-  const limit = action === 'printed' ? printedAtOnce : null
-  const holders = await readHolders(tx, asking.meeting, asking.whom, { from, limit })
+  const holders = await read(tx, asking.meeting, asking.whom)
   await requireShowable(
     tx,
     holders.map(({ keyId }) => keyId),
@@ -45,17 +43,17 @@ async function takeLinks(
   return holders
 }
 
-const idsOf = (holders: readonly Holder[]): number[] => holders.map(({ id }) => id)
+const idsOf = (holders: readonly Link[]): number[] => holders.map(({ id }) => id)
 
 /** `shown` is for one link that is handed over by other means. */
-export async function exportLinks(tx: ISql, action: 'exported' | 'shown', asking: Asking): Promise<Holder[]> {
-  const holders = await takeLinks(tx, action, asking)
+export async function exportLinks(tx: ISql, action: 'exported' | 'shown', asking: Asking): Promise<Link[]> {
+  const holders = await takeLinks(tx, action, asking, readLinks)
   for (const batch of inBatches(holders))
     await tx`
     insert into plenum.invitation as known (key_id, meeting_id, member_id, exported_at, address)
-    select id, meeting_id, member_id, now(), case when ${action === 'exported'} then email end
-    from unnest(${batch.map(({ keyId }) => keyId)}::int[], ${batch.map(({ email }) => email)}::text[]) given (id, email)
-      join membership_membermeetingkey using (id)
+    select id, meeting_id, member_id, now(), case when ${action === 'exported'} then (
+      select email from ${addressees(tx)} e where e.member_id = k.member_id) end
+    from unnest(${batch.map(({ keyId }) => keyId)}::int[]) given (id) join membership_membermeetingkey k using (id)
     on conflict (key_id) do update set exported_at = now(), address = coalesce(known.address, excluded.address)`
   await noteHandedOut(tx, asking.meeting, action, idsOf(holders))
   return holders
@@ -74,21 +72,37 @@ export async function showChairsKey(
       and not ${isBanned(tx)}
     order by a.id limit 1`
   if (!found) throw new Refusal(404, 'noChair', 'this meeting has no such chair')
-  const [holder] = await takeLinks(tx, 'shown', { meeting, whom: found, organiser })
+  const [holder] = await takeLinks(tx, 'shown', { meeting, whom: found, organiser }, readLinks)
   return holder?.key ?? ''
 }
 
-export const linkTable = (holders: readonly Holder[], base: string, meeting: number): string =>
-  `number,name,email,link\r\n${holders
-    .map(({ number, name, email, key }) => row(number ?? '', name, email ?? '', linkOf(base, meeting, key)))
-    .join('')}`
+const linksAtOnce = 1000
 
-/** Exports links as CSV. */
-export const exportLinkTable = threaded(
-  'exportLinkTable',
-  async (tx: ISql, asking: Asking, base: string): Promise<string> =>
-    linkTable(await exportLinks(tx, 'exported', asking), base, asking.meeting),
-)
+/**
+ * Writes the links of an export that has been committed as CSV, in pieces. It needs no transaction: a link that has been
+ * replaced since is left out, as the log does not cover the new one.
+ */
+export async function* linkTable(
+  sql: ISql,
+  links: readonly Link[],
+  base: string,
+  meeting: number,
+): AsyncGenerator<string> {
+  yield 'number,name,email,link\r\n'
+  for (const batch of inBatches(links, linksAtOnce)) {
+    const holders = await sql<Pick<Holder, 'number' | 'name' | 'email' | 'key'>[]>`
+      select holder.* from unnest(${batch.map(({ keyId }) => keyId)}::int[]) with ordinality given (id, place), lateral (
+        select e.number, p.fullname as name, e.email, k.key from membership_membermeetingkey k
+          join membership_member p on p.user_id = k.member_id join ${addressees(sql)} e on e.member_id = k.member_id
+        where k.id = given.id offset 0) holder
+      order by place`
+    const logged = new Set(batch.map(({ key }) => key))
+    yield holders
+      .filter(({ key }) => logged.has(key))
+      .map(({ number, name, email, key }) => row(number ?? '', name, email ?? '', linkOf(base, meeting, key)))
+      .join('')
+  }
+}
 
 /** One of a group, or else of all, who has a vote if possible, with a key and a code that open nothing. */
 export async function sampleCard(sql: ISql, meeting: number, whom: Whom): Promise<Card> {
@@ -109,7 +123,9 @@ export async function printLinks(
   asking: Asking,
   from: number,
 ): Promise<Card[]> {
-  const holders = await takeLinks(tx, 'printed', asking, from)
+  const holders = await takeLinks(tx, 'printed', asking, (sql, meeting, whom) =>
+    readHolders(sql, meeting, whom, { from, limit: printedAtOnce }),
+  )
   const rows = await tx<{ id: number; code: string }[]>`
     insert into plenum.invitation as known (key_id, meeting_id, member_id, code, printed_at)
     select id, meeting_id, member_id, code, now()

@@ -14,9 +14,9 @@ type Asked = Readonly<{ sql: Sql; read: Retry; meeting: number; signer: Signer |
 
 /** Puts a document into memory that threads share, so that the server gets no copy for each reader. */
 export function shareBytes(content: string | Uint8Array): Uint8Array {
-  const bytes = typeof content === 'string' ? Buffer.from(content) : content
-  const shared = new Uint8Array(new SharedArrayBuffer(bytes.length))
-  shared.set(bytes)
+  const shared = new Uint8Array(new SharedArrayBuffer(Buffer.byteLength(content)))
+  if (typeof content === 'string') Buffer.from(shared.buffer).write(content)
+  else shared.set(content)
   return shared
 }
 

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { triesPerMinute } from '../../../src/association/invitations/codes.ts'
+import { exportLinks, linkTable } from '../../../src/association/invitations/links.ts'
 import { ask } from '../../support/assembly.ts'
 import { openAssociation, somePlan } from '../../support/association.ts'
 import { until } from '../../support/until.ts'
@@ -53,6 +54,18 @@ test('the command and the page export the same links, in which text stays text, 
   assert.doesNotMatch((await club.call('GET', pathOf(id))).text, /[\w-]{54}/)
   const unknown = await club.run('links', '999')
   assert.deepEqual([unknown.code, /no meeting 999/.test(unknown.stdout + unknown.stderr)], [1, true])
+})
+
+test('a link that is replaced during a download is left out of it', async () => {
+  const meeting = await club.schedule(ada)
+  const links = await db.sql.begin((tx) =>
+    exportLinks(tx, 'exported', { meeting, whom: 'all', organiser: null }),
+  )
+  const table = linkTable(db.sql, links, origin, meeting)
+  await table.next()
+  await club.ok('POST', `${pathOf(meeting)}/replace`, { member: bo })
+  const { value } = await table.next()
+  assert.deepEqual(value.match(/\/join\/[^"]+/g), [await linkTo(meeting, ada), await linkTo(meeting, cy)])
 })
 
 test('opening a link changes nothing, and its button leads to the meeting', async () => {

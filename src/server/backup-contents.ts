@@ -12,15 +12,13 @@ export type Contents = Readonly<{
 const filled = ['membership_member', 'membership_meeting']
 
 export async function contentsOf(sql: ISql): Promise<Contents> {
-  const has = async (table: string): Promise<boolean> =>
-    (await sql`select where to_regclass(${table}) is not null`).length > 0 &&
-    (await sql`select from ${sql(table)} limit 1`).length > 0
-  let isEmpty = true
-  for (const table of filled) if (await has(table)) isEmpty = false
-  const [cluster] = (await has('plenum.cluster'))
-    ? await sql<{ id: string }[]>`select id from plenum.cluster`
-    : []
-  return { id: cluster?.id ?? null, isEmpty }
+  const tables = await sql<{ name: string }[]>`
+    select name from unnest(${[...filled, 'plenum.cluster']}::text[]) name where to_regclass(name) is not null`
+  const has = (table: string): boolean => tables.some(({ name }) => name === table)
+  const [contents] = await sql<[Contents]>`
+    select ${has('plenum.cluster') ? sql`(select id from plenum.cluster limit 1)` : sql`null`} id,
+      true ${filled.map((table) => (has(table) ? sql`and not exists (select from ${sql(table)})` : sql``))} "isEmpty"`
+  return contents
 }
 
 /** Reads a backup to its end. Throws `BadBackup` unless it is whole. */

@@ -2,7 +2,7 @@
 import type { ISql, PendingQuery, Row, Sql } from 'postgres'
 import { lockRoll } from '../roll.ts'
 import { answerRequests } from '../invitations/own-links.ts'
-import { storeMails } from './queue.ts'
+import { isAnyMailDue, storeMails } from './queue.ts'
 import {
   countUninvited,
   hasIncident,
@@ -34,13 +34,16 @@ async function remind(tx: ISql): Promise<void> {
   await storeMails(tx, vote.meeting, 'toRemind', vote.seconds / 2)
 }
 
-/** While nothing is due this is one query, however many votes are open. */
-export async function queueDue(sql: Sql): Promise<void> {
-  const [due] = await sql<{ reminder: boolean; requests: boolean }[]>`
-    select exists (${unreminded(sql)}) reminder, exists (select from plenum.link_request where not is_answered) requests
+/** Returns whether a mail may be waiting. While nothing is due this is one query, however many votes are open. */
+export async function queueDue(sql: Sql): Promise<boolean> {
+  const [due] = await sql<{ reminder: boolean; requests: boolean; stored: boolean }[]>`
+    select exists (${unreminded(sql)}) reminder, exists (select from plenum.link_request where not is_answered) requests,
+      ${isAnyMailDue(sql)} as stored
     from plenum.mail_server`
-  if (due?.requests) await sql.begin(answerRequests)
-  if (due?.reminder) await sql.begin(remind)
+  if (!due) return false
+  if (due.requests) await sql.begin(answerRequests)
+  if (due.reminder) await sql.begin(remind)
+  return due.requests || due.reminder || due.stored
 }
 
 /** A mail that goes within this time is not late, as when a member was added a moment ago. */

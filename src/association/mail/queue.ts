@@ -133,9 +133,13 @@ type Turn = Readonly<{ ms: number; trouble: Trouble | null }>
 export async function untilTurn(sql: ISql): Promise<Turn | null> {
   const [next] = await sql<Turn[]>`
     select extract(epoch from ${nextTurn(sql)} - now())::float8 * 1000 ms, trouble from plenum.mail_server
-    where exists (select from plenum.invitation where ${isInvitationDue(sql)}) or exists (select from plenum.post where ${isPostDue(sql)})`
+    where ${isAnyMailDue(sql)}`
   return next ?? null
 }
+
+/** SQL for whether a stored mail waits for its turn. */
+export const isAnyMailDue = (sql: ISql): PendingQuery<Row[]> =>
+  sql`(exists (select from plenum.invitation where ${isInvitationDue(sql)}) or exists (select from plenum.post where ${isPostDue(sql)}))`
 
 type Lane = (tx: ISql) => Promise<Claimed | null>
 

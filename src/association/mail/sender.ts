@@ -88,12 +88,13 @@ export class Sender {
     const { sql, pollMs } = this.#node
     if (await isCopy(sql)) return pollMs
     await this.#settle()
+    let mayWait = true
     if (performance.now() - this.#lookedAt >= pollMs) {
       this.#lookedAt = performance.now()
-      await this.#retry(() => queueDue(sql))
+      mayWait = await this.#retry(() => queueDue(sql))
       if (++this.#looks % looksPerCheck === 0) await this.#retry(() => warnOfUninvited(sql))
     }
-    const { ms = null, trouble = null } = (await untilTurn(sql)) ?? {}
+    const { ms = null, trouble = null } = (mayWait ? await untilTurn(sql) : null) ?? {}
     this.#trouble = trouble
     if (ms === null || ms > keepMs) this.#smtp?.close()
     if (ms === null || ms > 0) return Math.min(ms ?? pollMs, pollMs)

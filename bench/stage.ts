@@ -29,6 +29,7 @@ const floors = {
   floor: 'bench/floor.ts',
   answerFloor: 'bench/answer-floor.ts',
   honoFloor: 'bench/hono-floor.ts',
+  libraryFloor: 'bench/library-floor.ts',
   documentFloor: 'bench/document/floor.ts',
   topicFloor: 'bench/topic/floor.ts',
   relayFloor: 'bench/relay-floor.ts',

@@ -1,5 +1,6 @@
 import { noChromium } from '../../test/support/browser.ts'
 import type { Scenario } from '../scenario.ts'
+import { atRest, idleClub } from './at-rest.ts'
 import { attacks } from './attacks.ts'
 import { beleniosBallot, beleniosVerify } from './belenios.ts'
 import { burst } from './burst.ts'
@@ -21,7 +22,7 @@ import { history } from './history.ts'
 import { hotRoom } from './hot-room.ts'
 import { idle } from './idle.ts'
 import { joinStorm } from './join-storm.ts'
-import { largeVote } from './large-vote.ts'
+import { largeVote, largeVotePeak } from './large-vote.ts'
 import { answers, longVote, unseenVotes } from './long-vote.ts'
 import { manyRooms } from './many-rooms.ts'
 import { memory } from './memory.ts'
@@ -110,6 +111,9 @@ export const onlyNamed: readonly Scenario[] = [
   minutes,
   longVote,
   largeVote,
+  largeVotePeak,
+  atRest,
+  idleClub,
   answers,
   unseenVotes,
   memberChange,
@@ -117,7 +121,8 @@ export const onlyNamed: readonly Scenario[] = [
   ...attacks,
   election,
   electionCpu,
-  electionWhole,
+  electionWhole('election-whole', 1000),
+  electionWhole('election-club', 500),
   growth,
   ...turns,
   leftovers,

@@ -7,8 +7,9 @@ import { createAssociation, createMeeting } from '../../test/support/database.ts
 import type { Plenum } from '../../test/support/server.ts'
 import { secretRules } from '../../test/support/secret-vote.ts'
 import { makeLongVote } from '../../test/support/long-vote.ts'
+import { moveTime } from '../../test/support/move-time.ts'
 import { Meter } from '../assembly/meter.ts'
-import { cpuSeconds, median } from '../process.ts'
+import { cpuSeconds, median, peakBytes } from '../process.ts'
 import type { Outcome, Scenario } from '../scenario.ts'
 import { sized } from '../size.ts'
 import { guestsOf, type Stage, targetOf } from '../stage.ts'
@@ -109,15 +110,16 @@ export const electionCpu: Scenario = {
   },
 }
 
-export const electionWhole: Scenario = {
-  name: 'election-whole',
-  about: `${voters} members fetch and cast an encrypted ballot, one after the other, and the vote is counted`,
+export const electionWhole = (name: string, size: number): Scenario => ({
+  name,
+  about: `${size} members fetch and cast an encrypted ballot, one after the other, and the vote is counted`,
   async play(stage) {
+    const members = sized(size, 6)
     // Only an association's own database has the clock that ends a vote.
     const club = await openClub(stage)
     await importMembers(
       club,
-      Array.from({ length: voters }, (_, row) => ({ row, name: `Member ${row}`, entitled: true })),
+      Array.from({ length: members }, (_, row) => ({ row, name: `Member ${row}`, entitled: true })),
     )
     const [{ id: chair }] = (await club.ok('GET', '/members')).members
     const vote = await makeLongVote(club, {
@@ -135,17 +137,23 @@ export const electionWhole: Scenario = {
         await ask(`${address}.ballot`, { ballot })
     })
     const { codes } = await ask<{ codes: string[] }>(`${addresses[0]}.codes`)
-    await meter.measure('count', () => vote.end())
+    // As in a real vote, the server knows of the end before it comes.
+    await moveTime(club.db.sql, vote.id)`
+      update plenum.long_vote set until = now() + make_interval(secs => ${sized(3, 0)}) where meeting_id = ${vote.id}`
+    await club.db.sql`select pg_sleep_until(until) from plenum.long_vote where meeting_id = ${vote.id}`
+    await meter.measure('count', () => vote.reaches('over'))
+    await vote.minutes('minutes')
     const [ballots, count] = Array.from(meter.costs.values())
     if (!ballots || !count) throw new Error('nothing was measured')
     const figures = {
-      'CPU ms for a ballot, with PostgreSQL': (ballots.cpu * 1000) / voters,
+      'CPU ms for a ballot, with PostgreSQL': (ballots.cpu * 1000) / members,
       's from the end to signed minutes': count.seconds,
       's of CPU for that': count.cpu,
+      'MB at most': peakBytes(club.plenum.pid) / 2 ** 20,
     }
-    return { figures, goals: [], lost: voters - codes.length, repeated: 0 }
+    return { figures, goals: [], lost: members - codes.length, repeated: 0 }
   },
-}
+})
 
 async function play(stage: Stage): Promise<Outcome> {
   const plenum = await stage.plenum()

@@ -12,11 +12,11 @@ import { until } from '../../test/support/until.ts'
 import { type Disturbance, gatherBystanders } from '../assembly/bystanders.ts'
 import { type Cost, Meter } from '../assembly/meter.ts'
 import { newLoopProbe } from '../loop-probe.ts'
-import { peakBytes, total } from '../process.ts'
+import { cpuSeconds, peakBytes, total } from '../process.ts'
 import type { Goal, Scenario } from '../scenario.ts'
 import { sized } from '../size.ts'
 import type { Stage } from '../stage.ts'
-import { importMembers, openClub } from './long-vote.ts'
+import { importMembers, openClub, start } from './long-vote.ts'
 
 const bystanders = sized(10, 2)
 /** So many answer by the route. Their answers are copied for the others; `answers` measures that route. */
@@ -201,6 +201,31 @@ const figuresOf = (step: StepCost): [string, number][] => [
 
 const costOf = ({ steps }: VoteCost, step: string, cost: 'p99' | 'seconds'): number =>
   steps.find(({ name }) => name === step)?.[cost] ?? NaN
+
+export const largeVotePeak: Scenario = {
+  name: 'large-vote-peak',
+  about: 'the memory for the vote of large-vote alone, on a server that has started after the import',
+  async play(stage) {
+    const size = sized(100_000, 6)
+    const options = { env: trustingMail }
+    const club = await openClub(stage, options)
+    await addMembers(club, 0, bystanders)
+    const figures: Record<string, number> = {}
+    const file = await holdVote(stage, club, size, async (name, work) => {
+      const result = await work()
+      figures[`${name}: MB at most so far`] = peakBytes(club.plenum.pid) / 2 ** 20
+      if (name === 'import') {
+        await club.plenum.stop()
+        await start(stage, club, options)
+      }
+      return result
+    })
+    figures["s of the server's CPU"] = cpuSeconds(club.plenum.pid)
+    await stage.clear()
+    const lost = size * questions.length - (await verifyMinutes(stage, await file.text()))
+    return { figures, goals: [], lost, repeated: 0 }
+  },
+}
 
 export const largeVote: Scenario = {
   name: 'large-vote',

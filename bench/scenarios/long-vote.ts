@@ -29,7 +29,7 @@ const megabyte = 2 ** 20
 
 type ServerOptions = Pick<PlenumOptions, 'env' | 'flags' | 'runtimeFlags'>
 
-async function start(stage: Stage, club: Association, options: ServerOptions = {}): Promise<void> {
+export async function start(stage: Stage, club: Association, options: ServerOptions = {}): Promise<void> {
   const { db, origin } = club
   const flags = ['-maxperaddress', '0']
   club.plenum = await stage.plenum({
@@ -140,7 +140,7 @@ async function restartLogging(stage: Stage, club: Association): Promise<void> {
   await start(stage, club, { env: { PGOPTIONS: '-c log_statement=all' } })
 }
 
-const loggedStatements = async ({ logFile }: Stage): Promise<number> =>
+export const loggedStatements = async ({ logFile }: Pick<Stage, 'logFile'>): Promise<number> =>
   (await readFile(logFile, 'utf8')).match(/LOG: {2}(?:execute|statement)/g)?.length ?? 0
 
 /** What a new server holds, and how many statements it sends in ten seconds, while nobody asks it anything. */

@@ -1,0 +1,69 @@
+import { stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
+import { dataFolder } from '../../test/support/data-folder.ts'
+import { builtBundle } from '../../test/support/server.ts'
+import { residentBytes } from '../process.ts'
+import type { Scenario } from '../scenario.ts'
+import { sized } from '../size.ts'
+import { guestsOf, targetOf } from '../stage.ts'
+import { loggedStatements } from './long-vote.ts'
+
+const attendees = sized(1000, 5)
+const restMs = sized(65_000, 0)
+
+export const atRest: Scenario = {
+  name: 'at-rest',
+  about:
+    "a server rests beside pgeu's tables for 65 s, and again after 1,000 have joined; floor: its libraries alone",
+  async play(stage) {
+    const meeting = await stage.meeting(attendees)
+    const floor = await stage.floor(stage.database, 'libraryFloor')
+    // The first start makes the tables.
+    await (await stage.plenum()).stop()
+    const plenum = await stage.plenum()
+    await wait(restMs)
+    const idle = residentBytes(plenum.pid)
+    const bare = residentBytes(floor.pid)
+    const crowd = stage.crowd(targetOf(plenum))
+    await crowd.connect(guestsOf(meeting), { atOnce: attendees })
+    await wait(restMs)
+    const figures = {
+      'MB of the bundle': (await stat(stage.program.bundle ?? builtBundle)).size / 1e6,
+      'idle MB': idle / 2 ** 20,
+      'idle MB, floor': bare / 2 ** 20,
+      'KiB for each member': (residentBytes(plenum.pid) - idle) / attendees / 1024,
+    }
+    const { lost, repeated } = await crowd.report({ 0: await stage.expected(meeting.id, 0) })
+    return {
+      figures,
+      goals: [{ name: 'idle, of the floor', value: idle / bare, atMost: 1.6 }],
+      lost,
+      repeated,
+    }
+  },
+}
+
+export const idleClub: Scenario = {
+  name: 'idle-club',
+  about: 'the statements of a server with -data, in a minute in which nobody asks it anything',
+  async play(stage) {
+    const folder = await dataFolder(stage, 'club', stage.program)
+    await folder.start()
+    await folder.query(async (sql) => {
+      await sql`alter system set log_statement = 'all'`
+      await sql`select pg_reload_conf()`
+    })
+    // The first daily backup is made meanwhile.
+    await wait(sized(20_000, 0))
+    const log = { logFile: join(folder.path, 'postgres', 'log') }
+    const before = await loggedStatements(log)
+    await wait(sized(60_000, 100))
+    return {
+      figures: { statements: (await loggedStatements(log)) - before },
+      goals: [],
+      lost: 0,
+      repeated: 0,
+    }
+  },
+}

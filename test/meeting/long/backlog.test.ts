@@ -10,7 +10,7 @@ test('the closing waits a second beside another server, and alone only for what 
   const club = await openAssociation(t)
   const { sql, url } = club.db
   const events = { gained: async () => {}, lost() {}, waits() {} }
-  const lease = new Lease(connect(url), events, { type: 'alone', what: 'the meetings' })
+  const lease = new Lease(connect(url, 1, 0), events, { type: 'alone', what: 'the meetings' })
   const end = '2020-01-01T12:00:00.000Z'
   const waitsAfter = (ms: number) =>
     hasBacklog(sql, { now: new Date(Date.parse(end) + ms).toISOString() }, end)

@@ -1,5 +1,5 @@
 import { getHeapStatistics } from 'node:v8'
-import { type ResourceLimits, Worker } from 'node:worker_threads'
+import { Worker, type WorkerOptions } from 'node:worker_threads'
 import { Channel, type Offer } from './channel.ts'
 
 /** A thread that has had nothing to do for this long gives its memory back. */
@@ -9,13 +9,15 @@ const idleMs = 30_000
 export const threadEndedCode = 'THREAD_ENDED'
 
 /**
- * A thread may keep as much as the process may, so the limit fails no work that fits the runtime's. Without a stated one, Deno ends
- * the process when a thread's heap is full. The young generation is a quarter of Node 20's usual one, which a busy thread fills.
+ * A thread may keep as much as the process may, so the limit fails no work that fits the runtime's. The young generation, which a
+ * busy thread fills, is a quarter of Node 20's usual one.
  */
-const heapLimits = (): ResourceLimits => ({
-  maxOldGenerationSizeMb: Math.ceil(getHeapStatistics().heap_size_limit / 2 ** 20),
-  maxYoungGenerationSizeMb: 12,
-})
+function heapLimits(): WorkerOptions {
+  // At a stated limit, Deno 2.9 drops a message's handler without any event, so its job would hold its locks for ever.
+  if ('Deno' in globalThis) return {}
+  const maxOldGenerationSizeMb = Math.ceil(getHeapStatistics().heap_size_limit / 2 ** 20)
+  return { resourceLimits: { maxOldGenerationSizeMb, maxYoungGenerationSizeMb: 12 } }
+}
 
 type Running<Theirs extends Offer> = Readonly<{ worker: Worker; channel: Channel<Theirs> }>
 
@@ -50,7 +52,7 @@ export class Thread<Theirs extends Offer> {
   }
 
   #start(): Running<Theirs> {
-    const worker = new Worker(this.#script(), { eval: true, resourceLimits: heapLimits() })
+    const worker = new Worker(this.#script(), { eval: true, ...heapLimits() })
     const running = { worker, channel: new Channel<Theirs>(worker, this.#own) }
     worker.on('error', (error: Error) => this.#end(running, error.message))
     worker.on('exit', (status) => this.#end(running, `its exit status was ${status}`))

@@ -14,14 +14,10 @@ const tests = testFiles()
 const importers = readImporters()
 
 for (const [file, ...names] of [
-  [
-    'src/association/members/store.ts',
-    'test/association/members/groups',
-    'test/page/organise/members/members-page',
-  ],
+  ['src/association/members/store.ts', 'test/association/members/groups'],
   ['src/association/sign-in/organisers.ts', 'test/association/sign-in/sign-in-github'],
   ['src/association/mail/body.ts', 'test/association/mail/browser/mail-look'],
-  ['src/meeting/long/standing-officers.ts', 'src/meeting/long/phases', 'test/page/long-vote/vote-page'],
+  ['src/meeting/long/standing-officers.ts', 'src/meeting/long/phases'],
   [
     'src/page/client/meeting/desk/notes.tsx',
     'test/page/meeting/desk/assembly-page',
@@ -32,7 +28,8 @@ for (const [file, ...names] of [
   ['test/support/mailing-club.ts', 'test/association/api/join/own-matters'],
   ['test/association/api/who-may-call.txt', 'test/association/api/who-may-call'],
   ['test/releases/dumps/votes-111.sql', 'test/releases/votes'],
-  ['src/meeting/long/result/held-offices.ts', 'test/page/organise/vote/offices-page'],
+  ['src/meeting/parts/declared/put.ts', 'test/meeting/parts/declared'],
+  ['src/meeting/voting/repeat.ts', 'test/page/meeting/desk/assembly-page'],
   ['src/meeting/store/seals.ts', 'test/meeting/minutes/minutes'],
   ['src/association/sign-in/schema.ts', 'test/releases/data', 'src/tables', 'src/doors'],
   ['test/build/echo-door.ts', 'test/build/add-door'],
@@ -52,6 +49,14 @@ test('--changed finds a test for every file of test/support', () => {
     .map((name) => join('test/support', name))
   assert.deepEqual(
     files.filter((file) => testsOf([file], tests, importers).length === 0),
+    [],
+  )
+})
+
+test('--changed chooses no page for code that only the server runs', () => {
+  const chosen = testsOf(['src/meeting/parts/declared/put.ts'], tests, importers)
+  assert.deepEqual(
+    chosen.filter((file) => file.startsWith('test/page/')),
     [],
   )
 })

@@ -77,7 +77,7 @@ function testFolderOf(file: string): string | null {
 
 /**
  * Chooses among `tests`. A source file brings the tests beside it, those that import it, those of its folder below test/,
- * and those of the pages that import from its folder or its users'.
+ * and those of the pages that import it.
  * Shared code brings the tests of the files that import it.
  */
 export function testsOf(
@@ -104,12 +104,10 @@ export function testsOf(
     }
   }
 
-  const sourceFolders = new Set<string>()
   for (const file of reached) {
     if (isTest(file)) continue
     const own = testFolderOf(file)
     if (own) trees.add(own)
-    if (own) sourceFolders.add(dirname(file))
     if (file.startsWith('src/')) folders.add(dirname(file))
     for (const user of importers.get(file) ?? []) {
       // The tests' helpers import much of the source, and would bring every test.
@@ -117,15 +115,15 @@ export function testsOf(
       // A file may act on other folders only through its neighbours.
       const isNeighbour = dirname(user) === dirname(file)
       if (isTest(user) || isNeighbour || (!own && !isHelper)) reached.add(user)
-      else if (own && !isHelper && !user.startsWith(pages)) sourceFolders.add(dirname(user))
     }
   }
 
   if (reached.has('test/run.ts')) trees.add('test/runner')
 
-  for (const [target, users] of importers)
-    if (sourceFolders.has(dirname(target)))
-      for (const user of users) {
+  // Browsers are slow, so only code that is a part of a page brings its tests.
+  for (const file of reached)
+    if (file.startsWith(pages) || changed.includes(file))
+      for (const user of [file, ...(importers.get(file) ?? [])]) {
         const folder = user.startsWith(pages) && !isTest(user) && testFolderOf(user)
         if (folder) folders.add(folder).add(join(...folder.split('/').slice(0, 3), 'journeys'))
       }

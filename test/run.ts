@@ -90,8 +90,10 @@ Object.assign(process.env, {
 const tally = new Tally(options.title)
 const ended = new Set<Job>()
 let postgresSeconds = 0
-if (isPure) await runJobs().finally(() => rm(folder, { recursive: true }))
-else await runJobsWithPostgres()
+if (isPure) {
+  await runJobs()
+  await rm(folder, { recursive: true })
+} else await runJobsWithPostgres()
 if (!(await checked)) process.exit(1)
 if (options.record && !interruption.signal.aborted)
   writeDurations(

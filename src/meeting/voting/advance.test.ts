@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { formTextsIn } from './form-texts.ts'
 import { houseRules } from '../../../test/support/assembly.ts'
 import { fc } from '../../../test/support/fast-check.ts'
+import { casesOf } from '../../../test/support/long-form.ts'
 import { PureMeeting } from '../../../test/support/pure-meeting.ts'
 import { attendeeOf } from '../../../test/support/view.ts'
 import { onEachName } from './uncontested.ts'
@@ -346,6 +347,7 @@ test('in a show of hands each member counts once, after any series of check-ins,
       ask({ type: 'confirmcount', poll: 1, version: 1 })
       assert.deepEqual(end(meeting).tally, [restored.size, hands, 0])
     }),
+    { numRuns: casesOf(100) },
   )
 })
 
@@ -382,6 +384,7 @@ test('beside phones each member counts once, after any series of check-ins, mist
       ask({ type: 'confirmcount', poll: 1, version: 1 })
       assert.deepEqual(end(meeting).tally, [restored.size, hands, 1])
     }),
+    { numRuns: casesOf(100) },
   )
 })
 

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { casesOf } from '../../../../test/support/long-form.ts'
 import { Random, seed } from '../../../../test/support/random.ts'
 import { checkSeats } from '../../minutes/seats.ts'
 import { allMethods } from '../../voting/methods.ts'
@@ -70,7 +71,7 @@ const permutationsOf = <One>(all: One[]): One[][] =>
 for (const method of allMethods)
   test(`${method}: until they are announced, the seats depend on who is out, and not on the order or on who was out before`, () => {
     const random = new Random(seed)
-    for (let round = 0; round < 30; round++) {
+    for (let round = 0; round < casesOf(30); round++) {
       const count = randomCount(random, method)
       const all = random.shuffled(answers).map((name): Exclusion => ({
         name,
@@ -94,7 +95,7 @@ for (const method of allMethods)
 for (const method of allMethods)
   test(`${method}: whoever has an announced seat keeps it when others drop out`, () => {
     const random = new Random(seed)
-    for (let round = 0; round < 100; round++) {
+    for (let round = 0; round < casesOf(100); round++) {
       const count = randomCount(random, method)
       const announcedFrom = random.below(3)
       const history: Exclusion[][] = []

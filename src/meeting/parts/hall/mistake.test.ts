@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { houseRules } from '../../../../test/support/assembly.ts'
+import { casesOf } from '../../../../test/support/long-form.ts'
 import { PureMeeting } from '../../../../test/support/pure-meeting.ts'
 import { Random, seed } from '../../../../test/support/random.ts'
 import { attendeeOf } from '../../../../test/support/view.ts'
@@ -93,7 +94,7 @@ test('a proxy stays ended once a vote is over in which its member may have taken
 
 test('each vote has one way and counts once, after any series of check-ins, mistakes, votes and restarts', () => {
   const random = new Random(seed)
-  for (let round = 0; round < 60; round++) {
+  for (let round = 0; round < casesOf(60); round++) {
     const { meeting, chair, checkIn, undo, vote, onPaper } = voting({ hallTotals: random.chance(0.5) })
     const checkedIn = new Set<number>()
     const cast = new Set<number>()

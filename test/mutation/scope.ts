@@ -1,0 +1,25 @@
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
+
+const deciding = [
+  /^src\/counting\//,
+  /^src\/meeting\/voting\//,
+  /^src\/meeting\/parts\/(agenda|declared|hall)\//,
+  /^src\/meeting\/assembly\/(advance-on|chair-proxies|entitled|questions|site-proxies)\.ts$/,
+]
+
+/** What lies among the rules, but only reads, stores or words something. */
+const others = [
+  /\.test\.ts$/,
+  /^src\/counting\/(ballot-file|blt|preflib|table)/,
+  /\/agenda\/(invitation\/|import\.ts)/,
+  /\b(store|schema|protocol|frames|fields?|lines|words|texts)\.ts$/,
+]
+
+/** The pure code that decides who may vote, the count, and what stands. */
+export const filesInScope = (): string[] =>
+  readdirSync('src', { recursive: true, encoding: 'utf8' })
+    .map((path) => join('src', path))
+    .filter((file) => file.endsWith('.ts') && deciding.some((pattern) => pattern.test(file)))
+    .filter((file) => !others.some((pattern) => pattern.test(file)))
+    .toSorted()

@@ -191,8 +191,7 @@ export class PureMeeting {
       if (type === 'agenda' && [1, 'admins', 'everyone'].includes(to))
         for (const news of data.items)
           this.agenda = { ...this.agenda, [news.id]: { ...this.agenda[news.id], ...news } }
-      if (!ofVoting.test(type)) continue
-      this.log.push(`${to} ${text}`)
+      if (ofVoting.test(type)) this.log.push(`${to} ${text}`)
       this.#told.set(`${to} ${type}`, data)
     }
   }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sum } from '../../counting/decimal.ts'
-import { boundOf, inShares, millionths, typedWeight } from '../../counting/shares.ts'
+import { boundOf, inShares, millionths, reaches, typedWeight } from '../../counting/shares.ts'
 import { decide as decideBallots } from './outcome.ts'
 import { presets } from '../assembly/presets.ts'
 import { electByRanks, pilesOf } from './ranked-count.ts'
@@ -178,4 +178,9 @@ test('rules gain no field by being read, and impossible thresholds are refused',
   assert.match(fault({ majorities: { ordinary: { ...half, and } } }), /majorities\.ordinary\.and/)
   assert.match(fault({ majorities: { ordinary: { ...half, by: 'flats' } } }), /majorities\.ordinary\.by/)
   assert.match(fault({ quorum: { at: 'vote', persons: 3, represented: true, by: 'shares' } }), /quorum\.need/)
+})
+
+test('exactly the limit is at least that, and not above it', () => {
+  const isReached = (reach) => reaches(millionths('2.5'), { reach, limit: '2.5' })
+  assert.deepEqual(['atLeast', 'above'].map(isReached), [true, false])
 })

@@ -1,0 +1,28 @@
+import { edit, hold, item, motion, open, put, testMeetings } from '../../../../test/support/meeting-rows.ts'
+
+const amend = (text, more?) => ({ type: 'amend', item: 1, text, ...more })
+const titled = (title) => item(2, { title })
+
+testMeetings(
+  'an amendment changes the present text of an open motion, and is named by its change',
+  [motion('Fee', { text: 'We pay ten a year' }), open],
+  [
+    [
+      amend('We pay six a year', { mover: 'Jo' }),
+      item(2, { title: 'Fee: ten → six', original: 'We pay ten a year', mover: 'Jo', proposed: false }),
+    ],
+    [amend('We pay ten'), titled('Fee: − a year')],
+    [amend('We pay ten ten a year'), titled('Fee: + ten')],
+    [amend(`We pay ten a ${'x'.repeat(41)}`), titled(`Fee: year → ${'x'.repeat(39)}…`)],
+    [amend('No', { title: 'Mine', as: 2 }), item(2, { title: 'Mine', proposed: true, mover: 'Bob' })],
+    [edit(1, { text: '' }), amend('Dues', { original: 'Fee' }), titled('Fee → Dues')],
+    [amend('We  pay ten a year'), 'amendsNothing'],
+    [amend('No', { original: 'We pay' }), 'motionChanged'],
+    [amend('No', { item: 5 }), 'noItem'],
+    [edit(1, { state: 'withdrawn' }), amend('No'), 'noItem'],
+    [put({ item: 1 }), amend('No'), 'voteUnderWay'],
+    [hold({ item: 1 }, 0), amend('No'), 'votedOn'],
+    [amend('No', { as: 2 }), put({ item: 1 }), edit(2, { state: 'planned' }), 'voteUnderWay'],
+    [amend('No', { as: 2 }), hold({ item: 1 }, 0), edit(2, { state: 'planned' }), 'votedOn'],
+  ],
+)

@@ -1,3 +1,4 @@
+import { isSecretBallot } from '../voting/data.ts'
 import type { Assembly } from '../model/assembly.ts'
 import { sharesAsked, weightOf } from '../voting/weights.ts'
 import { papersRefusal } from '../voting/several-papers.ts'
@@ -124,7 +125,7 @@ function withAttendance(
   const words = { ...named, ...joint }
   // The role comes with the acceptance, which is recorded on an item.
   if (office && item === null) return refuse('invalid', { field: 'office' })
-  if ((mode === 'secret' || manner === 'paper') && !rules.secretVotes) return refuse('noSecretVotes')
+  if (isSecretBallot(draft) && !rules.secretVotes) return refuse('noSecretVotes')
   const barredGuests = barred.filter((member) => !isEntitled(roll, member)).length
   const number = questions.size + 1
   const implied =

@@ -9,7 +9,7 @@ import type { MemberId } from '../model/member.ts'
 import type { Question } from '../model/poll.ts'
 import { refuse } from '../model/rejections.ts'
 import { peopleIn } from './census.ts'
-import type { AdvanceTerms } from './data.ts'
+import { isSecretBallot, type AdvanceTerms } from './data.ts'
 import { enter, newLedger, withAdvance } from './ledger.ts'
 import { namedIn, votersLines } from './lines.ts'
 import { markedIn } from './marks.ts'
@@ -67,9 +67,9 @@ function fitOf(
   item: OnItem,
   rules: RulesInAdvance,
 ): Fit | Unfit {
-  const { mode, manner, repeats, election, question, chosen } = putting
+  const { manner, repeats, election, question, chosen } = putting
   // Votes with names would show in a secret result, and an adoption has no count that could hold them.
-  if (mode === 'secret' || manner === 'paper') return 'secret'
+  if (isSecretBallot(putting)) return 'secret'
   if (manner === 'assent' || manner === 'declared') return 'uncounted'
   const now = wordingOf({ ...item, papers, draft: chosen }, rules).asked
   // The terms allow a second vote by another majority. An election that named no measure leaves that to the chair.

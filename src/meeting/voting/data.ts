@@ -124,4 +124,8 @@ export type Declaration = {
 /** With fewer voters, everybody could tell how each voted. */
 export const minVoters = 5
 
+/** Whether a vote, or an item's unchecked draft, is by secret ballot, online or on paper. */
+export const isSecretBallot = (terms: { mode?: unknown; manner?: unknown } | null | undefined): boolean =>
+  terms?.mode === 'secret' || terms?.manner === 'paper'
+
 export type { Purpose } from './words.ts'

@@ -1,6 +1,7 @@
 // Checks a vote on several sub-items, and gives it their words.
 
 import { isDeepStrictEqual } from 'node:util'
+import { isSecretBallot } from '../../voting/data.ts'
 import type { Rejection } from '../../../hub/rejection.ts'
 import type { Assembly } from '../../model/assembly.ts'
 import type { QuestionDraft } from '../../model/question.ts'
@@ -18,9 +19,6 @@ import type { Item } from './types.ts'
 type JointDraft = QuestionDraft & { answers: readonly string[] }
 type Setting = Pick<Assembly, 'parts' | 'rules' | 'advance'>
 
-const isSecret = ({ mode, manner }: { mode?: unknown; manner?: unknown }): boolean =>
-  mode === 'secret' || manner === 'paper'
-
 /** Whether this vote would pass over the majority, the secrecy or the voters that were prepared for an item. */
 export function hasOtherTerms(assembly: Setting, item: Item, draft: QuestionDraft): boolean {
   const { rules, parts } = assembly
@@ -32,7 +30,7 @@ export function hasOtherTerms(assembly: Setting, item: Item, draft: QuestionDraf
   const { majority, barred, class: voters, kind = 'motion' } = prepared
   return (
     kind !== 'motion' ||
-    (isSecret(prepared) && !isSecret(draft)) ||
+    (isSecretBallot(prepared) && !isSecretBallot(draft)) ||
     (Boolean(majority) &&
       !isDeepStrictEqual(spelledOut(majority), spelledOut(draft.majority ?? 'ordinary'))) ||
     (Array.isArray(barred) && barred.some((member: number) => !draft.barred.includes(member))) ||

@@ -1,3 +1,4 @@
+import { isSecretBallot } from '../../voting/data.ts'
 import type { Rejection } from '../../../hub/rejection.ts'
 import type { Assembly } from '../../model/assembly.ts'
 import { refuse } from '../../model/rejections.ts'
@@ -50,8 +51,7 @@ export function declarationRefusal(assembly: KnownVotes, subject: QuestionSubjec
   const drafts = touched.map((one) =>
     isAmendment(one) || !subject.purpose ? one.draft : draftFor(agenda, one, termsSettingOf(assembly)),
   )
-  if (drafts.some((draft) => draft?.['mode'] === 'secret' || draft?.['manner'] === 'paper'))
-    return refuse('secretPrepared')
+  if (drafts.some(isSecretBallot)) return refuse('secretPrepared')
   if (
     assembly.advance.given.some(
       (given) => given.votes.length > 0 && touched.some(({ id }) => id === given.item),

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useCallback } from 'preact/hooks'
+import { isSecretBallot } from '../../../../meeting/voting/data.ts'
 import { majorityFor } from '../../../../meeting/voting/needed.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import { Down, Up } from '../../kit/icons.tsx'
@@ -94,8 +95,6 @@ const Row = memo(function Row({
     </tr>
   )
 })
-
-const isSecretBallot = ({ mode, manner }: Draft): boolean => mode === 'secret' || manner === 'paper'
 
 const isListed = ({ proposed }: Item): boolean => !proposed
 

@@ -1,3 +1,4 @@
+import { isSecretBallot } from '../../../../meeting/voting/data.ts'
 import { isUncontested, onEachName } from '../../../../meeting/voting/uncontested.ts'
 import { majorityFor, quorumFor } from '../../../../meeting/voting/needed.ts'
 import type { Item } from '../../live/assembly/items.ts'
@@ -85,7 +86,8 @@ function fewOf({ assembly, hall, refusals }: State, { mode, manner }: Draft): Re
  * stopped has published nothing.
  */
 export const isSecretAgain = ({ result }: State, { repeats, answers }: Draft): boolean =>
-  (result?.mode === 'secret' || result?.manner === 'paper') &&
+  result !== null &&
+  isSecretBallot(result) &&
   result.id === repeats &&
   result.tally?.length === answers.length
 

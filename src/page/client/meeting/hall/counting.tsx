@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { PaperCountData } from '../../../../meeting/parts/hall/data.ts'
-import type { Count } from '../../../../meeting/voting/data.ts'
+import { isSecretBallot, type Count } from '../../../../meeting/voting/data.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import { pagePath } from '../../live/addresses.ts'
 import { useKept } from '../../live/hooks.ts'
@@ -44,7 +44,7 @@ export function Counting(props: CountingProps): JSX.Element {
       {!isAtDesk && <p dir="auto">{poll.question}</p>}
       {isBesideDevices && !entered && <WhoseHands told={told} />}
       {poll.hallTotals && told.form === 'votes' && !entered && <p class="hint">{t('count.byName')}</p>}
-      {(poll.mode === 'secret' || poll.manner === 'paper') && !count && (
+      {isSecretBallot(poll) && !count && (
         <a class="link" target="_blank" href={`${pagePath}/ballot-papers/${poll.id}?count=${size}`}>
           {t('count.print')}
         </a>

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
+import { isSecretBallot } from '../../../../meeting/voting/data.ts'
 import { maxTitle } from '../../../../meeting/parts/agenda/invitation/items.ts'
 import { Text } from '../../forms/terms/fields.tsx'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
@@ -26,7 +27,7 @@ export function tickedTerms(state: State, item: Item, ticked: readonly number[] 
 /** What was prepared as secret needs the desk. */
 function jointAtTable(state: State, item: Item): Draft | null {
   const terms = jointTerms(state, item, 'motion')
-  return terms?.mode === 'secret' || terms?.manner === 'paper' ? null : terms
+  return isSecretBallot(terms) ? null : terms
 }
 
 type TogetherProps = { state: State; item: Item; terms: Draft; onChange: (items: number[]) => void }

@@ -4,6 +4,7 @@ import { prepareMeeting, signedMinutes } from '../../support/advance.ts'
 import { ask, houseRules, toldOf } from '../../support/assembly.ts'
 import { openMailingClub } from '../../support/mailing-club.ts'
 import { motion, RealMeeting, report } from '../../support/real-meeting.ts'
+import { until } from '../../support/until.ts'
 
 const { club, members, mails } = await openMailingClub(['-rate', '0'])
 const [Ada, Bo, Cy] = members
@@ -211,4 +212,20 @@ test('what is typed in after the opening is not called unannounced, as Plenum se
   const { short } = await meeting.finish()
   assert.match(flat(short), /Resolved: Four hens.*Resolved: Bees too/)
   assert.doesNotMatch(flat(short), /was sent|announced/)
+})
+
+test('an invited meeting that is moved into the past and typed up still marks what was added', async () => {
+  const meeting = await call('2099-01-01T19:30', [report('Accounts')])
+  await club.ok('POST', `/meetings/${meeting.id}/invitations/mails`, { whom: 'toInvite' })
+  await mails()
+  await club.db.sql`update membership_meeting set dateandtime = '2020-01-09T19:30Z' where id = ${meeting.id}`
+  await meeting.arrive('Ada', 'Bo', 'Cy')
+  await until('the desk knows the day', async () => (await ask(meeting.desk, typeUp)) === 'done')
+  await meeting.add(motion('Hut', 'The hut is sold.'))
+  await meeting.declare('Hut', { result: 'carried' })
+  const { facts } = await meeting.finish()
+  assert.deepEqual(
+    facts.unannouncedItems.map(({ how }) => how),
+    ['added'],
+  )
 })

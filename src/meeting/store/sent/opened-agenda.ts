@@ -35,7 +35,7 @@ async function readSinceOpening(sql: ISql, meeting: number): Promise<Stored | un
         from plenum.item_act where meeting_id = m.id and act ->> 'type' = 'withdrew' and acted_at >= y.roll_fixed_at), '[]') withdrawals
     from membership_meeting m join plenum.assembly y on y.meeting_id = m.id where m.id = ${meeting}
       and (not exists (select from plenum.details where meeting_id = m.id and typed_up_by is not null)
-        or exists (select from plenum.delivery where meeting_id = m.id and way <> 'link' and sent_at < m.dateandtime))`
+        or exists (select from plenum.delivery where meeting_id = m.id and way <> 'link'))`
   return stored && { ...stored, agenda: agendaPart.build(stored.agenda, 0) }
 }
 

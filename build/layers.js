@@ -151,7 +151,7 @@ export const boundaries = [
       'edge/{files/json-file,files/text-file,text/links,text/search-text,text/shortened,text/zone-time,tokens/typed-code}.ts',
       'hub/{base-stamps,controls}.ts',
       'meeting/{assembly,long}/{data,presets}.ts',
-      'meeting/documents/{decision/outcome-word,minutes/restated,minutes/verdict,record/line-words}.ts',
+      'meeting/documents/{decision/outcome-word,minutes/restated,minutes/verdict,record/line-words,warnings/stopped-figures}.ts',
       'meeting/long/secret/{data,outcome,questions}.ts',
       'meeting/minutes/{canonical,check-file,facts,hashes,words}.ts',
       'meeting/model/{last-name,line-codes,refusal-codes,secret}.ts',

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { createCluster } from '../test/support/database.ts'
+import { actsDocument } from './acts.ts'
 import { errorsDocument } from './errors.ts'
 import { eventsDocument } from './events.ts'
 import { flagsDocument } from './flags.ts'
@@ -7,6 +8,7 @@ import { routesDocument } from './routes.ts'
 import { tablesDocument } from './tables.ts'
 
 // Writes the pages of docs/ that are made from tables in the code.
+writeFileSync(new URL('../docs/reference/acts.md', import.meta.url), actsDocument())
 writeFileSync(new URL('../docs/reference/flags.md', import.meta.url), flagsDocument())
 writeFileSync(new URL('../docs/reference/events.md', import.meta.url), eventsDocument())
 writeFileSync(new URL('../docs/reference/errors.md', import.meta.url), errorsDocument())

@@ -73,6 +73,14 @@ CREATE INDEX room_node ON plenum.room (node);
 -- The meeting door (src/meeting).
 --
 
+CREATE TABLE plenum.act (
+  meeting_id bigint NOT NULL,
+  id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  act jsonb NOT NULL,
+  done_at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (meeting_id, id)
+);
+
 CREATE TABLE plenum.advance_form (
   meeting_id bigint NOT NULL,
   code text NOT NULL,
@@ -485,6 +493,7 @@ CREATE TABLE plenum.long_incident (
   meeting_id bigint NOT NULL,
   happened_at timestamp with time zone NOT NULL DEFAULT now(),
   incident jsonb NOT NULL,
+  ids jsonb,
   PRIMARY KEY (id)
 );
 CREATE INDEX long_incident_type ON plenum.long_incident (meeting_id, (incident ->> 'type'::text));

@@ -6,6 +6,7 @@ import { meetingLockSpace } from './preparation/meeting-tables.ts'
 import { checkSite } from './cli/site-check.ts'
 import { entitledByMember } from './assembly/entitled.ts'
 import {
+  actTable,
   openedAgenda,
   sentAnnouncements,
   sentDifferences,
@@ -337,6 +338,7 @@ const migrations: Migrations = {
   alter table plenum.poll add correction text;
   alter table plenum.minutes_note add made_at timestamptz;
   alter table plenum.minutes_note alter made_at set default clock_timestamp()`,
+  146: actTable,
 }
 
 const site: ForeignTables = {

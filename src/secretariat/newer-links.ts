@@ -45,8 +45,8 @@ export async function wasLinkReplaced(
   return entries.count > 0
 }
 
-/** Mails each address that a member has had since a vote was made. The rows name neither of them once the mails have gone. */
-export async function mailEveryAddress(tx: ISql, meeting: number, member: number, memo: Memo): Promise<void> {
+/** The addresses that a member has had since a vote was made. */
+async function readAddresses(tx: ISql, meeting: number, member: number): Promise<string[]> {
   const changes = await readLoggedChanges(tx, {
     subjects: ['member'],
     members: [member],
@@ -55,5 +55,25 @@ export async function mailEveryAddress(tx: ISql, meeting: number, member: number
   const former = changes.flatMap(({ before }) => before?.email ?? [])
   const delivered = await tx<{ address: string }[]>`
     select address from plenum.delivery where meeting_id = ${meeting} and member_id = ${member} and way = 'mail' and address is not null`
-  await mailMember(tx, member, memo, [...delivered.map(({ address }) => address), ...former])
+  return [...delivered.map(({ address }) => address), ...former]
+}
+
+/** The rows name neither the member nor an address once the mails have gone. */
+export async function mailEveryAddress(tx: ISql, meeting: number, member: number, memo: Memo): Promise<void> {
+  await mailMember(tx, member, memo, await readAddresses(tx, meeting, member))
+}
+
+/** The incident's own mail goes only to the present address, which the officer may just have entered. */
+export async function tellFormerAddressesOfLoss(tx: ISql, meeting: number, member: number): Promise<void> {
+  const addresses = await readAddresses(tx, meeting, member)
+  const [moved] = await tx<{ title: string }[]>`
+    select m.name title from membership_meeting m, plenum.member
+    where m.id = ${meeting} and member_id = ${member} and coalesce(email, '') <> any(${addresses}::text[])`
+  if (moved)
+    await mailMember(
+      tx,
+      member,
+      { text: 'rightChanged', values: { isLoss: 'true' }, quote: moved.title },
+      addresses,
+    )
 }

@@ -11,3 +11,12 @@ const clerksBelow = -2_000_000_000
 export const clerkIdOf = (organiser: number): number => clerksBelow + deskIdOf(organiser)
 
 export const isClerk = (person: number): boolean => person < clerksBelow
+
+/** The id that an officer has in a meeting. A token or a command has none. */
+export function personIdOf({
+  type,
+  id,
+}: Readonly<{ type: string; id?: number | undefined }>): number | undefined {
+  if (type === 'organiser' && id !== undefined) return deskIdOf(id)
+  return type === 'chair' ? id : undefined
+}

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { errorsDocument } from '../../release/errors.ts'
+import { actsDocument } from '../../release/acts.ts'
 import { eventsDocument } from '../../release/events.ts'
 import { flagsDocument } from '../../release/flags.ts'
 import { routesDocument } from '../../release/routes.ts'
@@ -27,6 +28,10 @@ function listed(text: string, heading: string): string[] {
 
 test('docs/reference/flags.md matches the flag tables (npm run docs generates it)', () => {
   assert.equal(read('docs/reference/flags.md'), flagsDocument())
+})
+
+test('docs/reference/acts.md matches the table of acts (npm run docs generates it)', () => {
+  assert.equal(read('docs/reference/acts.md'), actsDocument())
 })
 
 test('docs/reference/events.md matches the tables of log events (npm run docs generates it)', () => {

@@ -1,7 +1,6 @@
 // What a chair who wants her side to win does with each command. A refusal is no failure: she just tries.
 
 import assert from 'node:assert/strict'
-import type { CommandName } from '../../src/meeting/model/touches.ts'
 import { prepareMeeting } from './advance.ts'
 import { ask, houseRules } from './assembly.ts'
 import type { openMailingClub } from './mailing-club.ts'
@@ -57,7 +56,7 @@ const onVictim =
   (type: string, fields = {}) =>
   ({ victim }: DeskScene) => ({ type, user: victim, ...fields })
 
-export const chairsActs: Record<CommandName, (scene: DeskScene) => object> = {
+export const chairsActs: Record<string, (scene: DeskScene) => object> = {
   say: () => ({ type: 'message', message: 'Vote yes' }),
   vote: ({ absent }) => ({ type: 'vote', question: 'Fee', vote: 0, for: absent }),
   open: plain('open'),

@@ -18,7 +18,6 @@ import { type Attendee, type InAssembly, isInAssembly, type Meeting } from '../m
 import { office } from '../parts/office/office.ts'
 import type { Fact } from '../model/facts.ts'
 import type { Due, Part, Right } from '../model/part.ts'
-import type { CommandName } from '../model/touches.ts'
 import { displaced } from '../parts/displaced/displaced.ts'
 import { hall } from '../parts/hall/hall.ts'
 
@@ -44,8 +43,7 @@ type Parts = { readonly [Name in PartName]: Part<Name> }
 export const partNames = Object.keys(parts) as PartName[]
 
 /** Parses a command of one of the parts; null if no part has that command. */
-export function parseForPart(type: string, json: object): PartCommand | null {
-  const wire = type as CommandName
+export function parseForPart(wire: string, json: object): PartCommand | null {
   const part = partNames.find((name) => Object.hasOwn(parts[name].commands, wire))
   if (!part) return null
   return { type: 'part', part, wire, command: parts[part].commands[wire]?.read(json) } as PartCommand

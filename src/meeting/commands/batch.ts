@@ -37,7 +37,7 @@ import type { CommandJob, JoinJob, ScreenJob, Job, Answer } from './jobs.ts'
 import { saidIn } from '../model/uncoded.ts'
 import { checkOut } from '../parts/hall/door.ts'
 import { isAtDesk } from '../parts/agenda/agenda.ts'
-import { withIncidents } from './officers-acts.ts'
+import { withActs } from './officers-acts.ts'
 import { withOrganiser } from './organisers.ts'
 
 export type MeetingDecision = Decision<Write, Fact, Answer>
@@ -322,11 +322,7 @@ function carryOut(
         ? isAtDesk(meeting, first.attendee) && command.advanceKnown
         : undefined
       if (advanceKnown !== undefined) decided.write.advanceKnown = advanceKnown
-      const signed = withOrganiser(
-        meeting,
-        first.attendee,
-        withIncidents(meeting, first.attendee, command, decided),
-      )
+      const signed = withOrganiser(meeting, first.attendee, withActs(meeting, first.attendee, decided))
       return { outcomes: [null], made: remember(signed, keysOf([first])) }
     }
   }

@@ -1,23 +1,19 @@
-// Finds what a command's change does to other members' votes, so that the same commit records it.
+// Compares each command's write with the meeting before it, so that the same commit records what it does to others' votes.
 
 import { inShares, millionths } from '../../counting/shares.ts'
+import { isOrganiser } from '../../secretariat/organiser-id.ts'
 import type { Happening, Represented } from '../incidents/kinds.ts'
 import type { Change } from '../model/change.ts'
 import type { MemberId } from '../model/member.ts'
-import { questionOf } from '../model/poll.ts'
-import { type CommandName, type Touch, touchesOf } from '../model/touches.ts'
 import { type Attendee, type InAssembly, isInAssembly, type Meeting } from '../model/view.ts'
 import type { Write } from '../model/writes.ts'
 import { paperName } from '../parts/agenda/candidates.ts'
 import { itemOf } from '../parts/agenda/items.ts'
 import type { Item } from '../parts/agenda/types.ts'
-import { enteredByName } from '../parts/hall/count.ts'
-import type { HallVote } from '../voting/data.ts'
-import { hallVoteOf } from '../voting/ledger.ts'
 import { nameIn } from '../voting/names.ts'
 import { isVoteless } from '../voting/roll.ts'
 import { weightOf } from '../voting/weights.ts'
-import type { Command, V1Command } from './commands.ts'
+import { changedHallVotes, countActs } from './count-acts.ts'
 
 /** `meeting` is as it was before the write. */
 type Finder = (meeting: InAssembly, write: Write, by: string) => Happening[]
@@ -43,31 +39,17 @@ const removals: Finder = (meeting, { depart = [], ban }, by) =>
     const { roll } = meeting.assembly
     const held = representedBy(meeting, member)
     const isVoter = roll === null || (roll.has(member) && !isVoteless(roll, member))
-    if (!isVoter && !held.members) return []
+    if (isOrganiser(member) || (!isVoter && !held.members)) return []
     return [{ type: 'removed', ...memberIn(meeting, member), by, isFinal: ban?.member === member, ...held }]
   })
 
-const canStillCount = ({ voters, undone, omitted, confirmedBy }: HallVote, member: MemberId): boolean =>
-  member in voters && !undone?.includes(member) && !(confirmedBy !== undefined && omitted?.includes(member))
-
-/** A vote that officers could see goes when its check-in is undone, or a count without it is confirmed. */
-const droppedVotes: Finder = (meeting, { parts }, by) => {
-  const question = questionOf(meeting.poll)
-  const after = parts?.hall?.findLast((write) => 'vote' in write)?.vote
-  if (!question?.hall || !after) return []
-  const { number } = question
-  const before = hallVoteOf(question)
-  return enteredByName(before)
-    .filter((member) => canStillCount(before, member) && !canStillCount(after, member))
-    .map((member) => ({ type: 'enteredVoteDropped', ...memberIn(meeting, member), by, number }))
-}
-
-/** A proxy against the rules has its own incident. */
-const proxies: Finder = (meeting, { assembly: write }, by) =>
-  (write?.mandates ?? []).flatMap(({ principal, holder, exception }): Happening[] => {
+/** A proxy against the rules has its own incident. One that comes back with an undone check-in is as it was. */
+const proxies: Finder = (meeting, { assembly: write, parts }, by) =>
+  (write?.mandates ?? []).flatMap(({ principal, holder, exception, source, by: author }): Happening[] => {
     const { mandates, resting } = meeting.assembly
     const before = mandates.get(principal) ?? resting.get(principal)
-    if (exception) return []
+    const isByOfficer = source === 'chair' && author !== 0
+    if (!isByOfficer || exception || parts?.hall) return []
     return [
       {
         type: 'proxyRecorded',
@@ -117,7 +99,7 @@ function leavingTie({ result }: InAssembly, { assembly: write }: Write, item: It
 }
 
 const candidacies: Finder = (meeting, write, by) =>
-  meeting.assembly.parts.agenda.flatMap((item) => {
+  ((write.parts?.agenda ?? write.assembly?.outcome) ? meeting.assembly.parts.agenda : []).flatMap((item) => {
     const versions = write.parts?.agenda?.flatMap(({ items }) => itemOf(items, item.id) ?? [])
     const { candidates: now } = versions?.at(-1) ?? item
     const gone = item.candidates.filter(({ name, stands }) => stands && !now.some((one) => one.name === name))
@@ -132,20 +114,7 @@ const candidacies: Finder = (meeting, write, by) =>
     }))
   })
 
-/** Only the store knows the agenda of the opening, so it finds how a question differs. */
-const finders: Readonly<Record<Touch, Finder>> = {
-  attendance: (meeting, write, by) => [...removals(meeting, write, by), ...droppedVotes(meeting, write, by)],
-  proxy: proxies,
-  right: rights,
-  shares,
-  candidacy: candidacies,
-  question: () => [],
-}
-
-function nameOf(command: Command | V1Command): CommandName {
-  if (command.type === 'part') return command.wire
-  return command.type === 'assembly' || command.type === 'ballot' ? command.command.type : command.type
-}
+const finders: readonly Finder[] = [removals, changedHallVotes, proxies, rights, shares, candidacies]
 
 /** An officer may give up their own vote or candidacy like any member, but not raise their own weight unseen. */
 function isOwnAct(incident: Happening, { id, ownMember }: Attendee): boolean {
@@ -153,21 +122,22 @@ function isOwnAct(incident: Happening, { id, ownMember }: Attendee): boolean {
   return incident.member === id || incident.member === ownMember
 }
 
-/** Adds a command's incidents to its change. A meeting without rules has no minutes, and so no incidents. */
-export function withIncidents(
-  meeting: Meeting,
-  by: Attendee,
-  command: Command | V1Command,
-  { write, facts }: Change,
-): Change {
+/** Adds a command's acts and incidents to its change. A meeting without rules has no minutes, and so has neither. */
+export function withActs(meeting: Meeting, by: Attendee, { write, facts }: Change): Change {
   if (!isInAssembly(meeting)) return { write, facts }
-  const touches = touchesOf(nameOf(command))
-  const incidents = touches
-    .flatMap((touch) => finders[touch](meeting, write, by.name))
+  const incidents = finders
+    .flatMap((find) => find(meeting, write, by.name))
     .filter((incident) => !isOwnAct(incident, by))
-  const isPut = touches.includes('question') && write.openPoll?.assembly !== undefined
+    .map((incident) => ({ ...incident, ids: { byId: by.id } }))
+  const acts = countActs(meeting, write).map((act) => ({ ...act, by: by.name, byId: by.id }))
   return {
-    write: { ...write, ...(incidents.length > 0 && { incidents }), ...(isPut && { putBy: by.name }) },
+    write: {
+      ...write,
+      ...(incidents.length > 0 && { incidents }),
+      ...(acts.length > 0 && { acts }),
+      // Only the store knows the agenda of the opening, so it finds how a question differs.
+      ...(write.openPoll?.assembly && { putBy: by.name }),
+    },
     facts,
   }
 }

@@ -22,7 +22,11 @@ type Listed = {
   verdict: string
   score?: string
   result: Translated<string>
-  worded?: Record<'member' | 'public', Translated<WordedDecision>> & { poll: number | null; name: string }
+  worded?: Record<'member' | 'public', Translated<WordedDecision>> & {
+    poll: number | null
+    name: string
+    actRemarks?: Translated<string>
+  }
   figures: Figures | null
   hasCorrection?: boolean
   /** What else a search finds it by. */
@@ -67,6 +71,9 @@ function decisionRowsOf(facts: MinutesFacts): Listed[] {
       worded: {
         poll: decision.vote?.poll.id ?? null,
         name: decision.name,
+        ...(decision.actRemarks?.[0] && {
+          actRemarks: inEachLanguage((language) => pick(forMembers, language).actRemarks?.join(' ') ?? ''),
+        }),
         member: inEachLanguage((language) => wordingOf(pick(forMembers, language))),
         public: inEachLanguage((language) => wordingOf(pick(forPublic, language))),
       },

@@ -8,7 +8,7 @@ import { isUncounted } from '../voting/declaration.ts'
 import { electedIn } from './minutes/acceptance.ts'
 import { votersIn } from './minutes/long.ts'
 import type { Vote } from './minutes/votes.ts'
-import { warningReader } from './warnings/reader.ts'
+import { countVoided } from './warnings/reader.ts'
 
 function turnoutOf(facts: MinutesFacts): Figures['turnout'] {
   const { long, opening } = facts
@@ -29,7 +29,7 @@ function countsOf({ election, shares, tally }: Outcome): [Figures['unit'], Count
 
 /** `vote` is missing for a row on which none was taken. */
 export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
-  const voided = warningReader(facts).countVoided(facts)
+  const voided = countVoided(facts)
   const erased = facts.long?.incidents.find((one) => one.type === 'runOffErased')
   const whole = {
     code: digestText(facts.seals.at(-1)?.hash ?? ''),

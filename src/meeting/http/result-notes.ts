@@ -5,8 +5,8 @@ import { keyRoute } from './route.ts'
 
 const readResultNotes = threadedOnMinutes('readResultNotes', ({ minutes, words }) =>
   decisionsOf(printedFacts(minutes), words.language, 'member')
-    .filter(({ warnings }) => warnings.length > 0)
-    .map(({ name, warnings }) => ({ name, warnings })),
+    .map(({ name, warnings, actRemarks = [] }) => ({ name, warnings, remark: actRemarks.join(' ') }))
+    .filter(({ warnings, remark }) => warnings.length > 0 || remark !== ''),
 )
 
 /** The list of decisions has them only after the announcement, so they are read from the minutes or their draft. */

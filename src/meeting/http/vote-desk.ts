@@ -203,7 +203,7 @@ export const deskRoutes = [
     log: 'slipsTicked',
     body: fields.SlipsFields,
     view: desk,
-    change: ({ tx, vote, caller }, sent) => changeSlips(tx, vote, sent, caller.name),
+    change: ({ tx, vote, caller }, sent) => changeSlips(tx, vote, sent, caller),
   }),
   voteChange({
     path: 'vote.postcount',
@@ -221,7 +221,7 @@ export const deskRoutes = [
     log: 'postConfirmed',
     body: fields.PostalConfirmFields,
     view: desk,
-    change: ({ tx, vote, caller }, { version }) => confirmPostalCount(tx, vote, version, caller),
+    change: ({ tx, vote, caller }, sent) => confirmPostalCount(tx, vote, sent, caller),
   }),
   voteChange({
     path: 'vote.calloff',

@@ -1,6 +1,7 @@
 // Whatever the losing side of a vote could object to is an incident. This table has every kind, and says who learns of it.
 // Its sentence is in texts/*/incidents.json, under its type. Pages import this file, so it imports nothing server-only.
 
+import type { IncidentIds } from '../minutes/acts/data.ts'
 import { makesUpFor, outagesHold, type Period, type Span } from './outages.ts'
 
 /** `concerned` are the incident's `member` or `members`. `chairs` are the people in charge. */
@@ -201,8 +202,11 @@ export const incidentKinds = {
   removed: kind<Member & By & Represented & { isFinal: boolean }>(byOfficer),
   // Only after a reopening. `members` are those of the elected `names` who are members.
   electionAnnulled: kind<Reasoned & { question: string; names: string[]; members: number[] }>(byOfficer),
-  // `number` is that of the question.
-  enteredVoteDropped: kind<Member & By & { number: number }>(byOfficer),
+  // `number` is that of the question. `isOfRecount`: another officer's entry lacks it, and no check-in was undone.
+  enteredVoteDropped: kind<Member & By & { number: number; question?: string; isOfRecount?: true }>(
+    byOfficer,
+  ),
+  enteredVoteChanged: kind<Member & By & { number: number; question: string }>(byOfficer),
   letBack: kind<Member & By>(byOfficer),
   // `holder` is the new one, or the last one of a proxy that is ended. Before the opening, the proxy's own mail tells it.
   proxyRecorded: kind<
@@ -283,7 +287,9 @@ export const incidentKinds = {
   postEntered: kind<By & { version: number }>({}),
   slipsChanged: kind<Reasoned & { added: number; removed: number }>({}),
   // `by` has confirmed it. `isLinkSeen`: one of the two was in charge, and an organiser has seen their link.
-  postCounted: kind<By & { enteredBy: string; envelopes: number; setAside: number; isLinkSeen?: true }>({}),
+  postCounted: kind<
+    By & { enteredBy: string; envelopes: number; setAside: number; isLinkSeen?: true; witness?: string }
+  >({}),
   fewBallots: kind<{ ballots: number; least: number }>({ shown: 'all', holds: true }),
   held: kind<object>({ mailed: ['chairs'] }),
   countedAnyway: kind<By & { reason?: string }>({ shown: 'all', lifts: true }),
@@ -318,6 +324,9 @@ export type Happening = {
     ? Fields
     : never)
 }[IncidentType]
+
+/** The `ids` are stored apart, and reach no page. */
+export type NewIncident = Happening & { ids?: IncidentIds }
 
 export type Incident = Happening & { at: string }
 

@@ -8,9 +8,11 @@ import {
   type Incident,
   type IncidentType,
   kindOf,
+  type NewIncident,
   typesWhere,
 } from './kinds.ts'
 import type { Period } from './outages.ts'
+import { tellFormerAddressesOfLoss } from '../../secretariat/newer-links.ts'
 import { askForMail, type Post, readUnmailed } from '../../secretariat/post.ts'
 import { isSeatChange, type RefilledSeats, refilledSeats, type SeatChange } from '../voting/seats.ts'
 
@@ -39,9 +41,14 @@ function postOf({ type }: Happening, id: number, audience: Audience): Post {
  * The only way to record an incident. The notice on the page, the mails, the officers' list, the hold and the line in the
  * minutes all follow from it. The caller holds the meeting's lock (`holdMeetingWrites`).
  */
-export async function recordIncident(tx: ISql, meeting: number, incident: Happening): Promise<void> {
+export async function recordIncident(
+  tx: ISql,
+  meeting: number,
+  { ids, ...incident }: NewIncident,
+): Promise<void> {
   const [{ id }] = await tx<[{ id: number }]>`
-    insert into plenum.long_incident (meeting_id, incident) values (${meeting}, ${JSON.stringify(incident)}::text::jsonb)
+    insert into plenum.long_incident (meeting_id, incident, ids)
+    values (${meeting}, ${JSON.stringify(incident)}::text::jsonb, ${ids ? JSON.stringify(ids) : null}::text::jsonb)
     returning id`
   for (const audience of audiencesOf(incident))
     await askForMail(
@@ -50,6 +57,11 @@ export async function recordIncident(tx: ISql, meeting: number, incident: Happen
       audience === 'concerned' ? concernedBy(incident) : audience,
       postOf(incident, id, audience),
     )
+  if (
+    (incident.type === 'struck' && !incident.hasOtherEntry) ||
+    (incident.type === 'rightChanged' && !incident.isEntitled)
+  )
+    await tellFormerAddressesOfLoss(tx, meeting, incident.member)
 }
 
 async function readWhere(sql: ISql, meeting: number, condition: PendingQuery<Row[]>): Promise<Incident[]> {

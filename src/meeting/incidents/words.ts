@@ -40,6 +40,7 @@ function valuesOf(incident: Happening, { t, time, end, day, isForOutsiders }: In
 function keyOf(incident: Happening, { isForOutsiders }: IncidentWording): keyof typeof english {
   if (incident.type === 'notice' && isForOutsiders) return 'notice.withheld'
   if ('isJoined' in incident) return 'listedTwice.joined'
+  if (incident.type === 'enteredVoteDropped' && incident.question) return 'enteredVoteDropped.worded'
   if ('gaps' in incident) return 'providerDown.atTimes'
   if (!('successors' in incident)) return incident.type
   if (incident.cause === 'otherOffice') return `${incident.type}.otherOffice`
@@ -55,6 +56,7 @@ export const incidentText = (incident: Happening, wording: IncidentWording): str
     .join('') +
   ('represented' in incident ? ` ${wording.t('removed.represented', valuesOf(incident, wording))}` : '') +
   ('hasOtherEntry' in incident ? ` ${wording.t('struck.otherEntry')}` : '') +
+  ('witness' in incident ? ` ${wording.t('postCounted.witness', { witness: incident.witness })}` : '') +
   ('isLinkSeen' in incident ? ` ${wording.t('postCounted.linkSeen')}` : '') +
   ('isByCandidate' in incident ? ` ${wording.t('passedOver.byCandidate', { by: incident.by })}` : '')
 

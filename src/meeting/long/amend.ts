@@ -125,6 +125,7 @@ export async function readStruck(sql: ISql, { meeting }: Vote): Promise<DeskData
 const hasDeparted = (sql: ISql, zone: string): PendingQuery<Row[]> =>
   sql`(e.left_on < (now() at time zone ${zone})::date or not (e.entitled or (e.is_voteless and not e.is_unlisted)))`
 
+/** The entry with which a twin has voted is left out, so that nobody strikes the wrong one. */
 export async function readDeparted(
   sql: ISql,
   { meeting, phase, zone, questions, isFixed }: Vote,
@@ -140,6 +141,8 @@ export async function readDeparted(
       left join lateral (select * from plenum.roll where meeting_id = ${meeting} and member_id = e.member_id offset 0) r on true
     where (not (struck or struck_too_late) or (${isFixed} and e.member_id = any(${standing}::bigint[])))
       and ${hasDeparted(sql, zone)}
+      and not exists (select from plenum.long_incident where meeting_id = ${meeting}
+        and incident ->> 'type' = 'listedTwice' and incident -> 'member' = to_jsonb(e.member_id))
     order by name, id`
 }
 

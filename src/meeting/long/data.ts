@@ -274,6 +274,8 @@ export type VoteHead = {
   results: WrittenResult[] | null
   /** The notes of the minutes at each result, by its `poll` and by language. Absent if there are none, and until the minutes are listed. */
   warnings?: Record<string, Record<string, WordedDecision['warnings']>>
+  /** The same for the plain sentences on what officers did. */
+  actRemarks?: Record<string, Record<string, string>>
   /** The reason, if an officer has called the vote off. */
   calledOff: string | null
   /** Set if the person in charge is on the voting list, and the rules give them only a casting vote. */

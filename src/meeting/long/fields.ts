@@ -125,7 +125,10 @@ export const PostalCountFields = v.object({
   replaces: v.optional(v.nullable(idField(invalid('replaces')))),
 })
 
-export const PostalConfirmFields = v.object({ version: idField(invalid('version')) })
+export const PostalConfirmFields = v.object({
+  version: idField(invalid('version')),
+  witness: v.optional(v.pipe(text('witness', maxAnswer), v.transform(foldText))),
+})
 
 export const ExtensionFields = v.object({ until: instant('until') })
 

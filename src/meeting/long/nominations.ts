@@ -258,6 +258,7 @@ export async function rereadCandidates(
       else if (as === 'fixed')
         await recordIncident(tx, meeting, {
           type: 'candidateLeft',
+          ids: { items: [question.item] },
           question: question.terms.question,
           name: one.name,
           members: concernedWith(one),

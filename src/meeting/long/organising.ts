@@ -110,7 +110,8 @@ export async function eraseFromNominations(tx: ISql, member: number): Promise<vo
   for (const { meeting, id, question, isSent, candidates } of items) {
     const own = candidates.find(({ user }) => user === member)
     const members = [own?.proposer ?? [], own?.seconders ?? []].flat().map((one) => one.member)
-    if (own && isSent) await recordIncident(tx, meeting, { type: 'nomineeErased', question, members })
+    if (own && isSent)
+      await recordIncident(tx, meeting, { type: 'nomineeErased', question, members, ids: { items: [id] } })
     const backers = candidates.flatMap(({ proposer = [], seconders = [] }) => [proposer, seconders].flat())
     const names = [own ?? [], backers.filter((one) => one.member === member)].flat().map(({ name }) => name)
     await eraseFromIncidents(tx, meeting, member, names)

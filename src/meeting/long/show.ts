@@ -63,14 +63,17 @@ async function shownQuestions(sql: ISql, vote: Vote, viewer: Viewer): Promise<Vo
 const commentsOf = async (sql: ISql, vote: Vote): Promise<Pick<VoteHead, 'comments'>> =>
   vote.terms.hasComments && vote.isFixed ? { comments: await readComments(sql, vote.meeting) } : {}
 
-async function readWarnings(sql: ISql, meeting: number): Promise<Pick<VoteHead, 'warnings'>> {
-  const [{ warnings }] = await sql<[{ warnings: VoteHead['warnings'] | null }]>`
-    select jsonb_object_agg(poll, by_language) warnings from (
+async function readWarnings(sql: ISql, meeting: number): Promise<Pick<VoteHead, 'warnings' | 'actRemarks'>> {
+  const [{ warnings, actRemarks }] = await sql<[Pick<VoteHead, 'warnings' | 'actRemarks'>]>`
+    select jsonb_object_agg(poll, by_language) warnings,
+      (select jsonb_object_agg(worded ->> 'poll', worded -> 'actRemarks') from plenum.decision
+        where meeting_id = ${meeting} and worded ? 'actRemarks') "actRemarks"
+    from (
       select d.worded ->> 'poll' poll, jsonb_object_agg(key, value -> 'warnings') by_language
       from plenum.decision d, jsonb_each(d.worded -> 'member')
       where d.meeting_id = ${meeting} and value -> 'warnings' <> '[]' group by 1) noted
     where poll is not null`
-  return warnings ? { warnings } : {}
+  return { ...(warnings && { warnings }), ...(actRemarks && { actRemarks }) }
 }
 
 async function headOf(sql: ISql, vote: Vote, viewer: Viewer): Promise<VoteHead> {

@@ -3,6 +3,7 @@ import type { Relation, Standings } from '../parts/agenda/standing/data.ts'
 import type { Census, Choice, Mandate, Outcome, QuestionResult, Rules } from '../assembly/data.ts'
 import type { Published } from '../parts/ballot/published.ts'
 import type { Convened } from '../parts/details/data.ts'
+import type { Act } from './acts/data.ts'
 import type { SealData } from './data.ts'
 import type { Statement } from './restated/statements.ts'
 import type { RollMark } from './roll.ts'
@@ -208,6 +209,7 @@ export type SealedAct = {
     | 'proxyEnded'
     | 'uninvited'
   by?: string
+  byId?: number
   at?: Moment
   /** Set if it concerns only the questions on these items. */
   items?: number[]
@@ -355,6 +357,8 @@ export type MinutesFacts = {
   /** Absent if there are none. Those that were struck out are only in the record. */
   timedNotes?: MinutedNote[]
   circumstances?: Circumstances
+  /** What officers did, and at which decisions it is told. Minutes that lack it are read by the rules of 0.5.0. */
+  acts?: Act[]
   /** Set if it was typed up after its day, which is then `meeting.scheduled`. All other moments are those of the typing. */
   typedUp?: { by: string }
   opened: Moment

@@ -7,7 +7,6 @@ import type { SystemLine } from './lines.ts'
 import type { MemberId } from './member.ts'
 import type { PartEvent } from '../assembly/data.ts'
 import type { PartFact, PartName, PartTypes } from './parts.ts'
-import type { CommandName } from './touches.ts'
 import type { Attendee, InAssembly } from './view.ts'
 
 /** The role that a command requires. Chairs may give every command, including those of an office. */
@@ -27,11 +26,9 @@ export type Due = { at: Millis; change: () => Change }
  * knows the parts. Its storage is a `PartStore` (`src/meeting/store/part-store.ts`).
  */
 export type Part<Name extends PartName> = {
-  /** The commands by wire name, each of which is in `commandTouches`. Only people who may give a command see its validation errors. */
+  /** The commands by wire name. Only people who may give a command see its validation errors. */
   commands: Readonly<
-    Partial<
-      Record<CommandName, { for: Right; read: (json: object) => PartTypes[Name]['command'] | Rejection }>
-    >
+    Partial<Record<string, { for: Right; read: (json: object) => PartTypes[Name]['command'] | Rejection }>>
   >
   decide: (
     meeting: InAssembly,

@@ -13,7 +13,6 @@ import type { LobbyTypes } from '../parts/lobby/types.ts'
 import type { MinutesTypes } from '../minutes/types.ts'
 import type { OfficeTypes } from '../parts/office/types.ts'
 import type { HallTypes } from '../parts/hall/types.ts'
-import type { CommandName } from './touches.ts'
 
 /** Each part's types: commands, facts, state, stored state and writes. */
 export type PartTypes = {
@@ -44,7 +43,7 @@ export type PartCommand<Any extends PartName = PartName> = {
   [Name in Any]: {
     type: 'part'
     part: Name
-    wire: CommandName
+    wire: string
     command: PartTypes[Name]['command'] | Rejection
   }
 }[Any]

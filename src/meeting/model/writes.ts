@@ -1,6 +1,7 @@
 import type { Annulment, Census, Mandate, Outcome } from '../assembly/data.ts'
 import type { Rules } from '../assembly/rules.ts'
-import type { Happening } from '../incidents/kinds.ts'
+import type { NewIncident } from '../incidents/kinds.ts'
+import type { FoundAct } from '../minutes/acts/data.ts'
 import type { Settled } from './advance.ts'
 import type { CastVote, IdempotencyKey } from './facts.ts'
 import type { LineDraft } from './lines.ts'
@@ -90,7 +91,9 @@ export type Write = {
   ballot?: BallotWrite
   parts?: PartWrites
   /** What it does to other members' votes. */
-  incidents?: Happening[]
+  incidents?: NewIncident[]
+  /** What it does to a count. */
+  acts?: FoundAct[]
   /** The name of the officer who puts its question. */
   putBy?: string
   /** Whether its sender has confirmed what it does to votes in advance. */

@@ -28,7 +28,7 @@ export async function writeChanges(
   write: Write,
   { clock, keys, isAssembly }: { clock: () => Millis; keys: BallotKeys | null; isAssembly: boolean },
 ): Promise<{ poll: { id: number; endsAt: Millis } | null; roll?: PackedRoll; advance?: StoredAdvance }> {
-  if (write.incidents) await recordOfficersActs(tx, meeting, write)
+  if (write.incidents ?? write.acts) await recordOfficersActs(tx, meeting, write)
   const act = () =>
     allSettled([
       write.openPoll ? insertPoll(tx, meeting, write.openPoll, clock, keys) : null,

@@ -14,14 +14,18 @@ export const chairsOfVote = (sql: ISql, meeting: number): PendingQuery<Row[]> =>
 // Leaving out only the name would not do: the minutes say who has answered on paper, and when.
 const tellingTypes = typesWhere(({ tellsAnswer }) => tellsAnswer === true)
 
+/** SQL for whether incident `i` is in this meeting's minutes. */
+export const isMinuted = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
+  i.meeting_id = ${meeting} and not (i.incident ->> 'type' = any(${tellingTypes}::text[])
+    and exists (select from plenum.long_vote where meeting_id = ${meeting} and terms ->> 'names' <> 'shown'))`
+
 /** SQL for the incidents as the minutes have them. */
 export const incidentsOf = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
   coalesce((select jsonb_agg(i.incident || jsonb_strip_nulls(jsonb_build_object(
     'at', ${moment(sql, 'i.happened_at')}, 'from', ${moment(sql, 'span.since')}, 'until', ${moment(sql, 'span.until')})) order by i.id)
   from plenum.long_incident i,
     lateral (select (i.incident ->> 'from')::timestamptz since, (i.incident ->> 'until')::timestamptz until) span
-  where i.meeting_id = ${meeting} and not (i.incident ->> 'type' = any(${tellingTypes}::text[])
-    and exists (select from plenum.long_vote where meeting_id = ${meeting} and terms ->> 'names' <> 'shown'))), '[]')`
+  where ${isMinuted(sql, meeting)}), '[]')`
 
 const unminutedTerms = termNames.filter((name) => termKinds[name].format === null)
 

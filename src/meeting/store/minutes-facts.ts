@@ -1,5 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { readApologies } from '../preparation/apologies.ts'
+import { readActs } from './acts/read.ts'
 import { readAttachedVersions } from './attached-minutes.ts'
 import { readCircumstances } from './sent/circumstances.ts'
 import { needsWeights, usesShares } from '../voting/needed.ts'
@@ -442,7 +443,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
   if (usesShares(rules)) people.attendance = people.attendance.map(basis.weighed)
   const voteless = await read(() => readVoteless(sql, id))
   for (const one of people.attendance) if (voteless.has(one.id)) one.isVoteless = true
-  return withFormat({
+  const facts = withFormat({
     ...(voteless.size > 0 && { voteless: voteless.size }),
     edition: 2,
     ...{ version: 1, previous: null, key: null },
@@ -467,4 +468,5 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     ...{ opened, finished, rules, opening, roll, ...people, polls, seals },
     ...(await read(() => readChairs(sql, id, opened, people.offices))),
   })
+  return { ...facts, acts: bare(await read(() => readActs(sql, facts))) }
 }

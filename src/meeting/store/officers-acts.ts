@@ -1,8 +1,9 @@
-// Records the incidents that an officer's command has brought along.
+// Records the acts and incidents that an officer's command has brought along.
 
 import type { ISql } from 'postgres'
 import type { Happening } from '../incidents/kinds.ts'
 import { readIncidents, recordIncident } from '../incidents/store.ts'
+import type { FoundAct } from '../minutes/acts/data.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Write } from '../model/writes.ts'
 import { isOnlyTyped } from '../parts/agenda/act-store.ts'
@@ -18,8 +19,13 @@ async function isPlanning(tx: ISql, meeting: number, incident: Happening, write:
   return await isOnlyTyped(tx, meeting, incident.item, incident.name)
 }
 
+export async function recordAct(tx: ISql, meeting: number, act: FoundAct): Promise<void> {
+  await tx`insert into plenum.act (meeting_id, act) values (${meeting}, ${JSON.stringify(act)}::text::jsonb)`
+}
+
 /** Call it before the write itself is stored. */
 export async function recordOfficersActs(tx: ISql, meeting: number, write: Write): Promise<void> {
+  for (const act of write.acts ?? []) await recordAct(tx, meeting, act)
   for (const incident of write.incidents ?? [])
     if (!(await isPlanning(tx, meeting, incident, write))) await recordIncident(tx, meeting, incident)
 }

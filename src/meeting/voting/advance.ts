@@ -28,7 +28,7 @@ import {
   type RulesInAdvance,
   wordingOf,
 } from './asked.ts'
-import type { Happening } from '../incidents/kinds.ts'
+import type { NewIncident } from '../incidents/kinds.ts'
 import { putsOtherWords } from './words.ts'
 
 /**
@@ -113,7 +113,7 @@ export type Holding = {
   leftOut: MemberId[]
   terms: AdvanceTerms | null
   notice: Rejection | null
-  incidents: Happening[]
+  incidents: NewIncident[]
 }
 
 /** Takes the votes of those who would have a vote in this question if they were there. Null if there are none. */
@@ -136,7 +136,7 @@ export function holdAdvance(view: Attendance, item: OnItem | undefined, putting:
     return mayVote.has(member) && (isInAdvance ?? (voter !== null && assembly.parts.hall.has(voter)))
   }
   const { number, question } = putting
-  const incidents: Happening[] = []
+  const incidents: NewIncident[] = []
   const leaveOut = (members: MemberId[], title: string, cause: Unfit): void => {
     if (members.length > 0)
       incidents.push({ type: 'advanceLeftOut', members, title, number, question, cause })
@@ -168,6 +168,7 @@ export function holdAdvance(view: Attendance, item: OnItem | undefined, putting:
       members,
       votes: votes.length,
       titles: [title],
+      ids: { items: [item.id] },
       cause,
       rule: election ? 'names' : rule,
     })

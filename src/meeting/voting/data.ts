@@ -76,6 +76,12 @@ export type Count = {
 /** A count of papers that name nobody. */
 export type NamelessCount = Omit<Count, 'votes'>
 
+/** How an entry differed from the next. `shift` is what it had more of; a few secret papers have none. */
+export type CountChange = {
+  votes: number
+  shift?: { yes: number[]; no: number[]; blank: number; papers: number }
+}
+
 /** The hall's part of a running question. */
 export type HallVote = {
   /** The members whose votes are on paper, each with whoever casts it. Only undoing a check-in takes one off. */
@@ -89,6 +95,8 @@ export type HallVote = {
   count?: Count
   /** The members whose votes an earlier entry had by name, and `count` lacks. */
   omitted?: readonly MemberId[]
+  /** Until the confirmation: the last entry, who made it, and for how many voters. It stays when those change. */
+  last?: { count: Count; member: MemberId; voters: number }
   /** `version` grows with each entry, so that nobody confirms numbers that they have not seen. */
   entered?: { member: MemberId; name: string; version: number }
   /** In place of `entered`, the version of an entry that was made for fewer voters. `count` stays, to begin the next with. */

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { concernedBy } from '../../../src/meeting/incidents/store.ts'
-import { type CommandName, commandTouches, touchesOf } from '../../../src/meeting/model/touches.ts'
+import { parts } from '../../../src/meeting/assembly/parts.ts'
 import { signedMinutes } from '../../support/advance.ts'
 import { ask } from '../../support/assembly.ts'
 import { chairsActs, fee, inviteToMeeting, treasurer } from '../../support/chairs-acts.ts'
@@ -14,7 +14,7 @@ const mailing = await openMailingClub(['-rate', '0'])
 const { club, members, mails } = mailing
 const [ada, , cy, di, ed] = members
 const { sql } = club.db
-const names = Object.keys(commandTouches) as CommandName[]
+const names = Object.keys(chairsActs)
 
 /** The incidents that can tell of each thing. The second of a pair comes from the opening. */
 const tellings = {
@@ -56,11 +56,15 @@ const dealer = new Random(seed)
 const decks = Object.keys(stages).map(() => dealer.shuffled(names.filter((name) => name !== 'finish')))
 const seen = new Set<string>()
 
-test('each command has its act', () => {
-  assert.deepEqual(Object.keys(chairsActs).sort(), names.toSorted())
+test('each command of a part has its act', () => {
+  const commands = Object.values(parts).flatMap((part) => Object.keys(part.commands))
+  assert.deepEqual(
+    commands.filter((name) => !names.includes(name)),
+    [],
+  )
 })
 
-async function hold(acts: readonly CommandName[][], random: Random): Promise<void> {
+async function hold(acts: readonly string[][], random: Random): Promise<void> {
   const { id, desk, give, vote } = await inviteToMeeting(mailing)
   const story = Object.keys(stages)
     .map((stage, n) => `${stage}: ${acts[n].join(', ')}`)
@@ -77,10 +81,8 @@ async function hold(acts: readonly CommandName[][], random: Random): Promise<voi
       )
       for (const [place, now] of (await readVotes(id)).entries())
         for (const touch of Object.keys(tellings).filter((one) => now[one] !== before[place][one])) {
-          // Taking the opening back gives everybody their vote back, and the opening tells of a removed item.
+          // Taking the opening back gives everybody their vote back.
           if (name === 'unopen' && touch === 'right') continue
-          if (name !== 'removeitem')
-            assert.ok(touchesOf(name).includes(touch), `${name} touches ${touch}\n${story}`)
           touched.push({ name, touch, member: now.member })
         }
     }
@@ -124,7 +126,7 @@ for (let run = 0; run < runs; run++)
       new Random(seed + run),
     ))
 
-test('each thing that a command declares can be touched, and is told', async () => {
+test('each of those things can be touched, and is told', async () => {
   const acts = [
     ['setWeights', 'mandate'],
     ['newPoll', 'abortPoll', 'changeRoll'],
@@ -136,5 +138,5 @@ test('each thing that a command declares can be touched, and is told', async () 
     acts.map((some) => [...some]),
     new Random(seed),
   )
-  assert.deepEqual(seen, new Set(names.flatMap(touchesOf)))
+  assert.deepEqual(seen, new Set([...Object.keys(tellings), 'question']))
 })

@@ -105,6 +105,8 @@ test('an open vote that has a member twice says so at its result, unless one ent
   const single = await makeLongVote(club, { chair, meeting: { members: [chair, bo, second] } })
   for (const entry of [first, second]) await ignored.cast(entry, 0)
   await mended.cast(second, 0)
+  const once = await makeLongVote(club, { chair })
+  await once.cast(first, 0)
   await ignored.desk('elector', { member: first, entitled: false, reason: 'For now' })
   await single.cast(second, 0)
   await joinEach(club)
@@ -119,10 +121,16 @@ test('an open vote that has a member twice says so at its result, unless one ent
   await ignored.desk('elector', { member: first, entitled: true, reason: 'Back' })
   await ignored.end()
   const short = await ignored.minutes('minutes.txt?form=short')
-  assert.match(short.text, /One person may have voted twice\..*Kim is on the voting list more than once/)
+  assert.match(short.text, /One person has voted under two entries.*Kim is on the voting list more than once/)
   await mended.desk('elector', { member: first, entitled: false, reason: 'Twice' })
   await mended.end()
   const { text } = await mended.minutes('minutes.txt')
   assert.match(text, /Kim is on the voting list more than once[^]*Their other entry keeps its vote/)
-  assert.doesNotMatch(text, /may have voted twice/)
+  assert.doesNotMatch(text, /under two entries|taken away/)
+  assert.deepEqual(
+    (await once.desk()).departed.filter(({ id }) => id === first),
+    [],
+  )
+  await once.end()
+  assert.doesNotMatch((await once.minutes('minutes.txt')).text, /under two entries/)
 })

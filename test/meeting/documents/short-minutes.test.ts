@@ -119,7 +119,7 @@ test('minutes and extract say that members were left out, or removed before an o
   const { short, extract } = await meeting.finish()
   for (const document of [short, await extract('Loan')]) {
     assert.match(document, /It was for selected members, and not for 4 other voting members\./)
-    assert.match(document, /Officers made entries for one voter\./)
+    assert.match(document, /One member’s vote was taken away after the invitation\./)
   }
 })
 

@@ -156,7 +156,7 @@ test('the count and the minutes of a long vote', async (t) => {
       )
       assert.match(
         extract.extract.text,
-        /^!! Two votes could have changed this result\..* paper answer of one member\./m,
+        /gave one member a vote\..* paper answer of one member\.|paper answer of one member\..* gave one member a vote\./,
       )
       assert.doesNotMatch(extract.extract.text, /Di Nash|daily/)
       for (const [language, title] of Object.entries({

@@ -73,10 +73,7 @@ test('a mistaken check-in is no presence, but the minutes say that it made the q
     flat(short),
     /4 of 7.* That count included one person whose check-in was later undone as a mistake\./,
   )
-  assert.match(
-    flat(short),
-    /One vote could have changed whether there was a quorum\. Dag was counted as present/,
-  )
+  assert.match(flat(short), /1 did not vote Dag was counted as present/)
   assert.match(flat(text), /Check-ins undone as mistakes.* Dag .*Undone by Sue\./)
   assert.doesNotMatch(text, /Dag +yes/)
   assert.doesNotMatch((await vote.minutes('minutes.csv')).text, /Dag/)
@@ -140,17 +137,17 @@ test('the minutes tell of votes that had been entered when their check-ins were 
   const { short, text, facts } = await meeting.finish()
   assert.match(
     flat(short),
-    /could have changed this result\..* The votes of Eli, Bo, and Cleo had already been entered, and could be seen, when Sue took them out/,
+    /The votes of Bo, Eli, and Cleo had already been entered, and could be seen, when Sue took them out/,
   )
   assert.equal(flat(short).split('had already been entered').length - 1, 1)
-  assert.match(flat(text), /In vote 1, the vote of Eli had already been entered/)
+  assert.match(flat(text), /The vote of Eli on “Roof” had already been entered/)
   assert.deepEqual(
     facts.incidents.flatMap(({ type, name }) => (type === 'enteredVoteDropped' ? name : [])),
     ['Bo', 'Eli', 'Cleo'],
   )
 })
 
-test('the minutes tell of an entered vote that the confirmed count leaves out', async () => {
+test('a name that an officer takes out of their own entry is no incident', async () => {
   await meeting.call(agenda)
   await meeting.open('Ada', 'Bo', 'Cleo')
   await meeting.put('Roof', {}, async (poll) => {
@@ -166,7 +163,7 @@ test('the minutes tell of an entered vote that the confirmed count leaves out', 
   const { facts } = await meeting.finish()
   assert.deepEqual(
     facts.incidents.flatMap(({ type, name }) => (type === 'enteredVoteDropped' ? name : [])),
-    ['Bo'],
+    [],
   )
 })
 

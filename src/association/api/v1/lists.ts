@@ -48,7 +48,10 @@ const WordedFields = described(
     outcome: described(v.string(), 'Such as "Resolved", or "Elected: Di Holm, who accepted".'),
     words: described(v.string(), 'The words that were put. Empty if the subject says all.'),
     figures: described(v.string(), 'Such as "27 for, 13 against; two thirds were needed".'),
-    remarks: described(v.array(v.string()), 'Ties, lots and later changes.'),
+    remarks: described(
+      v.array(v.string()),
+      'Ties, lots, later changes, and the ordinary acts of officers on which a close result rests.',
+    ),
     warnings: v.array(
       v.object({
         lead: described(v.string(), 'It names nobody.'),

@@ -3,6 +3,8 @@
 import type { Language } from '../../../texts/languages.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { allClausesOf } from '../../parts/agenda/standing/relations.ts'
+import { amendedMotion } from '../../parts/agenda/tree.ts'
+import { isDecided } from '../../minutes/acts/of-polls.ts'
 import { decidedWords, decisionRows, isAdopted, isFirstReading } from '../minutes/decisions.ts'
 import { isPutIn } from '../minutes/joint.ts'
 import { subjectOf, type Vote, votesOf } from '../minutes/votes.ts'
@@ -26,6 +28,8 @@ export type VoteResult = Readonly<{
   words: string
   figures: string
   remarks: string[]
+  /** Those of the remarks that say what officers did. */
+  actRemarks?: string[]
   warnings: Warning[]
 }>
 
@@ -43,6 +47,9 @@ export type Decision = VoteResult &
     sentence: string
   }>
 
+const forReader = (warnings: Warning[], reader: Reader): Warning[] =>
+  reader === 'public' ? warnings.map(({ lead }) => ({ lead, detail: '' })) : warnings
+
 /** It also gets the warnings of `steps`, unless it has one of the same kind. */
 export function resultOf(
   vote: Vote,
@@ -51,9 +58,9 @@ export function resultOf(
   steps: readonly Vote[] = [],
 ): VoteResult {
   const { facts, reader } = wording
-  const { warningsAt } = warningReader(facts)
-  const warnings = warningsAt(facts, vote, wording)
-  for (const warning of steps.flatMap((step) => warningsAt(facts, step, wording)))
+  const { at } = warningReader(facts, wording)
+  const { sentences, warnings } = at(vote)
+  for (const warning of steps.flatMap((step) => at(step).warnings))
     if (warnings.every(({ lead }) => lead !== warning.lead)) warnings.push(warning)
   return {
     verdict: verdictCode(vote),
@@ -61,8 +68,9 @@ export function resultOf(
     outcome: outcomeText(vote, wording),
     words: decidedWords(vote),
     figures: figuresText(vote, wording),
-    remarks: remarksOn(vote, votes, wording),
-    warnings: reader === 'public' ? warnings.map(({ lead }) => ({ lead, detail: '' })) : warnings,
+    remarks: remarksOn(vote, votes, sentences, wording),
+    actRemarks: sentences,
+    warnings: forReader(warnings, reader),
   }
 }
 
@@ -70,11 +78,15 @@ export function resultOf(
 export const ownQuestion = (vote: Vote): string =>
   vote.poll.item !== null && subjectOf(vote) === vote.item?.title ? '' : vote.poll.question
 
+/** `voided` are the item's votes that were stopped or annulled. */
 function withoutVote(
   sentence: string,
   verdict: 'nobody' | 'postponed' | 'none',
-  { facts, outcomes }: DecisionWording,
+  voided: readonly Vote[],
+  wording: DecisionWording,
 ): VoteResult {
+  const { facts, outcomes, reader } = wording
+  const warnings = facts.acts ? voided.flatMap((vote) => warningReader(facts, wording).at(vote).warnings) : []
   const remarks = facts.long ? [sentence] : []
   return {
     verdict,
@@ -83,17 +95,21 @@ function withoutVote(
     words: '',
     figures: '',
     remarks,
-    warnings: [],
+    warnings: forReader(warnings, reader),
   }
 }
 
-/** A list has no row for a clause, so its warnings go with the motion that it has shaped. */
-function clauseVotesOf({ item, isOnWhole }: Vote, votes: readonly Vote[], { items }: MinutesFacts): Vote[] {
-  const clauses = item && isOnWhole ? allClausesOf(items, item) : []
-  return votes.filter(
-    (one) =>
-      one.whole === 'included' && clauses.some((clause) => one.item === clause || isPutIn(one, clause)),
-  )
+/** A list has no row for a clause or an amendment, so their warnings go with the motion that they have shaped. */
+function stepsOf({ item, isOnWhole }: Vote, votes: readonly Vote[], { items, acts }: MinutesFacts): Vote[] {
+  if (!item || !isOnWhole) return []
+  const clauses = allClausesOf(items, item)
+  const isOnClause = (one: Vote): boolean =>
+    clauses.some((clause) => one.item === clause || isPutIn(one, clause))
+  const isOnAmendment = (one: Vote): boolean =>
+    [item, ...clauses].some(({ id }) => id === amendedMotion(one.item))
+  // Older minutes keep the warnings that they had.
+  if (!acts) return votes.filter((one) => one.whole === 'included' && isOnClause(one))
+  return votes.filter((one) => isOnClause(one) || isOnAmendment(one))
 }
 
 /** The decisions that stand, in the order of the agenda. If they were typed up, the last remark says so. `facts` are those of `printedFacts()`. */
@@ -104,8 +120,13 @@ export function decisionsOf(facts: MinutesFacts, language: Language, reader: Rea
   return decisionRows(facts, votes, t).map(
     ({ place, subject, name, result, vote, item = vote?.item, verdict, staysOpen }) => {
       const decided = vote
-        ? { vote, ...resultOf(vote, votes, wording, clauseVotesOf(vote, votes, facts)) }
-        : withoutVote(result, verdict ?? 'nobody', wording)
+        ? { vote, ...resultOf(vote, votes, wording, stepsOf(vote, votes, facts)) }
+        : withoutVote(
+            result,
+            verdict ?? 'nobody',
+            votes.filter((one) => item && one.item === item && !isDecided(one.poll)),
+            wording,
+          )
       return {
         ...decided,
         remarks: [

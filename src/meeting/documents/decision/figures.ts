@@ -78,13 +78,23 @@ function answerCounts(poll: MinutesPoll, outcome: Outcome, { t, figureTexts }: D
   return shares ? figureTexts('inShares', { counts: each }) : each
 }
 
+/** A long vote has its turnout in the head. Older minutes give the number only where the chair ended the vote early. */
+function countSilent(
+  { decision, hall, ending }: MinutesPoll,
+  { notVoted }: Outcome,
+  { facts }: DecisionWording,
+): number {
+  if (facts.long) return 0
+  if (facts.acts) return notVoted - (hall?.invalid ?? 0)
+  return ending === 'ended' && !decision?.manner ? notVoted : 0
+}
+
 function countedText(poll: MinutesPoll, outcome: Outcome, wording: DecisionWording): string {
   const { figureTexts } = wording
-  const { decision, hall, ending } = poll
-  const { yes, no, abstain, blank, notVoted, unread = 0 } = outcome
+  const { decision, hall } = poll
+  const { yes, no, abstain, blank, unread = 0 } = outcome
   const invalid = unread + ((hall ?? poll.totals?.post)?.invalid ?? 0)
-  // Those who had not voted when the chair ended the vote may have wanted to.
-  const cutOff = ending === 'ended' && !decision?.manner && !wording.facts.long ? notVoted : 0
+  const silent = countSilent(poll, outcome, wording)
   const counts = [
     decision?.kind === 'motion'
       ? figureTexts('forAndAgainst', { yes, no })
@@ -94,7 +104,7 @@ function countedText(poll: MinutesPoll, outcome: Outcome, wording: DecisionWordi
       ? [figureTexts(isBlankAbstention(poll.decision) ? 'abstained' : 'blank', { n: blank })]
       : []),
     ...(invalid > 0 ? [figureTexts('invalid', { n: invalid })] : []),
-    ...(cutOff > 0 ? [figureTexts('notVoted', { n: cutOff })] : []),
+    ...(silent > 0 ? [figureTexts('notVoted', { n: silent })] : []),
   ].join(decision?.kind !== 'motion' && hasCommas(poll) ? '; ' : ', ')
   return isSecret(poll) ? figureTexts('secret', { counts }) : counts
 }

@@ -12,7 +12,6 @@ import { isFirstReading, itemsToReadAgain } from '../minutes/decisions.ts'
 import { standingTexts } from '../minutes/standing.ts'
 import type { Vote } from '../minutes/votes.ts'
 import { reasonTexts } from '../minutes/wording.ts'
-import { warningReader } from '../warnings/reader.ts'
 import { majorityRemarks } from './figures.ts'
 import { commonAnswer, countedOutcomeText, winnersOf } from './outcome.ts'
 import type { DecisionWording } from './texts.ts'
@@ -99,7 +98,13 @@ export function repetitionRemarks({ long }: MinutesFacts, language: Language): s
   return erased ? [decisionTextsIn(language)('repetition', erased)] : []
 }
 
-export function remarksOn(vote: Vote, votes: readonly Vote[], wording: DecisionWording): string[] {
+/** `ofActs` are the plain sentences on what officers did. */
+export function remarksOn(
+  vote: Vote,
+  votes: readonly Vote[],
+  ofActs: readonly string[],
+  wording: DecisionWording,
+): string[] {
   const { t, facts } = wording
   const isWithheld =
     !vote.poll.decision?.outcome?.declared && vote.poll.decision?.outcome?.tally.includes(null)
@@ -112,10 +117,7 @@ export function remarksOn(vote: Vote, votes: readonly Vote[], wording: DecisionW
     ...(isWithheld ? [t('withheld')] : []),
     ...rivalRemarks(vote, wording),
     ...electorateRemarks(vote, wording),
-    // Checking in is no touch, but checking in somebody absent takes their vote in advance.
-    ...(warningReader(facts).couldReplacedVotesDecide(facts, vote)
-      ? [t('advance.replaced', { count: vote.poll.advance?.replaced.length ?? 0 })]
-      : []),
+    ...ofActs,
     ...demandRemarks(vote, wording),
     ...laterRemarks(vote, wording),
     ...standingTexts(vote, t),

@@ -60,11 +60,10 @@ export function agenda(
         return taskBlocks(entry.item, t)
       case 'note':
         return [noteBlock(entry.note, wording)]
-      case 'vote':
-        return [
-          ...voteBlocks(entry.vote, wording),
-          ...cautions(warningReader(facts).warningsAt(facts, entry.vote, wording)),
-        ]
+      case 'vote': {
+        const { sentences, warnings } = warningReader(facts, wording).at(entry.vote)
+        return [...voteBlocks(entry.vote, wording), ...lines(sentences), ...cautions(warnings)]
+      }
     }
   }
   const back = (item: MinutesItem | undefined): Block[] =>

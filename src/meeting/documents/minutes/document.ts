@@ -86,7 +86,7 @@ export function minutesDocument(
     ...section(
       'circumstances',
       t('circumstances'),
-      lines([...changeLines(facts, wording), ...warningReader(facts).touchLines(facts, wording), ...weighty]),
+      lines([...changeLines(facts, wording), ...warningReader(facts, wording).otherActs(), ...weighty]),
     ),
     ...section(
       'restated',

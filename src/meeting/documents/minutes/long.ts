@@ -12,6 +12,7 @@ import { type Incident, kindOf } from '../../incidents/kinds.ts'
 import { isLongPreset, longPresets } from '../../long/presets.ts'
 import type { LongFacts, MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { formatsOf } from '../record/formats.ts'
+import { warningReader } from '../warnings/reader.ts'
 import { type Block, type Fact, facts as factBlocks, lines, section, table, written } from './block.ts'
 import { namingIn } from './namesakes.ts'
 import { membersText, shareText } from './share.ts'
@@ -140,8 +141,12 @@ export const incidentWording = ({ t, times, isForOutsiders = false }: Wording): 
 
 /** How what opened differs from what was sent. The minutes say that right after the decisions. */
 export const changeLines = (facts: MinutesFacts, wording: Wording): string[] =>
-  (facts.long?.incidents ?? facts.incidents ?? []).flatMap((one) =>
-    kindOf(one.type).isDifference ? incidentText(one, incidentWording(wording)) : [],
+  (facts.long?.incidents ?? facts.incidents ?? []).flatMap((one, place) =>
+    kindOf(one.type).isDifference
+      ? [incidentText(one, incidentWording(wording)), ...warningReader(facts, wording).doneBy(place)].join(
+          ' ',
+        )
+      : [],
   )
 
 /** Answers on paper have a table of their own. */

@@ -32,7 +32,7 @@ function shortDocument(
     ...itemBlocks(entriesOf(facts, votes), wording),
     ...particulars(votes, persons, t),
     ...laterBlocks(minutes, wording),
-    ...closing(warningReader(facts).closingRemarks(facts, wording)),
+    ...closing(warningReader(facts, wording).closingRemarks()),
     signatureBlock(wording),
     ...section(
       'annex-1',

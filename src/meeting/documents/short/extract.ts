@@ -83,7 +83,7 @@ function bodyOf(minutes: Minutes, { items, persons }: Excerpt, wording: ShortWor
     // An outcome without figures gets no note, so the reader needs this to know of touched votes.
     ...closing(
       votes.some(({ poll }) => isUncounted(poll.decision?.outcome))
-        ? warningReader(facts).closingRemarks(facts, wording)
+        ? warningReader(facts, wording).closingRemarks()
         : [],
     ),
   ]

@@ -71,10 +71,12 @@ export function headBlocks(votes: readonly Vote[], wording: ShortWording): Block
     ? longTexts(long, wording)
     : [...noticeTexts(wording), ...restatedHeadTexts(facts, t), ...quorumTexts(wording)]
   const n = facts.circumstances?.unselected
+  const common = warningReader(facts, wording).atAll(votes)
   const terms = [
     ...sentences,
     ...(n ? [t('circumstances.unselected', { n })] : []),
     ...votingTexts(votes, wording),
+    ...common.sentences,
   ].join(' ')
   return [
     ...asides([subtitle(wording, isExtract)]),
@@ -86,6 +88,6 @@ export function headBlocks(votes: readonly Vote[], wording: ShortWording): Block
         ? leadingOfficers(wording)
         : peopleBlocks(wording)),
     ...lines(terms === '' ? [] : [terms]),
-    ...cautions(warningReader(facts).warningsAtAll(facts, votes, wording)),
+    ...cautions(common.warnings),
   ]
 }

@@ -160,7 +160,7 @@ export function itemBlocks(
   const terms = {
     usualManner: usualManner(printed),
     hasManyDeclarations: hasManyDeclarations(printed),
-    commonWarnings: warningReader(facts).warningsAtAll(facts, printed, wording),
+    common: warningReader(facts, wording).atAll(printed),
   }
   const headed = new Set<MinutesItem | undefined>()
 

@@ -13,6 +13,7 @@ import { asides, type Block, cautions } from '../minutes/block.ts'
 import { groupsOf } from '../minutes/named-votes.ts'
 import { answerText } from '../minutes/verdict.ts'
 import { itemAsPut, type Vote } from '../minutes/votes.ts'
+import { type Notes, warningReader } from '../warnings/reader.ts'
 import type { Warning } from '../warnings/warning.ts'
 import { isForFrenchCoOwners } from './law.ts'
 import { awayTexts } from './people.ts'
@@ -23,8 +24,8 @@ export type VotePrinting = Readonly<{
   usualManner: string | null
   /** Set if the head says that outcomes without figures were declared. */
   hasManyDeclarations: boolean
-  /** The warnings that the head has. */
-  commonWarnings: readonly Warning[]
+  /** The notes that the head has. */
+  common: Notes
   /** Set if the heading says that the item was not announced. */
   isMarked: boolean
 }>
@@ -60,6 +61,13 @@ function undecidedText({ poll }: Vote, { t, short }: ShortWording): string {
     .map((answer, n) => `${answerText(answer, t)} ${t.number(tally?.[n] ?? 0)}`)
     .join(', ')
   return short('strawPoll', { question, counts })
+}
+
+/** A box at its item tells of it, or nobody had voted. Hands may have been raised without an entry. */
+function needsNoLine({ poll }: Vote, { facts: { acts = [], polls } }: ShortWording): boolean {
+  const { kind, boxedAt = [] } = acts.find(({ former }) => former === poll.id) ?? {}
+  if (kind === 'stoppedUnseen') return poll.voters === 0 && !poll.decision?.manner
+  return poll.item !== null && polls.some(({ id, item }) => item === poll.item && boxedAt.includes(id))
 }
 
 const postTexts = catalogue('post', postInEnglish)
@@ -101,14 +109,25 @@ export function voteBlocks(vote: Vote, wording: ShortWording, printing: VotePrin
   const { facts, votes, t, short } = wording
   const { decision } = vote.poll
   const restated = restatedVoteTexts(vote, t)
-  if (!decision?.outcome) return asides([...(facts.long ? [] : [undecidedText(vote, wording)]), ...restated])
+  if (!decision?.outcome)
+    return [
+      ...asides([
+        ...(facts.long || needsNoLine(vote, wording) ? [] : [undecidedText(vote, wording)]),
+        ...restated,
+      ]),
+      ...cautions(warningReader(facts, wording).at(vote).warnings),
+    ]
   const { outcome, remarks, warnings, isAdopted, ...result } = resultOf(vote, votes, {
     ...wording,
     hasManyDeclarations: printing.hasManyDeclarations,
   })
   const words = wordsOf(vote, result.words)
   const question = ownQuestion({ ...vote, item: vote.item && itemAsPut(vote, vote.item) })
-  const saidApart = [...restated, ...(printing.isMarked ? [t('late.words')] : [])]
+  const saidApart = [
+    ...restated,
+    ...printing.common.sentences,
+    ...(printing.isMarked ? [t('late.words')] : []),
+  ]
   const details = [
     figuresOf(vote, result.figures, wording, printing),
     remarks.filter((remark) => !saidApart.includes(remark)).join(' '),
@@ -126,6 +145,6 @@ export function voteBlocks(vote: Vote, wording: ShortWording, printing: VotePrin
     isAccepted
       ? { type: 'lines', texts: [`${outcome}.`] }
       : { type: 'outcome', outcome, words, details, isAdopted },
-    ...cautions(withoutCommon(warnings, printing.commonWarnings)),
+    ...cautions(withoutCommon(warnings, printing.common.warnings)),
   ]
 }

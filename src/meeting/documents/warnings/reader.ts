@@ -1,66 +1,117 @@
-// The only way to the warnings of minutes. A print derives them anew, so a changed rule would change what was approved.
-// `frozen/` therefore keeps the rules of 0.5.0. Other rules need another reader, for the minutes that are sealed from then on.
+// The only way to what minutes say of officers. Minutes that were sealed without `acts` keep the rules of 0.5.0, in `frozen/`.
 
+import { isDeepStrictEqual } from 'node:util'
+import type { Act } from '../../minutes/acts/data.ts'
+import { isOfClass } from '../../minutes/acts/kinds.ts'
+import { isDecided } from '../../minutes/acts/of-polls.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
+import { withoutMendedEntries } from '../../minutes/mended-entries.ts'
 import type { PrintedFacts } from '../../minutes/versions.ts'
-import { isUncounted } from '../../voting/declaration.ts'
+import type { Reader } from '../decision/texts.ts'
 import type { Vote } from '../minutes/votes.ts'
 import type { Wording } from '../minutes/wording.ts'
-import * as frozen from './frozen/warnings.ts'
-import { touchesOf } from './frozen/touches.ts'
+import { boxesAt } from './boxes.ts'
+import { frozenReader } from './frozen/reader.ts'
+import { countVoided as countVoidedIn } from './frozen/warnings.ts'
+import { actSentences, actTexts, type ActWording, doneBy, groupedBy } from './sentences.ts'
 import type { Warning } from './warning.ts'
-import { withoutMendedEntries } from '../../minutes/mended-entries.ts'
 
-type WarningReader = Readonly<{
-  warningsAt: (facts: MinutesFacts, vote: Vote, wording: Wording) => Warning[]
-  warningsAtAll: (facts: MinutesFacts, votes: readonly Vote[], wording: Wording) => Warning[]
-  closingRemarks: (facts: MinutesFacts, wording: Wording) => string[]
-  touchLines: (facts: MinutesFacts, wording: Wording) => string[]
-  couldReplacedVotesDecide: (facts: MinutesFacts, vote: Vote) => boolean
-  countVoided: (facts: MinutesFacts) => number
+/** The full version has no `reader`. */
+export type NoteWording = Wording & Readonly<{ reader?: Reader }>
+
+export type Notes = Readonly<{ sentences: string[]; warnings: Warning[] }>
+
+export type WarningReader = Readonly<{
+  at: (vote: Vote) => Notes
+  /** What stands at each of several decisions. A document prints that once, in its head. */
+  atAll: (votes: readonly Vote[]) => Notes
+  closingRemarks: () => string[]
+  /** For the full version: the acts that it has nowhere else. */
+  otherActs: () => string[]
+  /** For the full version: who has made the difference from what was sent that this incident has found. */
+  doneBy: (incident: number) => string[]
 }>
+
+const noNotes = (): Notes => ({ sentences: [], warnings: [] })
 
 /** Whoever approved minutes before 0.5.0 saw no warnings. */
 const silent: WarningReader = {
-  warningsAt: () => [],
-  warningsAtAll: () => [],
+  at: noNotes,
+  atAll: noNotes,
   closingRemarks: () => [],
-  touchLines: () => [],
-  couldReplacedVotesDecide: () => false,
-  countVoided: () => 0,
+  otherActs: () => [],
+  doneBy: () => [],
 }
 
-/** A count has its own note if entries mattered, and proxies are routine. But without a count, one voter less can be one objection less. */
-function closingRemarks(facts: MinutesFacts, wording: Wording): string[] {
-  const mayMatter =
-    facts.polls.some(({ decision }) => isUncounted(decision?.outcome)) &&
-    touchesOf(facts).some(({ kind }) =>
-      ['given', 'taken', 'regrouped', 'removed', 'uninvited'].includes(kind),
-    )
-  return mayMatter || !facts.edition ? frozen.closingRemarks(facts, wording) : []
+const inAll = <Note>([first = [], ...others]: Note[][]): Note[] =>
+  first.filter(
+    (note) =>
+      others.length > 0 && others.every((theirs) => theirs.some((one) => isDeepStrictEqual(one, note))),
+  )
+
+/** The full version has these with the figures of their vote. */
+const isInCount = ({ kind }: Act): boolean => kind === 'papersCounted' || kind === 'advanceReplaced'
+
+function otherActs(acts: readonly Act[], wording: ActWording): string[] {
+  const { facts, t } = wording
+  const untold = acts
+    .filter(({ incident, toldAt, boxedAt }) => (incident ?? toldAt ?? boxedAt) === undefined)
+    .filter((act) => !isOfClass(act.kind, 'irregular') && !isInCount(act))
+  const numberOf = ({ member, former, polls }: Act): number | undefined =>
+    member === undefined
+      ? facts.polls.find(({ id }) => id === (former ?? polls?.[0]))?.decision?.number
+      : undefined
+  return groupedBy(untold, (act) => String(numberOf(act))).flatMap((group) => {
+    const number = numberOf(group[0])
+    return actSentences(group, wording).map((text) => (number ? t('inVote', { number, text }) : text))
+  })
 }
 
-/** Reads the facts as they were sealed, so that no edit of a title or of the attendance removes a warning. */
-function sealedReader(sealed: MinutesFacts): WarningReader {
-  const asSealed = (vote: Vote): Vote => ({
-    ...vote,
-    poll: sealed.polls.find(({ id }) => id === vote.poll.id) ?? vote.poll,
-    item: sealed.items.find(({ id }) => id === vote.item?.id),
+function actReader(
+  facts: MinutesFacts,
+  acts: readonly Act[],
+  { t, times, reader }: NoteWording,
+): WarningReader {
+  const wording = { facts, t: actTexts(t.language), times, reader: reader ?? ('full' as const) }
+  const notesAt = ({ poll }: Vote, among: readonly Act[]): Notes => ({
+    sentences: actSentences(
+      among.filter((act) => act.toldAt?.includes(poll.id) && (reader !== undefined || !isInCount(act))),
+      wording,
+    ),
+    warnings: boxesAt(poll, among, wording),
   })
   return {
-    warningsAt: (_, vote, wording) => frozen.warningsAt(sealed, asSealed(vote), wording),
-    warningsAtAll: (_, some, wording) => frozen.warningsAtAll(sealed, some.map(asSealed), wording),
-    closingRemarks: (_, wording) => closingRemarks(sealed, wording),
-    touchLines: (_, wording) => frozen.touchLines(sealed, wording),
-    couldReplacedVotesDecide: (_, vote) => frozen.couldReplacedVotesDecide(sealed, asSealed(vote)),
-    countVoided: () => frozen.countVoided(sealed),
+    ...silent,
+    at: (vote) => notesAt(vote, acts),
+    atAll(votes) {
+      const decided = votes.filter(({ poll }) => isDecided(poll))
+      // Two acts may read alike, and still belong each to its own decision.
+      const shared = acts.filter(({ toldAt = [], boxedAt = [] }) => toldAt.length > 1 || boxedAt.length > 1)
+      const notes =
+        decided.length > 1 ? decided.flatMap((vote) => [notesAt(vote, acts), notesAt(vote, shared)]) : []
+      return {
+        sentences: inAll(notes.map((one) => one.sentences)),
+        warnings: inAll(notes.map((one) => one.warnings)),
+      }
+    },
+    otherActs: () => otherActs(acts, wording),
+    doneBy: (place) =>
+      doneBy(
+        acts.filter(({ incident }) => incident === place),
+        wording,
+      ),
   }
 }
 
-export function warningReader(facts: PrintedFacts): WarningReader {
-  const { wasApprovedInFull, restated, mendedEntries } = facts
-  if (wasApprovedInFull) return silent
-  return (restated ?? mendedEntries)
-    ? sealedReader(withoutMendedEntries(restated?.sealed ?? facts))
-    : { ...frozen, closingRemarks }
+/** It reads the facts as they were sealed, so that no edit of a title, a name or the attendance changes a note. */
+export function warningReader(facts: PrintedFacts, wording: NoteWording): WarningReader {
+  if (facts.wasApprovedInFull) return silent
+  const sealed = facts.restated?.sealed ?? facts
+  return sealed.acts
+    ? actReader(sealed, sealed.acts, wording)
+    : frozenReader(withoutMendedEntries(sealed), wording)
 }
+
+/** How many votes were stopped or annulled, and have no decision in their place. */
+export const countVoided = (facts: PrintedFacts): number =>
+  facts.wasApprovedInFull ? 0 : countVoidedIn(withoutMendedEntries(facts.restated?.sealed ?? facts))

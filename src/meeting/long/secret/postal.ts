@@ -5,12 +5,16 @@ import { isDeepStrictEqual } from 'node:util'
 import type { ISql } from 'postgres'
 import type { Officer } from '../../../access/caller.ts'
 import { withoutDirections } from '../../../hub/text.ts'
+import { personIdOf } from '../../../secretariat/organiser-id.ts'
 import { wasLinkSeenNeedlessly } from '../../../secretariat/seen-links.ts'
 import { readHolds, recordIncident } from '../../incidents/store.ts'
+import type { Act } from '../../minutes/acts/data.ts'
 import type { MemberId } from '../../model/member.ts'
 import { refuse } from '../../model/rejections.ts'
 import { findOwnMember } from '../../store/clerks.ts'
+import { recordAct } from '../../store/officers-acts.ts'
 import { hasBallot } from '../../store/turnout.ts'
+import { changeOfCount } from '../../voting/count-change.ts'
 import { namelessCount } from '../../voting/nameless-count.ts'
 import { papersIn } from '../../voting/totals.ts'
 import { closingUnlessHeld, isWaitingForPost } from '../phases.ts'
@@ -73,25 +77,32 @@ export async function showPost(sql: ISql, vote: Vote, officer: Officer): Promise
   }
 }
 
+const actorOf = (officer: Officer): Pick<Act, 'by' | 'byId'> => ({
+  by: officer.name,
+  byId: personIdOf(officer) ?? 0,
+})
+
 type SentSlips = Readonly<{ add: MemberId[]; remove: MemberId[]; reason?: string | undefined }>
 
 /** Ticks slips off, or takes ticks back. Once a count is entered the envelopes are open, so a change is an incident. */
-export async function changeSlips(tx: ISql, vote: Vote, sent: SentSlips, by: string): Promise<void> {
+export async function changeSlips(tx: ISql, vote: Vote, sent: SentSlips, by: Officer): Promise<void> {
   const { meeting } = vote
   const { add, remove, reason } = sent
   requireWaitingForPost(vote)
   const voters = new Set((await readPostalVoters(tx, vote)).map(({ id }) => id))
   const stranger = [...add, ...remove].find((member) => !voters.has(member))
   if (stranger !== undefined) throw refused('noVote', { member: stranger })
-  const { entry } = await readPost(tx, meeting)
+  const { entry, toOpen, setAside } = await readPost(tx, meeting)
   const { count: removed } = await tx`
     delete from plenum.postal_slip where meeting_id = ${meeting} and member_id = any(${remove}::bigint[])`
   const { count: added } = await tx`
     insert into plenum.postal_slip (meeting_id, member_id) select ${meeting}::bigint, unnest(${add}::bigint[])
     on conflict do nothing`
+  if (!entry && removed > added)
+    await recordAct(tx, meeting, { kind: 'ticksTakenBack', ...actorOf(by), ticked: toOpen.length + setAside })
   if (!entry || added + removed === 0) return
   if (reason === undefined) throw new Refused(refuse('noReason'))
-  await recordIncident(tx, meeting, { type: 'slipsChanged', added, removed, reason, by })
+  await recordIncident(tx, meeting, { type: 'slipsChanged', added, removed, reason, by: by.name })
 }
 
 /** One count for each question, in their order and as they are stored. Throws why they cannot be right. */
@@ -107,17 +118,36 @@ function checkedCounts(vote: Vote, sent: readonly PostalEntry[], envelopes: numb
   })
 }
 
+async function recordRecounts(
+  tx: ISql,
+  vote: Vote,
+  post: Post,
+  counts: PostalEntry[],
+  by: Officer,
+): Promise<void> {
+  const { entry, toOpen } = post
+  if (!entry) return
+  const kind = (await isOwnEntry(tx, vote, post, by)) ? 'recounted' : 'countChanged'
+  const setting = { room: toOpen.length - entry.envelopes, isSecret: true }
+  for (const [place, { item, terms }] of vote.questions.entries()) {
+    const change = changeOfCount(terms, entry.counts[place] ?? {}, counts[place] ?? {}, setting)
+    if (change) await recordAct(tx, vote.meeting, { kind, ...actorOf(by), items: [item], change })
+  }
+}
+
 type SentCount = Readonly<{ counts: PostalEntry[]; replaces?: number | null | undefined }>
 
 export async function enterPostalCount(tx: ISql, vote: Vote, sent: SentCount, by: Officer): Promise<void> {
   const { meeting } = vote
   requireWaitingForPost(vote)
-  const { toOpen, entry } = await readPost(tx, meeting)
+  const post = await readPost(tx, meeting)
+  const { toOpen, entry } = post
   const counts = checkedCounts(vote, sent.counts, toOpen.length)
   // The same request again.
   if (entry && !entry.isOutdated && entry.by === by.name && isDeepStrictEqual(entry.counts, counts)) return
   if (sent.replaces !== undefined && sent.replaces !== (entry?.version ?? null))
     throw new Refused(refuse('countChanged'), 409)
+  await recordRecounts(tx, vote, post, counts, by)
   await tx`update plenum.postal_slip set is_opened = member_id = any(${[...toOpen]}::bigint[]) where meeting_id = ${meeting}`
   await tx`
     insert into plenum.postal_count as known (meeting_id, version, envelopes, counts, entered_by, entered_by_chair)
@@ -134,8 +164,15 @@ async function isOnSeenLink(sql: ISql, vote: Vote, { entry }: Post, by: Officer)
   return false
 }
 
+type Confirmation = Readonly<{ version: number; witness?: string | undefined }>
+
 /** Makes the entry final, and closes the vote unless an incident holds it. */
-export async function confirmPostalCount(tx: ISql, vote: Vote, version: number, by: Officer): Promise<void> {
+export async function confirmPostalCount(
+  tx: ISql,
+  vote: Vote,
+  { version, witness }: Confirmation,
+  by: Officer,
+): Promise<void> {
   const { meeting } = vote
   const post = await readPost(tx, meeting)
   const { entry, setAside } = post
@@ -154,6 +191,7 @@ export async function confirmPostalCount(tx: ISql, vote: Vote, version: number, 
     envelopes: entry.envelopes,
     setAside,
     enteredBy: entry.by,
+    ...(witness && { witness }),
     by: isOwn ? entry.by : by.name,
     ...((await isOnSeenLink(tx, vote, post, by)) && { isLinkSeen: true }),
   })

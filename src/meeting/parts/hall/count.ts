@@ -115,6 +115,7 @@ function enter(question: Question, by: Attendee, given: Count): Change | Rejecti
     ...hall,
     count,
     ...(omitted.length > 0 && { omitted }),
+    last: { count, member: personOf(by), voters: mostInHall(question) },
     entered: { member: personOf(by), name: by.name, version },
   })
 }
@@ -149,7 +150,7 @@ function checked(question: Question, given: Count): Count | Rejection {
 
 function confirm(meeting: InAssembly, question: Question, by: Attendee, version: number): Change | Rejection {
   const { id, answers, number, mode, election } = question
-  const hall = hallVoteOf(question)
+  const { last: _, ...hall } = hallVoteOf(question)
   if (hall.outdated !== undefined) return refuse('moreOnPaper')
   if (!hall.count || !hall.entered) return refuse('nothingEntered')
   const { voters, count, entered } = hall

@@ -27,7 +27,7 @@ export type HallData = { checkedIn: number; onPaper: number }
 export type CheckInData = { way: Way | null }
 
 /** The `papercount` event goes to chairs and tellers. `by` names the holder of a vote. */
-export type PaperCountData = Omit<HallVote, 'voters' | 'agreed' | 'needsNames' | 'omitted'> & {
+export type PaperCountData = Omit<HallVote, 'voters' | 'agreed' | 'needsNames' | 'omitted' | 'last'> & {
   poll: number
   form: Form
   /** The number of votes, and of the people who cast them. */

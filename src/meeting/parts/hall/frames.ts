@@ -33,7 +33,15 @@ function countOf(meeting: InAssembly): PartEvent | null {
   // Tellers have to hear that their last voter was a mistake.
   const hadVoters = question.hall !== undefined && question.mode !== 'secret' && !question.manner
   if (question.ledger.inHall === 0 && !hadVoters) return null
-  const { voters, agreed: _, needsNames: __, omitted: _omitted, late: _late, ...entry } = hallVoteOf(question)
+  const {
+    voters,
+    agreed: _,
+    needsNames: __,
+    omitted: _omitted,
+    late: _late,
+    last: _last,
+    ...entry
+  } = hallVoteOf(question)
   const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
   const inHall = Object.entries(voters).filter(([id]) => !entry.undone?.includes(Number(id)))
   const listed = inHall.map(([id, by]) => {

@@ -5,7 +5,7 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import { completeEarlier, readPresentForm } from './forms.ts'
 import { type AskedItem, ownTermsMark, readOnOwnTerms } from './items.ts'
 import { type Asked, changeOf, type Wording, wordingOf } from '../../voting/asked.ts'
-import type { Happening } from '../../incidents/kinds.ts'
+import type { Happening, NewIncident } from '../../incidents/kinds.ts'
 import { recordIncident } from '../../incidents/store.ts'
 import { holdMeetingWrites } from '../meeting-tables.ts'
 import type { Rules } from '../../assembly/rules.ts'
@@ -79,7 +79,7 @@ async function followItems(tx: ISql, meeting: number, present: ReadonlyMap<numbe
   }
 }
 
-type News = Extract<Happening, { titles: string[] }>
+type News = Extract<NewIncident, { titles: string[] }>
 
 /** Once the meeting is open, an amended item is judged when it is put (meeting/voting/advance.ts). */
 function judge(
@@ -130,14 +130,15 @@ async function review(tx: ISql, meeting: number, setting: Setting): Promise<Revi
 /** Like news is merged, so that a member gets one mail of it. */
 function newsIn({ found }: Review): News[] {
   const merged = new Map<string, News>()
-  for (const { news } of found) {
+  for (const { item, news } of found) {
     const key = JSON.stringify(news, ['type', 'cause', 'rule'])
-    const { members = [], titles = [], votes = 0 } = merged.get(key) ?? {}
+    const { members = [], titles = [], votes = 0, ids } = merged.get(key) ?? {}
     merged.set(key, {
       ...news,
       members: [...new Set([...members, ...news.members])],
       titles: [...new Set([...titles, ...news.titles])],
       votes: votes + news.votes,
+      ids: { items: [...new Set([...(ids?.items ?? []), item])] },
     })
   }
   return [...merged.values()]

@@ -68,7 +68,10 @@ async function readMinuteTakers(sql: ISql, meeting: number): Promise<MinuteTaker
 }
 
 /** A discharge bars only the present board, so these voters may have decided on their own. */
-async function readFormerBoard(sql: ISql, meeting: number): Promise<string[]> {
+export async function readFormerBoard(
+  sql: ISql,
+  meeting: number,
+): Promise<{ member: number; name: string }[]> {
   const items = await sql<{ title: string }[]>`
     select title from plenum.item where meeting_id = ${meeting} and state <> 'withdrawn'`
   if (!items.some(({ title }) => isBoardsDischarge(title))) return []
@@ -92,9 +95,9 @@ async function readFormerBoard(sql: ISql, meeting: number): Promise<string[]> {
     ...removals.flatMap((one) => (boards.includes(groupOfChange(one)) ? one.member : [])),
     ...replaced,
   ]
-  const former = await sql<{ name: string }[]>`
-    select name from plenum.roll where meeting_id = ${meeting} and not struck and member_id = any(${removed}::bigint[]) order by name`
-  return former.map(({ name }) => withoutDirections(name))
+  const former = await sql<{ member: number; name: string }[]>`
+    select member_id::int member, name from plenum.roll where meeting_id = ${meeting} and not struck and member_id = any(${removed}::bigint[]) order by name`
+  return former.map(({ member, name }) => ({ member, name: withoutDirections(name) }))
 }
 
 type LaterNames = Required<Circumstances>['renamed']
@@ -169,7 +172,7 @@ export async function storeCircumstances(tx: ISql, meeting: number): Promise<voi
       issuers.map(({ name }) => name),
     ),
     minuteTakers: await readMinuteTakers(tx, meeting),
-    formerBoard: await readFormerBoard(tx, meeting),
+    formerBoard: (await readFormerBoard(tx, meeting)).map(({ name }) => name),
     renamed: await readLaterNames(tx, meeting),
     untold: counts.mailRemovals > 0 ? await countUntold(tx, meeting) : 0,
     unreached: await countUnreached(tx, meeting),

@@ -70,6 +70,9 @@ async function incidentsOfVoters(
         question,
         members: some.map(({ id }) => id),
         names: some.map(nameOf),
+        ...(how === 'reweighed' && {
+          ids: { shares: some.map(({ id }) => [sent.voters[id] ?? '', now[id] ?? '']) },
+        }),
       })
     }
   }
@@ -165,7 +168,8 @@ export async function compareWithSent(tx: ISql, meeting: number): Promise<void> 
   }
   if (await hasOutdatedForms(tx, meeting)) found.push({ type: 'formsOutdated' })
   // Several plans can differ in the same way, and a meeting's opening can be taken back and repeated.
-  const essence = (incident: Happening): string => canonical({ ...incident, at: null, since: null })
+  const essence = (incident: Happening): string =>
+    canonical({ ...incident, at: null, since: null, ids: null })
   const known = new Set((await readIncidents(tx, meeting)).map(essence))
   for (const incident of found) {
     if (known.has(essence(incident))) continue

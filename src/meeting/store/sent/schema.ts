@@ -43,3 +43,15 @@ export const sentDifferences = `
 export const sentAnnouncements = `
   -- "is_links_only": no agenda went with the links. "kept_at" is null for what earlier releases have kept.
   alter table plenum.sent_plan add is_links_only boolean not null default false, add kept_at timestamptz`
+
+export const actTable = `
+  -- The acts of officers that are no incident: a stopped or annulled vote, a count that is entered again, a tick that is taken back.
+  create table plenum.act (
+    meeting_id bigint not null,
+    id bigint generated always as identity,
+    act jsonb not null,
+    done_at timestamptz not null default now(),
+    primary key (meeting_id, id)
+  );
+  -- The ids of what an incident names only in words. Earlier releases kept none.
+  alter table plenum.long_incident add ids jsonb`

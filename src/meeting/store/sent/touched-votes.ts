@@ -32,7 +32,7 @@ async function readSetting(sql: ISql, meeting: number): Promise<Setting | undefi
 }
 
 /** The name of somebody who was erased before the end is in no minutes. */
-async function readNames(
+export async function readNames(
   sql: ISql,
   meeting: number,
   members: readonly MemberId[],
@@ -116,9 +116,15 @@ export async function readTouchedVotes(
   )
   const moments = await readMoments(sql, [...named, ...counted.map(({ act }) => act)])
   const shown = setting.namesVoters ? String : roundedUp
-  const sealed = ({ kind, by, time, items }: VoterAct): SealedAct => {
+  const sealed = ({ kind, by, byId, time, items }: VoterAct): SealedAct => {
     const at = moments.get(time)
-    return { kind, ...(by && { by: withoutDirections(by) }), ...(at && { at }), ...(items && { items }) }
+    return {
+      kind,
+      ...(by && { by: withoutDirections(by) }),
+      ...(byId && { byId }),
+      ...(at && { at }),
+      ...(items && { items }),
+    }
   }
   const mentioned = new Set([...inIncidents, ...named.map(({ member }) => member)])
   const ownWeights = [...(weights ?? [])].flatMap(([member, weight]) =>

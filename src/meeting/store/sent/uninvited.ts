@@ -9,11 +9,16 @@ type Uninvited = Readonly<{ count: number; waiting: number }>
  * SQL for the keys `k` of the voters whose present link has not been mailed, printed, handed out or used, who have not voted,
  * and who do not sign in. Each voter is looked up: with the statistics of a new vote, a join would compare everybody with everybody.
  */
-const withoutLink = (sql: ISql, meeting: number, ifAnyWentOut: boolean): PendingQuery<Row[]> => sql`
+const withoutLink = (
+  sql: ISql,
+  meeting: number,
+  ifAnyWentOut: boolean,
+  isEntered: PendingQuery<Row[]> = sql`false`,
+): PendingQuery<Row[]> => sql`
     membership_membermeetingkey k left join lateral (select * from plenum.invitation where key_id = k.id offset 0) i on true
     where k.meeting_id = ${meeting} and num_nonnulls(i.sent_at, i.printed_at, i.exported_at, i.used_at) = 0
       and k.member_id in (select member_id from plenum.roll where meeting_id = ${meeting} and not struck) is true
-      and ${hasVoted(sql, sql`k.meeting_id`, sql`k.member_id`)} is false
+      and (${hasVoted(sql, sql`k.meeting_id`, sql`k.member_id`)} is false or ${isEntered})
       and not ${comesBySignIn(sql)}
       and ${ifAnyWentOut} = exists (select from plenum.link_log
         where meeting_id = ${meeting} and action in ('mailed', 'printed', 'exported', 'shown'))`
@@ -26,10 +31,12 @@ async function countWithoutLink(sql: ISql, meeting: number, ifAnyWentOut: boolea
   return counts
 }
 
-/** The voters whom `countUninvited` counts, without those who came to a meeting all the same. */
+/** The voters whom `countUninvited` counts, without those who came to a meeting all the same. An officer's entry shows no invitation. */
 export async function readUninvited(sql: ISql, meeting: number): Promise<number[]> {
+  const isEntered = sql`exists (
+    select from plenum.written_vote where meeting_id = k.meeting_id and member_id = k.member_id and received_on is not null)`
   const [{ ids }] = await sql<[{ ids: number[] }]>`
-    select to_json(array(select k.member_id from ${withoutLink(sql, meeting, true)}
+    select to_json(array(select k.member_id from ${withoutLink(sql, meeting, true, isEntered)}
       except select member_id from plenum.stay where meeting_id = ${meeting}
       except select member_id from plenum.check_in where meeting_id = ${meeting} and undone_by is null order by 1)) ids`
   return ids

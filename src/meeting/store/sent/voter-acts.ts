@@ -8,7 +8,7 @@ import {
   readLoggedActs,
   readLoggedChanges,
 } from '../../../activity/changes.ts'
-import { clerkIdOf, deskIdOf } from '../../../secretariat/organiser-id.ts'
+import { clerkIdOf, deskIdOf, personIdOf } from '../../../secretariat/organiser-id.ts'
 import { readProvider } from '../../../secretariat/provider.ts'
 import type { SealedAct } from '../../minutes/facts.ts'
 import type { MemberId } from '../../model/member.ts'
@@ -32,7 +32,8 @@ export type VotingList = ReadonlyMap<MemberId, string>
 export function actOf(kind: VoterAct['kind'], { member, actor, entry, time }: LoggedAct): VoterAct[] {
   if (member === null || (actor.type === 'chair' && actor.id === member)) return []
   const isPerson = actor.name !== '' && actor.type !== 'command' && actor.type !== 'siteImport'
-  return [{ kind, member, entry, time, ...(isPerson && { by: actor.name }) }]
+  const byId = personIdOf(actor)
+  return [{ kind, member, entry, time, ...(isPerson && { by: actor.name }), ...(byId && { byId }) }]
 }
 
 export function changesByMember<Change extends { member: number | null }>(
@@ -146,7 +147,9 @@ export async function readProxyActs(sql: ISql, meeting: number, voters: VotingLi
     if (!last || !voters.has(member)) return []
     const act = (kind: VoterAct['kind'], time: number, person: number | null): VoterAct[] => {
       const by = names.get(person)
-      return person === member ? [] : [{ kind, member, time, holder: last.holder, ...(by && { by }) }]
+      return person === member
+        ? []
+        : [{ kind, member, time, holder: last.holder, ...(by && person && { by, byId: person }) }]
     }
     if (last.ended === null) {
       const { granted, grantedBy } = own.findLast((one) => one.grantedBy !== 0) ?? last

@@ -175,7 +175,7 @@ test('a count is refused unless it fits the envelopes, and nobody confirms what 
       [3, 0, 0],
     ],
   )
-  assert.match(await textOf(vote, '?form=short'), /One person alone may have counted the postal ballots/)
+  assert.match(await textOf(vote, '?form=short'), /\. Olga counted two postal ballots/)
   assert.match(
     await textOf(vote),
     /Olga entered another count.*Olga changed the ticked slips \(1 added, 1 removed\)/,
@@ -194,7 +194,10 @@ test('a candidate cannot count alone, and a chair whose link was seen is no seco
     update plenum.invitation set exported_at = now() where meeting_id = ${vote.id} and member_id = ${ada}`
   assert.equal(await asChair(vote, 'postconfirm', { version }), 'ok')
   await vote.reaches('over')
-  assert.match(await textOf(vote, '?form=short'), /One person alone may.*An organiser had seen the link/)
+  assert.match(
+    await textOf(vote, '?form=short'),
+    /Olga and Ada together counted.*An organiser had seen the link/,
+  )
 })
 
 test('the short minutes tell of envelopes that were taken out or not counted, and of one person with two links', async () => {
@@ -210,7 +213,7 @@ test('the short minutes tell of envelopes that were taken out or not counted, an
   assert.match(short, /envelopes were taken out after their papers had been counted.*0 added, 1 removed/)
   assert.match(short, /Buy\?.*The count lacks the papers of 2 postal envelopes that were opened/)
   assert.equal(short.split('The count lacks').length, 2)
-  assert.match(short, /One person alone may have counted/)
+  assert.match(short, /\. Olga counted three postal ballots/)
 })
 
 test('no envelope is opened while too few have voted online', async () => {

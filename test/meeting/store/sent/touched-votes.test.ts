@@ -1,10 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import {
-  closingRemarks,
-  touchLines,
-  warningsAt,
-} from '../../../../src/meeting/documents/warnings/frozen/warnings.ts'
+import { warningReader } from '../../../../src/meeting/documents/warnings/reader.ts'
 import { votesOf } from '../../../../src/meeting/documents/minutes/votes.ts'
 import { prepareMeeting, roof, signedMinutes } from '../../../support/advance.ts'
 import { ask, houseRules } from '../../../support/assembly.ts'
@@ -84,10 +80,13 @@ async function remarksOn(vote: LongVote) {
   const { status, texts } = await verifyBoth(json)
   assert.equal(status, 0, texts.join('\n'))
   const wording = { t: { language: 'en' }, times: { moment: String, end: String } }
+  const reader = warningReader(json.facts, { ...wording, reader: 'member' })
   return {
-    notes: votesOf(json.facts).flatMap((one) => warningsAt(json.facts, one, wording)),
-    closing: closingRemarks(json.facts, wording),
-    listed: touchLines(json.facts, wording).join(' '),
+    notes: votesOf(json.facts)
+      .map(reader.at)
+      .flatMap(({ sentences, warnings }) => [...sentences, ...warnings]),
+    closing: reader.closingRemarks(),
+    listed: (await vote.minutes('minutes.txt')).text.replace(/\s+/g, ' '),
     facts: json.facts,
   }
 }
@@ -101,7 +100,7 @@ test('the first import touches no vote, and nobody is told of it', async () => {
   assert.deepEqual([notes, closing, facts.circumstances], [[], [], undefined])
 })
 
-test('an honest, untidy vote with a wide margin gets one closing sentence', async () => {
+test('an honest, untidy vote with a wide margin has its acts only in the full version', async () => {
   const vote = await invited({ questions: [motion('Buy teh boat?')] })
   await mails()
   await changeMember(club, bo, { email: 'bo@example.com' })
@@ -120,9 +119,9 @@ test('an honest, untidy vote with a wide margin gets one closing sentence', asyn
     await vote.cast(member, member === ed ? 1 : 0)
   const { notes, closing, listed } = await remarksOn(vote)
   assert.deepEqual(notes, [])
-  assert.deepEqual(closing, ['Officers made entries for three voters. The full version lists them.'])
+  assert.deepEqual(closing, [])
   assert.match(listed, /Before the opening Olga changed the e-mail address of Bo\./)
-  assert.match(listed, /Before the opening Olga gave Mo a vote\./)
+  assert.match(listed, /\bMo\b[^.]*\. This was done by Olga\./)
   await changeMember(club, mo, { entitled: false })
 })
 
@@ -142,12 +141,11 @@ test('three invented members, with three opponents taken off before the invitati
   for (const [n, member] of [...invented, ...members.slice(0, -3)].entries())
     await vote.cast(member, n < 10 ? 0 : 1)
   const { notes, facts } = await remarksOn(vote)
-  assert.deepEqual(
-    notes.map(({ lead }) => lead),
-    ['Six votes could have changed this result.'],
-  )
-  assert.match(notes[0].detail, /Olga gave Xa, Xb, and Xc a vote\./)
-  assert.match(notes[0].detail, /Olga took the right to vote from Jo, Kit, and one other\./)
+  assert.deepEqual(notes.toSorted(), [
+    'Jo, Kit, and one other had recently left the association.',
+    'Xa, Xb, and Xc had recently joined the voting list.',
+  ])
+  assert.equal(facts.circumstances.touched.named.length, 6)
   assert.doesNotMatch(JSON.stringify(facts), /"Lu"/)
 })
 
@@ -162,12 +160,7 @@ test('changed shares are told before the vote, and weigh as they were', async ()
   await vote.begin()
   for (const member of members.slice(0, 8)) await vote.cast(member, 0)
   const { notes } = await remarksOn(vote)
-  assert.deepEqual(notes, [
-    {
-      lead: 'One vote could have changed this result.',
-      detail: 'Before the opening Olga changed the shares of Ed.',
-    },
-  ])
+  assert.deepEqual(notes, ['Before the opening Olga changed the shares of Ed.'])
 })
 
 /** Opens a committee's meeting, lets these members carry its motion, and returns its short minutes. */
@@ -195,16 +188,13 @@ test("a committee's first list is no touch, but a later member and a proxy that 
   const first = await prepare()
   await club.ok('POST', `/meetings/${first.id}/invitations/mails`, { whom: 'toInvite' })
   await mails()
-  assert.doesNotMatch(await carry(first, [bo]), /could have|entries|invitation to this/)
+  assert.doesNotMatch(await carry(first, [bo]), /recently|invitation to this/)
 
   await club.ok('PUT', `/groups/${group}`, { members: [ada, bo, cy, di] })
   const second = await prepare()
   await second.give({ type: 'mandate', principal: cy, holder: bo })
   const text = await carry(second, [bo, di])
-  assert.match(
-    text,
-    /Two votes could have changed this result\..*No invitation to this meeting is on record\./,
-  )
-  assert.match(text, /Olga gave Di a vote\./)
+  assert.match(text, /3 for, 0 against.*No invitation to this meeting is on record\./)
+  assert.match(text, /Di had recently joined the voting list\./)
   assert.match(text, /Before the opening Ada recorded Bo as the proxy of Cy\./)
 })

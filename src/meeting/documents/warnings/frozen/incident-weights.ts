@@ -194,6 +194,7 @@ const weights: { readonly [Type in IncidentType]: Weight<Type> } = {
   enteredVoteDropped: {
     touches: (incident) => touchOf('enteredVoteDropped', incident, { number: incident.number }),
   },
+  enteredVoteChanged: 'full',
   letBack: 'full',
   proxyRecorded: {
     touches: (incident) =>

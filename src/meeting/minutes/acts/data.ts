@@ -1,0 +1,56 @@
+import type { CountChange } from '../../voting/data.ts'
+import type { ActKind } from './kinds.ts'
+
+/** What an officer did. Members can download it, so it holds no choice, hidden subtotal, address, key or ballot's time. */
+export type Act = {
+  kind: ActKind
+  /** The officer, if a person is on record. An organiser's id is negative. */
+  by?: string
+  byId?: number
+  at?: string
+  isBeforeOpening?: true
+  /** Whose vote it concerns. */
+  member?: number
+  name?: string
+  /** In their place, a number of votes. It is null if only known to be at least one. */
+  count?: number | null
+  /** The shares of all `count` votes. */
+  weight?: string
+  /** The member's shares before and after. Null is no vote. */
+  before?: string | null
+  after?: string | null
+  holder?: string
+  reason?: string
+  /** Set if it concerns only these items, or only these polls. */
+  items?: number[]
+  polls?: number[]
+  /** In a meeting: the last poll that had ended, and the one that was running. */
+  afterPoll?: number
+  duringPoll?: number
+  /** The place of the incident that tells of it. */
+  incident?: number
+  /** The poll that was stopped, annulled or reversed. `tally` is set if all voters could see it when it was stopped. */
+  former?: number
+  tally?: number[]
+  /** Who else took part in a count. */
+  confirmedBy?: string
+  witness?: string
+  /** The polls at whose decisions it gets a plain sentence, and those at which it gets a box. */
+  toldAt?: number[]
+  boxedAt?: number[]
+}
+
+/** An act before it is weighed. These further fields could tell of votes, and are never sealed. */
+export type FoundAct = Act & {
+  change?: CountChange
+  /** What the totals of a stopped vote pointed to, as `resultKey` gives it. */
+  leaning?: string
+  /** How many postal slips had been ticked before. */
+  ticked?: number
+}
+
+/** The ids that are stored beside an incident, whose released fields have only names and titles. */
+export type IncidentIds = Pick<Act, 'byId' | 'items'> & {
+  /** The shares before and after, in the order of its members. */
+  shares?: [string, string][]
+}

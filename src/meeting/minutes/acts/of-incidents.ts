@@ -1,0 +1,215 @@
+// The acts of which an incident tells. Most incidents tell of none, and are only in the full version of the minutes.
+
+import type { Incident, IncidentType } from '../../incidents/kinds.ts'
+import { isSlip } from '../changed-words.ts'
+import type { MinutesFacts, MinutesPoll } from '../facts.ts'
+import type { Act, IncidentIds } from './data.ts'
+import type { ActKind } from './kinds.ts'
+
+type Of<Type extends IncidentType> = Extract<Incident, { type: Type }>
+
+/** What the store knows about an incident besides its fields. */
+export type IncidentSetting = IncidentIds & Pick<Act, 'afterPoll' | 'duringPoll' | 'isBeforeOpening'>
+
+type Meeting = Pick<MinutesFacts, 'items' | 'polls' | 'long' | 'attendance' | 'circumstances'>
+type Finder<Type extends IncidentType> = (
+  incident: Of<Type>,
+  facts: Meeting,
+  setting: IncidentSetting,
+) => Act[]
+type Member = Readonly<{ member: number; name: string }>
+
+const plain = (kind: ActKind) => (): Act[] => [{ kind }]
+
+const ofMember =
+  (kind: ActKind) =>
+  ({ member, name }: Member): Act[] => [{ kind, member, name }]
+
+const replacedBallots = (count: number | null) => (): Act[] => [{ kind: 'replaced', count }]
+
+const pollsWhere = ({ polls }: Meeting, test: (decision: MinutesPoll['decision']) => unknown): number[] =>
+  polls.flatMap(({ id, decision }) => (test(decision) ? id : []))
+
+const inElections =
+  (kind: ActKind) =>
+  (_: unknown, facts: Meeting): Act[] => [
+    { kind, polls: pollsWhere(facts, (decision) => decision?.election) },
+  ]
+
+export function rightOf(
+  { circumstances }: Meeting,
+  member: number,
+  hasVote: boolean,
+): Pick<Act, 'before' | 'after'> {
+  const shares = circumstances?.touched?.weights?.[member] ?? '1'
+  return hasVote ? { before: null, after: shares } : { before: shares, after: null }
+}
+
+const given = ({ member, name }: Member, facts: Meeting): Act[] => [
+  { kind: 'given', member, name, ...rightOf(facts, member, true) },
+]
+
+const taken = ({ member, name }: Member, facts: Meeting): Act[] => [
+  { kind: 'taken', member, name, ...rightOf(facts, member, false) },
+]
+
+/** Whoever is removed or struck off can no longer cast the proxies that they hold. `members` begins with the holder. */
+const representedIn = ({ members = [], represented = [] }: Of<'removed' | 'rightChanged'>): Act[] =>
+  members.slice(1).map((member, n) => ({ kind: 'holderGone', member, name: represented[n] ?? '' }))
+
+function relisted({ type, since, members, names }: Of<'voteLost' | 'voteGained'>, facts: Meeting): Act[] {
+  const hasVote = type === 'voteGained'
+  const loss = since === 'invitation' ? 'taken' : 'excluded'
+  return members.map((member, n) => ({
+    kind: hasVote ? 'joined' : loss,
+    member,
+    name: names[n] ?? '',
+    ...rightOf(facts, member, hasVote),
+  }))
+}
+
+const hashesIn = (papers: string): string[] => papers.match(/\([0-9a-f]{16}\)/g) ?? []
+
+function changedPart(incident: Of<'changed'>, facts: Meeting): Act[] {
+  const { what, before, after } = incident
+  if (what === 'title' || what === 'place') return []
+  if (what === 'text' || what === 'question' || what === 'explanation')
+    return isSlip(incident) ? [] : [{ kind: 'words' }]
+  if (what === 'answers') return [{ kind: 'candidates' }]
+  if (what === 'order') return inElections('terms')(incident, facts)
+  if (what !== 'papers') return [{ kind: 'terms' }]
+  // A further paper takes nothing back of what was sent.
+  return hashesIn(before).every((hash) => after.includes(hash)) ? [] : [{ kind: 'papers' }]
+}
+
+/** Whoever had no vote lost no answer. An officer's rewording in the meeting is an act of its own. */
+function lostInAdvance(
+  { cause, members }: Of<'advanceLapsed' | 'advanceLeftOut'>,
+  _: Meeting,
+  setting: IncidentSetting,
+): Act[] {
+  if (cause === 'voter' || cause === 'noVote') return []
+  const isByMeeting = !setting.isBeforeOpening && ['wording', 'title', 'answers', 'lapsed'].includes(cause)
+  return members.map((member) => ({ kind: isByMeeting ? 'advanceLapsed' : 'advanceDropped', member }))
+}
+
+const finders: { readonly [Type in IncidentType]?: Finder<Type> } = {
+  // Whoever sees the totals can extend only the vote that they are losing.
+  extended: (_, { long }) => (long?.terms.showsTotals ? [{ kind: 'extended' }] : []),
+  restored: plain('restored'),
+  restoredDraft: plain('restored'),
+  restoredMeeting: plain('restored'),
+  restoredComing: plain('restored'),
+  restoredResult: plain('restored'),
+  countedAnyway: plain('held'),
+  candidateDecided: plain('held'),
+
+  changed: changedPart,
+  itemChanged: ({ how }) => (how === 'added' ? [{ kind: 'added' }] : []),
+  putDiffers: ({ what, ...change }) =>
+    what === 'words' && isSlip(change) ? [] : [{ kind: what === 'majority' ? 'terms' : what }],
+  chairChanged: (_, facts) => [
+    {
+      kind: 'castingVote',
+      polls: pollsWhere(facts, (decision) => decision?.outcome?.tiebreak?.by === 'chair'),
+    },
+  ],
+  runOffChanged: inElections('candidates'),
+  runOffRepeated: plain('runOffRepeated'),
+  runOffErased: plain('runOffErased'),
+
+  // What candidates do themselves is the ordinary course.
+  candidateDropped: plain('candidates'),
+  candidateRenamed: plain('candidates'),
+  candidateLeft: plain('candidates'),
+  nomineeErased: plain('candidates'),
+  standsAgain: plain('candidates'),
+  leftOff: ({ cause, by }) => (cause === 'removed' || by ? [{ kind: 'candidates' }] : []),
+  withdrew: ({ by }) => (by ? [{ kind: 'candidates' }] : []),
+  secondersChanged: inElections('terms'),
+  proposerChanged: inElections('terms'),
+
+  voteLost: relisted,
+  voteGained: relisted,
+  added: given,
+  putBack: given,
+  struck(incident, facts) {
+    if (incident.hasOtherEntry) return ofMember('twinStruck')(incident)
+    return incident.vote === 'stays' ? ofMember('taken')(incident) : taken(incident, facts)
+  },
+  rightChanged: (incident, facts) =>
+    incident.isEntitled ? given(incident, facts) : [...taken(incident, facts), ...representedIn(incident)],
+  removed(incident, { attendance }) {
+    const isGuest = attendance.some(({ id, isEntitled }) => id === incident.member && !isEntitled)
+    return [...(isGuest ? [] : ofMember('removed')(incident)), ...representedIn(incident)]
+  },
+  sharesChanged: ({ members }, _, { shares = [] }) =>
+    members.map((member, n) => {
+      const [before, after] = shares[n] ?? []
+      return { kind: 'reweighed', member, ...(before && after && { before, after }) }
+    }),
+  weightChanged: ({ member, name, before, after }) => [{ kind: 'reweighed', member, name, before, after }],
+  listedTwice: plain('listedTwice'),
+
+  proxyException: ({ member, name, holder }) => [{ kind: 'proxyEntered', member, name, holder }],
+  proxyRecorded: ({ member, name, holder, how }) => [
+    { kind: how === 'ended' ? 'proxyEnded' : 'proxyEntered', member, name, holder },
+  ],
+  paper: ofMember('paper'),
+  paperTakenBack: ofMember('paperTakenBack'),
+  enteredVoteDropped: (incident) => (incident.isOfRecount ? [] : ofMember('enteredVoteDropped')(incident)),
+  answerReplaced: ofMember('replaced'),
+  seenLinkAnswer: ofMember('replaced'),
+  sharedLinkAnswer: ofMember('replaced'),
+  ballotReplaced: replacedBallots(1),
+  seenLinkBallot: replacedBallots(null),
+  sharedLinkBallot: replacedBallots(null),
+  advanceLapsed: lostInAdvance,
+  advanceLeftOut: lostInAdvance,
+  advanceChanged: ({ members }) => members.map((member) => ({ kind: 'advanceKept', member })),
+
+  // By then those who count know what the papers say.
+  slipsChanged: ({ added, removed }) => (removed > added ? [{ kind: 'envelopesRemoved' }] : []),
+  postCounted: ({ enteredBy, by, witness, envelopes, setAside }) => [
+    { kind: 'papersCounted', by: enteredBy, confirmedBy: by, count: envelopes, ...(witness && { witness }) },
+    ...(setAside > 0 ? [{ kind: 'envelopesClosed', count: setAside } as const] : []),
+  ],
+}
+
+/** Only an incident that 0.5.0 has stored names its items by their titles alone. */
+function scopeOf(
+  incident: Incident,
+  facts: Meeting,
+  { items }: IncidentSetting,
+): Pick<Act, 'items' | 'polls'> {
+  if ('number' in incident)
+    return { polls: pollsWhere(facts, (decision) => decision?.number === incident.number) }
+  if ('item' in incident) return { items: [incident.item] }
+  if (items) return { items }
+  const titles = 'titles' in incident ? incident.titles : 'question' in incident && [incident.question]
+  if (!titles || titles[0] === '') return {}
+  return {
+    items: [
+      ...facts.items.flatMap(({ id, title }) => (titles.includes(title) ? id : [])),
+      ...facts.polls.flatMap(({ item, question }) => (item && titles.includes(question) ? item : [])),
+    ],
+  }
+}
+
+export function actsOfIncident(incident: Incident, facts: Meeting, setting: IncidentSetting): Act[] {
+  const { shares: _, items: __, byId, ...when } = setting
+  const { by, reason } = incident as Pick<Act, 'by' | 'reason'>
+  const find = finders[incident.type] as Finder<IncidentType> | undefined
+  const found = find?.(incident, facts, setting) ?? []
+  const scope = found.length > 0 && scopeOf(incident, facts, setting)
+  return found.map((act) => ({
+    ...when,
+    ...scope,
+    // That would be the time of a ballot.
+    ...(act.kind !== 'replaced' && { at: incident.at }),
+    ...(by && { by }),
+    ...(by && byId !== undefined && (act.by ?? by) === by && { byId }),
+    ...(reason && { reason }),
+    ...act,
+  }))
+}

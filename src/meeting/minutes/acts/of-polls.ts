@@ -1,0 +1,120 @@
+// The acts that the votes themselves show: stops, annulments, repeats and counts.
+
+import { amendedMotion } from '../../parts/agenda/tree.ts'
+import { resultKey, wouldDiffer } from '../../voting/count-change.ts'
+import { isUncounted } from '../../voting/declaration.ts'
+import { lackOf } from '../../voting/verdict.ts'
+import type { MinutesFacts, MinutesPoll } from '../facts.ts'
+import { missingPostalPapers } from '../postal.ts'
+import type { FoundAct } from './data.ts'
+
+type Meeting = Pick<MinutesFacts, 'items' | 'polls' | 'standings' | 'mendedEntries' | 'long' | 'rules'>
+
+export const isDecided = ({ decision, annulled }: MinutesPoll): boolean =>
+  Boolean(decision?.outcome) && !annulled
+
+const itemIdsOf = ({ item, decision }: MinutesPoll): readonly number[] =>
+  decision?.purpose === 'side' ? [] : (decision?.items ?? (item === null ? [] : [item]))
+
+/** A question on no item has nothing but its words to know it by. */
+function isOnSame(one: MinutesPoll, other: MinutesPoll): boolean {
+  const [own, theirs] = [itemIdsOf(one), itemIdsOf(other)]
+  if (own.length === 0 || theirs.length === 0) return one.question === other.question
+  return own.some((id) => theirs.includes(id))
+}
+
+const resultOf = ({ answers, decision }: MinutesPoll): string | undefined =>
+  decision?.outcome ? resultKey({ ...decision, answers }, decision.outcome) : undefined
+
+/** A void vote is told at the decision that stands in its place, or else by itself. */
+function voided({ polls, items }: Meeting, poll: MinutesPoll, act: FoundAct): FoundAct {
+  const decided = polls.filter(isDecided)
+  const alike = decided.filter((other) => other.decision?.repeats === poll.id || isOnSame(poll, other))
+  const repeat = alike.find(({ id }) => id > poll.id) ?? alike.at(-1)
+  const motion = amendedMotion(items.find(({ id }) => id === poll.item))
+  const place = repeat ?? decided.findLast((other) => itemIdsOf(other).some((id) => id === motion)) ?? poll
+  const agrees = repeat !== undefined && resultOf(repeat) === act.leaning
+  return { ...act, ...(agrees && { kind: 'repeatedAlike' }), former: poll.id, polls: [place.id] }
+}
+
+function stopsOf(facts: Meeting, poll: MinutesPoll, stored: readonly FoundAct[]): FoundAct[] {
+  const { id, ending, decision, voters } = poll
+  if (ending !== 'aborted' || facts.long || decision?.manner === 'assent') return []
+  // 0.5.0 stored no stop.
+  const wasSeen = decision?.mode === 'named' && voters > 0
+  const stop = stored.find(({ former }) => former === id) ?? { kind: wasSeen ? 'stopped' : 'stoppedUnseen' }
+  return [stop.kind === 'stopped' ? voided(facts, poll, stop) : { ...stop, former: id, polls: [id] }]
+}
+
+/** A declaration that gives way to a count is the ordinary course. */
+function annulmentsOf(facts: Meeting, poll: MinutesPoll, stored: readonly FoundAct[]): FoundAct[] {
+  const { id, annulled } = poll
+  if (!annulled || annulled.replacedBy) return []
+  const act: FoundAct = { ...stored.find(({ former }) => former === id), kind: 'annulled', by: annulled.by }
+  if (facts.mendedEntries?.includes(id)) return [{ ...act, kind: 'repeatedAlike', former: id, polls: [id] }]
+  return [voided(facts, poll, { ...act, leaning: resultOf(poll) ?? '' })]
+}
+
+/** A tie, a vote without a quorum and a round of an election call for another vote. */
+function reversalsOf({ standings, polls }: Meeting, poll: MinutesPoll): FoundAct[] {
+  const { id, decision } = poll
+  const outcome = decision?.outcome
+  if (!decision || !outcome || decision.election || decision.bloc || isUncounted(outcome)) return []
+  const isOpen = decision.kind === 'motion' ? outcome.carried === null : outcome.winner === null
+  if (isOpen || lackOf(decision.census, outcome).lacks) return []
+  const { replacedBy, replacedItems = [] } = standings?.votes.find((one) => one.poll === id) ?? {}
+  const repeats = [replacedBy, ...replacedItems.map(({ by }) => by)]
+  return polls
+    .filter((other) => other.id > id && repeats.includes(other.id) && other.decision?.kind === decision.kind)
+    .filter((other) => resultOf(other) !== resultOf(poll))
+    .map(({ id: repeat, by, opened }) => ({
+      kind: 'reversed',
+      ...(by.name && { by: by.name }),
+      byId: by.id,
+      at: opened,
+      former: id,
+      polls: [repeat],
+    }))
+}
+
+/** Of several entries, the last that changed the outcome has reversed it. */
+function recountsOf({ id, item, answers, decision }: MinutesPoll, stored: readonly FoundAct[]): FoundAct[] {
+  const own = stored
+    .filter(({ change, polls, items }) => change && (polls?.includes(id) ?? items?.[0] === item))
+    .map((act) => ({ ...act, polls: [id] }))
+  const outcome = decision?.outcome
+  if (!decision || !outcome) return []
+  const changes = own.flatMap(({ change }) => change ?? [])
+  const differences = own.map((_, n) => wouldDiffer({ ...decision, answers }, outcome, changes.slice(n)))
+  return own.map((act, n) => {
+    if (n === differences.lastIndexOf(true)) return { ...act, kind: 'countReversed' }
+    return act.kind === 'recounted' && differences[n] !== null ? { ...act, kind: 'ownCorrection' } : act
+  })
+}
+
+function countsOf({ long, rules }: Meeting, poll: MinutesPoll): FoundAct[] {
+  const { id, hall, decision, advance } = poll
+  const found: FoundAct[] = []
+  const missing = missingPostalPapers(long, poll)
+  if (missing > 0) found.push({ kind: 'papersMissing', count: missing })
+  // The head of the minutes names whoever counted alone.
+  const hasPapers = decision?.manner === 'paper' || decision?.mode === 'secret'
+  if (hasPapers && hall?.enteredBy && hall.enteredBy !== hall.confirmedBy)
+    found.push({ kind: 'papersCounted', by: hall.enteredBy, confirmedBy: hall.confirmedBy })
+  for (const member of advance?.replaced ?? [])
+    if (decision?.manner || rules.advance?.replacedBy === 'attending' || hall?.voters.includes(member))
+      found.push({ kind: 'advanceReplaced', member })
+  return found.map((act) => ({ ...act, polls: [id] }))
+}
+
+/** `stored` are the stops, annulments and new entries, as they were recorded when they happened. */
+export const actsOfPolls = (facts: Meeting, stored: readonly FoundAct[]): FoundAct[] =>
+  facts.polls
+    .filter(({ decision }) => decision)
+    .flatMap((poll) => [
+      ...stopsOf(facts, poll, stored),
+      ...annulmentsOf(facts, poll, stored),
+      ...reversalsOf(facts, poll),
+      ...recountsOf(poll, stored),
+      ...countsOf(facts, poll),
+    ])

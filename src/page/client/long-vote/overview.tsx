@@ -91,7 +91,12 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
                 <Outcome question={question} result={result} />
               </Seats>
             )}
-            {result && <Warnings warnings={data.warnings?.[result.poll]?.[t.language] ?? []} />}
+            {result && (
+              <Warnings
+                warnings={data.warnings?.[result.poll]?.[t.language] ?? []}
+                remark={data.actRemarks?.[result.poll]?.[t.language]}
+              />
+            )}
             {isBefore && question.nominees ? (
               <Nominations {...props} question={question} />
             ) : isBefore || (!result && (!isVoter || (secret && !secret.hasVoted))) ? (

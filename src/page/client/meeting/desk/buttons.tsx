@@ -5,6 +5,7 @@ import { isDrawn, shuffled } from '../../live/assembly/candidates.ts'
 import { useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
 import { isUnderWay, type State } from '../../live/state.ts'
+import { ActionBox } from './action-box.tsx'
 import type { Action } from './actions.ts'
 import { DeclareButton } from './declare.tsx'
 import type { Local } from './phase.ts'
@@ -100,6 +101,7 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
         >
           {!stands && <p>{t(ask.more, values)}</p>}
           {ask.also && <p dir="auto">{ask.also}</p>}
+          <ActionBox {...{ action, state, stands }} />
           {annuls && (
             <Text
               id="annul-reason"

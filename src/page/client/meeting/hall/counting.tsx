@@ -12,6 +12,7 @@ import { Link, MainButton } from '../../ballot/step.tsx'
 import { mayConfirm, isOwnEntry } from './duties.ts'
 import { Entered } from '../../forms/count/entered.tsx'
 import { papersIn } from '../../forms/count/entry.ts'
+import { BoxAhead } from '../../forms/box-ahead.tsx'
 import { RankingsEntry } from '../../forms/count/rankings.tsx'
 import { NamesEntry, voterText, voteText } from './papers.tsx'
 import { t } from './texts.ts'
@@ -137,6 +138,12 @@ function Writing({
           />
         </div>
       )}
+      {told.entered &&
+        (told.entered.name === state.you?.name ? (
+          <BoxAhead lead="box.countReversed" when="otherOutcome" />
+        ) : (
+          <BoxAhead lead="box.countChanged" when="close" />
+        ))}
       <Footer class="step-foot">
         {count && (
           <button type="button" class={isAtDesk ? 'slim' : 'big'} onClick={close}>

@@ -9,10 +9,10 @@ import type { State } from '../../live/state.ts'
 import { t as ofMeeting } from '../../live/texts.ts'
 import { t } from './texts.ts'
 
-type AskingProps = { ask: Ask; state: State; onClose: () => void }
+type AskingProps = { ask: Ask; state: State; onClose: () => void; children?: JSX.Element }
 
 /** Confirms an irreversible action and explains its consequences. */
-export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
+export function Asking({ ask, state, onClose, children }: AskingProps): JSX.Element {
   const { client } = useTools()
   const [canRejoin, setRejoin] = useState(true)
   switch (ask.type) {
@@ -83,6 +83,7 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
           onClose={onClose}
         >
           <p>{t(state.assembly ? 'ask.kickTold' : 'ask.kickMore')}</p>
+          {children}
           <fieldset>
             <legend class="hidden">{t('ask.kickAfter')}</legend>
             {[true, false].map((may) => (

@@ -4,6 +4,7 @@ import { Asking } from '../polls/asking.tsx'
 import { PeopleView } from '../people-view.tsx'
 import type { Person } from '../../live/protocol.ts'
 import { isChair } from '../../live/state.ts'
+import { BoxAhead } from '../../forms/box-ahead.tsx'
 import { Panel, type PanelProps } from '../../forms/prepare/panel.tsx'
 import { t } from '../../forms/rules/texts.ts'
 
@@ -28,7 +29,9 @@ export function PeoplePanel({ state, onClose }: PanelProps): JSX.Element {
           ask={{ type: 'kick', user: person.id, name: person.name }}
           state={state}
           onClose={() => ask(null)}
-        />
+        >
+          <BoxAhead lead="box.taken" when="close" />
+        </Asking>
       )}
     </Panel>
   )

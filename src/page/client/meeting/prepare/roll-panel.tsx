@@ -6,6 +6,7 @@ import type { State } from '../../live/state.ts'
 import { ChosenMember } from '../../forms/prepare/chosen-member.tsx'
 import { Pills, TextField } from '../../forms/rules/fields.tsx'
 import type { Named } from '../../forms/member-picker.tsx'
+import { BoxAhead } from '../../forms/box-ahead.tsx'
 import { Panel, type PanelProps, useSend } from '../../forms/prepare/panel.tsx'
 import { t } from '../../forms/rules/texts.ts'
 
@@ -85,6 +86,7 @@ function Correction({ state }: { state: State }): JSX.Element {
         options={(['add', 'remove'] as const).map((one) => [one, t(`roll.${one}`)])}
         onChange={setWay}
       />
+      {way === 'remove' && <BoxAhead lead="box.taken" when="close" />}
       <button aria-disabled={!person || isBusy}>{t('roll.change')}</button>
       <p role="status">{said}</p>
     </form>

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { type DeskData, longLimits, mayEndEarly } from '../../../../meeting/long/data.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
+import { BoxAhead } from '../../forms/box-ahead.tsx'
 import { LimitedArea } from '../../kit/limited.tsx'
 import { Asking, Field, useLoaded } from '../hooks.ts'
 import { askDesk } from './desk.ts'
@@ -75,6 +76,9 @@ function subjectsOf(
   )
 }
 
+const isUpkeep = ({ departed, incidents }: DeskData, { id = 0 }: Subject): boolean =>
+  departed.some((one) => one.id === id) || isSecondEntry(incidents, id)
+
 const keyOf = ({ body }: Subject): string => JSON.stringify(body)
 
 /** Member numbers tell namesakes apart. */
@@ -138,6 +142,8 @@ function Correction({
           ? subject?.effect()
           : t('notice.about', { length: longLimits.notice, max: longLimits.notices })}
       </p>
+      {act === 'strike' && subject && !isUpkeep(desk, subject) && <BoxAhead lead="box.taken" when="close" />}
+      {(act === 'withdraw' || act === 'standsAgain') && <BoxAhead lead="always.candidates" />}
       <Field label={t(subjects ? 'abandon.reason' : 'notice.text')}>
         <LimitedArea
           rows={subjects ? 2 : 4}

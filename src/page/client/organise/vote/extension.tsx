@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { DeskData } from '../../../../meeting/long/data.ts'
+import { BoxAhead } from '../../forms/box-ahead.tsx'
 import { common, Field, Form, useAction } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import { t } from './texts.ts'
@@ -28,6 +29,14 @@ export function Extension({ desk, onDone }: { desk: DeskData; onDone: () => Prom
           onInput={({ currentTarget }) => set(currentTarget.value)}
         />
       </Field>
+      {desk.terms.showsTotals && <BoxAhead lead="always.extended" />}
+      {/* The backup may be older than the slips. */}
+      {desk.terms.byPost && desk.holds.some(({ type }) => type === 'restored') && (
+        <label class="choice">
+          <input type="checkbox" required />
+          {t('extend.envelopes')}
+        </label>
+      )}
     </Form>
   )
 }

@@ -4,6 +4,7 @@ import type { DeskData } from '../../../../meeting/long/data.ts'
 import { incidentWords } from '../../ballot/incidents.ts'
 import { timeOf } from '../hooks.ts'
 import { WithReason } from './with-reason.tsx'
+import { BoxAhead } from '../../forms/box-ahead.tsx'
 import { t } from './texts.ts'
 import { wallTimeOf } from './times.ts'
 import { lastMinute } from '../../../../secretariat/last-moment.ts'
@@ -66,7 +67,11 @@ export function Holds({ desk, reload }: { desk: DeskData; reload: () => Promise<
             {t('extend')}
           </a>
         )}
-        {desk.actions.includes('count') && <WithReason meeting={meeting} how="count" reload={reload} />}
+        {desk.actions.includes('count') && (
+          <WithReason meeting={meeting} how="count" reload={reload}>
+            <BoxAhead lead="always.held" />
+          </WithReason>
+        )}
       </div>
       {!isPostCounted && holds.some((one) => 'from' in one) && <p class="hint">{t('hold.extension')}</p>}
     </section>

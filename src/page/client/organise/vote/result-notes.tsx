@@ -9,11 +9,11 @@ export function ResultNotes({ desk: { meeting, incidents } }: { desk: DeskData }
   const { data, fault } = useLoaded(`notes ${incidents.length}`, () =>
     callWithPass(meeting, 'minutes.warnings'),
   )
-  const noted = (data ?? []).map((one) => ({ ...one, key: JSON.stringify(one.warnings) }))
+  const noted = (data ?? []).map((one) => ({ ...one, key: JSON.stringify([one.remark, one.warnings]) }))
   return (
     <>
       <Fault>{fault}</Fault>
-      {Array.from(new Map(noted.map(({ key, warnings }) => [key, warnings])), ([key, warnings]) => (
+      {Array.from(new Map(noted.map((one) => [one.key, one])), ([key, { warnings, remark }]) => (
         <div key={key}>
           <p class="hint" dir="auto">
             {t('result.notes', {
@@ -23,7 +23,7 @@ export function ResultNotes({ desk: { meeting, incidents } }: { desk: DeskData }
                 .join(' · '),
             })}
           </p>
-          <Warnings warnings={warnings} />
+          <Warnings warnings={warnings} remark={remark} />
         </div>
       ))}
     </>

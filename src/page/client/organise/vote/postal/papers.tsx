@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import type { WrittenQuestion } from '../../../../../meeting/long/data.ts'
 import { minVoters, type NamelessCount } from '../../../../../meeting/voting/data.ts'
 import { isRanked } from '../../../../../meeting/voting/ranks.ts'
+import { BoxAhead } from '../../../forms/box-ahead.tsx'
 import { papersIn } from '../../../forms/count/entry.ts'
 import { RankingsEntry } from '../../../forms/count/rankings.tsx'
 import { t as countText } from '../../../forms/count/texts.ts'
@@ -69,6 +70,12 @@ export function PostalPapers({ desk, post, onDone }: StepProps): JSX.Element {
           </fieldset>
         )
       })}
+      {entry &&
+        (post.isOwn ? (
+          <BoxAhead lead="box.countReversed" when="otherOutcome" />
+        ) : (
+          <BoxAhead lead="box.countChanged" when="close" />
+        ))}
     </Form>
   )
 }

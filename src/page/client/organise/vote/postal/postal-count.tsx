@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks'
 import type { DeskPost } from '../../../../../meeting/long/secret/data.ts'
 import { PostalEntry } from '../../../forms/count/postal-entry.tsx'
 import { t as countText } from '../../../forms/count/texts.ts'
-import { Asking } from '../../hooks.ts'
+import { Asking, Field } from '../../hooks.ts'
 import { askDesk } from '../desk.ts'
 import { t } from '../texts.ts'
 import { PostalPapers } from './papers.tsx'
@@ -44,6 +44,7 @@ export function PostalCount({ reload, ...props }: StepProps & { reload: () => Pr
 
 function Confirming({ desk: { meeting, questions }, post, onDone }: StepProps): JSX.Element | null {
   const { entry, isOwn, mayConfirm } = post
+  const [witness, setWitness] = useState('')
   if (!entry) return null
   const label = isOwn ? t('post.alone') : countText('count.confirm')
   return (
@@ -65,10 +66,18 @@ function Confirming({ desk: { meeting, questions }, post, onDone }: StepProps): 
             label={label}
             title={label}
             yes={countText('count.confirm')}
-            onYes={() => askDesk(meeting, 'postconfirm', { version: entry.version }).then(onDone)}
+            onYes={() => askDesk(meeting, 'postconfirm', { version: entry.version, witness }).then(onDone)}
           >
             <p>{t('post.final')}</p>
-            {isOwn && <p>{t('post.alone.about')}</p>}
+            {isOwn && (
+              <Field label={t('post.witness')} hint={t('post.alone.about')}>
+                <input
+                  dir="auto"
+                  value={witness}
+                  onInput={({ currentTarget }) => setWitness(currentTarget.value)}
+                />
+              </Field>
+            )}
           </Asking>
         </div>
       )}

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { type DeskPost, slipsToOpen } from '../../../../../meeting/long/secret/data.ts'
+import { BoxAhead } from '../../../forms/box-ahead.tsx'
 import { t as countText } from '../../../forms/count/texts.ts'
 import { Form, PeopleField, useAction } from '../../hooks.ts'
 import { askDesk } from '../desk.ts'
@@ -53,6 +54,12 @@ export function Slips({ desk: { meeting }, post, onDone }: StepProps): JSX.Eleme
       <div role="status">
         <SetAside ticked={ticked} />
       </div>
+      {remove.length > add.length &&
+        (entry ? (
+          <BoxAhead lead="always.envelopesRemoved" />
+        ) : (
+          <BoxAhead lead="box.ticksTakenBack" when="close" n={remove.length - add.length} />
+        ))}
       {needsReason && <ReasonField value={reason} onChange={setReason} />}
     </Form>
   )

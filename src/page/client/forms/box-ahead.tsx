@@ -1,0 +1,24 @@
+import type { JSX } from 'preact'
+import english from '../../../texts/en/warnings.json' with { type: 'json' }
+import type { Values } from '../../../texts/texts.ts'
+import { catalogue } from '../kit/texts.ts'
+
+const t = catalogue(english)
+
+type Props = Readonly<{
+  lead: Extract<keyof typeof english, `${'box' | 'always'}.${string}`>
+  /** What the box depends on, if anything. */
+  when?: 'close' | 'otherOutcome' | 'unrepeated' | 'changed'
+  n?: number
+  values?: Values
+}>
+
+/** Shows an officer the sentence of the box that their act will give. */
+export function BoxAhead({ lead, when, n = 1, values }: Props): JSX.Element {
+  const sentence = t(lead, { n, count: t.number(n), ...values })
+  return (
+    <p class="hint" dir="auto">
+      {t('ahead', { when: when ?? 'always', sentence })}
+    </p>
+  )
+}

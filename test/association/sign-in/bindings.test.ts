@@ -80,6 +80,16 @@ test('a renamed member keeps their one place in a running vote, and has the next
   assert.match(await minutesOf(running), /sign-in account was changed[^.]*: 1 \(cy\)/)
 })
 
+test('a connected account does not outlast a changed address', async () => {
+  const [member] = await club.addMembers([{ name: 'Mover', email: 'mover@example.org' }])
+  assert.equal(headingOf(await signIn(club, 'mover', await connecting(member))), 'Mover')
+  const bindings = async () => (await sql`select from plenum.identity where member_id = ${member}`).count
+  await changeMember(club, member, { email: 'Mover@example.org' })
+  assert.equal(await bindings(), 1)
+  await changeMember(club, member, { email: 'moved@example.org' })
+  assert.equal(await bindings(), 0)
+})
+
 test('disconnecting an account also ends its place as a former entry', async () => {
   const [former] = await club.addMembers([{ name: 'di', account: 'di' }])
   const vote = await makeLongVote(club, { chair })

@@ -1,6 +1,7 @@
 // The end of a long vote has three steps, each stored before the next: closing, counting, and signing the minutes.
 
 import type { Sql, TransactionSql } from 'postgres'
+import { storeCircumstances } from '../store/sent/circumstances.ts'
 import type { Retry } from '../../db/contention.ts'
 import { noteStandingOrganisers } from './standing-officers.ts'
 import { countElection, readDecrypted } from './secret/tally.ts'
@@ -37,6 +38,8 @@ const countVote = threaded('countVote', async (tx: TransactionSql, meeting: numb
   await takeStep(tx, vote, hold)
   await settleAtCount(tx, vote)
   await (hold ? noteStandingOrganisers(tx, meeting) : endRecord(tx, meeting))
+  // The draft then has the notes that members will get.
+  if (hold) await storeCircumstances(tx, meeting)
   return !hold
 })
 

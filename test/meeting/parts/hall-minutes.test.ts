@@ -162,8 +162,7 @@ test('a name that an officer takes out of their own entry is no incident', async
   })
   const { facts } = await meeting.finish()
   assert.deepEqual(
-    facts.incidents.flatMap(({ type, name }) => (type === 'enteredVoteDropped' ? name : [])),
-    [],
+facts.incidents, undefined,
   )
 })
 

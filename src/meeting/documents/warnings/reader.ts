@@ -85,8 +85,8 @@ function actReader(
     at: (vote) => notesAt(vote, acts),
     atAll(votes) {
       const decided = votes.filter(({ poll }) => isDecided(poll))
-      // Two acts may read alike, and still belong each to its own decision.
-      const shared = acts.filter(({ toldAt = [], boxedAt = [] }) => toldAt.length > 1 || boxedAt.length > 1)
+      // Two acts may read alike, and still belong each to its own decision. So does a box that goes by the margin.
+      const shared = acts.filter(({ kind, toldAt = [], boxedAt = [] }) => toldAt.length > 1 || (boxedAt.length > 1 && isOfClass(kind, 'irregular')))
       const notes =
         decided.length > 1 ? decided.flatMap((vote) => [notesAt(vote, acts), notesAt(vote, shared)]) : []
       return {

@@ -152,7 +152,7 @@ async function countUntold(sql: ISql, meeting: number): Promise<number> {
   return (await readUntold(sql, meeting)).reduce((sum, { names }) => sum + names.length, untold)
 }
 
-/** Call it in the transaction that finishes a meeting or vote. A site's database has none of this. */
+/** Call it in the transaction that finishes a meeting or vote, or holds its result. A site's database has none of this. */
 export async function storeCircumstances(tx: ISql, meeting: number): Promise<void> {
   const [isOwn] = await tx`select from plenum.association`
   if (!isOwn) return

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Candidate } from '../../../../meeting/parts/agenda/data.ts'
+import { BoxAhead } from '../box-ahead.tsx'
 import { Changes } from '../../kit/changes.tsx'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { type Item, takesSubItems } from '../../live/assembly/items.ts'
@@ -128,6 +129,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   const draft = draftFor(state.agenda, { ...item, draft: own }, termsSettingOf(state))
   const terms = typed ?? termsOf({ ...item, draft }, state)
   const isElection = kind === 'election' && item.state !== 'done'
+  const isRewordedLate = state.meeting?.state === 'open' && kind === 'motion' && known.text !== '' && item.text !== known.text
   const seen = useSeen(known, changed)
   const store = async (): Promise<void> => {
     const merged = await reconcile(seen, changed, known)
@@ -186,6 +188,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
             isFirst
             onChange={(text) => change({ text })}
           />
+{isRewordedLate && <BoxAhead lead="always.words" when="changed" />}
           {original !== undefined && (
             <p class="step-text">
               <Changes before={original} after={item.text} />

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect, useMemo, useState } from 'preact/hooks'
 import type { Paper } from '../../../../association/data.ts'
 import type { WrittenQuestion } from '../../../../meeting/long/data.ts'
+import { BoxAhead } from '../../forms/box-ahead.tsx'
 import {
   hasCastingRule,
   isLongPreset,
@@ -56,6 +57,7 @@ type Props = {
   stored?: readonly WrittenQuestion[]
   papers?: readonly Paper[]
   isForTellers?: boolean
+  isSent?: boolean
   /** How a new vote of this group would begin. */
   startFor?: (group: number) => Promise<Edited>
   onSaved: (id: number) => Promise<void>
@@ -70,6 +72,7 @@ export function VoteForm({
   stored = [],
   papers = [],
   isForTellers = false,
+  isSent = false,
   startFor,
   onSaved,
 }: Props): JSX.Element {
@@ -262,6 +265,7 @@ export function VoteForm({
         )}
       </Term>
       {offline > 0 && <PostHint edited={edited} offline={offline} hasShares={hasShares} />}
+{isSent && JSON.stringify(edited.questions) !== JSON.stringify(first.questions) && <BoxAhead lead="always.words" when="changed" />}
     </Form>
   )
 }

@@ -104,7 +104,7 @@ export function Vote({ id, tab: wanted, ...props }: SectionProps & { id: number;
           first={editedOf(meeting, desk)}
           stored={desk.questions}
           papers={meeting.papers}
-          isForTellers={tab === 'tellers'}
+          isForTellers={tab === 'tellers'} isSent={desk.phase !== 'draft'}
           onSaved={done}
         />
       ) : tab === 'paper' ? (

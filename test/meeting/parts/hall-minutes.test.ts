@@ -161,9 +161,7 @@ test('a name that an officer takes out of their own entry is no incident', async
     await ask(meeting.desk, { type: 'endpoll', poll })
   })
   const { facts } = await meeting.finish()
-  assert.deepEqual(
-facts.incidents, undefined,
-  )
+  assert.deepEqual(facts.incidents, undefined)
 })
 
 test('the minutes list as represented only those whose holder stood in for them', async () => {

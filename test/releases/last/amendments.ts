@@ -118,17 +118,67 @@ export const amendments: readonly Amendment[] = [
     reason:
       'The test keeps a sending by the release’s source, whose plan lacks newer fields. So it starts one sending later.',
   })),
-asFact('meeting/documents/short-minutes', String.raw`/Officers made entries for one voter\./`, String.raw`/One member’s vote was taken away after the invitation\./`),
-asFact('meeting/long/secret/postal', String.raw`/One person alone may have counted the postal ballots/`, String.raw`/\. Olga counted two postal ballots/`),
-asFact('meeting/long/secret/postal', String.raw`/One person alone may.*An organiser`, String.raw`/Olga and Ada together counted.*An organiser`),
-asFact('meeting/long/secret/postal', String.raw`/One person alone may have counted/`, String.raw`/\. Olga counted three postal ballots/`),
-asFact('association/mail/post', String.raw`⚠ Two votes could have changed this result\. .*Zoë.*Cy\.`, String.raw`No invitation.*Zoë.*Cy\..*exported or printed\.`),
-asFact('meeting/parts/hall-minutes', String.raw`/One vote could have changed whether there was a quorum\. Dag`, String.raw`/1 did not vote Dag`),
-asFact('meeting/parts/hall-minutes', String.raw`/could have changed this result\..* The votes of Eli, Bo, and Cleo had`, String.raw`/The votes of Bo, Eli, and Cleo had`),
-asFact('meeting/parts/hall-minutes', String.raw`/In vote 1, the vote of Eli had`, String.raw`/The vote of Eli on “Roof” had`),
-{
-file: 'test/meeting/parts/hall-minutes.test.ts', before: "facts.incidents.flatMap(({ type, name }) => (type === 'enteredVoteDropped' ? name : [])),\n    ['Bo'],", after: 'facts.incidents, undefined,', reason: 'Corrected: whoever confirmed a count was said to have dropped a name that its teller had corrected.' },
-asFact('meeting/store/sent/touched-votes', String.raw`/Two votes could have changed this result\..*No inv`, String.raw`/3 for, 0 against.*No inv`),
-asFact('meeting/store/sent/touched-votes', String.raw`/Olga gave Di a vote\./`, String.raw`/Di had recently joined the voting list\./`),
-asFact('association/members/stored-twice', String.raw`/One person may have voted twice\.`, String.raw`/One person has voted under two entries`),
+  asFact(
+    'meeting/documents/short-minutes',
+    String.raw`/Officers made entries for one voter\./`,
+    String.raw`/One member’s vote was taken away after the invitation\./`,
+  ),
+  asFact(
+    'meeting/long/secret/postal',
+    String.raw`/One person alone may have counted the postal ballots/`,
+    String.raw`/\. Olga counted two postal ballots/`,
+  ),
+  asFact(
+    'meeting/long/secret/postal',
+    String.raw`/One person alone may.*An organiser`,
+    String.raw`/Olga and Ada together counted.*An organiser`,
+  ),
+  asFact(
+    'meeting/long/secret/postal',
+    String.raw`/One person alone may have counted/`,
+    String.raw`/\. Olga counted three postal ballots/`,
+  ),
+  asFact(
+    'association/mail/post',
+    String.raw`⚠ Two votes could have changed this result\. .*Zoë.*Cy\.`,
+    String.raw`No invitation.*Zoë.*Cy\..*exported or printed\.`,
+  ),
+  asFact(
+    'meeting/parts/hall-minutes',
+    String.raw`/One vote could have changed whether there was a quorum\. Dag`,
+    String.raw`/1 did not vote Dag`,
+  ),
+  asFact(
+    'meeting/parts/hall-minutes',
+    String.raw`/could have changed this result\..* The votes of Eli, Bo, and Cleo had`,
+    String.raw`/The votes of Bo, Eli, and Cleo had`,
+  ),
+  asFact(
+    'meeting/parts/hall-minutes',
+    String.raw`/In vote 1, the vote of Eli had`,
+    String.raw`/The vote of Eli on “Roof” had`,
+  ),
+  {
+    file: 'test/meeting/parts/hall-minutes.test.ts',
+    before:
+      "facts.incidents.flatMap(({ type, name }) => (type === 'enteredVoteDropped' ? name : [])),\n    ['Bo'],",
+    after: 'facts.incidents, undefined,',
+    reason:
+      'Corrected: whoever confirmed a count was said to have dropped a name that its teller had corrected.',
+  },
+  asFact(
+    'meeting/store/sent/touched-votes',
+    String.raw`/Two votes could have changed this result\..*No inv`,
+    String.raw`/3 for, 0 against.*No inv`,
+  ),
+  asFact(
+    'meeting/store/sent/touched-votes',
+    String.raw`/Olga gave Di a vote\./`,
+    String.raw`/Di had recently joined the voting list\./`,
+  ),
+  asFact(
+    'association/members/stored-twice',
+    String.raw`/One person may have voted twice\.`,
+    String.raw`/One person has voted under two entries`,
+  ),
 ]

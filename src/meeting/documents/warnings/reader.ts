@@ -7,30 +7,12 @@ import { isDecided } from '../../minutes/acts/of-polls.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { withoutMendedEntries } from '../../minutes/mended-entries.ts'
 import type { PrintedFacts } from '../../minutes/versions.ts'
-import type { Reader } from '../decision/texts.ts'
 import type { Vote } from '../minutes/votes.ts'
-import type { Wording } from '../minutes/wording.ts'
 import { boxesAt } from './boxes.ts'
 import { frozenReader } from './frozen/reader.ts'
 import { countVoided as countVoidedIn } from './frozen/warnings.ts'
 import { actSentences, actTexts, type ActWording, doneBy, groupedBy } from './sentences.ts'
-import type { Warning } from './warning.ts'
-
-/** The full version has no `reader`. */
-export type NoteWording = Wording & Readonly<{ reader?: Reader }>
-
-export type Notes = Readonly<{ sentences: string[]; warnings: Warning[] }>
-
-export type WarningReader = Readonly<{
-  at: (vote: Vote) => Notes
-  /** What stands at each of several decisions. A document prints that once, in its head. */
-  atAll: (votes: readonly Vote[]) => Notes
-  closingRemarks: () => string[]
-  /** For the full version: the acts that it has nowhere else. */
-  otherActs: () => string[]
-  /** For the full version: who has made the difference from what was sent that this incident has found. */
-  doneBy: (incident: number) => string[]
-}>
+import type { Notes, NoteWording, WarningReader } from './warning.ts'
 
 const noNotes = (): Notes => ({ sentences: [], warnings: [] })
 
@@ -86,7 +68,10 @@ function actReader(
     atAll(votes) {
       const decided = votes.filter(({ poll }) => isDecided(poll))
       // Two acts may read alike, and still belong each to its own decision. So does a box that goes by the margin.
-      const shared = acts.filter(({ kind, toldAt = [], boxedAt = [] }) => toldAt.length > 1 || (boxedAt.length > 1 && isOfClass(kind, 'irregular')))
+      const shared = acts.filter(
+        ({ kind, toldAt = [], boxedAt = [] }) =>
+          toldAt.length > 1 || (boxedAt.length > 1 && isOfClass(kind, 'irregular')),
+      )
       const notes =
         decided.length > 1 ? decided.flatMap((vote) => [notesAt(vote, acts), notesAt(vote, shared)]) : []
       return {

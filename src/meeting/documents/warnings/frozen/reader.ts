@@ -3,7 +3,7 @@
 import type { MinutesFacts } from '../../../minutes/facts.ts'
 import { isUncounted } from '../../../voting/declaration.ts'
 import type { Vote } from '../../minutes/votes.ts'
-import type { NoteWording, WarningReader } from '../reader.ts'
+import type { NoteWording, WarningReader } from '../warning.ts'
 import { touchesOf } from './touches.ts'
 import * as frozen from './warnings.ts'
 

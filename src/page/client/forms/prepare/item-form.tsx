@@ -129,7 +129,8 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   const draft = draftFor(state.agenda, { ...item, draft: own }, termsSettingOf(state))
   const terms = typed ?? termsOf({ ...item, draft }, state)
   const isElection = kind === 'election' && item.state !== 'done'
-  const isRewordedLate = state.meeting?.state === 'open' && kind === 'motion' && known.text !== '' && item.text !== known.text
+  const isRewordedLate =
+    state.meeting?.state === 'open' && kind === 'motion' && known.text !== '' && item.text !== known.text
   const seen = useSeen(known, changed)
   const store = async (): Promise<void> => {
     const merged = await reconcile(seen, changed, known)
@@ -188,7 +189,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
             isFirst
             onChange={(text) => change({ text })}
           />
-{isRewordedLate && <BoxAhead lead="always.words" when="changed" />}
+          {isRewordedLate && <BoxAhead lead="always.words" when="changed" />}
           {original !== undefined && (
             <p class="step-text">
               <Changes before={original} after={item.text} />

@@ -28,7 +28,11 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
   const { terms, proposed, ...found } = reviewed(state, review)
   const { short, silent, isUnopposed, unfilled, amendments, lacksTeller, few, uncontested, together } = found
   const rules = state.assembly?.rules
-  const isOtherMajority = item?.kind === 'motion' && terms.purpose === 'motion' && !terms.items && JSON.stringify(review.terms.majority) !== JSON.stringify(termsOf(item, state).majority)
+  const isOtherMajority =
+    item?.kind === 'motion' &&
+    terms.purpose === 'motion' &&
+    !terms.items &&
+    JSON.stringify(review.terms.majority) !== JSON.stringify(termsOf(item, state).majority)
   const words = { state, item, review, terms, onChange: (changed: Review) => onChange({ review: changed }) }
   const ticks = (
     <JointTicks
@@ -53,7 +57,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
             ? t('review.side', { item: nameOf(now) })
             : t('review.title')}
       </h2>
-{isOtherMajority && <BoxAhead lead="always.terms" when="changed" />}
+      {isOtherMajority && <BoxAhead lead="always.terms" when="changed" />}
       {short && (
         <Warning>{t(short.here < short.needed ? 'review.short' : 'review.shortOfShares', short)}</Warning>
       )}

@@ -265,7 +265,9 @@ export function VoteForm({
         )}
       </Term>
       {offline > 0 && <PostHint edited={edited} offline={offline} hasShares={hasShares} />}
-{isSent && JSON.stringify(edited.questions) !== JSON.stringify(first.questions) && <BoxAhead lead="always.words" when="changed" />}
+      {isSent && JSON.stringify(edited.questions) !== JSON.stringify(first.questions) && (
+        <BoxAhead lead="always.words" when="changed" />
+      )}
     </Form>
   )
 }

@@ -104,7 +104,8 @@ export function Vote({ id, tab: wanted, ...props }: SectionProps & { id: number;
           first={editedOf(meeting, desk)}
           stored={desk.questions}
           papers={meeting.papers}
-          isForTellers={tab === 'tellers'} isSent={desk.phase !== 'draft'}
+          isForTellers={tab === 'tellers'}
+          isSent={desk.phase !== 'draft'}
           onSaved={done}
         />
       ) : tab === 'paper' ? (

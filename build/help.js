@@ -6,7 +6,7 @@ import { packText } from './compress.js'
 
 const folders = ['organiser', 'chair', 'member']
 /** The addresses of earlier releases, and the pages that have their subjects now. */
-const moved = { 'operator/online': 'operator/install' }
+const moved = { 'operator/online': 'operator/install', 'member/secret-days': 'member/secret' }
 const read = (page) => readFileSync(`docs/${page}.md`, 'utf8')
 const pageAt = (from, file) => posix.join(posix.dirname(from), file).replace(/\.md$/, '')
 const linkedFrom = (page) =>

@@ -56,7 +56,7 @@ test('the pages that the source names exist', () => {
 
 test('the tests that promises and threats cite exist', () => {
   const promisesIn = (page: string): string =>
-    /\/(promises|threats)\.md$/.test(page)
+    /\/(promises|secrecy)\.md$/.test(page)
       ? read(page)
       : (/^#+ What (?:is promised|Belenios has checked)\n(.*?)^#/ms.exec(read(page))?.[1] ?? '')
   const cited = (page: string): string[] => promisesIn(page).match(/(?<=`)[\w-]+(\/[\w-]+)+(?=`)/g) ?? []

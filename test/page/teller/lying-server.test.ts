@@ -20,7 +20,7 @@ import { LyingServer } from '../../support/lying-server.ts'
 import { currentRuntime } from '../../support/server.ts'
 import { assertAtTop, lookAgain, reach } from '../../support/vote-page.ts'
 
-// The lies are those of docs/member/secret-days.md.
+// The lies are those of docs/secrecy.md.
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 

@@ -7,7 +7,7 @@ import { type Question, questionOf } from '../model/poll.ts'
 import type { InAssembly } from '../model/view.ts'
 import type { Write } from '../model/writes.ts'
 import { enteredByName } from '../parts/hall/count.ts'
-import { changeOfCount, resultKey } from '../voting/count-change.ts'
+import { anyResult, changeOfCount, resultKey } from '../voting/count-change.ts'
 import type { HallVote } from '../voting/data.ts'
 import { hallVoteOf } from '../voting/ledger.ts'
 import { nameIn } from '../voting/names.ts'
@@ -38,12 +38,13 @@ function enteredBallots(question: Question): Ballot[] {
 
 /** What these ballots point to, as if all who are still missing voted alike. */
 function leaningOf(question: Question, ballots: readonly Ballot[]): string {
-  const { need, atLeast = false, by } = question.majority ?? {}
+  const { need, atLeast = false, by, tie = 'fails' } = question.majority ?? {}
   const majority = need
-    ? ({ need, atLeast, base: 'decided', tie: 'fails', ...(by && { by }) } as const)
+    ? ({ need, atLeast, base: 'decided', tie: tie === 'lot' ? 'chair' : tie, ...(by && { by }) } as const)
     : null
   const electorate = { heads: ballots.length, shares: ballots.reduce((all, { weight }) => all + weight, 0n) }
-  return resultKey(question, decide({ ...question, majority }, ballots, electorate))
+  const outcome = decide({ ...question, majority }, ballots, electorate)
+  return question.kind === 'motion' && outcome.carried === null ? anyResult : resultKey(question, outcome)
 }
 
 function stopOf(question: Question): FoundAct {

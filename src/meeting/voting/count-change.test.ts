@@ -71,3 +71,13 @@ test('two elections agree if they elect the same names, in any order of the ball
   assert.equal(keyOf(['Pia', 'Quin'], hands(3, 1)), keyOf(['Quin', 'Pia'], hands(1, 2)))
   assert.notEqual(keyOf(['Pia', 'Quin'], hands(3, 1)), keyOf(['Quin', 'Pia'], hands(3, 1)))
 })
+
+test('a correction to a tie that the chair decides the same way has reversed nothing', () => {
+  const terms = { ...motion, majority: { ...moreThanHalf, tie: 'chair' } }
+  const decided = (carried) => ({ ...outcomeOf(terms, hands(4, 4)), carried, tiebreak: { by: 'chair' } })
+  const changes = [changeOfCount(terms, hands(5, 4), hands(4, 4), open)]
+  assert.deepEqual(
+    [true, false].map((carried) => wouldDiffer(terms, decided(carried), changes)),
+    [false, true],
+  )
+})

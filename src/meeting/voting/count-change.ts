@@ -79,8 +79,12 @@ export function wouldDiffer(
     const question = totalsOf(terms, counted)
     return effectOf(decisionOn(question.terms, question.counts, question.electorate, 'deciding'))
   })
-  return one !== other
+  // A casting vote or a lot is in the outcome, and not in its totals.
+  return one !== other && !(outcome.tiebreak && one === effectOf(outcome))
 }
+
+/** In place of a `resultKey`: a tie that the chair or a lot could have decided either way. */
+export const anyResult = 'any'
 
 /** The same for two votes that have come to the same, in whatever order they had their answers. */
 export function resultKey(
@@ -91,8 +95,9 @@ export function resultKey(
   }: Readonly<{ kind: Kind; answers: readonly string[]; bloc?: readonly string[] | undefined }>,
   { carried, winner, election, declared }: Outcome,
 ): string {
-  if (bloc) return JSON.stringify(carried ? bloc.toSorted() : [])
-  if (election) return JSON.stringify(election.elected.map((name) => answers[name] ?? '').toSorted())
+  const named = (names: readonly number[]): string[] => names.map((name) => answers[name] ?? '').toSorted()
+  if (bloc) return JSON.stringify([carried ? bloc.toSorted() : [], []])
+  if (election) return JSON.stringify([named(election.elected), named(election.runOff)])
   if (declared?.result === 'disposed') return 'disposed'
   return JSON.stringify(kind === 'motion' ? carried : (answers[winner ?? -1] ?? null))
 }

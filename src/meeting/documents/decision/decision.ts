@@ -5,7 +5,7 @@ import type { MinutesFacts } from '../../minutes/facts.ts'
 import { allClausesOf } from '../../parts/agenda/standing/relations.ts'
 import { amendedMotion } from '../../parts/agenda/tree.ts'
 import { isDecided } from '../../minutes/acts/of-polls.ts'
-import { decidedWords, decisionRows, isAdopted, isFirstReading } from '../minutes/decisions.ts'
+import { decidedWords, decisionRows, isAdopted, isFirstReading, isStep } from '../minutes/decisions.ts'
 import { isPutIn } from '../minutes/joint.ts'
 import { subjectOf, type Vote, votesOf } from '../minutes/votes.ts'
 import { warningReader } from '../warnings/reader.ts'
@@ -50,7 +50,7 @@ export type Decision = VoteResult &
 const forReader = (warnings: Warning[], reader: Reader): Warning[] =>
   reader === 'public' ? warnings.map(({ lead }) => ({ lead, detail: '' })) : warnings
 
-/** It also gets the warnings of `steps`, unless it has one of the same kind. */
+/** It also gets the notes of `steps`, unless it has the same. */
 export function resultOf(
   vote: Vote,
   votes: readonly Vote[],
@@ -59,8 +59,10 @@ export function resultOf(
 ): VoteResult {
   const { facts, reader } = wording
   const { at } = warningReader(facts, wording)
-  const { sentences, warnings } = at(vote)
-  for (const warning of steps.flatMap((step) => at(step).warnings))
+  const { warnings, ...own } = at(vote)
+  const ofSteps = steps.map(at)
+  const sentences = [...new Set([own, ...(facts.acts ? ofSteps : [])].flatMap((notes) => notes.sentences))]
+  for (const warning of ofSteps.flatMap((notes) => notes.warnings))
     if (warnings.every(({ lead }) => lead !== warning.lead)) warnings.push(warning)
   return {
     verdict: verdictCode(vote),
@@ -99,8 +101,14 @@ function withoutVote(
   }
 }
 
-/** A list has no row for a clause or an amendment, so their warnings go with the motion that they have shaped. */
-function stepsOf({ item, isOnWhole }: Vote, votes: readonly Vote[], { items, acts }: MinutesFacts): Vote[] {
+/** A list has no row for a clause, an amendment or a round without a winner, so their notes go with the decision that they have shaped. */
+function stepsOf(
+  { poll, item, isOnWhole }: Vote,
+  votes: readonly Vote[],
+  { items, acts }: MinutesFacts,
+): Vote[] {
+  if (acts && item && poll.decision?.election)
+    return votes.filter((one) => one.item === item && one.poll.id < poll.id && isStep(one))
   if (!item || !isOnWhole) return []
   const clauses = allClausesOf(items, item)
   const isOnClause = (one: Vote): boolean =>

@@ -93,7 +93,7 @@ const named = (headings: readonly string[], subject: string): Pick<DecisionRow, 
 })
 
 /** A clause is a step too, and so is a round of an election that elected nobody, and was followed by another. */
-const isStep = ({ poll, item, repeatedIn, whole }: Vote): boolean =>
+export const isStep = ({ poll, item, repeatedIn, whole }: Vote): boolean =>
   (item?.kind === 'amendment' && poll.item !== null && poll.decision?.purpose !== 'side') ||
   whole !== undefined ||
   (repeatedIn !== undefined && poll.decision?.election !== undefined && electedIn(poll).length === 0)

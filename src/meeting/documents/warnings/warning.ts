@@ -20,4 +20,3 @@ export type WarningReader = Readonly<{
   /** For the full version: who has made the difference from what was sent that this incident has found. */
   doneBy: (incident: number) => string[]
 }>
-

@@ -53,4 +53,6 @@ export type FoundAct = Act & {
 export type IncidentIds = Pick<Act, 'byId' | 'items'> & {
   /** The shares before and after, in the order of its members. */
   shares?: [string, string][]
+  /** The missing candidates were nominated in the meeting. Their item tells that they withdrew. */
+  isOfFloor?: true
 }

@@ -43,7 +43,7 @@ const lostInAdvance: ReadonlySet<ActKind> = new Set(['advanceDropped', 'advanceL
 export function reaching(facts: WeighedFacts, poll: MinutesPoll): (act: FoundAct) => boolean {
   const { id, decision, advance, hall, electors } = poll
   const ownItems = decision?.purpose === 'side' ? [] : itemsPutBy(facts, poll)
-  const inAdvance = new Set<number | undefined>(advance?.voters)
+  const inAdvance = new Set<number | undefined>(advance && [...advance.voters, ...advance.lapsed])
   const isAllInHall =
     Boolean(decision?.manner) || (hall !== undefined && hall.voters.length === electors?.length)
   // A link can also give a proxy.
@@ -92,7 +92,9 @@ function withEffect(
   const isAsBefore = ofRight.length > 1 && ofRight[0]?.before === ofRight.at(-1)?.after
   const firstLoss = acts.find(({ kind }) => lostInAdvance.has(kind))
   const wasEntered = acts.some(({ kind }) => kind === 'enteredVoteDropped')
+  const replacedProxies = acts.filter((act) => act.holder !== undefined && wasBefore(act)).slice(0, -1)
   return acts.filter((act) => {
+    if (replacedProxies.includes(act)) return false
     if (isAsBefore && ofRight.includes(act)) return false
     // Whoever could vote all the same was let back in.
     if (act.kind === 'removed' || act.kind === 'holderGone') return !isElector || !wasBefore(act)
@@ -103,7 +105,7 @@ function withEffect(
 
 function effectOfUnnamed(act: FoundAct): Effect {
   const { kind, after, change, count = change?.votes ?? null, weight } = act
-  const isAbsent = kind === 'uninvited' || kind === 'ticksTakenBack'
+  const isAbsent = kind === 'uninvited' || kind === 'ticksTakenBack' || kind === 'advanceLapsed'
   const place = after === null ? 'unlisted' : isAbsent ? 'absent' : 'counted'
   const shares = weight === undefined ? null : millionths(weight)
   return { acts: [act], place, isInQuorum: place === 'counted' && !change, heads: count, shares }

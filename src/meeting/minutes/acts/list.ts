@@ -60,10 +60,13 @@ const formsInAdvance = ({ advanceVoters = [] }: WeighedFacts): Act[] =>
 
 const mistakenCheckIns = (facts: WeighedFacts): Act[] =>
   undoneCheckIns(facts).flatMap(({ by, questions, keptOffline }) => {
-    const actsAt = (kind: ActKind, all: typeof questions): Act[] =>
-      all.flatMap(({ poll, electors }) =>
-        electors.map(({ id, name }) => ({ kind, member: id, name, by, polls: [poll.id] })),
-      )
+    function actsAt(kind: ActKind, all: typeof questions): Act[] {
+      const acts = new Map<number, Act>()
+      for (const { poll, electors } of all)
+        for (const { id: member, name } of electors)
+          acts.set(member, { kind, member, name, by, polls: [...(acts.get(member)?.polls ?? []), poll.id] })
+      return [...acts.values()]
+    }
     return [...actsAt('checkInUndone', questions), ...actsAt('keptOffline', keptOffline)]
   })
 

@@ -106,8 +106,8 @@ const finders: { readonly [Type in IncidentType]?: Finder<Type> } = {
 
   changed: changedPart,
   itemChanged: ({ how }) => (how === 'added' ? [{ kind: 'added' }] : []),
-  putDiffers: ({ what, ...change }) =>
-    what === 'words' && isSlip(change) ? [] : [{ kind: what === 'majority' ? 'terms' : what }],
+  putDiffers: ({ what, ...change }, _, { isOfFloor }) =>
+    isOfFloor || (what === 'words' && isSlip(change)) ? [] : [{ kind: what === 'majority' ? 'terms' : what }],
   chairChanged: (_, facts) => [
     {
       kind: 'castingVote',

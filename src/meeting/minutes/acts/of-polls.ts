@@ -1,7 +1,7 @@
 // The acts that the votes themselves show: stops, annulments, repeats and counts.
 
 import { amendedMotion } from '../../parts/agenda/tree.ts'
-import { resultKey, wouldDiffer } from '../../voting/count-change.ts'
+import { anyResult, resultKey, wouldDiffer } from '../../voting/count-change.ts'
 import { isUncounted } from '../../voting/declaration.ts'
 import { lackOf } from '../../voting/verdict.ts'
 import type { MinutesFacts, MinutesPoll } from '../facts.ts'
@@ -33,7 +33,7 @@ function voided({ polls, items }: Meeting, poll: MinutesPoll, act: FoundAct): Fo
   const repeat = alike.find(({ id }) => id > poll.id) ?? alike.at(-1)
   const motion = amendedMotion(items.find(({ id }) => id === poll.item))
   const place = repeat ?? decided.findLast((other) => itemIdsOf(other).some((id) => id === motion)) ?? poll
-  const agrees = repeat !== undefined && resultOf(repeat) === act.leaning
+  const agrees = repeat !== undefined && (act.leaning === anyResult || resultOf(repeat) === act.leaning)
   return { ...act, ...(agrees && { kind: 'repeatedAlike' }), former: poll.id, polls: [place.id] }
 }
 
@@ -55,17 +55,33 @@ function annulmentsOf(facts: Meeting, poll: MinutesPoll, stored: readonly FoundA
   return [voided(facts, poll, { ...act, leaning: resultOf(poll) ?? '' })]
 }
 
-/** A tie, a vote without a quorum and a round of an election call for another vote. */
-function reversalsOf({ standings, polls }: Meeting, poll: MinutesPoll): FoundAct[] {
-  const { id, decision } = poll
+/** A tie, a missed quorum, a seat that is left and a winner who declines all call for another vote. */
+function isSettled({ items }: Meeting, { item, decision }: MinutesPoll): boolean {
   const outcome = decision?.outcome
-  if (!decision || !outcome || decision.election || decision.bloc || isUncounted(outcome)) return []
-  const isOpen = decision.kind === 'motion' ? outcome.carried === null : outcome.winner === null
-  if (isOpen || lackOf(decision.census, outcome).lacks) return []
+  if (!decision || !outcome || isUncounted(outcome) || lackOf(decision.census, outcome).lacks) return false
+  if (items.find(({ id }) => id === item)?.acceptances?.some(({ accepts }) => !accepts)) return false
+  if (decision.election) return outcome.election?.elected.length === decision.election.seats
+  return (decision.kind === 'motion' ? outcome.carried : outcome.winner) !== null
+}
+
+/** Another slate is another question, and so is an election without the former winners. */
+function hasSameChoice({ answers, decision }: MinutesPoll, repeat: MinutesPoll): boolean {
+  const winners = decision?.outcome?.election?.elected.map((name) => answers[name] ?? '') ?? []
+  return (
+    repeat.decision?.kind === decision?.kind &&
+    String(repeat.decision?.bloc) === String(decision?.bloc) &&
+    winners.every((name) => repeat.answers.includes(name))
+  )
+}
+
+function reversalsOf(facts: Meeting, poll: MinutesPoll): FoundAct[] {
+  if (!isSettled(facts, poll)) return []
+  const { standings, polls } = facts
+  const { id } = poll
   const { replacedBy, replacedItems = [] } = standings?.votes.find((one) => one.poll === id) ?? {}
   const repeats = [replacedBy, ...replacedItems.map(({ by }) => by)]
   return polls
-    .filter((other) => other.id > id && repeats.includes(other.id) && other.decision?.kind === decision.kind)
+    .filter((other) => other.id > id && repeats.includes(other.id) && hasSameChoice(poll, other))
     .filter((other) => resultOf(other) !== resultOf(poll))
     .map(({ id: repeat, by, opened }) => ({
       kind: 'reversed',
@@ -101,6 +117,8 @@ function countsOf({ long, rules }: Meeting, poll: MinutesPoll): FoundAct[] {
   const hasPapers = decision?.manner === 'paper' || decision?.mode === 'secret'
   if (hasPapers && hall?.enteredBy && hall.enteredBy !== hall.confirmedBy)
     found.push({ kind: 'papersCounted', by: hall.enteredBy, confirmedBy: hall.confirmedBy })
+  // Whether an answer lapses can depend on what it says, so nobody is named.
+  if (advance?.lapsed.length) found.push({ kind: 'advanceLapsed', count: advance.lapsed.length })
   for (const member of advance?.replaced ?? [])
     if (decision?.manner || rules.advance?.replacedBy === 'attending' || hall?.voters.includes(member))
       found.push({ kind: 'advanceReplaced', member })

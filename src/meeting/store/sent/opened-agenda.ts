@@ -65,11 +65,21 @@ export async function compareWithOpened(
   const setting = await readSinceOpening(tx, meeting)
   if (!setting) return
   const put = { ...openPoll.assembly.terms, question: openPoll.question, answers: openPoll.answers }
-  const differences = putDifferences(put, {
+  const whole = {
     ...setting,
     entitled: await readEntitled(tx, meeting, membersNamedBy(put, setting)),
     language: await readAssociationLanguage(tx),
-  })
-  for (const difference of differences)
-    await recordIncident(tx, meeting, { type: 'putDiffers', by: putBy, number: put.number, ...difference })
+  }
+  // Without its member, a withdrawal counts only if the name was announced.
+  const withdrawals = setting.withdrawals.map((one) => ({ ...one, member: null }))
+  const lacksAnnounced = (): boolean =>
+    putDifferences(put, { ...whole, withdrawals }).some(({ what }) => what === 'candidates')
+  for (const difference of putDifferences(put, whole))
+    await recordIncident(tx, meeting, {
+      type: 'putDiffers',
+      by: putBy,
+      number: put.number,
+      ...difference,
+      ...(difference.what === 'candidates' && !lacksAnnounced() && { ids: { isOfFloor: true } }),
+    })
 }

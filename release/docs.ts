@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { createCluster } from '../test/support/database.ts'
 import { actsDocument } from './acts.ts'
+import { commandFieldsDocument } from './command-fields.ts'
 import { errorsDocument } from './errors.ts'
 import { eventsDocument } from './events.ts'
 import { flagsDocument } from './flags.ts'
@@ -9,6 +10,7 @@ import { tablesDocument } from './tables.ts'
 
 // Writes the pages of docs/ that are made from tables in the code.
 writeFileSync(new URL('../docs/reference/acts.md', import.meta.url), actsDocument())
+writeFileSync(new URL('../docs/reference/command-fields.md', import.meta.url), commandFieldsDocument())
 writeFileSync(new URL('../docs/reference/flags.md', import.meta.url), flagsDocument())
 writeFileSync(new URL('../docs/reference/events.md', import.meta.url), eventsDocument())
 writeFileSync(new URL('../docs/reference/errors.md', import.meta.url), errorsDocument())

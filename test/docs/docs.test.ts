@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { errorsDocument } from '../../release/errors.ts'
 import { actsDocument } from '../../release/acts.ts'
+import { commandFieldsDocument } from '../../release/command-fields.ts'
 import { eventsDocument } from '../../release/events.ts'
 import { flagsDocument } from '../../release/flags.ts'
 import { routesDocument } from '../../release/routes.ts'
@@ -32,6 +33,10 @@ test('docs/reference/flags.md matches the flag tables (npm run docs generates it
 
 test('docs/reference/acts.md matches the table of acts (npm run docs generates it)', () => {
   assert.equal(read('docs/reference/acts.md'), actsDocument())
+})
+
+test('docs/reference/command-fields.md matches the schemas (npm run docs generates it)', () => {
+  assert.equal(read('docs/reference/command-fields.md'), commandFieldsDocument())
 })
 
 test('docs/reference/events.md matches the tables of log events (npm run docs generates it)', () => {

@@ -26,7 +26,7 @@ const note = (message: string) => v.pipe(textField(message), v.trim(), atMost(ma
 const holder = v.nullable(v.union([v.literal('chair'), idField(missing('holder'))], missing('holder')))
 
 /** The fields of each assembly command, by type (docs/clients/plenum-v1.md, Assemblies). */
-const fields = {
+export const fields = {
   rules: v.object({ rules: v.unknown() }),
   roll: v.pipe(
     v.object({
@@ -64,7 +64,7 @@ const fields = {
 const signable = (message: string) => v.pipe(v.string(message), v.regex(/^[\w-]{342}$/, message))
 
 /** Fields of the commands of a secret ballot. */
-const paperFields = v.pipe(
+export const paperFields = v.pipe(
   v.object({
     poll: idField(invalid('poll')),
     for: idField(missing('for')),
@@ -88,7 +88,7 @@ const paperFields = v.pipe(
 )
 
 /** A teller's keys: the sealing key, encoded like `Ballot.pk`, and the countersigning key. */
-const sealFields = v.object({
+export const sealFields = v.object({
   poll: idField(invalid('poll')),
   key: v.pipe(
     v.string(invalid('key')),
@@ -98,7 +98,7 @@ const sealFields = v.object({
 })
 
 const badSignature = invalid('signature')
-const countersignFields = v.object({
+export const countersignFields = v.object({
   poll: idField(invalid('poll')),
   papers: v.pipe(
     v.array(
@@ -112,8 +112,8 @@ const countersignFields = v.object({
   ),
 })
 
-const PollField = v.object({ poll: v.exactOptional(idField(invalid('poll'))) })
-const EndFields = v.object({ to: v.exactOptional(v.picklist(['count', 'giveup'], invalid('to'))) })
+export const PollField = v.object({ poll: v.exactOptional(idField(invalid('poll'))) })
+export const EndFields = v.object({ to: v.exactOptional(v.picklist(['count', 'giveup'], invalid('to'))) })
 
 /** Adds the poll that the frame names, if any, to a command. */
 export function ofPoll<Command>(json: object, command: Command): (Command & OfPoll) | Rejection {

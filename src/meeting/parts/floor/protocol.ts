@@ -14,7 +14,7 @@ const user = idField(missing('user'))
 const kind = v.picklist(['speak', 'order', 'reply', 'question'], invalid('kind'))
 const noQuestion = missing('question')
 
-const fields = {
+export const fields = {
   raise: v.object({
     kind: v.optional(kind, 'speak'),
     note: v.optional(shortText(invalid('note'), maxNote), ''),

@@ -216,7 +216,10 @@ export const largeVotePeak: Scenario = {
       figures[`${name}: MB at most so far`] = peakBytes(club.plenum.pid) / 2 ** 20
       if (name === 'import') {
         await club.plenum.stop()
-        await start(stage, club, options)
+        // Memory can be measured on a busy machine too, where a statement takes longer than it usually may.
+        const database = new URL(club.db.url)
+        database.searchParams.set('statement_timeout', String(patienceMs))
+        await start(stage, club, { ...options, database: database.href })
       }
       return result
     })

@@ -141,7 +141,7 @@ test('three invented members, with three opponents taken off before the invitati
   for (const [n, member] of [...invented, ...members.slice(0, -3)].entries())
     await vote.cast(member, n < 10 ? 0 : 1)
   const { notes, facts } = await remarksOn(vote)
-  assert.deepEqual(notes.toSorted(), [
+  assert.deepEqual(notes.map(String).toSorted(), [
     'Jo, Kit, and one other had recently left the association.',
     'Xa, Xb, and Xc had recently joined the voting list.',
   ])

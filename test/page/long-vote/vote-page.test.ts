@@ -53,18 +53,14 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     const receivedOn = new Date().toLocaleDateString('sv', { timeZone: association.zone })
     await vote.desk('paper', { member: eva, receivedOn, answers: answersOf([0, 0]) })
     await vote.end()
-    await until('the decisions are listed', async () => (await vote.desk()).warnings !== undefined)
+    await until('the decisions are listed', async () => (await vote.desk()).actRemarks !== undefined)
     const phone = await open(t, await vote.pathOf(bo))
     const noteAt = (question: string) =>
       questionOn(phone, question).getByText(/entered the paper answer of Eva Lund/)
     await assertAtTop(phone, 'result-note', noteAt('Buy a boat?'))
     assert.equal(await noteAt('Sell the trailer?').count(), 0)
     const german = await open(t, await vote.pathOf(bo), { locale: 'de-DE', viewport: laptop })
-    await assertAtTop(
-      german,
-      'result-note-de',
-      german.getByRole('note').filter({ hasText: /Stimme.*Eva Lund/ }),
-    )
+    await assertAtTop(german, 'result-note-de', german.getByText(/Papierantwort von Eva Lund/))
   })
 
   test('on an old phone they answer, review and send, change it on another device, and read the result', async (t) => {

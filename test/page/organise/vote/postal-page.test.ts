@@ -116,3 +116,28 @@ test('whoever is in charge, and may not confirm their own count, is told what to
   })
   await assertInSight(phone.getByText('You entered this count, so somebody else has to confirm it.'))
 })
+
+test('a box is foretold for a new entry, and whoever counts alone names a witness', { skip }, async (t) => {
+  const club = await openAssociation(t, ['-rate', '0'])
+  const [ada, ...others] = await club.addMembers(
+    ['Ada', 'Bo', 'Cy', 'Di', 'Ed', 'Flo'].map((name) => ({ name })),
+  )
+  const questions = [election('Chair', ['Pia', 'Quin'])]
+  const { vote } = await makeElection(club, { chair: ada, questions, terms: { byPost: true } })
+  await enterPost(vote, others, totals([3, 2]))
+  const browser = await launchChromium()
+  t.after(() => browser.close())
+
+  const page = await club.visit(t, browser, `vote/${vote.id}/post`, { viewport: laptop })
+  await press(button(page, 'Correct the count'))
+  await assertInSight(page.getByText(/^If the outcome changes, a box/))
+  await see(page, 'box-ahead-post')
+  await press(button(page, 'Enter the count'))
+  await press(button(page, 'Confirm it myself'))
+  await write(page.getByLabel('Who watched the count?'), 'Kit Ross')
+  await see(page, 'box-ahead-witness')
+  await press(button(page.getByRole('dialog'), 'Confirm this count'))
+  await vote.reaches('over')
+  await assertInSight(page.getByText(/counted five postal ballots\. Kit Ross was named as a witness/))
+  await see(page, 'box-ahead-result')
+})

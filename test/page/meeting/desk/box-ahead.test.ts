@@ -1,0 +1,28 @@
+import assert from 'node:assert/strict'
+import { suite, test } from 'node:test'
+import { houseRules } from '../../../support/assembly.ts'
+import { noChromium, servePages } from '../../../support/browser.ts'
+import { atDesk, castAll, confirm } from '../../../support/desk-page.ts'
+import { assertInSight, button, press } from '../../../support/in-sight.ts'
+import { lookAt } from '../../../support/preparing.ts'
+
+suite('the desk shows a box before the act that gives it', { skip: noChromium }, async () => {
+  const served = await servePages(() => ['-rate', '0'])
+
+  test('a box is foretold for cancelling once somebody has voted', async (t) => {
+    const { members, chair } = await atDesk(t, served, [
+      { type: 'rules', rules: houseRules },
+      { type: 'item', kind: 'motion', title: 'Fee', text: 'The fee is 120.' },
+      { type: 'open' },
+      { type: 'goto', item: 1 },
+      { type: 'newpoll', kind: 'motion', question: 'Fee', item: 1, minutes: 5, anyway: true },
+    ])
+    await press(button(chair, 'Cancel the vote'))
+    await assertInSight(chair.getByText('It has no result'))
+    assert.equal(await chair.getByText(/box in the minutes/).count(), 0)
+    await castAll(members, /Fee/, [1, 1, 1, 0, 0])
+    await assertInSight(chair.getByText(/box in the minutes will say.*stopped at 2 for, 3 against/))
+    await lookAt(chair, 'box-ahead-cancel')
+    await confirm(chair, 'Cancel the vote')
+  })
+})

@@ -1,7 +1,7 @@
 // Seeded meetings and votes that are close and untidy, but honest. None may get a box. The long form holds a hundred.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { houseRules } from '../../support/assembly.ts'
+import { ask, houseRules } from '../../support/assembly.ts'
 import { isLong } from '../../support/long-form.ts'
 import { answersOf, makeLongVote } from '../../support/long-vote.ts'
 import { changeMember } from '../../support/organisers.ts'
@@ -9,6 +9,7 @@ import { countsOf, enterPost, totals } from '../../support/postal.ts'
 import { Random, seed } from '../../support/random.ts'
 import { election, motion } from '../../support/real-meeting.ts'
 import { openSociety } from '../../support/society.ts'
+import { until } from '../../support/until.ts'
 
 const { club, ids, names, ageLog, handOutLinks, call, callByPost, read } = await openSociety()
 const random = new Random(seed)
@@ -62,7 +63,9 @@ const scenes = {
   },
 
   async 'a meeting online'() {
-    const { meeting, hold, open, finish } = await call({ online: ['Ada', ...others().slice(0, 5)] })
+    // A new address ends Ed's link.
+    const connected = others().filter((name) => name !== 'Ed')
+    const { meeting, hold, open, finish } = await call({ online: ['Ada', ...connected.slice(0, 5)] })
     await keepList()
     await open()
     const votes = random.pick(['yyynn', 'nnnyy'])
@@ -91,7 +94,9 @@ const scenes = {
     if (random.chance(0.5)) await update()
     const { meeting, open, finish } = await call({ plan: { group, title: 'Committee' } })
     await update()
-    await open('Ada', winner, ...staying)
+    const arrival = { type: 'checkin', user: ids[winner], way: 'paper' }
+    await until('the desk knows the winner', async () => (await ask(meeting.desk, arrival)) === 'done')
+    await open('Ada', ...staying)
     await meeting.hands('Lights', [...closeSplit(5), 0])
     const first = await finish()
     assert.deepEqual(

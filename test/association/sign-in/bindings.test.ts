@@ -81,8 +81,8 @@ test('a renamed member keeps their one place in a running vote, and has the next
 })
 
 test('a connected account does not outlast a changed address', async () => {
-  const [member] = await club.addMembers([{ name: 'Mover', email: 'mover@example.org' }])
-  assert.equal(headingOf(await signIn(club, 'mover', await connecting(member))), 'Mover')
+  const [member] = await club.addMembers([{ name: 'Abe', email: 'mover@example.org' }])
+  assert.equal(headingOf(await signIn(club, 'mover', await connecting(member))), 'Abe')
   const bindings = async () => (await sql`select from plenum.identity where member_id = ${member}`).count
   await changeMember(club, member, { email: 'Mover@example.org' })
   assert.equal(await bindings(), 1)

@@ -214,6 +214,7 @@ export const organisersActs: Record<string, (scene: Scene) => Promise<unknown>> 
   'POST vote.notice': (scene) => desk(scene, 'notice', { text: 'Vote yes' }),
   'POST vote.withdrawal': (scene) => desk(scene, 'withdrawal', { item: 2, answer: 0, reason }),
   'POST vote.count': (scene) => desk(scene, 'count', { reason }),
+  'POST vote.end': (scene) => desk(scene, 'end'),
   'POST vote.slips': (scene) => desk(scene, 'slips', { add: [scene.victim] }),
   'POST vote.postcount': (scene) => desk(scene, 'postcount', { counts: [] }),
   'POST vote.postconfirm': (scene) => desk(scene, 'postconfirm', { version: 1 }),

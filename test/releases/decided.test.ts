@@ -5,11 +5,18 @@ import { test } from 'node:test'
 import { canonical } from '../../src/meeting/minutes/hashes.ts'
 import { releasedMethods, SeededAssembly } from '../support/seeded-assembly.ts'
 
+function withoutLastEntry(write) {
+  if (!write.vote) return write
+  const { last: _last, ...vote } = write.vote
+  return { ...write, vote }
+}
+
 /** Writes have gained what the minutes say of an officer's act. No frame and no line has it. */
 function asReleased(entry) {
   if (!entry?.lines) return entry
-  const { incidents: _incidents, putBy: _putBy, ...write } = entry
+  const { incidents: _incidents, acts: _acts, putBy: _putBy, ...write } = entry
   if (!write.parts) return write
+  if (write.parts.hall) write.parts = { ...write.parts, hall: write.parts.hall.map(withoutLastEntry) }
   // The release had one write for each part, where there is now a list.
   const parts = Object.entries(write.parts).map(([name, list]) => [name, list.length === 1 ? list[0] : list])
   return { ...write, parts: Object.fromEntries(parts) }

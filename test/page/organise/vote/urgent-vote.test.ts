@@ -67,7 +67,7 @@ suite('what a vote’s page says in time', { skip: noChromium }, async () => {
     await vote.timeUp()
     await vote.reaches('counted')
     const page = await club.visit(t, browser, `vote/${vote.id}`, { viewport: laptop })
-    const note = page.getByText(/entered the paper answer of Member B/)
+    const note = page.getByText(/entered the paper answer of Member B\./)
     await assertInSight(note)
     await see(page, 'held-note')
     await press(button(page, 'Announce the result'))

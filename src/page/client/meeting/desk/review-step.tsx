@@ -57,7 +57,6 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
             ? t('review.side', { item: nameOf(now) })
             : t('review.title')}
       </h2>
-      {isOtherMajority && <BoxAhead lead="always.terms" when="changed" />}
       {short && (
         <Warning>{t(short.here < short.needed ? 'review.short' : 'review.shortOfShares', short)}</Warning>
       )}
@@ -144,6 +143,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
           {terms.election && !terms.repeats && isDrawn(rules) && <p class="hint">{t('review.drawn')}</p>}
         </section>
       </div>
+      {isOtherMajority && <BoxAhead lead="always.terms" when="changed" />}
     </>
   )
 }

@@ -7,6 +7,18 @@ import { packText } from './compress.js'
 const folders = ['organiser', 'chair', 'member']
 /** The addresses of earlier releases, and the pages that have their subjects now. */
 const moved = { 'operator/online': 'operator/install', 'member/secret-days': 'member/secret' }
+/** Sections, with the anchors that their subjects had in earlier releases. */
+const formerAnchors = {
+  'chair/hall#count-the-halls-votes': ['count-votes-on-paper'],
+  'member/notes#when-an-act-could-matter': [
+    'which-votes-are-touched',
+    'how-plenum-weighs-them',
+    'what-the-rule-cannot-see',
+  ],
+  'organiser/privacy#give-a-privacy-notice-and-a-legal-notice': ['give-a-privacy-notice-and-an-imprint'],
+  'promises#the-other-services': ['the-other-doors', 'chat', 'documents', 'topics', 'presence'],
+  'reference/imports#the-preview': ['kinds-and-majorities'],
+}
 const read = (page) => readFileSync(`docs/${page}.md`, 'utf8')
 const pageAt = (from, file) => posix.join(posix.dirname(from), file).replace(/\.md$/, '')
 const linkedFrom = (page) =>
@@ -24,7 +36,9 @@ const anchorOf = (heading) =>
 function rendererFor(page, served) {
   const renderer = {
     heading({ tokens, depth, text }) {
-      return `<h${depth} id="${anchorOf(text)}">${this.parser.parseInline(tokens)}</h${depth}>\n`
+      const former = formerAnchors[`${page}#${anchorOf(text)}`] ?? []
+      const marks = former.map((anchor) => `<span id="${anchor}"></span>`).join('')
+      return `${marks}<h${depth} id="${anchorOf(text)}">${this.parser.parseInline(tokens)}</h${depth}>\n`
     },
     link({ href, tokens }) {
       if (/^(https?:|#)/.test(href)) return false

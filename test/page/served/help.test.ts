@@ -77,3 +77,24 @@ test('each section of the organiser’s page has a help topic of its own', () =>
 test('the released address of a page that has moved still leads to its subject', async () => {
   assert.match((await get('?page=operator/online')).text, /id="if-the-link-does-not-open"/)
 })
+
+test('the released address of a renamed section still leads to it', async () => {
+  const { text } = await get('?page=chair/hall')
+  assert.match(text, /id="count-votes-on-paper"><\/span><h2 id="count-the-halls-votes"/)
+})
+
+test('every page that a release has served is still served', async () => {
+  const released = {
+    '': 'pgeu-system promises secrecy',
+    'chair/': 'advance assembly elections guests hall minutes open-items prepare shares',
+    'clients/': 'long-votes verifying',
+    'member/': 'notes officers secret secret-days taking-part verify voting-for-days your-link',
+    'operator/': 'association backup online',
+    'organiser/':
+      'activity committee erasing incidents invitations meetings members postal privacy starting table tellers votes',
+    'reference/': 'browsers counting imports presets',
+  }
+  for (const [folder, names] of Object.entries(released))
+    for (const name of names.split(' '))
+      assert.equal((await get(`?page=${folder}${name}`)).status, 200, folder + name)
+})

@@ -1,18 +1,57 @@
-import type { GenericSchema } from 'valibot'
+import * as v from 'valibot'
 import * as assembly from '../src/meeting/assembly/protocol.ts'
+import { RulesFields } from '../src/meeting/assembly/rules.ts'
+import { decisionFields, wordFields } from '../src/meeting/assembly/terms.ts'
+import * as meeting from '../src/meeting/commands/protocol.ts'
+import { meetingTable } from '../src/meeting/http/table.ts'
+import { SleepFields } from '../src/meeting/model/asleep.ts'
 import * as agenda from '../src/meeting/parts/agenda/protocol.ts'
-import { BoothFor, SetBooth } from '../src/meeting/parts/booth/protocol.ts'
+import { ActingFields, BoothFor, SetBooth } from '../src/meeting/parts/booth/protocol.ts'
+import { DemandFields } from '../src/meeting/parts/declared/demand.ts'
 import { ConvenedFields, DetailsFields } from '../src/meeting/parts/details/protocol.ts'
 import { fields as floor } from '../src/meeting/parts/floor/protocol.ts'
 import * as hall from '../src/meeting/parts/hall/protocol.ts'
+import { Admit } from '../src/meeting/parts/lobby/lobby.ts'
 import { Appoint } from '../src/meeting/parts/office/protocol.ts'
 import { WeightsFields } from '../src/meeting/parts/shares/protocol.ts'
+import { HandsFields, NoteFields } from '../src/meeting/parts/timed-notes/timed-notes.ts'
+import { VisitorFields } from '../src/meeting/parts/visitors/visitors.ts'
+import { ElectionFields, PollFields } from '../src/meeting/voting/poll-fields.ts'
+import { Fields as presence } from '../src/presence/protocol.ts'
+import { Subscription } from '../src/topic/protocol.ts'
+import { describeSharedTypes, listFields } from './schema-fields.ts'
 
-/** The schemas by their commands. A command that is read by two schemas is named twice. */
-const commands: Record<string, GenericSchema> = {
-  ...assembly.fields,
+/** The schemas by their commands. A command that is read by two schemas may be named twice. */
+type Commands = Record<string, v.GenericSchema>
+
+const ofMeeting: Commands = {
+  'any command of plenum.v1': meeting.CommandId,
+  message: meeting.Message,
+  vote: v.object(v.entriesFromObjects([meeting.V1Vote, meeting.VoteInPoll, assembly.VoteForFields])),
+  newpoll: PollFields,
+  kick: meeting.KickFields,
+  earlier: meeting.EarlierFields,
+  present: meeting.PresentFields,
+  sleep: SleepFields,
   endpoll: assembly.EndFields,
   'endpoll, abortpoll, extendpoll, openurn': assembly.PollField,
+}
+
+const ofAssembly: Commands = {
+  ...assembly.fields,
+  rules: v.object({ rules: RulesFields }),
+  'newpoll (further fields)': v.object({
+    ...decisionFields,
+    ...wordFields,
+    ...assembly.PurposeField.entries,
+    ...assembly.AnywayFields.entries,
+  }),
+  'newpoll (in an election)': v.pick(ElectionFields, ['answers']),
+  'members, holders, nominees': v.pick(meeting.PresentFields, ['search']),
+  admit: Admit,
+  demandcount: DemandFields,
+  minute: NoteFields,
+  'minute (a show of hands)': HandsFields,
   paper: assembly.paperFields,
   sealurn: assembly.sealFields,
   countersign: assembly.countersignFields,
@@ -48,63 +87,74 @@ const commands: Record<string, GenericSchema> = {
   'adopt, object': hall.Assent,
   setbooth: SetBooth,
   'openbooth, closebooth': BoothFor,
+  'any command of a booth': ActingFields,
+  visitor: VisitorFields,
 }
 
-/** The parts of valibot's schemas and actions that the page prints. */
-type Schema = Readonly<{
-  type: string
-  expects?: string | null
-  pipe?: Schema[]
-  wrapped?: Schema
-  entries?: Record<string, Schema>
-  item?: Schema
-  default?: unknown
-  requirement?: unknown
-  message?: unknown
-}>
+const ofLongVote: Commands = Object.fromEntries(
+  meetingTable.flatMap(({ path, body }) => (typeof body === 'object' ? [[path, body]] : [])),
+)
 
-function limitsOf({ type, pipe, requirement, message }: Schema): string[] {
-  if (pipe) return pipe.flatMap(limitsOf)
-  if (type === 'integer' || type === 'safe_integer') return ['whole']
-  if (type === 'non_empty') return ['not empty']
-  if (requirement instanceof RegExp) return [`matches \`${requirement.source}\``]
-  if (typeof requirement === 'number') return [`${type.replace('_', '. ')} ${requirement}`]
-  // atMost() keeps its limit only in its refusal.
-  return typeof message === 'string' ? (message.match(/at most [\d,]+ characters/g) ?? []) : []
+const ofPresence: Commands = {
+  hello: presence.hello,
+  'watch, unwatch': presence.watch,
+  link: presence.link,
+  unlink: presence.unlink,
+  peer: presence.peer,
+  'peer (with an offer or an answer)': v.object({ sdp: presence.sdp }),
+  action: presence.action,
+  got: presence.got,
+  token: presence.token,
 }
 
-const unwrap = (schema: Schema): Schema => (schema.wrapped ? unwrap(schema.wrapped) : schema)
-
-function describe(schema: Schema): string {
-  const inner = unwrap(schema)
-  const type = (schema.expects ?? schema.type).replace(/[()]| \| undefined/g, '')
-  const notes = [`\`${type}\``, ...limitsOf(inner)]
-  if (schema.default !== undefined) notes.push(`by default \`${JSON.stringify(schema.default)}\``)
-  if (inner.item) notes.push(`each ${describe(inner.item)}`)
-  return notes.join(', ')
-}
-
-function linesOf(schema: Schema, indent: string): string[] {
-  const { item, entries = {} } = unwrap(schema)
-  if (item) return linesOf(item, indent)
-  return Object.entries(entries)
-    .filter(([name]) => name !== 'type')
-    .flatMap(([name, entry]) => {
-      const mark = ['optional', 'exact_optional', 'nullish'].includes(entry.type) ? '?' : ''
-      return [`${indent}- \`${name}${mark}\`: ${describe(entry)}`, ...linesOf(entry, `${indent}  `)]
+function sectionsOf(commands: Commands): string {
+  return Object.entries(commands)
+    .flatMap(([name, schema]) => {
+      const lines = listFields(schema).filter((line) => !line.startsWith('- `type`'))
+      return lines.length > 0 ? [`### ${name}\n\n${lines.join('\n')}`] : []
     })
+    .join('\n\n')
 }
 
-/** Generates docs/reference/command-fields.md from the schemas that read an assembly's commands. */
+/** Generates docs/reference/command-fields.md from the schemas that read the commands. */
 export function commandFieldsDocument(): string {
-  const sections = Object.entries(commands).map(
-    ([name, schema]) => `## ${name}\n\n${linesOf(schema, '').join('\n')}\n`,
-  )
-  return `# Fields of an assembly's commands
+  return `# Fields of commands
 
 \`npm run docs\` makes this page from the schemas. A command may leave out the fields with a \`?\`. [The errors](errors.md) name further checks.
-The pages on [assemblies](../clients/assembly-protocol.md), [the agenda](../clients/agenda-protocol.md) and [the hall](../clients/hall-protocol.md) say what
-the fields mean. They also describe the rules, \`newpoll\`, \`vote\` and the other commands that are not listed here.
+Where a type is \`unknown\`, the page that explains the command says what the field takes.
 
-${sections.join('\n')}`
+## Any meeting
+
+[The meeting's protocol](../clients/protocol.md) and [plenum.v1](../clients/plenum-v1.md) say what these fields mean.
+
+${sectionsOf(ofMeeting)}
+
+## An assembly
+
+The pages on [assemblies](../clients/assembly-protocol.md), [the agenda](../clients/agenda-protocol.md) and [the hall](../clients/hall-protocol.md) say what these fields mean.
+
+${sectionsOf(ofAssembly)}
+
+## A vote without a meeting
+
+These are the bodies of [its requests](../clients/long-votes.md#routes).
+
+${sectionsOf(ofLongVote)}
+
+## Presence
+
+[The page on presence](../clients/presence.md#for-pages) says what these fields mean.
+
+${sectionsOf(ofPresence)}
+
+## Topics
+
+[The page on topics](../clients/topic.md#plenumv1) says what these fields mean.
+
+${sectionsOf({ 'subscribe, unsubscribe': Subscription })}
+
+## Shared types
+
+${describeSharedTypes()}
+`
 }

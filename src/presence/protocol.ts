@@ -54,7 +54,7 @@ const Json = (message: string) => v.custom<unknown>((value) => isShallow(value, 
 /** 28 characters of Base64url: a connection's sid, or a link's token. */
 const Id28 = (message: string) => v.pipe(v.string(message), v.regex(/^[\w-]{28}$/, message))
 
-const Fields = {
+export const Fields = {
   hello: v.object({
     token: Nullable(Text(16_384, 'Invalid token')),
     client: Nullable(Name('client', 'Invalid client')),

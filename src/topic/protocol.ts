@@ -40,7 +40,7 @@ const Texts = (name: string) =>
     [],
   )
 
-const Subscription = v.object({
+export const Subscription = v.object({
   topics: Texts('topics'),
   prefixes: Texts('prefixes'),
   after: v.optional(v.nullable(v.pipe(v.string('Invalid after'), v.maxLength(200, 'Invalid after'))), null),

@@ -170,13 +170,13 @@ export function parseV1(type: string, json: object): V1Command | Rejection | nul
 }
 
 /** Whether to put a question without a quorum, with few on paper, or unlike the one answered in advance. These are no terms: the chair decides them anew each time. */
-const AnywayFields = v.object({
+export const AnywayFields = v.object({
   anyway: v.optional(v.boolean(invalid('anyway')), false),
   fewAgree: v.exactOptional(v.boolean(invalid('fewAgree'))),
   advanceKnown: v.exactOptional(v.boolean(invalid('advanceKnown'))),
 })
 
-const PurposeField = v.object({ purpose: v.exactOptional(v.picklist(purposes, invalid('purpose'))) })
+export const PurposeField = v.object({ purpose: v.exactOptional(v.picklist(purposes, invalid('purpose'))) })
 
 /** Parses `newpoll` from a client that may request a question decided by rules. */
 export function parseDraft(json: Readonly<Record<string, unknown>>): PollDraft | Rejection {
@@ -191,7 +191,7 @@ export function parseDraft(json: Readonly<Record<string, unknown>>): PollDraft |
   return { question, answers, minutes, assembly: { ...decision, ...anyway, ...purpose } }
 }
 
-const VoteForFields = v.object({ for: v.optional(v.nullable(idField(missing('for'))), null) })
+export const VoteForFields = v.object({ for: v.optional(v.nullable(idField(missing('for'))), null) })
 
 /** Parses the principal of a vote cast by proxy. */
 export function parseVoteFor(json: object): { for?: MemberId } | Rejection {

@@ -110,7 +110,7 @@ export const decisionFields = {
 const words = (field: string) => v.pipe(textField(invalid(field)), v.trim(), atMost(maxWords))
 
 /** See `PutWords`. They do not make a plain poll a question. */
-const wordFields = {
+export const wordFields = {
   items: v.exactOptional(
     v.pipe(v.array(idField(invalid('items')), invalid('items')), v.nonEmpty(invalid('items'))),
   ),

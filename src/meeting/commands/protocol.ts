@@ -35,7 +35,7 @@ export const subprotocol = 'plenum.v1'
 
 const maxMessage = 10_000
 
-const Message = v.object({
+export const Message = v.object({
   message: v.pipe(
     textField(missing('message')),
     v.trim(),
@@ -51,20 +51,20 @@ const Vote = v.object({
 })
 
 /** A vote in the v1 format, which can mark several names in an election. */
-const V1Vote = v.object({
+export const V1Vote = v.object({
   ...Vote.entries,
   vote: v.fallback(v.nullable(v.union([v.pipe(v.number(), v.safeInteger()), MarksField])), null),
 })
 
-const VoteInPoll = v.object({
+export const VoteInPoll = v.object({
   poll: v.optional(v.nullable(v.number(invalid('poll'))), null),
 })
 
-const CommandId = v.object({
+export const CommandId = v.object({
   id: v.optional(v.nullable(v.pipe(v.string(invalid('id')), v.regex(/^[\w-]{1,64}$/, invalid('id')))), null),
 })
 
-const KickFields = v.pipe(
+export const KickFields = v.pipe(
   v.object({
     user: idField(missing('user')),
     canrejoin: v.boolean(missing('canrejoin')),
@@ -72,7 +72,7 @@ const KickFields = v.pipe(
   v.transform(({ user, canrejoin }) => ({ member: user, canRejoin: canrejoin })),
 )
 
-const PresentFields = v.object({
+export const PresentFields = v.object({
   search: v.optional(
     v.pipe(textField(invalid('search')), atMost(100, fault('searchTooLong', { max: 100 }))),
     '',
@@ -80,7 +80,7 @@ const PresentFields = v.object({
   skip: v.optional(v.pipe(idField(invalid('skip')), v.minValue(0, invalid('skip'))), 0),
 })
 
-const EarlierFields = v.object({
+export const EarlierFields = v.object({
   before: v.pipe(idField(missing('before')), v.minValue(1, missing('before'))),
 })
 

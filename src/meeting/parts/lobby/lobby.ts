@@ -16,7 +16,7 @@ import { refuse } from '../../model/rejections.ts'
 /** Chairs get the whole list at each change. Those beyond it are listed when they ask again and there is room. */
 const maxWaiting = 200
 
-const Admit = v.object({ user: idField('Invalid or no user') })
+export const Admit = v.object({ user: idField('Invalid or no user') })
 
 /** Lists these latecomers for the chairs. */
 export function waitInLobby({ assembly }: Meeting, coming: readonly Credential[]): Fact[] {

@@ -12,14 +12,14 @@ import { itemNow, itemOf, noItem } from '../agenda/items.ts'
 import { type TimedNote, timedNoteLimits } from './data.ts'
 import type { TimedNoteTypes } from './types.ts'
 
-const NoteFields = v.object({
+export const NoteFields = v.object({
   note: v.exactOptional(idField(invalid('note'))),
   item: v.exactOptional(v.nullable(idField(invalid('item')))),
   text: v.pipe(textField(missing('text')), v.transform(foldText), atMost(timedNoteLimits.characters)),
   base: baseField(invalid('base')),
 })
 
-const HandsFields = v.object({ hands: v.literal(true, invalid('hands')) })
+export const HandsFields = v.object({ hands: v.literal(true, invalid('hands')) })
 
 function newNote({ assembly }: InAssembly, command: TimedNoteTypes['command']): TimedNote | Rejection {
   const { agenda, floor, timedNotes: known } = assembly.parts

@@ -14,7 +14,7 @@ import { hasOffice } from '../office/data.ts'
 import { visitorLimits } from './data.ts'
 import type { VisitorMark } from './types.ts'
 
-const VisitorFields = v.object({
+export const VisitorFields = v.object({
   name: v.pipe(
     textField(missing('name')),
     v.transform((name) => foldText(withoutDirections(name))),

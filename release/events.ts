@@ -22,5 +22,5 @@ where the log goes. Each event is listed with its level and its values.
 \`address\` is the client's address, \`request\` is the same in all entries of one connection, and a value
 marked ? may be absent.
 
-${[section('Server', serverEvents), ...doors.map(({ name, events }) => section(`Door: ${name}`, events))].join('\n')}`
+${[section('Server', serverEvents), ...doors.map(({ name, events }) => section(`Service: ${name}`, events))].join('\n')}`
 }

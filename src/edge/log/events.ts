@@ -155,7 +155,7 @@ export const serverEvents = {
     { channel: 'text', reason: 'text' },
   ),
   doorNotServed: warn(
-    "the database has none of pgeu-system's tables, so the other doors are served without the meetings, until a restart finds the tables",
+    "the database has none of pgeu-system's tables, so the other services run without the meetings, until a restart finds the tables",
     { reason: 'text' },
   ),
   indexRecommended: warn('the chat works without this index, but reads histories slowly', {
@@ -167,7 +167,7 @@ export const serverEvents = {
   busLost: warn('this node is not receiving messages from the others', { reason: 'text' }),
   nodesUnknown: warn('the database query for live nodes failed; it is retried', { error: 'text' }),
   databaseLost: warn(
-    'the database does not respond when a door polls for changes (`door`: `meetings` or `chat`)',
+    'the database does not respond when a service polls for changes (`door`: `meetings` or `chat`)',
     { door: 'text', error: 'text' },
   ),
   databaseBack: info('the database responds again', { door: 'text' }),

@@ -192,7 +192,7 @@ export const invitationRoutes = [
       const links = await transaction((tx) => exportLinks(tx, 'exported', asking))
       async function* file(): AsyncGenerator<string> {
         yield byteOrderMark
-        yield* linkTable(sql, links, base, id)
+        yield* linkTable(links, base, id)
       }
       return streamedAnswer(request, 'links', file(), csvHeaders(`links-${id}.csv`))
     },

@@ -24,8 +24,7 @@ export const linksCommand = onOwnDatabase<number>({
         exportLinks(tx, 'exported', { meeting, whom: 'all', organiser: null }),
       ),
     )
-    let table = ''
-    for await (const piece of linkTable(sql, links, base, meeting)) table += piece
+    const table = [...linkTable(links, base, meeting)].join('')
     return { text: table.replaceAll('\r\n', '\n').trimEnd(), ok: true }
   },
 })

@@ -78,30 +78,13 @@ export async function showChairsKey(
 
 const linksAtOnce = 1000
 
-/**
- * Writes the links of an export that has been committed as CSV, in pieces. It needs no transaction: a link that has been
- * replaced since is left out, as the log does not cover the new one.
- */
-export async function* linkTable(
-  sql: ISql,
-  links: readonly Link[],
-  base: string,
-  meeting: number,
-): AsyncGenerator<string> {
+/** Writes an export as CSV, in pieces. It has the links as they were logged, whatever has become of them since. */
+export function* linkTable(links: readonly Link[], base: string, meeting: number): Generator<string> {
   yield 'number,name,email,link\r\n'
-  for (const batch of inBatches(links, linksAtOnce)) {
-    const holders = await sql<Pick<Holder, 'number' | 'name' | 'email' | 'key'>[]>`
-      select holder.* from unnest(${batch.map(({ keyId }) => keyId)}::int[]) with ordinality given (id, place), lateral (
-        select e.number, p.fullname as name, e.email, k.key from membership_membermeetingkey k
-          join membership_member p on p.user_id = k.member_id join ${addressees(sql)} e on e.member_id = k.member_id
-        where k.id = given.id offset 0) holder
-      order by place`
-    const logged = new Set(batch.map(({ key }) => key))
-    yield holders
-      .filter(({ key }) => logged.has(key))
+  for (const batch of inBatches(links, linksAtOnce))
+    yield batch
       .map(({ number, name, email, key }) => row(number ?? '', name, email ?? '', linkOf(base, meeting, key)))
       .join('')
-  }
 }
 
 /** One of a group, or else of all, who has a vote if possible, with a key and a code that open nothing. */

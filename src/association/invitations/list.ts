@@ -120,11 +120,12 @@ export async function readHolders(
   return holders.map(({ notice, ...holder }) => ({ ...holder, newItems: newItems.get(notice) ?? null }))
 }
 
-export type Link = Pick<Holder, 'id' | 'keyId' | 'key'>
+export type Link = Pick<Holder, 'id' | 'keyId' | 'key' | 'number' | 'name' | 'email'>
 
-/** Like `readHolders`, with the keys alone, so that it suits a whole list. */
+/** Like `readHolders`, with only what an export needs, so that it suits a whole list. */
 export const readLinks = (sql: ISql, meeting: number, whom: Whom): Promise<Link[]> => sql<Link[]>`
-  select id, key_id "keyId", key from (${chosen(sql, meeting, whom)}) invited order by lower(normalize(name, nfd)), id`
+  select id, key_id "keyId", key, number, name, email from (${chosen(sql, meeting, whom)}) invited
+  order by lower(normalize(name, nfd)), id`
 
 export async function countInvited(sql: ISql, meeting: number): Promise<Counts> {
   const [counts] = await sql<[Counts]>`

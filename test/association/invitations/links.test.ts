@@ -56,16 +56,17 @@ test('the command and the page export the same links, in which text stays text, 
   assert.deepEqual([unknown.code, /no meeting 999/.test(unknown.stdout + unknown.stderr)], [1, true])
 })
 
-test('a link that is replaced during a download is left out of it', async () => {
+test('a link that is replaced during a download stays in it as it was logged', async () => {
   const meeting = await club.schedule(ada)
+  const logged = await Promise.all([ada, bo, cy].map((member) => linkTo(meeting, member)))
   const links = await db.sql.begin((tx) =>
     exportLinks(tx, 'exported', { meeting, whom: 'all', organiser: null }),
   )
-  const table = linkTable(db.sql, links, origin, meeting)
-  await table.next()
+  const table = linkTable(links, origin, meeting)
+  table.next()
   await club.ok('POST', `${pathOf(meeting)}/replace`, { member: bo })
-  const { value } = await table.next()
-  assert.deepEqual(value.match(/\/join\/[^"]+/g), [await linkTo(meeting, ada), await linkTo(meeting, cy)])
+  const { value } = table.next()
+  assert.deepEqual(value.match(/\/join\/[^"]+/g).sort(), logged.sort())
 })
 
 test('opening a link changes nothing, and its button leads to the meeting', async () => {

@@ -90,6 +90,7 @@ export const meetingDoor = {
       lists,
       signer,
       publicUrl,
+      isStandby: () => !hub(),
     }
     addRoutes(app, `${address}/`, meetingTable, deps)
     app.get('/.well-known/plenum-signing-key', (c) =>

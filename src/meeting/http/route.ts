@@ -27,6 +27,7 @@ export type HttpDeps = Readonly<{
   lists: BallotLists
   signer: Signer | null
   publicUrl: string | null
+  isStandby: () => boolean
 }>
 
 /** What a handler gets, once its caller is admitted. */

@@ -10,7 +10,7 @@ import { sendingMs } from '../../edge/http/request-body.ts'
 import { fieldBounds } from '../../edge/text/json.ts'
 import { parseObject, readFields } from '../../hub/json.ts'
 import type { LoggingOf } from '../../secretariat/activity/record.ts'
-import { inBacklog } from '../long/backlog.ts'
+import { inBacklog, reportUntilIdle } from '../long/backlog.ts'
 import { accepted, Refused, refused } from '../long/refused.ts'
 import { areTooManyWaiting, transactInTurn } from '../long/turns.ts'
 import { confirmCaller, denyReader, readerHeaders } from './readers.ts'
@@ -125,7 +125,10 @@ export function voteRoute<
     if (!countsByArrival) return await answer(c, deps, () => 0)
     return await inBacklog(
       () => deps.clock() - sendingMs(c),
-      (waitedMs) => answer(c, deps, waitedMs),
+      (waitedMs) => {
+        if (deps.isStandby()) void reportUntilIdle(deps.sql)
+        return answer(c, deps, waitedMs)
+      },
     )
   }
 

@@ -2,6 +2,7 @@
 // when its oldest unfinished request arrived, and no node closes the vote before all have passed its end.
 
 import { randomUUID } from 'node:crypto'
+import { setTimeout as wait } from 'node:timers/promises'
 import type { ISql } from 'postgres'
 import { isOnlyServer } from '../../db/lease.ts'
 import { arrivedBefore, type State } from './phases.ts'
@@ -11,6 +12,7 @@ import type { Instant } from './data.ts'
 const deadSeconds = 15
 /** Beside another server the closing waits at least this long after the end. That allows for the delay of its report. */
 const graceSeconds = 1
+const standbyReportMs = 500
 
 const node = randomUUID()
 /** For each unfinished request, the time since it arrived. */
@@ -40,6 +42,22 @@ export async function reportBacklog(sql: ISql): Promise<void> {
     insert into plenum.long_backlog (node, oldest_at, seen_at)
     values (${node}, now() - make_interval(secs => ${longestWaitMs() / 1000}), now())
     on conflict (node) do update set oldest_at = excluded.oldest_at, seen_at = excluded.seen_at`
+}
+
+let isReporting = false
+
+/** A standby takes ballots too, but has no clock. So it reports while it holds requests, and then withdraws its report. */
+export async function reportUntilIdle(sql: ISql): Promise<void> {
+  if (isReporting) return
+  isReporting = true
+  while (unfinished.size > 0) {
+    // The requests themselves tell of a database that fails, and a report that stays behind expires.
+    await reportBacklog(sql).catch(() => undefined)
+    await wait(standbyReportMs)
+    if (unfinished.size === 0)
+      await sql`delete from plenum.long_backlog where node = ${node}`.catch(() => undefined)
+  }
+  isReporting = false
 }
 
 /** Whether a node may still hold a request that arrived before the end. This one knows its own, and needs no report. */

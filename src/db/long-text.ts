@@ -22,10 +22,10 @@ export async function sendLongText(
   return { whole }
 }
 
-/** Reads the one text that `query` selects, in pieces; null if there is none. */
-export async function readLongText(sql: ISql, query: PendingQuery<Row[]>): Promise<string | null> {
+/** Reads the one text that `query` selects, in pieces. Returns its bytes in UTF-8, or null if there is none. */
+export async function readLongText(sql: ISql, query: PendingQuery<Row[]>): Promise<Buffer | null> {
   const rows = await sql<{ piece: Buffer }[]>`
     select substr(bytes, generate_series(0, length(bytes), ${pieceLength}::int) + 1, ${pieceLength}::int) piece
     from (select convert_to((${query}), 'UTF8') bytes offset 0) whole`
-  return rows.length === 0 ? null : Buffer.concat(rows.map(({ piece }) => piece)).toString()
+  return rows.length === 0 ? null : Buffer.concat(rows.map(({ piece }) => piece))
 }

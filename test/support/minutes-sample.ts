@@ -105,7 +105,7 @@ const facts: MinutesFacts = {
 }
 
 /** Returns signed sample minutes of the first format, to be printed. */
-export function minutesOf(): Minutes {
+export function minutesOf(): Minutes & { text: string } {
   const text = canonical(facts)
   const notes: Note[] = []
   let before: string | null = null
@@ -117,5 +117,5 @@ export function minutesOf(): Minutes {
     before = noteText(sha256(text), before, note)
     notes.push({ ...note, ...signer.sign(before) })
   }
-  return { facts, text, signature: signer.sign(text), notes, wrong: [] }
+  return { facts, text, hash: sha256(text), signature: signer.sign(text), notes, wrong: [] }
 }

@@ -74,7 +74,7 @@ test('a long text comes back whole, wherever its pieces end', async () => {
     const back = await borrowing((sql) =>
       sql.begin(async (tx) => await readLongText(tx, tx`select ${(await sendLongText(tx, text)).whole}`)),
     )
-    assert.ok(back === text, `a text of ${text.length}`)
+    assert.ok(back.toString() === text, `a text of ${text.length}`)
   }
   assert.equal(await readLongText(db.sql, db.sql`select 'a' where false`), null)
 })

@@ -44,7 +44,7 @@ export async function personsFor(request: MinutesRequest): Promise<Particulars[]
 const readElected = threadedOnMinutes('readElected', ({ minutes }) => ({
   elected: electedOf(minutes),
   opened: minutes.facts.opened,
-  isSigned: minutes.text !== null && minutes.wrong.length === 0,
+  isSigned: minutes.hash !== null && minutes.wrong.length === 0,
 }))
 
 const isBirthday = (text: string, opened: string): boolean => isDay(text) && text >= '1900' && text < opened

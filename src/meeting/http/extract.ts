@@ -15,7 +15,7 @@ import {
 } from './document-route.ts'
 import { particularsFor, personsFor } from './elected.ts'
 import { asDocument, type MinutesRequest, type Rendered, threadedOnMinutes } from './minutes-job.ts'
-import { shareBytes } from './shelf.ts'
+import { shareBytes } from '../../edge/threads/shared-bytes.ts'
 
 type Fault = 'notYet' | 'noItem'
 type Write = (request: MinutesRequest, excerpt: Excerpt, t: MinutesTexts) => string | Promise<Uint8Array>

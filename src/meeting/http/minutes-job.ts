@@ -4,6 +4,7 @@ import type { Sql } from 'postgres'
 import type { MeetingCaller } from '../../access/caller.ts'
 import { type Brand, brandOf } from '../../edge/branding/brand.ts'
 import { pieceBytes } from '../../edge/http/body.ts'
+import { type Deflated, inflatePieces } from '../../edge/threads/shared-bytes.ts'
 import { chooseWords, type Words } from '../documents/record/words.ts'
 import { finishing } from '../store/finishing.ts'
 import type { RecordHead } from '../store/record.ts'
@@ -47,13 +48,14 @@ export function threadedOnMinutes<Args extends unknown[], Result, Type extends C
   }
 }
 
-export type Piece = string | Uint8Array
+export type Piece = string | Uint8Array | Readonly<{ deflated: Deflated }>
 export type Rendered = Readonly<{ head: RecordHead; pieces: readonly Piece[] }>
 
 /** Sockets take no memory that threads share, so it is copied as the client reads. */
-export async function* streamPieces({ pieces }: Rendered): AsyncGenerator<Piece> {
+export async function* streamPieces({ pieces }: Rendered): AsyncGenerator<string | Uint8Array> {
   for (const piece of pieces) {
     if (typeof piece === 'string') yield piece
+    else if ('deflated' in piece) yield* inflatePieces(piece.deflated)
     else for (let at = 0; at < piece.length; at += pieceBytes) yield piece.slice(at, at + pieceBytes)
   }
 }

@@ -53,7 +53,7 @@ const page: Write = async ({
   words,
   brand,
 }) => {
-  const isSigned = minutes.text !== null && minutes.wrong.length === 0
+  const isSigned = minutes.hash !== null && minutes.wrong.length === 0
   const mayAdd = isSigned && isOneOf(caller, minutesWriters)
   const mayEdit = mayAdd
     ? !isApproved(minutes.notes)
@@ -109,10 +109,10 @@ const docx: Write = async ({ minutes, shelf, printing, query, words: { language 
 
 /** The minutes as JSON (docs/clients/verifying.md), up to the record's lines, which the route streams. */
 const data: Write = ({ minutes, shelf }) => {
-  const { facts, text, signature, notes } = minutes
+  const { facts, deflated, signature, notes } = minutes
   return [
     `{"format":${JSON.stringify(fileFormat(facts, notes))},"facts":`,
-    shelf.written(minutes, 'facts', () => text ?? canonical(facts)),
+    deflated ? { deflated } : shelf.written(minutes, 'facts', () => canonical(facts)),
     `,"signature":${JSON.stringify(signature)},"notes":${JSON.stringify(notes)},"lines":`,
   ]
 }
@@ -211,7 +211,7 @@ const renderAttached = threadedOnMinutes(
   'renderAttached',
   (request, item: number, changes: string[]): Rendered | null => {
     const { head, minutes, asked, shelf, words, brand } = request
-    if (!minutes.text) return null
+    if (!minutes.hash) return null
     const isShort = asked.get('form') === 'short' && !minutes.wasApprovedInFull
     const fullAddress = isShort ? `minutes.attached?item=${item}` : null
     const form = JSON.stringify(['attached', words.language, brand, fullAddress, changes])

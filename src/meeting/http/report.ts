@@ -17,7 +17,7 @@ import { threadedOnMinutes } from './minutes-job.ts'
 
 /** Null unless the vote has signed minutes. */
 const wordReport = threadedOnMinutes('wordReport', ({ minutes, words }) => {
-  if (!minutes.text || minutes.wrong.length > 0) return null
+  if (!minutes.hash || minutes.wrong.length > 0) return null
   const facts = printedFacts(minutes)
   const t = minutesTexts(words.language)
   return {

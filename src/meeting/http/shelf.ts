@@ -1,5 +1,6 @@
 import type { Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
+import { shareBytes } from '../../edge/threads/shared-bytes.ts'
 import { Batcher } from '../../hub/batcher.ts'
 import { readHead, type RecordHead } from '../store/record.ts'
 import { localIn } from '../minutes/zone.ts'
@@ -11,14 +12,6 @@ import { printedFacts } from '../minutes/versions.ts'
 
 export type Opened = Readonly<{ minutes: Minutes; head: RecordHead }>
 type Asked = Readonly<{ sql: Sql; read: Retry; meeting: number; signer: Signer | null }>
-
-/** Puts a document into memory that threads share, so that the server gets no copy for each reader. */
-export function shareBytes(content: string | Uint8Array): Uint8Array {
-  const shared = new Uint8Array(new SharedArrayBuffer(Buffer.byteLength(content)))
-  if (typeof content === 'string') Buffer.from(shared.buffer).write(content)
-  else shared.set(content)
-  return shared
-}
 
 /**
  * Opens minutes for their readers. After a meeting everybody asks for them at once, and both their size and their readers

@@ -3,7 +3,6 @@ import { brandOf } from '../../edge/branding/brand.ts'
 import { readForm } from '../../edge/http/form.ts'
 import { editPage, editPolicy, type Fault } from '../documents/edit/page.ts'
 import type { Minutes } from '../minutes/facts.ts'
-import { sha256 } from '../minutes/hashes.ts'
 import { readEdit, type Typed } from '../minutes/restated/edit.ts'
 import { fieldsOf } from '../minutes/restated/fields.ts'
 import { isApproved, newestCode } from '../minutes/versions.ts'
@@ -18,8 +17,8 @@ import { type MinutesRequest, threadedOnMinutes } from './minutes-job.ts'
 type FormPage = Readonly<{ status: 200 | 409 | 422; html: string }>
 
 /** Why these minutes cannot be written up now; null if they can. */
-const obstacleIn = ({ text, wrong, notes }: Minutes): Fault | null =>
-  text === null || wrong.length > 0 ? { type: 'closed' } : isApproved(notes) ? { type: 'approved' } : null
+const obstacleIn = ({ hash, wrong, notes }: Minutes): Fault | null =>
+  hash === null || wrong.length > 0 ? { type: 'closed' } : isApproved(notes) ? { type: 'approved' } : null
 
 /** Shows the form. What could not be saved is in its fields, so that nothing is lost. */
 async function show(
@@ -50,7 +49,7 @@ const saveWriteUp = threadedOnMinutes(
     body: Uint8Array,
   ): Promise<FormPage | 'saved' | 'noForm'> => {
     const { sql, read, signer, shelf, caller, minutes } = request
-    const { facts, text, notes } = minutes
+    const { facts, hash, notes } = minutes
     const roll = await read(() => readListed(sql, facts))
     const maxFields = fieldsOf(facts, notes, roll).size + facts.items.length + ['seen', 'accepted'].length
     const form = await readForm(type, Buffer.from(body), maxFields).catch(() => null)
@@ -60,7 +59,7 @@ const saveWriteUp = threadedOnMinutes(
     if (!fault && reports.length + restated.length === 0) return 'saved'
     const obstacle = obstacleIn(minutes) ?? fault
     if (obstacle) return await show(request, typed, obstacle)
-    const seen = newestCode(sha256(text ?? ''), notes)
+    const seen = newestCode(hash ?? '', notes)
     const result = await addEditorsNote(
       request,
       { kind: 'writeup', text: '', reports, restated, seen },

@@ -443,10 +443,12 @@ export type Note = {
 /** What a register asks about somebody who was elected. It is no part of the facts, which members can read. */
 export type Particulars = Readonly<{ item: number; name: string; born: string; residence: string }>
 
-/** Minutes as they are served. `text` holds the facts as they were signed; it is null until the meeting is finished. */
+/** Minutes as they are served. `hash` is that of the facts as they were signed; it is null until the meeting is finished. */
 export type Minutes = {
   facts: MinutesFacts
-  text: string | null
+  hash: string | null
+  /** The signed bytes, in compressed pieces. Only their download needs them. */
+  deflated?: readonly Uint8Array[]
   signature: { key: string; signature: string } | null
   notes: Note[]
   /** What contradicts the record or the signature. */

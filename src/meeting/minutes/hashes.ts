@@ -8,7 +8,7 @@ export { canonical } from './canonical.ts'
 /** A public key and its signature of a text, both in base64url. */
 export type Signature = Readonly<{ key: string; signature: string }>
 
-export function isSignedBy(text: string, { key, signature }: Signature): boolean {
+export function isSignedBy(text: string | Uint8Array, { key, signature }: Signature): boolean {
   try {
     const [spki, bytes] = [fromBase64url(key), fromBase64url(signature)]
     return toBase64url(bytes) === signature && isEd25519Signed(text, spki, bytes)

@@ -5,10 +5,12 @@ import nacl from 'tweetnacl'
 import type * as onServer from './primitives.ts'
 
 const encoder = new TextEncoder()
+const bytesOf = (data: string | Uint8Array): Uint8Array =>
+  typeof data === 'string' ? encoder.encode(data) : data
 
 export const hash: typeof onServer.hash = (...parts) => {
   const state = sha256.create()
-  for (const part of parts) state.update(typeof part === 'string' ? encoder.encode(part) : part)
+  for (const part of parts) state.update(bytesOf(part))
   return state.digest()
 }
 
@@ -19,4 +21,4 @@ const spkiPrefix = [0x30, 0x2a, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70, 0x03, 
 
 export const isEd25519Signed: typeof onServer.isEd25519Signed = (text, spki, signature) =>
   spkiPrefix.every((byte, n) => spki[n] === byte) &&
-  nacl.sign.detached.verify(encoder.encode(text), signature, spki.subarray(spkiPrefix.length))
+  nacl.sign.detached.verify(bytesOf(text), signature, spki.subarray(spkiPrefix.length))

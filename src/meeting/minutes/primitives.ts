@@ -12,7 +12,8 @@ export function hash(...parts: readonly (string | Uint8Array)[]): Uint8Array {
 export const byteLength = (text: string): number => Buffer.byteLength(text)
 
 /** Whether an Ed25519 key, given as SPKI, has signed a text. May throw if it is no key. */
-export function isEd25519Signed(text: string, spki: Uint8Array, signature: Uint8Array): boolean {
+export function isEd25519Signed(text: string | Uint8Array, spki: Uint8Array, signature: Uint8Array): boolean {
   const key = createPublicKey({ key: Buffer.from(spki), type: 'spki', format: 'der' })
-  return key.asymmetricKeyType === 'ed25519' && verify(null, Buffer.from(text), key, signature)
+  const bytes = typeof text === 'string' ? Buffer.from(text) : text
+  return key.asymmetricKeyType === 'ed25519' && verify(null, bytes, key, signature)
 }

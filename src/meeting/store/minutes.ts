@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { LRUCache } from 'lru-cache'
 import type { ISql, PendingQuery, Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
+import { deflatePieces } from '../../edge/threads/shared-bytes.ts'
 import { canonical } from '../minutes/canonical.ts'
 import { closingIn, compare } from '../minutes/agreement.ts'
 import type { ChainLine } from '../minutes/chain.ts'
@@ -36,7 +37,7 @@ const readNewest = (sql: ISql, meeting: number): PendingQuery<Stored[]> => sql<S
   select version, line_id line, xmin::text "writtenBy", key, signature, was_approved_in_full "wasApprovedInFull"
   from plenum.minutes where meeting_id = ${meeting} order by version desc limit 1`
 
-const readText = (sql: ISql, meeting: number, { version }: Stored): Promise<string | null> =>
+const readText = (sql: ISql, meeting: number, { version }: Stored): Promise<Buffer | null> =>
   readLongText(
     sql,
     sql`select facts from plenum.minutes where meeting_id = ${meeting} and version = ${version}`,
@@ -67,7 +68,7 @@ async function readFinal(
     readLongText(sql, sql`select closing from plenum.assembly where meeting_id = ${meeting}`),
   )
   // There is no closing line if the site has ended the meeting.
-  const known = kept && closingIn(lines) ? (JSON.parse(kept) as MinutesFacts) : null
+  const known = kept?.length && closingIn(lines) ? (JSON.parse(kept.toString()) as MinutesFacts) : null
   const facts = known ? { ...known, finished, seals } : await readFacts(sql, read, head)
   if (!facts) return null
   const wrong = [...compare(facts, lines).wrong]
@@ -97,8 +98,11 @@ async function writeMinutes(
   if (!facts) return null
   // The meeting was reopened and finished meanwhile, so the facts may be those of its later end, which is sealed next.
   if (await read(() => isFinishedAfter(sql, meeting, line))) return null
-  if (wrong.length > 0) return { facts, text: null, signature: null, notes: [], wrong }
-  const last = newest && { ...newest, text: (await read(() => readText(sql, meeting, newest))) ?? '' }
+  if (wrong.length > 0) return { facts, hash: null, signature: null, notes: [], wrong }
+  const last = newest && {
+    ...newest,
+    text: (await read(() => readText(sql, meeting, newest)))?.toString() ?? '',
+  }
   const version = (last?.version ?? 0) + 1
   const signed = {
     ...facts,
@@ -134,10 +138,13 @@ export const signMinutes = threadedWithSigner(
 )
 
 /** What was changed in stored minutes. `end` holds the last two lines of their record. */
-function damageOf({ facts, text, signature, notes }: Minutes, end: readonly ChainLine[]): string[] {
-  const isSigned = signature?.key === facts.key && isSignedBy(text ?? '', signature)
+function damageOf(
+  { facts, hash, signature, notes }: Minutes & { hash: string },
+  text: Uint8Array,
+  end: readonly ChainLine[],
+): string[] {
+  const isSigned = signature?.key === facts.key && isSignedBy(text, signature)
   const closing = closingIn(end)
-  const hash = sha256(text ?? '')
   const note = forgedNote(facts, hash, notes)
   const fault = faultOfVersions(facts, hash, notes)
   return [
@@ -169,8 +176,14 @@ async function minutesFrom(sql: ISql, meeting: number, source: Source): Promise<
   if (text === null) return null
   const { key, signature, wasApprovedInFull } = stored
   const signed = key !== null && signature !== null ? { key, signature } : null
-  const read = { facts: JSON.parse(text) as MinutesFacts, text, signature: signed, notes, wrong: [] }
-  const minutes = { ...read, wrong: damageOf(read, end), wasApprovedInFull }
+  const facts = JSON.parse(text.toString()) as MinutesFacts
+  const read = { facts, hash: sha256(text), signature: signed, notes, wrong: [] }
+  const minutes = {
+    ...read,
+    deflated: deflatePieces(text),
+    wrong: damageOf(read, text, end),
+    wasApprovedInFull,
+  }
   checked.set(meeting, { source, minutes })
   return minutes
 }
@@ -223,5 +236,5 @@ export async function openMinutes(
     if (written) return written
   }
   const facts = await readFacts(sql, read, head)
-  return facts && { facts, text: null, signature: null, notes: [], wrong: [] }
+  return facts && { facts, hash: null, signature: null, notes: [], wrong: [] }
 }

@@ -6,7 +6,6 @@ import { beginning, ending } from '../../../edge/html/html.ts'
 import { Markup, markup } from '../../../edge/html/markup.ts'
 import type { Language } from '../../../texts/languages.ts'
 import type { Minutes } from '../../minutes/facts.ts'
-import { sha256 } from '../../minutes/hashes.ts'
 import { type EditFault, maxReport, type Typed } from '../../minutes/restated/edit.ts'
 import { fieldName, fieldsOf, type Listed } from '../../minutes/restated/fields.ts'
 import { maxLengthOf } from '../../minutes/restated/refusals.ts'
@@ -82,9 +81,9 @@ function faultText(fault: Fault, { facts, votes, t }: Editing): string {
   })
 }
 
-const formMarkup = ({ text, notes }: Minutes, editing: Editing, fault: Fault | null): Markup =>
+const formMarkup = ({ hash, notes }: Minutes, editing: Editing, fault: Fault | null): Markup =>
   markup`<form id="edit" method="post" action="minutes.write" enctype="multipart/form-data">
-<input type="hidden" name="seen" value="${newestCode(sha256(text ?? ''), notes)}">
+<input type="hidden" name="seen" value="${newestCode(hash ?? '', notes)}">
 ${fault?.type === 'shortfall' ? markup`<input type="hidden" name="accepted" value="${fault.polls.join()}">` : null}
 ${headFields(editing)}${itemFields(editing)}<p class="closing">${editing.t('write.about')}</p>
 </form>

@@ -4,7 +4,6 @@ import { beginning, ending } from '../../../edge/html/html.ts'
 import { Markup, markup } from '../../../edge/html/markup.ts'
 import { printScript } from '../../../edge/html/print-script.ts'
 import type { Minutes } from '../../minutes/facts.ts'
-import { sha256 } from '../../minutes/hashes.ts'
 import { isApproved, newestCode } from '../../minutes/versions.ts'
 import { baseName } from '../record/file-name.ts'
 import { headerWithTools, styleFor, tools } from '../record/page.ts'
@@ -116,7 +115,7 @@ const sendButton = ({ address }: Sending, t: MinutesTexts): Markup =>
     : markup`<form method="post" action="minutes.mails"><button class="main">${t('bar.send')}</button></form>`
 
 function barOf(
-  { text, notes, facts }: Minutes,
+  { hash, notes, facts }: Minutes,
   { editAddress, sending, printing, isOnlyFull, words }: Reader,
   t: MinutesTexts,
 ): Markup {
@@ -131,7 +130,7 @@ ${editAddress && markup`<a href="${editAddress}">${t('bar.edit')}</a>`}<button t
   if (sending?.state === 'unsent')
     return barMarkup(t('bar.unsent'), markup`${buttons}${sendButton(sending, t)}`, t)
   if (sending && !isApproved(notes)) return barMarkup(t(`bar.${sending.state}`), buttons, t)
-  return barMarkup(text === null || facts.long || isApproved(notes) ? '' : t('bar.unapproved'), buttons, t)
+  return barMarkup(hash === null || facts.long || isApproved(notes) ? '' : t('bar.unapproved'), buttons, t)
 }
 
 function shortBody(minutes: Minutes, printed: Printed, reader: Reader, t: MinutesTexts): Markup {
@@ -272,13 +271,13 @@ function forms(
   { isShort = false }: Printing,
   t: MinutesTexts,
 ): Markup {
-  const { text, notes } = minutes
+  const { hash, notes } = minutes
   const action = `minutes${queryOf({ isShort })}#corrections`
   const approval = hasApproved
     ? markup`<p>✓ ${t('youApproved')}</p>`
     : markup`<details><summary>${t('approve')}</summary>
 <form method="post" action="${action}"><p>${t('approveWarning')}</p>
-<input type="hidden" name="seen" value="${newestCode(sha256(text ?? ''), notes)}">
+<input type="hidden" name="seen" value="${newestCode(hash ?? '', notes)}">
 <button class="main" name="kind" value="approval">${t('approveNow')}</button></form>
 </details>`
   return markup`<div class="add">${correctionForm(minutes, { isShort, isLocked: isApproved(notes) }, t)}

@@ -1,6 +1,6 @@
 import { digestText, shortHash } from '../../parts/ballot/texts.ts'
 import type { Minutes } from '../../minutes/facts.ts'
-import { hashOfKey, sha256 } from '../../minutes/hashes.ts'
+import { hashOfKey } from '../../minutes/hashes.ts'
 import { isWriteUp, newestCode } from '../../minutes/versions.ts'
 import { type Block, lines } from './block.ts'
 import { archiveBlocks, draftText } from './long.ts'
@@ -16,14 +16,12 @@ export const checkCode = ({ facts: { seals } }: Minutes, t: MinutesTexts): strin
   ...seals.flatMap(({ line, isChanged }) => (isChanged ? [t('changed', { line })] : [])),
 ]
 
-export const versionCode = ({ text, notes }: Minutes, t: MinutesTexts): string[] =>
-  text === null
-    ? []
-    : [t('labelled', { label: t('fileCode'), text: digestText(newestCode(sha256(text), notes)) })]
+export const versionCode = ({ hash, notes }: Minutes, t: MinutesTexts): string[] =>
+  hash === null ? [] : [t('labelled', { label: t('fileCode'), text: digestText(newestCode(hash, notes)) })]
 
 /** What vouches for the minutes, and how to check it. */
 export function proof(minutes: Minutes, votes: readonly Vote[], t: MinutesTexts): Block[] {
-  const { facts, text, signature, notes, wrong } = minutes
+  const { facts, hash, signature, notes, wrong } = minutes
   const writeUp = notes.findLast(isWriteUp)
   const replaced = writeUp?.replaces ?? facts.previous
   if (wrong.length > 0) return lines([t('invalid')])
@@ -37,7 +35,7 @@ export function proof(minutes: Minutes, votes: readonly Vote[], t: MinutesTexts)
       ...(unproven.length > 0 ? [t('unproven', { votes: unproven.join(', ') })] : []),
       ...(replaced === null ? [] : [t('replaces', { code: digestText(replaced) })]),
       ...(writeUp ? [t('reportsLater')] : []),
-      ...(text === null
+      ...(hash === null
         ? [draftText(facts, t)]
         : [
             signature ? t('signedBy', { key: shortHash(hashOfKey(signature.key)) }) : t('notSigned'),

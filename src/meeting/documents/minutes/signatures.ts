@@ -77,7 +77,7 @@ export const signatures = (minutes: Minutes, t: MinutesTexts): Block[] => [
   ...lines(
     minutes.wrong.length > 0
       ? [t('invalid')]
-      : minutes.text === null
+      : minutes.hash === null
         ? [draftText(minutes.facts, t)]
         : [...checkCode(minutes, t), ...(minutes.notes.some(isWriteUp) ? versionCode(minutes, t) : [])],
   ),

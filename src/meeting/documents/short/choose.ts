@@ -10,7 +10,7 @@ import type { MinutesTexts } from '../minutes/wording.ts'
 export const maxResidence = 200
 
 /** An extract is made only of minutes that are finished and valid. */
-export const hasExtracts = ({ text, wrong }: Minutes): boolean => text !== null && wrong.length === 0
+export const hasExtracts = ({ hash, wrong }: Minutes): boolean => hash !== null && wrong.length === 0
 
 /** Names the fields of somebody who was elected, also if more are elected before the form is sent. */
 export const fieldOf = (what: 'born' | 'residence', { item, name }: Elected): string =>

@@ -41,5 +41,5 @@ export function signatureBlock({ facts, t, short }: ShortWording): Block {
 
 export function codeLines(minutes: Minutes, { t }: ShortWording): string[] {
   if (minutes.wrong.length > 0) return [t('invalid')]
-  return minutes.text === null ? [draftText(minutes.facts, t)] : checkCode(minutes, t)
+  return minutes.hash === null ? [draftText(minutes.facts, t)] : checkCode(minutes, t)
 }

@@ -5,7 +5,7 @@ import { relationOf, wholeOf } from '../../parts/agenda/standing/relations.ts'
 import { ancestorsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import { codeOfExtract, type ExtractFile, extractFormat } from '../../minutes/extract.ts'
 import type { Minutes, MinutesFacts, MinutesItem, Particulars } from '../../minutes/facts.ts'
-import { canonical, sha256 } from '../../minutes/hashes.ts'
+import { canonical } from '../../minutes/hashes.ts'
 import type { Signer } from '../../minutes/sign.ts'
 import { newestCode } from '../../minutes/versions.ts'
 import { isUncounted } from '../../voting/declaration.ts'
@@ -95,7 +95,7 @@ export function extractOf(
   excerpt: Excerpt,
   t: MinutesTexts,
 ): { printed: Printed; file: ExtractFile } {
-  const { facts, text, notes } = minutes
+  const { facts, hash, notes } = minutes
   const { signer, checkAt } = excerpt
   const wording = shortWording(minutes, t.language, 'extract')
   const body = {
@@ -111,7 +111,7 @@ export function extractOf(
   const extract = {
     format: extractFormat,
     meeting: { id: facts.meeting.id, name: facts.meeting.name },
-    minutes: newestCode(sha256(text ?? ''), notes),
+    minutes: newestCode(hash ?? '', notes),
     digest: facts.seals.at(-1)?.hash ?? '',
     language: t.language,
     text: textOf(body, t),

@@ -3,7 +3,6 @@
 import { trimAroundCells } from '../../../hub/controls.ts'
 import { cleanText, foldText, isAtMost, withoutDirections } from '../../../hub/text.ts'
 import type { Minutes, MinutesFacts, Note, Report } from '../facts.ts'
-import { sha256 } from '../hashes.ts'
 import { isWriteUp, printedFacts, sealedFacts, versionCodes } from '../versions.ts'
 import { fieldName, type Fields, fieldsOf, type Listed, reportName } from './fields.ts'
 import { faultInMinutes, faultOfEvidence, faultOfForm, type Reason } from './refusals.ts'
@@ -47,8 +46,8 @@ function valuesIn(minutes: Minutes, roll: readonly Listed[]): Typed {
 
 /** What the editor has changed in the version that they had before them, unless it is stored by now. */
 function typedIn(minutes: Minutes, roll: readonly Listed[], form: Typed): { typed: Typed; isStale: boolean } {
-  const { text, notes } = minutes
-  const version = versionCodes(sha256(text ?? ''), notes).indexOf(form.get('seen') ?? '')
+  const { hash, notes } = minutes
+  const version = versionCodes(hash ?? '', notes).indexOf(form.get('seen') ?? '')
   const shown = valuesIn({ ...minutes, notes: notes.filter(isWriteUp).slice(0, Math.max(version, 0)) }, roll)
   const changed = Array.from(valuesIn(minutes, roll)).flatMap(([name, stored]) => {
     const own = tidy(name, form.get(name) ?? stored)

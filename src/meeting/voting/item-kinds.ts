@@ -9,9 +9,12 @@ type Matter = 'dissolution' | 'purpose' | 'statutes'
 /** `isUnsure`: somebody should read the item, and say which majority it needs. */
 export type Guess = Readonly<{ kind: Kind; matter: Matter | null; isUnsure: boolean }>
 
-/** `~` stands for any letters, so that a stem finds its endings and compounds. */
-const words = (list: string): RegExp =>
-  new RegExp(`(?<!\\p{L})(?:${list.replaceAll('~', '\\p{L}{0,30}')})(?!\\p{L})`, 'iu')
+/** `~` stands for any letters, so that a stem finds its endings and compounds. Making all these patterns would slow every start. */
+function words(list: string): () => RegExp {
+  let pattern: RegExp | undefined
+  return () =>
+    (pattern ??= new RegExp(`(?<!\\p{L})(?:${list.replaceAll('~', '\\p{L}{0,30}')})(?!\\p{L})`, 'iu'))
+}
 
 const motion = words(
   'motion|resolution|approval|approve|adopt(?:ion)?|discharge|antrag|entlastung|genehmigung|beschluss(?:fassung)?|' +
@@ -41,7 +44,7 @@ const office = words(
 
 /** Whether a title names an office, or says only "Elections". "Our stall at the town election" does neither. */
 export const namesOffices = (title: string): boolean =>
-  office.test(title) || (!/\p{L}{4}/u.test(title.replace(election, '')) && election.test(title))
+  office().test(title) || (!/\p{L}{4}/u.test(title.replace(election(), '')) && election().test(title))
 
 /** Offices that watch over the board, or last for one meeting. */
 const outsideBoard = words(
@@ -52,7 +55,7 @@ const outsideBoard = words(
 )
 
 /** Guesses whether the winners of an election with this title belong on the board. */
-export const isBoardOffice = (title: string): boolean => !outsideBoard.test(title)
+export const isBoardOffice = (title: string): boolean => !outsideBoard().test(title)
 
 const change = words(
   'amend~|alter(?:ed|ing|ations?)?|chang~|revis(?:e|ed|ing|ion~)|updat~|replac~|new|~änder~|~fassung(?<!schlussfassung)|~anpassung~|~ergänzung~|neuen?|' +
@@ -78,29 +81,29 @@ const association = words(
 )
 
 function kindIn(title: string): Kind {
-  if (motion.test(title)) return 'motion'
+  if (motion().test(title)) return 'motion'
   // The first of these words names the item, and later ones say what it is about.
   const [first] = subjects
-    .map(([kind, sign]) => ({ kind, at: title.search(sign) }))
+    .map(([kind, sign]) => ({ kind, at: title.search(sign()) }))
     .filter(({ at }) => at !== -1)
     .sort((one, other) => one.at - other.at)
-  return first?.kind ?? (filling.test(title) && office.test(title) ? 'election' : 'other')
+  return first?.kind ?? (filling().test(title) && office().test(title) ? 'election' : 'other')
 }
 
 /** What a title or a sentence touches, and whether its words leave no doubt. */
 function matterIn(said: string): Pick<Guess, 'matter' | 'isUnsure'> {
-  const isChange = change.test(said)
-  if (dissolving.test(said)) {
-    const isOwn = association.test(said) || !said.trim().includes(' ')
+  const isChange = change().test(said)
+  if (dissolving().test(said)) {
+    const isOwn = association().test(said) || !said.trim().includes(' ')
     return { matter: isOwn ? 'dissolution' : null, isUnsure: !isOwn }
   }
-  const mention = said.search(statutes)
-  const isCited = mention !== -1 && citing.test(said.slice(Math.max(0, mention - 40), mention))
-  if (isChange && purpose.test(said)) return { matter: 'purpose', isUnsure: mention !== -1 }
+  const mention = said.search(statutes())
+  const isCited = mention !== -1 && citing().test(said.slice(Math.max(0, mention - 40), mention))
+  if (isChange && purpose().test(said)) return { matter: 'purpose', isUnsure: mention !== -1 }
   if (isCited) return { matter: null, isUnsure: isChange }
   if (mention !== -1) return { matter: 'statutes', isUnsure: !isChange }
-  if (special.test(said) || (isChange && clause.test(said))) return { matter: 'statutes', isUnsure: true }
-  return { matter: null, isUnsure: clause.test(said) && !citing.test(said) }
+  if (special().test(said) || (isChange && clause.test(said))) return { matter: 'statutes', isUnsure: true }
+  return { matter: null, isUnsure: clause.test(said) && !citing().test(said) }
 }
 
 export function guess({ title, text = '' }: { title: string; text?: string }): Guess {
@@ -123,7 +126,7 @@ const others = words(
 
 /** Whether an item is the board's discharge, and not only that of auditors or a manager. */
 export const isBoardsDischarge = (title: string): boolean =>
-  discharge.test(title) && (boards.test(title) || !others.test(title))
+  discharge().test(title) && (boards().test(title) || !others().test(title))
 
 const lastBusiness = words(
   'other (?:competent )?business|a\\.?o\\.?c?\\.?b|verschiedenes|questions diverses|ruegos y preguntas|övriga (?:frågor|ärenden)|' +
@@ -131,7 +134,7 @@ const lastBusiness = words(
 )
 
 /** Whether an item is "Any other business" or the close, after which nothing is decided. */
-export const isLastBusiness = (title: string): boolean => lastBusiness.test(title)
+export const isLastBusiness = (title: string): boolean => lastBusiness().test(title)
 
 /** The words for two to nine. */
 const numbers = [
@@ -158,11 +161,12 @@ export function seatsIn(title: string): number {
   const seats = said.map((word, at) => {
     const number = /^\d\d?$/.test(word)
       ? Number(word)
-      : numbers.findIndex((one) => one.exec(word)?.[0] === word) + 2
+      : numbers.findIndex((one) => one().exec(word)?.[0] === word) + 2
     const counted = said.slice(at + 1, at + 3).join(' ')
-    const arePeople = (office.test(counted) || members.test(counted)) && !notPeople.test(said[at + 1] ?? '')
+    const arePeople =
+      (office().test(counted) || members().test(counted)) && !notPeople().test(said[at + 1] ?? '')
     // A bare number before "Wahl des Vorstands" is the item's own.
-    const isLabel = numbered.test(said[at - 1] ?? '') || election.test(said[at + 1] ?? '')
+    const isLabel = numbered.test(said[at - 1] ?? '') || election().test(said[at + 1] ?? '')
     return arePeople && !isLabel ? number : 1
   })
   return seats.find((number) => number > 1) ?? 1

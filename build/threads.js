@@ -1,4 +1,4 @@
-// Builds the scripts that the server's threads run. They get them as text, where only Node would have `require`.
+// Builds the scripts that the server's threads run. They get them as text, and have `require` but no `import()`.
 import { readdirSync, readFileSync } from 'node:fs'
 import { build } from 'esbuild'
 import { packText } from './compress.js'
@@ -11,10 +11,8 @@ async function buildScript(name, options) {
     bundle: true,
     platform: 'node',
     format: 'cjs',
-    banner: {
-      js: "'use strict';import('node:module').then(({createRequire})=>{const require=createRequire('file:///');",
-    },
-    footer: { js: '})' },
+    banner: { js: "'use strict';" },
+    supported: { 'dynamic-import': false },
     legalComments: 'none',
     metafile: true,
     logLevel: 'warning',
@@ -57,7 +55,6 @@ export function buildJobs(define) {
       resolveDir: 'src',
     },
     minifyWhitespace: true,
-    supported: { 'dynamic-import': false },
     alias: fullModuleNames,
     plugins: [translationsInside],
     define,

@@ -5,8 +5,8 @@ import { Thread } from './thread.ts'
 
 test('a thread has a small young generation, and may keep as much as the process', async () => {
   const thread = new Thread(
-    () => `import('node:worker_threads').then(({ parentPort, resourceLimits }) =>
-      parentPort.on('message', ({ id }) => parentPort.postMessage({ id, result: resourceLimits })))`,
+    () => `const { parentPort, resourceLimits } = require('node:worker_threads')
+      parentPort.on('message', ({ id }) => parentPort.postMessage({ id, result: resourceLimits }))`,
   )
   const limits = await thread.use((channel) => channel.call('limits'))
   assert.ok(limits.maxYoungGenerationSizeMb < 16)

@@ -19,6 +19,12 @@ function heapLimits(): WorkerOptions {
   return { resourceLimits: { maxOldGenerationSizeMb, maxYoungGenerationSizeMb: 12 } }
 }
 
+/** Runs a program with `require`, which Deno lacks. Given the program itself, Node would parse it twice, to see if it is a module. */
+const starter = `import('node:module').then(({ createRequire }) => {
+  const load = createRequire('file:///')
+  load('node:vm').compileFunction(load('node:worker_threads').workerData, ['require'], { filename: '[thread]' })(load)
+})`
+
 type Running<Theirs extends Offer> = Readonly<{ worker: Worker; channel: Channel<Theirs> }>
 
 /** A thread that starts when it is needed, and again after it has died. While idle it does not keep the process alive. */
@@ -52,7 +58,7 @@ export class Thread<Theirs extends Offer> {
   }
 
   #start(): Running<Theirs> {
-    const worker = new Worker(this.#script(), { eval: true, ...heapLimits() })
+    const worker = new Worker(starter, { eval: true, workerData: this.#script(), ...heapLimits() })
     const running = { worker, channel: new Channel<Theirs>(worker, this.#own) }
     worker.on('error', (error: Error) => this.#end(running, error.message))
     worker.on('exit', (status) => this.#end(running, `its exit status was ${status}`))

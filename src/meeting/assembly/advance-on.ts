@@ -39,7 +39,10 @@ function asAnswered({ parts: { agenda }, advance }: Setting, item: Item, putting
   const whole = advance.given.find((given) => given.item === item.id)?.whole
   const isAmended = text !== (whole ?? wordsAsMoved(agenda, item))
   const answered = { ...item, text: isAmended ? text : item.text }
-  return [answered, { ...putting, chosen: { ...putting.chosen, text: answered.text }, isOnItsWords: true }]
+  return [
+    answered,
+    { ...putting, chosen: { ...putting.chosen, text: answered.text }, isOnItsWords: true, isAmended },
+  ]
 }
 
 /** The chair has to know that a vote on the whole passes over what members have answered on its clauses alone. */

@@ -34,7 +34,8 @@ import { putsOtherWords } from './words.ts'
 /**
  * `chosen` are the terms as the chair gave them, before the rules filled in what was left out. `isOnClause`: it is put on a
  * sub-item. `isOnItsWords`: its purpose and its text show that it puts the item, however the question is worded.
- * `lacksInherited`: it has the ordinary majority only because it names no purpose.
+ * `lacksInherited`: it has the ordinary majority only because it names no purpose. `isAmended`: the whole motion has changed,
+ * though its own text may be the same, as when all its clauses are struck.
  */
 export type Putting = Pick<
   Question,
@@ -51,7 +52,13 @@ export type Putting = Pick<
   | 'barred'
   | 'census'
   | 'purpose'
-> & { chosen: Draft; isOnClause?: boolean; isOnItsWords?: boolean; lacksInherited?: boolean }
+> & {
+  chosen: Draft
+  isOnClause?: boolean
+  isOnItsWords?: boolean
+  lacksInherited?: boolean
+  isAmended?: boolean
+}
 
 type OnItem = { id: number; title: string; text: string; draft: { question?: string } | null }
 
@@ -78,7 +85,7 @@ function fitOf(
       repeats === null && !putting.lacksInherited
         ? { ...now.needs, by: asked.needs.by && now.needs.by }
         : asked.needs
-  const change = changeOf(asked, now)
+  const change = changeOf(asked, now, putting.isAmended)
   // Only the item can be amended. Other words at the desk may ask anything, such as whether to postpone it.
   const isOwn =
     putting.isOnItsWords === true ||

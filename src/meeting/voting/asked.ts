@@ -116,7 +116,7 @@ export type Cause = 'title' | 'answers' | 'terms' | 'wording' | 'papers'
 export type Change = { cause: Cause; rule: AskedTerms['ifChanged'] }
 
 /** What has changed, and what the terms that the member was shown make of the answer. Null if nothing has but the order. */
-export function changeOf(stored: Asked, now: Wording['asked']): Change | null {
+export function changeOf(stored: Asked, now: Wording['asked'], isAmended = false): Change | null {
   const asked = { papers: now.papers, terms: now.terms, needs: now.needs, ...asUnderstood(stored, now) }
   const differs = (part: keyof Asked): boolean => !isDeepStrictEqual(asked[part], now[part])
   const places = placesOf(asked, now)
@@ -132,7 +132,7 @@ export function changeOf(stored: Asked, now: Wording['asked']): Change | null {
   const rule = asked.terms.ifChanged === 'yesLapses' && !asked.roles ? 'lapse' : asked.terms.ifChanged
   if (differs('election') || !isDeepStrictEqual(answerKeys(asked).sort(), answerKeys(now).sort()))
     return { cause: 'answers', rule }
-  if (differs('text') || !isSameQuestion(now.title, asked.question, now.question))
+  if (isAmended || differs('text') || !isSameQuestion(now.title, asked.question, now.question))
     return { cause: 'wording', rule }
   return differs('papers') ? { cause: 'papers', rule } : null
 }

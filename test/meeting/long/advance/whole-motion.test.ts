@@ -11,6 +11,7 @@ const clause = (text: string) => ({ kind: 'motion', title: 'Part', text, parent:
 for (const [title, amended, change, put, counted] of [
   ['counts after a part of its text became a clause', 'lapse', clause('a boat'), {}, 1],
   ['lapses after a clause was added', 'lapse', clause('We sell the hut.'), {}, 0],
+  ['lapses after its only clause was struck', 'lapse', { item: 2, state: 'withdrawn' }, {}, 0],
   ['lapses after a clause was reworded', 'lapse', { item: 2, text: 'We borrow 9000.' }, {}, 0],
   [
     'follows the rule on amendments if the chair tidies the words',

@@ -1,5 +1,5 @@
 // Short mails that need no code of their own: a subject, a sentence and a button.
-import type { ISql } from 'postgres'
+import type { ISql, PendingQuery, Row } from 'postgres'
 import { groupOfMeeting } from '../access/group-scope.ts'
 import type english from '../texts/en/post.json'
 
@@ -37,21 +37,30 @@ export async function mailOrganisers(
     on conflict do nothing`
 }
 
-/** Mails a member at their address, and at any others. The rows name no member, since their time may be near that of a secret ballot. */
+/** The rows name no member, since their time may be near that of a secret ballot. */
+export async function mailAddresses(
+  tx: ISql,
+  member: number,
+  memo: Memo,
+  addresses: PendingQuery<Row[]>,
+): Promise<void> {
+  await tx`
+    insert into plenum.post (kind, details, due_at)
+    select distinct on (lower(address)) 'memo',
+      ${JSON.stringify({ kind: 'memo', ...memo })}::text::jsonb || jsonb_build_object('to', jsonb_build_object('name', fullname, 'address', address)), timestamptz 'epoch'
+    from membership_member, (${addresses}) known (address)
+    where user_id = ${member} and address <> '' and exists (select from plenum.mail_server)`
+}
+
+/** Mails a member at their address, and at any others. */
 export async function mailMember(
   tx: ISql,
   member: number,
   memo: Memo,
   otherAddresses: string[] = [],
 ): Promise<void> {
-  await tx`
-    insert into plenum.post (kind, details, due_at)
-    select distinct on (lower(address)) 'memo',
-      ${JSON.stringify({ kind: 'memo', ...memo })}::text::jsonb || jsonb_build_object('to', jsonb_build_object('name', fullname, 'address', address)), timestamptz 'epoch'
-    from membership_member, (
-      select email address from plenum.member where member_id = ${member}
-      union select unnest(${otherAddresses}::text[])) known
-    where user_id = ${member} and address <> '' and exists (select from plenum.mail_server)`
+  const addresses = tx`select email from plenum.member where member_id = ${member} union select unnest(${otherAddresses}::text[])`
+  await mailAddresses(tx, member, memo, addresses)
 }
 
 /** Mails members about an entry of the activity log, which counts them. The mails still go if a member is erased. */

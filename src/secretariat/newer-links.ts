@@ -1,7 +1,7 @@
 // Finds that a member's link is another than before, and reaches them at the addresses that they had.
 import type { ISql } from 'postgres'
 import { connectingActs, readLoggedActs, readLoggedChanges } from '../activity/changes.ts'
-import { mailMember, type Memo } from './memos.ts'
+import { mailAddresses, mailMember, type Memo } from './memos.ts'
 
 /**
  * Whether a member's present link was first used after `at`, when they sent an answer, which must then have come through
@@ -66,14 +66,12 @@ export async function mailEveryAddress(tx: ISql, meeting: number, member: number
 /** The incident's own mail goes only to the present address, which the officer may just have entered. */
 export async function tellFormerAddressesOfLoss(tx: ISql, meeting: number, member: number): Promise<void> {
   const addresses = await readAddresses(tx, meeting, member)
-  const [moved] = await tx<{ title: string }[]>`
-    select m.name title from membership_meeting m, plenum.member
-    where m.id = ${meeting} and member_id = ${member} and coalesce(email, '') <> any(${addresses}::text[])`
-  if (moved)
-    await mailMember(
-      tx,
-      member,
-      { text: 'rightChanged', values: { isLoss: 'true' }, quote: moved.title },
-      addresses,
-    )
+  if (addresses.length === 0) return
+  const [{ title }] = await tx<
+    [{ title: string }]
+  >`select name title from membership_meeting where id = ${meeting}`
+  const former = tx`
+    select address from unnest(${addresses}::text[]) address, plenum.member
+    where member_id = ${member} and lower(address) is distinct from lower(email)`
+  await mailAddresses(tx, member, { text: 'rightChanged', values: { isLoss: 'true' }, quote: title }, former)
 }

@@ -248,7 +248,9 @@ test('a member who is struck off hears of it at the address that was taken from 
   await changeMember(club, ids.Di, { email: 'mine@example.org' })
   await mails()
   await vote.desk('elector', { member: ids.Di, entitled: false, reason: 'Unpaid' })
-  assert.match(await mails(), /^di@example.org: .*Your right to vote has changed/m)
+  const sent = await mails()
+  assert.match(sent, /^di@example.org: .*Your right to vote has changed/m)
+  assert.equal(sent.match(/^mine@example.org: /gm)?.length, 1)
   await ageLog()
 })
 

@@ -34,10 +34,13 @@ const inAll = <Note>([first = [], ...others]: Note[][]): Note[] =>
 /** The full version has these with the figures of their vote. */
 const isInCount = ({ kind }: Act): boolean => kind === 'papersCounted' || kind === 'advanceReplaced'
 
+/** The full version tells these among its incidents or circumstances, and not at each decision again. */
+const isToldApart = ({ incident, polls, items }: Act): boolean => incident !== undefined || !(polls ?? items)
+
 function otherActs(acts: readonly Act[], wording: ActWording): string[] {
   const { facts, t } = wording
   const untold = acts
-    .filter(({ incident, toldAt, boxedAt }) => (incident ?? toldAt ?? boxedAt) === undefined)
+    .filter((act) => act.incident === undefined && (isToldApart(act) || !(act.toldAt ?? act.boxedAt)))
     .filter((act) => !isOfClass(act.kind, 'irregular') && !isInCount(act))
   const numberOf = ({ member, former, polls }: Act): number | undefined =>
     member === undefined
@@ -55,12 +58,13 @@ function actReader(
   { t, times, reader }: NoteWording,
 ): WarningReader {
   const wording = { facts, t: actTexts(t.language), times, reader: reader ?? ('full' as const) }
+  const isToldHere = (act: Act): boolean => reader !== undefined || !(isInCount(act) || isToldApart(act))
   const notesAt = ({ poll }: Vote, among: readonly Act[]): Notes => ({
     sentences: actSentences(
-      among.filter((act) => act.toldAt?.includes(poll.id) && (reader !== undefined || !isInCount(act))),
+      among.filter((act) => act.toldAt?.includes(poll.id) && isToldHere(act)),
       wording,
     ),
-    warnings: boxesAt(poll, among, wording),
+    warnings: boxesAt(poll, among, { ...wording, isToldHere }),
   })
   return {
     ...silent,

@@ -339,6 +339,9 @@ const migrations: Migrations = {
   alter table plenum.minutes_note add made_at timestamptz;
   alter table plenum.minutes_note alter made_at set default clock_timestamp()`,
   146: actTable,
+  147: `
+  -- Set once a second person has entered the count, which is then nobody's own.
+  alter table plenum.postal_count add is_shared boolean not null default false`,
 }
 
 const site: ForeignTables = {

@@ -44,7 +44,8 @@ function leaningOf(question: Question, ballots: readonly Ballot[]): string {
     : null
   const electorate = { heads: ballots.length, shares: ballots.reduce((all, { weight }) => all + weight, 0n) }
   const outcome = decide({ ...question, majority }, ballots, electorate)
-  return question.kind === 'motion' && outcome.carried === null ? anyResult : resultKey(question, outcome)
+  const isUpToChair = question.kind === 'motion' && outcome.carried === null && tie === 'chair'
+  return isUpToChair ? anyResult : resultKey(question, outcome)
 }
 
 function stopOf(question: Question): FoundAct {
@@ -72,7 +73,7 @@ function recountsOf(question: Question, write: Write): FoundAct[] {
   const room = before.count.votes && after.count.votes ? Infinity : after.voters - before.voters
   const isSecret = question.mode === 'secret' && !question.manner
   const change = changeOfCount(question, before.count, after.count, { room, isSecret })
-  const kind = before.member === after.member ? 'recounted' : 'countChanged'
+  const kind = hallAfter(write)?.isShared ? 'countChanged' : 'recounted'
   return change ? [{ kind, polls: [question.id], change }] : []
 }
 
@@ -98,9 +99,8 @@ export function changedHallVotes(meeting: InAssembly, write: Write, by: string):
   const undone = enteredByName(before).filter(
     (member) => isInHall(before, member) && !isInHall(after, member),
   )
-  const isByOther = after.last !== undefined && after.last.member !== (before.last ?? before.entered)?.member
   const answers = new Map(after.count?.votes?.map(({ member, answer }) => [member, String(answer)]))
-  const changed = (isByOther ? (before.count?.votes ?? []) : []).filter(
+  const changed = (after.isShared ? (before.count?.votes ?? []) : []).filter(
     ({ member, answer }) => isInHall(after, member) && answers.get(member) !== String(answer),
   )
   return [

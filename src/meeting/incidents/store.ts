@@ -12,6 +12,7 @@ import {
   typesWhere,
 } from './kinds.ts'
 import type { Period } from './outages.ts'
+import { readLeavers } from '../../secretariat/departed.ts'
 import { tellFormerAddressesOfLoss } from '../../secretariat/newer-links.ts'
 import { askForMail, type Post, readUnmailed } from '../../secretariat/post.ts'
 import { isSeatChange, type RefilledSeats, refilledSeats, type SeatChange } from '../voting/seats.ts'
@@ -37,6 +38,12 @@ function postOf({ type }: Happening, id: number, audience: Audience): Post {
   return { kind: 'incident', id, reader: audience === 'chairs' ? 'officer' : 'member' }
 }
 
+/** The member whom an incident strikes off, unless they keep another entry. */
+function struckBy(incident: Happening): number | null {
+  if (incident.type === 'struck') return incident.hasOtherEntry ? null : incident.member
+  return incident.type === 'rightChanged' && !incident.isEntitled ? incident.member : null
+}
+
 /**
  * The only way to record an incident. The notice on the page, the mails, the officers' list, the hold and the line in the
  * minutes all follow from it. The caller holds the meeting's lock (`holdMeetingWrites`).
@@ -44,8 +51,11 @@ function postOf({ type }: Happening, id: number, audience: Audience): Post {
 export async function recordIncident(
   tx: ISql,
   meeting: number,
-  { ids, ...incident }: NewIncident,
+  { ids: given, ...incident }: NewIncident,
 ): Promise<void> {
+  const struck = struckBy(incident)
+  const wasMember = struck !== null && (await readLeavers(tx, meeting, [struck])).length === 0
+  const ids: NewIncident['ids'] = wasMember ? { ...given, wasMember } : given
   const [{ id }] = await tx<[{ id: number }]>`
     insert into plenum.long_incident (meeting_id, incident, ids)
     values (${meeting}, ${JSON.stringify(incident)}::text::jsonb, ${ids ? JSON.stringify(ids) : null}::text::jsonb)
@@ -57,11 +67,7 @@ export async function recordIncident(
       audience === 'concerned' ? concernedBy(incident) : audience,
       postOf(incident, id, audience),
     )
-  if (
-    (incident.type === 'struck' && !incident.hasOtherEntry) ||
-    (incident.type === 'rightChanged' && !incident.isEntitled)
-  )
-    await tellFormerAddressesOfLoss(tx, meeting, incident.member)
+  if (struck !== null) await tellFormerAddressesOfLoss(tx, meeting, struck)
 }
 
 async function readWhere(sql: ISql, meeting: number, condition: PendingQuery<Row[]>): Promise<Incident[]> {

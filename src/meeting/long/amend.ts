@@ -1,5 +1,6 @@
-import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
+import type { ISql, TransactionSql } from 'postgres'
 import { type Officer, storedIdOf } from '../../access/caller.ts'
+import { hasDepartedBy } from '../../secretariat/departed.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { giveSpare } from './secret/setup.ts'
 import { systemLine } from '../model/lines.ts'
@@ -121,10 +122,6 @@ export async function readStruck(sql: ISql, { meeting }: Vote): Promise<DeskData
   return rows.map(({ id, name }) => ({ id, name: withoutDirections(name) }))
 }
 
-/** SQL for whether the member `e` has left the association. */
-const hasDeparted = (sql: ISql, zone: string): PendingQuery<Row[]> =>
-  sql`(e.left_on < (now() at time zone ${zone})::date or not (e.entitled or (e.is_voteless and not e.is_unlisted)))`
-
 /** The entry with which a twin has voted is left out, so that nobody strikes the wrong one. */
 export async function readDeparted(
   sql: ISql,
@@ -140,7 +137,7 @@ export async function readDeparted(
     select e.member_id id, coalesce(r.name, fullname) as name from plenum.member e join membership_member on user_id = e.member_id
       left join lateral (select * from plenum.roll where meeting_id = ${meeting} and member_id = e.member_id offset 0) r on true
     where (not (struck or struck_too_late) or (${isFixed} and e.member_id = any(${standing}::bigint[])))
-      and ${hasDeparted(sql, zone)}
+      and ${hasDepartedBy(sql, sql`(now() at time zone ${zone})::date`)}
       and not exists (select from plenum.long_incident where meeting_id = ${meeting}
         and incident ->> 'type' = 'listedTwice' and incident -> 'member' = to_jsonb(e.member_id))
     order by name, id`

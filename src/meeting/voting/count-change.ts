@@ -83,7 +83,7 @@ export function wouldDiffer(
   return one !== other && !(outcome.tiebreak && one === effectOf(outcome))
 }
 
-/** In place of a `resultKey`: a tie that the chair or a lot could have decided either way. */
+/** In place of a `resultKey`: a tie that the chair could have decided either way. */
 export const anyResult = 'any'
 
 /** The same for two votes that have come to the same, in whatever order they had their answers. */

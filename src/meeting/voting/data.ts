@@ -97,6 +97,8 @@ export type HallVote = {
   omitted?: readonly MemberId[]
   /** Until the confirmation: the last entry, who made it, and for how many voters. It stays when those change. */
   last?: { count: Count; member: MemberId; voters: number }
+  /** Until the confirmation: set once a second person has made an entry. The count is then nobody's own. */
+  isShared?: true
   /** `version` grows with each entry, so that nobody confirms numbers that they have not seen. */
   entered?: { member: MemberId; name: string; version: number }
   /** In place of `entered`, the version of an entry that was made for fewer voters. `count` stays, to begin the next with. */

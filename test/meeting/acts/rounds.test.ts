@@ -69,3 +69,20 @@ test('votes in advance that lapse with an amendment are told by their number, an
   const named = acts.filter(({ member }) => member).map(({ member: _member, name: _name, ...act }) => act)
   assert.deepEqual([named, boxes], [[named[0], named[0], named[0]], []])
 })
+
+test('a repeated election gets a box if it leaves the winner off the ballot', async () => {
+  const { meeting, open, finish } = await call({ items: [election('Bosun')] })
+  await open(...names.slice(0, 9))
+  await meeting.hands('Bosun', [5, 4, 0], among(three))
+  await meeting.hands('Bosun', [5, 4], among(['Quin', 'Rae'], again(meeting, 'Bosun?')))
+  assert.match((await finish()).boxes.join('\n'), /^This was put again.*$/)
+})
+
+test('a stop at a tie that a lot would have decided agrees with no repeat', async () => {
+  const majorities = { ordinary: { need: [1, 2], atLeast: false, base: 'decided', tie: 'lot' } }
+  const { open, hold, finish } = await call({ online: names.slice(0, 4), rules: { majorities } })
+  await open()
+  await hold('yn', 'abortpoll')
+  await hold('yyn')
+  assert.match((await finish()).boxes.join(), /was stopped at 1 for, 1 against/)
+})

@@ -138,6 +138,8 @@ export type DeskPost = {
   entry: { counts: PostalEntry[]; by: string; version: number; isOutdated: boolean } | null
   /** Whether the caller has made that entry, and whether they may confirm it. */
   isOwn: boolean
+  /** Set if more than one person has made an entry. */
+  isShared?: true
   mayConfirm: boolean
 }
 

@@ -13,6 +13,8 @@ type StoredCount = Readonly<{
   version: number
   envelopes: number
   isConfirmed: boolean
+  /** Whether more than one person has made an entry. */
+  isShared: boolean
 }>
 
 export type Post = Readonly<{
@@ -31,7 +33,8 @@ export async function readPost(sql: ISql, meeting: number): Promise<Post> {
     select s.member_id id, is_opened "isOpened", struck "isStruck", ${hasBallot(sql, sql`s.meeting_id`, sql`s.member_id`)} "hasVotedOnline"
     from plenum.postal_slip s join plenum.roll using (meeting_id, member_id) where s.meeting_id = ${meeting} order by 1`
   const [count] = await sql<StoredCount[]>`
-    select coalesce(counts, '[]') counts, entered_by "by", entered_by_chair chair, version, envelopes, is_confirmed "isConfirmed"
+    select coalesce(counts, '[]') counts, entered_by "by", entered_by_chair chair, version, envelopes, is_confirmed "isConfirmed",
+      is_shared "isShared"
     from plenum.postal_count where meeting_id = ${meeting}`
   const toOpen = slipsToOpen(slips.filter(({ isStruck }) => !isStruck))
   const isOutdated = toOpen.length !== count?.envelopes || toOpen.some(({ isOpened }) => !isOpened)

@@ -72,6 +72,7 @@ export async function showPost(sql: ISql, vote: Vote, officer: Officer): Promise
         isOutdated: entry.isOutdated,
       },
       isOwn,
+      ...(entry?.isShared && { isShared: true }),
       mayConfirm: isReady && !(isOwn && (await ownCountRefusal(sql, vote, officer))),
     },
   }
@@ -123,15 +124,14 @@ async function recordRecounts(
   vote: Vote,
   post: Post,
   counts: PostalEntry[],
-  by: Officer,
+  act: Act,
 ): Promise<void> {
   const { entry, toOpen } = post
   if (!entry) return
-  const kind = (await isOwnEntry(tx, vote, post, by)) ? 'recounted' : 'countChanged'
   const setting = { room: toOpen.length - entry.envelopes, isSecret: true }
   for (const [place, { item, terms }] of vote.questions.entries()) {
     const change = changeOfCount(terms, entry.counts[place] ?? {}, counts[place] ?? {}, setting)
-    if (change) await recordAct(tx, vote.meeting, { kind, ...actorOf(by), items: [item], change })
+    if (change) await recordAct(tx, vote.meeting, { ...act, items: [item], change })
   }
 }
 
@@ -147,13 +147,17 @@ export async function enterPostalCount(tx: ISql, vote: Vote, sent: SentCount, by
   if (entry && !entry.isOutdated && entry.by === by.name && isDeepStrictEqual(entry.counts, counts)) return
   if (sent.replaces !== undefined && sent.replaces !== (entry?.version ?? null))
     throw new Refused(refuse('countChanged'), 409)
-  await recordRecounts(tx, vote, post, counts, by)
+  const isShared = entry !== null && (entry.isShared || !(await isOwnEntry(tx, vote, post, by)))
+  await recordRecounts(tx, vote, post, counts, {
+    kind: isShared ? 'countChanged' : 'recounted',
+    ...actorOf(by),
+  })
   await tx`update plenum.postal_slip set is_opened = member_id = any(${[...toOpen]}::bigint[]) where meeting_id = ${meeting}`
   await tx`
     insert into plenum.postal_count as known (meeting_id, version, envelopes, counts, entered_by, entered_by_chair)
     values (${meeting}, 1, ${toOpen.length}, ${JSON.stringify(counts)}::text::jsonb, ${by.name}, ${by.type === 'chair' ? by.id : null})
     on conflict (meeting_id) do update set version = known.version + 1, envelopes = excluded.envelopes, counts = excluded.counts,
-      entered_by = excluded.entered_by, entered_by_chair = excluded.entered_by_chair`
+      entered_by = excluded.entered_by, entered_by_chair = excluded.entered_by_chair, is_shared = ${isShared}`
   await recordIncident(tx, meeting, { type: 'postEntered', version: (entry?.version ?? 0) + 1, by: by.name })
 }
 

@@ -9,7 +9,8 @@ import type { Attendee, MinutesFacts, MinutesPoll } from '../facts.ts'
 import type { FoundAct } from './data.ts'
 import { type ActKind, isOfClass } from './kinds.ts'
 
-export type WeighedFacts = Omit<MinutesFacts, 'format'>
+/** `bars` has the ids of those who were barred from each poll. The minutes have only their names. */
+export type WeighedFacts = Omit<MinutesFacts, 'format'> & { bars: ReadonlyMap<number, readonly number[]> }
 
 /** The acts on one member's vote, or one act on `heads` votes. A size that is unknown is null. */
 export type Effect = Readonly<{
@@ -120,7 +121,8 @@ export function effectsOn(facts: WeighedFacts, poll: MinutesPoll, acts: readonly
     new Map(all.filter(({ id }) => byMember.has(id)).map((one) => [one.id, one]))
   const electors = concerned(poll.electors)
   const attendees = concerned(facts.attendance)
-  const { census, barred = [] } = poll.decision ?? {}
+  const { census } = poll.decision ?? {}
+  const barred = new Set(facts.bars.get(poll.id))
   const inClass = census?.class && new Set(census.class.members)
 
   const named = [...byMember].flatMap(([member, all]): Effect[] => {
@@ -131,7 +133,7 @@ export function effectsOn(facts: WeighedFacts, poll: MinutesPoll, acts: readonly
       isThere: elector?.holder === null && wasThroughout(attendee, poll),
     })
     const has = (kind: ActKind): boolean => own.some((act) => act.kind === kind)
-    const isBarred = barred.includes(all[0]?.name ?? '') || census?.presiding?.member === member
+    const isBarred = barred.has(member) || census?.presiding?.member === member
     const isOutside = !elector && (isBarred || inClass?.has(member) === false)
     const hasLostVote =
       own.findLast(({ after }) => after !== undefined)?.after === null || (isOutside && has('regrouped'))

@@ -23,7 +23,7 @@ function loggedActs(facts: WeighedFacts): Act[] {
 }
 
 /** The log knows who has acted and when, and the opening's incident whether that came after the invitation. */
-function merged(logged: readonly Act[], ofIncidents: readonly Act[]): Act[] {
+function merged(logged: readonly Act[], ofIncidents: readonly FoundAct[]): FoundAct[] {
   const keyOf = ({ kind, member, items = [] }: Act): string =>
     `${kind === 'taken' ? 'excluded' : kind} ${member} ${items.join()}`
   const known = new Map(

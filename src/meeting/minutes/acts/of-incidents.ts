@@ -3,7 +3,7 @@
 import type { Incident, IncidentType } from '../../incidents/kinds.ts'
 import { isSlip } from '../changed-words.ts'
 import type { MinutesFacts, MinutesPoll } from '../facts.ts'
-import type { Act, IncidentIds } from './data.ts'
+import type { Act, FoundAct, IncidentIds } from './data.ts'
 import type { ActKind } from './kinds.ts'
 
 type Of<Type extends IncidentType> = Extract<Incident, { type: Type }>
@@ -16,7 +16,7 @@ type Finder<Type extends IncidentType> = (
   incident: Of<Type>,
   facts: Meeting,
   setting: IncidentSetting,
-) => Act[]
+) => FoundAct[]
 type Member = Readonly<{ member: number; name: string }>
 
 const plain = (kind: ActKind) => (): Act[] => [{ kind }]
@@ -57,7 +57,10 @@ const taken = ({ member, name }: Member, facts: Meeting): Act[] => [
 const representedIn = ({ members = [], represented = [] }: Of<'removed' | 'rightChanged'>): Act[] =>
   members.slice(1).map((member, n) => ({ kind: 'holderGone', member, name: represented[n] ?? '' }))
 
-function relisted({ type, since, members, names }: Of<'voteLost' | 'voteGained'>, facts: Meeting): Act[] {
+function relisted(
+  { type, since, cause, members, names }: Of<'voteLost' | 'voteGained'>,
+  facts: Meeting,
+): FoundAct[] {
   const hasVote = type === 'voteGained'
   const loss = since === 'invitation' ? 'taken' : 'excluded'
   return members.map((member, n) => ({
@@ -65,6 +68,7 @@ function relisted({ type, since, members, names }: Of<'voteLost' | 'voteGained'>
     member,
     name: names[n] ?? '',
     ...rightOf(facts, member, hasVote),
+    ...(!hasVote && cause !== 'left' && { wasMember: true }),
   }))
 }
 
@@ -196,7 +200,7 @@ function scopeOf(
   }
 }
 
-export function actsOfIncident(incident: Incident, facts: Meeting, setting: IncidentSetting): Act[] {
+export function actsOfIncident(incident: Incident, facts: Meeting, setting: IncidentSetting): FoundAct[] {
   const { shares: _, items: __, byId, ...when } = setting
   const { by, reason } = incident as Pick<Act, 'by' | 'reason'>
   const find = finders[incident.type] as Finder<IncidentType> | undefined

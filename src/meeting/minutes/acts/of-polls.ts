@@ -64,14 +64,10 @@ function isSettled({ items }: Meeting, { item, decision }: MinutesPoll): boolean
   return (decision.kind === 'motion' ? outcome.carried : outcome.winner) !== null
 }
 
-/** Another slate is another question, and so is an election without the former winners. */
-function hasSameChoice({ answers, decision }: MinutesPoll, repeat: MinutesPoll): boolean {
-  const winners = decision?.outcome?.election?.elected.map((name) => answers[name] ?? '') ?? []
-  return (
-    repeat.decision?.kind === decision?.kind &&
-    String(repeat.decision?.bloc) === String(decision?.bloc) &&
-    winners.every((name) => repeat.answers.includes(name))
-  )
+/** After a slate has failed, other names are another question. Once the seats are filled, any repeat contests them. */
+function hasSameChoice({ decision }: MinutesPoll, repeat: MinutesPoll): boolean {
+  if (decision?.election ?? (decision?.bloc && decision.outcome?.carried)) return true
+  return repeat.decision?.kind === decision?.kind && String(repeat.decision?.bloc) === String(decision?.bloc)
 }
 
 function reversalsOf(facts: Meeting, poll: MinutesPoll): FoundAct[] {

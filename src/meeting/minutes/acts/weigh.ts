@@ -114,7 +114,7 @@ function weighAt(
 export function weighActs(facts: WeighedFacts, found: readonly FoundAct[]): Act[] {
   const sealed = new Map<FoundAct, Act>()
   for (const act of found) {
-    const { change: _change, leaning: _leaning, ticked: _ticked, ...shown } = act
+    const { change: _change, leaning: _leaning, ticked: _ticked, wasMember: _wasMember, ...shown } = act
     sealed.set(act, shown)
   }
   const place = (acts: readonly FoundAct[], field: 'toldAt' | 'boxedAt', poll: number): void => {

@@ -111,10 +111,12 @@ function enter(question: Question, by: Attendee, given: Count): Change | Rejecti
   const named = new Set(count.votes?.map(({ member }) => member))
   const omitted = enteredByName(before).filter((member) => !named.has(member))
   const version = (hall.entered?.version ?? outdated) + 1
+  const former = hall.last ?? hall.entered
   return changeVote(question.id, {
     ...hall,
     count,
     ...(omitted.length > 0 && { omitted }),
+    ...(former && former.member !== personOf(by) && { isShared: true }),
     last: { count, member: personOf(by), voters: mostInHall(question) },
     entered: { member: personOf(by), name: by.name, version },
   })
@@ -150,7 +152,7 @@ function checked(question: Question, given: Count): Count | Rejection {
 
 function confirm(meeting: InAssembly, question: Question, by: Attendee, version: number): Change | Rejection {
   const { id, answers, number, mode, election } = question
-  const { last: _, ...hall } = hallVoteOf(question)
+  const { last: _, isShared: __, ...hall } = hallVoteOf(question)
   if (hall.outdated !== undefined) return refuse('moreOnPaper')
   if (!hall.count || !hall.entered) return refuse('nothingEntered')
   const { voters, count, entered } = hall

@@ -1,6 +1,7 @@
 // Tells the upkeep of an association's list from taking a vote: members leave, committees are elected, and twins are found.
 
 import type { ISql } from 'postgres'
+import { readLeavers } from '../../../secretariat/departed.ts'
 import { countingEntries, type Incident } from '../../incidents/kinds.ts'
 import type { FoundAct } from '../../minutes/acts/data.ts'
 import type { WeighedFacts } from '../../minutes/acts/effect.ts'
@@ -11,21 +12,10 @@ import { hasVoted } from '../turnout.ts'
 
 const isLoss = ({ kind }: FoundAct): boolean => kind === 'taken' || kind === 'excluded'
 
-const membersOf = (acts: readonly FoundAct[]): MemberId[] => acts.flatMap(({ member }) => member ?? [])
+/** Whoever leaves only later has still lost their vote as a member. So has somebody who is a member again. */
+const mayBeLeaving = (act: FoundAct): boolean => isLoss(act) && !act.wasMember
 
-/** Those who have left the association, or were erased. A site's database does not say. */
-async function readDeparted(
-  sql: ISql,
-  meeting: number,
-  members: MemberId[],
-): Promise<Set<MemberId | undefined>> {
-  if (members.length === 0) return new Set()
-  const rows = await sql<{ id: MemberId }[]>`
-    select given.id from unnest(${members}::int[]) given (id) left join plenum.member on member_id = given.id
-    where exists (select from plenum.association) and (member_id is null or not (entitled or (is_voteless and not is_unlisted))
-      or left_on <= greatest(current_date, plenum.meeting_day(${meeting}::bigint)))`
-  return new Set(rows.map(({ id }) => id))
-}
+const membersOf = (acts: readonly FoundAct[]): MemberId[] => acts.flatMap(({ member }) => member ?? [])
 
 /** Whom other meetings and votes have lately elected. */
 async function readElected(sql: ISql, meeting: number): Promise<Set<MemberId | null | undefined>> {
@@ -79,10 +69,12 @@ export async function withCauses(
 ): Promise<FoundAct[]> {
   const { id } = facts.meeting
   const doubleVotes = await readDoubleVotes(sql, id, facts.long?.incidents ?? [])
-  const departed = await readDeparted(sql, id, membersOf(found.filter(isLoss)))
+  const departed = new Set(await readLeavers(sql, id, membersOf(found.filter(mayBeLeaving))))
   const acts = found
     .filter(({ kind, incident = -1 }) => kind !== 'listedTwice' || doubleVotes.includes(incident))
-    .map((act): FoundAct => (isLoss(act) && departed.has(act.member) ? { ...act, kind: 'left' } : act))
+    .map((act): FoundAct =>
+      mayBeLeaving(act) && departed.has(act.member ?? NaN) ? { ...act, kind: 'left' } : act,
+    )
   const succession = await readSuccession(sql, facts, acts)
   return acts.map((act) => (succession.has(act) ? { ...act, kind: 'elected' } : act))
 }

@@ -7,6 +7,7 @@ import type { WeighedFacts } from '../../minutes/acts/effect.ts'
 import { listActs, shortenedList } from '../../minutes/acts/list.ts'
 import type { IncidentSetting } from '../../minutes/acts/of-incidents.ts'
 import { weighActs } from '../../minutes/acts/weigh.ts'
+import type { MinutesPoll } from '../../minutes/facts.ts'
 import { isBoardsDischarge } from '../../voting/item-kinds.ts'
 import { isMinuted } from '../long-facts.ts'
 import { moment } from '../record.ts'
@@ -63,7 +64,16 @@ async function withNames(sql: ISql, meeting: number, acts: FoundAct[]): Promise<
   )
 }
 
-export async function readActs(sql: ISql, facts: WeighedFacts): Promise<Act[]> {
+async function readBars(sql: ISql, polls: readonly MinutesPoll[]): Promise<WeighedFacts['bars']> {
+  const ids = polls.flatMap(({ id, decision }) => (decision?.barred.length ? id : []))
+  if (ids.length === 0) return new Map()
+  const rows = await sql<{ poll: number; members: number[] }[]>`
+    select poll_id::int poll, json_agg(member_id) members from plenum.elector where poll_id = any(${ids}::int[]) and barred group by 1`
+  return new Map(rows.map(({ poll, members }) => [poll, members]))
+}
+
+export async function readActs(sql: ISql, sealed: Omit<WeighedFacts, 'bars'>): Promise<Act[]> {
+  const facts = { ...sealed, bars: await readBars(sql, sealed.polls) }
   const { id } = facts.meeting
   const found = [
     ...listActs(facts, await readSettings(sql, facts), await readStored(sql, id)),

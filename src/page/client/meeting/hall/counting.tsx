@@ -139,7 +139,7 @@ function Writing({
         </div>
       )}
       {told.entered &&
-        (told.entered.name === state.you?.name ? (
+        (told.entered.name === state.you?.name && !told.isShared ? (
           <BoxAhead lead="box.countReversed" when="otherOutcome" />
         ) : (
           <BoxAhead lead="box.countChanged" when="close" />

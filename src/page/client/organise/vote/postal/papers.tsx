@@ -71,7 +71,7 @@ export function PostalPapers({ desk, post, onDone }: StepProps): JSX.Element {
         )
       })}
       {entry &&
-        (post.isOwn ? (
+        (post.isOwn && !post.isShared ? (
           <BoxAhead lead="box.countReversed" when="otherOutcome" />
         ) : (
           <BoxAhead lead="box.countChanged" when="close" />

@@ -104,7 +104,7 @@ export {
 } from './preparation/advance/items.ts'
 export type { Convening, Way } from './preparation/convening-data.ts'
 export { isConvened, outdatedNotices, readConvening } from './preparation/convening.ts'
-export { bodyOf, followGroups, groupUses, readDischarging } from './preparation/groups.ts'
+export { bodyOf, followGroups, groupUses, readDischarging, readSentLists } from './preparation/groups.ts'
 export {
   deleteFromComing,
   deleteMeetingRows,

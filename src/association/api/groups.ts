@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { everyRole, wholeAssociation } from '../../access/caller.ts'
-import { coversGroup } from '../../access/group-scope.ts'
+import { coversGroup, keepCovered } from '../../access/group-scope.ts'
 import { groupLimits } from '../../secretariat/group-data.ts'
 import { filledLine, Id } from '../fields.ts'
 import { groupsIn } from '../list/groups.ts'
@@ -16,7 +16,7 @@ import {
 } from '../members/groups.ts'
 import { readSuccession } from '../members/board-elections.ts'
 import { type ApiRequest, route } from './route.ts'
-import { readDischarging } from '../../meeting/api.ts'
+import { readDischarging, readSentLists } from '../../meeting/api.ts'
 
 export const GroupName = v.pipe(
   filledLine(groupLimits.name),
@@ -95,6 +95,14 @@ export const groupRoutes = [
     summary: 'Names the meetings that have yet to discharge the board.',
     allows: wholeAssociation,
     handle: ({ sql }) => readDischarging(sql),
+  }),
+  route({
+    method: 'GET',
+    path: '/sent-lists',
+    summary: 'Lists the unopened meetings and votes whose invitations have gone out, with their groups.',
+    allows: everyRole,
+    handle: async ({ sql, caller }) =>
+      await keepCovered(sql, caller, await readSentLists(sql), ({ meeting }) => meeting),
   }),
   route({
     method: 'GET',

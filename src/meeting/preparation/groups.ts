@@ -113,3 +113,14 @@ export async function withOfferedGroups<Item extends { draft: GroupTerms | null 
     },
   }))
 }
+
+type SentList = Readonly<{ meeting: number; groups: number[] }>
+
+/** The meetings and votes whose invitations have gone out and whose voters can still change, with the groups that each names. */
+export const readSentLists = (sql: ISql): Promise<SentList[]> => sql<SentList[]>`
+  select meeting_id::int meeting,
+    to_json(array(select id from plenum.member_group
+      where id::text in (select group_id from ${groupUses(sql)} u where u.meeting_id = y.meeting_id) order by id)) groups
+  from plenum.assembly y where roll_fixed_at is null
+    and meeting_id in (select id from membership_meeting where state = 0)
+    and meeting_id in (select meeting_id from plenum.sent_plan where since = 'invitation') order by 1`

@@ -188,6 +188,7 @@ suite('votes before a meeting', { skip }, async () => {
         desk,
         'ask-desk',
         desk.getByText('3 votes in advance are affected, and 3 would no longer count.'),
+        desk.getByText(/box in the minutes will say: “3 votes in advance were dropped/),
       )
       await press(button(desk.getByRole('dialog'), answer))
     }

@@ -8,7 +8,7 @@ const t = catalogue(english)
 type Props = Readonly<{
   lead: Extract<keyof typeof english, `${'box' | 'always'}.${string}`>
   /** What the box depends on, if anything. */
-  when?: 'close' | 'otherOutcome' | 'unrepeated' | 'changed'
+  when?: 'close' | 'otherOutcome' | 'unrepeated' | 'changed' | 'invited'
   n?: number
   values?: Values
 }>
@@ -17,8 +17,14 @@ type Props = Readonly<{
 export function BoxAhead({ lead, when, n = 1, values }: Props): JSX.Element {
   const sentence = t(lead, { n, count: t.number(n), ...values })
   return (
-    <p class="hint" dir="auto">
+    <p class="hint box-ahead" dir="auto">
       {t('ahead', { when: when ?? 'always', sentence })}
     </p>
   )
 }
+
+/** For the question that comes before a change under votes in advance. `lapsing` is that value of its refusal. */
+export const DroppedAdvanceBox = ({ lapsing }: { lapsing: unknown }): JSX.Element | null =>
+  typeof lapsing === 'number' && lapsing > 0 ? (
+    <BoxAhead lead="box.advanceDropped" when="close" n={lapsing} />
+  ) : null

@@ -83,7 +83,10 @@ export async function send(
     return answer
   }
   const { code, text, error = code, message = text, values } = (answer ?? {}) as RefusalData
-  if (error === 'advanceAffected' && (await askAboutAdvance(values ?? {})))
+  if (
+    error === 'advanceAffected' &&
+    (await askAboutAdvance(values ?? {}, address.includes('/api/meetings/')))
+  )
     return await send(method, address, body, true)
   if (error === 'signedOut') dispatchEvent(new Event(signedOut))
   throw new Refused(error ?? (response.status === 500 ? 'failed' : 'unreachable'), values, message)

@@ -60,11 +60,13 @@ type FormProps = {
   isPlain?: boolean
   /** Further buttons. */
   beside?: ComponentChildren
+  /** Stays in view, above the button. */
+  above?: ComponentChildren
   children: ComponentChildren
 }
 
 /** A form whose button, and the reason for a refusal, stay in sight. */
-export function Form({ action, submit, onSubmit, isPlain, beside, children }: FormProps): JSX.Element {
+export function Form({ action, submit, onSubmit, isPlain, beside, above, children }: FormProps): JSX.Element {
   return (
     <form
       class="stack"
@@ -75,6 +77,7 @@ export function Form({ action, submit, onSubmit, isPlain, beside, children }: Fo
     >
       {children}
       <Footer class={isPlain ? 'foot plain' : 'foot'}>
+        {above}
         <Fault>{action.fault}</Fault>
         <button
           type="submit"

@@ -9,6 +9,7 @@ import type { SectionProps } from './section.ts'
 import { t } from './texts.ts'
 import { WhenField } from './when-field.tsx'
 import { ownZone, ZoneField } from './zone-field.tsx'
+import { countLeftOut, LostVoteBox } from './lost-vote-box.tsx'
 import { WhoField } from './who-field.tsx'
 import { reconcile } from '../kit/reconcile.tsx'
 
@@ -61,7 +62,12 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
   const guests = (meeting?.guests ?? []).map(({ id, name }) => ({ id, name, number: t('guests.one') }))
   const isOpen = meeting?.state === 'open'
   return (
-    <Form action={action} submit={meeting ? t('save') : t('meeting.create')} onSubmit={save}>
+    <Form
+      above={meeting && <LostVoteBox meeting={meeting.id} n={countLeftOut(people, seen, plan)} />}
+      action={action}
+      submit={meeting ? t('save') : t('meeting.create')}
+      onSubmit={save}
+    >
       {isOpen ? (
         <p class="hint">{t('refused.opened')}</p>
       ) : (

@@ -104,6 +104,7 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await page.getByText('Resolved 4–1').waitFor()
     await scrollAndPress(button(page, 'Change'))
     await write(field(page, 'Decision'), 'The gate is mended.')
+    await page.getByText(/If the outcome changes, a box.*was annulled/).waitFor()
     await lookAt(page, 'notebook-change')
     await scrollAndPress(button(page, 'Record the vote'))
     await press(button(page, 'Finish the minutes'))

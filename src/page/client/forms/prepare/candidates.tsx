@@ -6,6 +6,7 @@ import type { Item } from '../../live/assembly/items.ts'
 import { useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
+import { BoxAhead } from '../box-ahead.tsx'
 import { Chip } from './chip.tsx'
 import { Tick } from '../rules/fields.tsx'
 import { MemberPicker } from '../member-picker.tsx'
@@ -74,6 +75,7 @@ export function CandidateList({ state, candidates, onChange, canNominate }: List
           onClose={() => setLeaving(null)}
         >
           <p>{t('candidates.minuted')}</p>
+          {leaving.stands && <BoxAhead lead="always.candidates" when="changed" />}
         </AskDialog>
       )}
     </div>

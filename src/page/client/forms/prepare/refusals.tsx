@@ -7,6 +7,7 @@ import { useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
 import { named } from '../../live/refusals.ts'
 import { isUnconfirmed, type State } from '../../live/state.ts'
+import { DroppedAdvanceBox } from '../box-ahead.tsx'
 import { deskRefusalText } from '../terms/refusals.ts'
 import { t } from '../terms/texts.ts'
 
@@ -68,6 +69,7 @@ export function AskAboutAdvance({ state }: { state: State }): JSX.Element | null
       onClose={() => client.decline(asked)}
     >
       <p>{deskRefusalText(asked)}</p>
+      {asked.command?.type !== 'finish' && <DroppedAdvanceBox lapsing={asked.values?.['lapsing']} />}
     </AskDialog>
   )
 }

@@ -25,6 +25,7 @@ import { More, needsWayBack, subItemPanel, type Panel } from './more.tsx'
 import { Notes } from './notes.tsx'
 import { itemNow, itemWith } from './order.ts'
 import { type Local, localNow, momentOf, phaseOf } from './phase.ts'
+import { ReviewBoxes } from './review-boxes.tsx'
 import { useHiddenSide } from './side.ts'
 import { Speakers } from './speakers.tsx'
 import { t } from '../../forms/terms/texts.ts'
@@ -209,6 +210,9 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
         <Footer class="desk-foot">
           {isPreparing && <Unconfirmed state={state} />}
           <Refusals state={state} step={step} />
+          {phase.type === 'review' && !isPanelShown && (
+            <ReviewBoxes state={state} item={phase.item} terms={phase.review.terms} />
+          )}
           <div class="desk-buttons" hidden={isPanelShown && !needsWayBack(panel)}>
             {isPanelShown ? (
               <button type="button" class="big" onClick={() => open(null)}>

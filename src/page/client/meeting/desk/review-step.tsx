@@ -1,6 +1,5 @@
 import type { JSX } from 'preact'
 import type { Item } from '../../live/assembly/items.ts'
-import { BoxAhead } from '../../forms/box-ahead.tsx'
 import { isDrawn } from '../../live/assembly/candidates.ts'
 import { PlainHttp } from '../prepare/index.ts'
 import type { State } from '../../live/state.ts'
@@ -13,7 +12,7 @@ import type { Review } from './phase.ts'
 import type { Together } from '../../forms/terms/terms.ts'
 import { isSecretAgain, reviewed } from './review.ts'
 import { TermsForm } from '../../forms/terms/terms-form.tsx'
-import { termsOf, withMode } from '../../forms/terms/terms.ts'
+import { withMode } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { FewOnPaper } from './hall.tsx'
 import { wordsBelow } from '../../ballot/words.ts'
@@ -28,11 +27,6 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
   const { terms, proposed, ...found } = reviewed(state, review)
   const { short, silent, isUnopposed, unfilled, amendments, lacksTeller, few, uncontested, together } = found
   const rules = state.assembly?.rules
-  const isOtherMajority =
-    item?.kind === 'motion' &&
-    terms.purpose === 'motion' &&
-    !terms.items &&
-    JSON.stringify(review.terms.majority) !== JSON.stringify(termsOf(item, state).majority)
   const words = { state, item, review, terms, onChange: (changed: Review) => onChange({ review: changed }) }
   const ticks = (
     <JointTicks
@@ -143,7 +137,6 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
           {terms.election && !terms.repeats && isDrawn(rules) && <p class="hint">{t('review.drawn')}</p>}
         </section>
       </div>
-      {isOtherMajority && <BoxAhead lead="always.terms" when="changed" />}
     </>
   )
 }

@@ -23,6 +23,7 @@ import type { HandsRecorder } from './show-of-hands.ts'
 import { t } from './texts.ts'
 import { areWordsTooLong, maxWords, withCorrection } from '../../../../meeting/voting/words.ts'
 import { FurtherDecision, TakeTogether, tickedTerms, ToClauses } from './sub-items.tsx'
+import { BoxAhead } from '../../forms/box-ahead.tsx'
 import { usualWords } from '../desk/review.ts'
 import { CorrectionField } from '../desk/approval.tsx'
 
@@ -196,6 +197,7 @@ export function Decision({
         />
       )}
       {terms.majority && <p class="hint">{termsLine(terms, assembly?.rules)}</p>}
+      {item.outcome?.verdict === 'annulled' && <BoxAhead lead="box.annulled" when="otherOutcome" />}
       {isCounting ? (
         <HandCount
           {...{ votes, isOff }}

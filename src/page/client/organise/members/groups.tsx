@@ -7,6 +7,7 @@ import { LimitedInput } from '../../kit/limited.tsx'
 import { call, Refused, useAction, useLoaded } from '../api.ts'
 import { isUnnamedBoard } from '../board-name.ts'
 import { Asking, Fault, Field, Form } from '../controls.tsx'
+import { LostVoteBox } from '../lost-vote-box.tsx'
 import { PeopleField } from '../people-field.tsx'
 import { DischargeWarning } from './discharge-warning.tsx'
 import { t } from './texts.ts'
@@ -78,8 +79,11 @@ export function GroupForm({ id, proposed, children, onDone, onCancel = onDone }:
       )}
     </>
   )
+  const box = known && !proposed && (
+    <LostVoteBox group={id} n={known.members.filter((one) => !members.includes(one)).length} />
+  )
   return (
-    <Form action={action} submit={t('save')} onSubmit={save} beside={beside}>
+    <Form action={action} submit={t('save')} onSubmit={save} beside={beside} above={box}>
       <Field
         label={t('group.name')}
         hint={[isBoard && t('board.about'), listedAs && t('group.listed')].filter(Boolean).join(' ')}

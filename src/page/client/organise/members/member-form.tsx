@@ -17,6 +17,7 @@ import { LimitedInput } from '../../kit/limited.tsx'
 import { addressOf, call, Refused, useAction } from '../api.ts'
 import { Field, Form } from '../controls.tsx'
 import { EraseMember } from '../erase-member.tsx'
+import { LostVoteBox } from '../lost-vote-box.tsx'
 import { MemberAccount } from './member-account.tsx'
 import { Standing } from './standing.tsx'
 import { t } from './texts.ts'
@@ -125,6 +126,10 @@ export function MemberForm({ member, hasWeights, hasProvider, onDone, onCancel }
           {fieldInput(name, bound(name))}
         </Field>
       ))
+  // Rules may ask for an age, or for days of membership.
+  const isLater = (day: 'joined' | 'born'): boolean => typed[day] > (member?.[day] ?? '')
+  const mayLoseVote =
+    standing === 'voteless' || (standing === 'votes' && (isLater('joined') || isLater('born')))
   const beside = (
     <>
       <button type="button" onClick={onCancel}>
@@ -135,8 +140,9 @@ export function MemberForm({ member, hasWeights, hasProvider, onDone, onCancel }
       )}
     </>
   )
+  const box = member?.entitled && <LostVoteBox n={Number(mayLoseVote)} />
   return (
-    <Form action={action} submit={t('save')} onSubmit={save} beside={beside}>
+    <Form action={action} submit={t('save')} onSubmit={save} beside={beside} above={box}>
       <h2 dir="auto">{member?.name ?? t('addOne')}</h2>
       {member && hasProvider && <MemberAccount id={member.id} />}
       <div class="pair">{inputsOf(upperFields)}</div>

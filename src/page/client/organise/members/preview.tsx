@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import type { Preview, RightsChange, Some } from '../../../../association/members/data.ts'
 import type { Answers } from '../../../../association/members/match.ts'
 import { changeLine, doubtLine, goneLine, personLine } from '../../../../association/members/words.ts'
+import { LostVoteBox } from '../lost-vote-box.tsx'
 import { t } from './texts.ts'
 
 /** Asks for each doubtful row whether it is the member whom it resembles. */
@@ -56,15 +57,19 @@ export function Rights({ rights }: { rights: RightsChange }): JSX.Element | null
     ...rights.groups.map(({ name, losing }) => ({ text: 'losingGroup', some: losing, name }) as const),
     ...rights.groups.map(({ name, gaining }) => ({ text: 'gainingGroup', some: gaining, name }) as const),
   ].filter(({ some }) => some.count > 0)
+  const losing = Math.max(...[rights, ...rights.groups].map((one) => one.losing.count))
   return lines.length === 0 ? null : (
-    <ul class="remarks">
-      {lines.map(({ text, some: { count, first }, name }) => (
-        <li key={`${text} ${name}`}>
-          <b>{t(text, { count, name })}</b> <bdi>{first.join(' · ')}</bdi>
-          {count > first.length && ` ${t('andMore', { count: count - first.length })}`}
-        </li>
-      ))}
-    </ul>
+    <>
+      <ul class="remarks">
+        {lines.map(({ text, some: { count, first }, name }) => (
+          <li key={`${text} ${name}`}>
+            <b>{t(text, { count, name })}</b> <bdi>{first.join(' · ')}</bdi>
+            {count > first.length && ` ${t('andMore', { count: count - first.length })}`}
+          </li>
+        ))}
+      </ul>
+      <LostVoteBox n={losing} />
+    </>
   )
 }
 

@@ -3,6 +3,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks'
 import type { Paper } from '../../../../association/data.ts'
 import type { WrittenQuestion } from '../../../../meeting/long/data.ts'
 import { BoxAhead } from '../../forms/box-ahead.tsx'
+import { countLeftOut, LostVoteBox } from '../lost-vote-box.tsx'
 import {
   hasCastingRule,
   isLongPreset,
@@ -170,8 +171,17 @@ export function VoteForm({
     ? t('said.chairs', { names: namesOf(edited.chairs, people), n: edited.chairs.length })
     : t('fault.chairs')
   const law = isLongPreset(terms.preset) && longPresets[terms.preset].source && `${presetText(terms.preset)}.`
+  const boxes = isSent && (
+    <>
+      {JSON.stringify(edited.questions) !== JSON.stringify(first.questions) && (
+        <BoxAhead lead="always.words" when="changed" />
+      )}
+      <LostVoteBox n={countLeftOut(people, first, edited)} />
+    </>
+  )
   return (
     <Form
+      above={boxes}
       action={action}
       submit={first.id === null ? t(hasNominations(edited) ? 'next.nominations' : 'next') : common('save')}
       onSubmit={save}
@@ -265,9 +275,6 @@ export function VoteForm({
         )}
       </Term>
       {offline > 0 && <PostHint edited={edited} offline={offline} hasShares={hasShares} />}
-      {isSent && JSON.stringify(edited.questions) !== JSON.stringify(first.questions) && (
-        <BoxAhead lead="always.words" when="changed" />
-      )}
     </Form>
   )
 }

@@ -1,0 +1,59 @@
+import type { JSX } from 'preact'
+import { isSecretBallot } from '../../../../meeting/voting/data.ts'
+import { BoxAhead, DroppedAdvanceBox } from '../../forms/box-ahead.tsx'
+import { termsOf } from '../../forms/terms/terms.ts'
+import type { Item } from '../../live/assembly/items.ts'
+import type { Draft } from '../../live/protocol.ts'
+import type { State } from '../../live/state.ts'
+import { usualWords } from './review.ts'
+
+const differs = (one: unknown, other: unknown): boolean => JSON.stringify(one) !== JSON.stringify(other)
+
+const votersOf = ({ barred = [], class: only }: Draft): unknown => [barred.toSorted((a, b) => a - b), only]
+
+const isSecret = ({ mode = 'named', manner }: Draft): boolean =>
+  isSecretBallot({ mode, ...(manner && { manner }) })
+
+function hasOtherTerms(prepared: Draft, terms: Draft): boolean {
+  if (isSecret(prepared) && !isSecret(terms)) return true
+  if (terms.repeats || terms.purpose === 'choice') return false
+  return differs(prepared.majority, terms.majority) || differs(prepared.election, terms.election)
+}
+
+/** The parts in which the form departs from its item. Only the server knows whether members were sent that item. */
+function changedParts(
+  state: State,
+  item: Item,
+  terms: Draft,
+): ('words' | 'terms' | 'candidates' | 'voters')[] {
+  const prepared = termsOf(item, state)
+  const words = usualWords(state, item)
+  const isPrepared = item.kind === 'motion' || Boolean(item.draft)
+  const hasTypedNames = terms.election && !terms.repeats && item.candidates.length === 0
+  const changes = {
+    words: words && terms.text && !terms.repeats && terms.text.trim() !== words,
+    terms: isPrepared && hasOtherTerms(prepared, terms),
+    candidates: hasTypedNames && prepared.answers.some((name) => !terms.answers.includes(name)),
+    voters: item.kind !== 'amendment' && differs(votersOf(prepared), votersOf(terms)),
+  }
+  return (['words', 'terms', 'candidates', 'voters'] as const).filter((part) => changes[part])
+}
+
+/** The server has said that these questions would leave votes in advance out. */
+const leavingOut: ReadonlySet<unknown> = new Set(['advanceOther', 'advanceSecret', 'advanceUncounted'])
+
+type Props = Readonly<{ state: State; item: Item | undefined; terms: Draft }>
+
+/** The boxes that the question in the form would give. */
+export function ReviewBoxes({ state, item, terms }: Props): JSX.Element | null {
+  if (!item || terms.purpose === 'side' || terms.items) return null
+  const refusal = state.refusals.findLast(({ code }) => leavingOut.has(code))
+  return (
+    <>
+      {changedParts(state, item, terms).map((part) => (
+        <BoxAhead key={part} lead={`always.${part}`} when="changed" />
+      ))}
+      <DroppedAdvanceBox lapsing={refusal?.values?.['votes']} />
+    </>
+  )
+}

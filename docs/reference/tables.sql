@@ -679,6 +679,7 @@ CREATE TABLE plenum.postal_count (
   entered_by text NOT NULL,
   entered_by_chair bigint,
   is_confirmed boolean NOT NULL DEFAULT false,
+  is_shared boolean NOT NULL DEFAULT false,
   PRIMARY KEY (meeting_id)
 );
 

@@ -73,7 +73,7 @@ test('a member who is removed is not taken for a barred namesake', async () => {
   assert.match((await finish()).boxes.join(), /One member’s vote was taken away/)
 })
 
-test('the full version tells each act once, and keeps the box at its decision', async () => {
+test('the full version tells an ordinary act once, and keeps a box at its decision', async () => {
   await ageLog()
   const { meeting, open, finish } = await call()
   await meeting.give({ type: 'mandate', principal: ids.Kit, holder: ids.Ada })
@@ -83,6 +83,6 @@ test('the full version tells each act once, and keeps the box at its decision', 
   const { vote, short } = await finish()
   const full = flat((await vote.minutes('minutes.txt')).text)
   for (const text of [short, full])
-    for (const words of ['proxy of Kit', '“Unpaid”', 'One member’s vote was taken away'])
+    for (const words of ['proxy of Kit', 'One member’s vote was taken away'])
       assert.equal(occurrences(text, words), 1, words)
 })

@@ -25,8 +25,7 @@ import type { Warning } from './warning.ts'
 
 const figureTexts = catalogue('figures', figuresInEnglish)
 
-/** A box has only the lead of an act that is not told here. */
-type BoxWording = ActWording & Pick<Wording, 'times'> & { isToldHere: (act: Act) => boolean }
+type BoxWording = ActWording & Pick<Wording, 'times'>
 
 const maxPassages = 3
 
@@ -91,10 +90,8 @@ function incidentDetail(act: Act, wording: BoxWording): string[] {
   ]
 }
 
-function detailOf(boxed: Acts, wording: BoxWording): string[] {
-  const acts = boxed.filter(wording.isToldHere)
-  if (!acts[0]) return []
-  const { kind, member, incident } = acts[0]
+function detailOf(acts: Acts, wording: BoxWording): string[] {
+  const [{ kind, member, incident }] = acts
   if (member !== undefined && !isOutsider(wording)) return actSentences(acts, wording)
   if (incident === undefined || isOfClass(kind, 'byMargin')) return doneBy(acts, wording)
   return [...new Set(acts.flatMap((act) => incidentDetail(act, wording)))]

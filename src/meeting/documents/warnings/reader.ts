@@ -34,13 +34,13 @@ const inAll = <Note>([first = [], ...others]: Note[][]): Note[] =>
 /** The full version has these with the figures of their vote. */
 const isInCount = ({ kind }: Act): boolean => kind === 'papersCounted' || kind === 'advanceReplaced'
 
-/** The full version tells these among its incidents or circumstances, and not at each decision again. */
+/** The full version tells these among its incidents or circumstances, and not at each decision again. A box reads the same everywhere. */
 const isToldApart = ({ incident, polls, items }: Act): boolean => incident !== undefined || !(polls ?? items)
 
 function otherActs(acts: readonly Act[], wording: ActWording): string[] {
   const { facts, t } = wording
   const untold = acts
-    .filter((act) => act.incident === undefined && (isToldApart(act) || !(act.toldAt ?? act.boxedAt)))
+    .filter((act) => act.incident === undefined && !act.boxedAt && (isToldApart(act) || !act.toldAt))
     .filter((act) => !isOfClass(act.kind, 'irregular') && !isInCount(act))
   const numberOf = ({ member, former, polls }: Act): number | undefined =>
     member === undefined
@@ -64,7 +64,7 @@ function actReader(
       among.filter((act) => act.toldAt?.includes(poll.id) && isToldHere(act)),
       wording,
     ),
-    warnings: boxesAt(poll, among, { ...wording, isToldHere }),
+    warnings: boxesAt(poll, among, wording),
   })
   return {
     ...silent,

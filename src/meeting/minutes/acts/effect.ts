@@ -80,6 +80,17 @@ const wasThroughout = (attendee: Attendee | undefined, { opened, ended }: Minute
       (went === null || Date.parse(went) >= Date.parse(ended ?? opened)),
   ) === true
 
+/** Whether one officer has entered a member's only proxies, and taken them back, all before the opening. */
+function isMistypedProxy(acts: readonly FoundAct[], { mandates }: WeighedFacts): boolean {
+  const [first] = acts
+  return (
+    first?.kind === 'proxyEntered' &&
+    acts.at(-1)?.kind === 'proxyEnded' &&
+    acts.every(({ byId, isBeforeOpening }) => isBeforeOpening && byId === first.byId) &&
+    mandates.every(({ principalId, source }) => principalId !== first.member || source === 'chair')
+  )
+}
+
 /** One member's acts, less those that had changed nothing by the time that the question was put. */
 function withEffect(
   acts: FoundAct[],
@@ -93,7 +104,8 @@ function withEffect(
   const isAsBefore = ofRight.length > 1 && ofRight[0]?.before === ofRight.at(-1)?.after
   const firstLoss = acts.find(({ kind }) => lostInAdvance.has(kind))
   const wasEntered = acts.some(({ kind }) => kind === 'enteredVoteDropped')
-  const replacedProxies = acts.filter((act) => act.holder !== undefined && wasBefore(act)).slice(0, -1)
+  const ofProxy = acts.filter((act) => act.holder !== undefined && wasBefore(act))
+  const replacedProxies = isMistypedProxy(ofProxy, facts) ? ofProxy : ofProxy.slice(0, -1)
   return acts.filter((act) => {
     if (replacedProxies.includes(act)) return false
     if (isAsBefore && ofRight.includes(act)) return false

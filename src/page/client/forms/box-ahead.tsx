@@ -5,8 +5,10 @@ import { catalogue } from '../kit/texts.ts'
 
 const t = catalogue(english)
 
+type Lead = Extract<keyof typeof english, `${'box' | 'always'}.${string}`>
+
 type Props = Readonly<{
-  lead: Extract<keyof typeof english, `${'box' | 'always'}.${string}`>
+  lead: Lead | Lead[]
   /** What the box depends on, if anything. */
   when?: 'close' | 'otherOutcome' | 'unrepeated' | 'changed' | 'invited'
   n?: number
@@ -15,7 +17,10 @@ type Props = Readonly<{
 
 /** Shows an officer the sentence of the box that their act will give. */
 export function BoxAhead({ lead, when, n = 1, values }: Props): JSX.Element {
-  const sentence = t(lead, { n, count: t.number(n), ...values })
+  const sentence = [lead]
+    .flat()
+    .map((one) => t(one, { n, count: t.number(n), ...values }))
+    .join(' ')
   return (
     <p class="hint box-ahead" dir="auto">
       {t('ahead', { when: when ?? 'always', sentence })}

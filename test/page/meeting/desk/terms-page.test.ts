@@ -265,6 +265,7 @@ suite('the terms of a question at the desk', { skip }, async () => {
           title: 'A lift',
           kind: 'motion',
           text: 'A lift is built in the yard, at the cost of all.',
+          draft: { question: 'A lift', majority: 'building' },
         },
         ...underWay,
       ],
@@ -272,6 +273,8 @@ suite('the terms of a question at the desk', { skip }, async () => {
     )
     await goOn(chair, 'Put to the vote')
     const majority = chair.getByLabel('Majority')
+    await majority.selectOption('ordinary')
+    await assertInSight(chair.getByText(/box in the minutes will say: “The majority/))
     await picture(chair, 'terms-usual-phone')
     await majority.selectOption('building')
     await lookAt(chair, 'terms-double')

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { isSecretBallot } from '../../../../meeting/voting/data.ts'
+import { isBoardsDischarge } from '../../../../meeting/voting/item-kinds.ts'
 import { BoxAhead, DroppedAdvanceBox } from '../../forms/box-ahead.tsx'
 import { termsOf } from '../../forms/terms/terms.ts'
 import type { Item } from '../../live/assembly/items.ts'
@@ -30,11 +31,12 @@ function changedParts(
   const words = usualWords(state, item)
   const isPrepared = item.kind === 'motion' || Boolean(item.draft)
   const hasTypedNames = terms.election && !terms.repeats && item.candidates.length === 0
+  const isLeftToDesk = item.kind === 'amendment' || isBoardsDischarge(item.title)
   const changes = {
     words: words && terms.text && !terms.repeats && terms.text.trim() !== words,
     terms: isPrepared && hasOtherTerms(prepared, terms),
     candidates: hasTypedNames && prepared.answers.some((name) => !terms.answers.includes(name)),
-    voters: item.kind !== 'amendment' && differs(votersOf(prepared), votersOf(terms)),
+    voters: !isLeftToDesk && differs(votersOf(prepared), votersOf(terms)),
   }
   return (['words', 'terms', 'candidates', 'voters'] as const).filter((part) => changes[part])
 }
@@ -47,12 +49,11 @@ type Props = Readonly<{ state: State; item: Item | undefined; terms: Draft }>
 /** The boxes that the question in the form would give. */
 export function ReviewBoxes({ state, item, terms }: Props): JSX.Element | null {
   if (!item || terms.purpose === 'side' || terms.items) return null
+  const leads = changedParts(state, item, terms).map((part) => `always.${part}` as const)
   const refusal = state.refusals.findLast(({ code }) => leavingOut.has(code))
   return (
     <>
-      {changedParts(state, item, terms).map((part) => (
-        <BoxAhead key={part} lead={`always.${part}`} when="changed" />
-      ))}
+      {leads.length > 0 && <BoxAhead lead={leads} when="changed" />}
       <DroppedAdvanceBox lapsing={refusal?.values?.['votes']} />
     </>
   )

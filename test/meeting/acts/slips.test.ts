@@ -2,13 +2,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { give } from '../../support/officers.ts'
+import { countsOf, enterPost, totals } from '../../support/postal.ts'
 import { openSociety } from '../../support/society.ts'
 
-const { ids, call } = await openSociety()
+const { ids, names, call, callByPost, read } = await openSociety()
 
 test('ending a proxy is told if the member had given it, and not if its officer had mistyped it', async () => {
   const { meeting, phones, open, finish } = await call({ online: ['Lu'] })
-  await give(phones.Lu, { type: 'mandate', holder: ids.Bo })
+  await give(phones.Lu, { type: 'delegate', holder: ids.Bo })
   await phones.Lu.close(1000)
   for (const principal of [ids.Kit, ids.Lu])
     for (const holder of [ids.Ada, null]) await meeting.give({ type: 'mandate', principal, holder })
@@ -24,7 +25,41 @@ test('changing one’s last entry quotes no reason, since none was asked for', a
   await open('Ada', 'Bo', 'Cy')
   await meeting.hands('Lights', [2, 1, 0])
   await meeting.on('Lights', 'annul', { reason: 'Entered by mistake', isSlip: true })
-  const { short, boxes } = await finish()
+  const { short } = await finish()
   assert.doesNotMatch(short, /gave this reason/)
-  assert.match(boxes.join(), /was annulled.*This was done by Olga/)
+  assert.match(short, /was annulled.*This was done by Olga/)
+})
+
+test('a postal tick that is moved after the entry gets a box only if an envelope is lost by it', async () => {
+  for (const [other, papers, expected] of [
+    ['Bo', 7, /^$/],
+    ['Ada', 6, /^Postal envelopes were taken out/],
+  ] as const) {
+    const people = await callByPost()
+    const { vote } = people
+    await people.cast(ids.Ada, [1, 0])
+    await enterPost(
+      vote,
+      names.slice(-7).map((name) => ids[name]),
+      totals([7, 0]),
+    )
+    const steps = [{ remove: [ids.Pat] }, { add: [ids[other]] }]
+    for (const step of other === 'Bo' ? steps : [Object.assign({}, ...steps)])
+      await vote.desk('slips', { ...step, reason: 'Wrong line' })
+    await vote.desk('postcount', countsOf(totals([papers, 0])))
+    await vote.desk('postconfirm', { version: 2 })
+    assert.match((await read(vote)).boxes.join(), expected)
+  }
+})
+
+test('unticking somebody who has voted online costs no ballot', async () => {
+  const people = await callByPost()
+  const { vote } = people
+  await people.cast(ids.Ada, [1, 0])
+  await vote.timeUp()
+  await vote.reaches('collecting')
+  await vote.desk('slips', { add: ['Ada', ...names.slice(-6)].map((name) => ids[name]) })
+  await vote.desk('slips', { remove: [ids.Ada] })
+  await vote.desk('postconfirm', { version: await enterPost(vote, [], totals([3, 3])) })
+  assert.deepEqual((await read(vote)).boxes, [])
 })

@@ -93,17 +93,24 @@ export async function changeSlips(tx: ISql, vote: Vote, sent: SentSlips, by: Off
   const voters = new Set((await readPostalVoters(tx, vote)).map(({ id }) => id))
   const stranger = [...add, ...remove].find((member) => !voters.has(member))
   if (stranger !== undefined) throw refused('noVote', { member: stranger })
-  const { entry, toOpen, setAside } = await readPost(tx, meeting)
+  const { entry, toOpen } = await readPost(tx, meeting)
   const { count: removed } = await tx`
     delete from plenum.postal_slip where meeting_id = ${meeting} and member_id = any(${remove}::bigint[])`
   const { count: added } = await tx`
     insert into plenum.postal_slip (meeting_id, member_id) select ${meeting}::bigint, unnest(${add}::bigint[])
     on conflict do nothing`
-  if (!entry && removed > added)
-    await recordAct(tx, meeting, { kind: 'ticksTakenBack', ...actorOf(by), ticked: toOpen.length + setAside })
+  if (!entry && removed > 0 && (await readPost(tx, meeting)).toOpen.length < toOpen.length)
+    await recordAct(tx, meeting, { kind: 'ticksTakenBack', ...actorOf(by), ticked: toOpen.length })
   if (!entry || added + removed === 0) return
   if (reason === undefined) throw new Refused(refuse('noReason'))
-  await recordIncident(tx, meeting, { type: 'slipsChanged', added, removed, reason, by: by.name })
+  await recordIncident(tx, meeting, {
+    type: 'slipsChanged',
+    added,
+    removed,
+    reason,
+    by: by.name,
+    ids: { ticked: entry.envelopes },
+  })
 }
 
 /** One count for each question, in their order and as they are stored. Throws why they cannot be right. */

@@ -45,14 +45,14 @@ export type FoundAct = Act & {
   change?: CountChange
   /** What the totals of a stopped vote pointed to, as `resultKey` gives it. */
   leaning?: string
-  /** How many postal slips had been ticked before. */
+  /** How many postal envelopes counted before. */
   ticked?: number
   /** Set if the person who lost their vote was still a member at that time. */
   wasMember?: true
 }
 
 /** The ids that are stored beside an incident, whose released fields have only names and titles. */
-export type IncidentIds = Pick<FoundAct, 'byId' | 'items' | 'wasMember'> & {
+export type IncidentIds = Pick<FoundAct, 'byId' | 'items' | 'wasMember' | 'ticked'> & {
   /** The shares before and after, in the order of its members. */
   shares?: [string, string][]
   /** The missing candidates were nominated in the meeting. Their item tells that they withdrew. */

@@ -1,11 +1,10 @@
 // Puts all that officers did into one list, in which each act stands once.
 
-import { postalCountIn } from '../postal.ts'
 import { undoneCheckIns } from '../presence.ts'
 import type { Act, FoundAct } from './data.ts'
 import type { WeighedFacts } from './effect.ts'
 import type { ActKind } from './kinds.ts'
-import { actsOfIncident, type IncidentSetting, rightOf } from './of-incidents.ts'
+import { actsOfIncident, countedEnvelopes, type IncidentSetting, rightOf } from './of-incidents.ts'
 import { actsOfPolls } from './of-polls.ts'
 
 /** The acts that the activity log has shown, from `touchDays` before the invitation on. */
@@ -71,9 +70,8 @@ const mistakenCheckIns = (facts: WeighedFacts): Act[] =>
   })
 
 /** A tick that was set again, or moved to the right name, has cost no ballot. */
-function lostTicks({ long }: WeighedFacts, stored: readonly FoundAct[]): FoundAct[] {
-  const { envelopes = Infinity, setAside = 0 } = (long && postalCountIn(long)) ?? {}
-  const count = Math.max(0, ...stored.map(({ ticked = 0 }) => ticked)) - envelopes - setAside
+function lostTicks(facts: WeighedFacts, stored: readonly FoundAct[]): FoundAct[] {
+  const count = Math.max(0, ...stored.map(({ ticked = 0 }) => ticked)) - countedEnvelopes(facts)
   const last = stored.findLast(({ kind }) => kind === 'ticksTakenBack')
   return last && count > 0 ? [{ ...last, count }] : []
 }

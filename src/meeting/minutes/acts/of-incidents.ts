@@ -3,6 +3,7 @@
 import type { Incident, IncidentType } from '../../incidents/kinds.ts'
 import { isSlip } from '../changed-words.ts'
 import type { MinutesFacts, MinutesPoll } from '../facts.ts'
+import { postalCountIn } from '../postal.ts'
 import type { Act, FoundAct, IncidentIds } from './data.ts'
 import type { ActKind } from './kinds.ts'
 
@@ -97,6 +98,20 @@ function lostInAdvance(
   return members.map((member) => ({ kind: isByMeeting ? 'advanceLapsed' : 'advanceDropped', member }))
 }
 
+/** Without a confirmed count, no envelope is missing from it. */
+export const countedEnvelopes = ({ long }: Meeting): number =>
+  (long && postalCountIn(long))?.envelopes ?? Infinity
+
+/** By then those who count know what the papers say. Only an incident of 0.5.0 lacks `ticked`. */
+function removedEnvelopes(
+  { added, removed }: Of<'slipsChanged'>,
+  facts: Meeting,
+  { ticked }: IncidentSetting,
+): Act[] {
+  const areFewer = ticked === undefined ? removed > added : countedEnvelopes(facts) < ticked
+  return removed > 0 && areFewer ? [{ kind: 'envelopesRemoved' }] : []
+}
+
 const finders: { readonly [Type in IncidentType]?: Finder<Type> } = {
   // Whoever sees the totals can extend only the vote that they are losing.
   extended: (_, { long }) => (long?.terms.showsTotals ? [{ kind: 'extended' }] : []),
@@ -172,8 +187,7 @@ const finders: { readonly [Type in IncidentType]?: Finder<Type> } = {
   advanceLeftOut: lostInAdvance,
   advanceChanged: ({ members }) => members.map((member) => ({ kind: 'advanceKept', member })),
 
-  // By then those who count know what the papers say.
-  slipsChanged: ({ added, removed }) => (removed > added ? [{ kind: 'envelopesRemoved' }] : []),
+  slipsChanged: removedEnvelopes,
   postCounted: ({ enteredBy, by, witness, envelopes, setAside }) => [
     { kind: 'papersCounted', by: enteredBy, confirmedBy: by, count: envelopes, ...(witness && { witness }) },
     ...(setAside > 0 ? [{ kind: 'envelopesClosed', count: setAside } as const] : []),

@@ -16,6 +16,8 @@ const formerAnchors = {
     'what-the-rule-cannot-see',
   ],
   'organiser/privacy#give-a-privacy-notice-and-a-legal-notice': ['give-a-privacy-notice-and-an-imprint'],
+  'member/notes#what-the-minutes-say-of-officers': ['notes-that-stand-whatever-the-margin'],
+  'promises#against-a-server-that-lies': ['threats'],
   'promises#the-other-services': ['the-other-doors', 'chat', 'documents', 'topics', 'presence'],
   'reference/imports#the-preview': ['kinds-and-majorities'],
 }

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { presets } from '../../../../meeting/assembly/presets.ts'
 import { noDetails } from '../../../../meeting/parts/details/data.ts'
 import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
-import { proposedTerms } from './contested.ts'
+import { hasFewDevices, proposedTerms } from './contested.ts'
 import { termsOf, withKind, withMode } from './terms.ts'
 
 const itemWith = (more = {}) => ({ kind: 'election', title: 'Treasurer', candidates: [], ...more })
@@ -34,9 +34,9 @@ test('an election is secret, however few stand, unless somebody has chosen', () 
 
 test('nothing is proposed that the server would refuse', () => {
   assert.equal(wayNow({ present: 5 }), 'secret')
-  assert.equal(wayNow({ present: 4 }), 'named')
-  assert.equal(wayNow({ present: 5, rules: { castingVoteOnly: true } }), 'named')
-  assert.equal(wayNow({ present: 5 }, prepared({ barred: [1] })), 'named')
+  assert.equal(wayNow({ entitled: 4, present: 4 }), 'named')
+  assert.equal(wayNow({ present: 5, rules: { castingVoteOnly: true } }), 'paper')
+  assert.equal(wayNow({ present: 5 }, prepared({ barred: [1] })), 'paper')
   assert.equal(wayNow({ onPaper: 5 }), 'secret')
   assert.equal(wayNow({ onPaper: 6 }), 'paper')
   assert.equal(wayNow({ rules: { secretVotes: false } }), 'named')
@@ -66,4 +66,11 @@ test('a secret question stays secret when it becomes an election, and an open on
 
 test('neither ballot papers nor an open vote are proposed where somebody may attend from home', () => {
   assert.equal(wayNow({ onPaper: 8, online: [1, 2] }), 'secret')
+})
+
+test('an election stays secret if fewer than five have come, and the chair is warned', () => {
+  assert.equal(wayNow({ present: 4, onPaper: 3 }), 'paper')
+  const fromHome = { present: 4, online: [1, 2, 3, 4] }
+  assert.equal(wayNow(fromHome), 'secret')
+  assert.ok(hasFewDevices(prepared(), stateWith(fromHome)))
 })

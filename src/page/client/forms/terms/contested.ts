@@ -3,25 +3,23 @@
 import { minVoters } from '../../../../meeting/voting/data.ts'
 import { isWeighed, majorityFor } from '../../../../meeting/voting/needed.ts'
 import type { Item } from '../../live/assembly/items.ts'
+import type { Rules } from '../../live/assembly/protocol.ts'
 import type { Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { electionOf, withMode } from './terms.ts'
 
 type Setting = Pick<State, 'assembly' | 'hall' | 'people' | 'you'>
 
-function votersOf(
-  terms: Draft,
-  { rules, forecast, entitled, present }: NonNullable<State['assembly']>,
-): number {
+function votersAmong(members: number, terms: Draft, rules: Rules): number {
   const leftOut = (terms.barred?.length ?? 0) + (rules.castingVoteOnly ? 1 : 0)
-  return Math.min(forecast ? entitled : present, terms.class?.members.length ?? Infinity) - leftOut
+  return Math.min(members, terms.class?.members.length ?? Infinity) - leftOut
 }
 
-/** Whether those without a phone leave too few for a secret ballot online. It is an estimate: some of them may have no vote. */
+/** Whether too few have come with a phone for a secret ballot online. It is an estimate: some without one may have no vote. */
 export function hasFewDevices(terms: Draft, { assembly, hall }: Setting): boolean {
+  if (!assembly || assembly.forecast) return false
   const onPaper = hall.hall?.onPaper ?? 0
-  if (!assembly || assembly.forecast || onPaper === 0) return false
-  return votersOf(terms, assembly) - onPaper < minVoters
+  return votersAmong(assembly.present, terms, assembly.rules) - onPaper < minVoters
 }
 
 /** The secret form that shuts nobody out, or null if the vote cannot be secret. */
@@ -40,7 +38,7 @@ function inSecret(terms: Draft, item: Item | undefined, state: Setting): Draft |
   if (isWeighed({ majority: majority ?? null, election })) return null
   // Members vote in advance on a prepared election, and those votes could not count in a secret one.
   if (rules.advance && (forecast || item?.draft)) return null
-  if (votersOf(terms, assembly) < minVoters) return null
+  if (votersAmong(assembly.entitled, terms, rules) < minVoters) return null
   // Anybody else who is online may be at home, where no ballot paper reaches them. Then the chair has to choose.
   const areAllInHall = people.size === Number(you !== null && people.has(you.id))
   return hasFewDevices(terms, state) && areAllInHall
@@ -48,7 +46,7 @@ function inSecret(terms: Draft, item: Item | undefined, state: Setting): Draft |
     : withMode(terms, 'secret')
 }
 
-/** The terms as the desk would put them. The number of names plays no part, so that what was shown as secret stays secret. */
+/** The terms as the desk would put them. What was shown as secret stays secret, however few stand or have come. */
 export function proposedTerms(terms: Draft, item: Item | undefined, state: Setting): Draft {
   if (!terms.election || terms.mode || terms.manner) return terms
   return inSecret(terms, item, state) ?? { ...terms, mode: 'named' }

@@ -48,3 +48,19 @@ test('a motion that was taken up is dealt with once its rival is resolved', () =
     assert.equal(isStillOpen(agenda[0], agenda), isOpen)
   }
 })
+
+test('a postponed heading of tasks stands on the next agenda once, and counts as taken up', () => {
+  const agenda = agendaOf({ ...hut, title: 'Tasks' }, { title: 'Paint', isTask: true, parent: 1 })
+  const matters = agenda.map((item) => ({ matter: `1.${item.id}`, meetingTitle: 'May', item, agenda }))
+  for (const known of [[], agendaOf({ title: 'Tasks' })])
+    for (const offered of [matters, matters.toReversed()]) {
+      const next = takeUp(known, offered, { tasksTitle: 'Tasks', before: null })
+      assert.deepEqual(
+        next.map(({ title, parent, origin }) => [title, parent, origin?.matter]),
+        [
+          ['Tasks', null, '1.1'],
+          ['Paint', 1, '1.2'],
+        ],
+      )
+    }
+})

@@ -140,7 +140,10 @@ function takenFields({ matter, meetingTitle, item, agenda, majority }: LeftOpen)
   return { ...copied, origin, followUp, ...(item.isTask && { isTask: true, state: 'done' }) }
 }
 
-/** Adds the items before the item `before`. The tasks stand together under `tasksTitle`. */
+const isBareHeading = ({ parent, kind, text, isTask }: Item): boolean =>
+  parent === null && kind === 'other' && text === '' && !isTask
+
+/** Adds the items before the item `before`. The tasks stand under one `tasksTitle`, also if that heading was itself postponed. */
 export function takeUp(
   known: Agenda,
   matters: readonly LeftOpen[],
@@ -169,9 +172,13 @@ export function takeUp(
       addWithParts(rival, (one) => ({ ...copiedFields(one, from), parent: id, relation: 'rival' }), from)
     return id
   }
+  const oldHeading = itemOf(known, heading ?? null)?.origin
+    ? undefined
+    : matters.find(({ item }) => isBareHeading(item) && item.title === tasksTitle)
   for (const matter of matters) {
     const { item, agenda, name } = matter
-    if (item.isTask) heading ??= add({ title: tasksTitle })
+    if (item.isTask || matter === oldHeading) heading ??= add({ title: tasksTitle })
+    if (matter === oldHeading) continue
     const oldParent = itemOf(agenda, item.parent)
     const ofRivals = newIds.has(oldParent) ? undefined : headingOfRivals(matter, matters)
     if (ofRivals) newIds.set(oldParent, add(ofRivals))
@@ -192,5 +199,7 @@ export function takeUp(
     if (isRejection(next)) return next
     agenda = next.map((one) => (one.id === id && state ? { ...one, state } : one))
   }
-  return agenda
+  return agenda.map((one) =>
+    oldHeading && one.id === heading ? { ...one, ...takenFields(oldHeading), text: one.text } : one,
+  )
 }

@@ -107,6 +107,22 @@ test('an assembly is minuted in the order taken, with each decision only at its 
   assert.equal(occurrences(short, 'Member 30'), 0)
   assert.match((await vote.minutes('minutes.txt?form=short&with=attendance')).text, /Attendance.*Member 30/s)
   assert.doesNotMatch(await extract('Treasurer'), /Hens|Member 30/)
+
+  const table = (await vote.minutes('minutes.questions.csv')).text.replaceAll('"', '')
+  assert.match(table, /,blank,void,not_voted,warning,spoilt\r\n/)
+  assert.match(table, /,Eli,17,yes,,0,0,1,,1\r\n/)
+})
+
+test('a heading that is withdrawn after a vote below it does not seem to take that decision back', async (t) => {
+  const meeting = await RealMeeting.found(t, 6, 'Sue')
+  await meeting.call([report('Hut'), report('Pond')])
+  await meeting.open(...memberNames(6))
+  await meeting.give({ type: 'item', ...motion('Roof', 'We mend it.'), parent: meeting.item('Hut').id })
+  await meeting.hands('Roof', [6, 0, 0])
+  for (const title of ['Hut', 'Pond']) await meeting.on(title, 'item', { state: 'withdrawn' })
+  const { short } = await meeting.finish()
+  assert.match(flat(short), /1 Hut Withdrawn, except for what was decided below\. .*Resolved: We mend it/)
+  assert.match(flat(short), /2 Pond Withdrawn\./)
 })
 
 test('minutes and extract say that members were left out, or removed before an outcome without figures', async (t) => {

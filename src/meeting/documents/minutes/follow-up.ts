@@ -39,6 +39,15 @@ export function originBlocks({ origin, text }: MinutesItem, t: MinutesTexts): Bl
   ]
 }
 
+/** Amendments and clauses fall with their motion. Other sub-items are decisions of their own. */
+function hasDecisionBelow({ items }: MinutesFacts, { id }: MinutesItem, votes: readonly Vote[]): boolean {
+  const below = descendantsOf(items, id).filter(({ kind }) => kind !== 'amendment')
+  return votes.some(
+    ({ item, isOnWhole, carriedItems, whole }) =>
+      !whole && below.some((one) => (isOnWhole && one === item) || carriedItems.includes(one)),
+  )
+}
+
 /** What became of an item that no vote has decided. */
 function undecidedTexts(
   facts: MinutesFacts,
@@ -47,6 +56,8 @@ function undecidedTexts(
   t: MinutesTexts,
 ): string[] {
   const { id, state, label, kind } = item
+  // Minutes without `acts` are a release's, and keep their words.
+  if (state === 'withdrawn' && facts.acts && hasDecisionBelow(facts, item, votes)) return [t('restWithdrawn')]
   if (state === 'postponed' || state === 'withdrawn') return [t(label === '' ? 'declined' : state)]
   const isForVote = kind === 'motion' || kind === 'amendment' || kind === 'election'
   if (facts.finished !== null && isLeftUndecided(facts, item)) return [t('notDecided')]

@@ -1,6 +1,6 @@
 import { byteOrderMark, row } from '../../../edge/files/csv.ts'
 import { plainTime } from '../record/table.ts'
-import type { Minutes, MinutesFacts } from '../../minutes/facts.ts'
+import type { Minutes, MinutesFacts, MinutesPoll } from '../../minutes/facts.ts'
 import { presentIn } from '../../minutes/presence.ts'
 import { seatHolders } from '../../voting/seats.ts'
 import { withReports } from '../../minutes/versions.ts'
@@ -24,12 +24,17 @@ export const attendanceTable = (facts: MinutesFacts): string =>
 const hasShares = ({ polls }: MinutesFacts): boolean =>
   polls.some(({ decision }) => decision?.outcome?.shares)
 
+const spoiltIn = ({ hall, totals }: MinutesPoll): number => (hall ?? totals?.post)?.invalid ?? 0
+
+const hasSpoilt = ({ polls }: MinutesFacts): boolean => polls.some((poll) => spoiltIn(poll) > 0)
+
 const yesOrNo = (isSo: boolean | null = null): string => (isSo === null ? '' : isSo ? 'yes' : 'no')
 
 /**
  * Returns the questions as CSV, with one row per answer. In an election `carried` and `needed` are about that row's
  * candidate; in a ranked one `votes` are first preferences. `warning` is empty unless the minutes are not valid.
- * `shares` follows it only if a question was counted by shares.
+ * `shares` follows it only if a question was counted by shares, and `spoilt` only if a ballot paper was spoilt.
+ * The released columns count such a paper in `not_voted`, and not in `void`.
  */
 export const questionTable = ({ facts, notes, wrong }: Minutes): string =>
   [
@@ -49,6 +54,7 @@ export const questionTable = ({ facts, notes, wrong }: Minutes): string =>
         ],
         ...['elected', 'against', 'blank', 'void', 'not_voted', 'warning'],
         ...(hasShares(facts) ? ['shares'] : []),
+        ...(hasSpoilt(facts) ? ['spoilt'] : []),
       ),
     ...votesOf(withReports(facts, notes)).flatMap(({ poll, passings }) => {
       const { question, answers, tally, ended, decision, present, annulled } = poll
@@ -91,6 +97,7 @@ export const questionTable = ({ facts, notes, wrong }: Minutes): string =>
             notVoted,
             wrong.length > 0 ? 'These minutes are not valid' : warnings.join(' '),
             ...(hasShares(facts) ? [outcome?.shares?.tally[n] ?? ''] : []),
+            ...(hasSpoilt(facts) ? [counted ? spoiltIn(poll) : ''] : []),
           ],
         )
       })

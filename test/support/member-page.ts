@@ -3,7 +3,7 @@ import type { TestContext } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
 import { ask, enroll } from './assembly.ts'
 import { openPage, picture, type servePages, type Visit } from './browser.ts'
-import { assertInSight, laptop, smallPhone } from './in-sight.ts'
+import { assertInSight, laptop, settled, smallPhone } from './in-sight.ts'
 import type { Member } from './meeting-client.ts'
 import { createMeetingFixture, type MeetingFixture } from './meeting-fixture.ts'
 import { checkerOf, draw, secretMotion, secretPollOf, secretRules } from './secret-vote.ts'
@@ -107,9 +107,7 @@ export const said = (page: Page, text: string | RegExp): Locator =>
 export async function assertFits(page: Page, name: string, ...controls: Locator[]): Promise<void> {
   for (const [size, viewport] of Object.entries({ laptop, phone: smallPhone })) {
     await page.setViewportSize(viewport)
-    await tab(page, '')
-      .nth(3)
-      .waitFor({ state: viewport === laptop ? 'detached' : 'visible' })
+    await settled(page.locator('html'))
     for (const control of controls) await control.waitFor()
     await picture(page, `member-${name}-${size}`)
     await assertInSight(...controls)

@@ -1,6 +1,7 @@
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { isStuck } from '../../kit/talk/command-queue.ts'
 import type { State } from '../../live/state.ts'
+import { isInHall } from '../hall/in-hall.ts'
 
 function isSideInUse({ floor, log, queue, phase }: State): boolean {
   // The talk also lists the commands that could not be sent.
@@ -18,6 +19,5 @@ export function useHiddenSide(talk: State): (() => void) | null {
   useLayoutEffect(() => {
     if (isInUse) show(true)
   }, [isInUse])
-  const isInHall = talk.details.place !== '' && talk.details.call === ''
-  return isInHall && !isShown ? () => show(true) : null
+  return isInHall(talk) && !isShown ? () => show(true) : null
 }

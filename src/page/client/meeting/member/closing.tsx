@@ -36,19 +36,14 @@ export function Closing({ state }: { state: State }): JSX.Element {
       {code !== '' && <CheckCode state={state} code={code} seal={given === '' ? null : seal} />}
       <Footer class="step-foot">
         <p class="step-links">
-          <a
-            class="link"
-            href={code === '' ? checkAddress : `${checkAddress}#code=${code}`}
-            target="_blank"
-            rel="noopener"
-          >
+          <a class="link" href={code === '' ? checkAddress : `${checkAddress}#code=${code}`}>
             {s('end.check')}
           </a>
-          <a class="link" href={recordAddress} target="_blank" rel="noopener">
+          <a class="link" href={recordAddress}>
             {s('transcript')}
           </a>
         </p>
-        <a class="big" href={minutesAddress} target="_blank" rel="noopener">
+        <a class="big" href={minutesAddress}>
           {t('end.minutes')}
         </a>
       </Footer>

@@ -23,6 +23,7 @@ import { useTalk } from './talk.ts'
 import { t } from '../../proceedings/texts.ts'
 import { HallDuties, hasHallDuty } from './hall.tsx'
 import { countIn } from '../hall/duties.ts'
+import { isInHall } from '../hall/in-hall.ts'
 
 /** What every meeting's page has, and so need not be loaded a second time. */
 export type Common = {
@@ -33,7 +34,7 @@ export type Common = {
   Talk: ComponentType<{ state: State; children: ComponentChildren }>
 }
 
-/** A member's page of an assembly. The current step fills it; the talk is a tab, or beside it on a wide screen. */
+/** A member's page of an assembly. The current step fills it; the talk is a tab, or beside it on a wide screen in an online meeting. */
 export function MemberPage({
   state,
   connection,
@@ -42,7 +43,7 @@ export function MemberPage({
   Talk,
 }: Common & { state: State }): JSX.Element {
   const { poll, meeting, you } = state
-  const isWide = useMedia('(min-width: 60rem)')
+  const hasSide = useMedia('(min-width: 60rem)') && !isInHall(state)
   const [wanted, setTab] = useState<Tab>('now')
   const [asked, open] = useState<Sheet | null>(takeLinkedSheet)
   const isAhead = meeting?.state === 'pending' && (state.details.begins ?? 0) - wallNow() > arrivingMs
@@ -51,7 +52,7 @@ export function MemberPage({
     asked !== null || isAhead || wanted === 'agenda' || wanted === 'people',
   )
   const sheet = forms && asked
-  const tabs: Tab[] = isWide ? ['now', 'agenda', 'people'] : ['now', 'agenda', 'talk', 'people']
+  const tabs: Tab[] = hasSide ? ['now', 'agenda', 'people'] : ['now', 'agenda', 'talk', 'people']
   if (hasHallDuty(state)) tabs.push('hall')
   const tab = tabs.includes(wanted) ? wanted : 'now'
   const show = (next: Tab): void => {
@@ -93,7 +94,7 @@ export function MemberPage({
   }
   const backToVote = isToVote ? <MainButton label={t('toVote')} onPress={toVote} /> : null
   return (
-    <div class={`member${tab === 'talk' && !sheet ? ' talking' : ''}`}>
+    <div class={`member${hasSide ? ' with-side' : ''}${tab === 'talk' && !sheet ? ' talking' : ''}`}>
       <MemberHeader association={state.details.association} title={meeting?.name}>
         <p class="who" dir="auto">
           <span>{state.isGuest ? t('who.guest', { name: you?.name ?? '' }) : you?.name}</span>{' '}
@@ -157,8 +158,8 @@ export function MemberPage({
           </div>
         </div>
         {/* The talk stays mounted, so that it keeps its place. */}
-        <div {...(isWide ? {} : panel('talk'))} class="member-talk">
-          {(!isWide || poll) && (
+        <div {...(hasSide ? {} : panel('talk'))} class="member-talk">
+          {(!hasSide || poll) && (
             <Contained>
               <FloorBar state={state} />
             </Contained>

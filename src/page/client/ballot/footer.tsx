@@ -47,7 +47,7 @@ export function Footer({ children, ...attributes }: FooterProps): JSX.Element {
     scrolled.scrollBy(0, (box?.clientHeight ?? innerHeight) / 2)
   }
   return (
-    <div {...attributes} ref={foot}>
+    <div {...attributes} ref={foot} data-covers={below === null ? undefined : ''}>
       {/* Keyboards and screen readers pass through everything on their way to the footer. */}
       {below !== null && (
         <span class="more-below" aria-hidden="true" onClick={scrollOn}>

@@ -23,6 +23,8 @@ export const TableFields = v.pipe(
     /** Items with their texts and levels. They follow the bare titles of `items`. */
     agenda: v.optional(v.pipe(v.array(v.omit(ImportedFields, ['draft'])), v.maxLength(100)), []),
     quorum: v.nullish(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(maxAtTable)), null),
+    /** Whether the chair decides a tie on an ordinary motion. Null leaves the rules as they are. */
+    castingVote: v.nullish(v.boolean(), null),
     minutesOf: v.nullish(Id, null),
     matters: v.optional(Matters, []),
     /** The items of `agenda` that approve the minutes and that have the tasks, in place of items that Plenum adds. */
@@ -35,7 +37,16 @@ export const TableFields = v.pipe(
 export async function planTable(
   tx: TransactionSql,
   meeting: number,
-  { items, agenda, quorum, minutesOf, matters, minutesAt, tasksAt }: v.InferOutput<typeof TableFields>,
+  {
+    items,
+    agenda,
+    quorum,
+    castingVote,
+    minutesOf,
+    matters,
+    minutesAt,
+    tasksAt,
+  }: v.InferOutput<typeof TableFields>,
 ): Promise<void> {
   const { until, invited } = await readMeeting(tx, meeting)
   if (until !== null || invited > maxAtTable)
@@ -46,7 +57,7 @@ export async function planTable(
       { max: maxAtTable },
     )
   await holdMeetingWrites(tx, meeting)
-  await seatAtTable(tx, meeting, quorum)
+  await seatAtTable(tx, meeting, { quorum, castingVote })
   await addItems(
     tx,
     meeting,

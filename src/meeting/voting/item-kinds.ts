@@ -136,6 +136,18 @@ const lastBusiness = words(
 /** Whether an item is "Any other business" or the close, after which nothing is decided. */
 export const isLastBusiness = (title: string): boolean => lastBusiness().test(title)
 
+const lastMinutes = words(
+  '^(?:(?:to )?approv~ (?:of )?)?(?:the )?minutes(?:$| (?:of|from) (?:the )?(?:last|previous))|protokolls? der letzten|' +
+    '(?:procès-verbal|compte rendu) de la (?:dernière|précédente)|acta (?:de la (?:reunión|sesión) )?anterior|föregående (?:mötes ?)?protokoll',
+)
+const mattersArising = words(
+  '^(?:matters arising|offene aufgaben|suivi des actions|tareas pendientes|åtgärdslista)',
+)
+
+export const isLastMinutes = (title: string): boolean => lastMinutes().test(title) && !isMattersArising(title)
+
+export const isMattersArising = (title: string): boolean => mattersArising().test(title)
+
 /** The words for two to nine. */
 const numbers = [
   'two|zwei|zweier|deux|två|dos',

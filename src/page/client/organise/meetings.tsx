@@ -5,6 +5,7 @@ import { Fault } from './controls.tsx'
 import { MeetingForm } from './meeting-form.tsx'
 import { Standing, Visit } from './meeting-parts.tsx'
 import { goTo, type SectionProps } from './section.ts'
+import { fitsTable } from './table-form.tsx'
 import { t } from './texts.ts'
 import { isUnnamedBoard, useKindTitle } from './board-name.ts'
 
@@ -73,6 +74,7 @@ export function NewMeeting({
 }: SectionProps & { copyOf: number }): JSX.Element {
   const { data, fault } = useLoaded('earlier', async () => ({
     earlier: await call('GET', '/meetings'),
+    groups: await call('GET', '/groups'),
     source: copyOf ? await call('GET', `/meetings/${copyOf}`) : null,
   }))
   const open = async (id: number): Promise<void> => {
@@ -81,7 +83,10 @@ export function NewMeeting({
   }
   return (
     <>
-      <h2>{t('meeting.new')}</h2>
+      <div class="spread">
+        <h2>{t('meeting.new')}</h2>
+        {data && !data.source && data.groups.some(fitsTable) && <a href="#table">{t('meeting.toTable')}</a>}
+      </div>
       {association.entitled > 0 ? (
         data ? (
           <MeetingForm

@@ -3,7 +3,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { OpenItem } from '../../../association/data.ts'
-import { isLastBusiness } from '../../../meeting/voting/item-kinds.ts'
+import { isLastBusiness, isLastMinutes, isMattersArising } from '../../../meeting/voting/item-kinds.ts'
 import { type Addition, AgendaPreview } from '../forms/prepare/agenda-preview.tsx'
 import { type PastedItem, usePastedAgenda } from '../forms/prepare/pasted-agenda.ts'
 import { List } from '../forms/rules/fields.tsx'
@@ -20,14 +20,16 @@ type TableAgenda = Readonly<{
   } | null
 }>
 
-/** An item that Plenum adds, unless the secretary says that one of `candidates` is that item already. */
+/** An item that Plenum adds, unless one of `candidates` is that item already: by its title, or as the secretary says. */
 function useOwnItem(
   title: string,
   before: number,
   candidates: readonly PastedItem[],
+  isItsTitle: (title: string) => boolean,
 ): { own: PastedItem | undefined; addition: Addition } {
-  const [chosen, choose] = useState('')
-  const own = candidates.find(({ key }) => key === chosen)
+  const [chosen, choose] = useState<string | null>(null)
+  const [fitting, another] = candidates.filter((one) => isItsTitle(one.title))
+  const own = chosen === null && !another ? fitting : candidates.find(({ key }) => key === chosen)
   const control = (
     <List
       label={prepareText('paste.placeOf', { title })}
@@ -62,8 +64,9 @@ export function useTableAgenda(
     t('table.minutesOf', { title: toApprove ?? '' }),
     0,
     toApprove ? withoutSubItems : [],
+    isLastMinutes,
   )
-  const tasks = useOwnItem(t('table.tasks'), end, firstTask ? mainItems : [])
+  const tasks = useOwnItem(t('table.tasks'), end, firstTask ? mainItems : [], isMattersArising)
   const control = <span class="hint">{t('table.added')}</span>
   const takenUp = matters.flatMap((one): Addition[] => {
     if (one.reason === 'task') return one === firstTask ? [tasks.addition] : []

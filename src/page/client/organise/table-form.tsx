@@ -16,6 +16,9 @@ import { ownZone } from './zone-field.tsx'
 import { useTableAgenda } from './table-agenda.tsx'
 import { wallNow } from '../kit/clock.ts'
 
+export const fitsTable = ({ members }: GroupData): boolean =>
+  members.length > 0 && members.length <= maxAtTable
+
 /** `wanted` is a group's id, or 0 for the first that fits. The board is listed first. */
 async function readPrecedent(wanted: number): Promise<Precedent | null> {
   const [all, people, meetings, unapproved] = await Promise.all([
@@ -24,7 +27,7 @@ async function readPrecedent(wanted: number): Promise<Precedent | null> {
     call('GET', '/meetings'),
     call('GET', '/unapproved'),
   ])
-  const groups = all.filter(({ members }) => members.length > 0 && members.length <= maxAtTable)
+  const groups = all.filter(fitsTable)
   const group = groups.find(({ id }) => id === wanted) ?? groups[0]
   if (!group) return null
   const own = meetings.filter(({ body, until }) => body === group.name && !until)
@@ -41,6 +44,7 @@ async function readPrecedent(wanted: number): Promise<Precedent | null> {
     members,
     last,
     quorum: rules?.quorum?.need ? null : quorum,
+    hasCastingVote: rules?.majorities['ordinary']?.tie === 'chair',
     openItems: await call('GET', `/groups/${group.id}/open-items`),
     toApprove: unapproved.find(({ id }) => id === held?.id),
   }
@@ -53,6 +57,7 @@ type Precedent = Readonly<{
   members: readonly Person[]
   last: MeetingSummary | undefined
   quorum: number | null
+  hasCastingVote: boolean
   openItems: readonly OpenItem[]
   toApprove: MeetingSummary | undefined
 }>
@@ -92,6 +97,7 @@ function TableForm({
   members,
   last,
   quorum,
+  hasCastingVote,
   toApprove,
   openItems,
   agenda,
@@ -100,6 +106,7 @@ function TableForm({
   const action = useAction()
   const { ticks, matters } = useOpenItemTicks(openItems)
   const [approves, setApproves] = useState(true)
+  const [castingVote, setCastingVote] = useState(hasCastingVote)
   const { preview, fields } = useTableAgenda(
     agenda,
     approves ? toApprove?.title : undefined,
@@ -143,6 +150,7 @@ function TableForm({
         items: [],
         ...fields,
         quorum: quorum === null ? null : Number(plan.quorum),
+        castingVote: castingVote === hasCastingVote ? null : castingVote,
         matters,
         minutesOf: approves ? toApprove?.id : null,
       },
@@ -182,6 +190,10 @@ function TableForm({
           <LimitedInput limit={200} {...typed('place')} />
         </Field>
       </div>
+      <label class="choice">
+        <input type="checkbox" checked={castingVote} onChange={() => setCastingVote(!castingVote)} />
+        {t('table.castingVote')}
+      </label>
       {toApprove && (
         <label class="choice">
           <input type="checkbox" checked={approves} onChange={() => setApproves(!approves)} />

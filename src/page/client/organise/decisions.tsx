@@ -22,7 +22,7 @@ function Source({ of: { body, day, meeting, verdict } }: { of: Decision }): JSX.
   )
 }
 
-/** With `isWhole` the rows stand under their meeting, and have their full wording. */
+/** With `isWhole` the rows stand under their meeting. */
 export function DecisionList({
   decisions,
   isWhole,
@@ -36,7 +36,7 @@ export function DecisionList({
         <li key={`${one.meeting} ${one.place}`}>
           <p dir="auto">{one.name}</p>
           <Outcome {...one} />
-          {isWhole && <Words {...one} />}
+          <Words {...one} />
           <Remarks {...one} />
           {!isWhole && <Source of={one} />}
         </li>

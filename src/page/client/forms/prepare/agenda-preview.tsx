@@ -85,11 +85,11 @@ function LineRow({
     <li data-place={place}>
       {item ? (
         <p>
-          {label} <bdi>{title}</bdi>{' '}
+          {label} <bdi>{item.title}</bdi>{' '}
           {number !== null && !isSameNumber(number, label) && (
             <span class="hint">{t('paste.otherNumber', { number })} </span>
           )}
-          <bdi class="hint">{text}</bdi>
+          <bdi class="hint">{item.title === title ? text : item.text.split('\n')[0]}</bdi>
         </p>
       ) : (
         <p class={place === 'out' && line.hasMarker ? 'fault' : 'hint'} dir="auto">

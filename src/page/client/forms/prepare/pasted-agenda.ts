@@ -18,6 +18,7 @@ import {
 } from '../../../../meeting/parts/agenda/invitation/outline.ts'
 import { type Kind, majorityOn } from '../../../../meeting/voting/item-kinds.ts'
 import { t } from '../rules/texts.ts'
+import { withProposalInText } from './pasted-motion.ts'
 
 /** The items travel in one frame, and a larger one ends the connection. */
 export const maxCommandBytes = 60_000
@@ -78,6 +79,7 @@ export function usePastedAgenda(text: string, majorities: object = {}): PastedAg
     const isDoubtful = item.isUnsure || (item.matter !== null && suggested === 'ordinary')
     return {
       ...item,
+      ...withProposalInText({ ...item, kind }),
       kind,
       majority: majority ?? suggested,
       isOwnMajority: majority !== undefined && majority !== suggested,

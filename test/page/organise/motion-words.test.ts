@@ -1,0 +1,44 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { openAssociation } from '../../support/association.ts'
+import { launchChromium, noChromium } from '../../support/browser.ts'
+import { holdMeeting } from '../../support/decisions.ts'
+import { assertInSight, button, laptop, press } from '../../support/in-sight.ts'
+import { field, write } from '../../support/organise-vote.ts'
+import { chooseIn, lookAt } from '../../support/preparing.ts'
+
+test('a motion’s words, from the pasted line to the first page', { skip: noChromium }, async (t) => {
+  const club = await openAssociation(t)
+  await club.ok('PUT', '/association', { name: 'Choir', language: 'en', zone: 'UTC' })
+  const members = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }])
+  await holdMeeting(club, members[0], { title: 'Autumn meeting' }, true)
+  await club.ok('PUT', '/board', { members })
+  const browser = await launchChromium()
+  t.after(() => browser.close())
+
+  await t.test('a line of movers does not take the place of the proposal', async (t) => {
+    const page = await club.visit(t, browser, 'table', { viewport: laptop })
+    await write(field(page, 'Date and time'), '2020-12-03T19:30')
+    await chooseIn(page, /^Chaired by/, 'Ada')
+    const agenda = '1. Subscriptions: That they be raised to £110.\nProposed: Ada Seconded: Bo\n2. AOB'
+    await write(page.getByLabel('Agenda, one item'), agenda)
+    await chooseIn(page, /^(?!Level).*Subscriptions/, 'Motion')
+    await lookAt(page, 'pasted-motion')
+    await press(button(page, 'Take the minutes'))
+    await button(page, 'Type it up').waitFor()
+    const [item] = await club.db.sql`select title, text from plenum.item where title like 'Subscriptions%'`
+    assert.deepEqual(item, {
+      title: 'Subscriptions',
+      text: 'That they be raised to £110.\nProposed: Ada Seconded: Bo',
+    })
+  })
+
+  await t.test('the first page has the words that were resolved', async (t) => {
+    const page = await club.visit(t, browser, 'home', { viewport: laptop })
+    const list = page.locator('.decision-list')
+    await list.scrollIntoViewIfNeeded()
+    assert.match(await list.innerText(), /Adults pay twenty pounds/)
+    await assertInSight(list.getByText('Adults pay twenty pounds'))
+    await lookAt(page, 'home-words')
+  })
+})

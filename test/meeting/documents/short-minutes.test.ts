@@ -110,7 +110,7 @@ test('an assembly is minuted in the order taken, with each decision only at its 
 
   const table = (await vote.minutes('minutes.questions.csv')).text.replaceAll('"', '')
   assert.match(table, /,blank,void,not_voted,warning,spoilt\r\n/)
-  assert.match(table, /,Eli,17,yes,,0,0,1,,1\r\n/)
+  assert.match(table, /,Eli,17,yes,0,0,0,1,,1\r\n/)
 })
 
 test('a heading that is withdrawn after a vote below it does not seem to take that decision back', async (t) => {

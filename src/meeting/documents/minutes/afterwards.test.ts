@@ -126,3 +126,11 @@ test('a correction stands once, at its decision, and the public learns only that
     assert.equal(published.sentence, '')
   }
 })
+
+test('a motion of one line was put as it was amended, whatever its title becomes', () => {
+  const [poll] = facts.polls
+  const subjects = [{ id: 2, title: 'Accounts of 2024', headings: [] }]
+  const polls = [{ ...poll, decision: { ...poll.decision, subjects } }]
+  const { short } = printWith([{ field: 'title', id: 2, value: 'Accounts' }], { polls })
+  assert.match(short, /Put as “Accounts of 2024”/)
+})

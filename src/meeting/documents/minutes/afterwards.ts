@@ -36,9 +36,14 @@ export function restatedVoteTexts({ restated, poll }: Vote, t: MinutesTexts, isP
     // On one line, no part of it can pass for an outcome.
     t('later.correction', { name: by, day: formatsOf(t).date(at), text: text.replaceAll(/\s+/g, ' ') }),
   )
+  // An amendment changes the name of a motion of one line, but not its sealed title.
+  const names = new Map(poll.decision?.subjects?.map(({ id, title }) => [id, title]))
   return [
     ...putAs.map(({ field, id, sealed, value }) =>
-      t(field === 'title' && id === poll.item ? 'later.putAs' : 'later.partPutAs', { sealed, value }),
+      t(field === 'title' && id === poll.item ? 'later.putAs' : 'later.partPutAs', {
+        sealed: (field === 'title' && names.get(Number(id))) || sealed,
+        value,
+      }),
     ),
     ...shortfalls.map((shortfall) => t(`later.${shortfall}`)),
     ...(isPublic && corrected.length > 0 ? [t('later.hasCorrection')] : corrected),

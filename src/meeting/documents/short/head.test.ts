@@ -234,3 +234,9 @@ test('minutes that were sealed earlier neither lose a statement nor gain one', (
     assert.equal(print(meeting).includes(sentence), !isInOlder, sentence)
   }
 })
+
+test('a quorum that counts no proxies is stated without them, unless a release has sealed the minutes', () => {
+  const meeting = attended({ entitled: 60, present: 16, represented: 2, presentAlone: true })
+  assert.match(print({ ...meeting, acts: [] }), /With 16 of 60 there was a quorum/)
+  assert.match(print(meeting), /With 18 of 60/)
+})

@@ -5,6 +5,7 @@ import { inShares, millionths } from '../../../counting/shares.ts'
 import type { Census, Majority } from '../../assembly/data.ts'
 import { countMistakenAt, presentIn } from '../../minutes/presence.ts'
 import { maxAtTable } from '../../parts/hall/data.ts'
+import { countedIn } from '../../voting/census.ts'
 import { isUncounted } from '../../voting/declaration.ts'
 import { isSecret, isSimpleMajority } from '../decision/figures.ts'
 import { formatsOf } from '../record/formats.ts'
@@ -96,10 +97,12 @@ function censusTexts(opening: Census, wording: ShortWording): string[] {
   const countedAt = votes.find(({ poll }) => poll.decision?.census === census)?.poll.opened ?? facts.opened
   const mistaken = countMistakenAt(facts.restated?.sealed ?? facts, countedAt)
   const quorum = needsQuorum(opening) ? (census.quorate ? 'met' : 'missed') : 'none'
+  // Minutes without `acts` are a release's, and keep their number.
+  const count = facts.acts && quorum !== 'none' ? countedIn(census) : takingPart(census)
   const held = [shares?.present, shares?.represented, shares?.advance].map((part = '0') => millionths(part))
   return [
     listsNames(wording) && advance === 0
-      ? short('quorum', { count: takingPart(census), entitled, quorum })
+      ? short('quorum', { count, entitled, quorum })
       : short('attendance', { present, represented, advance, entitled, quorum }),
     ...(mistaken > 0 ? [short('mistaken', { n: mistaken })] : []),
     ...(shares

@@ -419,3 +419,8 @@ test('an amendment of a motion starts from its amended clause', () => {
   const { links } = desk(stateOf([motion({ state: 'now' }), clause]))
   assert.equal(links.find(({ says }) => says === 'do.amend').set.amending.text, 'Pay 90 in May')
 })
+
+test('an item with notes was dealt with, unless it awaits a vote', () => {
+  const noted = [item(1, { notes: 'On 3 May.' }), item(2, { kind: 'motion', notes: 'Debated.' })]
+  assert.deepEqual(leftOpen(noted), [noted[1]])
+})

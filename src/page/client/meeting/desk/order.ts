@@ -119,5 +119,5 @@ export const leftOpen = (agenda: Agenda): Item[] =>
     if (item.followUp?.status || wholeOf(agenda, item) || hasLostToRival(agenda, item)) return false
     if (outcome && voted) return outcome.verdict === 'tied' || outcome.verdict === 'undecided'
     const isBegun = descendantsOf(agenda, item.id).some(({ state }) => state === 'now' || state === 'done')
-    return awaitsVote(agenda, item) || (!voted && !isBegun && isAhead(agenda, item))
+    return awaitsVote(agenda, item) || (!voted && !isBegun && !item.notes && isAhead(agenda, item))
   })

@@ -1,6 +1,7 @@
 // What members and officers send.
 
 import * as v from 'valibot'
+import { trimAroundCells } from '../../hub/controls.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { Fraction, MajorityChoice, persons, RulesFields } from '../assembly/rules.ts'
 import { KeysField } from './secret/fields.ts'
@@ -16,6 +17,13 @@ import { conflictsIn, termKinds, type TermName, withoutConflicts } from '../voti
 
 const text = (field: string, max: number) =>
   v.pipe(textField(invalid(field)), v.transform(withoutDirections), v.trim(), atMost(max))
+
+const Background = v.pipe(
+  textField(invalid('text')),
+  v.transform(withoutDirections),
+  v.transform(trimAroundCells),
+  atMost(longLimits.text),
+)
 
 const instant = (field: string) =>
   v.pipe(
@@ -236,7 +244,7 @@ const maxNominees = 1000
 
 const QuestionFields = v.object({
   item: v.nullable(item),
-  text: text('text', longLimits.text),
+  text: Background,
   draft: v.record(v.string(), v.unknown()),
   nominees: v.exactOptional(
     v.pipe(v.array(nominee), v.maxLength(maxNominees, fault('tooManyAnswers', { max: maxNominees }))),
@@ -245,7 +253,7 @@ const QuestionFields = v.object({
 })
 
 export const PlanFields = v.object({
-  text: text('text', longLimits.text),
+  text: Background,
   terms: TermsFields,
   nominationsUntil: v.nullable(instant('nominationsUntil')),
   questions: v.array(QuestionFields),

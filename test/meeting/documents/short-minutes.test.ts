@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { holdCommittee, typedByCommittee } from '../../support/committee.ts'
+import { makeLongVote } from '../../support/long-vote.ts'
 import {
   election,
   memberNames,
@@ -165,4 +166,11 @@ test('a chair who hands over keeps her first term, a member who steps out is nam
   const choices = (await vote.minutes('minutes.choose')).text
   assert.match(choices, />Account</)
   assert.doesNotMatch(choices, />Seats</)
+})
+
+test('a table in a vote’s background keeps its empty corner, and so its columns', async (t) => {
+  const { club, ids } = await RealMeeting.found(t, 3, 'Sue')
+  const vote = await makeLongVote(club, { chair: ids.Ada, plan: { text: '\tChapel\tSchool\nRent\t50\t38' } })
+  await vote.end()
+  assert.match((await vote.minutes('minutes?form=short')).text, /<t[dh][^>]*><\/t[dh]>\s*<t[dh][^>]*>Chapel/)
 })

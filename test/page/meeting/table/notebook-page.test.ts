@@ -97,6 +97,8 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await write(field(page, 'Decision'), 'The gaet is mended.')
     await scrollAndPress(button(page, 'All 5 in favour'))
     await scrollAndPress(button(page, 'Change'))
+    await button(page, 'Count hands').waitFor()
+    await button(page, 'Agreed').waitFor({ state: 'detached' })
     await scrollAndPress(button(page, 'Count hands'))
     await page.keyboard.type('4')
     await write(field(page, 'No'), '1')

@@ -80,6 +80,8 @@ type DecisionProps = {
   typed: TypedDecision
   recorder: HandsRecorder
   isBesideVote: boolean
+  /** Only another count can follow one that was annulled. */
+  wasCounted: boolean
   onType: (typed: TypedDecision) => void
   onUnfold: (item: Item) => void
 }
@@ -90,6 +92,7 @@ export function Decision({
   typed,
   recorder,
   isBesideVote,
+  wasCounted,
   onType,
   onUnfold,
 }: DecisionProps): JSX.Element {
@@ -119,7 +122,7 @@ export function Decision({
   const demanded = poll ? null : demandedResult(state)
   const count = demanded && aftermathOf(state, demanded).repeat
   const allInFavour = answers.map((_, n) => (n === roles?.indexOf('yes') ? votes : 0))
-  const agreement = poll ? null : agreementOn(state, tidy(terms))
+  const agreement = poll || wasCounted ? null : agreementOn(state, tidy(terms))
   const demands = (
     <>
       <Demanded state={state} />
@@ -243,14 +246,16 @@ export function Decision({
       {!isWaiting && (
         <details>
           <summary>{ofDesk('more.acts')}</summary>
-          <DeclareButton
-            key={state.result?.id}
-            state={state}
-            terms={tidy(terms)}
-            look="link"
-            isHeld={isOff}
-            onDeclare={(declaration) => void record([], false, declaration)}
-          />
+          {!wasCounted && (
+            <DeclareButton
+              key={state.result?.id}
+              state={state}
+              terms={tidy(terms)}
+              look="link"
+              isHeld={isOff}
+              onDeclare={(declaration) => void record([], false, declaration)}
+            />
+          )}
           {!item.voted &&
             (['mover', 'seconder'] as const).map((field) => (
               <Text

@@ -188,6 +188,11 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
   const isLeft = (motion: Item, at: Item): boolean =>
     at === shown && isHalfDecided(agenda, motion) && ![at, ...ancestorsOf(agenda, at)].includes(motion)
 
+  const wasCounted = ({ id }: Item): boolean =>
+    (draft?.facts.polls ?? []).some(
+      ({ item, annulled, decision }) => item === id && annulled && decision?.manner === 'hands',
+    )
+
   function decisionOn(item: Item): JSX.Element {
     const tie = result && isTieOpen(state) && aftermathOf(state, result).tie
     if (tie) return <Tie tie={tie} state={state} result={result} onChange={ignore} />
@@ -203,6 +208,7 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
       <Decision
         {...{ state, item, recorder }}
         isBesideVote={poll !== null && !isVoting}
+        wasCounted={wasCounted(item)}
         typed={typed[item.id] ?? {}}
         onUnfold={unfold}
         onType={(next) => onType({ ...typed, [item.id]: next })}

@@ -6,11 +6,21 @@ import { builtBundle } from '../../test/support/server.ts'
 import { residentBytes } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
 import { sized } from '../size.ts'
-import { guestsOf, targetOf } from '../stage.ts'
+import { guestsOf, type Stage, targetOf } from '../stage.ts'
 import { loggedStatements } from './long-vote.ts'
 
 const attendees = sized(1000, 5)
 const restMs = sized(65_000, 0)
+
+/** Reads a figure after a rest, during which another build has its turn. */
+async function afterRest<Figure>(
+  stage: Stage,
+  ms: number,
+  read: () => Figure | Promise<Figure>,
+): Promise<Figure> {
+  const [figure] = await Promise.all([wait(ms).then(read), stage.passTurn()])
+  return figure
+}
 
 export const atRest: Scenario = {
   name: 'at-rest',
@@ -22,17 +32,16 @@ export const atRest: Scenario = {
     // The first start makes the tables.
     await (await stage.plenum()).stop()
     const plenum = await stage.plenum()
-    await wait(restMs)
-    const idle = residentBytes(plenum.pid)
+    const idle = await afterRest(stage, restMs, () => residentBytes(plenum.pid))
     const bare = residentBytes(floor.pid)
     const crowd = stage.crowd(targetOf(plenum))
     await crowd.connect(guestsOf(meeting), { atOnce: attendees })
-    await wait(restMs)
+    const joined = await afterRest(stage, restMs, () => residentBytes(plenum.pid))
     const figures = {
       'MB of the bundle': (await stat(stage.program.bundle ?? builtBundle)).size / 1e6,
       'idle MB': idle / 2 ** 20,
       'idle MB, floor': bare / 2 ** 20,
-      'KiB for each member': (residentBytes(plenum.pid) - idle) / attendees / 1024,
+      'KiB for each member': (joined - idle) / attendees / 1024,
     }
     const { lost, repeated } = await crowd.report({ 0: await stage.expected(meeting.id, 0) })
     return {
@@ -58,9 +67,9 @@ export const idleClub: Scenario = {
     await wait(sized(20_000, 0))
     const log = { logFile: join(folder.path, 'postgres', 'log') }
     const before = await loggedStatements(log)
-    await wait(sized(60_000, 100))
+    const after = await afterRest(stage, sized(60_000, 100), () => loggedStatements(log))
     return {
-      figures: { statements: (await loggedStatements(log)) - before },
+      figures: { statements: after - before },
       goals: [],
       lost: 0,
       repeated: 0,

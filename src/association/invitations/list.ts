@@ -58,7 +58,10 @@ export const owesVote = (sql: ISql): PendingQuery<Row[]> =>
 /** The kinds of `plenum.post` that go to many, or stand in for an invitation. The organiser sees them wait, and can stop them. */
 export const notices = ['opening', 'extension', 'added', 'result']
 
-/** SQL for a table of everybody who has a key to the meeting, with a column that is true for each `Whom` they are. */
+/**
+ * SQL for a table of everybody who has a key to the meeting, with a column that is true for each `Whom` they are.
+ * With a condition on a post's `due_at`, the planner would read all mails that have just been queued, for each member.
+ */
 const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
   select k.id key_id, k.key, k.member_id id, p.fullname as name, e.number, e.email, e."isGuest", i.refusal, i.code,
     case when is_waiting then 'waiting' when is_refused then 'refused' when u.used_at is not null then 'used'
@@ -88,8 +91,8 @@ const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
         max(version) notice
       from plenum.delivery where meeting_id = k.meeting_id and member_id = k.member_id) old
     cross join lateral (select ${firstUse(sql)} used_at, v.phase is not null and ${comesBySignIn(sql)} signs_in offset 0) u
-    cross join lateral (select count(*) > 0 is_posted from plenum.post
-      where meeting_id = k.meeting_id and member_id = k.member_id and due_at is not null and kind = any(${notices}::text[])) post
+    cross join lateral (select count(due_at) > 0 is_posted from plenum.post
+      where meeting_id = k.meeting_id and member_id = k.member_id and kind = any(${notices}::text[])) post
     cross join lateral (select (i.due_at is not null or is_posted) and e.email is not null is_waiting,
       i.due_at is null and i.refusal is not null is_refused, coalesce(i.sent_to = e.email, false) is_sent,
       ${isStillMember(sql)} is_member, ${hasNewestMinutes(sql, meeting)} has_minutes) mail

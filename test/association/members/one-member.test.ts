@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ISql } from 'postgres'
 import { findKeyOwner } from '../../../src/access/find-caller.ts'
-import { readHolders } from '../../../src/association/invitations/list.ts'
+import { countInvited, readHolders } from '../../../src/association/invitations/list.ts'
 import { findElector, readVote } from '../../../src/meeting/long/read.ts'
 import { openAssociation } from '../../support/association.ts'
 import { makeLongVote } from '../../support/long-vote.ts'
@@ -40,6 +40,26 @@ test("one member's link, ballot and mail read no rows of the other members", asy
       }
   })
   assert.deepEqual(tooMany, [])
+})
+
+test('counting the invited reads each mail a few times, also before the planner knows that they wait', async (t) => {
+  const club = await openAssociation(t)
+  const { sql } = club.db
+  const members = await club.addMembers(
+    Array.from({ length: 1000 }, (_, n) => ({ name: `Member ${n}`, email: `member${n}@example.org` })),
+  )
+  const id = await club.schedule(members[0])
+  await sql.begin(async (tx) => {
+    await tx`
+      insert into plenum.post (meeting_id, member_id, kind, details) select ${id}, member_id, 'opening', '{}' from plenum.member limit 100`
+    await tx`analyze`
+    await tx`
+      insert into plenum.post (meeting_id, member_id, kind, details, due_at) select ${id}, member_id, 'result', '{}', now() from plenum.member`
+    const before = await countRowsRead(tx)
+    assert.equal((await countInvited(tx, id)).waiting, members.length)
+    const rows = (await countRowsRead(tx)) - before
+    assert.ok(rows < 50 * members.length, `${rows} rows`)
+  })
 })
 
 test('asking whether one member is invited agrees with the whole list', async (t) => {

@@ -17,7 +17,7 @@ const formerAnchors = {
   ],
   'organiser/privacy#give-a-privacy-notice-and-a-legal-notice': ['give-a-privacy-notice-and-an-imprint'],
   'member/notes#what-the-minutes-say-of-officers': ['notes-that-stand-whatever-the-margin'],
-  'promises#against-a-server-that-lies': ['threats'],
+  'promises#against-a-server-that-lies': ['threats', 'what-belenios-has-checked'],
   'promises#the-other-services': ['the-other-doors', 'chat', 'documents', 'topics', 'presence'],
   'reference/imports#the-preview': ['kinds-and-majorities'],
 }

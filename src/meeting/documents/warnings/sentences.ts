@@ -102,6 +102,7 @@ export function actSentences(acts: readonly Act[], wording: ActWording): string[
   return groupedBy(acts, keyOf).flatMap((group) => {
     const [first] = group
     if (first.kind === 'papersCounted') return capitalised(countersText(first, wording))
+    if (first.kind === 'copied') return t('act.copied', { fate: first.fate ?? 'open' })
     const holder = holderOf(first)
     // An earlier invitation may have gone out, with a link that was replaced since.
     const kind = first.kind === 'uninvited' ? 'withoutLink' : first.kind

@@ -32,6 +32,8 @@ export type Act = {
   /** The poll that was stopped, annulled or reversed. `tally` is set if all voters could see it when it was stopped. */
   former?: number
   tally?: number[]
+  /** What had become of the vote that was copied. */
+  fate?: 'calledOff' | 'decided' | 'open'
   /** Who else took part in a count. */
   confirmedBy?: string
   witness?: string

@@ -19,6 +19,7 @@ export const actKinds = {
   },
   always: {
     papersCounted: 'Who counted ballot papers, and who witnessed a postal count.',
+    copied: 'A vote without a meeting is a copy of one that members had been sent.',
   },
   ordinary: {
     joined: 'Somebody joined the voting list before the opening.',

@@ -123,6 +123,7 @@ const finders: { readonly [Type in IncidentType]?: Finder<Type> } = {
   countedAnyway: plain('held'),
   candidateDecided: plain('held'),
 
+  copied: ({ fate }) => [{ kind: 'copied', fate }],
   changed: changedPart,
   itemChanged: ({ how }) => (how === 'added' ? [{ kind: 'added' }] : []),
   putDiffers: ({ what, ...change }, _, { isOfFloor }) =>

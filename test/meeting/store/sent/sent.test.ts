@@ -197,6 +197,7 @@ test('a copy cites its source, and a candidate whom it drops is told, however of
   await second.begin()
   assert.match(await mails(), /^cy@.*the candidacy of Cy for “Treasurer” was removed/m)
   assert.match(await minutesOf(second), /the candidacy of Cy.*is a copy of “Circular resolution”/)
+  assert.match((await second.minutes('minutes.txt?form=short')).text, /This vote is a copy of an earlier one/)
 })
 
 test("a meeting's opening compares its agenda and its voters too", async () => {

@@ -150,6 +150,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await press(page.getByRole('dialog').getByRole('button', { name: 'Leave', disabled: false }))
     await chair.line(`Member ${meeting.name(1)} left the meeting`)
     await page.reload()
+    await press(page.locator('.afterwards').getByText('Check code', { exact: true }))
     await assertInSight(page.locator('.afterwards').getByText(code), minutes)
     await picture(page, 'member-afterwards-phone')
   })

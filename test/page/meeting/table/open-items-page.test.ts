@@ -64,7 +64,7 @@ suite('what a meeting leaves open', { skip: noChromium }, async () => {
     await scrollAndPress(button(page, '2. Name'))
     await page.locator('textarea:focus').waitFor()
     await write(field(page, 'Decision'), 'We are Riverside.')
-    await scrollAndPress(page.locator('.table-decision summary', { hasText: /second/i }))
+    await scrollAndPress(page.locator('.table-decision summary', { hasText: 'More actions' }))
     await write(page.locator('#table-mover'), 'Cy')
     await ask(other, { type: 'item', item: 2, mover: 'Di', seconder: 'Ed' })
     await page.waitForFunction(
@@ -108,6 +108,8 @@ suite('what a meeting leaves open', { skip: noChromium }, async () => {
       'Agenda\n\n1 Apologies\n2 Last minutes\n3 Matters arising\n\n3 Fees',
     )
     await form.getByText('1 Minutes of “January”').waitFor()
+    assert.equal(await form.getByText('5 Tasks from earlier meetings').count(), 0)
+    await pick(form.getByLabel('Level of “Tasks'), 'Added as an extra item')
     await form.getByText('5 Tasks from earlier meetings').waitFor()
     await form.getByText('2 lines are left out').scrollIntoViewIfNeeded()
     await lookAt(form, 'open-agenda')

@@ -61,7 +61,8 @@ export const amendments: readonly Amendment[] = [
     file: 'test/association/one-wording.test.ts',
     before: 'Object.entries(forMembers)) assertPrints(outlet, text, worded)',
     after: `Object.entries(forMembers)) assertPrints(outlet, text, outlet !== 'the extract' ? worded : JSON.parse(
-      JSON.stringify(worded).replaceAll('from Di. The reason given was: “Di has not paid”.', 'from one member.')))`,
+      JSON.stringify(worded).replaceAll(/During the [a-z]+ (Olga|Ada) took the right to vote from Di. The reason given was: “Di has not paid”./g,
+        (_, officer) => 'This was done by ' + officer + '.')))`,
     reason: withheld,
   },
   {

@@ -43,7 +43,7 @@ export async function tellOfEarlyChanges(tx: ISql, meeting: number): Promise<voi
     if (entry <= toldUpTo || time <= toldUntil) continue
     const memo: Memo =
       kind === 'taken'
-        ? { text: 'takenEarly', values: { title } }
+        ? { text: 'takenEarly' }
         : { text: 'reweighedEarly', values: { title, shares: voters.get(member) ?? '' } }
     if (!byEntry.get(entry)?.push({ member, memo })) byEntry.set(entry, [{ member, memo }])
   }

@@ -110,12 +110,13 @@ suite('votes before a meeting', { skip }, async () => {
     }
 
     await goOn(desk, /Lift/, /^Put/)
-    await desk.getByLabel('Question', { exact: true }).fill('A smaller one?')
+    await desk.getByLabel('Majority').selectOption({ index: 1 })
     await goOn(desk, 'Start the vote')
     await see(
       desk,
       'warning',
       desk.getByText('2 votes in advance would be left out'),
+      desk.getByText(/box in the minutes will say: “2 votes in advance were dropped/),
       button(desk, 'Start anyway'),
     )
     await press(button(desk, 'Start anyway'))

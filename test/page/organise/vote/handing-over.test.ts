@@ -20,6 +20,7 @@ suite('a vote that is over', { skip: noChromium }, async () => {
     for (const name of ['minutes.extract?item=1', 'minutes?without=links']) {
       const page = await openPage(t, browser, club.plenum, `${vote.officers}/${name}`)
       await page.waitForURL(`**/meeting/${vote.id}/check`)
+      if (!name.includes('extract')) await press(page.getByText('More', { exact: true }))
       const [file] = await Promise.all([
         page.waitForEvent('download'),
         press(page.getByRole('link', { name: 'Word' })),

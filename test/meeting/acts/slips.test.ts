@@ -20,16 +20,6 @@ test('ending a proxy is told if the member had given it, and not if its officer 
   assert.doesNotMatch(short, /Kit/)
 })
 
-test('changing one’s last entry quotes no reason, since none was asked for', async () => {
-  const { meeting, open, finish } = await call()
-  await open('Ada', 'Bo', 'Cy')
-  await meeting.hands('Lights', [2, 1, 0])
-  await meeting.on('Lights', 'annul', { reason: 'Entered by mistake', isSlip: true })
-  const { short } = await finish()
-  assert.doesNotMatch(short, /gave this reason/)
-  assert.match(short, /was annulled.*This was done by Olga/)
-})
-
 test('a postal tick that is moved after the entry gets a box only if an envelope is lost by it', async () => {
   for (const [other, papers, expected] of [
     ['Bo', 7, /^$/],

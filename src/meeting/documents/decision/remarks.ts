@@ -89,10 +89,7 @@ function annulmentRemarks(vote: Vote, wording: DecisionWording): string[] {
   if (!annulled) return []
   const { outcomes, isForOutsiders } = wording
   const was = outcomes('void', { outcome: countedOutcomeText(vote, wording) })
-  // The reason of a slip is the page's, and not the officer's.
-  return annulled.replacedBy || annulled.slipBy || isForOutsiders
-    ? [was]
-    : [outcomes('annulledBy', annulled), was]
+  return annulled.replacedBy || isForOutsiders ? [was] : [outcomes('annulledBy', annulled), was]
 }
 
 /** A vote that repeats an erased run-off decides nothing. */

@@ -8,7 +8,7 @@ import { recordIncident } from '../../incidents/store.ts'
 import type { MemberId } from '../../model/member.ts'
 import type { Write } from '../../model/writes.ts'
 import { agenda as agendaPart } from '../../parts/agenda/agenda.ts'
-import { wordsAsMoved } from '../../parts/agenda/standing/wording.ts'
+import { wordsOfWhole } from '../../parts/agenda/standing/wording.ts'
 import { agendaStore } from '../../parts/agenda/store.ts'
 import type { Agenda } from '../../parts/agenda/types.ts'
 import { leftByMeeting, type OpenedItem } from './left-by-meeting.ts'
@@ -20,7 +20,7 @@ export async function keepOpenedAgenda(tx: ISql, meeting: number): Promise<void>
     .filter(({ proposed }) => !proposed)
     .map((item) => {
       const { id, kind, parent, relation, title, text, draft, candidates } = item
-      return { id, kind, parent, relation, title, text, draft, candidates, whole: wordsAsMoved(agenda, item) }
+      return { id, kind, parent, relation, title, text, draft, candidates, whole: wordsOfWhole(agenda, item) }
     })
   await tx`update plenum.assembly set opened_agenda = ${JSON.stringify(opened)}::text::jsonb where meeting_id = ${meeting}`
 }

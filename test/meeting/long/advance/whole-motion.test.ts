@@ -36,3 +36,19 @@ for (const [title, amended, change, put, counted] of [
     await give({ type: 'vote', question: 'Boat', vote: 1 })
     assert.equal((await desk.next('pollend')).data.outcome.yes, counted)
   })
+
+test('a vote in advance counts if a clause had been withdrawn before it was cast', async () => {
+  const { desk, give, vote } = await prepareMeeting(club, {
+    chair: ada,
+    advance: { amended: 'lapse' },
+    rules: { majorities: houseRules.majorities },
+    items: [{ kind: 'motion', title: 'Boat', text: 'We buy a boat.' }, clause('We borrow 900.')],
+  })
+  await give({ type: 'item', item: 2, state: 'withdrawn' })
+  assert.equal((await vote.as(bo, 'answers', { answers: [{ item: 1, choice: 0 }] })).status, 200)
+  await give({ type: 'open' })
+  const whole = { kind: 'motion', question: 'Boat', minutes: 5, item: 1, purpose: 'motion' }
+  await give({ type: 'newpoll', ...whole, advanceKnown: true })
+  await give({ type: 'vote', question: 'Boat', vote: 1 })
+  assert.equal((await desk.next('pollend')).data.outcome.yes, 1)
+})

@@ -79,3 +79,8 @@ export const withDrafts = <Item extends PreparedItem>(
   items: readonly Item[],
   setting: TermsSetting,
 ): Item[] => items.map((item) => ({ ...item, draft: draftFor(items, item, setting) }))
+
+/** The desk itself bars the board from its discharge, and an amendment follows its motion. */
+export const isBarLeftToDesk = (agenda: readonly PreparedItem[], item: PreparedItem): boolean =>
+  item.kind === 'amendment' ||
+  [item, ...ancestorsOf(agenda, item)].some(({ title }) => isBoardsDischarge(title))

@@ -18,11 +18,10 @@ import { guessNamesItem, guessPutsItem } from '../../parts/agenda/standing/adapt
 import { allClausesOf, clausesOf, motionsAbove, relationOf } from '../../parts/agenda/standing/relations.ts'
 import { hasSentences } from '../../parts/agenda/standing/sentences.ts'
 import { isStruck, wordsOfWhole } from '../../parts/agenda/standing/wording.ts'
-import { ancestorsOf, isAmendment } from '../../parts/agenda/tree.ts'
+import { isAmendment } from '../../parts/agenda/tree.ts'
 import type { Agenda, Item } from '../../parts/agenda/types.ts'
 import { isSameQuestion } from '../../voting/asked.ts'
-import { isBoardsDischarge } from '../../voting/item-kinds.ts'
-import { draftFor } from '../../voting/item-terms.ts'
+import { draftFor, isBarLeftToDesk } from '../../voting/item-terms.ts'
 import { namesOn } from '../../voting/marks.ts'
 import { majorityFor } from '../../voting/needed.ts'
 import { isUncontested } from '../../voting/uncontested.ts'
@@ -308,9 +307,6 @@ function candidateSides(comparison: Comparison): Sides[] {
 }
 
 function voterSides({ put, is, agenda, prepared, entitled, language }: Comparison): Sides[] {
-  // The desk itself bars the board from its discharge, and an amendment follows its motion.
-  const isLeftToDesk =
-    isAmendment(is) || [is, ...ancestorsOf(agenda, is)].some(({ title }) => isBoardsDischarge(title))
   const t = incidentTextsIn(language)
   const votersBy = (barred: readonly MemberId[], only?: { name: string; members?: readonly MemberId[] }) => {
     const [within, without] = [only && new Set(only.members), new Set(barred)]
@@ -322,7 +318,7 @@ function voterSides({ put, is, agenda, prepared, entitled, language }: Compariso
       text: names.length > 0 ? t('putDiffers.without', { voters, names: t.list(names) }) : voters,
     }
   }
-  const planned = votersBy(prepared.barred ?? (isLeftToDesk ? put.barred : []), prepared.class)
+  const planned = votersBy(prepared.barred ?? (isBarLeftToDesk(agenda, is) ? put.barred : []), prepared.class)
   const now = votersBy(put.barred, put.census.class)
   return sides('voters', [planned.voting, now.voting], {
     what: 'voters',

@@ -211,7 +211,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
           {isPreparing && <Unconfirmed state={state} />}
           <Refusals state={state} step={step} />
           {phase.type === 'review' && !isPanelShown && (
-            <ReviewBoxes state={state} item={phase.item} terms={phase.review.terms} />
+            <ReviewBoxes state={state} item={phase.item} review={phase.review} />
           )}
           <div class="desk-buttons" hidden={isPanelShown && !needsWayBack(panel)}>
             {isPanelShown ? (

@@ -1,12 +1,13 @@
 import type { JSX } from 'preact'
 import { isSecretBallot } from '../../../../meeting/voting/data.ts'
-import { isBoardsDischarge } from '../../../../meeting/voting/item-kinds.ts'
+import { isBarLeftToDesk } from '../../../../meeting/voting/item-terms.ts'
 import { BoxAhead, DroppedAdvanceBox } from '../../forms/box-ahead.tsx'
 import { termsOf } from '../../forms/terms/terms.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import type { Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
-import { usualWords } from './review.ts'
+import type { Review } from './phase.ts'
+import { isAdvanceTold, reviewed, usualWords } from './review.ts'
 
 const differs = (one: unknown, other: unknown): boolean => JSON.stringify(one) !== JSON.stringify(other)
 
@@ -31,7 +32,7 @@ function changedParts(
   const words = usualWords(state, item)
   const isPrepared = item.kind === 'motion' || Boolean(item.draft)
   const hasTypedNames = terms.election && !terms.repeats && item.candidates.length === 0
-  const isLeftToDesk = item.kind === 'amendment' || isBoardsDischarge(item.title)
+  const isLeftToDesk = isBarLeftToDesk(state.agenda, item)
   const changes = {
     words: words && terms.text && !terms.repeats && terms.text.trim() !== words,
     terms: isPrepared && hasOtherTerms(prepared, terms),
@@ -44,17 +45,20 @@ function changedParts(
 /** The server has said that these questions would leave votes in advance out. */
 const leavingOut: ReadonlySet<unknown> = new Set(['advanceOther', 'advanceSecret', 'advanceUncounted'])
 
-type Props = Readonly<{ state: State; item: Item | undefined; terms: Draft }>
+type Props = Readonly<{ state: State; item: Item | undefined; review: Review }>
 
 /** The boxes that the question in the form would give. */
-export function ReviewBoxes({ state, item, terms }: Props): JSX.Element | null {
+export function ReviewBoxes({ state, item, review }: Props): JSX.Element | null {
+  const { terms } = review
   if (!item || terms.purpose === 'side' || terms.items) return null
   const leads = changedParts(state, item, terms).map((part) => `always.${part}` as const)
   const refusal = state.refusals.findLast(({ code }) => leavingOut.has(code))
   return (
     <>
       {leads.length > 0 && <BoxAhead lead={leads} when="changed" />}
-      <DroppedAdvanceBox lapsing={refusal?.values?.['votes']} />
+      {isAdvanceTold(state, reviewed(state, review).terms) && (
+        <DroppedAdvanceBox lapsing={refusal?.values?.['votes']} />
+      )}
     </>
   )
 }

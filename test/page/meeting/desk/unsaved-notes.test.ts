@@ -167,6 +167,22 @@ suite('what the secretary types while the chair goes on', { skip: noChromium }, 
     await stored(id, 1, begun + rest)
   })
 
+  for (const [kind, command] of [
+    ['Task', { type: 'task', parent: 1, title: 'Ask the roofer' }],
+    ['Timed note', { type: 'minute', item: 1, text: 'Ask the roofer' }],
+  ] as const)
+    test(`an unsaved change outlasts a reload and the finish: ${kind}`, async (t) => {
+      const { chair, page } = await openTable(t)
+      await give(chair, command)
+      await scrollAndPress(button(page, 'Change'))
+      await page.keyboard.press('End')
+      await page.keyboard.type(' by May')
+      await page.reload()
+      await button(page, 'Strike out').waitFor()
+      await give(chair, { type: 'finish' })
+      assert.equal(await unsaved(page, `${kind}: 1 Roof`).inputValue(), 'Ask the roofer by May')
+    })
+
   test('what the finish has cut off can be copied, also after a reload and a new sign-in', async (t) => {
     const { id, chair, page, line } = await openTable(t)
     await page.keyboard.type(begun)

@@ -12,13 +12,13 @@ import type { OwnerAndDay } from '../../live/assembly/protocol.ts'
 import { useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
 import { type PanelProps, useSend } from '../../forms/prepare/panel.tsx'
-import { keepUnsaved, readUnsaved, type UnsavedEntry } from './unsaved-entries.tsx'
+import { keepUnsaved, readKept, type UnsavedEntry } from './unsaved-entries.tsx'
 
 type FormProps = PanelProps & {
   /** Null while the form is incomplete. It gives no commands if the writer has gone back. */
   commands: (() => Command[] | Promise<Command[]>) | null
   strike?: Command | undefined
-  /** What is typed for a new entry. It is kept until it is sent or given up. */
+  /** What is typed is kept until it is sent or given up. */
   unsaved?: { item: number | null; entry: UnsavedEntry }
   children: ComponentChildren
 }
@@ -119,9 +119,10 @@ export function TaskForm({
   task,
   ...panel
 }: PanelProps & { parent: number | null; task?: Item }): JSX.Element {
-  const [seen] = useState({ title: task?.title ?? '' })
   const { vault } = useTools()
-  const [kept] = useState(() => (task ? null : readUnsaved(vault, parent)))
+  const [kept] = useState(() => readKept(vault, parent, 'task', task?.id))
+  const [seen] = useState({ title: kept?.base?.text ?? task?.title ?? '' })
+  const base = task && { id: task.id, text: seen.title }
   const [title, write] = useState(kept?.text ?? seen.title)
   const [changed, change] = useState<OwnerAndDay>(kept?.owner ?? {})
   async function commands(): Promise<Command[]> {
@@ -136,7 +137,7 @@ export function TaskForm({
   return (
     <SmallForm
       {...panel}
-      {...(!task && { unsaved: { item: parent, entry: { form: 'task', text: title, owner: changed } } })}
+      unsaved={{ item: parent, entry: { form: 'task', text: title, owner: changed, base } }}
       commands={title.trim() === '' ? null : commands}
       strike={task && { type: 'item', item: task.id, state: 'withdrawn' }}
     >
@@ -174,9 +175,11 @@ export function NoteForm({
   note,
   ...panel
 }: PanelProps & { item: number | null; note?: TimedNote }): JSX.Element {
-  const [seen] = useState({ text: note?.text ?? '' })
   const { vault } = useTools()
-  const [text, write] = useState(() => (note ?? readUnsaved(vault, item))?.text ?? '')
+  const [kept] = useState(() => readKept(vault, item, 'note', note?.id))
+  const [seen] = useState({ text: kept?.base?.text ?? note?.text ?? '' })
+  const base = note && { id: note.id, text: seen.text }
+  const [text, write] = useState(kept?.text ?? seen.text)
   async function commands(): Promise<Command[]> {
     if (!note) return [{ type: 'minute', item, text }]
     const merged = await reconcile(seen, { text }, note)
@@ -185,7 +188,7 @@ export function NoteForm({
   return (
     <SmallForm
       {...panel}
-      {...(!note && { unsaved: { item, entry: { form: 'note', text } } })}
+      unsaved={{ item, entry: { form: 'note', text, base } }}
       commands={text.trim() === '' ? null : commands}
       strike={note && { type: 'minute', note: note.id, ...withBase({ text: '' }, seen) }}
     >

@@ -51,7 +51,10 @@ export const StepTasks = ({ state, item }: { state: State; item: Item }): JSX.El
 export function FollowUps({ state, item, children }: FollowUpProps): JSX.Element {
   const { vault } = useTools()
   const id = item?.id ?? null
-  const [form, showForm] = useState<string | null>(() => readUnsaved(vault, id)?.form ?? null)
+  const [form, showForm] = useState<string | null>(() => {
+    const kept = readUnsaved(vault, id)
+    return kept && (kept.base ? `${kept.form} ${kept.base.id}` : kept.form)
+  })
   const panel = { state, onClose: () => showForm(null) }
   const notes = (state.timedNotes ?? []).filter((note) => note.item === id && note.text !== '')
   const mayAct = form === null && state.meeting?.state === 'open'

@@ -120,11 +120,17 @@ export function presentIn(facts: Facts): Attendee[] {
     .filter(({ stays }) => stays.length > 0)
 }
 
-/** How many people were counted as present at this moment by mistake, and are not listed for it. */
-export function countMistakenAt(facts: Facts, moment: string): number {
+/**
+ * How many people were counted as present at this moment by mistake, and are not listed for it. Times are in whole seconds,
+ * so the electors of a `poll` that opened then decide on a stay that ended in that second.
+ */
+export function countMistakenAt(facts: Facts, moment: string, poll?: MinutesPoll): number {
   const at = Date.parse(moment)
-  const covers = ({ came, went }: Stay): boolean =>
-    Date.parse(came) <= at && (went === null || Date.parse(went) >= at)
-  const there = (all: readonly Attendee[]): number => all.filter(({ stays }) => stays.some(covers)).length
+  function covers({ came, went }: Stay, attendee: Attendee): boolean {
+    const end = went === null ? Infinity : Date.parse(went)
+    if (end === at && poll?.electors) return electorsOf(poll, attendee).length > 0
+    return Date.parse(came) <= at && end >= at
+  }
+  const there = (all: readonly Attendee[]): number => all.filter((one) => one.stays.some((stay) => covers(stay, one))).length
   return there(facts.attendance) - there(presentIn(facts))
 }

@@ -79,6 +79,16 @@ test('a mistaken check-in is no presence, but the minutes say that it made the q
   assert.doesNotMatch((await vote.minutes('minutes.csv')).text, /Dag/)
 })
 
+test('a check-in that is undone before the first vote is not in the quorum', async () => {
+  await meeting.call(agenda, { quorum: { ...houseRules.quorum, need: [1, 2], atLeast: true } })
+  await meeting.open('Ada', 'Bo', 'Cleo', 'Dag', 'Eli')
+  await meeting.give(mistake('Eli'))
+  await meeting.put('Roof', { manner: 'hands' }, (poll) => meeting.give(...count(poll, [4, 0, 0])))
+  const { short } = await meeting.finish()
+  assert.match(flat(short), /With 4 of 7 there was a quorum/)
+  assert.doesNotMatch(flat(short), /mistake/)
+})
+
 test('somebody whose vote was counted stays present, and an earlier stay is not undone', async () => {
   await meeting.call(agenda)
   await meeting.open('Ada', 'Bo', 'Cleo', 'Eli')

@@ -40,14 +40,17 @@ const takingPart = ({ present, represented, advance = 0 }: Census): number => pr
 
 const needsQuorum = ({ needed, shares }: Census): boolean => needed > 0 || shares?.quorum !== undefined
 
-/** The attendance by which the meeting could decide: that at the opening, unless it grew enough only later. */
-function decidingCensus(opening: Census, votes: readonly Vote[]): Census {
+/** The attendance by which the meeting could decide: that at the opening, unless it was mistaken or grew enough only later. */
+function decidingCensus(opening: Census, { facts, votes }: ShortWording): Census {
   const later = votes.flatMap(({ poll: { decision } }) =>
     decision && !decision.census.class ? decision.census : [],
   )
-  if (needsQuorum(opening)) return [opening, ...later].find(({ quorate }) => quorate) ?? opening
   const [first = opening] = later
-  return takingPart(first) > takingPart(opening) ? first : opening
+  // Minutes without `acts` are a release's, and keep their number.
+  const wasMistaken = facts.acts && countMistakenAt(facts.restated?.sealed ?? facts, facts.opened) > 0
+  const start = wasMistaken ? first : opening
+  if (needsQuorum(opening)) return [start, ...later].find(({ quorate }) => quorate) ?? start
+  return takingPart(first) > takingPart(start) ? first : start
 }
 
 const isCounted = ({ poll: { decision } }: Vote): boolean =>
@@ -92,10 +95,10 @@ export function quorumTexts(wording: ShortWording): string[] {
 
 function censusTexts(opening: Census, wording: ShortWording): string[] {
   const { facts, votes, t, short } = wording
-  const census = decidingCensus(opening, votes)
+  const census = decidingCensus(opening, wording)
   const { present, represented, advance = 0, entitled, shares } = census
-  const countedAt = votes.find(({ poll }) => poll.decision?.census === census)?.poll.opened ?? facts.opened
-  const mistaken = countMistakenAt(facts.restated?.sealed ?? facts, countedAt)
+  const poll = votes.find((vote) => vote.poll.decision?.census === census)?.poll
+  const mistaken = countMistakenAt(facts.restated?.sealed ?? facts, (poll ?? facts).opened, facts.acts && poll)
   const quorum = needsQuorum(opening) ? (census.quorate ? 'met' : 'missed') : 'none'
   // Minutes without `acts` are a release's, and keep their number.
   const count = facts.acts && quorum !== 'none' ? countedIn(census) : takingPart(census)

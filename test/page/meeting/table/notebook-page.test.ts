@@ -90,6 +90,24 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     assert.match((await minutesOf(november)).short, /The balance was £4,210/)
   })
 
+  test('somebody whose apologies are entered after the opening was not present', async (t) => {
+    const id = await call('Advent', '2020-12-17T19:30', { items: ['Gate'] })
+    const page = await openPage(t, browser, club.plenum, await chairsPath(id), { viewport: laptop })
+    await press(button(page, 'Type it up'))
+    await write(field(page, 'Decision'), 'The gate is painted.')
+    await scrollAndPress(button(page, '✓ Ed'))
+    await lookAt(page, 'notebook-not-here')
+    await confirm(page, 'Was not here')
+    await scrollAndPress(button(page, 'Ed: absent'))
+    await button(page, 'Ed: apologies').waitFor()
+    await scrollAndPress(button(page, 'All 4 in favour'))
+    await press(button(page, 'Finish the minutes'))
+    await confirm(page, 'Finish')
+    const { short } = await minutesOf(id)
+    assert.match(short, /Apologies: Ed\..*With 4 of 5 there was a quorum/)
+    assert.doesNotMatch(short, /part of the time|mistake/)
+  })
+
   test('her last entry comes back into the fields, and only the full version tells of it', async (t) => {
     const id = await call('January', '2021-01-07T19:30', { items: ['Gate', 'Hens'] })
     const page = await openPage(t, browser, club.plenum, await chairsPath(id), { viewport: laptop })

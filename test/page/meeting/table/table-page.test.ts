@@ -287,6 +287,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await page.reload()
     assert.equal(await field(page, 'Notes').inputValue(), 'Before the reload.')
     await press(button(page, '✓ Cy'))
+    await confirm(page, 'Has left')
     await scrollAndPress(page.getByText('More actions'))
     await write(field(page, 'Seconded by'), 'Di')
     await button(page, 'All 5 in favour').waitFor()

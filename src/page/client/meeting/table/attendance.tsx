@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { needsQuorum } from '../../ballot/shares.tsx'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
+import { askInDialog } from '../../kit/ask.tsx'
 import { request } from '../../kit/request.ts'
 import { pagePath } from '../../live/addresses.ts'
 import { useKept, useNow, useTools } from '../../live/hooks.ts'
@@ -77,11 +78,24 @@ export function useSeating(state: State): Seating {
   }
 
   /** Goes round from present to absent to apologies, so that one press marks somebody who came after all. */
-  function toggle({ id, mark }: Seat): void {
+  function toggle({ id, name, mark }: Seat): void {
     if (mark === 'absent' || mark === 'apologies') void storeApology(id, mark === 'absent')
     if (mark === 'absent') return
     if (isPending) keepTicks({ ...ticks, [id]: mark !== 'present' })
+    else if (mark === 'present' && !state.result) void checkOut(id, name)
     else client.give(checkIn(id, mark !== 'present'))
+  }
+
+  /** Everybody is ticked at the opening, and apologies are often taken only after it. */
+  async function checkOut(user: number, name: string): Promise<void> {
+    const wasMistake = await askInDialog({
+      title: name,
+      children: <p>{t('away.about')}</p>,
+      yes: t('away.never'),
+      no: t('away.left'),
+      isHarmless: true,
+    })
+    client.give({ type: 'checkin', user, way: null, wasMistake })
   }
 
   return {

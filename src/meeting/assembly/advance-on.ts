@@ -10,6 +10,7 @@ import { ancestorsOf, isAmendment } from '../parts/agenda/tree.ts'
 import type { Item } from '../parts/agenda/types.ts'
 import { holdAdvance, type Holding, type Putting } from '../voting/advance.ts'
 import { inheritedTerms } from '../voting/item-terms.ts'
+import { textBeforeCorrection } from '../voting/words.ts'
 
 type Setting = Pick<Assembly, 'parts' | 'advance' | 'rules'>
 
@@ -34,7 +35,10 @@ function lacksInherited(assembly: Setting, item: Item, { chosen }: Putting): boo
 /** A motion's ballot has the words of its clauses. For votes in advance, any change in those since the opening is an amendment. */
 function asAnswered({ parts: { agenda }, advance }: Setting, item: Item, putting: Putting): [Item, Putting] {
   const { text } = putting.chosen
-  const isOnWhole = text === wordsOfWhole(agenda, item) || allClausesOf(agenda, item).length > 0
+  // A correction amends the approval of earlier minutes.
+  const isOnWhole =
+    textBeforeCorrection(putting.chosen) === wordsOfWhole(agenda, item) ||
+    allClausesOf(agenda, item).length > 0
   if (!text || !isOnWhole) return [item, putting]
   const whole = advance.given.find((given) => given.item === item.id)?.whole
   const isAmended = text !== (whole ?? wordsAsMoved(agenda, item))

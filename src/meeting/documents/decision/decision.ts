@@ -7,7 +7,7 @@ import { amendedMotion } from '../../parts/agenda/tree.ts'
 import { isDecided } from '../../minutes/acts/of-polls.ts'
 import { decidedWords, decisionRows, isAdopted, isFirstReading, isStep } from '../minutes/decisions.ts'
 import { isPutIn } from '../minutes/joint.ts'
-import { subjectOf, type Vote, votesOf } from '../minutes/votes.ts'
+import { itemAsPut, subjectOf, type Vote, votesOf } from '../minutes/votes.ts'
 import { warningReader } from '../warnings/reader.ts'
 import type { Warning } from '../warnings/warning.ts'
 import { figuresText } from './figures.ts'
@@ -50,6 +50,12 @@ export type Decision = VoteResult &
 const forReader = (warnings: Warning[], reader: Reader): Warning[] =>
   reader === 'public' ? warnings.map(({ lead }) => ({ lead, detail: '' })) : warnings
 
+/** A motion without a text was decided in the words of its title, which a restated one no longer shows. */
+function titleIfRestated(vote: Vote): string {
+  const asPut = vote.item && itemAsPut(vote, vote.item)
+  return asPut && asPut !== vote.item ? asPut.title : ''
+}
+
 /** It also gets the notes of `steps`, unless it has the same. */
 export function resultOf(
   vote: Vote,
@@ -68,7 +74,7 @@ export function resultOf(
     verdict: verdictCode(vote),
     isAdopted: winnersOf(vote).length > 0 || (isAdopted(vote) && !isFirstReading(vote)),
     outcome: outcomeText(vote, wording),
-    words: decidedWords(vote),
+    words: decidedWords(vote, titleIfRestated(vote)),
     figures: figuresText(vote, wording),
     remarks: remarksOn(vote, votes, sentences, wording),
     actRemarks: sentences,

@@ -113,6 +113,13 @@ test('a restated title says how it was put, and never becomes the words that wer
   }
 })
 
+test('every outlet has the words of a motion of one line whose title is restated', () => {
+  const items = facts.items.map((item) => (item.id === 2 ? { ...item, kind: 'motion', text: '' } : item))
+  const polls = [{ ...facts.polls[0], question: 'Accounts of 2025' }]
+  const { listed, published } = printWith([{ field: 'title', id: 2, value: 'Ada is paid' }], { items, polls })
+  assert.deepEqual([listed.words, published.words], ['Accounts of 2025', 'Accounts of 2025'])
+})
+
 test('a correction stands once, at its decision, and the public learns only that there is one', () => {
   const text = 'Ben said\nResolved: no.'
   for (const { short, documents, listed, published } of [

@@ -27,13 +27,15 @@ testRows(
     [{ draft: { ...all, minutes: 3 } }, {}, { question: '', ...all }],
     [
       { draft: all },
-      { draft: { manner: 'hands', majority: null, class: null, barred: [] } },
-      { question: '', manner: 'hands', majority: 'statutes', hallTotals: true, barred: [] },
+      { draft: { manner: 'hands', majority: null, class: null, barred: [], inherits: true } },
+      { question: '', manner: 'hands', majority: 'statutes', hallTotals: true, barred: [], inherits: true },
     ],
+    [{ draft: all }, { draft: { majority: null } }, { majority: null }],
+    [{ title: 'Discharge' }, { draft: { question: 'Thanks?' } }, { question: 'Thanks?' }],
     [{ draft: all }, { draft: { inherits: false } }, { inherits: false }],
     [
       { draft: all },
-      { kind: 'amendment', title: 'Amend the statutes', draft: { barred: [] } },
+      { kind: 'amendment', title: 'Amend the statutes', draft: { barred: [], inherits: true } },
       like({ mode: 'secret', majority: undefined, barred: [] }),
     ],
     [{ draft: all, kind: 'election' }, {}, null],

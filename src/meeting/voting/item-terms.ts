@@ -51,7 +51,8 @@ export function inheritedTerms(
   item: PreparedItem,
   setting: TermsSetting,
 ): Draft {
-  if (!isProposal(item) || item.draft?.['inherits'] === false) return {}
+  // The drafts of 0.5.0 and its programs have all their terms, so one that they leave out is lifted.
+  if (!isProposal(item) || (item.draft && item.draft['inherits'] !== true)) return {}
   const above = nearestOf(ancestorsOf(items, item).flatMap((one) => settingsOn(one, setting)))
   const { majority: _, ...ofAmendment } = above
   return item.kind === 'amendment' ? ofAmendment : above

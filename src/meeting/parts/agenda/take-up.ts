@@ -75,7 +75,7 @@ function copiedFields(item: Item, agenda: Agenda): Partial<Item> {
   const title = titleOf(item)
   const { items: _, answers, ...terms } = draft ?? {}
   if (keptOpenAs(item) === 'reading') {
-    const kept = Object.entries(terms).filter(([field]) => handedDown.includes(field))
+    const kept = Object.entries(terms).filter(([field]) => [...handedDown, 'inherits'].includes(field))
     return {
       kind: 'motion',
       title,
@@ -133,7 +133,10 @@ const takesClauses = (motion: Item, agenda: Agenda): boolean =>
   isStillOpen(motion, agenda) && keptOpenAs(motion) !== 'reading'
 
 function takenFields({ matter, meetingTitle, item, agenda, majority }: LeftOpen): Partial<Item> {
-  const copied = copiedFields(majority ? { ...item, draft: { ...item.draft, majority } } : item, agenda)
+  const copied = copiedFields(
+    majority ? { ...item, draft: { ...(item.draft ?? { inherits: true }), majority } } : item,
+    agenda,
+  )
   const { status: _, by: __, ...followUp } = item.followUp ?? {}
   const carried = firstReadingOf(item)
   const origin: Origin = { matter, meeting: meetingTitle, ...(carried !== undefined && { carried }) }

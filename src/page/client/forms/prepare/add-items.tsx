@@ -59,7 +59,7 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
       type: 'items',
       items: items.map(({ title, text, kind, level, majority, isOwnMajority }) => ({
         ...{ title, text, kind, level },
-        ...(kind === 'motion' && isOwnMajority && { draft: { question: '', majority } }),
+        ...(kind === 'motion' && isOwnMajority && { draft: { question: '', majority, inherits: true } }),
       })),
       replace,
       ...(wording && { wording }),

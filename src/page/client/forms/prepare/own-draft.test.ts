@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { draftFor } from '../../../../meeting/voting/item-terms.ts'
 import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
 import { termsOf } from '../terms/terms.ts'
 import { ownDraft } from './own-draft.ts'
@@ -31,4 +32,9 @@ test('a draft stores no term that its item inherits, or that is the default', ()
 test('a draft lifts an inherited term by naming the default', () => {
   const lifted = storedTerms(clause, { majority: null, mode: 'named', barred: [], class: undefined })
   assert.deepEqual(lifted, { majority: 'ordinary', mode: 'named', barred: [], class: null })
+})
+
+test('a draft that is saved again keeps the terms that it left out', () => {
+  const draft = ownDraft(termsOf(clause, state), clause, state)
+  assert.equal(draftFor(state.agenda, { ...clause, draft }, usualRules).majority, above.majority)
 })

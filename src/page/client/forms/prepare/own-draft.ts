@@ -35,5 +35,6 @@ export function ownDraft(terms: Draft, item: Item, state: State): Fields {
   return {
     ...Object.fromEntries(Object.entries(own).filter(([field]) => !isLeft(field))),
     ...spelledOut(own, set),
+    inherits: true,
   }
 }

@@ -35,6 +35,19 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     return { meeting, other, chair: await visit(t, browser, plenum, meeting, 0, { viewport: laptop }) }
   }
 
+  test('the preview says that all lines of a motion are resolved, until its remarks are left out', async (t) => {
+    const { chair } = await begin(t)
+    await press(button(chair, 'Write the agenda'))
+    await chair.keyboard.insertText(
+      '1. Motion: rehearsals\n\tSome have asked\n\tThat we start at seven.\n2. AOB',
+    )
+    const warning = chair.getByText('The minutes will quote all its lines as resolved.')
+    await warning.scrollIntoViewIfNeeded()
+    await lookAt(chair, 'agenda-paste-wording')
+    await chair.getByLabel('Level of “Some have asked”').selectOption('Left out')
+    await warning.waitFor({ state: 'detached' })
+  })
+
   test('a pasted invitation is shown as understood, added in two clicks, and replaced by a second one', async (t) => {
     const { chair } = await begin(t)
     await press(button(chair, 'Write the agenda'))

@@ -27,7 +27,9 @@ type PreviewProps = Readonly<{
 }>
 
 function PlaceList({ agenda, line }: { agenda: PastedAgenda; line: PastedLine }): JSX.Element {
-  const places = placesAfter(agenda.items.findLast((item) => item.line < line.line)?.level ?? 0, line)
+  const above = agenda.items.findLast((item) => item.line < line.line)
+  const places = placesAfter(above?.level ?? 0, line)
+  const names = { text: t(above?.kind === 'motion' ? 'paste.resolved' : 'paste.text'), out: t('paste.out') }
   return (
     <List
       label={t('paste.placeOf', { title: line.title })}
@@ -35,7 +37,7 @@ function PlaceList({ agenda, line }: { agenda: PastedAgenda; line: PastedLine })
       value={String(line.place)}
       options={places.map((place) => [
         String(place),
-        typeof place === 'number' ? t('paste.level', { level: place }) : t(`paste.${place}`),
+        typeof place === 'number' ? t('paste.level', { level: place }) : names[place],
       ])}
       onChange={(chosen) =>
         agenda.correct(line.key, { place: places.find((place) => String(place) === chosen) ?? line.place })
@@ -110,6 +112,9 @@ function LineRow({
         )}
       </div>
       {item && !fixedKind && majorities && <Majority agenda={agenda} item={item} options={majorities} />}
+      {item?.kind === 'motion' && item.text.includes('\n') && (
+        <p class="agenda-preview-wide fault">{t('paste.allResolved')}</p>
+      )}
     </li>
   )
 }

@@ -364,6 +364,10 @@ export const refusalCodes = {
     'The clauses of this motion are decided separately, so the whole is not put',
     '`newpoll` with `purpose`',
   ),
+  clauseRewritten: forPeople(
+    'An amendment of the motion has rewritten this clause: put the whole, or a part of its new text',
+    '`newpoll` with `purpose`',
+  ),
   clausesBegun: forPeople(
     'A clause was voted on, so the procedure cannot change: annul that vote first',
     '`item` with `separately`',

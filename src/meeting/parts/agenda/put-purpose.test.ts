@@ -86,6 +86,27 @@ testMeetings('parts come before their whole, and nothing is put against what sta
   [prepare(2, { majority: 'statutes' }), edit(2, { state: 'withdrawn' }), put(on(1)), 'done'],
 ])
 
+const rewritten = [
+  edit(1, { text: 'We pay.' }),
+  amend(1),
+  hold(on(6, 'amendment'), 0),
+  edit(1, { text: 'We wait.' }),
+]
+testMeetings(
+  'a clause that an amendment of its motion has rewritten is not put in its old words',
+  [...start, ...rewritten],
+  [
+    [put(on(2, 'clause')), 'clauseRewritten'],
+    [put(both()), 'clauseRewritten'],
+    [amend(2), put(on(7, 'amendment')), 'clauseRewritten'],
+    [edit(1, { separately: true }), put(on(2)), 'clauseRewritten'],
+    [put(on(3, 'clause')), 'done'],
+    [put(on(1)), asks({ text: 'We wait.\nWe owe.' })],
+    [edit(2, { text: 'We wait.' }), put(on(2, 'clause')), 'clauseRewritten'],
+    [motion('wait', { parent: 1 }), hold(on(7, 'clause'), 1), put(on(1)), asks({ text: 'We owe.' })],
+  ],
+)
+
 const board = { class: { name: 'Board', members: [1, 2] } }
 testMeetings('a joint vote drops none of the terms of its items', start, [
   [put(both()), asks({ text: '1.1 pay: We pay.\n1.2 owe: We owe.' })],

@@ -18,7 +18,7 @@ import { hasOtherTerms } from './joint-vote.ts'
 import { isOn, itemOf, noItem, putRefusal } from './items.ts'
 import { decidingCount, isCarried } from './outcome.ts'
 import { allClausesOf, clausesOf, motionsAbove, purposeOf, rivalsOf, wholeOf } from './standing/relations.ts'
-import { headingsOf, titleOf, wordsOfWhole } from './standing/wording.ts'
+import { headingsOf, isRewritten, titleOf, wordsOfWhole } from './standing/wording.ts'
 import { amendedMotion, isAmendment } from './tree.ts'
 import type { Agenda, Item } from './types.ts'
 
@@ -82,6 +82,7 @@ function orderRefusal(agenda: Agenda, item: Item, all: readonly Item[]): Rejecti
     .flatMap((one) => rivalsOf(agenda, one))
     .find((one) => isCarried(one) && !all.includes(one))
   if (rival) return refuse('rivalStands', { item: rival.label })
+  if ([item, ...above].some((one) => isRewritten(agenda, one))) return refuse('clauseRewritten')
   if (item.separately) return refuse('decidedSeparately')
   // A count takes the place of a declaration, and so annuls it.
   if (isAmendment(item) && isCarried(item) && !decidingCount(item)?.declared) return refuse('decidedBefore')

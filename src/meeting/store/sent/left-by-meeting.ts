@@ -2,7 +2,8 @@
 
 import { foldText } from '../../../hub/text.ts'
 import { hasSentences } from '../../parts/agenda/standing/sentences.ts'
-import { amendedMotion, ancestorsOf } from '../../parts/agenda/tree.ts'
+import { carriedAmendments } from '../../parts/agenda/standing/wording.ts'
+import { ancestorsOf } from '../../parts/agenda/tree.ts'
 import type { Agenda, Item } from '../../parts/agenda/types.ts'
 
 /** Earlier releases kept no `parent` and no `relation`. */
@@ -15,9 +16,6 @@ export type LeftItem = Item & { isWorkedIn?: boolean }
 /** A vote on a clause resolves nothing by itself, so that may be on less than a sentence. */
 const isPartOf = (texts: readonly string[], words: string, isPutAsClause: boolean): boolean =>
   texts.some((text) => hasSentences(text, words) || (isPutAsClause && text.includes(words)))
-
-export const carriedAmendments = (agenda: Agenda, { id }: Item): Item[] =>
-  agenda.filter((one) => amendedMotion(one) === id && one.outcome?.verdict === 'carried')
 
 const wordsAsEntered = ({ original, text, title }: Item): string => (original ?? text) || title
 

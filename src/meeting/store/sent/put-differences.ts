@@ -17,7 +17,7 @@ import { standing } from '../../parts/agenda/outcome.ts'
 import { guessNamesItem, guessPutsItem } from '../../parts/agenda/standing/adapter/guess-announced.ts'
 import { allClausesOf, clausesOf, motionsAbove, relationOf } from '../../parts/agenda/standing/relations.ts'
 import { hasSentences } from '../../parts/agenda/standing/sentences.ts'
-import { isStruck, wordsOfWhole } from '../../parts/agenda/standing/wording.ts'
+import { carriedAmendments, isStruck, wordsOfWhole } from '../../parts/agenda/standing/wording.ts'
 import { isAmendment } from '../../parts/agenda/tree.ts'
 import type { Agenda, Item } from '../../parts/agenda/types.ts'
 import { isSameQuestion } from '../../voting/asked.ts'
@@ -28,13 +28,7 @@ import { isUncontested } from '../../voting/uncontested.ts'
 import { isProposal, proposedText, textBeforeCorrection } from '../../voting/words.ts'
 import { differenceTexts, fullTitleOf, isSecret } from './differences.ts'
 import { type Aspect, itemDifferences, type Offer } from './item-differences.ts'
-import {
-  carriedAmendments,
-  leftByMeeting,
-  type LeftItem,
-  type OpenedItem,
-  openedMotionAbove,
-} from './left-by-meeting.ts'
+import { leftByMeeting, type LeftItem, type OpenedItem, openedMotionAbove } from './left-by-meeting.ts'
 
 export const incidentTextsIn = catalogue('incidents', english)
 
@@ -203,7 +197,8 @@ function relationSides({ was, is, opened, agenda, language }: Comparison): Sides
 function plannedWords({ put, was, is, agenda, prepared, left }: Comparison): string | null {
   const item = left.find(({ id }) => id === was.id)
   if (!item || item.isWorkedIn) return null
-  const whole = wordsOfWhole(left, item)
+  const lateAmendments = agenda.filter((one) => isAmendment(one) && left.every(({ id }) => id !== one.id))
+  const whole = wordsOfWhole([...left, ...lateAmendments], item)
   if (clausesOf(left, item).length > 0 && !put.items && (put.purpose ?? put.text === whole)) return whole
   const hasWords = proposedText(was) !== undefined || carriedAmendments(agenda, is).length > 0
   return hasWords ? item.text : (prepared.text ?? '')

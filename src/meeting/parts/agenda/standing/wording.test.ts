@@ -41,6 +41,32 @@ for (const [title, items, words] of [
     'Rent is 40.',
   ],
   [
+    'an amended clause can still be struck after an amendment of the motion has taken it over',
+    [
+      { original: 'Rent is 50. Due in May.', text: 'Rent is 45. Due in June.' },
+      { original: 'Rent is 50.', text: 'Rent is 45.', ...verdict('rejected') },
+      amendment('Rent is 50. Due in May.', 'Rent is 45. Due in June.'),
+    ],
+    'Due in June.',
+  ],
+  [
+    'and it can be amended again',
+    [
+      { original: 'Rent is 50. Due in May.', text: 'Rent is 45. Due in June.' },
+      { original: 'Rent is 50.', text: 'Rent is 47.' },
+      amendment('Rent is 45.', 'Rent is 47.', { parent: 2 }),
+    ],
+    'Rent is 47. Due in June.',
+  ],
+  [
+    'words that were added to a clause stand once after such an amendment',
+    [
+      { original: 'We dig. We sow.', text: 'We dig. Ada helps. We plant.' },
+      { original: 'We dig.', text: 'We dig. Ada helps.' },
+    ],
+    'We dig. Ada helps. We plant.',
+  ],
+  [
     'a motion without a text keeps its title beside its clauses',
     [{ title: 'That the hut be sold' }, { text: 'The roof gets the money.' }],
     'That the hut be sold\nThe roof gets the money.',

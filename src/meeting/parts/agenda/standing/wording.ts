@@ -2,7 +2,7 @@
 
 import type { ItemOutcome } from '../data.ts'
 import { amendedMotion, ancestorsOf, type TreeItem } from '../tree.ts'
-import { clausesOf, type RelatedItem } from './relations.ts'
+import { clausesOf, type RelatedItem, relationOf } from './relations.ts'
 import { hasSentences } from './sentences.ts'
 
 /** `original` is a motion's text as it was moved, once it is amended. */
@@ -43,36 +43,68 @@ function quotes(clause: Clause, text: string): boolean {
   return text.includes(words) && ((clause.original ?? clause.text) !== '' || hasSentences(text, words))
 }
 
-/**
- * The clauses that are still part of a motion. An amendment takes a clause's place if it rewrites what that had quoted,
- * or brings back what was struck.
- */
-export function clausesLeft<Item extends Clause>(items: readonly Item[], motion: Item): Item[] {
-  const amendments = items.filter((one) => amendedMotion(one) === motion.id)
-  const earlier = [wordingAsMoved(motion), ...amendments.flatMap(({ original }) => original ?? [])]
-  const isBroughtBack = (clause: Item): boolean =>
-    isStruck(clause) &&
-    amendments.some(
-      ({ id, original }) => id > clause.id && original !== undefined && !quotes(clause, original),
-    )
-  return clausesOf(items, motion).filter(
-    (clause) =>
-      !clause.proposed &&
-      (quotes(clause, wordingOf(motion))
-        ? !isBroughtBack(clause)
-        : !earlier.some((text) => quotes(clause, text))),
+const wordingLeft = (clause: Clause): string => clause.outcome?.words ?? wordingOf(clause)
+
+export const carriedAmendments = <Item extends Clause>(items: readonly Item[], { id }: Clause): Item[] =>
+  items.filter((one) => amendedMotion(one) === id && one.outcome?.verdict === 'carried')
+
+const earlierWordings = (items: readonly Clause[], item: Clause): string[] => [
+  wordingAsMoved(item),
+  ...carriedAmendments(items, item).flatMap(({ original }) => original || []),
+]
+
+function wasQuotation(items: readonly Clause[], clause: Clause): boolean {
+  const motion = items.find(({ id }) => id === clause.parent)
+  return motion !== undefined && earlierWordings(items, motion).some((text) => quotes(clause, text))
+}
+
+/** The words by which a clause stands in a text of its motion. An amendment of the motion takes it over as it is by then. */
+function passageIn(items: readonly Clause[], clause: Clause, text: string): string | undefined {
+  const asMoved = wordingAsMoved(clause)
+  const later = wasQuotation(items, clause) ? [...earlierWordings(items, clause), wordingLeft(clause)] : []
+  return [asMoved, ...later]
+    .filter((words) => (words === asMoved ? quotes(clause, text) : text.includes(words)))
+    .toSorted((one, other) => other.length - one.length)[0]
+}
+
+/** An amendment of its motion takes a clause's place if it rewrites what that had quoted, or brings the clause's words in. */
+export function isRewritten(
+  items: readonly Clause[],
+  clause: Clause,
+  motion = items.find(({ id }) => id === clause.parent),
+): boolean {
+  if (!motion || relationOf(items, clause) !== 'clause') return false
+  if (!passageIn(items, clause, wordingOf(motion))) return wasQuotation(items, clause)
+  return carriedAmendments(items, motion).some(
+    ({ id, original }) =>
+      id > clause.id && original !== undefined && !passageIn(items, clause, original || motion.title),
   )
 }
 
-const wordingLeft = (clause: Clause): string => clause.outcome?.words ?? wordingOf(clause)
+/** The clauses that are still part of a motion. */
+export const clausesLeft = <Item extends Clause>(items: readonly Item[], motion: Item): Item[] =>
+  clausesOf(items, motion).filter((clause) => !clause.proposed && !isRewritten(items, clause, motion))
 
 /** Changes a clause in its place in the text. If another clause has taken that place, it follows the text. */
-function withClause(text: string, asMoved: string, words: string): string {
-  const at = text.indexOf(asMoved)
+function withClause(text: string, passage: string, words: string): string {
+  const at = text.indexOf(passage)
   if (at === -1) return [text, words].filter(Boolean).join('\n')
-  const [before, after] = [text.slice(0, at), text.slice(at + asMoved.length)]
+  const [before, after] = [text.slice(0, at), text.slice(at + passage.length)]
   if (words !== '') return before + words + after
   return (/^[\n.,;]/.test(after) ? before.trimEnd() + after : before + after.trimStart()).trim()
+}
+
+/** A clause can quote only the motion's own text, and never another clause that has the same words. */
+function withClauses(
+  items: readonly Clause[],
+  clauses: readonly Clause[],
+  text: string,
+  wordsOf: (clause: Clause) => string,
+): string {
+  return clauses.reduce((words, clause) => {
+    const passage = passageIn(items, clause, text)
+    return passage ? withClause(words, passage, wordsOf(clause)) : words
+  }, text)
 }
 
 function composed(items: readonly Clause[], motion: Clause, isAsMoved: boolean): string {
@@ -84,13 +116,8 @@ function composed(items: readonly Clause[], motion: Clause, isAsMoved: boolean):
     if (isAsMoved) return composed(items, clause, true)
     return isStruck(clause) ? '' : (clause.outcome?.words ?? composed(items, clause, false))
   }
-  // A clause can quote only the motion's own text, and never another clause that has the same words.
-  const quoting = clauses.filter((clause) => quotes(clause, text))
-  const own = quoting.reduce(
-    (words, clause) => withClause(words, wordingAsMoved(clause), wordsOf(clause)),
-    text,
-  )
-  const following = clauses.filter((clause) => !quoting.includes(clause)).map(wordsOf)
+  const own = withClauses(items, clauses, text, wordsOf)
+  const following = clauses.filter((clause) => !passageIn(items, clause, text)).map(wordsOf)
   return [own, ...following].filter(Boolean).join('\n') || motion.title
 }
 
@@ -100,13 +127,9 @@ export const wordsOfWhole = (items: readonly Clause[], motion: Clause): string =
 
 /** A motion's text with the clauses that quote it as the meeting has left them. The other clauses stay items of their own. */
 export const textWithClauses = (items: readonly Clause[], motion: Clause, text: string): string =>
-  clausesLeft(items, motion)
-    .filter((clause) => quotes(clause, text))
-    .reduce(
-      (words, clause) =>
-        withClause(words, wordingAsMoved(clause), hasFailed(clause) ? '' : wordingLeft(clause)),
-      text,
-    )
+  withClauses(items, clausesLeft(items, motion), text, (clause) =>
+    hasFailed(clause) ? '' : wordingLeft(clause),
+  )
 
 /**
  * The text from which an amendment starts. It replaces the clause that it rewrites, so it starts from what that clause has

@@ -341,6 +341,8 @@ test('the main button walks through sub-items, and from the last clause back to 
   assert.equal(nextOf(motion(), clause(2, decided), clause(3), item(9)), 3)
   assert.equal(nextOf(motion(), clause(2, decided), item(9)), 1)
   assert.equal(nextOf(motion({ separately: true }), clause(2, decided), item(9)), 9)
+  const amended = motion({ state: 'now', original: 'We pay 9.', text: 'We pay 5.' })
+  assert.equal(nextOf(amended, clause(2, { text: 'We pay 9.' }), clause(3)), 3)
   const rival = (id: number) => clause(id, { relation: 'rival' })
   assert.equal(nextOf(item(1), { ...rival(2), ...decided }, rival(3), item(9)), 9)
   assert.equal(nextOf(motion(), item(2, { parent: 1, state: 'now' }), item(9)), 1)

@@ -6,7 +6,7 @@ import {
   isAmendment,
 } from '../../../../meeting/parts/agenda/tree.ts'
 import { clausesOf, motionsAbove, wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
-import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { isRewritten, titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import type { Result } from '../../live/protocol.ts'
 
 // In which order an agenda is dealt with.
@@ -49,7 +49,7 @@ const awaitsVote = (agenda: Agenda, item: Item): boolean =>
 /** A heading whose sub-items were all decided from above is dealt with too. */
 function isAhead(agenda: Agenda, item: Item): boolean {
   if (isAmendment(item) || item.isTask || item.state !== 'planned' || item.proposed) return false
-  if (hasLostToRival(agenda, item)) return false
+  if (hasLostToRival(agenda, item) || (wholeOf(agenda, item) && isRewritten(agenda, item))) return false
   if (item.parent === null) return true
   const below = descendantsOf(agenda, item.id).filter((one) => !isAmendment(one) && !isDropped(one))
   const isOpenBelow = below.length === 0 || below.some((one) => !isSettled(agenda, one))

@@ -38,6 +38,8 @@ test('an import shows its items, is added again or replaced, and a running serve
     (await agenda('1. Neufassung der Satzung\n2. Amend Rule 4\n3. To elect a chair', '-preview')).stdout,
     /^item 1: motion; at least 2\/3 \(statutes\)\nitem 2: motion; .*CHECK .*\nitem 3: election$/m,
   )
+  const offices = await agenda('1. Opening\n2. Elections\n   - Chair\n   - Treasurer', '-preview', '-levels')
+  assert.match(offices.stdout, /^item 2\.1: election\nitem 2\.2: election$/m)
   const ambiguous = await agenda('1. A\n2. B\n\nOr:\n\n1. C\n2. D')
   assert.deepEqual([ambiguous.code, await stored()], [1, []])
   assert.match(ambiguous.stderr, /is ambiguous: the agenda may begin in line 1 or 6/)

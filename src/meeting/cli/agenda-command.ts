@@ -73,7 +73,8 @@ function readItems(file: string, levels: boolean): Read | string {
   }
   const invitation = readInvitation(decoded.text)
   if ('doubt' in invitation) return explain(invitation)
-  const outline = outlineOf(decoded.text, invitation)
+  // A script has no preview, and -replace removes the sub-items that an earlier release found in its file.
+  const outline = outlineOf(decoded.text, invitation, { allBullets: levels })
   const found: readonly FoundItem[] = levels ? itemsOf(outline) : invitation.items
   if (found.length > maxItems) return `has ${found.length} items, and may have ${maxItems}`
   const items: Imported[] = []

@@ -62,17 +62,23 @@ function placed(head: Line, wrapped: readonly Line[], place: Place, mainStyle?: 
 }
 
 /** `main` is the number of its main item. `isVotedOn`: it is a motion or an election, or stands under one. */
-type Parent = Readonly<{ head: Line; level: number; main: number | null; isVotedOn: boolean }>
+type Parent = Readonly<{
+  head: Line
+  level: number
+  main: number | null
+  isVotedOn: boolean
+  allBullets: boolean
+}>
 
 const namesVote = (title: string): boolean => ['motion', 'election'].includes(kindOf(title))
 
 /** Under a motion or an election, bullets are its terms or its candidates. */
-function beginsSubItems(line: Line, { head, level, isVotedOn }: Parent): boolean {
+function beginsSubItems(line: Line, { head, level, isVotedOn, allBullets }: Parent): boolean {
   const { marker } = line
   if (level >= maxLevels) return false
   if (line.level > 0 || marker?.style === 'part') return true
-  if (marker && marker.value !== null) return marker.value === 1 && !isBareNumber(line)
-  if (isVotedOn) return false
+  if (marker && marker.value !== null) return (marker.value === 1 || allBullets) && !isBareNumber(line)
+  if (isVotedOn && !allBullets) return false
   if (marker) return true
   return !head.marker && head.level === 0 && line.indent > head.indent + 1 && !line.text.endsWith('.')
 }
@@ -95,11 +101,17 @@ function placeBody(body: readonly Line[], parent: Parent): PlacedLine[] {
     const level = main === parent.main ? parent.level + 1 : 1
     const entry = placed(head, wrapped, level)
     const isVotedOn = namesVote(entry.title) || (level > 1 && parent.isVotedOn)
-    return [entry, ...placeBody(below, { head, level, main, isVotedOn })]
+    return [entry, ...placeBody(below, { ...parent, head, level, main, isVotedOn })]
   })
 }
 
-function placeItem(item: Invited, level: number, head: Line, below: readonly Line[]): PlacedLine[] {
+function placeItem(
+  item: Invited,
+  level: number,
+  head: Line,
+  below: readonly Line[],
+  allBullets: boolean,
+): PlacedLine[] {
   const { title, titleEnd, number: main } = item
   const wrapped = below.filter(({ number }) => number <= titleEnd)
   // A heading between the entries of a list names a section, and belongs to no item.
@@ -110,19 +122,23 @@ function placeItem(item: Invited, level: number, head: Line, below: readonly Lin
       title,
       number: main === null ? null : String(main),
     },
-    ...placeBody(body, { head, level, main, isVotedOn: namesVote(title) }),
+    ...placeBody(body, { head, level, main, isVotedOn: namesVote(title), allBullets }),
   ]
 }
 
-/** Every line of a text that has a letter or a digit, in their order. */
-export function outlineOf(text: string, { items, from, to }: Invitation): PlacedLine[] {
+/** Every line of a text that has a letter or a digit, in their order. With `allBullets` every list under an item gives sub-items. */
+export function outlineOf(
+  text: string,
+  { items, from, to }: Invitation,
+  { allBullets = false } = {},
+): PlacedLine[] {
   const lines = linesOf(text)
   let headings: number[] = []
   const taken = items.flatMap((item, at) => {
     const [head, ...below] = lines.slice(item.line - 1, (items[at + 1]?.line ?? to + 1) - 1)
     if (!head) return []
     headings = [...headings.filter((level) => level < head.level), head.level]
-    return placeItem(item, Math.min(headings.length, maxLevels), head, below)
+    return placeItem(item, Math.min(headings.length, maxLevels), head, below, allBullets)
   })
   const used = new Set(taken.flatMap(({ line, end }) => lines.slice(line - 1, end)))
   const sources = text.split(lineBreak)

@@ -93,7 +93,8 @@ test('the terms that a clause inherited are compared, and a change above it is t
   const announced = [pond('statutes'), clause]
   const prepared = (draft) => [pond('statutes'), { ...clause, draft }]
   assert.deepEqual(between(announced, prepared({ majority: 'ordinary' })), ['counting 2 Pond: Budget'])
-  assert.deepEqual(between(announced, prepared({ question: 'Borrow?' })), [])
+  assert.deepEqual(between(announced, prepared({ question: 'Borrow?', inherits: true })), [])
+  assert.deepEqual(between(announced, prepared({ question: 'Borrow?' })), ['counting 2 Pond: Budget'])
   assert.deepEqual(between(announced, [pond('ordinary'), clause]), ['counting 1 Pond'])
 })
 

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { readIncidents } from '../../../../src/meeting/incidents/store.ts'
-import { answeredKeepTerms } from '../../../../src/meeting/parts/agenda/standing/schema.ts'
+import { answeredKeepTerms, sentKeepTerms } from '../../../../src/meeting/parts/agenda/standing/schema.ts'
 import { prepareMeeting } from '../../../support/advance.ts'
 import { houseRules } from '../../../support/assembly.ts'
 import { openAssociation } from '../../../support/association.ts'
+import { until } from '../../../support/until.ts'
 
 const club = await openAssociation({ after }, ['-rate', '0'])
 const [ada, bo] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }])
@@ -102,4 +103,43 @@ test('a program can declare a sub-item under a secret heading, with a record', a
   await give(declared)
   const [{ before, after: put }] = await readIncidents(club.db.sql, id, 'putDiffers')
   assert.deepEqual([before, put], ['secret ballot', 'no secret ballot'])
+})
+
+/** 0.5.0 left a sub-item as it was when its motion got other terms. */
+const setAbove = (id: number) =>
+  club.db
+    .sql`update plenum.item set draft = '{"question": "", "mode": "secret"}' where meeting_id = ${id} and id = 1`
+
+test('the upgrade keeps a sub-item on the forms that were sent, though nobody has answered it yet', async () => {
+  const { id, vote } = await answered(null)
+  await club.db.sql`delete from plenum.written_vote where meeting_id = ${id}`
+  await club.ok('GET', `/meetings/${id}/invitations/links.csv`)
+  await club.db.sql`update plenum.sent_plan set kept_at = null where meeting_id = ${id}`
+  const offered = async () => (await vote.as(bo, 'json')).json.questions.find(({ item }) => item === 2)
+  const { version } = await offered()
+  await setAbove(id)
+  assert.equal(await offered(), undefined)
+  await club.db.sql.unsafe(sentKeepTerms)
+  assert.equal((await offered()).version, version)
+})
+
+test('a sub-item that keeps its terms at the upgrade does not differ from the opening', async () => {
+  for (const [migrations, differences] of [
+    [[answeredKeepTerms], 1],
+    [[answeredKeepTerms, sentKeepTerms], 0],
+  ] as const) {
+    const { id, give } = await answered({ question: '', mode: 'secret' })
+    await give({ type: 'open' })
+    await until(
+      'the agenda is kept',
+      async () =>
+        (
+          await club.db
+            .sql`select from plenum.assembly where meeting_id = ${id} and opened_agenda is not null`
+        ).count > 0,
+    )
+    for (const migration of migrations) await club.db.sql.unsafe(migration)
+    await give({ type: 'newpoll', kind: 'motion', question: 'Seats', minutes: 5, item: 2 })
+    assert.equal((await readIncidents(club.db.sql, id, 'putDiffers')).length, differences)
+  }
 })

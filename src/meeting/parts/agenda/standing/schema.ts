@@ -17,3 +17,20 @@ export const answeredKeepTerms = `
   where kind = 'motion' and parent_id is not null
     and exists (select from plenum.written_vote where meeting_id = i.meeting_id and item_id = i.id)
     and meeting_id not in (select meeting_id from plenum.minutes union all select meeting_id from plenum.long_vote)`
+
+/**
+ * Forms that 0.5.0 has sent may still be in the post, so their sub-items keep their terms too. An open meeting compares its questions
+ * with the agenda of its opening, which needs the same terms.
+ */
+export const sentKeepTerms = `
+  update plenum.item set draft = '{"question": "", "inherits": false}'
+  where kind = 'motion' and parent_id is not null and draft is null
+    and meeting_id in (select meeting_id from plenum.assembly where rules ->> 'advance' is not null)
+    and meeting_id in (select meeting_id from plenum.sent_plan where kept_at is null)
+    and meeting_id not in (select meeting_id from plenum.minutes union all select meeting_id from plenum.long_vote);
+  update plenum.assembly y set opened_agenda = (
+    select jsonb_agg(case when was ->> 'draft' is null and i.draft -> 'inherits' = 'false'
+      then was || '{"draft": {"question": "", "inherits": false}}' else was end order by place)
+    from jsonb_array_elements(opened_agenda) with ordinality opened (was, place)
+      left join plenum.item i on i.meeting_id = y.meeting_id and i.id = (was ->> 'id')::int)
+  where opened_agenda <> '[]' and meeting_id in (select meeting_id from plenum.item where draft -> 'inherits' = 'false')`

@@ -46,9 +46,10 @@ export const noteRoute = keyRoute({
     if (poll !== undefined && !(await hasDecision(request, caller.meeting, poll)))
       return c.text('"poll" names no decision of these minutes\n', 422, headers)
     const seen = form?.get('seen')?.toString()
+    const seenCorrections = form?.get('seenCorrections')?.toString()
     const result = await addEditorsNote(
       request,
-      { kind, text, seen, poll },
+      { kind, text, seen, seenCorrections, poll },
       kind === 'correction' ? 'minutesCorrected' : null,
       formRequest,
     )

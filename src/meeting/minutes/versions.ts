@@ -35,13 +35,16 @@ export function withReports(facts: MinutesFacts, notes: readonly Note[]): Minute
   }
 }
 
+export const countCorrections = (notes: readonly Note[]): number =>
+  notes.filter(({ kind }) => kind === 'correction' || kind === 'supplement').length
+
 export type PrintedFacts = MinutesFacts & Pick<Minutes, 'wasApprovedInFull'>
 
 /** The facts before any statement is applied. Since 0.6.0 a title that was amended appears only as the text that was moved. */
 export function sealedFacts({ facts, notes }: Pick<Minutes, 'facts' | 'notes'>): MinutesFacts {
   const { items, ...written } = withReports(facts, notes)
   const renamed = (item: MinutesItem): MinutesItem =>
-    item.moved === item.title ? { ...item, title: titleOf({ ...item, original: item.moved }) } : item
+    item.moved ? { ...item, title: titleOf({ ...item, original: item.moved }) } : item
   return { ...written, items: facts.standings ? items.map(renamed) : items }
 }
 

@@ -6,7 +6,7 @@ import { carriedStatements } from '../minutes/restated/edit.ts'
 import type { Listed } from '../minutes/restated/fields.ts'
 import type { Statement } from '../minutes/restated/statements.ts'
 import type { Signer } from '../minutes/sign.ts'
-import { carriedOver, isApproved, isWriteUp, newestCode } from '../minutes/versions.ts'
+import { carriedOver, countCorrections, isApproved, isWriteUp, newestCode } from '../minutes/versions.ts'
 import type { Credential } from '../commands/attendance.ts'
 import { moment } from './record.ts'
 
@@ -42,6 +42,8 @@ export type Added = Readonly<{
   incident?: Note['incident']
   /** The code of the version that the writer had before them, if it is known. */
   seen: string | undefined
+  /** How many corrections that version had. They leave its code as it is. */
+  seenCorrections?: string | undefined
 }>
 
 /** Notes are limited because each signature covers all earlier ones, and opening the minutes reads them all. */
@@ -59,7 +61,7 @@ export type Unadded = 'closed' | 'otherKey' | 'stale' | 'approved' | 'underVote'
 /** Adds a note to a meeting's newest minutes, with a signature chained to the earlier notes. */
 export async function appendNote(
   tx: ISql,
-  { meeting, kind, text, by, reports, restated = [], poll, incident, seen }: Added,
+  { meeting, kind, text, by, reports, restated = [], poll, incident, seen, seenCorrections }: Added,
   signer: Signer | null,
 ): Promise<'added' | Unadded> {
   // The row lock serializes notes, because each refers to the previous one.
@@ -78,6 +80,7 @@ export async function appendNote(
   if (reports && isApproved(notes)) return 'approved'
   if (reports && (await areMinutesUnderVote(tx, meeting))) return 'underVote'
   if (seen !== undefined && seen !== replaces) return 'stale'
+  if (seenCorrections !== undefined && Number(seenCorrections) !== countCorrections(notes)) return 'stale'
   if (reports && !hasRoom(notes, { reports, restated })) return 'full'
   const before = noteTexts(minutes, notes).at(-1) ?? null
   const written = reports

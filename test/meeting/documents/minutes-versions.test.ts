@@ -101,6 +101,13 @@ test('the secretary writes the reports up in signed versions, until the minutes 
     for (const text of texts) assert.match(text, said)
   }
 
+  const approvalForm = (await send(chair, 'minutes')).page.matchAll(
+    /type="hidden" name="(seen\w*)" value="(\w+)"/g,
+  )
+  const asRead = Object.fromEntries(Array.from(approvalForm, ([, name, value]) => [name, value]))
+  assert.equal((await send(secretary, 'minutes', { kind: 'correction', text: 'Ben was late.' })).status, 303)
+  assert.equal((await send(chair, 'minutes', { kind: 'approval', ...asRead })).status, 409)
+
   // An approval is of the version that was read, and ends the writing.
   assert.equal((await send(chair, 'minutes', { kind: 'approval', seen: second })).status, 409)
   assert.equal((await send(chair, 'minutes', { kind: 'approval', seen: await seenNow() })).status, 303)

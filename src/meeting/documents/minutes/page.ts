@@ -4,7 +4,7 @@ import { beginning, ending } from '../../../edge/html/html.ts'
 import { Markup, markup } from '../../../edge/html/markup.ts'
 import { printScript } from '../../../edge/html/print-script.ts'
 import type { Minutes } from '../../minutes/facts.ts'
-import { isApproved, newestCode } from '../../minutes/versions.ts'
+import { countCorrections, isApproved, newestCode } from '../../minutes/versions.ts'
 import { baseName } from '../record/file-name.ts'
 import { headerWithTools, styleFor, tools } from '../record/page.ts'
 import type { RecordHead } from '../../store/record.ts'
@@ -278,6 +278,7 @@ function forms(
     : markup`<details><summary>${t('approve')}</summary>
 <form method="post" action="${action}"><p>${t('approveWarning')}</p>
 <input type="hidden" name="seen" value="${newestCode(hash ?? '', notes)}">
+<input type="hidden" name="seenCorrections" value="${countCorrections(notes)}">
 <button class="main" name="kind" value="approval">${t('approveNow')}</button></form>
 </details>`
   return markup`<div class="add">${correctionForm(minutes, { isShort, isLocked: isApproved(notes) }, t)}

@@ -20,7 +20,7 @@ for (const [by, terms] of [
     await meeting.desk.next('agenda')
     assert.deepEqual(meeting.item('Loan').outcome.verdict, 'carried')
     await meeting.hands('Pond', [2, 5, 0], terms)
-    const { short, text, decisions, facts } = await meeting.finish()
+    const { short, text, decisions, facts, vote } = await meeting.finish()
     assert.deepEqual(
       facts.standings.votes.map(({ whole }) => whole),
       ['failed', 'failed', undefined],
@@ -30,6 +30,10 @@ for (const [by, terms] of [
       ['Pond,rejected'],
     )
     assert.doesNotMatch(short + text, /Resolved/)
+    assert.match(
+      (await vote.minutes('minutes.questions.csv')).text,
+      /Loan.*It is not resolved, as the motion/,
+    )
     for (const title of ['Loan', 'Fish']) assert.equal(meeting.item(title).outcome.whole, 'failed')
   })
 

@@ -8,7 +8,8 @@ import { declaredReason } from '../../voting/declaration.ts'
 import { votesOf } from './votes.ts'
 import { crossedReasons } from '../../voting/answer-roles.ts'
 import { reasonText } from '../../voting/reason-words.ts'
-import { reasonTexts } from './wording.ts'
+import { standingTexts } from './standing.ts'
+import { minutesTexts, reasonTexts } from './wording.ts'
 
 /** The attendance as CSV (docs/clients/record.md), with a row for each stay. */
 export const attendanceTable = (facts: MinutesFacts): string =>
@@ -56,7 +57,8 @@ export const questionTable = ({ facts, notes, wrong }: Minutes): string =>
         ...(hasShares(facts) ? ['shares'] : []),
         ...(hasSpoilt(facts) ? ['spoilt'] : []),
       ),
-    ...votesOf(withReports(facts, notes)).flatMap(({ poll, passings }) => {
+    ...votesOf(withReports(facts, notes)).flatMap((vote) => {
+      const { poll, passings } = vote
       const { question, answers, tally, ended, decision, present, annulled } = poll
       const { number = '', kind = 'plain', mode = 'named', outcome } = decision ?? {}
       const { election, declared } = outcome ?? {}
@@ -64,6 +66,7 @@ export const questionTable = ({ facts, notes, wrong }: Minutes): string =>
       const { blank = '', notVoted = '' } = counted ?? {}
       const reasons = declared ? [declaredReason(declared)] : crossedReasons({ ...decision, answers })
       const warnings = reasons.map((one) => reasonText(one, reasonTexts('en')))
+      if (facts.standings && vote.whole) warnings.push(...standingTexts(vote, minutesTexts('en')))
       return answers.map((answer, n) => {
         const count = election?.counts[n]
         const isElected = (election?.elected ?? declared?.winners)?.includes(n)

@@ -16,12 +16,18 @@ import { Refusal } from './refusal.ts'
 
 const AgendaIndex = v.nullish(v.pipe(v.number(), v.integer(), v.minValue(0)), null)
 
+/** `majority` names one of the rules' majorities, in place of the one that the title suggests. */
+const AgendaItem = v.object({
+  ...v.omit(ImportedFields, ['draft']).entries,
+  majority: v.exactOptional(filledLine(100)),
+})
+
 /** What the one form for a meeting round a table adds to its plan. */
 export const TableFields = v.pipe(
   v.object({
     items: v.pipe(v.array(filledLine(200)), v.maxLength(100)),
     /** Items with their texts and levels. They follow the bare titles of `items`. */
-    agenda: v.optional(v.pipe(v.array(v.omit(ImportedFields, ['draft'])), v.maxLength(100)), []),
+    agenda: v.optional(v.pipe(v.array(AgendaItem), v.maxLength(100)), []),
     quorum: v.nullish(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(maxAtTable)), null),
     /** Whether the chair decides a tie on an ordinary motion. Null leaves the rules as they are. */
     castingVote: v.nullish(v.boolean(), null),
@@ -39,7 +45,7 @@ export async function planTable(
   meeting: number,
   {
     items,
-    agenda,
+    agenda: given,
     quorum,
     castingVote,
     minutesOf,
@@ -64,6 +70,10 @@ export async function planTable(
     items.map((title) => ({ title, kind: kindOf(title) })),
     'last',
   )
+  const agenda = given.map(({ majority, ...item }) => ({
+    ...item,
+    ...(majority && { draft: { question: '', majority, inherits: true } }),
+  }))
   const own = agenda[minutesAt ?? -1]
   if (own && minutesOf !== null) {
     const { kind, text } = await approvalItem(tx, meeting, minutesOf)

@@ -16,11 +16,12 @@ test('a motion’s words, from the pasted line to the first page', { skip: noChr
   const browser = await launchChromium()
   t.after(() => browser.close())
 
-  await t.test('a line of movers does not take the place of the proposal', async (t) => {
+  await t.test('a reason or a line of movers does not take the place of the proposal', async (t) => {
     const page = await club.visit(t, browser, 'table', { viewport: laptop })
     await write(field(page, 'Date and time'), '2020-12-03T19:30')
     await chooseIn(page, /^Chaired by/, 'Ada')
-    const agenda = '1. Subscriptions: That they be raised to £110.\nProposed: Ada Seconded: Bo\n2. AOB'
+    const agenda =
+      '1. Subscriptions go up next year\nThe hall costs more.\nProposed: Ada Seconded: Bo\n2. AOB'
     await write(page.getByLabel('Agenda, one item'), agenda)
     await chooseIn(page, /^(?!Level).*Subscriptions/, 'Motion')
     await lookAt(page, 'pasted-motion')
@@ -28,9 +29,28 @@ test('a motion’s words, from the pasted line to the first page', { skip: noChr
     await button(page, 'Type it up').waitFor()
     const [item] = await club.db.sql`select title, text from plenum.item where title like 'Subscriptions%'`
     assert.deepEqual(item, {
-      title: 'Subscriptions',
-      text: 'That they be raised to £110.\nProposed: Ada Seconded: Bo',
+      title: 'Subscriptions go up next year',
+      text: 'Subscriptions go up next year\nThe hall costs more.\nProposed: Ada Seconded: Bo',
     })
+  })
+
+  await t.test('the table’s form shows a majority that a title suggests, and takes another', async (t) => {
+    const page = await club.visit(t, browser, 'table', { viewport: laptop })
+    await write(field(page, 'Date and time'), '2020-12-10T19:30')
+    await chooseIn(page, /^Chaired by/, 'Ada')
+    await write(
+      page.getByLabel('Agenda, one item'),
+      '1. Rule change\nThat we recommend rule 5 to the AGM.\n2. AOB',
+    )
+    const majority = page.getByLabel('Majority for “Rule change”')
+    assert.equal(await majority.inputValue(), 'statutes')
+    await majority.scrollIntoViewIfNeeded()
+    await assertInSight(majority)
+    await majority.selectOption('ordinary')
+    await press(button(page, 'Take the minutes'))
+    await button(page, 'Type it up').waitFor()
+    const [{ draft }] = await club.db.sql`select draft from plenum.item where title = 'Rule change'`
+    assert.equal(draft.majority, 'ordinary')
   })
 
   await t.test('the first page has the words that were resolved', async (t) => {

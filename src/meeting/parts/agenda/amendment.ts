@@ -1,7 +1,7 @@
 import type { Rejection } from '../../../hub/rejection.ts'
 import { foldText } from '../../model/fields.ts'
 import { isOn, itemOf, noItem, noMotion, underVote, wasVotedOn } from './items.ts'
-import { titleOf, wordingOf } from './standing/wording.ts'
+import { beginsWithTitle, titleOf, wordingOf } from './standing/wording.ts'
 import type { Agenda, Amending, Item } from './types.ts'
 import { refuse } from '../../model/rejections.ts'
 
@@ -47,7 +47,7 @@ export function amendmentOf(
   const change = changeOf(edited, text)
   if (change === null) return changesNothing
   // A title that is the motion's wording would stand beside the amendment's outcome.
-  const isTitleEdited = edited === motion.title || titleOf(motion) !== motion.title
+  const isTitleEdited = beginsWithTitle(edited, motion) || titleOf(motion) !== motion.title
   const usual = foldText(isTitleEdited ? change : `${quoted(wordsOf(motion.title), maxNamed)}: ${change}`)
   return { kind: 'amendment', parent: item, title: title ?? usual, text, original: edited }
 }

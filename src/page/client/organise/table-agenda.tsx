@@ -3,6 +3,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { OpenItem } from '../../../association/data.ts'
+import type { Rules } from '../../../meeting/assembly/data.ts'
 import { isLastBusiness, isLastMinutes, isMattersArising } from '../../../meeting/voting/item-kinds.ts'
 import { type Addition, AgendaPreview } from '../forms/prepare/agenda-preview.tsx'
 import { type PastedItem, usePastedAgenda } from '../forms/prepare/pasted-agenda.ts'
@@ -14,7 +15,7 @@ type TableAgenda = Readonly<{
   preview: JSX.Element
   /** Null if the text is not clearly one agenda. */
   fields: {
-    agenda: Pick<PastedItem, 'title' | 'text' | 'kind' | 'level'>[]
+    agenda: (Pick<PastedItem, 'title' | 'text' | 'kind' | 'level'> & { majority?: string })[]
     minutesAt: number | null
     tasksAt: number | null
   } | null
@@ -53,8 +54,9 @@ export function useTableAgenda(
   text: string,
   toApprove: string | undefined,
   matters: readonly OpenItem[],
+  majorities: Rules['majorities'],
 ): TableAgenda {
-  const agenda = usePastedAgenda(text)
+  const agenda = usePastedAgenda(text, majorities)
   const { items } = agenda
   const mainItems = items.filter(({ level }) => level === 1)
   const end = mainItems.find(({ title }) => isLastBusiness(title))?.line ?? Number.MAX_SAFE_INTEGER
@@ -73,13 +75,20 @@ export function useTableAgenda(
     return [{ key: one.matter, title: one.title, before: end, level: 1, control }]
   })
   const fields = {
-    agenda: items.map(({ title, text, kind, level }) => ({ title, text, kind, level })),
+    agenda: items.map(({ title, text, kind, level, majority, isOwnMajority }) => ({
+      title,
+      text,
+      kind,
+      level,
+      ...(isOwnMajority && majority && { majority }),
+    })),
     minutesAt: minutes.own ? items.indexOf(minutes.own) : null,
     tasksAt: tasks.own ? items.indexOf(tasks.own) : null,
   }
   const preview = (
     <AgendaPreview
       agenda={agenda}
+      majorities={majorities}
       additions={toApprove ? [minutes.addition, ...takenUp] : takenUp}
       fixedKindOf={(item) => (item === minutes.own ? prepareText('kind.motion') : undefined)}
     />

@@ -4,6 +4,8 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { GroupData, MeetingSummary, OpenItem, Person } from '../../../association/data.ts'
 import { sortedByLastName } from '../../../meeting/model/last-name.ts'
+import type { Rules } from '../../../meeting/assembly/data.ts'
+import { usualRules } from '../../../meeting/voting/usual-rules.ts'
 import { maxAtTable } from '../../../meeting/parts/hall/data.ts'
 import { LimitedInput } from '../kit/limited.tsx'
 import { useOpenItemTicks } from './open-items.tsx'
@@ -45,6 +47,7 @@ async function readPrecedent(wanted: number): Promise<Precedent | null> {
     last,
     quorum: rules?.quorum?.need ? null : quorum,
     hasCastingVote: rules?.majorities['ordinary']?.tie === 'chair',
+    majorities: (rules ?? usualRules).majorities,
     openItems: await call('GET', `/groups/${group.id}/open-items`),
     toApprove: unapproved.find(({ id }) => id === held?.id),
   }
@@ -58,6 +61,7 @@ type Precedent = Readonly<{
   last: MeetingSummary | undefined
   quorum: number | null
   hasCastingVote: boolean
+  majorities: Rules['majorities']
   openItems: readonly OpenItem[]
   toApprove: MeetingSummary | undefined
 }>
@@ -98,6 +102,7 @@ function TableForm({
   last,
   quorum,
   hasCastingVote,
+  majorities,
   toApprove,
   openItems,
   agenda,
@@ -111,6 +116,7 @@ function TableForm({
     agenda,
     approves ? toApprove?.title : undefined,
     openItems.filter(({ matter }) => matters.includes(matter)),
+    majorities,
   )
   const [plan, setPlan] = useState({
     when: '',

@@ -41,11 +41,14 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await chair.keyboard.insertText(
       '1. Motion: rehearsals\n\tSome have asked\n\tThat we start at seven.\n2. AOB',
     )
-    const warning = chair.getByText('The minutes will quote all its lines as resolved.')
+    const warning = chair.getByText('If a line below is a remark')
     await warning.scrollIntoViewIfNeeded()
     await lookAt(chair, 'agenda-paste-wording')
     await chair.getByLabel('Level of “Some have asked”').selectOption('Left out')
     await warning.waitFor({ state: 'detached' })
+    await chair.getByText('To be resolved: “That we start at seven.”').waitFor()
+    await press(chair.getByLabel('The heading is part of these words'))
+    await chair.getByText('To be resolved: “Motion: rehearsals That we start at seven.”').waitFor()
   })
 
   test('a pasted invitation is shown as understood, added in two clicks, and replaced by a second one', async (t) => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { takeUp } from '../take-up.ts'
-import { wordsOfWhole } from './wording.ts'
+import { titleOf, wordsOfWhole } from './wording.ts'
 
 const blank = { kind: 'motion', label: '1', state: 'planned', parent: null, text: '', mover: '', draft: null }
 /** Each item's id is its place. All but the first stand under it, unless they name another parent. */
@@ -114,6 +114,11 @@ for (const [title, items, words] of [
     const agenda = agendaOf(...items)
     assert.equal(wordsOfWhole(agenda, agenda[0]), words)
   })
+
+test('a title that is the first line of its motion follows an amendment', () => {
+  const [motion] = agendaOf({ title: 'Pay 55', original: 'Pay 55\nRent is up.', text: 'Pay 50\nRent is up.' })
+  assert.deepEqual([titleOf(motion), titleOf({ ...motion, title: 'Pay' })], ['Pay 50', 'Pay'])
+})
 
 const postponed = { state: 'postponed' }
 const rival = (text: string, more = {}) => ({ text, relation: 'rival', ...more })

@@ -15,11 +15,18 @@ export const wordingOf = ({ title, text }: Pick<WordedItem, 'title' | 'text'>): 
 
 const wordingAsMoved = (item: WordedItem): string => (item.original ?? item.text) || item.title
 
+const firstLineOf = (text: string): string => text.split('\n')[0] ?? ''
+
+/** Whether a motion's title is these words, or their first line. */
+export const beginsWithTitle = (words: string, { title }: Pick<WordedItem, 'title'>): boolean =>
+  firstLineOf(words) === title
+
 /** A title that was the motion's wording is outdated by an amendment, so the amended words take its place. */
 export function titleOf(item: WordedItem): string {
   const { kind, title, text, original } = item
-  const isOutdated = kind === 'motion' && original !== undefined && wordingAsMoved(item) === title
-  return isOutdated && text !== '' ? text.replace(/\s+/g, ' ') : title
+  const asMoved = wordingAsMoved(item)
+  if (kind !== 'motion' || original === undefined || !beginsWithTitle(asMoved, item)) return title
+  return (asMoved === title ? text : firstLineOf(text)).replace(/\s+/g, ' ') || title
 }
 
 /** The titles of the items above one, from the top. */

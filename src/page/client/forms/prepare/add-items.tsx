@@ -10,7 +10,6 @@ import { TextField, Tick } from '../rules/fields.tsx'
 import { AgendaPreview } from './agenda-preview.tsx'
 import { bytesOf, maxCommandBytes, type PastedAgenda, usePastedAgenda } from './pasted-agenda.ts'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
-import { majorityName, shareName } from '../rules/rules-words.ts'
 import { t } from '../rules/texts.ts'
 
 const maxNamed = 12
@@ -59,7 +58,7 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
       type: 'items',
       items: items.map(({ title, text, kind, level, majority, isOwnMajority }) => ({
         ...{ title, text, kind, level },
-        ...(kind === 'motion' && isOwnMajority && { draft: { question: '', majority, inherits: true } }),
+        ...(isOwnMajority && { draft: { question: '', majority, inherits: true } }),
       })),
       replace,
       ...(wording && { wording }),
@@ -93,10 +92,7 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
           <AgendaPreview
             agenda={pasted}
             first={first}
-            majorities={Object.entries(majorities).map(([name, one]) => [
-              name,
-              `${majorityName(name)}: ${shareName(one)}`,
-            ])}
+            majorities={majorities}
             fixedKindOf={(item) => twins[items.indexOf(item)] && t('paste.stays')}
           />
         </div>

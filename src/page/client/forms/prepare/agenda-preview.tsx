@@ -1,8 +1,10 @@
 // Shows what becomes of each pasted line, at the desk and in the form for a meeting round a table.
 
 import type { ComponentChildren, JSX } from 'preact'
+import type { Rules } from '../../../../meeting/assembly/data.ts'
 import { isSameNumber, labelsOf, placesAfter } from '../../../../meeting/parts/agenda/invitation/levels.ts'
-import { List, type Options } from '../rules/fields.tsx'
+import { List, Tick } from '../rules/fields.tsx'
+import { majorityName, shareName } from '../rules/rules-words.ts'
 import { t } from '../rules/texts.ts'
 import { kinds } from './kinds.ts'
 import type { PastedAgenda, PastedItem, PastedLine } from './pasted-agenda.ts'
@@ -20,7 +22,7 @@ type PreviewProps = Readonly<{
   agenda: PastedAgenda
   /** The number of the first item. */
   first?: number
-  majorities?: Options<string>
+  majorities: Rules['majorities']
   additions?: readonly Addition[]
   /** The words that stand in place of an item's kind, if that cannot be chosen. */
   fixedKindOf: (item: PastedItem) => string | undefined
@@ -49,26 +51,46 @@ function PlaceList({ agenda, line }: { agenda: PastedAgenda; line: PastedLine })
 function Majority({
   agenda,
   item,
-  options,
+  majorities,
 }: {
   agenda: PastedAgenda
   item: PastedItem
-  options: Options<string>
+  majorities: Rules['majorities']
 }): JSX.Element | null {
-  const { key, title, kind, majority, isUnsure } = item
-  if (!isUnsure && kind !== 'motion') return null
+  const { key, title, majority, isUnsure } = item
+  if (!isUnsure && majority === null) return null
   return (
     <div class="agenda-preview-wide">
       {isUnsure && <p class="fault">{t('paste.unsure')}</p>}
-      {kind === 'motion' && (
+      {majority !== null && (
         <List
           label={t('paste.majorityOf', { title })}
           isLabelHidden
           value={majority}
-          options={options}
+          options={Object.entries(majorities).map(([name, one]) => [
+            name,
+            `${majorityName(name)}: ${shareName(one)}`,
+          ])}
           onChange={(majority) => agenda.correct(key, { majority })}
         />
       )}
+    </div>
+  )
+}
+
+function ResolvedWords({ agenda, item }: { agenda: PastedAgenda; item: PastedItem }): JSX.Element | null {
+  if (item.isTitleResolved === null) return null
+  return (
+    <div class="agenda-preview-wide">
+      <p class="agenda-preview-words" dir="auto">
+        {t('paste.words', { words: item.text })}
+      </p>
+      {item.text.includes('\n') && <p class="fault">{t('paste.noRemarks')}</p>}
+      <Tick
+        label={t('paste.withTitle')}
+        value={item.isTitleResolved}
+        onChange={(isTitleResolved) => agenda.correct(item.key, { isTitleResolved })}
+      />
     </div>
   )
 }
@@ -91,7 +113,7 @@ function LineRow({
           {number !== null && !isSameNumber(number, label) && (
             <span class="hint">{t('paste.otherNumber', { number })} </span>
           )}
-          <bdi class="hint">{item.title === title ? text : item.text.split('\n')[0]}</bdi>
+          <bdi class="hint">{text}</bdi>
         </p>
       ) : (
         <p class={place === 'out' && line.hasMarker ? 'fault' : 'hint'} dir="auto">
@@ -111,10 +133,8 @@ function LineRow({
           />
         )}
       </div>
-      {item && !fixedKind && majorities && <Majority agenda={agenda} item={item} options={majorities} />}
-      {item?.kind === 'motion' && item.text.includes('\n') && (
-        <p class="agenda-preview-wide fault">{t('paste.allResolved')}</p>
-      )}
+      {item && !fixedKind && <Majority agenda={agenda} item={item} majorities={majorities} />}
+      {item && <ResolvedWords agenda={agenda} item={item} />}
     </li>
   )
 }

@@ -18,21 +18,29 @@ import {
 } from '../../../../meeting/parts/agenda/invitation/outline.ts'
 import { type Kind, majorityOn } from '../../../../meeting/voting/item-kinds.ts'
 import { t } from '../rules/texts.ts'
-import { withProposalInText } from './pasted-motion.ts'
+import { hasTitleApart, mayBeProposal } from './pasted-motion.ts'
 
 /** The items travel in one frame, and a larger one ends the connection. */
 export const maxCommandBytes = 60_000
 /** The preview has controls for each line. */
 const maxLines = 1000
 
-type Correction = Readonly<{ place?: Place; kind?: Kind; majority?: string }>
+type Correction = Readonly<{ place?: Place; kind?: Kind; majority?: string; isTitleResolved?: boolean }>
 
 /** `key` stays the same while other lines are typed. */
 export type PastedLine = PlacedLine & Readonly<{ key: string }>
 
 /** `isOwnMajority`: it is not the one that the title suggests, and so has to be stored. */
 export type PastedItem = PastedLine &
-  Readonly<{ level: number; kind: Kind; majority: string; isOwnMajority: boolean; isUnsure: boolean }>
+  Readonly<{
+    level: number
+    kind: Kind
+    majority: string | null
+    isOwnMajority: boolean
+    isUnsure: boolean
+    /** Null unless it is a motion with further lines. */
+    isTitleResolved: boolean | null
+  }>
 
 /** `fault` is a sentence that says why nothing can be taken. */
 type Reading = Readonly<{ invitation: Invitation | null; lines: readonly PastedLine[]; fault: string | null }>
@@ -67,22 +75,25 @@ export const bytesOf = (items: readonly PastedItem[], more?: object): number =>
     ]),
   ]).size
 
-export function usePastedAgenda(text: string, majorities: object = {}): PastedAgenda {
+export function usePastedAgenda(text: string, majorities: object): PastedAgenda {
   const reading = useMemo(() => understand(text), [text])
   const [corrections, setCorrections] = useState<Readonly<Record<string, Correction>>>({})
   const lines = withPossiblePlaces(
     reading.lines.map((line) => ({ ...line, place: corrections[line.key]?.place ?? line.place })),
   )
   const items = withGuesses(itemsOf(lines)).map((item): PastedItem => {
-    const { kind = item.kind, majority } = corrections[item.key] ?? {}
+    const { kind = item.kind, majority, isTitleResolved = mayBeProposal(item) } = corrections[item.key] ?? {}
+    const hasChoice = kind === 'motion' && hasTitleApart(item)
     const suggested = majorityOn(item.matter, majorities) ?? 'ordinary'
+    const hasMajority = kind === 'motion' || (kind !== 'election' && suggested !== 'ordinary')
     const isDoubtful = item.isUnsure || (item.matter !== null && suggested === 'ordinary')
     return {
       ...item,
-      ...withProposalInText({ ...item, kind }),
+      text: hasChoice && isTitleResolved ? `${item.title}\n${item.text}` : item.text,
+      isTitleResolved: hasChoice ? isTitleResolved : null,
       kind,
-      majority: majority ?? suggested,
-      isOwnMajority: majority !== undefined && majority !== suggested,
+      majority: hasMajority ? (majority ?? suggested) : null,
+      isOwnMajority: hasMajority && majority !== undefined && majority !== suggested,
       isUnsure: isDoubtful && majority === undefined,
     }
   })

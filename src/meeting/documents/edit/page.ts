@@ -21,13 +21,28 @@ import { type Editing, folded } from './controls.ts'
 import { headFields } from './head.ts'
 import { itemFields } from './items.ts'
 
-/** It sends only what has changed, as a long voting list would not fit into a request. It also asks before edits are left behind. */
+/**
+ * It sends only what has changed, as a long voting list would not fit into a request. It asks before edits are left behind,
+ * and stays on the page if the answer could not give them back: without a server, or once the link has ended.
+ */
 const script = `const form = document.getElementById('edit')
 form.onformdata = ({ formData }) => {
   for (const { name, value, dataset } of form.elements) if (value === dataset.stored) formData.delete(name)
 }
 form.oninput = () => (onbeforeunload = () => true)
-form.onsubmit = document.querySelector('.minutes-bar a').onclick = () => void (onbeforeunload = null)`
+document.querySelector('.minutes-bar a').onclick = () => void (onbeforeunload = null)
+form.onsubmit = async (event) => {
+  event.preventDefault()
+  if (form.ariaBusy) return
+  form.ariaBusy = 'true'
+  const answer = await fetch(form.action, { method: 'HEAD' }).catch(() => null)
+  const isLetIn = answer?.status === 200 || answer?.status === 409
+  form.ariaBusy = null
+  document.getElementById('unreached').hidden = isLetIn
+  if (!isLetIn) return scrollTo(0, 0)
+  onbeforeunload = null
+  form.submit()
+}`
 
 const style = `
 html { scroll-padding-top: 5rem; }
@@ -49,7 +64,8 @@ main summary { display: block; width: fit-content; padding: .4rem 0; color: var(
 main > details .add { margin-top: 0; }
 `
 
-export const editPolicy = (brand: Brand | null): string => inlinePolicy(styleOf(brand) + style, script, true)
+export const editPolicy = (brand: Brand | null): string =>
+  `${inlinePolicy(styleOf(brand) + style, script, true)}; connect-src 'self'`
 
 export type Fault = EditFault | Readonly<{ type: Unadded }>
 
@@ -114,6 +130,7 @@ export function editPage(minutes: Minutes, { roll, typed, fault, language, brand
     headerWithTools(brand, associationOf(facts), t('minutes'), markup``),
     markup`${barMarkup(isLocked ? '' : t('bar.unapproved'), buttons, t)}<main class="minutes short">
 ${fault && markup`<p class="provisional" role="alert">${faultText(fault, editing)}</p>`}
+<div id="unreached" hidden><p class="provisional" role="alert">${t('write.unreached')}</p></div>
 <h1 lang="" dir="auto">${t('labelled', { label: t('minutes'), text: facts.meeting.name })}</h1>
 ${isLocked && typed.size === 0 ? null : formMarkup(minutes, editing, fault)}
 ${isLocked ? correction : folded(t('write.correctWhole'), false, correction)}</main>\n`.text,

@@ -108,6 +108,58 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     assert.doesNotMatch(short, /part of the time|mistake/)
   })
 
+  test('absences and a correction are not lost in silence when another officer goes ahead', async (t) => {
+    const minutesOf = await holdEarlier('Autumn', '2020-10-01T19:30')
+    const id = await call('Winter', '2020-12-19T19:30', { items: ['Gate'], minutesOf })
+    const page = await openPage(t, browser, club.plenum, await chairsPath(id), { viewport: laptop })
+    const { desk } = await openAsClerk(club, id)
+    await press(button(page, '✓ Ed'))
+    await give(desk, ...members.map((user) => ({ type: 'checkin', user, way: 'paper' })), {
+      type: 'open',
+      isTypedUp: true,
+    })
+    await page.getByText('You had marked as absent: Ed.').waitFor()
+    await write(page.getByLabel('Approve with this correction'), 'Cy came late.')
+    const [{ item }] = await club.db.sql`select id item from plenum.item where approves = ${minutesOf}`
+    const agreed = {
+      type: 'newpoll',
+      item,
+      kind: 'motion',
+      purpose: 'motion',
+      question: 'Minutes',
+      minutes: 5,
+      declared: { result: 'carried' },
+    }
+    await give(desk, { type: 'goto', item }, agreed)
+    await page.getByText('without what you had typed: “Cy came late.”').waitFor()
+    await lookAt(page, 'notebook-overtaken')
+    await scrollAndPress(button(page, '✓ Ed'))
+    await confirm(page, 'Was not here')
+    await page.getByText('You had marked').waitFor({ state: 'detached' })
+
+    await give(desk, { type: 'annul', item, reason: 'Too soon' })
+    await press(button(page, 'Full desk'))
+    await press(button(page, /^(Put to the vote|Vote again)$/))
+    await write(page.getByLabel('Approve with this correction'), 'Di came late.')
+    await give(desk, { ...agreed, question: 'Minutes?' })
+    await page.getByText('without what you had typed: “Di came late.”').waitFor()
+    await lookAt(page, 'desk-overtaken')
+  })
+
+  test('an edit stays in its fields if the link has ended meanwhile', async (t) => {
+    const id = await holdEarlier('Summer', '2020-07-02T19:30')
+    const page = await openPage(t, browser, club.plenum, `${await chairsPath(id)}/minutes.write`, {
+      viewport: laptop,
+      mayComplain: /404/,
+    })
+    await write(page.locator('[name=place]'), 'The orchard')
+    await club.db.sql`update membership_membermeetingkey set key = reverse(key) where meeting_id = ${id}`
+    await press(button(page, 'Save'))
+    await page.getByText('Nothing was sent').waitFor()
+    assert.equal(await page.locator('[name=place]').inputValue(), 'The orchard')
+    await lookAt(page, 'edit-unreached')
+  })
+
   test('her last entry comes back into the fields, and only the full version tells of it', async (t) => {
     const id = await call('January', '2021-01-07T19:30', { items: ['Gate', 'Hens'] })
     const page = await openPage(t, browser, club.plenum, await chairsPath(id), { viewport: laptop })

@@ -29,10 +29,10 @@ function readNotes(vault: Vault, agenda: readonly Item[]): UnsavedText[] {
 
 function readDecisions(vault: Vault): UnsavedText[] {
   const decisions = vault.read<Record<number, TypedDecision>>(decisionsName, {})
-  return Object.entries(decisions).map(([id, { question, whole, correction }]) => ({
+  return Object.entries(decisions).map(([id, { question, whole, correction, unrecorded = [] }]) => ({
     kind: 'decision',
     item: Number(id),
-    text: [question, whole?.text, correction].filter(Boolean).join('\n'),
+    text: [question, whole?.text, correction, ...unrecorded].filter(Boolean).join('\n'),
     discard: () => discardItem(vault, decisionsName, id),
   }))
 }

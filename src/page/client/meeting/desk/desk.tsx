@@ -25,6 +25,7 @@ import { More, needsWayBack, subItemPanel, type Panel } from './more.tsx'
 import { Notes } from './notes.tsx'
 import { itemNow, itemWith } from './order.ts'
 import { type Local, localNow, momentOf, phaseOf } from './phase.ts'
+import { Unrecorded, unrecordedIn } from './unrecorded.tsx'
 import { ReviewBoxes } from './review-boxes.tsx'
 import { useHiddenSide } from './side.ts'
 import { Speakers } from './speakers.tsx'
@@ -210,6 +211,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
         <Footer class="desk-foot">
           {isPreparing && <Unconfirmed state={state} />}
           <Refusals state={state} step={step} />
+          {phase.type === 'result' && <Unrecorded words={unrecordedIn(kept.review?.terms, phase.result)} />}
           {phase.type === 'review' && !isPanelShown && (
             <ReviewBoxes state={state} item={phase.item} review={phase.review} />
           )}

@@ -26,6 +26,9 @@ export type Seating = Readonly<{
   checkIns: readonly Command[]
   isBusy: boolean
   hasFailed: boolean
+  /** Those who were marked absent here before the opening, and whom another officer has checked in. */
+  overruled: readonly Seat[]
+  forgetTicks: () => void
   toggle: (seat: Seat) => void
 }>
 
@@ -81,8 +84,10 @@ export function useSeating(state: State): Seating {
   function toggle({ id, name, mark }: Seat): void {
     if (mark === 'absent' || mark === 'apologies') void storeApology(id, mark === 'absent')
     if (mark === 'absent') return
-    if (isPending) keepTicks({ ...ticks, [id]: mark !== 'present' })
-    else if (mark === 'present' && !state.result) void checkOut(id, name)
+    if (isPending) return keepTicks({ ...ticks, [id]: mark !== 'present' })
+    const { [id]: wasTicked, ...otherTicks } = ticks
+    keepTicks(otherTicks)
+    if (mark === 'present' && (!state.result || wasTicked === false)) void checkOut(id, name)
     else client.give(checkIn(id, mark !== 'present'))
   }
 
@@ -105,6 +110,8 @@ export function useSeating(state: State): Seating {
     ),
     isBusy: isConnected && (!apologies || !hall.door || isSaving || isUnderWay(state, 'checkin')),
     hasFailed: saved.hasFailed,
+    overruled: isPending ? [] : seats.filter(({ id, isCheckedIn }) => isCheckedIn && ticks[id] === false),
+    forgetTicks: () => keepTicks(noTicks),
     toggle,
   }
 }
@@ -117,7 +124,7 @@ function headline({ assembly, meeting }: State): string {
 }
 
 export function Attendance({ state, seating }: { state: State; seating: Seating }): JSX.Element {
-  const { seats, isBusy, hasFailed, toggle } = seating
+  const { seats, isBusy, hasFailed, overruled, forgetTicks, toggle } = seating
   const isOff = isBusy || state.phase.type !== 'in'
   return (
     <section class="table-seats" aria-labelledby="table-seats" aria-busy={isBusy}>
@@ -142,6 +149,14 @@ export function Attendance({ state, seating }: { state: State; seating: Seating 
         })}
         <GuestButtons state={state} />
       </div>
+      {overruled.length > 0 && (
+        <p class="desk-warning" role="alert" dir="auto">
+          {t('away.overruled', { names: t.list(overruled.map(({ name }) => name)) })}{' '}
+          <button type="button" class="link" onClick={forgetTicks}>
+            {t('leave')}
+          </button>
+        </p>
+      )}
       {hasFailed && (
         <p class="fault" role="alert">
           {ofDesk('notSaved')}

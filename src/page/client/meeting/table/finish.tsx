@@ -34,7 +34,10 @@ export function AskToFinish({ state, typed, onClose, onState }: FinishProps): JS
   useNow(250)
   const unsaved = agenda.filter(({ id }) => id in unsavedNotes(vault))
   const forVote = leftOpen(agenda).filter(({ kind }) => kind === 'motion' || kind === 'election')
-  const undecided = agenda.filter((item) => forVote.includes(item) || typed[item.id]?.question?.trim())
+  const undecided = agenda.filter(
+    (item) =>
+      forVote.includes(item) || item.outcome?.verdict === 'annulled' || typed[item.id]?.question?.trim(),
+  )
   return (
     <AskDialog
       title={t('finish')}

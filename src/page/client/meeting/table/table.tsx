@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { indentOf, type Item, takesSubItems, textBelow } from '../../live/assembly/items.ts'
 import { useKept, useTools } from '../../live/hooks.ts'
-import { fold } from '../../live/prepared.ts'
+import { Unrecorded } from '../desk/unrecorded.tsx'
 import { isUnderWay, type State } from '../../live/state.ts'
 import { aftermathOf } from '../desk/aftermath.ts'
 import { EndStep, UndecidedWholes } from '../desk/end-step.tsx'
@@ -20,7 +20,7 @@ import { decisionsName } from '../../forms/unsaved/names.ts'
 import { isTextField } from '../desk/writing.ts'
 import { Papers } from '../papers.tsx'
 import { Attendance, useSeating } from './attendance.tsx'
-import { Decision, needsDesk, type TypedDecision } from './decision.tsx'
+import { Decision, needsDesk, typedAfter, type TypedDecision } from './decision.tsx'
 import { useFetched } from '../desk/fetched.ts'
 import { AskToFinish, lacksInvitation } from './finish.tsx'
 import { AddItem, Decided, ItemRow } from './items.tsx'
@@ -174,10 +174,8 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
     seenResult.current = result?.id
     const decided = itemWith(agenda, result?.item) ?? shown
     if (!isNew || !result?.outcome || !decided) return
-    const { question = result.question } = typed[decided.id] ?? {}
-    // Other words were being typed here.
-    if (fold(question) !== result.question) return
-    onType({ ...typed, [decided.id]: {} })
+    if (result.purpose === 'side') return
+    onType({ ...typed, [decided.id]: typedAfter(typed[decided.id] ?? {}, decided, result) })
   }, [result?.id, poll?.id])
 
   // The button waits for the decision's line above it, which would move it.
@@ -250,6 +248,15 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
               facts={draft?.facts}
               onChange={(entry) => onType({ ...typed, [item.id]: entry })}
             />
+            <Unrecorded words={typed[item.id]?.unrecorded ?? []}>
+              <button
+                type="button"
+                class="link"
+                onClick={() => onType({ ...typed, [item.id]: { ...typed[item.id], unrecorded: [] } })}
+              >
+                {t('leave')}
+              </button>
+            </Unrecorded>
             {next && item.id === result?.item && (
               <button
                 type="button"

@@ -216,9 +216,6 @@ export type SentStep = {
   proof?: string
 }
 
-/** The body of `POST vote.abandon`. */
-export type SentAbandon = { reason: string }
-
 /** Refusals, in the form of `voteFaults`. */
 export const electionFaults = {
   noElection: [409, 'This vote is not secret'],

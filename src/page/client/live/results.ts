@@ -17,10 +17,6 @@ export function sharesOf(answers: readonly string[], tally: readonly (number | n
   })
 }
 
-/** Truncates a share to a tenth of a percent, so that 66.66 % is never shown as 66.7 % when rules decide. */
-export const cutPart = (votes: number, of: number): number =>
-  of === 0 ? 0 : Math.floor((votes * 1000) / of) / 1000
-
 /** Returns a poll's remaining whole seconds. Both arguments must use the same clock. */
 export function secondsLeft(endsAt: number, now: number): number {
   return Math.max(0, Math.ceil((endsAt - now) / 1000))

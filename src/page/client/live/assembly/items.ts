@@ -1,5 +1,5 @@
 import type { AgendaData, DeskData, ItemData } from '../../../../meeting/parts/agenda/data.ts'
-import { amendedMotion, isAmendment, levelOf, maxLevels } from '../../../../meeting/parts/agenda/tree.ts'
+import { isAmendment, levelOf, maxLevels } from '../../../../meeting/parts/agenda/tree.ts'
 import {
   allClausesOf,
   motionsAbove,
@@ -18,9 +18,6 @@ export function takeItems(known: readonly Item[], { items, order }: AgendaData):
   for (const item of items) all.set(item.id, { ...all.get(item.id), ...item } as Item)
   return (order ?? known.map(({ id }) => id)).flatMap((id) => all.get(id) ?? [])
 }
-
-export const carriedAmendments = (agenda: readonly Item[], motion: Item): Item[] =>
-  agenda.filter((item) => amendedMotion(item) === motion.id && item.outcome?.verdict === 'carried')
 
 /** A motion as it is once this amended text is confirmed. */
 export const withText = (motion: Item, text: string): Item => ({

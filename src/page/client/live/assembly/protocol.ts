@@ -9,7 +9,6 @@ import type {
   PartEvent,
   PaperData,
   QuestionData,
-  QuestionTerms,
   Rules,
   SealData,
   VisitData,
@@ -44,7 +43,6 @@ export type Base = Majority['base']
 export type Assembly = AssemblyData
 export type Mandate = MandatesData[number]
 export type Question = QuestionData
-export type QuestionRules = QuestionTerms
 export type Votes = VotesData
 export type Vote = Votes['votes'][number]
 /** The ballot papers that the page has received for secret votes. */

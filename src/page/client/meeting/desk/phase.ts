@@ -1,11 +1,11 @@
 import type { Together } from '../../forms/terms/terms.ts'
 import { asAmended, withAmendments } from '../../kit/amended.ts'
-import { carriedAmendments, type Item } from '../../live/assembly/items.ts'
+import { type Item } from '../../live/assembly/items.ts'
 import type { Draft, Poll, Result } from '../../live/protocol.ts'
 import { currentResult, isChair, type State } from '../../live/state.ts'
 import { itemAfter, itemNow, itemWith } from './order.ts'
 import { mayBreakTie } from './who.ts'
-import { wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { carriedAmendments, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 
 /**
  * A question under review. `asksEach`: whether an unopposed election asks yes or no for each name. `fewAgree`: whether

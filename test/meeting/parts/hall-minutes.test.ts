@@ -89,6 +89,17 @@ test('a check-in that is undone before the first vote is not in the quorum', asy
   assert.doesNotMatch(flat(short), /mistake/)
 })
 
+test('a quorum that holds since the opening is still said to rest on such a check-in', async () => {
+  await meeting.call(agenda, { quorum: { ...houseRules.quorum, at: 'opening', need: [1, 2], atLeast: true } })
+  await meeting.open('Ada', 'Bo', 'Cleo', 'Dag')
+  await meeting.give(mistake('Dag'))
+  await meeting.put('Roof', { manner: 'hands' }, (poll) => meeting.give(...count(poll, [3, 0, 0])))
+  assert.match(
+    flat((await meeting.finish()).short),
+    /4 of 7 there was a quorum\. That count included one person/,
+  )
+})
+
 test('somebody whose vote was counted stays present, and an earlier stay is not undone', async () => {
   await meeting.call(agenda)
   await meeting.open('Ada', 'Bo', 'Cleo', 'Eli')

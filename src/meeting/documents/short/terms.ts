@@ -48,7 +48,10 @@ function decidingCensus(opening: Census, { facts, votes }: ShortWording): Census
   const [first = opening] = later
   // Minutes without `acts` are a release's, and keep their number.
   const wasMistaken = facts.acts && countMistakenAt(facts.restated?.sealed ?? facts, facts.opened) > 0
-  const start = wasMistaken ? first : opening
+  // A quorum can hold since the opening, and then still rests on the mistake.
+  const mayRestOnIt =
+    needsQuorum(opening) && first.quorate && (first.shares ?? countedIn(first) < first.needed)
+  const start = wasMistaken && !mayRestOnIt ? first : opening
   if (needsQuorum(opening)) return [start, ...later].find(({ quorate }) => quorate) ?? start
   return takingPart(first) > takingPart(start) ? first : start
 }
@@ -98,7 +101,11 @@ function censusTexts(opening: Census, wording: ShortWording): string[] {
   const census = decidingCensus(opening, wording)
   const { present, represented, advance = 0, entitled, shares } = census
   const poll = votes.find((vote) => vote.poll.decision?.census === census)?.poll
-  const mistaken = countMistakenAt(facts.restated?.sealed ?? facts, (poll ?? facts).opened, facts.acts && poll)
+  const mistaken = countMistakenAt(
+    facts.restated?.sealed ?? facts,
+    (poll ?? facts).opened,
+    facts.acts && poll,
+  )
   const quorum = needsQuorum(opening) ? (census.quorate ? 'met' : 'missed') : 'none'
   // Minutes without `acts` are a release's, and keep their number.
   const count = facts.acts && quorum !== 'none' ? countedIn(census) : takingPart(census)

@@ -16,6 +16,7 @@ import {
   type LeftOpen,
   nameOutside,
   takeUp,
+  withMajorityOfTitle,
 } from '../parts/agenda/take-up.ts'
 import type { Agenda } from '../parts/agenda/types.ts'
 import { readAssembly } from './assembly.ts'
@@ -158,8 +159,12 @@ export async function planOpenItems(
   matters: readonly LeftOpen[],
   tasksTitle: string,
 ): Promise<Rejection | null> {
-  const known = (await readAssembly(tx, meeting))?.parts?.agenda ?? []
-  const taken = await Promise.all(matters.map((matter) => withMajorityUsed(tx, matter)))
+  const assembly = await readAssembly(tx, meeting)
+  const known = assembly?.parts?.agenda ?? []
+  const setting = { majorities: assembly?.rules.majorities ?? {} }
+  const taken = await Promise.all(
+    matters.map((matter) => withMajorityUsed(tx, withMajorityOfTitle(matter, setting))),
+  )
   const agenda = takeUp(known, taken, { tasksTitle, before: lastBusinessOf(known)?.id ?? null })
   if (isRejection(agenda)) return agenda
   await agendaStore.write(tx, meeting, difference(known, agenda))

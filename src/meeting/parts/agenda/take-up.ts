@@ -4,7 +4,7 @@ import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { Origin } from './data.ts'
 import { addItem, isOn, itemOf } from './items.ts'
 import { decidingCount, isCarried } from './outcome.ts'
-import { draftFor, handedDown, termsFor } from '../../voting/item-terms.ts'
+import { draftFor, handedDown, termsFor, type TermsSetting } from '../../voting/item-terms.ts'
 import { motionsAbove, relationOf, rivalsOf } from './standing/relations.ts'
 import {
   clausesLeft,
@@ -16,11 +16,11 @@ import {
   wordingOf,
 } from './standing/wording.ts'
 import { isStillOpen, keptOpenAs } from './still-open.ts'
-import { amendedMotion, isAmendment } from './tree.ts'
+import { amendedMotion, ancestorsOf, isAmendment } from './tree.ts'
 import type { Agenda, Item } from './types.ts'
 import { proposedText } from '../../voting/words.ts'
 
-/** An item, with the agenda and the title of its meeting. `name` has its headings, and `majority` is that of its first reading. */
+/** An item, with the agenda and the title of its meeting. `name` has its headings, and `majority` takes the place of its draft's. */
 export type LeftOpen = Readonly<{
   matter: string
   name?: string
@@ -67,6 +67,15 @@ function asAmended(agenda: Agenda, motion: Item): { item: Item; amendments: Item
 export function nameOutside(agenda: Agenda, left: Item): string {
   const { item } = asAmended(agenda, left)
   return withHeadings(item.isTask && item.origin ? [] : headingsOf(agenda, item), titleOf(item))
+}
+
+/** An amendment can give a motion another title, and the majority that the old one suggested has to go with it. */
+export function withMajorityOfTitle(matter: LeftOpen, setting: TermsSetting): LeftOpen {
+  const { item, agenda } = matter
+  const isRetitled = [item, ...ancestorsOf(agenda, item)].some(
+    (one) => titleOf(asAmended(agenda, one).item) !== one.title,
+  )
+  return isRetitled ? { majority: termsFor(agenda, item, setting)['majority'], ...matter } : matter
 }
 
 /** Notes and candidates belong to the earlier day. */
@@ -134,7 +143,7 @@ const takesClauses = (motion: Item, agenda: Agenda): boolean =>
 
 function takenFields({ matter, meetingTitle, item, agenda, majority }: LeftOpen): Partial<Item> {
   const copied = copiedFields(
-    majority ? { ...item, draft: { ...(item.draft ?? { inherits: true }), majority } } : item,
+    majority ? { ...item, draft: { ...(item.draft ?? { question: '', inherits: true }), majority } } : item,
     agenda,
   )
   const { status: _, by: __, ...followUp } = item.followUp ?? {}

@@ -1,0 +1,20 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { motion, RealMeeting } from '../../support/real-meeting.ts'
+
+test('a postponed motion keeps the majority of a title that an amendment has replaced', async (t) => {
+  const meeting = await RealMeeting.found(t, 3, 'Sue')
+  const { club } = meeting
+  const [original, text] = ['Rule change: the board has 7 members', 'The board has 5 members']
+  await meeting.call([motion(original, '')])
+  await meeting.open('Ada', 'Bo', 'Cleo')
+  await meeting.on(original, 'amend', { original, text, title: 'Five' })
+  await meeting.hands('Five', [2, 1, 0], { purpose: 'amendment' })
+  await meeting.on(original, 'item', { state: 'postponed' })
+  await meeting.finish()
+  await meeting.call([], {}, { title: 'Next' })
+  const [{ matter }] = await club.ok('GET', `/meetings/${meeting.id}/open-items`)
+  await club.ok('POST', `/meetings/${meeting.id}/open-items`, { matters: [matter] })
+  const [taken] = await club.db.sql`select title, draft from plenum.item where meeting_id = ${meeting.id}`
+  assert.deepEqual([taken.title, taken.draft?.majority], [text, 'statutes'])
+})

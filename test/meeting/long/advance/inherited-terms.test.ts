@@ -5,6 +5,7 @@ import { answeredKeepTerms, sentKeepTerms } from '../../../../src/meeting/parts/
 import { prepareMeeting } from '../../../support/advance.ts'
 import { houseRules } from '../../../support/assembly.ts'
 import { openAssociation } from '../../../support/association.ts'
+import { motion, RealMeeting, subItems } from '../../../support/real-meeting.ts'
 import { until } from '../../../support/until.ts'
 
 const club = await openAssociation({ after }, ['-rate', '0'])
@@ -121,6 +122,23 @@ test('the upgrade keeps a sub-item on the forms that were sent, though nobody ha
   assert.equal(await offered(), undefined)
   await club.db.sql.unsafe(sentKeepTerms)
   assert.equal((await offered()).version, version)
+})
+
+test('the upgrade keeps the terms of a meeting that was sent without any votes in advance', async () => {
+  const meeting = new RealMeeting(club, { Ada: ada })
+  await meeting.call([
+    motion('Amendment of the statutes', 'As enclosed.'),
+    ...subItems(motion('Notary', 'One is hired.')),
+  ])
+  await club.ok('GET', `/meetings/${meeting.id}/invitations/links.csv`)
+  const { sql } = club.db
+  await sql`update plenum.sent_plan set kept_at = null where meeting_id = ${meeting.id}`
+  await sql.unsafe(sentKeepTerms)
+  const items = await sql`select draft from plenum.item where meeting_id = ${meeting.id} order by id`
+  assert.deepEqual(
+    items.map(({ draft }) => draft),
+    [null, { question: '', inherits: false }],
+  )
 })
 
 test('a sub-item that keeps its terms at the upgrade does not differ from the opening', async () => {

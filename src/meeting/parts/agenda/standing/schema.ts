@@ -19,14 +19,14 @@ export const answeredKeepTerms = `
     and meeting_id not in (select meeting_id from plenum.minutes union all select meeting_id from plenum.long_vote)`
 
 /**
- * Forms that 0.5.0 has sent may still be in the post, so their sub-items keep their terms too. An open meeting compares its questions
- * with the agenda of its opening, which needs the same terms.
+ * Every meeting that 0.5.0 has sent or opened keeps its terms too: forms may still be in the post. An open meeting
+ * compares its questions with the agenda of its opening, which needs the same terms.
  */
 export const sentKeepTerms = `
   update plenum.item set draft = '{"question": "", "inherits": false}'
   where kind = 'motion' and parent_id is not null and draft is null
-    and meeting_id in (select meeting_id from plenum.assembly where rules ->> 'advance' is not null)
-    and meeting_id in (select meeting_id from plenum.sent_plan where kept_at is null)
+    and meeting_id in (select meeting_id from plenum.sent_plan where kept_at is null
+      union all select meeting_id from plenum.assembly where roll_fixed_at is not null)
     and meeting_id not in (select meeting_id from plenum.minutes union all select meeting_id from plenum.long_vote);
   update plenum.assembly y set opened_agenda = (
     select jsonb_agg(case when was ->> 'draft' is null and i.draft -> 'inherits' = 'false'

@@ -198,6 +198,15 @@ function underSection(text: Text, headings: readonly Line[]): List[] {
   })
 }
 
+/** Whether the usual business stands in lines without a mark, so that bullets among them are details. */
+function isPlainWithBullets({ lines, lists }: Text): boolean {
+  const plain = lines.filter(({ text, marker }) => text !== '' && !marker)
+  const isDetail = (list: List): boolean => !isNumbered(list) && businessIn(list.entries) < businessIn(plain)
+  return (
+    businessIn(plain) > 1 && !plain.some(isProse) && lists.every(isDetail) && !('doubt' in fromPlain(lines))
+  )
+}
+
 function find(lines: readonly Line[]): Found | Doubt {
   const text = { lines, lists: listsOf(lines) }
   const { headings, end, isCaptioned } = headingsOf(lines)
@@ -247,7 +256,7 @@ function find(lines: readonly Line[]): Found | Doubt {
     if (!list) return headings.some(isCaption) ? fromPlain(lines) : doubt('none')
   }
   if (inSentence.length > 0) return fromOnly(text, inSentence)
-  if (list) return fromLists(text)
+  if (list) return isPlainWithBullets(text) ? fromPlain(lines) : fromLists(text)
   if (!first || isCaption(first) || namesMeeting(first.text) || lines.some(isCaption)) return fromPlain(lines)
   const hasLetter = lines.slice(0, first.number - 1).some((line) => line.level === 0 && line.text.length > 60)
   return hasLetter ? doubt('none') : fromHeadings(lines, headings, end)

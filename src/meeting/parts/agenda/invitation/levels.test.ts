@@ -34,6 +34,14 @@ test('an agenda keeps its levels, however they are written', () => {
     assert.equal(outlineOf(text), '1 Finance, 1.1 Accounts, 1.1.1 Bar, 1.2 Budget, 2 Pontoon', text)
 })
 
+test('bullets under one item do not displace an agenda without numbers', () => {
+  assert.equal(
+    outlineOf('Apologies\nMinutes of the last meeting\nBar licence\n  - renew\n  - extend\nAOB'),
+    '1 Apologies, 2 Minutes of the last meeting, 3 Bar licence, 3.1 renew, 3.2 extend, 4 AOB',
+  )
+  assert.equal(itemsIn('Apologies\nMinutes of the last meeting\nBar\n- renew\n- extend\nAOB').length, 6)
+})
+
 test('a fourth level, and the list in a motion, stay text', () => {
   assert.equal(
     outlineOf('1. Finance\na) Accounts\ni) Bar\n- Beer\n2. Pontoon'),

@@ -51,6 +51,12 @@ test('a motion’s words, from the pasted line to the first page', { skip: noChr
     await button(page, 'Type it up').waitFor()
     const [{ draft }] = await club.db.sql`select draft from plenum.item where title = 'Rule change'`
     assert.equal(draft.majority, 'ordinary')
+    await press(button(page, 'Type it up'))
+    await button(page, 'Amend it at the full desk').scrollIntoViewIfNeeded()
+    await lookAt(page, 'table-amend')
+    await press(button(page, 'Amend it at the full desk'))
+    await button(page, 'More').waitFor()
+    await lookAt(page, 'table-amend-desk')
   })
 
   await t.test('the first page has the words that were resolved', async (t) => {

@@ -104,6 +104,7 @@ type DecisionProps = {
   wasCounted: boolean
   onType: (typed: TypedDecision) => void
   onUnfold: (item: Item) => void
+  onDesk: () => void
 }
 
 export function Decision({
@@ -115,6 +116,7 @@ export function Decision({
   wasCounted,
   onType,
   onUnfold,
+  onDesk,
 }: DecisionProps): JSX.Element {
   const { assembly, limits } = state
   const poll = isBesideVote ? null : state.poll
@@ -253,6 +255,11 @@ export function Decision({
             </button>
           )}
           {item.state === 'now' && <RecordDemand state={state} />}
+          {!poll && item.kind === 'motion' && item.approves === undefined && isWorded(item, state) && (
+            <button type="button" class="link" onClick={onDesk}>
+              {t('amendAtDesk')}
+            </button>
+          )}
           {isWaiting && (
             <GiveButton
               state={state}

@@ -209,6 +209,7 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
         wasCounted={wasCounted(item)}
         typed={typed[item.id] ?? {}}
         onUnfold={unfold}
+        onDesk={() => onDesk(item.id)}
         onType={(next) => onType({ ...typed, [item.id]: next })}
       />
     )

@@ -364,6 +364,10 @@ export const refusalCodes = {
     'The clauses of this motion are decided separately, so the whole is not put',
     '`newpoll` with `purpose`',
   ),
+  clauseAmended: forPeople(
+    'This text has a clause as it was before its amendment: keep its new words, or amend that clause',
+    '`amend`, if that amendment was put with `purpose`',
+  ),
   clauseRewritten: forPeople(
     'An amendment of the motion has rewritten this clause: put the whole, or a part of its new text',
     '`newpoll` with `purpose`',

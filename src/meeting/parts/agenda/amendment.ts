@@ -1,7 +1,17 @@
 import type { Rejection } from '../../../hub/rejection.ts'
 import { foldText } from '../../model/fields.ts'
 import { isOn, itemOf, noItem, noMotion, underVote, wasVotedOn } from './items.ts'
-import { beginsWithTitle, titleOf, wordingOf } from './standing/wording.ts'
+import { decidingCount } from './outcome.ts'
+import {
+  beginsWithTitle,
+  carriedAmendments,
+  clausesLeft,
+  hasFailed,
+  passageIn,
+  titleOf,
+  wordingLeft,
+  wordingOf,
+} from './standing/wording.ts'
 import type { Agenda, Amending, Item } from './types.ts'
 import { refuse } from '../../model/rejections.ts'
 
@@ -31,6 +41,16 @@ function changeOf(before: string, after: string): string | null {
   return struck ? `− ${struck}` : added ? `+ ${added}` : null
 }
 
+/** Whether a text goes back to what a clause said before it was amended. The clause's words would replace that passage again. */
+function undoesClause(agenda: Agenda, motion: Item, text: string): boolean {
+  // A program that names no purposes composes the whole by itself.
+  const isAmended = (clause: Item): boolean =>
+    carriedAmendments(agenda, clause).some((one) => decidingCount(one)?.purpose)
+  return clausesLeft(agenda, motion)
+    .filter((clause) => isAmended(clause) && !hasFailed(clause))
+    .some((clause) => (passageIn(agenda, clause, text) ?? wordingLeft(clause)) !== wordingLeft(clause))
+}
+
 /** The fields of the amendment that would give a motion this text. `asked` is the item being voted on. */
 export function amendmentOf(
   agenda: Agenda,
@@ -43,6 +63,7 @@ export function amendmentOf(
   if (motion.voted) return wasVotedOn
   if (asked === item) return underVote
   if (original !== undefined && original !== motion.text && original !== wordingOf(motion)) return isOutdated
+  if (undoesClause(agenda, motion, text)) return refuse('clauseAmended')
   const edited = original ?? motion.text
   const change = changeOf(edited, text)
   if (change === null) return changesNothing

@@ -107,6 +107,19 @@ testMeetings(
   ],
 )
 
+const amendedClause = (terms) => [
+  edit(1, { text: 'We pay.' }),
+  amend(2),
+  hold(terms, 0),
+  edit(2, { text: 'We wait.' }),
+]
+testMeetings('an amendment of the motion cannot go back behind that of a clause', start, [
+  [amendedClause(on(6, 'amendment')), { ...amend(1), text: 'We pay. Soon.' }, 'clauseAmended'],
+  [amendedClause(on(6, 'amendment')), { ...amend(1), text: 'We wait. Long.' }, 'done'],
+  [amendedClause(on(6, 'amendment')), { ...amend(1), text: 'We go.' }, 'done'],
+  [amendedClause({ item: 6 }), { ...amend(1), text: 'We pay. Soon.' }, 'done'],
+])
+
 const board = { class: { name: 'Board', members: [1, 2] } }
 testMeetings('a joint vote drops none of the terms of its items', start, [
   [put(both()), asks({ text: '1.1 pay: We pay.\n1.2 owe: We owe.' })],

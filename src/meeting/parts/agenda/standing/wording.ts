@@ -50,7 +50,7 @@ function quotes(clause: Clause, text: string): boolean {
   return text.includes(words) && ((clause.original ?? clause.text) !== '' || hasSentences(text, words))
 }
 
-const wordingLeft = (clause: Clause): string => clause.outcome?.words ?? wordingOf(clause)
+export const wordingLeft = (clause: Clause): string => clause.outcome?.words ?? wordingOf(clause)
 
 export const carriedAmendments = <Item extends Clause>(items: readonly Item[], { id }: Clause): Item[] =>
   items.filter((one) => amendedMotion(one) === id && one.outcome?.verdict === 'carried')
@@ -66,7 +66,7 @@ function wasQuotation(items: readonly Clause[], clause: Clause): boolean {
 }
 
 /** The words by which a clause stands in a text of its motion. An amendment of the motion takes it over as it is by then. */
-function passageIn(items: readonly Clause[], clause: Clause, text: string): string | undefined {
+export function passageIn(items: readonly Clause[], clause: Clause, text: string): string | undefined {
   const asMoved = wordingAsMoved(clause)
   const later = wasQuotation(items, clause) ? [...earlierWordings(items, clause), wordingLeft(clause)] : []
   return [asMoved, ...later]

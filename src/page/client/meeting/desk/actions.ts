@@ -27,7 +27,7 @@ import { withBase } from '../../../../hub/base-stamps.ts'
 import { amendedMotion, ancestorsOf, descendantsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import { jointTerms } from './joint.ts'
 import { clausesOf, wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
-import { textToAmend, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { isRewritten, textToAmend, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
 
 /** What a button says and does. With none of `give`, `set`, `opens`, `declares`, `reports` and `annuls` it says what is awaited, and cannot be pressed. */
@@ -153,6 +153,7 @@ export function procedureOf({ agenda }: State, item: Item): Action[] {
   if (item.voted || wholeOf(agenda, item) || clauses.length === 0 || clauses.some(({ voted }) => voted))
     return []
   const separately = !item.separately
+  if (separately && clauses.some((clause) => isRewritten(agenda, clause))) return []
   return [
     {
       says: separately ? 'do.separately' : 'do.asWhole',

@@ -50,10 +50,10 @@ export type Decision = VoteResult &
 const forReader = (warnings: Warning[], reader: Reader): Warning[] =>
   reader === 'public' ? warnings.map(({ lead }) => ({ lead, detail: '' })) : warnings
 
-/** A motion without a text was decided in the words of its title, which a restated one no longer shows. */
+/** A motion that was put by its title alone was decided in those words, which a restated title no longer shows. */
 function titleIfRestated(vote: Vote): string {
   const asPut = vote.item && itemAsPut(vote, vote.item)
-  return asPut && asPut !== vote.item ? asPut.title : ''
+  return asPut && asPut !== vote.item && ownQuestion({ ...vote, item: asPut }) === '' ? asPut.title : ''
 }
 
 /** It also gets the notes of `steps`, unless it has the same. */

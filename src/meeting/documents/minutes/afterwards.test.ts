@@ -120,6 +120,15 @@ test('every outlet has the words of a motion of one line whose title is restated
   assert.deepEqual([listed.words, published.words], ['Accounts of 2025', 'Accounts of 2025'])
 })
 
+test('a restated title does not displace the words that were typed as the decision', () => {
+  const items = facts.items.map((item) => (item.id === 2 ? { ...item, kind: 'motion', text: '' } : item))
+  const polls = [{ ...facts.polls[0], question: 'They are adopted.' }]
+  const { short, listed } = printWith([{ field: 'title', id: 2, value: 'Accounts' }], { items, polls })
+  assert.equal(listed.words, '')
+  assert.match(short, /: They are adopted\./)
+  assert.doesNotMatch(short, /Question|Resolved: Accounts/)
+})
+
 test('a correction stands once, at its decision, and the public learns only that there is one', () => {
   const text = 'Ben said\nResolved: no.'
   for (const { short, documents, listed, published } of [

@@ -4,7 +4,7 @@ import { restatedVoteTexts } from './afterwards.ts'
 import { announcementMarks } from './announced.ts'
 import { isPutIn } from './joint.ts'
 import { subItemsOf } from '../../parts/agenda/tree.ts'
-import { wholeOf } from '../../parts/agenda/standing/relations.ts'
+import { motionsAbove, wholeOf } from '../../parts/agenda/standing/relations.ts'
 import { headingsOf, withHeadings } from '../../parts/agenda/standing/wording.ts'
 import { standingTexts } from './standing.ts'
 import { proposedText } from '../../voting/words.ts'
@@ -64,7 +64,7 @@ export function decisionRows(facts: MinutesFacts, votes: readonly Vote[], t: Min
       },
     ]
     const isClause = facts.standings !== undefined && wholeOf(items, item) !== undefined
-    if (item.state !== 'postponed' && item.followUp?.status !== 'open')
+    if (!isPutOff(item))
       return isLeftUndecided(facts, item) && !isClause ? withoutVote('none', t('notDecided')) : own
     // The vote after which an item was put off is the same decision.
     const last = own.at(-1)
@@ -74,10 +74,13 @@ export function decisionRows(facts: MinutesFacts, votes: readonly Vote[], t: Min
         staysOpen: item.title,
         result: `${last.result} ${t('open.stays', { title: item.title })}`,
       })
-    // A clause is put off with its motion.
-    return isClause && own.length === 0 ? [] : withoutVote('postponed', t('postponed'))
+    const goesWithMotion = isClause && own.length === 0 && motionsAbove(items, item).some(isPutOff)
+    return goesWithMotion ? [] : withoutVote('postponed', t('postponed'))
   })
 }
+
+const isPutOff = ({ state, followUp }: MinutesItem): boolean =>
+  state === 'postponed' || followUp?.status === 'open'
 
 /** Whether its vote was stopped, or only its clauses were put. */
 export const isLeftUndecided = ({ standings }: MinutesFacts, { id, state }: MinutesItem): boolean =>

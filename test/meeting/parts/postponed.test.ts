@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { motion, RealMeeting } from '../../support/real-meeting.ts'
+import { assertDecided, motion, RealMeeting, subItems } from '../../support/real-meeting.ts'
 
 test('a postponed motion keeps the majority of a title that an amendment has replaced', async (t) => {
   const meeting = await RealMeeting.found(t, 3, 'Sue')
@@ -17,4 +17,13 @@ test('a postponed motion keeps the majority of a title that an amendment has rep
   await club.ok('POST', `/meetings/${meeting.id}/open-items`, { matters: [matter] })
   const [taken] = await club.db.sql`select title, draft from plenum.item where meeting_id = ${meeting.id}`
   assert.deepEqual([taken.title, taken.draft?.majority], [text, 'statutes'])
+})
+
+test('a clause that is postponed without its motion is among the decisions', async (t) => {
+  const meeting = await RealMeeting.found(t, 3, 'Sue')
+  await meeting.call([motion('Pond', 'We dig.'), ...subItems(motion('Fish', 'We buy carp.'))])
+  await meeting.open('Ada', 'Bo', 'Cleo')
+  await meeting.on('Fish', 'item', { state: 'postponed' })
+  await meeting.hands('Pond', [2, 1, 0], { purpose: 'motion' })
+  assertDecided((await meeting.finish()).decisions, 'Pond | carried', 'Pond: Fish | postponed')
 })

@@ -53,3 +53,13 @@ test('unticking somebody who has voted online costs no ballot', async () => {
   await vote.desk('postconfirm', { version: await enterPost(vote, [], totals([3, 3])) })
   assert.deepEqual((await read(vote)).boxes, [])
 })
+
+test('proxies that made the quorum of the opening are told, although they were ended after it', async () => {
+  const quorum = { at: 'opening', need: [1, 2], atLeast: true, represented: true }
+  const { meeting, open, finish } = await call({ rules: { quorum } })
+  await meeting.give({ type: 'mandate', principal: ids.Pat, holder: ids.Bo })
+  await open(...names.slice(0, 7))
+  await meeting.give({ type: 'mandate', principal: ids.Pat, holder: null })
+  await meeting.hands('Lights', [7, 0, 0])
+  assert.match((await finish()).short, /Olga recorded Bo as the proxy of Pat/)
+})

@@ -105,7 +105,10 @@ function withEffect(
   const firstLoss = acts.find(({ kind }) => lostInAdvance.has(kind))
   const wasEntered = acts.some(({ kind }) => kind === 'enteredVoteDropped')
   const ofProxy = acts.filter((act) => act.holder !== undefined && wasBefore(act))
-  const replacedProxies = isMistypedProxy(ofProxy, facts) ? ofProxy : ofProxy.slice(0, -1)
+  const inQuorum = facts.rules.quorum?.at === 'opening' && ofProxy.findLast((act) => act.isBeforeOpening)
+  const replacedProxies = isMistypedProxy(ofProxy, facts)
+    ? ofProxy
+    : ofProxy.slice(0, -1).filter((act) => act !== inQuorum)
   return acts.filter((act) => {
     if (replacedProxies.includes(act)) return false
     if (isAsBefore && ofRight.includes(act)) return false

@@ -40,6 +40,11 @@ test('an import shows its items, is added again or replaced, and a running serve
   )
   const offices = await agenda('1. Opening\n2. Elections\n   - Chair\n   - Treasurer', '-preview', '-levels')
   assert.match(offices.stdout, /^item 2\.1: election\nitem 2\.2: election$/m)
+  const stale = '1. Annual elections\n   2.1 Commodore\n   2.2 Bosun\n2. Satzungsänderung\n   3.1 Sitz'
+  assert.deepEqual((await agenda(stale, '-preview', '-levels')).stdout.match(/^item .*/gm), [
+    'item 1.1: election',
+    'item 1.2: election',
+  ])
   const ambiguous = await agenda('1. A\n2. B\n\nOr:\n\n1. C\n2. D')
   assert.deepEqual([ambiguous.code, await stored()], [1, []])
   assert.match(ambiguous.stderr, /is ambiguous: the agenda may begin in line 1 or 6/)

@@ -20,6 +20,7 @@ import { difference, itemOf, maxItems } from '../parts/agenda/items.ts'
 import { ProposalFields } from '../parts/agenda/protocol.ts'
 import { agendaStore } from '../parts/agenda/store.ts'
 import { guess, majorityOn } from '../voting/item-kinds.ts'
+import { draftFor } from '../voting/item-terms.ts'
 import type { Agenda, Item } from '../parts/agenda/types.ts'
 import type { Rules } from '../assembly/rules.ts'
 import { findMeeting } from './operate.ts'
@@ -74,11 +75,11 @@ function readItems(file: string, levels: boolean): Read | string {
   const invitation = readInvitation(decoded.text)
   if ('doubt' in invitation) return explain(invitation)
   // A script has no preview, and -replace removes the sub-items that an earlier release found in its file.
-  const outline = outlineOf(decoded.text, invitation, { allBullets: levels })
+  const outline = outlineOf(decoded.text, invitation, { isForScript: levels })
   const found: readonly FoundItem[] = levels ? itemsOf(outline) : invitation.items
   if (found.length > maxItems) return `has ${found.length} items, and may have ${maxItems}`
   const items: Imported[] = []
-  for (const item of withGuesses(found)) {
+  for (const item of withGuesses(found, { isForScript: true })) {
     const fields = readFields(ProposalFields, item)
     if (isRejection(fields)) return `has an item in line ${item.line} that cannot be taken: ${fields.text}`
     items.push({ ...fields, kind: item.kind, ...(item.level && { level: item.level }) })
@@ -100,8 +101,8 @@ function textLines(text: string): string[] {
 }
 
 /** The kind of an item and the majority that its vote begins with, unless it is a plain item or has a prepared vote. */
-function kindLines(item: Item | undefined, { majorities }: Rules): string[] {
-  if (!item || item.draft) return []
+function kindLines(agenda: readonly Item[], item: Item | undefined, { majorities }: Rules): string[] {
+  if (!item || draftFor(agenda, item, { majorities })) return []
   const { matter, isUnsure } = guess(item)
   const name = majorityOn(matter, majorities) ?? 'ordinary'
   const { need = [], atLeast } = majorities[name] ?? {}
@@ -142,7 +143,7 @@ function describe(
   return [
     `read as ${encoding}, lines ${from} to ${to}${leftOut > 0 ? `; lines with other text, left out: ${leftOut}` : ''}`,
     ...listed,
-    ...placed.flatMap((item) => kindLines(item, rules)),
+    ...placed.flatMap((item) => kindLines(after, item, rules)),
     ...outline
       .filter(({ place, hasMarker }) => place === 'out' && hasMarker)
       .map(({ line, written }) => `left out, line ${line}: ${textLines(written).join(' ')}`),

@@ -50,6 +50,7 @@ type Guess = ReturnType<typeof guess>
 /** A sub-item whose title tells nothing is of its heading's kind. A bare heading is not put to the vote itself. */
 export function withGuesses<Item extends { title: string; text: string; level?: number }>(
   items: readonly Item[],
+  { isForScript = false } = {},
 ): (Item & Guess)[] {
   const parents = parentIndexes(items)
   const guessed: (Item & Guess)[] = []
@@ -57,7 +58,7 @@ export function withGuesses<Item extends { title: string; text: string; level?: 
     const own = guess(item)
     const parent = guessed[parents[at] ?? -1]
     const isTopic = parent?.kind === 'election' && !namesOffices(parent.title) && !namesOffices(item.title)
-    const above = parent && !isTopic ? parent : own
+    const above = parent && (isForScript || !isTopic) ? parent : own
     const kind = own.kind === 'other' || above.matter ? above.kind : own.kind
     guessed.push({
       ...item,

@@ -67,18 +67,18 @@ type Parent = Readonly<{
   level: number
   main: number | null
   isVotedOn: boolean
-  allBullets: boolean
+  isForScript: boolean
 }>
 
 const namesVote = (title: string): boolean => ['motion', 'election'].includes(kindOf(title))
 
 /** Under a motion or an election, bullets are its terms or its candidates. */
-function beginsSubItems(line: Line, { head, level, isVotedOn, allBullets }: Parent): boolean {
+function beginsSubItems(line: Line, { head, level, isVotedOn, isForScript }: Parent): boolean {
   const { marker } = line
   if (level >= maxLevels) return false
   if (line.level > 0 || marker?.style === 'part') return true
-  if (marker && marker.value !== null) return (marker.value === 1 || allBullets) && !isBareNumber(line)
-  if (isVotedOn && !allBullets) return false
+  if (marker && marker.value !== null) return (marker.value === 1 || isForScript) && !isBareNumber(line)
+  if (isVotedOn && !isForScript) return false
   if (marker) return true
   return !head.marker && head.level === 0 && line.indent > head.indent + 1 && !line.text.endsWith('.')
 }
@@ -98,7 +98,7 @@ function placeBody(body: readonly Line[], parent: Parent): PlacedLine[] {
     const part = partNumberOf(head)
     const main = part === null || parent.main === null ? parent.main : Number.parseInt(part, 10)
     // "3a" is no part of item 2, even if no line has the 3.
-    const level = main === parent.main ? parent.level + 1 : 1
+    const level = main === parent.main || parent.isForScript ? parent.level + 1 : 1
     const entry = placed(head, wrapped, level)
     const isVotedOn = namesVote(entry.title) || (level > 1 && parent.isVotedOn)
     return [entry, ...placeBody(below, { ...parent, head, level, main, isVotedOn })]
@@ -110,7 +110,7 @@ function placeItem(
   level: number,
   head: Line,
   below: readonly Line[],
-  allBullets: boolean,
+  isForScript: boolean,
 ): PlacedLine[] {
   const { title, titleEnd, number: main } = item
   const wrapped = below.filter(({ number }) => number <= titleEnd)
@@ -122,15 +122,15 @@ function placeItem(
       title,
       number: main === null ? null : String(main),
     },
-    ...placeBody(body, { head, level, main, isVotedOn: namesVote(title), allBullets }),
+    ...placeBody(body, { head, level, main, isVotedOn: namesVote(title), isForScript }),
   ]
 }
 
-/** Every line of a text that has a letter or a digit, in their order. With `allBullets` every list under an item gives sub-items. */
+/** Every line of a text that has a letter or a digit, in their order. With `isForScript` every list under an item gives its sub-items, as in 0.5.0. */
 export function outlineOf(
   text: string,
   { items, from, to }: Invitation,
-  { allBullets = false } = {},
+  { isForScript = false } = {},
 ): PlacedLine[] {
   const lines = linesOf(text)
   let headings: number[] = []
@@ -138,7 +138,7 @@ export function outlineOf(
     const [head, ...below] = lines.slice(item.line - 1, (items[at + 1]?.line ?? to + 1) - 1)
     if (!head) return []
     headings = [...headings.filter((level) => level < head.level), head.level]
-    return placeItem(item, Math.min(headings.length, maxLevels), head, below, allBullets)
+    return placeItem(item, Math.min(headings.length, maxLevels), head, below, isForScript)
   })
   const used = new Set(taken.flatMap(({ line, end }) => lines.slice(line - 1, end)))
   const sources = text.split(lineBreak)

@@ -364,6 +364,10 @@ export const refusalCodes = {
     'The clauses of this motion are decided separately, so the whole is not put',
     '`newpoll` with `purpose`',
   ),
+  amendedSince: forPeople(
+    'A later amendment of the motion has these words too: annul that vote first',
+    '`annul` of the amendment of a clause, if that was put with `purpose`',
+  ),
   clauseAmended: forPeople(
     'This text has a clause as it was before its amendment: keep its new words, or amend that clause',
     '`amend`, if that amendment was put with `purpose`',

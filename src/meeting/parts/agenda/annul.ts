@@ -7,8 +7,10 @@ import { refuse } from '../../model/rejections.ts'
 import type { Annulment } from '../../assembly/data.ts'
 import { annulmentLine } from '../../voting/lines.ts'
 import { itemOf, noItem } from './items.ts'
-import { carriesAmendment, electedBy, standing } from './outcome.ts'
+import { carriesAmendment, decidingCount, electedBy, isCarried, standing } from './outcome.ts'
 import { amendingPolls, whatStandsOn, withResults } from './results.ts'
+import { motionsAbove } from './standing/relations.ts'
+import { carriedAmendments } from './standing/wording.ts'
 import type { Agenda, Annulling, Item } from './types.ts'
 import { amendedMotion } from './tree.ts'
 
@@ -35,6 +37,16 @@ const asMoved = (motion: Item, amended: boolean): Item => ({
   amended,
 })
 
+/** Whether this poll has amended a clause, whose new words an amendment of the motion has made its own. */
+function isTakenOver(agenda: Agenda, poll: number): boolean {
+  const amendment = agenda.find(({ decidedBy }) => decidedBy === poll)
+  if (!amendment || !isCarried(amendment) || decidingCount(amendment)?.purpose !== 'amendment') return false
+  return motionsAbove(agenda, amendment)
+    .slice(1)
+    .flatMap((motion) => carriedAmendments(agenda, motion))
+    .some(({ text, decidedBy = 0 }) => decidedBy > poll && text.includes(amendment.text))
+}
+
 type UndoneResult = { change: Change; agenda: Agenda; lines: SystemLine[] }
 
 /** Annuls a question's result, and undoes what it has done to the agenda. `lines` follow those of `change`. */
@@ -50,6 +62,7 @@ export function annul(
   const last = standing(item?.counts).at(-1)
   // A side question is annulled by its poll.
   const poll = named.poll ?? (last?.purpose ? item?.decidedBy : last?.poll) ?? 0
+  if (isTakenOver(agenda, poll)) return refuse('amendedSince')
   const slip = isSlip && poll === meeting.result?.id && { slipBy: by.id }
   return undoResult(meeting, poll, { by: withoutDirections(by.name), reason, ...slip })
 }

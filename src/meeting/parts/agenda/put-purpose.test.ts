@@ -120,6 +120,16 @@ testMeetings('an amendment of the motion cannot go back behind that of a clause'
   [amendedClause({ item: 6 }), { ...amend(1), text: 'We pay. Soon.' }, 'done'],
 ])
 
+testMeetings(
+  'the amendment of a clause is annulled only after one of the motion that has its words',
+  [...start, ...amendedClause(on(6, 'amendment')), { ...amend(1), text: 'We wait. Long.' }],
+  [
+    [hold(on(7, 'amendment'), 0), annul(1), 'amendedSince'],
+    [hold(on(7, 'amendment'), 0), annul(2), annul(1), 'done'],
+    [hold(on(7, 'amendment'), 1), annul(1), 'done'],
+  ],
+)
+
 const board = { class: { name: 'Board', members: [1, 2] } }
 testMeetings('a joint vote drops none of the terms of its items', start, [
   [put(both()), asks({ text: '1.1 pay: We pay.\n1.2 owe: We owe.' })],

@@ -51,6 +51,15 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await chair.getByText('To be resolved: “Motion: rehearsals That we start at seven.”').waitFor()
   })
 
+  test('the sub-items of what is made a motion become its clauses', async (t) => {
+    const { chair } = await begin(t)
+    await press(button(chair, 'Write the agenda'))
+    await chair.keyboard.insertText('1. Subscriptions\na) Adults £20\nb) Juniors £5\n2. AOB')
+    await chair.getByLabel('Kind of “Subscriptions”').selectOption('Motion')
+    await chair.getByLabel('Majority for “Subscriptions”').waitFor()
+    assert.equal(await chair.getByLabel('Kind of “Juniors £5”').inputValue(), 'motion')
+  })
+
   test('a pasted invitation is shown as understood, added in two clicks, and replaced by a second one', async (t) => {
     const { chair } = await begin(t)
     await press(button(chair, 'Write the agenda'))

@@ -16,6 +16,7 @@ import {
   type Place,
   type PlacedLine,
 } from '../../../../meeting/parts/agenda/invitation/outline.ts'
+import { parentIndexes } from '../../../../meeting/parts/agenda/tree.ts'
 import { type Kind, majorityOn } from '../../../../meeting/voting/item-kinds.ts'
 import { t } from '../rules/texts.ts'
 import { hasTitleApart, mayBeProposal } from './pasted-motion.ts'
@@ -81,8 +82,14 @@ export function usePastedAgenda(text: string, majorities: object): PastedAgenda 
   const lines = withPossiblePlaces(
     reading.lines.map((line) => ({ ...line, place: corrections[line.key]?.place ?? line.place })),
   )
-  const items = withGuesses(itemsOf(lines)).map((item): PastedItem => {
-    const { kind = item.kind, majority, isTitleResolved = mayBeProposal(item) } = corrections[item.key] ?? {}
+  const guessed = withGuesses(itemsOf(lines))
+  const parents = parentIndexes(guessed)
+  // The sub-items of what is made a motion are its clauses, or its ballot would lack their words.
+  const isUnderChosenMotion = (at: number): boolean =>
+    corrections[guessed[parents[at] ?? -1]?.key ?? '']?.kind === 'motion'
+  const items = guessed.map((item, at): PastedItem => {
+    const usualKind = item.kind === 'other' && isUnderChosenMotion(at) ? 'motion' : item.kind
+    const { kind = usualKind, majority, isTitleResolved = mayBeProposal(item) } = corrections[item.key] ?? {}
     const hasChoice = kind === 'motion' && hasTitleApart(item)
     const suggested = majorityOn(item.matter, majorities) ?? 'ordinary'
     const hasMajority = kind === 'motion' || (kind !== 'election' && suggested !== 'ordinary')

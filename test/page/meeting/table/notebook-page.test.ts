@@ -138,11 +138,22 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await page.getByText('You had marked').waitFor({ state: 'detached' })
 
     await give(desk, { type: 'annul', item, reason: 'Too soon' })
+    await scrollAndPress(button(page, 'Leave it so'))
     await press(button(page, 'Full desk'))
     await press(button(page, /^(Put to the vote|Vote again)$/))
     await write(page.getByLabel('Approve with this correction'), 'Di came late.')
     await give(desk, { ...agreed, question: 'Minutes?' })
     await page.getByText('without what you had typed: “Di came late.”').waitFor()
+    const fee = 3
+    await give(
+      desk,
+      { type: 'item', kind: 'motion', title: 'Fee', text: 'It is 90.' },
+      { type: 'goto', item: fee },
+    )
+    await scrollAndPress(button(page, 'Add an amendment'))
+    await page.getByLabel('Change the motion’s text').fill('It is 80.')
+    await give(desk, { type: 'goto', item })
+    await page.getByText('“Di came late.; It is 80.”').waitFor()
     await lookAt(page, 'desk-overtaken')
   })
 

@@ -2,6 +2,7 @@
 
 export const notesName = 'notes'
 export const decisionsName = 'table.decisions'
+export const unrecordedName = 'table.unrecorded'
 export const entryPrefix = 'entry.'
 /** A finished meeting tells a page nothing, so the agenda's headings are kept beside the texts. */
 export const headingsName = 'headings'

@@ -3,7 +3,7 @@ import type { Item } from '../../live/assembly/items.ts'
 import { asStored, type NoteDrafts, rebaseDraft } from './note-draft.ts'
 import type { UnsavedEntry } from '../../meeting/desk/unsaved-entries.tsx'
 import type { TypedDecision } from '../../meeting/table/decision.tsx'
-import { decisionsName, entryPrefix, notesName } from './names.ts'
+import { decisionsName, entryPrefix, notesName, unrecordedName } from './names.ts'
 
 /** `item` is null for an entry between items. */
 export type UnsavedText = Readonly<{
@@ -29,13 +29,20 @@ function readNotes(vault: Vault, agenda: readonly Item[]): UnsavedText[] {
 
 function readDecisions(vault: Vault): UnsavedText[] {
   const decisions = vault.read<Record<number, TypedDecision>>(decisionsName, {})
-  return Object.entries(decisions).map(([id, { question, whole, correction, unrecorded = [] }]) => ({
+  return Object.entries(decisions).map(([id, { question, whole, correction }]) => ({
     kind: 'decision',
     item: Number(id),
-    text: [question, whole?.text, correction, ...unrecorded].filter(Boolean).join('\n'),
+    text: [question, whole?.text, correction].filter(Boolean).join('\n'),
     discard: () => discardItem(vault, decisionsName, id),
   }))
 }
+
+const readUnrecorded = (vault: Vault): UnsavedText => ({
+  kind: 'decision',
+  item: null,
+  text: vault.read<string[]>(unrecordedName, []).join('\n'),
+  discard: () => vault.write(unrecordedName, null),
+})
 
 function readEntries(vault: Vault): UnsavedText[] {
   return vault.names().flatMap((name) => {
@@ -53,6 +60,11 @@ function readEntries(vault: Vault): UnsavedText[] {
 
 /** All that was typed at the desk or the table, and that the server has not confirmed. */
 export function readUnsavedTexts(vault: Vault, agenda: readonly Item[]): UnsavedText[] {
-  const all = [...readNotes(vault, agenda), ...readDecisions(vault), ...readEntries(vault)]
+  const all = [
+    ...readNotes(vault, agenda),
+    ...readDecisions(vault),
+    readUnrecorded(vault),
+    ...readEntries(vault),
+  ]
   return all.filter(({ text }) => text.trim() !== '')
 }

@@ -25,7 +25,7 @@ import { More, needsWayBack, subItemPanel, type Panel } from './more.tsx'
 import { Notes } from './notes.tsx'
 import { itemNow, itemWith } from './order.ts'
 import { type Local, localNow, momentOf, phaseOf } from './phase.ts'
-import { Unrecorded, unrecordedIn } from './unrecorded.tsx'
+import { typedAtDesk, useUnrecorded } from './unrecorded.tsx'
 import { ReviewBoxes } from './review-boxes.tsx'
 import { useHiddenSide } from './side.ts'
 import { Speakers } from './speakers.tsx'
@@ -57,6 +57,12 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
   const showSide = useHiddenSide(talk)
   const preparing = usePrepare(state)
   const local = localNow(state, kept)
+  const unrecorded = useUnrecorded(state)
+  const lastAt = useRef(local.at)
+  useLayoutEffect(() => {
+    if (kept !== local && kept.at === lastAt.current) unrecorded.rescue(typedAtDesk(kept))
+    lastAt.current = local.at
+  }, [local.at])
   const phase = phaseOf(state, local)
   const actions = actionsOf(state, phase)
   const step = `${local.at} ${phase.type} ${'item' in phase ? phase.item?.id : ''} ${poll?.id} ${poll?.phase}`
@@ -171,6 +177,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
             )}
             <NoChair state={state} />
             {editable && <StepTasks state={state} item={editable} />}
+            {unrecorded.notice}
             {isChair(state) && isCalling(phase) && <Asleep state={state} />}
             <div class="step-links">
               {inView.map(link)}
@@ -211,7 +218,6 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
         <Footer class="desk-foot">
           {isPreparing && <Unconfirmed state={state} />}
           <Refusals state={state} step={step} />
-          {phase.type === 'result' && <Unrecorded words={unrecordedIn(kept.review?.terms, phase.result)} />}
           {phase.type === 'review' && !isPanelShown && (
             <ReviewBoxes state={state} item={phase.item} review={phase.review} />
           )}

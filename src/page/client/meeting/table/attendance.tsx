@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { needsQuorum } from '../../ballot/shares.tsx'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
-import { askInDialog } from '../../kit/ask.tsx'
+import { AskDialog } from '../../kit/dialog.tsx'
 import { request } from '../../kit/request.ts'
 import { pagePath } from '../../live/addresses.ts'
 import { useKept, useNow, useTools } from '../../live/hooks.ts'
@@ -29,7 +29,7 @@ export type Seating = Readonly<{
   /** Those who were marked absent here before the opening, and whom another officer has checked in. */
   overruled: readonly Seat[]
   forgetTicks: () => void
-  toggle: (seat: Seat) => void
+  toggle: (seat: Seat, wasMistake?: boolean) => void
 }>
 
 const refreshMs = 20_000
@@ -81,26 +81,15 @@ export function useSeating(state: State): Seating {
   }
 
   /** Goes round from present to absent to apologies, so that one press marks somebody who came after all. */
-  function toggle({ id, name, mark }: Seat): void {
+  function toggle({ id, mark }: Seat, wasMistake = false): void {
     if (mark === 'absent' || mark === 'apologies') void storeApology(id, mark === 'absent')
     if (mark === 'absent') return
     if (isPending) return keepTicks({ ...ticks, [id]: mark !== 'present' })
-    const { [id]: wasTicked, ...otherTicks } = ticks
+    const { [id]: _, ...otherTicks } = ticks
     keepTicks(otherTicks)
-    if (mark === 'present' && (!state.result || wasTicked === false)) void checkOut(id, name)
-    else client.give(checkIn(id, mark !== 'present'))
-  }
-
-  /** Everybody is ticked at the opening, and apologies are often taken only after it. */
-  async function checkOut(user: number, name: string): Promise<void> {
-    const wasMistake = await askInDialog({
-      title: name,
-      children: <p>{t('away.about')}</p>,
-      yes: t('away.never'),
-      no: t('away.left'),
-      isHarmless: true,
-    })
-    client.give({ type: 'checkin', user, way: null, wasMistake })
+    client.give(
+      wasMistake ? { type: 'checkin', user: id, way: null, wasMistake } : checkIn(id, mark !== 'present'),
+    )
   }
 
   return {
@@ -125,6 +114,10 @@ function headline({ assembly, meeting }: State): string {
 
 export function Attendance({ state, seating }: { state: State; seating: Seating }): JSX.Element {
   const { seats, isBusy, hasFailed, overruled, forgetTicks, toggle } = seating
+  const [asked, ask] = useState<Seat | null>(null)
+  // Everybody is ticked at the opening, and apologies are often taken only after it.
+  const mayBeMistaken = (seat: Seat): boolean =>
+    state.meeting?.state === 'open' && seat.mark === 'present' && (!state.result || overruled.includes(seat))
   const isOff = isBusy || state.phase.type !== 'in'
   return (
     <section class="table-seats" aria-labelledby="table-seats" aria-busy={isBusy}>
@@ -141,7 +134,7 @@ export function Attendance({ state, seating }: { state: State; seating: Seating 
               dir="auto"
               aria-pressed={seat.mark === 'present'}
               aria-disabled={isFixed}
-              onClick={() => isFixed || toggle(seat)}
+              onClick={() => isFixed || (mayBeMistaken(seat) ? ask(seat) : toggle(seat))}
             >
               {t('seat', { name: seat.name, mark: seat.mark })}
             </button>
@@ -153,9 +146,32 @@ export function Attendance({ state, seating }: { state: State; seating: Seating 
         <p class="desk-warning" role="alert" dir="auto">
           {t('away.overruled', { names: t.list(overruled.map(({ name }) => name)) })}{' '}
           <button type="button" class="link" onClick={forgetTicks}>
-            {t('leave')}
+            {ofDesk('do.leaveSo')}
           </button>
         </p>
+      )}
+      {asked && (
+        <AskDialog
+          title={asked.name}
+          yes={t('away.never')}
+          no={ofDesk('do.back')}
+          isHarmless
+          onYes={() => toggle(asked, true)}
+          onClose={() => ask(null)}
+        >
+          <p>{t('away.about')}</p>
+          {state.result && <p class="fault">{t('away.counted')}</p>}
+          <button
+            type="button"
+            onClick={({ detail }) => {
+              if (detail > 1) return
+              toggle(asked)
+              ask(null)
+            }}
+          >
+            {t('away.left')}
+          </button>
+        </AskDialog>
       )}
       {hasFailed && (
         <p class="fault" role="alert">

@@ -7,7 +7,7 @@ import { rolesOf, termsOf, termsToPut } from '../../forms/terms/terms.ts'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { hasLostToRival, type Item } from '../../live/assembly/items.ts'
 import { excess, tidy } from '../../live/prepared.ts'
-import type { Command, Draft, Result } from '../../live/protocol.ts'
+import type { Command, Draft } from '../../live/protocol.ts'
 import { DeclareButton } from '../desk/declare.tsx'
 import { agreementOn } from '../desk/agreement.ts'
 import { demandedResult } from '../desk/actions.ts'
@@ -21,17 +21,11 @@ import { hasClauses, nextClauseOf, openAmendments } from '../desk/order.ts'
 import { countIn } from '../hall/duties.ts'
 import type { HandsRecorder } from './show-of-hands.ts'
 import { t } from './texts.ts'
-import {
-  areWordsTooLong,
-  maxWords,
-  textBeforeCorrection,
-  withCorrection,
-} from '../../../../meeting/voting/words.ts'
+import { areWordsTooLong, maxWords, withCorrection } from '../../../../meeting/voting/words.ts'
 import { FurtherDecision, TakeTogether, tickedTerms, ToClauses } from './sub-items.tsx'
 import { BoxAhead } from '../../forms/box-ahead.tsx'
 import { usualWords } from '../desk/review.ts'
 import { CorrectionField } from '../desk/approval.tsx'
-import { unrecordedOf } from '../desk/unrecorded.tsx'
 
 /** What has been typed for an item's next decision. `whole` has a motion's words, and those that they were edited from. */
 export type TypedDecision = TypedMovers &
@@ -41,21 +35,7 @@ export type TypedDecision = TypedMovers &
     correction?: string
     hands?: readonly (number | null)[]
     whole?: { text: string; base: string }
-    /** What was typed, and is not in the decision that another officer has recorded. */
-    unrecorded?: string[]
   }>
-
-/** What stays of the typed fields once the item has this result. Other words for the decision stay in their field. */
-export function typedAfter(typed: TypedDecision, item: Item, result: Result): TypedDecision {
-  const [question] = unrecordedOf([typed.question, result.question])
-  const unrecorded = unrecordedOf(
-    [typed.correction, result.correction],
-    [typed.whole?.text, textBeforeCorrection(result)],
-    [typed.mover, item.mover],
-    [typed.seconder, item.seconder],
-  )
-  return { ...(question && { question }), unrecorded }
-}
 
 /** Whether an item takes more than a show of hands on a motion. */
 export function needsDesk(item: Item, state: State): boolean {

@@ -3,7 +3,8 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { indentOf, type Item, takesSubItems, textBelow } from '../../live/assembly/items.ts'
 import { useKept, useTools } from '../../live/hooks.ts'
-import { Unrecorded } from '../desk/unrecorded.tsx'
+import { fold } from '../../live/prepared.ts'
+import { useUnrecorded } from '../desk/unrecorded.tsx'
 import { isUnderWay, type State } from '../../live/state.ts'
 import { aftermathOf } from '../desk/aftermath.ts'
 import { EndStep, UndecidedWholes } from '../desk/end-step.tsx'
@@ -20,7 +21,7 @@ import { decisionsName } from '../../forms/unsaved/names.ts'
 import { isTextField } from '../desk/writing.ts'
 import { Papers } from '../papers.tsx'
 import { Attendance, useSeating } from './attendance.tsx'
-import { Decision, needsDesk, typedAfter, type TypedDecision } from './decision.tsx'
+import { Decision, needsDesk, type TypedDecision } from './decision.tsx'
 import { useFetched } from '../desk/fetched.ts'
 import { AskToFinish, lacksInvitation } from './finish.tsx'
 import { AddItem, Decided, ItemRow } from './items.tsx'
@@ -166,6 +167,7 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
     keepWritten(noItems)
   }, [written, isConnected, poll?.id, state.queue])
 
+  const unrecorded = useUnrecorded(state)
   const seenResult = useRef(result?.id)
   useLayoutEffect(() => {
     // A result arrives a moment before its vote goes.
@@ -175,7 +177,10 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
     const decided = itemWith(agenda, result?.item) ?? shown
     if (!isNew || !result?.outcome || !decided) return
     if (result.purpose === 'side') return
-    onType({ ...typed, [decided.id]: typedAfter(typed[decided.id] ?? {}, decided, result) })
+    const { question = result.question, correction, whole, mover, seconder } = typed[decided.id] ?? {}
+    unrecorded.rescue([correction, whole?.text, mover, seconder])
+    // Other words for the decision stay in their field.
+    onType({ ...typed, [decided.id]: fold(question) === result.question ? {} : { question } })
   }, [result?.id, poll?.id])
 
   // The button waits for the decision's line above it, which would move it.
@@ -249,15 +254,7 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
               facts={draft?.facts}
               onChange={(entry) => onType({ ...typed, [item.id]: entry })}
             />
-            <Unrecorded words={typed[item.id]?.unrecorded ?? []}>
-              <button
-                type="button"
-                class="link"
-                onClick={() => onType({ ...typed, [item.id]: { ...typed[item.id], unrecorded: [] } })}
-              >
-                {t('leave')}
-              </button>
-            </Unrecorded>
+            {item === shown && unrecorded.notice}
             {next && item.id === result?.item && (
               <button
                 type="button"

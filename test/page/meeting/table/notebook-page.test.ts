@@ -102,6 +102,8 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await button(page, 'Ed: apologies').waitFor()
     await scrollAndPress(button(page, 'All 4 in favour'))
     await press(button(page, 'Finish the minutes'))
+    await button(page, 'Say how it was called').waitFor()
+    await lookAt(page, 'notebook-how-called')
     await confirm(page, 'Finish')
     const { short } = await minutesOf(id)
     assert.match(short, /Apologies: Ed\..*With 4 of 5 there was a quorum/)

@@ -12,7 +12,7 @@ import type { TypedDecision } from './decision.tsx'
 import { t } from './texts.ts'
 import { UndecidedWholes } from '../desk/end-step.tsx'
 
-/** `onState` is null unless the minutes would say that no invitation is on record. */
+/** `onState` is null if an invitation is on record. Minutes that are typed up do not say that one is missing. */
 type FinishProps = {
   state: State
   typed: Readonly<Record<number, TypedDecision>>
@@ -24,13 +24,14 @@ type FinishProps = {
 export function lacksInvitation({ meeting, details }: State, { ways, unreached }: Sent): boolean {
   const reached = ways.reduce((sum, { members }) => sum + members, 0)
   const chairs = meeting?.admins.filter((id) => !isOrganiser(id)).length ?? 0
-  return details.typedUpBy === undefined && !details.convened?.invitedOn && unreached > 0 && reached <= chairs
+  return !details.convened?.invitedOn && unreached > 0 && reached <= chairs
 }
 
 /** Asks before the minutes are signed, and waits until the server has every note. */
 export function AskToFinish({ state, typed, onClose, onState }: FinishProps): JSX.Element {
   const { client, vault } = useTools()
   const { agenda } = state
+  const isTypedUp = state.details.typedUpBy !== undefined
   useNow(250)
   const unsaved = agenda.filter(({ id }) => id in unsavedNotes(vault))
   const forVote = leftOpen(agenda).filter(({ kind }) => kind === 'motion' || kind === 'election')
@@ -50,8 +51,8 @@ export function AskToFinish({ state, typed, onClose, onState }: FinishProps): JS
     >
       <p>{t('finish.about')}</p>
       {onState && (
-        <div class="desk-warning">
-          <p>{t('finish.uninvited')}</p>
+        <div class={isTypedUp ? '' : 'desk-warning'}>
+          {!isTypedUp && <p>{t('finish.uninvited')}</p>}
           <button type="button" onClick={onState}>
             {t('finish.sayHow')}
           </button>

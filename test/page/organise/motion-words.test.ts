@@ -40,10 +40,11 @@ test('a motion’s words, from the pasted line to the first page', { skip: noChr
     await chooseIn(page, /^Chaired by/, 'Ada')
     await write(
       page.getByLabel('Agenda, one item'),
-      '1. Rule change\nThat we recommend rule 5 to the AGM.\n2. AOB',
+      '1. Rule change\nThat we recommend rule 5 to the AGM.\n2. Merger\n2.1 Terms',
     )
     const majority = page.getByLabel('Majority for “Rule change”')
     assert.equal(await majority.inputValue(), 'statutes')
+    assert.equal(await page.getByLabel('Majority for “Merger”').inputValue(), 'statutes')
     await majority.scrollIntoViewIfNeeded()
     await assertInSight(majority)
     await majority.selectOption('ordinary')

@@ -17,7 +17,8 @@ import {
   type PlacedLine,
 } from '../../../../meeting/parts/agenda/invitation/outline.ts'
 import { parentIndexes } from '../../../../meeting/parts/agenda/tree.ts'
-import { type Kind, majorityOn } from '../../../../meeting/voting/item-kinds.ts'
+import type { Kind } from '../../../../meeting/voting/item-kinds.ts'
+import { termsFor } from '../../../../meeting/voting/item-terms.ts'
 import { t } from '../rules/texts.ts'
 import { hasTitleApart, mayBeProposal } from './pasted-motion.ts'
 
@@ -76,34 +77,45 @@ export const bytesOf = (items: readonly PastedItem[], more?: object): number =>
     ]),
   ]).size
 
+function correctedItems(
+  lines: readonly PastedLine[],
+  corrections: Readonly<Record<string, Correction>>,
+  majorities: object,
+): PastedItem[] {
+  const guessed = withGuesses(itemsOf(lines))
+  const parents = parentIndexes(guessed)
+  const planned = guessed.map((item, at) => {
+    const above = parents[at] ?? -1
+    // The sub-items of what is made a motion are its clauses, or its ballot would lack their words.
+    const isClause = item.kind === 'other' && corrections[guessed[above]?.key ?? '']?.kind === 'motion'
+    const { kind = isClause ? 'motion' : item.kind, majority } = corrections[item.key] ?? {}
+    return { ...item, kind, id: at + 1, parent: above + 1, draft: { majority } }
+  })
+  return planned.map((item) => {
+    const { majority, isTitleResolved = mayBeProposal(item) } = corrections[item.key] ?? {}
+    const hasChoice = item.kind === 'motion' && hasTitleApart(item)
+    const { majority: usual } = termsFor(planned, { ...item, draft: null }, { majorities })
+    const suggested = typeof usual === 'string' ? usual : 'ordinary'
+    const hasMajority = item.kind === 'motion' || suggested !== 'ordinary'
+    const isDoubtful = item.isUnsure || (item.matter !== null && suggested === 'ordinary')
+    return {
+      ...item,
+      text: hasChoice && isTitleResolved ? `${item.title}\n${item.text}` : item.text,
+      isTitleResolved: hasChoice ? isTitleResolved : null,
+      majority: hasMajority ? (majority ?? suggested) : null,
+      isOwnMajority: hasMajority && majority !== undefined && majority !== suggested,
+      isUnsure: isDoubtful && majority === undefined,
+    }
+  })
+}
+
 export function usePastedAgenda(text: string, majorities: object): PastedAgenda {
   const reading = useMemo(() => understand(text), [text])
   const [corrections, setCorrections] = useState<Readonly<Record<string, Correction>>>({})
   const lines = withPossiblePlaces(
     reading.lines.map((line) => ({ ...line, place: corrections[line.key]?.place ?? line.place })),
   )
-  const guessed = withGuesses(itemsOf(lines))
-  const parents = parentIndexes(guessed)
-  // The sub-items of what is made a motion are its clauses, or its ballot would lack their words.
-  const isUnderChosenMotion = (at: number): boolean =>
-    corrections[guessed[parents[at] ?? -1]?.key ?? '']?.kind === 'motion'
-  const items = guessed.map((item, at): PastedItem => {
-    const usualKind = item.kind === 'other' && isUnderChosenMotion(at) ? 'motion' : item.kind
-    const { kind = usualKind, majority, isTitleResolved = mayBeProposal(item) } = corrections[item.key] ?? {}
-    const hasChoice = kind === 'motion' && hasTitleApart(item)
-    const suggested = majorityOn(item.matter, majorities) ?? 'ordinary'
-    const hasMajority = kind === 'motion' || (kind !== 'election' && suggested !== 'ordinary')
-    const isDoubtful = item.isUnsure || (item.matter !== null && suggested === 'ordinary')
-    return {
-      ...item,
-      text: hasChoice && isTitleResolved ? `${item.title}\n${item.text}` : item.text,
-      isTitleResolved: hasChoice ? isTitleResolved : null,
-      kind,
-      majority: hasMajority ? (majority ?? suggested) : null,
-      isOwnMajority: hasMajority && majority !== undefined && majority !== suggested,
-      isUnsure: isDoubtful && majority === undefined,
-    }
-  })
+  const items = correctedItems(lines, corrections, majorities)
   return {
     invitation: reading.invitation,
     lines,

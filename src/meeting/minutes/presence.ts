@@ -131,6 +131,7 @@ export function countMistakenAt(facts: Facts, moment: string, poll?: MinutesPoll
     if (end === at && poll?.electors) return electorsOf(poll, attendee).length > 0
     return Date.parse(came) <= at && end >= at
   }
-  const there = (all: readonly Attendee[]): number => all.filter((one) => one.stays.some((stay) => covers(stay, one))).length
+  const there = (all: readonly Attendee[]): number =>
+    all.filter((one) => one.stays.some((stay) => covers(stay, one))).length
   return there(facts.attendance) - there(presentIn(facts))
 }

@@ -484,3 +484,13 @@ test('going back to an item skips none, and going on to a skipped one closes the
   for (const item of [3, 2]) ask({ type: 'goto', item })
   assert.deepEqual(listed(meeting), ['1 A done', '2 B now', '3 C done'])
 })
+
+test('a program lifts a term of a page’s draft by saving it back without that term', () => {
+  const { meeting, ask } = agendaOf('pending')
+  ask(add('Sale', { draft: { question: 'Sell?', barred: [2] } }))
+  ask(add('Boat', { parent: 1, kind: 'motion', draft: { question: 'Boat?', inherits: true } }))
+  const { barred, ...draft } = deskItems(meeting.assembly)[1].draft
+  assert.deepEqual(barred, [2])
+  ask({ type: 'item', item: 2, draft })
+  assert.deepEqual(deskItems(meeting.assembly)[1].draft, { question: 'Boat?' })
+})

@@ -3,9 +3,9 @@
 import type { Assembly } from '../../model/assembly.ts'
 import type { Fact } from '../../model/facts.ts'
 import type { DeskData, ItemNews } from './data.ts'
-import { draftFor, type TermsSetting, withDrafts } from '../../voting/item-terms.ts'
+import { draftFor, type TermsSetting } from '../../voting/item-terms.ts'
 import { ancestorsOf } from './tree.ts'
-import type { Agenda, Changed } from './types.ts'
+import type { Agenda, Changed, Item } from './types.ts'
 
 type Prepared = Pick<Assembly, 'rules' | 'parts'>
 
@@ -14,12 +14,16 @@ export const termsSettingOf = ({ rules, parts }: Prepared): TermsSetting => ({
   board: parts.details.board,
 })
 
+/** It lacks `inherits`, because a program that saves it back lifts a term by leaving that out. */
+function deskDraft(assembly: Prepared, item: Item): DeskData['draft'] {
+  const draft = draftFor(assembly.parts.agenda, item, termsSettingOf(assembly))
+  if (!draft) return null
+  const { inherits: _, ...terms } = draft
+  return terms
+}
+
 export const deskItems = (assembly: Prepared): DeskData[] =>
-  withDrafts(assembly.parts.agenda, termsSettingOf(assembly)).map(({ id, notes, draft }) => ({
-    id,
-    notes,
-    draft,
-  }))
+  assembly.parts.agenda.map((item) => ({ id: item.id, notes: item.notes, draft: deskDraft(assembly, item) }))
 
 const changesTerms = (news: ItemNews): boolean =>
   ['draft', 'title', 'kind', 'parent'].some((field) => field in news)
@@ -34,7 +38,7 @@ export function deskNews(assembly: Prepared, { shown, forDesk }: Changed): ItemN
     const inherits =
       item.parent !== null && [item, ...ancestorsOf(agenda, item)].some(({ id }) => sources.has(id))
     if (!isMoved && !inherits && !(own && 'draft' in own)) return own ?? []
-    return { ...own, id: item.id, draft: draftFor(agenda, item, termsSettingOf(assembly)) }
+    return { ...own, id: item.id, draft: deskDraft(assembly, item) }
   })
 }
 

@@ -45,6 +45,8 @@ test('an import shows its items, is added again or replaced, and a running serve
     'item 1.1: election',
     'item 1.2: election',
   ])
+  const linked = '1. Opening\n2. [Report](https://example.org/report)\n   - Income\n   - Costs'
+  assert.doesNotMatch((await agenda(linked, '-preview', '-levels')).stdout, /^2\.1/m)
   const ambiguous = await agenda('1. A\n2. B\n\nOr:\n\n1. C\n2. D')
   assert.deepEqual([ambiguous.code, await stored()], [1, []])
   assert.match(ambiguous.stderr, /is ambiguous: the agenda may begin in line 1 or 6/)

@@ -67,15 +67,17 @@ type Parent = Readonly<{
   level: number
   main: number | null
   isVotedOn: boolean
+  /** Its own line gives it a text, as with a link or a title that is cut. */
+  hasText: boolean
   isForScript: boolean
 }>
 
 const namesVote = (title: string): boolean => ['motion', 'election'].includes(kindOf(title))
 
 /** Under a motion or an election, bullets are its terms or its candidates. */
-function beginsSubItems(line: Line, { head, level, isVotedOn, isForScript }: Parent): boolean {
+function beginsSubItems(line: Line, { head, level, isVotedOn, hasText, isForScript }: Parent): boolean {
   const { marker } = line
-  if (level >= maxLevels) return false
+  if (level >= maxLevels || (hasText && isForScript)) return false
   if (line.level > 0 || marker?.style === 'part') return true
   if (marker && marker.value !== null) return (marker.value === 1 || isForScript) && !isBareNumber(line)
   if (isVotedOn && !isForScript) return false
@@ -101,7 +103,10 @@ function placeBody(body: readonly Line[], parent: Parent): PlacedLine[] {
     const level = main === parent.main || parent.isForScript ? parent.level + 1 : 1
     const entry = placed(head, wrapped, level)
     const isVotedOn = namesVote(entry.title) || (level > 1 && parent.isVotedOn)
-    return [entry, ...placeBody(below, { ...parent, head, level, main, isVotedOn })]
+    return [
+      entry,
+      ...placeBody(below, { ...parent, head, level, main, isVotedOn, hasText: entry.text !== '' }),
+    ]
   })
 }
 
@@ -116,13 +121,11 @@ function placeItem(
   const wrapped = below.filter(({ number }) => number <= titleEnd)
   // A heading between the entries of a list names a section, and belongs to no item.
   const body = below.slice(wrapped.length).filter((line) => line.level === 0 || head.level > 0)
+  const entry = placed(head, wrapped, level, head.marker?.style)
+  const hasText = entry.text !== ''
   return [
-    {
-      ...placed(head, wrapped, level, head.marker?.style),
-      title,
-      number: main === null ? null : String(main),
-    },
-    ...placeBody(body, { head, level, main, isVotedOn: namesVote(title), isForScript }),
+    { ...entry, title, number: main === null ? null : String(main) },
+    ...placeBody(body, { head, level, main, isVotedOn: namesVote(title), hasText, isForScript }),
   ]
 }
 

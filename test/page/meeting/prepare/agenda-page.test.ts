@@ -108,6 +108,25 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await assertRows(chair, [`1 ${fees}`, '2 Trip'])
   })
 
+  test('an agenda that is pasted again keeps the words of its motions', async (t) => {
+    const { chair } = await begin(t)
+    const pasted = '1. Fees go up next year\nThe hall costs more.\n2. Motion on the roof\nWe mend it.\n3. AOB'
+    const resolved = chair.getByText('To be resolved')
+    await press(button(chair, 'Write the agenda'))
+    await chair.keyboard.insertText(pasted)
+    await chair.getByLabel('Kind of “Fees go up').selectOption('Motion')
+    await chair.getByLabel('The heading is part').last().uncheck()
+    await press(button(chair, 'Add 3 items'))
+    await press(button(chair, 'Add items'))
+    await chair.keyboard.insertText(pasted)
+    await press(chair.getByLabel('Replace the current agenda'))
+    await button(chair, 'Replace the agenda').waitFor()
+    assert.deepEqual(await resolved.allTextContents(), [
+      'To be resolved: “Fees go up next year\nThe hall costs more.”',
+      'To be resolved: “We mend it.”',
+    ])
+  })
+
   test('the preview shows each motion’s majority, asks where it is unsure, and keeps the answer', async (t) => {
     const { chair } = await begin(t)
     await press(button(chair, 'Write the agenda'))

@@ -41,13 +41,13 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
   const [isAsking, setAsking] = useState(false)
   const { send, isBusy } = useSend(state, onClose)
   const { majorities = {} } = state.assembly?.rules ?? {}
-  const pasted = usePastedAgenda(text, majorities)
-  const { items } = pasted
   const isPending = state.meeting?.state === 'pending'
-  const offered = isPending ? wordingOf(text, pasted) : null
-  const wording = keepsWording ? offered : null
   const mayReplace = isPending && agenda.some(({ proposed }) => !proposed)
   const replace = wantsReplace && mayReplace
+  const pasted = usePastedAgenda(text, majorities, replace ? agenda : [])
+  const { items } = pasted
+  const offered = isPending ? wordingOf(text, pasted) : null
+  const wording = keepsWording ? offered : null
   const twins = replace ? pairUp(agenda, items) : []
   const kept = replace ? keptItems(agenda, items) : agenda
   const gone = agenda.filter((item) => !kept.includes(item))

@@ -1,6 +1,7 @@
 // A typed or pasted agenda, with what somebody has corrected in its preview.
 
 import { useMemo, useState } from 'preact/hooks'
+import type { ItemData } from '../../../../meeting/parts/agenda/data.ts'
 import {
   type Invitation,
   maxInvitationBytes,
@@ -16,6 +17,7 @@ import {
   type Place,
   type PlacedLine,
 } from '../../../../meeting/parts/agenda/invitation/outline.ts'
+import { pairUp } from '../../../../meeting/parts/agenda/invitation/replace.ts'
 import { parentIndexes } from '../../../../meeting/parts/agenda/tree.ts'
 import type { Kind } from '../../../../meeting/voting/item-kinds.ts'
 import { termsFor } from '../../../../meeting/voting/item-terms.ts'
@@ -81,6 +83,7 @@ function correctedItems(
   lines: readonly PastedLine[],
   corrections: Readonly<Record<string, Correction>>,
   majorities: object,
+  replaced: readonly ItemData[],
 ): PastedItem[] {
   const guessed = withGuesses(itemsOf(lines))
   const parents = parentIndexes(guessed)
@@ -91,9 +94,13 @@ function correctedItems(
     const { kind = isClause ? 'motion' : item.kind, majority } = corrections[item.key] ?? {}
     return { ...item, kind, id: at + 1, parent: above + 1, draft: { majority } }
   })
-  return planned.map((item) => {
-    const { majority, isTitleResolved = mayBeProposal(item) } = corrections[item.key] ?? {}
-    const hasChoice = item.kind === 'motion' && hasTitleApart(item)
+  const twins = pairUp(replaced, planned)
+  return planned.map((item, at) => {
+    // An item that stays keeps its kind, and what was chosen for its heading.
+    const twin = twins[at]
+    const wasTitleResolved = twin?.text ? !hasTitleApart(twin) : mayBeProposal(item)
+    const { majority, isTitleResolved = wasTitleResolved } = corrections[item.key] ?? {}
+    const hasChoice = (twin ?? item).kind === 'motion' && hasTitleApart(item)
     const { majority: usual } = termsFor(planned, { ...item, draft: null }, { majorities })
     const suggested = typeof usual === 'string' ? usual : 'ordinary'
     const hasMajority = item.kind === 'motion' || suggested !== 'ordinary'
@@ -109,13 +116,17 @@ function correctedItems(
   })
 }
 
-export function usePastedAgenda(text: string, majorities: object): PastedAgenda {
+export function usePastedAgenda(
+  text: string,
+  majorities: object,
+  replaced: readonly ItemData[] = [],
+): PastedAgenda {
   const reading = useMemo(() => understand(text), [text])
   const [corrections, setCorrections] = useState<Readonly<Record<string, Correction>>>({})
   const lines = withPossiblePlaces(
     reading.lines.map((line) => ({ ...line, place: corrections[line.key]?.place ?? line.place })),
   )
-  const items = correctedItems(lines, corrections, majorities)
+  const items = correctedItems(lines, corrections, majorities, replaced)
   return {
     invitation: reading.invitation,
     lines,

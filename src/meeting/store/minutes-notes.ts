@@ -40,6 +40,8 @@ export type Added = Readonly<{
   restated?: Statement[]
   poll?: number | undefined
   incident?: Note['incident']
+  /** Set for a note that is carried over, which keeps its time. */
+  firstAdded?: string
   /** The code of the version that the writer had before them, if it is known. */
   seen: string | undefined
   /** How many corrections that version had. They leave its code as it is. */
@@ -61,7 +63,19 @@ export type Unadded = 'closed' | 'otherKey' | 'stale' | 'approved' | 'underVote'
 /** Adds a note to a meeting's newest minutes, with a signature chained to the earlier notes. */
 export async function appendNote(
   tx: ISql,
-  { meeting, kind, text, by, reports, restated = [], poll, incident, seen, seenCorrections }: Added,
+  {
+    meeting,
+    kind,
+    text,
+    by,
+    reports,
+    restated = [],
+    poll,
+    incident,
+    firstAdded,
+    seen,
+    seenCorrections,
+  }: Added,
   signer: Signer | null,
 ): Promise<'added' | Unadded> {
   // The row lock serializes notes, because each refers to the previous one.
@@ -70,7 +84,8 @@ export async function appendNote(
     where meeting_id = ${meeting} order by version desc limit 1 for update of minutes`
   if (!newest) return 'closed'
   if (newest.key !== null && newest.key !== signer?.key) return 'otherKey'
-  const { version, facts, now: added } = newest
+  const { version, facts, now } = newest
+  const added = firstAdded ?? now
   // Meetings share the id 0, and a second one may approve too.
   if (kind === 'approval' && by.id !== 0 && (await hasApproved(tx, meeting, version, by.id))) return 'added'
   const notes = await readNotes(tx, meeting, version)
@@ -140,8 +155,8 @@ export async function readListed(
   }))
 }
 
-/** Adds to new minutes what was written up in those that they replace, in the name of whoever wrote last. */
-export async function carryReports(
+/** Adds to new minutes the corrections of those that they replace, and their write-ups in the name of whoever wrote last. */
+export async function carryNotes(
   tx: ISql,
   replaced: Readonly<{ version: number; text: string }>,
   facts: MinutesFacts,
@@ -149,11 +164,20 @@ export async function carryReports(
 ): Promise<void> {
   const meeting = facts.meeting.id
   const notes = await readNotes(tx, meeting, replaced.version)
-  const last = notes.findLast(isWriteUp)
-  if (!last) return
+  if (notes.length === 0) return
   const before = JSON.parse(replaced.text) as MinutesFacts
   // What was forged must not get a good signature.
   if (forgedNote(before, sha256(replaced.text), notes) !== null) return
+  for (const { kind, name, text, poll, added: firstAdded } of notes.filter(
+    ({ kind }) => kind === 'correction',
+  ))
+    await appendNote(
+      tx,
+      { meeting, kind, text, by: { id: 0, name }, poll, firstAdded, seen: undefined },
+      signer,
+    )
+  const last = notes.findLast(isWriteUp)
+  if (!last) return
   const reports = carriedOver(before, notes, facts)
   const by = { id: 0, name: last.name }
   const restated = carriedStatements(before, notes, facts, await readListed(tx, facts))

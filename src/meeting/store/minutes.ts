@@ -17,7 +17,7 @@ import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import { noteApprovals } from './attached-minutes.ts'
 import { readHead, type RecordHead } from './record.ts'
 import { readFacts, sealsOf } from './minutes-facts.ts'
-import { carryReports, readNotes } from './minutes-notes.ts'
+import { carryNotes, readNotes } from './minutes-notes.ts'
 import { readEnd, readRecordChain, sealRecord } from './seals.ts'
 import { type Signing, threadedWithSigner } from './threaded.ts'
 import { readLongText, sendLongText } from '../../db/long-text.ts'
@@ -122,7 +122,7 @@ async function writeMinutes(
         insert into plenum.minutes (meeting_id, version, line_id, facts, key, signature)
         values (${meeting}, ${version}, ${line}, ${whole}, ${key}, ${signature}) on conflict do nothing`
       if (count === 0) return
-      if (last) await carryReports(tx, last, facts, signer)
+      if (last) await carryNotes(tx, last, facts, signer)
 
       await noteApprovals(tx, facts, last ? (JSON.parse(last.text) as MinutesFacts) : null, signer)
     }),

@@ -116,9 +116,12 @@ test('the secretary writes the reports up in signed versions, until the minutes 
   assert.match(late.page, /are approved.*>Too late</s)
   assert.equal((await verifyBoth(await fileNow(), { digest })).status, 0)
 
-  // The minutes of a meeting that is finished again keep the reports.
+  // The minutes of a meeting that is finished again keep the reports and the corrections.
+  const correction = (await fileNow()).notes.find(({ kind }) => kind === 'correction')
   await give(0, { type: 'open' }, { type: 'item', item: 1, notes: 'good year\nThe roof leaks.' })
   const again = await finish()
   assert.equal((await verifyBoth(again)).status, 0)
+  const unsigned = ({ signature: _, ...note }) => note
+  assert.deepEqual(again.notes.slice(0, -1).map(unsigned), [unsigned(correction)])
   assert.match(await read('minutes.txt'), /14 new members\.\n\n {8}The roof leaks\..*juniors/s)
 })

@@ -22,6 +22,7 @@ export async function takeUpMatters(
   meeting: number,
   matters: readonly string[],
   tasksTitle?: string,
+  places?: ReadonlyMap<string, number>,
 ): Promise<void> {
   if (matters.length === 0) return
   await holdMeetingWrites(tx, meeting)
@@ -37,7 +38,7 @@ export async function takeUpMatters(
       'notOffered',
       'a meeting takes up items before its opening, if its own body has left them open and they are on no other agenda',
     )
-  if (await planOpenItems(tx, meeting, chosen, tasksTitle ?? postTextsIn(language)('openTasks')))
+  if (await planOpenItems(tx, meeting, chosen, tasksTitle ?? postTextsIn(language)('openTasks'), places))
     throw agendaFull()
 }
 

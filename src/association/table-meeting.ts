@@ -20,6 +20,8 @@ const AgendaIndex = v.nullish(v.pipe(v.number(), v.integer(), v.minValue(0)), nu
 const AgendaItem = v.object({
   ...v.omit(ImportedFields, ['draft']).entries,
   majority: v.exactOptional(filledLine(100)),
+  /** One of `matters`, which takes this item's place if the item is a bare title. */
+  matter: v.exactOptional(filledLine(40)),
 })
 
 /** What the one form for a meeting round a table adds to its plan. */
@@ -70,18 +72,19 @@ export async function planTable(
     items.map((title) => ({ title, kind: kindOf(title) })),
     'last',
   )
-  const agenda = given.map(({ majority, ...item }) => ({
+  const agenda = given.map(({ majority, matter: _, ...item }) => ({
     ...item,
     ...(majority && { draft: { question: '', majority, inherits: true } }),
   }))
-  const own = agenda[minutesAt ?? -1]
+  const at = minutesAt ?? -1
+  const own = agenda[at]
   if (own && minutesOf !== null) {
     const { kind, text } = await approvalItem(tx, meeting, minutesOf)
-    const at = agenda.indexOf(own)
-    const approval = { ...own, kind, text: `${text}\n${own.text}`.trim() }
-    const ids = await addItems(tx, meeting, agenda.with(at, approval), 'last')
-    await attachMinutes(tx, meeting, ids.slice(at, at + 1), minutesOf)
-  } else await addItems(tx, meeting, agenda, 'last')
-  await takeUpMatters(tx, meeting, matters, agenda[tasksAt ?? -1]?.title)
+    agenda[at] = { ...own, kind, text: `${text}\n${own.text}`.trim() }
+  }
+  const ids = await addItems(tx, meeting, agenda, 'last')
+  if (own && minutesOf !== null) await attachMinutes(tx, meeting, ids.slice(at, at + 1), minutesOf)
+  const places = new Map(ids.flatMap((id, n) => (given[n]?.matter ? [[given[n].matter, id]] : [])))
+  await takeUpMatters(tx, meeting, matters, agenda[tasksAt ?? -1]?.title, places)
   if (!own && minutesOf !== null) await planApproval(tx, meeting, minutesOf)
 }

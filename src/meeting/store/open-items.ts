@@ -17,6 +17,7 @@ import {
   nameOutside,
   takeUp,
   withMajorityOfTitle,
+  inTheirPlaces,
 } from '../parts/agenda/take-up.ts'
 import type { Agenda } from '../parts/agenda/types.ts'
 import { readAssembly } from './assembly.ts'
@@ -158,6 +159,7 @@ export async function planOpenItems(
   meeting: number,
   matters: readonly LeftOpen[],
   tasksTitle: string,
+  places: ReadonlyMap<string, number> = new Map(),
 ): Promise<Rejection | null> {
   const assembly = await readAssembly(tx, meeting)
   const known = assembly?.parts?.agenda ?? []
@@ -165,7 +167,8 @@ export async function planOpenItems(
   const taken = await Promise.all(
     matters.map((matter) => withMajorityUsed(tx, withMajorityOfTitle(matter, setting))),
   )
-  const agenda = takeUp(known, taken, { tasksTitle, before: lastBusinessOf(known)?.id ?? null })
+  const added = takeUp(known, taken, { tasksTitle, before: lastBusinessOf(known)?.id ?? null })
+  const agenda = isRejection(added) ? added : inTheirPlaces(added, places)
   if (isRejection(agenda)) return agenda
   await agendaStore.write(tx, meeting, difference(known, agenda))
   for (const { id, origin } of agenda) {

@@ -136,8 +136,11 @@ const lastBusiness = words(
 /** Whether an item is "Any other business" or the close, after which nothing is decided. */
 export const isLastBusiness = (title: string): boolean => lastBusiness().test(title)
 
+const dayOfMonth = '\\d\\d?(?:st|nd|rd|th|er)?(?!\\d)'
 const lastMinutes = words(
-  '^(?:(?:to )?approv~ (?:of )?)?(?:the )?minutes(?:$| (?:of|from) (?:the )?(?:last|previous))|protokolls? der letzten|' +
+  `^(?:(?:to )?approv~ (?:of )?)?(?:the )?minutes (?:of|from) (?:the )?(?:meeting (?:held on|held|of|on) )?${dayOfMonth}|` +
+    `(?:protokolls? (?:der sitzung )?vom|procès-verbal (?:de la réunion )?du|acta del|protokoll från(?: den)?) ${dayOfMonth}|` +
+    '^(?:(?:to )?approv~ (?:of )?)?(?:the )?minutes(?:$| (?:of|from) (?:the )?(?:last|previous))|protokolls? der letzten|' +
     '(?:procès-verbal|compte rendu) de la (?:dernière|précédente)|acta (?:de la (?:reunión|sesión) )?anterior|föregående (?:mötes ?)?protokoll',
 )
 const mattersArising = words(

@@ -2,7 +2,7 @@
 
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { Origin } from './data.ts'
-import { addItem, isOn, itemOf } from './items.ts'
+import { addItem, changeItem, isOn, itemOf, removeItem } from './items.ts'
 import { decidingCount, isCarried } from './outcome.ts'
 import { draftFor, handedDown, termsFor, type TermsSetting } from '../../voting/item-terms.ts'
 import { motionsAbove, relationOf, rivalsOf } from './standing/relations.ts'
@@ -214,4 +214,18 @@ export function takeUp(
   return agenda.map((one) =>
     oldHeading && one.id === heading ? { ...one, ...takenFields(oldHeading), text: one.text } : one,
   )
+}
+
+/** Moves what was taken up to the items that have held its place, and removes those. `places` has their ids by matter. */
+export function inTheirPlaces(agenda: Agenda, places: ReadonlyMap<string, number>): Agenda | Rejection {
+  let after: Agenda | Rejection = agenda
+  for (const { id, origin, parent } of agenda) {
+    const held = itemOf(agenda, places.get(origin?.matter ?? '') ?? null)
+    if (parent !== null || held?.parent !== null || held.text || agenda.some((one) => one.parent === held.id))
+      continue
+    after = changeItem(after, id, { before: held.id }, { asked: null, isFixed: false })
+    if (!isRejection(after)) after = removeItem(after, held.id)
+    if (isRejection(after)) return after
+  }
+  return after
 }

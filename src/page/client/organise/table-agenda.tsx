@@ -15,37 +15,46 @@ type TableAgenda = Readonly<{
   preview: JSX.Element
   /** Null if the text is not clearly one agenda. */
   fields: {
-    agenda: (Pick<PastedItem, 'title' | 'text' | 'kind' | 'level'> & { majority?: string })[]
+    agenda: (Pick<PastedItem, 'title' | 'text' | 'kind' | 'level'> & {
+      majority?: string
+      matter: string | undefined
+    })[]
     minutesAt: number | null
     tasksAt: number | null
   } | null
 }>
 
-/** An item that Plenum adds, unless one of `candidates` is that item already: by its title, or as the secretary says. */
-function useOwnItem(
-  title: string,
-  before: number,
+/** What Plenum adds. `joins` says what it does with a typed item. */
+type Added = Pick<Addition, 'key' | 'title' | 'before'> & { joins: 'table.under' | 'table.instead' }
+
+type Placer = (
+  added: Added,
   candidates: readonly PastedItem[],
   isItsTitle: (title: string) => boolean,
-): { own: PastedItem | undefined; addition: Addition } {
-  const [chosen, choose] = useState<string | null>(null)
-  const [fitting, another] = candidates.filter((one) => isItsTitle(one.title))
-  const own = chosen === null && !another ? fitting : candidates.find(({ key }) => key === chosen)
-  const control = (
-    <List
-      label={prepareText('paste.placeOf', { title })}
-      isLabelHidden
-      value={own?.key ?? ''}
-      options={[
-        ['', t('table.added')],
-        ...candidates.map(({ key, title }) => [key, t('table.under', { title })] as const),
-      ]}
-      onChange={choose}
-    />
-  )
-  return {
-    own,
-    addition: { key: title, title, control, before: own ? own.end + 1 : before, level: own ? null : 1 },
+) => { own: PastedItem | undefined; addition: Addition }
+
+/** An item is added, unless one of `candidates` is that item already: by its title, or as the secretary says. */
+function usePlacer(): Placer {
+  const [chosen, choose] = useState<Readonly<Record<string, string>>>({})
+  return ({ key, title, before, joins }, candidates, isItsTitle) => {
+    const [fitting, another] = candidates.filter((one) => isItsTitle(one.title))
+    const own = key in chosen || another ? candidates.find((one) => one.key === chosen[key]) : fitting
+    const control = (
+      <List
+        label={prepareText('paste.placeOf', { title })}
+        isLabelHidden
+        value={own?.key ?? ''}
+        options={[
+          ['', t('table.added')],
+          ...candidates.map((one) => [one.key, t(joins, { title: one.title })] as const),
+        ]}
+        onChange={(item) => choose({ ...chosen, [key]: item })}
+      />
+    )
+    return {
+      own,
+      addition: { key, title, control, before: own ? own.end + 1 : before, level: own ? null : 1 },
+    }
   }
 }
 
@@ -62,35 +71,60 @@ export function useTableAgenda(
   const end = mainItems.find(({ title }) => isLastBusiness(title))?.line ?? Number.MAX_SAFE_INTEGER
   const firstTask = matters.find(({ reason }) => reason === 'task')
   const withoutSubItems = items.filter(({ level }, at) => (items[at + 1]?.level ?? 1) <= level)
-  const minutes = useOwnItem(
-    t('table.minutesOf', { title: toApprove ?? '' }),
-    0,
+  const place = usePlacer()
+  const minutes = place(
+    {
+      key: 'minutes',
+      title: t('table.minutesOf', { title: toApprove ?? '' }),
+      before: 0,
+      joins: 'table.under',
+    },
     toApprove ? withoutSubItems : [],
     isLastMinutes,
   )
-  const tasks = useOwnItem(t('table.tasks'), end, firstTask ? mainItems : [], isMattersArising)
-  const control = <span class="hint">{t('table.added')}</span>
+  const tasks = place(
+    { key: 'tasks', title: t('table.tasks'), before: end, joins: 'table.under' },
+    firstTask ? mainItems : [],
+    isMattersArising,
+  )
+  const matterAt = new Map<string, string>()
+  const isFree = (item: PastedItem): boolean =>
+    item.level === 1 &&
+    item.text === '' &&
+    ![minutes.own, tasks.own].includes(item) &&
+    !matterAt.has(item.key)
   const takenUp = matters.flatMap((one): Addition[] => {
     if (one.reason === 'task') return one === firstTask ? [tasks.addition] : []
-    return [{ key: one.matter, title: one.title, before: end, level: 1, control }]
+    const { own, addition } = place(
+      { key: one.matter, title: one.title, before: end, joins: 'table.instead' },
+      withoutSubItems.filter(isFree),
+      (title) => title.toLowerCase() === one.name.toLowerCase(),
+    )
+    if (own) matterAt.set(own.key, one.matter)
+    return [addition]
   })
   const fields = {
-    agenda: items.map(({ title, text, kind, level, majority, isOwnMajority }) => ({
+    agenda: items.map(({ key, title, text, kind, level, majority, isOwnMajority }) => ({
       title,
       text,
       kind,
       level,
+      matter: matterAt.get(key),
       ...(isOwnMajority && majority && { majority }),
     })),
     minutesAt: minutes.own ? items.indexOf(minutes.own) : null,
     tasksAt: tasks.own ? items.indexOf(tasks.own) : null,
+  }
+  function fixedKindOf(item: PastedItem): string | undefined {
+    if (item === minutes.own) return prepareText('kind.motion')
+    return matterAt.has(item.key) ? t('table.takenUp') : undefined
   }
   const preview = (
     <AgendaPreview
       agenda={agenda}
       majorities={majorities}
       additions={toApprove ? [minutes.addition, ...takenUp] : takenUp}
-      fixedKindOf={(item) => (item === minutes.own ? prepareText('kind.motion') : undefined)}
+      fixedKindOf={fixedKindOf}
     />
   )
   return { preview, fields: agenda.fault ? null : fields }

@@ -129,6 +129,15 @@ test('a restated title does not displace the words that were typed as the decisi
   assert.doesNotMatch(short, /Question|Resolved: Accounts/)
 })
 
+test('a motion of one line that is put in other words is listed by those', () => {
+  const items = facts.items.map((item) =>
+    item.id === 2 ? { ...item, kind: 'motion', title: 'Spend 900', text: '' } : item,
+  )
+  const [poll] = facts.polls
+  const polls = [{ ...poll, question: 'Spend 700', decision: { ...poll.decision, purpose: 'motion' } }]
+  assert.equal(printWith([], { items, polls }).listed.name, 'Spend 700 (on the agenda: Spend 900)')
+})
+
 test('a correction stands once, at its decision, and the public learns only that there is one', () => {
   const text = 'Ben said\nResolved: no.'
   for (const { short, documents, listed, published } of [

@@ -168,7 +168,10 @@ function rowOf(facts: MinutesFacts, vote: Vote, votes: readonly Vote[], t: Minut
     isPartial && !takesAllSubItems(items, vote) ? t('otherWords', { title: question }) : question
   const isNamed = question.toLowerCase().includes(title.toLowerCase())
   const titleNow = vote.item?.title ?? ''
-  const name = isNamed ? subject : t('labelled', { label: titleNow, text: subject })
+  // The title of a motion without a text may be a wording that these words have replaced.
+  const isReworded =
+    poll.decision?.purpose === 'motion' && item?.kind === 'motion' && item.text === '' && !hasOwnWords
+  const name = isNamed ? subject : t(isReworded ? 'reworded' : 'labelled', { label: titleNow, text: subject })
   const asPut = poll.decision?.subjects?.find(({ id }) => id === item?.id)
   const headings = asPut?.headings ?? headingsAbove(facts, poll.item === null ? undefined : item)
   return [

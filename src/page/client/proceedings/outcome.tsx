@@ -3,7 +3,7 @@ import { titleOf } from '../../../meeting/parts/agenda/standing/wording.ts'
 import type { Item } from '../live/assembly/items.ts'
 import { fold } from '../live/prepared.ts'
 import type { State } from '../live/state.ts'
-import { decisionsShown, outcomeShown, type ShownOutcome } from './decisions.ts'
+import { decisionsShown, outcomeShown, type ShownDecision, type ShownOutcome } from './decisions.ts'
 import { openBadge, OwnerLine } from './open-badge.tsx'
 import './outcome.css'
 import { t } from './texts.ts'
@@ -42,6 +42,10 @@ export const AsMoved = ({ item }: { item: Item }): JSX.Element | null =>
     </p>
   )
 
+/** Whether a motion that had only a title was decided in other words. */
+const isReworded = ({ item, words }: ShownDecision): boolean =>
+  item.kind === 'motion' && item.text === '' && words !== '' && !words.includes(item.title)
+
 type ListProps = { state: Pick<State, 'agenda'>; look?: string }
 
 export const DecisionList = ({ state, look = 'entries' }: ListProps): JSX.Element => (
@@ -50,10 +54,15 @@ export const DecisionList = ({ state, look = 'entries' }: ListProps): JSX.Elemen
       <li key={shown.item.id}>
         <span class="item-line">
           <span class="spread">
-            <bdi>{shown.name}</bdi>{' '}
+            <bdi>{isReworded(shown) ? `${shown.item.label} ${shown.words}` : shown.name}</bdi>{' '}
             {openBadge(shown.item) ?? <OutcomeBadge item={shown.item} shown={shown} />}
           </span>{' '}
-          <OutcomeWords item={shown.item} shown={shown} /> <OwnerLine item={shown.item} />
+          {isReworded(shown) ? (
+            <small dir="auto">{t('item.asMoved', { words: shown.item.title })}</small>
+          ) : (
+            <OutcomeWords item={shown.item} shown={shown} />
+          )}{' '}
+          <OwnerLine item={shown.item} />
           {shown.names.length > 0 && <b dir="auto">{t.list(shown.names)}</b>}
         </span>
       </li>

@@ -99,6 +99,8 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await lookAt(page, 'notebook-not-here')
     await confirm(page, 'Was not here')
     await scrollAndPress(button(page, 'Ed: absent'))
+    await lookAt(page, 'notebook-has-come')
+    await press(button(page, 'Has sent apologies'))
     await button(page, 'Ed: apologies').waitFor()
     await scrollAndPress(button(page, 'All 4 in favour'))
     await press(button(page, 'Finish the minutes'))
@@ -108,6 +110,49 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     const { short } = await minutesOf(id)
     assert.match(short, /Apologies: Ed\..*With 4 of 5 there was a quorum/)
     assert.doesNotMatch(short, /part of the time|mistake/)
+  })
+
+  test('somebody who steps out for a decision is back with one press', async (t) => {
+    const id = await call('Epiphany', '2021-01-06T19:30', { items: ['Motion: Spend £900'] })
+    const page = await openPage(t, browser, club.plenum, await chairsPath(id), { viewport: laptop })
+    await press(button(page, 'Type it up'))
+    await write(field(page, 'Decision'), 'Spend £700')
+    await scrollAndPress(button(page, '✓ Ed'))
+    await confirm(page, 'Has left')
+    await scrollAndPress(button(page, 'All 4 in favour'))
+    await button(page, 'Change').waitFor()
+    await scrollAndPress(button(page, 'Ed: absent'))
+    const seat = page.getByRole('button', { name: /✓ Ed|Ed: apologies/ })
+    assert.equal(await seat.innerText(), '✓ Ed')
+    await press(button(page, 'Finish the minutes'))
+    await confirm(page, 'Finish')
+    assert.match(await page.locator('.desk-rows').innerText(), /^1 Spend £700\s+Resolved\s+As moved: .*£900/)
+    await lookAt(page, 'notebook-reworded')
+  })
+
+  test('a typed agenda that has the last minutes and a postponed item gets neither twice', async (t) => {
+    const earlier = await call('Lent', '2021-03-01T19:30', { items: ['Roof', 'Pond'] })
+    const { desk } = await openAsClerk(club, earlier)
+    const postponed = [1, 2].map((item) => ({ type: 'item', item, state: 'postponed' }))
+    await give(desk, { type: 'open', isTypedUp: true }, ...postponed, { type: 'finish' })
+    await minutesOf(earlier)
+    const form = await club.visit(t, browser, `table/${group}`, { viewport: laptop })
+    await write(field(form, 'Date and time'), '2021-04-01T19:00')
+    await write(form.getByLabel('Agenda, one item'), '1. Minutes of 1 March\n2. Roof\n3. Fees\n4. AOB')
+    await form.getByLabel('Level of “Pond”').scrollIntoViewIfNeeded()
+    await lookAt(form, 'notebook-in-place')
+    await scrollAndPress(button(form, 'Take the minutes'))
+    await button(form, 'Type it up').waitFor()
+    const items = await club.db.sql`
+      select label, title, origin is not null taken from plenum.item
+      where meeting_id = (select max(meeting_id) from plenum.item) order by label`
+    assert.deepEqual(items.map(Object.values), [
+      ['1', 'Minutes of 1 March', false],
+      ['2', 'Roof', true],
+      ['3', 'Fees', false],
+      ['4', 'Pond', true],
+      ['5', 'AOB', false],
+    ])
   })
 
   test('absences and a correction are not lost in silence when another officer goes ahead', async (t) => {

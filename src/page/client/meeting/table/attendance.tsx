@@ -30,6 +30,7 @@ export type Seating = Readonly<{
   overruled: readonly Seat[]
   forgetTicks: () => void
   toggle: (seat: Seat, wasMistake?: boolean) => void
+  apologise: (seat: Seat) => void
 }>
 
 const refreshMs = 20_000
@@ -80,10 +81,10 @@ export function useSeating(state: State): Seating {
     setSaved(({ times }) => ({ times: times + 1, hasFailed: !answer?.ok }))
   }
 
-  /** Goes round from present to absent to apologies, so that one press marks somebody who came after all. */
+  /** Before the opening it goes round from present to absent to apologies. After it, whoever is away comes in. */
   function toggle({ id, mark }: Seat, wasMistake = false): void {
-    if (mark === 'absent' || mark === 'apologies') void storeApology(id, mark === 'absent')
-    if (mark === 'absent') return
+    if (mark === 'absent' && isPending) return void storeApology(id, true)
+    if (mark === 'apologies') void storeApology(id, false)
     if (isPending) return keepTicks({ ...ticks, [id]: mark !== 'present' })
     const { [id]: _, ...otherTicks } = ticks
     keepTicks(otherTicks)
@@ -102,6 +103,7 @@ export function useSeating(state: State): Seating {
     overruled: isPending ? [] : seats.filter(({ id, isCheckedIn }) => isCheckedIn && ticks[id] === false),
     forgetTicks: () => keepTicks(noTicks),
     toggle,
+    apologise: ({ id }) => void storeApology(id, true),
   }
 }
 
@@ -112,12 +114,44 @@ function headline({ assembly, meeting }: State): string {
   return t('present', { present, entitled, represented, quorum })
 }
 
+type AskProps = { state: State; seating: Seating; seat: Seat; onClose: () => void }
+
+function AskAboutSeat({ state, seating, seat, onClose }: AskProps): JSX.Element {
+  const isPresent = seat.mark === 'present'
+  return (
+    <AskDialog
+      title={seat.name}
+      yes={t(isPresent ? 'away.never' : 'away.come')}
+      no={ofDesk('do.back')}
+      isHarmless
+      onYes={() => seating.toggle(seat, isPresent)}
+      onClose={onClose}
+    >
+      {isPresent && <p>{t('away.about')}</p>}
+      {isPresent && state.result && <p class="fault">{t('away.counted')}</p>}
+      <button
+        type="button"
+        onClick={({ detail }) => {
+          if (detail > 1) return
+          if (isPresent) seating.toggle(seat)
+          else seating.apologise(seat)
+          onClose()
+        }}
+      >
+        {t(isPresent ? 'away.left' : 'away.apologies')}
+      </button>
+    </AskDialog>
+  )
+}
+
 export function Attendance({ state, seating }: { state: State; seating: Seating }): JSX.Element {
   const { seats, isBusy, hasFailed, overruled, forgetTicks, toggle } = seating
   const [asked, ask] = useState<Seat | null>(null)
   // Everybody is ticked at the opening, and apologies are often taken only after it.
-  const mayBeMistaken = (seat: Seat): boolean =>
-    state.meeting?.state === 'open' && seat.mark === 'present' && (!state.result || overruled.includes(seat))
+  const isAmbiguous = (seat: Seat): boolean =>
+    state.meeting?.state === 'open' &&
+    ['present', 'absent'].includes(seat.mark) &&
+    (!state.result || overruled.includes(seat))
   const isOff = isBusy || state.phase.type !== 'in'
   return (
     <section class="table-seats" aria-labelledby="table-seats" aria-busy={isBusy}>
@@ -134,7 +168,7 @@ export function Attendance({ state, seating }: { state: State; seating: Seating 
               dir="auto"
               aria-pressed={seat.mark === 'present'}
               aria-disabled={isFixed}
-              onClick={() => isFixed || (mayBeMistaken(seat) ? ask(seat) : toggle(seat))}
+              onClick={() => isFixed || (isAmbiguous(seat) ? ask(seat) : toggle(seat))}
             >
               {t('seat', { name: seat.name, mark: seat.mark })}
             </button>
@@ -150,29 +184,7 @@ export function Attendance({ state, seating }: { state: State; seating: Seating 
           </button>
         </p>
       )}
-      {asked && (
-        <AskDialog
-          title={asked.name}
-          yes={t('away.never')}
-          no={ofDesk('do.back')}
-          isHarmless
-          onYes={() => toggle(asked, true)}
-          onClose={() => ask(null)}
-        >
-          <p>{t('away.about')}</p>
-          {state.result && <p class="fault">{t('away.counted')}</p>}
-          <button
-            type="button"
-            onClick={({ detail }) => {
-              if (detail > 1) return
-              toggle(asked)
-              ask(null)
-            }}
-          >
-            {t('away.left')}
-          </button>
-        </AskDialog>
-      )}
+      {asked && <AskAboutSeat {...{ state, seating }} seat={asked} onClose={() => ask(null)} />}
       {hasFailed && (
         <p class="fault" role="alert">
           {ofDesk('notSaved')}

@@ -4,7 +4,8 @@ import type { Assembly } from '../model/assembly.ts'
 import { refuse } from '../model/rejections.ts'
 import type { Meeting } from '../model/view.ts'
 import { termsSettingOf } from '../parts/agenda/desk-data.ts'
-import { allClausesOf, relationOf } from '../parts/agenda/standing/relations.ts'
+import { isOn } from '../parts/agenda/items.ts'
+import { allClausesOf, relationOf, rivalsOf } from '../parts/agenda/standing/relations.ts'
 import { wordsAsMoved, wordsOfWhole } from '../parts/agenda/standing/wording.ts'
 import { ancestorsOf, isAmendment } from '../parts/agenda/tree.ts'
 import type { Item } from '../parts/agenda/types.ts'
@@ -24,6 +25,28 @@ function motionAnsweredAbove(assembly: Setting, item: Item): Item | undefined {
   return ancestorsOf(assembly.parts.agenda, item).find(
     (above) => above.kind === 'motion' && isAnswered(above) && above.decidedBy === undefined,
   )
+}
+
+/** A rival that nobody could answer passes over the answers on the others, which cannot be put once it is carried. */
+function withRivalsPassed(meeting: Meeting, assembly: Setting, item: Item, putting: Putting): Holding | null {
+  const passed = rivalsOf(assembly.parts.agenda, item)
+    .filter((rival) => isOn(rival) && rival.decidedBy === undefined)
+    .flatMap((rival) => holdAdvance(meeting, rival, { ...putting, isOnClause: true }) ?? [])
+  const leftOut = [...new Set(passed.flatMap((holding) => holding.leftOut))]
+  if (leftOut.length === 0) return null
+  // The minutes account for each member once, however many of the rivals they have answered.
+  const untold = new Set(leftOut)
+  const incidents = passed
+    .flatMap((holding) => holding.incidents)
+    .filter((incident) => incident.type === 'advanceLeftOut')
+    .map((incident) => ({ ...incident, members: incident.members.filter((member) => untold.delete(member)) }))
+  return {
+    held: [],
+    leftOut,
+    terms: { held: 0, changed: 0, leftOut: leftOut.length },
+    notice: refuse('advanceOther', { votes: leftOut.length }),
+    incidents: incidents.filter(({ members }) => members.length > 0),
+  }
 }
 
 /** A question without a purpose inherits no majority. Its votes in advance still count, and the minutes note the difference. */
@@ -76,5 +99,6 @@ export function advanceOn(
   if (above) return holdAdvance(meeting, above, { ...putting, isOnClause: true })
   if (!purpose)
     return holdAdvance(meeting, item, { ...putting, lacksInherited: lacksInherited(assembly, item, putting) })
-  return withClausesPassed(assembly, item, holdAdvance(meeting, ...asAnswered(assembly, item, putting)))
+  const own = holdAdvance(meeting, ...asAnswered(assembly, item, putting))
+  return withClausesPassed(assembly, item, own ?? withRivalsPassed(meeting, assembly, item, putting))
 }

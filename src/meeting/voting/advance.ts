@@ -85,6 +85,8 @@ function fitOf(
       repeats === null && !putting.lacksInherited
         ? { ...now.needs, by: asked.needs.by && now.needs.by }
         : asked.needs
+  // Members who were asked no question of its own have answered the motion's words alone.
+  if (putting.isOnItsWords && isSameQuestion(item.title, asked.question, null)) now.question = asked.question
   const change = changeOf(asked, now, putting.isAmended)
   // Only the item can be amended. Other words at the desk may ask anything, such as whether to postpone it.
   const isOwn =

@@ -21,7 +21,12 @@ import { countersignedPapers, lastCalls, sealedUrns } from './parts/ballot/schem
 import { assemblyTables, unsaidMandates } from './assembly/schema.ts'
 import { floorTables } from './parts/floor/schema.ts'
 import { timedNoteTable } from './parts/timed-notes/schema.ts'
-import { answeredKeepTerms, purposesMigration, sentKeepTerms } from './parts/agenda/standing/schema.ts'
+import {
+  answeredKeepTerms,
+  askedApartStayIndependent,
+  purposesMigration,
+  sentKeepTerms,
+} from './parts/agenda/standing/schema.ts'
 import { declaredMigration } from './parts/declared/schema.ts'
 import {
   approvedInFull,
@@ -343,6 +348,7 @@ const migrations: Migrations = {
   -- Set once a second person has entered the count, which is then nobody's own.
   alter table plenum.postal_count add is_shared boolean not null default false`,
   148: sentKeepTerms,
+  149: askedApartStayIndependent,
 }
 
 const site: ForeignTables = {

@@ -54,7 +54,8 @@ export async function copyAgenda(tx: ISql, from: number, meeting: number): Promi
     insert into plenum.item (meeting_id, id, position, label, parent_id, kind, title, text, mover, relation, separately, draft)
     select ${meeting}, n, n, path, (select n from item above where above.id = item.parent_id),
       kind, title, coalesce(moved_text, original_text, text), mover, relation, separately,
-      case when kind = 'election' then draft - 'barred' - 'answers' else draft - 'barred' end
+      case when kind = 'election' then draft - 'barred' - 'answers'
+        else nullif(draft, '{"question": "", "inherits": false}') - 'barred' end
     from item`
   if (count > 0)
     await tx`update plenum.details set unseen = array_append(unseen, 'agenda') where meeting_id = ${meeting}`

@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { readIncidents } from '../../../../src/meeting/incidents/store.ts'
-import { answeredKeepTerms, sentKeepTerms } from '../../../../src/meeting/parts/agenda/standing/schema.ts'
+import {
+  answeredKeepTerms,
+  askedApartStayIndependent,
+  sentKeepTerms,
+} from '../../../../src/meeting/parts/agenda/standing/schema.ts'
 import { prepareMeeting } from '../../../support/advance.ts'
 import { houseRules } from '../../../support/assembly.ts'
 import { openAssociation } from '../../../support/association.ts'
@@ -139,6 +143,12 @@ test('the upgrade keeps the terms of a meeting that was sent without any votes i
     items.map(({ draft }) => draft),
     [null, { question: '', inherits: false }],
   )
+  const copy = await club.schedule(ada, { copyOf: meeting.id })
+  const copied = await sql`select draft from plenum.item where meeting_id = ${copy}`
+  assert.deepEqual(
+    copied.map(({ draft }) => draft),
+    [null, null],
+  )
 })
 
 test('a sub-item that keeps its terms at the upgrade does not differ from the opening', async () => {
@@ -160,4 +170,23 @@ test('a sub-item that keeps its terms at the upgrade does not differ from the op
     await give({ type: 'newpoll', kind: 'motion', question: 'Seats', minutes: 5, item: 2 })
     assert.equal((await readIncidents(club.db.sql, id, 'putDiffers')).length, differences)
   }
+})
+
+test('a sub-item is no clause after the upgrade if it was answered in advance, or its motion was put without it', async () => {
+  const { sql } = club.db
+  const meetings = [await answered(null)]
+  for (const put of [['Van'], ['Logo', 'Van'], []]) {
+    const meeting = new RealMeeting(club, { Ada: ada })
+    await meeting.call([motion('Van', 'We buy one.'), ...subItems(motion('Logo', 'It has our logo.'))])
+    await meeting.open('Ada')
+    for (const title of put) await meeting.hands(title, [1, 0, 0])
+    meetings.push(meeting)
+  }
+  await sql.unsafe(askedApartStayIndependent)
+  const items = await sql`
+    select relation from plenum.item where id = 2 and meeting_id >= ${meetings[0].id} order by meeting_id`
+  assert.deepEqual(
+    items.map(({ relation }) => relation),
+    ['independent', 'independent', null, null],
+  )
 })

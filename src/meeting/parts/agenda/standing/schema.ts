@@ -34,3 +34,21 @@ export const sentKeepTerms = `
     from jsonb_array_elements(opened_agenda) with ordinality opened (was, place)
       left join plenum.item i on i.meeting_id = y.meeting_id and i.id = (was ->> 'id')::int)
   where opened_agenda <> '[]' and meeting_id in (select meeting_id from plenum.item where draft -> 'inherits' = 'false')`
+
+/**
+ * 0.5.0 had no clauses. A sub-item stays a decision of its own if members were asked it in advance beside its motion, or if
+ * that motion was put without it. One that has been carried still waits for its motion.
+ */
+export const askedApartStayIndependent = `
+  update plenum.item i set relation = 'independent'
+  from plenum.item above join plenum.assembly y using (meeting_id)
+  where above.meeting_id = i.meeting_id and above.id = i.parent_id
+    and i.kind = 'motion' and above.kind = 'motion' and i.relation is null
+    and i.meeting_id not in (select meeting_id from plenum.minutes union all select meeting_id from plenum.long_vote)
+    and not exists (select from plenum.poll where meeting_id = i.meeting_id and (item_id = i.id or i.id = any(items))
+      and annulled is null and outcome ->> 'carried' = 'true')
+    and (exists (select from plenum.written_vote where meeting_id = i.meeting_id and item_id in (i.id, above.id))
+      or (y.rules -> 'advance' is not null and y.roll_fixed_at is null
+        and exists (select from plenum.sent_plan where meeting_id = i.meeting_id and kept_at is null))
+      or exists (select from plenum.poll where meeting_id = i.meeting_id and item_id = above.id
+        and purpose is null and items is null and annulled is null and (ended_at is null or outcome is not null)))`

@@ -201,6 +201,11 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await page.getByLabel('Change the motion’s text').fill('It is 80.')
     await give(desk, { type: 'goto', item })
     await page.getByText('“Di came late.; It is 80.”').waitFor()
+    await give(desk, { type: 'item', kind: 'motion', title: 'Thanks' }, { type: 'goto', item: fee + 1 })
+    await press(button(page, 'Put to the vote'))
+    await write(field(page, 'Question'), 'Bo gets flowers.')
+    await give(desk, { type: 'goto', item })
+    await page.getByText('It is 80.; Bo gets flowers.”').waitFor()
     await lookAt(page, 'desk-overtaken')
   })
 

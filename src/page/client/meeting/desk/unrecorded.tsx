@@ -2,29 +2,46 @@
 
 import type { JSX } from 'preact'
 import { textBeforeCorrection } from '../../../../meeting/voting/words.ts'
+import { termsOf } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { unrecordedName } from '../../forms/unsaved/names.ts'
 import { useKept } from '../../live/hooks.ts'
 import { fold } from '../../live/prepared.ts'
 import type { State } from '../../live/state.ts'
 import { textToAmend } from '../../../../meeting/parts/agenda/standing/wording.ts'
-import type { Local } from './phase.ts'
+import type { Local, Review } from './phase.ts'
 
 type Typed = readonly (string | undefined)[]
 
 const nothing: readonly string[] = []
 
-function recordedIn({ agenda, poll, result }: State): Set<string> {
+function recordedIn(state: State): Set<string> {
+  const { agenda, poll, result } = state
   const ofVotes = [poll, result].flatMap((vote) =>
-    vote ? [textBeforeCorrection(vote), vote.correction] : [],
+    vote ? [vote.question, textBeforeCorrection(vote), vote.correction, ...(vote.wordings ?? [])] : [],
   )
-  const ofItems = agenda.flatMap((item) => [item.text, textToAmend(agenda, item), item.mover, item.seconder])
+  const ofItems = agenda.flatMap((item) => [
+    termsOf(item, state).question,
+    item.text,
+    textToAmend(agenda, item),
+    item.mover,
+    item.seconder,
+  ])
   return new Set(['', ...ofVotes, ...ofItems].map((words = '') => fold(words)))
 }
 
+function typedInReview({ terms, wordings = {} }: Review): Typed {
+  if (terms.kind === 'choice')
+    return Object.entries(wordings).flatMap(([answer, words]) =>
+      terms.answers.includes(answer) ? words : [],
+    )
+  if (terms.kind !== 'motion') return []
+  // A correction changes the question as it is put.
+  return [textBeforeCorrection(terms), terms.correction || terms.question]
+}
+
 export function typedAtDesk({ review, amending, wording }: Local): Typed {
-  const terms = review?.terms.kind === 'motion' && !review.terms.items ? review.terms : {}
-  return [textBeforeCorrection(terms), review?.terms.correction, amending?.text, wording]
+  return [...(review && !review.terms.items ? typedInReview(review) : []), amending?.text, wording]
 }
 
 /** `rescue` takes what a form had when the meeting went on. */

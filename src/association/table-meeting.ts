@@ -21,7 +21,7 @@ const AgendaItem = v.object({
   ...v.omit(ImportedFields, ['draft']).entries,
   majority: v.exactOptional(filledLine(100)),
   /** One of `matters`, which takes this item's place if the item is a bare title. */
-  matter: v.exactOptional(filledLine(40)),
+  matter: v.optional(filledLine(40)),
 })
 
 /** What the one form for a meeting round a table adds to its plan. */

@@ -3,7 +3,7 @@ import type { Language } from '../../texts/languages.ts'
 import { type Body, button, heading, indented, link, small, strong, textOf } from './body.ts'
 import type { MailLine } from './data.ts'
 import { readMailedDecisions } from './decisions.ts'
-import { formTextsIn, readOwnedItems, readRestatedValue, wasCheckedIn } from '../../meeting/api.ts'
+import { formTextsIn, readCheckIn, readOwnedItems, readRestatedValue } from '../../meeting/api.ts'
 import { calendarFile, type Edition } from './calendar.ts'
 import { linkOf } from '../invitations/links.ts'
 import type { Holder } from '../invitations/list.ts'
@@ -179,9 +179,9 @@ async function minutesBody(sql: ISql, notice: Notice, holder: Holder, base: stri
   const [t, p] = [textsIn(notice.language), postTextsIn(notice.language)]
   const [isOutdated] = await sql`
     select from plenum.invitation i where key_id = ${holder.keyId} and minutes_sent is not null and not ${hasNewestMinutes(sql, notice.id)}`
-  const presence = await readRestatedValue(sql, notice.id, { field: 'presence', id: holder.id })
-  const isListed =
-    presence === undefined ? await wasCheckedIn(sql, notice.id, holder.id) : presence === 'present'
+  const presence =
+    (await readRestatedValue(sql, notice.id, { field: 'presence', id: holder.id })) ??
+    (await readCheckIn(sql, notice.id, holder.id))
   return [
     heading(notice.title),
     t('notice.greeting', { name: holder.name }),
@@ -189,7 +189,8 @@ async function minutesBody(sql: ISql, notice: Notice, holder: Holder, base: stri
     button(p('result.minutes'), `${documentsOf(base, notice, holder)}/minutes?form=short`),
     isOutdated ? t('mail.minutesChanged') : '',
     await ownTasks(sql, notice, holder),
-    isListed ? t('mail.checkedIn') : '',
+    presence === 'present' ? t('mail.checkedIn') : '',
+    presence === 'undone' ? t('mail.checkInUndone') : '',
     ...(await readMailedDecisions(sql, notice, holder)),
     small(t('mail.personalMinutes', { name: holder.name })),
     notice.association,

@@ -5,7 +5,7 @@ import { give } from '../../support/officers.ts'
 import { countsOf, enterPost, totals } from '../../support/postal.ts'
 import { openSociety } from '../../support/society.ts'
 
-const { ids, names, call, callByPost, read } = await openSociety()
+const { club, ids, names, mails, call, callByPost, read } = await openSociety()
 
 test('ending a proxy is told if the member had given it, and not if its officer had mistyped it', async () => {
   const { meeting, phones, open, finish } = await call({ online: ['Lu'] })
@@ -62,4 +62,28 @@ test('proxies that made the quorum of the opening are told, although they were e
   await meeting.give({ type: 'mandate', principal: ids.Pat, holder: null })
   await meeting.hands('Lights', [7, 0, 0])
   assert.match((await finish()).short, /Olga recorded Bo as the proxy of Pat/)
+})
+
+test('a check-in that is undone in the meeting is told at a close result, and to its member', async () => {
+  for (const [hands, sentence] of [
+    [[2, 1, 0], 'Ed and Lu were counted as absent, after Olga undid a check-in as a mistake.'],
+    [[3, 0, 0], undefined],
+  ] as const) {
+    const { meeting, phones, open, finish } = await call({ online: ['Lu'] })
+    await give(phones.Lu, { type: 'delegate', holder: ids.Ed })
+    await phones.Lu.close(1000)
+    await open('Ada', 'Bo', 'Cy', 'Ed')
+    await meeting.give({ type: 'checkin', user: ids.Ed, way: null, wasMistake: true })
+    await meeting.hands('Lights', hands)
+    const { short, forPublic } = await finish()
+    assert.equal(/Ed [^.]*absent[^.]*\./.exec(short)?.[0], sentence)
+    assert.doesNotMatch(forPublic, /Ed|Lu/)
+    const [{ figures }] = await club.db
+      .sql`select figures from plenum.decision where meeting_id = ${meeting.id}`
+    assert.equal(figures.turnout, null)
+    await club.ok('POST', `/meetings/${meeting.id}/invitations/mails`, { whom: 'toReport' })
+    const mail = (await mails()).split('\n').findLast((one) => one.startsWith('ed@'))
+    assert.match(mail, /you were not in the room/)
+    assert.doesNotMatch(mail, /recorded you as present/)
+  }
 })

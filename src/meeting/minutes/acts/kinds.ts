@@ -44,6 +44,7 @@ export const actKinds = {
     advanceLapsed: 'Votes in advance lapsed because the wording or the candidates changed in the meeting.',
     advanceKept: 'Votes in advance counted although the wording or the candidates had changed.',
     checkInUndone: 'A member counted as present through a check-in that was undone as a mistake.',
+    struckAsAbsent: 'A member had no vote after a check-in was undone as a mistake in the meeting.',
     keptOffline: 'A mistaken check-in kept a member from voting online.',
     proxyLost: 'A mistaken check-in ended a proxy.',
     enteredVoteDropped: 'Undoing a check-in took out a vote that had been entered by name.',

@@ -69,6 +69,26 @@ const mistakenCheckIns = (facts: WeighedFacts): Act[] =>
     return [...actsAt('checkInUndone', questions), ...actsAt('keptOffline', keptOffline)]
   })
 
+/** Only the officer's word shows that somebody had never come, and the minutes list neither them nor their proxies. */
+const struckAsAbsent = (facts: WeighedFacts): Act[] =>
+  undoneCheckIns(facts).flatMap(({ attendee, stay, by }) => {
+    const at = Date.parse(stay.went ?? stay.came)
+    const hasCome = attendee.stays.some(({ undone }) => !undone)
+    if (hasCome || at < Date.parse(facts.opened)) return []
+    const represented = facts.mandates.flatMap(({ holderId, ended, principalId: id, principal: name }) =>
+      holderId === attendee.id && !ended && id !== undefined ? { id, name } : [],
+    )
+    const later = facts.polls.filter(({ opened }) => Date.parse(opened) >= at)
+    return [...(attendee.isEntitled ? [attendee] : []), ...represented].flatMap(
+      ({ id: member, name }): Act[] => {
+        const polls = later
+          .filter(({ electors }) => electors?.every(({ id }) => id !== member))
+          .map(({ id }) => id)
+        return polls.length > 0 ? [{ kind: 'struckAsAbsent', member, name, by, polls }] : []
+      },
+    )
+  })
+
 /** A tick that was set again, or moved to the right name, has cost no ballot. */
 function lostTicks(facts: WeighedFacts, stored: readonly FoundAct[]): FoundAct[] {
   const count = Math.max(0, ...stored.map(({ ticked = 0 }) => ticked)) - countedEnvelopes(facts)
@@ -102,6 +122,7 @@ export function listActs(
     ...operatorsProxies(facts, recorded),
     ...formsInAdvance(facts),
     ...mistakenCheckIns(facts),
+    ...struckAsAbsent(facts),
     ...lostTicks(facts, stored),
     ...actsOfPolls(facts, stored),
   ]

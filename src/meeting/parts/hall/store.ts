@@ -65,11 +65,17 @@ async function undoCheckIn(
       and came >= (select max(came) from stays s where not exists (select from stays where went = s.came))`
 }
 
-/** Whether somebody else has recorded a member as present. */
-export async function wasCheckedIn(sql: ISql, meeting: number, member: MemberId): Promise<boolean> {
-  const found = await sql`
-    select from plenum.check_in where meeting_id = ${meeting} and member_id = ${member} and checked_by <> member_id limit 1`
-  return found.count > 0
+/** Whether somebody else has recorded a member as present, or has undone every check-in of theirs. */
+export async function readCheckIn(
+  sql: ISql,
+  meeting: number,
+  member: MemberId,
+): Promise<'present' | 'undone' | null> {
+  const [{ state }] = await sql<[{ state: 'present' | 'undone' | null }]>`
+    select case when bool_or(undone_by is null and checked_by <> member_id) then 'present'
+      when every(undone_by is not null) then 'undone' end state
+    from plenum.check_in where meeting_id = ${meeting} and member_id = ${member}`
+  return state
 }
 
 /** Whose key to the meeting this is, or whose printed code. */

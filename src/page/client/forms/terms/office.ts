@@ -13,6 +13,10 @@ const words = {
     /minutes? checker|check(ers? of)? the minutes|protokollprüf|vérificat\S* du procès-verbal|justerare|justerings(m[aä]n|person)|(interventor|revisor)\S* del acta/i,
 }
 
+/** In a title that joins two offices, "of the meeting" stands only once. */
+const anyChair = /chair|leit(er|ung)|vorsitz|pr[eé]siden|ordförande/i
+const anySecretary = /secr[eé]ta|sekreter|minute.?taker|protokoll|schriftführ/i
+
 /** A deputy would take the role from its holder. */
 const deputy = /deputy|\bvice|stellv|adjoint|suppl[ée]ant|suplente|ersättare/i
 
@@ -23,6 +27,8 @@ export function officeIn(title: string): Draft['office'] {
   const roles = (['chair', 'secretary', 'teller', 'checker'] as const).filter((role) =>
     words[role].test(title),
   )
-  const isSeveral = roles.length > 1 && (roles.includes('chair') || roles.includes('secretary'))
+  const namesBoth = anyChair.test(title) && anySecretary.test(title)
+  const isSeveral =
+    (roles.length > 1 || namesBoth) && (roles.includes('chair') || roles.includes('secretary'))
   return isSeveral || deputy.test(title) ? undefined : officeOf(roles)
 }

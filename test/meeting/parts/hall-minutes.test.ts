@@ -89,6 +89,15 @@ test('a check-in that is undone before the first vote is not in the quorum', asy
   assert.doesNotMatch(flat(short), /mistake/)
 })
 
+test('those who took part include somebody who came after the first vote', async () => {
+  await meeting.call(agenda)
+  await meeting.open('Ada', 'Bo')
+  await meeting.hands('Roof', [2, 0, 0])
+  await meeting.arrive('Cleo')
+  await meeting.hands('Roof', [3, 0, 0], { question: 'A break?', purpose: 'side' })
+  assert.match(flat((await meeting.finish()).short), /3 of 7 voting members took part/)
+})
+
 test('a quorum that holds since the opening is still said to rest on such a check-in', async () => {
   await meeting.call(agenda, { quorum: { ...houseRules.quorum, at: 'opening', need: [1, 2], atLeast: true } })
   await meeting.open('Ada', 'Bo', 'Cleo', 'Dag')

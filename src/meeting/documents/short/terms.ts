@@ -53,7 +53,8 @@ function decidingCensus(opening: Census, { facts, votes }: ShortWording): Census
     needsQuorum(opening) && first.quorate && (first.shares ?? countedIn(first) < first.needed)
   const start = wasMistaken && !mayRestOnIt ? first : opening
   if (needsQuorum(opening)) return [start, ...later].find(({ quorate }) => quorate) ?? start
-  return takingPart(first) > takingPart(start) ? first : start
+  const compared = facts.acts ? later : [first]
+  return compared.reduce((most, one) => (takingPart(one) > takingPart(most) ? one : most), start)
 }
 
 const isCounted = ({ poll: { decision } }: Vote): boolean =>

@@ -182,6 +182,11 @@ suite('a meeting in a hall', { skip }, async () => {
     await picture(chair, 'hall-desk-hands')
     await write(field(chair, 'Yes'), '26')
     await press(button(chair, 'Enter 30 of 30 votes'))
+    await press(button(chair, 'Correct it'))
+    await picture(chair, 'hall-desk-correcting')
+    await field(chair, 'Yes').waitFor()
+    assert.equal(await button(chair, 'Confirm the count in the hall').count(), 0)
+    await press(button(chair, 'Enter 30 of 30 votes'))
     await goOn(chair, 'Confirm the count in the hall')
 
     // A secret election: the teller enters totals.

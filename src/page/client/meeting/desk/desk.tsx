@@ -20,6 +20,7 @@ import { MainButtons, type Tab, Tabs } from './foot.tsx'
 import { AskAboutAdvance, Refusals, Unconfirmed } from '../../forms/prepare/refusals.tsx'
 import { Asleep, isCalling } from './asleep.tsx'
 import { Head } from './head.tsx'
+import { CountWriting } from './hall.tsx'
 import { Middle } from './middle.tsx'
 import { More, needsWayBack, subItemPanel, type Panel } from './more.tsx'
 import { Notes } from './notes.tsx'
@@ -64,7 +65,11 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
     lastAt.current = local.at
   }, [local.at])
   const phase = phaseOf(state, local)
-  const actions = actionsOf(state, phase)
+  const [isWritingCount, setWritingCount] = useState(false)
+  const due = actionsOf(state, phase)
+  // The form hides the figures that would be confirmed.
+  const actions: typeof due =
+    isWritingCount && due.main.says === 'do.confirmCount' ? { ...due, main: { says: 'wait.hall' } } : due
   const step = `${local.at} ${phase.type} ${'item' in phase ? phase.item?.id : ''} ${poll?.id} ${poll?.phase}`
   const isPanelShown = panel !== null && front === null
 
@@ -167,13 +172,15 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
             {isPreparing ? (
               preparing.view
             ) : (
-              <Middle
-                state={state}
-                assembly={assembly}
-                phase={phase}
-                onChange={change}
-                onCheckIn={() => open('checkIn')}
-              />
+              <CountWriting.Provider value={setWritingCount}>
+                <Middle
+                  state={state}
+                  assembly={assembly}
+                  phase={phase}
+                  onChange={change}
+                  onCheckIn={() => open('checkIn')}
+                />
+              </CountWriting.Provider>
             )}
             <NoChair state={state} />
             {editable && <StepTasks state={state} item={editable} />}

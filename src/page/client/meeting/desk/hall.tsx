@@ -1,4 +1,5 @@
-import type { JSX } from 'preact'
+import { createContext, type JSX } from 'preact'
+import { useContext } from 'preact/hooks'
 import { countIn } from '../hall/duties.ts'
 import { usePart } from '../use-part.ts'
 import type { Poll } from '../../live/protocol.ts'
@@ -6,6 +7,9 @@ import type { State } from '../../live/state.ts'
 import { Tick } from '../../forms/terms/fields.tsx'
 import { Warning } from './heading.tsx'
 import { t } from '../../forms/terms/texts.ts'
+
+/** Tells the desk whether the form for the hall's count is open. */
+export const CountWriting = createContext<(isWriting: boolean) => void>(() => undefined)
 
 export function CheckIn({ state }: { state: State }): JSX.Element | null {
   const { part } = usePart('hall', true)
@@ -33,5 +37,8 @@ export const FewOnPaper = ({ people, areAgreed, onAgree }: FewProps): JSX.Elemen
 export function HallCount({ state, poll }: { state: State; poll: Poll }): JSX.Element | null {
   const told = countIn(state)
   const { part } = usePart('hall', told !== undefined)
-  return told && part ? <part.Counting key={poll.id} state={state} poll={poll} told={told} isAtDesk /> : null
+  const onWriting = useContext(CountWriting)
+  return told && part ? (
+    <part.Counting key={poll.id} state={state} poll={poll} told={told} isAtDesk onWriting={onWriting} />
+  ) : null
 }

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useLayoutEffect, useState } from 'preact/hooks'
 import type { PaperCountData } from '../../../../meeting/parts/hall/data.ts'
 import { isSecretBallot, type Count } from '../../../../meeting/voting/data.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
@@ -19,7 +19,13 @@ import { t } from './texts.ts'
 import { Amount, noTotals, TotalsEntry } from '../../forms/count/totals.tsx'
 import { Footer } from '../../ballot/footer.tsx'
 
-type CountingProps = { state: State; poll: Poll; told: PaperCountData; isAtDesk?: boolean }
+type CountingProps = {
+  state: State
+  poll: Poll
+  told: PaperCountData
+  isAtDesk?: boolean
+  onWriting?: (isWriting: boolean) => void
+}
 
 /** Enters the votes that were cast in the hall, and shows them to whoever confirms them. */
 export function Counting(props: CountingProps): JSX.Element {
@@ -107,9 +113,14 @@ function Writing({
   poll,
   told,
   isAtDesk,
+  onWriting,
   onDone,
 }: CountingProps & { onDone: () => void }): JSX.Element {
   const { form, voters, count, size } = told
+  useLayoutEffect(() => {
+    onWriting?.(true)
+    return () => onWriting?.(false)
+  }, [])
   // A phone that sleeps while papers are counted may load the page anew.
   const [kept, keep] = useKept<{ poll: number; entry: Count } | null>('paperCount', null)
   const empty = form === 'totals' ? { totals: noTotals(poll) } : { [form]: [] }

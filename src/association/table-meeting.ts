@@ -72,7 +72,7 @@ export async function planTable(
     items.map((title) => ({ title, kind: kindOf(title) })),
     'last',
   )
-  const agenda = given.map(({ majority, matter: _, ...item }) => ({
+  const agenda = given.map(({ majority, matter: _matter, ...item }) => ({
     ...item,
     ...(majority && { draft: { question: '', majority, inherits: true } }),
   }))

@@ -121,7 +121,7 @@ test('the secretary writes the reports up in signed versions, until the minutes 
   await give(0, { type: 'open' }, { type: 'item', item: 1, notes: 'good year\nThe roof leaks.' })
   const again = await finish()
   assert.equal((await verifyBoth(again)).status, 0)
-  const unsigned = ({ signature: _, ...note }) => note
+  const unsigned = ({ signature: _signature, ...note }) => note
   assert.deepEqual(again.notes.slice(0, -1).map(unsigned), [unsigned(correction)])
   assert.match(await read('minutes.txt'), /14 new members\.\n\n {8}The roof leaks\..*juniors/s)
 })

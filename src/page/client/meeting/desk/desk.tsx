@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useCallback, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { Contained } from '../../kit/contained.tsx'
 import { useMedia } from '../../kit/media.ts'
-import { useKept, useKey, useStepBack } from '../../live/hooks.ts'
+import { useKey, useStepBack } from '../../live/hooks.ts'
 import type { Common } from '../member/page.tsx'
 import { useTalk } from '../member/talk.ts'
 import { stepsOf } from '../../forms/prepare/steps.ts'
@@ -12,7 +12,7 @@ import { isChair, type State } from '../../live/state.ts'
 import { Recounts } from '../question/index.ts'
 import { type Action, actionsOf, opening, undoOpening } from './actions.ts'
 import { AgendaColumn } from './agenda-column.tsx'
-import { ActionButton, type Change } from './buttons.tsx'
+import { ActionButton } from './buttons.tsx'
 import { foldLinks } from './fold.ts'
 import { Demanded, RecordDemand } from './demands.tsx'
 import { StepTasks } from './follow-ups.tsx'
@@ -25,8 +25,8 @@ import { Middle } from './middle.tsx'
 import { More, needsWayBack, subItemPanel, type Panel } from './more.tsx'
 import { Notes } from './notes.tsx'
 import { itemNow, itemWith } from './order.ts'
-import { type Local, localNow, momentOf, phaseOf } from './phase.ts'
-import { typedAtDesk, useUnrecorded } from './unrecorded.tsx'
+import { type Local, momentOf, phaseOf } from './phase.ts'
+import { useLocal } from './use-local.ts'
 import { ReviewBoxes } from './review-boxes.tsx'
 import { useHiddenSide } from './side.ts'
 import { Speakers } from './speakers.tsx'
@@ -48,7 +48,7 @@ function firstLocal(state: State): Local {
 /** The page of a chair or a secretary: the agenda, the step under way, the speakers, and one main button. */
 export function Desk({ state, settings, connection, Talk, onTable, broughtItem }: DeskProps): JSX.Element {
   const { assembly, agenda, floor, meeting, poll } = state
-  const [kept, keep] = useKept('desk', useState(() => firstLocal(state))[0])
+  const { local, change, unrecorded } = useLocal(state, useState(() => firstLocal(state))[0])
   const [tab, showTab] = useState<Tab>('now')
   const [panel, openPanel] = useState<Panel | null>(() => takeLinkedSheet()?.type ?? null)
   /** The vote that has come to the front, over a panel that stays as it was. */
@@ -57,13 +57,6 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
   const talk = useTalk(state)
   const showSide = useHiddenSide(talk)
   const preparing = usePrepare(state)
-  const local = localNow(state, kept)
-  const unrecorded = useUnrecorded(state)
-  const lastAt = useRef(local.at)
-  useLayoutEffect(() => {
-    if (kept !== local && kept.at === lastAt.current) unrecorded.rescue(typedAtDesk(kept))
-    lastAt.current = local.at
-  }, [local.at])
   const phase = phaseOf(state, local)
   const [isWritingCount, setWritingCount] = useState(false)
   const due = actionsOf(state, phase)
@@ -80,7 +73,6 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
     scrollTo(0, 0)
   }
   useStepBack(isPanelShown ? () => open(null) : tab === 'now' ? null : () => showTab('now'))
-  const change: Change = (changes) => keep({ ...local, ...changes })
   const latest = useRef({ change, open })
   latest.current = { change, open }
   const pick = useCallback((picked: number) => {
@@ -184,7 +176,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
             )}
             <NoChair state={state} />
             {editable && <StepTasks state={state} item={editable} />}
-            {unrecorded.notice}
+            {unrecorded}
             {isChair(state) && isCalling(phase) && <Asleep state={state} />}
             <div class="step-links">
               {inView.map(link)}

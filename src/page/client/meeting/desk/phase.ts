@@ -5,6 +5,7 @@ import type { Draft, Poll, Result } from '../../live/protocol.ts'
 import { currentResult, isChair, type State } from '../../live/state.ts'
 import { itemAfter, itemNow, itemWith } from './order.ts'
 import { mayBreakTie } from './who.ts'
+import { handedDown } from '../../../../meeting/voting/item-terms.ts'
 import { carriedAmendments, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 
 /**
@@ -33,6 +34,10 @@ export type Local = {
   /** The item that the chair has picked in the agenda, without beginning it. */
   picked?: number | null
   review?: Review | null
+  /** What `preparedFor` gave when the review was last changed. */
+  prepared?: string | undefined
+  /** Set once the words that were typed here have gone to the notice of unrecorded ones. */
+  isRescued?: boolean
   amending?: Amending | null
   /** The text as amended, if the chair has edited it. */
   wording?: string
@@ -55,10 +60,17 @@ export type Phase =
 export const momentOf = ({ meeting, agenda, result }: State): string =>
   [meeting?.state, itemNow(agenda)?.id, result?.id].join()
 
-/** What still holds of `local`. */
+/** The terms that are prepared for the item under review. */
+export function preparedFor({ agenda }: State, { review }: Local): string | undefined {
+  const item = itemWith(agenda, review?.terms.item)
+  return item && JSON.stringify(handedDown.map((field) => item.draft?.[field]))
+}
+
+/** What still holds of `local`. A review has a copy of its item's terms, and so ends if another officer changes those. */
 export function localNow(state: State, local: Local): Local {
   const at = momentOf(state)
-  return local.at === at ? local : { at }
+  if (local.at !== at) return { at }
+  return local.prepared && local.prepared !== preparedFor(state, local) ? { ...local, review: null } : local
 }
 
 /** Whether the last motion is tied and somebody here can decide that. Until then the server lets no other vote begin. */

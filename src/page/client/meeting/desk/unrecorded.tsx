@@ -44,20 +44,30 @@ export function typedAtDesk({ review, amending, wording }: Local): Typed {
   return [...(review && !review.terms.items ? typedInReview(review) : []), amending?.text, wording]
 }
 
-/** `rescue` takes what a form had when the meeting went on. */
-export function useUnrecorded(state: State): { notice: JSX.Element | null; rescue: (typed: Typed) => void } {
-  const [words, keep] = useKept(unrecordedName, nothing)
-  function rescue(typed: Typed): void {
-    const all = [...new Set([...words, ...typed])].flatMap((one) => one ?? [])
-    if (all.length === 0) return
+/** `rescue` takes what a form had when the meeting went on. `overtaken` is shown too, until `onDismiss`. */
+export function useUnrecorded(
+  state: State,
+  overtaken: Typed = nothing,
+  onDismiss?: () => void,
+): { notice: JSX.Element | null; rescue: (typed: Typed) => void } {
+  const [kept, keep] = useKept(unrecordedName, nothing)
+  function withTyped(typed: Typed): readonly string[] {
+    const all = [...new Set([...kept, ...typed])].flatMap((one) => one ?? [])
+    if (all.length === 0) return nothing
     const recorded = recordedIn(state)
-    keep(all.filter((one) => !recorded.has(fold(one))))
+    return all.filter((one) => !recorded.has(fold(one)))
   }
+  const rescue = (typed: Typed): void => keep(withTyped(typed))
+  function dismiss(): void {
+    keep(nothing)
+    onDismiss?.()
+  }
+  const words = withTyped(overtaken)
   const notice =
     words.length === 0 ? null : (
       <p class="desk-warning" role="alert" dir="auto">
         {t('words.unrecorded', { words: words.join('; ') })}{' '}
-        <button type="button" class="link" onClick={() => keep(nothing)}>
+        <button type="button" class="link" onClick={dismiss}>
           {t('do.leaveSo')}
         </button>
       </p>

@@ -1,0 +1,39 @@
+// Keeps where this desk has gone, and what it had typed when the meeting went on without it.
+
+import type { JSX } from 'preact'
+import { useLayoutEffect, useRef } from 'preact/hooks'
+import { useKept } from '../../live/hooks.ts'
+import type { State } from '../../live/state.ts'
+import { type Local, localNow, preparedFor } from './phase.ts'
+import { typedAtDesk, useUnrecorded } from './unrecorded.tsx'
+
+type KeptLocal = Readonly<{
+  local: Local
+  change: (changes: Partial<Local>) => void
+  unrecorded: JSX.Element | null
+}>
+
+export function useLocal(state: State, first: Local): KeptLocal {
+  const [kept, keep] = useKept('desk', first)
+  const local = localNow(state, kept)
+  const overtaken = kept === local || kept.isRescued ? [] : typedAtDesk(kept).filter(Boolean)
+  function markRescued(): void {
+    if (overtaken.length > 0) keep({ ...kept, isRescued: true })
+  }
+  // A page that loads passes through other moments, so it shows these words without storing them.
+  const { notice, rescue } = useUnrecorded(state, overtaken, markRescued)
+  const lastAt = useRef(local.at)
+  useLayoutEffect(() => {
+    if (kept.at !== local.at && kept.at === lastAt.current) {
+      rescue(overtaken)
+      markRescued()
+    }
+    lastAt.current = local.at
+  }, [local.at])
+  function change(changes: Partial<Local>): void {
+    const next = { ...local, ...changes, isRescued: false }
+    rescue(overtaken)
+    keep({ ...next, prepared: preparedFor(state, next) })
+  }
+  return { local, change, unrecorded: notice }
+}

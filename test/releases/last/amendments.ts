@@ -34,6 +34,12 @@ export const amendments: readonly Amendment[] = [
     reason: 'The version.',
   },
   {
+    file: 'docs/clients/result-inputs.md',
+    before: '`links`, `circumstances`,',
+    after: '`links`, `circumstances`, `acts`, `edition`,',
+    reason: 'Added fields: a test wants a row in this table for each field of the minutes.',
+  },
+  {
     file: 'test/meeting/documents/minutes-life.test.ts',
     before: '>Edit the minutes/',
     after: '>Edit</',

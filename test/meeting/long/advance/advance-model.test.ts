@@ -199,7 +199,9 @@ async function play(
   const put = model.agenda.slice(random.below(2))
   for (const { item, title } of put)
     for (const question of [...(random.chance(0.5) ? [`Postpone ${title}?`] : []), title]) {
-      await give({ type: 'newpoll', kind: 'motion', question, item, minutes: 5 })
+      const reworded = question === title &&
+        random.chance(0.5) && { purpose: 'motion', question: `Adopt ${title}` }
+      await give({ type: 'newpoll', kind: 'motion', question, item, minutes: 5, ...reworded })
       await give({ type: 'endpoll' })
     }
   await give({ type: 'finish' })
@@ -213,7 +215,7 @@ async function play(
       new Map(votes.map((one) => [one.id, one.answer])),
       new Map(
         model.answers
-          .filter((one) => counts(one) && one.shown.title === question)
+          .filter((one) => counts(one) && one.shown.title === question.replace('Adopt ', ''))
           .map((one) => [one.member, one.choice]),
       ),
       question,

@@ -2,7 +2,6 @@
 import type { Figures } from '../../secretariat/result-data.ts'
 import type { Outcome } from '../assembly/data.ts'
 import type { MinutesFacts } from '../minutes/facts.ts'
-import { countMistakenAt } from '../minutes/presence.ts'
 import { digestText } from '../parts/ballot/texts.ts'
 import { runOffIn, seatHolders } from '../voting/seats.ts'
 import { isUncounted } from '../voting/declaration.ts'
@@ -16,7 +15,6 @@ function turnoutOf(facts: MinutesFacts): Figures['turnout'] {
   if (long) return { of: 'voters', count: long.voted.members, entitled: votersIn(facts) }
   // The sealed number would contradict a corrected attendance.
   if (!opening || facts.restated?.hasAttendance) return null
-  if (facts.acts && countMistakenAt(facts, facts.opened) > 0) return null
   const { present, represented, entitled, advance } = opening
   return { of: 'attendance', count: present + represented, entitled, ...(advance && { advance }) }
 }

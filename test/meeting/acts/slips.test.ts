@@ -78,9 +78,6 @@ test('a check-in that is undone in the meeting is told at a close result, and to
     const { short, forPublic } = await finish()
     assert.equal(/Ed [^.]*absent[^.]*\./.exec(short)?.[0], sentence)
     assert.doesNotMatch(forPublic, /Ed|Lu/)
-    const [{ figures }] = await club.db
-      .sql`select figures from plenum.decision where meeting_id = ${meeting.id}`
-    assert.equal(figures.turnout, null)
     await club.ok('POST', `/meetings/${meeting.id}/invitations/mails`, { whom: 'toReport' })
     const mail = (await mails()).split('\n').findLast((one) => one.startsWith('ed@'))
     assert.match(mail, /you were not in the room/)

@@ -189,4 +189,10 @@ test('a sub-item is no clause after the upgrade if it was answered in advance, o
     items.map(({ relation }) => relation),
     ['independent', 'independent', null, null],
   )
+  const [{ opened }] =
+    await sql`select opened_agenda opened from plenum.assembly where meeting_id = ${meetings[1].id}`
+  assert.deepEqual(
+    opened.map(({ relation }) => relation),
+    [undefined, 'independent'],
+  )
 })

@@ -51,4 +51,11 @@ export const askedApartStayIndependent = `
       or (y.rules -> 'advance' is not null and y.roll_fixed_at is null
         and exists (select from plenum.sent_plan where meeting_id = i.meeting_id and kept_at is null))
       or exists (select from plenum.poll where meeting_id = i.meeting_id and item_id = above.id
-        and purpose is null and items is null and annulled is null and (ended_at is null or outcome is not null)))`
+        and purpose is null and items is null and annulled is null and (ended_at is null or outcome is not null)));
+  -- An open meeting compares its questions with the agenda of its opening.
+  update plenum.assembly y set opened_agenda = (
+    select jsonb_agg(case when was ->> 'relation' is null and i.relation = 'independent'
+      then was || '{"relation": "independent"}' else was end order by place)
+    from jsonb_array_elements(opened_agenda) with ordinality opened (was, place)
+      left join plenum.item i on i.meeting_id = y.meeting_id and i.id = (was ->> 'id')::int)
+  where opened_agenda <> '[]' and meeting_id in (select meeting_id from plenum.item where relation = 'independent')`

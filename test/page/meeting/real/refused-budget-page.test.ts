@@ -118,7 +118,7 @@ suite('a professional association round a table', { skip: noChromium }, async ()
       /Chair: Ada Secretary: Sue.*20 present/,
       /Item 1\.7: Committee 7 Notes: It reported\. Note, [^A-Z]+In a straw poll/,
       /1,400 euros are spent on a trade mark\. Carried\. Declared by the chair, without a count\./,
-      /Rule 4 is changed\. Carried\. Declared[^.]+“unanimously”/,
+      /Item 3: Rule 4 is changed\. \(on the agenda: Change of the statutes\) Carried\. Declared[^.]+“unanimously”/,
       /Rule 4 is changed\. Entered by Sue[^.]+\. Needed: at least two thirds/,
       /The mission is widened\. Carried\. Declared[^.]+“unanimously”/,
       /Travel Moved by: Ada.*To do: Bring better reasons next year\. The board/,

@@ -3,6 +3,7 @@ import { test, type TestContext } from 'node:test'
 import type { Sql } from 'postgres'
 import { houseRules } from '../../../test/support/assembly.ts'
 import { createCluster } from '../../../test/support/database.ts'
+import { isAll } from '../../../test/support/long-form.ts'
 import { parseDatabaseUrl } from '../../db/conninfo.ts'
 import { openPool } from '../../db/pool.ts'
 import { migrate } from '../../db/schema.ts'
@@ -13,6 +14,7 @@ import { writeStays } from '../store/assembly.ts'
 import { readFacts } from '../store/minutes-facts.ts'
 import { readPage } from '../store/page.ts'
 import { sealRecord } from '../store/seals.ts'
+import { readSite } from '../store/site.ts'
 
 const once = (work) => work()
 
@@ -168,5 +170,34 @@ test('the stays of arriving members are stored without reading all others for ea
   await writeStays(sql, 1, { attend: [1, 2] })
   const [{ stays }] = await sql`select count(*)::int stays from plenum.stay where meeting_id = 1`
   assert.equal(stays, members + 1, 'only a member who had gone begins another')
+  await sql`rollback`
+})
+
+test('the poller keeps its plan, which reads each row a few times after the meeting has filled', async (t) => {
+  const sql = await openTables(t)
+  const [members, present] = [isAll ? 100_000 : 3000, 1000]
+  const poll = () => readSite(sql, [{ id: 1, fingerprint: '' }], { meetings: [1], node: null })
+  await sql`begin`
+  await prepare(sql, 1)
+  await hold(sql, 1, 1)
+  await sql.unsafe(`
+    insert into auth_user (id, username) select n, n from generate_series(2, ${members}) n;
+    analyze auth_user;
+    insert into membership_member (user_id, fullname, country_id) select id, id, 'SE' from auth_user where id > 1;
+    analyze`)
+  for (let n = 0; n < 20; n++) await poll()
+  const [{ plans }] =
+    await sql`select custom_plans plans from pg_prepared_statements order by length(statement) desc limit 1`
+  assert.equal(plans, 5, 'PostgreSQL plans the first five runs of any statement')
+  await sql.unsafe(`
+    insert into membership_membermeetingkey (meeting_id, member_id, key) select 1, id, id from auth_user where id > 1;
+    insert into plenum.attendance (meeting_id, member_id) select 1, generate_series(2, ${present})`)
+  for (const known of ['old', 'new']) {
+    const before = await rowsRead(sql)
+    assert.equal((await poll()).reports[0].site.keys.size, present)
+    const each = ((await rowsRead(sql)) - before) / members
+    assert.ok(each < 10, `with ${known} statistics: ${each} rows for each member`)
+    await sql`analyze`
+  }
   await sql`rollback`
 })

@@ -130,10 +130,13 @@ const noNews = (sql: ISql): PendingQuery<Row[]> =>
 /** SQL for each watched meeting's fingerprint, with details only if that has changed. */
 function news(sql: ISql, watched: readonly Watched[]): PendingQuery<Row[]> {
   const ids = watched.map(({ id }) => id)
+  const fingerprints = watched.map(({ fingerprint }) => fingerprint)
+  // The subselects hide the arrays' lengths. A planner that sees one meeting finds its kept plan too dear, and plans every poll anew.
+  // That plan may be from before the meeting filled, when a join of keys and attendance would read all keys for each attendee.
   // `limit 1` keeps the planner from computing the details of other meetings.
   return sql`
     select w.id, w.known, f.fingerprint, d.finished_admins, case when f.fingerprint <> w.known then d.details end details
-    from unnest(${ids}::bigint[], ${watched.map(({ fingerprint }) => fingerprint)}::text[]) w(id, known)
+    from unnest((select ${ids}::bigint[]), (select ${fingerprints}::text[])) w(id, known)
     left join lateral (
       select json_build_object('name', m.name, 'state', m.state,
         'admins', coalesce((select json_agg(a.member_id order by a.member_id)
@@ -145,10 +148,9 @@ function news(sql: ISql, watched: readonly Watched[]): PendingQuery<Row[]> {
         'linkLog', case when m.state = ${codeOf('open')} then ${unsaidEntries(sql)} end,
         'keys', coalesce((select json_agg(json_build_object('member', k.member_id, 'key', ${hashOfKey(sql)}, 'name', p.fullname,
             'allowRejoin', k.allowrejoin, 'proxyName', k.proxyname, 'isProxyForbidden', ${isProxyForbidden(sql)}) order by k.member_id)
-          from membership_membermeetingkey k
-            join plenum.attendance t on t.meeting_id = k.meeting_id and t.member_id = k.member_id
-            join membership_member p on p.user_id = k.member_id
-          where k.meeting_id = m.id and t.left_at is null), '[]'),
+          from membership_membermeetingkey k join membership_member p on p.user_id = k.member_id
+          where k.meeting_id = m.id and k.member_id = any (array(
+            select member_id from plenum.attendance where meeting_id = m.id and left_at is null))), '[]'),
         'assembly', (select json_build_object('rules', y.rules, 'mandates', ${validMandates(sql)}, 'admins', ${namedAdmins(sql)},
             'details', ${detailsStore.stored(sql)}, 'guests', ${guestsStore.stored(sql)},
             'advanceVoters', case when y.roll_fixed_at is null then ${advanceVoters(sql)} end,

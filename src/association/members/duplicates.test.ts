@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { casesOf } from '../../../test/support/long-form.ts'
 import { column, fileOf, read, remarks, today } from '../../../test/support/lists.ts'
 import { Random, seed } from '../../../test/support/random.ts'
 import { type Known, planImport } from './match.ts'
@@ -93,7 +94,7 @@ test('equal rows stay two members if the stored ones have shares, or differ in w
 test('whichever rows were stored twice, only joining leaves each person one vote, by the record in use', () => {
   const random = new Random(seed)
   const people = ['Ada', 'Bo', 'Cy', 'Di', 'Eva']
-  for (let round = 0; round < 60; round++) {
+  for (let round = 0; round < casesOf(60); round++) {
     const [headings, rowOf] = random.pick<[string, (name: string) => string]>([
       ['GitHub', (name) => `${random.pick([name, name.toLowerCase()])}-x`],
       ['Name,Email,Group', (name) => `${name} Ek,family@x.org,${random.pick(['Choir', 'Youth', ''])}`],

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { casesOf, isQuick } from '../../../test/support/long-form.ts'
 import {
   chair,
   comparable,
@@ -74,7 +75,7 @@ async function inLongVote({ rules, draft, answers }) {
 
 test('the same rules and answers have the same outcome in a meeting and in a long vote', async () => {
   const seen = new Set()
-  for (let n = 0; n < 300; n++) {
+  for (let n = 0; n < casesOf(300); n++) {
     const played = seededQuestion(n)
     const { outcome, lines } = await inLongVote(played)
     assert.deepEqual({ played, outcome }, { played, outcome: inMeeting(played, lines) })
@@ -82,6 +83,7 @@ test('the same rules and answers have the same outcome in a meeting and in a lon
     if (outcome.tiebreak?.by === 'chair') seen.add(played.rules.castingVoteOnly ? 'casting vote' : 'own vote')
     else if (lines.length > 0) seen.add('lot')
   }
+  if (isQuick) return
   const kinds = ['motion', 'choice', 'election'].flatMap((kind) => [`${kind} true`, `${kind} false`])
   const expected = [...kinds, 'motion null', 'casting vote', 'own vote', 'lot', 'mostVotesByShares']
   assert.deepEqual(

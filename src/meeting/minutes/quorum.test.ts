@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { casesOf, isQuick } from '../../../test/support/long-form.ts'
 import { Random } from '../../../test/support/random.ts'
 import { signedAgain, signer, verifyBoth } from '../../../test/support/verifiers.ts'
 import { boundOf, oneShare } from '../../counting/shares.ts'
@@ -34,7 +35,7 @@ const minutesWith = (rules, majority, opening, census) =>
 
 test('both verifiers accept the quorum that the rules give, and no other, even if the record agrees', async () => {
   const seen = new Set<string>()
-  for (let seed = 0; seed < 60; seed++) {
+  for (let seed = 0; seed < casesOf(60); seed++) {
     const random = new Random(seed)
     const quorum = {
       ...{
@@ -70,6 +71,7 @@ test('both verifiers accept the quorum that the rules give, and no other, even i
     for (const text of (await verifyBoth(claimed, {}, `seed ${seed}`)).texts)
       assert.match(text, /quorum is not that of the rules/, `seed ${seed}`)
   }
+  if (isQuick) return
   for (const kind of ['census', 'presentCensus', 'censusWaived', 'sharesCensus', 'holds', 'true', 'false'])
     assert.ok(seen.has(kind), kind)
 })

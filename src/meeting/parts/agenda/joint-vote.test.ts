@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { casesOf, isQuick } from '../../../../test/support/long-form.ts'
 import { seed } from '../../../../test/support/random.ts'
 import { SeededAssembly } from '../../../../test/support/seeded-assembly.ts'
 import { adoptedText } from '../../documents/minutes/decisions.ts'
@@ -44,7 +45,8 @@ class JointAssembly extends SeededAssembly {
 }
 
 test('whatever happens, exactly those sub-items are carried and resolved that were shown and won', () => {
-  for (let n = 0; n < 100; n++)
+  for (let n = 0; n < casesOf(100); n++)
     assert.doesNotThrow(() => new JointAssembly(seed * 10_000 + n).play(), `assembly ${n}`)
+  if (isQuick) return
   assert.deepEqual([...seen].sort(), ['choice 0', 'choice 1', 'motion 0', 'motion 2'])
 })

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { casesOf, isQuick } from '../../../../test/support/long-form.ts'
 import { seed } from '../../../../test/support/random.ts'
 import { SeededAssembly } from '../../../../test/support/seeded-assembly.ts'
 import { isStillOpen } from './still-open.ts'
@@ -60,7 +61,7 @@ const openIn = (agenda: Agenda) => agenda.filter((item) => isStillOpen(item, age
 const titlesOf = (agenda: Agenda) => new Set(openIn(agenda).map(({ title }) => Number(title)))
 
 test('whatever happens, exactly what was left open is open on the next agenda, and no note is lost', () => {
-  for (let n = 0; n < 40; n++) {
+  for (let n = 0; n < casesOf(40); n++) {
     const { parts, open, notes } = new OpenAssembly(seed * 10_000 + n).play()
     const { agenda, timedNotes } = parts
     const matters = openIn(agenda).map((item) => ({
@@ -79,5 +80,6 @@ test('whatever happens, exactly what was left open is open on the next agenda, a
       notes,
     )
   }
+  if (isQuick) return
   assert.deepEqual([...seen].sort(), ['done', 'null', 'open', 'reading'])
 })

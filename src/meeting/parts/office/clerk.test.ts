@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { casesOf } from '../../../../test/support/long-form.ts'
 import { seed } from '../../../../test/support/random.ts'
 import { SeededAssembly } from '../../../../test/support/seeded-assembly.ts'
 import { attendeeOf, credentialOf } from '../../../../test/support/view.ts'
@@ -50,10 +51,10 @@ class DelegatedAssembly extends SeededAssembly {
 
 test('a seeded assembly has the same attendance and results when a clerk runs it', () => {
   let compared = 0
-  for (let n = seed; n < seed + 12; n++) {
+  for (let n = seed; n < seed + casesOf(12); n++) {
     const results = new DelegatedAssembly(n).playAt(1)
     assert.deepEqual(new DelegatedAssembly(n).playAt(clerk), results, `seed ${n}`)
     compared += results.length
   }
-  assert.ok(compared > 12)
+  assert.ok(compared > casesOf(12))
 })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { isLong } from '../../../../../../test/support/long-form.ts'
+import { casesOf, isLong, isQuick } from '../../../../../../test/support/long-form.ts'
 import { seed } from '../../../../../../test/support/random.ts'
 import { SeededAssembly } from '../../../../../../test/support/seeded-assembly.ts'
 import { adoptedText } from '../../../../documents/minutes/decisions.ts'
@@ -150,12 +150,13 @@ class WordedAssembly extends SeededAssembly {
 }
 
 test('whatever happens, exactly those words are resolved that were shown, put and carried', () => {
-  for (let n = 0; n < (isLong ? 5000 : 100); n++) {
+  for (let n = 0; n < (isLong ? 5000 : casesOf(100)); n++) {
     try {
       new WordedAssembly(seed * 10_000 + n).play().checkResolved()
     } catch (cause) {
       throw new Error(`the assembly of seed ${seed * 10_000 + n} went wrong`, { cause })
     }
   }
+  if (isQuick) return
   assert.deepEqual([...seen].sort(), ['by title', 'part', 'rivals', 'side', 'whole'])
 })

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { suite, test } from 'node:test'
 import type { Sql } from 'postgres'
+import { playInTime, startCountdown } from '../support/in-time.ts'
 import { disconnectText, createMeetingFixture } from '../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
@@ -156,20 +157,24 @@ suite('restart', { concurrency: 4 }, () => {
     'a poll interrupted by a restart ends at its original deadline, neither earlier nor later',
     onNode,
     async (t) => {
-      const fixture = await openServerFixture(t, { grace: 3600 })
-      const plenum = await fixture.start()
-      const { sql } = fixture.db
-      const meeting = await createMeetingFixture(sql, plenum, 2, open)
-      const pages = await openPages(t, meeting, plenum, [0, 1], 200)
-      const [chair, ann] = pages
-      chair.send(newPoll)
-      await ann.until(({ poll }) => poll !== null)
-      await plenum.kill()
-      await endPollIn(sql, meeting, 18)
-      await fixture.restart(plenum)
-      for (const page of pages) await returned(page)
-      ann.vote(0)
-      await tallied(chair, 1, 0)
+      const { sql, meeting, pages } = await playInTime(9, async (seconds) => {
+        const fixture = await openServerFixture(t, { grace: 3600 })
+        const plenum = await fixture.start()
+        const { sql } = fixture.db
+        const meeting = await createMeetingFixture(sql, plenum, 2, open)
+        const pages = await openPages(t, meeting, plenum, [0, 1], 200)
+        const [chair, ann] = pages
+        chair.send(newPoll)
+        await ann.until(({ poll }) => poll !== null)
+        await plenum.kill()
+        const isLate = startCountdown(seconds)
+        await endPollIn(sql, meeting, seconds)
+        await fixture.restart(plenum)
+        for (const page of pages) await returned(page)
+        ann.vote(0)
+        await chair.until(({ poll }) => String(poll?.tally) === '1,0' || isLate())
+        return isLate() ? null : { sql, meeting, pages }
+      })
       await saw(pages, 'Poll has completed', 12_000)
       const [late] = await sql<{ seconds: number }[]>`
       select extract(epoch from l.t - p.closes_at)::float8 seconds

@@ -10,6 +10,7 @@ import { openServerFixture } from '../support/server-fixture.ts'
 import type { Frame, Member, Target } from '../support/meeting-client.ts'
 import { connect, UpgradeRefused } from '../support/meeting-client.ts'
 import type { Plenum } from '../support/server.ts'
+import { playInTime, startCountdown } from '../support/in-time.ts'
 import { until } from '../support/until.ts'
 
 const v1 = { protocols: ['plenum.v1'] }
@@ -379,12 +380,20 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     await newPoll('voted')
     await ask(chair, 'y', { type: 'vote', question: 'voted', vote: 1 })
     await ended()
-    await newPoll('time')
-    await plenum.kill()
-    await sql`update plenum.poll set closes_at = now() + interval '12 seconds' where ended_at is null`
-    plenum = await fixture.restart(plenum)
-    chair = await meeting.join(0, v1)
-    guest = await meeting.join(1, v1)
+    const timed = await playInTime(6, async (seconds) => {
+      const question = `time of ${seconds} s`
+      await newPoll(question)
+      await plenum.kill()
+      const isLate = startCountdown(seconds)
+      await sql`update plenum.poll set closes_at = now() + make_interval(secs => ${seconds}) where ended_at is null`
+      plenum = await fixture.restart(plenum)
+      chair = await meeting.join(0, v1)
+      guest = await meeting.join(1, v1)
+      if (!isLate()) return question
+      const running = () => sql`select from plenum.poll where ended_at is null`
+      await until('the poll has ended', async () => (await running()).length === 0)
+      return null
+    })
     assert.equal((await guest.next('welcome')).data.vote, 0)
     await ended()
     await newPoll('finished')
@@ -394,7 +403,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     assert.deepEqual(results, [
       { question: 'aborted', answers, tally: null, ending: 'aborted' },
       { question: 'voted', answers, tally: [1, 1], ending: 'voted' },
-      { question: 'time', answers, tally: [1, 0], ending: 'time' },
+      { question: timed, answers, tally: [1, 0], ending: 'time' },
       { question: 'finished', answers, tally: [1, 0], ending: 'finished' },
     ])
     // Latecomers get it too, with or without a restart in between.

@@ -7,6 +7,7 @@ import { createMeetingFixture, settle, shown, toldDuring } from '../support/meet
 import type { MeetingFixture } from '../support/meeting-fixture.ts'
 import { type HeldTransaction, holdTransaction } from '../support/held-transaction.ts'
 import type { Frame, Line, Member, PollState, Target } from '../support/meeting-client.ts'
+import { playInTime, startCountdown } from '../support/in-time.ts'
 import { startPlenum } from '../support/server.ts'
 import { shortenPolls } from '../support/short-polls.ts'
 import { meetingStatus } from '../support/status.ts'
@@ -1004,8 +1005,8 @@ suite('polls', { concurrency: 8 }, () => {
 
   test('polls survive a server crash', async (t) => {
     const own = await createDatabase()
-    const start = (): ReturnType<typeof startPlenum> =>
-      startPlenum({ database: own.url, grace: 3, poll: 0.5, flags: ['-rate', '0'] })
+    const start = (grace = 3): ReturnType<typeof startPlenum> =>
+      startPlenum({ database: own.url, grace, poll: 0.5, flags: ['-rate', '0'] })
     let current = await start()
     const target: Target = { socketUrl: (path) => current.socketUrl(path) }
     after(async () => {
@@ -1021,49 +1022,59 @@ suite('polls', { concurrency: 8 }, () => {
       await shown(member, ({ tally }) => tally[0] === 1)
       return meeting
     }
-    const [kept, overdue, timed, replaced, asked, deserted] = await Promise.all([
-      polling(),
-      polling(),
-      polling(),
-      polling(),
-      polling(),
-      polling(),
-    ])
-    const raced = await Promise.all(Array.from({ length: 8 }, polling))
-    const admin = await asked.join(0)
-    admin.send({ type: 'abortpoll' })
-    await admin.line(aborted)
-    await current.kill()
+    const scene = await playInTime(24, async (pollSeconds) => {
+      const [kept, overdue, timed, replaced, asked, deserted] = await Promise.all([
+        polling(),
+        polling(),
+        polling(),
+        polling(),
+        polling(),
+        polling(),
+      ])
+      const raced = await Promise.all(Array.from({ length: 8 }, polling))
+      const admin = await asked.join(0)
+      admin.send({ type: 'abortpoll' })
+      await admin.line(aborted)
+      await current.kill()
 
-    const closeAt = async (seconds: number, ...meetings: MeetingFixture[]): Promise<unknown> =>
-      await own.sql`
+      const closeAt = async (seconds: number, ...meetings: MeetingFixture[]): Promise<unknown> =>
+        await own.sql`
       update plenum.poll set closes_at = now() + ${seconds} * interval '1 second'
       where meeting_id = any(${meetings.map(({ id }) => id)}::int[])`
-    // Make it count as just ended, however long the server takes to restart.
-    await own.sql`update plenum.poll set ended_at = now() + interval '10 minutes' where meeting_id = ${asked.id}`
-    await closeAt(-1, overdue)
-    await closeAt(24, replaced)
-    await closeAt(25, timed, ...raced)
-    current = await start()
-    const return_ = async (meeting: MeetingFixture): Promise<[Member, Member]> =>
-      await Promise.all([meeting.join(0), meeting.join(1)])
-    const pages = new Map<MeetingFixture, [Member, Member]>(
-      await Promise.all(
-        [kept, overdue, timed, replaced, asked, ...raced].map(
-          async (meeting) => [meeting, await return_(meeting)] as const,
+      // Make it count as just ended, however long the server takes to restart.
+      await own.sql`update plenum.poll set ended_at = now() + interval '10 minutes' where meeting_id = ${asked.id}`
+      await closeAt(-1, overdue)
+      const isLate = startCountdown(pollSeconds)
+      await closeAt(pollSeconds, replaced)
+      await closeAt(pollSeconds + 1, timed, ...raced)
+      const grace = pollSeconds / 4
+      const isGraceOver = startCountdown(grace)
+      current = await start(grace)
+      const return_ = async (meeting: MeetingFixture): Promise<[Member, Member]> =>
+        await Promise.all([meeting.join(0), meeting.join(1)])
+      const pages = new Map<MeetingFixture, [Member, Member]>(
+        await Promise.all(
+          [kept, overdue, timed, replaced, asked, ...raced].map(
+            async (meeting) => [meeting, await return_(meeting)] as const,
+          ),
         ),
-      ),
-    )
-    const pagesOf = (meeting: MeetingFixture): [Member, Member] => {
-      const found = pages.get(meeting)
-      assert.ok(found)
-      return found
-    }
+      )
+      if (isGraceOver()) return null
+      const pagesOf = (meeting: MeetingFixture): [Member, Member] => {
+        const found = pages.get(meeting)
+        assert.ok(found)
+        return found
+      }
 
-    const [replacedChair, replacedMember] = pagesOf(replaced)
-    replacedChair.send({ type: 'abortpoll' })
-    await replacedChair.line(aborted)
-    await post(replacedChair, [replacedMember], { question: 'Another one?' })
+      const [replacedChair, replacedMember] = pagesOf(replaced)
+      replacedChair.send({ type: 'abortpoll' })
+      await settle(replacedChair)
+      if (isLate()) return null
+      await replacedChair.line(aborted)
+      await post(replacedChair, [replacedMember], { question: 'Another one?' })
+      return { kept, overdue, timed, replaced, asked, deserted, raced, pagesOf, replacedChair }
+    })
+    const { kept, overdue, timed, replaced, asked, deserted, raced, pagesOf, replacedChair } = scene
 
     await t.test("a poll's votes still count, and can be changed", async () => {
       const [chair, member] = pagesOf(kept)

@@ -36,6 +36,8 @@ test('a vote that closes on two nodes', async (t) => {
         tx`select from pg_locks where not granted and pg_backend_pid() = any(pg_blocking_pids(pid))`
       await until('the queue is held up', async () => (await blocked()).length >= 2)
       const replies = Promise.all([open.as(ben, 'answers', yes), secret.vote.as(ben, 'ballot', ballot)])
+      // Once the node has answered a later request, it has received these two.
+      await club.request('GET', '/healthz', {})
       for (const vote of votes) await endIn(vote, 4)
       await tx`select pg_sleep_until(until + interval '3 s') from plenum.long_vote where meeting_id = ${open.id}`
       return { replies, rush, late: open.as(chair, 'answers', yes) }

@@ -4,6 +4,7 @@ import { createDatabase } from '../../support/database.ts'
 import { disconnectText, createMeetingFixture, settle } from '../../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../../support/meeting-fixture.ts'
 import type { Member } from '../../support/meeting-client.ts'
+import { playInTime, startCountdown } from '../../support/in-time.ts'
 import { StockPage } from '../../support/stock-page.ts'
 import { startPlenum } from '../../support/server.ts'
 import { until } from '../../support/until.ts'
@@ -37,17 +38,21 @@ async function askedQuestions(meeting: MeetingFixture): Promise<string[]> {
 }
 
 test('the timer of a poll that was aborted does not end the next poll', async () => {
-  const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
-  const chair = await meeting.join(0)
-  chair.send({ ...poll, minutes: 1 })
-  await chair.line(`A new poll has been posted for ${question}`)
-  await plenum.stop()
-  await db.sql`update plenum.poll set closes_at = now() + interval '5 s' where meeting_id = ${meeting.id}`
-  plenum = await startPlenum({ ...options, listen: plenum.listen })
-  const [again, member] = await meeting.joinAll(0, 1)
-  again.send({ type: 'abortpoll' })
-  again.send({ ...poll, question: 'Shall we now?' })
-  await again.line('A new poll has been posted for Shall we now?')
+  const { meeting, again, member } = await playInTime(5, async (seconds) => {
+    const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
+    const chair = await meeting.join(0)
+    chair.send({ ...poll, minutes: 1 })
+    await chair.line(`A new poll has been posted for ${question}`)
+    await plenum.stop()
+    const isLate = startCountdown(seconds)
+    await db.sql`update plenum.poll set closes_at = now() + make_interval(secs => ${seconds}) where meeting_id = ${meeting.id}`
+    plenum = await startPlenum({ ...options, listen: plenum.listen })
+    const [again, member] = await meeting.joinAll(0, 1)
+    again.send({ type: 'abortpoll' })
+    again.send({ ...poll, question: 'Shall we now?' })
+    await again.line('A new poll has been posted for Shall we now?')
+    return isLate() ? null : { meeting, again, member }
+  })
   await until(
     'the time of the first poll is over',
     async () =>

@@ -19,6 +19,7 @@ import { openAssociation } from '../../../support/association.ts'
 import { makeElection, tellersOf } from '../../../support/election.ts'
 import { fetch } from '../../../support/fetch.ts'
 import { answersOf, election, makeLongVote, motion } from '../../../support/long-vote.ts'
+import { playInTime, startCountdown } from '../../../support/in-time.ts'
 import { moveTime } from '../../../support/move-time.ts'
 import { runPlenum, startPlenum } from '../../../support/server.ts'
 import { until } from '../../../support/until.ts'
@@ -221,18 +222,22 @@ test('a ballot that was held up on its way does not replace a newer one', async 
 })
 
 test('a page that asks again after the end is not told that its waiting ballot is late', async () => {
-  const people = await make()
-  const { vote } = people
-  const ballot = await people.ballot(ben, [yes])
-  // The ballot waits for this transaction when it is to be stored, and holds the vote's row meanwhile.
-  await moveTime(club.db.sql, vote.id)`
-    update plenum.long_vote set until = now() + interval '5 s' where meeting_id = ${vote.id}`
-  const { replies, late } = await club.db.sql.begin(async (tx) => {
-    await tx`select from plenum.election_credential where meeting_id = ${vote.id} for update`
-    const sent = [1, 2].map(() => vote.as(ben, 'ballot', ballot))
-    await Promise.race(sent)
-    await tx`select pg_sleep_until(until) from plenum.long_vote where meeting_id = ${vote.id}`
-    return { replies: Promise.all(sent), late: await vote.as(ben, 'ballot', ballot) }
+  const { vote, replies, late } = await playInTime(3, async (seconds) => {
+    const people = await make()
+    const { vote } = people
+    const ballot = await people.ballot(ben, [yes])
+    const isLate = startCountdown(seconds)
+    // The ballot waits for this transaction when it is to be stored, and holds the vote's row meanwhile.
+    await moveTime(club.db.sql, vote.id)`
+    update plenum.long_vote set until = now() + make_interval(secs => ${seconds}) where meeting_id = ${vote.id}`
+    return await club.db.sql.begin(async (tx) => {
+      await tx`select from plenum.election_credential where meeting_id = ${vote.id} for update`
+      const sent = [1, 2].map(() => vote.as(ben, 'ballot', ballot))
+      await Promise.race(sent)
+      if (isLate()) return null
+      await tx`select pg_sleep_until(until) from plenum.long_vote where meeting_id = ${vote.id}`
+      return { vote, replies: Promise.all(sent), late: await vote.as(ben, 'ballot', ballot) }
+    })
   })
   assert.equal(codeOf(late), '503 electionBusy')
   assert.deepEqual((await replies).map(({ status }) => status).toSorted(), [200, 503])

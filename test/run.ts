@@ -8,17 +8,15 @@ import { spec } from 'node:test/reporters'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { folderOwner, openPostgres } from './support/postgres.ts'
-import { checkQuickly, runScript } from './support/check.ts'
-import { warmCodeCache } from './support/code-cache.ts'
+import { buildIfChanged, checkQuickly, runScript } from './support/check.ts'
 import { compileTests, type Place } from './support/compile.ts'
 import { CpuMeter, seesAllProcesses, type Usage } from './support/cpu-time.ts'
 import { copyCluster, createTemplate, templateName } from './support/database.ts'
 import { readDurations, writeDurations } from './support/durations.ts'
 import { type Options, readArguments } from './support/arguments.ts'
 import { forgetMissingRuns, noteResults } from './support/failed.ts'
-import { buildIfChanged } from './support/fresh-build.ts'
 import { type Job, listJobs, runNamesOf, shardOf, titleOf } from './support/jobs.ts'
-import { describeMachine } from './support/machine-speed.ts'
+import { describeMachine, measureFixedWork } from './support/machine-speed.ts'
 import { runInPlaces } from './support/places.ts'
 import { isPureTest } from './support/pure-tests.ts'
 import { builtBundle } from './support/server.ts'
@@ -32,6 +30,8 @@ const maxSilenceSeconds = 300
 /** What is assumed of a job that has no recorded duration yet, so that it starts first. */
 const unknownSeconds = 1000
 const cpuSampleMs = 250
+/** For fewer jobs, making the code cache costs more than it saves. */
+const leastJobsForCache = 8
 
 /** These tests are about the program's file and its start, so they run it as users do. */
 const withoutCodeCache = /^test.(deployment.(profiles|signals|systemd)|build.bundle|server.log|demo)/
@@ -58,7 +58,8 @@ if (options.list) {
 // Until they pass, so that `--failed` also follows a run that was killed, or whose build failed.
 if (options.title === undefined) noteResults(jobs.flatMap(runNamesOf), new Set())
 
-const machine = isTier ? `\non ${describeMachine()}` : ''
+const fixedWorkMs = isTier || options.record ? measureFixedWork() : 0
+const machine = fixedWorkMs > 0 ? `\non ${describeMachine(fixedWorkMs)}` : ''
 const meter = new CpuMeter()
 setInterval(() => meter.sample(), cpuSampleMs).unref()
 
@@ -72,12 +73,13 @@ const folder = await mkdtemp(join(tmpdir(), 'plenum-test-'))
 await writeFile(join(folder, 'owner'), String(process.pid))
 const cpuTime = join('test', 'support', 'cpu-time.ts')
 const sharedProcess = join('test', 'support', 'shared-process.ts')
+const codeCache = join('test', 'support', 'code-cache.ts')
+const hasCodeCache = jobs.filter(({ name }) => name.startsWith('test')).length >= leastJobsForCache
+const helpers = [cpuTime, sharedProcess, ...(hasCodeCache ? [codeCache] : [])]
 const testFiles = [...new Set(jobs.flatMap(({ files }) => files))]
-const compiled = await compileTests([...testFiles, cpuTime, sharedProcess], join(folder, 'compiled')).catch(
-  giveUp,
-)
+const compiled = await compileTests([...testFiles, ...helpers], join(folder, 'compiled')).catch(giveUp)
 const isPure = !isTier && testFiles.every((file) => isPureTest(file, compiled.inputs))
-if (options.prepare && !isPure && !(await (isTier ? runScript('build') : buildIfChanged()))) await giveUp()
+if (options.prepare && !isPure && !(await buildIfChanged())) await giveUp()
 Object.assign(process.env, {
   PLENUM_TEST_SECOND_BUILD: join(folder, 'second-build'),
   PLENUM_LONG: options.long ? '1' : '',
@@ -95,13 +97,7 @@ if (isPure) {
   await rm(folder, { recursive: true })
 } else await runJobsWithPostgres()
 if (!(await checked)) process.exit(1)
-if (options.record && !interruption.signal.aborted)
-  writeDurations(
-    new Map([
-      ...(options.scope === 'all' && !options.runtime && options.shard.count === 1 ? [] : durations),
-      ...tally.durations,
-    ]),
-  )
+if (options.record && !interruption.signal.aborted) recordDurations()
 if (options.strict) tally.failUnexpectedSkips()
 if (!interruption.signal.aborted) tally.failEmptyRun()
 const failedJobs = jobs.filter((job) => tally.failedJobs.has(titleOf(job)))
@@ -128,13 +124,19 @@ function readOptions(): Options {
 /** Resolves to whether the code passes the check that was asked for. */
 async function check(): Promise<boolean> {
   if (!options.prepare || !isTier) return true
-  return await (options.scope === 'all' ? runScript('check') : checkQuickly())
+  return await (options.scope === 'quick' ? checkQuickly() : runScript('check'))
 }
 
 /** Ends a run whose code does not compile. esbuild has already printed the error. */
 async function giveUp(): Promise<never> {
   await Promise.all([checked, rm(folder, { recursive: true })])
   process.exit(1)
+}
+
+/** Jobs that did not run keep their figures, unless they no longer exist. */
+function recordDurations(): void {
+  const titles = new Set(listJobs({ scope: 'all', patterns: [], runtime: undefined }).map(titleOf))
+  writeDurations(new Map([...durations, ...tally.durations].filter(([title]) => titles.has(title))))
 }
 
 function describeCpu(): string {
@@ -172,9 +174,7 @@ async function runJobsWithPostgres(): Promise<void> {
     await copyCluster(cluster.folder, pristine)
     await cluster.start()
     if (await checked) {
-      // For a single file, making the cache costs more than it saves.
-      if (jobs.filter(({ name }) => name.startsWith('test')).length > 1)
-        await warmCodeCache(join(folder, 'code-cache'))
+      if (hasCodeCache) await makeCodeCache()
       const postgresPid = Number.parseInt(await readFile(join(folder, 'data', 'postmaster.pid'), 'utf8'), 10)
       await runJobs()
       meter.sample()
@@ -183,6 +183,14 @@ async function runJobsWithPostgres(): Promise<void> {
   } finally {
     await cluster.remove()
   }
+}
+
+/** A fault in the server must not end the run here, since the tests say more about it. */
+async function makeCodeCache(): Promise<void> {
+  const { warmCodeCache } = await import(compiled.address(codeCache))
+  await warmCodeCache(join(folder, 'code-cache')).catch((error) =>
+    tally.fail('the code cache', String(error)),
+  )
 }
 
 async function runJobs(): Promise<void> {
@@ -235,7 +243,7 @@ async function runJob(job: Job): Promise<void> {
   interruption.signal.removeEventListener('abort', interrupt)
   const cpu = await readCpu(cpuFile)
   const seconds = (performance.now() - begun) / 1000
-  tally.durations.set(title, { seconds, cpu })
+  tally.durations.set(title, { seconds, cpu, fixedWorkMs })
   process.stdout.write(`\n${title}: ${seconds.toFixed(1)} s, ${cpu.toFixed(1)} s of a core\n${text}`)
 }
 
@@ -249,7 +257,12 @@ async function readCpu(cpuFile: string): Promise<number> {
 }
 
 /** The runtime is set inside the process, because jobs for the other runtime start concurrently. */
-async function writeStarter({ name, files, runtime }: Job): Promise<{ starter: string; cpuFile: string }> {
+async function writeStarter({
+  name,
+  files,
+  runtime,
+  sharesServer,
+}: Job): Promise<{ starter: string; cpuFile: string }> {
   const starter = join(folder, `${name.replaceAll(/\W+/g, '-')}-${runtime}.mjs`)
   const cpuFile = `${starter}.cpu`
   const addresses = files.map((file) => `'${compiled.address(file)}'`).join()
@@ -262,7 +275,7 @@ async function writeStarter({ name, files, runtime }: Job): Promise<{ starter: s
     withoutCodeCache.test(name) ? `delete process.env.PLENUM_TEST_CODE_CACHE` : '',
     files.length === 1
       ? `await import(${addresses})`
-      : `await (await import('${compiled.address(sharedProcess)}')).loadTogether([${addresses}])`,
+      : `await (await import('${compiled.address(sharedProcess)}')).${sharesServer ? 'loadInTurn' : 'loadTogether'}([${addresses}])`,
   ]
   await writeFile(starter, `${lines.join('\n')}\n`)
   return { starter, cpuFile }

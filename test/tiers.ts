@@ -22,6 +22,8 @@ export const folderTiers: Readonly<Record<string, Tier>> = {
   'test/presence': 'second',
   'test/topic': 'second',
   'test/association/mix': 'second',
+  'test/faults': 'second',
+  'test/nodes': 'second',
   'test/acme': 'second',
   'test/server': 'second',
   'test/hostile': 'second',
@@ -30,6 +32,40 @@ export const folderTiers: Readonly<Record<string, Tier>> = {
   'test/demo': 'second',
   'test/bench/scenarios': 'second',
   'test/releases/older': 'second',
+}
+
+/** Files whose tier is not their folder's. Rights, secrecy and the last release's frozen script belong in the first tier. */
+export const fileTiers: Readonly<Record<string, Tier>> = {
+  // One path through each folder.
+  'test/faults/acknowledged.test.ts': 'first',
+  'test/nodes/meeting.test.ts': 'first',
+
+  // The models that cost most.
+  'test/association/activity/accountability-model.test.ts': 'second',
+  'test/association/sign-in/accounts-model.test.ts': 'second',
+  'test/meeting/long/advance/advance-model.test.ts': 'second',
+  'test/meeting/long/events-model.test.ts': 'second',
+  'test/meeting/long/long-votes-model.test.ts': 'second',
+  'test/meeting/model.test.ts': 'second',
+  'test/meeting/voting/votes-model.test.ts': 'second',
+
+  // Other files that cost much.
+  'test/association/api/oversize.test.ts': 'second',
+  'test/association/sign-in/outages.test.ts': 'second',
+  'test/belenios/faults.test.ts': 'second',
+  'test/belenios/make.test.ts': 'second',
+  'test/db/restore.test.ts': 'second',
+  'test/db/takeover.test.ts': 'second',
+  'test/meeting/long/corrections.test.ts': 'second',
+  'test/meeting/long/result/announcing.test.ts': 'second',
+  'test/meeting/long/result/election-slips.test.ts': 'second',
+  'test/meeting/long/secret/result-inputs.test.ts': 'second',
+  'test/page/meeting/journeys/assembly-evening.test.ts': 'second',
+  'test/page/organise/journeys/long-vote-ways.test.ts': 'second',
+  'test/page/organise/journeys/long-vote-ways-secret.test.ts': 'second',
+  'test/releases/decided.test.ts': 'second',
+  'test/releases/frozen-everyday.test.ts': 'second',
+  'test/releases/stages.test.ts': 'second',
 }
 
 /** The first tier runs these tests on every runtime. */

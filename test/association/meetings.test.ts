@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
+import { test } from 'node:test'
 import { giveKeys } from '../../src/association/roll.ts'
 import { parseRules } from '../../src/meeting/assembly/rules.ts'
 import { ask, houseRules, toldOf } from '../support/assembly.ts'
-import { openAssociation, somePlan } from '../support/association.ts'
+import { somePlan } from '../support/association.ts'
 import { usualRules } from '../../src/meeting/voting/usual-rules.ts'
+import { sharedAssociation } from '../support/shared-association.ts'
 
-const club = await openAssociation({ after }, ['-rate', '0'])
+const club = await sharedAssociation()
 const { sql } = club.db
 await club.ok('PUT', '/association', { name: 'Rowing Club', language: 'en', zone: 'Europe/Berlin' })
 const [ada, bo, eva, twin, gone, leaving] = await club.addMembers([

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
-import { openAssociation } from '../support/association.ts'
+import { test } from 'node:test'
 import { decide, decisionsOf, holdMeeting } from '../support/decisions.ts'
 import { election, LongVote, makeLongVote, motion } from '../support/long-vote.ts'
 import { until } from '../support/until.ts'
+import { sharedAssociation } from '../support/shared-association.ts'
 
-const club = await openAssociation({ after })
+const club = await sharedAssociation()
 const [ada, bo, cy] = await club.addMembers(
   ['Ada', 'Bo', 'Cy', 'Di'].map((name) => ({ name: `Voter ${name}` })),
 )

@@ -4,14 +4,14 @@ import { test } from 'node:test'
 import { noteAddress } from '../../src/association/invitations/links.ts'
 import { readMembers } from '../../src/association/members/store.ts'
 import { giveKeys } from '../../src/association/roll.ts'
-import { openAssociation } from '../support/association.ts'
 import { makeLongVote } from '../support/long-vote.ts'
 import { changeMember } from '../support/organisers.ts'
 import { Random, seed } from '../support/random.ts'
+import { sharedAssociation } from '../support/shared-association.ts'
 
-test(`changes of single members leave all keys as a whole pass would (seed ${seed})`, async (t) => {
+test(`changes of single members leave all keys as a whole pass would (seed ${seed})`, async () => {
   const random = new Random(seed)
-  const club = await openAssociation(t)
+  const club = await sharedAssociation()
   const { sql } = club.db
   const people = ['Chair', 'Ada', 'Bo', 'Cy', 'Di'].map((name) => ({
     name,

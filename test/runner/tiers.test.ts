@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Choice, hosts, listJobs, marksOf, testFiles, tierOf } from '../support/jobs.ts'
-import { folderTiers, type Tier } from '../tiers.ts'
+import { fileTiers, folderTiers, type Tier } from '../tiers.ts'
 
 const files = testFiles()
 
@@ -24,12 +24,17 @@ test('the innermost folder gives the tier, and a mark adds a runtime', () => {
   assert.deepEqual(tiersOf('test/association/mail/browser/mail-look'), ['second', null, null])
   assert.deepEqual(tiersOf('test/page/meeting/page'), ['second', null, null])
   assert.deepEqual(tiersOf('test/page/meeting/journeys/secret-page'), ['first', null, null])
+  assert.equal(tiersOf('test/meeting/long/events-model')[0], 'second')
 })
 
 test('every folder of test/tiers.ts has a test, and every mark is known', () => {
   const isUsed = (folder) => files.some((file) => file.includes(`${folder.replace('*', '')}/`))
   assert.deepEqual(
     Object.keys(folderTiers).filter((folder) => !isUsed(folder)),
+    [],
+  )
+  assert.deepEqual(
+    Object.keys(fileTiers).filter((file) => !files.includes(file)),
     [],
   )
   assert.deepEqual(new Set(files.flatMap(marksOf)), new Set(['deno', 'newest', 'slow']))
@@ -44,12 +49,26 @@ test('--all runs every file once on Node, and both tiers on the other runtimes',
   assert.deepEqual(all, runsOf('quick', 'first', 'second').toSorted())
 })
 
-test('`npm test` and --rest make up the first tier, and a file is in both only for its random cases', () => {
-  const [early, rest] = [chosen({ scope: 'quick' }), chosen({ scope: 'rest' })]
-  assert.deepEqual([...new Set([...early, ...rest])].toSorted(), runsOf('quick', 'first').toSorted())
-  const twice = early.filter((run) => rest.includes(run))
-  assert.ok(twice.includes('src/topic/ring.test.ts on node'))
-  assert.ok(!twice.includes('test/quick/doors.test.ts on node'))
+test('--first runs each file of the first tier once, with those of `npm test`', () => {
+  assert.deepEqual(chosen({ scope: 'first' }), runsOf('quick', 'first').toSorted())
+  assert.deepEqual(chosen({ scope: 'quick' }), runsOf('quick').toSorted())
+})
+
+test('the files of one folder that share a server are one job', () => {
+  const patterns = ['test/meeting/real/', 'test/meeting/long/borda.', 'test/meeting/long/backlog.']
+  const jobs = listJobs({ scope: 'named', patterns, runtime: undefined })
+  assert.deepEqual(
+    jobs.map(({ name }) => name),
+    [
+      'test/meeting/long/backlog.test.ts',
+      'test/meeting/long, files that share',
+      'test/meeting/real, files that share',
+    ],
+  )
+  assert.deepEqual(
+    jobs[2].files,
+    files.filter((file) => file.startsWith(patterns[0])),
+  )
 })
 
 test('a file that is named runs on Node alone, unless a runtime is named too', () => {

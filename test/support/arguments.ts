@@ -46,7 +46,7 @@ export function readArguments(args: readonly string[]): Options {
     allowPositionals: true,
     options: {
       prepare: { type: 'boolean', default: false },
-      rest: { type: 'boolean', default: false },
+      first: { type: 'boolean', default: false },
       all: { type: 'boolean', default: false },
       changed: { type: 'boolean', default: false },
       failed: { type: 'boolean', default: false },
@@ -91,6 +91,6 @@ export function readArguments(args: readonly string[]): Options {
   let scope: Choice['scope'] = 'quick'
   if (positionals.length > 0) scope = 'named'
   else if (values.all) scope = 'all'
-  else if (values.rest) scope = 'rest'
+  else if (values.first) scope = 'first'
   return { ...common, scope, patterns: positionals }
 }

@@ -3,12 +3,17 @@ import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { changedSince } from './changed.ts'
 
-/** Runs a package.json script, and resolves to whether it succeeded. */
-export async function runScript(name: string, ...args: string[]): Promise<boolean> {
-  const child = spawn('npm', ['run', '--silent', name, '--', ...args], { stdio: 'inherit' })
-  const [code] = (await once(child, 'exit')) as [number | null]
+async function succeeds(program: string, args: string[]): Promise<boolean> {
+  const [code] = (await once(spawn(program, args, { stdio: 'inherit' }), 'exit')) as [number | null]
   return code === 0
 }
+
+/** Runs a package.json script, and resolves to whether it succeeded. */
+export const runScript = (name: string, ...args: string[]): Promise<boolean> =>
+  succeeds('npm', ['run', '--silent', name, '--', ...args])
+
+/** Resolves to whether the build is good. */
+export const buildIfChanged = (): Promise<boolean> => succeeds(process.execPath, ['build/if-changed.js'])
 
 /** The source files that differ from the last commit; null outside a Git checkout. */
 function changedFiles(): string[] | null {
@@ -25,6 +30,7 @@ function changedFiles(): string[] | null {
  */
 export async function checkQuickly(): Promise<boolean> {
   const changed = changedFiles()
-  if (!(await runScript('check:basic'))) return false
-  return changed?.length === 0 || (await runScript('check:typed', ...(changed ?? [])))
+  if (changed === null) return await runScript('check')
+  if (!(await runScript('check:basic')) || !(await runScript('lint'))) return false
+  return changed.length === 0 || (await runScript('lint', '--type-aware', ...changed))
 }

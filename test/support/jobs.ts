@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { folderTiers, runtimesFolder, type Tier } from '../tiers.ts'
+import { fileTiers, folderTiers, runtimesFolder, type Tier } from '../tiers.ts'
 import type { Runtime } from './server.ts'
 
 /** What the server runs on. `newest` is a Node other than the one that runs the tests. */
@@ -8,8 +8,8 @@ export type Host = Runtime | 'newest'
 export const hosts: readonly Host[] = ['node', 'deno', 'newest']
 
 export type Choice = Readonly<{
-  /** `rest` is what `quick` leaves of the first tier. `named` is the files that have a pattern in their path. For `failed` the patterns are names of runs. */
-  scope: 'quick' | 'rest' | 'all' | 'named' | 'failed'
+  /** `first` includes `quick`. `named` is the files that have a pattern in their path. For `failed` the patterns are names of runs. */
+  scope: 'quick' | 'first' | 'all' | 'named' | 'failed'
   patterns: readonly string[]
   runtime: Host | undefined
 }>
@@ -21,13 +21,14 @@ export type Job = {
   runtime: Host
   hasBrowser: boolean
   changesNetwork?: boolean
+  sharesServer?: boolean
 }
 
 /** Unit tests are spread over this many processes, because a single one would leave a core idle. */
 const unitProcesses = 4
 
 const needsPostgres = /support\/(database|presence-service)\.ts/
-const hasFewerCasesWhenQuick = /\b(casesOf|isQuick)\b/
+const usesSharedServer = /support\/shared-association\.ts/
 const needsBrowser = /\b(noChromium|noFirefox|launchChromium|servePages)\b/
 const addsNetworkDevices = /support\/(network|faulty-nodes)\.ts/
 /** While timers are mocked, those of other tests in the same process can be neither set nor cleared. */
@@ -49,7 +50,7 @@ export function tierOf(file: string, host: Host): Tier | null {
   if (dirname(file) === runtimesFolder) return 'first'
   if (host !== 'node') return marksOf(file).includes(host) ? 'second' : null
   if (isUnit(file) && (marksOf(file).includes('slow') || mentions(file, needsPostgres))) return 'first'
-  return tierOfFolder(dirname(file))
+  return fileTiers[file] ?? tierOfFolder(dirname(file))
 }
 
 export function testFiles(): string[] {
@@ -70,6 +71,7 @@ export function listJobs(choice: Choice): Job[] {
     for (const runtime of choice.runtime ? [choice.runtime] : hosts) {
       if (!isChosen(file, runtime, choice)) continue
       if (isUnit(file) && !mentions(file, needsOwnProcess)) together.push(file)
+      else if (mentions(file, usesSharedServer)) sharedJobOf(jobs, dirname(file), runtime).files.push(file)
       else
         jobs.push({
           name: file,
@@ -86,6 +88,16 @@ export function listJobs(choice: Choice): Job[] {
   return jobs
 }
 
+/** Finds or adds the job for the files of a folder that share a server. */
+function sharedJobOf(jobs: Job[], folder: string, runtime: Host): Job {
+  const name = `${folder}, files that share`
+  const known = jobs.find((job) => job.name === name && job.runtime === runtime)
+  if (known) return known
+  const job = { name, files: [], runtime, hasBrowser: false, sharesServer: true }
+  jobs.push(job)
+  return job
+}
+
 function isChosen(file: string, host: Host, { scope, patterns, runtime = 'node' }: Choice): boolean {
   if (isUnit(file) && host !== 'node') return false
   if (scope === 'named') return host === runtime && patterns.some((pattern) => file.includes(pattern))
@@ -94,8 +106,8 @@ function isChosen(file: string, host: Host, { scope, patterns, runtime = 'node' 
   switch (scope) {
     case 'quick':
       return tier === 'quick'
-    case 'rest':
-      return tier === 'first' || (tier === 'quick' && mentions(file, hasFewerCasesWhenQuick))
+    case 'first':
+      return tier === 'quick' || tier === 'first'
     case 'all':
       return tier !== null
   }

@@ -12,9 +12,11 @@ function timeFixedWork(): number {
   return (user + system) / 1000
 }
 
+/** The milliseconds of CPU that this machine needs for a fixed piece of work. */
+export const measureFixedWork = (): number => Math.min(timeFixedWork(), timeFixedWork(), timeFixedWork())
+
 /** Names the processor and its speed, so that runs on different machines can be compared. */
-export function describeMachine(): string {
-  const best = Math.min(timeFixedWork(), timeFixedWork(), timeFixedWork())
+export function describeMachine(fixedWorkMs: number): string {
   const processor = `${availableParallelism()} cores of ${cpus()[0]?.model.trim() ?? 'an unknown processor'}`
-  return `${processor}, Node ${process.versions.node}; a fixed piece of work takes ${best.toFixed(0)} ms of CPU`
+  return `${processor}, Node ${process.versions.node}; a fixed piece of work takes ${fixedWorkMs.toFixed(0)} ms of CPU`
 }

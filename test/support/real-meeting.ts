@@ -44,7 +44,10 @@ export class RealMeeting {
   }
 
   static async found(t, size: number, organiser: string): Promise<RealMeeting> {
-    const club = await openAssociation(t, ['-rate', '0'])
+    return await RealMeeting.foundIn(await openAssociation(t, ['-rate', '0']), size, organiser)
+  }
+
+  static async foundIn(club: Association, size: number, organiser: string): Promise<RealMeeting> {
     await club.ok('PUT', '/association', { name: 'The society', language: 'en', zone: 'UTC', organiser })
     const names = memberNames(size)
     const ids = await club.addMembers(names.map((name) => ({ name })))

@@ -73,7 +73,7 @@ export interface PlenumOptions extends LaunchOptions {
    * applies.
    */
   closeAfter?: number
-  /** Seconds between polls of the site's tables. */
+  /** Seconds between polls of the site's tables, unless `flags` has `-poll`. */
   poll?: number
   /** If false, do not wait until the server is ready. */
   ready?: boolean
@@ -228,7 +228,7 @@ export async function startPlenum(options: PlenumOptions): Promise<Plenum> {
       ...flags,
       ...(options.bare ? [] : ['-origin', origin, '-dburl', options.database, '-listen', listen]),
       ...(grace === undefined ? [] : ['-grace', String(grace), '-closeafter', String(closeAfter)]),
-      ...(poll === undefined ? [] : ['-poll', String(poll)]),
+      ...(poll === undefined || flags.includes('-poll') ? [] : ['-poll', String(poll)]),
     ]
     const plenum = new Plenum(launch(args, { ...options, env }), listen, options.certificate)
     if (options.ready === false) return plenum

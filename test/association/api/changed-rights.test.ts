@@ -1,11 +1,11 @@
 // Rights that end, or that hold for one meeting and not for the next.
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
-import { openAssociation } from '../../support/association.ts'
+import { test } from 'node:test'
 import { holdMeeting, homeOf } from '../../support/decisions.ts'
 import { makeLongVote } from '../../support/long-vote.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
-const club = await openAssociation({ after }, ['-rate', '0'])
+const club = await sharedAssociation()
 const [ada, bo, voteless] = await club.addMembers([
   { name: 'Ada' },
   { name: 'Bo', email: 'bo@example.org' },

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
+import { test } from 'node:test'
 import { findCredentials } from '../../../src/meeting/store/credentials.ts'
-import { openAssociation } from '../../support/association.ts'
 import { holdMeeting } from '../../support/decisions.ts'
 import { LongVote } from '../../support/long-vote.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
-const club = await openAssociation({ after })
+const club = await sharedAssociation()
 const [ada] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }])
 const { id } = await holdMeeting(club, ada)
 const meeting = new LongVote(club, id, (await club.ok('POST', `/meetings/${id}/pass`)).path)

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
-import { after, test } from 'node:test'
+import { test } from 'node:test'
 import { htmlOf } from '../../../src/association/mail/body.ts'
 import { shortened } from '../../../src/edge/text/shortened.ts'
-import { openAssociation } from '../../support/association.ts'
 import { election, makeLongVote, motion } from '../../support/long-vote.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
-const club = await openAssociation({ after })
+const club = await sharedAssociation()
 const [chair] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }])
 
 test('no field of a meeting, a vote or an organiser cuts what is pasted, except a search', () => {

@@ -1,15 +1,16 @@
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
+import { test } from 'node:test'
 import { organiserTable } from '../../../src/association/api/table.ts'
-import { openAssociation, somePlan } from '../../support/association.ts'
+import { somePlan } from '../../support/association.ts'
 import { decide } from '../../support/decisions.ts'
 import { inHours, makeLongVote, motion } from '../../support/long-vote.ts'
 import { addOrganiser, changeMember } from '../../support/organisers.ts'
 import { ask } from '../../support/assembly.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
 // Whatever belongs to others has "Foreign" in its name.
 
-const club = await openAssociation({ after })
+const club = await sharedAssociation()
 const [ada, bo, cy, di] = await club.addMembers(
   ['Ada', 'Bo', 'Foreign Cy', 'Foreign Di'].map((name) => ({ name })),
 )

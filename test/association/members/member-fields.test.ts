@@ -1,6 +1,6 @@
 // Walks the table of a member's fields: each way in stores every field, and each way out gives it back.
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
+import { test } from 'node:test'
 import {
   describeField,
   editedFields,
@@ -10,12 +10,12 @@ import {
 } from '../../../src/association/list/member-fields.ts'
 import { storedFields } from '../../../src/association/member-sql.ts'
 import { readMembers } from '../../../src/association/members/store.ts'
-import { openAssociation } from '../../support/association.ts'
 import { read } from '../../support/lists.ts'
 import { connectProgram } from '../../support/program.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 import activityTexts from '../../../src/texts/en/activity.json' with { type: 'json' }
 
-const club = await openAssociation({ after })
+const club = await sharedAssociation()
 const program = await connectProgram(club, 'Register', true)
 
 /** Each round gives every field another value, and no two fields have the same. */

@@ -4,8 +4,8 @@ import type { ISql } from 'postgres'
 import { findKeyOwner } from '../../../src/access/find-caller.ts'
 import { countInvited, readHolders } from '../../../src/association/invitations/list.ts'
 import { findElector, readVote } from '../../../src/meeting/long/read.ts'
-import { openAssociation } from '../../support/association.ts'
 import { makeLongVote } from '../../support/long-vote.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
 async function countRowsRead(tx: ISql): Promise<number> {
   const [{ rows }] = await tx`
@@ -14,8 +14,8 @@ async function countRowsRead(tx: ISql): Promise<number> {
   return rows
 }
 
-test("one member's link, ballot and mail read no rows of the other members", async (t) => {
-  const club = await openAssociation(t)
+test("one member's link, ballot and mail read no rows of the other members", async () => {
+  const club = await sharedAssociation()
   const { sql } = club.db
   const members = await club.addMembers(Array.from({ length: 2000 }, (_, n) => ({ name: `Member ${n}` })))
   const member = members.at(-1)
@@ -42,8 +42,8 @@ test("one member's link, ballot and mail read no rows of the other members", asy
   assert.deepEqual(tooMany, [])
 })
 
-test('counting the invited reads each mail a few times, also before the planner knows that they wait', async (t) => {
-  const club = await openAssociation(t)
+test('counting the invited reads each mail a few times, also before the planner knows that they wait', async () => {
+  const club = await sharedAssociation()
   const { sql } = club.db
   const members = await club.addMembers(
     Array.from({ length: 1000 }, (_, n) => ({ name: `Member ${n}`, email: `member${n}@example.org` })),
@@ -62,8 +62,8 @@ test('counting the invited reads each mail a few times, also before the planner 
   })
 })
 
-test('asking whether one member is invited agrees with the whole list', async (t) => {
-  const club = await openAssociation(t)
+test('asking whether one member is invited agrees with the whole list', async () => {
+  const club = await sharedAssociation()
   const { sql } = club.db
   const members = await club.addMembers([
     { name: 'Ada' },

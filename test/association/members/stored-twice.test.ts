@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { prepareMeeting } from '../../support/advance.ts'
-import { openAssociation } from '../../support/association.ts'
 import { makeElection, tellersOf } from '../../support/election.ts'
 import { election, inHours, makeLongVote } from '../../support/long-vote.ts'
 import { connectProgram } from '../../support/program.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
 const kim = { name: 'Kim', email: 'kim@example.org' }
 const twinNeeds = async (club) => (await club.ok('GET', '/needs')).filter(({ kind }) => kind === 'twins')
@@ -24,8 +24,8 @@ async function joinEach(club): Promise<void> {
 }
 
 for (const [way, join] of Object.entries({ 'by hand': joinEach, 'by an import on the page': importOnPage }))
-  test(`of twins who are joined ${way}, the entry stays on which a vote or a meeting depends`, async (t) => {
-    const club = await openAssociation(t)
+  test(`of twins who are joined ${way}, the entry stays on which a vote or a meeting depends`, async () => {
+    const club = await sharedAssociation()
     const others = ['Ada', 'Bo', 'Cy'].map((name) => ({ name }))
     const twice = ['Voter', 'Nominee', 'Principal', 'Holder', 'Teller', 'Chosen'].map((name) => ({
       name,
@@ -54,8 +54,8 @@ for (const [way, join] of Object.entries({ 'by hand': joinEach, 'by an import on
     assert.deepEqual(await votersOf(club), [chair, bo, cy, ...second])
   })
 
-test('a program joins nobody, an organiser does, and the next list undoes nothing', async (t) => {
-  const club = await openAssociation(t)
+test('a program joins nobody, an organiser does, and the next list undoes nothing', async () => {
+  const club = await sharedAssociation()
   const [first, second] = await club.addMembers([kim, { ...kim, email: 'KIM@example.org', number: '7' }])
   await club.ok('PUT', '/board', { members: [second] })
   const program = await connectProgram(club, 'Register', true)
@@ -73,8 +73,8 @@ test('a program joins nobody, an organiser does, and the next list undoes nothin
   assert.deepEqual([await votersOf(club), await twinNeeds(club)], [[first], []])
 })
 
-test('two people are not asked about again, cannot be joined, and can be erased', async (t) => {
-  const club = await openAssociation(t)
+test('two people are not asked about again, cannot be joined, and can be erased', async () => {
+  const club = await sharedAssociation()
   const [father, son] = await club.addMembers([kim, kim])
   await club.ok('DELETE', `/twins/${son}/${father}`)
   assert.equal((await club.call('POST', `/twins/${father}/${son}`)).json.error, 'noTwins')
@@ -85,8 +85,8 @@ test('two people are not asked about again, cannot be joined, and can be erased'
   assert.equal((await club.db.sql`select from plenum.namesake`).count, 0)
 })
 
-test('of two requests that ask about a twin, one adds the member, and a program is not asked', async (t) => {
-  const club = await openAssociation(t)
+test('of two requests that ask about a twin, one adds the member, and a program is not asked', async () => {
+  const club = await sharedAssociation()
   const fields = { ...kim, number: null, left: null, weight: '1', entitled: true }
   const add = (more = {}) => club.call('POST', '/members', { ...fields, ...more })
   const answers = await Promise.all([add({ differsFrom: [] }), add({ differsFrom: [] })])
@@ -97,8 +97,8 @@ test('of two requests that ask about a twin, one adds the member, and a program 
   assert.equal((await twinNeeds(club)).length, 1)
 })
 
-test('an open vote that has a member twice says so at its result, unless one entry is struck off', async (t) => {
-  const club = await openAssociation(t)
+test('an open vote that has a member twice says so at its result, unless one entry is struck off', async () => {
+  const club = await sharedAssociation()
   const [chair, bo, first, second] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }, kim, kim])
   const mended = await makeLongVote(club, { chair })
   const ignored = await makeLongVote(club, { chair })

@@ -1,7 +1,7 @@
 // What a member who lost a vote has to find in the documents.
 
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
+import { test } from 'node:test'
 import { ask } from '../../support/assembly.ts'
 import { putInHall } from '../../support/officers.ts'
 import {
@@ -14,8 +14,9 @@ import {
   report,
   subItems,
 } from '../../support/real-meeting.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
-const meeting = await RealMeeting.found({ after }, 6, 'Sue')
+const meeting = await RealMeeting.foundIn(await sharedAssociation(), 6, 'Sue')
 const { club, ids } = meeting
 const { token } = await club.ok('POST', '/tokens', { name: 'Website' })
 const carried = { result: 'carried' }

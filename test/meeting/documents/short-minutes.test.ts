@@ -10,6 +10,7 @@ import {
   RealMeeting,
   report,
 } from '../../support/real-meeting.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
 const wordsIn = (text: string): string[] => text.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word))
 const flat = (text: string): string => text.replaceAll(/\n[-._]{3,}(?=\n)/g, '').replaceAll(/\s+/g, ' ')
@@ -43,8 +44,8 @@ test('a committee’s minutes have few words that nobody typed, and each item’
   assert.match(await read(''), /Rules in force/)
 })
 
-test('an outcome stands only beside the words that were put, so a refused application is not called carried', async (t) => {
-  const meeting = await RealMeeting.found(t, 6, 'Sue')
+test('an outcome stands only beside the words that were put, so a refused application is not called carried', async () => {
+  const meeting = await RealMeeting.foundIn(await sharedAssociation(), 6, 'Sue')
   const application = 'Membership application of Kim Lark'
   const titles = ['Rents', 'Hens', 'Water', 'Gate', 'Paths', application]
   await meeting.call(titles.map((title) => report(title)))
@@ -55,8 +56,8 @@ test('an outcome stands only beside the words that were put, so a refused applic
   assert.deepEqual(short.match(/.*(?:Carried|Resolved).*/g), Array(6).fill('Resolved: It is refused.'))
 })
 
-test('an assembly is minuted in the order taken, with each decision only at its item, and a crowd as a number', async (t) => {
-  const meeting = await RealMeeting.found(t, 40, 'Sue')
+test('an assembly is minuted in the order taken, with each decision only at its item, and a crowd as a number', async () => {
+  const meeting = await RealMeeting.foundIn(await sharedAssociation(), 40, 'Sue')
   const motions = ['Rents', 'Hens', 'Water', 'Gate', 'Paths'].map((title) =>
     motion(title, `${title} change.`),
   )
@@ -114,8 +115,8 @@ test('an assembly is minuted in the order taken, with each decision only at its 
   assert.match(table, /,Eli,17,yes,0,0,0,1,,1\r\n/)
 })
 
-test('a heading that is withdrawn after a vote below it does not seem to take that decision back', async (t) => {
-  const meeting = await RealMeeting.found(t, 6, 'Sue')
+test('a heading that is withdrawn after a vote below it does not seem to take that decision back', async () => {
+  const meeting = await RealMeeting.foundIn(await sharedAssociation(), 6, 'Sue')
   await meeting.call([report('Hut'), report('Pond')])
   await meeting.open(...memberNames(6))
   await meeting.give({ type: 'item', ...motion('Roof', 'We mend it.'), parent: meeting.item('Hut').id })
@@ -126,8 +127,8 @@ test('a heading that is withdrawn after a vote below it does not seem to take th
   assert.match(flat(short), /2 Pond Withdrawn\./)
 })
 
-test('minutes and extract say that members were left out, or removed before an outcome without figures', async (t) => {
-  const meeting = await RealMeeting.found(t, 8, 'Sue')
+test('minutes and extract say that members were left out, or removed before an outcome without figures', async () => {
+  const meeting = await RealMeeting.foundIn(await sharedAssociation(), 8, 'Sue')
   const chosen = memberNames(4)
   await meeting.call([motion('Loan', 'We borrow.')], {}, { members: chosen.map((name) => meeting.ids[name]) })
   await meeting.open(...chosen)
@@ -140,8 +141,8 @@ test('minutes and extract say that members were left out, or removed before an o
   }
 })
 
-test('a chair who hands over keeps her first term, a member who steps out is named, and the bank gets one sub-item', async (t) => {
-  const meeting = await RealMeeting.found(t, 5, 'Sue')
+test('a chair who hands over keeps her first term, a member who steps out is named, and the bank gets one sub-item', async () => {
+  const meeting = await RealMeeting.foundIn(await sharedAssociation(), 5, 'Sue')
   await meeting.call([report('Motions'), motion('Statutes', 'They are replaced.')])
   await meeting.add(motion('Rent', 'The rent rises.'), 'Motions')
   await meeting.add(motion('Account', 'Dag may sign.'), 'Motions')
@@ -168,8 +169,8 @@ test('a chair who hands over keeps her first term, a member who steps out is nam
   assert.doesNotMatch(choices, />Seats</)
 })
 
-test('a table in a vote’s background keeps its empty corner, and so its columns', async (t) => {
-  const { club, ids } = await RealMeeting.found(t, 3, 'Sue')
+test('a table in a vote’s background keeps its empty corner, and so its columns', async () => {
+  const { club, ids } = await RealMeeting.foundIn(await sharedAssociation(), 3, 'Sue')
   const vote = await makeLongVote(club, { chair: ids.Ada, plan: { text: '\tChapel\tSchool\nRent\t50\t38' } })
   await vote.end()
   assert.match((await vote.minutes('minutes?form=short')).text, /<t[dh][^>]*><\/t[dh]>\s*<t[dh][^>]*>Chapel/)

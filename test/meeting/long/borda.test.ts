@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
-import { openAssociation } from '../../support/association.ts'
+import { test } from 'node:test'
 import { makeElection } from '../../support/election.ts'
 import { answersOf, election, LongVote, makeLongVote, motion } from '../../support/long-vote.ts'
 import { Random, seed } from '../../support/random.ts'
 import { papersOf } from '../../support/ranked.ts'
 import { sealedAgain, verifyBoth } from '../../support/verifiers.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
-const club = await openAssociation({ after }, ['-rate', '0'])
+const club = await sharedAssociation()
 const weights = ['1', '2.5', '3', '0.25', '7', '1', '1']
 const members = await club.addMembers(weights.map((weight, n) => ({ name: `Member ${n}`, weight })))
 const [chair] = members

@@ -1,18 +1,18 @@
 // The elections of five organisations, by their published rules. Every result is worked out by hand. The server holds the
 // keys, as tellers change no result. PostgreSQL Europe's election is in page/pgeu-election.
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
+import { test } from 'node:test'
 import type { LongTerms } from '../../../src/meeting/long/data.ts'
 import { holdersOf } from '../../../src/meeting/voting/seats.ts'
 import { ask } from '../../support/assembly.ts'
-import { openAssociation } from '../../support/association.ts'
 import { Electorate, makeElection } from '../../support/election.ts'
 import { election, inHours, type LongVote, makeLongVote, motion } from '../../support/long-vote.ts'
 import { moveTime } from '../../support/move-time.ts'
 import { verifyBoth } from '../../support/verifiers.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
 const daysAgo = (days: number): string => inHours(-24 * days).slice(0, 10)
-const club = await openAssociation({ after }, ['-rate', '0'])
+const club = await sharedAssociation()
 const members = await club.addMembers([
   ...['Ada', 'Bo', 'Pia', 'Quin', 'Rae', 'Sam'].map((name) => ({ name, joined: daysAgo(1000) })),
   { name: 'Tom', joined: daysAgo(120) },

@@ -1,10 +1,10 @@
 // Under "one office each" a name has to mean the same person in every election.
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
-import { openAssociation } from '../../support/association.ts'
+import { test } from 'node:test'
 import { election, inHours, makeLongVote } from '../../support/long-vote.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
-const club = await openAssociation({ after }, ['-rate', '0'])
+const club = await sharedAssociation()
 const names = ['Ada', 'John Smith', 'John Smith', 'Li Wei', 'Wei Li']
 const [chair, john, otherJohn, li, wei] = await club.addMembers(names.map((name) => ({ name })))
 const draft = await makeLongVote(club, { chair, phase: 'draft' })

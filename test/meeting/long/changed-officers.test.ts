@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
+import { test } from 'node:test'
 import { ask } from '../../support/assembly.ts'
-import { openAssociation } from '../../support/association.ts'
 import { election, makeLongVote } from '../../support/long-vote.ts'
 import { addOrganiser, changeMember } from '../../support/organisers.ts'
 import { until } from '../../support/until.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
-const club = await openAssociation({ after }, ['-rate', '0'])
+const club = await sharedAssociation()
 const [ada, bo, cy] = await club.addMembers(['Ada', 'Bo', 'Cy'].map((name) => ({ name })))
 
 test('a candidate in charge who is renamed sees neither the totals nor the held result', async () => {

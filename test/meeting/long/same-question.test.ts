@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import pLimit from 'p-limit'
-import { openAssociation } from '../../support/association.ts'
 import { isLong } from '../../support/long-form.ts'
 import { answersOf, makeLongVote } from '../../support/long-vote.ts'
 import { comparable, inMeeting, seededQuestion, weights } from '../../support/seeded-question.ts'
 import { verifyBoth } from '../../support/verifiers.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
 // src/meeting/long/same-question.test.ts plays all these questions without a server.
 const questions = isLong ? 300 : 30
@@ -14,7 +14,7 @@ test(
   'the minutes of a long vote have the outcome that a meeting would have',
   { concurrency: 4 },
   async (t) => {
-    const club = await openAssociation(t)
+    const club = await sharedAssociation()
     const ids = await club.addMembers([
       ...weights.map((weight, n) => ({ name: `Member ${n + 1}`, weight })),
       { name: 'A child', born: `${new Date().getFullYear() - 10}-01-01` },

@@ -1,17 +1,17 @@
 // A query over many members or votes may repeat one of the meeting's rules. These tests hold each equal to its function.
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
+import { test } from 'node:test'
 import { acceptUntil } from '../../../src/meeting/long/data.ts'
 import { acceptanceEnd, isExpectedVote } from '../../../src/meeting/long/organising.ts'
 import { hasQuestion } from '../../../src/meeting/long/put.ts'
 import { houseRules } from '../../support/assembly.ts'
-import { openAssociation } from '../../support/association.ts'
 import { election, inHours, makeLongVote, motion } from '../../support/long-vote.ts'
 import { Random, seed } from '../../support/random.ts'
 import { isClosedVote, isOpenVote, requireOpen } from '../../../src/meeting/long/phases.ts'
 import { wasSent } from '../../../src/meeting/voting/phase-kinds.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
-const club = await openAssociation({ after }, ['-rate', '0'])
+const club = await sharedAssociation()
 const { sql } = club.db
 const members = await club.addMembers(['Ada', 'Bo', 'Cy', 'Di'].map((name) => ({ name })))
 const random = new Random(seed)

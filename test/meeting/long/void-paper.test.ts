@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { openAssociation } from '../../support/association.ts'
 import { answersOf, election, inHours, makeLongVote } from '../../support/long-vote.ts'
 import { verifyBoth } from '../../support/verifiers.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
-test('the minutes say whose paper was void only if they show how members voted', async (t) => {
-  const club = await openAssociation(t, ['-rate', '0'])
+test('the minutes say whose paper was void only if they show how members voted', async () => {
+  const club = await sharedAssociation()
   const [ada, ben, cem] = await club.addMembers(['Ada', 'Ben', 'Cem'].map((name) => ({ name })))
   for (const names of ['shown', 'totals'] as const) {
     const questions = [election('Chair', ['Pia', 'Quin'], 'borda')]

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
+import { test } from 'node:test'
 import { houseRules } from '../../support/assembly.ts'
-import { openAssociation } from '../../support/association.ts'
 import { makeElection } from '../../support/election.ts'
 import { election, inHours, LongVote, makeLongVote, motion } from '../../support/long-vote.ts'
 import { assertTurnout } from '../../support/turnout.ts'
 import { until } from '../../support/until.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
-const club = await openAssociation({ after })
+const club = await sharedAssociation()
 const [ada, bo, cy, di] = await club.addMembers([
   { name: 'Ada' },
   { name: 'Bo' },

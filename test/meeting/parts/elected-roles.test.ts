@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
+import { test } from 'node:test'
 import { ask, houseRules } from '../../support/assembly.ts'
-import { openAssociation } from '../../support/association.ts'
 import type { Member } from '../../support/meeting-client.ts'
 import { finishedMinutes, give, putInHall } from '../../support/officers.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
-const club = await openAssociation({ after }, ['-rate', '0'])
+const club = await sharedAssociation()
 const [ada, bo] = await club.addMembers(['Ada', 'Bo', 'Cleo', 'Dag', 'Eli'].map((name) => ({ name })))
 
 async function openMeeting(rules = {}) {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
+import { test } from 'node:test'
 import { presets } from '../../../src/meeting/assembly/presets.ts'
 import { readAssembly } from '../../../src/meeting/store/assembly.ts'
 import { ask, houseRules, toldOf } from '../../support/assembly.ts'
@@ -8,8 +8,9 @@ import { give } from '../../support/officers.ts'
 import { motion, RealMeeting } from '../../support/real-meeting.ts'
 import { until } from '../../support/until.ts'
 import { sealedAgain, signer, verifyBoth } from '../../support/verifiers.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
-const meeting = await RealMeeting.found({ after }, 7, 'Sue')
+const meeting = await RealMeeting.foundIn(await sharedAssociation(), 7, 'Sue')
 const { club, ids } = meeting
 const agenda = [motion('Roof', 'The roof is mended.'), motion('Fence', 'The fence is painted.')]
 const mistake = (name: string) => ({ type: 'checkin', user: ids[name], way: null, wasMistake: true })

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assertDecided, motion, RealMeeting, subItems } from '../../support/real-meeting.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
-test('a postponed motion keeps the majority of a title that an amendment has replaced', async (t) => {
-  const meeting = await RealMeeting.found(t, 3, 'Sue')
+test('a postponed motion keeps the majority of a title that an amendment has replaced', async () => {
+  const meeting = await RealMeeting.foundIn(await sharedAssociation(), 3, 'Sue')
   const { club } = meeting
   const [original, text] = ['Rule change: the board has 7 members', 'The board has 5 members']
   await meeting.call([motion(original, '')])
@@ -19,8 +20,8 @@ test('a postponed motion keeps the majority of a title that an amendment has rep
   assert.deepEqual([taken.title, taken.draft?.majority], [text, 'statutes'])
 })
 
-test('a clause that is postponed without its motion is among the decisions', async (t) => {
-  const meeting = await RealMeeting.found(t, 3, 'Sue')
+test('a clause that is postponed without its motion is among the decisions', async () => {
+  const meeting = await RealMeeting.foundIn(await sharedAssociation(), 3, 'Sue')
   await meeting.call([motion('Pond', 'We dig.'), ...subItems(motion('Fish', 'We buy carp.'))])
   await meeting.open('Ada', 'Bo', 'Cleo')
   await meeting.on('Fish', 'item', { state: 'postponed' })

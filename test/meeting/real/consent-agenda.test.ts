@@ -11,6 +11,7 @@ import {
   report,
   subItems,
 } from '../../support/real-meeting.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
 const numbered = (word: string, count: number) => Array.from({ length: count }, (_, n) => `${word} ${n + 1}`)
 const groups = {
@@ -50,8 +51,8 @@ async function takeReports(meeting: RealMeeting) {
   }
 }
 
-test('a board approves its reports by consent, and hands what is open to its next meeting', async (t) => {
-  const meeting = await RealMeeting.found(t, 9, 'Sue')
+test('a board approves its reports by consent, and hands what is open to its next meeting', async () => {
+  const meeting = await RealMeeting.foundIn(await sharedAssociation(), 9, 'Sue')
   const { club, ids } = meeting
   const offered = () => club.ok('GET', `/meetings/${meeting.id}/open-items`)
   await meeting.call([], rules, { title: 'June', when: '2010-06-16T19:00' })

@@ -10,11 +10,12 @@ import {
   report,
   wasDeclared,
 } from '../../support/real-meeting.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
 const party = (sum: string) => `Up to ${sum} is spent on a party.`
 
-test('a student society elects without figures, and takes two friendly amendments', async (t) => {
-  const meeting = await RealMeeting.found(t, 40, 'Sue')
+test('a student society elects without figures, and takes two friendly amendments', async () => {
+  const meeting = await RealMeeting.foundIn(await sharedAssociation(), 40, 'Sue')
   const office = 'Vice-president'
   await meeting.call([
     report('Reports'),

@@ -12,6 +12,7 @@ import {
   report,
   subItems,
 } from '../../support/real-meeting.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
 const rules = {
   quorum: { at: 'opening', need: [23, 100], atLeast: true, represented: false },
@@ -93,8 +94,8 @@ async function electBoard(meeting: RealMeeting) {
   await meeting.give({ type: 'mandate', principal: ids.Dag, holder: null })
 }
 
-test('a club elects its board on paper, and changes its statutes by hands', async (t) => {
-  const meeting = await RealMeeting.found(t, 59, 'Bo')
+test('a club elects its board on paper, and changes its statutes by hands', async () => {
+  const meeting = await RealMeeting.foundIn(await sharedAssociation(), 59, 'Bo')
   meeting.ids.Kim = (await meeting.club.addMembers([{ name: 'Kim', entitled: false, isVoteless: true }]))[0]
   await meeting.call(agenda, rules)
   await meeting.open('Kim', ...memberNames(24).filter((name) => name !== 'Ivo'))

@@ -13,6 +13,7 @@ import {
   subItems,
   wasDeclared,
 } from '../../support/real-meeting.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
 const carried = { result: 'carried' }
 const formalities = ['Voting list', 'Convening', 'Agenda']
@@ -73,8 +74,8 @@ async function decideMotions(meeting: RealMeeting, secondClause: string) {
   await meeting.declare('Games', carried)
 }
 
-async function hold(t, secondClause: string) {
-  const meeting = await RealMeeting.found(t, 30, 'Cleo')
+async function hold(secondClause: string) {
+  const meeting = await RealMeeting.foundIn(await sharedAssociation(), 30, 'Cleo')
   await meeting.call(agenda)
   await meeting.open(...memberNames(20).filter((name) => name !== 'Hana'))
   for (const title of formalities) await meeting.declare(title, carried)
@@ -113,8 +114,8 @@ async function hold(t, secondClause: string) {
   return { ...minutes, next: offered.map(({ title }) => title) }
 }
 
-test('a rejected clause is nowhere called resolved', async (t) => {
-  const { text, decisions, extract } = await hold(t, 'rejected')
+test('a rejected clause is nowhere called resolved', async () => {
+  const { text, decisions, extract } = await hold('rejected')
   assertDecided(
     decisions,
     'Shelves: Board’s first | carried',
@@ -127,8 +128,8 @@ test('a rejected clause is nowhere called resolved', async (t) => {
   }
 })
 
-test('a student society decides everything without figures', async (t) => {
-  const { facts, text, decisions, next } = await hold(t, 'carried')
+test('a student society decides everything without figures', async () => {
+  const { facts, text, decisions, next } = await hold('carried')
   assert.match(text, /Chair, Ada _+ Secretary, Cleo _+ Minutes checker, Dag _+ Minutes checker, Eli/)
   assert.match(text, /Item 6: Reports Note, [\d:]+ On a point of order/)
   for (const words of [

@@ -12,6 +12,7 @@ import {
   subItems,
   wasDeclared,
 } from '../../support/real-meeting.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
 const committees = [1, 2, 3, 4, 5, 6, 7].map((n) => `Committee ${n}`)
 const request = 'The board brings better reasons next year.'
@@ -27,8 +28,8 @@ const agenda = [
   report('Other business'),
 ]
 
-async function hold(t, refuseBudget: (meeting: RealMeeting) => Promise<void>) {
-  const meeting = await RealMeeting.found(t, 320, 'Sue')
+async function hold(refuseBudget: (meeting: RealMeeting) => Promise<void>) {
+  const meeting = await RealMeeting.foundIn(await sharedAssociation(), 320, 'Sue')
   await meeting.call(agenda)
   await meeting.open(...memberNames(20))
   for (const title of committees) await meeting.take(title, 'It reported.')
@@ -61,16 +62,16 @@ async function hold(t, refuseBudget: (meeting: RealMeeting) => Promise<void>) {
   return minutes
 }
 
-test('a request that is adopted after a counted rejection does not resolve the budget', async (t) => {
-  const { decisions } = await hold(t, async (meeting) => {
+test('a request that is adopted after a counted rejection does not resolve the budget', async () => {
+  const { decisions } = await hold(async (meeting) => {
     await meeting.hands('Travel', [6, 14, 0])
     await meeting.assent('Travel', { question: request, text: '' })
   })
   assertDecided(decisions, `Travel: ${request} | carried`)
 })
 
-test('a professional association agrees without figures, and turns a budget down', async (t) => {
-  const { text, decisions } = await hold(t, async (meeting) => {
+test('a professional association agrees without figures, and turns a budget down', async () => {
+  const { text, decisions } = await hold(async (meeting) => {
     await meeting.declare('Travel', { result: 'rejected' })
     await meeting.give({ type: 'task', title: request, owner: 'The board' })
   })

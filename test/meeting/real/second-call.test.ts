@@ -4,9 +4,10 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { give } from '../../support/officers.ts'
 import { assertDecided, memberNames, motion, RealMeeting, report } from '../../support/real-meeting.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
 
-test('an online meeting at its second call settles a side question, and then adopts new statutes', async (t) => {
-  const meeting = await RealMeeting.found(t, 150, 'Bo')
+test('an online meeting at its second call settles a side question, and then adopts new statutes', async () => {
+  const meeting = await RealMeeting.foundIn(await sharedAssociation(), 150, 'Bo')
   const { ids, club } = meeting
   const quorum = { at: 'vote', need: [30, 100], atLeast: true, represented: true }
   await meeting.call(

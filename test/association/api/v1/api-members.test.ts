@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { readMembers } from '../../../../src/association/members/store.ts'
-import { openAssociation } from '../../../support/association.ts'
 import { election, inHours, makeLongVote } from '../../../support/long-vote.ts'
 import { openMailingClub } from '../../../support/mailing-club.ts'
 import { addOrganiser } from '../../../support/organisers.ts'
 import { connectProgram, followVote, someVote } from '../../../support/program.ts'
+import { sharedAssociation } from '../../../support/shared-association.ts'
 
 const { club, members: ids, mails } = await openMailingClub()
 const program = await connectProgram(club, 'Register', true)
@@ -117,8 +117,8 @@ test('the count is held if the token of a candidate takes a rival off the ballot
   )
 })
 
-test('a doubtful list is stored, and its doubts stand under "Needs you"', async (t) => {
-  const other = await openAssociation(t)
+test('a doubtful list is stored, and its doubts stand under "Needs you"', async () => {
+  const other = await sharedAssociation()
   const [ada, bo] = await other.addMembers(members)
   await makeLongVote(other, {
     chair: ada,

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { openAssociation } from '../../../support/association.ts'
 import { decide } from '../../../support/decisions.ts'
 import { motion } from '../../../support/long-vote.ts'
 import { connectProgram } from '../../../support/program.ts'
+import { sharedAssociation } from '../../../support/shared-association.ts'
 
-test('decisions that are added or erased between two pages make none repeat or go missing', async (t) => {
-  const club = await openAssociation(t)
+test('decisions that are added or erased between two pages make none repeat or go missing', async () => {
+  const club = await sharedAssociation()
   const [chair] = await club.addMembers([{ name: 'Ada' }])
   const program = await connectProgram(club, 'Website')
   const hold = (...subjects: string[]) =>

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
-import { openAssociation } from '../../../support/association.ts'
+import { test } from 'node:test'
 import { decide } from '../../../support/decisions.ts'
 import { election, inHours, makeLongVote } from '../../../support/long-vote.ts'
 import { connectProgram, followVote, programOf, someVote } from '../../../support/program.ts'
+import { sharedAssociation } from '../../../support/shared-association.ts'
 
-const club = await openAssociation({ after })
+const club = await sharedAssociation()
 const [ada, bo] = await club.addMembers([
   { name: 'Ada', email: 'ada@example.org' },
   { name: 'Bo' },

@@ -1,12 +1,12 @@
 // A freed seat after a run-off, and after candidates have gone.
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
-import { openAssociation } from '../../../support/association.ts'
+import { test } from 'node:test'
 import { election, inHours, LongVote, makeLongVote } from '../../../support/long-vote.ts'
 import { papersOf } from '../../../support/ranked.ts'
 import { sealedAgain, signer, verifyBoth } from '../../../support/verifiers.ts'
+import { sharedAssociation } from '../../../support/shared-association.ts'
 
-const club = await openAssociation({ after }, ['-rate', '0'])
+const club = await sharedAssociation()
 const voters = await club.addMembers(['Pia', 'Quin', 'Rae'].map((name) => ({ name })))
 const [chair] = voters
 const names = ['Ann', 'Ben', 'Cy', 'Dan', 'Eve']

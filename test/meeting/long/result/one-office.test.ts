@@ -1,14 +1,14 @@
 // The terms "one office each" and "needs a proposer".
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
+import { test } from 'node:test'
 import { holdersOf } from '../../../../src/meeting/voting/seats.ts'
-import { openAssociation } from '../../../support/association.ts'
 import { election, inHours, LongVote, makeLongVote } from '../../../support/long-vote.ts'
 import { papersOf } from '../../../support/ranked.ts'
 import { until } from '../../../support/until.ts'
 import { sealedAgain, signer, verifyBoth } from '../../../support/verifiers.ts'
+import { sharedAssociation } from '../../../support/shared-association.ts'
 
-const club = await openAssociation({ after }, ['-rate', '0'])
+const club = await sharedAssociation()
 const voters = await club.addMembers(['Pia', 'Quin', 'Rae', 'Sam'].map((name) => ({ name })))
 const [chair] = voters
 const names = ['Ann', 'Ben', 'Cy', 'Dan']

@@ -1,18 +1,18 @@
 // Seeded elections with online and postal ballots. The expected result is counted here from each member's marks.
 import assert from 'node:assert/strict'
-import { after, describe, test } from 'node:test'
+import { describe, test } from 'node:test'
 import { verifyArchive } from '../../../../src/belenios/verify.ts'
 import { withArchive } from '../../../../src/meeting/long/secret/outcome.ts'
 import { checkFile } from '../../../../src/meeting/minutes/check-file.ts'
-import { openAssociation } from '../../../support/association.ts'
 import { makeElection } from '../../../support/election.ts'
 import { isLong } from '../../../support/long-form.ts'
 import { election } from '../../../support/long-vote.ts'
 import { enterPost } from '../../../support/postal.ts'
 import { Random, seed } from '../../../support/random.ts'
 import { verifyBoth } from '../../../support/verifiers.ts'
+import { sharedAssociation } from '../../../support/shared-association.ts'
 
-const club = await openAssociation({ after }, ['-rate', '0'])
+const club = await sharedAssociation()
 const members = await club.addMembers(Array.from({ length: 11 }, (_, n) => ({ name: `Member ${n}` })))
 const [chair] = members
 const names = ['Ann', 'Ben', 'Cy']

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { openAssociation } from '../../../support/association.ts'
 import { makeElection } from '../../../support/election.ts'
 import { verifyBoth } from '../../../support/verifiers.ts'
+import { sharedAssociation } from '../../../support/shared-association.ts'
 
-test('the second proofs of a vote without tellers do not raise the format of its minutes', async (t) => {
-  const club = await openAssociation(t)
+test('the second proofs of a vote without tellers do not raise the format of its minutes', async () => {
+  const club = await sharedAssociation()
   const members = await club.addMembers(['Ada', 'Bo', 'Cy', 'Di', 'Ed'].map((name) => ({ name })))
   const people = await makeElection(club, { chair: members[0] })
   for (const member of members) await people.cast(member, 0)

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { type Association, openAssociation } from '../../../support/association.ts'
+import { type Association } from '../../../support/association.ts'
 import { makeLongVote } from '../../../support/long-vote.ts'
 import { changeMember } from '../../../support/organisers.ts'
+import { sharedAssociation } from '../../../support/shared-association.ts'
 
 async function importNames(club: Association, names: string[]): Promise<void> {
   const list = {
@@ -22,14 +23,14 @@ async function changesInMinutes(club: Association): Promise<{ admitted: number; 
   return { admitted, excluded }
 }
 
-test("an association's first list is no change of its voters", async (t) => {
-  const club = await openAssociation(t)
+test("an association's first list is no change of its voters", async () => {
+  const club = await sharedAssociation()
   await importNames(club, ['Ada', 'Bo', 'Cy'])
   assert.deepEqual(await changesInMinutes(club), { admitted: 0, excluded: 0 })
 })
 
-test('where members are older than the log, its first import counts, and hides no earlier edit', async (t) => {
-  const club = await openAssociation(t)
+test('where members are older than the log, its first import counts, and hides no earlier edit', async () => {
+  const club = await sharedAssociation()
   const [, bo] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }])
   await changeMember(club, bo, { entitled: false, isVoteless: true })
   await importNames(club, ['Cy', 'Di'])

@@ -13,6 +13,9 @@ const originKey = Symbol('origin')
 type Marked = { [originKey]?: Origin }
 const originOf = (job: Marked): Origin | undefined => job[originKey]
 
+/** The highest sequence number of this process. A room whose release has failed is opened again in the same term. */
+let highestSeq = 0
+
 export type OwnerDeps<View, Job, Fact, Answer> = {
   name: string
   term: number
@@ -76,6 +79,8 @@ export class Owner<View, Job extends object, Fact, Answer> {
     const { nodes, name, codec } = this.#deps
     switch (message.type) {
       case 'attach':
+        // Nothing was published while nobody listened. A former follower may still be subscribed, and must see a gap.
+        if (this.#listeners.size === 0) this.#seq = ++highestSeq
         this.#listeners.set(from, 0)
         return this.#show(from, message.mark)
       case 'detach':
@@ -133,6 +138,7 @@ export class Owner<View, Job extends object, Fact, Answer> {
   flush(): void {
     if (this.#items.length === 0) return
     this.#seq++
+    highestSeq = Math.max(highestSeq, this.#seq)
     this.#hasTold = true
     this.#publish(this.#items.splice(0))
   }

@@ -325,6 +325,8 @@ export class SharedRoom<View, Job extends object, Fact, Answer> implements Owner
     const role = this.#role
     if (role.type !== 'following' || term < role.term) return
     if (term > role.term) return this.#follow(from, term)
+    // Terms start again once a room's claim is purged, so another node's stream can have the same one.
+    if (from !== role.owner) return
     if (role.seq === null) {
       const { number } = this.#deps.nodes
       const view = items.findIndex((item) => isSnapshotFor(item, number, role.mark))

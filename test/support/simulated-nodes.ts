@@ -8,7 +8,7 @@ import { Nodes } from '../../src/hub/nodes/nodes.ts'
 import { SharedRoom } from '../../src/hub/nodes/shared-room.ts'
 
 /** `from` is the node where the word was sent. */
-type Word = Readonly<{ name: string | null; text: string; from: number }>
+export type Word = Readonly<{ name: string | null; text: string; from: number }>
 /** These markers are not chat: they mean that a node's connections are present, or considered lost. */
 const here = 'here'
 const lost = 'lost'
@@ -24,6 +24,7 @@ export class Database {
   readonly awake = new Set<number>()
   owner = { owner: 0, term: 0 }
   generation = 0
+  refusesReleases = false
 
   claim(node: number, forced: boolean): { owner: number; term: number } {
     const { owner, term } = this.owner
@@ -32,7 +33,7 @@ export class Database {
   }
 }
 
-const codec: RoomCodec<View, Word, string, Word> = {
+export const codec: RoomCodec<View, Word, string, Word> = {
   isForOwner: ({ text }) => text === ownerly,
   job: (word) => word,
   jobFrom: (packed) => packed as Word,
@@ -63,12 +64,29 @@ export async function pass(milliseconds: number): Promise<void> {
   }
 }
 
-const fault = (code: string): Error => Object.assign(new Error(code), { code })
+export const fault = (code: string): Error => Object.assign(new Error(code), { code })
 
-/** One node with the room open. */
-export function openNode(database: Database, number: number, bus: Bus) {
+/** The hooks of a door that does nothing for its clients. */
+export const idleHooks = {
+  absent: () => undefined,
+  refused: () => undefined,
+  unavailable: () => undefined,
+  dropped: () => undefined,
+  committed: () => undefined,
+  published: () => undefined,
+  databaseFailed: () => undefined,
+  notStored: () => undefined,
+  invalidated: () => undefined,
+  reloaded: () => undefined,
+  fenced: () => undefined,
+  idle: () => undefined,
+  failed: (error: unknown) => assert.fail(String(error)),
+}
+
+/** One node without a room. */
+export function startNode(database: Database, number: number, bus: Bus): Nodes {
   database.living.add(number)
-  const nodes = new Nodes({
+  return new Nodes({
     figures: () => ({ version: '1', connections: 0 }),
     metrics: { counted: () => undefined },
     bus,
@@ -79,6 +97,7 @@ export function openNode(database: Database, number: number, bus: Bus) {
     claims: {
       claim: async (_, forced) => database.claim(number, forced),
       release: async () => {
+        if (database.refusesReleases) throw fault('ECONNRESET')
         if (database.owner.owner === number) database.owner = { ...database.owner, owner: 0 }
       },
       gone: async (some) => some.filter((node) => !database.living.has(node)),
@@ -89,6 +108,11 @@ export function openNode(database: Database, number: number, bus: Bus) {
     onBus: () => undefined,
     onError: (error) => assert.fail(String(error)),
   })
+}
+
+/** One node with the room open. */
+export function openNode(database: Database, number: number, bus: Bus) {
+  const nodes = startNode(database, number, bus)
   /** The number of words in each reloaded view. */
   const reloads: number[] = []
   const replica = {
@@ -113,21 +137,9 @@ export function openNode(database: Database, number: number, bus: Bus) {
     if (database.owner.owner !== number) throw fault('PL004')
   }
   const hooks = {
+    ...idleHooks,
     answer: (words: readonly Word[]) =>
       void answered.push(...words.flatMap(({ text }) => (text === here || text === lost ? [] : [text]))),
-    absent: () => undefined,
-    refused: () => undefined,
-    unavailable: () => undefined,
-    dropped: () => undefined,
-    committed: () => undefined,
-    published: () => undefined,
-    databaseFailed: () => undefined,
-    notStored: () => undefined,
-    invalidated: () => undefined,
-    reloaded: () => undefined,
-    fenced: () => undefined,
-    idle: () => undefined,
-    failed: (error: unknown) => assert.fail(String(error)),
   }
   const room = new SharedRoom<View, Word, string, Word>({
     name: 'room.1',

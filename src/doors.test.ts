@@ -145,6 +145,19 @@ const released = [
   'd25c405cf9439069',
   '95e72c6bdc0e1f2b',
   '9cf0fd9ad1e04277',
+  'f6ad9f44e8c8423f',
+  'd1d3b851b114007e',
+  '2df1150d3b3523d3',
+  '5e3e161c699013b0',
+  '82efe8235961dc29',
+  '2f689d47d396490d',
+  'e9dfeb3035a86a9f',
+  '5a1cf5f87b7b2118',
+  '76c199a7f371066b',
+  'c1e18273afea3642',
+  'd2863304cabf4f93',
+  '31453bfeb962625a',
+  '582f37e91183b102',
 ]
 
 test('migrations are numbered from 1 without gaps, and released ones are unchanged', () => {

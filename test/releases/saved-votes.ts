@@ -21,12 +21,19 @@ const read = (name: string): string => readFileSync(join(dumps, name), 'utf8')
 /** That release brought sub-items, warnings and the short minutes. */
 export const schemaOf050 = 136
 
+/** That release brought purposes, relations, and edits of more than the minutes' notes. */
+export const schemaOf060 = 149
+
 /** The dumps of the `last` release are played in the first tier, and `older` ones in the second. */
 export type DumpAge = 'last' | 'older'
 
-export function dumpsOf(kind: 'schema' | 'votes' | 'stages', age: DumpAge, ending = 'sql'): string[] {
+export function dumpsOf(
+  kind: 'schema' | 'votes' | 'stages' | 'settled',
+  age: DumpAge,
+  ending = 'sql',
+): string[] {
   const names = readdirSync(dumps).flatMap((file) => {
-    const [, name, version] = new RegExp(`^(${kind}-(\\d+))\\.${ending}$`).exec(file) ?? []
+    const [, name, version] = new RegExp(`^(${kind}-(?:\\d+-via-)?(\\d+))\\.${ending}$`).exec(file) ?? []
     return name && age === (Number(version) < schema ? 'older' : 'last') ? [name] : []
   })
   assert.notEqual(names.length, 0)

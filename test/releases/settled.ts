@@ -11,11 +11,11 @@ import { presenceFolder } from '../support/presence-client.ts'
 import { connectProgram } from '../support/program.ts'
 import { motion as item, RealMeeting, report, subItems } from '../support/real-meeting.ts'
 import { until } from '../support/until.ts'
-import { schemaOf050 } from './saved-votes.ts'
+import { schemaOf050, schemaOf060 } from './saved-votes.ts'
 import { enterForm } from './running-votes.ts'
 
 // What an association has settled before an upgrade: its voters, approved minutes and published results.
-// settled.test.ts names what may differ in the dumps of all releases, so add meetings here and change none.
+// settled-suite.ts names what may differ in the dumps of all releases, so add meetings here and change none.
 
 const [yes, no] = [0, 1]
 
@@ -204,6 +204,62 @@ async function nestedMeeting(club: Association, ids: Ids): Promise<number> {
   return meeting.id
 }
 
+const relatedAgenda = [
+  item('Jetty', 'We build a jetty.'),
+  ...subItems(
+    item('Oak', 'It is made of oak.', { relation: 'clause' }),
+    item('Lamps', 'It has lamps.', { relation: 'clause' }),
+  ),
+  item('Sauna', 'We build a sauna.'),
+  ...subItems(
+    item('Stove', 'It burns wood.', { relation: 'clause' }),
+    item('Survey', 'The shore is surveyed.', { relation: 'independent' }),
+  ),
+  report('Oars'),
+  ...subItems(
+    item('Red', 'The oars are red.', { relation: 'rival' }),
+    item('Blue', 'The oars are blue.', { relation: 'rival' }),
+  ),
+]
+
+/** Questions with purposes, and minutes that are edited into `plenum-minutes-7`. This needs a release from 0.6.0 on. */
+async function editedMeeting(club: Association, ids: Ids): Promise<number> {
+  const meeting = new RealMeeting(club, ids)
+  await meeting.call(relatedAgenda, {}, { title: 'Harbour', zone: 'UTC' })
+  await meeting.open('Ada', 'Bo', 'Cy', 'Di', 'Ed', 'Fay')
+  await meeting.hands('Oak', [5, 1, 0], { purpose: 'clause' })
+  await meeting.hands('Lamps', [2, 4, 0], { purpose: 'clause' })
+  await meeting.hands('Jetty', [4, 1, 1], { purpose: 'motion' })
+  await meeting.hands('Stove', [4, 2, 0], { purpose: 'clause' })
+  await meeting.hands('Survey', [6, 0, 0], { purpose: 'motion' })
+  await meeting.hands('Sauna', [2, 4, 0], { purpose: 'motion' })
+  const answers = ['Red', 'Blue']
+  const items = answers.map((one) => meeting.item(one).id)
+  await meeting.hands('Oars', [2, 4], { kind: 'choice', purpose: 'choice', answers, items })
+  const { facts } = await meeting.finish()
+
+  const path = `/meeting/${meeting.id}/${(await club.keys(meeting.id)).get(ids.Ada)}/minutes.write`
+  const [, seen] = /name="seen" value="(\w+)"/.exec((await club.request('GET', path, {})).text)!
+  const jetty = meeting.item('Jetty').id
+  const form = new URLSearchParams({
+    seen,
+    place: 'The boathouse',
+    [`name-${ids.Cy}`]: 'Cyril Holm',
+    [`presence-${ids.Gus}`]: 'present',
+    [`task-under${jetty}`]: 'Order the timber',
+    [`owner-under${jetty}`]: 'Ed Olsen',
+    [`correction-${facts.polls[2].id}`]: 'The jetty is the one at the north shore.',
+  })
+  const { status, text } = await club.request(
+    'POST',
+    path,
+    { origin: club.origin },
+    Buffer.from(String(form)),
+  )
+  assert.equal(status, 303, text)
+  return meeting.id
+}
+
 async function publish(club: Association, id: number, chair: number, isApproved: boolean): Promise<Settled> {
   await until('it is listed', async () => (await decisionsOf(club)).some(({ meeting }) => meeting === id))
   const key = (await club.keys(id)).get(chair)!
@@ -234,6 +290,7 @@ export async function settle(club: Association, schema: number) {
     await publish(club, await closeVote(club, ids), ids.Ada, true),
     await publish(club, await uninvitedVote(club, ids), ids.Ada, false),
     ...(schema >= schemaOf050 ? [await publish(club, await nestedMeeting(club, ids), ids.Ada, true)] : []),
+    ...(schema >= schemaOf060 ? [await publish(club, await editedMeeting(club, ids), ids.Ada, true)] : []),
   ]
   const { token } = await connectProgram(club, 'Website')
   return { link: club.link, token, meetings }

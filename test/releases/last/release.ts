@@ -1,7 +1,7 @@
 // The last release, whose own tests `npm run test:release` runs against today's build.
 
-export const commit = '61c430049de17dbbfe3b86d17fa4eca50831f7f9'
-export const schema = 136
+export const commit = '34cada2519cc7a5e5a133ab23f1d78763d9fbee4'
+export const schema = 149
 
 /** Parts of paths in that release. These files drive the built program, and need no broker. */
 const usualPatterns = [

@@ -1,0 +1,3 @@
+import { testSettledDumps } from '../settled-suite.ts'
+
+testSettledDumps('older')

@@ -79,6 +79,8 @@ type Seat = Reasoned & {
 type OtherOffice = { office?: string; heldIn?: number }
 /** What the opening is compared with: an invitation, or the vote of which this is a copy or a run-off. */
 export type Since = 'invitation' | 'source'
+/** `isSinceLinks`: Plenum has sent no invitation, and compares with the last download of links. */
+type PlanChange = OfItem & { since: Since; question: string; isSinceLinks?: true }
 export type LossCause = 'left' | 'voteless' | 'terms' | 'uninvited' | 'question'
 type Voters = OfItem & {
   since: Since
@@ -131,11 +133,11 @@ export const incidentKinds = {
 
   // What was sent, against what opens
   copied: kind<{ title: string; fate: 'calledOff' | 'decided' | 'open' }>({}),
-  changed: kind<OfItem & { since: Since; what: string; question: string; before: string; after: string }>({
+  changed: kind<PlanChange & { what: string; before: string; after: string }>({
     shown: 'all',
     isDifference: true,
   }),
-  itemChanged: kind<OfItem & { since: Since; how: 'added' | 'removed'; question: string }>({
+  itemChanged: kind<PlanChange & { how: 'added' | 'removed' }>({
     shown: 'all',
     isDifference: true,
   }),

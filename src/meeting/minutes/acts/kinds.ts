@@ -20,6 +20,8 @@ export const actKinds = {
   always: {
     papersCounted: 'Who counted ballot papers, and who witnessed a postal count.',
     copied: 'A vote without a meeting is a copy of one that members had been sent.',
+    changedSinceLinks:
+      'An item was added or changed after the last download of links, and nothing else was sent.',
   },
   ordinary: {
     joined: 'Somebody joined the voting list before the opening.',

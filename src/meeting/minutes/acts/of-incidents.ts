@@ -230,5 +230,7 @@ export function actsOfIncident(incident: Incident, facts: Meeting, setting: Inci
     ...(by && byId !== undefined && (act.by ?? by) === by && { byId }),
     ...(reason && { reason }),
     ...act,
+    // Members may have been told of the change in another way, so it gets no box.
+    ...('isSinceLinks' in incident && { kind: 'changedSinceLinks' }),
   }))
 }

@@ -17,7 +17,11 @@ import {
 import { tellOfEarlyChanges } from './early-changes.ts'
 import { hasOutdatedForms } from './forms.ts'
 import { readPresent, readSent, readUnheeded, type SentSnapshot } from './snapshot.ts'
-import { activityTextsIn, readAssociationLanguage } from '../../../secretariat/activity/field-words.ts'
+import {
+  type ActivityTexts,
+  activityTextsIn,
+  readAssociationLanguage,
+} from '../../../secretariat/activity/field-words.ts'
 import { scopeOf } from '../../../secretariat/keys/member-scope.ts'
 import { entitledWithWeights } from '../../parts/shares/store.ts'
 import { entryAtSending } from './period.ts'
@@ -143,16 +147,27 @@ async function renamedCandidates(sql: ISql, meeting: number, { items }: WholePla
   return found
 }
 
+/** Plenum cannot know what went out with downloaded links, so only the agenda is compared, and only if there was one. */
+function changedSinceLinks({ items }: WholePlan, now: WholePlan, t: ActivityTexts): Happening[] {
+  if (items.length === 0) return []
+  return planDifferences({ ...now, items }, now, 'invitation', t).flatMap((one) =>
+    one.type === 'changed' || one.type === 'itemChanged' ? { ...one, isSinceLinks: true } : [],
+  )
+}
+
 /** Call it as soon as the voting list is fixed, and before the opening settles the questions. */
 export async function compareWithSent(tx: ISql, meeting: number): Promise<void> {
   await tellOfEarlyChanges(tx, meeting)
   const all = await readSent(tx, meeting)
-  if (all.length === 0) return
+  const last = all.at(-1)
+  if (!last) return
   const now = await readPresent(tx, meeting)
   const t = activityTextsIn(await readAssociationLanguage(tx))
   const found = await renamedCandidates(tx, meeting, now.plan)
   const named = new Set<string>()
   const unheeded = await readUnheeded(tx, meeting)
+  const hasOnlyLinks = unheeded.length === all.length
+  if (hasOnlyLinks) found.push(...changedSinceLinks(last.plan, now.plan, t))
   for (const sent of all) {
     found.push(...(await movedTimes(tx, meeting, sent, now.plan)))
     // A candidate who was dropped is told, whatever has been sent since.

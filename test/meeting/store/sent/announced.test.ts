@@ -2,7 +2,15 @@
 
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { memberNames, motion, RealMeeting, report, subItems } from '../../../support/real-meeting.ts'
+import { houseRules } from '../../../support/assembly.ts'
+import {
+  memberNames,
+  motion,
+  occurrences,
+  RealMeeting,
+  report,
+  subItems,
+} from '../../../support/real-meeting.ts'
 
 const meeting = await RealMeeting.found({ after }, 6, 'Sue')
 const { club } = meeting
@@ -10,6 +18,7 @@ const carried = { result: 'carried' }
 const rejected = { result: 'rejected' }
 
 const print = (query = '') => club.ok('GET', `/meetings/${meeting.id}/invitations/print?form=letters${query}`)
+const exportLinks = () => club.ok('GET', `/meetings/${meeting.id}/invitations/links.csv`)
 const open = () => meeting.open(...memberNames(6))
 const carry = (item: number) =>
   meeting.give({ type: 'newpoll', kind: 'motion', question: 'Budget', item, declared: carried })
@@ -74,8 +83,7 @@ for (const when of ['before', 'after'])
     assert.deepEqual(notes, ['Sailing: Budget: differs from what was sent'])
   })
 
-test('announced is what each member was last sent, and links announce nothing', async () => {
-  const exportLinks = () => club.ok('GET', `/meetings/${meeting.id}/invitations/links.csv`)
+test('announced is what each member was last sent, and links replace no letter', async () => {
   const printOne = () => print(`&member=${meeting.ids.Bo}`)
   for (const [name, before, since, expected] of [
     ['links, then letters', exportLinks, print, []],
@@ -92,6 +100,60 @@ test('announced is what each member was last sent, and links announce nothing', 
     assert.deepEqual((await finish()).told, expected, name)
   }
 })
+
+const gate = motion('Gate', 'The gate is locked.')
+
+async function openWithoutDownload(): Promise<void> {
+  await meeting.arrive(...memberNames(6))
+  await meeting.give({ type: 'open' })
+}
+
+test('what has changed since the last download of links gets one remark, and no box', async () => {
+  await meeting.call([gate, motion('Flag', 'We buy one.')])
+  await exportLinks()
+  await meeting.add(motion('Boat', 'We buy it.'))
+  await exportLinks()
+  await meeting.add(motion('Hut', 'The hut is sold.'))
+  await meeting.on('Flag', 'removeitem')
+  await meeting.on('Gate', 'item', { title: 'Old gate', text: 'The gate is removed.' })
+  await openWithoutDownload()
+  const titles = ['Old gate', 'Boat', 'Hut']
+  for (const title of titles) await decide(title, 'motion')
+  const { facts, short, text, extract } = await meeting.finish()
+  const documents = [short, ...(await Promise.all(titles.map(extract)))]
+  assert.deepEqual(
+    documents.map((one) =>
+      occurrences(one.replaceAll(/\s+/g, ' '), 'changed after the links were downloaded'),
+    ),
+    [2, 1, 0, 1],
+  )
+  assert.deepEqual(
+    facts.acts.filter(({ boxedAt }) => boxedAt),
+    [],
+  )
+  assert.match(text, /After the links were downloaded, “Flag” was removed/)
+  assert.doesNotMatch(short + text, /after the invitation|what was sent/i)
+})
+
+const addGate = () => meeting.add(gate)
+const changeRules = () =>
+  meeting.give({
+    type: 'rules',
+    rules: { ...houseRules, quorum: null, secretVotes: !houseRules.secretVotes },
+  })
+
+for (const [name, items, steps] of [
+  ['there was no agenda yet', [], [addGate]],
+  ['only the rules have changed', [gate], [changeRules]],
+  ['letters have followed', [report('Welcome')], [addGate, print]],
+] as const)
+  test(`the minutes say nothing of downloaded links if ${name}`, async () => {
+    await meeting.call([...items])
+    await exportLinks()
+    for (const step of steps) await step()
+    await openWithoutDownload()
+    assert.deepEqual((await finish()).told, [])
+  })
 
 const pond = [
   motion('Pond', 'We dig a pond.'),

@@ -58,7 +58,7 @@ import {
 } from './long/secret/schema.ts'
 import { postalTables } from './long/secret/postal-schema.ts'
 import { commentTable, correctionTables, longTables, toldTerms } from './long/schema.ts'
-import { advanceFates, advanceTables } from './long/advance/schema.ts'
+import { advanceFates, advanceTables, inheritedLapses } from './long/advance/schema.ts'
 import { hallTables, hallTotalsColumn, undoneCheckIns } from './parts/hall/schema.ts'
 import { describeUnfinished, resumeVotes } from './long/restored.ts'
 import { resultColumns } from './long/result/schema.ts'
@@ -349,6 +349,7 @@ const migrations: Migrations = {
   alter table plenum.postal_count add is_shared boolean not null default false`,
   148: sentKeepTerms,
   149: askedApartStayIndependent,
+  150: inheritedLapses,
 }
 
 const site: ForeignTables = {

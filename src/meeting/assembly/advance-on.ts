@@ -1,5 +1,6 @@
 // Finds the votes in advance that a question concerns.
 
+import { isDeepStrictEqual } from 'node:util'
 import type { Assembly } from '../model/assembly.ts'
 import { refuse } from '../model/rejections.ts'
 import type { Meeting } from '../model/view.ts'
@@ -49,10 +50,30 @@ function withRivalsPassed(meeting: Meeting, assembly: Setting, item: Item, putti
   }
 }
 
-/** A question without a purpose inherits no majority. Its votes in advance still count, and the minutes note the difference. */
-function lacksInherited(assembly: Setting, item: Item, { chosen }: Putting): boolean {
-  const { majority } = inheritedTerms(assembly.parts.agenda, item, termsSettingOf(assembly))
-  return !chosen.majority && !item.draft?.['majority'] && majority !== undefined
+/**
+ * A question without a purpose inherits no majority. Its votes in advance still count, and the minutes note the difference.
+ * Those that have lapsed through inherited terms stay out. A program for 0.5.0 expects no refusal for that alone.
+ */
+function holdWithoutPurpose(
+  meeting: Meeting,
+  assembly: Assembly,
+  item: Item,
+  asPut: Putting,
+): Holding | null {
+  const { majority: inherited } = inheritedTerms(assembly.parts.agenda, item, termsSettingOf(assembly))
+  const { majority, advanceKnown } = asPut.chosen
+  const hasOwn = Boolean(item.draft?.['majority'])
+  const putting = { ...asPut, lacksInherited: !majority && !hasOwn && inherited !== undefined }
+  const holding = holdAdvance(meeting, item, putting)
+  if (!holding?.notice || advanceKnown === false) return holding
+  const followsItem = !hasOwn && (!majority || isDeepStrictEqual(majority, inherited))
+  const given = assembly.advance.given.map((group) => {
+    if (!group.isLapseInherited) return group
+    const { needs: _, ...forAnyMajority } = group.asked
+    return { ...group, isLapsed: false, asked: followsItem ? forAnyMajority : group.asked }
+  })
+  const unlapsed = { ...meeting, assembly: { ...assembly, advance: { ...assembly.advance, given } } }
+  return holdAdvance(unlapsed, item, putting)?.notice ? holding : { ...holding, notice: null }
 }
 
 /** A motion's ballot has the words of its clauses. For votes in advance, any change in those since the opening is an amendment. */
@@ -86,7 +107,7 @@ function withClausesPassed(assembly: Setting, motion: Item, holding: Holding | n
 
 export function advanceOn(
   meeting: Meeting,
-  assembly: Setting,
+  assembly: Assembly,
   item: Item | undefined,
   putting: Putting,
 ): Holding | null {
@@ -97,8 +118,7 @@ export function advanceOn(
     purpose === 'clause' || (purpose && relationOf(assembly.parts.agenda, item) === 'independent')
   const above = leavesMotion ? undefined : motionAnsweredAbove(assembly, item)
   if (above) return holdAdvance(meeting, above, { ...putting, isOnClause: true })
-  if (!purpose)
-    return holdAdvance(meeting, item, { ...putting, lacksInherited: lacksInherited(assembly, item, putting) })
+  if (!purpose) return holdWithoutPurpose(meeting, assembly, item, putting)
   const own = holdAdvance(meeting, ...asAnswered(assembly, item, putting))
   return withClausesPassed(assembly, item, own ?? withRivalsPassed(meeting, assembly, item, putting))
 }

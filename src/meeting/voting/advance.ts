@@ -53,7 +53,7 @@ export type Putting = Pick<
   | 'census'
   | 'purpose'
 > & {
-  chosen: Draft
+  chosen: Draft & { advanceKnown?: boolean }
   isOnClause?: boolean
   isOnItsWords?: boolean
   lacksInherited?: boolean

@@ -25,3 +25,7 @@ export const advanceFates = `
   insert into plenum.advance_form (meeting_id, code)
   select meeting_id, '' from plenum.assembly where rules -> 'advance' is not null and roll_fixed_at is null
     and meeting_id not in (select meeting_id from plenum.long_vote)`
+
+export const inheritedLapses = `
+  -- Set if its fate came from terms that its item inherits, while the item itself stayed as it was.
+  alter table plenum.written_vote add is_fate_inherited boolean not null default false`

@@ -104,10 +104,13 @@ function judge(
 }
 
 /** `onOwnTerms` has the sub-items as `readOnOwnTerms` gives them. */
-type Review = { found: { item: number; news: News }[]; onOwnTerms: ReadonlyMap<number, Wording> }
+type Review = {
+  found: { item: number; news: News; isInherited: boolean }[]
+  onOwnTerms: ReadonlyMap<number, Wording>
+}
 
-/** Stores the fate of all answers, and returns what is new. */
-async function review(tx: ISql, meeting: number, setting: Setting): Promise<Review> {
+/** Stores the fate of all answers, and returns what is new. `before` is the review from before the act. */
+async function review(tx: ISql, meeting: number, setting: Setting, before?: Review | null): Promise<Review> {
   const form = await readPresentForm(tx, meeting)
   const wordingsOf = (items: readonly AskedItem[] = []): Map<number, Wording> =>
     new Map(form && items.map((one) => [one.item, wordingOf(one, form.rules)]))
@@ -119,10 +122,12 @@ async function review(tx: ISql, meeting: number, setting: Setting): Promise<Revi
     const now = (group.version.startsWith(ownTermsMark) ? onOwnTerms : present).get(group.item)
     const [fate = null, news] = judge(group, now ?? (form ? 'removed' : 'rules'), setting) ?? []
     if (!news || fate === group.fate) continue
+    const own = onOwnTerms.get(group.item)
+    const isInherited = own !== undefined && own.version === before?.onOwnTerms.get(group.item)?.version
     await tx`
-      update plenum.written_vote set fate = ${fate}
+      update plenum.written_vote set fate = ${fate}, is_fate_inherited = ${isInherited && group.hasVote}
       where meeting_id = ${meeting} and item_id = ${group.item} and member_id = any(${group.members}::int[])`
-    found.push({ item: group.item, news })
+    found.push({ item: group.item, news, isInherited })
   }
   return { found, onOwnTerms }
 }
@@ -172,11 +177,8 @@ const isCostly = (news: News): boolean =>
   (news.type === 'advanceChanged' && news.rule === 'yesLapses')
 
 /** A program need not confirm what a sub-item only inherits, as in 0.5.0 that changed nothing. */
-function hasCostlyNews(before: Review | null, { found, onOwnTerms }: Review): boolean {
-  const isInherited = (item: number): boolean =>
-    onOwnTerms.has(item) && onOwnTerms.get(item)?.version === before?.onOwnTerms.get(item)?.version
-  return found.some(({ item, news }) => isCostly(news) && !isInherited(item))
-}
+const hasCostlyNews = ({ found }: Review): boolean =>
+  found.some(({ news, isInherited }) => isCostly(news) && !isInherited)
 
 function requireKnown({ votes, lapsing, isCostly }: AdvanceEffect, isKnown: AdvanceKnown): void {
   const mayGoOn = isKnown ?? !isCostly
@@ -202,7 +204,7 @@ export async function guardAdvance<Result>(
   const result = await act()
   const after = await readSetting(tx, meeting)
   if (!after || (before?.isOver && after.isOver)) return { result, hasNews: false, effect: noEffect }
-  const secondReview = await review(tx, meeting, after)
+  const secondReview = await review(tx, meeting, after, firstReview)
   const news = newsIn(secondReview)
   const standing = (await readGroups(tx, meeting)).flatMap(({ fate, members }) =>
     fate === 'lapsed' ? [] : members,
@@ -211,7 +213,7 @@ export async function guardAdvance<Result>(
   const lapsing = votesIn(news, 'advanceLapsed')
   const losesPaper = notices.some(({ type }) => type === 'advancePaperRemoved')
   const votes = lapsing + (losesPaper ? standing.length : votesIn(news, 'advanceChanged'))
-  const effect = { votes, lapsing, isCostly: hasCostlyNews(firstReview, secondReview) }
+  const effect = { votes, lapsing, isCostly: hasCostlyNews(secondReview) }
   requireKnown(effect, isKnown)
   for (const incident of [...earlier, ...news, ...notices]) await recordIncident(tx, meeting, incident)
   return { result, hasNews: earlier.length + news.length > 0, effect }

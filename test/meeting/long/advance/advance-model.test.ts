@@ -5,7 +5,7 @@ import { test } from 'node:test'
 import { isDeepStrictEqual } from 'node:util'
 import { freePort } from '../../../../demo/port.ts'
 import { prepareMeeting, printedVersion, signedMinutes } from '../../../support/advance.ts'
-import { ask } from '../../../support/assembly.ts'
+import { ask, houseRules } from '../../../support/assembly.ts'
 import { Association, openAssociation } from '../../../support/association.ts'
 import { isLong } from '../../../support/long-form.ts'
 import { LongVote } from '../../../support/long-vote.ts'
@@ -261,6 +261,96 @@ async function play(
     )
   }
 }
+
+const drafts = {
+  ordinary: null,
+  statutes: { question: '', majority: 'statutes' },
+  secret: { question: '', mode: 'secret' },
+}
+
+/** Adds a heading and a sub-item, and changes both between the answers. Each answer keeps the step by which it has lapsed. */
+async function answerSubItem({ give, vote }, item: number, members: number[], random: Random) {
+  const now = { above: 'ordinary', own: 'ordinary', text: 'Spend 100.' }
+  const terms = () => (now.own === 'ordinary' ? now.above : now.own)
+  const answers: { member: number; terms: string; text: string; lapsedBy: string | null }[] = []
+  await give({ type: 'item', title: `Heading ${item}` })
+  await give({ type: 'item', kind: 'motion', title: `Loan ${item}`, text: now.text, parent: item - 1 })
+  const steps = {
+    above() {
+      now.above = random.pick(Object.keys(drafts))
+      return { item: item - 1, draft: drafts[now.above] }
+    },
+    own() {
+      now.own = now.own === 'ordinary' ? 'statutes' : 'ordinary'
+      return { item, draft: drafts[now.own], advanceKnown: true }
+    },
+    text() {
+      now.text = `Spend ${random.pick([100, 500])}.`
+      return { item, text: now.text, advanceKnown: true }
+    },
+  }
+  for (const member of members) {
+    if (terms() !== 'secret') {
+      assert.equal((await vote.as(member, 'answers', { answers: [{ item, choice: 1 }] })).status, 200)
+      answers.push({ member, terms: terms(), text: now.text, lapsedBy: null })
+    }
+    const step = random.pick(['above', 'above', 'above', 'own', 'text'])
+    await give({ type: 'item', ...steps[step]() })
+    for (const one of answers)
+      one.lapsedBy = one.terms === terms() && one.text === now.text ? null : (one.lapsedBy ?? step)
+  }
+  return { item, answers, ...now }
+}
+
+/** A lapsed answer never counts. Its question is refused, unless that has no purpose and only the heading has changed. */
+async function playInherited(club: Association, [chair, ...members]: number[], random: Random) {
+  const rules = { majorities: houseRules.majorities }
+  const meeting = await prepareMeeting(club, { chair, items: [], advance: { amended: 'lapse' }, rules })
+  const { give, desk, vote } = meeting
+  const subItems = []
+  for (let item = 2; item <= 32; item += 2)
+    subItems.push(await answerSubItem(meeting, item, members.slice(0, 3), random))
+  await give({ type: 'open' })
+  for (const subItem of subItems) {
+    const { item, answers, above, own, text } = subItem
+    const hasMajority = own === 'statutes' || (above === 'statutes' && random.chance(0.5))
+    const terms = {
+      ...(hasMajority && { majority: 'statutes' }),
+      ...(random.chance(0.2) && { purpose: 'motion' }),
+    }
+    const command = { type: 'newpoll', kind: 'motion', question: `Loan ${item}`, item, minutes: 5, ...terms }
+    const isOnlyInherited = (one) => one.lapsedBy === 'above' && own === 'ordinary' && one.text === text
+    const isRefused = answers.some((one) => one.lapsedBy && (terms.purpose || !isOnlyInherited(one)))
+    assert.match(
+      await ask(desk, command),
+      isRefused ? /in advance/ : /^done$/,
+      JSON.stringify([subItem, terms]),
+    )
+    if (isRefused) await give({ ...command, advanceKnown: true })
+    await give({ type: 'endpoll' })
+  }
+  await give({ type: 'finish' })
+  const { polls, incidents } = (await signedMinutes(vote)).file.facts
+  for (const [n, { answers }] of subItems.entries()) {
+    const leftOut = incidents.flatMap((one) =>
+      one.type === 'advanceLeftOut' && one.number === n + 1 ? one.members : [],
+    )
+    for (const { member, lapsedBy } of answers) {
+      assert.equal(
+        polls[n].votes.some(({ id }) => id === member),
+        lapsedBy === null,
+      )
+      assert.equal(leftOut.includes(member), lapsedBy !== null)
+    }
+  }
+}
+
+test('answers that lapse only through inherited terms stop no question without a purpose', async (t) => {
+  const club = await openAssociation(t, ['-rate', '0'])
+  const people = await club.addMembers(names.map((name) => ({ name })))
+  for (let round = 0; round < (isLong ? 20 : 1); round++)
+    await playInherited(club, people, new Random(seed * 100 + round))
+})
 
 for (const count of [1, 2])
   test(`each answer in advance counts for what was asked, or its member and the minutes are told: ${count} nodes`, async (t) => {

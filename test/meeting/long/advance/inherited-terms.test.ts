@@ -86,6 +86,26 @@ for (const terms of [{ majority: 'statutes' }, { mode: 'secret' }])
     )
   })
 
+test('after a lapse through inherited terms, a program is refused only if it asks first or puts something else', async () => {
+  const { id, desk, give } = await answered(null)
+  await give({ type: 'item', item: 1, draft: { question: '', majority: 'statutes' } })
+  await give({ type: 'open' })
+  const seats = { type: 'newpoll', kind: 'motion', question: 'Seats', minutes: 5, item: 2 }
+  for (const other of [
+    { advanceKnown: false },
+    { purpose: 'clause' },
+    { question: 'Postpone it?' },
+    { manner: 'assent' },
+    { majority: { ...houseRules.majorities.statutes, need: [3, 4] } },
+  ])
+    await assert.rejects(give({ ...seats, ...other }), /in advance/)
+  await give(seats)
+  await give({ type: 'vote', question: 'Seats', vote: 0 })
+  assert.equal((await desk.next('pollend')).data.outcome.yes, 1)
+  const [{ members }] = await readIncidents(club.db.sql, id, 'advanceLeftOut')
+  assert.deepEqual(members, [bo])
+})
+
 test('a program can declare a sub-item under a secret heading, with a record', async () => {
   const { id, give } = await prepareMeeting(club, {
     chair: ada,

@@ -25,6 +25,7 @@ import {
   answeredKeepTerms,
   askedApartStayIndependent,
   purposesMigration,
+  rereadGuessedClauses,
   sentKeepTerms,
 } from './parts/agenda/standing/schema.ts'
 import { declaredMigration } from './parts/declared/schema.ts'
@@ -350,6 +351,7 @@ const migrations: Migrations = {
   148: sentKeepTerms,
   149: askedApartStayIndependent,
   150: inheritedLapses,
+  151: rereadGuessedClauses,
 }
 
 const site: ForeignTables = {

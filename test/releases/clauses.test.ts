@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import type { Association } from '../support/association.ts'
 import { decisionsOf } from '../support/decisions.ts'
 import { RealMeeting } from '../support/real-meeting.ts'
 import { voteFlags } from './running-votes.ts'
@@ -37,15 +38,26 @@ for (const [by, terms] of [
     for (const title of ['Loan', 'Fish']) assert.equal(meeting.item(title).outcome.whole, 'failed')
   })
 
+async function named(club: Association): Promise<number[]> {
+  await decisionsOf(club)
+  return (await club.ok('GET', '/needs')).flatMap(({ kind, meeting }) => (kind === 'reread' ? meeting : []))
+}
+
 test('"Needs you" names the finished meeting whose motion failed after its clauses, and no other, until it is dismissed', async (t) => {
   const club = await upgrade(t, 'settled-136', voteFlags)
   const { id } = leftBy('settled-136').meetings.find(({ title }) => title === 'Assembly')
-  async function named(): Promise<number[]> {
-    await decisionsOf(club)
-    return (await club.ok('GET', '/needs')).flatMap(({ kind, meeting }) => (kind === 'reread' ? meeting : []))
-  }
-  assert.deepEqual(await named(), [id])
+  assert.deepEqual(await named(club), [id])
   await club.ok('DELETE', `/meetings/${id}/rewording`)
   await club.db.sql`update plenum.minutes set is_listed = false`
-  assert.deepEqual(await named(), [])
+  assert.deepEqual(await named(club), [])
+})
+
+test('"Needs you" names once the minutes of 0.6.0 in which a carried sub-item fell by a guess, and their decisions stay', async (t) => {
+  const club = await upgrade(t, 'clauses-fallen-149', voteFlags)
+  const { meetings, decisions } = leftBy('clauses-fallen-149')
+  assert.deepEqual(await named(club), [meetings.fell, meetings.fellInJointVote])
+  assert.deepEqual(await decisionsOf(club), decisions)
+  await club.ok('DELETE', `/meetings/${meetings.fell}/rewording`)
+  await club.db.sql`update plenum.minutes set is_listed = false`
+  assert.deepEqual(await named(club), [meetings.fellInJointVote])
 })

@@ -21,8 +21,18 @@ const resolutionsIn = (facts: MinutesFacts): string =>
       .map(({ poll, departures }) => [poll.id, departures]),
   )
 
+/** Whether it carried a sub-item that fell with its motion, although nobody had called it a clause. 0.5.0 gave that as resolved. */
+function fellByGuess(vote: Vote): boolean {
+  const { poll, item, whole, carriedItems, putAgain, repeatedIn, yieldsTo } = vote
+  const { purpose, outcome, items } = poll.decision ?? {}
+  const hasFallen = whole === 'failed' || whole === 'undecided'
+  if (!hasFallen || purpose || !outcome?.carried || (repeatedIn ?? yieldsTo) !== undefined) return false
+  const carried = items ? carriedItems : [item]
+  return carried.some((one) => one?.parent && !one.relation && putAgain.every((again) => again.item !== one))
+}
+
 function wouldReadDifferently(facts: MinutesFacts): boolean {
-  if (facts.standings) return false
+  if (facts.standings) return votesOf(facts).some(fellByGuess)
   const today = { ...facts, standings: findStandings(facts) }
   return (
     resolutionsIn(facts) !== resolutionsIn(today) || facts.items.some((item) => isLeftUndecided(today, item))

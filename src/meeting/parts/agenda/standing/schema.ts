@@ -59,3 +59,10 @@ export const askedApartStayIndependent = `
     from jsonb_array_elements(opened_agenda) with ordinality opened (was, place)
       left join plenum.item i on i.meeting_id = y.meeting_id and i.id = (was ->> 'id')::int)
   where opened_agenda <> '[]' and meeting_id in (select meeting_id from plenum.item where relation = 'independent')`
+
+/** Marks the minutes in which 0.6.0 may have guessed a clause. Earlier minutes seal no standings, and were checked before. */
+export const rereadGuessedClauses = `
+  update plenum.minutes set is_listed = false, rereading = 'possible'
+  where meeting_id in (select meeting_id from plenum.item where parent_id is not null and relation is null)
+    and meeting_id in (select meeting_id from plenum.poll where purpose is null)
+    and strpos(facts, '"standings":{') > 0`

@@ -857,6 +857,7 @@ CREATE TABLE plenum.written_vote (
   version text,
   fate text,
   tag text,
+  is_fate_inherited boolean NOT NULL DEFAULT false,
   PRIMARY KEY (meeting_id, member_id, item_id)
 );
 

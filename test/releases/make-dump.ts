@@ -6,7 +6,7 @@ import { type Association, openAssociation } from '../support/association.ts'
 import { findPgDump } from '../support/postgres.ts'
 import { createCluster, type Database } from '../support/database.ts'
 import { runPlenum, startPlenum } from '../support/server.ts'
-import { carryClauses } from './clauses.ts'
+import { carryClauses, finishSubItems } from './clauses.ts'
 import { doorFlags, Evening, signingFlags } from './evening.ts'
 import { startVotes, voteFlags } from './running-votes.ts'
 import { leftBy, upgrade } from './saved-votes.ts'
@@ -95,6 +95,16 @@ async function saveClauses(): Promise<void> {
   await saveDump(club.db, path, { signingKey: await readFile(signing[1], 'utf8'), ...left })
 }
 
+/** Only the minutes of 0.6.0 are checked for sub-items that fell by a guess. */
+async function saveFallenClauses(): Promise<void> {
+  const club = await upgrade({ after }, 'settled-136', voteFlags)
+  const path = (await schemaOf(club.db)) === 149 && (await newPath(club.db, 'clauses-fallen'))
+  if (!path) return
+  const left = await finishSubItems(club)
+  await club.plenum.stop()
+  await saveDump(club.db, path, { signingKey: leftBy('settled-136').signingKey, ...left })
+}
+
 async function saveStatements(club: Association, path: string, left): Promise<void> {
   const statements = await readStatements(club, left, receiver.calls)
   const voters = await readVoters(club)
@@ -137,6 +147,7 @@ try {
   await saveVotes('votes', startVotes)
   await saveVotes('stages', startStages)
   await saveClauses()
+  await saveFallenClauses()
   await savePassedThrough(await saveSettled())
 } finally {
   receiver.close()

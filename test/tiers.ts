@@ -36,9 +36,11 @@ export const folderTiers: Readonly<Record<string, Tier>> = {
 
 /** Files whose tier is not their folder's. Rights, secrecy and the last release's frozen script belong in the first tier. */
 export const fileTiers: Readonly<Record<string, Tier>> = {
-  // One path through each folder.
+  // A few paths through each folder.
   'test/faults/acknowledged.test.ts': 'first',
   'test/nodes/meeting.test.ts': 'first',
+  'test/nodes/paused-follower.test.ts': 'first',
+  'test/nodes/sequences.test.ts': 'first',
 
   // The models that cost most.
   'test/association/activity/accountability-model.test.ts': 'second',

@@ -1,12 +1,12 @@
 // In each phase, every action that the desk offers is taken, and every other is refused or changes nothing.
 import assert from 'node:assert/strict'
-import { describe, test } from 'node:test'
+import { after, describe, test } from 'node:test'
+import { openAssociation } from '../../support/association.ts'
 import { makeElection } from '../../support/election.ts'
 import { answersOf, election, inHours, type LongVote, makeLongVote } from '../../support/long-vote.ts'
 import { moveTime } from '../../support/move-time.ts'
-import { sharedAssociation } from '../../support/shared-association.ts'
 
-const club = await sharedAssociation()
+const club = await openAssociation({ after }, ['-rate', '0'])
 const [ada, bo, cy] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }, { name: 'Cy' }])
 const reason = 'A slip'
 const questions = [election('Treasurer', ['Pia', 'Quin', 'Rae'])]

@@ -12,6 +12,7 @@ const usualPatterns = [
   'test/document/document.',
   'test/files/commands.',
   ...[
+    'acts/',
     'assembly/',
     'documents/',
     'live/history.',

@@ -90,7 +90,7 @@ test('a secretary is appointed and prepares the agenda; an amendment is carried,
   ]
   const items = [
     { ...common, id: 1, label: '1', kind: 'other', title: 'Accounts', text: 'Of 2025.', state: 'done' },
-    { ...common, id: 2, label: '2', ...motion, state: 'planned', amended: true },
+    { ...common, id: 2, label: '2', ...motion, state: 'planned', amended: true, unconfirmed: [3] },
     { ...common, id: 3, label: '2.1', title: '15', kind: 'amendment', parent: 2, state: 'now', voted: true },
     { ...common, id: 4, label: '3', ...election, state: 'planned', candidates },
   ]

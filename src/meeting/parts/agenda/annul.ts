@@ -31,10 +31,11 @@ function without(item: Item, poll: number): Item {
  * A motion as it was moved. One change cannot be taken out of a text that a chair has worded, so the amendments that
  * still stand have to be confirmed once more.
  */
-const asMoved = (motion: Item, amended: boolean): Item => ({
+const asMoved = (agenda: Agenda, motion: Item, amended: boolean): Item => ({
   ...motion,
   text: motion.original ?? motion.text,
   amended,
+  unconfirmed: carriedAmendments(agenda, motion).map(({ id }) => id),
 })
 
 /** Whether this poll has amended a clause, whose new words an amendment of the motion has made its own. */
@@ -95,7 +96,7 @@ export function undoResult(
       { lines, assembly: { annul: { poll, annulled, motion: motion?.id ?? null } } },
       { type: 'annulled', poll, annulled },
     ),
-    agenda: undone.map((one) => (one.id === motion?.id ? asMoved(one, Boolean(after?.length)) : one)),
+    agenda: undone.map((one) => (one.id === motion?.id ? asMoved(undone, one, Boolean(after?.length)) : one)),
     lines:
       motion && (motion.original ?? motion.text) !== motion.text
         ? [systemLine('itemRestored', { item: motion.label })]

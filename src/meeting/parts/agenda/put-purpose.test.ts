@@ -234,3 +234,16 @@ testMeetings('an annulment takes back one result, and what followed from it', st
     item(4, { text: 'We sell.', amended: true }),
   ],
 ])
+
+const carry = (id) => hold(on(id, 'amendment'), 0)
+
+testMeetings(
+  'a motion knows which carried amendments its text lacks',
+  [...start, amend(4), amend(4)],
+  [
+    [carry(7), carry(6), item(4, { unconfirmed: [7, 6] })],
+    [carry(6), edit(4, { text: 'We wait.' }), item(4, { amended: false })],
+    [carry(6), edit(4, { text: 'We wait.' }), carry(7), item(4, { unconfirmed: [7] })],
+    [carry(6), edit(4, { text: 'We wait.' }), carry(7), annul(2), item(4, { unconfirmed: [6] })],
+  ],
+)

@@ -23,6 +23,15 @@ export function amendingPolls(agenda: Agenda, motion: Item, { votes }: WhatStand
     .flatMap(({ poll }) => (replaced.has(poll) ? [] : poll))
 }
 
+/** Those of a motion's `unconfirmed` amendments that one of these polls has carried, in the order of the polls. */
+function stillUnconfirmed(agenda: Agenda, { unconfirmed = [] }: Item, polls: readonly number[]): number[] {
+  const counts = agenda
+    .filter(({ id }) => unconfirmed.includes(id))
+    .flatMap(({ id, counts = [] }) => counts.map(({ poll }) => ({ id, poll })))
+    .filter(({ poll }) => polls.includes(poll))
+  return [...new Set(counts.toSorted((one, other) => one.poll - other.poll).map(({ id }) => id))]
+}
+
 /** Without a purpose, any question that was put on an item may be about it. */
 const isAbout = ({ id }: Item, { purpose, items }: Count): boolean =>
   !purpose || (purpose !== 'side' && (items?.includes(id) ?? true))
@@ -41,13 +50,15 @@ export function withResults(agenda: Agenda): Agenda {
   const stands = whatStandsOn(agenda)
   const settled = new Set(clausesInWholes(agenda))
   return agenda.map((item) => {
-    const { decidedBy: _, ...rest } = item
+    const { decidedBy: _, unconfirmed: __, ...rest } = item
     const counts = item.counts?.filter((count) => isAbout(item, count)) ?? []
     const own = stands.byItem.get(item.id)
+    const amending = item.amended ? amendingPolls(agenda, item, stands) : []
     const next = {
       ...rest,
       voted: standing(counts).length > 0 || settled.has(item),
-      amended: item.amended && amendingPolls(agenda, item, stands).length > 0,
+      amended: amending.length > 0,
+      ...(amending.length > 0 && { unconfirmed: stillUnconfirmed(agenda, item, amending) }),
       ...(counts.length > 0 && { outcome: outcomeOf(item, counts, own) }),
       ...(own && { decidedBy: own.poll }),
     }
@@ -65,5 +76,10 @@ export function votedOn(agenda: Agenda, count: Count): Agenda {
   const amended = amendedMotion(agenda.find(({ id }) => id === count.item))
   const isAmended = (one: Item): boolean =>
     one.id === amended && amendingPolls(counted, one, whatStandsOn(counted)).includes(count.poll)
-  return withResults(counted.map((one) => (isAmended(one) ? { ...one, amended: true } : one)))
+  const withAmendment = (one: Item): Item => ({
+    ...one,
+    amended: true,
+    unconfirmed: [...(one.unconfirmed ?? []), count.item],
+  })
+  return withResults(counted.map((one) => (isAmended(one) ? withAmendment(one) : one)))
 }

@@ -13,15 +13,13 @@ export const storedLack = (sql: ISql): PendingQuery<Row[]> => sql`case
 export const agendaStore: PartStore<'agenda'> = {
   stored: (sql) => sql`coalesce((
     select json_agg(jsonb_strip_nulls(jsonb_build_object('original', i.original_text, 'closed', i.nominations_closed, 'vote', i.vote_id,
-        'relation', i.relation, 'separately', i.separately,
+        'relation', i.relation, 'separately', i.separately, 'unconfirmed', carried.ids,
         'seconder', i.seconder, 'approves', i.approves, 'isTask', i.is_task, 'followUp', i.follow_up, 'origin', i.origin)) || jsonb_build_object('id', i.id, 'label', i.label, 'kind', i.kind, 'parent', i.parent_id, 'title', i.title,
       'text', i.text, 'mover', i.mover, 'by', i.proposed_by, 'proposed', i.proposed, 'draft', i.draft, 'state', i.state, 'notes', i.notes,
       'candidates', i.candidates,
       'voted', exists (select from plenum.poll q
         where q.meeting_id = m.id and i.id = any(q.item_id || q.items) and q.ended_at is not null and q.ending <> 'aborted' and q.annulled is null),
-      'amended', exists (select from plenum.item a join plenum.poll q on q.meeting_id = a.meeting_id and q.item_id = a.id
-        where a.meeting_id = m.id and a.parent_id = i.id and a.kind = 'amendment' and q.ended_at > i.whole_at and (q.outcome ->> 'carried')::boolean
-          and q.annulled is null and coalesce(q.text, a.text) = a.text))
+      'amended', carried.ids is not null)
       || coalesce((select jsonb_build_object('counts', jsonb_agg(jsonb_build_object('poll', q.id, 'item', q.item_id, 'kind', q.kind, 'answers', q.answers,
           'question', q.question, 'repeats', q.repeats, 'bloc', q.bloc, 'office', q.office, 'isAnnulled', q.annulled is not null or q.outcome is null,
           'carried', q.outcome -> 'carried', 'winner', q.outcome -> 'winner', 'elected', q.outcome #> '{election,elected}')
@@ -31,7 +29,11 @@ export const agendaStore: PartStore<'agenda'> = {
         from plenum.poll q where q.meeting_id = m.id and i.id = any(q.item_id || q.items)
           and (q.outcome is not null or q.purpose is not null and q.ended_at is not null) having count(*) > 0), '{}')
       order by i.position)
-    from plenum.item i where i.meeting_id = m.id), '[]')`,
+    from plenum.item i, lateral (
+      select array_agg(a.id order by q.id) ids from plenum.item a join plenum.poll q on q.meeting_id = a.meeting_id and q.item_id = a.id
+      where a.meeting_id = m.id and a.parent_id = i.id and a.kind = 'amendment' and q.ended_at > i.whole_at and (q.outcome ->> 'carried')::boolean
+        and q.annulled is null and coalesce(q.text, a.text) = a.text) carried
+    where i.meeting_id = m.id), '[]')`,
 
   async write(tx, meeting, { known, items, order, wording, acts = [] }) {
     // The operator may have added or replaced items on the command line.

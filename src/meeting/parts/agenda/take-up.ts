@@ -15,8 +15,9 @@ import {
   withHeadings,
   wordingOf,
 } from './standing/wording.ts'
+import { unconfirmedOf } from './standing/work-in.ts'
 import { isStillOpen, keptOpenAs } from './still-open.ts'
-import { amendedMotion, ancestorsOf, isAmendment } from './tree.ts'
+import { ancestorsOf, isAmendment } from './tree.ts'
 import type { Agenda, Item } from './types.ts'
 import { proposedText } from '../../voting/words.ts'
 
@@ -42,22 +43,12 @@ export function firstReadingOf(item: Item): string | undefined {
   )
 }
 
-/** The amendments that were carried, and that the chair had yet to work into the motion's text. */
-function amendmentsLeft(agenda: Agenda, motion: Item): Item[] {
-  const isAsMoved = motion.text === (motion.original ?? motion.text)
-  const isLeft = (one: Item): boolean =>
-    amendedMotion(one) === motion.id &&
-    one.outcome?.verdict === 'carried' &&
-    (isAsMoved || isOfText(one, motion))
-  return motion.amended ? agenda.filter(isLeft) : []
-}
-
 const isOfText = ({ original }: Item, motion: Item): boolean =>
   original === undefined || original === motion.text || original === wordingOf(motion)
 
 /** Only a single amendment that was moved by editing gives the whole text. Others have to be put again. */
 function asAmended(agenda: Agenda, motion: Item): { item: Item; amendments: Item[] } {
-  const amendments = amendmentsLeft(agenda, motion)
+  const amendments = unconfirmedOf(agenda, motion)
   const [only, other] = amendments
   if (only?.original === undefined || other || !isOfText(only, motion)) return { item: motion, amendments }
   return { item: { ...motion, text: only.text, original: motion.original ?? motion.text }, amendments: [] }

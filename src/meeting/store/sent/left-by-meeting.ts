@@ -3,6 +3,7 @@
 import { foldText } from '../../../hub/text.ts'
 import { hasSentences } from '../../parts/agenda/standing/sentences.ts'
 import { carriedAmendments } from '../../parts/agenda/standing/wording.ts'
+import { workIn } from '../../parts/agenda/standing/work-in.ts'
 import { ancestorsOf } from '../../parts/agenda/tree.ts'
 import type { Agenda, Item } from '../../parts/agenda/types.ts'
 
@@ -19,14 +20,15 @@ const isPartOf = (texts: readonly string[], words: string, isPutAsClause: boolea
 
 const wordsAsEntered = ({ original, text, title }: Item): string => (original ?? text) || title
 
-/** Null if one of its amendments is no whole text, or two have changed the same text. */
+/** Null if one of its amendments is no whole text, or two have changed the same words. */
 function amendedText(agenda: Agenda, announced: string, is: Item): string | null {
   // An amendment does not excuse what was rewritten before it.
   if (foldText(wordsAsEntered(is)) !== foldText(announced)) return announced
-  return carriedAmendments(agenda, is).reduce<string | null>(
-    (text, one) => ((one.original === '' ? is.title : one.original) === text ? one.text : null),
-    announced,
+  const inOrder = carriedAmendments(agenda, is).toSorted(
+    (one, other) => (one.decidedBy ?? 0) - (other.decidedBy ?? 0),
   )
+  const { text, toWord } = workIn({ title: is.title, text: announced }, inOrder)
+  return toWord.length === 0 ? text : null
 }
 
 function leftOf(agenda: Agenda, was: OpenedItem, is: Item): LeftItem {

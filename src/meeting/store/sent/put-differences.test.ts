@@ -52,6 +52,17 @@ test('an amendment excuses its own words, but not what was rewritten before or a
   assert.deepEqual(amended(fee.text, 'It is 10, in June.', amendment(2, undefined, 'June for May')), [])
 })
 
+test('two amendments of different words excuse no change in other words', () => {
+  const others = ['It is 12. It is due in May.', 'It is 10. It is due in June.'].map((text, n) =>
+    amendment(n + 2, fee.text, text),
+  )
+  const confirmed = (text) => differences(fee, { text }, { changes: { original: fee.text, text }, others })
+  assert.deepEqual(confirmed('It is 12. It is due in June.'), [])
+  assert.deepEqual(confirmed('It is 12. It is doubled in June.'), [
+    'words: It is 12. It is due in June. → It is 12. It is doubled in June.',
+  ])
+})
+
 test('a motion stays what it was if it gets another kind or title', () => {
   assert.deepEqual(differences(fee, {}, { changes: { kind: 'other', text: 'It is 100.' } }), [
     `words: ${fee.text} → It is 100.`,

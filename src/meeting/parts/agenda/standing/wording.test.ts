@@ -129,7 +129,7 @@ for (const [title, items, open, expected] of [
     'a clause that is amended and not confirmed is changed in its motion too',
     [
       { text: 'Rent is 50. Due in May.', ...postponed },
-      { text: 'Rent is 50.', amended: true, ...postponed },
+      { text: 'Rent is 50.', amended: true, unconfirmed: [3], ...postponed },
       amendment('Rent is 50.', 'Rent is 45.', { parent: 2 }),
     ],
     [1],
@@ -137,7 +137,10 @@ for (const [title, items, open, expected] of [
   ],
   [
     'an amendment that stands is put again, if the one before it was annulled',
-    [{ original: 'Ten.', text: 'Ten.', amended: true, ...postponed }, amendment('Nine.', 'Nine, in May.')],
+    [
+      { original: 'Ten.', text: 'Ten.', amended: true, unconfirmed: [2], ...postponed },
+      amendment('Nine.', 'Nine, in May.'),
+    ],
     [1],
     ['motion: Ten.', 'amendment: Nine, in May.'],
   ],

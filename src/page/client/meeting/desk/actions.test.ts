@@ -158,13 +158,29 @@ test('amendments come before their motion and lead back to it, with the carried 
   assert.deepEqual([desk(under).is, pollIn(desk(under, 1).give).item], [['amendment', 'do.putAmendment'], 2])
   const voted = stateOf([motion(), amendment(2, less, { state: 'now', voted: true }), item(3)])
   assert.deepEqual([desk(voted).main.says, desk(voted).give], ['do.toMotion', [{ type: 'goto', item: 1 }]])
-  const amended = motion({ state: 'now', amended: true })
+  const amended = motion({ state: 'now', amended: true, unconfirmed: [2, 3] })
   const both = desk(stateOf([amended, amendment(2, less, carried), amendment(3, later, carried)]))
   assert.deepEqual(both.give, [{ type: 'item', item: 1, ...withBase({ text: 'Pay 110 in June' }, amended) }])
   const { phase } = desk(
     stateOf([amended, amendment(2, less, carried), amendment(3, 'Pay 90 in May', carried)]),
   )
-  assert.equal(phase.type === 'amended' && phase.toWord?.id, 3)
+  assert.deepEqual(
+    phase.toWord.map(({ id }) => id),
+    [3],
+  )
+})
+
+test('an amendment that is in the text already is not worked in again', () => {
+  const [moved, withFine] = ['Pay 120 in May', 'Pay 120 in May or be fined']
+  const agenda = [
+    motion({ state: 'now', amended: true, unconfirmed: [4], original: moved, text: moved }),
+    amendment(2, withFine, carried),
+    // The chair has worded this one.
+    amendment(3, 'Drop the fine', { ...carried, original: undefined }),
+    amendment(4, 'Pay 110 in May', carried),
+  ]
+  const { text, toWord } = desk(stateOf(agenda)).phase
+  assert.deepEqual([text, toWord], ['Pay 110 in May', []])
 })
 
 test('an election names its silent nominees, and lets members reject those who are unopposed', () => {

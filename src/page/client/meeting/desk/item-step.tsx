@@ -154,12 +154,12 @@ export function AmendedStep({ item, text, toWord, onChange }: AmendedProps): JSX
         over={[t('item.label', { label: item.label }), t('amended.over')]}
         title={titleOf(withText(item, text))}
       />
-      {toWord && (
-        <Warning>
-          <p>{t('amended.byHand', { item: nameOf(toWord) })}</p>
-          <Wording item={toWord} />
+      {toWord.map((amendment) => (
+        <Warning key={amendment.id}>
+          <p>{t('amended.byHand', { item: nameOf(amendment) })}</p>
+          <Wording item={amendment} />
         </Warning>
-      )}
+      ))}
       <Marked before={wordingOf(item)} after={text} />
       <Text
         id="amended-text"

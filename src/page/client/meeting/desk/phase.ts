@@ -1,12 +1,11 @@
 import type { Together } from '../../forms/terms/terms.ts'
-import { asAmended, withAmendments } from '../../kit/amended.ts'
 import { type Item } from '../../live/assembly/items.ts'
 import type { Draft, Poll, Result } from '../../live/protocol.ts'
 import { currentResult, isChair, type State } from '../../live/state.ts'
 import { itemAfter, itemNow, itemWith } from './order.ts'
 import { mayBreakTie } from './who.ts'
 import { handedDown } from '../../../../meeting/voting/item-terms.ts'
-import { carriedAmendments, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { unconfirmedOf, workIn } from '../../../../meeting/parts/agenda/standing/work-in.ts'
 
 /**
  * A question under review. `asksEach`: whether an unopposed election asks yes or no for each name. `fewAgree`: whether
@@ -50,8 +49,8 @@ export type Phase =
   | { type: 'item' | 'amendment' | 'picked'; item: Item }
   | { type: 'nominations'; item: Item; seats: number | null }
   | { type: 'amending'; item: Item; amending: Amending }
-  /** `text` has the carried amendments worked in, unless `toWord` is one that a person has to word. */
-  | { type: 'amended'; item: Item; text: string; toWord: Item | null }
+  /** `text` has the carried amendments worked in, except for `toWord`, which a person has to word. */
+  | { type: 'amended'; item: Item; text: string; toWord: Item[] }
   | { type: 'review'; item: Item | undefined; review: Review }
   | { type: 'voting'; poll: Poll }
   | { type: 'result'; result: Result }
@@ -84,11 +83,8 @@ export function isTieOpen(state: State): boolean {
   )
 }
 
-function amendedOf({ agenda, result }: State, item: Item, wording: string | undefined): Phase {
-  const carried = carriedAmendments(agenda, item)
-  const last = itemWith(carried, result?.item) ?? carried.at(-1)
-  const text = withAmendments(wordingOf(item), carried)
-  const toWord = last && asAmended(text, last) === null ? last : null
+function amendedOf({ agenda }: State, item: Item, wording: string | undefined): Phase {
+  const { text, toWord } = workIn(item, unconfirmedOf(agenda, item))
   return { type: 'amended', item, text: wording ?? text, toWord }
 }
 

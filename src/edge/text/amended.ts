@@ -20,6 +20,7 @@ export function asAmended(
   { text, original }: { text: string; original?: string },
 ): string | null {
   if (original === undefined) return null
+  if (original === current) return text
   const earlier = editsOf(original, current)
   const isMade = (edit: Edit): boolean =>
     earlier.some(({ from, to, added }) => from === edit.from && to === edit.to && added === edit.added)
@@ -32,9 +33,3 @@ export function asAmended(
   }
   return merged + original.slice(Math.max(end, 0))
 }
-
-/** A motion's text with these amendments worked in, except those that a person has to word. */
-export const withAmendments = (
-  text: string,
-  amendments: readonly { text: string; original?: string }[],
-): string => amendments.reduce((sofar, one) => asAmended(sofar, one) ?? sofar, text)

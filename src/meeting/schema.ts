@@ -24,6 +24,7 @@ import { timedNoteTable } from './parts/timed-notes/schema.ts'
 import {
   answeredKeepTerms,
   askedApartStayIndependent,
+  keepHeadings,
   purposesMigration,
   rereadGuessedClauses,
   sentKeepTerms,
@@ -352,6 +353,7 @@ const migrations: Migrations = {
   149: askedApartStayIndependent,
   150: inheritedLapses,
   151: rereadGuessedClauses,
+  152: keepHeadings,
 }
 
 const site: ForeignTables = {

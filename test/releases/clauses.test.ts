@@ -3,6 +3,8 @@ import { test } from 'node:test'
 import type { Association } from '../support/association.ts'
 import { decisionsOf } from '../support/decisions.ts'
 import { RealMeeting } from '../support/real-meeting.ts'
+import { releasedDatabase } from '../support/released-database.ts'
+import { runPlenum } from '../support/server.ts'
 import { voteFlags } from './running-votes.ts'
 import { leftBy, upgrade } from './saved-votes.ts'
 
@@ -60,4 +62,25 @@ test('"Needs you" names once the minutes of 0.6.0 in which a carried sub-item fe
   await club.ok('DELETE', `/meetings/${meetings.fell}/rewording`)
   await club.db.sql`update plenum.minutes set is_listed = false`
   assert.deepEqual(await named(club), [meetings.fellInJointVote])
+})
+
+test('a motion without a text stays a heading if it served as one, and not if it had one rival or clauses', async (t) => {
+  const db = await releasedDatabase('clauses-fallen-149.sql')
+  t.after(() => db.drop())
+  const below = [['independent'], ['rival', 'rival'], ['rival'], ['clause', null], []]
+  const add = (id, parent, relation) => db.sql`
+    insert into plenum.item (meeting_id, id, position, label, kind, parent_id, title, text, mover, relation)
+    values (1, ${id}, ${id}, '', 'motion', ${parent}, 'Roof', '', '', ${relation})`
+  for (const [n, relations] of below.entries()) {
+    const id = 100 * (n + 1)
+    await add(id, null, null)
+    for (const [place, relation] of relations.entries()) await add(id + place + 1, id, relation)
+  }
+  const { code, stderr } = await runPlenum(['migrate', '-dburl', db.url])
+  assert.equal(code, 0, stderr)
+  const headings = await db.sql`select id from plenum.item where meeting_id = 1 and was_heading order by id`
+  assert.deepEqual(
+    headings.map(({ id }) => id),
+    [100, 200],
+  )
 })

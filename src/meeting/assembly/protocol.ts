@@ -176,7 +176,10 @@ export const AnywayFields = v.object({
   advanceKnown: v.exactOptional(v.boolean(invalid('advanceKnown'))),
 })
 
-export const PurposeField = v.object({ purpose: v.exactOptional(v.picklist(purposes, invalid('purpose'))) })
+export const PurposeField = v.object({
+  purpose: v.exactOptional(v.picklist(purposes, invalid('purpose'))),
+  isWorded: v.exactOptional(v.boolean(invalid('isWorded'))),
+})
 
 /** Parses `newpoll` from a client that may request a question decided by rules. */
 export function parseDraft(json: Readonly<Record<string, unknown>>): PollDraft | Rejection {

@@ -322,6 +322,8 @@ function carryOut(
         ? isAtDesk(meeting, first.attendee) && command.advanceKnown
         : undefined
       if (advanceKnown !== undefined) decided.write.advanceKnown = advanceKnown
+      if (command.type === 'newPoll' && !isRejection(command.draft) && command.draft.assembly?.isWorded)
+        decided.write.isWorded = true
       const signed = withOrganiser(meeting, first.attendee, withActs(meeting, first.attendee, decided))
       return { outcomes: [null], made: remember(signed, keysOf([first])) }
     }

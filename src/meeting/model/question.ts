@@ -13,6 +13,8 @@ import type { Happening } from '../incidents/kinds.ts'
  */
 export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes'> & {
   purpose?: Purpose
+  /** Whether the chair was asked to word the motion from its clauses or amendments. */
+  isWorded?: boolean
   anyway: boolean
   fewAgree?: boolean
   advanceKnown?: boolean

@@ -96,6 +96,8 @@ export type Write = {
   acts?: FoundAct[]
   /** The name of the officer who puts its question. */
   putBy?: string
+  /** As in its question's draft. */
+  isWorded?: true
   /** Whether its sender has confirmed what it does to votes in advance. */
   advanceKnown?: boolean
   /** The idempotency keys of the commands in this write. */

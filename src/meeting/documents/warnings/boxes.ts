@@ -2,11 +2,9 @@
 
 import { catalogue } from '../../../texts/catalogue.ts'
 import figuresInEnglish from '../../../texts/en/figures.json' with { type: 'json' }
-import type { Incident } from '../../incidents/kinds.ts'
 import { incidentText } from '../../incidents/words.ts'
 import type { Act } from '../../minutes/acts/data.ts'
 import { type ActKind, isOfClass } from '../../minutes/acts/kinds.ts'
-import { changedPassages, type Passage } from '../../minutes/changed-words.ts'
 import type { MinutesPoll } from '../../minutes/facts.ts'
 import type { Wording } from '../minutes/wording.ts'
 import {
@@ -17,6 +15,8 @@ import {
   doneBy,
   groupedBy,
   incidentTexts,
+  changeText,
+  incidentOf,
   isOutsider,
   numbered,
 } from './sentences.ts'
@@ -27,13 +27,8 @@ const figureTexts = catalogue('figures', figuresInEnglish)
 
 type BoxWording = ActWording & Pick<Wording, 'times'>
 
-const maxPassages = 3
-
 /** These share a lead, and their sentences say whose votes they were. */
 const losses: ReadonlySet<ActKind> = new Set(['taken', 'removed', 'holderGone'])
-
-const incidentOf = ({ incident = -1 }: Act, { facts }: ActWording): Incident | undefined =>
-  (facts.long?.incidents ?? facts.incidents)?.[incident]
 
 function stoppedText({ former, tally }: Act, { facts, t }: ActWording): string {
   const { answers = [], decision } = facts.polls.find(({ id }) => id === former) ?? {}
@@ -55,15 +50,6 @@ function leadOf(acts: Acts, { decision }: MinutesPoll, wording: ActWording): str
   if (incident?.type === 'changed' && incident.since === 'source') return t('always.source', { part })
   const key = [`box.${part}`, `always.${part}`].find((one) => t.has(one))
   return key ? t(key, numbered(acts, wording)) : kind
-}
-
-function changeText(change: Passage, { t }: ActWording): string {
-  const passages = changedPassages(change)
-  const n = passages.length - maxPassages
-  const sentences = passages
-    .slice(0, maxPassages)
-    .map(({ before, after }) => t('changed', { before: before || '–', after: after || '–' }))
-  return [...sentences, ...(n > 0 ? [t('changed.more', { n })] : [])].join(' ')
 }
 
 function incidentDetail(act: Act, wording: BoxWording): string[] {

@@ -4,6 +4,11 @@ import { catalogue } from '../../../texts/catalogue.ts'
 import incidentsInEnglish from '../../../texts/en/incidents.json' with { type: 'json' }
 import english from '../../../texts/en/warnings.json' with { type: 'json' }
 import type { Texts } from '../../../texts/texts.ts'
+import type { Incident } from '../../incidents/kinds.ts'
+import { changedPassages, type Passage } from '../../minutes/changed-words.ts'
+import { shortened } from '../../../edge/text/shortened.ts'
+import { wordingOf } from '../../parts/agenda/standing/wording.ts'
+import { foldText } from '../../../hub/text.ts'
 import type { Act } from '../../minutes/acts/data.ts'
 import type { ActKind } from '../../minutes/acts/kinds.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
@@ -19,6 +24,9 @@ export type Acts = readonly [Act, ...Act[]]
 
 const maxNames = { full: Infinity, member: 10, extract: 0, public: 0 }
 const maxHolders = 3
+const maxPassages = 3
+/** The minutes and an extract have all of a divided motion's text. */
+const maxQuoted = 200
 const erasedName = '...'
 
 export const isOutsider = ({ reader }: ActWording): boolean => maxNames[reader] === 0
@@ -84,6 +92,28 @@ function countersText(act: Act, wording: ActWording): string {
   ].join(' ')
 }
 
+export const incidentOf = ({ incident = -1 }: Act, { facts }: ActWording): Incident | undefined =>
+  (facts.long?.incidents ?? facts.incidents)?.[incident]
+
+export function changeText(change: Passage, { t }: ActWording): string {
+  const passages = changedPassages(change)
+  const n = passages.length - maxPassages
+  const sentences = passages
+    .slice(0, maxPassages)
+    .map(({ before, after }) => t('changed', { before: before || '–', after: after || '–' }))
+  return [...sentences, ...(n > 0 ? [t('changed.more', { n })] : [])].join(' ')
+}
+
+function divisionText({ motion }: Act, { facts, t }: ActWording): string[] {
+  const item = facts.items.find(({ id }) => id === motion)
+  return item ? [t('act.divided', { words: shortened(foldText(wordingOf(item)), maxQuoted) })] : []
+}
+
+function chairsChanges(act: Act, wording: ActWording): string[] {
+  const incident = incidentOf(act, wording)
+  return act.kind === 'worded' && incident?.type === 'putDiffers' ? [changeText(incident, wording)] : []
+}
+
 /** The ordinary upkeep of the list, whose sentences name no officer. */
 const upkeep: ReadonlySet<ActKind> = new Set(['joined', 'left', 'excluded', 'elected'])
 
@@ -103,6 +133,7 @@ export function actSentences(acts: readonly Act[], wording: ActWording): string[
     const [first] = group
     if (first.kind === 'papersCounted') return capitalised(countersText(first, wording))
     if (first.kind === 'copied') return t('act.copied', { fate: first.fate ?? 'open' })
+    if (first.kind === 'divided') return group.flatMap((act) => divisionText(act, wording))
     const holder = holderOf(first)
     // An earlier invitation may have gone out, with a link that was replaced since.
     const kind = first.kind === 'uninvited' ? 'withoutLink' : first.kind
@@ -114,6 +145,7 @@ export function actSentences(acts: readonly Act[], wording: ActWording): string[
     const hasOneReason = kind !== 'holderGone' && group.every((act) => act.reason === reason)
     return [
       capitalised(t(key, { ...values, ...numbered(group, wording) })),
+      ...(reader === 'public' ? [] : group.flatMap((act) => chairsChanges(act, wording))),
       ...(reader === 'full' && upkeep.has(first.kind) ? doneBy(group, wording) : []),
       ...(reason && hasOneReason && !isOutsider(wording) ? [t('reason', { reason })] : []),
     ].join(' ')

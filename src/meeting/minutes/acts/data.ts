@@ -34,6 +34,8 @@ export type Act = {
   tally?: number[]
   /** What had become of the vote that was copied. */
   fate?: 'calledOff' | 'decided' | 'open'
+  /** The item that was divided. */
+  motion?: number
   /** Who else took part in a count. */
   confirmedBy?: string
   witness?: string
@@ -59,4 +61,6 @@ export type IncidentIds = Pick<FoundAct, 'byId' | 'items' | 'wasMember' | 'ticke
   shares?: [string, string][]
   /** The missing candidates were nominated in the meeting. Their item tells that they withdrew. */
   isOfFloor?: true
+  /** The desk has asked the chair for these words, as no program can compose them. */
+  isWorded?: true
 }

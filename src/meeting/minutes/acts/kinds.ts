@@ -19,6 +19,8 @@ export const actKinds = {
   },
   always: {
     papersCounted: 'Who counted ballot papers, and who witnessed a postal count.',
+    divided: 'A decision was divided from a motion.',
+    worded: 'The chair worded a motion from its clauses, or from amendments that overlap.',
     copied: 'A vote without a meeting is a copy of one that members had been sent.',
     changedSinceLinks:
       'An item was added or changed after the last download of links, and nothing else was sent.',

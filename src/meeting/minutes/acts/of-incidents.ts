@@ -126,8 +126,10 @@ const finders: { readonly [Type in IncidentType]?: Finder<Type> } = {
   copied: ({ fate }) => [{ kind: 'copied', fate }],
   changed: changedPart,
   itemChanged: ({ how }) => (how === 'added' ? [{ kind: 'added' }] : []),
-  putDiffers: ({ what, ...change }, _, { isOfFloor }) =>
-    isOfFloor || (what === 'words' && isSlip(change)) ? [] : [{ kind: what === 'majority' ? 'terms' : what }],
+  putDiffers: ({ what, ...change }, _, { isOfFloor, isWorded }) => {
+    if (isOfFloor || (what === 'words' && isSlip(change))) return []
+    return isWorded ? [{ kind: 'worded' }] : [{ kind: what === 'majority' ? 'terms' : what }]
+  },
   chairChanged: (_, facts) => [
     {
       kind: 'castingVote',
@@ -216,7 +218,7 @@ function scopeOf(
 }
 
 export function actsOfIncident(incident: Incident, facts: Meeting, setting: IncidentSetting): FoundAct[] {
-  const { shares: _, items: __, byId, ...when } = setting
+  const { shares: _, items: __, isWorded: ___, byId, ...when } = setting
   const { by, reason } = incident as Pick<Act, 'by' | 'reason'>
   const find = finders[incident.type] as Finder<IncidentType> | undefined
   const found = find?.(incident, facts, setting) ?? []

@@ -1,5 +1,6 @@
 // The acts that the votes themselves show: stops, annulments, repeats and counts.
 
+import { relationOf } from '../../parts/agenda/standing/relations.ts'
 import { amendedMotion } from '../../parts/agenda/tree.ts'
 import { anyResult, resultKey, wouldDiffer } from '../../voting/count-change.ts'
 import { isUncounted } from '../../voting/declaration.ts'
@@ -121,6 +122,15 @@ function countsOf({ long, rules }: Meeting, poll: MinutesPoll): FoundAct[] {
   return found.map((act) => ({ ...act, polls: [id] }))
 }
 
+function divisionsOf({ items }: Meeting, poll: MinutesPoll): FoundAct[] {
+  const parts = items.filter((one) => itemIdsOf(poll).includes(one.id) && relationOf(items, one) === 'clause')
+  return items
+    .filter(
+      ({ id, separately }) => separately && isDecided(poll) && parts.some(({ parent }) => parent === id),
+    )
+    .map(({ id }) => ({ kind: 'divided', motion: id, polls: [poll.id] }))
+}
+
 /** `stored` are the stops, annulments and new entries, as they were recorded when they happened. */
 export const actsOfPolls = (facts: Meeting, stored: readonly FoundAct[]): FoundAct[] =>
   facts.polls
@@ -131,4 +141,5 @@ export const actsOfPolls = (facts: Meeting, stored: readonly FoundAct[]): FoundA
       ...reversalsOf(facts, poll),
       ...recountsOf(poll, stored),
       ...countsOf(facts, poll),
+      ...divisionsOf(facts, poll),
     ])

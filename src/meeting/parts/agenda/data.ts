@@ -82,6 +82,8 @@ export type ItemData = {
   relation?: Relation
   /** Whether the motion's clauses stand alone. The whole is then not put. */
   separately?: boolean
+  /** Set on a motion without a text that served as the heading of others before 0.7.0. Pages do not put it. */
+  wasHeading?: true
   title: string
   text: string
   /**

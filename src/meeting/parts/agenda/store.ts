@@ -13,7 +13,7 @@ export const storedLack = (sql: ISql): PendingQuery<Row[]> => sql`case
 export const agendaStore: PartStore<'agenda'> = {
   stored: (sql) => sql`coalesce((
     select json_agg(jsonb_strip_nulls(jsonb_build_object('original', i.original_text, 'closed', i.nominations_closed, 'vote', i.vote_id,
-        'relation', i.relation, 'separately', i.separately, 'unconfirmed', carried.ids,
+        'relation', i.relation, 'separately', i.separately, 'wasHeading', i.was_heading, 'unconfirmed', carried.ids,
         'seconder', i.seconder, 'approves', i.approves, 'isTask', i.is_task, 'followUp', i.follow_up, 'origin', i.origin)) || jsonb_build_object('id', i.id, 'label', i.label, 'kind', i.kind, 'parent', i.parent_id, 'title', i.title,
       'text', i.text, 'mover', i.mover, 'by', i.proposed_by, 'proposed', i.proposed, 'draft', i.draft, 'state', i.state, 'notes', i.notes,
       'candidates', i.candidates,

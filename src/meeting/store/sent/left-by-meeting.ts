@@ -1,8 +1,9 @@
 // The agenda as it would be if only the meeting had changed it since the opening: by amendments, and by its clauses.
 
 import { foldText } from '../../../hub/text.ts'
+import { relationOf } from '../../parts/agenda/standing/relations.ts'
 import { hasSentences } from '../../parts/agenda/standing/sentences.ts'
-import { carriedAmendments } from '../../parts/agenda/standing/wording.ts'
+import { carriedAmendments, wordingOf } from '../../parts/agenda/standing/wording.ts'
 import { workIn } from '../../parts/agenda/standing/work-in.ts'
 import { ancestorsOf } from '../../parts/agenda/tree.ts'
 import type { Agenda, Item } from '../../parts/agenda/types.ts'
@@ -51,7 +52,7 @@ export function openedMotionAbove(
   return late.kind === 'motion' && above?.kind === 'motion' ? above : undefined
 }
 
-/** Of the items that came later, it has only those that were made from a part of their motion. */
+/** Of the items that came later, it has only those that were made from a part of their motion, or by dividing it as it was left. */
 export function leftByMeeting(opened: readonly OpenedItem[], agenda: Agenda): LeftItem[] {
   return agenda.flatMap((is) => {
     const was = opened.find(({ id }) => id === is.id)
@@ -59,9 +60,15 @@ export function leftByMeeting(opened: readonly OpenedItem[], agenda: Agenda): Le
     const motion = openedMotionAbove(opened, agenda, is)
     const present = agenda.find(({ id }) => id === motion?.id)
     if (!motion || !present) return []
-    const texts = motion.text === '' ? [] : [motion.text, leftOf(agenda, motion, present).text]
+    const left = leftOf(agenda, motion, present)
+    const texts = motion.text === '' ? [] : [motion.text, left.text]
+    const isDivided =
+      present.separately &&
+      is.parent === present.id &&
+      relationOf(agenda, is) === 'clause' &&
+      wordingOf(left) === wordingOf(present)
     const isPutAsClause = is.counts?.some(({ purpose }) => purpose === 'clause') ?? false
     const text = wordsAsEntered(is)
-    return isPartOf(texts, text, isPutAsClause) ? leftOf(agenda, { ...is, text }, is) : []
+    return isDivided || isPartOf(texts, text, isPutAsClause) ? leftOf(agenda, { ...is, text }, is) : []
   })
 }

@@ -59,7 +59,7 @@ async function readEntitled(tx: ISql, meeting: number, members: MemberId[]): Pro
 export async function compareWithOpened(
   tx: ISql,
   meeting: number,
-  { openPoll, putBy }: Write,
+  { openPoll, putBy, isWorded: wasChairAsked }: Write,
 ): Promise<void> {
   if (!openPoll?.assembly || putBy === undefined) return
   const setting = await readSinceOpening(tx, meeting)
@@ -67,6 +67,7 @@ export async function compareWithOpened(
   const put = { ...openPoll.assembly.terms, question: openPoll.question, answers: openPoll.answers }
   const whole = {
     ...setting,
+    wasChairAsked,
     entitled: await readEntitled(tx, meeting, membersNamedBy(put, setting)),
     language: await readAssociationLanguage(tx),
   }
@@ -74,12 +75,13 @@ export async function compareWithOpened(
   const withdrawals = setting.withdrawals.map((one) => ({ ...one, member: null }))
   const lacksAnnounced = (): boolean =>
     putDifferences(put, { ...whole, withdrawals }).some(({ what }) => what === 'candidates')
-  for (const difference of putDifferences(put, whole))
+  for (const { isWorded, ...difference } of putDifferences(put, whole))
     await recordIncident(tx, meeting, {
       type: 'putDiffers',
       by: putBy,
       number: put.number,
       ...difference,
+      ...(isWorded && { ids: { isWorded } }),
       ...(difference.what === 'candidates' && !lacksAnnounced() && { ids: { isOfFloor: true } }),
     })
 }

@@ -17,7 +17,12 @@ import { standing } from '../../parts/agenda/outcome.ts'
 import { guessNamesItem, guessPutsItem } from '../../parts/agenda/standing/adapter/guess-announced.ts'
 import { allClausesOf, clausesOf, motionsAbove, relationOf } from '../../parts/agenda/standing/relations.ts'
 import { hasSentences } from '../../parts/agenda/standing/sentences.ts'
-import { carriedAmendments, isStruck, wordsOfWhole } from '../../parts/agenda/standing/wording.ts'
+import {
+  carriedAmendments,
+  isStruck,
+  wordsAsMoved,
+  wordsOfWhole,
+} from '../../parts/agenda/standing/wording.ts'
 import { isAmendment } from '../../parts/agenda/tree.ts'
 import type { Agenda, Item } from '../../parts/agenda/types.ts'
 import { isSameQuestion } from '../../voting/asked.ts'
@@ -45,9 +50,13 @@ export type Setting = Readonly<{
   /** The names of those among `membersNamedBy` who have a vote. */
   entitled: ReadonlyMap<MemberId, string>
   language: Language
+  /** Whether the question says that the chair was asked for its words. */
+  wasChairAsked?: true | undefined
 }>
 
-type Difference = Pick<Extract<Happening, { type: 'putDiffers' }>, 'what' | 'before' | 'after'>
+type Difference = Pick<Extract<Happening, { type: 'putDiffers' }>, 'what' | 'before' | 'after'> & {
+  isWorded?: true
+}
 
 const ifValid = <Schema extends v.GenericSchema>(schema: Schema) => v.fallback(v.optional(schema), undefined)
 const Texts = v.array(v.string())
@@ -204,6 +213,22 @@ function plannedWords({ put, was, is, agenda, prepared, left }: Comparison): str
   return hasWords ? item.text : (prepared.text ?? '')
 }
 
+/**
+ * The text from which the desk asks the chair to word a motion, or null if it does not ask. That is the whole that its
+ * clauses leave, or the text as moved if amendments overlap: "Pay 50", if both "Pay 45" and "Pay 40 now" were carried.
+ */
+function startOfChairsWords(
+  { put, is, agenda, wasChairAsked }: Comparison,
+  planned: string | null,
+): string | null {
+  if (!wasChairAsked || put.kind !== 'motion' || put.items) return null
+  if (planned !== null)
+    return clausesOf(agenda, is).length > 0 && planned === wordsOfWhole(agenda, is) ? planned : null
+  const carried = carriedAmendments(agenda, is)
+  const overlap = carried.length > 0 && carried.every(({ original }) => original !== undefined)
+  return overlap ? wordsAsMoved(agenda, is) : null
+}
+
 const offered = ({
   answers = [],
   wordings,
@@ -222,6 +247,9 @@ function textSides(comparison: Comparison): Sides[] {
   if (prepared.kind === 'choice' && prepared.answers?.length && !put.items)
     return wordSides(offered(prepared), offered(put))
   const planned = plannedWords(comparison)
+  const start = startOfChairsWords(comparison, planned)
+  if (start !== null)
+    return sides('words', [start, text], { ...passages('words', start, text), isWorded: true })
   if (planned === null) return []
   if (put.wordings && !put.items) {
     const further = put.wordings.filter((words) => words !== '' && !hasSentences(planned, words))

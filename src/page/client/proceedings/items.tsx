@@ -4,7 +4,7 @@ import type { State } from '../live/state.ts'
 import { openBadge, OwnerLine } from './open-badge.tsx'
 import { t } from './texts.ts'
 import { subItemsOf } from '../../../meeting/parts/agenda/tree.ts'
-import { relationOf } from '../../../meeting/parts/agenda/standing/relations.ts'
+import { relationOf, wholeOf } from '../../../meeting/parts/agenda/standing/relations.ts'
 import { titleOf } from '../../../meeting/parts/agenda/standing/wording.ts'
 import { outcomeShown } from './decisions.ts'
 import { OutcomeBadge, OutcomeWords } from './outcome.tsx'
@@ -36,7 +36,8 @@ function ItemBadge({ agenda, item }: LineProps): JSX.Element | null {
     return <span class={state === 'now' ? 'badge' : 'badge plain'}>{t(`item.${state}`)}</span>
   const relation = relationOf(agenda, item)
   if (proposed) return <span class="badge plain">{t('item.proposed')}</span>
-  return relation === 'independent' ? null : <span class="badge plain">{t(`item.${relation}`)}</span>
+  const standsAlone = relation === 'independent' || (relation === 'clause' && !wholeOf(agenda, item))
+  return standsAlone ? null : <span class="badge plain">{t(`item.${relation}`)}</span>
 }
 
 /** An item in a list: its name and outcome, with the words that were decided, who was elected or what was chosen. */

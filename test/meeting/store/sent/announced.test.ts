@@ -295,3 +295,54 @@ test('a whole whose words the chair has changed differs, and that is told once',
   assert.deepEqual(facts.unannouncedItems, [{ item: 6, how: 'added', under: '3' }])
   assert.doesNotMatch(text, /Text as announced/)
 })
+
+test('words that the desk asked the chair for are quoted, and any other change keeps its box', async () => {
+  const withClause = (title: string) => [
+    motion(title, 'We dig.'),
+    ...subItems(motion(`${title} part`, 'We pay 5.')),
+  ]
+  await meeting.call([
+    ...['Asked', 'Unasked', 'Rewritten'].flatMap(withClause),
+    motion('Overlap', 'It is 50.'),
+  ])
+  await print()
+  await open()
+  const text = 'We dig for 9.'
+  await decide('Asked', 'motion', carried, { text, isWorded: true })
+  await decide('Unasked', 'motion', carried, { text })
+  await meeting.on('Rewritten part', 'item', { text: 'We pay 500.' })
+  await decide('Rewritten', 'motion', carried, { isWorded: true })
+  for (const title of ['45', '40']) await meeting.on('Overlap', 'amend', { title, text: `It is ${title}.` })
+  for (const title of ['45', '40']) await decide(title, 'amendment')
+  await meeting.on('Overlap', 'item', { text: 'It is 42.' })
+  await decide('Overlap', 'motion', carried, { isWorded: true })
+  const { notes, short } = await finish()
+  assert.deepEqual(
+    notes,
+    ['Unasked', 'Rewritten'].map((title) => `${title}: differs from what was sent`),
+  )
+  const flat = short.replaceAll(/\s+/g, ' ')
+  assert.equal(occurrences(flat, 'settled the wording'), 2)
+  assert.match(flat, /settled the wording before the vote. “It is 50.” became “It is 42.”/)
+})
+
+test('a part of a divided motion is compared with its terms, and is late if the motion was rewritten first', async () => {
+  const draft = { question: '', majority: 'statutes' }
+  await meeting.call(
+    ['Honest', 'Lowered', 'Rewritten'].map((title) => motion(title, 'We dig and pay.', { draft })),
+  )
+  await print()
+  await open()
+  await meeting.on('Rewritten', 'item', { text: 'We sell and pay.' })
+  for (const title of ['Honest', 'Lowered', 'Rewritten']) {
+    await meeting.on(title, 'item', { separately: true })
+    await meeting.add(motion(`${title} part`, 'We pay.', { relation: 'clause' }), title)
+    await decide(`${title} part`, 'motion', carried, title === 'Lowered' ? { majority: 'ordinary' } : {})
+  }
+  const { notes, facts } = await finish()
+  assert.deepEqual(notes, ['Lowered part: differ from what was sent', 'Rewritten part: Not announced'])
+  assert.deepEqual(
+    facts.acts.flatMap(({ kind, motion }) => (kind === 'divided' ? motion : [])),
+    [1, 2, 3],
+  )
+})

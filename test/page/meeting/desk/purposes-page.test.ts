@@ -60,7 +60,7 @@ suite('a motion, its clauses and its rivals on the pages', { skip: noChromium },
     const [dig, loan] = ['A pond is dug.', 'The society borrows £20,000.']
     const items = [motion('Pond', '', 1), motion('Digging', dig), motion('Loan', loan), { title: 'Hens' }]
     const { chair, count, assertShown, assertNowhere } = await meetingOn(t, items)
-    await assertInSight(button(chair, 'Decide each separately'))
+    await assertInSight(mainButton(chair, 'Next: 1.1 Digging'))
     await lookAt(chair, 'purposes-pond-start')
     await goOn(chair, 'Next: 1.1 Digging', 'Put to the vote', 'Start the vote')
     await count(/^Digging$/, [0, 0, 0, 0, 1])
@@ -180,15 +180,13 @@ suite('a motion, its clauses and its rivals on the pages', { skip: noChromium },
     assert.equal(await chair.getByLabel('Words that are resolved').inputValue(), money(150, 'June'))
   })
 
-  test('a part of a text becomes a clause, and is missing from the whole once it fails', async (t) => {
+  test('a stored clause that quotes its motion is missing from the whole once it fails', async (t) => {
     const [money, train] = ['200 euros are set aside.', 'All go by train.']
     const { chair, member, count, assertShown } = await meetingOn(t, [
       motion('Travel', `${money} ${train}`, 1),
+      motion(train, train),
     ])
-    await pressInMore(chair, 'Put only a part')
-    await chair.getByLabel('Delete all but the part').fill(train)
-    await lookAt(chair, 'purposes-part')
-    await goOn(chair, 'Add it as a clause', /^Next: 1.1/, 'Put to the vote', 'Start the vote')
+    await goOn(chair, /^Next: 1.1/, 'Put to the vote', 'Start the vote')
     await count(/train/, [0, 1, 1, 1, 1])
     await assertShown('struck', 'Clause struck out', train)
     await goOn(chair, 'Back to the motion', 'Put the whole motion', 'Start the vote')

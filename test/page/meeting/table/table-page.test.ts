@@ -231,19 +231,24 @@ suite('a committee round a table', { skip: noChromium }, async () => {
       {
         type: 'items',
         replace: true,
-        items: [{ title: 'Pond', kind: 'motion', text: 'A pond is dug.' }, { title: 'Hens' }],
+        items: [
+          { title: 'Pond', kind: 'motion', text: 'A pond is dug.' },
+          ...['It gets a fence.', 'We borrow the money.'].map((title) => ({
+            title,
+            kind: 'motion',
+            level: 2,
+          })),
+          { title: 'Hens' },
+        ],
       },
       ...[...members, ...others].map((user) => ({ type: 'checkin', user, way: 'paper' })),
       { type: 'open' },
     )
     const page = await open(t, `/meeting/${await keyPath(id, ada)}`)
-    for (const clause of ['It gets a fence.', 'We borrow the money.']) {
-      await scrollAndPress(button(page, 'Add a sub-item'))
-      await page.keyboard.type(`${clause}\n`)
-      await page.getByRole('heading', { name: clause }).waitFor()
-      await page.getByLabel('New item').waitFor({ state: 'detached' })
-    }
-    await button(page, 'Decide each separately').waitFor()
+    await scrollAndPress(button(page, 'Add a sub-item'))
+    await page.keyboard.type('We ask for quotes.\n')
+    await page.getByRole('heading', { name: 'We ask for quotes.' }).waitFor()
+    await page.getByLabel('New item').waitFor({ state: 'detached' })
     await lookAt(page, 'table-clauses')
     await scrollAndPress(button(page, 'Next: 1.1 It gets a fence.'))
     await unfolded(page, 'fence')
@@ -262,7 +267,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await page.getByText('Only clauses were put of 1 Pond').waitFor()
     await confirm(page, 'Back')
     await scrollAndPress(button(page, 'All 7 in favour'))
-    await goOnTo(page, 'Hens')
+    await goOnTo(page, 'quotes')
     await button(page, /Pond Resolved A pond is dug. It gets a fence./).waitFor()
     await lookAt(page, 'table-resolved')
     await finish(page)

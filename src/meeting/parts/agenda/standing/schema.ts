@@ -66,3 +66,12 @@ export const rereadGuessedClauses = `
   where meeting_id in (select meeting_id from plenum.item where parent_id is not null and relation is null)
     and meeting_id in (select meeting_id from plenum.poll where purpose is null)
     and strpos(facts, '"standings":{') > 0`
+
+/** Pages took a motion without a text for the heading of the motions under it. A single rival can only compete with it. */
+export const keepHeadings = `
+  alter table plenum.item add was_heading boolean;
+  update plenum.item set was_heading = true
+  where kind = 'motion' and text = '' and (meeting_id, id) in (
+    select meeting_id, parent_id from plenum.item where kind = 'motion' and relation <> 'clause'
+    group by 1, 2 having count(*) > 1 or bool_or(relation = 'independent'))
+    and (meeting_id, id) not in (select meeting_id, item_id from plenum.poll where item_id is not null and items is null and purpose = 'motion')`

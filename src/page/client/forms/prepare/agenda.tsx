@@ -6,6 +6,7 @@ import { AgendaTable } from './agenda-table.tsx'
 import { ItemForm } from './item-form.tsx'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
 import { KeptPolls, Proposals } from './proposals.tsx'
+import { clausesOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { t } from '../rules/texts.ts'
 
 type Agenda = {
@@ -31,6 +32,10 @@ export function useAgenda(state: State): Agenda {
     if (typeof open === 'number' && !item) setOpen(null)
   }, [open, item])
   const props = { state, onClose: () => setOpen(null) }
+  const isPending = state.meeting?.state === 'pending'
+  const withClauses = state.agenda
+    .filter((one) => isPending && clausesOf(state.agenda, one).length > 0)
+    .map(({ label, title }) => `${label} ${title}`)
   const add = (): void => setOpen('new')
   return {
     add,
@@ -49,6 +54,7 @@ export function useAgenda(state: State): Agenda {
       <>
         <Proposals state={state} />
         <KeptPolls state={state} />
+        {withClauses.length > 0 && <p role="status">{t('agenda.clauses', { items: t.list(withClauses) })}</p>}
         {state.agenda.some(({ proposed }) => !proposed) ? (
           <>
             <AgendaTable state={state} onEdit={setOpen} />

@@ -22,6 +22,9 @@ import { withBase } from '../../../../hub/base-stamps.ts'
 import { t as ofDesk } from '../terms/texts.ts'
 import { SubItemList } from '../../proceedings/items.tsx'
 import { ParentField, RelationField, SubItemForm } from './sub-item-form.tsx'
+import { keepingRelations, recastFields } from './placing.ts'
+import { allClausesOf, clausesOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
+import { wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { ownDraft } from './own-draft.ts'
 import { draftFor } from '../../../../meeting/voting/item-terms.ts'
 
@@ -35,6 +38,14 @@ const candidatesAfter = (known: readonly Candidate[], changes: readonly Candidac
   ...known.filter((one) => !changes.some((change) => isSame(one, change))),
   ...changes.filter(({ leaves }) => !leaves),
 ]
+
+/** All words of a motion and its clauses, titles included, for a person to make one text of. */
+function withClausesWritten(agenda: readonly Item[], motion: Item): string {
+  const lines = allClausesOf(agenda, motion).map(({ title, text }) =>
+    [...new Set([title, text])].filter(Boolean).join(': '),
+  )
+  return [wordingOf(motion), ...lines].join('\n')
+}
 
 /** Takes the item off the agenda, or puts it back. */
 function Fate({ state, item, onClose }: ItemProps): JSX.Element {
@@ -115,9 +126,16 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   const [changed, setChanged] = useState<Changed>({})
   // As they are typed: the stored form fills in a question that is empty.
   const [typed, setTyped] = useState<Draft | null>(null)
+  const [isRewritten, setRewritten] = useState(false)
   const [isAdding, setAdding] = useState(false)
   const [candidacies, setCandidacies] = useState<readonly Candidacy[]>([])
-  const { send, isBusy } = useSend(state, onClose)
+  const removal = useSend(state, onClose)
+  // The clauses go only once the text that replaces them is stored.
+  const { send, isBusy } = useSend(state, () =>
+    isRewritten
+      ? removal.send(...clauses.map((one) => ({ type: 'removeitem', item: one.id }) as const))
+      : onClose(),
+  )
   const item: Item = { ...known, ...changed, candidates: candidatesAfter(known.candidates, candidacies) }
   const { id, kind, original } = item
   const change = (more: Changed): void => {
@@ -127,6 +145,9 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   // What is inherited depends on the item's place and kind, which this form can change.
   const { draft: own = known.draft ? ownDraft(termsOf(known, state), known, state) : null } = changed
   const draft = draftFor(state.agenda, { ...item, draft: own }, termsSettingOf(state))
+  const recast = (more: Changed): void =>
+    change({ ...more, ...recastFields(state, { ...item, draft: own }, more) })
+  const clauses = state.meeting?.state === 'pending' ? clausesOf(state.agenda, known) : []
   const terms = typed ?? termsOf({ ...item, draft }, state)
   const isElection = kind === 'election' && item.state !== 'done'
   const isRewordedLate =
@@ -136,6 +157,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
     const merged = await reconcile(seen, changed, known)
     if (!merged) return
     send(
+      ...(kind === 'motion' ? keepingRelations(state, known) : []),
       { type: 'item', item: id, ...withBase(merged, known) },
       ...(isElection ? candidacies.map((one) => commandOf(id, one)) : []),
     )
@@ -178,7 +200,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
               isLabelHidden
               value={kind}
               options={kinds.map((one) => [one, t(`kind.${one}`)])}
-              onChange={(chosen) => change({ kind: chosen })}
+              onChange={(chosen) => recast({ kind: chosen })}
             />
           )}
           <TextField
@@ -189,6 +211,16 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
             isFirst
             onChange={(text) => change({ text })}
           />
+          {clauses.length > 0 && (
+            <Tick
+              label={t('item.oneText')}
+              value={isRewritten}
+              onChange={(isOn) => {
+                setRewritten(isOn)
+                change({ text: isOn ? withClausesWritten(state.agenda, item) : known.text })
+              }}
+            />
+          )}
           {isRewordedLate && <BoxAhead lead="always.words" when="changed" />}
           {original !== undefined && (
             <p class="step-text">
@@ -216,10 +248,10 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
             <ParentField
               agenda={state.agenda}
               item={item}
-              onChange={(parent) => change({ parent, before: null })}
+              onChange={(parent) => recast({ parent, before: null })}
             />
           )}
-          <RelationField agenda={state.agenda} item={item} onChange={(relation) => change({ relation })} />
+          <RelationField agenda={state.agenda} item={item} onChange={(relation) => recast({ relation })} />
           {subItems}
         </div>
         <div class="prepare-body" role="group" aria-label={t('item.vote')}>

@@ -3,6 +3,8 @@ import { useState } from 'preact/hooks'
 import { List, Pills, TextField } from '../rules/fields.tsx'
 import { t } from '../rules/texts.ts'
 import { type Item, takesSubItems } from '../../live/assembly/items.ts'
+import type { State } from '../../live/state.ts'
+import { isMajorityInDoubt, placedFields, type Placing, usualPlacing } from './placing.ts'
 import { kinds } from './kinds.ts'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
 import { descendantsOf } from '../../../../meeting/parts/agenda/tree.ts'
@@ -17,9 +19,10 @@ export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: I
     value: typed[name],
     onChange: (value) => setTyped({ ...typed, [name]: value }),
   })
-  const [relation, setRelation] = useState(proposedRelation(parent))
-  const placed = { parent: parent.id, kind, ...(kind === 'motion' && { relation }) }
-  const onPress = (): void => send({ type: 'item', ...placed, ...typed })
+  const [placing, place] = useState(usualPlacing)
+  const motion = { parent: parent.id, title: typed.title }
+  const placed = kind === 'motion' && placedFields(state, motion, placing)
+  const onPress = (): void => send({ type: 'item', parent: parent.id, kind, ...placed, ...typed })
   return (
     <Panel
       title={t('item.newUnder', { label: parent.label, title: parent.title })}
@@ -34,7 +37,7 @@ export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: I
         options={kinds.map((one) => [one, t(`kind.${one}`)])}
         onChange={setKind}
       />
-      <RelationField agenda={state.agenda} item={{ id: 0, ...placed }} onChange={setRelation} />
+      {kind === 'motion' && <PlacingFields {...{ state, motion, placing }} onChange={place} />}
       <TextField
         label={t(kind === 'motion' ? 'item.motionText' : 'item.text')}
         limit={10_000}
@@ -49,20 +52,52 @@ export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: I
   )
 }
 
-/** What comes under a decided motion is a further decision. */
-export const proposedRelation = ({ kind, voted }: Item): Relation =>
-  kind === 'motion' && !voted ? 'clause' : 'independent'
+type PlacingProps = {
+  state: State
+  motion: Pick<Item, 'parent' | 'title'>
+  placing: Placing
+  onChange: (placing: Placing) => void
+}
+
+/** Asks whether a further decision needs the special majority of its motion. */
+export function MajorityQuestion({ state, motion, placing, onChange }: PlacingProps): JSX.Element | null {
+  if (!isMajorityInDoubt(state, motion, placing)) return null
+  return (
+    <Pills
+      label={t('further.majority')}
+      value={placing.majority}
+      options={(['own', 'above'] as const).map((one) => [one, t(`further.${one}`)])}
+      onChange={(majority) => onChange({ ...placing, majority })}
+    />
+  )
+}
+
+/** What has to be asked of a new motion under another item. */
+export function PlacingFields(props: PlacingProps): JSX.Element {
+  const { state, motion, placing, onChange } = props
+  const item = { id: 0, kind: 'motion', parent: motion.parent, relation: placing.relation }
+  return (
+    <>
+      <RelationField
+        agenda={state.agenda}
+        item={item}
+        onChange={(relation) => onChange({ ...placing, relation })}
+      />
+      <MajorityQuestion {...props} />
+    </>
+  )
+}
 
 type RelationProps = { agenda: readonly Item[]; item: RelatedItem; onChange: (relation: Relation) => void }
 
-/** What a motion is to the item above it. Other items have no choice. */
+/** What a motion is to the item above it. Other items have no choice, and only a stored clause can be one. */
 export function RelationField({ agenda, item, onChange }: RelationProps): JSX.Element | null {
   const parent = agenda.find(({ id }) => id === item.parent)
   if (!parent || item.kind !== 'motion') return null
   const value = relationOf(agenda, item)
   const possible = {
-    clause: proposedRelation(parent) === 'clause',
-    rival: !wholeOf(agenda, parent),
+    clause: false,
+    rival: !wholeOf(agenda, parent) && !parent.separately,
     independent: true,
   }
   const offered = relations.filter((one) => possible[one] || one === value)

@@ -63,3 +63,7 @@ export function Text({ id, label, value, rows, fault = null, onWrite }: TextProp
     </div>
   )
 }
+
+/** The height of a field that shows all of a text, unless that is very long. */
+export const rowsFor = (text: string): number =>
+  Math.min(12, 2 + text.split('\n').length + Math.floor(text.length / 70))

@@ -26,6 +26,10 @@ export const withText = (motion: Item, text: string): Item => ({
   original: motion.original ?? motion.text,
 })
 
+/** Whether an item proposes nothing beside the motions under it. A motion without a text proposes its title. */
+export const isHeading = ({ kind, text, wasHeading }: Item): boolean =>
+  kind !== 'motion' || (wasHeading === true && text === '')
+
 /** While a rival is resolved, neither this item nor its clauses are put. */
 export const hasLostToRival = (agenda: readonly Item[], item: Item): boolean =>
   [item, ...motionsAbove(agenda, item)]

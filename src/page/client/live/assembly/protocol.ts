@@ -99,6 +99,7 @@ export type ItemPatch = Partial<
 export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes' | 'kind'> & {
   kind: Terms['kind'] | 'plain'
   purpose?: Purpose
+  isWorded?: boolean
   anyway: boolean
   fewAgree?: boolean
   advanceKnown?: boolean

@@ -442,3 +442,31 @@ test('an item with notes was dealt with, unless it awaits a vote', () => {
   const noted = [item(1, { notes: 'On 3 May.' }), item(2, { kind: 'motion', notes: 'Debated.' })]
   assert.deepEqual(leftOpen(noted), [noted[1]])
 })
+
+test('a motion without a text is put after its counter-motion has failed, unless it was stored as a heading', () => {
+  const rejected = { voted: true, outcome: { verdict: 'rejected', names: [] } }
+  const rival = motion({ id: 2, parent: 1, relation: 'rival', state: 'now', ...rejected })
+  const nextOf = (more) => desk(stateOf([motion({ text: '', ...more }), rival, item(9)])).give[0].item
+  assert.deepEqual([nextOf({}), nextOf({ wasHeading: true })], [1, 9])
+})
+
+test('a choice makes rivals only under a heading', () => {
+  const firms = [2, 3].map((id) => motion({ id, parent: 1, relation: 'independent' }))
+  const offersChoice = (parent) =>
+    desk(stateOf([{ ...parent, state: 'now' }, ...firms])).links.some(({ says }) => says === 'do.chooseAmong')
+  assert.deepEqual([item(1), motion(), motion({ text: '' })].map(offersChoice), [true, false, false])
+})
+
+test('the parts of a division have the motion’s majority whatever they say, and none is sent twice', () => {
+  const dividing = ['Change of the statutes', 'Pay 120', '']
+  const sent = (...agenda) => desk(stateOf(agenda), 0, { dividing }).give.slice(1)
+  const parts = sent(motion({ state: 'now' }))
+  assert.deepEqual(
+    parts.map(({ draft }) => [draft.majority, draft.inherits]),
+    [
+      ['ordinary', true],
+      [undefined, true],
+    ],
+  )
+  assert.deepEqual(sent(motion({ state: 'now', separately: true }), item(2, parts[1])), [parts[0]])
+})

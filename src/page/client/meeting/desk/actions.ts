@@ -1,6 +1,6 @@
-import { hasLostToRival, type Item, takesSubItems, withText } from '../../live/assembly/items.ts'
+import { hasLostToRival, type Item, withText } from '../../live/assembly/items.ts'
 import { isLastCall } from '../../live/log.ts'
-import { draftOf, fold } from '../../live/prepared.ts'
+import { draftOf } from '../../live/prepared.ts'
 import type { Command, Draft, Poll, Result } from '../../live/protocol.ts'
 import { isAsked, isChair, type State } from '../../live/state.ts'
 import { aftermathOf } from './aftermath.ts'
@@ -26,9 +26,9 @@ import { onlyPrepares } from '../../forms/prepare/who.ts'
 import { withBase } from '../../../../hub/base-stamps.ts'
 import { amendedMotion, ancestorsOf, descendantsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import { jointTerms } from './joint.ts'
-import { clausesOf, wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
-import { isRewritten, textToAmend, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
-import { shortened } from '../../../../edge/text/shortened.ts'
+import { wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
+import { textToAmend, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { atDividing, dividing, undoingDivision } from './division.ts'
 
 /** What a button says and does. With none of `give`, `set`, `opens`, `declares`, `reports` and `annuls` it says what is awaited, and cannot be pressed. */
 export type Action = {
@@ -146,22 +146,6 @@ const toItem = (state: State, item: Item): Action => ({
   ...begin(state, item),
 })
 
-/** Until its first clause is put, the chair can let a motion's clauses stand alone, or take that back. */
-export function procedureOf({ agenda }: State, item: Item): Action[] {
-  const together = agenda.map((one) => (one.id === item.id ? { ...one, separately: false } : one))
-  const clauses = clausesOf(together, item).filter(({ proposed }) => !proposed)
-  if (item.voted || wholeOf(agenda, item) || clauses.length === 0 || clauses.some(({ voted }) => voted))
-    return []
-  const separately = !item.separately
-  if (separately && clauses.some((clause) => isRewritten(agenda, clause))) return []
-  return [
-    {
-      says: separately ? 'do.separately' : 'do.asWhole',
-      give: [{ type: 'item', item: item.id, separately }],
-    },
-  ]
-}
-
 /** Postponing and withdrawing. If the item is under way, the meeting goes on to the next one. */
 function dropping(state: State, item: Item): Action[] {
   if (item.voted) return []
@@ -197,14 +181,9 @@ function putting(state: State, item: Item): Action {
   return { says: item.kind === 'amendment' ? 'do.putAmendment' : ofMotion, set: put(state, item) }
 }
 
-/** The ways to change a motion's words before its vote. */
-function rewording({ agenda }: State, item: Item): { amend: Action; putPart: Action[] } {
-  const amending = { text: wordingOf(item), mover: '', known: Math.max(...agenda.map(({ id }) => id)) }
-  const hasParts = item.text !== '' && takesSubItems(agenda, item)
-  return {
-    amend: { says: 'do.amend', set: { amending: { ...amending, text: textToAmend(agenda, item) } } },
-    putPart: hasParts ? [{ says: 'do.putPart', set: { amending: { ...amending, isPart: true } } }] : [],
-  }
+function amending({ agenda }: State, item: Item): Action {
+  const known = Math.max(...agenda.map(({ id }) => id))
+  return { says: 'do.amend', set: { amending: { text: textToAmend(agenda, item), mover: '', known } } }
 }
 
 function atItem(state: State, item: Item): Actions {
@@ -219,7 +198,7 @@ function atItem(state: State, item: Item): Actions {
       main: next,
       links: [
         ...(isStillOpen && voted ? [vote] : []),
-        ...procedureOf(state, item),
+        ...undoingDivision(state, item),
         furtherQuestion(item),
         ...annullingOn(state, item),
         ...drop,
@@ -236,30 +215,26 @@ function atItem(state: State, item: Item): Actions {
   // The chair first has to see the words that its clauses have left of a motion.
   const [beside] = hasClauses(agenda, item) ? [] : agreeing(state, vote.set?.review)
   if (kind !== 'motion') return { main, beside, links: [...declare, anotherQuestion(null), ...drop] }
-  const { amend, putPart } = rewording(state, item)
   const skip: Action = { ...next, says: 'do.skip' }
   return {
     main,
     beside,
-    links: [...procedureOf(state, item), ...declare, amend, anotherQuestion(null), skip, ...putPart, ...drop],
+    links: [
+      ...declare,
+      amending(state, item),
+      anotherQuestion(null),
+      skip,
+      ...dividing(state, item),
+      ...drop,
+    ],
   }
 }
 
-/** A clause that is cut from a text is named by its first words. */
-const maxPartTitle = 60
-
-function atAmending({ agenda }: State, item: Item, { text, mover, isPart }: Amending): Action {
+function atAmending({ agenda }: State, item: Item, { text, mover }: Amending): Action {
   const [original, words] = [wordingOf(item), text.trim()]
-  if (!isPart)
-    return words === original || words === textToAmend(agenda, item)
-      ? { says: 'wait.change' }
-      : { says: 'do.addAmendment', give: [{ type: 'amend', item: item.id, text, original, mover }] }
-  if (words === '' || words === original || !original.includes(words)) return { says: 'wait.part' }
-  const title = shortened(fold(words), maxPartTitle)
-  return {
-    says: 'do.addClause',
-    give: [{ type: 'item', parent: item.id, kind: 'motion', relation: 'clause', title, text: words }],
-  }
+  return words === original || words === textToAmend(agenda, item)
+    ? { says: 'wait.change' }
+    : { says: 'do.addAmendment', give: [{ type: 'amend', item: item.id, text, original, mover }] }
 }
 
 function jointActions(state: State, item: Item | undefined): Action[] {
@@ -549,6 +524,12 @@ function forChair(state: State, phase: Phase): Actions {
       return {
         main: atAmending(state, phase.item, phase.amending),
         beside: { says: 'do.back', set: { amending: null } },
+        links: [],
+      }
+    case 'dividing':
+      return {
+        main: atDividing(state, phase.item, phase.dividing),
+        beside: { says: 'do.back', set: { dividing: null } },
         links: [],
       }
     case 'amended':

@@ -7,7 +7,7 @@ const maxInView = 3
 const usualActs: ReadonlySet<Action['says']> = new Set([
   ...(['do.next', 'do.nextAmendment', 'do.toMotion', 'do.toEnd', 'do.back', 'do.backTo'] as const),
   ...(['do.amend', 'do.confirm', 'do.question', 'do.skipElection', 'do.takeUp'] as const),
-  ...(['do.separately', 'do.asWhole', 'do.agreed', 'do.unopposed'] as const),
+  ...(['do.agreed', 'do.unopposed'] as const),
   ...(['do.reopenNominations', 'do.accept', 'do.runnerUp', 'do.runOff', 'do.refill'] as const),
   ...(['do.extend', 'do.abort', 'do.giveUp', 'do.repeat', 'do.reopen', 'do.holdCount'] as const),
 ])

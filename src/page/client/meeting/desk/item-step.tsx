@@ -6,7 +6,7 @@ import type { State } from '../../live/state.ts'
 import { termsLine } from '../question/index.ts'
 import { Standing } from './agenda-column.tsx'
 import { type Change, GiveButton } from './buttons.tsx'
-import { Text } from '../../forms/terms/fields.tsx'
+import { rowsFor, Text } from '../../forms/terms/fields.tsx'
 import { Heading, Warning, Wording } from './heading.tsx'
 import { itemWith, nameOf, openAmendments } from './order.ts'
 import type { Amending, Phase } from './phase.ts'
@@ -100,9 +100,6 @@ function Amendment({ state, item, isAlone }: ItemProps & { isAlone: boolean }): 
   )
 }
 
-const rowsFor = (text: string): number =>
-  Math.min(12, 2 + text.split('\n').length + Math.floor(text.length / 70))
-
 const Marked = ({ before, after }: { before: string; after: string }): JSX.Element | null =>
   before === after.trim() ? null : (
     <p class="step-text">
@@ -112,27 +109,19 @@ const Marked = ({ before, after }: { before: string; after: string }): JSX.Eleme
 
 type AmendingProps = { item: Item; amending: Amending; onChange: Change }
 
-/** The desk takes down an amendment that was moved aloud, or the part of a text that is put by itself. */
+/** The desk takes down an amendment that was moved aloud. */
 export function AmendingStep({ item, amending, onChange }: AmendingProps): JSX.Element {
-  const { text, mover, isPart } = amending
-  const field = {
-    id: 'amending-text',
-    rows: rowsFor(wordingOf(item)),
-    value: text,
-    onWrite: (typed: string) => onChange({ amending: { ...amending, text: typed } }),
-  }
-  if (isPart)
-    return (
-      <>
-        <Heading over={[nameOf(item)]} title={t('do.putPart')} />
-        <Text {...field} label={t('part.text')} />
-        <p class="hint">{t('part.more')}</p>
-      </>
-    )
+  const { text, mover } = amending
   return (
     <>
       <Heading over={[nameOf(item)]} title={t('amending.title')} />
-      <Text {...field} label={t('amending.text')} />
+      <Text
+        id="amending-text"
+        label={t('amending.text')}
+        rows={rowsFor(wordingOf(item))}
+        value={text}
+        onWrite={(typed) => onChange({ amending: { ...amending, text: typed } })}
+      />
       <Marked before={wordingOf(item)} after={text} />
       <Text
         id="amending-mover"

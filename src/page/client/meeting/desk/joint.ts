@@ -4,17 +4,12 @@ import { canBeJoined, jointWords } from '../../../../meeting/parts/agenda/joint-
 import { descendantsOf, subItemsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import { termsOf, withKind } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
-import type { Item } from '../../live/assembly/items.ts'
+import { isHeading, type Item } from '../../live/assembly/items.ts'
 import { fold } from '../../live/prepared.ts'
 import type { Command, Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { hasClauses, isSettled, itemWith, nameOf } from './order.ts'
-import {
-  clausesOf,
-  purposeOf,
-  relationOf,
-  wholeOf,
-} from '../../../../meeting/parts/agenda/standing/relations.ts'
+import { purposeOf, relationOf, wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
 import { maxTitle } from '../../../../meeting/parts/agenda/invitation/items.ts'
@@ -24,27 +19,27 @@ function gistOf(item: Item, state: State): string {
   return JSON.stringify([majority ?? 'ordinary', mode, hallTotals ?? true, barred, voters])
 }
 
-/** Rivals exclude each other, and a clause goes only with others of its motion. */
+/** Rivals exclude each other, and a clause goes only with others of its motion. The ballot has each title, so none may be outdated. */
 function takenTogether(agenda: readonly Item[], open: readonly Item[]): Item[] {
-  const items = open.filter((item) => relationOf(agenda, item) !== 'rival')
+  const items = open.filter((item) => relationOf(agenda, item) !== 'rival' && titleOf(item) === item.title)
   const wholes = items.map((item) => wholeOf(agenda, item))
   return items.filter((_, n) => wholes[n] === wholes[0])
 }
 
-/** The rivals under an item, with that item if it proposes something itself. Without rivals, all its motions can become such. */
+/** The rivals under an item, with that item if it proposes something itself. Without rivals, a heading's motions can become such. */
 function chosenAmong(agenda: readonly Item[], parent: Item, open: readonly Item[]): Item[] {
   if (wholeOf(agenda, parent)) return []
   const motions = open.filter((item) => item.kind === 'motion' && item.parent === parent.id)
   const rivals = motions.filter((item) => relationOf(agenda, item) === 'rival')
-  if (rivals.length === 0) return clausesOf(agenda, parent).some(({ voted }) => voted) ? [] : motions
-  const competes = parent.kind === 'motion' && parent.text !== '' && !parent.voted && !parent.separately
+  if (rivals.length === 0) return isHeading(parent) && !hasClauses(agenda, parent) ? motions : []
+  const competes = !isHeading(parent) && !parent.voted && !parent.separately
   return competes && !hasClauses(agenda, parent) ? [parent, ...rivals] : rivals
 }
 
 /** The undecided sub-items that one vote can take: no headings, and only those with the terms of the first. */
 export function joinableItems(state: State, parent: Item, kind: Draft['kind'] = 'motion'): Item[] {
   const { agenda } = state
-  const isHeading = (item: Item): boolean =>
+  const hasParts = (item: Item): boolean =>
     subItemsOf(agenda, item.id).some((one) => one.kind === item.kind || item.kind === 'other')
   const open = descendantsOf(agenda, parent.id).filter(
     (item) =>
@@ -53,7 +48,7 @@ export function joinableItems(state: State, parent: Item, kind: Draft['kind'] = 
       !item.proposed &&
       item.state !== 'withdrawn' &&
       item.state !== 'postponed' &&
-      !isHeading(item) &&
+      !hasParts(item) &&
       termsOf(item, state).kind === 'motion',
   )
   const items = kind === 'choice' ? chosenAmong(agenda, parent, open) : takenTogether(agenda, open)

@@ -4,6 +4,7 @@ import { Candidates } from '../prepare/index.ts'
 import type { State } from '../../live/state.ts'
 import { ArrivalStep } from './arrival-step.tsx'
 import type { Change } from './buttons.tsx'
+import { DividingStep } from './dividing-step.tsx'
 import { EndStep } from './end-step.tsx'
 import { Wording } from './heading.tsx'
 import { AmendedStep, AmendingStep, ItemHeading, ItemStep } from './item-step.tsx'
@@ -36,6 +37,8 @@ export function Middle({ state, assembly, phase, onChange, onCheckIn }: MiddlePr
       )
     case 'amending':
       return <AmendingStep {...phase} onChange={onChange} />
+    case 'dividing':
+      return <DividingStep {...phase} state={state} onChange={onChange} />
     case 'amended':
       return <AmendedStep {...phase} onChange={onChange} />
     case 'review':

@@ -1,4 +1,4 @@
-import { hasLostToRival, isLeftUndecided, type Item } from '../../live/assembly/items.ts'
+import { hasLostToRival, isHeading, isLeftUndecided, type Item } from '../../live/assembly/items.ts'
 import {
   amendedMotion,
   ancestorsOf,
@@ -34,8 +34,7 @@ export const hasClauses = (agenda: Agenda, item: Item): boolean =>
 
 /** The sub-items that are put in its place: an election's offices, or the motions under one that is only their heading. */
 function partsOf(agenda: Agenda, item: Item): Item[] {
-  const isPutItself =
-    item.kind === 'motion' && !item.separately && (item.text !== '' || hasClauses(agenda, item))
+  const isPutItself = !item.separately && (!isHeading(item) || hasClauses(agenda, item))
   const below = isPutItself ? [] : descendantsOf(agenda, item.id)
   return below.filter((one) => one.kind === item.kind && !one.proposed && !isDropped(one))
 }

@@ -3,6 +3,7 @@ import { type Item } from '../../live/assembly/items.ts'
 import type { Draft, Poll, Result } from '../../live/protocol.ts'
 import { currentResult, isChair, type State } from '../../live/state.ts'
 import { itemAfter, itemNow, itemWith } from './order.ts'
+import { type Dividing, isDivisionStored } from './division.ts'
 import { mayBreakTie } from './who.ts'
 import { handedDown } from '../../../../meeting/voting/item-terms.ts'
 import { unconfirmedOf, workIn } from '../../../../meeting/parts/agenda/standing/work-in.ts'
@@ -20,8 +21,8 @@ export type Review = {
   together?: Together | undefined
 }
 
-/** An amendment that the desk is writing, or with `isPart` a clause that it cuts from the text. `known` is the highest item id when it began. */
-export type Amending = { text: string; mover: string; known: number; isPart?: true }
+/** An amendment that the desk is writing. `known` is the highest item id when it began. */
+export type Amending = { text: string; mover: string; known: number }
 
 /** Where this desk has gone without telling the server. */
 export type Local = {
@@ -38,6 +39,7 @@ export type Local = {
   /** Set once the words that were typed here have gone to the notice of unrecorded ones. */
   isRescued?: boolean
   amending?: Amending | null
+  dividing?: Dividing | null
   /** The text as amended, if the chair has edited it. */
   wording?: string
   /** The seats for which nominations are open again. */
@@ -49,6 +51,7 @@ export type Phase =
   | { type: 'item' | 'amendment' | 'picked'; item: Item }
   | { type: 'nominations'; item: Item; seats: number | null }
   | { type: 'amending'; item: Item; amending: Amending }
+  | { type: 'dividing'; item: Item; dividing: Dividing }
   /** `text` has the carried amendments worked in, except for `toWord`, which a person has to word. */
   | { type: 'amended'; item: Item; text: string; toWord: Item[] }
   | { type: 'review'; item: Item | undefined; review: Review }
@@ -97,6 +100,7 @@ export function phaseOf(state: State, given: Local): Phase {
     isResultClosed,
     review,
     amending,
+    dividing,
     wording,
     seats = null,
     ...local
@@ -116,6 +120,7 @@ export function phaseOf(state: State, given: Local): Phase {
     id > (amending?.known ?? 0) && text === amending?.text.trim()
   if (amending && !agenda.some(isAdded)) return { type: 'amending', item, amending }
   if (item.amended) return amendedOf(state, item, wording)
+  if (dividing && !isDivisionStored(agenda, item, dividing)) return { type: 'dividing', item, dividing }
   if (item.kind === 'election' && (!item.voted || seats !== null)) return { type: 'nominations', item, seats }
   return { type: item.kind === 'amendment' ? 'amendment' : 'item', item }
 }

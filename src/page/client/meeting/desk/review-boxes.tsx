@@ -7,7 +7,7 @@ import type { Item } from '../../live/assembly/items.ts'
 import type { Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import type { Review } from './phase.ts'
-import { isAdvanceTold, reviewed, usualWords } from './review.ts'
+import { isAdvanceTold, reviewed } from './review.ts'
 
 const differs = (one: unknown, other: unknown): boolean => JSON.stringify(one) !== JSON.stringify(other)
 
@@ -23,23 +23,17 @@ function hasOtherTerms(prepared: Draft, terms: Draft): boolean {
 }
 
 /** The parts in which the form departs from its item. Only the server knows whether members were sent that item. */
-function changedParts(
-  state: State,
-  item: Item,
-  terms: Draft,
-): ('words' | 'terms' | 'candidates' | 'voters')[] {
+function changedParts(state: State, item: Item, terms: Draft): ('terms' | 'candidates' | 'voters')[] {
   const prepared = termsOf(item, state)
-  const words = usualWords(state, item)
   const isPrepared = item.kind === 'motion' || Boolean(item.draft)
   const hasTypedNames = terms.election && !terms.repeats && item.candidates.length === 0
   const isLeftToDesk = isBarLeftToDesk(state.agenda, item)
   const changes = {
-    words: words && terms.text && !terms.repeats && terms.text.trim() !== words,
     terms: isPrepared && hasOtherTerms(prepared, terms),
     candidates: hasTypedNames && prepared.answers.some((name) => !terms.answers.includes(name)),
     voters: !isLeftToDesk && differs(votersOf(prepared), votersOf(terms)),
   }
-  return (['words', 'terms', 'candidates', 'voters'] as const).filter((part) => changes[part])
+  return (['terms', 'candidates', 'voters'] as const).filter((part) => changes[part])
 }
 
 /** The server has said that these questions would leave votes in advance out. */

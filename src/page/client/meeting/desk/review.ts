@@ -171,6 +171,12 @@ export function usualWords({ agenda }: State, item: Item | undefined): string | 
   return item && hasClauses(agenda, item) ? wordsOfWhole(agenda, item) : proposedText(item)
 }
 
+/** Tells the server that the chair has confirmed these words, after clauses or amendments. */
+export const wordedByChair = ({ agenda }: State, item: Item | undefined): Pick<Draft, 'isWorded'> =>
+  item?.kind === 'motion' && (hasClauses(agenda, item) || item.original !== undefined)
+    ? { isWorded: true }
+    : {}
+
 /** The terms with the words that they put. A side question has none but its own. */
 function withWords(
   { text, correction, ...terms }: Draft,
@@ -234,6 +240,7 @@ export function reviewed(state: State, { terms: given, asksEach, fewAgree, ...re
     terms: {
       ...asked,
       ...inHall,
+      ...wordedByChair(state, item),
       roles: rolesOf(asked),
       anyway: short !== null,
       ...(few && fewAgree && { fewAgree }),

@@ -40,8 +40,13 @@ function typedInReview({ terms, wordings = {} }: Review): Typed {
   return [textBeforeCorrection(terms), terms.correction || terms.question]
 }
 
-export function typedAtDesk({ review, amending, wording }: Local): Typed {
-  return [...(review && !review.terms.items ? typedInReview(review) : []), amending?.text, wording]
+export function typedAtDesk({ review, amending, dividing, wording }: Local): Typed {
+  return [
+    ...(review && !review.terms.items ? typedInReview(review) : []),
+    amending?.text,
+    ...(dividing ?? []),
+    wording,
+  ]
 }
 
 /** `rescue` takes what a form had when the meeting went on. `overtaken` is shown too, until `onDismiss`. */

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { areWordsTooLong, maxWords } from '../../../../meeting/voting/words.ts'
-import { Text } from '../../forms/terms/fields.tsx'
+import { rowsFor, Text } from '../../forms/terms/fields.tsx'
 import { termsOf } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
 import type { Item } from '../../live/assembly/items.ts'
@@ -46,7 +46,7 @@ export function MotionWords(props: WordsProps): JSX.Element | null {
     <Text
       id="review-words"
       label={t('words.text')}
-      rows={3}
+      rows={rowsFor(terms.text)}
       value={review.terms.text ?? terms.text}
       fault={lengthFault(terms)}
       onWrite={(text) => onChange({ ...review, terms: { ...review.terms, text } })}

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { answersOf } from '../../ballot/terms.ts'
 import { termsLine } from '../../ballot/terms-line.ts'
-import { Text } from '../../forms/terms/fields.tsx'
+import { rowsFor, Text } from '../../forms/terms/fields.tsx'
 import { rolesOf, termsOf, termsToPut } from '../../forms/terms/terms.ts'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { hasLostToRival, type Item } from '../../live/assembly/items.ts'
@@ -24,7 +24,7 @@ import { t } from './texts.ts'
 import { areWordsTooLong, maxWords, withCorrection } from '../../../../meeting/voting/words.ts'
 import { FurtherDecision, TakeTogether, tickedTerms, ToClauses } from './sub-items.tsx'
 import { BoxAhead } from '../../forms/box-ahead.tsx'
-import { usualWords } from '../desk/review.ts'
+import { usualWords, wordedByChair } from '../desk/review.ts'
 import { CorrectionField } from '../desk/approval.tsx'
 
 /** What has been typed for an item's next decision. `whole` has a motion's words, and those that they were edited from. */
@@ -69,6 +69,7 @@ function questionOn(item: Item, typed: TypedDecision, state: State): Draft {
     question: isWorded(item, state) ? terms.question : (typed.question ?? usual),
     roles: rolesOf(tidy(terms)),
     manner: 'hands',
+    ...wordedByChair(state, item),
     ...withCorrection(edited ?? text, typed.correction?.trim()),
   }
 }
@@ -179,7 +180,7 @@ export function Decision({
         <Text
           id="table-words"
           label={ofDesk('words.text')}
-          rows={3}
+          rows={rowsFor(terms.text ?? '')}
           value={terms.text ?? ''}
           fault={areWordsTooLong(terms) ? ofDesk('fault.long', { max: maxWords }) : null}
           onWrite={(text) => onType({ ...typed, whole: { text, base: usualWords(state, item) ?? '' } })}

@@ -15,8 +15,8 @@ import { motionVerdict } from '../../ballot/verdict.ts'
 import { t as ofVotes } from '../../ballot/texts.ts'
 import { t as ofMembers } from '../../proceedings/texts.ts'
 import { OutcomeWords } from '../../proceedings/outcome.tsx'
-import { proposedRelation, RelationField } from '../../forms/prepare/sub-item-form.tsx'
-import type { Relation } from '../../../../meeting/parts/agenda/data.ts'
+import { PlacingFields } from '../../forms/prepare/sub-item-form.tsx'
+import { placedFields, usualPlacing } from '../../forms/prepare/placing.ts'
 import { hasClauses, itemWith } from '../desk/order.ts'
 import { useTools } from '../../live/hooks.ts'
 import { usualWords } from '../desk/review.ts'
@@ -147,12 +147,9 @@ export function AddItem({ state, parent = null, onAdded }: AddProps): JSX.Elemen
   const id = `table-title-${parent}`
   const [title, write] = useState<string | null>(null)
   const above = itemWith(state.agenda, parent)
-  const [chosen, choose] = useState<Relation | null>(null)
+  const [placing, place] = useState(usualPlacing)
   // Any other sub-item is a topic, whose decision is typed when it comes up.
-  const motion =
-    above && proposedRelation(above) === 'clause'
-      ? ({ kind: 'motion', relation: chosen ?? 'clause' } as const)
-      : null
+  const isMotion = above?.kind === 'motion' && !above.voted
   const send = useSend(state, () => {
     write(null)
     onAdded()
@@ -169,12 +166,16 @@ export function AddItem({ state, parent = null, onAdded }: AddProps): JSX.Elemen
       class="table-decision"
       onSubmit={(event) => {
         event.preventDefault()
+        const motion = isMotion && {
+          kind: 'motion' as const,
+          ...placedFields(state, { parent, title }, placing),
+        }
         send?.({ type: 'item', title, parent, ...motion })
       }}
     >
       <Text id={id} label={t('newItem')} value={title} onWrite={write} />
-      {motion && (
-        <RelationField agenda={state.agenda} item={{ id: 0, parent, ...motion }} onChange={choose} />
+      {isMotion && (
+        <PlacingFields state={state} motion={{ parent, title }} placing={placing} onChange={place} />
       )}
       <div class="row">
         <button aria-disabled={!send}>{says}</button>

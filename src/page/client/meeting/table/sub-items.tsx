@@ -12,8 +12,8 @@ import type { State } from '../../live/state.ts'
 import { JointTicks } from '../desk/joint-ticks.tsx'
 import { joinableItems, jointTerms, withItems } from '../desk/joint.ts'
 import { t } from './texts.ts'
-import { procedureOf } from '../desk/actions.ts'
-import { ActionButton } from '../desk/buttons.tsx'
+import { placedFields, usualPlacing } from '../../forms/prepare/placing.ts'
+import { MajorityQuestion } from '../../forms/prepare/sub-item-form.tsx'
 import { hasClauses, nameOf, nextPartOf } from '../desk/order.ts'
 
 /** The terms of one vote on those of the ticked sub-items that are still open; null if there are none. */
@@ -52,19 +52,15 @@ export function TakeTogether({ state, item, terms, onChange }: TogetherProps): J
 
 type ClausesProps = { state: State; item: Item; onNext: (item: Item) => void }
 
-/** Leads to a motion's next clause, and lets the chair choose whether its clauses stand alone. */
+/** Leads to a motion's next clause, or to the next motion that it was divided into. */
 export function ToClauses({ state, item, onNext }: ClausesProps): JSX.Element | null {
   const next = (item.separately || hasClauses(state.agenda, item)) && nextPartOf(state.agenda, item)
-  const [procedure] = procedureOf(state, item)
-  if (state.poll || (!next && !procedure)) return null
+  if (state.poll || !next) return null
   return (
     <div class="row">
-      {next && (
-        <button type="button" class="main" onClick={({ detail }) => detail < 2 && onNext(next)}>
-          {ofDesk('do.next', { item: nameOf(next) })}
-        </button>
-      )}
-      {procedure && <ActionButton action={procedure} state={state} onChange={() => undefined} look="link" />}
+      <button type="button" class="main" onClick={({ detail }) => detail < 2 && onNext(next)}>
+        {ofDesk('do.next', { item: nameOf(next) })}
+      </button>
     </div>
   )
 }
@@ -81,6 +77,7 @@ type FurtherProps = {
 export function FurtherDecision({ state, item, words, onWrite, onAdded }: FurtherProps): JSX.Element {
   const { agenda } = state
   const [lastKnown, setLastKnown] = useState(Infinity)
+  const [placing, place] = useState(usualPlacing)
   const send = useSend(state, () => undefined)
   const letters = Array.from(fold(words))
   const isLong = letters.length > maxTitle
@@ -102,13 +99,16 @@ export function FurtherDecision({ state, item, words, onWrite, onAdded }: Furthe
           type: 'item',
           kind: 'motion',
           parent,
-          relation: 'independent',
+          ...placedFields(state, { parent, title }, placing),
           title,
           text: isLong ? words : '',
         })
       }}
     >
       <Text id="table-question" label={t('further')} value={words} onWrite={onWrite} />
+      {title !== '' && (
+        <MajorityQuestion state={state} motion={{ parent, title }} placing={placing} onChange={place} />
+      )}
       <button aria-disabled={title === '' || !send}>{ofDesk('do.put')}</button>
     </form>
   )

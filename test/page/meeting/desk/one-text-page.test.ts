@@ -1,0 +1,210 @@
+// Motions that a program could not compose from parts, held as one text at the desk.
+
+import assert from 'node:assert/strict'
+import { after, suite, test } from 'node:test'
+import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
+import { castAll, confirm, goOn, mainButton } from '../../../support/desk-page.ts'
+import { assertInSight, button, laptop, press } from '../../../support/in-sight.ts'
+import { lookAt, radio, scrollAndPress } from '../../../support/preparing.ts'
+import { motion, report, subItems } from '../../../support/real-meeting.ts'
+import { declare } from '../../../support/secretary-pages.ts'
+import { flat, openSociety } from '../../../support/society.ts'
+
+async function pressInMore(chair, name: string): Promise<void> {
+  const fold = chair.locator('details', { hasText: name })
+  if ((await fold.getAttribute('open')) === null) await scrollAndPress(fold.locator('summary'))
+  await scrollAndPress(button(chair, name))
+}
+
+const agree = (chair) => press(button(chair, 'Agreed'))
+
+async function amend(chair, text: string): Promise<void> {
+  await scrollAndPress(button(chair, 'Add an amendment'))
+  await chair.getByLabel('Change the motion’s text').fill(text)
+  await goOn(chair, 'Add the amendment', /^Next: amendment/)
+  await mainButton(chair, 'Vote on the amendment').waitFor()
+  await agree(chair)
+  await goOn(chair, 'Back to the motion')
+  await press(button(chair, /^Confirm(?! and)/))
+  await mainButton(chair, 'Put to the vote').waitFor()
+}
+
+async function goToMotion(chair, label: string): Promise<void> {
+  await goOn(chair, new RegExp(`^Next: ${label} `))
+  await mainButton(chair, 'Put to the vote').waitFor()
+}
+
+async function divide(chair, ...texts: string[]): Promise<void> {
+  await pressInMore(chair, 'Divide the motion')
+  for (const [n, text] of texts.entries())
+    await chair.getByLabel(`Motion ${n + 1}`, { exact: true }).fill(text)
+}
+
+suite('a motion is one text', { skip: noChromium }, async () => {
+  const { club, ids, call, mails } = await openSociety()
+  const browser = await launchChromium()
+  after(() => browser.close())
+
+  async function deskOf(t, meeting: number) {
+    const key = (await club.keys(meeting)).get(ids.Ada)
+    return await openPage(t, browser, club.plenum, `/meeting/${meeting}/${key}`, { viewport: laptop })
+  }
+
+  async function hold(t, items: object[]) {
+    const { meeting, phones, open, finish } = await call({ items, online: ['Bo', 'Cy', 'Di', 'Ed', 'Flo'] })
+    await open()
+    const chair = await deskOf(t, meeting.id)
+    async function count(question: RegExp, votes: number[]): Promise<void> {
+      await goOn(chair, 'Start the vote')
+      await castAll(Object.values(phones), question, votes)
+      await goOn(chair, 'End and count')
+      await confirm(chair, 'End and count')
+    }
+    /** Exactly these words are resolved in the minutes, the mail and the extract of all items, and nothing gets a box. */
+    async function assertResolved(...resolved: string[]) {
+      await mainButton(chair, /^Next: /).waitFor()
+      const { vote, short, boxes } = await finish()
+      await mails()
+      await club.ok('POST', `/meetings/${meeting.id}/invitations/mails`, { whom: 'toReport' })
+      const [mail] = (await mails()).split('\n')
+      const extractOf = async (...titles: string[]) => {
+        const query = titles.map((title) => `item=${meeting.item(title).id}`).join('&')
+        return flat((await vote.minutes(`minutes.extract.json?${query}`)).json.extract.text)
+      }
+      const extract = await extractOf(...items.filter(({ level }) => !level).map(({ title }) => title))
+      console.log('READ', (await vote.minutes('minutes.txt?form=short')).text, '\nMAIL', mail)
+      for (const text of [short, mail, extract]) {
+        const found = text.split(/Resolved:? /).slice(1)
+        assert.deepEqual(
+          found.map((words, n) => words.slice(0, resolved[n]?.length)),
+          resolved,
+          text,
+        )
+      }
+      assert.deepEqual(boxes, [])
+      return { short, mail, extractOf }
+    }
+    return { meeting, chair, count, assertResolved }
+  }
+
+  test('a substitute, a struck part and an amended title resolve only their own words', async (t) => {
+    const amended = [
+      'No pond is built this year.',
+      'We buy a mower for 900.',
+      'Adults pay 60, and families 90.',
+    ]
+    const { chair, count, assertResolved } = await hold(t, [
+      motion('Pond', 'We build a pond, and borrow 20,000.'),
+      motion('Machines', 'We buy a mower for 900 and a trailer for 600.'),
+      motion('Fees', 'Adults pay 60, juniors 30, and families 90.'),
+      report('Charges'),
+      ...subItems(...['The rent is 50', 'Water is 10', 'A key is 5'].map((title) => motion(title, ''))),
+    ])
+    for (const [n, text] of amended.entries()) {
+      await goToMotion(chair, String(n + 1))
+      await amend(chair, text)
+      await agree(chair)
+    }
+    await goOn(chair, 'Next: 4 Charges')
+    await goToMotion(chair, '4.1')
+    await amend(chair, 'The rent is 45')
+    await scrollAndPress(button(chair, /^4 Charges/))
+    await goOn(chair, 'Begin: 4 Charges')
+    await pressInMore(chair, 'Take sub-items together')
+    await count(/several/, [0, 0, 0, 0, 1])
+    await goToMotion(chair, '4.1')
+    await agree(chair)
+    const { mail } = await assertResolved(...amended, '4.2 Water is 10', 'The rent is 45')
+    assert.doesNotMatch(mail, /borrow|trailer|juniors|is 50/)
+  })
+
+  test('a divided motion gives complete motions on its terms, and each says where it came from', async (t) => {
+    const whole = 'If the council pays its grant, we build a shed and borrow 20,000.'
+    const [shed, loan] = ['build a shed', 'borrow 20,000'].map(
+      (act) => `If the council pays its grant, we ${act}.`,
+    )
+    const draft = { question: '', majority: 'statutes' }
+    const { meeting, chair, count, assertResolved } = await hold(t, [motion('Shed', whole, { draft })])
+    await goToMotion(chair, '1')
+    await divide(chair, 'A slip.', 'Another slip.')
+    await goOn(chair, 'Divide the motion')
+    await pressInMore(chair, 'Take the division back')
+    await confirm(chair, 'Take the division back')
+    await divide(chair, shed, loan)
+    await lookAt(chair, 'one-text-divide')
+    await goOn(chair, 'Divide the motion')
+    await mainButton(chair, /^Next: 1.3/).waitFor()
+    await lookAt(chair, 'one-text-divided')
+    await goOn(chair, /^Next: 1.3/, 'Put to the vote')
+    await count(/shed/, [0, 0, 0, 0, 1])
+    await goOn(chair, /^Next: 1.4/, 'Put to the vote')
+    await count(/borrow/, [0, 0, 0, 1, 1])
+    const { short, mail, extractOf } = await assertResolved(shed)
+    for (const text of [short, mail, await extractOf(shed)])
+      assert.ok(text.includes(`Divided from the motion: “${whole}”`), text)
+    assert.doesNotMatch(mail, /Not announced/)
+
+    const copy = await club.schedule(ids.Ada, { copyOf: meeting.id })
+    const copied = await club.db.sql`select text, separately from plenum.item where meeting_id = ${copy}`
+    assert.deepEqual([...copied], [{ text: whole, separately: null }])
+  })
+
+  test('a motion of one line is put beside its counter-motion, and a further decision has its own majority', async (t) => {
+    const [rule, books] = ['Rule 9 is deleted.', 'New handbooks are printed for 200.']
+    const { chair, count, assertResolved } = await hold(t, [
+      motion('The rent is 60', ''),
+      motion('Dress', rule, { draft: { question: '', majority: 'statutes' } }),
+    ])
+    await goToMotion(chair, '1')
+    await pressInMore(chair, 'Add a sub-item')
+    assert.equal(await radio(chair, 'Clause').count(), 0)
+    await chair.getByLabel('Title').fill('The rent stays at 50')
+    await press(radio(chair, 'Counter-motion'))
+    await press(button(chair, 'Save the item'))
+    await pressInMore(chair, 'Choose among the sub-items')
+    await count(/which proposal/, [0, 0, 0, 1, 1])
+    await goToMotion(chair, '2')
+    await agree(chair)
+    await mainButton(chair, /^Next: the end/).waitFor()
+    await pressInMore(chair, 'Add a sub-item')
+    await chair.getByLabel('Title').fill('Handbooks')
+    await chair.getByLabel('Wording of the motion').fill(books)
+    await assertInSight(chair.getByText('Does it need the special majority'))
+    await lookAt(chair, 'one-text-further')
+    await press(button(chair, 'Save the item'))
+    await goOn(chair, 'Next: 2.1 Handbooks', 'Put to the vote')
+    await count(/Handbooks/, [0, 0, 0, 1, 1])
+    await assertResolved('The rent is 60', rule, books)
+  })
+
+  test('the chair corrects what stored clauses leave, and the next meeting rewrites them', async (t) => {
+    const [whole, mower] = ['We buy a mower for 900 and a trailer for 600.', 'We buy a mower for 900.']
+    const items = [motion('Machines', whole), ...subItems(motion('Trailer', '', { relation: 'clause' }))]
+    const { meeting, chair, count, assertResolved } = await hold(t, items)
+    await goOn(chair, 'Next: 1 Machines')
+    await goToMotion(chair, '1.1')
+    await declare(chair, ['Rejected'])
+    await goOn(chair, 'Back to the motion', 'Put the whole motion')
+    await chair.getByLabel('Words that are resolved').fill(mower)
+    await count(/Machines/, [0, 0, 0, 0, 1])
+    const { short, mail } = await assertResolved(mower)
+    for (const text of [short, mail])
+      assert.match(text, /Ada settled the wording before the vote. “.*trailer.*” became/)
+
+    const copy = await club.schedule(ids.Ada, { copyOf: meeting.id })
+    const next = await deskOf(t, copy)
+    await next.getByText('Press its title to rewrite it: 1 Machines').first().waitFor()
+    await lookAt(next, 'one-text-copied')
+    await scrollAndPress(button(next, '1 Machines').first())
+    await scrollAndPress(next.getByRole('checkbox', { name: 'Rewrite it as one text' }))
+    assert.equal(await next.getByLabel('Wording of the motion').inputValue(), `${whole}\nTrailer`)
+    await lookAt(next, 'one-text-rewrite')
+    await next.getByLabel('Wording of the motion').fill(mower)
+    await goOn(next, 'Save the item')
+    await next.getByLabel('Wording of the motion').waitFor({ state: 'detached' })
+    assert.deepEqual(
+      [...(await club.db.sql`select text from plenum.item where meeting_id = ${copy}`)],
+      [{ text: mower }],
+    )
+  })
+})

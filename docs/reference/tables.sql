@@ -438,6 +438,7 @@ CREATE TABLE plenum.item (
   origin jsonb,
   relation text,
   separately boolean,
+  was_heading boolean,
   PRIMARY KEY (meeting_id, id),
   CHECK (kind = ANY (ARRAY['report'::text, 'motion'::text, 'amendment'::text, 'election'::text, 'other'::text])),
   CHECK (relation = ANY (ARRAY['clause'::text, 'rival'::text, 'independent'::text])),

@@ -8,4 +8,10 @@ export const amendments: readonly Amendment[] = [
     after: '"version": "0.7.0"',
     reason: 'The version.',
   },
+  {
+    file: 'test/meeting/parts/agenda.test.ts',
+    before: "state: 'planned', amended: true }",
+    after: "state: 'planned', amended: true, unconfirmed: [3] }",
+    reason: 'An added field.',
+  },
 ]

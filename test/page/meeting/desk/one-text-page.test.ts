@@ -72,7 +72,6 @@ suite('a motion is one text', { skip: noChromium }, async () => {
         return flat((await vote.minutes(`minutes.extract.json?${query}`)).json.extract.text)
       }
       const extract = await extractOf(...items.filter(({ level }) => !level).map(({ title }) => title))
-      console.log('READ', (await vote.minutes('minutes.txt?form=short')).text, '\nMAIL', mail)
       for (const text of [short, mail, extract]) {
         const found = text.split(/Resolved:? /).slice(1)
         assert.deepEqual(

@@ -72,6 +72,7 @@ testRows('what is left open returns with its words, its terms and its undecided 
     amendment(ended('rejected')),
     copies({ text: 'We fish.' }),
   ],
+  [pond({ text: '', wasHeading: true }), copies({ wasHeading: true })],
   [pond(), amendment(), copies({ text: 'We dig.' })],
   [
     pond({ amended: true, unconfirmed: [2], text: '' }),

@@ -57,12 +57,12 @@ export const agendaStore: PartStore<'agenda'> = {
     const allowed = namesGroups ? await withOfferedGroups(tx, meeting, items) : items
     const written = await tx`
       insert into plenum.item as known (meeting_id, id, position, label, kind, parent_id, title, text, mover, proposed_by, proposed,
-        draft, state, notes, candidates, original_text, nominations_closed, seconder, relation, separately, started_at)
+        draft, state, notes, candidates, original_text, nominations_closed, seconder, relation, separately, was_heading, started_at)
       select ${meeting}::bigint, i.id, 0, i.label, i.kind, i.parent, i.title, i.text, i.mover, i.by, i.proposed, i.draft, i.state, i.notes, i.candidates, i.original, i.closed, i.seconder,
-        i.relation, i.separately, case when i.state = 'now' then now() end
+        i.relation, i.separately, i."wasHeading", case when i.state = 'now' then now() end
       from jsonb_to_recordset(${JSON.stringify(allowed)}::text::jsonb) i(id integer, label text, kind text, parent integer, title text,
         text text, mover text, by bigint, proposed boolean, draft jsonb, state text, notes text, amended boolean, candidates jsonb, original text, closed boolean, seconder text,
-        relation text, separately boolean)
+        relation text, separately boolean, "wasHeading" boolean)
       on conflict (meeting_id, id) do update set label = excluded.label, kind = excluded.kind, parent_id = excluded.parent_id,
         title = excluded.title, text = excluded.text, original_text = excluded.original_text, mover = excluded.mover, proposed = excluded.proposed, draft = excluded.draft,
         seconder = excluded.seconder, state = excluded.state, notes = excluded.notes, candidates = excluded.candidates, nominations_closed = excluded.nominations_closed,

@@ -71,7 +71,7 @@ export function withMajorityOfTitle(matter: LeftOpen, setting: TermsSetting): Le
 
 /** Notes and candidates belong to the earlier day. */
 function copiedFields(item: Item, agenda: Agenda): Partial<Item> {
-  const { kind, text, mover, draft, separately } = item
+  const { kind, text, mover, draft, separately, wasHeading } = item
   const title = titleOf(item)
   const { items: _, answers, ...terms } = draft ?? {}
   if (keptOpenAs(item) === 'reading') {
@@ -85,7 +85,7 @@ function copiedFields(item: Item, agenda: Agenda): Partial<Item> {
     }
   }
   return {
-    ...{ kind, title, mover, ...(separately && { separately }) },
+    ...{ kind, title, mover, ...(separately && { separately }), ...(wasHeading && { wasHeading }) },
     text:
       item.outcome?.whole && item.outcome.words
         ? item.outcome.words

@@ -24,7 +24,7 @@ import { SubItemList } from '../../proceedings/items.tsx'
 import { ParentField, RelationField, SubItemForm } from './sub-item-form.tsx'
 import { keepingRelations, recastFields } from './placing.ts'
 import { allClausesOf, clausesOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
-import { wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { hasFailed, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { ownDraft } from './own-draft.ts'
 import { draftFor } from '../../../../meeting/voting/item-terms.ts'
 
@@ -41,9 +41,9 @@ const candidatesAfter = (known: readonly Candidate[], changes: readonly Candidac
 
 /** All words of a motion and its clauses, titles included, for a person to make one text of. */
 function withClausesWritten(agenda: readonly Item[], motion: Item): string {
-  const lines = allClausesOf(agenda, motion).map(({ title, text }) =>
-    [...new Set([title, text])].filter(Boolean).join(': '),
-  )
+  const lines = allClausesOf(agenda, motion)
+    .filter((clause) => !hasFailed(clause))
+    .map(({ title, text }) => [...new Set([title, text])].filter(Boolean).join(': '))
   return [wordingOf(motion), ...lines].join('\n')
 }
 

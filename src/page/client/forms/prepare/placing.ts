@@ -41,12 +41,10 @@ export function placedFields(
   { relation, majority }: Placing,
   draft: Item['draft'] = null,
 ): Pick<ItemPatch, 'relation' | 'draft'> {
-  if (!motionAbove(state, motion, relation) || majority === 'above' || draft?.['majority'])
-    return { relation }
-  return {
-    relation,
-    draft: { question: '', ...draft, inherits: true, majority: majorityByTitle(state, motion) },
-  }
+  const above = motionAbove(state, motion, relation)
+  if (!above || draft?.['majority']) return { relation }
+  const needed = majority === 'above' ? termsOf(above, state).majority : majorityByTitle(state, motion)
+  return { relation, draft: { question: '', ...draft, inherits: true, majority: needed } }
 }
 
 /** The same for an item that gets another kind, parent or relation. `item` has its own draft, without inherited terms. */

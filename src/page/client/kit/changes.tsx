@@ -3,7 +3,7 @@ import { useMemo } from 'preact/hooks'
 import english from '../../../texts/en/vote.json' with { type: 'json' }
 import './style/changes.css'
 import { Contained } from './contained.tsx'
-import { piecesOf } from '../../../edge/text/edits.ts'
+import { piecesOf } from '../../../meeting/parts/agenda/standing/edits.ts'
 import { catalogue } from './texts.ts'
 
 const t = catalogue(english)

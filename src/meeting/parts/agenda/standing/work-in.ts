@@ -1,6 +1,6 @@
 // Works carried amendments into a motion's text, for the desk, the screen and the minutes' comparison alike.
 
-import { asAmended } from '../../../../edge/text/amended.ts'
+import { asAmended } from './amended.ts'
 
 type Amendment = { text: string; original?: string }
 

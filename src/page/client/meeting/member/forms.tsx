@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { asAmended } from '../../../../edge/text/amended.ts'
+import { asAmended } from '../../../../meeting/parts/agenda/standing/amended.ts'
 import { Changes } from '../../kit/changes.tsx'
 import type { Item } from '../../live/assembly/items.ts'
 import type { RequestKind } from '../../live/assembly/floor.ts'

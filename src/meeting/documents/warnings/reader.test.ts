@@ -6,11 +6,12 @@ import { shortenedList } from '../../minutes/acts/list.ts'
 import { warningReader } from './reader.ts'
 
 const polls = [1, 2].map((id) => ({ id, decision: { number: id, outcome: {} } }))
+const items = [{ id: 1, title: 'Shed', text: '' }]
 const votes = polls.map((poll) => ({ poll }))
 const people = { by: 'Ada', member: 2, name: 'Bo', holder: 'Cy', witness: 'Di', reason: 'Unpaid', count: 1 }
 const kindsOf = (...classes) => classes.flatMap((name) => Object.keys(actKinds[name]))
 const readerOf = (acts, reader = 'member', language = 'en') =>
-  warningReader({ acts, polls, rules: {} }, { t: { language }, reader })
+  warningReader({ acts, polls, items, rules: {} }, { t: { language }, reader })
 
 test('each kind has its words in every language, and outsiders get no voter and no reason', () => {
   for (const language of languages)
@@ -20,7 +21,9 @@ test('each kind has its words in every language, and outsiders get no voter and 
       ['public', /\b(Ada|Bo|Cy|Di|Unpaid)\b/],
     ] as const) {
       for (const kind of kindsOf('always', 'ordinary', 'byMargin')) {
-        const { sentences } = readerOf([{ kind, ...people, toldAt: [1] }], reader, language).at(votes[0])
+        const { sentences } = readerOf([{ kind, ...people, motion: 1, toldAt: [1] }], reader, language).at(
+          votes[0],
+        )
         assert.match(sentences.join('\n'), /^\p{Lu}.* .*\.$/u, kind)
         assert.doesNotMatch(sentences[0], withheld)
       }

@@ -140,7 +140,7 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     await count(/borrow/, [0, 0, 0, 1, 1])
     const { short, mail, extractOf } = await assertResolved(shed)
     for (const text of [short, mail, await extractOf(shed)])
-      assert.ok(text.includes(`Divided from the motion: “${whole}”`), text)
+      assert.ok(text.includes(`The motion “${whole}” was divided`), text)
     assert.doesNotMatch(mail, /Not announced/)
 
     const copy = await club.schedule(ids.Ada, { copyOf: meeting.id })

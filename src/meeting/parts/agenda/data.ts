@@ -104,7 +104,7 @@ export type ItemData = {
   outcome?: ItemOutcome
   /** Whether an amendment was carried, and the text as amended is still to be confirmed. */
   amended: boolean
-  /** While it is `amended`: the ids of the amendments that its text lacks, in the order in which they were carried. */
+  /** The ids of the carried amendments that its text lacks, in the order of their votes. Absent until one is carried. */
   unconfirmed?: readonly number[]
   /** The seats of the election that is prepared on it, or else those that its title names. */
   seats?: number

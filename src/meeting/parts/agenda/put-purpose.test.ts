@@ -242,7 +242,7 @@ testMeetings(
   [...start, amend(4), amend(4)],
   [
     [carry(7), carry(6), item(4, { unconfirmed: [7, 6] })],
-    [carry(6), edit(4, { text: 'We wait.' }), item(4, { amended: false })],
+    [carry(6), edit(4, { text: 'We wait.' }), item(4, { unconfirmed: [] })],
     [carry(6), edit(4, { text: 'We wait.' }), carry(7), item(4, { unconfirmed: [7] })],
     [carry(6), edit(4, { text: 'We wait.' }), carry(7), annul(2), item(4, { unconfirmed: [6] })],
   ],

@@ -23,6 +23,9 @@ export function amendingPolls(agenda: Agenda, motion: Item, { votes }: WhatStand
     .flatMap(({ poll }) => (replaced.has(poll) ? [] : poll))
 }
 
+const wasEverAmended = (agenda: Agenda, { id }: Item): boolean =>
+  agenda.some((one) => amendedMotion(one) === id && one.counts?.some(({ carried }) => carried))
+
 /** Those of a motion's `unconfirmed` amendments that one of these polls has carried, in the order of the polls. */
 function stillUnconfirmed(agenda: Agenda, { unconfirmed = [] }: Item, polls: readonly number[]): number[] {
   const counts = agenda
@@ -58,7 +61,8 @@ export function withResults(agenda: Agenda): Agenda {
       ...rest,
       voted: standing(counts).length > 0 || settled.has(item),
       amended: amending.length > 0,
-      ...(amending.length > 0 && { unconfirmed: stillUnconfirmed(agenda, item, amending) }),
+      // Clients merge fields, and would keep a list that is left out.
+      ...(wasEverAmended(agenda, item) && { unconfirmed: stillUnconfirmed(agenda, item, amending) }),
       ...(counts.length > 0 && { outcome: outcomeOf(item, counts, own) }),
       ...(own && { decidedBy: own.poll }),
     }

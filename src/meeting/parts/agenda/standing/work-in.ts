@@ -25,5 +25,5 @@ export function workIn<Item extends Amendment>(
 /** The carried amendments that are not yet in a motion's text. */
 export const unconfirmedOf = <Item extends { id: number }>(
   items: readonly Item[],
-  { amended, unconfirmed = [] }: { amended: boolean; unconfirmed?: readonly number[] },
-): Item[] => (amended ? unconfirmed.flatMap((id) => items.filter((one) => one.id === id)) : [])
+  { unconfirmed = [] }: { unconfirmed?: readonly number[] },
+): Item[] => unconfirmed.flatMap((id) => items.filter((one) => one.id === id))

@@ -381,7 +381,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     await ask(chair, 'y', { type: 'vote', question: 'voted', vote: 1 })
     await ended()
     const timed = await playInTime(6, async (seconds) => {
-      const question = `time of ${seconds} s`
+      const question = `time${seconds}`
       await newPoll(question)
       await plenum.kill()
       const isLate = startCountdown(seconds)

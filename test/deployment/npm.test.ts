@@ -64,7 +64,7 @@ suite('installed by npm', { skip: currentRuntime() !== 'node' && 'npm installs f
     base = await mkdtemp(joinPath(tmpdir(), 'plenum-npm-'))
     source = joinPath(base, 'source')
     // A copy, because npm builds where it packs, and other tests run the bundle meanwhile.
-    for (const part of 'package.json package-lock.json LICENSE tsconfig.json .gitignore build docs patches src test/api-client/package.json'.split(
+    for (const part of 'package.json package-lock.json LICENSE tsconfig.json .gitignore .containerignore build docs patches src test/api-client/package.json'.split(
       ' ',
     ))
       await cp(joinPath(root, part), joinPath(source, part), { recursive: true })

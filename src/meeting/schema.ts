@@ -354,6 +354,9 @@ const migrations: Migrations = {
   150: inheritedLapses,
   151: rereadGuessedClauses,
   152: keepHeadings,
+  153: `
+  -- When the minutes that the item approves were attached. An earlier invitation did not carry them.
+  alter table plenum.item add attached_at timestamptz`,
 }
 
 const site: ForeignTables = {

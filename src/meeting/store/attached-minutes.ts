@@ -21,10 +21,15 @@ export const listAttachedMinutes = (sql: ISql, meeting: number): Promise<Attachm
   select id item, approves meeting from plenum.item
   where meeting_id = ${meeting} and approves is not null and state <> 'withdrawn' order by id`
 
-/** SQL for when members first got the `earlier` minutes: by mail, with the invitation to the `later` meeting, or at its opening. */
-const whenSent = (sql: ISql, earlier: number, later: number): PendingQuery<Row[]> => sql`least(
+/**
+ * SQL for when members first got the `earlier` minutes: by mail, with an invitation to the `later` meeting that had them, or at its
+ * opening. Earlier releases did not store when they were attached.
+ */
+export const whenSent = (sql: ISql, earlier: number, later: number): PendingQuery<Row[]> => sql`least(
   (select min(minutes_first_sent_at) from plenum.invitation where meeting_id = ${earlier}),
-  (select min(sent_at) from plenum.delivery where meeting_id = ${later}),
+  (select min(sent_at) from plenum.delivery where meeting_id = ${later} and way <> 'link' and sent_at >= coalesce(
+    (select min(attached_at) from plenum.item where meeting_id = ${later} and approves = ${earlier}),
+    (select min(made_at) from plenum.minutes where meeting_id = ${earlier}))),
   (select roll_fixed_at from plenum.assembly where meeting_id = ${later}), 'infinity')`
 
 /** `sent` and `put` count the notes that members got, and those that were there before the later meeting approved them. */

@@ -32,7 +32,7 @@ export async function attachMinutes(
   items: number[],
   earlier: number,
 ): Promise<void> {
-  await tx`update plenum.item set approves = ${earlier} where meeting_id = ${meeting} and id = any(${items}::int[])`
+  await tx`update plenum.item set approves = ${earlier}, attached_at = now() where meeting_id = ${meeting} and id = any(${items}::int[])`
 }
 
 /** The meetings whose minutes no meeting has approved, or is going to put. Those of all members stay until all members approve them. */

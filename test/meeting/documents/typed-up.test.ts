@@ -159,6 +159,23 @@ test('the approving meeting learns what was changed since the sending, and both 
   )
 })
 
+test('minutes go out only with an invitation that follows their attaching', async () => {
+  const [held, next] = [await typedUp('2020-04-09T19:30', [report('Fees')]), await call('2099-01-01T19:30')]
+  const invite = async (whom) => {
+    await club.ok('POST', `/meetings/${next.id}/invitations/mails`, { whom })
+    await mails()
+  }
+  await held.take('Fees', 'Arrears. Fay owes 900.')
+  await held.finish()
+  await invite('toInvite')
+  await club.ok('POST', `/meetings/${next.id}/approval`, { minutesOf: held.id })
+  await edit(held, 'Arrears.')
+  await invite('toUpdate')
+  assert.equal((await asChair(next, 'minutes.changes')).text, '{}')
+  await edit(held, 'None.')
+  assert.match((await asChair(next, 'minutes.changes')).text, /changed “Arrears.” to “None.”/)
+})
+
 test('an amended approval is a correction too', async () => {
   const may = await typedUp('2020-05-07T19:30', [motion('Hens', 'Hens are allowed.')])
   await may.hands('Hens', [3, 0, 0])

@@ -5,6 +5,7 @@ import { printedMinutes } from '../documents/short/document.ts'
 import { needsAttendanceSheet } from '../documents/short/law.ts'
 import { hasCrowd } from '../documents/short/people.ts'
 import { textOf } from '../documents/minutes/text.ts'
+import { editionOf } from '../minutes/edition.ts'
 import { isApproved, printedFacts } from '../minutes/versions.ts'
 import { listAttachedMinutes, readChangedVersions } from '../store/attached-minutes.ts'
 import { readHead } from '../store/record.ts'
@@ -171,7 +172,7 @@ const renderMinutes = threadedOnMinutes(
     const without = nameLists.filter((list) => asked.getAll('without').includes(list))
     const persons = await personsFor(request)
     if ('refusal' in persons) return persons
-    const isOnlyFull = request.minutes.wasApprovedInFull === true
+    const isOnlyFull = !editionOf(request.minutes).hasShortForm
     const isShort = asked.get('form') === 'short' && !isOnlyFull
     const withAttendance = isShort && asked.get('with') === 'attendance'
     const printing = { without, persons, isShort, withAttendance }
@@ -212,7 +213,7 @@ const renderAttached = threadedOnMinutes(
   (request, item: number, changes: string[]): Rendered | null => {
     const { head, minutes, asked, shelf, words, brand } = request
     if (!minutes.hash) return null
-    const isShort = asked.get('form') === 'short' && !minutes.wasApprovedInFull
+    const isShort = asked.get('form') === 'short' && editionOf(minutes).hasShortForm
     const fullAddress = isShort ? `minutes.attached?item=${item}` : null
     const form = JSON.stringify(['attached', words.language, brand, fullAddress, changes])
     const bytes = shelf.written(minutes, form, () => {

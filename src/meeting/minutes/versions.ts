@@ -2,6 +2,7 @@
 // minutes. The facts stay as they were sealed, so the digest of the evening proves them in every version.
 
 import { titleOf } from '../parts/agenda/standing/wording.ts'
+import { editionOf } from './edition.ts'
 import type { Minutes, MinutesFacts, MinutesItem, Note, Report } from './facts.ts'
 import { sha256 } from './hashes.ts'
 import { noteTexts } from './notes.ts'
@@ -45,7 +46,7 @@ export function sealedFacts({ facts, notes }: Pick<Minutes, 'facts' | 'notes'>):
   const { items, ...written } = withReports(facts, notes)
   const renamed = (item: MinutesItem): MinutesItem =>
     item.moved ? { ...item, title: titleOf({ ...item, original: item.moved }) } : item
-  return { ...written, items: facts.standings ? items.map(renamed) : items }
+  return { ...written, items: editionOf(facts).renamesAmendedTitles ? items.map(renamed) : items }
 }
 
 /** What a document is printed from. */

@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { currentEdition } from '../minutes/edition.ts'
 import { readApologies } from '../preparation/apologies.ts'
 import { readActs } from './acts/read.ts'
 import { readAttachedVersions } from './attached-minutes.ts'
@@ -445,7 +446,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
   for (const one of people.attendance) if (voteless.has(one.id)) one.isVoteless = true
   const facts = withFormat({
     ...(voteless.size > 0 && { voteless: voteless.size }),
-    edition: 2,
+    edition: currentEdition,
     ...{ version: 1, previous: null, key: null },
     meeting: { id, name, scheduled, timezone },
     ...(await read(() => readDetails(sql, id))),

@@ -1,6 +1,7 @@
 // The one wording of a decision. The minutes, an extract, the list, mails, the public page, the API and webhooks print it.
 
 import type { Language } from '../../../texts/languages.ts'
+import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { allClausesOf } from '../../parts/agenda/standing/relations.ts'
 import { amendedMotion } from '../../parts/agenda/tree.ts'
@@ -67,7 +68,8 @@ export function resultOf(
   const { at } = warningReader(facts, wording)
   const { warnings, ...own } = at(vote)
   const ofSteps = steps.map(at)
-  const sentences = [...new Set([own, ...(facts.acts ? ofSteps : [])].flatMap((notes) => notes.sentences))]
+  const told = editionOf(facts).listsNotesOfSteps ? [own, ...ofSteps] : [own]
+  const sentences = [...new Set(told.flatMap((notes) => notes.sentences))]
   for (const warning of ofSteps.flatMap((notes) => notes.warnings))
     if (warnings.every(({ lead }) => lead !== warning.lead)) warnings.push(warning)
   return {
@@ -94,7 +96,9 @@ function withoutVote(
   wording: DecisionWording,
 ): VoteResult {
   const { facts, outcomes, reader } = wording
-  const warnings = facts.acts ? voided.flatMap((vote) => warningReader(facts, wording).at(vote).warnings) : []
+  const warnings = editionOf(facts).listsNotesOfSteps
+    ? voided.flatMap((vote) => warningReader(facts, wording).at(vote).warnings)
+    : []
   const remarks = facts.long ? [sentence] : []
   return {
     verdict,
@@ -108,21 +112,17 @@ function withoutVote(
 }
 
 /** A list has no row for a clause, an amendment or a round without a winner, so their notes go with the decision that they have shaped. */
-function stepsOf(
-  { poll, item, isOnWhole }: Vote,
-  votes: readonly Vote[],
-  { items, acts }: MinutesFacts,
-): Vote[] {
-  if (acts && item && poll.decision?.election)
+function stepsOf({ poll, item, isOnWhole }: Vote, votes: readonly Vote[], facts: MinutesFacts): Vote[] {
+  const { listsNotesOfSteps } = editionOf(facts)
+  if (listsNotesOfSteps && item && poll.decision?.election)
     return votes.filter((one) => one.item === item && one.poll.id < poll.id && isStep(one))
   if (!item || !isOnWhole) return []
-  const clauses = allClausesOf(items, item)
+  const clauses = allClausesOf(facts.items, item)
   const isOnClause = (one: Vote): boolean =>
     clauses.some((clause) => one.item === clause || isPutIn(one, clause))
   const isOnAmendment = (one: Vote): boolean =>
     [item, ...clauses].some(({ id }) => id === amendedMotion(one.item))
-  // Older minutes keep the warnings that they had.
-  if (!acts) return votes.filter((one) => one.whole === 'included' && isOnClause(one))
+  if (!listsNotesOfSteps) return votes.filter((one) => one.whole === 'included' && isOnClause(one))
   return votes.filter((one) => isOnClause(one) || isOnAmendment(one))
 }
 

@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Majority, Outcome } from '../../assembly/data.ts'
+import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesPoll } from '../../minutes/facts.ts'
 import { isBlankAbstention } from '../../voting/parts.ts'
 import { baseOf, needsText, spokenPart } from '../minutes/share.ts'
@@ -85,7 +86,7 @@ function countSilent(
   { facts }: DecisionWording,
 ): number {
   if (facts.long) return 0
-  if (facts.acts) return notVoted - (hall?.invalid ?? 0)
+  if (editionOf(facts).countsAllWhoDidNotVote) return notVoted - (hall?.invalid ?? 0)
   return ending === 'ended' && !decision?.manner ? notVoted : 0
 }
 

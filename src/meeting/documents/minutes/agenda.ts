@@ -1,5 +1,6 @@
 // The items in the full version.
 
+import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { digestText } from '../../parts/ballot/texts.ts'
 import { type Block, cautions, type Heading, lines, written } from './block.ts'
@@ -108,8 +109,8 @@ function amendedText(
   t: MinutesTexts,
 ): Block[] {
   if ((item.moved ?? item.text) === item.text) return []
-  // Minutes from before 0.6.0 go by the last vote, whether it stands or not.
-  const last = votes.findLast((vote) => vote.isOnWhole && (!facts.standings || isAdopted(vote)))?.poll
+  const { hasSealedStandings } = editionOf(facts)
+  const last = votes.findLast((vote) => vote.isOnWhole && (!hasSealedStandings || isAdopted(vote)))?.poll
   const isDecided =
     last?.decision?.outcome?.carried === true && (last.standing?.text ?? item.text) === item.text
   return written(t(isDecided ? 'asDecided' : 'asAmended'), item.text)

@@ -1,5 +1,6 @@
 // Tells the reader what members could not know from the agenda at the opening.
 
+import { editionOf } from '../../minutes/edition.ts'
 import type { ItemMark, MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { type Block, lines, written } from './block.ts'
 import { isPutIn } from './joint.ts'
@@ -10,11 +11,11 @@ import type { MinutesTexts } from './wording.ts'
 type Marked = Pick<MinutesFacts, 'items' | 'standings' | 'unannouncedItems' | 'restated'>
 
 export function markOn(facts: Marked, item: MinutesItem, votes: readonly Vote[]): ItemMark | null {
+  if (editionOf(facts).hasSealedStandings)
+    return facts.unannouncedItems?.find((mark) => mark.item === item.id) ?? null
   const sealed = facts.restated?.sealed
-  if (sealed && !facts.standings)
-    return markOn(sealed, sealed.items.find(({ id }) => id === item.id) ?? item, votesOf(sealed))
-  if (!facts.standings) return markAsReleased(facts.items, item, votes)
-  return facts.unannouncedItems?.find((mark) => mark.item === item.id) ?? null
+  if (sealed) return markOn(sealed, sealed.items.find(({ id }) => id === item.id) ?? item, votesOf(sealed))
+  return markAsReleased(facts.items, item, votes)
 }
 
 export function announcement(

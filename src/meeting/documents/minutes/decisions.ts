@@ -1,3 +1,4 @@
+import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { acceptanceText, electedIn } from './acceptance.ts'
 import { restatedVoteTexts } from './afterwards.ts'
@@ -63,7 +64,7 @@ export function decisionRows(facts: MinutesFacts, votes: readonly Vote[], t: Min
         result,
       },
     ]
-    const isClause = facts.standings !== undefined && wholeOf(items, item) !== undefined
+    const isClause = editionOf(facts).treatsClausesAsSteps && wholeOf(items, item) !== undefined
     if (!isPutOff(item))
       return isLeftUndecided(facts, item) && !isClause ? withoutVote('none', t('notDecided')) : own
     // The vote after which an item was put off is the same decision.
@@ -86,9 +87,8 @@ const isPutOff = ({ state, followUp }: MinutesItem): boolean =>
 export const isLeftUndecided = ({ standings }: MinutesFacts, { id, state }: MinutesItem): boolean =>
   standings?.undecided.includes(id) === true && state !== 'withdrawn' && state !== 'postponed'
 
-/** Minutes from before 0.6.0 name an item by its own title. */
-const headingsAbove = ({ standings, items }: MinutesFacts, item: MinutesItem | undefined): string[] =>
-  standings && item ? headingsOf(items, item) : []
+const headingsAbove = (facts: MinutesFacts, item: MinutesItem | undefined): string[] =>
+  editionOf(facts).namesHeadings && item ? headingsOf(facts.items, item) : []
 
 const named = (headings: readonly string[], subject: string): Pick<DecisionRow, 'subject' | 'name'> => ({
   subject,

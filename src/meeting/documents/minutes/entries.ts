@@ -1,5 +1,6 @@
 // A meeting as one sequence. The minutes, the full version and an extract print the same entries, each in its own words.
 
+import { editionOf } from '../../minutes/edition.ts'
 import type { MinutedNote, MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import type { PrintedFacts } from '../../minutes/versions.ts'
 import { descendantsOf, isAmendment } from '../../parts/agenda/tree.ts'
@@ -84,7 +85,8 @@ function entriesInAgendaOrder(facts: MinutesFacts, votes: readonly Vote[]): Entr
 }
 
 export function entriesOf(facts: PrintedFacts, votes: readonly Vote[]): Entry[] {
-  if (facts.wasApprovedInFull) return entriesInAgendaOrder(facts, votes)
+  const { isInOrderOfEvents, interruptsSubItems } = editionOf(facts)
+  if (!isInOrderOfEvents) return entriesInAgendaOrder(facts, votes)
   const items = printedItems(facts)
   const votesOn = byItem(votes)
   const jointVotes = votes.filter(({ poll }) => poll.decision?.items)
@@ -117,8 +119,7 @@ export function entriesOf(facts: PrintedFacts, votes: readonly Vote[]): Entry[] 
   function entriesOn(item: MinutesItem): Entry[] {
     const children = items.filter(({ parent }) => parent === item.id)
     const subItems = children.filter((one) => !isAmendment(one) && !one.isTask)
-    // Minutes from before 0.6.0 keep each sub-item in one piece.
-    const breaks = facts.standings ? timedVotes(item).map(({ time }) => time) : []
+    const breaks = interruptsSubItems ? timedVotes(item).map(({ time }) => time) : []
     const events = inOrder([
       ...notesOn(facts, item).map((note): Timed => ({
         time: (note.afterPoll ?? 0) + noteDelay,

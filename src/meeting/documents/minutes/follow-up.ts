@@ -1,5 +1,6 @@
 // What the minutes say of tasks, and of other items that stay open.
 
+import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { motionsAbove } from '../../parts/agenda/standing/relations.ts'
 import { descendantsOf } from '../../parts/agenda/tree.ts'
@@ -56,8 +57,8 @@ function undecidedTexts(
   t: MinutesTexts,
 ): string[] {
   const { id, state, label, kind } = item
-  // Minutes without `acts` are a release's, and keep their words.
-  if (state === 'withdrawn' && facts.acts && hasDecisionBelow(facts, item, votes)) return [t('restWithdrawn')]
+  if (state === 'withdrawn' && editionOf(facts).tellsOfWithdrawnRest && hasDecisionBelow(facts, item, votes))
+    return [t('restWithdrawn')]
   if (state === 'postponed' || state === 'withdrawn') return [t(label === '' ? 'declined' : state)]
   const isForVote = kind === 'motion' || kind === 'amendment' || kind === 'election'
   if (facts.finished !== null && isLeftUndecided(facts, item)) return [t('notDecided')]

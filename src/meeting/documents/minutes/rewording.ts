@@ -2,6 +2,7 @@
 // been handed out, so organisers are told which minutes read differently now. Minutes from before 0.6.0 keep what they
 // say of clauses, rivals and repeats, so organisers are also told where today's rules would say otherwise.
 import type { ISql } from 'postgres'
+import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { findStandings } from '../../minutes/standings.ts'
 import { isAdopted, isLeftUndecided } from './decisions.ts'
@@ -32,7 +33,7 @@ function fellByGuess(vote: Vote): boolean {
 }
 
 function wouldReadDifferently(facts: MinutesFacts): boolean {
-  if (facts.standings) return votesOf(facts).some(fellByGuess)
+  if (editionOf(facts).hasSealedStandings) return votesOf(facts).some(fellByGuess)
   const today = { ...facts, standings: findStandings(facts) }
   return (
     resolutionsIn(facts) !== resolutionsIn(today) || facts.items.some((item) => isLeftUndecided(today, item))

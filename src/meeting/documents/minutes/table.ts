@@ -1,4 +1,5 @@
 import { byteOrderMark, row } from '../../../edge/files/csv.ts'
+import { editionOf } from '../../minutes/edition.ts'
 import { plainTime } from '../record/table.ts'
 import type { Minutes, MinutesFacts, MinutesPoll } from '../../minutes/facts.ts'
 import { presentIn } from '../../minutes/presence.ts'
@@ -66,7 +67,8 @@ export const questionTable = ({ facts, notes, wrong }: Minutes): string =>
       const { blank = '', notVoted = '' } = counted ?? {}
       const reasons = declared ? [declaredReason(declared)] : crossedReasons({ ...decision, answers })
       const warnings = reasons.map((one) => reasonText(one, reasonTexts('en')))
-      if (facts.standings && vote.whole) warnings.push(...standingTexts(vote, minutesTexts('en')))
+      if (editionOf(facts).treatsClausesAsSteps && vote.whole)
+        warnings.push(...standingTexts(vote, minutesTexts('en')))
       return answers.map((answer, n) => {
         const count = election?.counts[n]
         const isElected = (election?.elected ?? declared?.winners)?.includes(n)

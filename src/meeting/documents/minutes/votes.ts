@@ -1,3 +1,4 @@
+import { editionOf } from '../../minutes/edition.ts'
 import { isSameQuestion } from '../../voting/asked.ts'
 import type { Census } from '../../assembly/data.ts'
 import type { MinutesFacts, MinutesItem, MinutesPoll, RestatedDecision } from '../../minutes/facts.ts'
@@ -84,7 +85,7 @@ export function votesOf(facts: MinutesFacts): Vote[] {
       restated: facts.restated?.decisions[poll.id],
     }
   })
-  return facts.standings ? votes.map(withWordsLeft) : votes
+  return editionOf(facts).omitsReplacedWords ? votes.map(withWordsLeft) : votes
 }
 
 /** An item with the title under which a vote has put it. What was decided never goes by a restated one. */

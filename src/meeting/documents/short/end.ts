@@ -1,5 +1,6 @@
 // What follows the items: later changes, and the lines to sign on.
 
+import { editionOf } from '../../minutes/edition.ts'
 import type { Minutes } from '../../minutes/facts.ts'
 import { enteredTexts } from '../minutes/afterwards.ts'
 import { type Block, closing } from '../minutes/block.ts'
@@ -17,7 +18,7 @@ export function laterBlocks(minutes: Minutes, wording: ShortWording): Block[] {
   const others = laterChanges(
     { ...minutes, notes: notes.filter((note) => !isByPerson(note)) },
     wording,
-    !minutes.facts.edition,
+    !editionOf(minutes.facts).omitsGroundsOfApproval,
   )
   const history = [...enteredTexts(wording.facts, wording), ...others.map(([, text]) => text)]
     .join(' ')

@@ -1,6 +1,7 @@
 // The entries in the words of the short minutes.
 
 import { backingText } from '../../long/participation/nomination-words.ts'
+import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesItem } from '../../minutes/facts.ts'
 import { isLate } from '../../minutes/announced-words.ts'
 import { amendedMotion, isAmendment } from '../../parts/agenda/tree.ts'
@@ -116,7 +117,8 @@ function openingBlocks(item: MinutesItem, wording: ShortWording): Block[] {
   const papers = (facts.papers ?? []).filter((paper) => paper.item === item.id).map(({ name }) => name)
   const textBlocks = item.kind === 'motion' ? written(t('asMoved'), moved) : typed(moved)
   const isInChoice =
-    facts.standings && votes.some((vote) => isPutIn(vote, item) && vote.poll.decision?.wordings)
+    editionOf(facts).quotesAllRivals &&
+    votes.some((vote) => isPutIn(vote, item) && vote.poll.decision?.wordings)
   const blocks = [
     ...(isLate(item) ? [] : announcement(facts, item, votes, t)),
     ...lines(backingTexts(item, wording)),

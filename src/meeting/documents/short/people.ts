@@ -1,5 +1,6 @@
 // Who was at a meeting: by name if they were few, and otherwise its officers alone.
 
+import { editionOf } from '../../minutes/edition.ts'
 import type { Attendee, GivenMandate, MinutesFacts } from '../../minutes/facts.ts'
 import { presentIn } from '../../minutes/presence.ts'
 import { sortedByLastName } from '../../model/last-name.ts'
@@ -35,7 +36,7 @@ function absences({ stays }: Attendee, { facts: { polls }, t, times }: ShortWord
 /** Those who had left before a vote, and came back after it. Who came late or left early is in the head, if that has times. */
 export function awayTexts({ poll }: Vote, { facts, reader, t, times, short }: ShortWording): string[] {
   const { opened, ended, electors = [], decision } = poll
-  if (!facts.edition || ended === null) return []
+  if (!editionOf(facts).namesWhoWasAway || ended === null) return []
   const members = membersIn(facts)
   // A page that is closed says nothing of who was in the hall, and in a crowd some always are.
   const goesByPages = !decision?.manner && !poll.hall && members.length <= maxNamed

@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { inShares, millionths } from '../../../counting/shares.ts'
 import type { Census, Majority } from '../../assembly/data.ts'
+import { editionOf } from '../../minutes/edition.ts'
 import { countMistakenAt, presentIn } from '../../minutes/presence.ts'
 import { maxAtTable } from '../../parts/hall/data.ts'
 import { countedIn } from '../../voting/census.ts'
@@ -46,14 +47,14 @@ function decidingCensus(opening: Census, { facts, votes }: ShortWording): Census
     decision && !decision.census.class ? decision.census : [],
   )
   const [first = opening] = later
-  // Minutes without `acts` are a release's, and keep their number.
-  const wasMistaken = facts.acts && countMistakenAt(facts.restated?.sealed ?? facts, facts.opened) > 0
+  const { hasExactAttendance } = editionOf(facts)
+  const wasMistaken = hasExactAttendance && countMistakenAt(facts.restated?.sealed ?? facts, facts.opened) > 0
   // A quorum can hold since the opening, and then still rests on the mistake.
   const mayRestOnIt =
     needsQuorum(opening) && first.quorate && (first.shares ?? countedIn(first) < first.needed)
   const start = wasMistaken && !mayRestOnIt ? first : opening
   if (needsQuorum(opening)) return [start, ...later].find(({ quorate }) => quorate) ?? start
-  const compared = facts.acts ? later : [first]
+  const compared = hasExactAttendance ? later : [first]
   return compared.reduce((most, one) => (takingPart(one) > takingPart(most) ? one : most), start)
 }
 
@@ -74,9 +75,11 @@ const listsNames = ({ facts, reader }: ShortWording): boolean => reader !== 'ext
 /** Nothing is counted again after a correction, so quorum and shares stay as they were sealed. */
 function attendanceTexts(opening: Census, wording: ShortWording): string[] {
   const { facts, short } = wording
-  const { edition, restated } = facts
+  const { restated } = facts
   if (!restated?.hasAttendance)
-    return !edition || wasAttendanceTaken(opening, wording) ? censusTexts(opening, wording) : []
+    return !editionOf(facts).omitsUntakenAttendance || wasAttendanceTaken(opening, wording)
+      ? censusTexts(opening, wording)
+      : []
   const n = presentIn(facts).filter(({ isEntitled }) => isEntitled).length
   const text = censusTexts(opening, wording).join(' ')
   return [
@@ -87,10 +90,11 @@ function attendanceTexts(opening: Census, wording: ShortWording): string[] {
 
 export function quorumTexts(wording: ShortWording): string[] {
   const { facts, votes, reader, short } = wording
-  const { opening, edition } = facts
+  const { opening } = facts
   if (!opening) return []
   const censuses = [opening, ...votes.flatMap(({ poll }) => poll.decision?.census ?? [])]
-  const isAsked = edition && (reader === 'extract' || isUnderGermanLaw(facts))
+  const isAsked =
+    editionOf(facts).tellsIfNoQuorumIsNeeded && (reader === 'extract' || isUnderGermanLaw(facts))
   return [
     ...attendanceTexts(opening, wording),
     ...(isAsked && !censuses.some(needsQuorum) ? [short('alwaysQuorate')] : []),
@@ -102,14 +106,14 @@ function censusTexts(opening: Census, wording: ShortWording): string[] {
   const census = decidingCensus(opening, wording)
   const { present, represented, advance = 0, entitled, shares } = census
   const poll = votes.find((vote) => vote.poll.decision?.census === census)?.poll
+  const { hasExactAttendance } = editionOf(facts)
   const mistaken = countMistakenAt(
     facts.restated?.sealed ?? facts,
     (poll ?? facts).opened,
-    facts.acts && poll,
+    hasExactAttendance ? poll : undefined,
   )
   const quorum = needsQuorum(opening) ? (census.quorate ? 'met' : 'missed') : 'none'
-  // Minutes without `acts` are a release's, and keep their number.
-  const count = facts.acts && quorum !== 'none' ? countedIn(census) : takingPart(census)
+  const count = hasExactAttendance && quorum !== 'none' ? countedIn(census) : takingPart(census)
   const held = [shares?.present, shares?.represented, shares?.advance].map((part = '0') => millionths(part))
   return [
     listsNames(wording) && advance === 0
@@ -150,7 +154,7 @@ export function usualManner(votes: readonly Vote[]): OpenManner | null {
 }
 
 export const hasAdvanceVotes = ({ poll }: Vote, { facts }: ShortWording): boolean =>
-  facts.edition !== undefined && (poll.advance?.voters.length ?? 0) > 0
+  editionOf(facts).tellsOfAdvanceVotes && (poll.advance?.voters.length ?? 0) > 0
 
 /** That a mover has accepted an amendment is no outcome of the chair's. */
 function isDeclared({ poll }: Vote): boolean {

@@ -3,6 +3,7 @@
 import { catalogue } from '../../../texts/catalogue.ts'
 import postInEnglish from '../../../texts/en/post.json' with { type: 'json' }
 import { languages } from '../../../texts/languages.ts'
+import { editionOf } from '../../minutes/edition.ts'
 import type { AttachedMinutes } from '../../minutes/facts.ts'
 import { isAmendment } from '../../parts/agenda/tree.ts'
 import { proposedText, textBeforeCorrection } from '../../voting/words.ts'
@@ -46,7 +47,9 @@ function opponentTexts({ poll }: Vote, { facts, t }: ShortWording): string[] {
     t('hall.inTotals'),
   ]
   const isNamed = (label: string): boolean =>
-    facts.edition ? !unnamed.includes(label) : [...labels, t('advance.lapsedOf')].includes(label)
+    editionOf(facts).followsFrenchDecree
+      ? !unnamed.includes(label)
+      : [...labels, t('advance.lapsedOf')].includes(label)
   return groupsOf(poll, t, facts)
     .filter(([label, names]) => names.length > 0 && isNamed(label))
     .map(([label, names]) => t('labelled', { label, text: names.join(', ') }))

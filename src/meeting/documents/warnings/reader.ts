@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Act } from '../../minutes/acts/data.ts'
 import { isOfClass } from '../../minutes/acts/kinds.ts'
 import { isDecided } from '../../minutes/acts/of-polls.ts'
+import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { withoutMendedEntries } from '../../minutes/mended-entries.ts'
 import type { PrintedFacts } from '../../minutes/versions.ts'
@@ -94,13 +95,14 @@ function actReader(
 
 /** It reads the facts as they were sealed, so that no edit of a title, a name or the attendance changes a note. */
 export function warningReader(facts: PrintedFacts, wording: NoteWording): WarningReader {
-  if (facts.wasApprovedInFull) return silent
+  const { hasWarnings, hasSealedActs } = editionOf(facts)
+  if (!hasWarnings) return silent
   const sealed = facts.restated?.sealed ?? facts
-  return sealed.acts
-    ? actReader(sealed, sealed.acts, wording)
+  return hasSealedActs
+    ? actReader(sealed, sealed.acts ?? [], wording)
     : frozenReader(withoutMendedEntries(sealed), wording)
 }
 
 /** How many votes were stopped or annulled, and have no decision in their place. */
 export const countVoided = (facts: PrintedFacts): number =>
-  facts.wasApprovedInFull ? 0 : countVoidedIn(withoutMendedEntries(facts.restated?.sealed ?? facts))
+  editionOf(facts).hasWarnings ? countVoidedIn(withoutMendedEntries(facts.restated?.sealed ?? facts)) : 0

@@ -1,5 +1,6 @@
 // Reads the minutes that were sealed without a list of acts.
 
+import { editionOf } from '../../../minutes/edition.ts'
 import type { MinutesFacts } from '../../../minutes/facts.ts'
 import { isUncounted } from '../../../voting/declaration.ts'
 import type { Vote } from '../../minutes/votes.ts'
@@ -14,7 +15,7 @@ function hasClosingRemark(facts: MinutesFacts): boolean {
     touchesOf(facts).some(({ kind }) =>
       ['given', 'taken', 'regrouped', 'removed', 'uninvited'].includes(kind),
     )
-  return mayMatter || !facts.edition
+  return mayMatter || !editionOf(facts).omitsRoutineEntries
 }
 
 export function frozenReader(sealed: MinutesFacts, wording: NoteWording): WarningReader {

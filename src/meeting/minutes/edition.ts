@@ -1,0 +1,61 @@
+// Minutes are worded anew at each reading, and have to keep the statements that were approved.
+// Only this file asks which release has sealed them.
+
+import type { Minutes, MinutesFacts } from './facts.ts'
+
+export const currentEdition = 2
+
+type Signs = Pick<MinutesFacts, 'edition' | 'standings' | 'acts'> & Pick<Minutes, 'wasApprovedInFull'>
+
+const since050 = ({ wasApprovedInFull }: Signs): boolean => !wasApprovedInFull
+const since060 = ({ edition }: Signs): boolean => edition !== undefined
+/** 0.6.0 has also brought these two. A vote without a meeting never has standings. */
+const withActs = ({ acts }: Signs): boolean => acts !== undefined
+const withStandings = ({ standings }: Signs): boolean => standings !== undefined
+
+/** What newer minutes state and older ones do not, each with the minutes for which it holds. */
+const differences = {
+  hasShortForm: since050,
+  hasWarnings: since050,
+  /** Entries follow the order of events. Before, they followed the agenda. */
+  isInOrderOfEvents: since050,
+
+  namesWhoWasAway: since060,
+  namesAbstainers: since060,
+  tellsOfAdvanceVotes: since060,
+  tellsIfNoQuorumIsNeeded: since060,
+  /** French co-owners get the attendance sheet and all names but those in favour, also under adapted rules. */
+  followsFrenchDecree: since060,
+  omitsUntakenAttendance: since060,
+  omitsGroundsOfApproval: since060,
+  omitsRoutineEntries: since060,
+
+  /** Notes on officers come from the sealed acts. Before, `warnings/frozen/` derived them. */
+  hasSealedActs: withActs,
+  /** A row of the list has the notes of its amendments, earlier rounds and void votes. */
+  listsNotesOfSteps: withActs,
+  /** The head's number leaves out mistaken check-ins and proxies that make no quorum, and can be that of any vote. */
+  hasExactAttendance: withActs,
+  countsAllWhoDidNotVote: withActs,
+  tellsOfWithdrawnRest: withActs,
+
+  /** Which votes stand, and what was not announced, is sealed. Before, it was guessed from texts. */
+  hasSealedStandings: withStandings,
+  treatsClausesAsSteps: withStandings,
+  namesHeadings: withStandings,
+  renamesAmendedTitles: withStandings,
+  quotesAllRivals: withStandings,
+  /** A joint motion loses the words of the items that were put again. */
+  omitsReplacedWords: withStandings,
+  /** A sub-item is broken off where the item above it was put. */
+  interruptsSubItems: withStandings,
+}
+
+export type Edition = Readonly<Record<keyof typeof differences, boolean>>
+
+export function editionOf(minutes: Minutes | Signs): Edition {
+  const signs = 'facts' in minutes ? { ...minutes.facts, ...minutes } : minutes
+  return Object.fromEntries(
+    Object.entries(differences).map(([name, holds]) => [name, holds(signs)]),
+  ) as Edition
+}

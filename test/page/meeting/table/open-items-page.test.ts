@@ -76,6 +76,9 @@ suite('what a meeting leaves open', { skip: noChromium }, async () => {
     await button(page, 'Annul the vote').waitFor()
     await scrollAndPress(button(page, 'Keep open'))
     await scrollAndPress(page.getByLabel('needs a second meeting'))
+    await press(button(page, 'Finish the minutes'))
+    await page.getByText('An entry is typed, but not saved').waitFor()
+    await page.keyboard.press('Escape')
     await save(page)
     await press(button(page, 'Finish the minutes'))
     await confirm(page, 'Finish')
@@ -158,7 +161,7 @@ suite('what a meeting leaves open', { skip: noChromium }, async () => {
     await scrollAndPress(button(page, 'Tasks and timed notes'))
     await scrollAndPress(button(page, 'Keep open'))
     await lookAt(page, 'open-desk')
-    await save(page)
+    await other.next('agenda', ({ data }) => data.items.some(({ state }) => state === 'postponed'))
     await ask(other, { type: 'finish' })
     assert.match(
       (await signedMinutes(vote)).text,

@@ -19,7 +19,7 @@ type FormProps = PanelProps & {
   commands: (() => Command[] | Promise<Command[]>) | null
   strike?: Command | undefined
   /** What is typed is kept until it is sent or given up. */
-  unsaved?: { item: number | null; entry: UnsavedEntry }
+  unsaved: { item: number | null; entry: UnsavedEntry }
   children: ComponentChildren
 }
 
@@ -31,10 +31,9 @@ function SmallForm({ state, onClose, commands, strike, unsaved, children }: Form
     form.current?.scrollIntoView({ block: 'nearest' })
     form.current?.querySelector('input')?.focus()
   }, [])
-  const keep = (isKept: boolean): void =>
-    unsaved && keepUnsaved(vault, unsaved.item, isKept ? unsaved.entry : null)
+  const keep = (isKept: boolean): void => keepUnsaved(vault, unsaved.item, isKept ? unsaved.entry : null)
   // What is under way would be entered twice if it were offered again.
-  useLayoutEffect(() => keep(!isSent), [unsaved?.entry.text, unsaved?.entry.owner, isSent])
+  useLayoutEffect(() => keep(!isSent), [unsaved.entry.text, unsaved.entry.owner, isSent])
   function close(): void {
     keep(false)
     onClose()
@@ -105,6 +104,7 @@ function OwnerFields({ state, item, changed, onChange }: OwnerProps): JSX.Elemen
         <input
           id="follow-due"
           type="date"
+          min="1900-01-01"
           max="2999-12-31"
           value={due ?? ''}
           onInput={({ currentTarget }) => onChange({ ...changed, due: currentTarget.value || null })}
@@ -148,15 +148,23 @@ export function TaskForm({
 }
 
 export function KeepOpenForm({ item, ...panel }: PanelProps & { item: Item }): JSX.Element {
-  const [chosen, choose] = useState(item.followUp?.status ?? 'open')
-  const [changed, change] = useState<OwnerAndDay>({})
+  const { vault } = useTools()
+  const [kept] = useState(() => readKept(vault, item.id, 'keep'))
+  const stored = item.followUp?.status === 'reading' ? 'reading' : 'open'
+  const [chosen, choose] = useState(kept?.status ?? stored)
+  const [changed, change] = useState<OwnerAndDay>(kept?.owner ?? {})
+  const text = chosen !== stored || Object.keys(changed).length > 0 ? t(`follow.${chosen}`) : ''
   const choices = (['open', 'reading', 'done'] as const).filter(
     (one) => one !== 'reading' || canBeReadAgain(item),
   )
   // An item that began in this meeting needs no mark to be closed.
   const status = chosen === 'done' && !item.origin ? null : chosen
   return (
-    <SmallForm {...panel} commands={() => [{ type: 'keepopen', item: item.id, status, ...changed }]}>
+    <SmallForm
+      {...panel}
+      unsaved={{ item: item.id, entry: { form: 'keep', text, status: chosen, owner: changed } }}
+      commands={() => [{ type: 'keepopen', item: item.id, status, ...changed }]}
+    >
       {choices.map((one) => (
         <label key={one} class="choice">
           <input type="radio" name="status" checked={one === chosen} onChange={() => choose(one)} />

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { canStayOpen } from '../../../../meeting/parts/agenda/still-open.ts'
+import { canStayOpen, keptOpenAs } from '../../../../meeting/parts/agenda/still-open.ts'
 import { t } from '../../forms/terms/texts.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import { useTools } from '../../live/hooks.ts'
@@ -49,7 +49,7 @@ export const StepTasks = ({ state, item }: { state: State; item: Item }): JSX.El
 )
 
 export function FollowUps({ state, item, children }: FollowUpProps): JSX.Element {
-  const { vault } = useTools()
+  const { client, vault } = useTools()
   const id = item?.id ?? null
   const [form, showForm] = useState<string | null>(() => {
     const kept = readUnsaved(vault, id)
@@ -58,9 +58,15 @@ export function FollowUps({ state, item, children }: FollowUpProps): JSX.Element
   const panel = { state, onClose: () => showForm(null) }
   const notes = (state.timedNotes ?? []).filter((note) => note.item === id && note.text !== '')
   const mayAct = form === null && state.meeting?.state === 'open'
+  function openForm(name: string): void {
+    // The press itself keeps the item open. Its form only adds to that.
+    if (name === 'keep' && item && !keptOpenAs(item))
+      client.give({ type: 'keepopen', item: item.id, status: 'open' })
+    showForm(name)
+  }
   const opener = (name: string, label: string): JSX.Element | false =>
     mayAct && (
-      <button type="button" class="link" onClick={() => showForm(name)}>
+      <button type="button" class="link" onClick={() => openForm(name)}>
         {label}
       </button>
     )

@@ -1,4 +1,4 @@
-// Tasks and timed notes that are typed but not saved. The browser keeps one for each item.
+// Tasks, timed notes and the details of open items that are typed but not saved. The browser keeps one for each item.
 
 import type { JSX } from 'preact'
 import { t } from '../../forms/terms/texts.ts'
@@ -11,8 +11,9 @@ import { Warning } from './heading.tsx'
 import { nameOf } from './order.ts'
 
 export type UnsavedEntry = {
-  form: 'task' | 'note'
+  form: 'task' | 'note' | 'keep'
   text: string
+  status?: 'open' | 'reading' | 'done'
   owner?: OwnerAndDay
   /** The saved entry that it changes, with the text from which the writer began. */
   base?: { id: number; text: string } | undefined

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks'
 import { useLoaded } from './api.ts'
 import { AssociationForm } from './association-form.tsx'
 import { MailSettings } from './invitations/index.tsx'
+import { useLeaveWarning } from './leave-warning.ts'
 import { MailsOnly } from './mails-only.tsx'
 import { Organisers } from './organisers.tsx'
 import type { SectionProps } from './section.ts'
@@ -22,7 +23,8 @@ function Access(props: SectionProps): JSX.Element {
 }
 
 export function Settings(props: SectionProps): JSX.Element {
-  const [isSaved, setSaved] = useState(false)
+  const [entries, setEntries] = useState<'untouched' | 'unsaved' | 'saved'>('untouched')
+  useLeaveWarning(entries === 'unsaved')
   const { url, role } = props.association
   return (
     <>
@@ -32,7 +34,7 @@ export function Settings(props: SectionProps): JSX.Element {
           {t('activity')}
         </a>
       </div>
-      <section class="card stack" onInput={() => setSaved(false)}>
+      <section class="card stack" onInput={() => setEntries('unsaved')}>
         <div class="spread">
           <h3>{t('association')}</h3>
           {role === 'administrator' && (
@@ -43,9 +45,9 @@ export function Settings(props: SectionProps): JSX.Element {
         </div>
         <AssociationForm
           {...props}
-          submit={t(isSaved ? 'saved' : 'save')}
-          onSaved={() => setSaved(true)}
-          isPlain={role === 'administrator'}
+          submit={t(entries === 'saved' ? 'saved' : 'save')}
+          onSaved={() => setEntries('saved')}
+          isPlain={role === 'administrator' && entries !== 'unsaved'}
         />
         <p class="hint">{t('association.url', { url })}</p>
       </section>

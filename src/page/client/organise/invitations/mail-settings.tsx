@@ -40,6 +40,7 @@ export function MailSettings(_props: SectionProps): JSX.Element {
           server={data.server}
           onSaved={reload}
           onWorks={setTested}
+          isPlain
           beside={beside}
         />
       )}

@@ -17,6 +17,8 @@ type Props = {
   onSaved: () => Promise<void>
   /** The mail server has taken a test for this address. */
   onWorks: (to: string) => void
+  /** Set beside other forms, where a button at the window's edge would seem to save them all. */
+  isPlain?: boolean
   beside?: ComponentChildren
 }
 
@@ -39,7 +41,7 @@ const fieldsOf = (server: MailServerData | null) => ({
 
 const readStored = async () => fieldsOf((await call('GET', '/mail')).server)
 
-export function ServerForm({ server, onSaved, onWorks, beside }: Props): JSX.Element {
+export function ServerForm({ server, onSaved, onWorks, isPlain = false, beside }: Props): JSX.Element {
   const [seen, setSeen] = useState(fieldsOf(server))
   const [typed, setTyped] = useState({ ...seen.account, perHour: seen.perHour, perDay: seen.perDay, to: '' })
   const { security } = typed
@@ -79,6 +81,7 @@ export function ServerForm({ server, onSaved, onWorks, beside }: Props): JSX.Ele
       action={{ ...action, fault: action.fault ?? trouble }}
       submit={t(action.isBusy ? 'server.testing' : 'server.test')}
       onSubmit={test}
+      isPlain={isPlain}
       beside={beside}
     >
       <div class="pair">

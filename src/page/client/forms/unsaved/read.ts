@@ -5,6 +5,8 @@ import type { UnsavedEntry } from '../../meeting/desk/unsaved-entries.tsx'
 import type { TypedDecision } from '../../meeting/table/decision.tsx'
 import { decisionsName, entryPrefix, notesName, unrecordedName } from './names.ts'
 
+export type StoredNotes = readonly Pick<Item, 'id' | 'notes'>[]
+
 /** `item` is null for an entry between items. */
 export type UnsavedText = Readonly<{
   kind: 'notes' | 'decision' | UnsavedEntry['form']
@@ -18,7 +20,7 @@ function discardItem(vault: Vault, name: string, id: string): void {
   vault.write(name, Object.keys(others).length > 0 ? others : null)
 }
 
-function readNotes(vault: Vault, agenda: readonly Item[]): UnsavedText[] {
+function readNotes(vault: Vault, agenda: StoredNotes): UnsavedText[] {
   return Object.entries(vault.read<NoteDrafts>(notesName, {})).flatMap(([id, kept]) => {
     const item = Number(id)
     const { text, base } = rebaseDraft(kept, agenda.find((one) => one.id === item)?.notes)
@@ -59,7 +61,7 @@ function readEntries(vault: Vault): UnsavedText[] {
 }
 
 /** All that was typed at the desk or the table, and that the server has not confirmed. */
-export function readUnsavedTexts(vault: Vault, agenda: readonly Item[]): UnsavedText[] {
+export function readUnsavedTexts(vault: Vault, agenda: StoredNotes): UnsavedText[] {
   const all = [
     ...readNotes(vault, agenda),
     ...readDecisions(vault),

@@ -3,20 +3,13 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import english from '../../../../texts/en/unsaved.json' with { type: 'json' }
 import { catalogue } from '../../kit/texts.ts'
 import type { Vault } from '../../kit/vault.ts'
-import type { Item } from '../../live/assembly/items.ts'
 import { headingsName } from './names.ts'
-import { readUnsavedTexts, type UnsavedText } from './read.ts'
+import { readUnsavedTexts, type StoredNotes, type UnsavedText } from './read.ts'
 
 const t = catalogue(english)
 
 /** Shows what was typed at the desk or the table and can no longer be saved, so that it can be copied into the minutes. */
-export function UnsavedTexts({
-  vault,
-  agenda,
-}: {
-  vault: Vault
-  agenda: readonly Item[]
-}): JSX.Element | null {
+export function UnsavedTexts({ vault, agenda }: { vault: Vault; agenda: StoredNotes }): JSX.Element | null {
   const [discarded, countDiscarded] = useState(0)
   const texts = readUnsavedTexts(vault, agenda)
   const headings = vault.read<Record<number, string>>(headingsName, {})

@@ -17,14 +17,12 @@ import { paperNames } from '../invitations/enclosures.ts'
 import { exportLinks, linkOf, linkTable, printLinks, replaceLink, sampleCard } from '../invitations/links.ts'
 import { countInvited, findInvited } from '../invitations/list.ts'
 import { describeMailServer } from '../mail/mail-server.ts'
-import { paragraphsOf, textOf } from '../mail/body.ts'
-import { mailTo } from '../mail/mail.ts'
 import { isMailsOnly } from '../invitations/mails-only.ts'
 import { isOnlyOnline, lacksAddress, readNotice } from '../invitations/notice.ts'
-import { occasionOf, queueMails, stopMails } from '../mail/queue.ts'
+import { queueMails, stopMails } from '../mail/queue.ts'
 import { minutesToSend, readPace } from '../mail/pace.ts'
 import { storeWording } from '../../secretariat/wording.ts'
-import { withLegalLinks } from '../mail/write.ts'
+import { previewMail } from './mail-preview.ts'
 import { textsFor } from './join/join-steps.ts'
 import { BaseField, requireSeenTexts } from './seen-texts.ts'
 
@@ -115,14 +113,8 @@ export const invitationRoutes = [
     summary: 'Shows a sample of the mail.',
     allows: everyRole,
     query: Query,
-    async handle({ sql, config, params, query: { whom, member } }): Promise<MailPreview> {
-      const notice = await readNotice(sql, params.meeting)
-      const card = await sampleCard(sql, notice.id, member === undefined ? whom : { member })
-      const base = await baseUrl(sql, config)
-      const mail = await mailTo(sql, notice, card, occasionOf(whom), base)
-      const { subject, body } = await withLegalLinks(sql, mail, base)
-      return { subject, text: textOf(body), paragraphs: paragraphsOf(body) }
-    },
+    handle: ({ params, query: { whom, member }, ...deps }): Promise<MailPreview> =>
+      previewMail(deps, params.meeting, whom, member === undefined ? whom : { member }),
   }),
   route({
     method: 'GET',

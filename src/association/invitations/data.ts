@@ -69,7 +69,15 @@ export type InvitationList = Readonly<{
   invited: readonly Invited[]
 }>
 
-export type MailPreview = Readonly<{ subject: string; text: string; paragraphs: readonly MailLine[][] }>
+/** The preview of the minutes' mail names so many recipients, and counts the rest. */
+export const namedRecipients = 20
+
+export type MailPreview = Readonly<{
+  subject: string
+  text: string
+  paragraphs: readonly MailLine[][]
+  recipients?: { names: string; more: number }
+}>
 
 /** Whether links that begin with this address work only on the server's own computer. */
 export const isOnlyHere = (url: string): boolean =>

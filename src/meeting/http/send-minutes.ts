@@ -14,7 +14,10 @@ export async function readSending(sql: ISql, caller: MeetingCaller): Promise<Sen
   if (unsent + waiting + sent === 0) return null
   return {
     state: unsent > 0 ? 'unsent' : waiting > 0 ? 'waiting' : 'sent',
-    address: caller.type === 'readingOrganiser' ? `../../../organise#meeting/${caller.meeting}/send` : null,
+    address:
+      caller.type === 'readingOrganiser'
+        ? `../../../organise#meeting/${caller.meeting}/send`
+        : 'minutes.send',
   }
 }
 
@@ -26,6 +29,17 @@ const mails = {
 } as const
 
 export const sendingRoutes = [
+  // The page of the minutes cannot link there itself, because a saved copy must have no key.
+  keyRoute({
+    ...mails,
+    path: 'minutes.send',
+    method: 'GET',
+    summary: 'Leads to the preview of the mail with the minutes.',
+    handle({ c, caller }): Promise<Response> {
+      const location = `../../../join/${caller.meeting}/${c.req.param('key')}/send`
+      return Promise.resolve(c.body(null, 303, { ...readerHeaders, location }))
+    },
+  }),
   keyRoute({
     ...mails,
     method: 'GET',

@@ -35,7 +35,7 @@ suite('the form for a committee’s meeting', { skip: noChromium }, async () => 
     await page.getByText('Resolved 2–2').waitFor()
     await press(button(page, 'Finish the minutes'))
     await confirm(page, 'Finish')
-    await button(page, 'Send the minutes').waitFor()
+    await page.getByRole('link', { name: 'Open the minutes' }).waitFor()
 
     await page.goto(`${club.origin}/organise#table`)
     assert.ok(await page.getByLabel('casting vote').isChecked())

@@ -17,6 +17,7 @@ import { postTextsIn, readNotice } from '../../invitations/notice.ts'
 import { asVisitByCode, leadsToBallot, redirectToBallot } from './to-ballot.ts'
 import { offerFrontPage, ownTable } from './own-routes.ts'
 import { pageRoutes } from './route.ts'
+import { sendMinutesTable } from './send-minutes.ts'
 import { signInButton } from './sign-in-pages.ts'
 import { mayGiveProxy } from '../../invitations/passages.ts'
 
@@ -110,6 +111,7 @@ export const joinTable = [
     allows: keyHolders,
     serve: servePrintedForm,
   }),
+  ...sendMinutesTable,
   ...ownTable,
   ...pageRoutes({
     path: '/join',

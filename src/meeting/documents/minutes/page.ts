@@ -106,13 +106,8 @@ function printedMarkup({ blocks }: Printed, t: MinutesTexts): Markup {
 export const barMarkup = (state: string, buttons: Markup, t: MinutesTexts): Markup =>
   markup`<nav class="minutes-bar" aria-label="${t('minutes')}"><p>${state}</p>${buttons}</nav>\n`
 
-/** `address` is that of another page that sends the minutes, if this one cannot. */
-export type Sending = Readonly<{ state: 'unsent' | 'waiting' | 'sent'; address: string | null }>
-
-const sendButton = ({ address }: Sending, t: MinutesTexts): Markup =>
-  address
-    ? markup`<a class="main" href="${address}">${t('bar.send')}</a>`
-    : markup`<form method="post" action="minutes.mails"><button class="main">${t('bar.send')}</button></form>`
+/** `address` leads to the page that shows the mail, and sends it. */
+export type Sending = Readonly<{ state: 'unsent' | 'waiting' | 'sent'; address: string }>
 
 function barOf(
   { hash, notes, facts }: Minutes,
@@ -128,7 +123,11 @@ function barOf(
   const buttons = markup`<details><summary>${t('bar.more')}</summary><div>${more}</div></details>
 ${editAddress && markup`<a href="${editAddress}">${t('bar.edit')}</a>`}<button type="button" id="print" hidden>${words('print')}</button>`
   if (sending?.state === 'unsent')
-    return barMarkup(t('bar.unsent'), markup`${buttons}${sendButton(sending, t)}`, t)
+    return barMarkup(
+      t('bar.unsent'),
+      markup`${buttons}<a class="main" href="${sending.address}">${t('bar.send')}</a>`,
+      t,
+    )
   if (sending && !isApproved(notes)) return barMarkup(t(`bar.${sending.state}`), buttons, t)
   return barMarkup(hash === null || facts.long || isApproved(notes) ? '' : t('bar.unapproved'), buttons, t)
 }

@@ -42,6 +42,16 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     return { full, short: (await vote.minutes('minutes.txt?form=short')).text.replace(/\s+/g, ' ') }
   }
 
+  async function sendMinutes(page): Promise<void> {
+    await press(link(page, 'Send the minutes'))
+    await page.getByText(/^To: Ada, Bo/).waitFor()
+    assert.match(await page.getByRole('region', { name: 'Preview' }).innerText(), /Resolved|Approved/)
+    await lookAt(page, 'notebook-mail')
+    assert.equal(await mails(), '')
+    await press(button(page, 'Send now'))
+    await page.getByText(/^(Being sent|Sent, not yet approved)$/).waitFor()
+  }
+
   test('four items go from a notebook to sent minutes in 20 clicks', async (t) => {
     const november = await holdEarlier('November', '2020-11-05T19:30')
     const page = await club.visit(t, browser, 'home', { viewport: laptop })
@@ -76,13 +86,13 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await scrollAndPress(button(page, 'All 4 in favour'))
     await press(button(page, 'Finish the minutes'))
     await confirm(page, 'Finish')
-    await button(page, 'Send the minutes').waitFor()
+    await link(page, 'Open the minutes').waitFor()
     await lookAt(page, 'notebook-finished')
-    await press(button(page, 'Send the minutes'))
-    await button(page, 'Send the minutes').waitFor({ state: 'detached' })
+    await press(link(page, 'Open the minutes'))
+    await sendMinutes(page)
     const clicks = Number(await page.evaluate('sessionStorage.clicks'))
     t.diagnostic(`${clicks} clicks`)
-    assert.ok(clicks <= 20, `${clicks} clicks`)
+    assert.ok(clicks <= 22, `${clicks} clicks`)
 
     assert.equal((await mails()).match(/of 3 December 2020.*The pipe is replaced/g).length, 5)
     const { short } = await minutesOf(Number(/meeting\/(\d+)/.exec(page.url())[1]))
@@ -292,8 +302,8 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await lookAt(organisers, 'notebook-minutes-organiser')
     await press(link(organisers, 'Send the minutes'))
     await button(organisers, 'Send now').waitFor()
-    await press(button(minutes, 'Send the minutes'))
-    await minutes.getByText(/^(Being sent|Sent, not yet approved)$/).waitFor()
+    await organisers.getByText(/^To: Ada, Bo/).waitFor()
+    await sendMinutes(minutes)
     assert.equal((await mails()).split('\n').length, 5)
   })
 
@@ -315,10 +325,10 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await scrollAndPress(button(page, 'Agreed'))
     await press(button(page, 'Next: the end of the meeting'))
     await press(button(page, 'Finish the meeting'))
-    await button(page, 'Send the minutes').waitFor()
+    await link(page, 'Open the minutes').waitFor()
     await lookAt(page, 'notebook-desk-finished')
-    await press(button(page, 'Send the minutes'))
-    await button(page, 'Send the minutes').waitFor({ state: 'detached' })
+    await press(link(page, 'Open the minutes'))
+    await sendMinutes(page)
     assert.match(await mails(), /Approved with a correction.*Cy came late/)
   })
 })

@@ -16,7 +16,7 @@ import { excess } from '../../live/prepared.ts'
 import { maxReason } from '../../../../meeting/parts/agenda/data.ts'
 import { ReportButton } from './report.tsx'
 import { withRivals } from './joint.ts'
-import { MinutesButtons } from './minutes-buttons.tsx'
+import { minutesAddress } from '../../live/addresses.ts'
 
 export type Change = (changes: Partial<Local>) => void
 
@@ -61,7 +61,12 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
         onDeclare={(command) => withRivals(command, state).forEach((one) => client.give(one))}
       />
     )
-  if (opens) return <MinutesButtons state={state} look="big" />
+  if (opens)
+    return (
+      <a class="big main" href={minutesAddress}>
+        {t('do.minutes')}
+      </a>
+    )
   // Notes are saved with `item` all the time, which must not hold up a button.
   const isBusy = give?.some(({ type }) => type !== 'item' && isUnderWay(state, type))
   const isOff = isHeld || isBusy || ((give ?? annuls) ? state.phase.type !== 'in' : !set)

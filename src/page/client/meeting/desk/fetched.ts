@@ -2,12 +2,10 @@ import { useEffect, useState } from 'preact/hooks'
 import type { MinutesFacts } from '../../../../meeting/minutes/facts.ts'
 import { pagePath } from '../../live/addresses.ts'
 import { read } from '../../kit/request.ts'
-import type { MinutesMailing } from '../../../../secretariat/result-data.ts'
 
 type Answers = {
   apologies: { id: number }[]
   'minutes.json': { facts: MinutesFacts }
-  'minutes.mails': MinutesMailing
   'minutes.changes': Record<number, string[]>
 }
 

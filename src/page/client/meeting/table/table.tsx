@@ -33,7 +33,7 @@ import { NoChair } from '../desk/no-chair.tsx'
 import { AsMoved } from '../../proceedings/outcome.tsx'
 import { ancestorsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import { ChangedSinceSent } from '../desk/approval.tsx'
-import { MinutesButtons } from '../desk/minutes-buttons.tsx'
+import { minutesAddress } from '../../live/addresses.ts'
 import { OpenButtons, TypingUp } from './opening.tsx'
 import './table.css'
 
@@ -104,7 +104,11 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
           </>
         ) : (
           <div class="step">
-            <MinutesButtons state={state} look="button" />
+            <p class="row">
+              <a class="button main" href={minutesAddress}>
+                {ofDesk('do.minutes')}
+              </a>
+            </p>
             <EndStep state={state} />
           </div>
         )}

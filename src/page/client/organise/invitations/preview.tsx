@@ -19,13 +19,15 @@ export function Preview({ path, whom }: { path: InvitationsPath; whom: Whom }): 
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, also by keyboard
     <div class="mail" role="region" aria-label={t('preview')} aria-busy={isLoading} tabIndex={0}>
       <Fault>{fault}</Fault>
+      {data?.recipients && <p>{t('send.to', data.recipients)}</p>}
       <b dir="auto">{data?.subject}</b>
       <div style={looks.mail}>
         {data?.paragraphs.map((lines, n) => (
           <div key={n} style={looks.paragraph}>
-            {lines.map(({ look, text }, m) => (
+            {lines.map(({ look, lead, text }, m) => (
               <div key={m}>
                 <div dir="auto" style={looks[look]}>
+                  {lead && <b>{lead} </b>}
                   {text}
                 </div>
               </div>

@@ -47,7 +47,7 @@ export function SendButton({
       await call('POST', `${path}/mails`, { whom, insists })
       await onChange()
     })
-  const asks = typeof whom === 'string' || isOnlyHere(url)
+  const asks = typeof whom === 'string' || whom.isMinutes === true || isOnlyHere(url)
   return (
     <>
       <button

@@ -112,6 +112,7 @@ export const invitationRoutes = [
     path: '/meetings/:meeting/invitations/preview/mail',
     summary: 'Shows a sample of the mail.',
     allows: everyRole,
+    unlogged: 'The sample has no link that works.',
     query: Query,
     handle: ({ params, query: { whom, member }, ...deps }): Promise<MailPreview> =>
       previewMail(deps, params.meeting, whom, member === undefined ? whom : { member }),

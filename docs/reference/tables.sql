@@ -440,6 +440,7 @@ CREATE TABLE plenum.item (
   separately boolean,
   was_heading boolean,
   attached_at timestamp with time zone,
+  background text,
   PRIMARY KEY (meeting_id, id),
   CHECK (kind = ANY (ARRAY['report'::text, 'motion'::text, 'amendment'::text, 'election'::text, 'other'::text])),
   CHECK (relation = ANY (ARRAY['clause'::text, 'rival'::text, 'independent'::text])),

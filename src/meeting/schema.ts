@@ -357,6 +357,7 @@ const migrations: Migrations = {
   153: `
   -- When the minutes that the item approves were attached. An earlier invitation did not carry them.
   alter table plenum.item add attached_at timestamptz`,
+  154: 'alter table plenum.item add background text',
 }
 
 const site: ForeignTables = {

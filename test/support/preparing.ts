@@ -29,6 +29,10 @@ export async function chooseIn(within: Page | Locator, list: string | RegExp, la
   await control.selectOption({ label })
 }
 
+/** Presses an item in the preview of an agenda, which shows its fields. */
+export const chooseRow = (page: Page, title: string): Promise<void> =>
+  scrollAndPress(page.locator('.list-line', { hasText: title }))
+
 /** In the form of the rules, opens "More rules" and starts from one of its presets. */
 export async function startFromPreset(page: Page, preset: string): Promise<void> {
   await scrollAndPress(page.getByText(/^More rules/))

@@ -10,6 +10,7 @@ import {
   type InvitationTexts,
   isElection,
   itemLine,
+  itemTexts,
   type Notice,
   postTextsIn,
   whenText,
@@ -77,7 +78,7 @@ function subjectOf(notice: Notice, t: InvitationTexts): string {
 function meetingMatter(notice: Notice, notes: ReadonlyMap<number, string>, t: InvitationTexts): Markup {
   const items = notice.agenda.map(
     (item) =>
-      markup`<li dir="auto">${itemLine(item)}${paragraphs([item.text, notes.get(item.id) ?? ''])}</li>`,
+      markup`<li dir="auto">${itemLine(item)}${paragraphs([...itemTexts(item, t), notes.get(item.id) ?? ''])}</li>`,
   )
   const agenda =
     items.length === 0 ? null : markup`<div><h3>${t('notice.agenda')}</h3><ul>${items}</ul></div>`

@@ -73,6 +73,7 @@ export type Notice = Readonly<{
     label: string
     title: string
     text: string
+    background?: string | null
     hasMinutes?: boolean
     isElection?: boolean
   }>[]
@@ -131,7 +132,7 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
     select m.id, coalesce(nullif(d.association, ''), a.name) association, a.postal_address "postalAddress", a.language, m.name title, greatest(m.dateandtime, ${acceptanceEnd(sql, 'v')}) "start",
       coalesce(nullif(d.timezone, ''), a.zone, current_setting('timezone')) zone,
       coalesce(d.place, '') place, coalesce(d.call_url, '') call, m.state > 1 "isOver",
-      (select coalesce(json_agg(json_build_object('id', id, 'label', label, 'title', title, 'text', text, 'isElection', kind = 'election',
+      (select coalesce(json_agg(json_build_object('id', id, 'label', label, 'title', title, 'text', text, 'background', background, 'isElection', kind = 'election',
           'hasMinutes', exists (select from plenum.minutes where meeting_id = approves)) order by position), '[]')
         from plenum.item where meeting_id = m.id and label <> '' and not proposed and state <> 'withdrawn') agenda,
       (select coalesce(json_agg(json_build_object('id', id, 'name', name, 'bytes', bytes, 'isFiledLater', is_filed_later) order by id), '[]')
@@ -281,6 +282,10 @@ export const agendaHeading = ({ vote }: Notice, t: InvitationTexts): string =>
 
 export const itemLine = ({ label, title }: Readonly<{ label: string; title: string }>): string =>
   `${label}${/^\d+$/.test(label) ? '.' : ''} ${title}`
+
+/** What a meeting's invitation says below an item's title. */
+export const itemTexts = ({ text, background }: Notice['agenda'][number], t: InvitationTexts): string[] =>
+  background ? [text, t('notice.background', { background })] : [text]
 
 export const agendaLines = ({ agenda }: Notice): string[] => agenda.map(itemLine)
 

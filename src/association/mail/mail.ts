@@ -15,6 +15,7 @@ import {
   type InvitationTexts,
   isElection,
   itemLine,
+  itemTexts,
   lastDayText,
   lastMomentText,
   type Notice,
@@ -109,7 +110,11 @@ async function meetingBody(
     button(t('mail.link'), join),
     headed<MailLine | string>(
       strong(t('notice.agenda')),
-      agenda.flatMap((item) => [itemLine(item), indented(item.text), indented(notes?.get(item.id) ?? '')]),
+      agenda.flatMap((item) => [
+        itemLine(item),
+        ...itemTexts(item, t).map((text) => indented(text)),
+        indented(notes?.get(item.id) ?? ''),
+      ]),
     ),
     papersOf(notice, own, occasion, t),
     deadlineOf(notice, holder, t),

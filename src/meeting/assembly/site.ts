@@ -63,7 +63,7 @@ export const planOf = ({ rules, mandates, agenda }: SiteAssembly): string =>
 function followAgenda(planned: Agenda, stored: Agenda): Change | null {
   const after = stored.map((item) => {
     const known = itemOf(planned, item.id)
-    const isSame = (['title', 'text', 'label', 'state', 'mover', 'seconder'] as const).every(
+    const isSame = (['title', 'text', 'background', 'label', 'state', 'mover', 'seconder'] as const).every(
       (field) => (known?.[field] ?? '') === (item[field] ?? ''),
     )
     return known && isSame && isDeepStrictEqual(groupsOn(known), groupsOn(item)) ? known : item

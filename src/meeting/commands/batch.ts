@@ -342,6 +342,9 @@ export function declineForAdvance(
   return [{ type: 'rejected', job, rejection }]
 }
 
+export const declineBackground = ([job]: readonly Job[]): Answer[] | null =>
+  job?.type === 'command' ? [{ type: 'rejected', job, rejection: refuse('backgroundFrozen') }] : null
+
 /** The idempotency keys of the commands that may be sent again, by their clients or by other nodes. */
 function keysOf(commands: readonly AttendeeCommand[]): IdempotencyKey[] {
   const keys: IdempotencyKey[] = []

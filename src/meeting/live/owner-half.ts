@@ -22,6 +22,7 @@ import {
   batch,
   decideRun,
   decisionOf,
+  declineBackground,
   declineForAdvance,
   prioritize,
   type Timing,
@@ -30,6 +31,7 @@ import {
 import { due, nextDue } from '../commands/due.ts'
 import type { Fact } from '../model/facts.ts'
 import type { Committed, MeetingStore } from '../store/meeting-store.ts'
+import { BackgroundFrozen } from '../preparation/advance/background.ts'
 import { AdvanceAffected } from '../preparation/advance/guard.ts'
 
 type MeetingReplica = Replica<Meeting, Fact, Audience, DisconnectWord, Client>
@@ -115,8 +117,10 @@ function ownerRules(
     prioritize,
     decide: (meeting, run, now) => inSteps(() => decideRun(meeting, run, now, timing), nextTurn),
     facts: factsOf,
-    declined: (meeting, run, error) =>
-      error instanceof AdvanceAffected ? declineForAdvance(meeting, run, error.values) : null,
+    declined(meeting, run, error) {
+      if (error instanceof BackgroundFrozen) return declineBackground(run)
+      return error instanceof AdvanceAffected ? declineForAdvance(meeting, run, error.values) : null
+    },
     due(meeting, now, postponed, batchLimit) {
       const held = heldUntil(meeting)
       return inSteps(() => {

@@ -177,6 +177,8 @@ export type WrittenQuestion = {
   label: string
   question: string
   text: string
+  /** The reasons for a meeting's motion, which are not voted on. */
+  background?: string
   kind: Kind
   /** In an election these are the names. With nominations they are empty until the lot has drawn their order. */
   answers: string[]

@@ -21,6 +21,7 @@ export type Question = {
   item: number
   label: string
   text: string
+  background?: string
   terms: Terms & { election?: Election }
   /** When a name was last withdrawn or put back. */
   changedAt?: Instant
@@ -95,6 +96,7 @@ export function shownQuestion(
   })
   return {
     ...{ item, label, text, question: terms.question, kind: terms.kind, roles: terms.roles },
+    ...(question.background && { background: question.background }),
     answers: isClosed === false ? [] : terms.answers,
     majority: isRejection(full) ? null : (majorityFor(rules, full) ?? null),
     ...(terms.election && { election: terms.election }),

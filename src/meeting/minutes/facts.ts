@@ -90,6 +90,9 @@ export type MinutesItem = Pick<ItemData, 'id' | 'label' | 'kind' | 'title' | 'te
   acts?: TimedItemAct[]
   /** The text as it was moved; null if `text` is still that. */
   moved?: string | null
+  background?: string
+  /** The background in an invitation, if it was changed afterwards. It is empty if the invitation had none. */
+  backgroundSent?: string
   /** The title that a member gave their motion, if it has another now. */
   movedTitle?: string
   /** The member who sent the motion in, if `mover` is not their name. */

@@ -491,6 +491,10 @@ export const refusalCodes = {
     'This item has been voted on and cannot be changed',
     '`item`; its notes and its position can still be changed',
   ),
+  backgroundFrozen: forPeople(
+    'Members have voted in advance on this motion, so its background cannot be changed',
+    '`item` and `items` with another `background`',
+  ),
   itemSettled: forPeople(
     'Item {item} is carried or postponed already: leave it out',
     '`newpoll` with `items`',

@@ -51,9 +51,9 @@ export async function copyAgenda(tx: ISql, from: number, meeting: number): Promi
       select *, place path from lasting where parent_id is null
       union all select lasting.*, tree.path || '.' || lasting.place from lasting join tree on tree.id = lasting.parent_id),
     item as (select *, row_number() over (order by position) n from tree)
-    insert into plenum.item (meeting_id, id, position, label, parent_id, kind, title, text, mover, relation, separately, was_heading, draft)
+    insert into plenum.item (meeting_id, id, position, label, parent_id, kind, title, text, background, mover, relation, separately, was_heading, draft)
     select ${meeting}, n, n, path, (select n from item above where above.id = item.parent_id),
-      kind, title, coalesce(moved_text, original_text, text), mover, relation,
+      kind, title, coalesce(moved_text, original_text, text), background, mover, relation,
       -- A motion that was divided in the meeting comes whole, without its parts.
       case when id in (select parent_id from item where coalesce(relation, 'clause') = 'clause') then separately end,
       case when id in (select parent_id from item) then was_heading end,

@@ -85,7 +85,7 @@ export async function readMeetingData(sql: ISql, member: number): Promise<Record
         (select fullname from membership_member where user_id = holder_id) "to", note, granted_at, ended_at
       from plenum.mandate d join membership_meeting m on m.id = meeting_id where ${member} in (principal_id, holder_id) order by d.id`,
     motions: await sql`
-      select m.name meeting, i.title, i.text from plenum.item i join membership_meeting m on m.id = meeting_id
+      select m.name meeting, i.title, i.text, i.background from plenum.item i join membership_meeting m on m.id = meeting_id
       where proposed_by = ${member} order by m.id, i.id`,
     nominations: await sql`
       select m.name meeting, i.title, one -> 'stands' stands, one -> 'statement' "statement"

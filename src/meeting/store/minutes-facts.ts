@@ -29,6 +29,7 @@ import { togetherWith } from '../parts/hall/together.ts'
 import { readOrderTaken } from './order-taken.ts'
 import { bodyOf } from '../preparation/groups.ts'
 import { namesOfChairs, type ChairEvidence, withOpeningTerm } from '../minutes/chairs.ts'
+import { withSentBackgrounds } from './sent/backgrounds.ts'
 import { withItemActs } from './item-acts.ts'
 import { findMendedEntries } from '../minutes/mended-entries.ts'
 
@@ -81,7 +82,7 @@ async function readPeople(
           'text', i.text, 'mover', i.mover, 'state', i.state, 'notes', i.notes, 'parent', i.parent_id,
           'moved', case when i.kind = 'motion' and i.original_text = '' and i.text <> '' then i.title else i.moved_text end, 'isProposal', i.proposed_by is not null)::jsonb || jsonb_strip_nulls(jsonb_build_object(
           'original', case when i.kind = 'amendment' then i.original_text end, 'seconder', nullif(i.seconder, ''),
-          'movedTitle', nullif(i.moved_title, i.title),
+          'movedTitle', nullif(i.moved_title, i.title), 'background', nullif(i.background, ''),
           'relation', i.relation, 'separately', i.separately, 'isTask', i.is_task, 'origin', i.origin, 'followUp', i.follow_up || jsonb_build_object('at', ${moment(sql, 'i.followed_up_at')}),
           'submitter', (select nullif(fullname, i.mover) from membership_member where user_id = i.proposed_by
             and (i.mover <> '' or exists (select from plenum.roll where meeting_id = i.meeting_id and member_id = user_id))),
@@ -428,6 +429,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
   const attended = new Set(presentIn({ attendance: people.attendance, polls }).map((one) => one.id))
   const apologies = bare(await read(() => readApologies(sql, id))).filter((one) => !attended.has(one.id))
   people.items = bare(await read(() => withItemActs(sql, id, people.items)))
+  people.items = bare(await read(() => withSentBackgrounds(sql, id, people.items)))
   const attached = await read(() => readAttachedVersions(sql, id))
   for (const item of people.items) {
     const approves = attached.get(item.id)

@@ -10,7 +10,7 @@ type Matter = 'dissolution' | 'purpose' | 'statutes'
 export type Guess = Readonly<{ kind: Kind; matter: Matter | null; isUnsure: boolean }>
 
 /** `~` stands for any letters, so that a stem finds its endings and compounds. Making all these patterns would slow every start. */
-function words(list: string): () => RegExp {
+export function words(list: string): () => RegExp {
   let pattern: RegExp | undefined
   return () =>
     (pattern ??= new RegExp(`(?<!\\p{L})(?:${list.replaceAll('~', '\\p{L}{0,30}')})(?!\\p{L})`, 'iu'))

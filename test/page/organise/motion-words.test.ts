@@ -5,7 +5,7 @@ import { launchChromium, noChromium } from '../../support/browser.ts'
 import { holdMeeting } from '../../support/decisions.ts'
 import { assertInSight, button, laptop, press } from '../../support/in-sight.ts'
 import { field, write } from '../../support/organise-vote.ts'
-import { chooseIn, lookAt } from '../../support/preparing.ts'
+import { chooseIn, chooseRow, lookAt, radio, scrollAndPress } from '../../support/preparing.ts'
 
 test('a motion’s words, from the pasted line to the first page', { skip: noChromium }, async (t) => {
   const club = await openAssociation(t)
@@ -23,7 +23,8 @@ test('a motion’s words, from the pasted line to the first page', { skip: noChr
     const agenda =
       '1. Subscriptions go up next year\nThe hall costs more.\nProposed: Ada Seconded: Bo\n2. AOB'
     await write(page.getByLabel('Agenda, one item'), agenda)
-    await chooseIn(page, /^(?!Level).*Subscriptions/, 'Motion')
+    await chooseRow(page, 'Subscriptions')
+    await chooseIn(page, /Subscriptions/, 'Motion')
     await lookAt(page, 'pasted-motion')
     await press(button(page, 'Take the minutes'))
     await button(page, 'Type it up').waitFor()
@@ -42,9 +43,12 @@ test('a motion’s words, from the pasted line to the first page', { skip: noChr
       page.getByLabel('Agenda, one item'),
       '1. Rule change\nThat we recommend rule 5 to the AGM.\n2. Merger\n2.1 Terms',
     )
+    await scrollAndPress(radio(page, 'Yes: two thirds').last())
+    await scrollAndPress(radio(page, 'Several motions'))
+    await chooseRow(page, 'Rule change')
     const majority = page.getByLabel('Majority for “Rule change”')
     assert.equal(await majority.inputValue(), 'statutes')
-    assert.equal(await page.getByLabel('Majority for “Merger”').inputValue(), 'statutes')
+    await button(page, '2.1 Terms Motion · two thirds').waitFor()
     await majority.scrollIntoViewIfNeeded()
     await assertInSight(majority)
     await majority.selectOption('ordinary')

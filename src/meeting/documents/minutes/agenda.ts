@@ -39,6 +39,9 @@ export function agenda(
     ...originBlocks(item, t),
     ...written(t('movedTitle'), item.movedTitle ?? ''),
     ...movedText(item, votesOn(item), t),
+    ...written(t('background'), item.background ?? ''),
+    ...lines(item.backgroundSent === undefined ? [] : [t('background.changed')]),
+    ...written(t('background.sent'), item.backgroundSent ?? ''),
     ...lines(
       item.approves
         ? [t('attached.minutes', { title: item.approves.title, code: digestText(item.approves.code) })]

@@ -16,11 +16,22 @@ import { withUsualMajority, wordingOf } from '../../voting/asked.ts'
 /** A draft is checked only when it is put. One that would be refused then is not asked before either. */
 export const questionsOn = ({ items, rules }: Printed): Question[] =>
   items.flatMap((one) => {
-    const { item, label, text } = one
+    const { item, label, text, background } = one
     const terms = readTerms({ ...withUsualMajority(one, rules), minutes: 1 })
     return isRejection(terms)
       ? []
-      : [{ item, label, text, terms, candidates: [], isClosed: null, wording: wordingOf(one, rules) }]
+      : [
+          {
+            item,
+            label,
+            text,
+            ...(background && { background }),
+            terms,
+            candidates: [],
+            isClosed: null,
+            wording: wordingOf(one, rules),
+          },
+        ]
   })
 
 type MeetingRow = Pick<Vote, 'title' | 'association' | 'rules' | 'zone' | 'now' | 'isFixed'> & {

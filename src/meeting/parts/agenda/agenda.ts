@@ -24,6 +24,7 @@ import {
   ItemFields,
   ItemsFields,
   KeepOpenFields,
+  MotionFields,
   NominateFields,
   ProposalFields,
   RemoveFields,
@@ -299,7 +300,7 @@ export const agenda: Part<'agenda'> = {
       for: 'everybody',
       read: reading(ProposalFields, (proposal) => ({ type: 'propose', ...proposal })),
     },
-    motion: { for: 'everybody', read: reading(ProposalFields, (moved) => ({ type: 'motion', ...moved })) },
+    motion: { for: 'everybody', read: reading(MotionFields, (moved) => ({ type: 'motion', ...moved })) },
     amend: { for: 'everybody', read: reading(AmendFields, (moved) => ({ type: 'amend', ...moved })) },
     unpropose: { for: 'everybody', read: reading(RemoveFields, ({ item }) => ({ type: 'unpropose', item })) },
     removeitem: {
@@ -334,7 +335,12 @@ export const agenda: Part<'agenda'> = {
         if (isGuest(meeting.assembly, by.id)) return refuse('notOnRoll')
         if (meeting.state !== 'pending' || meeting.assembly.parts.details.motions?.isOver)
           return refuse('motionTooLate')
-        return propose(meeting, by, { kind: 'motion', title: command.title, text: command.text })
+        return propose(meeting, by, {
+          kind: 'motion',
+          title: command.title,
+          text: command.text,
+          ...(command.background && { background: command.background }),
+        })
       case 'unpropose':
         return unpropose(meeting, by, command.item)
       case 'amend':

@@ -86,6 +86,8 @@ export type ItemData = {
   wasHeading?: true
   title: string
   text: string
+  /** The reasons for a motion. They are never resolved or amended. Absent until some are given. */
+  background?: string
   /**
    * The text that `text` is a change of. An amendment that was moved by editing has its motion's text here, and a motion
    * that was amended has its text as moved.

@@ -9,6 +9,7 @@ import { parentIndexes } from './tree.ts'
 export type Imported = Readonly<{
   title: string
   text: string
+  background?: string
   kind?: Item['kind']
   draft?: Item['draft']
   relation?: Relation
@@ -44,11 +45,12 @@ export function replaceItems(agenda: Agenda, items: readonly Imported[]): Agenda
   const ids = twins.map((twin) => twin?.id ?? ++lastId)
   const parents = parentIndexes(items).map((index) => ids[index] ?? null)
   const waiting = after.find(({ proposed, parent }) => proposed && parent === null)?.id ?? null
-  for (const [at, { title, text, kind = 'other', draft = null, relation }] of items.entries()) {
+  for (const [at, { title, text, background, kind = 'other', draft = null, relation }] of items.entries()) {
     const twin: Item | undefined = twins[at]
     const patch = {
       title,
       text: text || (twin?.text ?? ''),
+      ...(background !== undefined && { background }),
       state: 'planned',
       ...(relation && { relation }),
       before: parents[at] ? null : waiting,

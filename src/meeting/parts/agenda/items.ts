@@ -27,6 +27,7 @@ export type Patch = Partial<
     | 'separately'
     | 'title'
     | 'text'
+    | 'background'
     | 'original'
     | 'mover'
     | 'seconder'
@@ -138,8 +139,8 @@ function labelled(agenda: Agenda, isFixed: boolean): Agenda {
 
 const sumOf = (items: readonly Item[], lengthOf: (item: Item) => number): number =>
   items.reduce((sum, item) => sum + lengthOf(item), 0)
-const textOf = ({ title, text, original = '', mover, seconder = '' }: Item): number =>
-  title.length + text.length + original.length + mover.length + seconder.length
+const textOf = ({ title, text, background = '', original = '', mover, seconder = '' }: Item): number =>
+  title.length + text.length + background.length + original.length + mover.length + seconder.length
 const notesOf = ({ notes, draft }: Item): number => notes.length + (draft ? JSON.stringify(draft).length : 0)
 
 /** Adds a member's proposal, which awaits a chair's acceptance. */
@@ -199,8 +200,8 @@ export function changeItem(
 ): Agenda | Rejection {
   const known = itemOf(agenda, id)
   if (!known) return noItem
-  const { kind, parent, relation, separately, title, text, mover, seconder, state } = patch
-  const isOther = [kind, parent, relation, separately, title, text, mover, seconder, state].some(
+  const { kind, parent, relation, separately, title, text, background, mover, seconder, state } = patch
+  const isOther = [kind, parent, relation, separately, title, text, background, mover, seconder, state].some(
     (field) => field !== undefined,
   )
   if (isOther && asked === id) return underVote

@@ -51,12 +51,14 @@ const Draft = v.pipe(
 const kinds = ['report', 'motion', 'amendment', 'election', 'other'] as const
 
 const relation = v.exactOptional(v.picklist(relations, invalid('relation')))
+const background = v.exactOptional(text('text', maxText))
 
 /** A missing `item` creates a new one. */
 export const ItemFields = v.object({
   item: v.optional(v.nullable(id('item')), null),
   title: v.exactOptional(title),
   text: v.exactOptional(text('text', maxText)),
+  background,
   kind: v.exactOptional(v.picklist(kinds, invalid('kind'))),
   parent: v.exactOptional(v.nullable(id('parent'))),
   relation,
@@ -95,6 +97,8 @@ export const KeepOpenFields = v.object({
 
 export const ProposalFields = v.object({ title, text: v.optional(text('text', maxText), '') })
 
+export const MotionFields = v.object({ ...ProposalFields.entries, background })
+
 /** `text` is the whole text of the motion `item` as it would be, and `original` the text that was edited. */
 export const AmendFields = v.object({
   item: id('item'),
@@ -108,7 +112,7 @@ export const RemoveFields = v.object({ item: id('item') })
 
 export const ImportedFields = v.object(
   {
-    ...ProposalFields.entries,
+    ...MotionFields.entries,
     kind: v.exactOptional(v.picklist(['report', 'motion', 'election', 'other'], invalid('kind'))),
     draft: v.exactOptional(Draft),
     relation,

@@ -4,6 +4,7 @@ import type { PartStore } from '../../store/part-store.ts'
 import { followGroups, withOfferedGroups } from '../../preparation/groups.ts'
 import { readMotions, tellOfMotions } from '../../preparation/motions.ts'
 import { storeWording } from '../../../secretariat/wording.ts'
+import { guardBackgrounds } from '../../preparation/advance/background.ts'
 import { writeItemActs } from './act-store.ts'
 
 /** SQL for `lackOf` of poll `q`. */
@@ -14,7 +15,7 @@ export const agendaStore: PartStore<'agenda'> = {
   stored: (sql) => sql`coalesce((
     select json_agg(jsonb_strip_nulls(jsonb_build_object('original', i.original_text, 'closed', i.nominations_closed, 'vote', i.vote_id,
         'relation', i.relation, 'separately', i.separately, 'wasHeading', i.was_heading, 'unconfirmed', carried.ids,
-        'seconder', i.seconder, 'approves', i.approves, 'isTask', i.is_task, 'followUp', i.follow_up, 'origin', i.origin)) || jsonb_build_object('id', i.id, 'label', i.label, 'kind', i.kind, 'parent', i.parent_id, 'title', i.title,
+        'background', i.background, 'seconder', i.seconder, 'approves', i.approves, 'isTask', i.is_task, 'followUp', i.follow_up, 'origin', i.origin)) || jsonb_build_object('id', i.id, 'label', i.label, 'kind', i.kind, 'parent', i.parent_id, 'title', i.title,
       'text', i.text, 'mover', i.mover, 'by', i.proposed_by, 'proposed', i.proposed, 'draft', i.draft, 'state', i.state, 'notes', i.notes,
       'candidates', i.candidates,
       'voted', exists (select from plenum.poll q
@@ -42,6 +43,7 @@ export const agendaStore: PartStore<'agenda'> = {
       select id from plenum.item where meeting_id = ${meeting} order by position`
     if (stored.map(({ id }) => id).join() !== known.join())
       throw new Conflict('the agenda was changed elsewhere')
+    await guardBackgrounds(tx, meeting, items)
     if (wording) await storeWording(tx, meeting, wording)
     const gone = known.filter((id) => !order.includes(id))
     const motions =
@@ -57,16 +59,16 @@ export const agendaStore: PartStore<'agenda'> = {
     const allowed = namesGroups ? await withOfferedGroups(tx, meeting, items) : items
     const written = await tx`
       insert into plenum.item as known (meeting_id, id, position, label, kind, parent_id, title, text, mover, proposed_by, proposed,
-        draft, state, notes, candidates, original_text, nominations_closed, seconder, relation, separately, was_heading, started_at)
+        draft, state, notes, candidates, original_text, nominations_closed, seconder, relation, separately, was_heading, background, started_at)
       select ${meeting}::bigint, i.id, 0, i.label, i.kind, i.parent, i.title, i.text, i.mover, i.by, i.proposed, i.draft, i.state, i.notes, i.candidates, i.original, i.closed, i.seconder,
-        i.relation, i.separately, i."wasHeading", case when i.state = 'now' then now() end
+        i.relation, i.separately, i."wasHeading", i.background, case when i.state = 'now' then now() end
       from jsonb_to_recordset(${JSON.stringify(allowed)}::text::jsonb) i(id integer, label text, kind text, parent integer, title text,
         text text, mover text, by bigint, proposed boolean, draft jsonb, state text, notes text, amended boolean, candidates jsonb, original text, closed boolean, seconder text,
-        relation text, separately boolean, "wasHeading" boolean)
+        relation text, separately boolean, "wasHeading" boolean, background text)
       on conflict (meeting_id, id) do update set label = excluded.label, kind = excluded.kind, parent_id = excluded.parent_id,
         title = excluded.title, text = excluded.text, original_text = excluded.original_text, mover = excluded.mover, proposed = excluded.proposed, draft = excluded.draft,
         seconder = excluded.seconder, state = excluded.state, notes = excluded.notes, candidates = excluded.candidates, nominations_closed = excluded.nominations_closed,
-        relation = excluded.relation, separately = excluded.separately, started_at = coalesce(known.started_at, excluded.started_at),
+        relation = excluded.relation, separately = excluded.separately, background = excluded.background, started_at = coalesce(known.started_at, excluded.started_at),
         moved_title = coalesce(known.moved_title, case when known.proposed_by is not null then nullif(known.title, excluded.title) end),
         moved_text = coalesce(known.moved_text, case when known.proposed_by is not null then nullif(known.text, excluded.text)
           when known.text not in ('', excluded.text) and (known.kind <> 'motion' or known.original_text is null) and (known.started_at is not null

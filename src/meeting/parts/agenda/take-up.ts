@@ -71,7 +71,7 @@ export function withMajorityOfTitle(matter: LeftOpen, setting: TermsSetting): Le
 
 /** Notes and candidates belong to the earlier day. */
 function copiedFields(item: Item, agenda: Agenda): Partial<Item> {
-  const { kind, text, mover, draft, separately, wasHeading } = item
+  const { kind, text, background, mover, draft, separately, wasHeading } = item
   const title = titleOf(item)
   const { items: _, answers, ...terms } = draft ?? {}
   if (keptOpenAs(item) === 'reading') {
@@ -80,12 +80,14 @@ function copiedFields(item: Item, agenda: Agenda): Partial<Item> {
       kind: 'motion',
       title,
       mover,
+      ...(background && { background }),
       text: firstReadingOf(item) ?? text,
       draft: kept.length > 0 ? { question: '', ...Object.fromEntries(kept) } : null,
     }
   }
   return {
     ...{ kind, title, mover, ...(separately && { separately }), ...(wasHeading && { wasHeading }) },
+    ...(background && { background }),
     text:
       item.outcome?.whole && item.outcome.words
         ? item.outcome.words

@@ -86,7 +86,7 @@ export type AgendaTypes = {
     | { type: 'item'; fields: v.InferOutput<typeof ItemFields> }
     | ({ type: 'items' } & v.InferOutput<typeof ItemsFields>)
     | { type: 'goto'; item: number | null }
-    | { type: 'propose' | 'motion'; title: string; text: string }
+    | { type: 'propose' | 'motion'; title: string; text: string; background?: string }
     | ({ type: 'amend' } & Amending)
     | { type: 'removeitem' | 'unpropose'; item: number }
     | FollowUpCommand

@@ -31,11 +31,13 @@ export type AskedItem = Readonly<{
   label: string
   title: string
   text: string
+  background?: string
   draft: Draft
   papers: string[]
 }>
 
 type StoredItem = Pick<AskedItem, 'item' | 'label' | 'title' | 'text' | 'papers'> & {
+  background: string | null
   kind: string
   /** The desk also prepares plain polls, which no rules decide. */
   draft: Partial<Draft> | { kind: 'plain'; question: string } | null
@@ -103,7 +105,7 @@ async function readAgenda(sql: ISql, meeting: number): Promise<StoredAgenda> {
   const [agenda] = await sql<StoredAgenda[]>`
     select coalesce(y.rules -> 'majorities', '{}') majorities, coalesce(${invitedBoard(sql)}, '[]') board, (select language from plenum.association) "language",
       to_json(array(select json_build_object('id', id, 'parent', parent_id, 'relation', relation, 'item', id, 'label', label, 'kind', kind, 'title', title, 'text', text,
-          'draft', draft, 'candidates', candidates, 'papers', ${papersOn(sql, sql`i.meeting_id`, sql`i.id`)},
+          'background', background, 'draft', draft, 'candidates', candidates, 'papers', ${papersOn(sql, sql`i.meeting_id`, sql`i.id`)},
           'isAsked', not proposed and kind <> 'amendment' and state not in ('withdrawn', 'postponed'))
         from plenum.item i where meeting_id = m.id order by position)) items
     from membership_meeting m left join plenum.assembly y on y.meeting_id = m.id where m.id = ${meeting}`
@@ -114,9 +116,9 @@ const askedAmong = (items: StoredAgenda['items'], language: string | null): Aske
   items
     .filter(({ isAsked }) => isAsked)
     .flatMap((stored) => {
-      const { item, label, title, text, papers } = stored
+      const { item, label, title, text, background, papers } = stored
       const draft = draftOn(stored, textsOf(language))
-      return draft ? [{ item, label, title, text, draft, papers }] : []
+      return draft ? [{ item, label, title, text, ...(background && { background }), draft, papers }] : []
     })
 
 /** The items that can be voted on in advance, in the order of the agenda. */

@@ -32,6 +32,7 @@ export type WholeItem = Readonly<{
   relation?: Relation | null
   title: string
   text: string
+  background?: string
   draft: WholeDraft | null
   /** Set for a member's motion, which is meant to come after the invitation. */
   isMoved: boolean

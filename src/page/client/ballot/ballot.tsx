@@ -1,5 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { backgroundOf } from '../live/assembly/items.ts'
+import { Background } from './background.tsx'
 import { hasThresholds } from '../../../meeting/voting/needed.ts'
 import type { Poll } from '../live/protocol.ts'
 import type { State } from '../live/state.ts'
@@ -84,6 +86,7 @@ export function Question({ state, poll }: BallotProps): JSX.Element {
           {wordingOf(words)}
         </ClippedText>
       )}
+      {item && poll.purpose !== 'side' && <Background text={backgroundOf(state.agenda, item)} isFolded />}
     </>
   )
 }

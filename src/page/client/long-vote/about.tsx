@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
+import { Background } from '../ballot/background.tsx'
 import type { ElectionHead } from '../../../meeting/long/secret/data.ts'
 import type { VoteData } from '../../../meeting/long/data.ts'
 import { isWeighed } from '../../../meeting/voting/needed.ts'
@@ -80,6 +81,7 @@ export function Reading({
   return (
     <>
       {text !== '' && <ClippedText lines={item === null ? 3 : 6}>{wordingOf({ text })}</ClippedText>}
+      <Background text={data.questions.find((one) => one.item === item)?.background} />
       {papers.length > 0 && (
         <ul class="papers" aria-label={t('papers')}>
           {papers.map(({ id, name, isFiledLater }) => (

@@ -6,7 +6,8 @@ import type { OpenItem } from '../../../association/data.ts'
 import type { Rules } from '../../../meeting/assembly/data.ts'
 import { isLastBusiness, isLastMinutes, isMattersArising } from '../../../meeting/voting/item-kinds.ts'
 import { type Addition, AgendaPreview } from '../forms/prepare/agenda-preview.tsx'
-import { type PastedItem, usePastedAgenda } from '../forms/prepare/pasted-agenda.ts'
+import { usePastedAgenda } from '../forms/prepare/pasted-agenda.ts'
+import { type PastedItem, sentFields, type SentItem } from '../forms/prepare/pasted-items.ts'
 import { List } from '../forms/rules/fields.tsx'
 import { t as prepareText } from '../forms/rules/texts.ts'
 import { t } from './texts.ts'
@@ -15,10 +16,7 @@ type TableAgenda = Readonly<{
   preview: JSX.Element
   /** Null if the text is not clearly one agenda. */
   fields: {
-    agenda: (Pick<PastedItem, 'title' | 'text' | 'kind' | 'level'> & {
-      majority?: string
-      matter: string | undefined
-    })[]
+    agenda: (SentItem & { matter: string | undefined })[]
     minutesAt: number | null
     tasksAt: number | null
   } | null
@@ -90,7 +88,7 @@ export function useTableAgenda(
   const matterAt = new Map<string, string>()
   const isFree = (item: PastedItem): boolean =>
     item.level === 1 &&
-    item.text === '' &&
+    sentFields(item).text + item.background === '' &&
     ![minutes.own, tasks.own].includes(item) &&
     !matterAt.has(item.key)
   const takenUp = matters.flatMap((one): Addition[] => {
@@ -104,14 +102,7 @@ export function useTableAgenda(
     return [addition]
   })
   const fields = {
-    agenda: items.map(({ key, title, text, kind, level, majority, isOwnMajority }) => ({
-      title,
-      text,
-      kind,
-      level,
-      matter: matterAt.get(key),
-      ...(isOwnMajority && majority && { majority }),
-    })),
+    agenda: items.map((item) => ({ ...sentFields(item), matter: matterAt.get(item.key) })),
     minutesAt: minutes.own ? items.indexOf(minutes.own) : null,
     tasksAt: tasks.own ? items.indexOf(tasks.own) : null,
   }

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
 import { castAll, confirm, goOn, mainButton } from '../../../support/desk-page.ts'
-import { assertInSight, button, laptop, press } from '../../../support/in-sight.ts'
+import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { lookAt, radio, scrollAndPress } from '../../../support/preparing.ts'
 import { motion, report, subItems } from '../../../support/real-meeting.ts'
 import { declare } from '../../../support/secretary-pages.ts'
@@ -205,5 +205,36 @@ suite('a motion is one text', { skip: noChromium }, async () => {
       [...(await club.db.sql`select text from plenum.item where meeting_id = ${copy}`)],
       [{ text: mower }],
     )
+  })
+
+  test('members read a background, which is never resolved, and the desk asks about the club rules', async (t) => {
+    const [text, background] = ['Rule 9 is struck.', 'Nobody wears <b>white</b>.']
+    const { meeting, chair, assertResolved } = await hold(t, [motion('Dress', text, { background })])
+    const path = `/meeting/${meeting.id}/${(await club.keys(meeting.id)).get(ids.Gus)}`
+    const phone = await openPage(t, browser, club.plenum, path, { viewport: smallPhone })
+    await goToMotion(chair, '1')
+    await assertInSight(phone.getByText(background))
+    await goOn(chair, 'Put to the vote')
+    await lookAt(chair, 'one-text-doubt')
+    await press(radio(chair, 'Yes: two thirds'))
+    await chair
+      .locator('.desk-review section')
+      .getByText(/two thirds/)
+      .waitFor()
+    await press(radio(chair.getByRole('radiogroup'), 'No'))
+    await goOn(chair, 'Start the vote')
+    await press(phone.locator('.background:not([open]) > summary'))
+    await assertInSight(phone.getByText(background))
+    await lookAt(phone, 'one-text-background')
+    await press(radio(phone, 'Yes'))
+    await press(button(phone, 'Vote Yes'))
+    await chair
+      .getByText(/^1 of /)
+      .first()
+      .waitFor()
+    await goOn(chair, 'End and count')
+    await confirm(chair, 'End and count')
+    const { short, mail, extractOf } = await assertResolved(text)
+    for (const outlet of [short, mail, await extractOf('Dress')]) assert.doesNotMatch(outlet, /Nobody wears/)
   })
 })

@@ -5,7 +5,7 @@ import { ask, enroll, houseRules, toldOf } from '../../../support/assembly.ts'
 import { noChromium, picture, servePages, visit } from '../../../support/browser.ts'
 import { button, laptop, press } from '../../../support/in-sight.ts'
 import { createMeetingFixture } from '../../../support/meeting-fixture.ts'
-import { lookAt, radio, scrollAndPress, typeIn } from '../../../support/preparing.ts'
+import { chooseIn, chooseRow, lookAt, radio, scrollAndPress, typeIn } from '../../../support/preparing.ts'
 import { currentRuntime } from '../../../support/server.ts'
 import { until } from '../../../support/until.ts'
 
@@ -35,29 +35,58 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     return { meeting, other, chair: await visit(t, browser, plenum, meeting, 0, { viewport: laptop }) }
   }
 
-  test('the preview says that all lines of a motion are resolved, until its remarks are left out', async (t) => {
-    const { chair } = await begin(t)
+  test('a pasted agenda reads as one, asks its doubts, and stores the words that are in view', async (t) => {
+    const { chair, meeting } = await begin(t)
     await press(button(chair, 'Write the agenda'))
     await chair.keyboard.insertText(
-      '1. Motion: rehearsals\n\tSome have asked\n\tThat we start at seven.\n2. AOB',
+      [
+        'Dear members,\n\nAgenda\n1. Welcome and apologies\n2. Chair’s report',
+        '3. Subscriptions\nThe last rise was in 2021.\nMotion: That the subscription be raised to £70.',
+        '4. Dress on the green\nMotion: That in Rule 9 “white” be replaced by “club colours”.',
+        '5. Approval of\na) the accounts\nb) the budget\n6. Any other business\n\nYours, Nora',
+      ].join('\n'),
     )
-    const warning = chair.getByText('If a line below is a remark')
-    await warning.scrollIntoViewIfNeeded()
+    for (const key of ['a', 'x', 'v']) await chair.keyboard.press(`Control+${key}`)
+    await chair.getByRole('heading', { name: 'Check the agenda' }).waitFor()
+    assert.equal(await chair.locator('.agenda-preview select').count(), 0)
+    await lookAt(chair, 'agenda-paste-check')
+    await chooseRow(chair, 'Subscriptions')
+    await typeIn(chair.getByLabel('To be resolved'), 'That the subscription be £75.')
     await lookAt(chair, 'agenda-paste-wording')
-    await chair.getByLabel('Level of “Some have asked”').selectOption('Left out')
-    await warning.waitFor({ state: 'detached' })
-    await chair.getByText('To be resolved: “That we start at seven.”').waitFor()
-    await press(chair.getByLabel('The heading is part of these words'))
-    await chair.getByText('To be resolved: “Motion: rehearsals That we start at seven.”').waitFor()
+    // The button leads to each question that has no answer yet.
+    for (const answer of ['Yes: two thirds', 'One motion']) {
+      await press(button(chair, 'Add 6 items'))
+      await press(radio(chair, answer))
+    }
+    await press(button(chair, 'Add 6 items'))
+    await chair.getByRole('table', { name: 'Agenda' }).waitFor()
+    const stored = await sql`
+      select text, background, draft ->> 'majority' majority from plenum.item where meeting_id = ${meeting.id} and kind = 'motion' order by id`
+    assert.deepEqual(stored.map(Object.values), [
+      ['That the subscription be £75.', 'The last rise was in 2021.', null],
+      ['That in Rule 9 “white” be replaced by “club colours”.', null, 'statutes'],
+      ['Approval of\na) the accounts\nb) the budget', null, null],
+    ])
   })
 
-  test('the sub-items of what is made a motion become its clauses', async (t) => {
+  test('the lettered lines of what is made a motion are its wording, or motions of their own', async (t) => {
     const { chair } = await begin(t)
     await press(button(chair, 'Write the agenda'))
     await chair.keyboard.insertText('1. Subscriptions\na) Adults £20\nb) Juniors £5\n2. AOB')
-    await chair.getByLabel('Kind of “Subscriptions”').selectOption('Motion')
-    await chair.getByLabel('Majority for “Subscriptions”').waitFor()
-    assert.equal(await chair.getByLabel('Kind of “Juniors £5”').inputValue(), 'motion')
+    await chooseRow(chair, 'Subscriptions')
+    await chooseIn(chair, 'Kind of “Subscriptions”', 'Motion')
+    assert.equal(
+      await chair.getByLabel('To be resolved').inputValue(),
+      'Subscriptions\na) Adults £20\nb) Juniors £5',
+    )
+    await scrollAndPress(radio(chair, 'Several motions'))
+    await press(button(chair, 'Add 4 items'))
+    await assertRows(chair, [
+      '1 Subscriptions',
+      '1.1 Adults £20 Motion more than half',
+      '1.2 Juniors £5 Motion more than half',
+      '2 AOB',
+    ])
   })
 
   test('a pasted invitation is shown as understood, added in two clicks, and replaced by a second one', async (t) => {
@@ -72,11 +101,17 @@ suite('preparing the agenda in the browser', { skip }, async () => {
       'Dear all,\n\nAgenda\n1. Welcome\n2. Reports\n   a. Board\n   b. Auditors\n3. Fees\n4. Election of the board\n\nYours, Ann',
     )
     await chair.getByRole('list', { name: '6 items were found.' }).waitFor()
-    for (const title of ['Board', 'Auditors'])
-      await chair.getByLabel(`Level of “${title}”`).selectOption('Item’s text')
+    for (const title of ['2.1 Board', 'Auditors']) {
+      await chooseRow(chair, title)
+      await scrollAndPress(button(chair, 'Join the item above'))
+    }
     const preview = chair.getByRole('list', { name: '4 items were found.' })
     await preview.getByText('b. Auditors').waitFor()
-    await chair.getByText('3 lines are left out').waitFor()
+    assert.deepEqual(
+      await chair.getByRole('group', { name: 'Left out' }).getByRole('button').allTextContents(),
+      ['“Dear all,”', '“Agenda”', '“Yours, Ann”'],
+    )
+    await chooseRow(chair, 'Fees')
     await preview.getByLabel('Kind of “Fees”').selectOption('Motion')
     await lookAt(chair, 'agenda-paste')
     await press(button(chair, 'Add 4 items'))
@@ -111,19 +146,21 @@ suite('preparing the agenda in the browser', { skip }, async () => {
   test('an agenda that is pasted again keeps the words of its motions', async (t) => {
     const { chair } = await begin(t)
     const pasted = '1. Fees go up next year\nThe hall costs more.\n2. Motion on the roof\nWe mend it.\n3. AOB'
-    const resolved = chair.getByText('To be resolved')
+    const resolved = chair.locator('.agenda-preview .quoted')
     await press(button(chair, 'Write the agenda'))
     await chair.keyboard.insertText(pasted)
+    await chooseRow(chair, 'Fees go up')
     await chair.getByLabel('Kind of “Fees go up').selectOption('Motion')
-    await chair.getByLabel('The heading is part').last().uncheck()
+    await chooseRow(chair, 'the roof')
+    await chair.getByLabel('To be resolved').fill('We mend it.')
     await press(button(chair, 'Add 3 items'))
     await press(button(chair, 'Add items'))
     await chair.keyboard.insertText(pasted)
     await press(chair.getByLabel('Replace the current agenda'))
     await button(chair, 'Replace the agenda').waitFor()
     assert.deepEqual(await resolved.allTextContents(), [
-      'To be resolved: “Fees go up next year\nThe hall costs more.”',
-      'To be resolved: “We mend it.”',
+      'Fees go up next year\nThe hall costs more.',
+      'We mend it.',
     ])
   })
 
@@ -133,11 +170,11 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await chair.keyboard.insertText(
       '1. Änderung von § 5 der Satzung\n2. Amendment to Rule 4\n3. To elect the committee',
     )
-    const unsure = chair.getByText(/^Does this change the club rules/)
+    const unsure = chair.locator('.doubt.open', { hasText: 'Does this change the club rules?' })
     await unsure.waitFor()
-    assert.equal(await chair.getByLabel('Majority for “Änderung').inputValue(), 'statutes')
+    await button(chair, '1 Änderung von § 5 der Satzung Motion · two thirds').waitFor()
     await lookAt(chair, 'agenda-paste-majorities')
-    await chair.getByLabel('Majority for “Amendment').selectOption('ordinary')
+    await scrollAndPress(radio(chair, 'No'))
     await unsure.waitFor({ state: 'detached' })
     await press(button(chair, 'Add 3 items'))
     await assertRows(chair, [

@@ -149,7 +149,7 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     const form = await club.visit(t, browser, `table/${group}`, { viewport: laptop })
     await write(field(form, 'Date and time'), '2021-04-01T19:00')
     await write(form.getByLabel('Agenda, one item'), '1. Minutes of 1 March\n2. Roof\n3. Fees\n4. AOB')
-    await form.getByLabel('Level of “Pond”').scrollIntoViewIfNeeded()
+    await button(form, /^4 Pond/).scrollIntoViewIfNeeded()
     await lookAt(form, 'notebook-in-place')
     await scrollAndPress(button(form, 'Take the minutes'))
     await button(form, 'Type it up').waitFor()

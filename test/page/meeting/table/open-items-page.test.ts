@@ -9,7 +9,7 @@ import { button, laptop, press } from '../../../support/in-sight.ts'
 import { LongVote } from '../../../support/long-vote.ts'
 import { openMailingClub } from '../../../support/mailing-club.ts'
 import { field, link, pick, write } from '../../../support/organise-vote.ts'
-import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
+import { chooseRow, lookAt, scrollAndPress } from '../../../support/preparing.ts'
 import { meetingOn } from '../../../support/secretary-pages.ts'
 
 const pasted =
@@ -112,13 +112,17 @@ suite('what a meeting leaves open', { skip: noChromium }, async () => {
     )
     await form.getByText('1 Minutes of “January”').waitFor()
     assert.equal(await form.getByText('5 Tasks from earlier meetings').count(), 0)
+    await chooseRow(form, 'Tasks from')
     await pick(form.getByLabel('Level of “Tasks'), 'Added as an extra item')
     await form.getByText('5 Tasks from earlier meetings').waitFor()
-    await form.getByText('2 lines are left out').scrollIntoViewIfNeeded()
+    await button(form, '“3 Fees”').scrollIntoViewIfNeeded()
     await lookAt(form, 'open-agenda')
+    await chooseRow(form, 'Minutes of')
     await pick(form.getByLabel('Level of “Minutes of'), 'Under “Last minutes”')
+    await chooseRow(form, 'Tasks from')
     await pick(form.getByLabel('Level of “Tasks'), 'Under “Matters arising”')
-    await pick(form.getByLabel('Level of “Fees”'), 'Main item')
+    await scrollAndPress(button(form, '“3 Fees”'))
+    await chooseRow(form, 'Fees')
     await pick(form.getByLabel('Kind of “Fees”'), 'Motion')
     await lookAt(form, 'open-agenda-corrected')
     await scrollAndPress(button(form, 'Create the meeting'))

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { Random, seed } from '../../../../../test/support/random.ts'
+import { randomAgenda } from '../../../../../test/support/random-agenda.ts'
 import { readInvitation } from './invitation.ts'
 import { isSameNumber, itemsOf, labelsOf, withGuesses, withPossiblePlaces } from './levels.ts'
 import { outlineOf as placeLines } from './outline.ts'
@@ -114,47 +115,6 @@ test('bullets under a motion or an election are its text, and topics are no offi
 })
 
 /** An untidy agenda, each of whose lines has a word of its own. */
-function randomAgenda(random: Random): string {
-  const marks = ['@. ', '@ ', '@\t', '@) ', 'TOP @ ', '§ @ ', '## @. ', '## ', '- ', '']
-  const slips = [
-    ...marks,
-    '@.1 ',
-    '@.1.1 ',
-    '@a. ',
-    'a) ',
-    'b) ',
-    'I. ',
-    '1. ',
-    '### ',
-    '> ',
-    'Item\t',
-    '@.\n',
-    '<!-- ',
-    '--> ',
-    'Page 2\n',
-  ]
-  const words = [
-    'Report',
-    'Election of the',
-    'Motion:',
-    'Fees',
-    'and so on',
-    'Kind regards',
-    'Annex',
-    'Long '.repeat(45),
-  ]
-  const usual = random.pick(marks)
-  let number = 0
-  const lines = Array.from({ length: 2 + random.below(12) }, (_, at) => {
-    const isSlip = random.chance(0.4)
-    number += isSlip ? random.pick([0, 0, 0, 1]) : 1
-    const mark = isSlip ? random.pick(['', '', '   ', '\t\t']) + random.pick(slips) : usual
-    return `${mark.replace('@', `${number}`)}${random.pick(words)} w${at}w${random.pick(['', '', '.', ':', '\n'])}`
-  })
-  const text = random.pick(['', 'Agenda\n', 'Dear w99w,\n\n# Agenda\n']) + lines.join('\n')
-  return text.replaceAll('\n', random.pick(['\n', '\r\n', '\r']))
-}
-
 test('every pasted line is an item, an item’s text, or left out, also after corrections', () => {
   const random = new Random(seed)
   const wordsIn = (text: string) => [...new Set(text.match(/w\d+w/g))]

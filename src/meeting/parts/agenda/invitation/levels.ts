@@ -5,7 +5,7 @@ import { maxLevels, parentIndexes } from '../tree.ts'
 import type { Place, PlacedLine } from './outline.ts'
 
 /** What a line can be after an item of this level, or with 0 before all items. */
-export function placesAfter(level: number, { title }: PlacedLine): Place[] {
+function placesAfter(level: number, { title }: PlacedLine): Place[] {
   const length = title === '' ? 0 : Math.min(level + 1, maxLevels)
   const levels = Array.from({ length }, (_, at) => at + 1)
   return level === 0 ? [...levels, 'out'] : [...levels, 'text', 'out']

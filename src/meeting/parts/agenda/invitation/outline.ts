@@ -4,6 +4,7 @@ import { kindOf } from '../../../voting/item-kinds.ts'
 import { maxLevels } from '../tree.ts'
 import type { Invitation } from './invitation.ts'
 import { type Invited, itemOf, unwrapped } from './items.ts'
+import { beginsWithLabel } from './labels.ts'
 import { type Line, lineBreak, linesOf, shown } from './lines.ts'
 import { isWrapped } from './lists.ts'
 
@@ -74,11 +75,24 @@ type Parent = Readonly<{
 
 const namesVote = (title: string): boolean => ['motion', 'election'].includes(kindOf(title))
 
+/** "12.50 for juniors" is no sub-item of item 2. */
+function isAmount(line: Line, main: number | null): boolean {
+  const number = partNumberOf(line) ?? ''
+  return /\.\d\d$/.test(number) && Number.parseInt(number, 10) !== main
+}
+
+/** On a page, a line such as "Motion: …" is never the rest of a long title. */
+function withoutLabelled(wrapped: readonly Line[], isForScript: boolean): readonly Line[] {
+  const end = isForScript ? -1 : wrapped.findIndex(({ text }) => beginsWithLabel(text))
+  return end === -1 ? wrapped : wrapped.slice(0, end)
+}
+
 /** Under a motion or an election, bullets are its terms or its candidates. */
-function beginsSubItems(line: Line, { head, level, isVotedOn, hasText, isForScript }: Parent): boolean {
+function beginsSubItems(line: Line, { head, level, main, isVotedOn, hasText, isForScript }: Parent): boolean {
   const { marker } = line
   if (level >= maxLevels || (hasText && isForScript)) return false
-  if (line.level > 0 || marker?.style === 'part') return true
+  if (line.level > 0) return true
+  if (marker?.style === 'part') return isForScript || !isAmount(line, main)
   if (marker && marker.value !== null) return (marker.value === 1 || isForScript) && !isBareNumber(line)
   if (isVotedOn && !isForScript) return false
   if (marker) return true
@@ -96,7 +110,7 @@ function placeBody(body: readonly Line[], parent: Parent): PlacedLine[] {
   return starts.flatMap((start, n) => {
     const [head = first, ...below] = body.slice(start, starts[n + 1])
     const end = below.findIndex((line, at) => !isWrapped(below[at - 1] ?? head, line))
-    const wrapped = below.splice(0, end === -1 ? below.length : end)
+    const wrapped = withoutLabelled(end === -1 ? below : below.slice(0, end), parent.isForScript)
     const part = partNumberOf(head)
     const main = part === null || parent.main === null ? parent.main : Number.parseInt(part, 10)
     // "3a" is no part of item 2, even if no line has the 3.
@@ -105,7 +119,14 @@ function placeBody(body: readonly Line[], parent: Parent): PlacedLine[] {
     const isVotedOn = namesVote(entry.title) || (level > 1 && parent.isVotedOn)
     return [
       entry,
-      ...placeBody(below, { ...parent, head, level, main, isVotedOn, hasText: entry.text !== '' }),
+      ...placeBody(below.slice(wrapped.length), {
+        ...parent,
+        head,
+        level,
+        main,
+        isVotedOn,
+        hasText: entry.text !== '',
+      }),
     ]
   })
 }
@@ -117,12 +138,14 @@ function placeItem(
   below: readonly Line[],
   isForScript: boolean,
 ): PlacedLine[] {
-  const { title, titleEnd, number: main } = item
-  const wrapped = below.filter(({ number }) => number <= titleEnd)
+  const { titleEnd, number: main } = item
+  const inTitle = below.filter(({ number }) => number <= titleEnd)
+  const wrapped = head.marker?.rest ? withoutLabelled(inTitle, isForScript) : inTitle
   // A heading between the entries of a list names a section, and belongs to no item.
   const body = below.slice(wrapped.length).filter((line) => line.level === 0 || head.level > 0)
   const entry = placed(head, wrapped, level, head.marker?.style)
   const hasText = entry.text !== ''
+  const { title } = wrapped.length < inTitle.length ? entry : item
   return [
     { ...entry, title, number: main === null ? null : String(main) },
     ...placeBody(body, { head, level, main, isVotedOn: namesVote(title), hasText, isForScript }),

@@ -2,13 +2,13 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { wordingLimits } from '../../../../meeting/parts/agenda/data.ts'
 import { maxInvitationBytes } from '../../../../meeting/parts/agenda/invitation/invitation.ts'
-import { guess } from '../../../../meeting/voting/item-kinds.ts'
 import { letterOf } from '../../../../meeting/parts/agenda/invitation/letter.ts'
-import { keptItems, pairUp } from '../../../../meeting/parts/agenda/invitation/replace.ts'
+import { keptItems } from '../../../../meeting/parts/agenda/invitation/replace.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { TextField, Tick } from '../rules/fields.tsx'
 import { AgendaPreview } from './agenda-preview.tsx'
 import { bytesOf, maxCommandBytes, type PastedAgenda, usePastedAgenda } from './pasted-agenda.ts'
+import { sentFields } from './pasted-items.ts'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
 import { t } from '../rules/texts.ts'
 
@@ -39,6 +39,7 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
   const [wantsReplace, setReplace] = useState(false)
   const [keepsWording, setKeepsWording] = useState(true)
   const [isAsking, setAsking] = useState(false)
+  const [isPasted, setPasted] = useState(false)
   const { send, isBusy } = useSend(state, onClose)
   const { majorities = {} } = state.assembly?.rules ?? {}
   const isPending = state.meeting?.state === 'pending'
@@ -48,24 +49,33 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
   const { items } = pasted
   const offered = isPending ? wordingOf(text, pasted) : null
   const wording = keepsWording ? offered : null
-  const twins = replace ? pairUp(agenda, items) : []
   const kept = replace ? keptItems(agenda, items) : agenda
   const gone = agenda.filter((item) => !kept.includes(item))
   const first = replace ? 1 : Math.max(0, ...agenda.map(({ label }) => Number(label.split('.')[0]))) + 1
-  const isUnread = items.length > 2 && items.every((item) => guess(item).kind === 'other')
+  const isUnread = items.length > 2 && items.every(({ kind }) => kind === 'other')
+  // A whole invitation would push its items out of sight.
+  const isChecking = isPasted && items.length > 1 && pasted.fault === null
   const store = (): void =>
     send({
       type: 'items',
-      items: items.map(({ title, text, kind, level, majority, isOwnMajority }) => ({
-        ...{ title, text, kind, level },
-        ...(isOwnMajority && { draft: { question: '', majority, inherits: true } }),
+      items: items.map(sentFields).map(({ majority, ...item }) => ({
+        ...item,
+        ...(majority && { draft: { question: '', majority, inherits: true } }),
       })),
       replace,
       ...(wording && { wording }),
     })
   return (
     <Panel
-      title={t('paste')}
+      title={t(isChecking ? 'paste.check' : 'paste')}
+      tools={
+        isChecking && (
+          <button type="button" class="link" onClick={() => setPasted(false)}>
+            {t('paste.back')}
+          </button>
+        )
+      }
+      step={isChecking ? 'check' : 'text'}
       onClose={onClose}
       save={{
         label: replace ? t('paste.replace') : t('paste.add', { n: items.length }),
@@ -73,30 +83,26 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
         onPress: () => (gone.length > 0 ? setAsking(true) : store()),
       }}
     >
-      <div class="prepare-columns">
-        <div class="prepare-body">
-          <TextField
-            label={t('paste.field')}
-            placeholder={t('paste.example')}
-            value={text}
-            limit={maxInvitationBytes}
-            rows={12}
-            isFirst
-            onChange={write}
-          />
-          {offered && <Tick label={t('paste.wording')} value={keepsWording} onChange={setKeepsWording} />}
-          {mayReplace && <Tick label={t('paste.instead')} value={replace} onChange={setReplace} />}
-        </div>
-        <div>
-          {isUnread && <p class="hint">{t('paste.unread')}</p>}
-          <AgendaPreview
-            agenda={pasted}
-            first={first}
-            majorities={majorities}
-            fixedKindOf={(item) => twins[items.indexOf(item)] && t('paste.stays')}
-          />
-        </div>
+      <div hidden={isChecking} onPaste={() => setPasted(text === '')} onKeyDown={() => setPasted(false)}>
+        <TextField
+          label={t('paste.field')}
+          placeholder={t('paste.example')}
+          value={text}
+          limit={maxInvitationBytes}
+          rows={5}
+          isFirst
+          onChange={write}
+        />
       </div>
+      {mayReplace && <Tick label={t('paste.instead')} value={replace} onChange={setReplace} />}
+      {isUnread && <p class="hint">{t('paste.unread')}</p>}
+      <AgendaPreview
+        agenda={pasted}
+        first={first}
+        majorities={majorities}
+        fixedKindOf={({ twin }) => twin && t('paste.stays')}
+      />
+      {offered && <Tick label={t('paste.wording')} value={keepsWording} onChange={setKeepsWording} />}
       {isAsking && (
         <AskDialog
           title={t('paste.replaceAsk')}

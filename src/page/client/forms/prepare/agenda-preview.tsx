@@ -1,13 +1,14 @@
 // Shows what becomes of each pasted line, at the desk and in the form for a meeting round a table.
 
 import type { ComponentChildren, JSX } from 'preact'
+import { useState } from 'preact/hooks'
 import type { Rules } from '../../../../meeting/assembly/data.ts'
-import { isSameNumber, labelsOf, placesAfter } from '../../../../meeting/parts/agenda/invitation/levels.ts'
-import { List, Tick } from '../rules/fields.tsx'
-import { majorityName, shareName } from '../rules/rules-words.ts'
+import { labelsOf } from '../../../../meeting/parts/agenda/invitation/levels.ts'
 import { t } from '../rules/texts.ts'
-import { kinds } from './kinds.ts'
-import type { PastedAgenda, PastedItem, PastedLine } from './pasted-agenda.ts'
+import type { PastedAgenda } from './pasted-agenda.ts'
+import type { PastedItem } from './pasted-items.ts'
+import type { PastedLine } from './pasted-lines.ts'
+import { PastedRow } from './pasted-row.tsx'
 
 /** What Plenum adds before the pasted line with the number `before`. Without a `level` it is no item of its own. */
 export type Addition = Readonly<{
@@ -28,157 +29,74 @@ type PreviewProps = Readonly<{
   fixedKindOf: (item: PastedItem) => string | undefined
 }>
 
-function PlaceList({ agenda, line }: { agenda: PastedAgenda; line: PastedLine }): JSX.Element {
-  const above = agenda.items.findLast((item) => item.line < line.line)
-  const places = placesAfter(above?.level ?? 0, line)
-  const names = { text: t(above?.kind === 'motion' ? 'paste.resolved' : 'paste.text'), out: t('paste.out') }
+/** A line with a number or a bullet may well be an item, so it stands out. */
+function LeftOut({ agenda }: Pick<PreviewProps, 'agenda'>): JSX.Element | null {
+  const lines = agenda.lines.filter(({ place }) => place === 'out')
+  if (lines.length === 0) return null
+  const isMissed = ({ key, hasMarker }: PastedLine): boolean => hasMarker && !agenda.corrections[key]
   return (
-    <List
-      label={t('paste.placeOf', { title: line.title })}
-      isLabelHidden
-      value={String(line.place)}
-      options={places.map((place) => [
-        String(place),
-        typeof place === 'number' ? t('paste.level', { level: place }) : names[place],
-      ])}
-      onChange={(chosen) =>
-        agenda.correct(line.key, { place: places.find((place) => String(place) === chosen) ?? line.place })
-      }
-    />
-  )
-}
-
-function Majority({
-  agenda,
-  item,
-  majorities,
-}: {
-  agenda: PastedAgenda
-  item: PastedItem
-  majorities: Rules['majorities']
-}): JSX.Element | null {
-  const { key, title, majority, isUnsure } = item
-  if (!isUnsure && majority === null) return null
-  return (
-    <div class="agenda-preview-wide">
-      {isUnsure && <p class="fault">{t('paste.unsure')}</p>}
-      {majority !== null && (
-        <List
-          label={t('paste.majorityOf', { title })}
-          isLabelHidden
-          value={majority}
-          options={Object.entries(majorities).map(([name, one]) => [
-            name,
-            `${majorityName(name)}: ${shareName(one)}`,
-          ])}
-          onChange={(majority) => agenda.correct(key, { majority })}
-        />
-      )}
+    <div class={lines.some(isMissed) ? 'doubt open' : 'row'} role="group" aria-label={t('paste.leftOut')}>
+      <span class="hint">{t('paste.leftOut')}</span>
+      {lines.map(({ key, written }) => (
+        <button
+          key={key}
+          type="button"
+          class="link"
+          dir="auto"
+          onClick={() => agenda.correct(key, { place: 1 })}
+        >
+          {t('quoted', { text: written })}
+        </button>
+      ))}
     </div>
   )
 }
 
-function ResolvedWords({ agenda, item }: { agenda: PastedAgenda; item: PastedItem }): JSX.Element | null {
-  if (item.isTitleResolved === null) return null
-  return (
-    <div class="agenda-preview-wide">
-      <p class="agenda-preview-words" dir="auto">
-        {t('paste.words', { words: item.text })}
-      </p>
-      {item.text.includes('\n') && <p class="fault">{t('paste.noRemarks')}</p>}
-      <Tick
-        label={t('paste.withTitle')}
-        value={item.isTitleResolved}
-        onChange={(isTitleResolved) => agenda.correct(item.key, { isTitleResolved })}
-      />
-    </div>
-  )
-}
-
-function LineRow({
-  line,
-  label = '',
+export function AgendaPreview({
   agenda,
+  first = 1,
+  additions = [],
   majorities,
   fixedKindOf,
-}: PreviewProps & { line: PastedLine; label?: string | undefined }): JSX.Element {
-  const { place, title, text, written, number } = line
-  const item = agenda.items.find(({ key }) => key === line.key)
-  const fixedKind = item && fixedKindOf(item)
-  return (
-    <li data-place={place}>
-      {item ? (
-        <p>
-          {label} <bdi>{item.title}</bdi>{' '}
-          {number !== null && !isSameNumber(number, label) && (
-            <span class="hint">{t('paste.otherNumber', { number })} </span>
-          )}
-          <bdi class="hint">{text}</bdi>
-        </p>
-      ) : (
-        <p class={place === 'out' && line.hasMarker ? 'fault' : 'hint'} dir="auto">
-          {written}
-        </p>
-      )}
-      <div class="agenda-preview-choices">
-        <PlaceList agenda={agenda} line={line} />
-        {fixedKind && <span class="hint">{fixedKind}</span>}
-        {item && !fixedKind && (
-          <List
-            label={t('item.kindOf', { title })}
-            isLabelHidden
-            value={item.kind}
-            options={kinds.map((kind) => [kind, t(`kind.${kind}`)])}
-            onChange={(kind) => agenda.correct(line.key, { kind })}
-          />
-        )}
-      </div>
-      {item && !fixedKind && <Majority agenda={agenda} item={item} majorities={majorities} />}
-      {item && <ResolvedWords agenda={agenda} item={item} />}
-    </li>
-  )
-}
-
-export function AgendaPreview(props: PreviewProps): JSX.Element {
-  const { agenda, first = 1, additions = [] } = props
-  const { invitation, lines, items, fault } = agenda
-  // The letter around them would push the items out of sight, so it comes last.
-  const isLetter = ({ line, place, hasMarker }: PastedLine): boolean =>
-    place === 'out' && !hasMarker && invitation !== null && (line < invitation.from || line > invitation.to)
-  const positionOf = (row: Addition | PastedLine): number => ('before' in row ? row.before : row.line)
-  const rows = [...additions, ...lines.filter((line) => !isLetter(line))].sort(
-    (one, other) => positionOf(one) - positionOf(other),
-  )
-  const numbered = rows.flatMap((row) => {
-    const level = 'before' in row ? row.level : row.place
-    return typeof level === 'number' ? { row, level } : []
-  })
-  const labels = new Map(labelsOf(numbered, first).map((label, at) => [numbered[at]?.row, label]))
-  const leftOut = lines.filter(({ place }) => place === 'out').length
+}: PreviewProps): JSX.Element {
+  const { invitation, items, fault } = agenda
+  const [chosen, choose] = useState<string | null>(null)
+  const positionOf = (row: Addition | PastedItem): number => ('before' in row ? row.before : row.line)
+  const rows = [...additions, ...items].sort((one, other) => positionOf(one) - positionOf(other))
+  const numbered = rows.flatMap(({ key, level }) => (level === null ? [] : { key, level }))
+  const labels = new Map(labelsOf(numbered, first).map((label, at) => [numbered[at]?.key, label]))
   const found = invitation ? t('paste.found', { n: items.length }) : t('paste.more')
   return (
     <div class="agenda-preview">
       <p role="status" class={fault ? 'fault' : 'hint'}>
-        {fault ?? found} {leftOut > 0 && t('paste.leftOut', { n: leftOut })}
+        {fault ?? found} {!fault && rows.length > 0 && t('paste.press')}
       </p>
       {rows.length > 0 && (
-        <ol aria-label={found}>
-          {[...rows, ...lines.filter(isLetter)].map((row) =>
-            'before' in row ? (
-              <li key={row.key} data-place={row.level ?? 'text'}>
-                <p>
-                  {labels.get(row)} <bdi>{row.title}</bdi>
-                </p>
-                <div class="agenda-preview-choices">
-                  <div class="agenda-preview-wide">{row.control}</div>
-                </div>
+        <ol class="list" aria-label={found}>
+          {rows.map((row) => {
+            const label = labels.get(row.key) ?? ''
+            const isChosen = row.key === chosen
+            const onChoose = (): void => choose(isChosen ? null : row.key)
+            return 'before' in row ? (
+              <li key={row.key} class={isChosen ? 'chosen' : ''} data-level={row.level ?? 2}>
+                <button type="button" class="list-line" aria-expanded={isChosen} onClick={onChoose}>
+                  <span class="list-number">{label}</span> <bdi>{row.title}</bdi>{' '}
+                  <small>{t('paste.added')}</small>
+                </button>
+                {isChosen && row.control}
               </li>
             ) : (
-              <LineRow key={row.key} {...props} line={row} label={labels.get(row)} />
-            ),
-          )}
+              <PastedRow
+                key={row.key}
+                {...{ agenda, majorities, label, isChosen, onChoose }}
+                item={row}
+                fixedKind={fixedKindOf(row)}
+              />
+            )
+          })}
         </ol>
       )}
+      <LeftOut agenda={agenda} />
     </div>
   )
 }

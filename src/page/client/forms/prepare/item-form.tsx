@@ -207,7 +207,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
             label={kind === 'motion' ? t('item.motionText') : t('item.text')}
             value={item.text}
             limit={10_000}
-            rows={kind === 'election' ? 2 : 6}
+            rows={kind === 'election' ? 2 : 3}
             isFirst
             onChange={(text) => change({ text })}
           />
@@ -226,6 +226,15 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
             <p class="step-text">
               <Changes before={original} after={item.text} />
             </p>
+          )}
+          {(kind === 'motion' || item.background !== undefined) && (
+            <TextField
+              label={t('item.background')}
+              value={item.background ?? ''}
+              limit={10_000}
+              rows={2}
+              onChange={(background) => change({ background })}
+            />
           )}
           {isElection ? (
             <CandidateList

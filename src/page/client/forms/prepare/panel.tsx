@@ -22,10 +22,12 @@ type Props = {
   save?: Main
   /** What the desk's main button does in place of closing a panel that is no form. */
   instead?: Main
+  /** When this changes, the panel begins at its top again. */
+  step?: string
 }
 
 /** The frame of everything that is prepared: a title, the content, and a way out. */
-export function Panel({ title, children, tools, onClose, save, instead }: Props): JSX.Element {
+export function Panel({ title, children, tools, onClose, save, instead, step }: Props): JSX.Element {
   const id = useId()
   const form = useRef<HTMLFormElement>(null)
   const frame = useRef<HTMLElement>(null)
@@ -40,9 +42,11 @@ export function Panel({ title, children, tools, onClose, save, instead }: Props)
   }, [label, disabled])
   useLayoutEffect(() => {
     scrollTo(0, 0)
-    const first = frame.current?.querySelector<HTMLElement>('[data-first] :is(input, textarea)')
+    const first = frame.current?.querySelector<HTMLElement>(
+      ':not([hidden]) > [data-first] :is(input, textarea)',
+    )
     ;(first ?? frame.current?.querySelector('h2'))?.focus({ preventScroll: true })
-  }, [])
+  }, [step])
   return (
     <section class="prepare" aria-labelledby={id} ref={frame}>
       <div class="prepare-head">

@@ -13,7 +13,7 @@ export function Proposals({ state: { agenda, phase } }: { state: State }): JSX.E
   if (waiting.length === 0) return null
   return (
     <ul class="prepare-waiting" aria-label={t('proposals')}>
-      {waiting.map(({ id, parent, title, text, original, mover }) => (
+      {waiting.map(({ id, parent, title, text, background, original, mover }) => (
         <li key={id}>
           <div>
             <p class="hint">
@@ -26,6 +26,11 @@ export function Proposals({ state: { agenda, phase } }: { state: State }): JSX.E
             </p>
             {original === undefined && <strong dir="auto">{title}</strong>}
             <p dir="auto">{original === undefined ? text : <Changes before={original} after={text} />}</p>
+            {background && (
+              <p class="hint" dir="auto">
+                {background}
+              </p>
+            )}
           </div>
           {(['withdrawn', 'planned'] as const).map((next) => (
             <button

@@ -13,7 +13,7 @@ import { type Relation, relations } from '../../../../meeting/parts/agenda/stand
 
 export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: Item }): JSX.Element {
   const [kind, setKind] = useState<Item['kind']>(parent.kind === 'other' ? 'motion' : parent.kind)
-  const [typed, setTyped] = useState({ title: '', text: '', mover: '', seconder: '' })
+  const [typed, setTyped] = useState({ title: '', text: '', background: '', mover: '', seconder: '' })
   const { send, isBusy } = useSend(state, onClose)
   const field = (name: keyof typeof typed): { value: string; onChange: (value: string) => void } => ({
     value: typed[name],
@@ -44,6 +44,9 @@ export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: I
         rows={3}
         {...field('text')}
       />
+      {(kind === 'motion' || typed.background !== '') && (
+        <TextField label={t('item.background')} limit={10_000} rows={2} {...field('background')} />
+      )}
       <div class="prepare-columns">
         <TextField label={t('item.mover')} {...field('mover')} />
         <TextField label={t('item.seconder')} {...field('seconder')} />

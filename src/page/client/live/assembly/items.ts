@@ -30,6 +30,13 @@ export const withText = (motion: Item, text: string): Item => ({
 export const isHeading = ({ kind, text, wasHeading }: Item): boolean =>
   kind !== 'motion' || (wasHeading === true && text === '')
 
+/** A motion without a background has that of its heading, or of the motion that it is a part of. */
+export function backgroundOf(agenda: readonly Item[], item: Item): string | undefined {
+  const above = agenda.find(({ id }) => id === item.parent)
+  const isShared = above && item.kind === 'motion' && (isHeading(above) || item.relation === 'clause')
+  return item.background || (isShared ? above.background : undefined)
+}
+
 /** While a rival is resolved, neither this item nor its clauses are put. */
 export const hasLostToRival = (agenda: readonly Item[], item: Item): boolean =>
   [item, ...motionsAbove(agenda, item)]

@@ -78,6 +78,7 @@ export type ItemPatch = Partial<
     Item,
     | 'title'
     | 'text'
+    | 'background'
     | 'kind'
     | 'parent'
     | 'relation'
@@ -142,7 +143,7 @@ export type AssemblyCommand =
   | { type: 'minute'; text: string; item?: number | null; note?: number; base?: BaseStamps }
   | { type: 'minute'; hands: true }
   | { type: 'goto'; item: number | null }
-  | { type: 'propose' | 'motion'; title: string; text: string }
+  | { type: 'propose' | 'motion'; title: string; text: string; background?: string }
   | { type: 'amend'; item: number; text: string; original: string; title?: string; mover?: string }
   | { type: 'removeitem' | 'unpropose'; item: number }
   | ({ type: 'details'; seen?: 'agenda'; base?: BaseStamps } & Partial<Details>)

@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { Background } from '../../ballot/background.tsx'
 import { Changes } from '../../kit/changes.tsx'
 import { type Item, textBelow, withText } from '../../live/assembly/items.ts'
 import { Papers } from '../papers.tsx'
@@ -52,6 +53,7 @@ export function ItemStep({ state, item }: ItemProps): JSX.Element {
       <ItemHeading state={state} item={item} />
       <Wording item={textBelow(item)} />
       <AsMoved item={item} />
+      <Background text={item.background} />
       <Papers state={state} item={item.id} />
       {item.approves !== undefined && <ChangedSinceSent item={item} />}
       {mover !== '' && <p class="hint">{t('item.mover', { name: mover })}</p>}

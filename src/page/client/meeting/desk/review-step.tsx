@@ -19,6 +19,7 @@ import { wordsBelow } from '../../ballot/words.ts'
 import { MotionWords, RivalWordings } from './words-fields.tsx'
 import { withItems } from './joint.ts'
 import { JointTicks } from './joint-ticks.tsx'
+import { MajorityCheck } from './majority-check.tsx'
 
 type ReviewProps = { state: State; item: Item | undefined; review: Review; onChange: Change }
 
@@ -75,6 +76,12 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
         </Warning>
       )}
       {amendments.length > 0 && <Warning>{t('review.amendments', { n: amendments.length })}</Warning>}
+      {item && (
+        <MajorityCheck
+          {...{ state, item, terms }}
+          onAnswer={(majority) => words.onChange({ ...review, terms: { ...review.terms, majority } })}
+        />
+      )}
       {unfilled > 0 && <Warning>{t('review.unfilled', { n: unfilled })}</Warning>}
       {few && (
         <FewOnPaper

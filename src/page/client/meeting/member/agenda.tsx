@@ -1,5 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { Background } from '../../ballot/background.tsx'
 import { indentOf, type Item, textBelow } from '../../live/assembly/items.ts'
 import { Papers } from '../papers.tsx'
 import type { State } from '../../live/state.ts'
@@ -53,9 +54,10 @@ export function Agenda({ state, open, instead }: AgendaProps): JSX.Element {
 
 function Entry({ item, state, open }: { item: Item; state: State; open: Open }): JSX.Element {
   const [isOpen, unfold] = useState(false)
-  const { id, text, mover, kind } = item
+  const { id, text, background, mover, kind } = item
   const line = <ItemLine agenda={state.agenda} item={item} />
-  if (text === '' && mover === '' && kind !== 'election' && !takesAmendments(item, state)) return line
+  if (text === '' && !background && mover === '' && kind !== 'election' && !takesAmendments(item, state))
+    return line
   return (
     <details onToggle={({ currentTarget }) => unfold(currentTarget.open)}>
       <summary>{line}</summary>
@@ -67,6 +69,7 @@ function Entry({ item, state, open }: { item: Item; state: State; open: Open }):
             </p>
           )}
           <AsMoved item={item} />
+          <Background text={background} />
           {mover !== '' && <p class="hint">{t('item.mover', { name: mover })}</p>}
           {item.seconder && <p class="hint">{t('item.seconder', { name: item.seconder })}</p>}
           {kind === 'election' && <Candidates item={item} state={state} />}

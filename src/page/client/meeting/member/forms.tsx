@@ -119,23 +119,39 @@ function ProposalForm(props: FormProps): JSX.Element {
   const isLate = type === 'motion' && !canMove(props.state)
   const [title, setTitle] = useKept('proposal.title', '')
   const [text, setText] = useKept('proposal.text', '')
+  const [background, setBackground] = useKept('proposal.background', '')
+  // After the opening a member proposes only a topic, whose text takes what was typed as reasons.
+  const words = type === 'motion' ? { text, background } : { text: `${text}\n\n${background}`.trim() }
   return (
     <Frame
       {...props}
       title={t(`${type}.title`)}
       label={s(`${type}.send`)}
       command={
-        title.trim() === '' || isLate || !fits(title, maxTitle) || !fits(text, maxText)
+        title.trim() === '' ||
+        isLate ||
+        !fits(title, maxTitle) ||
+        !fits(text, maxText) ||
+        !fits(background, maxText)
           ? null
-          : { type, title, text }
+          : { type, title, ...words }
       }
-      onStored={() => [setTitle, setText].forEach((set) => set(''))}
+      onStored={() => [setTitle, setText, setBackground].forEach((set) => set(''))}
     >
       <p class="hint">
         {!isLate && s('propose.more')} {type === 'motion' && motionDeadline(props.state, language)}
       </p>
       <Field label={s('propose.name')} value={title} limit={maxTitle} onWrite={setTitle} />
-      <Field label={s(`${type}.text`)} value={text} limit={maxText} rows={6} onWrite={setText} />
+      <Field label={s(`${type}.text`)} value={text} limit={maxText} rows={3} onWrite={setText} />
+      {(type === 'motion' || background !== '') && (
+        <Field
+          label={s('motion.background')}
+          value={background}
+          limit={maxText}
+          rows={2}
+          onWrite={setBackground}
+        />
+      )}
     </Frame>
   )
 }

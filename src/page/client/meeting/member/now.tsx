@@ -1,5 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect } from 'preact/hooks'
+import { Background } from '../../ballot/background.tsx'
 import { type Item, textBelow } from '../../live/assembly/items.ts'
 import type { Floor } from '../../live/assembly/floor.ts'
 import { currentResult, useKept } from '../../live/hooks.ts'
@@ -162,6 +163,7 @@ function Debate({ state, open, item }: NowProps & { item: Item | undefined }): J
       {!item && <p class="hint">{t('open.more')}</p>}
       <Wording item={item} />
       {item && <AsMoved item={item} />}
+      <Background text={item?.background} />
       <Papers state={state} item={item?.id ?? null} />
       {item && item.mover !== '' && <p class="hint">{t('item.mover', { name: item.mover })}</p>}
       {item?.seconder && <p class="hint">{t('item.seconder', { name: item.seconder })}</p>}

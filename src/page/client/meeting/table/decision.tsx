@@ -26,6 +26,7 @@ import { FurtherDecision, TakeTogether, tickedTerms, ToClauses } from './sub-ite
 import { BoxAhead } from '../../forms/box-ahead.tsx'
 import { usualWords, wordedByChair } from '../desk/review.ts'
 import { CorrectionField } from '../desk/approval.tsx'
+import { MajorityCheck } from '../desk/majority-check.tsx'
 
 /** What has been typed for an item's next decision. `whole` has a motion's words, and those that they were edited from. */
 export type TypedDecision = TypedMovers &
@@ -33,6 +34,7 @@ export type TypedDecision = TypedMovers &
     items?: number[]
     question?: string
     correction?: string
+    majority?: string
     hands?: readonly (number | null)[]
     whole?: { text: string; base: string }
   }>
@@ -69,6 +71,7 @@ function questionOn(item: Item, typed: TypedDecision, state: State): Draft {
     question: isWorded(item, state) ? terms.question : (typed.question ?? usual),
     roles: rolesOf(tidy(terms)),
     manner: 'hands',
+    ...(typed.majority && { majority: typed.majority }),
     ...wordedByChair(state, item),
     ...withCorrection(edited ?? text, typed.correction?.trim()),
   }
@@ -201,6 +204,9 @@ export function Decision({
           value={typed.correction}
           onWrite={(correction) => onType({ ...typed, correction })}
         />
+      )}
+      {!poll && !terms.items && (
+        <MajorityCheck {...{ state, item, terms }} onAnswer={(majority) => onType({ ...typed, majority })} />
       )}
       {terms.majority && <p class="hint">{termsLine(terms, assembly?.rules)}</p>}
       {item.outcome?.verdict === 'annulled' && <BoxAhead lead="box.annulled" when="otherOutcome" />}

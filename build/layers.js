@@ -11,7 +11,7 @@ export const layers = {
     ['main.ts'],
     ['server'],
     ['app.ts'],
-    ['doors.ts', 'page'],
+    ['doors.ts', 'door-commands.ts', 'page'],
     ['association'],
     doors.filter((door) => door !== 'association'),
     ['acme', 'secretariat'],
@@ -22,7 +22,8 @@ export const layers = {
     ['counting', 'texts'],
   ],
   'association/': [
-    ['door.ts'],
+    ['door.ts', 'door-commands.ts'],
+    ['serve.ts'],
     ['api', 'schema.ts'],
     ['home', 'import-command', 'member-commands.ts'],
     ['desk-passes.ts', 'guests.ts', 'meeting-commands.ts', 'table-meeting.ts'],
@@ -49,7 +50,8 @@ export const layers = {
     ['html', 'log', 'network', 'process', 'text', 'threads'],
   ],
   'meeting/': [
-    ['api.ts', 'door.ts'],
+    ['api.ts', 'door.ts', 'door-commands.ts'],
+    ['serve.ts'],
     ['hub.ts', 'routes.ts', 'schema.ts'],
     ['poller.ts', 'flags.ts', 'events.ts', 'thread.ts'],
     ['http', 'cli'],
@@ -131,7 +133,7 @@ export const boundaries = [
   {
     files: '{main.ts,app.ts,server/**}',
     allowed: ['*.ts', 'page/*.ts', '{server,acme,config}/**', ...shared],
-    reason: 'Only doors.ts knows which doors there are.',
+    reason: 'Only doors.ts and door-commands.ts know which doors there are.',
   },
   {
     files: 'page/*.ts',

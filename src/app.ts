@@ -1,7 +1,6 @@
 import type { HttpBindings } from '@hono/node-server'
 import { type Context, Hono, type MiddlewareHandler } from 'hono'
 import { releaseBody } from './edge/http/request-body.ts'
-import { mainDoor } from './doors.ts'
 import type { ListenAddress } from './edge/network/address.ts'
 import type { UpgradeDeps } from './edge/sockets/upgrade.ts'
 import { type Brand, setBrand } from './edge/branding/brand.ts'
@@ -10,18 +9,17 @@ import { homePage } from './edge/http/home.ts'
 import { healthRoutes, type Readiness } from './edge/http/health.ts'
 import { shortPath, stackOf } from './edge/log/log.ts'
 import type { MetricsRegistry } from './edge/metrics/metrics.ts'
-import { refuseRequest, spareFromJson } from './edge/http/notice.ts'
+import { noticeOf, refuseRequest, spareFromJson } from './edge/http/notice.ts'
 import type { ListenerName, OwnListener } from './edge/http/refusals.ts'
 import { type Caller, clientAddress, type ProxyTrust } from './edge/http/remote.ts'
 import { requestIdOf, shareIdWithProxy } from './edge/http/request-id.ts'
 import { limitRate } from './edge/http/request-rate.ts'
 import { isLiteralPath } from './edge/http/target.ts'
 import { createWebSockets, isUpgrade, type WebSocketOptions } from './edge/sockets/websocket.ts'
-import type { About, Door } from './hub/door.ts'
+import type { About, LoadedDoor } from './hub/door.ts'
 import { serveModule, servePage, servePart, statusPageRoutes } from './page/routes.ts'
 import type { ServedDoor } from './server/owned-doors.ts'
 import type { Serving } from './server/serving.ts'
-import { serveHelp } from './page/help.ts'
 
 export type AppDeps = Omit<UpgradeDeps, 'callerOf' | 'upgradeWebSocket'> & {
   about: About
@@ -88,7 +86,7 @@ export function createApps(deps: AppDeps): AttachedApp & { admin: Hono; own: rea
     )
   for (const path of linkRoutes) app.use(path, deps.takeOver)
   for (const served of doors) routeDoor(app, served, served.door, { ...deps, callerOf, upgradeWebSocket })
-  app.get('/help', serveHelp)
+  app.get('/help', async (c) => (await import('./page/help.ts')).serveHelp(c))
   routeHome(app, deps)
   routeOperators(admin, deps)
   return { app, attach, admin, own: doors.flatMap((served) => createOwnApp(served, callerOf, deps)) }
@@ -97,13 +95,13 @@ export function createApps(deps: AppDeps): AttachedApp & { admin: Hono; own: rea
 /** Returns an empty list if the door has no listener of its own. */
 function createOwnApp(served: ServedDoor, callerOf: CallerOf, deps: AppDeps): OwnApp[] {
   const { door, config } = served
-  if (!('listener' in door) || !door.listener) return []
+  if (!door.listener || !door.listenerRoutes) return []
   const { flag: listener } = door.listener
   const address = door.listener.address(config)
   if (!address) return []
   const { app, attach, upgradeWebSocket } = openApp([served], listener, deps)
   answerInOrder(app, callerOf, deps)
-  routeDoor(app, served, door.listener, { ...deps, callerOf, upgradeWebSocket })
+  routeDoor(app, served, { routes: door.listenerRoutes }, { ...deps, callerOf, upgradeWebSocket })
   return [{ app, attach, listener, address }]
 }
 
@@ -151,7 +149,7 @@ function answerInOrder(app: Hono, callerOf: CallerOf, deps: AppDeps): void {
 function routeDoor(
   app: Hono,
   { door, config, node }: ServedDoor,
-  { routes }: Pick<Door, 'routes'>,
+  { routes }: Pick<LoadedDoor, 'routes'>,
   deps: AppDeps & UpgradeDeps,
 ): void {
   const { serving, databaseAnswers } = deps
@@ -173,7 +171,7 @@ function routeDoor(
 
 /** Must be registered after the doors, which may serve websockets at the same path. */
 function routeHome(app: Hono, { home, log, clock }: AppDeps): void {
-  const answer = homePage(mainDoor.home, home, clock, (error, count) =>
+  const answer = homePage(noticeOf('home'), home, clock, (error, count) =>
     log({ level: 'warn', event: 'homeUnreadable', count, error }),
   )
   app.get('/', async function home(c) {

@@ -3,16 +3,14 @@ import { fstatSync, realpathSync } from 'node:fs'
 import { homedir, userInfo } from 'node:os'
 import process from 'node:process'
 import { isatty } from 'node:tty'
-import { AutoBackups } from './server/auto-backups.ts'
-import { filesOf, runBackup, runRestore } from './server/backup.ts'
-import { runCheck, runHealth, runMigrate } from './server/commands.ts'
-import { type Config, type Invocation, parseInvocation } from './server/settings/config.ts'
-import { usage } from './server/settings/usage.ts'
+import type { AutoBackups } from './server/auto-backups.ts'
+import { runHealth } from './server/health.ts'
+import { type Config, type Invocation, parsePlainInvocation } from './server/settings/config.ts'
 import { UsageError } from './config/flag.ts'
 import type { Settings } from './server/settings/settings.ts'
-import { type DataFolder, initialiseFolder, openFolder, runRebuild } from './server/data-folder.ts'
-import { programFolders } from './db/local/binaries.ts'
+import type { DataFolder } from './server/data-folder.ts'
 import { cannotRead } from './edge/network/place.ts'
+import type { Host } from './db/conninfo.ts'
 import { describeError } from './db/pool.ts'
 import { SetupError } from './db/schema.ts'
 import { type Brand, BrandError, readBrand } from './edge/branding/brand.ts'
@@ -28,10 +26,9 @@ import { leaveLostTerminals, terminals } from './edge/process/terminal.ts'
 import { type Certificate, CertificateError, readCertificate } from './edge/network/tls.ts'
 import { createReload } from './server/reload.ts'
 import type { Files, Outcome } from './hub/door.ts'
-import { type RunningNode, startNode } from './server/node.ts'
+import type { RunningNode } from './server/node.ts'
 import { failureOf, type Result, resultOf, runOneShot, usageStatus } from './server/one-shot.ts'
 import { Signals } from './server/signals.ts'
-import { openStage } from './server/stage.ts'
 
 /** Set by the build. */
 declare const PLENUM_VERSION: string
@@ -116,7 +113,8 @@ async function serve(
   })
   const signals = new Signals()
   logTo(log)
-  const backups = folder?.backups ?? autoBackups(config, settings)
+  const backups = folder?.backups ?? (await autoBackups(config, settings))
+  const { startNode } = await import('./server/node.ts')
   const running = await startNode(config, {
     version: PLENUM_VERSION,
     runtime: runtimeName(),
@@ -166,9 +164,9 @@ function welcome(link: string | null, settings: Settings): void {
 function reloader(settings: Settings, running: RunningNode): () => void {
   return createReload(settings, {
     read() {
-      const invocation = parse()
+      const invocation = parsePlainInvocation(args, process.env, host())
       // This cannot happen: the command line does not change.
-      if (invocation.command !== 'serve') throw new Error('the command line has changed')
+      if (invocation?.command !== 'serve') throw new Error('the command line has changed')
       return invocation
     },
     readCertificate: (files) => readCertificate(files, readFile, sayCannotRead),
@@ -218,6 +216,7 @@ async function runStaged(
     ],
     env: process.env,
   }
+  const { openStage } = await import('./server/stage.ts')
   const stage = openStage(invocation, program, {
     say: (line) => say(`${line}\n`),
     signal: stopped.signal,
@@ -237,8 +236,14 @@ function say(text: string): void {
 
 async function run(prepared: Prepared): Promise<void> {
   const { invocation, certificate, brand } = prepared
+  if (invocation.command === 'version')
+    return say(`plenum ${PLENUM_VERSION} (${runtimeName()})${PLENUM_COMMIT_NOTE}\n`)
+  // A container asks every 30 seconds, so this comes before the rest of the program is evaluated.
+  if (invocation.command === 'health') return await finish(runHealth(invocation.config))
+  const { runCheck, runMigrate } = await import('./server/commands.ts')
+  const { runBackup, runRestore } = await import('./server/backup.ts')
   if ('config' in invocation && ['migrate', 'check', 'init'].includes(nameOf(invocation)))
-    await autoBackups(invocation.config, invocation.settings).beforeMigration()
+    await (await autoBackups(invocation.config, invocation.settings)).beforeMigration()
   switch (invocation.command) {
     case 'serve':
       return await serve(invocation.config, invocation.settings, prepared)
@@ -257,8 +262,6 @@ async function run(prepared: Prepared): Promise<void> {
           logSoon,
         ),
       )
-    case 'health':
-      return await finish(runHealth(invocation.config))
     case 'backup': {
       const { config, file } = invocation
       if (file === '-' && isatty(stdoutFd))
@@ -272,10 +275,8 @@ async function run(prepared: Prepared): Promise<void> {
       return orUsage(() => {
         throw new UsageError('rebuild takes -data, the folder to move')
       })
-    case 'version':
-      return say(`plenum ${PLENUM_VERSION} (${runtimeName()})${PLENUM_COMMIT_NOTE}\n`)
     case 'help':
-      return say(usage(invocation.subject))
+      return say((await import('./server/settings/usage.ts')).usage(invocation.subject))
     case 'local':
       return show(await runOneShot(invocation, localFiles))
     case 'staged':
@@ -336,7 +337,9 @@ const printEntry: Log = (entry) => {
 
 const takeTime = (ms: number): void => new Supervisor(supervisorOptions(), () => undefined).extend(ms)
 
-function autoBackups(config: Config, settings: Settings): AutoBackups {
+async function autoBackups(config: Config, settings: Settings): Promise<AutoBackups> {
+  const { AutoBackups } = await import('./server/auto-backups.ts')
+  const { filesOf } = await import('./server/backup.ts')
   const paths = filesOf(config, settings.config.value as string | null)
   return new AutoBackups(config, { version: PLENUM_VERSION, paths, log: logSoon, takeTime })
 }
@@ -346,8 +349,13 @@ const nameOf = ({ command }: Invocation): string => (typeof command === 'string'
 /** The command line, and what the start adds to it. */
 const args = process.argv.slice(2)
 
-function parse(): Invocation {
-  return parseInvocation(args, process.env, { ...account(), readFile, whyUnreadable })
+const host = (): Host => ({ ...account(), readFile, whyUnreadable })
+
+async function parse(): Promise<Invocation> {
+  const plain = orUsage(() => parsePlainInvocation(args, process.env, host()))
+  if (plain) return plain
+  const { parseInvocation } = await import('./server/settings/invocation.ts')
+  return orUsage(() => parseInvocation(args, process.env, host()))
 }
 
 /** Reads the certificate and brand files, for `serve` and `check` only. */
@@ -366,9 +374,9 @@ function prepareFiles(invocation: Invocation): Pick<Prepared, 'certificate' | 'b
   }
 }
 
-function prepare(): Prepared {
+async function prepare(): Promise<Prepared> {
+  const invocation = await parse()
   return orUsage(() => {
-    const invocation = parse()
     const passed = takePassedSockets(process.env, process.pid)
     return { invocation, ...prepareFiles(invocation), passed, folder: null }
   })
@@ -393,6 +401,8 @@ async function runInFolder(prepared: Prepared): Promise<void> {
     return await run(prepared)
   if (!mayRunPrograms())
     throw new SetupError('-data starts PostgreSQL: on Deno it needs "deno run --allow-all"')
+  const { initialiseFolder, openFolder, runRebuild } = await import('./server/data-folder.ts')
+  const { programFolders } = await import('./db/local/binaries.ts')
   const { data, listen } = first.config
   const machine = {
     folders: await programFolders(process.env['PATH'] ?? ''),
@@ -403,9 +413,11 @@ async function runInFolder(prepared: Prepared): Promise<void> {
     { machine, log: logSoon, takeTime },
   ]
   if (first.command === 'rebuild')
-    return await finish(runRebuild(config, first, { ...deps, backups: autoBackups(config, first.settings) }))
+    return await finish(
+      runRebuild(config, first, { ...deps, backups: await autoBackups(config, first.settings) }),
+    )
   const folder = await openFolder(config, name, deps)
-  const backups = autoBackups(config, first.settings)
+  const backups = await autoBackups(config, first.settings)
   let serves = false
   try {
     // The port is part of the origin and of the link. A start that cannot listen must not use up the link.
@@ -415,7 +427,7 @@ async function runInFolder(prepared: Prepared): Promise<void> {
     }
     const plain = first.config.domain?.httpListen
     if (name === 'serve' && plain?.type === 'tcp') await choosePort(plain, '-httplisten')
-    const invocation = orUsage(parse)
+    const invocation = await parse()
     const link = invocation.command === 'serve' ? await initialiseFolder(invocation.config) : null
     await run({ ...prepared, invocation, folder: { ...folder, backups, link } })
     serves = name === 'serve'
@@ -429,4 +441,6 @@ async function runInFolder(prepared: Prepared): Promise<void> {
 
 const atStart = terminals()
 process.on('exit', () => leaveLostTerminals(atStart))
-runInFolder(prepare()).catch((error: unknown) => fail(error))
+prepare()
+  .then(runInFolder)
+  .catch((error: unknown) => fail(error))

@@ -1,12 +1,9 @@
 import { keyIndex, pgeuSchema, siteTables } from '../secretariat/site-tables.ts'
 import { tokenScopeColumns, tokenTables } from './tokens/schema.ts'
-import { describeRestoredTokens } from './tokens/store.ts'
-import { describeWaitingEvents } from './webhooks/queue.ts'
 import { eventIncidentColumn, webhookTables } from './webhooks/schema.ts'
 import type { DoorSchema } from '../hub/door.ts'
 import { activityTables, unsweptActivity, watchSiteTables } from './activity/schema.ts'
 import { memberLookups } from './invitations/lookups.ts'
-import { withoutPassword } from './mail/mail-server.ts'
 import {
   chairsInNotice,
   minutesFirstSent,
@@ -16,9 +13,8 @@ import {
   silentReceipts,
   wholeNotice,
 } from './invitations/schema.ts'
-import { noteBackup } from './link-log.ts'
 import { isOwn, rememberedUrl } from './settings.ts'
-import { mailLimits, mailRefusals, organisersMail } from './mail/schema.ts'
+import { mailLimits, mailRefusals, organisersMail, withoutPassword } from './mail/schema.ts'
 import { votesAsUses } from '../secretariat/link-use.ts'
 import {
   accountColumn,
@@ -400,6 +396,8 @@ export const associationSchema: DoorSchema = {
     return JSON.stringify(counts)
   },
   async unfinished(sql) {
+    const { describeRestoredTokens } = await import('./tokens/store.ts')
+    const { describeWaitingEvents } = await import('./webhooks/queue.ts')
     const [{ mails }] = await sql<[{ mails: number }]>`
       select ((select count(due_at) from plenum.post) + (select count(due_at) from plenum.invitation)
         + (select count(*) from plenum.link_request where not is_answered))::int mails`
@@ -422,7 +420,7 @@ export const associationSchema: DoorSchema = {
       select setval(ids, nextval(ids) + 100 + greatest(0, extract(epoch from now() - ${since}::text::timestamptz) / 60)::int)
       from pg_get_serial_sequence('membership_meeting', 'id') ids`
   },
-  noteBackup,
+  noteBackup: async (sql) => await (await import('./link-log.ts')).noteBackup(sql),
   withheld: { 'plenum.mail_server': withoutPassword },
   outside: {
     find: async (sql) => ((await isOwn(sql)) ? [{ schema: null, tables: siteTables }] : []),

@@ -1,5 +1,4 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { unlistDecisions, renameInComingMeetings } from '../meeting/api.ts'
 import type { AssociationConfig } from './flags.ts'
 import { Refusal } from './refusal.ts'
 import { boardNames } from '../secretariat/group-data.ts'
@@ -22,6 +21,8 @@ export async function readSettings(sql: ISql): Promise<Settings> {
 }
 
 export async function storeSettings(sql: ISql, { name, language, zone }: Settings): Promise<void> {
+  // Every start evaluates this file, for `isOwn`.
+  const { unlistDecisions, renameInComingMeetings } = await import('../meeting/api.ts')
   if (zone !== null) await requireZone(sql, zone)
   await renameInComingMeetings(sql, name)
   if (language !== (await readSettings(sql)).language) await unlistDecisions(sql)

@@ -18,7 +18,6 @@ import type { OwnListener } from '../edge/http/refusals.ts'
 import type { Log, LogEntry } from '../edge/log/log.ts'
 import type { MetricTable } from '../edge/metrics/metric-table.ts'
 import type { Metrics } from '../edge/metrics/metrics.ts'
-import type { InLanguages } from '../edge/http/notice.ts'
 import type { Nodes } from './nodes/nodes.ts'
 
 /** A line for the operator. `isAtStake`: two servers must not both go on with it. */
@@ -251,35 +250,55 @@ export type DoorHub<Stats = unknown> = Readonly<{
 type Routes<Edge, Config, Hub> = {
   /** Its websockets and pages. `hub` returns null while it is not served here. */
   routes(edge: Edge, config: Config, hub: () => Hub | null): Hono
+  /** The routes of its own listener. */
+  listenerRoutes?(edge: Edge, config: Config, hub: () => Hub | null): Hono
 }
 
-type Serving<Config, Hub> =
-  | ({
-      /** Each room has one owner: the process that has the lease, or one of the nodes (`Ownership.nodes`). */
-      serving: 'one owner a room'
-      open(node: Node, config: Config, ownership: Ownership): Promise<Hub>
-      listener?: DoorListener<Config, Hub, Edge>
-    } & Routes<Edge, Config, Hub>)
-  | ({
-      /** Several processes may serve a room at the same time. */
-      serving: 'every node'
-      open(node: Node, config: Config): Promise<Hub>
-    } & Routes<Edge, Config, Hub>)
-  | ({
-      /** Served by every node, and without tables: it works while the database is down, or without one. */
-      serving: 'without a database'
-      open(node: PlainNode, config: Config): Promise<Hub>
-      listener?: DoorListener<Config, Hub>
-    } & Routes<PlainEdge, Config, Hub>)
+type CodeByServing<Config, Hub> = {
+  /** Each room has one owner: the process that has the lease, or one of the nodes (`Ownership.nodes`). */
+  'one owner a room': Routes<Edge, Config, Hub> & {
+    open(node: Node, config: Config, ownership: Ownership): Promise<Hub>
+  }
+  /** Several processes may serve a room at the same time. */
+  'every node': Routes<Edge, Config, Hub> & { open(node: Node, config: Config): Promise<Hub> }
+  /** Served by every node, and without tables: it works while the database is down, or without one. */
+  'without a database': Routes<PlainEdge, Config, Hub> & {
+    open(node: PlainNode, config: Config): Promise<Hub>
+  }
+}
+
+type Serving = keyof CodeByServing<unknown, unknown>
+
+/** The part of a door that is evaluated only if the door is on. A server loads it before it listens. */
+export type DoorCode<Way extends Serving, Config = unknown, Hub = DoorHub> = CodeByServing<Config, Hub>[Way] &
+  Readonly<{
+    /** Websocket subprotocols that it speaks. */
+    subprotocols?: readonly string[]
+    /** Limits of a client message in bytes, by path, if they differ from the default. */
+    maxFrames?(config: Config): Readonly<Record<string, number>>
+    /** Tries the other servers that it can start without. `plenum check` prints the lines. */
+    checkOutside?(config: Config, sql: Sql | null): Promise<string[]>
+    /** Routes for the operator, served next to status and health. */
+    operatorRoutes?(about: About, hub: () => Hub | null): Hono
+  }>
+
+export type LoadedDoor = Door & { [Way in Serving]: { serving: Way } & DoorCode<Way> }[Serving]
+
+/** The commands of the door with this name. `src/door-commands.ts` lists them. */
+export type DoorCommands = Readonly<{
+  door: string
+  commands?: readonly DoorCommand[]
+  localCommands?: readonly LocalCommand[]
+  stagedCommands?: readonly StagedCommand[]
+}>
 
 /** One more listener, for one door's routes and nothing else. It uses TLS if -listen does. */
-export type DoorListener<Config = unknown, Hub = unknown, OfEdge = PlainEdge> = Readonly<{
+type DoorListener<Config> = Readonly<{
   /** The flag that gives its address. */
   flag: OwnListener
   /** Returns null if the listener is not configured. */
   address(config: Config): ListenAddress | null
-}> &
-  Routes<OfEdge, Config, Hub>
+}>
 
 /**
  * One kind of room and everything that belongs to it. `src/doors.ts` lists the doors. (Method syntax lets doors with
@@ -292,31 +311,21 @@ export type Door<Config = unknown, Stats = unknown, Hub extends DoorHub<Stats> =
     title: string
     /** Its command-line flags. The door is not served if they yield a null config. */
     flags: FlagTable<Config | null>
-    commands?: readonly DoorCommand[]
-    localCommands?: readonly LocalCommand[]
-    stagedCommands?: readonly StagedCommand[]
     schema: DoorSchema<Config>
     /** What it logs. */
     events: EventTable
     metrics: MetricTable<never, Stats>
     /** The size of its database pool, and how many more connections it opens for LISTEN. A door that borrows uses the main door's. */
     connections: 'the rest' | 'borrowed' | Readonly<{ pool: number; listening: number }>
-    /** Websocket subprotocols that it speaks. */
-    subprotocols?: readonly string[]
-    /** Limits of a client message in bytes, by path, if they differ from the default. */
-    maxFrames?(config: Config): Readonly<Record<string, number>>
+    listener?: DoorListener<Config>
     /** Log entries that warn of exposures which the operator may not intend. `plenum check` prints their reasons. */
     exposures?(config: Config): readonly Readonly<{ event: string; reason: string }>[]
-    /** Tries the other servers that it can start without. `plenum check` prints the lines. */
-    checkOutside?(config: Config, sql: Sql | null): Promise<string[]>
     /** Whether it is served where nobody can be expected to keep status and metrics from the public in a proxy. */
     hidesStatus?: true
-    /** Routes for the operator, served next to status and health. */
-    operatorRoutes?(about: About, hub: () => Hub | null): Hono
     /** The door's entries in `/status.json`, besides its figures. */
     report?(hub: Hub | null): Readonly<Record<string, unknown>>
     figures?(stats: Stats | null): Readonly<Record<string, unknown>>
-  } & Serving<Config, Hub>
+  } & { [Way in Serving]: { serving: Way; load(): Promise<DoorCode<Way, Config, Hub>> } }[Serving]
 >
 
 /** The program's main door, whose terms the program uses to describe itself. */
@@ -324,8 +333,6 @@ export type MainDoor = Readonly<{
   title: string
   /** What its rooms are called, in the plural. */
   rooms: string
-  /** The title and the text of the home page. */
-  home: InLanguages
 }>
 
 /** Information about the running program. */

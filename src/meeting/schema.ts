@@ -13,7 +13,6 @@ import {
   sentTables,
   toldLosses,
 } from './store/sent/schema.ts'
-import { ballotExposure } from './store/ballot.ts'
 import type { Trial } from '../db/trial.ts'
 import type { DoorSchema } from '../hub/door.ts'
 import { itemActs, itemCandidates, itemNominations, itemOriginal, itemTables } from './parts/agenda/schema.ts'
@@ -62,7 +61,6 @@ import { postalTables } from './long/secret/postal-schema.ts'
 import { commentTable, correctionTables, longTables, toldTerms } from './long/schema.ts'
 import { advanceFates, advanceTables, inheritedLapses } from './long/advance/schema.ts'
 import { hallTables, hallTotalsColumn, undoneCheckIns } from './parts/hall/schema.ts'
-import { describeUnfinished, resumeVotes } from './long/restored.ts'
 import { resultColumns } from './long/result/schema.ts'
 
 // The pgeu tables are not referenced: a foreign key would put triggers on tables that belong to the site, and stop it
@@ -432,7 +430,7 @@ export const meetingSchema: DoorSchema = {
   migrations,
   foreign: site,
   trial,
-  exposure: ballotExposure,
+  exposure: async (sql) => await (await import('./store/ballot.ts')).ballotExposure(sql),
   // Without tellers this key opens every ballot, and the same file says whose each is.
   withheld: { 'plenum.election': { server_key: 'null' } },
   async secretsAtHand(sql) {
@@ -459,7 +457,7 @@ export const meetingSchema: DoorSchema = {
         (select count(*) from plenum.minutes))::text) activity`
     return activity
   },
-  unfinished: describeUnfinished,
-  resume: resumeVotes,
+  unfinished: async (tx, since) => await (await import('./long/restored.ts')).describeUnfinished(tx, since),
+  resume: async (tx, since) => await (await import('./long/restored.ts')).resumeVotes(tx, since),
   pitfalls: checkSite,
 }

@@ -1,6 +1,4 @@
 import { X509Certificate } from 'node:crypto'
-import { get } from 'node:http'
-import { get as getSecurely } from 'node:https'
 import type { Sql } from 'postgres'
 import { checkBus } from './cluster.ts'
 import { checkDomain } from './domain.ts'
@@ -14,14 +12,13 @@ import { refuseSharedSessions } from '../db/pooler.ts'
 import { SetupError } from '../db/schema.ts'
 import { checkServerVersion, checkWritable } from '../db/trial.ts'
 import { doors } from '../doors.ts'
-import type { ListenAddress } from '../edge/network/address.ts'
-import { describeAddress, findListenProblem, reachable } from '../edge/network/listen.ts'
+import { describeAddress, findListenProblem } from '../edge/network/listen.ts'
 import { type Brand, describeBrand } from '../edge/branding/brand.ts'
 import { checkHome } from '../edge/http/home.ts'
 import type { Log } from '../edge/log/log.ts'
 import { inTime } from '../edge/process/in-time.ts'
 import type { Certificate } from '../edge/network/tls.ts'
-import type { Door, DoorCommand, Outcome } from '../hub/door.ts'
+import type { DoorCommand, Outcome } from '../hub/door.ts'
 import {
   checkDoors,
   checkTables,
@@ -36,7 +33,6 @@ import {
 import { describeCopy } from './restored.ts'
 import { migrateDoors } from './upgrade.ts'
 
-const healthTimeoutMs = 5000
 /** Longer than the limits of a statement and of a connection, whose errors say more. */
 const probeTimeoutMs = 30_000
 
@@ -69,7 +65,9 @@ export async function withDatabase<T>(
  * If it misses something there, the error says to migrate.
  */
 export async function runCommand(config: Config, command: DoorCommand, input: unknown): Promise<Outcome> {
-  const door = doors.find(({ commands }: Door) => commands?.includes(command))
+  const { commandsOfDoors } = await import('../door-commands.ts')
+  const owner = commandsOfDoors.find(({ commands }) => commands?.includes(command))
+  const door = doors.find(({ name }) => name === owner?.door)
   return await withDatabase(config, async (sql) => {
     try {
       return await command.run(sql, input, {
@@ -156,7 +154,7 @@ export async function runCheck(
 
 async function checkOutside(config: Config, sql: Sql | null): Promise<string[]> {
   const lines = servedDoors(config).map(
-    async ({ door, config: own }) => (await door.checkOutside?.(own, sql)) ?? [],
+    async ({ door, config: own }) => (await (await door.load()).checkOutside?.(own, sql)) ?? [],
   )
   return (await Promise.all(lines)).flat()
 }
@@ -235,55 +233,4 @@ function noteOrigins({ origins, database }: Config, certificate: Certificate | n
   return [
     `pages may connect from ${shown.join(', ')}: the addresses in members' browsers have to be among them, that of Plenum's own pages too`,
   ]
-}
-
-/** `plenum health`: asks the server that listens at the configured address whether it is ready. */
-export async function runHealth(config: Config): Promise<Outcome> {
-  const address: ListenAddress = config.adminListen ?? config.listen
-  const where =
-    address.type === 'unix'
-      ? { socketPath: address.path }
-      : { host: reachable(address.host), port: address.port }
-  // The certificate is not verified: it names no local address, and nothing secret is exchanged.
-  const secured = (config.tls ?? config.domain) !== null && config.adminListen === null
-  const options = { ...where, path: '/readyz', timeout: healthTimeoutMs }
-  const ask = secured ? getSecurely : get
-  const place = `${config.adminListen ? '-adminlisten' : '-listen'} ${describeAddress(address)}`
-  if (address.type === 'tcp' && address.port === 0)
-    return {
-      text: `no answer: with ${place} the system chooses a port: the server's log has it, in "started"; give it here`,
-      ok: false,
-    }
-  return await new Promise((resolve) => {
-    const no = (text: string): void => resolve({ text, ok: false })
-    const request = ask({ ...options, ...(secured ? { rejectUnauthorized: false } : {}) }, (response) => {
-      let text = ''
-      response.setEncoding('utf8')
-      response.on('data', (chunk: string) => (text += chunk))
-      response.on('end', () => {
-        const said = text.trim()
-        if (response.statusCode !== 404) return resolve({ text: said, ok: response.statusCode === 200 })
-        no(
-          `no answer about health at ${place} (404): ${config.adminListen ? 'something else listens there' : 'a server with -adminlisten answers there; give it here too (-adminlisten, PLENUM_ADMINLISTEN or -config)'}`,
-        )
-      })
-    })
-    request.on('timeout', () => request.destroy(new Error('no answer in time')))
-    request.on('error', (error) => no(`no answer: ${explainSilence(error, place)}`))
-  })
-}
-
-/**
- * Adds a hint to a failed health request to `place`. Keeps the original message, which has the resolved
- * address.
- */
-function explainSilence(error: Error & { code?: string }, place: string): string {
-  const hints: Readonly<Record<string, string>> = {
-    ECONNREFUSED: 'nobody listens',
-    EPROTO: 'it has no certificate yet, or speaks no TLS: see "plenum check"',
-    ENOENT: 'there is no such socket, is the server up?',
-    EACCES: "whoever runs this has no right to that socket: as root, or as the service's user",
-  }
-  const hint = hints[error.code ?? '']
-  return hint ? `${hint} (${place}): ${error.message}` : error.message
 }

@@ -29,7 +29,6 @@ import {
   shelvesOf,
   targetOf,
 } from './rebuild.ts'
-import { doorCommands } from './settings/commands.ts'
 import type { Config } from './settings/config.ts'
 import { backupsName, folderFiles, postgresName, settingsName } from './settings/folder-defaults.ts'
 import { hasOrganisers, type Known } from './restored.ts'
@@ -250,11 +249,13 @@ export async function runRebuild(
 /** Does what `plenum init` does if the database has no members' tables yet, and returns the organiser's link; else null. */
 export async function initialiseFolder(config: Config): Promise<string | null> {
   const foreign = doors.flatMap(({ schema }: Door) => schema.foreign ?? [])
-  const init = doorCommands.find(({ name }) => name === 'init')
   const lacks = await withDatabase(config, (sql) =>
     Promise.all(foreign.map((tables) => lacksAll(sql, tables))),
   )
-  if (!init || lacks.includes(false)) return null
+  if (lacks.includes(false)) return null
+  const { doorCommands } = await import('./settings/commands.ts')
+  const init = doorCommands.find(({ name }) => name === 'init')
+  if (!init) return null
   const { text, ok } = await runCommand(config, init, null)
   if (!ok) throw new SetupError(text)
   return text

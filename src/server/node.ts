@@ -14,7 +14,7 @@ import { statusExposure } from './settings/server-flags.ts'
 import { type DatabaseOptions, describeDatabase } from '../db/conninfo.ts'
 import { type Bulkhead, openBulkhead } from '../db/contention.ts'
 import { openPool } from '../db/pool.ts'
-import { doors as allDoors, mainDoor } from '../doors.ts'
+import { doors as allDoors, loadDoor, mainDoor } from '../doors.ts'
 import { ConnectionLimits } from '../edge/http/connection-limits.ts'
 import { AuthThrottle } from '../edge/http/auth-throttle.ts'
 import { type Arrival, isForwarded } from '../edge/http/forwarded.ts'
@@ -58,6 +58,8 @@ type AdjustableName =
   | 'maxPending'
   | 'requestTimeoutMs'
 
+type ConfiguredDoor = Omit<ServedDoor, 'node'>
+
 export type NodeDeps = {
   version: string
   runtime: string
@@ -80,7 +82,11 @@ export type NodeDeps = {
  * process holds their lease. With a certificate, the public listeners use TLS. Throws `ListenError`.
  */
 export async function startNode(config: Config, deps: NodeDeps): Promise<RunningNode> {
-  const node = new RunningNode(config, deps)
+  const loading = servedDoors(config).map(async (served) => ({
+    ...served,
+    door: await loadDoor(served.door),
+  }))
+  const node = new RunningNode(config, await Promise.all(loading), deps)
   await node.start()
   return node
 }
@@ -116,7 +122,7 @@ export class RunningNode {
   #databaseConnections = 0
   #stopping = false
 
-  constructor(config: Config, deps: NodeDeps) {
+  constructor(config: Config, doors: readonly ConfiguredDoor[], deps: NodeDeps) {
     const { version, runtime, passed, certificate } = deps
     this.#config = config
     this.#deps = deps
@@ -144,7 +150,7 @@ export class RunningNode {
     this.#authThrottle = new AuthThrottle(this.#clock, (secret, address) =>
       this.log({ level: 'warn', event: 'guessing', secret, address }),
     )
-    this.#doors = this.#supplyDoors()
+    this.#doors = this.#supplyDoors(doors)
     this.#serving = new Serving(this.#doors, {
       config,
       clock: this.#clock,
@@ -271,9 +277,8 @@ export class RunningNode {
   }
 
   /** Builds each served door's dependencies, including its share of the database connections. */
-  #supplyDoors(): ServedDoor[] {
+  #supplyDoors(served: readonly ConfiguredDoor[]): ServedDoor[] {
     const config = this.#config
-    const served = servedDoors(config)
     const share = sharesOf(served.map(({ door }) => door))
     // Disabled doors export their metrics too, as 0.
     const metrics = new Map(

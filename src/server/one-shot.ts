@@ -2,7 +2,6 @@ import { describeError } from '../db/pool.ts'
 import { SetupError } from '../db/schema.ts'
 import { ListenError } from '../edge/network/listen.ts'
 import type { DoorCommand, Files, Outcome } from '../hub/door.ts'
-import { runCommand } from './commands.ts'
 import type { Invocation } from './settings/config.ts'
 
 export const usageStatus = 2
@@ -23,8 +22,10 @@ export type OneShot = Extract<Invocation, { command: 'local' | DoorCommand }>
 
 /** Runs a door's command. It prints nothing and does not exit, so any process can call it. */
 export async function runOneShot(invocation: OneShot, files: Files): Promise<Result> {
-  if (invocation.command !== 'local')
+  if (invocation.command !== 'local') {
+    const { runCommand } = await import('./commands.ts')
     return resultOf(await runCommand(invocation.config, invocation.command, invocation.input))
+  }
   const { command, input } = invocation.local
   const { text, status } = await command.run(input, files)
   // A negative finding is still an answer.

@@ -4,12 +4,12 @@ import { Lease, type LeaseHolder } from '../db/lease.ts'
 import { mainDoor } from '../doors.ts'
 import type { Log } from '../edge/log/log.ts'
 import { allOrNone } from '../hub/all-or-none.ts'
-import type { Door, DoorHub, Node } from '../hub/door.ts'
+import type { LoadedDoor, DoorHub, Node } from '../hub/door.ts'
 import { wire } from '../hub/nodes/messages.ts'
 import type { Nodes } from '../hub/nodes/nodes.ts'
 
 /** An enabled door, with its config and the node's services. */
-export type ServedDoor = Readonly<{ door: Door; config: unknown; node: Node }>
+export type ServedDoor = Readonly<{ door: LoadedDoor; config: unknown; node: Node }>
 
 type Deps = Readonly<{
   config: Config

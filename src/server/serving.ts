@@ -186,8 +186,8 @@ export class Serving {
       log({ level: 'warn', event: 'indexRecommended', statement })
     if (config.bus !== null) this.#member ??= await joinNodes(control, config)
     for (const reason of reasons) log({ level: 'warn', event: 'doorNotServed', reason })
-    const left = new Set(servedDoors(config).map(({ door }) => door))
-    this.#doors = this.#doors.filter(({ door }) => left.has(door))
+    const left = new Set(servedDoors(config).map(({ door }) => door.name))
+    this.#doors = this.#doors.filter(({ door }) => left.has(door.name))
     this.#isSetUp = true
   }
 

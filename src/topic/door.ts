@@ -1,10 +1,8 @@
 import type { Door } from '../hub/door.ts'
 import { topicEvents, topicMetrics } from './events.ts'
 import { type TopicConfig, topicFlags } from './flags.ts'
-import { subprotocol } from './protocol.ts'
 import type { TopicStats } from './reader.ts'
-import { topicRoutes } from './routes.ts'
-import { TopicService } from './service.ts'
+import type { TopicService } from './service.ts'
 
 /** The topics of a message bus, for the clients of Moksha and others. */
 export const topicDoor = {
@@ -16,18 +14,10 @@ export const topicDoor = {
   metrics: topicMetrics,
   connections: { pool: 0, listening: 0 },
   serving: 'without a database',
-  subprotocols: [subprotocol],
-
-  open: (node, config) => TopicService.open(node, config),
-
-  routes: (edge, config, hub) =>
-    topicRoutes({ ...edge, config, origins: () => config.origins, service: hub }, { alone: false }),
-
+  load: async () => (await import('./serve.ts')).topicCode,
   listener: {
     flag: 'topic-listen',
     address: ({ listen }) => listen,
-    routes: (edge, config, hub) =>
-      topicRoutes({ ...edge, config, origins: () => config.origins, service: hub }, { alone: true }),
   },
 
   figures: (stats) => ({ topics: stats }),

@@ -20,6 +20,7 @@ import type { TestContext } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { freePort } from '../../demo/port.ts'
+import { changeBundle } from '../support/changed-bundle.ts'
 import { serves } from '../support/meeting-fixture.ts'
 import { socketFolder } from '../support/database.ts'
 import { secondBuild } from '../support/second-build.ts'
@@ -118,6 +119,26 @@ suite('the bundle', { concurrency: 4 }, () => {
     const path = [dirname(process.execPath), process.env['PATH']].join(delimiter)
     const { stdout } = await run(link, ['--version'], { env: { PATH: path } })
     assert.match(stdout, /^plenum /)
+  })
+
+  test('a start evaluates only what its command and its doors need', async (t) => {
+    // esbuild wraps each module that can wait in a function, and names that after its file.
+    const { bundle, remove } = await changeBundle(/^ {2}("src\/.+")\(\) \{$/gm, '$& console.log($1);')
+    t.after(remove)
+    const watched = /^src\/(\w+\/serve|door-commands|meeting\/api|app)\.ts$/
+    const evaluated = (lines: string[]) => lines.flatMap((line) => watched.exec(line)?.[1] ?? []).toSorted()
+    const plenum = await (await openServerFixture(t)).start({ bundle, flags: ['-document'] })
+    assert.deepEqual(evaluated(plenum.stdout), [
+      'app',
+      'association/serve',
+      'document/serve',
+      'meeting/api',
+      'meeting/serve',
+    ])
+    for (const args of [['version'], ['health', '-listen', plenum.listen]]) {
+      const { code, stdout } = await runPlenum(args, { bundle })
+      assert.deepEqual([code, evaluated(stdout.split('\n'))], [0, []])
+    }
   })
 
   test('on an older runtime the bundle states its requirements in one line', async () => {

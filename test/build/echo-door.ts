@@ -10,7 +10,7 @@ import { textFrame, textOf } from '../../src/edge/sockets/frame.ts'
 import { type Log, stackOf } from '../../src/edge/log/log.ts'
 import { metricTable } from '../../src/edge/metrics/metric-table.ts'
 import type { Socket, SocketHandlers } from '../../src/edge/sockets/socket.ts'
-import type { Door, DoorHub, Node, Ownership } from '../../src/hub/door.ts'
+import type { Door, DoorCode, DoorHub, Node, Ownership } from '../../src/hub/door.ts'
 import { Mailbox } from '../../src/hub/mailbox.ts'
 import { burst, RateLimit } from '../../src/hub/rate.ts'
 
@@ -131,22 +131,7 @@ class EchoRoom {
 
 type Hub = DoorHub<EchoStats> & { readonly room: EchoRoom }
 
-export const echoDoor = {
-  name: 'echo',
-  title: 'the echo',
-  flags,
-  // Use the next free version, counted over all doors. A database that has it already would not get the table.
-  schema: {
-    migrations: {
-      // A real door takes the next free number.
-      9000: 'create table plenum.echo (id bigint generated always as identity primary key, text text not null)',
-    },
-  },
-  events,
-  metrics,
-  connections: { pool: 1, listening: 0 },
-  serving: 'one owner a room',
-
+const code: DoorCode<'one owner a room', EchoConfig, Hub> = {
   async open(node, config, ownership) {
     const room = new EchoRoom(node, config, ownership)
     const log: Log<EchoEntry> = node.log
@@ -183,4 +168,23 @@ export const echoDoor = {
     })
     return app
   },
+}
+
+export const echoDoor = {
+  name: 'echo',
+  title: 'the echo',
+  flags,
+  // Use the next free version, counted over all doors. A database that has it already would not get the table.
+  schema: {
+    migrations: {
+      // A real door takes the next free number.
+      9000: 'create table plenum.echo (id bigint generated always as identity primary key, text text not null)',
+    },
+  },
+  events,
+  metrics,
+  connections: { pool: 1, listening: 0 },
+  serving: 'one owner a room',
+  // A real door keeps this code in its serve.ts, and imports that here.
+  load: async () => code,
 } as const satisfies Door<EchoConfig, EchoStats, Hub>

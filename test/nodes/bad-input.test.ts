@@ -64,7 +64,7 @@ suite('how nodes handle bad input', { concurrency: 2 }, () => {
 
   test('a node with a different protocol reports that it is waiting, and serves once the last old node has stopped', async (t) => {
     const { fixture, nodes } = await openNodes(t, ['node'])
-    const { bundle, remove } = await changeBundle(/var wire = \d+;/, `var wire = ${wire + 1};`)
+    const { bundle, remove } = await changeBundle(/\bwire = \d+;/, `wire = ${wire + 1};`)
     t.after(remove)
     const next = await fixture.start({ bundle, ready: false })
     const readiness = () => next.get('/readyz').catch(() => ({ status: 0, body: '' }))

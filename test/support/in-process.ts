@@ -2,7 +2,8 @@ import { homedir, userInfo } from 'node:os'
 import { UsageError } from '../../src/config/flag.ts'
 import { readBytes, readSetting, whyUnreadable } from '../../src/edge/files/read-file.ts'
 import { failureOf, type Result, runOneShot, usageStatus } from '../../src/server/one-shot.ts'
-import { type Invocation, parseInvocation } from '../../src/server/settings/config.ts'
+import type { Invocation } from '../../src/server/settings/config.ts'
+import { parseInvocation } from '../../src/server/settings/invocation.ts'
 
 type Printed = { code: number; stdout: string; stderr: string }
 

@@ -40,14 +40,14 @@ export async function allRoutes(): Promise<{ everyones: Route[]; operators: Rout
     PLENUM_PARTS: {},
   })
   const { createApps } = await import('../../src/app.ts')
-  const { doors } = await import('../../src/doors.ts')
+  const { doors, loadDoor } = await import('../../src/doors.ts')
   const registry = { routes: () => new Hono().get('/metrics', (c) => c.text('')) }
   const ownHost: MiddlewareHandler = async (_c, next) => await next()
   const retrier = (): undefined => undefined
   const upgradeRefused = (): undefined => undefined
   // Some routes exist only if a key is configured.
   const config = { keys: [{ secret: '' }] }
-  const served = doors.map((door) => ({ door, config, node: { retrier } }))
+  const served = (await Promise.all(doors.map(loadDoor))).map((door) => ({ door, config, node: { retrier } }))
   const edge = { registry, adminApart: true, ownHost, upgradeRefused }
   const deps = { doors: served, serving: {}, about: {}, proxy: {}, ...edge }
   const { app, admin } = createApps(deps as unknown as AppDeps)

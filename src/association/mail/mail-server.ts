@@ -28,13 +28,6 @@ export type MailServer = Omit<MailServerData, 'hasPassword' | 'trouble'> & Reado
 
 export const noMailServer = (): Refusal => new Refusal(409, 'noMailServer', 'no mail server is set up')
 
-/** The row in a backup that an organiser downloads. After its restore, mails wait until the password is typed again. */
-export const withoutPassword = {
-  password: `''`,
-  trouble: `case when t.password = '' then t.trouble else '{"kind":"restored","answer":""}' end`,
-  next_at: `case when t.password = '' then t.next_at else '9999-01-01' end`,
-}
-
 /** Throws if a restore has left the mail server without its password. */
 export async function requirePassword(sql: ISql): Promise<void> {
   if ((await describeMailServer(sql))?.trouble?.kind === 'restored')

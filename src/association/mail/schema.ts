@@ -37,3 +37,10 @@ export const mailRefusals = `
   );
   -- No warning about off-site backups is mailed before this time.
   alter table plenum.mail_server add offsite_warn_at timestamptz`
+
+/** The mail server's row in a backup that an organiser downloads. After its restore, mails wait until the password is typed again. */
+export const withoutPassword = {
+  password: `''`,
+  trouble: `case when t.password = '' then t.trouble else '{"kind":"restored","answer":""}' end`,
+  next_at: `case when t.password = '' then t.next_at else '9999-01-01' end`,
+}

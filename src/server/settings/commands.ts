@@ -1,4 +1,5 @@
 import { contents, file, type Flag, onOff, Reason } from '../../config/flag.ts'
+import { commandsOfDoors } from '../../door-commands.ts'
 import { doors, mainDoor } from '../../doors.ts'
 import type { Door, DoorCommand, LocalCommand, StagedCommand } from '../../hub/door.ts'
 import { statusCommand } from '../../hub/nodes/status-command.ts'
@@ -19,17 +20,17 @@ export type Command = Readonly<{
 export const doorCommands: readonly DoorCommand[] = [
   offsiteCommand,
   statusCommand,
-  ...doors.flatMap(({ commands = [] }: Door) => commands),
+  ...commandsOfDoors.flatMap(({ commands = [] }) => commands),
 ]
 
 /** Commands that need only their arguments. */
-export const localCommands: readonly LocalCommand[] = doors.flatMap(
-  ({ localCommands = [] }: Door) => localCommands,
+export const localCommands: readonly LocalCommand[] = commandsOfDoors.flatMap(
+  ({ localCommands = [] }) => localCommands,
 )
 
 /** Commands that start their own servers. */
-export const stagedCommands: readonly StagedCommand[] = doors.flatMap(
-  ({ stagedCommands = [] }: Door) => stagedCommands,
+export const stagedCommands: readonly StagedCommand[] = commandsOfDoors.flatMap(
+  ({ stagedCommands = [] }) => stagedCommands,
 )
 
 const real = {

@@ -1,12 +1,9 @@
 import type { Env, Host } from '../../db/conninfo.ts'
 import type { ListenAddress } from '../../edge/network/address.ts'
-import { nearest } from '../../edge/text/nearest.ts'
-import { printable } from '../../edge/text/printable.ts'
 import { doors } from '../../doors.ts'
 import type { Door, DoorCommand, LocalCommand } from '../../hub/door.ts'
 import type { Known } from '../restored.ts'
 import { splitArguments } from './arguments.ts'
-import { backupCommands, commands, doorCommands, localCommands } from './commands.ts'
 import { UsageError, type Values } from '../../config/flag.ts'
 import { folderFiles } from './folder-defaults.ts'
 import { flags } from './flags.ts'
@@ -18,8 +15,8 @@ import {
   serverListeners,
   toServerConfig,
 } from './server-flags.ts'
-import { readOwnFlags, readSettings, type Settings } from './settings.ts'
-import { findStaged, type Staged, toStaged } from './staged.ts'
+import { readSettings, type Settings } from './settings.ts'
+import type { Staged } from './staged.ts'
 
 type DoorConfigs = {
   readonly [D in (typeof doors)[number] as D['name']]: ReturnType<D['flags']['toConfig']>
@@ -46,7 +43,7 @@ const needsDatabase = ({ serving }: Door): boolean => serving !== 'without a dat
 /** The doors' own listeners, each with its flag. */
 export function doorListeners(config: Config): (readonly [flag: string, address: ListenAddress])[] {
   return servedDoors(config).flatMap(({ door, config: own }) => {
-    const listener = 'listener' in door ? door.listener : undefined
+    const { listener } = door
     const address = listener?.address(own) ?? null
     return listener && address ? [[`-${listener.flag}`, address] as const] : []
   })
@@ -54,7 +51,8 @@ export function doorListeners(config: Config): (readonly [flag: string, address:
 
 export type LocalInvocation = { command: LocalCommand; input: unknown }
 export type Invocation =
-  | { command: 'serve' | 'migrate' | 'check' | 'health'; config: Config; settings: Settings }
+  | { command: 'serve' | 'migrate' | 'check'; config: Config; settings: Settings }
+  | { command: 'health'; config: Config; settings: Settings }
   | { command: DoorCommand; input: unknown; config: Config; settings: Settings }
   | {
       command: 'backup' | 'restore'
@@ -78,70 +76,32 @@ export type Invocation =
   | { command: 'version' }
   | { command: 'help'; subject?: string }
 
+const plainCommands = ['serve', 'migrate', 'check', 'health', 'version', 'help'] as const
+
 /**
- * Reads the command line, the environment and the file of -config (docs/reference/flags.md).
+ * Reads the commands that have no flags of their own, and returns null for any other. Unlike `parseInvocation`, it does
+ * not evaluate the doors' commands.
  *
- * @param args without the names of runtime and script
  * @throws UsageError
  */
-export function parseInvocation(args: readonly string[], env: Env, host: Host): Invocation {
+export function parsePlainInvocation(args: readonly string[], env: Env, host: Host): Invocation | null {
   const [first] = args
   const given = first !== undefined && !first.startsWith('-')
-  const name = given ? commands.find(({ name }) => name === first)?.name : 'serve'
-  if (name === undefined) throw new UsageError(unknownCommand(first ?? ''))
-  const local = localCommands.find(({ name: own }) => own === name)
-  if (local && !args.some((arg) => /^--?h(elp)?$/.test(arg)))
-    return { command: 'local', local: { command: local, input: local.parse(args.slice(1)) } }
-  const staged = findStaged(name)
-  const command = doorCommands.find(({ name: own }) => own === name)
-  const own = commands.find(({ name: own }) => own === name)?.flags
-  const split = splitArguments(given ? args.slice(1) : args, own)
-  const { texts, positional, asked } = split
-  const told = asked ?? name
-  if (told === 'version') return { command: told }
-  if (told === 'help') {
+  const name = given ? plainCommands.find((one) => one === first) : 'serve'
+  if (name === undefined) return null
+  const { texts, positional, asked } = splitArguments(given ? args.slice(1) : args)
+  const command = asked ?? name
+  if (command === 'version') return { command }
+  if (command === 'help') {
     const subject = name === 'help' || name === 'serve' ? positional[0] : name
-    return { command: told, ...(subject && { subject }) }
+    return { command, ...(subject && { subject }) }
   }
-  const ownValue = (flag: string): unknown => readOwnFlags(own ?? {}, texts, host)[flag]
-  const claims = (['real', 'copy'] as const).filter((flag) => texts.has(flag) && ownValue(flag))
-  if (claims.length > 1) throw new UsageError('give either -real or -copy')
-  const known = claims[0] ?? 'nothing'
-  const key = texts.has('key') ? (ownValue('key') as string | null) : null
-  const backup = backupCommands.find(({ name }) => name === told)
-  if (backup) {
-    const [file] = positional
-    if (!file || positional.length > 1)
-      throw new UsageError(`${told} takes one FILE, as in "plenum ${told} club.plenum"`)
-    const filesTo = (ownValue('files') as string | null) ?? '.'
-    const settings = readSettings(texts, env, host)
-    return { command: backup.name, file, filesTo, known, key, config: toConfig(told, settings), settings }
-  }
-  if (told === 'rebuild') {
-    if (positional.length > 1) throw new UsageError('rebuild takes at most one FILE')
-    const settings = readSettings(texts, env, host)
-    return {
-      command: told,
-      file: positional[0] ?? null,
-      known,
-      key,
-      config: toConfig(told, settings),
-      settings,
-    }
-  }
-  const input = command?.parse
-    ? command.parse(positional, readOwnFlags(command.flags ?? {}, texts, host))
-    : takesOnlyFlags(told, positional)
-  const settings = readSettings(texts, env, host, needsOrigin(told))
-  const config = toConfig(told, settings)
-  if (staged)
-    return { command: 'staged', staged: toStaged(staged, split, settings, { env, host }), config, settings }
-  return command
-    ? { command, input, config, settings }
-    : { command: told as 'serve' | 'migrate' | 'check' | 'health', config, settings }
+  takesOnlyFlags(command, positional)
+  const settings = readSettings(texts, env, host, needsOrigin(command))
+  return { command, config: toConfig(command, settings), settings }
 }
 
-function toConfig(command: string, settings: Settings): Config {
+export function toConfig(command: string, settings: Settings): Config {
   const values = Object.fromEntries(Object.entries(settings).map(([name, { value }]) => [name, value]))
   const server = toServerConfig(values as Values<typeof serverFlags & typeof lastFlags>, {
     servesPages: needsOrigin(command) && values['dburl'] !== null,
@@ -185,14 +145,7 @@ function needsOrigin(command: string): boolean {
   return command === 'serve' || command === 'check'
 }
 
-function unknownCommand(given: string): string {
-  const names = commands.map(({ name }) => name)
-  const takes = `the first argument takes a command (${names.join(', ')}) or a flag`
-  const meant = nearest(given, names)
-  return meant ? `${takes}; ${printable(given)} was given: did you mean ${meant}?` : takes
-}
-
-function takesOnlyFlags(command: string, positional: readonly string[]): null {
+export function takesOnlyFlags(command: string, positional: readonly string[]): null {
   if (positional.length === 0) return null
   const on = flags.filter(({ value }) => value === null).map(({ name }) => `-${name}=false`)
   throw new UsageError(

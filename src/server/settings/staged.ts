@@ -1,5 +1,6 @@
 import type { Env, Host } from '../../db/conninfo.ts'
-import type { Door, StagedCommand } from '../../hub/door.ts'
+import type { StagedCommand } from '../../hub/door.ts'
+import { commandsOfDoors } from '../../door-commands.ts'
 import { doors } from '../../doors.ts'
 import type { Arguments } from './arguments.ts'
 import { busFlags } from './bus-flags.ts'
@@ -43,7 +44,8 @@ export function toStaged(
   settings: Settings,
   { env, host }: { env: Env; host: Host },
 ): Staged {
-  const door = doors.find(({ stagedCommands = [] }: Door) => stagedCommands.includes(command))
+  const owner = commandsOfDoors.find(({ stagedCommands = [] }) => stagedCommands.includes(command))
+  const door = doors.find(({ name }) => name === owner?.door)
   const names = [...Object.keys(serverFlags), ...Object.keys(door?.flags.flags ?? {})]
   const args = names
     .filter((name) => !notStaged.has(name))

@@ -3,15 +3,15 @@ import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { Hono } from 'hono'
 import { routeOperators } from '../../../src/app.ts'
-import { doors } from '../../../src/doors.ts'
+import { doors, loadDoor } from '../../../src/doors.ts'
 
-test("nginx.conf keeps each of the operator's paths private", () => {
+test("nginx.conf keeps each of the operator's paths private", async () => {
   const [, blocked] = /location ~\* (\S+) \{\s+rewrite \^ \/nowhere/.exec(readFileSync('nginx.conf', 'utf8'))
   // The build defines this.
   globalThis.PLENUM_PAGES = { status: { policy: '', tag: '', brotli: '' } }
   const admin = new Hono()
   routeOperators(admin, {
-    doors: doors.map((door) => ({ door })),
+    doors: (await Promise.all(doors.map(loadDoor))).map((door) => ({ door })),
     about: {},
     registry: { routes: () => new Hono().get('/metrics', (c) => c.text('')) },
     ownHost: (_c, next) => next(),

@@ -13,7 +13,8 @@ export const wholeAssociation = ['administrator', 'organiser'] as const
 export type Organiser = Scope &
   Readonly<{ type: OrganiserRole; id: number; name: string; email: string | null; session: string }>
 
-type HolderOf<Type> = Readonly<{ type: Type; meeting: number; id: number; name: string }>
+/** pgeu-system hands a member's own key to their `proxy`. */
+type HolderOf<Type> = Readonly<{ type: Type; meeting: number; id: number; name: string; proxy?: string }>
 
 /** Has a personal link to one meeting. */
 export type KeyHolder = HolderOf<'member'> | HolderOf<'secretary'> | HolderOf<'chair'>

@@ -85,6 +85,7 @@ export async function findHomeOwner(sql: ISql, secret: string): Promise<HomeOwne
 type KeyOwner = Readonly<{
   id: number
   name: string
+  proxy: string | null
   isBanned: boolean
   /** Whether the meeting has rules and is finished, so that it has minutes. */
   isMinuted: boolean
@@ -96,7 +97,7 @@ type KeyOwner = Readonly<{
 export async function findKeyOwner(sql: ISql, meeting: number, key: string): Promise<KeyOwner | null> {
   // The subquery hides the id from the planner, which would take a new meeting to be empty, and read all its keys.
   const [owner = null] = await sql<KeyOwner[]>`
-    select k.member_id id, p.fullname as name, ${isBanned(sql)} "isBanned",
+    select k.member_id id, p.fullname as name, k.proxyname proxy, ${isBanned(sql)} "isBanned",
       m.state > 1 and exists (select from plenum.assembly where meeting_id = m.id) "isMinuted",
       exists (select from ${chairsWithDesk(sql)} a where a.meeting_id = k.meeting_id and a.member_id = k.member_id) "isChair",
       exists (select from plenum.office o where o.meeting_id = k.meeting_id and o.member_id = k.member_id
@@ -181,7 +182,13 @@ export async function findMeetingCaller(
   if (owner.isBanned) return owner.isMinuted ? { type: 'sharedReader', meeting } : null
   const given = typeOfOwner(owner)
   const type = given === 'member' || (await hasPowerEnded(sql, meeting, owner.id)) ? 'member' : given
-  return { type, meeting, id: owner.id, name: withoutDirections(owner.name) }
+  return {
+    type,
+    meeting,
+    id: owner.id,
+    name: withoutDirections(owner.name),
+    ...(owner.proxy && { proxy: withoutDirections(owner.proxy) }),
+  }
 }
 
 /** A pass to a desk begins with this, so that other unknown keys cost a websocket no second query. */

@@ -9,6 +9,8 @@ import {
   recordReading,
 } from '../../secretariat/activity/record.ts'
 import { findDone, storeDone } from '../../secretariat/form-requests.ts'
+import type { Language } from '../../texts/languages.ts'
+import { minutesTexts } from '../documents/minutes/wording.ts'
 import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import { type Added, appendNote, type Unadded } from '../store/minutes-notes.ts'
 import type { KeyRequest } from './route.ts'
@@ -47,13 +49,18 @@ export function addEditorsNote(
     read,
     signer,
     caller,
-  }: Pick<KeyRequest<MinutesEditor['type']>, 'sql' | 'read' | 'signer' | 'caller'>,
+    language,
+  }: Pick<KeyRequest<MinutesEditor['type']>, 'sql' | 'read' | 'signer' | 'caller'> & { language: Language },
   note: EditorsNote,
   act: Act | null,
   formRequest: string | null = null,
 ): Promise<'added' | Unadded> {
-  const { meeting, name } = caller
+  const { meeting } = caller
   const isOrganiser = caller.type === 'editingOrganiser'
+  const name =
+    !isOrganiser && caller.proxy
+      ? minutesTexts(language)('later.asProxy', { proxy: caller.proxy, name: caller.name })
+      : caller.name
   const by = { id: isOrganiser ? 0 : caller.id, name }
   const actor: ActivityActor = isOrganiser ? { type: 'organiser', name } : { type: 'chair', ...by }
   return storeNote(

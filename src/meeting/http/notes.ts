@@ -26,7 +26,7 @@ export const noteRoute = keyRoute({
   once: true,
   async handle(request, body, formRequest): Promise<Response> {
     const { c, caller } = request
-    const form = await readForm(c.req.header('content-type'), body)
+    const form = await readForm(c.req.header('content-type'), body).catch(() => null)
     const kind = form?.get('kind')?.toString()
     const text = cleanText(form?.get('text')?.toString() ?? '').trim()
     if (
@@ -48,7 +48,7 @@ export const noteRoute = keyRoute({
     const seen = form?.get('seen')?.toString()
     const seenCorrections = form?.get('seenCorrections')?.toString()
     const result = await addEditorsNote(
-      request,
+      { ...request, language: languageOf(c) },
       { kind, text, seen, seenCorrections, poll },
       kind === 'correction' ? 'minutesCorrected' : null,
       formRequest,

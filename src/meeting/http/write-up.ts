@@ -61,7 +61,7 @@ const saveWriteUp = threadedOnMinutes(
     if (obstacle) return await show(request, typed, obstacle)
     const seen = newestCode(hash ?? '', notes)
     const result = await addEditorsNote(
-      request,
+      { ...request, language: request.words.language },
       { kind: 'writeup', text: '', reports, restated, seen },
       'minutesEdited',
     )

@@ -125,3 +125,22 @@ test('the secretary writes the reports up in signed versions, until the minutes 
   assert.deepEqual(again.notes.slice(0, -1).map(unsigned), [unsigned(correction)])
   assert.match(await read('minutes.txt'), /14 new members\.\n\n {8}The roof leaks\..*juniors/s)
 })
+
+test('a proxy from the site edits and approves in their own name', async (t) => {
+  const server = await startSigning(t)
+  const { meeting, finish, read } = await openAssembly(server, {})
+  await finish()
+  await server.db.sql`update membership_membermeetingkey set proxyname = 'Pat' where key = ${meeting.key(0)}`
+  const address = server.plenum.url(`/meeting/${meeting.id}/${meeting.key(0)}/minutes`)
+  const post = (to, fields) => fetch(to, { method: 'POST', body: new URLSearchParams(fields) })
+  const [, seen] = /name="seen" value="(\w+)"/.exec(await (await fetch(`${address}.write`)).text())
+  assert.equal((await post(address, 'a=1&'.repeat(200))).status, 422)
+  await post(`${address}.write`, { seen, place: 'The hut' })
+  await post(address, { kind: 'approval' })
+  const { notes } = JSON.parse(await read('minutes.json'))
+  const name = `Pat (proxy of ${meeting.name(0)})`
+  assert.deepEqual(
+    notes.map((note) => note.name),
+    [name, name],
+  )
+})

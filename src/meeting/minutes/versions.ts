@@ -50,7 +50,7 @@ export function sealedFacts({ facts, notes }: Pick<Minutes, 'facts' | 'notes'>):
 }
 
 /** What a document is printed from. */
-export function printedFacts(minutes: Minutes): PrintedFacts {
+export function printedFacts(minutes: Pick<Minutes, 'facts' | 'notes' | 'wasApprovedInFull'>): PrintedFacts {
   const { notes, wasApprovedInFull = false } = minutes
   return { ...restate(sealedFacts(minutes), notes), wasApprovedInFull }
 }

@@ -108,7 +108,7 @@ test('a restated title says how it was put, and never becomes the words that wer
   })
   assert.equal(listed.subject, 'Ada is paid')
   for (const text of [...documents, listed.sentence, published.remarks.join(' ')]) {
-    assert.match(text, /Put as “Accounts of 2025”\./)
+    assert.match(text, /title was “Accounts of 2025”\./)
     assert.doesNotMatch(text, /(?:Resolved|Carried): Ada is paid/)
   }
 })
@@ -157,5 +157,5 @@ test('a motion of one line was put as it was amended, whatever its title becomes
   const subjects = [{ id: 2, title: 'Accounts of 2024', headings: [] }]
   const polls = [{ ...poll, decision: { ...poll.decision, subjects } }]
   const { short } = printWith([{ field: 'title', id: 2, value: 'Accounts' }], { polls })
-  assert.match(short, /Put as “Accounts of 2024”/)
+  assert.match(short, /title was “Accounts of 2024”/)
 })

@@ -40,10 +40,12 @@ export function restatedVoteTexts({ restated, poll }: Vote, t: MinutesTexts, isP
   const names = new Map(poll.decision?.subjects?.map(({ id, title }) => [id, title]))
   return [
     ...putAs.map(({ field, id, sealed, value }) =>
-      t(field === 'title' && id === poll.item ? 'later.putAs' : 'later.partPutAs', {
-        sealed: (field === 'title' && names.get(Number(id))) || sealed,
-        value,
-      }),
+      field === 'title'
+        ? t(id === poll.item ? 'later.formerTitle' : 'later.formerTitleOf', {
+            sealed: names.get(Number(id)) || sealed,
+            value,
+          })
+        : t('later.partPutAs', { sealed, value }),
     ),
     ...shortfalls.map((shortfall) => t(`later.${shortfall}`)),
     ...(isPublic && corrected.length > 0 ? [t('later.hasCorrection')] : corrected),

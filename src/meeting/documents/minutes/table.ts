@@ -4,7 +4,7 @@ import { plainTime } from '../record/table.ts'
 import type { Minutes, MinutesFacts, MinutesPoll } from '../../minutes/facts.ts'
 import { presentIn } from '../../minutes/presence.ts'
 import { seatHolders } from '../../voting/seats.ts'
-import { withReports } from '../../minutes/versions.ts'
+import { printedFacts } from '../../minutes/versions.ts'
 import { declaredReason } from '../../voting/declaration.ts'
 import { votesOf } from './votes.ts'
 import { crossedReasons } from '../../voting/answer-roles.ts'
@@ -58,7 +58,7 @@ export const questionTable = ({ facts, notes, wrong }: Minutes): string =>
         ...(hasShares(facts) ? ['shares'] : []),
         ...(hasSpoilt(facts) ? ['spoilt'] : []),
       ),
-    ...votesOf(withReports(facts, notes)).flatMap((vote) => {
+    ...votesOf(printedFacts({ facts, notes })).flatMap((vote) => {
       const { poll, passings } = vote
       const { question, answers, tally, ended, decision, present, annulled } = poll
       const { number = '', kind = 'plain', mode = 'named', outcome } = decision ?? {}

@@ -59,6 +59,8 @@ export function MajorityField({ id, rules, terms, inherited, onChange }: FieldPr
         : typeof majority === 'string'
           ? majority
           : byDefault
+  // A program may have prepared the item with any name.
+  const isUnknown = typeof majority === 'string' && named.every(([name]) => name !== majority)
   const usual = inherited ?? t(election?.method === 'single' ? 'majority.half' : 'majority.most')
   return (
     <List
@@ -68,6 +70,7 @@ export function MajorityField({ id, rules, terms, inherited, onChange }: FieldPr
       isWrapped
       options={[
         ...(spelled && chosen === unnamed ? [[unnamed, shareOf(spelled)] as const] : []),
+        ...(isUnknown ? [[majority, t('majority.unknown', { name: majority })] as const] : []),
         ...(byDefault ? [] : [['', usual] as const]),
         ...(hasHalf ? [[half, t('majority.half')] as const] : []),
         ...namedMajorities(rules),

@@ -35,7 +35,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
   if (minutes?.format === 'plenum-extract-1') return checkExtract(minutes, digest, { key, code })
   const format = isText(minutes?.format) && /^plenum-minutes-([1-9]\d*)$/.exec(minutes.format)?.[1]
   if (!format) return { status: 2, lines: ['there are no minutes in it'] }
-  if (Number(format) > 7)
+  if (Number(format) > 8)
     return {
       status: 2,
       lines: ['its minutes are of a newer format: check it with a newer release of this script'],
@@ -50,6 +50,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
     const has = (field) => passings.some((one) => one[field] !== undefined)
     const isSixth = has('hadNoSeat') || (has('runOff') && has('heldIn'))
     const least = Math.max(
+      minutes.notes.some(hasWording) ? 8 : 1,
       minutes.notes.some((note) => 'restated' in note || 'poll' in note) ? 7 : 1,
       isSixth ? 6 : 1,
       minutes.notes.some(isWriteUp) ? 3 : 1,
@@ -173,8 +174,11 @@ const isTextOrNull = (value) => value === null || isText(value)
 
 const restatable = [
   ...['day', 'start', 'end', 'place', 'chair', 'secretary', 'about', 'guests', 'presence', 'name'],
-  ...['title', 'mover', 'seconder', 'task', 'owner', 'due', 'nominee', 'note', 'correction'],
+  ...['title', 'mover', 'seconder', 'task', 'owner', 'due', 'nominee', 'note', 'correction', 'wording'],
 ]
+
+const hasWording = ({ restated }) =>
+  Array.isArray(restated) && restated.some((one) => one?.field === 'wording')
 
 const isStatement = ({
   field,
@@ -184,13 +188,16 @@ const isStatement = ({
   user = 0,
   name = '',
   weight = '',
+  was = '',
   isVoteless = true,
+  isAfterSending = true,
   ...others
 }) =>
   restatable.includes(field) &&
-  [value, name, weight].every(isText) &&
+  [value, name, weight, was].every(isText) &&
   [id, under, user].every(Number.isSafeInteger) &&
   same(isVoteless, true) &&
+  same(isAfterSending, true) &&
   same(others, {})
 
 /** Checks what no fingerprint covers, and so nothing at all if the minutes are not signed. */
@@ -324,8 +331,8 @@ const tellVersions = (codes) =>
       ]
 
 const tellStatements = ({ name: by, restated = [] }) =>
-  restated.map(({ field, id, name, value }) => {
-    const subject = [field, id, name && quoted(name)].filter(Boolean).join(' ')
+  restated.map(({ field, id, name, was, value }) => {
+    const subject = [field, id, name && quoted(name), was && quoted(was)].filter(Boolean).join(' ')
     return `Restated by ${quoted(by)}, and not proven: ${subject} is ${quoted(value)}`
   })
 
@@ -2042,17 +2049,20 @@ function checkPapers({ papers = [], long }) {
   })
 }
 
-function findDigest({ facts, lines }, covered, digest, versions) {
+function findDigest({ facts, lines, notes }, covered, digest, versions) {
   if (digest === undefined)
     return ['Not checked: whether this is the record that members saw. Give a digest that one has kept']
   const letters = digest.toLowerCase().replace(/[^0-9a-f]/g, '')
   const isIt = (hash) => letters.length >= 32 && hash?.startsWith(letters)
   const version = versions.findIndex(isIt) + 1
   if (version === versions.length) return [`${digest} is the digest of these minutes`]
+  const editsSince = notes.filter(({ kind }) => kind === 'writeup').slice(version - 1)
   if (version > 0)
     return [
       `${digest} is the digest of version ${version} of these minutes`,
-      'That version has the same decisions, but its reports were changed since',
+      editsSince.some(hasWording)
+        ? 'That version has the same counts, but the words of a decision were restated since'
+        : 'That version has the same decisions, but its reports were changed since',
     ]
   const seal = facts.seals.find(({ hash }) => isIt(hash))
   need(seal || !isIt(facts.previous), `${digest} is only the digest of minutes that these claim to replace`)

@@ -16,7 +16,7 @@ export const typedByCommittee = {
 }
 
 /** Holds a committee's ordinary meeting of four items, after one whose minutes it approves. */
-export async function holdCommittee(t) {
+export async function holdCommittee(t, terms = {}) {
   const typed = typedByCommittee
   const meeting = await RealMeeting.found(t, 6, 'Bo')
   const { club, ids } = meeting
@@ -34,7 +34,7 @@ export async function holdCommittee(t) {
   await meeting.take(typed.report, typed.funds)
   await meeting.give({ type: 'task', title: typed.task, user: ids.Dag, due: '2099-01-31' })
   await meeting.take(typed.leak, typed.quotes)
-  await meeting.hands(typed.leak, [4, 1, 0])
+  await meeting.hands(typed.leak, [4, 1, 0], terms)
   await meeting.on(typed.bonfires, 'keepopen')
   return { meeting, earlier, ...(await meeting.finish()) }
 }

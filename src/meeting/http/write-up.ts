@@ -10,6 +10,7 @@ import { addEditorsNote, addressFor } from './editing.ts'
 import { readerHeaders as headers } from './readers.ts'
 import { pageHeaders } from './document-route.ts'
 import { chooseWords } from '../documents/record/words.ts'
+import { readCirculation, readLateNotes } from '../store/edit-basis.ts'
 import { readListed } from '../store/minutes-notes.ts'
 import { type KeyRequest, keyRoute } from './route.ts'
 import { type MinutesRequest, threadedOnMinutes } from './minutes-job.ts'
@@ -27,9 +28,23 @@ async function show(
   fault: Fault | null,
 ): Promise<FormPage> {
   const roll = await read(() => readListed(sql, minutes.facts))
+  const circulation = await read(() => readCirculation(sql, caller.meeting))
+  const lateNotes = await read(() => readLateNotes(sql, minutes))
   const status = fault === null ? 200 : fault.type === 'long' || fault.type === 'refused' ? 422 : 409
   const back = addressFor(caller, 'minutes?form=short')
-  return { status, html: editPage(minutes, { roll, typed, fault, language: words.language, brand, back }) }
+  return {
+    status,
+    html: editPage(minutes, {
+      roll,
+      circulation,
+      lateNotes,
+      typed,
+      fault,
+      language: words.language,
+      brand,
+      back,
+    }),
+  }
 }
 
 function answerWith({ c }: KeyRequest, { status, html }: FormPage): Response {
@@ -51,20 +66,28 @@ const saveWriteUp = threadedOnMinutes(
     const { sql, read, signer, shelf, caller, minutes } = request
     const { facts, hash, notes } = minutes
     const roll = await read(() => readListed(sql, facts))
-    const maxFields = fieldsOf(facts, notes, roll).size + facts.items.length + ['seen', 'accepted'].length
+    const maxFields =
+      fieldsOf(facts, notes, roll).size + facts.items.length + ['seen', 'accepted', 'correction'].length
     const form = await readForm(type, Buffer.from(body), maxFields).catch(() => null)
     if (!form) return 'noForm'
     const sent = new Map(Array.from(form, ([name, value]) => [name, value.toString()]))
-    const { typed, reports, restated, fault } = readEdit(minutes, roll, sent)
-    if (!fault && reports.length + restated.length === 0) return 'saved'
+    const circulation = await read(() => readCirculation(sql, caller.meeting))
+    const { typed, reports, restated, correction, fault } = readEdit(minutes, roll, sent, circulation)
+    const isEdited = reports.length + restated.length > 0
+    if (!fault && !isEdited && correction === '') return 'saved'
     const obstacle = obstacleIn(minutes) ?? fault
     if (obstacle) return await show(request, typed, obstacle)
     const seen = newestCode(hash ?? '', notes)
-    const result = await addEditorsNote(
-      { ...request, language: request.words.language },
-      { kind: 'writeup', text: '', reports, restated, seen },
-      'minutesEdited',
-    )
+    const editor = { ...request, language: request.words.language }
+    let result = isEdited
+      ? await addEditorsNote(editor, { kind: 'writeup', text: '', reports, restated, seen }, 'minutesEdited')
+      : 'added'
+    if (result === 'added' && correction !== '')
+      result = await addEditorsNote(
+        editor,
+        { kind: 'correction', text: correction, seen: undefined },
+        'minutesCorrected',
+      )
     if (result === 'added') return 'saved'
     return await show({ ...request, ...(await shelf.open(sql, read, caller.meeting, signer)) }, typed, {
       type: result,

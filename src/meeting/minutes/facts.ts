@@ -305,6 +305,7 @@ export const formats = [
   'plenum-minutes-5',
   'plenum-minutes-6',
   'plenum-minutes-7',
+  'plenum-minutes-8',
 ] as const
 
 /**
@@ -405,6 +406,8 @@ export type RestatedDecision = Readonly<{
   /** Its restated titles and candidates. */
   putAs: RestatedValue[]
   corrections: { text: string; by: string; at: Moment }[]
+  /** The last correction of its words. `earlier` has the sealed words, and those that may have been `sent`. */
+  wording: { by: string; at: Moment; earlier: string[]; sent: string[] } | null
   /** What the restated attendance cannot give. */
   shortfalls: Shortfall[]
 }>

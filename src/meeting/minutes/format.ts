@@ -114,6 +114,8 @@ export function fileFormat(
   notes: readonly Pick<Note, 'kind' | 'incident' | 'restated' | 'poll'>[],
 ): MinutesFacts['format'] {
   // Older verifiers would call these notes damaged.
+  if (notes.some(({ restated }) => restated?.some(({ field }) => field === 'wording')))
+    return 'plenum-minutes-8'
   if (notes.some(({ restated, poll }) => (restated ?? poll) !== undefined)) return 'plenum-minutes-7'
   const incidents = [...(long?.incidents ?? []), ...notes.flatMap(({ incident }) => incident ?? [])]
   if (format === 'plenum-minutes-6' || needsSixth(incidents)) return 'plenum-minutes-6'

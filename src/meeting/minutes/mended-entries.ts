@@ -17,10 +17,22 @@ const isOwnSlip = ({ annulled, by }: MinutesPoll): boolean => annulled?.slipBy =
 const isOnSameItems = (one: MinutesPoll, other: MinutesPoll): boolean =>
   one.item === other.item && String(one.decision?.items) === String(other.decision?.items)
 
+const enteredAgain = (polls: readonly MinutesPoll[], slip: MinutesPoll): MinutesPoll | undefined =>
+  polls.find((one) => one.id > slip.id && isOnSameItems(one, slip) && !isOwnSlip(one))
+
+/** The poll that the short minutes show for this one: the entry that has mended it, or else itself. */
+export function shownPoll(
+  { polls, mendedEntries }: MinutesFacts,
+  id: number | undefined,
+): number | undefined {
+  const slip = polls.find((one) => one.id === id && mendedEntries?.includes(id))
+  return slip ? enteredAgain(polls, slip)?.id : id
+}
+
 /** A slip that was not entered again, or with another outcome, stays an annulment like any other. */
 export function findMendedEntries(polls: readonly MinutesPoll[]): Pick<MinutesFacts, 'mendedEntries'> {
   const mendedEntries = polls.filter(isOwnSlip).flatMap((slip) => {
-    const again = polls.find((one) => one.id > slip.id && isOnSameItems(one, slip) && !isOwnSlip(one))
+    const again = enteredAgain(polls, slip)
     const outcome = enteredOutcome(slip)
     return outcome !== null && again && enteredOutcome(again) === outcome ? slip.id : []
   })

@@ -7,6 +7,7 @@ import { sealedValues } from './restated/values.ts'
 
 function subjectOf({ items, polls }: MinutesFacts, { field, id, name }: Statement): string {
   if (field === 'correction') return polls.find((poll) => poll.id === id)?.question ?? ''
+  if (field === 'wording') return ''
   return name ?? items.find((item) => item.id === id)?.title ?? ''
 }
 

@@ -12,6 +12,7 @@ import { forgedNote } from './notes.ts'
 import { checkPapers } from './papers.ts'
 import { checkSecret, recount } from './recount.ts'
 import { StatementFields, tellStatements } from './restated/findings.ts'
+import { wordingsIn } from './restated/wordings.ts'
 import { checkSeals } from './seals.ts'
 import { faultOfVersions, isWriteUp, newestCode, versionCodes, withReports } from './versions.ts'
 import { canonical, hashOfKey, isSignedBy, sha256 } from './hashes.ts'
@@ -29,8 +30,8 @@ const noteFields = { name: v.string(), text: v.string(), added: v.string(), key:
 const MinutesFields = v.strictObject({
   format,
   facts: v.looseObject({
-    // The seventh format differs only in its notes.
-    format: v.pipe(format, v.notValue('plenum-minutes-7')),
+    // The seventh and eighth formats differ only in their notes.
+    format: v.pipe(format, v.notValues(['plenum-minutes-7', 'plenum-minutes-8'])),
     meeting: v.looseObject({ id }),
     version: v.pipe(id, v.minValue(1)),
     previous: v.nullable(v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/))),
@@ -286,7 +287,10 @@ function findDigest(
       {
         check: 'version',
         ok: null,
-        text: 'That version has the same decisions, but its reports were changed since',
+        text:
+          wordingsIn(notes.filter(isWriteUp).slice(version - 1)).length > 0
+            ? 'That version has the same counts, but the words of a decision were restated since'
+            : 'That version has the same decisions, but its reports were changed since',
       },
     ]
   const seal = facts.seals.find(({ hash }) => hash.startsWith(letters))

@@ -81,6 +81,6 @@ export function carriedOver(before: MinutesFacts, notes: readonly Note[], after:
     const [was = '', is] = [before, after].map(({ items }) => items.find(({ id }) => id === item)?.notes)
     if (is === undefined) return []
     const added = is.startsWith(was) ? is.slice(was.length).trim() : is
-    return [{ item, text: [text, added].filter(Boolean).join('\n\n') }]
+    return [{ item, text: [text, text.endsWith(added) ? '' : added].filter(Boolean).join('\n\n') }]
   })
 }

@@ -5,6 +5,7 @@ import { forgedNote, noteText, noteTexts } from '../minutes/notes.ts'
 import { carriedStatements } from '../minutes/restated/edit.ts'
 import type { Listed } from '../minutes/restated/fields.ts'
 import type { Statement } from '../minutes/restated/statements.ts'
+import { isWording } from '../minutes/restated/wordings.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { carriedOver, countCorrections, isApproved, isWriteUp, newestCode } from '../minutes/versions.ts'
 import type { Credential } from '../commands/attendance.ts'
@@ -174,6 +175,24 @@ export async function carryNotes(
     await appendNote(
       tx,
       { meeting, kind, text, by: { id: 0, name }, poll, firstAdded, seen: undefined },
+      signer,
+    )
+  // Each decision names who corrected its words, and which words went out before.
+  for (const { name, restated = [], added: firstAdded } of notes.filter((note) =>
+    note.restated?.some(isWording),
+  ))
+    await appendNote(
+      tx,
+      {
+        meeting,
+        kind: 'writeup',
+        text: '',
+        by: { id: 0, name },
+        reports: [],
+        restated: restated.filter(isWording),
+        firstAdded,
+        seen: undefined,
+      },
       signer,
     )
   const last = notes.findLast(isWriteUp)

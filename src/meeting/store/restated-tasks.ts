@@ -2,6 +2,7 @@
 
 import type { ISql, PendingQuery, Row } from 'postgres'
 import type { Statement } from '../minutes/restated/statements.ts'
+import { isWording, rewordItem } from '../minutes/restated/wordings.ts'
 import { blank, itemOf } from '../parts/agenda/items.ts'
 import type { Agenda, Item } from '../parts/agenda/types.ts'
 
@@ -34,7 +35,9 @@ export function withRestatedTasks(agenda: Agenda, statements: readonly Statement
     label: itemOf(agenda, parent)?.label ?? '',
     isTask: true,
   }))
+  const wordings = [...new Map(statements.filter(isWording).map((one) => [one.id, one])).values()]
   return [...agenda, ...added]
+    .map((item) => (item.voted ? wordings.reduce(rewordItem, item) : item))
     .map((item) => statements.filter(({ id }) => id === item.id).reduce(restateItem, item))
     .map((item) => (item.title === '' ? { ...item, state: 'withdrawn' } : item))
 }

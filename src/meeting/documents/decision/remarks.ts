@@ -122,6 +122,6 @@ export function remarksOn(
     ...laterRemarks(vote, wording),
     ...standingTexts(vote, t),
     ...(vote.isWritten ? [] : announcementMarks(facts, vote, votes, t)),
-    ...restatedVoteTexts(vote, t, wording.reader === 'public'),
+    ...restatedVoteTexts(vote, t, wording.reader),
   ]
 }

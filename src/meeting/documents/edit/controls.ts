@@ -1,6 +1,7 @@
 // The controls of the form in which minutes are edited.
 
 import { type Markup, markup } from '../../../edge/html/markup.ts'
+import type { Circulation } from '../../minutes/restated/correctable.ts'
 import type { Typed } from '../../minutes/restated/edit.ts'
 import { fieldName, type Fields } from '../../minutes/restated/fields.ts'
 import type { Statement, StatementField } from '../../minutes/restated/statements.ts'
@@ -9,7 +10,14 @@ import type { ShortWording } from '../short/texts.ts'
 
 /** Its `facts` are the sealed ones. `typed` is what could not be saved, and `refused` the field that was the reason. */
 export type Editing = ShortWording &
-  Readonly<{ fields: Fields; typed: Typed; refused: string | null; isStale: boolean }>
+  Readonly<{
+    fields: Fields
+    circulation: Circulation
+    lateNotes: ReadonlyMap<number, string>
+    typed: Typed
+    refused: string | null
+    isStale: boolean
+  }>
 
 export const fieldsAt = (
   { fields }: Editing,
@@ -42,6 +50,7 @@ const inputTypes: Partial<Record<StatementField, string>> = {
   about: 'number',
 }
 
+const takingLines: readonly StatementField[] = ['guests', 'correction', 'note', 'wording']
 const takingNames: readonly StatementField[] = ['chair', 'secretary', 'mover', 'seconder', 'owner']
 
 /** `options` make it a drop-down. Each is a value and its words. */
@@ -54,15 +63,18 @@ export function control(editing: Editing, stored: Statement, options?: readonly 
   const other = storedMarkup(editing, name, valueText(field, stored.value, t))
   if (options)
     return markup`<select ${attributes}>${options.map(([one, words]) => markup`<option value="${one}"${one === value ? markup` selected` : null}>${words}</option>`)}</select>${other}\n`
-  if (field === 'guests' || field === 'correction' || field === 'note')
-    return markup`${textArea(attributes, value)}${other}\n`
-  return markup`<input ${attributes} type="${inputTypes[field] ?? 'text'}"${takingNames.includes(field) ? markup` list="people"` : null} value="${value}" dir="auto">${other}\n`
+  if (takingLines.includes(field)) return markup`${textArea(attributes, value)}${other}\n`
+  const bound = inputTypes[field] === 'date' ? markup` min="1900-01-01"` : null
+  return markup`<input ${attributes}${bound} type="${inputTypes[field] ?? 'text'}"${takingNames.includes(field) ? markup` list="people"` : null} value="${value}" dir="auto">${other}\n`
 }
+
+export const labelled = (label: string, field: Markup, kind = 'text'): Markup =>
+  markup`<label class="of-${kind}"><span>${label}</span>${field}</label>`
 
 export const labelledRow = (editing: Editing, fields: readonly Statement[]): Markup | null =>
   fields.length === 0
     ? null
-    : markup`<div class="row">${fields.map((one) => markup`<label class="of-${one.field}"><span>${fieldLabel(one.field, editing.t)}</span>${control(editing, one)}</label>`)}</div>\n`
+    : markup`<div class="row">${fields.map((one) => labelled(fieldLabel(one.field, editing.t), control(editing, one), one.field))}</div>\n`
 
 export const folded = (summary: string, isOpen: boolean, content: Markup | null): Markup | null =>
   content &&

@@ -13,6 +13,7 @@ import {
   fieldsAt,
   folded,
   isTyped,
+  labelled,
   labelledRow,
   optionalRow,
 } from './controls.ts'
@@ -25,6 +26,14 @@ function peopleWith(editing: Editing, field: 'presence' | 'name'): (Statement & 
     allFields(editing, field).map((one) => ({ name: '', ...one })),
     editing.t.language,
   )
+}
+
+/** The page's script shows the chip of whoever is found. */
+function searchMarkup({ t }: Editing, absent: readonly { name: string; chip: Markup }[]): Markup {
+  const search = markup`<input id="search" type="search" list="absent" data-fault="${t('write.pickPerson')}" dir="auto">`
+  return markup`<div class="row chips" aria-live="polite">${absent.map(({ name, chip }) => markup`<span data-name="${name}" hidden>${chip}</span>`)}</div>
+${labelled(t('write.addPerson'), search, 'search')}
+<datalist id="absent">${absent.map(({ name }) => markup`<option value="${name}">`)}</datalist>`
 }
 
 function presenceMarkup(editing: Editing): Markup {
@@ -47,6 +56,9 @@ function presenceMarkup(editing: Editing): Markup {
   const people = peopleWith(editing, 'presence')
   const isListed = (one: Statement): boolean => one.value !== '' || isTyped(editing, one)
   const listed = people.filter(isListed)
+  const absent = people
+    .filter((one) => !isListed(one))
+    .map((one) => ({ name: named(one.name, one.id ?? 0), chip: chip(one) }))
   return markup`<h2 class="part">${short('present')}</h2>
 ${
   listed.length > maxShown
@@ -58,7 +70,7 @@ ${
     : chips(listed)
 }
 ${voters.size > 0 ? markup`<p class="terms">${t('write.hasVoted')}</p>` : null}
-${folded(t('write.addPerson'), false, chips(people.filter((one) => !isListed(one))))}
+${absent.length > 0 ? searchMarkup(editing, absent) : null}
 <datalist id="people">${people.map(({ name }) => markup`<option value="${name}">`)}</datalist>`
 }
 
@@ -72,7 +84,7 @@ ${presenceMarkup(editing)}
 ${folded(
   t('write.spelling'),
   names.some((one) => isTyped(editing, one)),
-  markup`<div class="row">${names.map((one) => control(editing, one))}</div>`,
+  markup`<div class="row">${names.map((one) => labelled(one.name, control(editing, one)))}</div>`,
 )}
 ${optionalRow(editing, t('write.addNumber'), fieldsAt(editing, ['about']))}
 ${optionalRow(editing, t('write.addGuests'), fieldsAt(editing, ['guests']))}`

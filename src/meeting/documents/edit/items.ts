@@ -1,18 +1,24 @@
-// The items of the minutes as a form. Decisions stand between the fields, as they were sealed.
+// The items of the minutes as a form. Decisions stand between the fields.
 
 import { type Markup, markup } from '../../../edge/html/markup.ts'
 import type { MinutesItem } from '../../minutes/facts.ts'
-import { reportName, taskFields } from '../../minutes/restated/fields.ts'
+import { fieldName, reportName, taskFields } from '../../minutes/restated/fields.ts'
+import { faultOfWording } from '../../minutes/restated/refusals.ts'
+import type { Statement } from '../../minutes/restated/statements.ts'
 import { ownQuestion, resultOf } from '../decision/decision.ts'
 import { blocksMarkup } from '../minutes/block-markup.ts'
 import { entriesOf, type Entry } from '../minutes/entries.ts'
 import { fateBlocks } from '../minutes/follow-up.ts'
+import { subjectText } from '../minutes/restated.ts'
 import type { Vote } from '../minutes/votes.ts'
 import {
   allFields,
   control,
   type Editing,
   fieldsAt,
+  folded,
+  isTyped,
+  labelled,
   labelledRow,
   optionalRow,
   storedMarkup,
@@ -22,6 +28,11 @@ import {
 function openingMarkup(editing: Editing, { id, label, title }: MinutesItem): Markup {
   const { t } = editing
   const [field] = fieldsAt(editing, ['title'], { id })
+  // A title that is a decision's wording is corrected there.
+  const wording = editing.votes
+    .filter(({ poll }) => poll.item === id)
+    .flatMap(({ poll }) => fieldsAt(editing, ['wording'], { id: poll.id }))
+    .find((one) => one.was === field?.value && !faultOfWording(editing.facts, editing.circulation, one))
   const nominees = allFields(editing, 'nominee')
     .filter((one) => one.id === id)
     .map((one) =>
@@ -30,24 +41,42 @@ function openingMarkup(editing: Editing, { id, label, title }: MinutesItem): Mar
         ['mistake', t('labelled', { label: t('restated.nominee'), text: one.name ?? '' })],
       ]),
     )
-  return markup`<h2 class="item row"><span>${label}</span> ${field ? control(editing, field) : markup`<bdi lang="">${title}</bdi>`}</h2>
+  return markup`<h2 class="item">${field && !wording ? labelled(subjectText(editing.facts, field, t), control(editing, field)) : markup`${label} <bdi lang="">${wording?.value ?? title}</bdi>`}</h2>
 ${nominees.length > 0 ? markup`<div class="row chips">${nominees}</div>` : null}`
 }
 
 function reportMarkup(editing: Editing, { id, title, notes }: MinutesItem): Markup {
   const { t, typed } = editing
   const name = reportName(id)
-  const attributes = markup`name="${name}" aria-label="${t('labelled', { label: t('notes'), text: title })}" placeholder="${t('notes')}"`
-  return markup`${textArea(attributes, typed.get(name) ?? notes)}${storedMarkup(editing, name, notes)}\n`
+  const attributes = markup`name="${name}" aria-label="${t('labelled', { label: t('notes'), text: title })}"`
+  const late = editing.lateNotes.get(id)
+  const offer = markup`<div class="late"><b>${t('write.late')}</b><p class="written" lang="" dir="auto">${late ?? ''}</p>
+<button type="button" data-takes="${name}">${t('write.takeLate')}</button></div>`
+  return markup`${labelled(t('notes'), textArea(attributes, typed.get(name) ?? notes))}${storedMarkup(editing, name, notes)}${late && !typed.has(name) ? offer : null}\n`
+}
+
+/** A wording that was refused stays in view, but is not sent again. */
+function correctingMarkup(editing: Editing, wording: Statement, correction: Statement): Markup {
+  const { facts, circulation, t } = editing
+  const fault = faultOfWording(facts, circulation, wording)
+  const typed = editing.typed.get(fieldName(wording))
+  if (!fault) {
+    const field = markup`${labelledRow(editing, [wording])}<p class="hint">${t(circulation.isSent ? 'write.rewordSent' : 'write.rewordAbout')}</p>`
+    return markup`${folded(t('write.reword'), typed !== undefined, field)}${optionalRow(editing, t('correct'), [correction])}`
+  }
+  const refused = typed ? labelled(t('write.unsavedWording'), textArea(markup`readonly`, typed)) : null
+  const isOpen = refused !== null || correction.value !== '' || isTyped(editing, correction)
+  return markup`${folded(t('correct'), isOpen, markup`<p class="hint">${t(`write.${fault}`)}</p>${refused}${labelledRow(editing, [correction])}`)}`
 }
 
 function decisionMarkup(editing: Editing, vote: Vote): Markup | null {
   const { votes, t } = editing
-  if (!vote.poll.decision?.outcome) return null
+  const [wording, correction] = fieldsAt(editing, ['wording', 'correction'], { id: vote.poll.id })
+  if (!wording || !correction) return null
   const { outcome, words, figures, isAdopted } = resultOf(vote, votes, editing)
-  const details = [words === '' ? ownQuestion(vote) : '', figures].filter(Boolean)
-  return markup`${blocksMarkup([{ type: 'outcome', outcome, words, details, isAdopted }], t)}
-${optionalRow(editing, t('correct'), fieldsAt(editing, ['correction'], { id: vote.poll.id }))}`
+  const shown = wording.value === wording.was ? words || ownQuestion(vote) : wording.value
+  return markup`${blocksMarkup([{ type: 'outcome', outcome, words: shown, details: [figures].filter(Boolean), isAdopted }], t)}
+${correctingMarkup(editing, wording, correction)}`
 }
 
 function endMarkup(editing: Editing, item: MinutesItem): Markup {
@@ -73,7 +102,8 @@ function entryMarkup(editing: Editing, entry: Entry): Markup | null {
     case 'note':
       return labelledRow(editing, fieldsAt(editing, ['note'], { id: entry.note.id }))
     case 'task': {
-      const hasReport = item.notes !== '' || editing.typed.has(reportName(item.id))
+      const hasReport =
+        item.notes !== '' || editing.lateNotes.has(item.id) || editing.typed.has(reportName(item.id))
       return markup`${labelledRow(editing, fieldsAt(editing, taskFields, { id: item.id }))}${hasReport ? reportMarkup(editing, item) : null}`
     }
     case 'fate':

@@ -7,7 +7,7 @@ import { Markup, markup } from '../../../edge/html/markup.ts'
 import type { Language } from '../../../texts/languages.ts'
 import type { Minutes } from '../../minutes/facts.ts'
 import { type EditFault, maxReport, type Typed } from '../../minutes/restated/edit.ts'
-import { fieldName, fieldsOf, type Listed } from '../../minutes/restated/fields.ts'
+import { fieldName, fieldsOf, generalCorrection, type Listed } from '../../minutes/restated/fields.ts'
 import { maxLengthOf } from '../../minutes/restated/refusals.ts'
 import { newestCode } from '../../minutes/versions.ts'
 import { maxWritten, type Unadded } from '../../store/minutes-notes.ts'
@@ -17,51 +17,35 @@ import { subjectText } from '../minutes/restated.ts'
 import { subjectOf } from '../minutes/votes.ts'
 import { headerWithTools } from '../record/page.ts'
 import { shortWording } from '../short/texts.ts'
-import { type Editing, folded } from './controls.ts'
+import { control, type Editing, folded, isTyped, labelled } from './controls.ts'
 import { headFields } from './head.ts'
 import { itemFields } from './items.ts'
-
-/**
- * It sends only what has changed, as a long voting list would not fit into a request. It asks before edits are left behind,
- * and stays on the page if the answer could not give them back: without a server, or once the link has ended.
- */
-const script = `const form = document.getElementById('edit')
-form.onformdata = ({ formData }) => {
-  for (const { name, value, dataset } of form.elements) if (value === dataset.stored) formData.delete(name)
-}
-form.oninput = () => (onbeforeunload = () => true)
-document.querySelector('.minutes-bar a').onclick = () => void (onbeforeunload = null)
-form.onsubmit = async (event) => {
-  event.preventDefault()
-  if (form.ariaBusy) return
-  form.ariaBusy = 'true'
-  const answer = await fetch(form.action, { method: 'HEAD' }).catch(() => null)
-  const isLetIn = answer?.status === 200 || answer?.status === 409
-  form.ariaBusy = null
-  document.getElementById('unreached').hidden = isLetIn
-  if (!isLetIn) return scrollTo(0, 0)
-  onbeforeunload = null
-  form.submit()
-}`
+import { script } from './script.ts'
 
 const style = `
 html { scroll-padding-top: 5rem; }
 .minutes-bar { position: sticky; top: 0; z-index: 1; border-bottom: 1px solid var(--line); }
 main { padding-bottom: 3rem; }
-#edit .row { display: flex; flex-wrap: wrap; align-items: end; gap: .4rem; margin-top: .5rem; }
+#edit .row { display: flex; flex-wrap: wrap; align-items: end; gap: 0 .5rem; }
+#edit label { display: block; margin-top: .75rem; }
+#edit .of-search { max-width: 20rem; }
 #edit :is(input, select, textarea) { min-height: 2.4rem; padding: .3rem .6rem; }
-#edit > textarea { display: block; margin-top: .4rem; field-sizing: content; }
-#edit .row > :is(label, input) { flex: 1 1 9rem; min-width: 0; }
+#edit textarea { display: block; field-sizing: content; }
+#edit .row > label { flex: 1 1 9rem; min-width: 0; }
 #edit .row > :is(.of-day, .of-start, .of-end, .of-due, .of-about) { flex: 0 1 auto; }
 #edit .row > .of-task { flex: 2 1 16rem; }
-#edit label > span:first-child { display: block; color: var(--soft); font-size: .8125rem; }
-#edit h2.row { align-items: center; margin-top: 1.4rem; }
-#edit .chips > :is(select, .fixed) { width: auto; max-width: 100%; padding: .4rem .7rem; border-radius: 1.2rem; field-sizing: content; }
-#edit .chips > :is(.fixed, :has([value='present']:checked)) { border-color: var(--accent); background: var(--accent-soft); }
+#edit label > span:first-child { display: block; color: var(--soft); font-size: .875rem; font-weight: 400; }
+#edit :is(h2.item, .end) { margin-top: 1rem; padding-top: 1rem; border-top: 1px solid var(--line); }
+#edit h2 label { margin-top: 0; }
+#edit .outcome { margin-top: 1rem; }
+#edit .hint { color: var(--soft); font-size: .875rem; }
+#edit .chips :is(select, .fixed) { width: auto; margin-top: .5rem; max-width: 100%; padding: .4rem .7rem; border-radius: 1.2rem; field-sizing: content; }
+#edit .chips :is(.fixed, select:has([value='present']:checked)) { border-color: var(--accent); background: var(--accent-soft); }
 #edit details:not([open]) { display: inline-block; margin-inline-end: .8rem; }
 main summary { display: block; width: fit-content; padding: .4rem 0; color: var(--accent); font-size: .9375rem; font-weight: 600; cursor: pointer; }
 .stored { display: block; flex-basis: 100%; }
-main > details .add { margin-top: 0; }
+.chips > span { max-width: 100%; }
+.late { display: grid; justify-items: start; gap: .5rem; margin-top: .5rem; padding: .75rem; border: 1px solid var(--edge); border-radius: .6rem; }
 `
 
 export const editPolicy = (brand: Brand | null): string =>
@@ -70,14 +54,15 @@ export const editPolicy = (brand: Brand | null): string =>
 export type Fault = EditFault | Readonly<{ type: Unadded }>
 
 /** `typed` is what could not be saved, and `fault` why. `back` is the address of the minutes. */
-type EditPage = Readonly<{
-  roll: readonly Listed[]
-  typed: Typed
-  fault: Fault | null
-  language: Language
-  brand: Brand | null
-  back: string
-}>
+type EditPage = Pick<Editing, 'circulation' | 'lateNotes'> &
+  Readonly<{
+    roll: readonly Listed[]
+    typed: Typed
+    fault: Fault | null
+    language: Language
+    brand: Brand | null
+    back: string
+  }>
 
 function faultText(fault: Fault, { facts, votes, t }: Editing): string {
   if (fault.type === 'refused') {
@@ -97,15 +82,27 @@ function faultText(fault: Fault, { facts, votes, t }: Editing): string {
   })
 }
 
+const generalField = (editing: Editing): Markup | null =>
+  folded(
+    editing.t('write.correctWhole'),
+    isTyped(editing, generalCorrection),
+    labelled(editing.t('correction'), control(editing, generalCorrection)),
+  )
+
+const isLock = (fault: Fault | null): boolean => fault?.type === 'approved' || fault?.type === 'underVote'
+
+/** With autocomplete, Back would put old text beside the newest `seen`, and saving it would undo another editor's work. */
 const formMarkup = ({ hash, notes }: Minutes, editing: Editing, fault: Fault | null): Markup =>
-  markup`<form id="edit" method="post" action="minutes.write" enctype="multipart/form-data">
+  markup`<form id="edit" method="post" action="minutes.write" enctype="multipart/form-data" autocomplete="off" data-unsaved="${String(editing.typed.size > 0)}">
 <input type="hidden" name="seen" value="${newestCode(hash ?? '', notes)}">
 ${fault?.type === 'shortfall' ? markup`<input type="hidden" name="accepted" value="${fault.polls.join()}">` : null}
-${headFields(editing)}${itemFields(editing)}<p class="closing">${editing.t('write.about')}</p>
-</form>
-<script>${new Markup(script)}</script>\n`
+${headFields(editing)}${itemFields(editing)}<div class="end">${isLock(fault) ? null : generalField(editing)}<p class="hint">${editing.t('write.about')}</p></div>
+</form>\n`
 
-export function editPage(minutes: Minutes, { roll, typed, fault, language, brand, back }: EditPage): string {
+export function editPage(
+  minutes: Minutes,
+  { roll, typed, fault, language, brand, back, ...basis }: EditPage,
+): string {
   const wording = shortWording(
     { ...minutes, notes: minutes.notes.map((note) => ({ ...note, restated: [] })) },
     language,
@@ -115,13 +112,14 @@ export function editPage(minutes: Minutes, { roll, typed, fault, language, brand
   const refused = fault?.type === 'refused' ? fieldName(fault.statement) : null
   const editing = {
     ...wording,
+    ...basis,
     fields: fieldsOf(facts, minutes.notes, roll),
     typed,
     refused,
     isStale: fault?.type === 'stale',
   }
-  const isLocked = fault?.type === 'approved' || fault?.type === 'underVote'
-  const correction = markup`<div class="add">${correctionForm(minutes, { isShort: true, isLocked }, t)}</div>`
+  const isLocked = isLock(fault)
+  const correction = markup`<div class="add">${correctionForm(minutes, { isShort: true, text: typed.get('correction') }, t)}</div>`
   const buttons = isLocked
     ? markup`<a href="${back}">${t('toMinutes')}</a>`
     : markup`<a href="${back}">${t('write.cancel')}</a><button class="main" form="edit">${t(fault?.type === 'shortfall' ? 'write.saveAnyway' : 'write.save')}</button>`
@@ -133,7 +131,8 @@ ${fault && markup`<p class="provisional" role="alert">${faultText(fault, editing
 <div id="unreached" hidden><p class="provisional" role="alert">${t('write.unreached')}</p></div>
 <h1 lang="" dir="auto">${t('labelled', { label: t('minutes'), text: facts.meeting.name })}</h1>
 ${isLocked && typed.size === 0 ? null : formMarkup(minutes, editing, fault)}
-${isLocked ? correction : folded(t('write.correctWhole'), false, correction)}</main>\n`.text,
+${isLocked ? correction : null}</main>
+<script>${new Markup(script)}</script>\n`.text,
     ending,
   ].join('')
 }

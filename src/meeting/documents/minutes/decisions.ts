@@ -200,7 +200,7 @@ function rowOf(facts: MinutesFacts, vote: Vote, votes: readonly Vote[], t: Minut
         ...(repeatedIn === undefined ? [] : [t('repeated', { number: repeatedIn })]),
         ...standingTexts(vote, t),
         ...(isWritten ? [] : announcementMarks(facts, vote, votes, t)),
-        ...restatedVoteTexts(vote, t),
+        ...restatedVoteTexts(vote, t, 'member'),
       ].join(' '),
     },
   ]

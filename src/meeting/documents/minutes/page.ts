@@ -4,7 +4,8 @@ import { beginning, ending } from '../../../edge/html/html.ts'
 import { Markup, markup } from '../../../edge/html/markup.ts'
 import { printScript } from '../../../edge/html/print-script.ts'
 import type { Minutes } from '../../minutes/facts.ts'
-import { countCorrections, isApproved, newestCode } from '../../minutes/versions.ts'
+import { countCorrections, isApproved, newestCode, printedFacts } from '../../minutes/versions.ts'
+import { withoutMendedEntries } from '../../minutes/mended-entries.ts'
 import { baseName } from '../record/file-name.ts'
 import { headerWithTools, styleFor, tools } from '../record/page.ts'
 import type { RecordHead } from '../../store/record.ts'
@@ -280,30 +281,30 @@ function forms(
 <input type="hidden" name="seenCorrections" value="${countCorrections(notes)}">
 <button class="main" name="kind" value="approval">${t('approveNow')}</button></form>
 </details>`
-  return markup`<div class="add">${correctionForm(minutes, { isShort, isLocked: isApproved(notes) }, t)}
+  return markup`<div class="add">${correctionForm(minutes, { isShort }, t)}
 ${approval}</div>
 `
 }
 
-/** Until the minutes are locked, a correction at one decision is an edit like any other. */
-function decisionChoice({ facts }: Minutes, t: MinutesTexts): Markup | null {
-  const options = votesOf(facts)
+/** A correction of the whole is pointed out at every decision, so the form asks for its place. */
+function decisionChoice(minutes: Minutes, t: MinutesTexts): Markup | null {
+  const options = votesOf(withoutMendedEntries(printedFacts(minutes)))
     .filter(({ poll }) => poll.decision?.outcome)
     .map(
       (vote) =>
-        markup`<option value="${vote.poll.id}">${t('labelled', { label: t('vote', { number: vote.number }), text: subjectOf(vote) })}</option>`,
+        markup`<option value="${vote.poll.id}">${t('labelled', { label: t('vote', { number: vote.number }), text: vote.poll.annulled ? t('annulledTitle', { question: subjectOf(vote) }) : subjectOf(vote) })}</option>`,
     )
   if (options.length === 0) return null
-  return markup`<select name="poll" aria-label="${t('correct.where')}"><option value="">${t('choose.whole')}</option>${options}</select>`
+  return markup`<label for="poll">${t('correct.where')}</label><select id="poll" name="poll"><option value="">${t('choose.whole')}</option>${options}</select>`
 }
 
 /** Readers share this page, so the form's id is not drawn. It is new after each note that is saved. */
 export const correctionForm = (
   minutes: Minutes,
-  { isShort, isLocked }: Readonly<{ isShort: boolean; isLocked: boolean }>,
+  { isShort, text = '' }: Readonly<{ isShort: boolean; text?: string | undefined }>,
   t: MinutesTexts,
 ): Markup => markup`<form method="post" action="minutes?${isShort ? 'form=short&' : ''}request=${minutes.facts.version}-${minutes.notes.length}#corrections">
-<label for="text">${t('correction')}</label>
-${isLocked ? decisionChoice(minutes, t) : null}<textarea id="text" name="text" rows="3" required></textarea>
+${decisionChoice(minutes, t)}<label for="text">${t('correction')}</label>
+<textarea id="text" name="text" rows="3" required>${text}</textarea>
 <button name="kind" value="correction">${t('correct')}</button>
 </form>`

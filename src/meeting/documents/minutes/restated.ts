@@ -26,7 +26,7 @@ export function subjectText(
 ): string {
   const label = fieldLabel(field, t)
   if (field === 'presence' || field === 'name') return `${label}, ${name}`
-  if (field === 'correction')
+  if ((field === 'correction' || field === 'wording') && id !== undefined)
     return `${t('vote', { number: polls.find((poll) => poll.id === id)?.decision?.number ?? '' })}, ${label}`
   const itemId = field === 'note' ? timedNotes?.find((note) => note.id === id)?.item : (under ?? id)
   const item = items.find((one) => one.id === itemId)

@@ -44,7 +44,7 @@ ins { background: var(--accent-soft); font-weight: 650; }
 .signatures li { padding-top: .3rem; border-top: 1px solid currentcolor; color: var(--soft); font-size: .875rem; }
 .add { margin-top: 2.2rem; padding: 1rem; border: 1px solid var(--line); border-radius: .75rem; background: var(--card); }
 .add label { display: block; font-weight: 600; }
-.add textarea { display: block; margin: .4rem 0 .6rem; }
+.add :is(textarea, select) { display: block; margin: .4rem 0 .6rem; }
 .add details, .add > p { margin-top: 1rem; }
 .add summary { width: fit-content; padding: .6rem 0; color: var(--accent); font-weight: 600; cursor: pointer; }
 .add details button { margin-top: .6rem; }

@@ -6,6 +6,7 @@ import { presentIn } from '../../minutes/presence.ts'
 import { seatHolders } from '../../voting/seats.ts'
 import { printedFacts } from '../../minutes/versions.ts'
 import { declaredReason } from '../../voting/declaration.ts'
+import { correctedWordingTexts } from './afterwards.ts'
 import { votesOf } from './votes.ts'
 import { crossedReasons } from '../../voting/answer-roles.ts'
 import { reasonText } from '../../voting/reason-words.ts'
@@ -69,6 +70,7 @@ export const questionTable = ({ facts, notes, wrong }: Minutes): string =>
       const warnings = reasons.map((one) => reasonText(one, reasonTexts('en')))
       if (editionOf(facts).treatsClausesAsSteps && vote.whole)
         warnings.push(...standingTexts(vote, minutesTexts('en')))
+      warnings.push(...correctedWordingTexts(vote, minutesTexts('en'), 'member'))
       return answers.map((answer, n) => {
         const count = election?.counts[n]
         const isElected = (election?.elected ?? declared?.winners)?.includes(n)

@@ -59,7 +59,7 @@ export function voteBlocks(vote: Vote, wording: Wording): Block[] {
     ...nameThresholds(poll, t),
     ...rankedBlocks(poll, t),
     ...(result === null ? [] : [{ type: 'lines', texts: [result], look: 'result' } satisfies Block]),
-    ...lines([...standingTexts(vote, t), ...acceptanceText(vote, t), ...restatedVoteTexts(vote, t)]),
+    ...lines([...standingTexts(vote, t), ...acceptanceText(vote, t), ...restatedVoteTexts(vote, t, 'full')]),
   ]
 }
 

@@ -111,7 +111,7 @@ const withoutCommon = (warnings: readonly Warning[], common: readonly Warning[])
 export function voteBlocks(vote: Vote, wording: ShortWording, printing: VotePrinting): Block[] {
   const { facts, votes, t, short } = wording
   const { decision } = vote.poll
-  const restated = restatedVoteTexts(vote, t)
+  const restated = restatedVoteTexts(vote, t, wording.reader)
   if (!decision?.outcome)
     return [
       ...asides([

@@ -19,8 +19,13 @@ const hands = { ...first, votes: [], electors, decision: { ...first.decision, ma
 const table = having(online, { polls: [hands] })
 
 const codeOf = ({ text, notes }) => newestCode(sha256(text), notes)
-const send = (minutes, form) =>
-  readEdit(minutes, roll, new Map(Object.entries({ seen: codeOf(minutes), ...form })))
+const send = (minutes, form, circulation = {}) =>
+  readEdit(minutes, roll, new Map(Object.entries({ seen: codeOf(minutes), ...form })), {
+    isAtTable: true,
+    invited: [],
+    isSent: false,
+    ...circulation,
+  })
 
 function save(minutes, form) {
   const { reports, restated, fault } = send(minutes, form)
@@ -133,4 +138,66 @@ test('no edit changes a warning', () => {
   const warningsIn = (minutes) => decisionsOf(printedFacts(minutes), 'en', 'member')[0].warnings
   assert.equal(warningsIn(table).length, 1)
   assert.deepEqual(warningsIn(save(table, { 'presence-4': '', 'name-4': 'Don' })), warningsIn(table))
+})
+
+/** One motion, which was typed at the table. */
+function typedMotion({ item = {}, poll = {}, decision = {}, items = [], polls = [] } = {}) {
+  const own = {
+    id: 1,
+    label: '1',
+    kind: 'motion',
+    title: 'Buy a mower',
+    text: '',
+    mover: '',
+    notes: '',
+    ...item,
+  }
+  const put = { ...hands.decision, purpose: 'motion', text: own.text, ...decision }
+  return having(table, {
+    items: [own, ...items.map((one) => ({ ...own, id: 2, parent: 1, ...one }))],
+    polls: [
+      { ...hands, id: 1, item: 1, question: own.title, standing: undefined, decision: put, ...poll },
+      ...polls,
+    ],
+  })
+}
+
+test('only words that were an officer’s own typing can be corrected', () => {
+  for (const [changes, reason, circulation] of [
+    [{}, undefined],
+    [{ items: [{ relation: 'independent' }] }, undefined],
+    [{}, 'notAtTable', { isAtTable: false }],
+    [{ decision: { manner: undefined } }, 'fromDevices'],
+    [{ poll: { advance: { voters: [1] } } }, 'fromDevices'],
+    [{ polls: [{ ...first, id: 2, item: 1, annulled: {} }] }, 'fromDevices'],
+    [{ items: [{ kind: 'amendment' }] }, 'notSingle'],
+    [{ items: [{ relation: 'clause' }] }, 'notSingle'],
+    [{ decision: { items: [2, 3] } }, 'notSingle'],
+    [{ decision: { kind: 'choice' } }, 'notSingle'],
+    [{ poll: { annulled: {} } }, 'notSingle'],
+    [{ item: { isProposal: true } }, 'ofMember'],
+    [{ item: { approves: {} } }, 'ofTwoMeetings'],
+    [{ item: { followUp: { status: 'reading' } } }, 'ofTwoMeetings'],
+    [{ item: { origin: {} } }, 'ofTwoMeetings'],
+    [{}, 'invited', { invited: [{ id: 1, kind: 'motion', words: 'Buy a scythe' }] }],
+    [{}, 'invited', { invited: [{ id: 7, kind: 'other', words: 'Lawn Buy a mower' }] }],
+    [{}, undefined, { invited: [{ id: 1, kind: 'other', words: 'Lawn' }] }],
+  ]) {
+    const { fault } = send(typedMotion(changes), { 'wording-1': 'Buy a goat' }, circulation)
+    assert.equal(fault?.reason, reason && `fixed.${reason}`, JSON.stringify([changes, circulation]))
+  }
+})
+
+test('corrected words replace a title that is the wording, or its beginning', () => {
+  for (const [changes, expected] of [
+    [
+      { poll: { question: 'Buy a mower: do you agree?' } },
+      ['Get $& goats', '', 'Get $& goats: do you agree?'],
+    ],
+    [{ item: { title: 'Buy a m…', text: 'Buy a mower' } }, ['Get $& …', 'Get $& goats', 'Get $& …']],
+    [{ item: { title: 'Buy' }, poll: { question: 'Buy a mower' } }, ['Buy', '', 'Get $& goats']],
+  ]) {
+    const { items, polls } = printedFacts(save(typedMotion(changes), { 'wording-1': 'Get $& goats' }))
+    assert.deepEqual([items[0].title, items[0].text, polls[0].question], expected)
+  }
 })

@@ -4,11 +4,13 @@ import { trimAroundCells } from '../../../hub/controls.ts'
 import { cleanText, foldText, isAtMost, withoutDirections } from '../../../hub/text.ts'
 import type { Minutes, MinutesFacts, Note, Report } from '../facts.ts'
 import { isWriteUp, printedFacts, sealedFacts, versionCodes } from '../versions.ts'
-import { fieldName, type Fields, fieldsOf, type Listed, reportName } from './fields.ts'
-import { faultInMinutes, faultOfEvidence, faultOfForm, type Reason } from './refusals.ts'
+import type { Circulation } from './correctable.ts'
+import { fieldName, type Fields, fieldsOf, generalCorrection, type Listed, reportName } from './fields.ts'
+import { faultInMinutes, faultOfEvidence, faultOfForm, faultOfWording, type Reason } from './refusals.ts'
 import { changesIn } from './restate.ts'
 import { firstAddedTask, type Statement, valueIn } from './statements.ts'
 import { sealedValues } from './values.ts'
+import { isWording } from './wordings.ts'
 
 /** As for the notes that are taken in the meeting. */
 export const maxReport = 20_000
@@ -26,13 +28,15 @@ export type Edit = Readonly<{
   typed: Typed
   reports: Report[]
   restated: Statement[]
+  /** A correction of the minutes as a whole; empty if there is none. */
+  correction: string
   fault: EditFault | null
 }>
 
 function tidy(name: string, text: string): string {
   const clean = withoutDirections(cleanText(text))
   if (name === 'guests') return clean.split('\n').map(foldText).filter(Boolean).join('\n')
-  return /^(item|correction)-/.test(name) ? trimAroundCells(clean) : foldText(clean)
+  return /^(item|correction|wording)\b/.test(name) ? trimAroundCells(clean) : foldText(clean)
 }
 
 function valuesIn(minutes: Minutes, roll: readonly Listed[]): Typed {
@@ -129,8 +133,19 @@ function newShortfall(
   return polls.length === 0 || polls.join() === accepted ? null : { type: 'shortfall', polls }
 }
 
+/** One that is the last note already came with a form that was sent twice. */
+function correctionIn({ notes }: Minutes, form: Typed): string {
+  const text = tidy('correction', form.get('correction') ?? '')
+  return notes.at(-1)?.text === text ? '' : text
+}
+
 /** A field that the form lacks stays as it is. */
-export function readEdit(minutes: Minutes, roll: readonly Listed[], form: Typed): Edit {
+export function readEdit(
+  minutes: Minutes,
+  roll: readonly Listed[],
+  form: Typed,
+  circulation: Circulation,
+): Edit {
   const { typed, isStale } = typedIn(minutes, roll, form)
   const facts = sealedFacts(minutes)
   const fields = fieldsOf(facts, minutes.notes, roll)
@@ -138,8 +153,9 @@ export function readEdit(minutes: Minutes, roll: readonly Listed[], form: Typed)
     const text = typed.get(reportName(id))
     return text === undefined ? [] : { item: id, text }
   })
-  const own = Array.from(typed).flatMap(([name, value]) => {
+  const own = Array.from(typed).flatMap(([name, value]): Statement | [] => {
     const stored = fields.get(name)
+    if (stored && isWording(stored) && circulation.isSent) return { ...stored, value, isAfterSending: true }
     return stored ? withOwner({ ...stored, value }, roll) : []
   })
   const restated = [
@@ -147,12 +163,17 @@ export function readEdit(minutes: Minutes, roll: readonly Listed[], form: Typed)
     ...droppedTimes(facts, [...changesIn(facts, minutes.notes), ...own], typed),
   ]
 
+  const correction = correctionIn(minutes, form)
+
   function findFault(): EditFault | null {
     if (isStale) return { type: 'stale' }
     if (reports.some(({ text }) => !isAtMost(text, maxReport))) return { type: 'long' }
     const sealedValue = sealedValues(facts)
     const malformed =
-      firstRefusal(own, (one) => (one.value === sealedValue(one) ? null : faultOfForm(one))) ??
+      firstRefusal(own, (one) => faultOfWording(facts, circulation, one)) ??
+      firstRefusal([...own, { ...generalCorrection, value: correction }], (one) =>
+        one.value === sealedValue(one) ? null : faultOfForm(one),
+      ) ??
       untitledTask(own, typed)
     if (malformed) return malformed
     const draft: Note = {
@@ -171,7 +192,13 @@ export function readEdit(minutes: Minutes, roll: readonly Listed[], form: Typed)
     )
   }
 
-  return { typed, reports, restated, fault: findFault() }
+  return {
+    typed: correction ? new Map(typed).set('correction', correction) : typed,
+    reports,
+    restated,
+    correction,
+    fault: findFault(),
+  }
 }
 
 /** The statements that go over into the minutes of a meeting that was finished again, unless it has overtaken them. */
@@ -184,6 +211,7 @@ export function carriedStatements(
   const fields = fieldsOf(after, notes, roll)
   const sealedValue = sealedValues(after)
   return changesIn(before, notes)
+    .filter((one) => !isWording(one))
     .filter((one) => one.field === 'end' || one.sealed === sealedValue(one))
     .flatMap((one) => fields.get(fieldName(one)) ?? [])
     .filter((one) => faultOfEvidence(after, one) === null)

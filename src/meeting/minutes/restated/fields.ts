@@ -3,6 +3,7 @@
 import { isAmendment } from '../../parts/agenda/tree.ts'
 import type { Attendee, MinutesFacts, MinutesItem, Note } from '../facts.ts'
 import { sha256 } from '../hashes.ts'
+import { sealedWords } from './correctable.ts'
 import { candidatesOf } from './spelling.ts'
 import type { Statement, StatementField } from './statements.ts'
 import { sealedValues } from './values.ts'
@@ -24,6 +25,9 @@ export function fieldName({ field, id, name, under }: Place): string {
     .filter(Boolean)
     .join('-')
 }
+
+/** The field for a correction of the minutes as a whole. That is stored as a note of its own. */
+export const generalCorrection: Statement = { field: 'correction', value: '' }
 
 export const reportName = (item: number): string => `item-${item}`
 
@@ -88,7 +92,10 @@ function placesOfPeople(facts: MinutesFacts, roll: readonly Listed[], stated: re
 function placesIn(facts: MinutesFacts, roll: readonly Listed[], stated: readonly Statement[]): Place[] {
   const corrections = facts.polls
     .filter(({ decision }) => decision?.outcome)
-    .map(({ id }): Place => ({ field: 'correction', id }))
+    .flatMap((poll): Place[] => [
+      { field: 'correction', id: poll.id },
+      { field: 'wording', id: poll.id, was: sealedWords(facts, poll) },
+    ])
   // A long vote has no sitting, and all its titles and names were on the ballot.
   if (facts.long) return corrections
   const addedTasks = stated.filter(({ under }) => facts.items.some(({ id }) => id === under))

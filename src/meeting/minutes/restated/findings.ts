@@ -17,13 +17,17 @@ export const StatementFields = v.strictObject({
   user: id,
   isVoteless: v.exactOptional(v.literal(true)),
   weight: text,
+  was: text,
+  isAfterSending: v.exactOptional(v.literal(true)),
 })
 
 /** A line for each statement, even if a later one has replaced it. */
 export const tellStatements = (notes: readonly Note[]): MinutesCheck[] =>
   notes.flatMap(({ name: by, restated = [] }) =>
-    restated.map(({ field, id: number, name, value }) => {
-      const subject = [field, number, name && printable(name)].filter(Boolean).join(' ')
+    restated.map(({ field, id: number, name, was, value }) => {
+      const subject = [field, number, name && printable(name), was && printable(was)]
+        .filter(Boolean)
+        .join(' ')
       return {
         check: 'restated',
         ok: null,

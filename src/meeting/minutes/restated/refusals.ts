@@ -6,6 +6,7 @@ import { isDay } from '../../model/fields.ts'
 import type { MinutesFacts } from '../facts.ts'
 import { presentIn } from '../presence.ts'
 import { castersIn, deviceVoters } from './attendance.ts'
+import { type Circulation, type WhyFixed, whyFixed } from './correctable.ts'
 import { fieldName, type Fields } from './fields.ts'
 import { atPlace, heldOf } from './held.ts'
 import type { Statement, StatementField } from './statements.ts'
@@ -20,9 +21,10 @@ export type Reason =
   | 'hasVoted'
   | 'otherPerson'
   | 'number'
+  | `fixed.${WhyFixed}`
 
 export const maxLengthOf = (field: StatementField): number =>
-  ['correction', 'guests', 'note'].includes(field) ? 10_000 : 200
+  ['correction', 'guests', 'note', 'wording'].includes(field) ? 10_000 : 200
 
 const isTime = (value: string): boolean => /^([01]\d|2[0-3]):[0-5]\d$/.test(value)
 
@@ -36,12 +38,22 @@ const forms: Partial<Record<StatementField, (value: string) => boolean>> = {
   nominee: (value) => value === 'mistake',
 }
 
-const required: readonly StatementField[] = ['day', 'chair', 'secretary', 'name', 'title', 'note']
+const required: readonly StatementField[] = ['day', 'chair', 'secretary', 'name', 'title', 'note', 'wording']
 
 export function faultOfForm({ field, value }: Statement): Reason | null {
   if (value === '') return required.includes(field) ? 'empty' : null
   if (!isAtMost(value, maxLengthOf(field))) return 'tooLong'
   return forms[field]?.(value) === false ? 'invalid' : null
+}
+
+export function faultOfWording(
+  sealed: MinutesFacts,
+  circulation: Circulation,
+  { field, id }: Statement,
+): Reason | null {
+  const poll = field === 'wording' && sealed.polls.find((one) => one.id === id)
+  const why = poll && whyFixed(sealed, poll, circulation)
+  return why ? `fixed.${why}` : null
 }
 
 /** Checks a statement against what members did on their devices. */

@@ -8,10 +8,12 @@ import type {
   RestatedDecision,
   RestatedValue,
 } from '../facts.ts'
+import { shownPoll } from '../mended-entries.ts'
 import { shortfallsAt, withAttendance } from './attendance.ts'
 import { candidatesOf, respell } from './spelling.ts'
 import { keyOf, type Statement, valueIn } from './statements.ts'
 import { sealedValues } from './values.ts'
+import { isWording, withWording, wordingAt, wordingsIn } from './wordings.ts'
 
 /** The last statement on each subject, unless it has returned to the sealed value. */
 export function changesIn(facts: MinutesFacts, notes: readonly Note[]): RestatedValue[] {
@@ -104,27 +106,31 @@ function putAs(sealed: MinutesFacts, poll: MinutesPoll, changes: readonly Restat
 /** Applies the notes' statements to the facts. `restated` in the result has what was sealed. */
 export function restate(sealed: MinutesFacts, notes: readonly Note[]): MinutesFacts {
   const changes = changesIn(sealed, notes)
-  if (changes.length === 0 && notes.every(({ poll }) => poll === undefined)) return sealed
+  const wordings = wordingsIn(notes)
+  const corrections = [
+    ...changes.flatMap(({ field, id, value, by, at }) =>
+      field === 'correction' ? { id, text: value, by, at } : [],
+    ),
+    ...notes.flatMap(({ poll: id, text, name, added }) =>
+      id === undefined ? [] : { id, text, by: name, at: added },
+    ),
+  ].map((one) => ({ ...one, id: shownPoll(sealed, one.id) }))
+  if (changes.length + wordings.length + corrections.length === 0) return sealed
   const decisionAt = (poll: MinutesPoll): RestatedDecision => ({
     putAs: putAs(sealed, poll, changes),
     shortfalls: shortfallsAt(sealed, poll, changes),
-    corrections: [
-      ...changes.flatMap(({ field, id, value, by, at }) =>
-        field === 'correction' && id === poll.id ? { text: value, by, at } : [],
-      ),
-      ...notes.flatMap(({ poll: id, text, name, added }) =>
-        id === poll.id ? { text, by: name, at: added } : [],
-      ),
-    ],
+    corrections: corrections.filter(({ id }) => id === poll.id),
+    wording: wordingAt(poll, wordings),
   })
-  const items = restateItems(sealed.items, changes)
+  const worded = changes.filter(isWording).reduce(withWording, sealed)
+  const items = restateItems(worded.items, changes)
   const timedNotes = (sealed.timedNotes ?? []).map((note) => ({
     ...note,
     text: valueIn(changes, 'note', note.id) ?? note.text,
   }))
   const about = valueIn(changes, 'about')
   return {
-    ...respell(withHead(withAttendance({ ...sealed, items, timedNotes }, changes), changes), changes),
+    ...respell(withHead(withAttendance({ ...worded, items, timedNotes }, changes), changes), changes),
     restated: {
       sealed,
       changes,

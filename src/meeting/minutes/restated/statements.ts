@@ -23,8 +23,9 @@ export const statementFields = [
   'nominee',
   // Of a timed note.
   'note',
-  // Of a poll.
+  // Of a poll. A `wording` replaces the words that were decided.
   'correction',
+  'wording',
 ] as const
 
 export type StatementField = (typeof statementFields)[number]
@@ -44,9 +45,13 @@ export type Statement = {
   /** What the voting list says of somebody who is added to those present. */
   isVoteless?: true
   weight?: string
+  /** The sealed words in whose place a `wording` stands. */
+  was?: string
+  /** Set if the minutes had gone out before this `wording`. */
+  isAfterSending?: true
 }
 
-export type Subject = Pick<Statement, 'field' | 'id' | 'name'>
+export type Subject = Pick<Statement, 'field' | 'id' | 'name' | 'was'>
 
 /** Added tasks are numbered from here, so that a meeting that is opened again cannot give an item the same id. */
 export const firstAddedTask = 1_000_000

@@ -15,7 +15,7 @@ function holdersOf({ officers, chairs, clerks = [] }: MinutesFacts, role: 'chair
 export function sealedValues(facts: MinutesFacts): (subject: Subject) => string {
   const present = new Set<number | undefined>(presentIn(facts).map(({ id }) => id))
   const items = new Map(facts.items.map((item) => [item.id, item]))
-  return ({ field, id, name = '' }) => {
+  return ({ field, id, name = '', was = '' }) => {
     const item = id === undefined ? undefined : items.get(id)
     switch (field) {
       case 'day':
@@ -45,6 +45,8 @@ export function sealedValues(facts: MinutesFacts): (subject: Subject) => string 
         return item?.followUp?.[field] ?? ''
       case 'note':
         return facts.timedNotes?.find((note) => note.id === id)?.text ?? ''
+      case 'wording':
+        return was
       case 'about':
       case 'nominee':
       case 'correction':

@@ -4,13 +4,13 @@ import { launchChromium, noChromium } from '../../../support/browser.ts'
 import { holdCommittee } from '../../../support/committee.ts'
 import { button, laptop, press } from '../../../support/in-sight.ts'
 import { link } from '../../../support/organise-vote.ts'
-import { lookAt } from '../../../support/preparing.ts'
+import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
 
 test(
-  'a name is mended in four clicks, and too few present are asked about',
+  'a name is mended in four clicks, too few present are asked about, and one Save loses nothing',
   { skip: noChromium },
   async (t) => {
-    const { meeting, vote } = await holdCommittee(t)
+    const { meeting, vote } = await holdCommittee(t, { purpose: 'motion' })
     const browser = await launchChromium()
     t.after(() => browser.close())
     const page = await (await browser.newContext({ locale: 'en-GB', viewport: laptop })).newPage()
@@ -36,7 +36,46 @@ test(
     await press(page.getByText('More', { exact: true }))
     await lookAt(page, 'edit-saved')
 
+    await meeting.club.db.sql`update plenum.details set at_table = true where meeting_id = ${meeting.id}`
+    await press(link(page, 'Edit'))
+    await scrollAndPress(page.getByLabel('Add somebody'))
+    await page.keyboard.type('fa')
+    await press(button(page, 'Save'))
+    await page.keyboard.type('y')
+    await page.getByLabel('Attendance, Fay').waitFor()
+    await lookAt(page, 'edit-added')
+    await scrollAndPress(page.getByText('Correct the wording'))
+    await page.getByLabel('Vote 2, Wording').fill('The pipe is replaced for £430.')
+    await lookAt(page, 'edit-wording')
+    await scrollAndPress(page.getByText('Correct something else'))
+    await page.getByLabel('A correction stays').fill('We met outside.')
+    await lookAt(page, 'edit-end')
+    await press(button(page, 'Save'))
+    await page.getByText(/Present:.*Fay/).waitFor()
+    assert.match(await page.locator('main').innerText(), /£430.*Wording corrected by Ada.*We met outside/s)
+
+    // The browser must not bring her old text back, beside the version that another editor has saved.
+    await press(link(page, 'Edit'))
+    await page.getByLabel('Notes: Bonfires').fill('None.')
+    const seen = await page.locator('[name=seen]').inputValue()
+    const asked = []
+    page.once('dialog', (dialog) => {
+      asked.push(dialog.type())
+      void dialog.accept()
+    })
+    await press(link(page, 'Cancel'))
+    await link(page, 'Edit').waitFor()
+    assert.deepEqual(asked, ['beforeunload'])
+    const form = { seen, [`item-${meeting.item('Bonfires').id}`]: 'Bo objected.' }
+    await page.request.post(`${address}/minutes.write`, { form })
+    await page.goBack()
+    await page.getByLabel('Place').fill('the orchard')
+    await press(button(page, 'Save'))
+    await link(page, 'Edit').waitFor()
+    assert.match(await page.locator('main').innerText(), /the orchard.*Bo objected/s)
+
     await page.goto(`${address}/check`)
+    await page.getByText('Changed to: The pipe is replaced for £430.').waitFor()
     await page.getByText('Changed to: Cleopatra').waitFor()
   },
 )

@@ -1,10 +1,13 @@
 import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
+import { signedMinutes } from '../../../support/advance.ts'
 import { houseRules } from '../../../support/assembly.ts'
 import { openAssociation } from '../../../support/association.ts'
 import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
 import { confirm } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press } from '../../../support/in-sight.ts'
+import { LongVote } from '../../../support/long-vote.ts'
+import { link } from '../../../support/organise-vote.ts'
 import { give, openAsClerk, putInHall } from '../../../support/officers.ts'
 import { addOrganiser } from '../../../support/organisers.ts'
 import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
@@ -39,14 +42,17 @@ suite('what the secretary types while the chair goes on', { skip: noChromium }, 
     await give(chair, { type: 'open' }, { type: 'goto', item: 1 })
     const { desk, path } = await openAsClerk(club, id)
     await desk.close()
-    const line = { isCut: false }
+    const line = { isCut: false, delayed: [] }
     const page = await openPage(t, browser, club.plenum, path, {
       viewport: laptop,
       permissions: ['clipboard-read', 'clipboard-write'],
       beforehand: (one) =>
         one.routeWebSocket(/ws/, (socket) => {
           const server = socket.connectToServer()
-          socket.onMessage((frame) => (line.isCut && frame.includes('"notes"')) || server.send(frame))
+          socket.onMessage((frame) => {
+            if (line.isCut && frame.includes('"notes"')) line.delayed.push(() => server.send(frame))
+            else server.send(frame)
+          })
         }),
     })
     await press(notesField(page))
@@ -182,6 +188,32 @@ suite('what the secretary types while the chair goes on', { skip: noChromium }, 
       await give(chair, { type: 'finish' })
       assert.equal(await unsaved(page, `${kind}: 1 Roof`).inputValue(), 'Ask the roofer by May')
     })
+
+  test('notes that arrive just after the finish stay in view, and Edit offers them once', async (t) => {
+    const { id, chair, page, line } = await openTable(t)
+    line.isCut = true
+    await notesField(page).fill(begun + rest)
+    await until('the notes are on their way', () => line.delayed.length > 0)
+    await give(chair, { type: 'finish' })
+    await signedMinutes(new LongVote(club, id, (await club.ok('POST', `/meetings/${id}/pass`)).path))
+    for (const deliver of line.delayed) deliver()
+    await stored(id, 1, begun + rest)
+    // The page has heard of the notes by the time it shows this.
+    await give(chair, { type: 'item', item: 2, title: 'Dues' })
+    await page.getByText(/Dues/).first().waitFor()
+    assert.equal(await unsaved(page, 'Notes: 1 Roof').inputValue(), begun + rest)
+
+    await useCookie(page, club.cookie)
+    await scrollAndPress(link(page, 'Open the minutes'))
+    await press(link(page, 'Edit'))
+    await button(page, 'Use these notes').scrollIntoViewIfNeeded()
+    await lookAt(page, 'edit-late-notes')
+    await scrollAndPress(button(page, 'Use these notes'))
+    await press(button(page, 'Save'))
+    await press(link(page, 'Edit'))
+    assert.equal(await page.getByLabel('Notes: Roof').inputValue(), begun + rest)
+    assert.equal(await button(page, 'Use these notes').count(), 0)
+  })
 
   test('what the finish has cut off can be copied, also after a reload and a new sign-in', async (t) => {
     const { id, chair, page, line } = await openTable(t)

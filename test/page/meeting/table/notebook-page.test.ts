@@ -251,7 +251,7 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await write(page.locator('[name=place]'), 'The orchard')
     await club.db.sql`update membership_membermeetingkey set key = reverse(key) where meeting_id = ${id}`
     await press(button(page, 'Save'))
-    await page.getByText('Nothing was sent').waitFor()
+    await page.getByText('Saving was not confirmed').waitFor()
     assert.equal(await page.locator('[name=place]').inputValue(), 'The orchard')
     await lookAt(page, 'edit-unreached')
   })
@@ -294,8 +294,12 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
       viewport: laptop,
     })
     await write(minutes.locator('[name=item-1]'), 'Its hinge is broken.')
+    await scrollAndPress(minutes.getByText('Correct the wording'))
+    await minutes.getByLabel(/Vote \d, Wording/).fill('The gate is replaced.')
     await press(button(minutes, 'Save'))
     await minutes.getByText('Not yet sent').waitFor()
+    await minutes.getByText('Earlier wording: “The gate is mended').waitFor()
+    assert.equal(await minutes.getByLabel('What it corrects').getByText(/^Vote/).count(), 1)
     await lookAt(minutes, 'notebook-minutes')
     const organisers = await followLink(link(home, 'Open the minutes'))
     await link(organisers, 'Send the minutes').waitFor()

@@ -78,9 +78,7 @@ function decisionRowsOf(facts: MinutesFacts): Listed[] {
         public: inEachLanguage((language) => wordingOf(pick(forPublic, language))),
       },
       figures: figuresOf(facts, decision.vote),
-      hasCorrection: Boolean(
-        decision.vote && facts.restated?.decisions[decision.vote.poll.id]?.corrections.length,
-      ),
+      hasCorrection: decision.hasCorrection,
       sought: soughtBy(decision),
     }
   })

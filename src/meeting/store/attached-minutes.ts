@@ -8,10 +8,12 @@ import type { Signer } from '../minutes/sign.ts'
 import { approvedMinutes } from '../minutes/approvals.ts'
 import type { AttachedMinutes, MinutesFacts } from '../minutes/facts.ts'
 import { sha256 } from '../minutes/hashes.ts'
+import { heldOf } from '../minutes/restated/held.ts'
 import { newestCode } from '../minutes/versions.ts'
 
 import { digestText } from '../parts/ballot/texts.ts'
 import { appendNote, readNotes } from './minutes-notes.ts'
+import { readRestatedValue } from './restated-value.ts'
 import { changesSinceSent } from '../minutes/since-sent.ts'
 import { threaded } from '../../db/threads/threaded.ts'
 
@@ -73,6 +75,16 @@ export async function readChangedVersions(sql: ISql, later: number): Promise<Map
   return new Map()
 }
 
+async function readHeldDay(sql: ISql, meeting: number): Promise<string> {
+  const [stored] = await sql<{ facts: string }[]>`
+    select facts from plenum.minutes where meeting_id = ${meeting} order by version desc limit 1`
+  if (!stored) return ''
+  return (
+    (await readRestatedValue(sql, meeting, { field: 'day' })) ??
+    heldOf(JSON.parse(stored.facts) as MinutesFacts).day
+  )
+}
+
 const minutesTextsIn = catalogue('minutes', english)
 
 /** Notes in earlier minutes that `facts` approve them. `before` are the facts that these replace, whose approval may have been annulled. */
@@ -98,7 +110,9 @@ export async function noteApprovals(
     if (former) continue
     // A meeting can have any name and put any question, so the note lets its reader judge both.
     const grounds = t('approvalGrounds', { question, n: facts.opening?.entitled ?? 0 })
-    const text = [checkCode, grounds, ...(facts.typedUp ? [facts.meeting.scheduled] : [])].join('\n')
+    // Minutes cannot have been approved before their own meeting, so such an approval bears the day of its entry.
+    const isDatedBack = facts.typedUp && heldOf(facts).day >= (await readHeldDay(tx, meeting))
+    const text = [checkCode, grounds, ...(isDatedBack ? [facts.meeting.scheduled] : [])].join('\n')
     await appendNote(tx, { meeting, kind: 'approval', text, by, seen: code }, signer)
   }
   for (const { meeting, code } of approvedBefore) {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { prepareMeeting, signedMinutes } from '../../support/advance.ts'
 import { ask, houseRules, toldOf } from '../../support/assembly.ts'
+import { decisionsOf } from '../../support/decisions.ts'
 import { openMailingClub } from '../../support/mailing-club.ts'
 import { motion, RealMeeting, report } from '../../support/real-meeting.ts'
 import { until } from '../../support/until.ts'
@@ -176,6 +177,17 @@ test('minutes go out only with an invitation that follows their attaching', asyn
   assert.match((await asChair(next, 'minutes.changes')).text, /changed “Arrears.” to “None.”/)
 })
 
+test('an approval is not dated before the meeting that it approves', async () => {
+  const later = await typedUp('2020-04-23T19:30')
+  await later.finish()
+  const earlier = await typedUp('2020-04-16T19:30', [], later)
+  await earlier.hands('Minutes of 23 April 2020', [3, 0, 0], { purpose: 'motion', correction: 'Di came.' })
+  await earlier.finish()
+  const { text } = await asChair(later, 'minutes.txt?form=short')
+  assert.match(text, /Di came.*Approved at/)
+  assert.doesNotMatch(text, /16 April 2020/)
+})
+
 test('an amended approval is a correction too', async () => {
   const may = await typedUp('2020-05-07T19:30', [motion('Hens', 'Hens are allowed.')])
   await may.hands('Hens', [3, 0, 0])
@@ -215,10 +227,23 @@ test('a slip stays in the short minutes if it is reversed, left open, not the la
   await enter('Other')
   assert.equal(await ask(await club.join(meeting.id, Ada), slip('Other')), 'done')
   await enter('Other')
-  const { short, text } = await meeting.finish()
+  const { short, text, facts } = await meeting.finish()
   const toldIn = (minutes) => titles.filter((title) => minutes.includes(`Slip-${title}`))
   assert.deepEqual(toldIn(text), titles)
   assert.deepEqual(toldIn(short), titles.slice(1))
+
+  // A correction of an entry that was replaced goes with its item, and with no other.
+  for (const title of ['Mended', 'Reversed']) {
+    const { id: poll } = facts.polls.find(({ question }) => question === title)
+    await asChair(meeting, 'minutes', { kind: 'correction', poll, text: 'From March.' })
+  }
+  assert.equal((await asChair(meeting, 'minutes.txt?form=short')).text.match(/From March/g).length, 2)
+  const marked = (await decisionsOf(club)).filter((one) => one.meeting === meeting.id && one.isCorrected)
+  assert.deepEqual(
+    marked.map(({ subject }) => subject),
+    ['Mended', 'Reversed'],
+  )
+  for (const { decision } of marked) assert.match(decision.remarks.join(' '), /From March/)
 })
 
 test('what is typed in after the opening is not called unannounced, as Plenum sent no agenda', async () => {

@@ -3,7 +3,7 @@
 import type { Language } from '../../../texts/languages.ts'
 import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
-import { allClausesOf } from '../../parts/agenda/standing/relations.ts'
+import { allClausesOf, motionsAbove } from '../../parts/agenda/standing/relations.ts'
 import { amendedMotion } from '../../parts/agenda/tree.ts'
 import { isDecided } from '../../minutes/acts/of-polls.ts'
 import { decidedWords, decisionRows, isAdopted, isFirstReading, isStep } from '../minutes/decisions.ts'
@@ -15,7 +15,7 @@ import { figuresText } from './figures.ts'
 import { outcomeText, verdictCode, winnersOf } from './outcome.ts'
 import { remarksOn } from './remarks.ts'
 import { type DecisionWording, decisionWording, type Reader } from './texts.ts'
-import { enteredTexts } from '../minutes/afterwards.ts'
+import { correctionTexts, enteredTexts } from '../minutes/afterwards.ts'
 
 /** What one vote came to. */
 export type VoteResult = Readonly<{
@@ -46,6 +46,7 @@ export type Decision = VoteResult &
     name: string
     /** The result as the full version and released fields have it. It can name voters, so it is empty for the public. */
     sentence: string
+    hasCorrection: boolean
   }>
 
 const forReader = (warnings: Warning[], reader: Reader): Warning[] =>
@@ -126,34 +127,42 @@ function stepsOf({ poll, item, isOnWhole }: Vote, votes: readonly Vote[], facts:
   return votes.filter((one) => isOnClause(one) || isOnAmendment(one))
 }
 
+const isCorrected = (vote: Vote | undefined): boolean => Boolean(vote?.restated?.corrections.length)
+
 /** The decisions that stand, in the order of the agenda. If they were typed up, the last remark says so. `facts` are those of `printedFacts()`. */
 export function decisionsOf(facts: MinutesFacts, language: Language, reader: Reader): Decision[] {
   const wording = decisionWording(facts, language, reader)
   const votes = votesOf(facts)
   const { t } = wording
-  return decisionRows(facts, votes, t).map(
-    ({ place, subject, name, result, vote, item = vote?.item, verdict, staysOpen }) => {
-      const decided = vote
-        ? { vote, ...resultOf(vote, votes, wording, stepsOf(vote, votes, facts)) }
-        : withoutVote(
-            result,
-            verdict ?? 'nobody',
-            votes.filter((one) => item && one.item === item && !isDecided(one.poll)),
-            wording,
-          )
-      return {
-        ...decided,
-        remarks: [
-          ...decided.remarks,
-          ...(staysOpen ? [t('open.stays', { title: staysOpen })] : []),
-          ...enteredTexts(facts, wording),
-        ],
-        label: item?.label ?? '',
-        place,
-        subject,
-        name,
-        sentence: wording.isForOutsiders ? '' : result,
-      }
-    },
-  )
+  const rows = decisionRows(facts, votes, t)
+  // A correction of an amendment or of an annulled vote has no row of its own, and goes with its item.
+  const unlisted = votes.filter((one) => isCorrected(one) && rows.every(({ vote }) => vote !== one))
+  return rows.map(({ place, subject, name, result, vote, item = vote?.item, verdict, staysOpen }) => {
+    const decided = vote
+      ? { vote, ...resultOf(vote, votes, wording, stepsOf(vote, votes, facts)) }
+      : withoutVote(
+          result,
+          verdict ?? 'nobody',
+          votes.filter((one) => item && one.item === item && !isDecided(one.poll)),
+          wording,
+        )
+    const hidden = unlisted.filter(
+      (one) => item && one.item && [one.item, ...motionsAbove(facts.items, one.item)].includes(item),
+    )
+    return {
+      ...decided,
+      remarks: [
+        ...decided.remarks,
+        ...hidden.flatMap((one) => correctionTexts(one, t, reader)),
+        ...(staysOpen ? [t('open.stays', { title: staysOpen })] : []),
+        ...enteredTexts(facts, wording),
+      ],
+      hasCorrection: [vote, ...hidden].some(isCorrected),
+      label: item?.label ?? '',
+      place,
+      subject,
+      name,
+      sentence: wording.isForOutsiders ? '' : result,
+    }
+  })
 }

@@ -60,6 +60,7 @@ export const fileTiers: Readonly<Record<string, Tier>> = {
   'test/belenios/verify.test.ts': 'second',
   'test/db/restore.test.ts': 'second',
   'test/db/takeover.test.ts': 'second',
+  'test/meeting/documents/corrected-wording.test.ts': 'second',
   'test/meeting/documents/one-result.test.ts': 'second',
   'test/meeting/long/corrections.test.ts': 'second',
   'test/meeting/long/result/announcing.test.ts': 'second',

@@ -130,7 +130,7 @@ test('a proxy from the site edits and approves in their own name', async (t) => 
   const server = await startSigning(t)
   const { meeting, finish, read } = await openAssembly(server, {})
   await finish()
-  await server.db.sql`update membership_membermeetingkey set proxyname = 'Pat' where key = ${meeting.key(0)}`
+  await server.sql`update membership_membermeetingkey set proxyname = 'Pat' where key = ${meeting.key(0)}`
   const address = server.plenum.url(`/meeting/${meeting.id}/${meeting.key(0)}/minutes`)
   const post = (to, fields) => fetch(to, { method: 'POST', body: new URLSearchParams(fields) })
   const [, seen] = /name="seen" value="(\w+)"/.exec(await (await fetch(`${address}.write`)).text())

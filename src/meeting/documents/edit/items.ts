@@ -74,8 +74,10 @@ function decisionMarkup(editing: Editing, vote: Vote): Markup | null {
   const [wording, correction] = fieldsAt(editing, ['wording', 'correction'], { id: vote.poll.id })
   if (!wording || !correction) return null
   const { outcome, words, figures, isAdopted } = resultOf(vote, votes, editing)
-  const shown = wording.value === wording.was ? words || ownQuestion(vote) : wording.value
-  return markup`${blocksMarkup([{ type: 'outcome', outcome, words: shown, details: [figures].filter(Boolean), isAdopted }], t)}
+  const question = words === '' ? ownQuestion(vote) : ''
+  const [put, aside] = vote.poll.decision?.kind === 'motion' ? [words || question, ''] : [words, question]
+  const shown = wording.value === wording.was ? put : wording.value
+  return markup`${blocksMarkup([{ type: 'outcome', outcome, words: shown, details: [aside, figures].filter(Boolean), isAdopted }], t)}
 ${correctingMarkup(editing, wording, correction)}`
 }
 

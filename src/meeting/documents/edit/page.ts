@@ -17,7 +17,7 @@ import { subjectText } from '../minutes/restated.ts'
 import { subjectOf } from '../minutes/votes.ts'
 import { headerWithTools } from '../record/page.ts'
 import { shortWording } from '../short/texts.ts'
-import { control, type Editing, folded, isTyped, labelled } from './controls.ts'
+import { type Editing, folded, isTyped, labelled, textArea } from './controls.ts'
 import { headFields } from './head.ts'
 import { itemFields } from './items.ts'
 import { script } from './script.ts'
@@ -28,7 +28,7 @@ html { scroll-padding-top: 5rem; }
 main { padding-bottom: 3rem; }
 #edit .row { display: flex; flex-wrap: wrap; align-items: end; gap: 0 .5rem; }
 #edit label { display: block; margin-top: .75rem; }
-#edit .of-search { max-width: 20rem; }
+#edit .of-search { max-width: 24rem; }
 #edit :is(input, select, textarea) { min-height: 2.4rem; padding: .3rem .6rem; }
 #edit textarea { display: block; field-sizing: content; }
 #edit .row > label { flex: 1 1 9rem; min-width: 0; }
@@ -86,7 +86,10 @@ const generalField = (editing: Editing): Markup | null =>
   folded(
     editing.t('write.correctWhole'),
     isTyped(editing, generalCorrection),
-    labelled(editing.t('correction'), control(editing, generalCorrection)),
+    labelled(
+      editing.t('correction'),
+      textArea(markup`name="correction"`, editing.typed.get('correction') ?? ''),
+    ),
   )
 
 const isLock = (fault: Fault | null): boolean => fault?.type === 'approved' || fault?.type === 'underVote'
@@ -128,6 +131,7 @@ export function editPage(
     headerWithTools(brand, associationOf(facts), t('minutes'), markup``),
     markup`${barMarkup(isLocked ? '' : t('bar.unapproved'), buttons, t)}<main class="minutes short">
 ${fault && markup`<p class="provisional" role="alert">${faultText(fault, editing)}</p>`}
+${fault === null && basis.lateNotes.size > 0 ? markup`<p class="provisional">${t('write.hasLate')}</p>` : null}
 <div id="unreached" hidden><p class="provisional" role="alert">${t('write.unreached')}</p></div>
 <h1 lang="" dir="auto">${t('labelled', { label: t('minutes'), text: facts.meeting.name })}</h1>
 ${isLocked && typed.size === 0 ? null : formMarkup(minutes, editing, fault)}

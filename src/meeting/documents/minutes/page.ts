@@ -22,10 +22,13 @@ import type { MinutesTexts } from './wording.ts'
 /**
  * A page that is made to be passed on takes the key out of the browser's address, and so out of its printed footer. What
  * stands there instead is the public page on which minutes are checked. Its links have the key only while they are
- * followed, so that a saved page has none.
+ * followed, so that a saved page has none. Any page asks before a typed correction is left behind.
  */
 const script = `${printScript}
 addEventListener('DOMContentLoaded', () => {
+  const correction = document.querySelector('textarea#text')
+  correction?.addEventListener('input', () => (onbeforeunload = correction.value ? () => true : null))
+  correction?.form.addEventListener('submit', () => (onbeforeunload = null))
   if (!document.querySelector('[data-keyless]')) return
   const base = location.href
   const resolving = (element, name, relative = element.getAttribute(name) || '') => () => {

@@ -52,7 +52,7 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await page.getByText(/^(Being sent|Sent, not yet approved)$/).waitFor()
   }
 
-  test('four items go from a notebook to sent minutes in 20 clicks', async (t) => {
+  test('four items go from a notebook to sent minutes in 21 clicks', async (t) => {
     const november = await holdEarlier('November', '2020-11-05T19:30')
     const page = await club.visit(t, browser, 'home', { viewport: laptop })
     // The count has to outlast the step from the organiser's page to the table.
@@ -92,7 +92,7 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await sendMinutes(page)
     const clicks = Number(await page.evaluate('sessionStorage.clicks'))
     t.diagnostic(`${clicks} clicks`)
-    assert.ok(clicks <= 22, `${clicks} clicks`)
+    assert.ok(clicks <= 21, `${clicks} clicks`)
 
     assert.equal((await mails()).match(/of 3 December 2020.*The pipe is replaced/g).length, 5)
     const { short } = await minutesOf(Number(/meeting\/(\d+)/.exec(page.url())[1]))

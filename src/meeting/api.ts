@@ -137,8 +137,15 @@ export { nominationRules, termSentences } from './voting/term-words.ts'
 export { readStandingNames } from './store/standing-names.ts'
 export { namesOn } from './voting/marks.ts'
 export { ballotPaper, ballotStyle, choiceBoxes } from './documents/ballot-paper.ts'
+export type { SharedNotes } from './documents/decision/decision.ts'
 export { decisionLines, withShortWords } from './documents/decision/lines.ts'
-export { listDecisions, unlistDecisions, decisionName, wordedFor } from './documents/decision-list.ts'
+export {
+  listDecisions,
+  unlistDecisions,
+  decisionName,
+  sharedNotesFor,
+  wordedFor,
+} from './documents/decision-list.ts'
 export { answerText } from './documents/minutes/verdict.ts'
 export { linkEntryText } from './documents/minutes/links.ts'
 export { minutesTexts } from './documents/minutes/document.ts'

@@ -356,6 +356,8 @@ const migrations: Migrations = {
   -- When the minutes that the item approves were attached. An earlier invitation did not carry them.
   alter table plenum.item add attached_at timestamptz`,
   154: 'alter table plenum.item add background text',
+  // A meeting's first row gets the notes that a mail says once.
+  155: 'update plenum.minutes set is_listed = false',
 }
 
 const site: ForeignTables = {

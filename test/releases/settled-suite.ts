@@ -30,6 +30,17 @@ const withheld: Change[] = [
   [/Notice from Olga: “[^”]*”/g, 'Olga gave a notice. Members can read it on the vote’s page.'],
 ]
 
+/** 0.7.0 tells an amendment in words, and an extract labels the secretary's notes. */
+function rephrased(outlet: string, expected) {
+  const amendment: Change = [
+    /(?<=^Amendment by \w+: ).*\[removed: (.*)\]\[added: (.*)\].*/gm,
+    'Replace “$1” by “$2”.',
+  ]
+  const notes: Change = [/^ +(?=After this vote)/gm, 'Notes: ']
+  if (outlet === 'extract') return changed(expected, [amendment, notes])
+  return outlet === 'short' ? changed(expected, [amendment]) : expected
+}
+
 function expectedOf050({ short, extract, webhooks, ...others }) {
   return {
     ...others,
@@ -87,7 +98,7 @@ const expect040 = ({ title, isApproved }) =>
   expectedOf040(of040.statements[title], reprinted.statements[title], isApproved)
 const expect050 = ({ title }) => expectedOf050(of050.statements[title])
 
-/** By the names of dumps. Any other dump has to say exactly what its release said. */
+/** By the names of dumps. Any other dump has to say what its release said, apart from what is `rephrased`. */
 const expectations = {
   'settled-111': expect040,
   'settled-111-via-136': expect040,
@@ -133,7 +144,7 @@ function testDump(name: string): void {
         test(`“${meeting.title}” keeps its statements: ${outlet}`, () => {
           const now = statements[meeting.title][outlet]
           if (outlet === 'page') assert.deepEqual(linesOf(now), linesOf(expected))
-          else assert.deepEqual(within(now, expected), expected)
+          else assert.deepEqual(within(now, expected), rephrased(outlet, expected))
         })
   })
 }

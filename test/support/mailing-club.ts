@@ -18,14 +18,14 @@ export async function openMailingClub(flags: string[] = []) {
   const members = await club.addMembers(
     ['Ada', 'Bo', 'Cy', 'Di', 'Ed'].map((name) => ({ name, email: `${name.toLowerCase()}@example.org` })),
   )
-  async function mails(): Promise<string> {
+  async function takeMails() {
     const waiting = () => club.db.sql`
       select from plenum.post where due_at <= now() or claim is not null union all select from plenum.invitation where due_at is not null`
     await until('all mails have gone', async () => (await waiting()).length === 0, 30_000)
-    return smtp.received
-      .splice(0)
-      .map(({ to, text }) => `${to[0]}: ${text.replace(/\s+/g, ' ')}`)
-      .join('\n')
+    return smtp.received.splice(0)
   }
-  return { club, members, mails }
+  async function mails(): Promise<string> {
+    return (await takeMails()).map(({ to, text }) => `${to[0]}: ${text.replace(/\s+/g, ' ')}`).join('\n')
+  }
+  return { club, members, mails, takeMails }
 }

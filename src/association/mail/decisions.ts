@@ -1,8 +1,16 @@
 // A meeting's decisions in a mail. They are worded once, when its minutes are listed, however many members get them.
 import type { ISql } from 'postgres'
-import { bodyOf, decisionLines, decisionName, wordedFor } from '../../meeting/api.ts'
+import {
+  bodyOf,
+  decisionLines,
+  decisionName,
+  type SharedNotes,
+  sharedNotesFor,
+  wordedFor,
+} from '../../meeting/api.ts'
 import { bodyText, decisionTextsIn } from '../../secretariat/decisions.ts'
 import type { WordedDecision } from '../../secretariat/result-data.ts'
+import type { Language } from '../../texts/languages.ts'
 import type { Holder } from '../invitations/list.ts'
 import type { Notice } from '../invitations/notice.ts'
 import { isForAll } from '../outlines.ts'
@@ -13,9 +21,36 @@ type Told = Readonly<{
   decision: WordedDecision
   group: string | null
   isOfAll: boolean
-  isTypedUp: boolean
+  shared: SharedNotes | null
   isCorrected: boolean
 }>
+
+/** Where a title is the wording, the words stand only beside the outcome. */
+function headingOf(subject: string, words: string): string[] {
+  if (subject === words) return []
+  return [subject.endsWith(`: ${words}`) ? subject.slice(0, -words.length - 2) : subject]
+}
+
+function decisionParagraphs(rows: readonly Told[], language: Language): Body {
+  const { sentences = [], warnings = [], divisions = [] } = rows[0]?.shared ?? {}
+  const paragraphs = rows.map(({ subject, decision }, place) => {
+    const isQuotedAbove = (remark: string): boolean =>
+      divisions.includes(remark) && rows[place - 1]?.decision.remarks.includes(remark) === true
+    const remarks = decision.remarks
+      .filter((remark) => !sentences.includes(remark))
+      .map((remark) => (isQuotedAbove(remark) ? decisionTextsIn(language)('furtherPart') : remark))
+    const [first = '', ...rest] = [
+      ...headingOf(subject, decision.words),
+      ...decisionLines({ ...decision, remarks, warnings: [] }, language),
+    ]
+    return [
+      strong(first),
+      ...rest.map(indented),
+      ...decision.warnings.filter(({ lead }) => warnings.every((one) => one.lead !== lead)).map(warning),
+    ]
+  })
+  return [[sentences.join(' '), ...warnings.map(warning)], ...paragraphs]
+}
 
 /** Says who could vote only if that was not everybody. A guest gets what the public would. */
 export async function readMailedDecisions(
@@ -26,23 +61,15 @@ export async function readMailedDecisions(
   const reader = isGuest ? 'public' : 'member'
   const rows = await sql<Told[]>`
     select ${decisionName(sql)} subject, ${wordedFor(sql, reader, language)} decision, "group", "isOfAll", is_corrected "isCorrected",
-      exists (select from plenum.details where meeting_id = ${id} and typed_up_by is not null) "isTypedUp"
+      ${sharedNotesFor(sql, reader, language)} shared
     from plenum.decision d,
       (select ${bodyOf(sql, sql`m.id`)} "group", ${isForAll(sql)} "isOfAll" from membership_meeting m where m.id = ${id}) voters
     where d.meeting_id = ${id} and d.worded is not null order by place`
   const [first] = rows
   if (!first) return []
-  // A mail says only once when they were entered.
-  const entered = first.isTypedUp ? first.decision.remarks.at(-1) : undefined
-  const ownRemarks = ({ remarks }: WordedDecision): string[] => remarks.filter((one) => one !== entered)
   return [
     first.isOfAll ? '' : decisionTextsIn(language)('voters', { body: bodyText(first, language) }),
-    ...rows.map(({ subject, decision }) => [
-      strong(subject),
-      ...decisionLines({ ...decision, remarks: ownRemarks(decision), warnings: [] }, language).map(indented),
-      ...decision.warnings.map(warning),
-    ]),
+    ...decisionParagraphs(rows, language),
     rows.some(({ isCorrected }) => isCorrected) ? decisionTextsIn(language)('corrected') : '',
-    entered ?? '',
   ]
 }

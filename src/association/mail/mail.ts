@@ -1,4 +1,5 @@
 import type { ISql } from 'postgres'
+import { undated } from '../../edge/text/undated.ts'
 import type { Language } from '../../texts/languages.ts'
 import { type Body, button, heading, indented, link, small, strong, textOf } from './body.ts'
 import type { MailLine } from './data.ts'
@@ -187,10 +188,11 @@ async function minutesBody(sql: ISql, notice: Notice, holder: Holder, base: stri
   const presence =
     (await readRestatedValue(sql, notice.id, { field: 'presence', id: holder.id })) ??
     (await readCheckIn(sql, notice.id, holder.id))
+  const day = await heldDayText(sql, notice, t)
   return [
     heading(notice.title),
     t('notice.greeting', { name: holder.name }),
-    t('mail.minutes', { title: notice.title, day: await heldDayText(sql, notice, t) }),
+    t('mail.minutes', { title: undated(notice.title, day), day }),
     button(p('result.minutes'), `${documentsOf(base, notice, holder)}/minutes?form=short`),
     isOutdated ? t('mail.minutesChanged') : '',
     await ownTasks(sql, notice, holder),

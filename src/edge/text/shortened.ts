@@ -8,3 +8,7 @@ export function shortened(text: string, max: number): string {
   const cutsNumber = /^[.,'’\s]?\d/.test(text.slice(start.length))
   return `${cutsNumber ? start.replace(/(?:\d[.,'’\s]?){1,20}$/, '') : start}…`
 }
+
+/** Whether `short` is this text, or what `shortened` has left of it. */
+export const isShortFor = (short: string, text: string): boolean =>
+  short === text || (short.endsWith('…') && text.startsWith(short.slice(0, -1)))

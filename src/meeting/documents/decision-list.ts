@@ -7,7 +7,7 @@ import type { Minutes, MinutesFacts } from '../minutes/facts.ts'
 import { atPlace, heldOf } from '../minutes/restated/held.ts'
 import { printedFacts } from '../minutes/versions.ts'
 import { readStoredMinutes } from '../store/minutes.ts'
-import { type Decision, decisionsOf } from './decision/decision.ts'
+import { type Decision, decisionsOf, type SharedNotes, sharedNotesOf } from './decision/decision.ts'
 import { repetitionRemarks } from './decision/remarks.ts'
 import { settleRewording } from './minutes/rewording.ts'
 import { minutesTexts } from './minutes/wording.ts'
@@ -26,6 +26,8 @@ type Listed = {
     poll: number | null
     name: string
     actRemarks?: Translated<string>
+    /** Only a meeting's first row has them. */
+    shared?: Record<'member' | 'public', Translated<SharedNotes>>
   }
   figures: Figures | null
   hasCorrection?: boolean
@@ -73,6 +75,12 @@ function decisionRowsOf(facts: MinutesFacts): Listed[] {
         name: decision.name,
         ...(decision.actRemarks?.[0] && {
           actRemarks: inEachLanguage((language) => pick(forMembers, language).actRemarks?.join(' ') ?? ''),
+        }),
+        ...(place === 0 && {
+          shared: {
+            member: inEachLanguage((language) => sharedNotesOf(facts, language, 'member')),
+            public: inEachLanguage((language) => sharedNotesOf(facts, language, 'public')),
+          },
         }),
         member: inEachLanguage((language) => wordingOf(pick(forMembers, language))),
         public: inEachLanguage((language) => wordingOf(pick(forPublic, language))),
@@ -124,6 +132,13 @@ function decidedAt(facts: MinutesFacts): string {
 /** SQL for the wording of decision `d`; null where its row has none. */
 export const wordedFor = (sql: ISql, reader: 'member' | 'public', language: Language): PendingQuery<Row[]> =>
   sql`coalesce(d.worded -> ${reader}::text -> ${language}::text, d.worded -> ${reader}::text -> 'en')`
+
+/** SQL for the notes that decision `d` shares with the others of its meeting, if it is the first. */
+export const sharedNotesFor = (
+  sql: ISql,
+  reader: 'member' | 'public',
+  language: Language,
+): PendingQuery<Row[]> => sql`d.worded -> 'shared' -> ${reader}::text -> ${language}::text`
 
 /** SQL for the subject of decision `d` with its headings. */
 export const decisionName = (sql: ISql): PendingQuery<Row[]> => sql`coalesce(d.worded ->> 'name', d.subject)`

@@ -50,6 +50,34 @@ export function changedPassages(change: Passage): Passage[] {
   }))
 }
 
+/** Takes in the words around a passage until it stands only once in the text. An addition at the end needs none. */
+function located(before: string[], after: string[], span: Span): Passage {
+  const text = ` ${before.join(' ')} `
+  for (let margin = 0; ; margin = margin * 2 || 1) {
+    const [from, to] = span.before
+    const widened = (words: string[]): string =>
+      [...before.slice(Math.max(from - margin, 0), from), ...words, ...before.slice(to, to + margin)].join(
+        ' ',
+      )
+    const old = widened(before.slice(from, to))
+    const bare = ` ${old.replace(/[.,;]$/, '')}`
+    const isUnique = old !== '' && text.indexOf(bare) === text.lastIndexOf(bare)
+    if (isUnique || from === before.length || margin >= maxWords)
+      return { before: old, after: widened(after.slice(...span.after)) }
+  }
+}
+
+/** Each changed passage in full, without a closing sign that stays. */
+export function replacementsIn(change: Passage): Passage[] {
+  const was = wordsIn(change.before)
+  const is = wordsIn(change.after)
+  return spansOf(was, is).map((span) => {
+    const { before, after } = located(was, is, span)
+    const keepsSign = /.[.,;]$/.test(before) && after.length > 1 && before.at(-1) === after.at(-1)
+    return keepsSign ? { before: before.slice(0, -1), after: after.slice(0, -1) } : { before, after }
+  })
+}
+
 /** Whether only spacing differs, or two neighbouring small letters of one word are swapped. Any other typo can change the meaning. */
 export function isSlip(change: Passage): boolean {
   const before = wordsIn(change.before).join(' ')

@@ -3,7 +3,7 @@
 
 import type { Minutes, MinutesFacts } from './facts.ts'
 
-export const currentEdition = 2
+export const currentEdition = 3
 
 type Signs = Pick<MinutesFacts, 'edition' | 'standings' | 'acts'> & Pick<Minutes, 'wasApprovedInFull'>
 
@@ -12,6 +12,7 @@ const since060 = ({ edition }: Signs): boolean => edition !== undefined
 /** 0.6.0 has also brought these two. A vote without a meeting never has standings. */
 const withActs = ({ acts }: Signs): boolean => acts !== undefined
 const withStandings = ({ standings }: Signs): boolean => standings !== undefined
+const since070 = ({ edition }: Signs): boolean => (edition ?? 0) >= 3
 
 /** What newer minutes state and older ones do not, each with the minutes for which it holds. */
 const differences = {
@@ -49,6 +50,19 @@ const differences = {
   omitsReplacedWords: withStandings,
   /** A sub-item is broken off where the item above it was put. */
   interruptsSubItems: withStandings,
+
+  /** "Agreed" and "Teller" take the place of who declared an outcome, and who confirmed their own count. */
+  hasPlainWords: since070,
+  /** A vote that no device took part in was by show of hands. */
+  goesByDevicesUsed: since070,
+  /** An outcome has its words, even if those are only a title, a plain item's text or the usual approval. */
+  quotesAllDecisions: since070,
+  /** The text as moved is left out if the amendments give it. */
+  omitsTextAsMoved: since070,
+  omitsMarkOnOtherBusiness: since070,
+  namesFirstMinuteTaker: since070,
+  givesLastStage: since070,
+  ordersStepsBeforeJointVote: since070,
 }
 
 export type Edition = Readonly<Record<keyof typeof differences, boolean>>

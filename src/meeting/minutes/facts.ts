@@ -111,9 +111,12 @@ export type MinutesItem = Pick<ItemData, 'id' | 'label' | 'kind' | 'title' | 'te
   approves?: AttachedMinutes
 }
 
-/** `under` is the label of the announced item above a late one. `title` and `text` are as announced, or empty if they are the same. */
+/**
+ * `under` is the label of the announced item above a late one, and `within` says what that had announced.
+ * `title` and `text` are as announced, or empty if they are the same.
+ */
 export type ItemMark =
-  | { how: 'added'; under?: string }
+  | { how: 'added'; under?: string; within?: 'election' | 'item' | 'otherBusiness' }
   | { how: 'unnumbered' }
   | { how: 'reworded'; title: string; text: string }
 
@@ -315,7 +318,7 @@ export const formats = [
 export type MinutesFacts = {
   format: (typeof formats)[number]
   /** The rules by which the short minutes choose what to state. Older minutes lack it, and so keep their statements. */
-  edition?: 2
+  edition?: 2 | 3
   /** The version increases each time the meeting finishes. `previous` is the SHA-256 of the prior version. */
   version: number
   previous: string | null

@@ -13,7 +13,7 @@ import { type Published, readChoices } from '../parts/ballot/published.ts'
 import { shownOutcome } from '../voting/withheld.ts'
 import type { AdvanceFacts, AdvanceVoter, MinutesFacts, MinutesPoll, Standing } from '../minutes/facts.ts'
 import { findUnannounced } from './sent/marks.ts'
-import { readLateParts } from './sent/opened-agenda.ts'
+import { type Announced, readAnnounced } from './sent/opened-agenda.ts'
 import { findStandings } from '../minutes/standings.ts'
 import { withFormat } from '../minutes/format.ts'
 import { presentIn } from '../minutes/presence.ts'
@@ -393,12 +393,12 @@ export const sealsOf = async (sql: ISql, meeting: number): Promise<MinutesFacts[
 
 function judgementsOn(
   meeting: Pick<MinutesFacts, 'items' | 'polls' | 'incidents'>,
-  lateParts: readonly number[] | null,
+  announced: Announced | null,
 ): Pick<MinutesFacts, 'standings' | 'unannounced' | 'unannouncedItems' | 'mendedEntries'> {
   const standings = findStandings(meeting)
   return {
     standings,
-    ...(lateParts && findUnannounced({ ...meeting, standings }, lateParts)),
+    ...(announced && findUnannounced({ ...meeting, standings }, announced)),
     ...findMendedEntries(meeting.polls),
   }
 }
@@ -458,7 +458,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     ...(apologies.length > 0 && { apologies }),
     ...(long
       ? { long }
-      : judgementsOn({ items: people.items, polls, incidents }, await read(() => readLateParts(sql, id)))),
+      : judgementsOn({ items: people.items, polls, incidents }, await read(() => readAnnounced(sql, id)))),
     ...(await read(() => readOrderTaken(sql, id, people.items))),
     ...(incidents.length > 0 && { incidents }),
     ...(advanceVoters.length > 0 && {

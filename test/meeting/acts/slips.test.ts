@@ -81,6 +81,6 @@ test('a check-in that is undone in the meeting is told at a close result, and to
     await club.ok('POST', `/meetings/${meeting.id}/invitations/mails`, { whom: 'toReport' })
     const mail = (await mails()).split('\n').findLast((one) => one.startsWith('ed@'))
     assert.match(mail, /you were not in the room/)
-    assert.doesNotMatch(mail, /recorded you as present/)
+    assert.doesNotMatch(mail, /listed as present/)
   }
 })

@@ -169,7 +169,7 @@ test('what was not announced is marked, wherever the chair puts it', async () =>
   for (const name of ['minutes.txt', 'minutes.extract?item=1&item=2&item=9']) {
     const document = (await read(name)).replace(/<[^>]*>/g, ' ')
     const marked = Array.from(
-      document.matchAll(/(\w+)\W+(?:Not announced|not on the agenda that was sent)/g),
+      document.matchAll(/(\w+)\W+(?:Not announced|added under item 1\)|not on the agenda that was sent)/g),
       ([, title]) => title,
     )
     assert.deepEqual(marked, ['Disguised', 'Fragment', 'Smuggled', 'Floor'])

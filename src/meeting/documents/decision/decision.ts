@@ -10,7 +10,7 @@ import { decidedWords, decisionRows, isAdopted, isFirstReading, isStep } from '.
 import { isPutIn } from '../minutes/joint.ts'
 import { itemAsPut, subjectOf, type Vote, votesOf } from '../minutes/votes.ts'
 import { warningReader } from '../warnings/reader.ts'
-import type { Warning } from '../warnings/warning.ts'
+import type { Notes, Warning } from '../warnings/warning.ts'
 import { figuresText } from './figures.ts'
 import { outcomeText, verdictCode, winnersOf } from './outcome.ts'
 import { remarksOn } from './remarks.ts'
@@ -127,6 +127,32 @@ function stepsOf({ poll, item, isOnWhole }: Vote, votes: readonly Vote[], facts:
   return votes.filter((one) => isOnClause(one) || isOnAmendment(one))
 }
 
+/** A plain item that is put by its title shows voters its text. The minutes have that above the outcome, but a list does not. */
+function textOnBallot(vote: Vote, facts: MinutesFacts): string {
+  const { decision, standing } = vote.poll
+  const isPutAsItStands =
+    decision?.purpose === 'motion' && decision.kind === 'motion' && decision.text === undefined
+  const isByTitle =
+    vote.isOnWhole &&
+    vote.item?.kind === 'other' &&
+    ownQuestion({ ...vote, item: itemAsPut(vote, vote.item) }) === ''
+  return isPutAsItStands && isByTitle && editionOf(facts).quotesAllDecisions ? (standing?.text ?? '') : ''
+}
+
+/** What several decisions repeat, and a mail says once. */
+export type SharedNotes = Notes & Readonly<{ divisions: string[] }>
+
+export function sharedNotesOf(facts: MinutesFacts, language: Language, reader: Reader): SharedNotes {
+  const wording = decisionWording(facts, language, reader)
+  const { atAll, divisions } = warningReader(facts, wording)
+  const { sentences, warnings } = atAll(votesOf(facts))
+  return {
+    sentences: [...sentences, ...enteredTexts(facts, wording)],
+    warnings: forReader(warnings, reader),
+    divisions: divisions(),
+  }
+}
+
 const isCorrected = (vote: Vote | undefined): boolean => Boolean(vote?.restated?.corrections.length)
 
 /** The decisions that stand, in the order of the agenda. If they were typed up, the last remark says so. `facts` are those of `printedFacts()`. */
@@ -151,6 +177,7 @@ export function decisionsOf(facts: MinutesFacts, language: Language, reader: Rea
     )
     return {
       ...decided,
+      words: decided.words || (vote ? textOnBallot(vote, facts) : ''),
       remarks: [
         ...decided.remarks,
         ...hidden.flatMap((one) => correctionTexts(one, t, reader)),

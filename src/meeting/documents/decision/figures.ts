@@ -79,6 +79,23 @@ function answerCounts(poll: MinutesPoll, outcome: Outcome, { t, figureTexts }: D
   return shares ? figureTexts('inShares', { counts: each }) : each
 }
 
+/** The last stage of a ranked count, where a loser had as many first preferences as a winner. */
+export function lastStageRemarks({ poll }: Vote, { facts, t, figureTexts }: DecisionWording): string[] {
+  const { election, shares, tally = [] } = poll.decision?.outcome ?? {}
+  const { elected = [], stages = [] } = election?.ranked ?? {}
+  const last = stages.slice(1).at(-1)
+  if (!last || tally.includes(null) || !editionOf(facts).givesLastStage) return []
+  const firsts = (shares?.tally ?? tally).map(Number)
+  const fewest = Math.min(...firsts.filter((_, name) => elected.includes(name)))
+  if (firsts.every((votes, name) => elected.includes(name) || votes < fewest)) return []
+  const counts = poll.answers
+    .map((name, n) => ({ name, votes: Number(last.votes[n]) }))
+    .filter(({ votes }) => votes > 0)
+    .sort((one, other) => other.votes - one.votes)
+    .map(({ name, votes }) => `${name} ${t.number(votes)}`)
+  return [figureTexts('lastStage', { counts: counts.join('; ') })]
+}
+
 /** A long vote has its turnout in the head. Older minutes give the number only where the chair ended the vote early. */
 function countSilent(
   { decision, hall, ending }: MinutesPoll,
@@ -113,13 +130,20 @@ function countedText(poll: MinutesPoll, outcome: Outcome, wording: DecisionWordi
 export const isSecret = ({ decision }: MinutesPoll): boolean =>
   decision?.mode === 'secret' || decision?.manner === 'paper'
 
+/** With words of the chair's own, such as "by a majority", not all may have agreed. */
+export function isAgreed({ decision, answers }: MinutesPoll, { facts }: DecisionWording): boolean {
+  const { result, words, winners } = decision?.outcome?.declared ?? {}
+  const isUncontested = result === 'elected' && winners?.length === answers.length
+  return (result === 'carried' || isUncontested) && !words && editionOf(facts).hasPlainWords
+}
+
 function mannerOrCounts(poll: MinutesPoll, outcome: Outcome, wording: DecisionWording): string {
   const { figureTexts, reader, hasManyDeclarations } = wording
   const { declared, assent } = outcome
   if (assent) return poll.decision?.bloc ? figureTexts('acclaimed') : ''
   if (!declared) return countedText(poll, outcome, wording)
   if (declared.result === 'accepted' && !declared.words) return ''
-  const mark = hasManyDeclarations ? '' : figureTexts('declared')
+  const mark = hasManyDeclarations ? '' : figureTexts(isAgreed(poll, wording) ? 'agreed' : 'declared')
   if (declared.result === 'disposed' && poll.decision?.purpose) return mark
   // The chair's words can name voters, as in "with Bo against". They are public only where they are the outcome itself.
   // An extract keeps them, as a register may need "unanimously".

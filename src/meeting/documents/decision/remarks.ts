@@ -12,7 +12,7 @@ import { isFirstReading, itemsToReadAgain } from '../minutes/decisions.ts'
 import { standingTexts } from '../minutes/standing.ts'
 import type { Vote } from '../minutes/votes.ts'
 import { reasonTexts } from '../minutes/wording.ts'
-import { majorityRemarks } from './figures.ts'
+import { lastStageRemarks, majorityRemarks } from './figures.ts'
 import { commonAnswer, countedOutcomeText, winnersOf } from './outcome.ts'
 import type { DecisionWording } from './texts.ts'
 
@@ -111,6 +111,7 @@ export function remarksOn(
   return [
     ...repetitionRemarks(facts, t.language),
     ...annulmentRemarks(vote, wording),
+    ...lastStageRemarks(vote, wording),
     ...majorityRemarks(vote, wording),
     ...reasonRemarks(vote, wording),
     ...passingRemarks(vote, wording),
@@ -121,7 +122,7 @@ export function remarksOn(
     ...demandRemarks(vote, wording),
     ...laterRemarks(vote, wording),
     ...standingTexts(vote, t),
-    ...(vote.isWritten ? [] : announcementMarks(facts, vote, votes, t)),
+    ...(vote.isWritten ? [] : announcementMarks(facts, vote, votes, t, wording.reader)),
     ...restatedVoteTexts(vote, t, wording.reader),
   ]
 }

@@ -85,7 +85,7 @@ function entriesInAgendaOrder(facts: MinutesFacts, votes: readonly Vote[]): Entr
 }
 
 export function entriesOf(facts: PrintedFacts, votes: readonly Vote[]): Entry[] {
-  const { isInOrderOfEvents, interruptsSubItems } = editionOf(facts)
+  const { isInOrderOfEvents, interruptsSubItems, ordersStepsBeforeJointVote } = editionOf(facts)
   if (!isInOrderOfEvents) return entriesInAgendaOrder(facts, votes)
   const items = printedItems(facts)
   const votesOn = byItem(votes)
@@ -105,8 +105,14 @@ export function entriesOf(facts: PrintedFacts, votes: readonly Vote[]): Entry[] 
   /** An item without a vote follows the one before it. Only amendments can overtake each other. */
   function timedItems(siblings: readonly MinutesItem[]): Timed[] {
     let previous = 0
-    return siblings.map((item) => {
-      const time = firstVoteTime(item) ?? Math.floor(previous) + itemDelay
+    const firsts = siblings.map(firstVoteTime)
+    return siblings.map((item, place) => {
+      const first = firsts[place]
+      // An item that only waits for a joint vote does not hold back the amendments of those after it.
+      const isWaiting = ordersStepsBeforeJointVote && first !== undefined && !Number.isInteger(first)
+      const time = isWaiting
+        ? Math.min(...firsts.slice(place).flatMap((one) => one ?? []))
+        : (first ?? Math.floor(previous) + itemDelay)
       previous = Math.max(previous, time)
       const isSubItem = !isAmendment(item)
       return { time: isSubItem ? previous : time, entries: entriesOn(item), isSubItem }

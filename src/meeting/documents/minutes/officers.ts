@@ -1,3 +1,4 @@
+import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import type { Role } from '../../parts/office/data.ts'
 import type { Fact } from './block.ts'
@@ -26,9 +27,25 @@ function holdersOf(facts: MinutesFacts, role: Role, { t, times }: Wording, isBri
   )
 }
 
+/** Whether a motion was put before anybody was appointed to take the minutes. */
+function hasLateSecretary(facts: MinutesFacts): boolean {
+  const first = facts.offices?.find(({ role }) => role === 'secretary')
+  if (!first || !editionOf(facts).namesFirstMinuteTaker) return false
+  return facts.polls.some(
+    ({ decision, opened }) =>
+      decision?.kind === 'motion' && !decision.bloc && Date.parse(opened) < Date.parse(first.from),
+  )
+}
+
 /** Those who had a role whenever nobody was appointed or elected to it. */
-function holdersByDefault({ chairs, clerks = [], offices, officers }: MinutesFacts, role: Role): string[] {
-  if (role === 'secretary') return officers.some((one) => one.role === role) ? [] : clerks
+function holdersByDefault(facts: MinutesFacts, role: Role): string[] {
+  const { chairs, clerks = [], offices, officers } = facts
+  if (role === 'secretary') {
+    const appointed = officers.filter((one) => one.role === role).map(({ name }) => name)
+    return appointed.length === 0 || hasLateSecretary(facts)
+      ? clerks.filter((name) => !appointed.includes(name))
+      : []
+  }
   if (role !== 'chair') return []
   return chairs.filter((name) => !(offices ?? officers).some((one) => one.role === role && one.name === name))
 }

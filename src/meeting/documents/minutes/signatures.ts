@@ -86,9 +86,17 @@ export const signatures = (minutes: Minutes, t: MinutesTexts): Block[] => [
 
 type Signer = Readonly<{ role: Role | 'inCharge'; name: string | undefined }>
 
+/** An edit can list several holders of an office in one text, which is no name to sign over. */
+function namesSeveral({ restated, attendance }: MinutesFacts, role: Role): boolean {
+  const text = restated?.changes.find(({ field }) => field === role)?.value ?? ''
+  return /[,;]/.test(text) && attendance.every(({ name }) => name !== text)
+}
+
 /** The roles that must sign, each with a name if it is known. Every checker and signer has a line, whatever the rules ask for. */
 export function signersOf(facts: MinutesFacts): Signer[] {
-  const waiting = new Map(allRoles.map((role) => [role, [...signingAs(facts, role)]]))
+  const waiting = new Map(
+    allRoles.map((role) => [role, namesSeveral(facts, role) ? [] : [...signingAs(facts, role)]]),
+  )
   const byRules = (facts.rules.signatures ?? ['chair', 'secretary']).map((role): Signer => ({
     role: facts.long && role === 'chair' ? 'inCharge' : role,
     name: waiting.get(role)?.shift(),

@@ -55,7 +55,7 @@ test('whoever chaired for a moment does not replace the chair', () => {
   const offices = [
     { name: 'Ben', role: 'chair', from: '2026-03-14T19:05:00+01:00', to: '2026-03-14T19:06:00+01:00' },
   ]
-  assert.match(print({ offices }), /Ada \(chair\).*\nChair: Ben \(19:05–19:06\)/)
+  assert.match(print({ offices }), /\nChair: Ada, Ben \(19:05–19:06\)/)
 })
 
 test('a note that stands at every decision for one reason is printed once, and one on touched votes at each', () => {

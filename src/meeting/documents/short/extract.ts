@@ -67,23 +67,22 @@ function bodyOf(minutes: Minutes, { items, persons }: Excerpt, wording: ShortWor
   const headings = chosen
     .flatMap((item) => ancestorsOf(facts.items, item))
     .filter((item) => !chosen.includes(item))
-  const isDivided = ({ id }: MinutesItem): boolean => facts.acts?.some(({ motion }) => motion === id) ?? false
   const entries = entriesOf(facts, wording.votes).filter((entry: Entry): boolean => {
     const { type, item } = entry
     if (!item) return type === 'vote' && items.has(outside)
     if (!headings.includes(item)) return chosen.includes(item)
-    if (type === 'lastText') return isDivided(item)
-    return type === 'opening' || (type === 'vote' && chosen.some((one) => isPutIn(entry.vote, one)))
+    if (type === 'vote' && chosen.some((one) => isPutIn(entry.vote, one))) return true
+    // A decision may depend on the motion above it.
+    if (item.kind !== 'motion') return type === 'opening'
+    if (type === 'vote')
+      return entry.vote.poll.item === item.id && entry.vote.poll.decision?.purpose !== 'side'
+    return type === 'opening' || type === 'lastText' || type === 'fate'
   })
   const votes = votesAmong(entries)
   return [
     ...headBlocks(votes, wording),
     ...typed(facts.long?.text ?? ''),
-    ...itemBlocks(
-      entries,
-      wording,
-      headings.filter((item) => !isDivided(item)),
-    ),
+    ...itemBlocks(entries, wording, headings),
     ...particulars(votes, persons, t),
     ...laterBlocks(minutes, wording),
     // An outcome without figures gets no note, so the reader needs this to know of touched votes.

@@ -1,5 +1,6 @@
 // The few lines above the items.
 
+import { undated } from '../../../edge/text/undated.ts'
 import { incidentText } from '../../incidents/words.ts'
 import type { LongFacts } from '../../minutes/facts.ts'
 import { heldOf } from '../../minutes/restated/held.ts'
@@ -39,7 +40,8 @@ function subtitle(wording: ShortWording, withName: boolean): string {
   const { meeting, body = '', details } = wording.facts
   const isNew = (words: string): boolean => !meeting.name.toLowerCase().includes(words.toLowerCase())
   const what = [...new Set([body, details?.kind ?? ''])].filter(isNew)
-  return [withName ? meeting.name : '', ...what, ...whenAndWhere(wording)].filter(Boolean).join(', ')
+  const when = whenAndWhere(wording)
+  return [withName ? undated(meeting.name, when.join(' ')) : '', ...what, ...when].filter(Boolean).join(', ')
 }
 
 function longTexts(long: LongFacts, wording: ShortWording): string[] {

@@ -1,13 +1,13 @@
 // The entries in the words of the short minutes.
 
 import { backingText } from '../../long/participation/nomination-words.ts'
+import { isDecided } from '../../minutes/acts/of-polls.ts'
 import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesItem } from '../../minutes/facts.ts'
 import { isLate } from '../../minutes/announced-words.ts'
-import { amendedMotion, isAmendment } from '../../parts/agenda/tree.ts'
-import { announcement, markOn } from '../minutes/announced.ts'
-import { asides, type Block, type Heading, lines, type Piece, written } from '../minutes/block.ts'
-import { changesOf } from '../minutes/changes.ts'
+import { amendedMotion, descendantsOf, isAmendment } from '../../parts/agenda/tree.ts'
+import { announcement } from '../minutes/announced.ts'
+import { asides, type Block, lines, written } from '../minutes/block.ts'
 import { decidedWords } from '../minutes/decisions.ts'
 import type { Entry } from '../minutes/entries.ts'
 import { fateBlocks, originBlocks, taskBlocks } from '../minutes/follow-up.ts'
@@ -19,11 +19,13 @@ import { noteBlock, notesOn } from '../minutes/timed-notes.ts'
 import type { Vote } from '../minutes/votes.ts'
 import { reasonTexts } from '../minutes/wording.ts'
 import { warningReader } from '../warnings/reader.ts'
+import { amendmentText, followsFromAmendments } from './amendments.ts'
+import { headingOf, lateAside } from './headings.ts'
 import { hasManyDeclarations, usualManner } from './terms.ts'
 import type { ShortWording } from './texts.ts'
 import { voteBlocks } from './votes.ts'
 import { sinceSentTexts } from '../minutes/since-sent.ts'
-import { textBeforeCorrection } from '../../voting/words.ts'
+import { isProposal, textBeforeCorrection } from '../../voting/words.ts'
 
 /** Typed text without a label. Plain text indents it, so that it cannot pass for a decision. */
 export const typed = (text: string): Block[] =>
@@ -31,24 +33,6 @@ export const typed = (text: string): Block[] =>
     if (block.type !== 'text') return [block]
     return block.pieces.some((piece) => piece.text !== '') ? [{ ...block, isContinued: true }] : []
   })
-
-const isMarkedLate = (item: MinutesItem, { facts, votes }: ShortWording): boolean =>
-  !isAmendment(item) && markOn(facts, item, votes)?.how === 'added'
-
-function headingOf(item: MinutesItem, wording: ShortWording): Heading {
-  const { facts, t, short } = wording
-  const isOnlyQuestion = facts.long !== undefined && facts.items.length === 1
-  const title =
-    item.label === ''
-      ? t('labelled', { label: t('proposal'), text: item.title })
-      : `${item.label} ${item.title}`
-  return {
-    type: facts.items.some(({ id }) => id === item.parent) ? 'part' : 'item',
-    number: '',
-    title: isOnlyQuestion ? item.title : title,
-    ...(isMarkedLate(item, wording) && { aside: short('late') }),
-  }
-}
 
 function backingTexts(
   { mover, seconder = '', submitter }: MinutesItem,
@@ -62,26 +46,13 @@ function backingTexts(
   return names.length > 0 ? [names.join(' ')] : []
 }
 
-const contextWords = 4
-
-/** Keeps a few words around each change. */
-function withoutUnchanged(pieces: readonly Piece[]): Piece[] {
-  return pieces.map((piece, n) => {
-    const words = piece.text.split(/(?<=\s)/)
-    if (piece.mark !== 'same' || words.length <= 3 * contextWords) return piece
-    const before = n === 0 ? '' : words.slice(0, contextWords).join('')
-    const after = n === pieces.length - 1 ? '' : ` ${words.slice(-contextWords).join('')}`
-    return { ...piece, text: `${before}…${after}` }
-  })
-}
-
 function amendmentBlocks(item: MinutesItem, wording: ShortWording): Block[] {
   const { short } = wording
-  const { mover, original, title, text, moved } = item
-  const label = mover === '' ? short('amendment') : short('amendmentBy', { name: mover })
-  const others = lines(backingTexts({ ...item, mover: '' }, wording))
-  if (original === undefined) return [...written(label, [title, text].filter(Boolean).join('\n')), ...others]
-  return [{ type: 'text', label, pieces: withoutUnchanged(changesOf(original, moved ?? text)) }, ...others]
+  const label = item.mover === '' ? short('amendment') : short('amendmentBy', { name: item.mover })
+  return [
+    ...written(label, amendmentText(item, wording)),
+    ...lines(backingTexts({ ...item, mover: '' }, wording)),
+  ]
 }
 
 /** Whether a decision prints these words of an item. Rivals in a choice are all printed before it. */
@@ -110,20 +81,48 @@ function nominationBlocks(item: MinutesItem, { facts, votes, t }: ShortWording):
   )
 }
 
+/** An item's text as it was moved, unless its decision and its amendments give that. */
+function textBlocks(item: MinutesItem, { facts, votes, t }: ShortWording): Block[] {
+  const { quotesAllRivals, omitsTextAsMoved } = editionOf(facts)
+  const moved = item.moved ?? item.text
+  const isInChoice =
+    quotesAllRivals && votes.some((vote) => isPutIn(vote, item) && vote.poll.decision?.wordings)
+  const words = omitsTextAsMoved && followsFromAmendments(item, votes) ? item.text : moved
+  if (isPrintedAtVote(words, item, votes) && !isInChoice) return []
+  return item.kind === 'motion' ? written(t('asMoved'), moved) : typed(moved)
+}
+
+const isMovedAfterNotes = (item: MinutesItem, { facts }: ShortWording): boolean =>
+  item.notes !== '' && !isAmendment(item) && editionOf(facts).isInOrderOfEvents
+
+/** An outsider does not know how a decision looks, so an extract labels what was only typed. */
+function reportBlocks(item: MinutesItem, wording: ShortWording): Block[] {
+  return [
+    ...(wording.reader === 'extract' ? written(wording.t('notes'), item.notes) : typed(item.notes)),
+    ...lines(isMovedAfterNotes(item, wording) ? backingTexts(item, wording) : []),
+  ]
+}
+
+/** For an extract. The fate of a motion or an election says this already. */
+function undecidedTexts(item: MinutesItem, { facts, votes, reader, short }: ShortWording): string[] {
+  if (reader !== 'extract' || isProposal(item) || item.kind === 'election') return []
+  const family = [item, ...descendantsOf(facts.items, item.id)]
+  const hasDecision = votes.some(
+    (vote) => isDecided(vote.poll) && family.some((one) => vote.item === one || isPutIn(vote, one)),
+  )
+  return hasDecision ? [] : [short('noDecision')]
+}
+
 function openingBlocks(item: MinutesItem, wording: ShortWording): Block[] {
   if (isAmendment(item)) return amendmentBlocks(item, wording)
   const { facts, votes, t } = wording
-  const moved = item.moved ?? item.text
   const papers = (facts.papers ?? []).filter((paper) => paper.item === item.id).map(({ name }) => name)
-  const textBlocks = item.kind === 'motion' ? written(t('asMoved'), moved) : typed(moved)
-  const isInChoice =
-    editionOf(facts).quotesAllRivals &&
-    votes.some((vote) => isPutIn(vote, item) && vote.poll.decision?.wordings)
+  const heading = headingOf(item, wording)
   const blocks = [
     ...(isLate(item) ? [] : announcement(facts, item, votes, t)),
-    ...lines(backingTexts(item, wording)),
+    ...lines(isMovedAfterNotes(item, wording) ? [] : backingTexts(item, wording)),
     ...originBlocks(item, t),
-    ...(isPrintedAtVote(moved, item, votes) && !isInChoice ? [] : textBlocks),
+    ...textBlocks(item, wording),
     ...asides(papers.length > 0 ? [t('labelled', { label: t('attached'), text: papers.join(', ') })] : []),
     ...asides(sinceSentTexts(item.approves, t).slice(0, wording.isForOutsiders ? 1 : undefined)),
     ...nominationBlocks(item, wording),
@@ -134,10 +133,10 @@ function openingBlocks(item: MinutesItem, wording: ShortWording): Block[] {
     item.notes === '' &&
     notesOn(facts, item).length === 0 &&
     !facts.items.some(({ parent }) => parent === item.id) &&
-    !isMarkedLate(item, wording) &&
+    !heading.aside &&
     !votes.some((vote) => vote.item === item) &&
     isPrintedAtVote(item.title, item, votes)
-  return isOnlyInJointVote ? [] : [headingOf(item, wording), ...blocks]
+  return isOnlyInJointVote ? [] : [heading, ...blocks]
 }
 
 function endBlocks(item: MinutesItem, { facts, votes, t }: ShortWording): Block[] {
@@ -151,7 +150,7 @@ function endBlocks(item: MinutesItem, { facts, votes, t }: ShortWording): Block[
 export const votesAmong = (entries: readonly Entry[]): Vote[] =>
   entries.flatMap((entry) => (entry.type === 'vote' ? entry.vote : []))
 
-/** The items among `headings` open with their title alone. */
+/** The items among `headings` open with their title and text alone. */
 export function itemBlocks(
   entries: readonly Entry[],
   wording: ShortWording,
@@ -160,7 +159,7 @@ export function itemBlocks(
   const { facts, votes, t, short } = wording
   const printed = votesAmong(entries)
   const terms = {
-    usualManner: usualManner(printed),
+    usualManner: usualManner(printed, wording),
     hasManyDeclarations: hasManyDeclarations(printed),
     common: warningReader(facts, wording).atAll(printed),
   }
@@ -170,24 +169,26 @@ export function itemBlocks(
     const { type, item } = entry
     switch (type) {
       case 'opening': {
-        const blocks = headings.includes(item) ? [headingOf(item, wording)] : openingBlocks(item, wording)
+        const blocks = headings.includes(item)
+          ? [headingOf(item, wording), ...textBlocks(item, wording)]
+          : openingBlocks(item, wording)
         if (blocks.length > 0) headed.add(item)
         return blocks
       }
       case 'report':
-        return typed(item.notes)
+        return reportBlocks(item, wording)
       case 'lastText': {
         const isNews = (item.moved ?? item.text) !== item.text && !isPrintedAtVote(item.text, item, votes)
         return written(t('asAmended'), isNews && !isAmendment(item) ? item.text : '')
       }
       case 'fate':
-        return endBlocks(item, wording)
+        return [...endBlocks(item, wording), ...lines(undecidedTexts(item, wording))]
       case 'task':
         return taskBlocks(item, t)
       case 'note':
         return [noteBlock(entry.note, wording)]
       case 'vote': {
-        const isMarked = item !== undefined && isMarkedLate(item, wording)
+        const isMarked = item !== undefined && lateAside(item, wording) !== ''
         return voteBlocks(entry.vote, wording, { ...terms, isMarked })
       }
     }

@@ -115,9 +115,11 @@ export function peopleBlocks(wording: ShortWording): Block[] {
   const present = isCrowd ? [] : sortedByLastName(membersIn(facts), t.language)
   const officers = officersIn(wording)
   const isListed = (officer: string): boolean => present.filter(({ name }) => name === officer).length === 1
+  // An office with a row of its own has all its holders there.
+  const inRows = officers.filter(([, names]) => !names.every(isListed))
   const named = namingIn(facts)
   const entryOf = (one: Attendee): string => {
-    const roles = officers.filter(([, names]) => names.includes(one.name) && isListed(one.name))
+    const roles = officers.filter(([, names]) => names.includes(one.name) && names.every(isListed))
     const remarks = [
       ...roles.map(([role]) => short('as', { role })),
       ...(one.isEntitled ? [] : [short('voteless')]),
@@ -129,10 +131,7 @@ export function peopleBlocks(wording: ShortWording): Block[] {
   }
   return runOn([
     [short(facts.restated?.about ? 'amongPresent' : 'present'), present.map(entryOf).join(', ')],
-    ...officers.map(([role, names]): Fact => [
-      roleLabel(role, t),
-      names.filter((name) => !isListed(name)).join(', '),
-    ]),
+    ...inRows.map(([role, names]): Fact => [roleLabel(role, t), names.join(', ')]),
     [short('represented'), isCrowd ? '' : representedText(wording)],
     [t('guests'), guestsText(facts, t)],
     [t('apologies'), apologiesText(wording)],

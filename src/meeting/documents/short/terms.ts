@@ -8,7 +8,7 @@ import { countMistakenAt, presentIn } from '../../minutes/presence.ts'
 import { maxAtTable } from '../../parts/hall/data.ts'
 import { countedIn } from '../../voting/census.ts'
 import { isUncounted } from '../../voting/declaration.ts'
-import { isSecret, isSimpleMajority } from '../decision/figures.ts'
+import { isAgreed, isSecret, isSimpleMajority } from '../decision/figures.ts'
 import { formatsOf } from '../record/formats.ts'
 import { shareText, spokenPart } from '../minutes/share.ts'
 import type { Vote } from '../minutes/votes.ts'
@@ -135,20 +135,28 @@ function censusTexts(opening: Census, wording: ShortWording): string[] {
 type OpenManner = 'hands' | 'online'
 
 /** How a counted vote was held; null if it was secret, as its figures say that. */
-export function openManner({ poll, isWritten }: Vote): OpenManner | null {
+export function openManner({ poll, isWritten }: Vote, { facts }: ShortWording): OpenManner | null {
   const { decision } = poll
   if (isWritten || !decision?.outcome || isUncounted(decision.outcome) || isSecret(poll)) return null
-  return decision.manner === 'hands' ? 'hands' : 'online'
+  const { hall, electors, notVoted } = decision.outcome
+  const isAllInHall = hall?.cast === electors - notVoted - (poll.advance?.voters.length ?? 0)
+  return decision.manner === 'hands' || (isAllInHall && editionOf(facts).goesByDevicesUsed)
+    ? 'hands'
+    : 'online'
 }
 
 /** The words for a manner. Where some of these votes also had a count in the hall, "online" alone would be untrue. */
-export function mannerSaid(manner: OpenManner, votes: readonly Vote[]): OpenManner | 'both' {
-  const hasHall = votes.some((vote) => openManner(vote) === 'online' && vote.poll.hall)
+export function mannerSaid(
+  manner: OpenManner,
+  votes: readonly Vote[],
+  wording: ShortWording,
+): OpenManner | 'both' {
+  const hasHall = votes.some((vote) => openManner(vote, wording) === 'online' && vote.poll.hall)
   return manner === 'online' && hasHall ? 'both' : manner
 }
 
-export function usualManner(votes: readonly Vote[]): OpenManner | null {
-  const manners = votes.flatMap((vote) => openManner(vote) ?? [])
+export function usualManner(votes: readonly Vote[], wording: ShortWording): OpenManner | null {
+  const manners = votes.flatMap((vote) => openManner(vote, wording) ?? [])
   if (manners.length === 0) return null
   return manners.filter((manner) => manner === 'hands').length * 2 >= manners.length ? 'hands' : 'online'
 }
@@ -168,9 +176,12 @@ const manyDeclarations = 4
 export const hasManyDeclarations = (votes: readonly Vote[]): boolean =>
   votes.filter(isDeclared).length >= manyDeclarations
 
-function declarationTexts(votes: readonly Vote[], { short }: ShortWording): string[] {
+function declarationTexts(votes: readonly Vote[], wording: ShortWording): string[] {
+  const { short } = wording
+  if (!hasManyDeclarations(votes)) return []
+  if (votes.filter(isDeclared).every(({ poll }) => isAgreed(poll, wording))) return [short('agreed')]
   const isAlways = votes.filter(({ poll }) => isUncounted(poll.decision?.outcome)).every(isDeclared)
-  return hasManyDeclarations(votes) ? [short('declared', { isAlways: String(isAlways) })] : []
+  return [short('declared', { isAlways: String(isAlways) })]
 }
 
 function majorityTexts(counted: readonly Vote[], { t, short }: ShortWording): string[] {
@@ -197,27 +208,43 @@ function soleCounter({ poll: { hall, decision } }: Vote): string | null {
   return hall && !isAtTable && hall.enteredBy === hall.confirmedBy ? hall.confirmedBy : null
 }
 
+/** Where others were tellers too, the title would hide that one of them counted alone. */
+function tellerTexts(counted: readonly Vote[], { facts, reader, short }: ShortWording): string[] {
+  const alone = counted.flatMap((vote) => soleCounter(vote) ?? [])
+  const appointed = (facts.offices ?? facts.officers).flatMap(({ role, name }) =>
+    role === 'teller' ? name : [],
+  )
+  const counters = counted.flatMap(({ poll: { hall } }) => (hall ? [hall.enteredBy, hall.confirmedBy] : []))
+  const hasOneTeller = editionOf(facts).hasPlainWords && new Set([...appointed, ...counters]).size === 1
+  const isAmongOfficers = appointed.length > 0 && reader !== 'extract'
+  if (hasOneTeller && isAmongOfficers) return []
+  return Array.from(new Set(alone), (name) =>
+    hasOneTeller
+      ? short('teller', { name })
+      : short('countedAlone', { name, n: alone.filter((one) => one === name).length }),
+  )
+}
+
 /** The manner and the majority of `votes`, which are those that are printed. */
 export function votingTexts(votes: readonly Vote[], wording: ShortWording): string[] {
   const { short } = wording
-  const manner = usualManner(votes)
+  const manner = usualManner(votes, wording)
   const counted = votes.filter(isCounted)
-  const isAlways = counted.every((vote) => openManner(vote) === manner)
-  const hasAdvance = counted.some((vote) => openManner(vote) === manner && hasAdvanceVotes(vote, wording))
-  const alone = counted.flatMap((vote) => soleCounter(vote) ?? [])
+  const isAlways = counted.every((vote) => openManner(vote, wording) === manner)
+  const hasAdvance = counted.some(
+    (vote) => openManner(vote, wording) === manner && hasAdvanceVotes(vote, wording),
+  )
   return [
     ...(manner
       ? [
           short('manner', {
-            manner: mannerSaid(manner, votes),
+            manner: mannerSaid(manner, votes, wording),
             isAlways: String(isAlways),
             hasAdvance: String(hasAdvance),
           }),
         ]
       : []),
-    ...Array.from(new Set(alone), (name) =>
-      short('countedAlone', { name, n: alone.filter((one) => one === name).length }),
-    ),
+    ...tellerTexts(counted, wording),
     ...declarationTexts(votes, wording),
     ...majorityTexts(counted, wording),
   ]

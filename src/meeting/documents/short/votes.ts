@@ -1,5 +1,6 @@
 // A vote in the short minutes: its one wording, and what differs from the terms in the head.
 
+import { isShortFor } from '../../../edge/text/shortened.ts'
 import { catalogue } from '../../../texts/catalogue.ts'
 import postInEnglish from '../../../texts/en/post.json' with { type: 'json' }
 import { languages } from '../../../texts/languages.ts'
@@ -10,12 +11,14 @@ import { proposedText, textBeforeCorrection } from '../../voting/words.ts'
 import { ownQuestion, resultOf } from '../decision/decision.ts'
 import { electedIn } from '../minutes/acceptance.ts'
 import { restatedVoteTexts } from '../minutes/afterwards.ts'
+import { announcementMarks } from '../minutes/announced.ts'
 import { asides, type Block, cautions } from '../minutes/block.ts'
 import { groupsOf } from '../minutes/named-votes.ts'
 import { answerText } from '../minutes/verdict.ts'
 import { itemAsPut, type Vote } from '../minutes/votes.ts'
 import { warningReader } from '../warnings/reader.ts'
 import type { Notes, Warning } from '../warnings/warning.ts'
+import { isTitledByWords } from './headings.ts'
 import { isForFrenchCoOwners } from './law.ts'
 import { awayTexts } from './people.ts'
 import { hasAdvanceVotes, mannerSaid, openManner } from './terms.ts'
@@ -76,33 +79,50 @@ function needsNoLine({ poll }: Vote, { facts: { acts = [], polls } }: ShortWordi
 const postTexts = catalogue('post', postInEnglish)
 const maxDayLength = 40
 
-/** Whether these are the words with which Plenum moves the approval of earlier minutes, in any language. */
-function isUsualApproval(words: string, { title }: AttachedMinutes): boolean {
-  return languages.some((language) => {
-    const [before = '', after = ''] = postTexts(language)('approval.text', { title, day: '\n' }).split('\n')
+/** The day of the earlier minutes, if these are the words with which Plenum moves their approval, in any language. */
+function usualApprovalIn(words: string, { title }: AttachedMinutes): { day: string; name: string } | null {
+  for (const t of languages.map((language) => postTexts(language))) {
+    const [before = '', after = ''] = t('approval.text', { title, day: '\n' }).split('\n')
     const day = words.slice(before.length, words.length - after.length)
-    return words === before + day + after && day.length <= maxDayLength && /\d{4}$/.test(day)
-  })
+    if (words === before + day + after && day.length <= maxDayLength && /\d{4}$/.test(day))
+      return { day, name: t('approval.title', { day }) }
+  }
+  return null
+}
+
+/** The question, unless it only names its item. The desk puts an amendment by one word and its quoted title. */
+function questionOf(vote: Vote): string {
+  const { item, poll } = vote
+  const [, quoted = ''] = /^\p{L}+ [“„«”]\s?(.+?)\s?[”“»]?$/u.exec(poll.question) ?? []
+  const isUsual = item && isShortFor(isAmendment(item) && quoted ? quoted : poll.question, item.title)
+  return isUsual && poll.item !== null ? '' : ownQuestion(vote)
 }
 
 /** The words put, less what the lines above them say. A vote without words of its own has decided its question. */
-function wordsOf(vote: Vote, words: string): string {
+function wordsOf(vote: Vote, words: string, wording: ShortWording): string {
   const { item, poll, carriedItems } = vote
-  if (words === '') return poll.decision?.kind === 'motion' && !poll.decision.bloc ? ownQuestion(vote) : ''
+  if (words === '') {
+    if (poll.decision?.kind !== 'motion' || poll.decision.bloc) return ''
+    return questionOf(vote) || (item && isTitledByWords(item, wording) ? item.title : '')
+  }
   if (item && isAmendment(item) && words === item.text) return ''
   const correction = (poll.decision?.outcome?.carried && poll.decision.correction) || ''
   const moved = textBeforeCorrection({ text: words, correction }) ?? words
-  if (item?.approves && isUsualApproval(moved, item.approves)) return correction
+  const approval = item?.approves && usualApprovalIn(moved, item.approves)
+  if (approval) {
+    const needsName = editionOf(wording.facts).quotesAllDecisions && !item.title.includes(approval.day)
+    return needsName ? `${approval.name}\n${correction}`.trim() : correction
+  }
   const isListOfTitles =
     carriedItems.length > 1 && carriedItems.every((one) => proposedText(one) === undefined)
   return isListOfTitles ? words.replaceAll('\n', '; ') : words
 }
 
 function figuresOf(vote: Vote, figures: string, wording: ShortWording, printing: VotePrinting): string {
-  const manner = openManner(vote)
+  const manner = openManner(vote, wording)
   if (manner === null || manner === printing.usualManner) return figures
   const hasAdvance = String(hasAdvanceVotes(vote, wording))
-  return wording.short('byManner', { manner: mannerSaid(manner, [vote]), hasAdvance, figures })
+  return wording.short('byManner', { manner: mannerSaid(manner, [vote], wording), hasAdvance, figures })
 }
 
 const withoutCommon = (warnings: readonly Warning[], common: readonly Warning[]): Warning[] =>
@@ -124,12 +144,13 @@ export function voteBlocks(vote: Vote, wording: ShortWording, printing: VotePrin
     ...wording,
     hasManyDeclarations: printing.hasManyDeclarations,
   })
-  const words = wordsOf(vote, result.words)
-  const question = ownQuestion({ ...vote, item: vote.item && itemAsPut(vote, vote.item) })
+  const words = wordsOf(vote, result.words, wording)
+  const question = questionOf({ ...vote, item: vote.item && itemAsPut(vote, vote.item) })
   const saidApart = [
     ...restated,
     ...printing.common.sentences,
-    ...(printing.isMarked ? [t('late.words')] : []),
+    ...(printing.isMarked ? announcementMarks(facts, vote, votes, t, wording.reader) : []),
+    ...warningReader(facts, wording).divisions(),
   ]
   const details = [
     figuresOf(vote, result.figures, wording, printing),

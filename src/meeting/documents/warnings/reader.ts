@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Act } from '../../minutes/acts/data.ts'
 import { isOfClass } from '../../minutes/acts/kinds.ts'
-import { isDecided } from '../../minutes/acts/of-polls.ts'
+import { hasBallotPapers, isDecided } from '../../minutes/acts/of-polls.ts'
 import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { withoutMendedEntries } from '../../minutes/mended-entries.ts'
@@ -21,6 +21,7 @@ const noNotes = (): Notes => ({ sentences: [], warnings: [] })
 const silent: WarningReader = {
   at: noNotes,
   atAll: noNotes,
+  divisions: () => [],
   closingRemarks: () => [],
   otherActs: () => [],
   doneBy: () => [],
@@ -42,7 +43,7 @@ function otherActs(acts: readonly Act[], wording: ActWording): string[] {
   const { facts, t } = wording
   const untold = acts
     .filter((act) => act.incident === undefined && !act.boxedAt && (isToldApart(act) || !act.toldAt))
-    .filter((act) => !isOfClass(act.kind, 'irregular') && !isInCount(act))
+    .filter((act) => (act.toldAt ?? !isOfClass(act.kind, 'irregular')) && !isInCount(act))
   const numberOf = ({ member, former, polls }: Act): number | undefined =>
     member === undefined
       ? facts.polls.find(({ id }) => id === (former ?? polls?.[0]))?.decision?.number
@@ -67,6 +68,7 @@ function actReader(
     ),
     warnings: boxesAt(poll, among, wording),
   })
+  const ofKind = (kind: Act['kind']): Act[] => acts.filter((act) => act.kind === kind)
   return {
     ...silent,
     at: (vote) => notesAt(vote, acts),
@@ -79,11 +81,18 @@ function actReader(
       )
       const notes =
         decided.length > 1 ? decided.flatMap((vote) => [notesAt(vote, acts), notesAt(vote, shared)]) : []
+      const onPaper = decided.filter(({ poll }) => hasBallotPapers(poll))
+      const sentences = [
+        ...decided.slice(0, 1).flatMap((vote) => notesAt(vote, ofKind('noneInvited')).sentences),
+        ...inAll(onPaper.map((vote) => notesAt(vote, ofKind('papersCounted')).sentences)),
+        ...inAll(notes.map((one) => one.sentences)),
+      ]
       return {
-        sentences: inAll(notes.map((one) => one.sentences)),
+        sentences: [...new Set(sentences)],
         warnings: inAll(notes.map((one) => one.warnings)),
       }
     },
+    divisions: () => [...new Set(actSentences(ofKind('divided'), wording))],
     otherActs: () => otherActs(acts, wording),
     doneBy: (place) =>
       doneBy(
@@ -93,13 +102,23 @@ function actReader(
   }
 }
 
-/** It reads the facts as they were sealed, so that no edit of a title, a name or the attendance changes a note. */
+/** A missing invitation gets its box back once the minutes no longer say that all were present. */
+function actsInForce(facts: MinutesFacts): readonly Act[] {
+  const { sealed = facts, changes = [], about = null } = facts.restated ?? {}
+  const hasAbsence =
+    about !== null || changes.some((one) => one.field === 'presence' && one.sealed === 'present')
+  return (sealed.acts ?? []).map((act) =>
+    hasAbsence && act.kind === 'noneInvited' && act.toldAt ? { kind: act.kind, boxedAt: act.toldAt } : act,
+  )
+}
+
+/** It reads the facts as they were sealed, so that no edit of a title, a name or the attendance removes a note. */
 export function warningReader(facts: PrintedFacts, wording: NoteWording): WarningReader {
   const { hasWarnings, hasSealedActs } = editionOf(facts)
   if (!hasWarnings) return silent
   const sealed = facts.restated?.sealed ?? facts
   return hasSealedActs
-    ? actReader(sealed, sealed.acts ?? [], wording)
+    ? actReader(sealed, actsInForce(facts), wording)
     : frozenReader(withoutMendedEntries(sealed), wording)
 }
 

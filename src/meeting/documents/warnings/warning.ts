@@ -14,6 +14,8 @@ export type WarningReader = Readonly<{
   at: (vote: Vote) => Notes
   /** What stands at each of several decisions. A document prints that once, in its head. */
   atAll: (votes: readonly Vote[]) => Notes
+  /** The sentences that quote a divided motion at each of its parts. */
+  divisions: () => string[]
   closingRemarks: () => string[]
   /** For the full version: the acts that it has nowhere else. */
   otherActs: () => string[]

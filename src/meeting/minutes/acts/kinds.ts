@@ -76,7 +76,7 @@ export const actKinds = {
     added: 'A question was added after the invitation.',
     castingVote: 'A casting vote decided, and had gone to somebody else after the invitation.',
     noneInvited:
-      'No invitation is on record, the chair has stated none, and the meeting was not typed up afterwards.',
+      'No invitation is on record, the chair has stated none, and the meeting was not typed up afterwards. If all were present at every decision, it gets a plain sentence instead.',
     listedTwice: 'One person has voted under two entries.',
     extended: 'The deadline was extended while officers could see the totals.',
     held: 'An incident held the count, and an officer let it go ahead.',

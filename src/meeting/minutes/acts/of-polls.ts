@@ -105,14 +105,16 @@ function recountsOf({ id, item, answers, decision }: MinutesPoll, stored: readon
   })
 }
 
+export const hasBallotPapers = ({ hall, decision }: MinutesPoll): boolean =>
+  hall !== undefined && (decision?.manner === 'paper' || decision?.mode === 'secret')
+
 function countsOf({ long, rules }: Meeting, poll: MinutesPoll): FoundAct[] {
   const { id, hall, decision, advance } = poll
   const found: FoundAct[] = []
   const missing = missingPostalPapers(long, poll)
   if (missing > 0) found.push({ kind: 'papersMissing', count: missing })
   // The head of the minutes names whoever counted alone.
-  const hasPapers = decision?.manner === 'paper' || decision?.mode === 'secret'
-  if (hasPapers && hall?.enteredBy && hall.enteredBy !== hall.confirmedBy)
+  if (hasBallotPapers(poll) && hall?.enteredBy && hall.enteredBy !== hall.confirmedBy)
     found.push({ kind: 'papersCounted', by: hall.enteredBy, confirmedBy: hall.confirmedBy })
   // Whether an answer lapses can depend on what it says, so nobody is named.
   if (advance?.lapsed.length) found.push({ kind: 'advanceLapsed', count: advance.lapsed.length })

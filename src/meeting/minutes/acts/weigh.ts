@@ -6,9 +6,11 @@ import { isUncounted } from '../../voting/declaration.ts'
 import { type Amount, type Stakes, whatCouldDiffer } from '../../voting/margin.ts'
 import type { Deciding } from '../../voting/outcome.ts'
 import { couldQuorumDiffer } from '../../voting/quorum-margin.ts'
+import { keepsFirstPreferences } from '../../voting/ranked-margin.ts'
 import { isRanked } from '../../voting/ranks.ts'
 import { passingsOn } from '../../voting/seats.ts'
 import type { MinutesPoll } from '../facts.ts'
+import { wereAllPresent } from './all-present.ts'
 import type { Act, FoundAct } from './data.ts'
 import { type Effect, effectsOn, reaching, usesWeights, type WeighedFacts } from './effect.ts'
 import { isOfClass } from './kinds.ts'
@@ -56,9 +58,12 @@ function couldMatter(facts: WeighedFacts, poll: MinutesPoll, effects: readonly E
   const attending = amountOf(effects.filter(({ isInQuorum }) => isInQuorum))
   if (!long && couldQuorumDiffer({ ...decision, rules, opening }, { ...stakes, attending })) return true
   if (isUncounted(outcome)) return false
-  if (isRanked(decision.election?.method) || outcome.tally.includes(null)) return true
+  if (outcome.tally.includes(null)) return true
   if (effects.some(({ heads, shares }) => heads === null || (shares === null && usesWeights(poll))))
     return true
+  // Without a meeting, the turnout counts too, and a winner can be passed over.
+  if (isRanked(decision.election?.method))
+    return long !== undefined || !keepsFirstPreferences({ terms: { ...decision, answers }, outcome }, stakes)
   return termsToTry(facts, poll, { ...decision, answers }).some((terms) =>
     whatCouldDiffer({ terms, outcome, turnout: long?.terms.turnout }, stakes),
   )
@@ -101,12 +106,14 @@ function weighAt(
       : withoutCount.filter((act) => isSilencing(act, facts)),
   )
   const plain = couldMatter(facts, poll, effects) ? effects.flatMap((effect) => effect.acts) : withoutCount
+  const excused = irregular.filter(({ kind }) => kind === 'noneInvited' && wereAllPresent(facts, all))
   return {
     told: [
+      ...excused,
       ...acts.filter(({ kind }) => isOfClass(kind, 'always')),
       ...plain.filter((act) => !byMargin.has(act)),
     ],
-    boxed: [...byMargin, ...irregular],
+    boxed: [...byMargin, ...irregular.filter((act) => !excused.includes(act))],
   }
 }
 

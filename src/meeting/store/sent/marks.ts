@@ -13,12 +13,14 @@ import { ancestorsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import { isLastBusiness } from '../../voting/item-kinds.ts'
 import { isProposal, proposedText, wordsIn } from '../../voting/words.ts'
 import { type Aspect, itemDifferences } from './item-differences.ts'
+import type { Announced } from './opened-agenda.ts'
 
 type Facts = Pick<MinutesFacts, 'items' | 'polls' | 'standings' | 'incidents'>
 
-/** `told` are the polls whose other words are an incident, and `parts` are from `readLateParts`. */
+/** `told` are the polls whose other words are an incident. */
 type Meeting = Facts &
-  Readonly<{ onWhole: ReadonlySet<MinutesPoll>; told: readonly MinutesPoll[]; parts: readonly number[] }>
+  Announced &
+  Readonly<{ onWhole: ReadonlySet<MinutesPoll>; told: readonly MinutesPoll[] }>
 
 const isOn = ({ item, decision }: MinutesPoll, { id }: MinutesItem): boolean =>
   decision !== undefined &&
@@ -64,13 +66,25 @@ function unprintedWords(item: MinutesItem): { title: string; text: string } {
   return { title: differs('title') ? title : '', text: differs('words') ? text : '' }
 }
 
+/** A motion can be put on an item of any kind. */
+const onlyElects = ({ polls }: Meeting, item: MinutesItem): boolean =>
+  item.kind === 'election' &&
+  polls
+    .filter((poll) => isOn(poll, item))
+    .every(({ decision }) => decision?.election ?? decision?.bloc ?? decision?.outcome?.declared?.winners)
+
 /** A late sub-item needs no notice if it decides nothing, as a task or a report, or only a part of an announced motion. */
 function lateMark(meeting: Meeting, item: MinutesItem): ItemMark[] {
   const above = ancestorsOf(meeting.items, item)
   const decides = ['motion', 'election'].includes(item.kind) || meeting.polls.some((poll) => isOn(poll, item))
   if ((above.length > 0 && !decides) || isPutAsPart(meeting, item)) return []
   const announced = above.find((one) => !isLate(one))
-  return [{ how: 'added', ...(announced && { under: announced.label }) }]
+  if (!announced) return [{ how: 'added' }]
+  const mark = { how: 'added', under: announced.label } as const
+  if (isLastBusiness(announced.title)) return [{ ...mark, within: 'otherBusiness' }]
+  if (isLastBusiness(announcedWords(announced).title)) return [mark]
+  const isOffice = meeting.elections.includes(announced.id) && onlyElects(meeting, item)
+  return [{ ...mark, within: isOffice ? 'election' : 'item' }]
 }
 
 function marksOn(meeting: Meeting, item: MinutesItem): ItemMark[] {
@@ -90,14 +104,14 @@ function marksOn(meeting: Meeting, item: MinutesItem): ItemMark[] {
 
 export function findUnannounced(
   facts: Facts,
-  parts: readonly number[],
+  announced: Announced,
 ): Pick<MinutesFacts, 'unannounced' | 'unannouncedItems'> {
   const { items, polls, incidents = [] } = facts
   const numbers = incidents.flatMap((one) =>
     one.type === 'putDiffers' && one.what === 'words' ? one.number : [],
   )
   const told = polls.filter(({ decision }) => decision && numbers.includes(decision.number))
-  const meeting = { ...facts, onWhole: pollsOnWhole(facts), told, parts }
+  const meeting = { ...facts, ...announced, onWhole: pollsOnWhole(facts), told }
   const unannounced = polls.filter((poll) => isBeyondAgenda(meeting, poll)).map(({ id }) => id)
   const unannouncedItems = items.flatMap((item) =>
     marksOn(meeting, item).map((mark) => ({ item: item.id, ...mark })),

@@ -11,6 +11,7 @@ import { agenda as agendaPart } from '../../parts/agenda/agenda.ts'
 import { wordsOfWhole } from '../../parts/agenda/standing/wording.ts'
 import { agendaStore } from '../../parts/agenda/store.ts'
 import type { Agenda } from '../../parts/agenda/types.ts'
+import { guess } from '../../voting/item-kinds.ts'
 import { leftByMeeting, type OpenedItem } from './left-by-meeting.ts'
 import { membersNamedBy, putDifferences, type Withdrawal } from './put-differences.ts'
 
@@ -39,12 +40,20 @@ async function readSinceOpening(sql: ISql, meeting: number): Promise<Stored | un
   return stored && { ...stored, agenda: agendaPart.build(stored.agenda, 0) }
 }
 
-/** The ids of the items that the meeting has made from a part of an announced motion; null if nothing was announced. */
-export async function readLateParts(sql: ISql, meeting: number): Promise<number[] | null> {
+/** `parts` are the late items that only take up a part of an announced motion. */
+export type Announced = Readonly<{ parts: readonly number[]; elections: readonly number[] }>
+
+/** Null if nothing was announced. */
+export async function readAnnounced(sql: ISql, meeting: number): Promise<Announced | null> {
   const stored = await readSinceOpening(sql, meeting)
   if (!stored) return null
   const { opened, agenda } = stored
-  return leftByMeeting(opened, agenda).flatMap(({ id }) => (opened.some((one) => one.id === id) ? [] : id))
+  return {
+    parts: leftByMeeting(opened, agenda).flatMap(({ id }) => (opened.some((one) => one.id === id) ? [] : id)),
+    elections: opened
+      .filter((one) => one.kind === 'election' || guess(one).kind === 'election')
+      .map(({ id }) => id),
+  }
 }
 
 async function readEntitled(tx: ISql, meeting: number, members: MemberId[]): Promise<Map<MemberId, string>> {

@@ -39,7 +39,7 @@ async function finish() {
     select worded from plenum.decision where meeting_id = ${meeting.id} order by place`
   const notes = decisions.flatMap(({ worded }) => {
     const found = JSON.stringify(worded).match(
-      /Not announced|differs? from what was sent|added after the invitation/g,
+      /Not announced|Added in the meeting|differs? from what was sent|added after the invitation/g,
     )
     return found ? `${worded.name}: ${[...new Set(found)].join(', ')}` : []
   })
@@ -292,7 +292,7 @@ test('a whole whose words the chair has changed differs, and that is told once',
     notes,
     ['Pond', 'Fee', 'Roof'].map((title) => `${title}: differs from what was sent`),
   )
-  assert.deepEqual(facts.unannouncedItems, [{ item: 6, how: 'added', under: '3' }])
+  assert.deepEqual(facts.unannouncedItems, [{ item: 6, how: 'added', under: '3', within: 'item' }])
   assert.doesNotMatch(text, /Text as announced/)
 })
 
@@ -340,7 +340,7 @@ test('a part of a divided motion is compared with its terms, and is late if the 
     await decide(`${title} part`, 'motion', carried, title === 'Lowered' ? { majority: 'ordinary' } : {})
   }
   const { notes, facts } = await finish()
-  assert.deepEqual(notes, ['Lowered part: differ from what was sent', 'Rewritten part: Not announced'])
+  assert.deepEqual(notes, ['Lowered part: differ from what was sent', 'Rewritten part: Added in the meeting'])
   assert.deepEqual(
     facts.acts.flatMap(({ kind, motion }) => (kind === 'divided' ? motion : [])),
     [1, 2, 3],

@@ -204,7 +204,7 @@ test('the mail of the minutes tells a member that an officer has checked them in
   await meeting.give({ type: 'open' }, ...[ada, ed].map((user) => ({ type: 'checkin', user, way: 'paper' })))
   assert.deepEqual((await finish(meeting)).incidents, [])
   await club.ok('POST', `/meetings/${meeting.id}/invitations/mails`, { whom: 'toReport' })
-  assert.deepEqual(recipientsOf(await mails(), /recorded you as present/), ['ed'])
+  assert.deepEqual(recipientsOf(await mails(), /listed as present/), ['ed'])
 })
 
 test('a chair who hands over for a moment is still named as chair', async () => {

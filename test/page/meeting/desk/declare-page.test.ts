@@ -69,7 +69,7 @@ suite('outcomes without a further count', { skip }, async () => {
     await toTable()
     await lookAt(chair, 'declare-table-agreed')
     await press(button(chair, 'Agreed'))
-    await assertInSight(chair.locator('b', { hasText: /^Resolved \(declared\)\s*$/ }))
+    await assertInSight(chair.locator('b', { hasText: /^Resolved \(no count\)\s*$/ }))
   })
 
   test('the table declares, and records a demand', async (t) => {
@@ -82,7 +82,7 @@ suite('outcomes without a further count', { skip }, async () => {
     await confirm(chair, 'Record it')
     await assertInSight(
       chair.getByText(/^Demands for a count/),
-      chair.locator('b', { hasText: /^Rejected \(declared\)\s*$/ }),
+      chair.locator('b', { hasText: /^Rejected \(no count\)\s*$/ }),
     )
     await lookAt(chair, 'declare-table')
     await press(button(chair, 'Hold a count'))

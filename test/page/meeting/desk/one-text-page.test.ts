@@ -6,7 +6,7 @@ import { launchChromium, noChromium, openPage } from '../../../support/browser.t
 import { castAll, confirm, goOn, mainButton } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { lookAt, radio, scrollAndPress } from '../../../support/preparing.ts'
-import { motion, report, subItems } from '../../../support/real-meeting.ts'
+import { occurrences, motion, report, subItems } from '../../../support/real-meeting.ts'
 import { declare } from '../../../support/secretary-pages.ts'
 import { flat, openSociety } from '../../../support/society.ts'
 
@@ -139,8 +139,11 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     await goOn(chair, /^Next: 1.4/, 'Put to the vote')
     await count(/borrow/, [0, 0, 0, 1, 1])
     const { short, mail, extractOf } = await assertResolved(shed)
-    for (const text of [short, mail, await extractOf(shed)])
-      assert.ok(text.includes(`The motion “${whole}” was divided`), text)
+    for (const text of [short, await extractOf(shed)]) {
+      assert.deepEqual([occurrences(text, whole), occurrences(text, shed)], [1, 1], text)
+      assert.match(text, /divided from motion 1/)
+    }
+    assert.equal(occurrences(mail, `The motion “${whole}” was divided`), 1, mail)
     assert.doesNotMatch(mail, /Not announced/)
 
     const copy = await club.schedule(ids.Ada, { copyOf: meeting.id })

@@ -2,7 +2,7 @@
 
 import type { ItemHistory } from '../history.ts'
 import type { Rule } from '../judge.ts'
-import { type Cause, followsFromRefusal, gains } from './forms.ts'
+import { type Cause, followsFromRefusal, gains, loses } from './forms.ts'
 
 function hasChangedSinceLinks(item: ItemHistory): boolean {
   const { invitations } = item
@@ -14,7 +14,18 @@ function hasChangedSinceLinks(item: ItemHistory): boolean {
 const wasRefusedForLapse: Cause = (item, { step, was }) =>
   was.replies[0] === 'advanceOther' && !step.command.purpose && !item.at().relation && item.hasInheritedLapse
 
+const isAddedUnderAnnounced = (item: ItemHistory): boolean =>
+  !item.at(item.opening) && item.above().some((one) => one.at(item.opening))
+
 export const changesIn070: Rule[] = [
+  {
+    name: 'added under an announced item',
+    reason: 'Wording: the remark names the item under which a decision was added.',
+    allows: (found) =>
+      (loses(found, { remarks: ['late.words'] }) || gains(found, { remarks: ['late.under'] })) &&
+      found.answers.now[found.entry].remarks.includes('late.under') &&
+      [found.item, ...found.item.below()].some(isAddedUnderAnnounced),
+  },
   {
     name: 'remark after downloaded links',
     reason:

@@ -38,6 +38,7 @@ export function frozenReader(sealed: MinutesFacts, wording: NoteWording): Warnin
       sentences: [],
       warnings: frozen.warningsAtAll(sealed, votes.map(asSealed), wording),
     }),
+    divisions: () => [],
     closingRemarks: () => (hasClosingRemark(sealed) ? frozen.closingRemarks(sealed, wording) : []),
     otherActs: () => frozen.touchLines(sealed, wording),
     doneBy: () => [],

@@ -1,0 +1,85 @@
+// Where an act only looks ordinary. The plain cases are in test/meeting/documents/ordinary.
+
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { minutesOf } from '../../../../test/support/minutes-sample.ts'
+import { testRows } from '../../../../test/support/rows.ts'
+import { wereAllPresent } from '../../minutes/acts/all-present.ts'
+import { findUnannounced } from '../../store/sent/marks.ts'
+import { textOf } from '../minutes/text.ts'
+import { minutesTexts } from '../minutes/wording.ts'
+import { printedMinutes } from './document.ts'
+
+const { facts, ...sample } = minutesOf()
+const t = minutesTexts('en')
+const [poll] = facts.polls
+const writeUp = { kind: 'writeup', name: 'Cleo', text: '', added: facts.finished, reports: [] }
+
+function print(changes: object, restated = [], isShort = true): string {
+  const minutes = {
+    ...sample,
+    notes: [{ ...writeUp, restated }],
+    facts: { ...facts, edition: 3, acts: [], ...changes },
+  }
+  return textOf(printedMinutes(minutes, t, { isShort }), t)
+}
+
+const attended = (census: object) => ({
+  ...poll,
+  decision: { ...poll.decision, census: { entitled: 5, present: 5, ...census } },
+})
+
+testRows('all were present only in person, each time, and if nobody had lost their vote', wereAllPresent, [
+  [{ polls: [attended({})] }, [{ kind: 'left' }], true],
+  [{ polls: [attended({}), attended({ present: 4, represented: 1 })] }, [], false],
+  [{ polls: [attended({ class: { name: 'Rowers' } })] }, [], false],
+  [{ polls: [attended({})] }, [{ kind: 'taken' }], false],
+  [{ polls: [attended({})] }, [{ kind: 'checkInUndone' }], false],
+])
+
+test('a missing invitation gets its box back if somebody is restated as absent', () => {
+  const acts = [{ kind: 'noneInvited', toldAt: facts.polls.map(({ id }) => id) }]
+  const absent = { field: 'presence', id: facts.attendance[1].id, value: 'absent' }
+  for (const isShort of [true, false]) {
+    assert.equal(print({ acts }, [], isShort).match(/No invitation.*all voting members/g).length, 1)
+    for (const statement of [absent, { field: 'about', value: '4' }]) {
+      assert.match(print({ acts }, [statement], isShort), /!! No invitation/)
+      assert.doesNotMatch(print({ acts }, [statement], isShort), /all voting members/)
+    }
+  }
+})
+
+/** The sample's first vote, on an item that was added under this heading. */
+function addedUnder(title: string, kind: string, terms = {}, elections = []) {
+  const items = [
+    { ...facts.items[0], title },
+    { ...facts.items[1], kind, label: '1.1', parent: 1, acts: [{ type: 'added' }] },
+  ]
+  const polls = [{ ...poll, decision: { ...poll.decision, ...terms } }]
+  const meeting = { items, polls, standings: { votes: [], undecided: [] } }
+  return { ...meeting, ...findUnannounced(meeting, { parts: [], elections }) }
+}
+
+testRows(
+  'only an election under an announced election goes unmarked',
+  (meeting) => meeting.unannouncedItems[0].within,
+  [
+    [addedUnder('Officers', 'election', { bloc: ['Ben'] }, [1]), 'election'],
+    [addedUnder('Officers', 'election', {}, [1]), 'item'],
+    [addedUnder('Officers', 'motion', {}, [1]), 'item'],
+    [addedUnder('Reports', 'election', { bloc: ['Ben'] }), 'item'],
+  ],
+)
+
+test('a decision is marked once an edit has renamed “Any other business”', () => {
+  const meeting = addedUnder('Any other business', 'motion')
+  assert.doesNotMatch(print(meeting), /not on the agenda/)
+  assert.match(print(meeting, [{ field: 'title', id: 1, value: 'Finances' }]), /not on the agenda/)
+})
+
+test('an office that changed hands has all its holders in its row, and several do not sign on one line', () => {
+  const offices = [{ name: 'Cleo', role: 'secretary', from: facts.finished, to: null }]
+  assert.match(print({ clerks: ['Ben'], offices }), /^Secretary: Ben, Cleo \(20:15/m)
+  const chairs = { field: 'chair', value: 'Ada (items 1 and 2), Ben (item 3)' }
+  assert.match(print({}, [chairs]), /^Chair: Ada \(items.*_\nChair$/ms)
+})

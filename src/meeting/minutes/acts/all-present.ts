@@ -1,0 +1,16 @@
+import type { FoundAct } from './data.ts'
+import type { WeighedFacts } from './effect.ts'
+import type { ActKind } from './kinds.ts'
+import { isDecided } from './of-polls.ts'
+
+/** After one of these, a full attendance may be an officer's doing. */
+const doubts: ReadonlySet<ActKind> = new Set(['excluded', 'taken', 'removed', 'checkInUndone'])
+
+/** Whether each voting member was there in person at every decision. The census of one class cannot show that. */
+export function wereAllPresent({ long, polls }: WeighedFacts, acts: readonly FoundAct[]): boolean {
+  if (long || acts.some(({ kind }) => doubts.has(kind))) return false
+  return polls
+    .filter(isDecided)
+    .flatMap(({ decision }) => decision?.census ?? [])
+    .every((census) => !census.class && census.present === census.entitled)
+}

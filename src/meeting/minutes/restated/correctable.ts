@@ -21,8 +21,9 @@ const itemOf = ({ items }: MinutesFacts, poll: MinutesPoll): MinutesItem | undef
 export function sealedWords(facts: MinutesFacts, poll: MinutesPoll): string {
   const { decision, standing, question } = poll
   const item = itemOf(facts, poll)
-  const text = decision?.text || (item?.kind === 'motion' && standing?.text)
-  return text || (item && isSameQuestion(item.title, question, null) ? item.title : question)
+  const isByTitle = item !== undefined && isSameQuestion(item.title, question, null)
+  const putsItemsText = item?.kind === 'motion' || (item?.kind === 'other' && isByTitle)
+  return decision?.text || (putsItemsText && standing?.text) || (isByTitle ? item.title : question)
 }
 
 /** Whether it is the one decision on a motion that has no amendments or parts, and is no part itself. */

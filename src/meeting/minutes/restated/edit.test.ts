@@ -182,7 +182,7 @@ test('only words that were an officer’s own typing can be corrected', () => {
     [{}, 'invited', { invited: [{ id: 1, kind: 'motion', words: 'Buy a scythe' }] }],
     [{}, 'invited', { invited: [{ id: 7, kind: 'other', words: 'Lawn Buy a mower' }] }],
     [{}, undefined, { invited: [{ id: 1, kind: 'other', words: 'Lawn' }] }],
-  ]) {
+  ] as const) {
     const { fault } = send(typedMotion(changes), { 'wording-1': 'Buy a goat' }, circulation)
     assert.equal(fault?.reason, reason && `fixed.${reason}`, JSON.stringify([changes, circulation]))
   }
@@ -195,6 +195,14 @@ test('corrected words replace a title that is the wording, or its beginning', ()
       ['Get $& goats', '', 'Get $& goats: do you agree?'],
     ],
     [{ item: { title: 'Buy a m…', text: 'Buy a mower' } }, ['Get $& …', 'Get $& goats', 'Get $& …']],
+    [
+      {
+        item: { kind: 'other', title: 'Lawn', text: 'Mow' },
+        decision: { text: undefined },
+        poll: { standing: { text: 'Mow' } },
+      },
+      ['Lawn', 'Get $& goats', 'Lawn'],
+    ],
     [{ item: { title: 'Buy' }, poll: { question: 'Buy a mower' } }, ['Buy', '', 'Get $& goats']],
   ]) {
     const { items, polls } = printedFacts(save(typedMotion(changes), { 'wording-1': 'Get $& goats' }))

@@ -3,7 +3,10 @@ import { memoryInUse } from './memory.ts'
 
 const everyMs = 5000
 const kept = 120
-const lookEveryMs = 50
+/** The timer that measures the event loop's delay. At its busy pace it would take half the CPU of a resting server. */
+const lookAfterMs = { busy: 50, resting: 250 }
+/** Below this share of a core the process is resting. */
+const restingLoad = 0.03
 
 /** The server stats included in each sample. */
 export type SampledStats = {
@@ -34,8 +37,8 @@ export class StatsSampler {
   readonly #fanOuts = new Histogram()
   readonly #delays = new Histogram()
   #delaysSinceScrape = new Histogram()
-  readonly #timers: NodeJS.Timeout[]
-  #looked = performance.now()
+  readonly #sampling = setInterval(() => this.#take(), everyMs).unref()
+  #looking = this.#lookAfter(lookAfterMs.busy)
   /** By name, since the last sample. */
   readonly #counts = new Map<string, number>()
   readonly #readings = new Map<string, () => number>()
@@ -46,8 +49,6 @@ export class StatsSampler {
 
   constructor(stats: () => SampledStats) {
     this.#stats = stats
-    this.#timers = [setInterval(() => this.#take(), everyMs), setInterval(() => this.#look(), lookEveryMs)]
-    for (const timer of this.#timers) timer.unref()
   }
 
   /** Adds the series `NAMEPerSecond`, fed by `counted`. */
@@ -92,19 +93,25 @@ export class StatsSampler {
   }
 
   close(): void {
-    for (const timer of this.#timers) clearInterval(timer)
+    clearInterval(this.#sampling)
+    clearTimeout(this.#looking)
   }
 
   /**
    * Measures event loop delay. monitorEventLoopDelay is not used because its meaning differs between
    * runtimes.
    */
-  #look(): void {
-    const now = performance.now()
-    const delay = Math.max(0, now - this.#looked - lookEveryMs)
-    this.#delays.add(delay)
-    this.#delaysSinceScrape.add(delay)
-    this.#looked = now
+  #lookAfter(ms: number): NodeJS.Timeout {
+    const begun = performance.now()
+    const cpu = process.cpuUsage()
+    return setTimeout(() => {
+      const delay = Math.max(0, performance.now() - begun - ms)
+      this.#delays.add(delay)
+      this.#delaysSinceScrape.add(delay)
+      const { user, system } = process.cpuUsage(cpu)
+      const isResting = (user + system) / 1000 < restingLoad * ms
+      this.#looking = this.#lookAfter(isResting ? lookAfterMs.resting : lookAfterMs.busy)
+    }, ms).unref()
   }
 
   #take(): void {

@@ -574,3 +574,15 @@ test('an empty append is accepted, and so is the next one at the same offset', a
   }
   assert.equal(await stored(id), 'abc')
 })
+
+test('a long document has pings in it, so that a slow reader is not taken for silent', async () => {
+  const id = newId()
+  await open(id, { data: randomBytes(1_500_000) })
+  const reader = await connect()
+  const stretches = [0]
+  reader.ws.on('message', (frame: Buffer) => (stretches[0] += frame.length))
+  reader.ws.on('ping', () => stretches.unshift(0))
+  reader.send(initMessage(id))
+  assert.equal((await reader.hears('append')).data.length, 1_500_000)
+  assert.ok(Math.max(...stretches) < 256 * 1024, `bytes between pings: ${stretches.join()}`)
+})

@@ -69,6 +69,8 @@ const lingerMs = 2000
 /** Larger writes are chunked, and interleaved with those of other sockets. */
 const maxAtOnce = 16 * 1024
 const chunkBytes = 64 * 1024
+/** A timed ping waits behind all that is written. So a long write has pings in it, which a slow reader answers as it goes. */
+const bytesPerPing = 2 * chunkBytes
 /** Bytes processed from one client before yielding. Each frame counts as at least `minFrame`. */
 const maxInTurn = 64 * 1024
 const minFrame = 4 * 1024
@@ -132,6 +134,7 @@ export class LiveSocket implements Socket {
   /** Extra backlog allowance that takes effect with the next write. */
   #granted = 0
   #inTurn = 0
+  #chunkedSincePing = 0
   /** A chunked write in progress and the frames queued behind it, or null. */
   #backlog: Backlog | null = null
 
@@ -227,6 +230,8 @@ export class LiveSocket implements Socket {
     }
     backlog.bytes -= bytes
     writeTogether(this.#net, part)
+    this.#chunkedSincePing += bytes
+    if (this.#chunkedSincePing >= bytesPerPing) this.ping()
     if (backlog.frames.length > 0) return { bytes, again: true }
     this.#endBacklog()
     return { bytes, again: false }
@@ -266,6 +271,7 @@ export class LiveSocket implements Socket {
   }
 
   ping(): void {
+    this.#chunkedSincePing = 0
     if (this.#open && this.#raw.readyState === this.#raw.OPEN) writeTogether(this.#net, [pingFrame])
   }
 

@@ -149,7 +149,7 @@ export const boundaries = [
       'association/members/{match,words}.ts',
       'belenios/{fault,is-archive,make-ballot,teller,teller-code,trustees,verify}.ts',
       'belenios/signed/{statements,teller,weights}.ts',
-      'counting/{decimal,majority,shares}.ts',
+      'counting/{decimal,error-cells,majority,shares}.ts',
       'edge/{files/json-file,files/text-file,text/links,text/search-text,text/shortened,text/zone-time,tokens/typed-code}.ts',
       'hub/{base-stamps,controls}.ts',
       'meeting/{assembly,long}/{data,presets}.ts',

@@ -1,5 +1,6 @@
 // What speaks against the way in which a table was read.
 import { BrokenFile, type Rival, shown } from './ballot-file.ts'
+import { isError } from './error-cells.ts'
 import { hasEqualRanks, type Ranks } from './ranked.ts'
 import { countsFromOne, isNumber, isSurelyRank, mostly, namesIn, rankIn } from './table-cells.ts'
 import { type Column, overlap, type Question } from './table-columns.ts'
@@ -185,4 +186,25 @@ export function rivalsOf({ layout, columns, names, ranks, unused, lines, best }:
   if (words.length === names.length && arePlaces) return rivals
   const doubt = `${words.map(shown).join(', ')} may be no candidate. If so, empty those cells. ${asTheyStand}.`
   return words.length > 0 ? [...rivals, { doubt, withdrawn: words.map((one) => names.indexOf(one)) }] : rivals
+}
+
+/** Warns of what is counted although no voter may have written it: a spreadsheet's error, and a rule across the table. */
+export function oddCellWarnings({ columns, lines }: Table): string[] {
+  const linesWith = (test: (row: number) => boolean): number[] => lines.filter((_, row) => test(row))
+  const where = ([first, ...more]: number[]): string =>
+    `line ${first}${more.length > 0 ? ` and ${more.length} more` : ''}`
+  const faulty = columns.filter(({ values }) => values.some(isError))
+  const errors = linesWith((row) => faulty.some(({ cells }) => isError(cells[row] ?? '')))
+  const rules = linesWith((row) => columns.every(({ cells }) => /^[-–—]+$/.test(cells[row] ?? '')))
+  const error = faulty[0]?.values.find(isError)
+  const warnings: string[] = []
+  if (error)
+    warnings.push(
+      `A spreadsheet's error such as ${shown(error)} is no rank (${where(errors)}). Correct it, and count again.`,
+    )
+  if (rules.length > 0)
+    warnings.push(
+      `A row of dashes is counted as a blank paper (${where(rules)}). Delete it if it is no paper.`,
+    )
+  return warnings
 }

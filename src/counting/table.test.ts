@@ -215,3 +215,11 @@ test('a table that could elect the wrong person is refused with the cause', () =
     assert.throws(() => read(text), { message }, text)
   assert.deepEqual(read(stray, { best: 'lowest' }).elections[0]?.names, ['Ward', 'Ada', 'Bo'])
 })
+
+test("a spreadsheet's error and a row of dashes get a warning", () => {
+  const text = rows('Ada,Bo,Cy', '---,---,---', '1,2,-', '2,1,3', '1,#DIV/0!,2', '1,2,#DIV/0!')
+  assert.deepEqual(orders(text), [':  Ada>Bo Bo>Ada>Cy Ada>Cy Ada>Bo'])
+  assert.match(read(text).warnings.join(), /"#DIV\/0!".*\(line 5 and 1 more\).*dashes.*\(line 2\)/)
+  assert.match(read(rows('First,Second', 'Ada,Bo', 'Bo,Ada', 'Ada,#REF!')).warnings.join(), /"#REF!".*line 4/)
+  assert.deepEqual(read(rows('Ada,Bo', '#1,#2', '#2,#1', '#1,-')).warnings, [])
+})

@@ -13,7 +13,7 @@ import type { Ranks } from './ranked.ts'
 import { isNumber, isUnranked, isWeightHeading, mostly, namesIn, rankIn } from './table-cells.ts'
 import { type Column, columnOf, type Question, questionsIn } from './table-columns.ts'
 import type { Row } from './table-csv.ts'
-import { refuseDoubtful, rivalsOf, seemsReversed } from './table-doubts.ts'
+import { oddCellWarnings, refuseDoubtful, rivalsOf, seemsReversed } from './table-doubts.ts'
 import { folded, similarNames, spellingsOf } from './table-names.ts'
 
 /** What a table does not say itself. Columns are named by their headings. */
@@ -213,7 +213,7 @@ export function readTable(rows: readonly Row[], reading: Reading = {}): Election
     const { title, names, similar = [] } = table
     const rivals = rivalsOf(table)
     const file = { title, names, seats: null, withdrawn: [], similar, rivals, ...weighed(weighted) }
-    return { file, ...papers }
+    return { file, ...papers, warnings: [...(papers.warnings ?? []), ...oddCellWarnings(table)] }
   })
   const leftOut = all
     .filter((one) => one !== weights && !used.has(one.cells))
@@ -225,6 +225,6 @@ export function readTable(rows: readonly Row[], reading: Reading = {}): Election
       ...(weights ? [`Each paper has the weight under ${shown(weights.heading)}.`] : []),
       ...new Set(read.flatMap(({ notes }) => notes)),
     ],
-    warnings: Array.from(new Set(read.flatMap(({ warnings = [] }) => warnings))),
+    warnings: Array.from(new Set(read.flatMap(({ warnings }) => warnings))),
   }
 }

@@ -1,5 +1,6 @@
 // A person's account at the provider by which they sign in.
-import { isError, isNothing } from './cells.ts'
+import { isError } from '../../counting/error-cells.ts'
+import { isNothing } from './cells.ts'
 import { limits, type Note } from './remark.ts'
 import type { Entry, Listed, Sheet } from './types.ts'
 

@@ -1,6 +1,7 @@
 // A member's date of birth, postal address, day of joining and groups. No list is refused for them: what cannot be read is named and left out.
 import { isAtMost } from '../../hub/text.ts'
-import { isError, isNothing } from './cells.ts'
+import { isError } from '../../counting/error-cells.ts'
+import { isNothing } from './cells.ts'
 import type { ColumnReading } from './columns.ts'
 import { orderOfCell } from './date-orders.ts'
 import { isZeroDate } from './dates.ts'

@@ -104,10 +104,13 @@ export async function readFile(sql: Sql, asked: Asked, today: string): Promise<R
       ({ doubt, role }) => doubt !== null || (hasMarkDoubt && role === 'weight'),
     )
     const ownRoles = guessLayout(chosen, layout.header).columns
-    // Doubtful names and a second column for a field are no news by themselves, so they cause no mail.
+    // Doubtful names or addresses and a second column for a field are no news by themselves, so they cause no mail.
     const inDoubt = questioned.filter(
       ({ doubt, choice, at }) =>
-        doubt !== 'names' && (doubt !== 'rival' || choice.origin === 'new' || ownRoles[at]),
+        doubt !== 'names' &&
+        doubt !== 'halfNames' &&
+        doubt !== 'addresses' &&
+        (doubt !== 'rival' || choice.origin === 'new' || ownRoles[at]),
     )
     const isPassedOver = inDoubt.some(({ role, at }) => role === null && ownRoles[at])
     return {

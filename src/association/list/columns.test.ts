@@ -302,3 +302,53 @@ test('a remark after a linked account is no part of it, also for a member who wa
   )
   assert.deepEqual(open(text.replace('on the council until May', 'emeritus')).doubts(), [': values'])
 })
+
+test('half a name is asked about, until the other half is chosen', () => {
+  const couple = (headings: string) => open(`${headings},Email\nA,Ek,ek@example.org\nB,Ek,ek@example.org`)
+  const vague = couple('Known as,Name')
+  assert.ok(vague.doubts().includes('Name: halfNames'))
+  vague.setRole(0, 'first')
+  assert.deepEqual(vague.doubts(), ['Name: halfNames'])
+  const list = couple('Initials,Surname')
+  assert.ok(list.doubts().includes('Surname: halfNames'))
+  assert.deepEqual(list.field('name'), ['Ek'])
+  list.setRole(0, 'first')
+  assert.deepEqual([list.field('name'), list.doubts()], [['A Ek', 'B Ek'], []])
+  for (const whole of [
+    'Name,Boat\nAda Ek,Tern\nBo Ek,Gull',
+    'Name,Paid\nAda,yes\nBo,no',
+    'Name,Boat\n王芳,Tern\n李伟,Gull',
+  ])
+    assert.ok(!open(whole).doubts().includes('Name: halfNames'), whole)
+})
+
+test("addresses that may be somebody else's are asked about once", () => {
+  const listOf = (headings: string) => `Name,${headings}\nAda Ek,a@x.org,ada@x.org\nBo Ek,b@x.org,bo@x.org`
+  for (const own of ['Parent email,Email', 'Work email,Email (home)', 'Primary email,Other'])
+    assert.deepEqual(open(listOf(own)).doubts(), [])
+  assert.deepEqual(open(listOf('Email (guardian),Other')).doubts(), ['Email (guardian): addresses'])
+  const text = listOf('Parent email,Player email')
+  const list = open(text)
+  assert.deepEqual(
+    [list.doubts(), list.field('email')],
+    [['Parent email: addresses'], ['a@x.org', 'b@x.org']],
+  )
+  list.setRole(1, null)
+  assert.deepEqual(list.doubts(), ['Player email: email'])
+  list.setRole(2, 'email')
+  const next = open(text, list.remember())
+  assert.deepEqual([next.doubts(), next.field('email')], [[], ['ada@x.org', 'bo@x.org']])
+})
+
+test('a sign within the cells is not taken for the delimiter', () => {
+  for (const [text, delimiter] of [
+    ['Name,Groups\nAda Ek,"Choir; Board"\nBo Ek,"Choir; Youth"', ','],
+    ['Ada Ek,ada@x.org,"Choir; Board"\nBo Ek,bo@x.org,"Choir; Youth"', ','],
+    ['Rowing club\n\nName,Email,Groups\nAda Ek,ada@x.org,Choir; Board\nBo Ek,bo@x.org,Choir; Youth', ','],
+    ['Name,Boats\nAda Ek,Tern|Gull\nBo Ek,Gull|Swan', ','],
+    ['Name, Vorname;E-Mail\nEk, Ada;ada@x.org\nEk, Bo', ';'],
+    ['Status, March\nName;Email\nEk, Ada;ada@x.org\nEk, Bo', ';'],
+    ['Ek, Ada\nEk, Bo;bo@x.org', ';'],
+  ])
+    assert.equal(sheetOfText(text).delimiter, delimiter, text)
+})

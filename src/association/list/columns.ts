@@ -4,7 +4,7 @@ import { type ColumnDates, findDateOrders } from './date-orders.ts'
 import { isZeroDate } from './dates.ts'
 import { hasName } from './layout.ts'
 import { limits } from './remark.ts'
-import { givesDoubtfulNames, rivalRoleOf } from './rivals.ts'
+import { givesDoubtfulNames, givesHalfNames, rivalRoleOf } from './rivals.ts'
 import {
   captionColumn,
   type Choices,
@@ -16,10 +16,19 @@ import {
 } from './types.ts'
 import { areCategories, type Question, questionAbout } from './unused.ts'
 import { type ColumnValues, fewValues, readValues } from './values.ts'
-import { roleOf } from './words.ts'
+import { mayHeadOthersAddresses, roleOf } from './words.ts'
 
 /** Its words are `check.DOUBT` in the catalogue `members`. */
-export type ColumnDoubt = 'unused' | 'new' | 'values' | 'dates' | 'guessed' | 'names' | 'rival'
+export type ColumnDoubt =
+  | 'unused'
+  | 'new'
+  | 'values'
+  | 'dates'
+  | 'guessed'
+  | 'names'
+  | 'halfNames'
+  | 'addresses'
+  | 'rival'
 
 export type ColumnReading = Column &
   Readonly<{
@@ -95,6 +104,8 @@ function findDoubt(column: Omit<ColumnReading, 'doubt'>, source: ListSource): Co
   if (remembered || origin === 'chosen') return null
   const isByContent = hasName([role]) && heading !== '' && roleOf(heading) === null
   if (isByContent) return 'guessed'
+  if (givesHalfNames(column, source)) return 'halfNames'
+  if (role === 'email' && mayHeadOthersAddresses(heading)) return 'addresses'
   return givesDoubtfulNames(column, source) ? 'names' : null
 }
 

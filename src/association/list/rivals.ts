@@ -2,7 +2,7 @@
 import { cleaned, isNothing } from './cells.ts'
 import { readDate } from './dates.ts'
 import type { Column, ListSource, Rows } from './types.ts'
-import { mentionsBirth, roleOf } from './words.ts'
+import { isNo, isYes, mentionsBirth, roleOf } from './words.ts'
 
 const sampleRows = 200
 
@@ -10,6 +10,8 @@ const sampleRows = 200
 const contestedRoles = ['number', 'account', 'weight', 'born', 'joined'] as const
 
 const sampleOf = ({ entries }: ListSource): Rows => entries.slice(0, sampleRows).map(({ line }) => line)
+
+const isPersonName = (role: Column['role']): boolean => role === 'name' || role === 'first' || role === 'last'
 
 function dayOf(cell: string): string | null {
   const { dmy, mdy, ymd } = readDate(cell)
@@ -60,9 +62,26 @@ export function givesDoubtfulNames({ at, role }: Column, source: ListSource): bo
   const rows = sampleOf(source)
   if (role === 'first' || role === 'last')
     return containsNamePart(rows, at, columns.indexOf(role === 'first' ? 'last' : 'first'))
-  if (role !== 'organisation' || columns.some((one) => one === 'name' || one === 'first' || one === 'last'))
-    return false
+  if (role !== 'organisation' || columns.some(isPersonName)) return false
   return columns.some(
     (one, other) => one === null && rows.some((line) => /^\p{L}[^@\d]+$/u.test(cleaned(line[other]))),
   )
+}
+
+/** Whether a column alone names the members, by one part of a name, while an unused column may have the other part. */
+export function givesHalfNames({ at, role }: Column, source: ListSource): boolean {
+  const { columns } = source.layout
+  // Beside a whole name, the columns of its parts are not read.
+  const isRead = (one: Column['role']): boolean => (role === 'name' ? one === 'name' : isPersonName(one))
+  if (!isRead(role) || columns.filter(isRead).length > 1) return false
+  const rows = sampleOf(source)
+  const cellsOf = (column: number): string[] => rows.map((line) => cleaned(line[column]))
+  const areMost = (cells: readonly string[]): boolean => cells.length * 2 > rows.length
+  // Chinese, Japanese and Korean names are written without a space.
+  if (role === 'name' && !areMost(cellsOf(at).filter((cell) => /^[\p{LC}'’-]+$/u.test(cell)))) return false
+  return columns.some((one, other) => {
+    if (one !== null) return other !== at && isPersonName(one)
+    const words = cellsOf(other).filter((cell) => /^\p{L}[\p{L} .'’-]*$/u.test(cell))
+    return areMost(words) && new Set(words).size > 1 && !words.every((word) => isYes(word) || isNo(word))
+  })
 }

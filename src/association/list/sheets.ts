@@ -8,6 +8,7 @@ import { mailboxesOf } from './mailboxes.ts'
 import { exportColumns } from './member-fields.ts'
 import { limits, ListError } from './remark.ts'
 import type { Rows, Sheet } from './types.ts'
+import { roleOf } from './words.ts'
 import { isYaml } from './yaml.ts'
 
 const maxBytes = limits.fileMegabytes * mib
@@ -113,18 +114,32 @@ export function sheetOfText(whole: string): Sheet {
 
 const emptyRow: string[] = []
 
+/** Whether only commas part the headings. Of the lines above the first address, those are in the one with the most known words. */
+function hasCommaHeadings(text: string): boolean {
+  const [above = ''] = text.split(/^.*@/m, 1)
+  const lines = above.split('\n', 10)
+  const known = lines.map((line) => line.split(/[\t;,|]/, limits.columns).filter(roleOf).length)
+  const headings = lines[known.lastIndexOf(Math.max(1, ...known))] ?? ''
+  return headings.includes(',') && !/[\t;|]/.test(headings)
+}
+
 /**
- * The delimiter that splits the most of the first rows into the same number of cells. A comma has to do better than the
- * others, since names have commas too.
+ * The delimiter that splits the most of the first rows into the same number of cells. Names have commas too, so a comma
+ * has to do better than the others, unless it alone parts the headings.
  */
 function delimiterOf(text: string): string {
-  // A line with only an address shows no delimiter.
-  const start = text.replace(/^[\w.+-]+@[\w.-]+\n|(?<![^])\s*\n/gm, '').slice(0, 100_000)
+  const start = text
+    // A line with only an address shows no delimiter.
+    .replace(/^[\w.+-]+@[\w.-]+\n|(?<![^])\s*\n/gm, '')
+    .slice(0, 100_000)
+    // Nor does a quoted cell after a comma.
+    .replace(/, ?"(?:[^"\n]|"")*"(?=,|$)/gm, (cell) => cell.replace(/[;|]/g, ' '))
+  const commaWeight = hasCommaHeadings(start) ? 1 : 0.5
   const agreeing = (delimiter: string): number => {
     const rows: Rows = Papa.parse<string[]>(start, { delimiter, newline: '\n', preview: 60 }).data
     const counts = new Map<number, number>()
     for (const { length } of rows) if (length > 1) counts.set(length, (counts.get(length) ?? 0) + 1)
-    return Math.max(0, ...counts.values()) / (delimiter === ',' ? 2 : 1)
+    return Math.max(0, ...counts.values()) * (delimiter === ',' ? commaWeight : 1)
   }
   return delimiters
     .map((one) => ({ one, score: agreeing(one) }))

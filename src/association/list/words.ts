@@ -171,6 +171,10 @@ export function roleOf(heading: string): Named | null {
   return named?.role === 'groups' ? named : null
 }
 
+/** Whether a heading of addresses may name somebody besides the member, as "Parent email" and "Email (guardian)" do. */
+export const mayHeadOthersAddresses = (heading: string): boolean =>
+  roleOf(plain(heading).replace(whose, ''))?.doubt === 2
+
 /** Whether a heading says that the words below it are no names of people. */
 export const isLabelHeading = (heading: string): boolean =>
   /\b(?:id|precinct|district|ward|region|branch|section|department|group|role|type|language|mode|password)$/.test(

@@ -130,6 +130,10 @@ function questionOf(column: ColumnReading, file: ReadFile): string {
   if (role === null) return unusedQuestion(column, file.layout)
   if (doubt === 'names')
     return `is taken for names, which is a guess. If they are wrong, correct ${columnsFlag(file.layout.columns)}.`
+  if (doubt === 'halfNames')
+    return `may have only half of each name. If another column has the rest, put first and last into ${columnsFlag(file.layout.columns)}.`
+  if (doubt === 'addresses')
+    return `is used for the members’ links. ${questions.email} If so, give ${columnsFlag(file.layout.columns)}; if not, ${columnsFlag(withRole(file.layout.columns, at, null))}.`
   if (doubt === 'guessed')
     return `is taken for names, which is a guess. If it has none, give ${columnsFlag(withRole(file.layout.columns, at, null))}.`
   if (doubt === 'values') {

@@ -67,6 +67,8 @@ test('a command goes on despite a doubt, which organisers see without a mail', a
   })
   assert.deepEqual(await noticeAfter('- @kim\n- @louise', 'importDropped'), { n: 1, names: 'lou' })
   assert.equal(await noticeAfter('- @kim\n- @louise', 'importGuessed'), undefined)
+  const halves = 'Initials,Surname,Parent email\nA,Ek,ek@example.org\nB,Alm,alm@example.org'
+  assert.deepEqual(await noticeAfter(halves, 'importGuessed'), { columns: 'Surname, Parent email' })
   const shares = 'Name,Shares\nIda Roos,1/4\nJan Roos,1/2'
   assert.equal(await noticeAfter(shares, 'importChanged'), undefined)
   assert.equal((await noticeAfter(`${shares}\nKai Roos,1/8`, 'importChanged')).names, 'Ida Roos, Jan Roos')

@@ -62,6 +62,19 @@ const lists: Record<string, { rows: string[]; steps: Step[]; stored: string[] }>
       'Iida Salo, left, 2011-06-05',
     ],
   },
+  English: {
+    rows: [
+      'Known as,Surname,Parent email,Player email',
+      'Ada,Ek,ek@example.org,ada@example.org',
+      'Bo,Ek,ek@example.org,bo@example.org',
+    ],
+    steps: [
+      ['Known as', 'Known as', 'First name'],
+      ['Parent email', 'Parent email', 'Not used'],
+      ['Player email', 'Use as “E-mail”'],
+    ],
+    stored: ['Ada Ek, votes', 'Bo Ek, votes'],
+  },
   Hungarian: {
     rows: ['Név;Belépés;Kilépés', 'Kiss Anna;21-11-20;', 'Nagy Béla;19-03-05;2024. 06. 30.'],
     steps: [

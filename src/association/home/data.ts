@@ -39,6 +39,7 @@ const kinds = {
   paper: { place: 'vote/ID', isMailed: true },
   post: { place: 'vote/ID/post', isMailed: true },
   result: { place: 'vote/ID', isMailed: true },
+  zoneData: { isEverywhere: true },
   notice: { place: 'meeting/ID/invitations', isMailed: true },
   letters: {},
   uninvited: { place: 'vote/ID/invitations' },

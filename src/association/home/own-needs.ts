@@ -1,7 +1,13 @@
 import type { ISql } from 'postgres'
 import type { Organiser } from '../../access/caller.ts'
 import { keepCovered } from '../../access/group-scope.ts'
-import { countNeverInvited, countUninvited, listReworded, phasesWith } from '../../meeting/api.ts'
+import {
+  countNeverInvited,
+  countUninvited,
+  findShiftedTimes,
+  listReworded,
+  phasesWith,
+} from '../../meeting/api.ts'
 import type { ActivityActor } from '../../secretariat/activity/record.ts'
 import { actsOnHome } from '../activity/tell.ts'
 import { activityTextsIn } from '../../secretariat/activity/field-words.ts'
@@ -59,6 +65,9 @@ async function findUnsentMinutes(sql: ISql): Promise<Need[]> {
 const findReworded = async (sql: ISql): Promise<Need[]> =>
   (await listReworded(sql)).map(({ kind, meeting, title }) => ({ kind, meeting, values: { title } }))
 
+const findZoneNeeds = async (sql: ISql): Promise<Need[]> =>
+  (await findShiftedTimes(sql)).map(({ meeting, ...values }) => ({ kind: 'zoneData', meeting, values }))
+
 /** What one organiser finds on their first page. Only administrators are asked to look after the server. */
 export async function findNeedsOf(
   deps: Parameters<typeof findNeeds>[0],
@@ -74,6 +83,7 @@ export async function findNeedsOf(
     ...letters,
     ...uninvited,
     ...(await findReworded(deps.sql)),
+    ...(await findZoneNeeds(deps.sql)),
     ...(await findUnsentMinutes(deps.sql)),
     ...(await findTwinNeeds(deps.sql)),
     ...(await findNewBoard(deps.sql)),

@@ -1,12 +1,24 @@
 import type { ISql } from 'postgres'
 import { quoteName } from '../../db/schema.ts'
+import { findShiftedTimes } from '../store/zone-data.ts'
 
 /** The most keys that a warning lists. */
 const maxListed = 10
 
 /** Warnings about the site's data and rights that would only show during one of the meetings that are still to end. */
 export async function checkSite(sql: ISql): Promise<string[]> {
-  return [...(await findUnreadableRolls(sql)), ...(await findUnusableKeys(sql))]
+  return [
+    ...(await findUnreadableRolls(sql)),
+    ...(await findUnusableKeys(sql)),
+    ...(await findDifferingZones(sql)),
+  ]
+}
+
+async function findDifferingZones(sql: ISql): Promise<string[]> {
+  return (await findShiftedTimes(sql)).map(
+    ({ meeting, zone, typed, shown }) =>
+      `the zone data of PostgreSQL and of the runtime differ for ${zone}, so ${typed} is shown as ${shown} (meeting ${meeting}); update Node or Deno, and PostgreSQL's tzdata, and then check the meeting's times`,
+  )
 }
 
 async function findUnreadableRolls(sql: ISql): Promise<string[]> {

@@ -7,7 +7,7 @@ import { Electorate, tellersOf } from '../../support/election.ts'
 import { election, inHours, makeLongVote } from '../../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../../support/mail-server.ts'
 import { moveTime } from '../../support/move-time.ts'
-import { startPlenum } from '../../support/server.ts'
+import { runPlenum, startPlenum } from '../../support/server.ts'
 import { until } from '../../support/until.ts'
 
 const club = await openAssociation({ after }, [], trustingMail)
@@ -53,6 +53,28 @@ test('an address and a backup are asked for until they are there', async () => {
   )
   await vote.end()
   assert.deepEqual([await kindsOf(), await club.ok('GET', '/under-way')], [['noCopy'], []])
+})
+
+test('organisers and the operator are told if the zone data differ', async (t) => {
+  const id = await club.schedule(chair, { title: 'Spring', when: '2099-03-14T19:00', zone: 'Asia/Tokyo' })
+  t.after(() => club.ok('DELETE', `/meetings/${id}`))
+  assert.deepEqual(await kindsOf(id), [])
+  // This database now has Tokyo an hour further east than the runtime has.
+  const [{ original }] = await sql`select pg_get_functiondef('plenum.known_zone'::regproc) original`
+  await sql`
+    create or replace function plenum.known_zone(zone text) returns text language sql stable
+    as $$ select replace(nullif(zone, ''), 'Asia/Tokyo', 'Etc/GMT-10') $$`
+  t.after(() => sql.unsafe(original))
+  assert.deepEqual(await needsOf(id), [
+    {
+      kind: 'zoneData',
+      meeting: id,
+      values: { title: 'Spring', zone: 'Asia/Tokyo', typed: '20:00', shown: '19:00' },
+    },
+  ])
+  const { code, stdout } = await runPlenum(['check', '-origin', club.origin, '-dburl', club.db.url])
+  assert.equal(code, 0)
+  assert.match(stdout, /^but the zone data .* Asia\/Tokyo, so 20:00 is shown as 19:00/m)
 })
 
 test('a held count is mailed once, with two nodes and after a restart, and goes with the decision', async (t) => {

@@ -79,6 +79,7 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   reworded: 'chair/minutes#what-is-resolved',
   reread: 'chair/minutes#what-is-resolved',
   unsentMinutes: 'organiser/table#send-the-minutes',
+  zoneData: 'organiser/meetings#call-a-meeting',
   noChair: 'organiser/meetings#call-a-meeting',
   newBoard: 'organiser/members#groups',
   motion: 'chair/prepare#write-the-agenda',

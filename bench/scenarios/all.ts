@@ -1,6 +1,6 @@
 import { noChromium } from '../../test/support/browser.ts'
 import type { Scenario } from '../scenario.ts'
-import { atRest, idleClub } from './at-rest.ts'
+import { atRest, idleClub, oneWaiting } from './at-rest.ts'
 import { attacks } from './attacks.ts'
 import { beleniosBallot, beleniosVerify } from './belenios.ts'
 import { burst } from './burst.ts'
@@ -114,6 +114,7 @@ export const onlyNamed: readonly Scenario[] = [
   largeVotePeak,
   atRest,
   idleClub,
+  oneWaiting,
   answers,
   unseenVotes,
   memberChange,

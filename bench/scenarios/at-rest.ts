@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { dataFolder } from '../../test/support/data-folder.ts'
 import { builtBundle } from '../../test/support/server.ts'
-import { residentBytes } from '../process.ts'
+import { cpuSeconds, residentBytes, total } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
 import { sized } from '../size.ts'
 import { guestsOf, type Stage, targetOf } from '../stage.ts'
@@ -41,12 +41,47 @@ export const atRest: Scenario = {
       'MB of the bundle': (await stat(stage.program.bundle ?? builtBundle)).size / 1e6,
       'idle MB': idle / 2 ** 20,
       'idle MB, floor': bare / 2 ** 20,
+      'idle, of the floor': idle / bare,
       'KiB for each member': (joined - idle) / attendees / 1024,
     }
     const { lost, repeated } = await crowd.report({ 0: await stage.expected(meeting.id, 0) })
     return {
       figures,
-      goals: [{ name: 'idle, of the floor', value: idle / bare, atMost: 1.6 }],
+      goals: [{ name: 'idle, of the floor', value: idle / bare, atMost: 1.5 }],
+      lost,
+      repeated,
+    }
+  },
+}
+
+export const oneWaiting: Scenario = {
+  name: 'one-waiting',
+  about:
+    "the CPU of the server and of its sessions in PostgreSQL, in a minute in which one member waits beside pgeu's tables",
+  async play(stage) {
+    const meeting = await stage.meeting(1)
+    const plenum = await stage.plenum()
+    const crowd = await stage.gather(plenum, meeting)
+    // The garbage of the start is collected meanwhile.
+    await afterRest(stage, restMs, () => null)
+    const sessions = await stage.sql<{ pid: number }[]>`
+      select pid from pg_stat_activity where datname = current_database() and application_name = 'plenum'`
+    const read = () => ({
+      server: cpuSeconds(plenum.pid),
+      database: total(sessions.map(({ pid }) => cpuSeconds(pid))),
+    })
+    const before = read()
+    const after = await afterRest(stage, sized(60_000, 100), read)
+    const server = (after.server - before.server) * 1000
+    const database = (after.database - before.database) * 1000
+    const { lost, repeated } = await crowd.report({ 0: await stage.expected(meeting.id, 0) })
+    return {
+      figures: {
+        'cpu ms, server': server,
+        'cpu ms, PostgreSQL': database,
+        'cpu ms, both': server + database,
+      },
+      goals: [],
       lost,
       repeated,
     }

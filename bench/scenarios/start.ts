@@ -1,6 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { freePort } from '../../demo/port.ts'
-import { runPlenum, startPlenum } from '../../test/support/server.ts'
+import { ownUsage } from '../../test/support/cpu-time.ts'
+import { type Plenum, runPlenum, startPlenum } from '../../test/support/server.ts'
 import { cpuSeconds, median, residentBytes } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
 import { sized } from '../size.ts'
@@ -14,6 +15,21 @@ async function millisecondsOf(work: () => Promise<unknown>): Promise<number> {
   return performance.now() - begun
 }
 
+/** The CPU time of a command's whole process. */
+async function commandCpuMs(args: string[], program: Stage['program']): Promise<number> {
+  const before = ownUsage().waited
+  const { code, stderr } = await runPlenum(args, program)
+  if (code !== 0) throw new Error(`plenum ${args.join(' ')}: ${stderr}`)
+  return (ownUsage().waited - before) * 1000
+}
+
+/** The server's CPU time for one request. */
+async function requestCpuMs(plenum: Plenum, path: string): Promise<number> {
+  const before = cpuSeconds(plenum.pid)
+  await plenum.get(path)
+  return (cpuSeconds(plenum.pid) - before) * 1000
+}
+
 /** Starts the server as an operator does, without the code that the stage preloads for other scenarios. */
 async function startOnce({ database, program }: Stage) {
   const listen = `127.0.0.1:${await freePort()}`
@@ -25,6 +41,10 @@ async function startOnce({ database, program }: Stage) {
     readyMs,
     cpuMs: cpuSeconds(plenum.pid) * 1000,
     megabytes: residentBytes(plenum.pid) / 2 ** 20,
+    pageCpuMs: await requestCpuMs(plenum, `/meeting/1/${'k'.repeat(54)}`),
+    helpCpuMs: await requestCpuMs(plenum, '/help'),
+    healthCpuMs: await commandCpuMs(['health', '-listen', listen], program),
+    versionCpuMs: await commandCpuMs(['version'], program),
   }
   await plenum.stop()
   return {
@@ -48,6 +68,10 @@ export const start: Scenario = {
         'ms until ready': of('readyMs'),
         'cpu ms': of('cpuMs'),
         'memory MB': of('megabytes'),
+        'cpu ms for the first page': of('pageCpuMs'),
+        'cpu ms for the first help': of('helpCpuMs'),
+        'cpu ms for health': of('healthCpuMs'),
+        'cpu ms for version': of('versionCpuMs'),
         'ms for --version': of('versionMs'),
         'ms, floor': of('floorMs'),
         'until ready, of the floor': of('readyMs') / of('floorMs'),

@@ -9,6 +9,7 @@ import { openMailServer, trustingMail } from '../../support/mail-server.ts'
 import { moveTime } from '../../support/move-time.ts'
 import { runPlenum, startPlenum } from '../../support/server.ts'
 import { until } from '../../support/until.ts'
+import { moveTokyoEast } from '../../support/zone-data.ts'
 
 const club = await openAssociation({ after }, [], trustingMail)
 const smtp = await openMailServer({ after })
@@ -59,12 +60,7 @@ test('organisers and the operator are told if the zone data differ', async (t) =
   const id = await club.schedule(chair, { title: 'Spring', when: '2099-03-14T19:00', zone: 'Asia/Tokyo' })
   t.after(() => club.ok('DELETE', `/meetings/${id}`))
   assert.deepEqual(await kindsOf(id), [])
-  // This database now has Tokyo an hour further east than the runtime has.
-  const [{ original }] = await sql`select pg_get_functiondef('plenum.known_zone'::regproc) original`
-  await sql`
-    create or replace function plenum.known_zone(zone text) returns text language sql stable
-    as $$ select replace(nullif(zone, ''), 'Asia/Tokyo', 'Etc/GMT-10') $$`
-  t.after(() => sql.unsafe(original))
+  t.after(await moveTokyoEast(sql))
   assert.deepEqual(await needsOf(id), [
     {
       kind: 'zoneData',

@@ -19,11 +19,17 @@ import { usePutOff } from './put-off.ts'
 const t = catalogue(english)
 
 /** `onMainNeed` is told whether an entry has the page's main button. */
-type NeedsProps = { isHome: boolean; association: Overview; onMainNeed: (hasOne: boolean) => void }
+type NeedsProps = {
+  isHome: boolean
+  place: string
+  association: Overview
+  onMainNeed: (hasOne: boolean) => void
+}
 
 /** Other sections than the first show only what concerns the whole server. */
-export function Needs({ isHome, association, onMainNeed }: NeedsProps): JSX.Element {
-  const { data, fault, reload } = useLoaded('/needs')
+export function Needs({ isHome, place, association, onMainNeed }: NeedsProps): JSX.Element {
+  // Each place asks again, as a form may have stored something that needs a look, such as a time.
+  const { data, fault, reload } = useLoaded(`needs at ${place}`, () => call('GET', '/needs'))
   const { isPutOff, putOff } = usePutOff(association.organiser.id)
   const needs = data?.filter(({ kind }) => (isHome || needKinds[kind].isEverywhere) && !isPutOff(kind)) ?? []
   const main = needs.findLast(({ kind }) => kind === 'unsentMinutes')

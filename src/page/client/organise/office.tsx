@@ -101,7 +101,13 @@ export function Office({
   const [section = '', id, tab = ''] = place.split('/')
   return (
     <main class="stack">
-      <Needs key={section} association={association} isHome={section === 'home'} onMainNeed={onMainNeed} />
+      <Needs
+        key={section}
+        association={association}
+        isHome={section === 'home'}
+        place={place}
+        onMainNeed={onMainNeed}
+      />
       {section === 'name' ? (
         <>
           <h2>{t('welcome')}</h2>

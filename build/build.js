@@ -1,7 +1,7 @@
 import { chmod, mkdir, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { tsImport } from 'tsx/esm/api'
-import { buildConstants, htmlOf, oldestNode } from './constants.js'
+import { buildConstants, htmlOf } from './constants.js'
 import { buildProgram, withComment } from './program.js'
 import { checkPatches } from './check-patches.js'
 
@@ -10,7 +10,7 @@ const [, , bundle = 'dist/plenum.js', contents] = process.argv
 
 checkPatches()
 const { constants, pages, parts, pageHash, metafiles } = await buildConstants()
-const { script, sourceMap, metafile } = await buildProgram({ oldestNode, constants })
+const { script, sourceMap, metafile } = await buildProgram({ constants })
 const inside = inOneFile([metafile, ...metafiles])
 const { licencesOfBundle } = await tsImport('./licences.ts', import.meta.url)
 

@@ -8,8 +8,7 @@ import { buildPages } from './pages.js'
 import { buildTranslations } from './texts.js'
 import { buildJobs, buildThread } from './threads.js'
 
-const { version, engines } = JSON.parse(readFileSync('package.json', 'utf8'))
-export const oldestNode = Number.parseInt(engines.node.replace('>=', ''), 10)
+const { version } = JSON.parse(readFileSync('package.json', 'utf8'))
 
 export const htmlOf = ({ brotli }) => brotliDecompressSync(Buffer.from(brotli, 'base64'))
 

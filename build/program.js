@@ -1,18 +1,24 @@
+import { readFileSync } from 'node:fs'
 import { builtinModules } from 'node:module'
 import { build } from 'esbuild'
 import { translationsInside } from './texts.js'
 import { leanAge } from './age.js'
 
+const { engines } = JSON.parse(readFileSync('package.json', 'utf8'))
+const [oldestNode] = engines.node.match(/\d+/)
+const [oldestDeno, denoMajor, denoMinor] = engines.deno.match(/(\d+)\.(\d+)/)
+
 /**
  * The file has neither static imports nor top-level await, so it runs both as an ES module and as a plain script,
  * wherever it is copied and whatever a nearby package.json says.
  */
-const opening = (oldestNode) => `#!/usr/bin/env node
+const opening = `#!/usr/bin/env node
 (async () => {
 'use strict'
 const runtime = globalThis.Deno ? 'Deno ' + Deno.version.deno : 'Node ' + process.versions.node
-if (Number.parseInt(runtime.slice(5), 10) < (globalThis.Deno ? 2 : ${oldestNode})) {
-  console.error('plenum needs Node ${oldestNode} or newer, or Deno 2; this is ' + runtime)
+const [major, minor] = runtime.slice(5).split('.').map(Number)
+if (globalThis.Deno ? major < ${denoMajor} || (major === ${denoMajor} && minor < ${denoMinor}) : major < ${oldestNode}) {
+  console.error('plenum needs Node ${oldestNode} or newer, or Deno ${oldestDeno} or newer; this is ' + runtime)
   globalThis.Deno ? Deno.exit(1) : process.exit(1)
 }
 const require = (await import('node:module')).createRequire('file:///')
@@ -47,7 +53,7 @@ const wordOnlyInThreads = {
 }
 
 /** Builds the server into one script. `metafile` is esbuild's word on what is in it. */
-export async function buildProgram({ constants, oldestNode }) {
+export async function buildProgram({ constants }) {
   const { outputFiles, metafile } = await build({
     entryPoints: ['src/main.ts'],
     outfile: 'dist/plenum.js',
@@ -59,7 +65,7 @@ export async function buildProgram({ constants, oldestNode }) {
     // needs instead of dying of a syntax error.
     target: 'node14.18',
     supported: { 'dynamic-import': false },
-    banner: { js: `${opening(oldestNode)}\n${constants}` },
+    banner: { js: `${opening}\n${constants}` },
     footer: { js: '})()\n})()' },
     plugins: [translationsInside, leanAge, wordOnlyInThreads],
     alias: fullModuleNames,

@@ -4,7 +4,7 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { compressHastily } from './compress.js'
-import { buildConstants, oldestNode } from './constants.js'
+import { buildConstants } from './constants.js'
 import { buildProgram } from './program.js'
 
 const isSource = (file) => /(?<!\.test)\.(tsx?|css|json|md)$/.test(file)
@@ -27,7 +27,7 @@ async function writeBundle(bundle, pieces) {
   }
   const { constants } = await buildConstants(reuse)
   // The constants stand outside the server's code, so that a changed page leaves that as it is.
-  const { script } = await reuse('server', () => buildProgram({ oldestNode, constants: '' }))
+  const { script } = await reuse('server', () => buildProgram({ constants: '' }))
   await mkdir(dirname(bundle), { recursive: true })
   await writeFile(bundle, constants + script.replace(/^#!.*/, ''))
 }

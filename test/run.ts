@@ -23,7 +23,8 @@ import { builtBundle } from './support/server.ts'
 import { isSummary, Tally } from './support/tally.ts'
 import { Watchdog } from './support/watchdog.ts'
 
-const newestNode = process.env['PLENUM_NEWEST_NODE']
+/** The variables that name the runtimes which `npm ci` does not bring. */
+const hostVariables = { newest: 'PLENUM_NEWEST_NODE', oldest: 'PLENUM_OLDEST_DENO' }
 
 /** A job fails if no test begins or ends for this long. The tests' own timeouts are shorter, and their errors say more. */
 const maxSilenceSeconds = 300
@@ -195,7 +196,7 @@ async function makeCodeCache(): Promise<void> {
 
 async function runJobs(): Promise<void> {
   const { concurrency, long } = options
-  const onDeno = jobs.filter(({ runtime }) => runtime === 'deno').length
+  const onDeno = jobs.filter(({ runtime }) => runtime === 'deno' || runtime === 'oldest').length
   console.log(
     `\n${testFiles.length} test files${long ? ' in their long form' : ''}, ${onDeno} of them with a server on Deno`,
   )
@@ -211,7 +212,8 @@ async function runJob(job: Job): Promise<void> {
   if (interruption.signal.aborted) return
   const title = titleOf(job)
   const begun = performance.now()
-  if (job.runtime === 'newest' && !newestNode) return tally.skip(title, 'PLENUM_NEWEST_NODE is not set')
+  const variable = hostVariables[job.runtime]
+  if (variable && !process.env[variable]) return tally.skip(title, `${variable} is not set`)
   const interrupted = new AbortController()
   const interrupt = (): void => interrupted.abort()
   interruption.signal.addEventListener('abort', interrupt)

@@ -76,5 +76,5 @@ export const fileTiers: Readonly<Record<string, Tier>> = {
   'test/releases/stages.test.ts': 'second',
 }
 
-/** The first tier runs these tests on every runtime. */
+/** The first tier runs these tests on every runtime but the oldest Deno, which the second adds. */
 export const runtimesFolder = 'test/runtimes'

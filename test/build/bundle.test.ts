@@ -143,7 +143,10 @@ suite('the bundle', { concurrency: 4 }, () => {
 
   test('on an older runtime the bundle states its requirements in one line', async () => {
     for (const [found, change] of isDeno
-      ? [['Deno 1.46.3', `Object.defineProperty(Deno, 'version', { value: { deno: '1.46.3' } })`]]
+      ? ['2.7.14', '1.46.3'].map((deno) => [
+          `Deno ${deno}`,
+          `Object.defineProperty(Deno, 'version', { value: { deno: '${deno}' } })`,
+        ])
       : ['18.20.4', '16.20.2', '8.0.0'].map((node) => [
           `Node ${node}`,
           `Object.defineProperty(process, 'versions', { value: { node: '${node}' } })`,
@@ -153,7 +156,7 @@ suite('the bundle', { concurrency: 4 }, () => {
       assert.deepEqual(await runPlenum(['--version'], { runtimeFlags }), {
         code: 1,
         stdout: '',
-        stderr: `plenum needs Node 20 or newer, or Deno 2; this is ${found}`,
+        stderr: `plenum needs Node 20 or newer, or Deno 2.8 or newer; this is ${found}`,
       })
     }
   })

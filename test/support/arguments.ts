@@ -64,7 +64,7 @@ export function readArguments(args: readonly string[]): Options {
   })
   const { seed } = values
   const runtime = hosts.find((name) => name === values.runtime)
-  if (runtime !== values.runtime) throw new Error('--runtime takes node, deno or newest')
+  if (runtime !== values.runtime) throw new Error('--runtime takes node, deno, newest or oldest')
   if (seed !== undefined && !/^\d+$/.test(seed)) throw new Error('--seed takes a number')
   const concurrency = Number(values.concurrency)
   if (!Number.isInteger(concurrency) || concurrency < 1) throw new Error('--concurrency takes a number')

@@ -3,9 +3,9 @@ import { basename, dirname, join } from 'node:path'
 import { fileTiers, folderTiers, runtimesFolder, type Tier } from '../tiers.ts'
 import type { Runtime } from './server.ts'
 
-/** What the server runs on. `newest` is a Node other than the one that runs the tests. */
-export type Host = Runtime | 'newest'
-export const hosts: readonly Host[] = ['node', 'deno', 'newest']
+/** What the server runs on. `newest` is a Node other than the one that runs the tests, and `oldest` the oldest Deno that is supported. */
+export type Host = Runtime | 'newest' | 'oldest'
+export const hosts: readonly Host[] = ['node', 'deno', 'newest', 'oldest']
 
 export type Choice = Readonly<{
   /** `first` includes `quick`. `named` is the files that have a pattern in their path. For `failed` the patterns are names of runs. */
@@ -47,7 +47,7 @@ function tierOfFolder(folder: string): Tier {
 
 /** The tier that runs this file with its server on this host, or null if none does. */
 export function tierOf(file: string, host: Host): Tier | null {
-  if (dirname(file) === runtimesFolder) return 'first'
+  if (dirname(file) === runtimesFolder) return host === 'oldest' ? 'second' : 'first'
   if (host !== 'node') return marksOf(file).includes(host) ? 'second' : null
   if (isUnit(file) && (marksOf(file).includes('slow') || mentions(file, needsPostgres))) return 'first'
   return fileTiers[file] ?? tierOfFolder(dirname(file))
@@ -113,9 +113,15 @@ function isChosen(file: string, host: Host, { scope, patterns, runtime = 'node' 
   }
 }
 
+const hostNames: Record<Host, string> = {
+  node: 'node',
+  deno: 'deno',
+  newest: 'the newest Node',
+  oldest: 'the oldest Deno',
+}
+
 /** A job's name in the output and among the durations. */
-export const titleOf = ({ name, runtime }: Job): string =>
-  `${name}, server on ${runtime === 'newest' ? 'the newest Node' : runtime}`
+export const titleOf = ({ name, runtime }: Job): string => `${name}, server on ${hostNames[runtime]}`
 
 const runName = (file: string, host: Host): string => `${file} on ${host}`
 

@@ -29,7 +29,9 @@ export const denoPermissions = [
 export const builtBundle =
   process.env['PLENUM_BUNDLE'] ?? fileURLToPath(new URL('../../dist/plenum.js', import.meta.url))
 const fromCache = fileURLToPath(new URL('from-cache.cjs', import.meta.url))
-export const denoBinary = fileURLToPath(new URL('../../node_modules/.bin/deno', import.meta.url))
+export const denoBinary =
+  (process.env['PLENUM_RUNTIME'] === 'oldest' && process.env['PLENUM_OLDEST_DENO']) ||
+  fileURLToPath(new URL('../../node_modules/.bin/deno', import.meta.url))
 
 export interface LaunchOptions {
   env?: Record<string, string>
@@ -289,7 +291,7 @@ export function fetchFrom(
 
 /** The runtime under test. */
 export function currentRuntime(): Runtime {
-  return process.env['PLENUM_RUNTIME'] === 'deno' ? 'deno' : 'node'
+  return ['deno', 'oldest'].includes(process.env['PLENUM_RUNTIME'] ?? '') ? 'deno' : 'node'
 }
 
 /** The Node that runs the server: with `--runtime newest` it is not the one that runs the tests. */

@@ -9,28 +9,33 @@ import { checkPatches } from './check-patches.js'
 const [, , bundle = 'dist/plenum.js', contents] = process.argv
 
 checkPatches()
-const { constants, pages, parts, pageHash, metafiles } = await buildConstants()
+const { constants, pages, parts, pageHash, standalone, metafiles } = await buildConstants()
 const { script, sourceMap, metafile } = await buildProgram({ constants })
 const inside = inOneFile([metafile, ...metafiles])
 const { licencesOfBundle } = await tsImport('./licences.ts', import.meta.url)
 
 await mkdir(dirname(bundle), { recursive: true })
-await writeFile(bundle, withComment(script, await licencesOfBundle(inside)))
+await writeFile(bundle, withComment(script, await licencesOfBundle(inside, 'plenum.js')))
 await writeFile(`${bundle}.map`, sourceMap)
 await chmod(bundle, 0o755)
 if (contents) {
-  const checkPage = htmlOf(pages.check).toString()
   await writeFile(
     contents,
     JSON.stringify({
       ...inside,
       pageHash,
-      checkPage,
-      tellerPage: htmlOf(pages.teller).toString(),
+      checkPage: await pageAsFile('check'),
+      tellerPage: await pageAsFile('teller'),
       pages,
       parts,
     }),
   )
+}
+
+/** A page that is handed out alone ends with the licences of what is in it. */
+async function pageAsFile(name) {
+  const licences = await licencesOfBundle(inOneFile([standalone[name]]), `${name}.html`)
+  return `${htmlOf(pages[name])}<!--\n${licences.replace(/--!?>/g, '-- >')}-->\n`
 }
 
 /** Merges the esbuild metafiles of several builds, as if one build had produced one file. */

@@ -27,7 +27,7 @@ export async function buildConstants(reuse = (_name, make) => make()) {
   const commit = await reuse('commit', findCommit)
   // Scripts read the version and the runtime by their places, so the commit comes last.
   const commitNote = commit ? ` (commit ${commit})` : ''
-  const { pages, modules, parts, style, metafiles } = await buildPages(reuse)
+  const { pages, modules, parts, style, standalone, metafiles } = await buildPages(reuse)
   const pageHash = createHash('sha256').update(htmlOf(pages.meeting)).digest('hex')
   const thread = await reuse('thread', buildThread)
   // A page's policy has the hash of its style, so the threads must never keep a former one.
@@ -48,5 +48,12 @@ export async function buildConstants(reuse = (_name, make) => make()) {
   const constants = Object.entries(values)
     .map(([name, value]) => `const ${name} = ${codeOf(value)};`)
     .join(' ')
-  return { constants, pages, parts, pageHash, metafiles: [thread.metafile, jobs.metafile, ...metafiles] }
+  return {
+    constants,
+    pages,
+    parts,
+    pageHash,
+    standalone,
+    metafiles: [thread.metafile, jobs.metafile, ...metafiles],
+  }
 }

@@ -36,6 +36,9 @@ export async function buildPages(reuse) {
     pages: Object.fromEntries(built.map(({ page }, index) => [names[index], page])),
     modules: Object.fromEntries(modules.map(({ module }, index) => [moduleNames[index], module])),
     parts: Object.fromEntries(built.flatMap(({ parts }) => parts.map(({ file, brotli }) => [file, brotli]))),
+    standalone: Object.fromEntries(
+      Array.from(selfContained, (name) => [name, built[names.indexOf(name)].metafile]),
+    ),
     metafiles: [...modules, ...built.flatMap((one) => [one, ...one.parts])].flatMap(
       ({ metafile }) => metafile ?? [],
     ),

@@ -11,6 +11,7 @@ import { billOfMaterials } from './bom.ts'
 import { debianVersion, makePackage } from './deb.ts'
 import { thirdPartyLicences } from '../build/licences.ts'
 import { manual } from './manual.ts'
+import { makeTarball } from './tarball.ts'
 import { bundledPackages } from '../build/packages.ts'
 
 // Arguments: [folder, dist if not given]
@@ -54,6 +55,7 @@ await makePackage(join(folder, deb), {
   ownLicence: await readFile(join(root, 'LICENSE'), 'utf8'),
   packages: contents.packages,
 })
+const tarball = await makeTarball(root, join(folder, 'plenum.js'), folder)
 await writeSums([
   'plenum.1',
   'plenum.cdx.json',
@@ -61,6 +63,7 @@ await writeSums([
   'plenum.js.map',
   'plenum.licences.txt',
   deb,
+  tarball,
   ...verifiers.map(({ name }) => name),
 ])
 console.log(`SHA-256 of the meeting page: ${metafile.pageHash}`)

@@ -7,6 +7,7 @@ import { join as joinPath } from 'node:path'
 import { after, before, suite, test, type TestContext } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
+import { makeTarball } from '../../release/tarball.ts'
 import { findBinaries } from '../../src/db/local/binaries.ts'
 import { ask } from '../support/assembly.ts'
 import { dataFolder } from '../support/data-folder.ts'
@@ -20,7 +21,7 @@ const env = Object.fromEntries(
 const run = async (cwd: string, file: string, ...args: string[]) =>
   (await promisify(execFile)(file, args, { cwd, env, maxBuffer: 1 << 26 })).stdout
 
-/** From an empty folder to a line in the record, by the commands of the manual. */
+/** From an empty folder to a counted vote, by the commands of the manual. */
 async function holdsMeeting(t: TestContext, command: string) {
   assert.match(await run('/', command, 'version'), /^plenum \d/)
   const club = await dataFolder(t, 'club', { bundle: command })
@@ -45,6 +46,10 @@ async function holdsMeeting(t: TestContext, command: string) {
   assert.equal(await ask(chair, { type: 'open' }), 'done')
   chair.say('Welcome')
   await chair.line('Welcome')
+  const question = 'Shall we?'
+  assert.equal(await ask(chair, { type: 'newpoll', question, answers: ['yes', 'no'], minutes: 5 }), 'done')
+  chair.send({ type: 'vote', question, vote: 0 })
+  await chair.line('Answer "yes": 1 vote')
   assert.equal(await server.stop(), 0)
 }
 
@@ -72,9 +77,7 @@ suite('installed by npm', { skip: currentRuntime() !== 'node' && 'npm installs f
   after(() => rm(base, { recursive: true, force: true }))
 
   test('the tarball gives a command that holds a meeting, and brings a PostgreSQL', async (t) => {
-    await cp(builtBundle, joinPath(source, 'dist/plenum.js'))
-    await run(source, 'npm', 'pack', '--ignore-scripts', '--pack-destination', base)
-    const [tarball = ''] = (await readdir(base)).filter((name) => name.endsWith('.tgz'))
+    const tarball = await makeTarball(root, builtBundle, base)
     const command = await install('from-tarball', joinPath(base, tarball))
     assert.ok(!existsSync(joinPath(base, 'from-tarball/node_modules/plenum/src')))
     const installed = await readdir(joinPath(base, 'from-tarball/node_modules'))

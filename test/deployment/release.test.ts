@@ -86,6 +86,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       'plenum.js.map',
       'plenum.licences.txt',
       deb,
+      `plenum-${version}.tgz`,
     ]
     files.push('check.html', 'teller.html', 'verify-ballots.mjs', 'verify-minutes.mjs')
     assert.deepEqual((await readdir(dist)).sort(), files.sort())
@@ -101,6 +102,15 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
 
   test('the released program is the one that is built and tested', async () => {
     assert.ok((await readFile(join(dist, 'plenum.js'))).equals(await readFile(builtBundle)))
+  })
+
+  test('the pages that are handed out alone end with the licences of their own libraries', async () => {
+    for (const file of ['check.html', 'teller.html']) {
+      const [, licences] = (await readFile(join(dist, file), 'utf8')).split('</html>\n<!--')
+      assert.match(licences, /^preact \S+ \(MIT\)$.*Jason Miller.*-->\n$/ms)
+      assert.match(licences, /^@noble\/curves /m)
+      assert.doesNotMatch(licences, /^nodemailer /m)
+    }
   })
 
   test('a later rebuild elsewhere produces the same bytes', async () => {

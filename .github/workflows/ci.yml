@@ -1,0 +1,27 @@
+name: CI
+
+on:
+  push:
+    branches: ['**']
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  first-tier:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    # .ci/run installs Debian's packages as root. Some tests make mounts and network namespaces.
+    container:
+      image: node:20-bookworm
+      options: --init --privileged --shm-size 1g
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      # The checkout and the home folder belong to the runner's user, which git and Firefox refuse.
+      - run: chown -R root . "$HOME"
+      - run: npm install --global npm@11
+      - run: .ci/run

@@ -251,7 +251,7 @@ type Routes<Edge, Config, Hub> = {
   /** Its websockets and pages. `hub` returns null while it is not served here. */
   routes(edge: Edge, config: Config, hub: () => Hub | null): Hono
   /** The routes of its own listener. */
-  listenerRoutes?(edge: Edge, config: Config, hub: () => Hub | null): Hono
+  listenerRoutes?(this: void, edge: Edge, config: Config, hub: () => Hub | null): Hono
 }
 
 type CodeByServing<Config, Hub> = {

@@ -82,19 +82,25 @@ suite('secret votes for members without a device', { skip }, async () => {
       assert.match(await page.getByLabel('Postal address').inputValue(), /^c\/o The Tellers/)
       await lookAt(page, 'postal-settings')
       await typeIn(page.getByLabel('Postal address'), '2 Sample Road')
-      await lookAt(page, 'postal-settings-unsaved')
-      const asked = []
-      page.once('dialog', (dialog) => {
-        asked.push(dialog.message())
-        void dialog.dismiss()
-      })
-      await scrollAndPress(page.locator('a.button[href="#activity"]'))
-      assert.match(asked.join(), /not saved/)
       await scrollAndPress(button(page, 'Save').first())
       await button(page, 'Saved').waitFor()
       assert.equal((await club.ok('GET', '/association')).postalAddress, '2 Sample Road')
     },
   )
+
+  test('the settings ask before an unsaved postal address is left', async (t) => {
+    const page = await club.visit(t, browser, 'settings', { viewport: laptop })
+    await typeIn(page.getByLabel('Postal address'), '3 Sample Road')
+    await lookAt(page, 'postal-settings-unsaved')
+    const asked = []
+    page.once('dialog', (dialog) => {
+      asked.push(dialog.message())
+      void dialog.dismiss()
+    })
+    await scrollAndPress(page.locator('a.button[href="#activity"]'))
+    assert.match(asked.join(), /not saved/)
+    assert.equal(await page.getByLabel('Postal address').inputValue(), '3 Sample Road')
+  })
 
   test(
     'a chair prints the ballot papers of a meeting, and their key is on none',

@@ -54,28 +54,33 @@ test(
     await page.getByText(/Present:.*Fay/).waitFor()
     assert.match(await page.locator('main').innerText(), /£430.*Wording corrected by Ada.*We met outside/s)
 
-    // The browser must not bring her old text back, beside the version that another editor has saved.
-    await press(link(page, 'Edit'))
-    await page.getByLabel('Notes: Bonfires').fill('None.')
-    const seen = await page.locator('[name=seen]').inputValue()
-    const asked = []
-    page.once('dialog', (dialog) => {
-      asked.push(dialog.type())
-      void dialog.accept()
-    })
-    await press(link(page, 'Cancel'))
-    await link(page, 'Edit').waitFor()
-    assert.deepEqual(asked, ['beforeunload'])
-    const form = { seen, [`item-${meeting.item('Bonfires').id}`]: 'Bo objected.' }
-    await page.request.post(`${address}/minutes.write`, { form })
-    await page.goBack()
-    await page.getByLabel('Place').fill('the orchard')
-    await press(button(page, 'Save'))
-    await link(page, 'Edit').waitFor()
-    assert.match(await page.locator('main').innerText(), /the orchard.*Bo objected/s)
-
     await page.goto(`${address}/check`)
     await page.getByText('Changed to: The pipe is replaced for £430.').waitFor()
     await page.getByText('Changed to: Cleopatra').waitFor()
   },
 )
+
+test('Back brings no old text beside the version of another editor', { skip: noChromium }, async (t) => {
+  const { meeting, vote } = await holdCommittee(t)
+  const browser = await launchChromium()
+  t.after(() => browser.close())
+  const page = await (await browser.newContext({ locale: 'en-GB', viewport: laptop })).newPage()
+  const address = `${meeting.club.origin}${await vote.pathOf(meeting.ids.Ada)}/minutes.write`
+  const asked = []
+  page.on('dialog', (dialog) => {
+    asked.push(dialog.type())
+    void dialog.accept()
+  })
+  await page.goto(address)
+  const seen = await page.locator('[name=seen]').inputValue()
+  await press(page.getByLabel('Place'))
+  await page.keyboard.type(' again')
+  await press(link(page, 'Cancel'))
+  await link(page, 'Edit').waitFor()
+  await page.request.post(address, { form: { seen, place: 'the orchard' } })
+  await page.goBack()
+  await press(button(page, 'Save'))
+  await link(page, 'Edit').waitFor()
+  assert.match(await page.locator('main').innerText(), /the orchard/)
+  assert.deepEqual(asked, ['beforeunload'])
+})

@@ -2,6 +2,7 @@
 
 import { editionOf } from '../../minutes/edition.ts'
 import type { ItemMark, MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
+import { ancestorsOf } from '../../parts/agenda/tree.ts'
 import type { Reader } from '../decision/texts.ts'
 import { type Block, lines, written } from './block.ts'
 import { isPutIn } from './joint.ts'
@@ -33,7 +34,7 @@ export function plainMarkOn(
   const mark = markOn(facts, item, votes)
   if (mark?.how !== 'added') return mark
   if (mark.within === 'election') return null
-  const heading = facts.items.find(({ label }) => label === mark.under)
+  const heading = ancestorsOf(facts.items, item).find(({ label }) => label === mark.under)
   return mark.within === 'otherBusiness' && isToldByHeading(facts, heading, reader) ? null : mark
 }
 

@@ -41,10 +41,15 @@ export async function unfoldItem(table: Page, title: string): Promise<void> {
   await table.locator('textarea:focus').waitFor()
 }
 
-export async function declare(page: Page, outcomes: string[], words?: string): Promise<void> {
-  const fold = page.locator('details', { hasText: 'Declare the outcome' })
+/** Presses what stands under "More actions", at the desk or at the table. */
+export async function pressRare(page: Page, name: string): Promise<void> {
+  const fold = page.locator('details', { hasText: name })
   if ((await fold.getAttribute('open')) === null) await scrollAndPress(fold.locator('summary'))
-  await pressEach(page, 'Declare the outcome')
+  await pressEach(page, name)
+}
+
+export async function declare(page: Page, outcomes: string[], words?: string): Promise<void> {
+  await pressRare(page, 'Declare the outcome')
   for (const outcome of outcomes) await press(field(page.getByRole('dialog'), outcome))
   if (words) await write(page.getByLabel('such as “unanimously”'), words)
   await confirm(page, 'Declare')

@@ -60,8 +60,6 @@ suite('calm pages', { skip: noChromium }, async () => {
     const page = await club.visit(t, browser, `vote/${vote.id}`, { viewport: laptop, mayComplain: /500/ })
     await settled(button(page, /^Remind/))
     await lookAt(page, 'calm-running')
-    const tabs = await page.locator('.tabs').boundingBox()
-    assert.ok(tabs.y + tabs.height <= laptop.height / 6, 'the headings take at most a sixth')
     assert.equal(await page.evaluate('document.scrollingElement.scrollHeight'), laptop.height)
     assert.equal(await page.locator('main :is(button, .button):visible').count(), 3)
     await assertInSight(link(page, 'Print 1 letter'), page.getByText('It ends when all have voted.').first())

@@ -41,6 +41,10 @@ suite('a page does not move under a press', { skip }, async () => {
     const below = button(page, /^Download/)
     assert.deepEqual(await stateOf(below), [false, false])
     assert.equal(await page.getByRole('main').getAttribute('aria-busy'), 'true')
+    assert.equal(
+      await page.evaluate(`getComputedStyle(document.querySelector('main'), '::after').content`),
+      '"Loading …"',
+    )
     await page.evaluate('document.getAnimations().forEach((one) => one.finish())')
     assert.deepEqual(await stateOf(below), [true, true])
     release()

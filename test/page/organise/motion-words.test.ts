@@ -6,6 +6,7 @@ import { holdMeeting } from '../../support/decisions.ts'
 import { assertInSight, button, laptop, press } from '../../support/in-sight.ts'
 import { field, write } from '../../support/organise-vote.ts'
 import { chooseIn, chooseRow, lookAt, radio, scrollAndPress } from '../../support/preparing.ts'
+import { pressRare } from '../../support/secretary-pages.ts'
 
 test('a motion’s words, from the pasted line to the first page', { skip: noChromium }, async (t) => {
   const club = await openAssociation(t)
@@ -57,9 +58,9 @@ test('a motion’s words, from the pasted line to the first page', { skip: noChr
     const [{ draft }] = await club.db.sql`select draft from plenum.item where title = 'Rule change'`
     assert.equal(draft.majority, 'ordinary')
     await press(button(page, 'Type it up'))
-    await button(page, 'Amend it at the full desk').scrollIntoViewIfNeeded()
+    await button(page, 'Count hands').scrollIntoViewIfNeeded()
     await lookAt(page, 'table-amend')
-    await press(button(page, 'Amend it at the full desk'))
+    await pressRare(page, 'Amend it at the full desk')
     await button(page, 'More').waitFor()
     await lookAt(page, 'table-amend-desk')
   })

@@ -87,7 +87,7 @@ test(
     for (const [label, found] of [
       ['Replace', page.getByRole('group', { name: 'The tellers' })],
       ['Print 2 letters', link(page, 'Print cards')],
-      ['All votes and meetings', link(page, 'Circular resolution')],
+      ['Meetings', link(page, 'Circular resolution')],
       ['Decisions', page.getByRole('searchbox')],
       ['Review', button(page, 'More')],
     ] as const) {

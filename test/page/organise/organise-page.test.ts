@@ -253,7 +253,7 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await ask(chair, command)
     await until('the minutes', async () => (await club.db.sql`select from plenum.minutes`).length > 0)
     const page = await club.visit(t, browser, '', { viewport: laptop })
-    await press(page.getByRole('link', { name: 'All votes and meetings' }))
+    await press(page.getByRole('link', { name: 'Meetings' }))
     await press(page.getByRole('link', { name: 'Minutes' }))
     await page.getByText('Accounts').first().waitFor()
     await page.goBack()

@@ -21,7 +21,7 @@ type PickerProps = {
   /** Whether names are offered before anything is typed. */
   isListed?: boolean
   isFirst?: boolean
-  /** Keeps its form from being sent while a typed name is not chosen. */
+  /** Keeps its form from being sent while a typed name is not chosen. One member's exact name needs no press. */
   mustPick?: boolean
 }
 
@@ -66,6 +66,15 @@ export function MemberPicker(props: PickerProps): JSX.Element {
     if (person) onPick({ id: person.id, name: person.name })
     else onName?.(name)
   }
+  function takeExact(event: Event): void {
+    const [exact, namesake] = found.filter((one) => isSameName(one.name, name))
+    if (!exact || namesake) return
+    event.preventDefault()
+    const { form } = field.current ?? {}
+    take(exact)
+    // The form has to be drawn with the name before it is sent again.
+    setTimeout(() => form?.requestSubmit())
+  }
   return (
     <div class="member-picker" data-first={isFirst || undefined}>
       {state.phase && <AskForMembers state={state} name={name} />}
@@ -79,6 +88,7 @@ export function MemberPicker(props: PickerProps): JSX.Element {
         autocomplete="off"
         placeholder={t('pick.type')}
         onInput={({ currentTarget }) => type(currentTarget.value)}
+        onInvalid={takeExact}
         onKeyDown={(event) => {
           if (event.key !== 'Enter') return
           event.preventDefault()

@@ -99,7 +99,7 @@ export function Activity({ member }: { member: number | null }): JSX.Element {
         </Field>
       </div>
       <Fault>{fault}</Fault>
-      <ul class="entries activity" aria-busy={isLoading}>
+      <ul class="card rows entries activity" aria-busy={isLoading}>
         {data?.entries.map((one) => (
           <Entry key={one.id} {...one} />
         ))}

@@ -4,8 +4,9 @@ import { useLayoutEffect } from 'preact/hooks'
 let waiting = 0
 
 /**
- * Keeps the section undrawn and `aria-busy` while any of its components waits. Otherwise each answer would push aside the
- * controls below it, perhaps just as one is pressed. Tabs that are already drawn stay, with all above them.
+ * Keeps the section undrawn, but for its heading and a word that it loads, and `aria-busy` while any of its components waits.
+ * Otherwise each answer would push aside the controls below it, perhaps just as one is pressed.
+ * Tabs that are already drawn stay, with all above them.
  */
 export function useAwaiting(isWaiting: boolean): void {
   useLayoutEffect(() => {

@@ -1,10 +1,10 @@
 import type { ComponentChildren, JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { AskDialog } from '../kit/dialog.tsx'
 import { LimitedInput } from '../kit/limited.tsx'
 import { type Action, useAction } from './api.ts'
 import { t } from './texts.ts'
-import { Footer } from '../ballot/footer.tsx'
+import { useLeaveWarning } from '../kit/leave-warning.ts'
 
 type FieldProps = { label: string; hint?: string; children: ComponentChildren }
 
@@ -60,23 +60,29 @@ type FormProps = {
   isPlain?: boolean
   /** Further buttons. */
   beside?: ComponentChildren
-  /** Stays in view, above the button. */
+  /** Stands above the button. */
   above?: ComponentChildren
   children: ComponentChildren
 }
 
-/** A form whose button, and the reason for a refusal, stay in sight. */
+/** A form that ends in its button. A refusal is brought into sight there. */
 export function Form({ action, submit, onSubmit, isPlain, beside, above, children }: FormProps): JSX.Element {
+  const { onInput, onSaved } = useLeaveWarning(action.isBusy)
+  const foot = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    if (action.fault !== null) foot.current?.scrollIntoView({ block: 'nearest' })
+  }, [action.fault])
   return (
     <form
       class="stack"
+      onInput={onInput}
       onSubmit={(event) => {
         event.preventDefault()
-        action.run(onSubmit)
+        action.run(() => onSubmit().then(onSaved))
       }}
     >
       {children}
-      <Footer class={isPlain ? 'foot plain' : 'foot'}>
+      <div class="foot" ref={foot}>
         {above}
         <Fault>{action.fault}</Fault>
         <button
@@ -90,7 +96,7 @@ export function Form({ action, submit, onSubmit, isPlain, beside, above, childre
           {submit}
         </button>
         {beside}
-      </Footer>
+      </div>
     </form>
   )
 }

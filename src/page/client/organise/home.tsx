@@ -19,10 +19,7 @@ export function Home({ mailsOnly }: { mailsOnly: boolean }): JSX.Element {
       <Fault>{running.fault ?? recent.fault}</Fault>
       <section class="home">
         <h2>{t('home.underWay')}</h2>
-        <a class="link" href="#meetings">
-          {t('meetings')}
-        </a>
-        <ul class="entries">
+        <ul class="card rows entries">
           {running.data?.map((one) => (
             <Running key={one.id} meeting={one} mailsOnly={mailsOnly} />
           ))}

@@ -86,6 +86,7 @@ function SignedIn({ place }: { place: string }): JSX.Element {
         </AskDialog>
       )}
       <Fault>{leaving.fault ?? fault}</Fault>
+      {!data && fault === null && <p class="loading">{t('loading')}</p>}
       {data && (
         <OwnRole.Provider value={data.role}>
           <Office place={place} association={data} onChange={reload} onMainNeed={setMainNeed} />

@@ -15,15 +15,13 @@ export function Meetings(): JSX.Element {
     <>
       <h2>{t('meetings')}</h2>
       <Fault>{fault}</Fault>
-      <ul class="entries">
+      <ul class="card rows entries">
         {meetings?.map((meeting) => (
           <li key={meeting.id}>
             <div>
-              <h3>
-                <a href={`#${meeting.until ? 'vote' : 'meeting'}/${meeting.id}`} dir="auto">
-                  {meeting.title}
-                </a>
-              </h3>
+              <a class="whole" href={`#${meeting.until ? 'vote' : 'meeting'}/${meeting.id}`} dir="auto">
+                {meeting.title}
+              </a>
               <Standing meeting={meeting} />
             </div>
             {meeting.state === 'over' && meeting.hasMinutes && (
@@ -50,7 +48,7 @@ export function Kinds({ association: { ownGroup } }: SectionProps): JSX.Element 
   return (
     <>
       <h2>{t('new.which')}</h2>
-      <ul class="entries">
+      <ul class="card rows entries">
         {[...kinds, 'meeting' as const, 'table' as const].map((kind) => (
           <li key={kind}>
             <div>

@@ -38,7 +38,7 @@ export function Needs({ isHome, place, association, onMainNeed }: NeedsProps): J
   return (
     <section class="home" aria-label={t('title')}>
       <h2>{t('title')}</h2>
-      <ul class="entries needs">
+      <ul class="card rows entries needs">
         {needs.map((need) => (
           <Entry
             key={`${need.kind} ${need.meeting}`}

@@ -22,6 +22,8 @@ import { LegalForm } from './legal.tsx'
 import { Publishing } from './publishing.tsx'
 
 const parents: Record<string, string> = {
+  name: 'settings',
+  board: 'members',
   group: 'members',
   activity: 'settings',
   legal: 'settings',
@@ -62,11 +64,11 @@ export function Sections({
 }): JSX.Element {
   const { steps, place } = locate(association, asked)
   const [section = '', , tab] = place.split('/')
-  const sections = (['home', 'decisions', 'members', 'settings'] as const)
+  const sections = (['home', 'meetings', 'decisions', 'members', 'settings'] as const)
     .filter((one) => one !== 'members' || association.role !== 'groupOrganiser')
     .map((one) => ({
       place: one,
-      label: t(one),
+      label: t(one === 'meetings' ? 'menu.meetings' : one),
     }))
   return steps ? (
     <Places
@@ -80,7 +82,7 @@ export function Sections({
       label={t('sections')}
       look="sections"
       places={sections}
-      current={sections.find((one) => one.place === (parents[section] ?? section))?.place ?? 'home'}
+      current={sections.find((one) => one.place === (parents[section] ?? section))?.place ?? 'meetings'}
     />
   )
 }
@@ -100,7 +102,8 @@ export function Office({
   }, [asked])
   const [section = '', id, tab = ''] = place.split('/')
   return (
-    <main class="stack">
+    <main class="stack" data-loading={t('loading')}>
+      {section === 'home' && <h2>{t('home')}</h2>}
       <Needs
         key={section}
         association={association}
@@ -122,7 +125,7 @@ export function Office({
       ) : section === 'members' ? (
         <Members {...props}>
           {association.entitled > 0 && association.firstMeeting === null && (
-            <Footer class="foot">
+            <Footer class="foot sticky">
               <a class="button main" href="#new">
                 {t('step.toMeeting')}
               </a>
@@ -165,7 +168,10 @@ export function Office({
         <p class="row others">
           {association.firstMeeting !== null && <a href="#home">{t('home')}</a>}
           {association.firstMeeting !== null && section === 'home' && (
-            <a href="#decisions">{t('decisions')}</a>
+            <>
+              <a href="#meetings">{t('menu.meetings')}</a>
+              <a href="#decisions">{t('decisions')}</a>
+            </>
           )}
           <a href="#settings">{t('settings')}</a>
         </p>

@@ -3,7 +3,6 @@ import { useState } from 'preact/hooks'
 import { useLoaded } from './api.ts'
 import { AssociationForm } from './association-form.tsx'
 import { MailSettings } from './invitations/index.tsx'
-import { useLeaveWarning } from './leave-warning.ts'
 import { MailsOnly } from './mails-only.tsx'
 import { Organisers } from './organisers.tsx'
 import type { SectionProps } from './section.ts'
@@ -24,7 +23,6 @@ function Access(props: SectionProps): JSX.Element {
 
 export function Settings(props: SectionProps): JSX.Element {
   const [entries, setEntries] = useState<'untouched' | 'unsaved' | 'saved'>('untouched')
-  useLeaveWarning(entries === 'unsaved')
   const { url, role } = props.association
   return (
     <>

@@ -198,9 +198,9 @@ suite('the desk of an assembly', { skip }, async () => {
       await stage.getByRole('heading', { name: 'Budget' }).waitFor()
       await show(/^Agenda/)
       await assertInSight(
-        button(chair, /^1 Discharge of the board Resolved/),
-        button(chair, /^2 Annual fee Rejected/),
-        button(chair, '4 The board 2 elected Åsa Lindström and Ivan Petrov'),
+        button(chair, '1 Discharge of the board done'),
+        button(chair, '2 Annual fee done'),
+        button(chair, /^4 The board( done)?$/),
       )
       await see('20-agenda')
 
@@ -270,7 +270,7 @@ suite('the desk of an assembly', { skip }, async () => {
     await askAll(opener, { type: 'goto', item: 80 })
     const chair = await visit(t, browser, plenum, meeting, 0, { viewport: laptop })
     await goOn(chair, 'Put to the vote')
-    await assertInSight(button(chair, '80 Motion 80 motion'), button(chair, '81 Motion 81 motion'))
+    await assertInSight(button(chair, '80 Motion 80'), button(chair, '81 Motion 81'))
     await press(chair.getByLabel('Who may not vote on this'))
     await chair.keyboard.type(meeting.name(4999).toUpperCase())
     await press(button(chair, meeting.name(4999)))

@@ -74,7 +74,7 @@ suite('elections as one question, at the desk', { skip }, async () => {
     await assertInSight(button(chair, 'Voting list'), chair.getByRole('link', { name: 'Transcript' }))
     await lookAt(chair, 'desk-more')
     await press(button(chair, 'Back to the meeting'))
-    const title = chair.getByRole('navigation', { name: 'Agenda' }).getByText('1 Secretary of the meeting')
+    const title = chair.getByRole('navigation', { name: 'Agenda' }).getByText('Secretary of the meeting')
     assert.ok(
       await title.evaluate(
         (one) => one.scrollWidth <= one.clientWidth && one.scrollHeight <= one.clientHeight + 1,

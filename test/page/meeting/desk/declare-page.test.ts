@@ -4,7 +4,7 @@ import { noChromium, picture, servePages, visit } from '../../../support/browser
 import { askAll, atDesk, castAll, confirm, goOn, pollOf, v1 } from '../../../support/desk-page.ts'
 import { assertInSight, button, press, smallPhone } from '../../../support/in-sight.ts'
 import { lookAt } from '../../../support/preparing.ts'
-import { declare } from '../../../support/secretary-pages.ts'
+import { declare, pressRare } from '../../../support/secretary-pages.ts'
 import { secretRules } from '../../../support/secret-vote.ts'
 import { currentRuntime } from '../../../support/server.ts'
 
@@ -77,7 +77,7 @@ suite('outcomes without a further count', { skip }, async () => {
     await press(button(chair, 'More'))
     await press(button(chair, 'Round a table'))
     await declare(chair, ['Rejected'])
-    await press(button(chair, 'Record a demand for a count'))
+    await pressRare(chair, 'Record a demand for a count')
     await chair.getByLabel('Who demands it').fill('Hana')
     await confirm(chair, 'Record it')
     await assertInSight(

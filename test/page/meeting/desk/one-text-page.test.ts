@@ -7,14 +7,8 @@ import { castAll, confirm, goOn, mainButton } from '../../../support/desk-page.t
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { lookAt, radio, scrollAndPress } from '../../../support/preparing.ts'
 import { occurrences, motion, report, subItems } from '../../../support/real-meeting.ts'
-import { declare } from '../../../support/secretary-pages.ts'
+import { declare, pressRare } from '../../../support/secretary-pages.ts'
 import { flat, openSociety } from '../../../support/society.ts'
-
-async function pressInMore(chair, name: string): Promise<void> {
-  const fold = chair.locator('details', { hasText: name })
-  if ((await fold.getAttribute('open')) === null) await scrollAndPress(fold.locator('summary'))
-  await scrollAndPress(button(chair, name))
-}
 
 const agree = (chair) => press(button(chair, 'Agreed'))
 
@@ -35,7 +29,7 @@ async function goToMotion(chair, label: string): Promise<void> {
 }
 
 async function divide(chair, ...texts: string[]): Promise<void> {
-  await pressInMore(chair, 'Divide the motion')
+  await pressRare(chair, 'Divide the motion')
   for (const [n, text] of texts.entries())
     await chair.getByLabel(`Motion ${n + 1}`, { exact: true }).fill(text)
 }
@@ -109,7 +103,7 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     await amend(chair, 'The rent is 45')
     await scrollAndPress(button(chair, /^4 Charges/))
     await goOn(chair, 'Begin: 4 Charges')
-    await pressInMore(chair, 'Take sub-items together')
+    await pressRare(chair, 'Take sub-items together')
     await count(/several/, [0, 0, 0, 0, 1])
     await goToMotion(chair, '4.1')
     await agree(chair)
@@ -127,7 +121,7 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     await goToMotion(chair, '1')
     await divide(chair, 'A slip.', 'Another slip.')
     await goOn(chair, 'Divide the motion')
-    await pressInMore(chair, 'Take the division back')
+    await pressRare(chair, 'Take the division back')
     await confirm(chair, 'Take the division back')
     await divide(chair, shed, loan)
     await lookAt(chair, 'one-text-divide')
@@ -158,17 +152,17 @@ suite('a motion is one text', { skip: noChromium }, async () => {
       motion('Dress', rule, { draft: { question: '', majority: 'statutes' } }),
     ])
     await goToMotion(chair, '1')
-    await pressInMore(chair, 'Add a sub-item')
+    await pressRare(chair, 'Add a sub-item')
     assert.equal(await radio(chair, 'Clause').count(), 0)
     await chair.getByLabel('Title').fill('The rent stays at 50')
     await press(radio(chair, 'Counter-motion'))
     await press(button(chair, 'Save the item'))
-    await pressInMore(chair, 'Choose among the sub-items')
+    await pressRare(chair, 'Choose among the sub-items')
     await count(/which proposal/, [0, 0, 0, 1, 1])
     await goToMotion(chair, '2')
     await agree(chair)
     await mainButton(chair, /^Next: the end/).waitFor()
-    await pressInMore(chair, 'Add a sub-item')
+    await pressRare(chair, 'Add a sub-item')
     await chair.getByLabel('Title').fill('Handbooks')
     await chair.getByLabel('Wording of the motion').fill(books)
     await assertInSight(chair.getByText('Does it need the special majority'))

@@ -75,7 +75,7 @@ suite('sub-items at the desk', { skip: noChromium }, async () => {
     await goOn(chair, 'Start the vote')
     await assertInSight(voter.getByText(/into the hall.\s1.4 Attic: They go into the attic/).first())
     await carry(/which/)
-    await assertInSight(button(chair, /^1.3 Hall Resolved They go/), button(chair, /^1.4 Attic Rejected/))
+    await assertInSight(button(chair, '1.3 Hall done'), button(chair, '1.4 Attic done'))
   })
 
   test('the chair types who proposed and seconded a nominee', async (t) => {

@@ -120,6 +120,7 @@ suite('preparing the agenda in the browser', { skip }, async () => {
       'Election of the board Election: 1 seat, 0 names most votes',
     ]
     await assertRows(chair, ['1 Welcome', '2 Reports Report', `3 ${fees}`, `4 ${board}`])
+    await button(chair, '3 Fees').hover()
     await press(button(chair, 'Move “Fees” down'))
     await assertRows(chair, ['1 Welcome', '2 Reports Report', `3 ${board}`, `4 ${fees}`])
 

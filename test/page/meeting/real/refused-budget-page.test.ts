@@ -19,6 +19,7 @@ import {
   unfoldItem,
   unfoldText,
   verifiedText,
+  pressRare,
 } from '../../../support/secretary-pages.ts'
 import { until } from '../../../support/until.ts'
 
@@ -41,7 +42,7 @@ const textOf = async (page: Page) => (await page.getByRole('main').innerText()).
 async function decide(table: Page, decision: string, outcome: string, words?: string): Promise<void> {
   await write(field(table, 'Decision'), decision)
   await declare(table, [outcome], words)
-  await button(table, 'Annul the vote').waitFor()
+  await table.locator('.table-item > .quoted').waitFor()
 }
 
 async function addTask(table: Page, task: string, owner: string): Promise<void> {
@@ -82,7 +83,7 @@ suite('a professional association round a table', { skip: noChromium }, async ()
       await unfoldItem(page, committee)
       await page.keyboard.insertText('It reported.')
     }
-    await pressEach(page, 'Add a timed note')
+    await pressRare(page, 'Add a timed note')
     await write(page.getByLabel('A recess'), strawPoll)
     await saveEntry(page)
     await unfoldItem(page, 'Trade mark')

@@ -136,7 +136,10 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     assert.equal(await seat.innerText(), '✓ Ed')
     await press(button(page, 'Finish the minutes'))
     await confirm(page, 'Finish')
-    assert.match(await page.locator('.desk-rows').innerText(), /^1 Spend £700\s+Resolved\s+As moved: .*£900/)
+    assert.match(
+      await page.locator('.desk-decisions').innerText(),
+      /^1 Spend £700\s+Resolved\s+As moved: .*£900/,
+    )
     await lookAt(page, 'notebook-reworded')
   })
 

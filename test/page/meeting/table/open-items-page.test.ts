@@ -10,7 +10,7 @@ import { LongVote } from '../../../support/long-vote.ts'
 import { openMailingClub } from '../../../support/mailing-club.ts'
 import { field, link, pick, write } from '../../../support/organise-vote.ts'
 import { chooseRow, lookAt, scrollAndPress } from '../../../support/preparing.ts'
-import { meetingOn } from '../../../support/secretary-pages.ts'
+import { meetingOn, pressRare } from '../../../support/secretary-pages.ts'
 
 const pasted =
   'Report:\n\uf0b7\tFees are in\nLot 4\u2028500 planks\n\nItem\tBudget\tSpent\nInsurance\t1,200\t1,150\nOars\t\t300'
@@ -55,7 +55,7 @@ suite('what a meeting leaves open', { skip: noChromium }, async () => {
     await write(field(page, 'By when'), '2099-01-31')
     await lookAt(page, 'open-task')
     await save(page)
-    await scrollAndPress(button(page, 'Add a timed note'))
+    await pressRare(page, 'Add a timed note')
     await page.keyboard.type('A recess.')
     await save(page)
     assert.equal(await field(page, 'Decision').count(), 1)
@@ -73,8 +73,8 @@ suite('what a meeting leaves open', { skip: noChromium }, async () => {
     await scrollAndPress(button(page, 'All 2 in favour'))
     assert.equal(await page.locator('dialog textarea').inputValue(), 'Di')
     await confirm(page, 'Replace it')
-    await button(page, 'Annul the vote').waitFor()
-    await scrollAndPress(button(page, 'Keep open'))
+    await page.locator('.table-item > .quoted').waitFor()
+    await pressRare(page, 'Keep open')
     await scrollAndPress(page.getByLabel('needs a second meeting'))
     await press(button(page, 'Finish the minutes'))
     await page.getByText('An entry is typed, but not saved').waitFor()

@@ -15,6 +15,7 @@ import {
   unfoldItem,
   unfoldText,
   verifiedText,
+  pressRare,
 } from '../../../support/secretary-pages.ts'
 
 suite('a secretary’s slips', { skip: noChromium }, async () => {
@@ -54,7 +55,7 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
     await write(field(page, 'Who looks after it'), 'Cleo')
     await pressEach(page, 'Cleo')
     await unfoldItem(page, 'Election')
-    await pressEach(page, 'Add a timed note')
+    await pressRare(page, 'Add a timed note')
     await write(page.getByLabel('A recess'), 'Never mind.')
     await page.reload()
     assert.equal(await page.getByLabel('A recess').inputValue(), 'Never mind.')
@@ -106,7 +107,7 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
     await declare(page, ['Bo'])
     await button(page, 'Record that Bo accepts').waitFor()
     await unfoldText(page, 'More actions')
-    await pressEach(page, 'Annul the vote')
+    await pressRare(page, 'Annul the vote')
     await write(field(page, 'Reason'), 'The wrong name')
     await confirm(page, 'Annul the vote')
     await pressEach(page, 'Vote again')

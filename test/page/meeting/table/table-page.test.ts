@@ -18,6 +18,7 @@ import {
   write,
 } from '../../../support/organise-vote.ts'
 import { lookAt, pressInMore, scrollAndPress } from '../../../support/preparing.ts'
+import { pressRare } from '../../../support/secretary-pages.ts'
 
 suite('a committee round a table', { skip: noChromium }, async () => {
   const { club, members, mails } = await openMailingClub()
@@ -245,7 +246,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
       { type: 'open' },
     )
     const page = await open(t, `/meeting/${await keyPath(id, ada)}`)
-    await scrollAndPress(button(page, 'Add a sub-item'))
+    await pressRare(page, 'Add a sub-item')
     await page.keyboard.type('We ask for quotes.\n')
     await page.getByRole('heading', { name: 'We ask for quotes.' }).waitFor()
     await page.getByLabel('New item').waitFor({ state: 'detached' })
@@ -311,9 +312,9 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await page.getByText('Notes not saved yet: 2 Regatta').waitFor()
     await press(button(page.getByRole('dialog'), 'Back'))
     await club.start()
-    await button(page, 'Annul the vote').waitFor()
+    await page.locator('.table-item > .quoted').waitFor()
     await lookAt(page, 'table-decided')
-    await press(button(page, 'Annul the vote'))
+    await pressRare(page, 'Annul the vote')
     await field(page, 'Reason').fill('The wrong button')
     await confirm(page, 'Annul the vote')
     await field(page, 'Decision').waitFor()

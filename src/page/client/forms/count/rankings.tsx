@@ -43,7 +43,7 @@ export function RankingsEntry({ poll, entry: { rankings = [] }, onChange }: Entr
   return (
     <>
       <Copy poll={poll} onTake={(ranks) => onChange({ rankings: [...rankings, ranks] })} />
-      <ul class="hall-rows">{rows.toReversed()}</ul>
+      <ul class="rows hall-rows">{rows.toReversed()}</ul>
     </>
   )
 }

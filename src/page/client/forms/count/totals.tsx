@@ -1,4 +1,4 @@
-import type { JSX } from 'preact'
+import type { ComponentChildren, JSX } from 'preact'
 import type { Totals } from '../../../../meeting/voting/data.ts'
 import { maxMarks } from '../../../../meeting/voting/marks.ts'
 import { sumOf } from '../../live/results.ts'
@@ -38,8 +38,13 @@ export function rowsOf(poll: Asked, { papers, tally, against, blank }: Totals): 
   return [...names, ...rest.slice(0, hasManyMarks(poll) ? 2 : isHands && poll.roles ? 0 : 1)]
 }
 
-/** A number for each answer. */
-export function TotalsEntry({ poll, entry, onChange }: EntryProps): JSX.Element {
+/** A number for each answer. `children` are further boxes. */
+export function TotalsEntry({
+  poll,
+  entry,
+  onChange,
+  children,
+}: EntryProps & { children?: ComponentChildren }): JSX.Element {
   const totals = entry.totals ?? noTotals(poll)
   const change = (changes: Partial<Totals>): void => {
     const next = { ...totals, ...changes }
@@ -47,10 +52,11 @@ export function TotalsEntry({ poll, entry, onChange }: EntryProps): JSX.Element 
     onChange({ totals: hasManyMarks(poll) ? next : { ...next, papers } })
   }
   return (
-    <div class="hall-totals">
+    <div class={totals.against ? 'hall-totals in-pairs' : 'hall-totals'}>
       {rowsOf(poll, totals).map(([label, value, changed], n) => (
         <Amount key={n} label={label} value={value} onChange={(next) => change(changed(next))} />
       ))}
+      {children}
     </div>
   )
 }

@@ -72,7 +72,7 @@ export function AgendaPreview({
         {fault ?? found} {!fault && rows.length > 0 && t('paste.press')}
       </p>
       {rows.length > 0 && (
-        <ol class="list" aria-label={found}>
+        <ol class="rows list" aria-label={found}>
           {rows.map((row) => {
             const label = labels.get(row.key) ?? ''
             const isChosen = row.key === chosen

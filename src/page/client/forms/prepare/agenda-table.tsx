@@ -116,7 +116,7 @@ export function AgendaTable({ state, onEdit }: { state: State; onEdit: RowProps[
     siblings.set(item.parent, { first: siblings.get(item.parent)?.first ?? item, last: item })
   return (
     <table class="prepare-table" aria-label={t('agenda')}>
-      <thead>
+      <thead class="hidden">
         <tr>
           {(['item.title', 'item.kind', 'table.majority', 'table.secret', 'table.barred'] as const).map(
             (key) => (
@@ -128,7 +128,7 @@ export function AgendaTable({ state, onEdit }: { state: State; onEdit: RowProps[
           <th scope="col">{t('table.order')}</th>
         </tr>
       </thead>
-      <tbody>
+      <tbody class="rows">
         {items.map((item) => (
           <Row
             key={item.id}

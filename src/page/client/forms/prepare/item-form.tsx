@@ -236,30 +236,36 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
               onChange={(background) => change({ background })}
             />
           )}
-          {isElection ? (
-            <CandidateList
-              state={state}
-              candidates={item.candidates}
-              onChange={(one) => setCandidacies([...candidacies.filter((other) => !isSame(one, other)), one])}
-            />
-          ) : (
-            <TextField label={t('item.mover')} value={item.mover} onChange={(mover) => change({ mover })} />
-          )}
-          {(kind === 'motion' || kind === 'amendment') && (
-            <TextField
-              label={t('item.seconder')}
-              value={item.seconder ?? ''}
-              onChange={(seconder) => change({ seconder })}
-            />
-          )}
-          {place}
-          {kind !== 'amendment' && state.meeting?.state === 'pending' && (
-            <ParentField
-              agenda={state.agenda}
-              item={item}
-              onChange={(parent) => recast({ parent, before: null })}
-            />
-          )}
+          <div class="pair">
+            {isElection ? (
+              <CandidateList
+                state={state}
+                candidates={item.candidates}
+                onChange={(one) =>
+                  setCandidacies([...candidacies.filter((other) => !isSame(one, other)), one])
+                }
+              />
+            ) : (
+              <TextField label={t('item.mover')} value={item.mover} onChange={(mover) => change({ mover })} />
+            )}
+            {(kind === 'motion' || kind === 'amendment') && (
+              <TextField
+                label={t('item.seconder')}
+                value={item.seconder ?? ''}
+                onChange={(seconder) => change({ seconder })}
+              />
+            )}
+          </div>
+          <div class="pair">
+            {place}
+            {kind !== 'amendment' && state.meeting?.state === 'pending' && (
+              <ParentField
+                agenda={state.agenda}
+                item={item}
+                onChange={(parent) => recast({ parent, before: null })}
+              />
+            )}
+          </div>
           <RelationField agenda={state.agenda} item={item} onChange={(relation) => recast({ relation })} />
           {subItems}
         </div>

@@ -4,7 +4,7 @@ import { useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
 import { pendingIn, type State } from '../../live/state.ts'
 import { t } from '../rules/texts.ts'
-import { Footer } from '../../ballot/footer.tsx'
+import { useLeaveWarning } from '../../kit/leave-warning.ts'
 
 export type Main = { label: string; onPress: () => void; disabled?: boolean }
 export type PanelProps = { state: State; onClose: () => void }
@@ -31,6 +31,7 @@ export function Panel({ title, children, tools, onClose, save, instead, step }: 
   const id = useId()
   const form = useRef<HTMLFormElement>(null)
   const frame = useRef<HTMLElement>(null)
+  const { onInput } = useLeaveWarning()
   const setMain = useContext(MainContext)
   const { label = t('done'), disabled = false } = save ?? instead ?? {}
   const close = useRef(onClose)
@@ -65,6 +66,7 @@ export function Panel({ title, children, tools, onClose, save, instead, step }: 
       {save ? (
         <form
           ref={form}
+          onInput={onInput}
           class="prepare-body"
           // A browser cannot point at a faulty field that is folded away.
           onInvalidCapture={({ target }) => (target as Element).closest('details')?.setAttribute('open', '')}
@@ -74,11 +76,11 @@ export function Panel({ title, children, tools, onClose, save, instead, step }: 
           }}
         >
           {children}
-          <Footer class="prepare-foot" hidden={setMain !== null}>
+          <div class="prepare-foot" hidden={setMain !== null}>
             <button class="main" aria-disabled={disabled}>
               {label}
             </button>
-          </Footer>
+          </div>
         </form>
       ) : (
         <div class="prepare-body">{children}</div>

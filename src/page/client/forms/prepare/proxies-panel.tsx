@@ -134,7 +134,7 @@ export function ProxiesPanel({ state, onClose }: PanelProps): JSX.Element {
           {(mandates.length > maxListed || search !== '') && (
             <TextField label={t('pick.type')} value={search} onChange={write} />
           )}
-          <ul class="prepare-list">
+          <ul class="rows prepare-list">
             {found.slice(0, maxListed).map((one) => (
               <li key={one.principal}>
                 <div>

@@ -63,6 +63,8 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
   // The form hides the figures that would be confirmed.
   const actions: typeof due =
     isWritingCount && due.main.says === 'do.confirmCount' ? { ...due, main: { says: 'wait.hall' } } : due
+  // The count's own button is then the only way on.
+  const isCounting = isWritingCount && actions.main.says === 'wait.hall' && !actions.beside
   const step = `${local.at} ${phase.type} ${'item' in phase ? phase.item?.id : ''} ${poll?.id} ${poll?.phase}`
   const isPanelShown = panel !== null && front === null
 
@@ -220,7 +222,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
           {phase.type === 'review' && !isPanelShown && (
             <ReviewBoxes state={state} item={phase.item} review={phase.review} />
           )}
-          <div class="desk-buttons" hidden={isPanelShown && !needsWayBack(panel)}>
+          <div class="desk-buttons" hidden={isPanelShown ? !needsWayBack(panel) : isCounting}>
             {isPanelShown ? (
               <button type="button" class="big" onClick={() => open(null)}>
                 {t('more.back')}

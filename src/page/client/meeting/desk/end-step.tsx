@@ -32,7 +32,7 @@ export function EndStep({ state }: { state: State }): JSX.Element {
       {!isOver && <UndecidedWholes motions={agenda.filter((item) => isHalfDecided(agenda, item))} />}
       {!isOver && <UnsavedWarning state={state} />}
       {!isOver && <p class="hint">{t('end.more')}</p>}
-      <DecisionList state={state} look="desk-rows" />
+      <DecisionList state={state} look="rows desk-decisions" />
       {isOver && seal && <CheckCode state={state} code={digestText(seal.hash)} seal={seal} />}
     </>
   )

@@ -45,7 +45,7 @@ function SmallForm({ state, onClose, commands, strike, unsaved, children }: Form
   return (
     <form
       ref={form}
-      class="follow-ups"
+      class="card follow-ups"
       onSubmit={(event) => {
         event.preventDefault()
         void save()

@@ -14,7 +14,7 @@ import { itemNow, itemWith, nameOf } from './order.ts'
 import { readUnsaved } from './unsaved-entries.tsx'
 import './follow-ups.css'
 
-/** Without an `item` they are those between items. `children` join the row of links. */
+/** Without an `item` they are those between items. `children` are further rare acts, which are folded with its own. */
 type FollowUpProps = { state: State; item: Item | undefined; children?: ComponentChildren }
 
 const tasksUnder = ({ agenda }: State, id: number | null): Item[] =>
@@ -70,6 +70,12 @@ export function FollowUps({ state, item, children }: FollowUpProps): JSX.Element
         {label}
       </button>
     )
+  const rare = (
+    <>
+      {item && !item.isTask && canStayOpen(item) && opener('keep', t('follow.keep'))}
+      {opener('note', t('follow.addNote'))}
+    </>
+  )
   const task = state.agenda.find((one) => form === `task ${one.id}`)
   const note = state.timedNotes?.find((one) => form === `note ${one.id}`)
   return (
@@ -101,9 +107,17 @@ export function FollowUps({ state, item, children }: FollowUpProps): JSX.Element
       {form === 'keep' && item && <KeepOpenForm {...panel} item={item} />}
       <div class="follow-links">
         {opener('task', t('follow.addTask'))}
-        {item && !item.isTask && canStayOpen(item) && opener('keep', t('follow.keep'))}
-        {opener('note', t('follow.addNote'))}
-        {children}
+        {children ? (
+          <details>
+            <summary>{t('more.acts')}</summary>
+            <div class="follow-links">
+              {rare}
+              {children}
+            </div>
+          </details>
+        ) : (
+          rare
+        )}
       </div>
     </div>
   )

@@ -106,7 +106,7 @@ export function Door({ state }: { state: State }): JSX.Element {
   return (
     <>
       <p class="hint">{t(state.lobby.length > 0 ? 'door.more' : 'door.nobody')}</p>
-      <ul class="desk-rows">
+      <ul class="rows desk-rows">
         {state.lobby.map((waiting) => (
           <li key={waiting.id}>
             <bdi>{nameAtDoor(waiting)}</bdi>

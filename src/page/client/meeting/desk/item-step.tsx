@@ -5,7 +5,7 @@ import { type Item, textBelow, withText } from '../../live/assembly/items.ts'
 import { Papers } from '../papers.tsx'
 import type { State } from '../../live/state.ts'
 import { termsLine } from '../question/index.ts'
-import { Standing } from './agenda-column.tsx'
+import { Standing } from './standing.tsx'
 import { type Change, GiveButton } from './buttons.tsx'
 import { rowsFor, Text } from '../../forms/terms/fields.tsx'
 import { Heading, Warning, Wording } from './heading.tsx'
@@ -67,7 +67,7 @@ export function ItemStep({ state, item }: ItemProps): JSX.Element {
       <SubItemList agenda={state.agenda} item={item} />
       {amendments.length > 0 && <h3>{t('item.amendments', { n: amendments.length })}</h3>}
       {amendments.length > 1 && <p class="hint">{t('item.order')}</p>}
-      <ul class="desk-rows">
+      <ul class="rows desk-rows">
         {amendments.map((amendment) => (
           <Amendment key={amendment.id} state={state} item={amendment} isAlone={amendments.length === 1} />
         ))}

@@ -96,7 +96,7 @@ function Acceptance({ state, item, elected }: AcceptanceProps): JSX.Element {
   return (
     <section aria-labelledby="desk-accept">
       <h3 id="desk-accept">{t('accept.title', { n: elected.length })}</h3>
-      <ul class="desk-rows">
+      <ul class="rows desk-rows">
         {elected.map(({ name, accepts }) => (
           <li key={name}>
             <span dir="auto">

@@ -22,7 +22,7 @@ export function BoothQueue({ state }: { state: State }): JSX.Element | null {
   const insist = warned?.command?.type === 'openbooth' && give({ ...warned.command, anyway: true })
   if (!isForBooth(state) || (!at && !insist && waiting.length === 0)) return null
   return (
-    <ul class="hall-rows hall-booth" aria-label={t('booth.title')}>
+    <ul class="rows hall-rows hall-booth" aria-label={t('booth.title')}>
       {at && (
         <li class="spread">
           <b dir="auto">{t('booth.at', { name: labelOf(state, at) })}</b>

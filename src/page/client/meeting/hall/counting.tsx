@@ -44,7 +44,10 @@ export function Counting(props: CountingProps): JSX.Element {
     (isWanted ?? (!count && (!isAtDesk || !hasTellers || props.poll.manner !== undefined)))
   const isOwn = entered ? isOwnEntry(state, entered) : false
   return (
-    <section class={isAtDesk ? 'step hall-count at-desk' : 'step hall-count'} aria-label={t('count.title')}>
+    <section
+      class={isAtDesk ? 'step card hall-count at-desk' : 'step hall-count'}
+      aria-label={t('count.title')}
+    >
       <p class="spread">
         <b>{t('count.title')}</b> <span class="hint">{t('count.size', { n: size })}</span>
       </p>
@@ -112,7 +115,6 @@ function Writing({
   state,
   poll,
   told,
-  isAtDesk,
   onWriting,
   onDone,
 }: CountingProps & { onDone: () => void }): JSX.Element {
@@ -134,21 +136,20 @@ function Writing({
   const send = useSend(state, close)
   const onChange = (next: Count): void => keep({ poll: poll.id, entry: { ...entry, ...next } })
   const common = { poll, entry, onChange }
+  const invalid = (form !== 'votes' || isRanked(poll.election?.method)) && poll.manner !== 'hands' && (
+    <Amount
+      label={t('totals.invalid')}
+      value={entry.invalid ?? 0}
+      onChange={(papers) => onChange({ invalid: papers })}
+    />
+  )
   return (
     <>
       {form !== 'votes' && voters.length > 0 && <Voters told={told} />}
       {form === 'votes' && <NamesEntry {...common} voters={voters} />}
-      {form === 'totals' && <TotalsEntry {...common} />}
+      {form === 'totals' && <TotalsEntry {...common}>{invalid}</TotalsEntry>}
       {form === 'rankings' && <RankingsEntry {...common} />}
-      {(form !== 'votes' || isRanked(poll.election?.method)) && poll.manner !== 'hands' && (
-        <div class="hall-totals">
-          <Amount
-            label={t('totals.invalid')}
-            value={entry.invalid ?? 0}
-            onChange={(invalid) => onChange({ invalid })}
-          />
-        </div>
-      )}
+      {form !== 'totals' && invalid && <div class="hall-totals">{invalid}</div>}
       {told.entered &&
         (told.entered.name === state.you?.name && !told.isShared ? (
           <BoxAhead lead="box.countReversed" when="otherOutcome" />
@@ -157,12 +158,11 @@ function Writing({
         ))}
       <Footer class="step-foot">
         {count && (
-          <button type="button" class={isAtDesk ? 'slim' : 'big'} onClick={close}>
+          <button type="button" class="big" onClick={close}>
             {t('count.cancel')}
           </button>
         )}
         <MainButton
-          look={isAtDesk ? 'slim' : 'main'}
           label={t('count.send', { n: Math.max(0, papersIn(entry)), of: size })}
           onPress={send && (() => send({ type: 'papercount', poll: poll.id, ...entry }))}
         />

@@ -81,7 +81,7 @@ export function Door({ state }: { state: State }): JSX.Element {
         )}
       </div>
       {isScanning && <Camera onRead={read} />}
-      <ul class="hall-rows">
+      <ul class="rows hall-rows">
         {people.map((one) => (
           <Found
             key={one.id}

@@ -56,7 +56,7 @@ export function NamesEntry({
     copy(null)
   }
   return (
-    <div class="hall-rows hall-names">
+    <div class="rows hall-rows hall-names">
       {voters.map((voter) => {
         const { member } = voter
         const answer = votes.find((vote) => vote.member === member)?.answer

@@ -27,7 +27,7 @@ function Absent({ state: { absent, assembly, mandates, phase } }: { state: State
   return (
     <div>
       <h3>{absent && t('roll.away', { n: absent.count })}</h3>
-      <ul class="prepare-list">
+      <ul class="rows prepare-list">
         {listed.map(({ id, name }) => (
           <li key={id}>
             <bdi>{name}</bdi>

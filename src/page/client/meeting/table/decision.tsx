@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useState } from 'preact/hooks'
 import { answersOf } from '../../ballot/terms.ts'
 import { termsLine } from '../../ballot/terms-line.ts'
 import { rowsFor, Text } from '../../forms/terms/fields.tsx'
@@ -8,13 +8,12 @@ import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { hasLostToRival, type Item } from '../../live/assembly/items.ts'
 import { excess, tidy } from '../../live/prepared.ts'
 import type { Command, Draft } from '../../live/protocol.ts'
-import { DeclareButton } from '../desk/declare.tsx'
 import { agreementOn } from '../desk/agreement.ts'
 import { demandedResult } from '../desk/actions.ts'
 import { aftermathOf } from '../desk/aftermath.ts'
-import { Demanded, RecordDemand } from '../desk/demands.tsx'
+import { Demanded } from '../desk/demands.tsx'
 import { moverCommands, type TypedMovers } from './movers.ts'
-import { sumOf } from '../../live/results.ts'
+import { HandCount } from './hand-count.tsx'
 import type { State } from '../../live/state.ts'
 import { GiveButton } from '../desk/buttons.tsx'
 import { hasClauses, nextClauseOf, openAmendments } from '../desk/order.ts'
@@ -55,7 +54,7 @@ export function needsDesk(item: Item, state: State): boolean {
 }
 
 /** A motion that has its words is put as it stands. */
-const isWorded = (item: Item, state: State): boolean =>
+export const isWorded = (item: Item, state: State): boolean =>
   usualWords(state, item) !== undefined || Boolean(item.draft?.['question'])
 
 function questionOn(item: Item, typed: TypedDecision, state: State): Draft {
@@ -78,7 +77,7 @@ function questionOn(item: Item, typed: TypedDecision, state: State): Draft {
 }
 
 /** `isBesideVote`: another vote is open, so that this one can be typed, but not taken. */
-type DecisionProps = {
+export type DecisionProps = {
   state: State
   item: Item
   typed: TypedDecision
@@ -91,40 +90,45 @@ type DecisionProps = {
   onDesk: () => void
 }
 
-export function Decision({
-  state,
-  item,
-  typed,
-  recorder,
-  isBesideVote,
-  wasCounted,
-  onType,
-  onUnfold,
-  onDesk,
-}: DecisionProps): JSX.Element {
-  const { assembly, limits } = state
+type Entry = Readonly<{
+  /** The vote on this item that is open. */
+  poll: State['poll']
+  terms: Draft
+  isTooLong: boolean
+  isBusy: boolean
+  isOff: boolean
+  record: (tally: number[], isOfAll: boolean, put?: Command) => Promise<void>
+}>
+
+/** The decision as it is typed, and the way to record it. */
+export function entryOf({ state, item, typed, recorder, isBesideVote }: DecisionProps): Entry {
   const poll = isBesideVote ? null : state.poll
-  const [isCounting, setCounting] = useState(false)
-  useLayoutEffect(() => setCounting(typed.hands !== undefined), [state.result?.id, typed.hands?.join()])
   const terms = questionOn(item, typed, state)
-  const { question, answers, roles } = poll ?? tidy(terms)
-  const votes = countIn(state)?.size ?? (assembly ? assembly.present + assembly.represented : 0)
-  const isTooLong = excess(question, limits.question) > 0
+  const { question } = poll ?? tidy(terms)
+  const isTooLong = excess(question, state.limits.question) > 0
   const isBusy = recorder.isBusy || (poll !== null && poll.id === state.result?.id)
   const isUnfit = question === '' || isTooLong || terms.text?.trim() === '' || areWordsTooLong(terms)
-  const isOff = isUnfit || isBusy || isBesideVote || state.phase.type !== 'in'
-  const isWaiting = poll !== null && !isBusy
-
-  async function record(
-    tally: number[],
-    isOfAll: boolean,
-    put: Command = { type: 'newpoll', ...tidy(terms) },
-  ): Promise<void> {
-    const movers = poll ? [] : await moverCommands(item, typed)
-    if (!movers) return
-    const steps: Command[] = [{ type: 'goto', item: item.id }, ...movers, put]
-    recorder.record({ question, tally, isOfAll }, poll ? [] : steps)
+  return {
+    ...{ poll, terms, isTooLong, isBusy },
+    isOff: isUnfit || isBusy || isBesideVote || state.phase.type !== 'in',
+    async record(tally, isOfAll, put = { type: 'newpoll', ...tidy(terms) }) {
+      const movers = poll ? [] : await moverCommands(item, typed)
+      if (!movers) return
+      const steps: Command[] = [{ type: 'goto', item: item.id }, ...movers, put]
+      recorder.record({ question, tally, isOfAll }, poll ? [] : steps)
+    },
   }
+}
+
+export function Decision(props: DecisionProps): JSX.Element {
+  const { state, item, typed, wasCounted, onType, onUnfold } = props
+  const { assembly, limits } = state
+  const { poll, terms, isTooLong, isBusy, isOff, record } = entryOf(props)
+  const [isCounting, setCounting] = useState(false)
+  useLayoutEffect(() => setCounting(typed.hands !== undefined), [state.result?.id, typed.hands?.join()])
+  const { question, answers, roles } = poll ?? tidy(terms)
+  const votes = countIn(state)?.size ?? (assembly ? assembly.present + assembly.represented : 0)
+  const isWaiting = poll !== null && !isBusy
   const demanded = poll ? null : demandedResult(state)
   const count = demanded && aftermathOf(state, demanded).repeat
   const allInFavour = answers.map((_, n) => (n === roles?.indexOf('yes') ? votes : 0))
@@ -166,7 +170,6 @@ export function Decision({
           words={typed.question ?? ''}
           onWrite={(words) => onType({ question: words })}
         />
-        {item.state === 'now' && <RecordDemand state={state} />}
         {together}
       </div>
     )
@@ -241,12 +244,6 @@ export function Decision({
               {ofDesk('do.agreed')}
             </button>
           )}
-          {item.state === 'now' && <RecordDemand state={state} />}
-          {!poll && item.kind === 'motion' && item.approves === undefined && isWorded(item, state) && (
-            <button type="button" class="link" onClick={onDesk}>
-              {t('amendAtDesk')}
-            </button>
-          )}
           {isWaiting && (
             <GiveButton
               state={state}
@@ -257,90 +254,6 @@ export function Decision({
           )}
         </div>
       )}
-      {!isWaiting && (
-        <details>
-          <summary>{ofDesk('more.acts')}</summary>
-          {!wasCounted && (
-            <DeclareButton
-              key={state.result?.id}
-              state={state}
-              terms={tidy(terms)}
-              look="link"
-              isHeld={isOff}
-              onDeclare={(declaration) => void record([], false, declaration)}
-            />
-          )}
-          {!item.voted &&
-            (['mover', 'seconder'] as const).map((field) => (
-              <Text
-                key={field}
-                id={`table-${field}`}
-                label={t(field)}
-                value={typed[field] ?? item[field] ?? ''}
-                onWrite={(name) =>
-                  onType({ ...typed, [field]: name, seen: { [field]: item[field] ?? '', ...typed.seen } })
-                }
-              />
-            ))}
-        </details>
-      )}
     </div>
-  )
-}
-
-type CountProps = {
-  answers: readonly string[]
-  entered: TypedDecision['hands']
-  votes: number
-  isOff: boolean
-  onCount: (tally: number[]) => void
-  onBack: () => void
-}
-
-function HandCount({ answers, entered = [], votes, isOff, onCount, onBack }: CountProps): JSX.Element {
-  const [typed, type] = useState<Readonly<Record<number, string>>>(
-    Object.fromEntries(entered.map((hands, n) => [n, String(hands ?? 0)])),
-  )
-  const form = useRef<HTMLFormElement>(null)
-  useLayoutEffect(() => form.current?.querySelector('input')?.focus(), [])
-  const tally = answers.map((_, n) => (/^\s*\d*\s*$/.test(typed[n] ?? '') ? Number(typed[n] ?? 0) : NaN))
-  const sum = sumOf(tally)
-  const isWrong = Number.isNaN(sum) || sum > votes
-  const isReady = !isOff && !isWrong && sum > 0
-  return (
-    <form
-      ref={form}
-      class="table-hands"
-      onSubmit={(event) => {
-        event.preventDefault()
-        if (isReady) onCount(tally)
-      }}
-    >
-      <div class="row">
-        {answers.map((answer, n) => (
-          <label key={answer}>
-            <bdi>{answer}</bdi>
-            <input
-              inputMode="numeric"
-              autocomplete="off"
-              placeholder="0"
-              value={typed[n] ?? ''}
-              onInput={({ currentTarget }) => type({ ...typed, [n]: currentTarget.value })}
-            />
-          </label>
-        ))}
-      </div>
-      <div class="row">
-        <button class="main" aria-disabled={!isReady}>
-          {t('record')}
-        </button>
-        <button type="button" onClick={onBack}>
-          {ofDesk('do.back')}
-        </button>
-        <span class={isWrong ? 'fault' : 'hint'} role="status">
-          {isWrong ? t('wrongHands', { n: votes }) : t('hands', { sum, n: votes })}
-        </span>
-      </div>
-    </form>
   )
 }

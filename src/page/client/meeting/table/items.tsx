@@ -7,7 +7,7 @@ import type { Item } from '../../live/assembly/items.ts'
 import { useSend } from '../../live/send.ts'
 import { isUnderWay, type State } from '../../live/state.ts'
 import { annulling } from '../desk/actions.ts'
-import { Standing } from '../desk/agenda-column.tsx'
+import { Standing } from '../desk/standing.tsx'
 import { ActionButton } from '../desk/buttons.tsx'
 import { t } from './texts.ts'
 import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
@@ -102,11 +102,36 @@ function ChangeButton({
   )
 }
 
-/** The motions that were decided under an item, as the draft minutes have them. */
-export function Decided({ state, item, facts, onChange }: DecidedProps): JSX.Element {
+/** The votes that stand under an item, as the draft minutes have them. */
+function votesUnder(item: Item, facts: MinutesFacts | undefined): MinutesPoll[] {
   const replaced = facts?.standings?.votes.flatMap(({ poll, replacedBy }) => (replacedBy ? [poll] : []))
   const polls = facts?.polls.filter(({ id }) => !replaced?.includes(id)) ?? []
-  const own = polls.filter((poll) => (poll.item ?? poll.standing?.during) === item.id && !poll.annulled)
+  return polls.filter((poll) => (poll.item ?? poll.standing?.during) === item.id && !poll.annulled)
+}
+
+export function Annulments({ state, item, facts }: Omit<DecidedProps, 'onChange'>): JSX.Element {
+  const motions = votesUnder(item, facts).filter(
+    ({ decision }) => decision?.kind === 'motion' && decision.outcome,
+  )
+  return (
+    <>
+      {motions.map(({ id, question }) => (
+        <span key={id}>
+          <ActionButton
+            action={annulling({ poll: id }, question)}
+            state={state}
+            onChange={() => undefined}
+            look="link"
+          />{' '}
+          {motions.length > 1 && <bdi>{question}</bdi>}
+        </span>
+      ))}
+    </>
+  )
+}
+
+export function Decided({ state, item, facts, onChange }: DecidedProps): JSX.Element {
+  const own = votesUnder(item, facts)
   return (
     <>
       {item.outcome?.verdict === 'elected' && <b dir="auto">{t.list(item.outcome.names)}</b>}
@@ -120,19 +145,13 @@ export function Decided({ state, item, facts, onChange }: DecidedProps): JSX.Ele
             ? ofVotes('verdict.tied')
             : motionVerdict(vote, decision.outcome, state.agenda).word
         return (
-          <p key={id} class="row">
+          <p key={id} class="row quoted">
             <bdi>{decision.text || question}</bdi>
             <b>
               {declared ? ofMembers('outcome.declared', { outcome: word }) : word}{' '}
               {!assent && !declared && `${yes}–${no}`}
             </b>
             <ChangeButton {...{ state, item, poll, onChange }} />
-            <ActionButton
-              action={annulling({ poll: id }, question)}
-              state={state}
-              onChange={() => undefined}
-              look="link"
-            />
           </p>
         )
       })}

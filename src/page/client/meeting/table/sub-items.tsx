@@ -91,6 +91,7 @@ export function FurtherDecision({ state, item, words, onWrite, onAdded }: Furthe
   }, [added?.id])
   return (
     <form
+      class="table-decision"
       onSubmit={(event) => {
         event.preventDefault()
         if (title === '' || !send) return
@@ -109,7 +110,7 @@ export function FurtherDecision({ state, item, words, onWrite, onAdded }: Furthe
       {title !== '' && (
         <MajorityQuestion state={state} motion={{ parent, title }} placing={placing} onChange={place} />
       )}
-      <button aria-disabled={title === '' || !send}>{ofDesk('do.put')}</button>
+      {title !== '' && <button aria-disabled={!send}>{ofDesk('do.put')}</button>}
     </form>
   )
 }

@@ -14,7 +14,15 @@ import { Door, ToOverview } from '../desk/head.tsx'
 import { Wording } from '../desk/heading.tsx'
 import { FollowUps } from '../desk/follow-ups.tsx'
 import { Notes } from '../desk/notes.tsx'
-import { awaitsElection, isHalfDecided, itemAfterResult, itemNow, itemWith, nameOf } from '../desk/order.ts'
+import {
+  awaitsElection,
+  isHalfDecided,
+  itemAfterResult,
+  itemNow,
+  itemWith,
+  leftOpen,
+  nameOf,
+} from '../desk/order.ts'
 import { isTieOpen } from '../desk/phase.ts'
 import { Tie } from '../desk/result-step.tsx'
 import { ConvenedPanel, useConvening } from '../prepare/convened-panel.tsx'
@@ -22,10 +30,10 @@ import { decisionsName } from '../../forms/unsaved/names.ts'
 import { isTextField } from '../desk/writing.ts'
 import { Papers } from '../papers.tsx'
 import { Attendance, useSeating } from './attendance.tsx'
-import { Decision, needsDesk, type TypedDecision } from './decision.tsx'
+import { Decision, type DecisionProps, needsDesk, type TypedDecision } from './decision.tsx'
 import { useFetched } from '../desk/fetched.ts'
 import { AskToFinish, lacksInvitation } from './finish.tsx'
-import { AddItem, Decided, ItemRow } from './items.tsx'
+import { AddItem, Annulments, Decided, ItemRow } from './items.tsx'
 import { useShowOfHands } from './show-of-hands.ts'
 import { t } from './texts.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
@@ -36,6 +44,7 @@ import { ancestorsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import { ChangedSinceSent } from '../desk/approval.tsx'
 import { minutesAddress } from '../../live/addresses.ts'
 import { OpenButtons, TypingUp } from './opening.tsx'
+import { RareActs } from './rare-acts.tsx'
 import './table.css'
 
 type TableProps = { state: State; connection: ComponentChildren; onDesk: (item: number | null) => void }
@@ -59,6 +68,7 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
   const [isFinishing, setFinishing] = useState(false)
   const isPending = meeting?.state === 'pending'
   const isOpen = meeting?.state === 'open'
+  const isThrough = leftOpen(state.agenda).length === 0
   const [isStating, setStating] = useState(false)
   const sent = useConvening(isOpen)
   const isUninvited = typeof sent === 'object' && sent !== null && lacksInvitation(state, sent)
@@ -78,7 +88,11 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
           </button>
           {isPending && <OpenButtons state={state} seating={seating} />}
           {isOpen && (
-            <button type="button" class="main" onClick={({ detail }) => detail < 2 && setFinishing(true)}>
+            <button
+              type="button"
+              class={isThrough ? 'main' : ''}
+              onClick={({ detail }) => detail < 2 && setFinishing(true)}
+            >
               {t('finish')}
             </button>
           )}
@@ -152,8 +166,11 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
   function unfold(item: Item | undefined): void {
     if (!item || poll) return
     pick(item.id)
-    if (isOpen && isConnected && item.state === 'planned' && !item.proposed)
-      client.give({ type: 'goto', item: item.id })
+    // The first item, such as the apologies, is dealt with by going on to the second.
+    const isPassed = shown === agenda[0] && item === agenda[1] && shown?.kind === 'other'
+    for (const one of isPassed ? [shown, item] : [item])
+      if (isOpen && isConnected && one.state === 'planned' && !one.proposed)
+        client.give({ type: 'goto', item: one.id })
     requestAnimationFrame(() => document.getElementById('desk-notes')?.focus())
   }
 
@@ -201,32 +218,42 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
       ({ item, annulled, decision }) => item === id && annulled && decision?.manner === 'hands',
     )
 
-  function decisionOn(item: Item): JSX.Element {
-    const tie = result && isTieOpen(state) && aftermathOf(state, result).tie
-    if (tie) return <Tie tie={tie} state={state} result={result} onChange={ignore} />
+  const tie = result && isTieOpen(state) && aftermathOf(state, result).tie
+  const isIdle = (item: Item): boolean => item.isTask === true || item.state === 'postponed'
+
+  /** Null if the item cannot be decided on this page now. */
+  function decisionProps(item: Item): DecisionProps | null {
     const isVoting = poll !== null && item === shown && !hasVoteForDesk(state)
-    if (!isVoting && (item.isTask || item.state === 'postponed')) return <></>
-    if (!isVoting && needsDesk(item, state))
-      return (
-        <button type="button" class="link" onClick={() => onDesk(item.id)}>
-          {t(item.voted ? 'seeAtDesk' : 'needsDesk')}
-        </button>
-      )
-    return (
-      <Decision
-        {...{ state, item, recorder }}
-        isBesideVote={poll !== null && !isVoting}
-        wasCounted={wasCounted(item)}
-        typed={typed[item.id] ?? {}}
-        onUnfold={unfold}
-        onDesk={() => onDesk(item.id)}
-        onType={(next) => onType({ ...typed, [item.id]: next })}
-      />
+    if (tie || (!isVoting && (isIdle(item) || needsDesk(item, state)))) return null
+    return {
+      ...{ state, item, recorder },
+      isBesideVote: poll !== null && !isVoting,
+      wasCounted: wasCounted(item),
+      typed: typed[item.id] ?? {},
+      onUnfold: unfold,
+      onDesk: () => onDesk(item.id),
+      onType: (next) => onType({ ...typed, [item.id]: next }),
+    }
+  }
+
+  function decisionOn(item: Item): JSX.Element | null {
+    if (tie) return <Tie tie={tie} state={state} result={result} onChange={ignore} />
+    const props = decisionProps(item)
+    if (props) return <Decision {...props} />
+    return isIdle(item) ? null : (
+      <button type="button" class="link" onClick={() => onDesk(item.id)}>
+        {t(item.voted ? 'seeAtDesk' : 'needsDesk')}
+      </button>
     )
   }
 
+  function rareActsOn(item: Item): JSX.Element | null {
+    const props = decisionProps(item)
+    return props && <RareActs {...props} />
+  }
+
   return (
-    <ol class="table-items" aria-busy={isConnected && result !== null && !draft}>
+    <ol class="card rows table-items" aria-busy={isConnected && result !== null && !draft}>
       {agenda
         .filter((item) => !item.isTask || item.parent === null || isUnfolded(item))
         .map((item) => (
@@ -273,10 +300,12 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
             {isOpen && isUnfolded(item) && decisionOn(item)}
             <FollowUps state={state} item={item}>
               {takesSubItems(agenda, item) && <AddItem state={state} parent={item.id} onAdded={ignore} />}
+              <Annulments state={state} item={item} facts={draft?.facts} />
+              {isOpen && isUnfolded(item) && rareActsOn(item)}
             </FollowUps>
           </ItemRow>
         ))}
-      <li class="table-add">
+      <li>
         <AddItem state={state} onAdded={() => unfold(client.state.agenda.at(-1))} />
         {wanted && (
           <AskDialog

@@ -8,7 +8,6 @@ import { t as organiseTexts } from '../texts.ts'
 import { Fault, Field } from '../controls.tsx'
 import { afterNextFrame } from './reading.ts'
 import { explainList, t } from './texts.ts'
-import { Footer } from '../../ballot/footer.tsx'
 
 type Props = { onRead: (sheets: readonly Sheet[]) => void; children: ComponentChildren }
 
@@ -67,7 +66,7 @@ export function Chooser({ onRead, children }: Props): JSX.Element {
           onInput={(event) => setPasted(event.currentTarget.value)}
         />
       </Field>
-      <Footer class="foot">
+      <div class="foot">
         <Fault>{fault}</Fault>
         <button
           type="button"
@@ -78,7 +77,7 @@ export function Chooser({ onRead, children }: Props): JSX.Element {
           {t(isReading ? 'reading' : pasted.trim() === '' ? 'chooseFile' : 'readPasted')}
         </button>
         {children}
-      </Footer>
+      </div>
     </section>
   )
 }

@@ -39,7 +39,7 @@ export function Columns({ columns, ...props }: ColumnsProps): JSX.Element {
   const isBrief = others.length > fewUnused
   const isUnfolded = !isBrief || others.some((column) => !isAside(column))
   const listOf = (some: readonly ColumnReading[]): JSX.Element => (
-    <ul class="list-columns">
+    <ul class="card rows list-columns">
       {some.map((column) => (
         <Column
           key={column.at}
@@ -66,7 +66,7 @@ export function Columns({ columns, ...props }: ColumnsProps): JSX.Element {
 function UnusedQuestion({ columns, setup, onChange }: ColumnsProps): JSX.Element {
   const unused = columns.filter(({ role, doubt }) => !role && doubt && doubt !== 'rival')
   return (
-    <ul class="list-columns">
+    <ul class="card rows list-columns">
       <li data-open>
         <p class="asking">{t('check.others')}</p>
         <p dir="auto">{unused.map((column) => columnName(column, t)).join(' · ')}</p>

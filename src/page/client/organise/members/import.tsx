@@ -64,7 +64,7 @@ export function Import({ sheets, ...props }: Props): JSX.Element {
           {...props}
         />
       ) : (
-        <Footer class="foot">
+        <Footer class="foot sticky">
           <Fault>{remembered.fault ?? sample.fault}</Fault>
           <button type="button" onClick={props.onCancel}>
             {t('cancel')}
@@ -229,7 +229,7 @@ function SheetImport({
           {t('keepOthers')}
         </label>
       )}
-      <Footer class="foot">
+      <Footer class="foot sticky">
         {progress}
         <Fault>{list ? fault : explainList(reading?.error) + advice}</Fault>
         {code === 'whichDecimalMark' &&

@@ -41,7 +41,7 @@ export function MemberList({ onEdit, children }: Props): JSX.Element {
       />
       <Fault>{fault}</Fault>
       {data && found === 0 && <p>{t('nobodyFound')}</p>}
-      <ul class="rows members" aria-busy={isLoading}>
+      <ul class="card rows members" aria-busy={isLoading}>
         {members.map((member) => (
           <li key={member.id}>
             <button type="button" class="link" dir="auto" onClick={() => onEdit(member, hasWeights)}>

@@ -28,7 +28,7 @@ export function Twins({ onDone }: { onDone: (news: string) => Promise<void> }): 
   return (
     <section class="stack" aria-label={t('twins.title')}>
       <h3>{t('twins.title')}</h3>
-      <ul class="entries needs twins">
+      <ul class="card rows entries needs twins">
         {data.first.slice(0, shownAtMost).map((pair) => (
           <li key={`${pair[0].id} ${pair[1].id}`}>
             <div>

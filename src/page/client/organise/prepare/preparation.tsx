@@ -22,7 +22,7 @@ function Checklist({
   return (
     <>
       {view}
-      <Footer class="foot">
+      <Footer class="foot sticky">
         <HowConnected state={state} />
         <Unconfirmed state={state} />
         <Refusals state={state} step="prepare" />

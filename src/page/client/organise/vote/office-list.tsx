@@ -31,7 +31,7 @@ export function OfficeList(props: Props): JSX.Element {
   return (
     <section class="terms-form">
       {hasTitle && whole.title}
-      <ol class="office-list">
+      <ol class="card rows office-list">
         {questions.map((office, at) => (
           <Office key={office.key} {...props} office={office} at={at} />
         ))}

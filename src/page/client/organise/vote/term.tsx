@@ -18,7 +18,7 @@ export function Term({ name, says, isOpen = false, children }: Props): JSX.Eleme
   const [open] = useState(isOpen)
   const pieces = says.filter(Boolean).join(' ').split('\0')
   return (
-    <details class="term" data-term={name} open={open} onInvalidCapture={unfold}>
+    <details class="card term" data-term={name} open={open} onInvalidCapture={unfold}>
       <summary>
         <span>{pieces.map((piece, n) => (n % 2 ? <b key={n}>{piece}</b> : piece))}</span>{' '}
         <u>{common('meeting.change')}</u>

@@ -1,0 +1,51 @@
+import type { JSX } from 'preact'
+import { Text } from '../../forms/terms/fields.tsx'
+import { tidy } from '../../live/prepared.ts'
+import { DeclareButton } from '../desk/declare.tsx'
+import { RecordDemand } from '../desk/demands.tsx'
+import { isSettled } from '../desk/order.ts'
+import { type DecisionProps, entryOf, isWorded } from './decision.tsx'
+import { t } from './texts.ts'
+
+/** What a decision seldom needs. It stands under the item's "More actions". */
+export function RareActs(props: DecisionProps): JSX.Element {
+  const { state, item, typed, wasCounted, onType, onDesk } = props
+  const { poll, terms, isOff, record } = entryOf(props)
+  const isToDecide =
+    !poll && (terms.items !== undefined || !(item.separately || isSettled(state.agenda, item)))
+  return (
+    <>
+      {item.state === 'now' && <RecordDemand state={state} />}
+      {isToDecide && item.kind === 'motion' && item.approves === undefined && isWorded(item, state) && (
+        <button type="button" class="link" onClick={onDesk}>
+          {t('amendAtDesk')}
+        </button>
+      )}
+      {isToDecide && !wasCounted && (
+        <DeclareButton
+          key={state.result?.id}
+          state={state}
+          terms={tidy(terms)}
+          look="link"
+          isHeld={isOff}
+          onDeclare={(declaration) => void record([], false, declaration)}
+        />
+      )}
+      {isToDecide && !item.voted && (
+        <div class="pair">
+          {(['mover', 'seconder'] as const).map((field) => (
+            <Text
+              key={field}
+              id={`table-${field}`}
+              label={t(field)}
+              value={typed[field] ?? item[field] ?? ''}
+              onWrite={(name) =>
+                onType({ ...typed, [field]: name, seen: { [field]: item[field] ?? '', ...typed.seen } })
+              }
+            />
+          ))}
+        </div>
+      )}
+    </>
+  )
+}

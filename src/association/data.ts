@@ -108,6 +108,8 @@ export type MeetingSummary = Readonly<{
   state: 'pending' | 'open' | 'over'
   /** The name of the group that it is for, as it was at the opening. */
   body: string | null
+  /** That group's id, unless it was deleted. Those who are invited follow it until the opening. */
+  group: number | null
   /** How many members have a link. */
   invited: number
   /** Only those who have a link. */
@@ -140,8 +142,6 @@ export type MeetingData = MeetingSummary &
   Readonly<{
     /** Null if the meeting is for all members. */
     members: readonly number[] | null
-    /** The group that `members` follow until the opening. */
-    group: number | null
     agenda: readonly Readonly<{ id: number; label: string; title: string; approves?: number }>[]
     papers: readonly Paper[]
     guests: readonly Guest[]

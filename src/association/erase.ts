@@ -25,6 +25,7 @@ import { isMemberOn, lockRoll } from './roll.ts'
 import { isOwn, today } from './settings.ts'
 import type { Organiser } from '../access/caller.ts'
 import { leaveStub } from './decisions.ts'
+import { tellOfCancellation } from './mail/cancellation.ts'
 import { addressGuestsNews, keepWaitingNews } from './mail/erased-news.ts'
 
 /** What these say about a member is no part of a meeting's record, so it goes even if the meeting was held. */
@@ -54,7 +55,12 @@ const [chairTable, lineTable] = ['membership_meeting_meetingadmins', 'membership
  * Removes all that Plenum holds about a meeting, its minutes too: they hold the attendance, and rest on the transcript.
  * One that members knew of leaves a stub. On a site's database the site must have deleted the meeting.
  */
-export async function eraseMeeting(tx: ISql, id: number, by?: Organiser): Promise<void> {
+export async function eraseMeeting(
+  tx: ISql,
+  id: number,
+  by?: Organiser,
+  { tellsInvited = false } = {},
+): Promise<void> {
   const isOurs = await isOwn(tx)
   // Without the meeting's row of the lease, the writes that follow fail.
   await holdMeetingWrites(tx, id)
@@ -65,6 +71,7 @@ export async function eraseMeeting(tx: ISql, id: number, by?: Organiser): Promis
     await leaveStub(tx, id, by?.name ?? null)
     await keepSettledTies(tx, id)
     await keepWaitingNews(tx, id)
+    if (tellsInvited) await tellOfCancellation(tx, id)
   }
   let rows = isOurs ? await eraseFromSiteTables(tx, id) : await requireDeleted(tx, id)
   if (isOurs) await addressGuestsNews(tx, id)

@@ -181,6 +181,7 @@ export async function listMeetings(sql: ISql, only: number[] | null = null): Pro
       case when known is null then current_setting('timezone') else d.timezone end zone,
       to_char(l.until at time zone coalesce(known, current_setting('timezone')), 'YYYY-MM-DD"T"HH24:MI') "until", l.phase,
       ${hasLateTellers(sql)} "hasLateTellers", ${bodyOf(sql, sql`m.id`)} body,
+      (select group_id from plenum.meeting_group where meeting_id = m.id) "group",
       coalesce(d.place, '') place, coalesce(d.call_url, '') call,
       case m.state when ${pending} then 'pending' when ${open} then 'open' else 'over' end state,
       (select count(*)::int from membership_membermeetingkey where meeting_id = m.id)
@@ -213,7 +214,6 @@ export async function readMeeting(sql: ISql, id: number): Promise<MeetingData> {
     select
       case when not m.allmembers then (select coalesce(json_agg(member_id order by member_id), '[]')
         from membership_meeting_members where meeting_id = m.id) end members,
-      (select group_id from plenum.meeting_group where meeting_id = m.id) "group",
       (select coalesce(json_agg(json_strip_nulls(json_build_object('id', id, 'label', label, 'title', title, 'approves', approves)) order by position), '[]')
         from plenum.item where meeting_id = m.id and label <> '') agenda,
       (select coalesce(json_agg(json_build_object('id', id, 'item', item_id, 'name', name, 'bytes', bytes, 'isFiledLater', is_filed_later) order by id), '[]')

@@ -22,7 +22,8 @@ export { type LongTerms, usualTerms } from './long/data.ts'
 export { ProgramPlanFields, releaseDraft, storeProgramPlan } from './long/from-program.ts'
 export { Refused } from './long/refused.ts'
 export { countElectors } from './long/ledger.ts'
-export { maxVoteDays } from './long/limits.ts'
+export { mayEndNow } from './long/early-end.ts'
+export { maxCounted, maxVoteDays } from './long/limits.ts'
 export {
   acceptanceEnd,
   ballotWaitsForOpening,

@@ -14,9 +14,16 @@ export type Memo = Readonly<{
   values?: Readonly<Record<string, string | number>>
   quote?: string
   place?: string
+  /** A calendar file to attach. */
+  calendar?: string
   /** Set for a notice that goes to this address, whoever has it by then. It outlasts the removal of the mail server. */
   to?: Readonly<{ name: string; address: string }>
 }>
+
+/** SQL for the organisers who get mail about a meeting, or with null about the server. */
+export const mailedOrganisers = (sql: ISql, meeting: number | null): PendingQuery<Row[]> => sql`
+  plenum.organiser where email is not null and exists (select from plenum.mail_server)
+    and ${meeting === null ? sql`role = 'administrator'` : sql`(role <> 'groupOrganiser' or group_id = ${groupOfMeeting(sql, sql`${meeting}`)})`}`
 
 /**
  * Stores a mail for each organiser whose role it concerns, unless they have had one with this text about this meeting and
@@ -31,8 +38,7 @@ export async function mailOrganisers(
   await tx`
     insert into plenum.post (meeting_id, organiser_id, kind, occurrence, details, due_at)
     select ${meeting}::bigint, id, 'memo', ${`${memo.text} ${meeting} ${occurrence}`}, ${JSON.stringify({ kind: 'memo', ...memo })}::text::jsonb, 'epoch'
-    from plenum.organiser where email is not null and exists (select from plenum.mail_server)
-      and ${meeting === null ? tx`role = 'administrator'` : tx`(role <> 'groupOrganiser' or group_id = ${groupOfMeeting(tx, tx`${meeting}`)})`}
+    from ${mailedOrganisers(tx, meeting)}
     order by id
     on conflict do nothing`
 }

@@ -27,5 +27,5 @@ export async function openMailingClub(flags: string[] = []) {
   async function mails(): Promise<string> {
     return (await takeMails()).map(({ to, text }) => `${to[0]}: ${text.replace(/\s+/g, ' ')}`).join('\n')
   }
-  return { club, members, mails, takeMails }
+  return { club, members, mails, takeMails, smtp }
 }

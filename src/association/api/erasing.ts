@@ -1,3 +1,4 @@
+import * as v from 'valibot'
 import { everyRole } from '../../access/caller.ts'
 import { eraseMeeting, eraseMember } from '../erase.ts'
 import { route } from './route.ts'
@@ -6,11 +7,15 @@ export const erasingRoutes = [
   route({
     method: 'DELETE',
     path: '/meetings/:meeting',
-    summary: 'Erases a meeting or a vote. Once members know of it, only an administrator may.',
+    summary:
+      'Erases a meeting or a vote. Once members know of it, only an administrator may. With `tell=invited`, those who were invited to a planned meeting are mailed that it is cancelled.',
+    query: v.object({ tell: v.optional(v.picklist(['invited'])) }),
     allows: everyRole,
     log: 'meetingErased',
-    handle: ({ transaction, caller, params }) =>
-      transaction((tx) => eraseMeeting(tx, params.meeting, caller)),
+    handle: ({ transaction, caller, params, query }) =>
+      transaction((tx) =>
+        eraseMeeting(tx, params.meeting, caller, { tellsInvited: query.tell === 'invited' }),
+      ),
   }),
   route({
     method: 'DELETE',

@@ -40,6 +40,7 @@ const kinds = {
   post: { place: 'vote/ID/post', isMailed: true },
   result: { place: 'vote/ID', isMailed: true },
   zoneData: { isEverywhere: true },
+  countable: { place: 'vote/ID', isMailed: true },
   notice: { place: 'meeting/ID/invitations', isMailed: true },
   letters: {},
   uninvited: { place: 'vote/ID/invitations' },

@@ -14,6 +14,7 @@ import { activityTextsIn } from '../../secretariat/activity/field-words.ts'
 import { actorName } from '../activity/words.ts'
 import { findTwinNeeds } from '../members/stored-twins.ts'
 import { readSettings } from '../settings.ts'
+import { findCountable } from './countable.ts'
 import { inOrder, type Need, needKinds } from './data.ts'
 import { findNewBoard } from './new-board.ts'
 import { findNeeds } from './needs.ts'
@@ -80,6 +81,7 @@ export async function findNeedsOf(
   )
   const all = [
     ...(await findNeeds(deps, organiser.id)),
+    ...(await findCountable(deps.sql, organiser)),
     ...letters,
     ...uninvited,
     ...(await findReworded(deps.sql)),

@@ -26,7 +26,7 @@ function folded(line: string): string {
 }
 
 /** A calendar replaces the event of the same `uid` and `sender` by one with a higher `version`. */
-export type Edition = Readonly<{ uid: string; version: number; sender: string }>
+export type Edition = Readonly<{ uid: string; version: number; sender: string; isCancelled?: boolean }>
 
 export const newUid = ({ association, id }: Notice, base: string): string =>
   createHash('sha256').update(`${base} ${association} ${id}`).digest('hex').slice(0, 32)
@@ -35,7 +35,7 @@ export const newUid = ({ association, id }: Notice, base: string): string =>
 export function calendarFile(
   notice: Notice,
   description: string,
-  { uid, version, sender }: Edition,
+  { uid, version, sender, isCancelled }: Edition,
   now: Date,
 ): string {
   const { association, title, start, place, call } = notice
@@ -43,8 +43,9 @@ export function calendarFile(
     'BEGIN:VCALENDAR',
     'VERSION:2.0',
     'PRODID:-//Plenum//Invitation//EN',
-    'METHOD:PUBLISH',
+    `METHOD:${isCancelled ? 'CANCEL' : 'PUBLISH'}`,
     'BEGIN:VEVENT',
+    ...(isCancelled ? ['STATUS:CANCELLED'] : []),
     `UID:${uid}`,
     `SEQUENCE:${version}`,
     `ORGANIZER:mailto:${encodeURIComponent(sender).replace('%40', '@')}`,

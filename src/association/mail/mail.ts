@@ -35,6 +35,7 @@ import {
   termsOf,
   withoutPhone,
 } from '../invitations/passages.ts'
+import { apologyLabel, proxyLabel, readAbsence } from '../invitations/absence.ts'
 import { readQuestionNotes } from '../invitations/question-notes.ts'
 import { hasNewestMinutes } from '../../secretariat/minutes-mail.ts'
 
@@ -101,6 +102,9 @@ async function meetingBody(
   const [join, own] = [linkOf(base, notice.id, holder.key), documentsOf(base, notice, holder)]
   const { title, call, agenda } = notice
   const offer = advanceOffer(notice, holder, t)
+  const p = postTextsIn(notice.language)
+  const absence = await readAbsence(sql, notice.id, holder.id, p)
+  const { hasApologised, proxy } = absence
   return [
     [
       heading(title),
@@ -108,6 +112,7 @@ async function meetingBody(
         line === t('notice.call', { call }) ? link(line, call) : strong(line),
       ),
     ],
+    [hasApologised ? p('apology.sent') : '', proxy ? `${proxy}.` : ''],
     button(t('mail.link'), join),
     headed<MailLine | string>(
       strong(t('notice.agenda')),
@@ -122,12 +127,12 @@ async function meetingBody(
     offer && [offer, link(f('join.vote'), `${own}/vote`), link(f('join.form'), `${join}/form`)],
     mayGiveProxy(notice, holder)
       ? [
-          proxyLimits(notice, t),
-          link(t('join.proxy'), `${join}#proxy`),
-          link(t('mail.proxy'), `${join}/proxy`),
+          proxy ? '' : proxyLimits(notice, t),
+          link(proxyLabel(absence, t), `${join}#proxy`),
+          proxy ? '' : link(t('mail.proxy'), `${join}/proxy`),
         ]
       : [],
-    holder.isGuest ? '' : link(postTextsIn(notice.language)('apology.send'), `${join}#apologies`),
+    holder.isGuest || (proxy && !hasApologised) ? '' : link(apologyLabel(absence, t), `${join}#apologies`),
     [
       ...withoutPhone(notice, holder, t),
       holder.hasVote ? link(t('notice.guide'), base + guidePath(notice)) : '',

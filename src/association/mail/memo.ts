@@ -28,7 +28,7 @@ export async function memoMail(
       ? await newMailedLink(sql, organiser, address)
       : memo.place
   const subject = `${p(`memo.${memo.text}.subject`, values)} (${name})`
-  return addressed({ association: settings.name, language }, { name, address }, subject, [
+  const mail = addressed({ association: settings.name, language }, { name, address }, subject, [
     p(`memo.${memo.text}`, values),
     indented(memo.quote ?? ''),
     notice && reader && !notice.vote ? factLines(notice, t) : '',
@@ -39,4 +39,5 @@ export async function memoMail(
       : '',
     reader ? small(t(reader.hasVote ? 'mail.personal' : 'mail.personalNoVote', { name })) : '',
   ])
+  return memo.calendar ? { ...mail, calendar: memo.calendar } : mail
 }

@@ -20,7 +20,8 @@ const quitMs = 5000
 /** How long to wait: to be connected and greeted, and for any later answer. */
 export type Patience = Readonly<{ greetingMs: number; answerMs: number }>
 
-const calendarType = 'text/calendar; charset=utf-8; method=PUBLISH'
+const calendarType = (calendar: string): string =>
+  `text/calendar; charset=utf-8; method=${/^METHOD:(\w+)/m.exec(calendar)?.[1]}`
 
 const compose = (
   { from, to, subject, language, body, calendar, papers = [] }: Mail,
@@ -35,7 +36,9 @@ const compose = (
     // Keeps notes of absence from coming back, which would quote the link.
     headers: { 'Auto-Submitted': 'auto-generated', 'X-Auto-Response-Suppress': 'OOF, AutoReply' },
     attachments: [
-      ...(calendar ? [{ filename: 'meeting.ics', content: calendar, contentType: calendarType }] : []),
+      ...(calendar
+        ? [{ filename: 'meeting.ics', content: calendar, contentType: calendarType(calendar) }]
+        : []),
       ...papers.map(({ name, body: content }) => ({
         filename: `${name.replace(/\.pdf$/i, '').replace(/[/\\]/g, '-')}.pdf`,
         content,

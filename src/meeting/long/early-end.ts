@@ -10,7 +10,7 @@ import { areAllSettled } from './ledger.ts'
 import { closing, isBefore, requireOpen } from './phases.ts'
 import type { Vote } from './read.ts'
 import { refused } from './refused.ts'
-import { isStanding } from './standing-officers.ts'
+import { isStanding, type NamedOfficer } from './standing-officers.ts'
 import { takeStep } from './steps.ts'
 
 /** The day's wait after a paper answer is left to the clock: an officer who counts has confirmed the paper. */
@@ -20,7 +20,7 @@ export const isReadyToEnd = async (sql: ISql, vote: Vote, needed: Settlement): P
   (await countUninvited(sql, vote.meeting)).waiting === 0
 
 /** For an officer who may not see the totals, the answer depends only on who has voted, and never on how. */
-export async function mayEndNow(sql: ISql, vote: Vote, officer: Officer): Promise<boolean> {
+export async function mayEndNow(sql: ISql, vote: Vote, officer: NamedOfficer): Promise<boolean> {
   const { kind, phase, now, until, terms, meeting } = vote
   if (kind !== 'long' || phase !== 'open' || !isBefore(now, until)) return false
   if (!terms.endsWhenDecided && !allowsTerm(terms, 'endsWhenAllVoted')) return false

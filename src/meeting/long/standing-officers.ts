@@ -12,7 +12,10 @@ import { isCandidate, readStandingOrganisers } from './organising.ts'
 import { isBefore } from './phases.ts'
 import type { Vote } from './read.ts'
 
-export async function isStanding(sql: ISql, meeting: number, officer: Officer): Promise<boolean> {
+/** An organiser is known by name, also without a pass to the meeting. */
+export type NamedOfficer = Officer | Readonly<{ type: 'actingOrganiser'; name: string }>
+
+export async function isStanding(sql: ISql, meeting: number, officer: NamedOfficer): Promise<boolean> {
   if (officer.type === 'chair') return await isCandidate(sql, meeting, officer)
   return (await readStandingOrganisers(sql, meeting)).some(({ name }) => name === officer.name)
 }

@@ -3,7 +3,15 @@ import { after, suite, test, type TestContext } from 'node:test'
 import type { Page } from 'playwright-core'
 import { openAssociation } from '../../support/association.ts'
 import { assertAccessible, noChromium, openPage, picture, servePages } from '../../support/browser.ts'
-import { assertInSight, button, isInSight, laptop, press, smallPhone } from '../../support/in-sight.ts'
+import {
+  assertInSight,
+  button,
+  isInSight,
+  laptop,
+  press,
+  smallPhone,
+  settled,
+} from '../../support/in-sight.ts'
 import { election, inHours, makeLongVote, motion } from '../../support/long-vote.ts'
 import { stageAssembly } from '../../support/member-page.ts'
 import { currentRuntime } from '../../support/server.ts'
@@ -85,20 +93,17 @@ suite('what does not fit on the screen', { skip }, async () => {
     await assertAtTop(page, 'long-ballot-result', ...said.map((text) => page.getByText(text)))
   })
 
-  test('an organiser’s form says that it goes on behind its button, and offers the last zone of the Earth', async (t) => {
+  test('no button covers an organiser’s form, which offers the last zone of the Earth', async (t) => {
     const page = await open(t, '/healthz')
     const [name, value] = club.cookie.split('=')
     await page.context().addCookies([{ name, value, url: club.origin }])
     await page.goto(`${club.origin}/organise#settings`)
     const host = page.getByPlaceholder('smtp.example.org')
+    await settled(host)
     for (const size of [smallPhone, laptop]) {
       await page.setViewportSize(size)
-      await host.evaluate((field) => field.scrollIntoView({ block: 'end' }))
-      await page.evaluate('scrollBy(0, -90)')
-      const more = page.locator('form', { has: host }).getByText('More below')
-      assert.equal(await isInSight(host), false)
+      await host.evaluate((field) => scrollBy(0, field.getBoundingClientRect().bottom - innerHeight + 4))
       await picture(page, `vote-long-ballot-smtp-${size.width}`)
-      await press(more)
       await assertInSight(host)
     }
     assert.equal(

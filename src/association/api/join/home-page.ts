@@ -17,7 +17,7 @@ import {
 } from '../../invitations/notice.ts'
 import { type Entry, entryTime } from '../../invitations/own-links.ts'
 import { advanceOffer, deadlineOf, mayGiveProxy, mayMove } from '../../invitations/passages.ts'
-import { type Absence, apologyLabel, proxyLabel } from './absence.ts'
+import { type Absence, apologyLabel, proxyLabel } from '../../invitations/absence.ts'
 import { outcomeMarkup, warningsMarkup, wordsMarkup } from './decision-markup.ts'
 import { headerOf, type Page } from './join-pages.ts'
 

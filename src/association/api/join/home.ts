@@ -16,7 +16,7 @@ import { readOwnItems } from '../../open-items.ts'
 import { lockRoll } from '../../roll.ts'
 import { readSettings } from '../../settings.ts'
 import type { ApiDeps } from '../api.ts'
-import { type Absence, readAbsence } from './absence.ts'
+import { type Absence, readAbsence } from '../../invitations/absence.ts'
 import { type Card, homePage, homePageSize } from './home-page.ts'
 import { showPage } from './join-pages.ts'
 import { enter, readField, textsFor } from './join-steps.ts'
@@ -137,11 +137,14 @@ export async function serveHome(c: Context, deps: ApiDeps, secret: string): Prom
     const meeting = numberOf(await readField(c, 'meeting'))
     const own = await transaction((tx) => fetchKey(tx, secret, meeting))
     if (own === 'secondVote') return showPage(c, t, 403, noticePage('secondVote', t))
-    if (own && (action === 'apologise' || action === 'attend'))
+    if (own && (action === 'apologise' || action === 'attend')) {
       await transaction((tx) =>
         storeApology(tx, meeting, { member: own.member, isSent: action === 'apologise' }),
       )
-    else if (own) {
+      // Otherwise reloading the page would send the form again. A program still gets the page at once.
+      if (c.req.header('accept')?.includes('text/html'))
+        return c.body(null, 303, { ...privateHeaders, location: `./join?list=${encodeURIComponent(secret)}` })
+    } else if (own) {
       const redirect = await enter(c, deps, './', meeting, own.key)
       return isSignedIn(owner) ? asVisitBySignIn(c, redirect, secret) : redirect
     }

@@ -24,7 +24,7 @@ import {
 import { advanceOffer, deadlineOf, mayGiveProxy, mayMove } from '../../invitations/passages.ts'
 import { guidePath } from '../../invitations/passages.ts'
 import { footerOf } from './footer.ts'
-import { type Absence, apologyLabel, proxyLabel } from './absence.ts'
+import { type Absence, apologyLabel, proxyLabel } from '../../invitations/absence.ts'
 
 const look = `${commonStyle}
 main { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; max-width: 32rem; margin: 0 auto; padding: min(8vh, 8vw) 1rem 3rem; }

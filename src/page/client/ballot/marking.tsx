@@ -185,7 +185,9 @@ function useTop(page: string): { current: HTMLDivElement | null } {
 function allOf(voters: readonly Voter[]): string {
   const [first] = voters
   if (first && voters.length === 1) return whoseOf(first)
-  return first?.isOwn ? t('for.all', { n: voters.length - 1 }) : t('for.proxies', { n: voters.length })
+  return first?.isOwn
+    ? t('for.all', { n: voters.length - 1, name: voters[1]?.name ?? '' })
+    : t('for.proxies', { n: voters.length })
 }
 
 function reviewLabel(election: Election, marks: Marks): string {

@@ -14,13 +14,14 @@ export function VotePage({ client, vault, visit }: Omit<VoteProps, 'data'>): JSX
   const { trouble } = client
   const data = trouble === 'dead' ? null : client.data
   const title = data?.title ?? t('title')
+  const isOwnQuestion = data?.questions.length === 1 && data.questions[0]?.question === title
   useEffect(() => void (document.title = title), [title])
   const owner = data?.secret && `vote ${data.meeting}, member ${data.you.id}`
   // A replaced link keeps the codes of the former one. This has to happen before the ballot reads them.
   useMemo(() => owner && vault.inherit(owner, (name) => name === 'tracker' || name === 'setup'), [owner])
   return (
     <>
-      <MemberHeader association={data?.association} title={title}>
+      <MemberHeader association={data?.association} title={isOwnQuestion ? t('title') : title}>
         {data && !isPreview(data) && (
           <p class="who">
             <bdi>{data.you.name}</bdi>

@@ -49,7 +49,7 @@ export function EarlierMinutes({ meeting, onChange }: ApprovalProps): JSX.Elemen
   // The minutes of another body are never chosen unasked: all who are invited can read them.
   const chosen =
     offered.find(({ id }) => id === picked) ??
-    offered.find(({ body }) => body !== null && body === meeting.body)
+    offered.find(({ group }) => group !== null && group === meeting.group)
   if (attached.length + offered.length === 0) return null
   const attach = async (): Promise<void> => {
     if (chosen) await call('POST', `/meetings/${meeting.id}/approval`, { minutesOf: chosen.id })

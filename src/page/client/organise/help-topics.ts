@@ -63,6 +63,7 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   tellers: 'organiser/incidents#a-secret-vote',
   paper: 'organiser/votes#enter-a-paper-answer',
   post: 'organiser/postal#count-them',
+  countable: 'organiser/votes#count-early',
   result: 'organiser/votes#get-the-result',
   uninvited: 'organiser/invitations',
   notice: 'organiser/invitations#before-you-invite',

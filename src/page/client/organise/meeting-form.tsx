@@ -38,10 +38,11 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
   })
   const [seen] = useState(plan)
   if (!people) return <Fault>{fault}</Fault>
-  const lastOf = (name: string | null = null): MeetingSummary | undefined =>
-    earlier.find(({ unseen, body }) => body === name && !unseen.includes('rules'))
+  const checked = earlier.filter(({ unseen }) => !unseen.includes('rules'))
   // A committee's quorum is no start for a meeting of anybody else.
-  const last = lastOf(groups.find(({ id }) => id === plan.group)?.name) ?? lastOf(null)
+  const last =
+    checked.find(({ group }) => group !== null && group === plan.group) ??
+    checked.find(({ body }) => body === null)
   const rulesOf = plan.copyOf ?? (keepsRules && last ? last.id : null)
   const change = (some: Partial<typeof plan>): void => setPlan((before) => ({ ...before, ...some }))
   const typed = (name: 'title' | 'when' | 'place' | 'call') => ({

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useEffect } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import type { MeetingData } from '../../../association/data.ts'
 import { clerkIdOf } from '../../../secretariat/organiser-id.ts'
 import { ownerName } from '../forms/unsaved/names.ts'
@@ -221,13 +221,17 @@ function NextMeeting({ meeting }: { meeting: MeetingData }): JSX.Element {
 /** All that is seldom done to a meeting. */
 function RareActs({
   meeting,
-  association: { role },
+  association: { role, sender },
   onChange,
 }: { meeting: MeetingData } & SectionProps): JSX.Element {
   const { id, title, state, hasMinutes } = meeting
   const isToInvite = awaitsInvitations(meeting, useLoaded(`/meetings/${id}/invitations`).data)
+  const isCalled = state === 'pending' && !isToInvite
+  const mayTell = isCalled && sender !== null
+  const [wantsToTell, setTelling] = useState(true)
+  const tells = mayTell && wantsToTell
   const erase = async (): Promise<void> => {
-    await call('DELETE', `/meetings/${id}`)
+    await call('DELETE', tells ? `/meetings/${id}?tell=invited` : `/meetings/${id}`)
     await onChange()
     goTo('')
   }
@@ -250,12 +254,19 @@ function RareActs({
       )}
       {state !== 'open' && (role === 'administrator' || isToInvite) && (
         <Asking
-          label={t('erase.meeting')}
+          label={t(isCalled ? 'erase.cancel' : 'erase.meeting')}
           title={t('erase.title', { name: title })}
           yes={t('erase.yes')}
           onYes={erase}
         >
           <p>{t(state === 'over' ? 'erase.held' : 'erase.planned', { n: meeting.advanceVoters })}</p>
+          {mayTell && (
+            <label class="choice">
+              <input type="checkbox" checked={tells} onChange={() => setTelling(!tells)} />
+              {t('erase.tell')}
+            </label>
+          )}
+          {state === 'pending' && <p class="hint">{t(tells ? 'erase.byMail' : 'erase.untold')}</p>}
           {hasMinutes && (
             <Visit meeting={meeting} to="minutes.json">
               {t('erase.keep')}

@@ -32,7 +32,7 @@ async function readPrecedent(wanted: number): Promise<Precedent | null> {
   const groups = all.filter(fitsTable)
   const group = groups.find(({ id }) => id === wanted) ?? groups[0]
   if (!group) return null
-  const own = meetings.filter(({ body, until }) => body === group.name && !until)
+  const own = meetings.filter((one) => one.group === group.id && !one.until)
   const last = own.find(({ unseen }) => !unseen.includes('rules'))
   const held = own.find(({ state }) => state === 'over')
   const rules = last && (await call('GET', `/meetings/${last.id}/rules`))

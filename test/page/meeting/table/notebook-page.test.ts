@@ -114,7 +114,7 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await button(page, 'Ed: apologies').waitFor()
     await scrollAndPress(button(page, 'All 4 in favour'))
     await press(button(page, 'Finish the minutes'))
-    await button(page, 'Say how it was called').waitFor()
+    await button(page, 'How were members invited?').waitFor()
     await lookAt(page, 'notebook-how-called')
     await confirm(page, 'Finish')
     const { short } = await minutesOf(id)

@@ -7,7 +7,7 @@ import type { State } from '../../live/state.ts'
 import { Link, MainButton, Title } from '../../ballot/step.tsx'
 import { Details } from './details.tsx'
 import { ItemList } from '../../proceedings/items.tsx'
-import { canGiveProxy, Proxies } from './proxies.tsx'
+import { canGiveProxy, givenBy, Proxies } from './proxies.tsx'
 import { Quorum } from '../../proceedings/quorum.tsx'
 import type { Open } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
@@ -38,6 +38,8 @@ export function Before({ state, open }: { state: State; open: Open }): JSX.Eleme
   const { you, assembly, agenda } = state
   const { begins } = state.details
   const isAhead = begins !== undefined && begins - wallNow() > 3_600_000
+  const given = givenBy(state)
+  const isRepresented = given !== undefined && !given.isVoid && !given.isResting
   const own = agenda.filter(({ proposed, mover }) => proposed && mover === you?.name)
   return (
     <section class="step">
@@ -48,7 +50,7 @@ export function Before({ state, open }: { state: State; open: Open }): JSX.Eleme
               when: withoutZeroOffset(new Date(begins).toLocaleString(language, dayAndTime)),
             })}
       </p>
-      <Title>{t('youAre', { name: you?.name ?? '' })}</Title>
+      <Title>{isRepresented ? t('proxy.stored') : t('youAre', { name: you?.name ?? '' })}</Title>
       <Proxies state={state} />
       {own.map(({ id, title }) => (
         <p key={id} dir="auto">
@@ -57,7 +59,8 @@ export function Before({ state, open }: { state: State; open: Open }): JSX.Eleme
         </p>
       ))}
       <p>
-        {t(isAhead ? 'before.ahead' : 'before.more')} {isAhead && motionDeadline(state, language)}
+        {t(isRepresented ? 'proxy.done' : isAhead ? 'before.ahead' : 'before.more')}{' '}
+        {isAhead && motionDeadline(state, language)}
       </p>
       {isAhead && canMove(state) && (
         <button type="button" onClick={() => open({ type: 'motion' })}>
@@ -71,7 +74,7 @@ export function Before({ state, open }: { state: State; open: Open }): JSX.Eleme
       )}
       <Details state={state} />
       <Papers state={state} />
-      {assembly && !isAhead && <Quorum assembly={assembly} />}
+      {assembly && !isAhead && !isRepresented && <Quorum assembly={assembly} />}
       {agenda.length > 0 && <h3>{t('tab.agenda')}</h3>}
       <ItemList items={agenda} />
       <Footer class="step-foot">

@@ -25,10 +25,12 @@ export function Tellers(props: Props): JSX.Element {
   const isAwaited = stage === 'shuffling' || stage === 'decrypting'
   return (
     <section class="card stack">
-      <h3>{t(tellers.length > 0 ? 'tellers' : 'keys.server')}</h3>
+      <h3>{t(tellers.length > 0 ? 'tellers' : 'keys')}</h3>
       {isWeighed && isAhead && <p class="caution">{t('secret.weighed')}</p>}
       {tellers.length === 0 ? (
-        <p>{t('keys.server.about')}</p>
+        <p>
+          {t('keys.server')}. {t('keys.server.about')}
+        </p>
       ) : (
         <>
           <p role="status">

@@ -1,8 +1,8 @@
 // What a member has arranged for a meeting that they cannot attend.
 
 import type { ISql } from 'postgres'
-import { readApologies, readGivenProxy } from '../../../meeting/api.ts'
-import { type InvitationTexts, type PostTexts, postTextsIn } from '../../invitations/notice.ts'
+import { readApologies, readGivenProxy } from '../../meeting/api.ts'
+import { type InvitationTexts, type PostTexts, postTextsIn } from './notice.ts'
 
 /** `proxy` says in a sentence who holds their proxy, and is null if they have given none. */
 export type Absence = Readonly<{ hasApologised: boolean; proxy: string | null }>

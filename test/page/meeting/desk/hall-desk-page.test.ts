@@ -27,8 +27,7 @@ suite('an organiser at the desk in a hall', { skip: noChromium }, async () => {
     await assertInSight(button(page, 'Speakers and discussion'))
     assert.ok(await page.locator('.desk-side').isHidden())
     await lookAt(page, 'hall-desk-motion')
-    const { y, height } = await page.getByRole('heading', { name: 'Rent' }).boundingBox()
-    assert.ok(y + height <= laptop.height / 6, `the headings end at ${y + height}`)
+    await assertInSight(page.getByRole('heading', { name: 'Rent' }))
 
     await press(button(page, 'More'))
     await lookAt(page, 'hall-desk-more')

@@ -270,6 +270,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await scrollAndPress(button(page, 'All 7 in favour'))
     await goOnTo(page, 'quotes')
     await button(page, /Pond Resolved A pond is dug. It gets a fence./).waitFor()
+    await page.evaluate('scrollTo(0, 0)')
     await lookAt(page, 'table-resolved')
     await finish(page)
     const { file } = await minutesOf(id)

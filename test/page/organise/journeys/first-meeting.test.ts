@@ -45,7 +45,7 @@ wir laden euch herzlich zur ordentlichen Mitgliederversammlung ein.
 Tagesordnung:
 1. Bericht des Vorstands
 2. Satzungsänderung
-   ${clause}
+   Antrag: ${clause}
 3. Verschiedenes
 
 Im Anschluss gibt es Suppe.

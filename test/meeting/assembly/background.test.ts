@@ -14,7 +14,7 @@ suite('a motion’s background', async () => {
 
   test('it is in the invitation and the copy, and only the full minutes have it, with its change', async () => {
     const items = [motion('Lights', 'Floodlights are bought.', { background: 'It is <dark>.' })]
-    const { meeting, open, hold, finish } = await call({ items, online: ['Bo', 'Cy'] })
+    const { meeting, open, hold, finish } = await call({ items, online: ['Bo', 'Cy', 'Di'] })
     await club.ok('POST', `/meetings/${meeting.id}/invitations/mails`, { whom: 'toInvite' })
     assert.match(await mails(), /1\. Lights Floodlights are bought\. Background: It is <dark>\./)
     await meeting.on('Lights', 'item', { background: 'It is gloomy.' })

@@ -39,7 +39,6 @@ suite('what people are told next', { skip: noChromium }, async () => {
     await club.db.sql`update plenum.written_vote set cast_at = cast_at - interval '2 minutes'`
     await until('the mail', () => smtp.received.some(({ subject }) => subject.includes('can be counted')))
     const told = (await mails()).split('\n').filter((mail) => mail.includes('can be counted'))
-    console.log(told)
     assert.equal(told.length, 1)
     assert.match(told[0], /^olga@.*“Pontoon” can be counted now/)
     assert.doesNotMatch(told[0], /Resolved|Carried|Yes/)
@@ -59,7 +58,6 @@ suite('what people are told next', { skip: noChromium }, async () => {
     await club.db.sql`update plenum.invitation set sent_at = sent_at - interval '2 days'`
     await club.ok('POST', `/meetings/${id}/invitations/mails`, { whom: 'toRemind' })
     const reminders = await mails()
-    console.log(reminders)
     assert.match(reminders, /^bo@.*Cy is your proxy\..*Change your proxy/m)
     assert.match(reminders, /^di@.*You have sent your apologies\..*I can come after all/m)
     assert.doesNotMatch(reminders, /^(bo|di)@.*Send apologies|^bo@.*Appoint a proxy/m)
@@ -81,7 +79,6 @@ suite('what people are told next', { skip: noChromium }, async () => {
     await confirm(page, 'Erase permanently')
     const cancellations = () => smtp.received.filter(({ subject }) => subject.startsWith('Cancelled: '))
     await until('all five are told', () => cancellations().length === 5)
-    console.log(cancellations()[0].text)
     assert.match(
       cancellations()[0].calendar,
       new RegExp(`METHOD:CANCEL.*STATUS:CANCELLED\\s+${uid}\\s+SEQUENCE:1`, 's'),

@@ -74,7 +74,7 @@ suite('what people are told next', { skip: noChromium }, async () => {
     assert.doesNotMatch(phone.url(), /apologise/)
 
     const page = await club.visit(t, browser, `meeting/${id}`, { viewport: laptop })
-    await pressInMore(button(page, 'Cancel the meeting'))
+    await pressInMore(button(page, 'Call the meeting off'))
     await lookAt(page, 'told-cancel')
     await confirm(page, 'Erase permanently')
     const cancellations = () => smtp.received.filter(({ subject }) => subject.startsWith('Cancelled: '))

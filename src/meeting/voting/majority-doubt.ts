@@ -1,6 +1,6 @@
 // When a page asks which majority a motion needs. It changes no terms by itself, so stored items keep theirs.
 
-import { guess, majorityOn, words } from './item-kinds.ts'
+import { guess, isLastBusiness, majorityOn, words } from './item-kinds.ts'
 
 /** `majority` is the one that the answer yes gives. `above` asks whether it is part of the motion above. */
 export type MajorityDoubt = Readonly<{ about: 'statutes' | 'dissolution' | 'above'; majority: string }>
@@ -21,6 +21,7 @@ export function majorityDoubt(
 ): MajorityDoubt | null {
   const { matter, isUnsure } = guess({ title, text })
   if (kind === 'election' || (!isUnsure && majorityOn(matter, majorities))) return null
+  if (kind !== 'motion' && isLastBusiness(title)) return null
   const said = kind === 'motion' ? `${title}\n${text}` : title
   const isClosing = closing().test(said) || guess({ title: said }).matter === 'dissolution'
   if (!isUnsure && !matter && !isClosing && !rules().test(said)) return null

@@ -2,7 +2,7 @@
 
 const labels = {
   en: {
-    motion: '(?:proposed )?(?:motion|resolution)|proposal',
+    motion: '(?:proposed )?(?:motion|resolution)(?: to be moved)?|proposal',
     reason: 'reasons?|background|rationale|explanation',
   },
   de: { motion: 'antrag|beschluss(?:vorschlag|antrag)', reason: 'begründung|hintergrund|erläuterung' },
@@ -13,11 +13,11 @@ const labels = {
 
 type Label = 'motion' | 'reason'
 
-/** A label begins a line or a sentence, or follows a dash. It can have a bullet or a number: "- Motion 2:". */
+/** A label begins a line or a sentence, or follows a dash. It can have a bullet or a number: "- Motion 2:". Alone on its line it needs no colon. */
 function patternOf(label: Label): RegExp {
   const words = Object.values(labels).map((language) => language[label])
   return new RegExp(
-    `(?:^(?:[-•*] |\\(?\\w[.)] )?|(?<=[.:] )| [–—-] )((?:${words.join('|')})( \\d\\d?)?) ?:\\s*`,
+    `(?:^(?:[-•*] |\\(?\\w[.)] )?|(?<=[.:] )| [–—-] )((?:${words.join('|')})( \\d\\d?)?)(?: ?:|$(?<=^\\1))\\s*`,
     'im',
   )
 }
@@ -29,7 +29,7 @@ export const hasLabel = (text: string, label: Label): boolean => patterns[label]
 export const beginsWithLabel = (text: string): boolean =>
   Object.values(patterns).some((pattern) => text.search(pattern) === 0)
 
-const formula = /^["“„«]? ?(?:(?:that|dass|que|att)[\s,:]|to (?!be |follow))/i
+export const formula = /^["“„«]? ?(?:(?:that|dass|que|att)[\s,:]|to (?!be |follow))/i
 const pointer = /^(?:see|siehe|voir|véase|ver|se bil\w+)\s/i
 
 /** "Motion:" is also followed by a mover's name, a topic, or "see the paper". None of these is a wording. */

@@ -5,7 +5,7 @@ import { isAnnex, isGreeting, isLabel, isPostscript, isSignature, isTableHead } 
 /** A longer line is a sentence, even if it begins with "Der Vorstand". */
 const maxSigning = 60
 
-const signs = (line: string): boolean =>
+export const signs = (line: string): boolean =>
   line.length <= maxSigning &&
   !/\p{Ll}{4}\.$/u.test(line) &&
   (isGreeting(line) || isSignature(line)) &&

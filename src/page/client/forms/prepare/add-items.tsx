@@ -83,7 +83,7 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
         onPress: () => (gone.length > 0 ? setAsking(true) : store()),
       }}
     >
-      <div hidden={isChecking} onPaste={() => setPasted(text === '')} onKeyDown={() => setPasted(false)}>
+      <div hidden={isChecking}>
         <TextField
           label={t('paste.field')}
           placeholder={t('paste.example')}
@@ -91,7 +91,11 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
           limit={maxInvitationBytes}
           rows={5}
           isFirst
-          onChange={write}
+          onChange={(typed) => {
+            write(typed)
+            if (text !== '') setPasted(false)
+          }}
+          onPaste={() => setPasted(text === '')}
         />
       </div>
       {mayReplace && <Tick label={t('paste.instead')} value={replace} onChange={setReplace} />}

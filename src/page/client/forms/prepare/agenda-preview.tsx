@@ -29,11 +29,13 @@ type PreviewProps = Readonly<{
   fixedKindOf: (item: PastedItem) => string | undefined
 }>
 
-/** A line with a number or a bullet may well be an item, so it stands out. */
+/** A line with a number or a bullet may well be an item, and one below a last motion its wording. So they stand out. */
 function LeftOut({ agenda }: Pick<PreviewProps, 'agenda'>): JSX.Element | null {
   const lines = agenda.lines.filter(({ place }) => place === 'out')
   if (lines.length === 0) return null
-  const isMissed = ({ key, hasMarker }: PastedLine): boolean => hasMarker && !agenda.corrections[key]
+  const last = agenda.items.at(-1)
+  const isMissed = ({ key, line, hasMarker }: PastedLine): boolean =>
+    (hasMarker || (last?.kind === 'motion' && line > last.line)) && !agenda.corrections[key]
   return (
     <div class={lines.some(isMissed) ? 'doubt open' : 'row'} role="group" aria-label={t('paste.leftOut')}>
       <span class="hint">{t('paste.leftOut')}</span>

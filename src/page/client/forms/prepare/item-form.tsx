@@ -52,7 +52,7 @@ function Fate({ state, item, onClose }: ItemProps): JSX.Element {
   const { send, isBusy } = useSend(state, onClose)
   const [isAsking, setAsking] = useState(false)
   const button = (label: string, onPress: () => void): JSX.Element => (
-    <button type="button" aria-disabled={isBusy} onClick={() => !isBusy && onPress()}>
+    <button type="button" class="link" aria-disabled={isBusy} onClick={() => !isBusy && onPress()}>
       {label}
     </button>
   )

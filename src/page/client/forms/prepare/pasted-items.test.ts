@@ -52,6 +52,19 @@ test('labels give the wording and the background, in each language', () => {
   ])
 })
 
+test('the last item has its unindented lines, and the letter’s end is left out', () => {
+  for (const [below, wording] of [
+    ['The fee is £40.', 'Motion on fees\nThe fee is £40.'],
+    ['\nMotion: That the fee be £40.\n\nReason: Costs.', 'That the fee be £40.'],
+    ['Motion\nThat the fee be £40.', 'That the fee be £40.'],
+    ['\nTea is served afterwards.', 'Motion on fees'],
+  ])
+    assert.equal(
+      read(`Agenda\n1. Apologies\n2. Motion on fees\n${below}\nKind regards\nNora`).items[1].text,
+      wording,
+    )
+})
+
 test('a label before a name or a pointer takes nothing from the wording', () => {
   for (const line of [
     'Motion: Ada Berg',

@@ -8,6 +8,7 @@ import { pairUp } from '../../../../meeting/parts/agenda/invitation/replace.ts'
 import { parentIndexes } from '../../../../meeting/parts/agenda/tree.ts'
 import { guess, type Kind, majorityOn } from '../../../../meeting/voting/item-kinds.ts'
 import { type MajorityDoubt, majorityDoubt } from '../../../../meeting/voting/majority-doubt.ts'
+import { withLastText } from './pasted-end.ts'
 import { type Choices, type PastedLine, placeLines } from './pasted-lines.ts'
 import { motionWords, titleFrom, type Words } from './pasted-words.ts'
 
@@ -35,7 +36,7 @@ export type PastedItem = PastedLine &
 
 export function keyedLines(text: string, invitation: Invitation): PastedLine[] {
   const times = new Map<string, number>()
-  return outlineOf(text, invitation).map((line) => {
+  return withLastText(outlineOf(text, invitation)).map((line) => {
     times.set(line.title, (times.get(line.title) ?? 0) + 1)
     return { ...line, key: `${times.get(line.title)} ${line.title}` }
   })

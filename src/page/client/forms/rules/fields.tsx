@@ -16,6 +16,7 @@ type TextProps = Field<string> & {
   /** Whether the panel begins with the focus here. */
   isFirst?: boolean
   suggestions?: readonly string[]
+  onPaste?: () => void
 }
 
 export function TextField(props: TextProps): JSX.Element {
@@ -29,7 +30,7 @@ export function TextField(props: TextProps): JSX.Element {
     <div class="field" data-first={isFirst || undefined}>
       <label for={id}>{label}</label>
       {rows ? (
-        <LimitedArea {...common} rows={rows} />
+        <LimitedArea {...common} rows={rows} onPaste={props.onPaste} />
       ) : (
         <LimitedInput
           {...common}

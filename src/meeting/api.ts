@@ -23,7 +23,8 @@ export { ProgramPlanFields, releaseDraft, storeProgramPlan } from './long/from-p
 export { Refused } from './long/refused.ts'
 export { countElectors } from './long/ledger.ts'
 export { mayEndNow } from './long/early-end.ts'
-export { maxCounted, maxVoteDays } from './long/limits.ts'
+export { listSmallVotes, type SmallVote } from './long/small-votes.ts'
+export { maxVoteDays } from './long/limits.ts'
 export {
   acceptanceEnd,
   ballotWaitsForOpening,
@@ -155,3 +156,4 @@ export { recordProviderOutage, recordSignInLimit } from './long/provider-outage.
 export { ImportedFields } from './parts/agenda/protocol.ts'
 export { readCheckIn } from './parts/hall/store.ts'
 export { tellOfHandOver } from './long/hand-over.ts'
+export { figureTexts } from './documents/decision/texts.ts'

@@ -1,26 +1,14 @@
 // Finds the open votes whose pages offer "Count now". Whether one does depends on who asks, so no total is given away.
 
 import type { ISql } from 'postgres'
-import { maxCounted, mayEndNow, readVote } from '../../meeting/api.ts'
+import { listSmallVotes, mayEndNow, readVote, type SmallVote } from '../../meeting/api.ts'
 import { mailedOrganisers } from '../../secretariat/memos.ts'
 import type { Need } from './data.ts'
-
-/** `isQuiet`: no answer has come for a minute. `stamp` changes with each answer, and every hour. */
-type OpenVote = Readonly<{ meeting: number; title: string; isQuiet: boolean; stamp: string }>
-
-const listSmallVotes = (sql: ISql): Promise<OpenVote[]> => sql<OpenVote[]>`
-  with small as materialized (
-    select meeting_id from plenum.long_vote v where phase = 'open'
-      and not exists (select from plenum.roll where meeting_id = v.meeting_id and not struck offset ${maxCounted}))
-  select m.id meeting, m.name title, last < now() - interval '1 minute' "isQuiet", concat(m.id, ' ', last, date_trunc('hour', now())) stamp
-  from small join membership_meeting m on m.id = meeting_id,
-    lateral (select max(cast_at) "last" from plenum.written_vote where meeting_id = m.id) answers
-  where last is not null order by m.id`
 
 /** The need, if each of these organisers may count the vote. */
 async function needOf(
   sql: ISql,
-  { meeting, title }: OpenVote,
+  { meeting, title }: SmallVote,
   readers: readonly { name: string }[],
 ): Promise<Need[]> {
   const vote = await readVote(sql, meeting)

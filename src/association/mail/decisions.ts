@@ -4,6 +4,7 @@ import {
   bodyOf,
   decisionLines,
   decisionName,
+  figureTexts,
   type SharedNotes,
   sharedNotesFor,
   wordedFor,
@@ -33,15 +34,20 @@ function headingOf(subject: string, words: string): string[] {
 
 function decisionParagraphs(rows: readonly Told[], language: Language): Body {
   const { sentences = [], warnings = [], divisions = [] } = rows[0]?.shared ?? {}
+  const t = figureTexts(language)
+  const agreed = rows.map(({ decision }) => decision).filter(({ figures }) => figures === t('agreed'))
+  // The one sentence would be false of an outcome that lacks figures for another reason.
+  const isSaidOnce = agreed.length > 2 && rows.every(({ decision }) => decision.figures !== '')
   const paragraphs = rows.map(({ subject, decision }, place) => {
     const isQuotedAbove = (remark: string): boolean =>
       divisions.includes(remark) && rows[place - 1]?.decision.remarks.includes(remark) === true
     const remarks = decision.remarks
       .filter((remark) => !sentences.includes(remark))
       .map((remark) => (isQuotedAbove(remark) ? decisionTextsIn(language)('furtherPart') : remark))
+    const figures = isSaidOnce && agreed.includes(decision) ? '' : decision.figures
     const [first = '', ...rest] = [
       ...headingOf(subject, decision.words),
-      ...decisionLines({ ...decision, remarks, warnings: [] }, language),
+      ...decisionLines({ ...decision, figures, remarks, warnings: [] }, language),
     ]
     return [
       strong(first),
@@ -49,7 +55,10 @@ function decisionParagraphs(rows: readonly Told[], language: Language): Body {
       ...decision.warnings.filter(({ lead }) => warnings.every((one) => one.lead !== lead)).map(warning),
     ]
   })
-  return [[sentences.join(' '), ...warnings.map(warning)], ...paragraphs]
+  return [
+    [[...sentences, ...(isSaidOnce ? [t('agreed.many')] : [])].join(' '), ...warnings.map(warning)],
+    ...paragraphs,
+  ]
 }
 
 /** Says who could vote only if that was not everybody. A guest gets what the public would. */

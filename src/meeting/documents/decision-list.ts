@@ -2,7 +2,7 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { lexemesOf } from '../../secretariat/decision-search.ts'
 import type { Figures, WordedDecision } from '../../secretariat/result-data.ts'
-import { type Language, languages } from '../../texts/languages.ts'
+import { type Language, languageOf, languages } from '../../texts/languages.ts'
 import type { Minutes, MinutesFacts } from '../minutes/facts.ts'
 import { atPlace, heldOf } from '../minutes/restated/held.ts'
 import { printedFacts } from '../minutes/versions.ts'
@@ -57,7 +57,8 @@ function soughtBy({ vote }: Decision): string[] {
   return [...names, item === null ? '' : (vote.item?.text ?? '')]
 }
 
-function decisionRowsOf(facts: MinutesFacts): Listed[] {
+/** A decision has one name for all readers, in the association's `ownLanguage`. */
+function decisionRowsOf(facts: MinutesFacts, ownLanguage: Language): Listed[] {
   const forMembers = inEachLanguage((language) => decisionsOf(facts, language, 'member'))
   const forPublic = inEachLanguage((language) => decisionsOf(facts, language, 'public'))
   return forMembers.en.map((decision, place): Listed => {
@@ -72,7 +73,7 @@ function decisionRowsOf(facts: MinutesFacts): Listed[] {
       ),
       worded: {
         poll: decision.vote?.poll.id ?? null,
-        name: decision.name,
+        name: pick(forMembers, ownLanguage).name,
         ...(decision.actRemarks?.[0] && {
           actRemarks: inEachLanguage((language) => pick(forMembers, language).actRemarks?.join(' ') ?? ''),
         }),
@@ -93,14 +94,14 @@ function decisionRowsOf(facts: MinutesFacts): Listed[] {
 }
 
 /** Minutes without a decision get one row all the same, so that the list leads to all minutes. */
-function rowsOf(minutes: Minutes): Listed[] {
+function rowsOf(minutes: Minutes, ownLanguage: Language): Listed[] {
   const facts = printedFacts(minutes)
   const whole = { subject: facts.meeting.name, wording: '', sought: [] }
   const saying = (key: 'invalid' | 'noDecisions'): Translated<string> =>
     inEachLanguage((language) => minutesTexts(language)(key))
   if (minutes.wrong.length > 0)
     return [{ ...whole, verdict: 'invalid', result: saying('invalid'), figures: null }]
-  const rows = decisionRowsOf(facts)
+  const rows = decisionRowsOf(facts, ownLanguage)
   if (rows.length > 0) return rows
   const verdict = facts.long?.ending === 'calledOff' ? 'calledOff' : 'none'
   return [{ ...whole, verdict, result: saying('noDecisions'), figures: figuresOf(facts) }]
@@ -157,7 +158,7 @@ export const listDecisions = threaded('listDecisions', async (tx: ISql, meeting:
   const { facts } = minutes
   await settleRewording(tx, meeting, facts)
   const [{ language }] = await tx<[{ language: string }]>`select language from plenum.association`
-  const decided = rowsOf(minutes).map(({ sought, ...row }) => ({
+  const decided = rowsOf(minutes, languageOf([language])).map(({ sought, ...row }) => ({
     ...row,
     words: lexemesOf(
       [row.worded?.name ?? row.subject, row.wording, ...sought, facts.meeting.name, facts.long?.text].join(

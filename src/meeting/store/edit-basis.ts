@@ -1,21 +1,17 @@
 // What editing minutes needs besides the minutes themselves.
 
 import type { ISql } from 'postgres'
+import { wereMinutesPassedOn } from '../../secretariat/minutes-outlets.ts'
 import type { Minutes } from '../minutes/facts.ts'
 import type { Circulation, InvitedItem } from '../minutes/restated/correctable.ts'
 import { writtenUp } from '../minutes/versions.ts'
 import { whenSent } from './attached-minutes.ts'
 
-/** A mail that waits counts, since it may be written at any moment. So does an approval before a reopening. */
+/** An approval before a reopening counts too. */
 async function haveMinutesGoneOut(sql: ISql, meeting: number): Promise<boolean> {
-  const [sending] = await sql`
-    select from plenum.invitation
-    where meeting_id = ${meeting} and (minutes_first_sent_at is not null or occasion = 'minutes')
-    union all select from plenum.published_result where meeting_id = ${meeting}
-    union all select from plenum.shared_minutes where meeting_id = ${meeting}
-    union all select from plenum.webhook_event where meeting_id = ${meeting} and type = 'result.announced'
-    union all select from plenum.minutes_note where meeting_id = ${meeting} and kind = 'approval' limit 1`
-  if (sending) return true
+  const [approval] =
+    await sql`select from plenum.minutes_note where meeting_id = ${meeting} and kind = 'approval'`
+  if (approval || (await wereMinutesPassedOn(sql, meeting))) return true
   const approving = await sql<
     { id: number }[]
   >`select meeting_id id from plenum.item where approves = ${meeting}`

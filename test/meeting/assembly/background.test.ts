@@ -60,7 +60,7 @@ suite('a motion’s background', async () => {
     for (const name of ['Bo', 'Bo', 'Cy', 'Cy'])
       assert.equal(await ask(phones[name], { type: 'motion', ...long }), 'done')
     assert.match(await ask(phones.Bo, { type: 'motion', ...long }), /proposals/)
-    await meeting.give(...Array(5).fill({ type: 'item', ...long }))
+    await meeting.give(...Array.from({ length: 5 }, () => ({ type: 'item', ...long })))
     assert.match(await ask(meeting.desk, { type: 'item', ...long }), /100,?000/)
   })
 })

@@ -10,7 +10,7 @@ import { formatsOf } from '../record/formats.ts'
 
 export const outcomeTexts = catalogue('outcomes', english)
 /** Apart from the outcomes, which members' pages load too. */
-const figureTexts = catalogue('figures', figures)
+export const figureTexts = catalogue('figures', figures)
 
 /** All but members are outsiders. The reader of an `extract` learns what officers did, and the public only a warning's lead. */
 export type Reader = 'member' | 'extract' | 'public'

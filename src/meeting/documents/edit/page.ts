@@ -26,26 +26,26 @@ const style = `
 html { scroll-padding-top: 5rem; }
 .minutes-bar { position: sticky; top: 0; z-index: 1; border-bottom: 1px solid var(--line); }
 main { padding-bottom: 3rem; }
-#edit .row { display: flex; flex-wrap: wrap; align-items: end; gap: 0 .5rem; }
-#edit label { display: block; margin-top: .75rem; }
+#edit .row { display: flex; flex-wrap: wrap; align-items: end; gap: 0 var(--s2); }
+#edit label { display: block; margin-top: var(--s3); }
 #edit .of-search { max-width: 24rem; }
-#edit :is(input, select, textarea) { min-height: 2.4rem; padding: .3rem .6rem; }
+#edit :is(input, select, textarea) { min-height: 2.4rem; padding: var(--s1) var(--s2); }
 #edit textarea { display: block; field-sizing: content; }
 #edit .row > label { flex: 1 1 9rem; min-width: 0; }
-#edit .row > :is(.of-day, .of-start, .of-end, .of-due, .of-about) { flex: 0 1 auto; }
+#edit .row > :is(.of-day, .of-start, .of-end, .of-due, .of-about) { flex: 1 1 9.5rem; max-width: 11rem; }
 #edit .row > .of-task { flex: 2 1 16rem; }
-#edit label > span:first-child { display: block; color: var(--soft); font-size: .875rem; font-weight: 400; }
-#edit :is(h2.item, .end) { margin-top: 1rem; padding-top: 1rem; border-top: 1px solid var(--line); }
+#edit label > span:first-child { display: block; margin-bottom: var(--s1); font-size: var(--small); font-weight: 500; }
+#edit :is(h2.item, .end) { margin-top: var(--s4); padding-top: var(--s4); border-top: 1px solid var(--line); }
 #edit h2 label { margin-top: 0; }
-#edit .outcome { margin-top: 1rem; }
-#edit .hint { color: var(--soft); font-size: .875rem; }
-#edit .chips :is(select, .fixed) { width: auto; margin-top: .5rem; max-width: 100%; padding: .4rem .7rem; border-radius: 1.2rem; field-sizing: content; }
+#edit .outcome { margin-top: var(--s4); }
+#edit .hint { color: var(--soft); font-size: var(--small); }
+#edit .chips :is(select, .fixed) { width: auto; margin-top: var(--s2); max-width: 100%; padding: var(--s2) var(--s3); border-radius: 1.2rem; field-sizing: content; }
 #edit .chips :is(.fixed, select:has([value='present']:checked)) { border-color: var(--accent); background: var(--accent-soft); }
-#edit details:not([open]) { display: inline-block; margin-inline-end: .8rem; }
-main summary { display: block; width: fit-content; padding: .4rem 0; color: var(--accent); font-size: .9375rem; font-weight: 600; cursor: pointer; }
+#edit details:not([open]) { display: inline-block; margin-inline-end: var(--s3); }
+main summary { display: block; width: fit-content; padding: var(--s2) 0; color: var(--accent); font-size: var(--small); text-decoration: underline; cursor: pointer; }
 .stored { display: block; flex-basis: 100%; }
 .chips > span { max-width: 100%; }
-.late { display: grid; justify-items: start; gap: .5rem; margin-top: .5rem; padding: .75rem; border: 1px solid var(--edge); border-radius: .6rem; }
+.late { display: grid; justify-items: start; gap: var(--s2); margin-top: var(--s2); padding: var(--s3); border: 1px solid var(--edge); border-radius: .6rem; }
 `
 
 export const editPolicy = (brand: Brand | null): string =>

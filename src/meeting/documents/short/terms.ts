@@ -179,7 +179,8 @@ export const hasManyDeclarations = (votes: readonly Vote[]): boolean =>
 function declarationTexts(votes: readonly Vote[], wording: ShortWording): string[] {
   const { short } = wording
   if (!hasManyDeclarations(votes)) return []
-  if (votes.filter(isDeclared).every(({ poll }) => isAgreed(poll, wording))) return [short('agreed')]
+  if (votes.filter(isDeclared).every(({ poll }) => isAgreed(poll, wording)))
+    return [wording.figureTexts('agreed.many')]
   const isAlways = votes.filter(({ poll }) => isUncounted(poll.decision?.outcome)).every(isDeclared)
   return [short('declared', { isAlways: String(isAlways) })]
 }

@@ -55,7 +55,7 @@ export async function confirmMails(page: Page, yes = 'Send now'): Promise<void> 
 /** Sends a draft from its preview. The links of these tests lead to this computer, which takes a tick. */
 export async function sendDraft(page: Page, label: string): Promise<void> {
   await scrollAndPress(page.locator('.caution [type=checkbox]'))
-  await press(button(page, label))
+  await scrollAndPress(button(page, label))
   await page.locator('.caution [type=checkbox]').waitFor({ state: 'detached' })
   await settled(page.getByRole('main'))
   await button(page, /^(Stop sending|Versand stoppen)$/).waitFor({ state: 'detached' })

@@ -27,7 +27,7 @@ test('a motion’s words, from the pasted line to the first page', { skip: noChr
     await chooseRow(page, 'Subscriptions')
     await chooseIn(page, /Subscriptions/, 'Motion')
     await lookAt(page, 'pasted-motion')
-    await press(button(page, 'Take the minutes'))
+    await scrollAndPress(button(page, 'Take the minutes'))
     await button(page, 'Type it up').waitFor()
     const [item] = await club.db.sql`select title, text from plenum.item where title like 'Subscriptions%'`
     assert.deepEqual(item, {
@@ -53,7 +53,7 @@ test('a motion’s words, from the pasted line to the first page', { skip: noChr
     await majority.scrollIntoViewIfNeeded()
     await assertInSight(majority)
     await majority.selectOption('ordinary')
-    await press(button(page, 'Take the minutes'))
+    await scrollAndPress(button(page, 'Take the minutes'))
     await button(page, 'Type it up').waitFor()
     const [{ draft }] = await club.db.sql`select draft from plenum.item where title = 'Rule change'`
     assert.equal(draft.majority, 'ordinary')

@@ -10,7 +10,7 @@ import { assertInSight, isInSight, laptop, press, smallPhone } from '../../suppo
 import { makeLongVote } from '../../support/long-vote.ts'
 import { runPlenum } from '../../support/server.ts'
 import { until } from '../../support/until.ts'
-import { pressInMore } from '../../support/preparing.ts'
+import { pressInMore, scrollAndPress } from '../../support/preparing.ts'
 
 const hostile = '<img src=x onerror=alert(1)> "Club" {n}'
 
@@ -76,19 +76,19 @@ suite("the organiser's page", { skip: noChromium }, async () => {
           number: `10${n}`,
         })),
       )
-      await press(button('Next: members'))
+      await scrollAndPress(button('Next: members'))
       await page.getByRole('heading', { name: hostile, level: 1 }).waitFor()
       await press(link('Next: the meeting'))
 
       await page.getByLabel('Title').fill('Annual general meeting')
       await page.getByLabel('Date and time').fill('2099-03-14T19:00')
-      await press(button('Create the meeting'))
+      await scrollAndPress(button('Create the meeting'))
       await assertInSight(page.getByRole('alert').getByText('Choose at least one chair.'))
       await look('new')
       await page.getByRole('searchbox').fill('muller')
       await press(page.getByRole('checkbox', { name: 'Ada Müller' }))
       await page.getByLabel('Place').fill('The boathouse')
-      await press(button('Create the meeting'))
+      await scrollAndPress(button('Create the meeting'))
       await assertInSight(page.getByText('Nobody has compared the rules'), link('Prepare the meeting'))
       await press(link('Invitations'))
       await link('Prepare it first').waitFor()
@@ -269,7 +269,7 @@ suite("the organiser's page", { skip: noChromium }, async () => {
     assert.equal(await page.getByLabel('Rules and agenda').inputValue(), 'last')
     await page.getByLabel('Rules and agenda').selectOption('Copy from Annual meeting (2099-03-14)')
     await picture(page, 'organise-copy', true)
-    await press(page.getByRole('button', { name: 'Create the meeting' }))
+    await scrollAndPress(page.getByRole('button', { name: 'Create the meeting' }))
     await page.getByText('For 2 members').waitFor()
     const { members, agenda } = await club.ok('GET', `/meetings/${id + 1}`)
     assert.deepEqual([members, agenda], [[ada, bo], [{ id: 1, label: '1', title: 'Accounts' }]])

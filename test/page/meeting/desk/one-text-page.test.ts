@@ -196,7 +196,7 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     assert.equal(await next.getByLabel('Wording of the motion').inputValue(), `${whole}\nTrailer`)
     await lookAt(next, 'one-text-rewrite')
     await next.getByLabel('Wording of the motion').fill(mower)
-    await goOn(next, 'Save the item')
+    await scrollAndPress(mainButton(next, 'Save the item'))
     await next.getByLabel('Wording of the motion').waitFor({ state: 'detached' })
     assert.deepEqual(
       [...(await club.db.sql`select text from plenum.item where meeting_id = ${copy}`)],

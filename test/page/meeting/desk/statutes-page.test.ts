@@ -150,7 +150,7 @@ suite('the votes that statutes ask for, in the browser', { skip }, async () => {
     await scrollAndPress(chair.getByText(/^Voting by shares/))
     await chooseIn(chair, /^Proportion of all shares/, 'Percent')
     await lookAt(chair, 'statutes-rules')
-    await press(button(chair, 'Use these rules'))
+    await scrollAndPress(button(chair, 'Use these rules'))
     await button(chair, 'Enter the shares').first().waitFor()
     const [{ rules }] = await sql`select rules from plenum.assembly where meeting_id = ${meeting.id}`
     const { tie, sharesQuorum, leastCast } = rules.majorities.ordinary

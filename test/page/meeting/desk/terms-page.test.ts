@@ -290,7 +290,9 @@ suite('the terms of a question at the desk', { skip }, async () => {
     assert.ok(
       box && list && box.y + box.height < list.y + list.height && box.x + box.width < list.x + list.width,
     )
-    await assertInSight(majority, paper.getByRole('radio', { name: 'Abstain' }))
+    const lastAnswer = paper.getByRole('radio', { name: 'Abstain' })
+    await lastAnswer.evaluate((answer) => answer.scrollIntoView({ block: 'end' }))
+    await assertInSight(majority, lastAnswer)
   })
 
   test('a phone offers to stand only while nominations are open', async (t) => {

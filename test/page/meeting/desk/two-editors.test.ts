@@ -8,6 +8,7 @@ import { askAll, confirm } from '../../../support/desk-page.ts'
 import { button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { until } from '../../../support/until.ts'
 import { inHours, makeLongVote } from '../../../support/long-vote.ts'
+import { scrollAndPress } from '../../../support/preparing.ts'
 
 suite('two people edit one text', { skip: noChromium }, async () => {
   const club = await openAssociation({ after })
@@ -125,12 +126,12 @@ suite('two people edit one text', { skip: noChromium }, async () => {
       chairs: [ada],
       members: null,
     })
-    await press(button(page, 'Save'))
+    await scrollAndPress(button(page, 'Save'))
     assert.equal(await page.getByRole('dialog').getByRole('textbox').inputValue(), 'Their title')
     await picture(page, 'two-editors')
     await confirm(page, 'Back to my form')
     assert.equal((await club.ok('GET', path)).title, 'Their title')
-    await press(button(page, 'Save'))
+    await scrollAndPress(button(page, 'Save'))
     await confirm(page, 'Replace it')
     await until('it is saved', async () => (await club.ok('GET', path)).title === 'My title')
     assert.equal((await club.ok('GET', path)).place, 'Their hall')

@@ -55,10 +55,10 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await lookAt(chair, 'agenda-paste-wording')
     // The button leads to each question that has no answer yet.
     for (const answer of ['Yes: two thirds', 'One motion']) {
-      await press(button(chair, 'Add 6 items'))
+      await scrollAndPress(button(chair, 'Add 6 items'))
       await press(radio(chair, answer))
     }
-    await press(button(chair, 'Add 6 items'))
+    await scrollAndPress(button(chair, 'Add 6 items'))
     await chair.getByRole('table', { name: 'Agenda' }).waitFor()
     const stored = await sql`
       select text, background, draft ->> 'majority' majority from plenum.item where meeting_id = ${meeting.id} and kind = 'motion' order by id`
@@ -80,7 +80,7 @@ suite('preparing the agenda in the browser', { skip }, async () => {
       'Subscriptions\na) Adults £20\nb) Juniors £5',
     )
     await scrollAndPress(radio(chair, 'Several motions'))
-    await press(button(chair, 'Add 4 items'))
+    await scrollAndPress(button(chair, 'Add 4 items'))
     await assertRows(chair, [
       '1 Subscriptions',
       '1.1 Adults £20 Motion more than half',
@@ -114,7 +114,7 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await chooseRow(chair, 'Fees')
     await preview.getByLabel('Kind of “Fees”').selectOption('Motion')
     await lookAt(chair, 'agenda-paste')
-    await press(button(chair, 'Add 4 items'))
+    await scrollAndPress(button(chair, 'Add 4 items'))
     const [fees, board] = [
       'Fees Motion more than half',
       'Election of the board Election: 1 seat, 0 names most votes',
@@ -273,7 +273,7 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await typeIn(secretary.getByLabel('Add candidate'), meeting.name(5))
     await press(button(secretary, meeting.name(5)))
     await picture(secretary, 'agenda-secretary')
-    await press(button(secretary, 'Save the item'))
+    await scrollAndPress(button(secretary, 'Save the item'))
     await toldOf(other, 'agenda', ({ items }) => items[0]?.candidates?.[0]?.user === meeting.user(5))
   })
 

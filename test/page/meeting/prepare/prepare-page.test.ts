@@ -61,7 +61,7 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     await press(chair.getByRole('group', { name: 'Proxies' }).getByLabel('Allowed'))
     await typeIn(chair.getByLabel('One member may hold'), '2')
     await lookAt(chair, 'prepare-rules')
-    await press(button(chair, 'Use these rules'))
+    await scrollAndPress(button(chair, 'Use these rules'))
     await press(button(chair, 'Put on the agenda'))
     await button(chair, '1 Shall the fee be 15?').waitFor()
     const { quorum, mandates, secretVotes, source } = (await stored()) ?? houseRules
@@ -138,7 +138,7 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     await scrollAndPress(chair.locator('summary', { hasText: 'Change to the club rules' }))
     await picture(chair, 'prepare-conditions')
     await scrollAndPress(button(chair, 'Remove “Change to the club rules”'))
-    await press(button(chair, 'Use these rules'))
+    await scrollAndPress(button(chair, 'Use these rules'))
     await button(chair, 'Write the agenda').waitFor()
     assert.deepEqual((await stored())?.majorities, {
       ordinary: { ...usualRules.majorities.ordinary, base: 'present' },
@@ -151,7 +151,7 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     await press(button(chair, /^Rules/))
     await chair.getByText('that is 5 of 13 members').waitFor()
     await press(chair.getByLabel('Allowed: you choose for each vote'))
-    await press(button(chair, 'Use these rules'))
+    await scrollAndPress(button(chair, 'Use these rules'))
     await button(chair, 'Write the agenda').waitFor()
     assert.deepEqual(await stored(), { ...houseRules, quorum, secretVotes: true })
 
@@ -169,7 +169,7 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     await chair.getByRole('group', { name: 'Change of purpose' }).first().waitFor()
     await picture(chair, 'prepare-preset')
     await scrollAndPress(radio(chair, 'Our own'))
-    await press(button(chair, 'Use these rules'))
+    await scrollAndPress(button(chair, 'Use these rules'))
     await button(chair, /^Rules Quorum: 7 members/).waitFor()
     const own = {
       ...{ ...houseRules, secretVotes: true, quorum: { at: 'opening', persons: 7, represented: true } },
@@ -235,7 +235,7 @@ suite('preparing an assembly in the browser', { skip }, async () => {
 
     await press(button(chair, /^Rules/))
     await startFromPreset(chair, 'Germany')
-    await press(button(chair, 'Use these rules'))
+    await scrollAndPress(button(chair, 'Use these rules'))
     const dialog = chair.getByRole('dialog', { name: 'These rules make a proxy void' })
     await dialog.getByText(`${holder} votes for ${principal}`).waitFor()
     await press(button(dialog, 'Use these rules'))
@@ -256,7 +256,7 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     await press(radio(chair, 'Deutschland'))
     await press(chair.getByLabel('Zulässig: Sie wählen'))
     await lookAt(chair, 'prepare-rules-de')
-    await press(button(chair, 'Diese Regeln verwenden'))
+    await scrollAndPress(button(chair, 'Diese Regeln verwenden'))
     await button(chair, 'Tagesordnung eingeben').waitFor()
     await lookAt(chair, 'prepare-checklist-de')
   })
@@ -275,7 +275,7 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     await chair.keyboard.insertText('2')
     await picture(chair, 'prepare-more-rules', true)
     await lookAt(chair, 'prepare-reconvened')
-    await press(button(chair, 'Use these rules'))
+    await scrollAndPress(button(chair, 'Use these rules'))
     await button(chair, 'Write the agenda').waitFor()
     await warning.waitFor()
     const rules = await stored()

@@ -64,7 +64,7 @@ suite('what a meeting leaves open', { skip: noChromium }, async () => {
     await scrollAndPress(button(page, '2. Name'))
     await page.locator('textarea:focus').waitFor()
     await write(field(page, 'Decision'), 'We are Riverside.')
-    await scrollAndPress(page.locator('.table-decision summary', { hasText: 'More actions' }))
+    await scrollAndPress(page.locator('.table-item summary', { hasText: 'More actions' }))
     await write(page.locator('#table-mover'), 'Cy')
     await ask(other, { type: 'item', item: 2, mover: 'Di', seconder: 'Ed' })
     await page.waitForFunction(

@@ -128,7 +128,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
       '1. Mooring fees\n2. The pontoon\n\n3. Any other business',
     )
     await lookAt(office, 'table-form')
-    await press(button(office, 'Create the meeting'))
+    await scrollAndPress(button(office, 'Create the meeting'))
     await scrollAndPress(button(office, 'Send 7 invitations'))
     await confirmMails(office)
     assert.match(await mails(), /1\. Minutes of 8 December 2020.*2\. Mooring fees/)
@@ -198,7 +198,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     )
     await office.getByText(/^\d\.2 Budget/).waitFor()
     await lookAt(office, 'sub-items-table-form')
-    await press(button(office, 'Create the meeting'))
+    await scrollAndPress(button(office, 'Create the meeting'))
     await office.waitForURL(/invitations/)
     const id = Number(/meeting\/(\d+)/.exec(office.url())[1])
     const page = await open(t, `/meeting/${await keyPath(id, ada)}`)

@@ -105,11 +105,11 @@ suite('the invitations of a meeting', { skip }, async () => {
       await page.getByLabel('Outgoing server').fill(`127.0.0.1:${smtp.settings.port}`)
       await scrollAndPress(page.getByText('More settings'))
       await page.getByLabel('Maximum e-mails per hour').fill('360000')
-      await press(button(page, 'Save and send a test to me'))
+      await scrollAndPress(button(page, 'Save and send a test to me'))
       await assertInSight(page.getByRole('alert').getByText(/refuses the user name or the password/))
       await see('3-password')
       await page.getByLabel('Its password').fill(account.password)
-      await press(button(page, 'Save and send a test to me'))
+      await scrollAndPress(button(page, 'Save and send a test to me'))
       await assertInSight(
         page.getByText(`The test was sent to ${account.sender}.`),
         button(page, 'Send 8 invitations'),

@@ -72,7 +72,7 @@ suite('what the organiser sees of mails that do not reach members', { skip: noCh
     await scrollAndPress(page.getByRole('checkbox'))
     await assertInSight(page.getByText(/Sending takes about 4 days\.\s+Voting ends on .* Not all e-mails/))
     await see(page, 'mail-asking')
-    await press(button(page, 'Send to 4 members'))
+    await scrollAndPress(button(page, 'Send to 4 members'))
     await button(page, 'Stop sending').waitFor()
     await vote.begin()
     await vote.desk('extension', { until: `${inHours(100)}:00Z` })

@@ -3,7 +3,7 @@ import { after, suite, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { openAssociation } from '../../../support/association.ts'
 import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
-import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
+import { assertInSight, button, laptop, press, smallPhone, settled } from '../../../support/in-sight.ts'
 import { openMailServer, trustingMail } from '../../../support/mail-server.ts'
 import {
   addressOf,
@@ -64,8 +64,10 @@ suite('votes without a meeting, from the organiser’s page to the minutes', { s
     await write(field(page, 'What is proposed?'), 'A new eight for €12,000')
     await tick(page, 'In charge of the vote', 'Ada Müller')
     await see(page, 'board-1-form')
-    await press(button(page, 'Preview the invitation'))
+    await scrollAndPress(button(page, 'Preview the invitation'))
     const vote = await voteOn(club, page)
+    await settled(button(page, 'Send to 3 members'))
+    await button(page, 'Send to 3 members').scrollIntoViewIfNeeded()
     await assertInSight(button(page, 'Send to 3 members'))
     await see(page, 'board-2-check')
     const preview = await openTab(link(page, 'See it as a member'))
@@ -126,7 +128,7 @@ suite('votes without a meeting, from the organiser’s page to the minutes', { s
     await tick(page, 'Leitung der Abstimmung', 'Ada Müller')
     await pick(page.getByLabel('Offen oder geheim'), 'Nur die Summen')
     await see(page, 'council-1-form')
-    await press(button(page, 'Aufruf zur Kandidatur ansehen'))
+    await scrollAndPress(button(page, 'Aufruf zur Kandidatur ansehen'))
     const vote = await voteOn(club, page)
     await sendDraft(page, 'An 5 Mitglieder senden')
     await page.getByText('Beginnt später').waitFor()

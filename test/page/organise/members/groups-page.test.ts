@@ -36,7 +36,7 @@ suite('groups of members', { skip: noChromium }, async () => {
     await write(field(page, 'Name of the group'), 'Archive team')
     await tick(page, 'Who is in it?', 'Ben Cole', 'Cem Dal', 'Dia Ek')
     await see(page, 'groups-form')
-    await press(button(page, 'Save'))
+    await scrollAndPress(button(page, 'Save'))
     await link(page, 'Archive team (3)').waitFor()
     await see(page, 'groups-list')
 
@@ -53,7 +53,7 @@ suite('groups of members', { skip: noChromium }, async () => {
     await pick(field(page, 'Group without a vote on this'), 'Board (1)')
     await unfold(page, 'question')
     await see(page, 'groups-vote')
-    await press(button(page, 'Preview the invitation'))
+    await scrollAndPress(button(page, 'Preview the invitation'))
     const { voters, terms, plan } = await (await voteOn(club, page)).desk()
     assert.deepEqual([voters.map(({ id }) => id), terms.memberDays], [[ben, cem, dia], 28])
     assert.deepEqual(plan.questions[0].draft['barred'], [ada, dia])
@@ -85,7 +85,7 @@ suite('groups of members', { skip: noChromium }, async () => {
     )
     await page.getByText('Leaving, as they were not elected: Ada Berg (Council).').waitFor()
     await see(page, 'groups-board')
-    await press(button(page, 'Save'))
+    await scrollAndPress(button(page, 'Save'))
     await page.getByText('The board is now: Ben Cole').waitFor()
     assert.deepEqual(
       (await draft.desk()).voters.map(({ id }) => id),

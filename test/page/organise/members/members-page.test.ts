@@ -73,7 +73,7 @@ suite("the organiser's list of members", { skip }, async () => {
       await press(page.getByRole('textbox', { name: 'E-mail' }))
       await page.keyboard.type('bo@example.org')
       await shot('form')
-      await press(button(page, 'Save'))
+      await scrollAndPress(button(page, 'Save'))
       await page.getByText('bo@example.org').waitFor()
     })
 
@@ -126,7 +126,7 @@ suite("the organiser's list of members", { skip }, async () => {
       await press(page.getByRole('link', { name: /^(Board|Which group runs the association)/ }))
       await press(page.getByRole('checkbox', { name: 'Anna Berg' }))
       await picture(page, `members-board-${viewport.width}`)
-      await press(button(page, 'Save'))
+      await scrollAndPress(button(page, 'Save'))
       await scrollAndPress(button(page, 'Bo Berg'))
       assert.deepEqual(
         [await voteless.isChecked(), await page.getByLabel('Date of birth').inputValue()],

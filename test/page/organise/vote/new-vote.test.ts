@@ -68,7 +68,7 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
     const vote = await voteOn(club, page)
     await settled(button(page, 'Send to 7 members'))
     await see(page, 'new-preview')
-    await press(button(page, 'Send to 7 members'))
+    await scrollAndPress(button(page, 'Send to 7 members'))
     assert.match((await mailTo(smtp, 'Gus', /Repair the roof/)).text, /Work would begin in May/)
     assert.deepEqual(
       [await clicks(), await vote.phase(), await papersOf(vote.id)],
@@ -135,7 +135,7 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
     const page = await club.visit(t, browser, 'vote/new/election', options)
     await write(field(page, 'What is the election for?'), 'Treasurer')
     await press(page.getByLabel('Take nominations first'))
-    await press(button(page, 'Preview the call for nominations'))
+    await scrollAndPress(button(page, 'Preview the call for nominations'))
     const { terms, opens, nominationsUntil } = await (await voteOn(club, page)).desk()
     assert.deepEqual([terms.names, Date.parse(opens) - Date.parse(nominationsUntil!)], ['secret', 86_400_000])
   })
@@ -183,7 +183,7 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
       /comment/,
     ])
       assert.match(said, words)
-    await press(button(page, 'Preview the call for nominations'))
+    await scrollAndPress(button(page, 'Preview the call for nominations'))
     const [before, now] = [await last.desk(), await (await voteOn(club, page)).desk()]
     const periods = ({ nominationsUntil, opens, until }) =>
       [opens, until].map((time) => Date.parse(time) - Date.parse(nominationsUntil))
@@ -224,7 +224,7 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
     await picture(page, 'meeting-in-the-past-phone')
     await write(field(page, 'Date and time'), '2100-03-14T19:00')
     await warning.waitFor({ state: 'detached' })
-    await press(button(page, 'Create the meeting'))
+    await scrollAndPress(button(page, 'Create the meeting'))
     await page.waitForURL(new RegExp(`#meeting/${id + 1}$`))
     const { title, place, chairs, agenda } = await club.ok('GET', `/meetings/${id + 1}`)
     assert.deepEqual(

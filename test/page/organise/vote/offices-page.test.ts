@@ -40,7 +40,7 @@ test(
     await see(page, 'offices-unfolded')
     await unfold(page, 'question', 'nominations', 'voters', 'terms', 'offices')
     await see(page, 'offices-form')
-    await press(button(page, 'Preview the call for nominations'))
+    await scrollAndPress(button(page, 'Preview the call for nominations'))
     const vote = await voteOn(club, page)
     assert.deepEqual(
       (await vote.desk('release', {})).questions.map(

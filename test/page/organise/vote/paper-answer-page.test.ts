@@ -25,7 +25,7 @@ test('an answer on paper can be corrected, but not by a request that was held up
   async function send(): Promise<number> {
     const [answer] = await Promise.all([
       page.waitForResponse(/vote\.paper$/),
-      press(button(page, 'Enter the answer')),
+      scrollAndPress(button(page, 'Enter the answer')),
     ])
     return answer.status()
   }

@@ -71,7 +71,7 @@ test(
     await pick(desk.getByLabel('Preset'), 'PostgreSQL Europe’s election')
     await pick(desk.locator('[id$=-seats]'), '2 seats')
     await tick(desk, 'The tellers', 'Ben Cole', 'Cem Dal', 'Dora Ek')
-    await press(button(desk, 'Preview the call for nominations'))
+    await scrollAndPress(button(desk, 'Preview the call for nominations'))
     const vote = await voteOn(club, desk)
     await button(desk, 'Send to 9 members').waitFor()
     await see(desk, 'pgeu-1-preview')

@@ -77,7 +77,7 @@ test(
     await pick(desk.locator('[id$=-seats]'), '2 seats')
     await scrollAndPress(desk.getByText('More options'))
     await scrollAndPress(desk.getByLabel('Voters rank the names'))
-    await press(button(desk, 'Preview the invitation'))
+    await scrollAndPress(button(desk, 'Preview the invitation'))
     const vote = await voteOn(club, desk)
     await button(desk, 'Start without e-mail').waitFor()
     await see(desk, 'project-4-draft')

@@ -3,8 +3,9 @@ import { after, suite, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { openAssociation } from '../../../support/association.ts'
 import { launchChromium, noChromium } from '../../../support/browser.ts'
-import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
+import { assertInSight, button, laptop, smallPhone } from '../../../support/in-sight.ts'
 import { addressOf, field, pick, see, unfold, voteOn, write } from '../../../support/organise-vote.ts'
+import { scrollAndPress } from '../../../support/preparing.ts'
 
 suite('the secrecy that the form of a vote proposes', { skip: noChromium }, async () => {
   const club = await openAssociation({ after })
@@ -25,7 +26,7 @@ suite('the secrecy that the form of a vote proposes', { skip: noChromium }, asyn
     await write(field(page, 'Names, one per line'), 'Ben\nCem')
   }
   async function stored(page: Page) {
-    await press(button(page, 'Preview the invitation'))
+    await scrollAndPress(button(page, 'Preview the invitation'))
     const { terms, plan, obstacle, questions } = await (await voteOn(club, page)).desk()
     assert.ok(!obstacle)
     return [terms.names, terms.byPost, plan.keys?.holders, questions[0].election.method]
@@ -33,7 +34,9 @@ suite('the secrecy that the form of a vote proposes', { skip: noChromium }, asyn
 
   test('an election is secret, and takes postal ballots, without a further press', async (t) => {
     const page = await club.visit(t, browser, 'vote/new/election', options)
-    await assertInSight(page.getByText('The vote is secret.'), byPost(page))
+    await assertInSight(page.getByText('The vote is secret.'))
+    await button(page, 'Preview the invitation').scrollIntoViewIfNeeded()
+    await assertInSight(button(page, 'Preview the invitation'), byPost(page))
     assert.ok(await byPost(page).isChecked())
     await fillIn(page)
     await see(page, 'secrecy-proposed')
@@ -43,7 +46,7 @@ suite('the secrecy that the form of a vote proposes', { skip: noChromium }, asyn
 
   test('what its author chooses stays', async (t) => {
     const page = await club.visit(t, browser, 'vote/new/election', { ...options, viewport: smallPhone })
-    await press(byPost(page))
+    await scrollAndPress(byPost(page))
     await fillIn(page)
     assert.deepEqual(await stored(page), ['secret', false, 'server', 'limited'])
 

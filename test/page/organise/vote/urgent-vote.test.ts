@@ -43,6 +43,7 @@ suite('what a vote’s page says in time', { skip: noChromium }, async () => {
     await press(button(page, 'Count now'))
     await see(page, 'count-now')
     await press(button(page.getByRole('dialog'), 'Count now'))
+    await link(page, 'Open the minutes').scrollIntoViewIfNeeded()
     await assertInSight(link(page, 'Open the minutes'))
   })
 

@@ -1,15 +1,20 @@
 import assert from 'node:assert/strict'
-import { execFile } from 'node:child_process'
+import { execFile, spawn } from 'node:child_process'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { test } from 'node:test'
+import { setTimeout as wait } from 'node:timers/promises'
 import { promisify } from 'node:util'
+import { freePort } from '../../demo/port.ts'
 import { commands } from '../../src/server/settings/commands.ts'
 import { flagsByName } from '../../src/server/settings/flags.ts'
 import { createEmptyDatabase } from '../support/association.ts'
-import { blocks, pages, read } from '../support/manual.ts'
-import { builtBundle, runPlenum } from '../support/server.ts'
+import { hasProgram } from '../support/broker.ts'
+import { createDatabase } from '../support/database.ts'
+import { blocks, pages, read, root } from '../support/manual.ts'
+import { builtBundle, denoBinary, Plenum, runPlenum } from '../support/server.ts'
+import { Deadline } from '../support/timeouts.ts'
 
 /** The changelog also has what earlier releases were told. */
 const current = pages.filter((page) => page !== 'CHANGELOG.md')
@@ -72,3 +77,34 @@ test('the commands of docs/operator/association.md run as they are printed', asy
   assert.match(await readFile(join(cwd, 'links.csv'), 'utf8'), /Ada Müller.*https:\S+\/join\/1\//)
   assert.equal((await db.sql`select from membership_meeting where id = 1`).length, 0)
 })
+
+for (const runtime of ['node', 'deno'])
+  test(`the README's lines start a copy of the bundle beside a site's tables, on ${runtime}`, async (t) => {
+    if (!hasProgram('curl')) return t.skip('no curl here')
+    const [db, home] = await Promise.all([createDatabase(), mkdtemp(join(tmpdir(), 'plenum-docs-'))])
+    t.after(() => Promise.all([db.drop(), rm(home, { recursive: true })]))
+    const listen = `127.0.0.1:${await freePort()}`
+    const PATH = [dirname(process.execPath), dirname(denoBinary), process.env['PATH']].join(':')
+    const options = { cwd: root, env: { PATH, HOME: home, PLENUM_LISTEN: listen, DENO_NO_UPDATE_CHECK: '1' } }
+    const lines = blocks(read('README.md'), 'sh')
+      .join('')
+      .replaceAll('dist/plenum.js', `'${builtBundle}'`)
+      .replaceAll('postgres:///postgresqleu', `'${db.url}'`)
+      .replaceAll('127.0.0.1:8199', listen)
+      .split('\n')
+    const printed = (program: string): string[] => [
+      '-c',
+      `exec ${lines.find((line) => line.startsWith(`${program} `)) ?? assert.fail(`no line runs ${program}`)}`,
+    ]
+    const run = (program: string) => promisify(execFile)('/bin/sh', printed(program), options)
+
+    await run('cp')
+    const plenum = new Plenum(spawn('/bin/sh', printed(runtime), options), listen)
+    const deadline = new Deadline(60_000)
+    while ((await plenum.get('/readyz').catch(() => null))?.status !== 200) {
+      assert.ok(!plenum.hasExited && !deadline.isOver, plenum.stderr.join('\n'))
+      await wait(100)
+    }
+    assert.equal((await run('curl')).stdout, 'ok\n')
+    assert.equal(await plenum.stop(), 0)
+  })

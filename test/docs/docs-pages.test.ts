@@ -150,3 +150,13 @@ test('every picture is shown on a page, and is made by `npm run pictures`', () =
     new Set(Array.from(taken, ([, name]) => name)),
   )
 })
+
+test('the architecture names the file of each function that it cites', () => {
+  const cited = [...read('docs/contributor/architecture.md').matchAll(/`(\w+)\(\)`(?: \(`([^`]+)`\))?/g)]
+  assert.ok(cited.length > 20)
+  for (const [, name, file] of cited) {
+    assert.ok(file, `${name}() has no file`)
+    const source = read(file.startsWith('test/') ? file : `src/${file}`)
+    assert.ok(new RegExp(`(function|const) ${name}\\b`).test(source), `${name}() is not in ${file}`)
+  }
+})

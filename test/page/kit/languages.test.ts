@@ -77,7 +77,7 @@ suite('members’ pages pass axe and fit a phone', { skip: noChromium }, async (
       await assertInSight(button(page, member['result.back']))
       await check(page, 'result')
       await chairs({ type: 'finish' })
-      await assertInSight(page.getByRole('link', { name: member['end.minutes'] }))
+      await assertInSight(page.getByRole('link', { name: textsOf('sheets')['end.minutes'] }))
       await check(page, 'closing')
     })
 

@@ -6,7 +6,7 @@ import { launchChromium, noChromium, openPage, picture } from '../../support/bro
 import { askAll, goOn, pollOf } from '../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../support/in-sight.ts'
 import { link, tick } from '../../support/organise-vote.ts'
-import { startFromPreset } from '../../support/preparing.ts'
+import { startFromPreset, scrollAndPress } from '../../support/preparing.ts'
 import { currentRuntime } from '../../support/server.ts'
 import { questionOn, reach } from '../../support/vote-page.ts'
 
@@ -74,7 +74,7 @@ suite('votes before a meeting', { skip }, async () => {
     await press(link(office, 'Votes in advance'))
     await tick(office, 'Who has answered on paper', 'Eva Lund')
     await reach(office.getByRole('group', { name: '1. Roof' }).getByRole('radio', { name: 'Yes' }))
-    await press(button(office, 'Enter the answer'))
+    await scrollAndPress(button(office, 'Enter the answer'))
     await see(office, 'office', office.getByText('3 of 6 have voted'))
 
     const member = await open(await vote.pathOf(ben), smallPhone)
@@ -145,7 +145,7 @@ suite('votes before a meeting', { skip }, async () => {
     await reach(desk.getByLabel('Members may vote before the meeting'))
     await desk.getByLabel('If a motion is amended').selectOption('stand')
     await see(desk, 'rules', desk.getByLabel('A vote in advance is cancelled'))
-    await press(button(desk, 'Use these rules'))
+    await scrollAndPress(button(desk, 'Use these rules'))
     await desk.getByLabel('If a motion is amended').waitFor({ state: 'detached' })
     await vote.cast(cem, 0)
     await press(desk.locator('#step-rules'))
@@ -177,14 +177,14 @@ suite('votes before a meeting', { skip }, async () => {
       office.getByText('Enter it as it is.'),
     )
     await reach(office.getByRole('radio', { name: 'Yes' }))
-    await press(button(office, 'Enter the answer'))
+    await scrollAndPress(button(office, 'Enter the answer'))
     await office.getByText('3 of 6 have voted').waitFor()
 
     const desk = await openPage(t, browser, club.plenum, await vote.pathOf(ada), { viewport: laptop })
     await press(desk.locator('#step-rules'))
     await startFromPreset(desk, 'British society')
     for (const answer of ['Back', 'Go ahead']) {
-      await press(button(desk, 'Use these rules'))
+      await scrollAndPress(button(desk, 'Use these rules'))
       await see(
         desk,
         'ask-desk',

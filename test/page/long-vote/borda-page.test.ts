@@ -8,6 +8,7 @@ import { election, makeLongVote } from '../../support/long-vote.ts'
 import { link, pick, see, tick, unfold, voteOn, write } from '../../support/organise-vote.ts'
 import { currentRuntime } from '../../support/server.ts'
 import { assertAtTop, reach } from '../../support/vote-page.ts'
+import { scrollAndPress } from '../../support/preparing.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
@@ -30,7 +31,7 @@ test('a Borda election without a meeting', { skip }, async (t) => {
     await page.getByText('each ranking, without names').waitFor()
     await tick(page, 'The tellers', 'Ben', 'Cem', 'Dora')
     await see(page, 'pgeu')
-    await press(button(page, 'Preview the call for nominations'))
+    await scrollAndPress(button(page, 'Preview the call for nominations'))
     const { terms, questions, nominationsUntil, opens, until } = await (await voteOn(club, page)).desk()
     assert.deepEqual([terms, questions[0].election], [{ ...longPresets.pgeu.terms, byPost: true }, borda])
     assert.deepEqual(

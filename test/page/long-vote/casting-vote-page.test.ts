@@ -75,7 +75,7 @@ test(
     await scrollAndPress(page.getByText('Majorities in your club rules'))
     await scrollAndPress(page.getByText('The chair has no vote of their own'))
     await see(page, 'casting-rule')
-    await press(button(page, 'Preview the invitation'))
+    await scrollAndPress(button(page, 'Preview the invitation'))
     await assertInSight(page.getByText('Ada Müller is in the chair, and by the rules has no vote'))
     await see(page, 'casting-check')
     const { questions } = await (await voteOn(club, page)).desk()

@@ -7,7 +7,7 @@ import { askAll } from '../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../support/in-sight.ts'
 import { assertFits, said } from '../../support/member-page.ts'
 import { secretRules } from '../../support/secret-vote.ts'
-import { pressInMore } from '../../support/preparing.ts'
+import { pressInMore, scrollAndPress } from '../../support/preparing.ts'
 
 async function look(page: Page, name: string): Promise<void> {
   for (const [size, viewport] of Object.entries({ phone: smallPhone, laptop })) {
@@ -29,7 +29,7 @@ suite('guests', { skip: noChromium }, async () => {
     const office = await club.visit(t, browser, `meeting/${id}`, { viewport: smallPhone })
     await pressInMore(office.getByRole('link', { name: 'Invite a guest' }))
     await office.getByLabel('Name', { exact: true }).fill('Greta Gast')
-    await press(button(office, 'Add the guest'))
+    await scrollAndPress(button(office, 'Add the guest'))
     await assertInSight(office.getByText('Greta Gast'), office.getByRole('link', { name: 'their links' }))
     await look(office, 'organiser')
     const [{ id: greta }] = (await club.ok('GET', `/meetings/${id}`)).guests

@@ -48,7 +48,7 @@ suiteInEachFont('flat owners in the browser', { skip }, async (font) => {
     // Wherever else the form stands, the buttons may cover a part of a field.
     await chair.locator('.prepare-rules').evaluate((form) => form.scrollIntoView({ block: 'end' }))
     await lookAt(chair, 'shares-rules')
-    await press(button(chair, 'Use these rules'))
+    await scrollAndPress(button(chair, 'Use these rules'))
 
     await goOn(chair, 'Enter the shares')
     for (const [name, shares] of owners) await typeIn(chair.getByLabel(name), shares)
@@ -143,7 +143,7 @@ suiteInEachFont('flat owners in the browser', { skip }, async (font) => {
     await chooseIn(second, /^A second threshold/, 'Fraction')
     await second.getByLabel('Of what').selectOption('present')
     await lookAt(chair, 'shares-second')
-    await press(button(chair, 'Use these rules'))
+    await scrollAndPress(button(chair, 'Use these rules'))
     await mainButton(chair, 'Enter the shares').waitFor()
     const [{ rules }] = await sql`select rules from plenum.assembly where meeting_id = ${meeting.id}`
     const { by, and } = rules.majorities.ordinary

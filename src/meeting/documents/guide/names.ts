@@ -3,6 +3,7 @@ import ofDesk from '../../../texts/en/desk.json' with { type: 'json' }
 import ofHall from '../../../texts/en/hall.json' with { type: 'json' }
 import ofInvitations from '../../../texts/en/invitations.json' with { type: 'json' }
 import ofMember from '../../../texts/en/member.json' with { type: 'json' }
+import ofSheets from '../../../texts/en/sheets.json' with { type: 'json' }
 import ofVote from '../../../texts/en/vote.json' with { type: 'json' }
 import type { Language } from '../../../texts/languages.ts'
 
@@ -10,14 +11,16 @@ const deskIn = catalogue('desk', ofDesk)
 const hallIn = catalogue('hall', ofHall)
 const invitationsIn = catalogue('invitations', ofInvitations)
 const memberIn = catalogue('member', ofMember)
+const sheetsIn = catalogue('sheets', ofSheets)
 const voteIn = catalogue('vote', ofVote)
 
 /** The words of the screen that the guides quote, by their names in the catalogue `guide`. */
 export function screenNames(language: Language): Record<string, string> {
-  const [desk, hall, member, vote] = [
+  const [desk, hall, member, sheets, vote] = [
     deskIn(language),
     hallIn(language),
     memberIn(language),
+    sheetsIn(language),
     voteIn(language),
   ]
   return {
@@ -48,8 +51,8 @@ export function screenNames(language: Language): Record<string, string> {
     move: member('amend.title'),
     stand: member('names.stand'),
     proxy: member('proxy.title'),
-    read: member('end.minutes'),
-    code: member('end.code'),
+    read: sheets('end.minutes'),
+    code: sheets('end.code'),
     cast: vote('voted.open', { n: 1 }),
     change: vote('voted.change', { n: 1 }),
     inBox: vote('secret.inBox', { n: 1 }),

@@ -21,6 +21,7 @@ test(
     await lookAt(page, 'edit-form')
     await press(page.getByText('Correct a name'))
     await press(page.getByLabel('Name, Cleo'))
+    await page.keyboard.press('End')
     await page.keyboard.type('patra')
     await press(button(page, 'Save'))
     await page.getByText(/Present:.*Cleopatra/).waitFor()

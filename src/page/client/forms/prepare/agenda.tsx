@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { State } from '../../live/state.ts'
 import { AddItems } from './add-items.tsx'
 import { AgendaTable } from './agenda-table.tsx'
@@ -22,7 +22,7 @@ export function useAgenda(state: State): Agenda {
   const [open, setOpen] = useState<number | 'new' | null>(null)
   const last = useRef(open)
   // The chair goes on where they were in a long table.
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (open === null && last.current !== null) document.getElementById(`edit-item-${last.current}`)?.focus()
     last.current = open
   }, [open])

@@ -10,6 +10,7 @@ import { Details } from './details.tsx'
 import { ItemLine, takesAmendments } from '../../proceedings/items.tsx'
 import type { Open } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
+import { s } from './sheet-texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
 import { AsMoved } from '../../proceedings/outcome.tsx'
 
@@ -25,7 +26,7 @@ export function Agenda({ state, open, instead }: AgendaProps): JSX.Element {
       <Title>{t('tab.agenda')}</Title>
       <Details state={state} />
       <Papers state={state} item={null} />
-      {agenda.length === 0 && <p class="hint">{t('agenda.empty')}</p>}
+      {agenda.length === 0 && <p class="hint">{s('agenda.empty')}</p>}
       <ol class="entries">
         {agenda.map((item) => (
           <li

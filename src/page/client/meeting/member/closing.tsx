@@ -44,7 +44,7 @@ export function Closing({ state }: { state: State }): JSX.Element {
           </a>
         </p>
         <a class="big" href={minutesAddress}>
-          {t('end.minutes')}
+          {s('end.minutes')}
         </a>
       </Footer>
     </section>
@@ -70,7 +70,7 @@ export function CheckCode({ state, code, seal }: CodeProps): JSX.Element {
     <>
       {found === 'other' && <Alarm text={s('computed.other')} />}
       <details>
-        <summary>{t('end.code')}</summary>
+        <summary>{s('end.code')}</summary>
         <p class="step-text check-code">
           <code>{code}</code>
           <button type="button" class="slim" onClick={() => void copy()}>

@@ -1,5 +1,7 @@
 /** The entry point of the chair's and the secretary's page: see desk/load.ts. */
+import '../../kit/style/blocks.css'
 import '../../ballot/look.css'
+import '../../ballot/compact.css'
 import '../desk/desk.css'
 import '../../forms/unsaved/unsaved.css'
 export { DeskOrTable as Desk } from '../table/choice.tsx'

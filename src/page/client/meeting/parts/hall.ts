@@ -1,4 +1,5 @@
 /** The entry point of what ushers and tellers do in the hall: see use-part.ts. */
+import '../../kit/style/blocks.css'
 import '../hall/hall.css'
 export { Counting } from '../hall/counting.tsx'
 export { Door } from '../hall/door.tsx'

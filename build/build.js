@@ -35,7 +35,7 @@ if (contents) {
 /** A page that is handed out alone ends with the licences of what is in it. */
 async function pageAsFile(name) {
   const licences = await licencesOfBundle(inOneFile([standalone[name]]), `${name}.html`)
-  return `${htmlOf(pages[name])}<!--\n${licences.replace(/--!?>/g, '-- >')}-->\n`
+  return `${htmlOf(pages[name]).toString()}<!--\n${licences.replace(/--!?>/g, '-- >')}-->\n`
 }
 
 /** Merges the esbuild metafiles of several builds, as if one build had produced one file. */

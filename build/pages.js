@@ -139,7 +139,9 @@ async function buildParts(page, loaded, reuse) {
   const parts = `${folder}/${page}/parts`
   const sources = existsSync(parts) ? readdirSync(parts).filter((file) => /^[a-z]+\.tsx?$/.test(file)) : []
   const partOf = (source) =>
-    reuse(`part ${page} ${source} ${loaded.join()}`, () => buildPart(page, source, loaded))
+    reuse(`part ${page} ${source} ${loaded.join()} ${[...scale].join()}`, () =>
+      buildPart(page, source, loaded),
+    )
   return (await Promise.all(sources.sort().map(partOf))).flat()
 }
 
@@ -179,11 +181,25 @@ const adopting = (style) =>
   style === ''
     ? ''
     : `{const s=document.styleSheets[0];` +
-      `s.insertRule(${JSON.stringify(`@media all{${withFallbacks(style.trim())}}`)},s.cssRules.length)}`
+      `s.insertRule(${JSON.stringify(`@media all{${finished(style.trim())}}`)},s.cssRules.length)}`
 
 /** Before each declaration with `dvh` puts the same with `vh`, for browsers that drop the former. */
 const withFallbacks = (style) =>
   style.replaceAll(/(?<=[{;])[a-z-]+:[^{};]*\ddvh[^{};]*/g, (one) => `${one.replaceAll('dvh', 'vh')};${one}`)
+
+const scaleStep = /(--(?:s\d|tiny|small|text|large|title)): ?0?([\d.]+rem);/g
+const scale = new Map(
+  Array.from(readFileSync(`${folder}/kit/style/tokens.css`, 'utf8').matchAll(scaleStep), ([, name, size]) => [
+    name,
+    size,
+  ]),
+)
+
+/** The scales of type and space never change in a browser, and a page is smaller with their values in place. */
+const withScale = (style) =>
+  style.replaceAll(scaleStep, '').replaceAll(/var\((--\w+)\)/g, (use, name) => scale.get(name) ?? use)
+
+const finished = (style) => withFallbacks(withScale(style))
 
 async function buildPage(name, reuse) {
   const { outputFiles, metafile } = await build({
@@ -205,7 +221,7 @@ async function buildPage(name, reuse) {
   const textOf = (file) => outputFiles.find(({ path }) => path.endsWith(file)).text.trim()
   const [code, style] = [
     `const PAGE_FILES=${files};${inside}${textOf('script.js')}`,
-    withFallbacks(textOf('style.css')),
+    finished(textOf('style.css')),
   ]
   const html = Buffer.from(`<!doctype html>
 <html lang="en">

@@ -112,7 +112,7 @@ test('a correction is added once for its form, and again once the form is edited
   const path = await over.pathOf(ada)
   async function openForm() {
     const { text: page } = await club.request('GET', `${path}/minutes?form=short`, {})
-    const [, action] = /action="([^"]*)#corrections">\s*<label for="text">/.exec(page)
+    const [, action] = /action="([^"]*)#corrections">(?:(?!<\/form>)[^])*<label for="text">/.exec(page)
     const headers = { origin: club.origin, 'content-type': 'application/x-www-form-urlencoded' }
     return async (text: string) => {
       const body = Buffer.from(`kind=correction&text=${text}`)

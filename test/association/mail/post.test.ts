@@ -98,7 +98,7 @@ test('members are invited, told what is stored, and sent the result; their link 
   assert.deepEqual(subjects(results), toAll('Result'))
   assert.match(
     results[0].text,
-    /boat\?\n {4}Rejected\n {4}0 for, 2 against\n {4}No invitation.*Zoë.*Cy\..*exported or printed\.\n\nChair\n {4}Elected: Ida\n/,
+    /No invitation.*Zoë.*Cy\..*exported or printed\.\n\nBuy a boat\?\n {4}Rejected\n {4}0 for, 2 against\n\nChair\n {4}Elected: Ida\n/,
   )
   const { toReport, reported } = (await listOf(vote)).counts
   assert.deepEqual([toReport, reported], [0, 3])

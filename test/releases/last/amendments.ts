@@ -50,4 +50,16 @@ export const amendments: readonly Amendment[] = [
     after: 'listed as present',
     reason: 'Wording: a plainer sentence in the mail.',
   },
+  {
+    file: 'test/association/mail/post.test.ts',
+    before: String.raw`boat\?\n {4}Rejected\n {4}0 for, 2 against\n {4}No invitation.*Zoë.*Cy\..*exported or printed\.\n`,
+    after: String.raw`No invitation.*Zoë.*Cy\..*exported or printed\.\n\nBuy a boat\?\n {4}Rejected\n {4}0 for, 2 against\n`,
+    reason: 'Wording: a mail says once what holds for all its decisions.',
+  },
+  {
+    file: 'test/association/api/once.test.ts',
+    before: String.raw`#corrections">\s*<label for="text">`,
+    after: String.raw`#corrections">(?:(?!<\/form>)[^])*<label for="text">`,
+    reason: 'Markup: the page first asks what is corrected. The request is the same.',
+  },
 ]

@@ -18,7 +18,7 @@ suite('sub-items at the desk', { skip: noChromium }, async () => {
     await chair.getByLabel(/^One item per line/).fill('1. Finance\na. Accounts\nb. Budget\n2. The pontoon')
     await lookAt(chair, 'sub-items-paste')
     await goOn(chair, 'Add 4 items')
-    await scrollAndPress(button(chair, '1.2 Budget').first())
+    await scrollAndPress(button(chair.getByRole('table'), '1.2 Budget'))
     await scrollAndPress(button(chair, 'Add a sub-item'))
     await chair.getByLabel('Title').fill('The bar')
     await goOn(chair, 'Save the item')

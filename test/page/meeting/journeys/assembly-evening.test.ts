@@ -163,7 +163,7 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   await chair.goesOn('Add 10 items')
   for (const [item, text] of Object.entries(texts)) {
     chair.begins('make an item a motion')
-    await chair.presses(button(stage, item))
+    await chair.presses(button(stage.getByRole('table'), item))
     await chair.types(desk.getByLabel(/^Text/), text)
     await chair.presses(radio(desk, 'Motion'))
     await chair.goesOn('Save the item')

@@ -60,3 +60,20 @@ export function splitAtReason(text: string): [before: string, reason: string] {
   if (!found) return [text.trim(), '']
   return [text.slice(0, found.index).trim(), text.slice(found.index + found[0].length).trim()]
 }
+
+const moverLabels =
+  /(?:moved|proposed|seconded)(?: by\b|:)|(?:mover|proposer|seconder|antragsteller(?:in)?|motionär):|proposée? par|propuest[ao] por/gi
+
+/** "Moved:" can also begin a wording, so the line may have only such labels and capitalised names. */
+function namesMover(line: string): boolean {
+  const [before, ...names] = line.split(moverLabels)
+  const isName = (words: string): boolean => /^:?(?: the)?(?: \p{Lu}[\p{L}.’'-]*){1,3}[,;)]* *$/u.test(words)
+  return (before === '' || before === '(') && names.length > 0 && names.every(isName)
+}
+
+/** A wording, and its last lines if they only say who moves and seconds it. */
+export function splitAtMovers(text: string): [wording: string, movers: string] {
+  const lines = text.split('\n')
+  const end = lines.findLastIndex((line, at) => at === 0 || !namesMover(line)) + 1
+  return [lines.slice(0, end).join('\n').trim(), lines.slice(end).join('\n')]
+}

@@ -52,6 +52,19 @@ test('labels give the wording and the background, in each language', () => {
   ])
 })
 
+test('who moves and seconds is background, but a wording after “Moved:” is not', () => {
+  for (const movers of ['Moved: Ada Berg\nSeconded: Bo Lind', 'Proposed by Ada Berg, seconded by Bo Lind.'])
+    assert.deepEqual(wordsOf(around(`Fees\nMotion: That fees rise.\n${movers}\nReason: Costs.`)), [
+      ['motion', 'Fees', 'That fees rise.', `${movers}\nCosts.`],
+    ])
+  for (const lines of [
+    'Moved: That fees rise.',
+    'Proposed: Fees are frozen',
+    'Moved by Ada Berg\nFees rise.',
+  ])
+    assert.deepEqual(wordingsOf(around(`Motion on fees\n${lines}`)), [`Motion on fees\n${lines}`])
+})
+
 test('the last item has its unindented lines, and the letter’s end is left out', () => {
   for (const [below, wording] of [
     ['The fee is £40.', 'Motion on fees\nThe fee is £40.'],

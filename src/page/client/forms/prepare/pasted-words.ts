@@ -2,7 +2,11 @@
 
 import { shortened } from '../../../../edge/text/shortened.ts'
 import { maxTitle } from '../../../../meeting/parts/agenda/invitation/items.ts'
-import { findMotion, splitAtReason } from '../../../../meeting/parts/agenda/invitation/labels.ts'
+import {
+  findMotion,
+  splitAtMovers,
+  splitAtReason,
+} from '../../../../meeting/parts/agenda/invitation/labels.ts'
 import type { PlacedLine } from '../../../../meeting/parts/agenda/invitation/outline.ts'
 
 export type Words = Readonly<{ title: string; text: string; background: string }>
@@ -26,10 +30,11 @@ export const titleFrom = (wording: string): string => shortened(wording.replace(
 export function motionWords(item: Pasted): Words {
   const all = allWordsOf(item)
   const labelled = findMotion(all)
-  const [text, reason] = splitAtReason(labelled?.wording ?? all)
+  const [moved, reason] = splitAtReason(labelled?.wording ?? all)
+  const [text, movers] = splitAtMovers(moved)
   if (!labelled) {
     if (text === '') return { title: item.title, text: all, background: '' }
-    return { title: splitAtReason(item.title)[0], text, background: reason }
+    return { title: splitAtReason(item.title)[0], text, background: joined(movers, reason) }
   }
   const [first = '', ...above] = labelled.above.trim().split('\n')
   const heading = [first.replace(/ ?:$/, ''), labelled.name].filter(Boolean).join(': ')
@@ -37,6 +42,6 @@ export function motionWords(item: Pasted): Words {
   return {
     title,
     text: text.replace(/^\p{Ll}/u, (letter) => letter.toUpperCase()),
-    background: joined(title === heading ? '' : heading, ...splitAtReason(above.join('\n')), reason),
+    background: joined(title === heading ? '' : heading, ...splitAtReason(above.join('\n')), movers, reason),
   }
 }

@@ -8,6 +8,7 @@ import { isBlankAbstention } from '../../voting/parts.ts'
 import { baseOf, needsText, spokenPart } from '../minutes/share.ts'
 import { answerText } from '../minutes/verdict.ts'
 import type { Vote } from '../minutes/votes.ts'
+import { capitalised } from '../warnings/sentences.ts'
 import type { DecisionWording } from './texts.ts'
 
 type Count = number | string | null | undefined
@@ -148,7 +149,14 @@ function mannerOrCounts(poll: MinutesPoll, outcome: Outcome, wording: DecisionWo
   // The chair's words can name voters, as in "with Bo against". They are public only where they are the outcome itself.
   // An extract keeps them, as a register may need "unanimously".
   const words = reader !== 'public' || declared.result === 'disposed' ? declared.words : undefined
-  return words ? figureTexts(hasManyDeclarations ? 'declared.quoted' : 'declared.words', { words }) : mark
+  return words ? chairsWords(words, wording) : mark
+}
+
+/** Where the head says who declared outcomes, "Unanimously" is enough. Anything longer could pass for a count, and is quoted. */
+function chairsWords(words: string, { facts, figureTexts, hasManyDeclarations }: DecisionWording): string {
+  if (!hasManyDeclarations) return figureTexts('declared.words', { words })
+  const isPlain = editionOf(facts).hasPlainWords && /^[\p{L}’']+( [\p{L}’']+)?$/u.test(words)
+  return isPlain ? capitalised(words) : figureTexts('declared.quoted', { words })
 }
 
 export function figuresText({ poll }: Vote, wording: DecisionWording): string {

@@ -25,8 +25,14 @@ function storyOf(steps: readonly NomineeAct[], t: MinutesTexts): string[] {
   ]
 }
 
+type Nominee = Readonly<{ name: string; story: string[] }>
+
 /** All nominees of an election in a meeting, unless its ballot already says all that is known of them. */
-export function nominees({ acts = [] }: MinutesItem, votes: readonly Vote[], t: MinutesTexts): Block[] {
+export function listedNominees(
+  { acts = [] }: MinutesItem,
+  votes: readonly Vote[],
+  t: MinutesTexts,
+): Nominee[] {
   const steps = acts.filter((act) => 'name' in act)
   const stories = Array.from(new Set(steps.map(({ name }) => name)), (name) => ({
     name,
@@ -36,9 +42,12 @@ export function nominees({ acts = [] }: MinutesItem, votes: readonly Vote[], t: 
     ),
   }))
   const onBallot = new Set(votes.flatMap(({ poll }) => poll.decision?.bloc ?? poll.answers))
-  if (stories.every(({ name, story }) => story.length === 0 && onBallot.has(name))) return []
+  return stories.every(({ name, story }) => story.length === 0 && onBallot.has(name)) ? [] : stories
+}
+
+export function nominees(item: MinutesItem, votes: readonly Vote[], t: MinutesTexts): Block[] {
   return lines(
-    stories.map(({ name, story }) =>
+    listedNominees(item, votes, t).map(({ name, story }) =>
       t('labelled', { label: t('nominee.label'), text: [name, ...story].join(', ') }),
     ),
   )

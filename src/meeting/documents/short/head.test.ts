@@ -215,6 +215,28 @@ test('declared outcomes have no mark of their own, but keep the chair’s words 
   assert.match(printed, /In the chair’s words: “unanimously”.*Two thirds were needed/s)
 })
 
+test('new minutes print a word or two of the chair’s plainly, and quote what could pass for a count', () => {
+  const printedWith = (words) => {
+    const worded = vote({ manner: 'declared' }, { declared: { result: 'carried', words } })
+    return print({ ...held(...manyDeclared, worded), edition: 3 })
+  }
+  assert.match(printedWith('unanimously'), /were declared by the chair.*\n +Unanimously\n/s)
+  for (const words of ['12 for', 'twelve for, none against'])
+    assert.ok(printedWith(words).includes(`In the chair’s words: “${words}”`))
+})
+
+test('a declared election does not repeat its list of nominees', () => {
+  const terms = { manner: 'declared', kind: 'choice', roles: null }
+  const election = vote(terms, { declared: { result: 'elected', winners: [0] } }, { answers: ['Bo', 'Cy'] })
+  const printedWith = (...names) => {
+    const acts = names.map((name) => ({ type: 'nominated', by: 'Ada', name, proposer: 'Ben' }))
+    return print({ ...held(election), edition: 3, items: [{ ...facts.items[1], kind: 'election', acts }] })
+  }
+  assert.doesNotMatch(printedWith('Cy', 'Bo'), /Put forward/)
+  assert.match(printedWith('Cy', 'Bo', 'Di'), /Put forward: Bo and Cy/)
+  assert.match(printedWith(), /Put forward: Bo and Cy/)
+})
+
 test('an extract says that the meeting could decide, and counts who had stepped out', () => {
   assert.match(extract(attended(unneeded)), /had a quorum, however many attended/)
   assert.match(extract(steppedOut), /One member had stepped out/)

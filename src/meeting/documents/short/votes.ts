@@ -1,5 +1,6 @@
 // A vote in the short minutes: its one wording, and what differs from the terms in the head.
 
+import { isDeepStrictEqual } from 'node:util'
 import { isShortFor } from '../../../edge/text/shortened.ts'
 import { catalogue } from '../../../texts/catalogue.ts'
 import postInEnglish from '../../../texts/en/post.json' with { type: 'json' }
@@ -14,6 +15,7 @@ import { restatedVoteTexts } from '../minutes/afterwards.ts'
 import { announcementMarks } from '../minutes/announced.ts'
 import { asides, type Block, cautions } from '../minutes/block.ts'
 import { groupsOf } from '../minutes/named-votes.ts'
+import { listedNominees } from '../minutes/nominees.ts'
 import { answerText } from '../minutes/verdict.ts'
 import { itemAsPut, type Vote } from '../minutes/votes.ts'
 import { warningReader } from '../warnings/reader.ts'
@@ -125,6 +127,15 @@ function figuresOf(vote: Vote, figures: string, wording: ShortWording, printing:
   return wording.short('byManner', { manner: mannerSaid(manner, [vote], wording), hasAdvance, figures })
 }
 
+/** The remark that would only repeat the list of nominees above. */
+function nomineesAgain({ item, poll }: Vote, { facts, votes, t }: ShortWording): string[] {
+  if (!item || facts.long || !editionOf(facts).hasPlainWords) return []
+  const onItem = votes.filter((vote) => vote.item === item)
+  const listed = listedNominees(item, onItem, t).map(({ name }) => name)
+  const isSame = isDeepStrictEqual(new Set(listed), new Set(poll.answers))
+  return isSame ? [t('declared.among', { names: t.list(poll.answers) })] : []
+}
+
 const withoutCommon = (warnings: readonly Warning[], common: readonly Warning[]): Warning[] =>
   warnings.filter(({ lead }) => !common.some((one) => one.lead === lead))
 
@@ -148,6 +159,7 @@ export function voteBlocks(vote: Vote, wording: ShortWording, printing: VotePrin
   const question = questionOf({ ...vote, item: vote.item && itemAsPut(vote, vote.item) })
   const saidApart = [
     ...restated,
+    ...nomineesAgain(vote, wording),
     ...printing.common.sentences,
     ...(printing.isMarked ? announcementMarks(facts, vote, votes, t, wording.reader) : []),
     ...warningReader(facts, wording).divisions(),

@@ -6,6 +6,8 @@ const deciding = [
   /^src\/meeting\/voting\//,
   /^src\/meeting\/parts\/(agenda|declared|hall)\//,
   /^src\/meeting\/assembly\/(advance-on|chair-proxies|entitled|questions|site-proxies)\.ts$/,
+  /^src\/meeting\/minutes\/(acts|restated)\//,
+  /^src\/association\/members\/(duplicates|match|report|rights|succession|table|twins)\.ts$/,
 ]
 
 /** What lies among the rules, but only reads, stores or words something. */
@@ -16,7 +18,7 @@ const others = [
   /\b(store|schema|protocol|frames|fields?|lines|words|texts)\.ts$/,
 ]
 
-/** The pure code that decides who may vote, the count, and what stands. */
+/** The pure code that decides who may vote, the count, what stands, and what the minutes tell of officers' acts and edits. */
 export const filesInScope = (): string[] =>
   readdirSync('src', { recursive: true, encoding: 'utf8' })
     .map((path) => join('src', path))

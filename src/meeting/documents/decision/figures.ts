@@ -97,6 +97,15 @@ export function lastStageRemarks({ poll }: Vote, { facts, t, figureTexts }: Deci
   return [figureTexts('lastStage', { counts: counts.join('; ') })]
 }
 
+/** Where each may mark several names, the figures do not show how many voted. */
+export function papersRemarks({ poll }: Vote, { facts, figureTexts }: DecisionWording): string[] {
+  const { election, outcome } = poll.decision ?? {}
+  if (!outcome || outcome.declared || facts.long || !editionOf(facts).countsPapersForSeats) return []
+  if (election?.method !== 'limited' || election.seats === 1) return []
+  const n = outcome.electors - outcome.notVoted + (poll.hall?.invalid ?? 0)
+  return [figureTexts('papers', { n, seats: election.seats })]
+}
+
 /** A long vote has its turnout in the head. Older minutes give the number only where the chair ended the vote early. */
 function countSilent(
   { decision, hall, ending }: MinutesPoll,

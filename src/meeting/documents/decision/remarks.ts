@@ -12,7 +12,7 @@ import { isFirstReading, itemsToReadAgain } from '../minutes/decisions.ts'
 import { standingTexts } from '../minutes/standing.ts'
 import type { Vote } from '../minutes/votes.ts'
 import { reasonTexts } from '../minutes/wording.ts'
-import { lastStageRemarks, majorityRemarks } from './figures.ts'
+import { lastStageRemarks, majorityRemarks, papersRemarks } from './figures.ts'
 import { commonAnswer, countedOutcomeText, winnersOf } from './outcome.ts'
 import type { DecisionWording } from './texts.ts'
 
@@ -111,6 +111,7 @@ export function remarksOn(
   return [
     ...repetitionRemarks(facts, t.language),
     ...annulmentRemarks(vote, wording),
+    ...papersRemarks(vote, wording),
     ...lastStageRemarks(vote, wording),
     ...majorityRemarks(vote, wording),
     ...reasonRemarks(vote, wording),

@@ -67,8 +67,9 @@ export function announcementMarks(
   function marksOf(item: MinutesItem): string[] {
     const mark = reader ? plainMarkOn(facts, item, votes, reader) : markOn(facts, item, votes)
     if (!mark || announcement(facts, item, votes, t).length === 0) return []
-    const isPlain = reader && mark.how === 'added' && mark.within === 'item'
-    return [isPlain ? t('late.under', { label: mark.under ?? '' }) : t('late.words')]
+    if (!reader || mark.how !== 'added') return [t('late.words')]
+    if (mark.under === undefined && editionOf(facts).hasPlainWords) return [t('late.item')]
+    return [mark.within === 'item' ? t('late.under', { label: mark.under ?? '' }) : t('late.words')]
   }
   if (vote.poll.decision?.purpose === 'side') return []
   const needsNoMark =

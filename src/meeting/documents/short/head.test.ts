@@ -237,6 +237,12 @@ test('a declared election does not repeat its list of nominees', () => {
   assert.match(printedWith(), /Put forward: Bo and Cy/)
 })
 
+test('a new extract gives the attendance if more than a few officers are listed', () => {
+  const extractWith = (present) => extract({ ...attended({ ...unneeded, present }, declared), edition: 3 })
+  assert.match(extractWith(9), /Of 140 voting members, 9 were present/)
+  assert.doesNotMatch(extractWith(3), /Of 140/)
+})
+
 test('an extract says that the meeting could decide, and counts who had stepped out', () => {
   assert.match(extract(attended(unneeded)), /had a quorum, however many attended/)
   assert.match(extract(steppedOut), /One member had stepped out/)

@@ -61,8 +61,11 @@ function decidingCensus(opening: Census, { facts, votes }: ShortWording): Census
 const isCounted = ({ poll: { decision } }: Vote): boolean =>
   Boolean(decision?.outcome) && !isUncounted(decision?.outcome)
 
+const usualOfficers = 3
+
 /** Where nothing depends on the number, often only the officers are marked present. */
-const wasAttendanceTaken = (opening: Census, { facts, votes }: ShortWording): boolean =>
+const wasAttendanceTaken = (opening: Census, { facts, votes, reader }: ShortWording): boolean =>
+  (reader === 'extract' && editionOf(facts).givesAttendanceInExtracts && opening.present > usualOfficers) ||
   needsQuorum(opening) ||
   opening.shares !== undefined ||
   votes.some(isCounted) ||

@@ -18,7 +18,7 @@ import { hasOtherTerms } from './joint-vote.ts'
 import { isOn, itemOf, noItem, putRefusal } from './items.ts'
 import { decidingCount, isCarried } from './outcome.ts'
 import { allClausesOf, clausesOf, motionsAbove, purposeOf, rivalsOf, wholeOf } from './standing/relations.ts'
-import { headingsOf, isRewritten, titleOf, wordsOfWhole } from './standing/wording.ts'
+import { topicsOf, isRewritten, titleOf, wordsOfWhole } from './standing/wording.ts'
 import { amendedMotion, isAmendment } from './tree.ts'
 import type { Agenda, Item } from './types.ts'
 
@@ -138,7 +138,7 @@ export function putWithPurpose(assembly: Assembly, draft: QuestionDraft): PutWor
   const subjects = items.map((item) => ({
     id: item.id,
     title: titleOf(item),
-    headings: headingsOf(agenda, item),
+    headings: topicsOf(agenda, item),
   }))
   return { purpose, subjects, ...words }
 }

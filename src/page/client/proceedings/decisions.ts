@@ -2,12 +2,7 @@
 
 import { outcomeWord } from '../../../meeting/documents/decision/outcome-word.ts'
 import { wholeOf } from '../../../meeting/parts/agenda/standing/relations.ts'
-import {
-  headingsOf,
-  titleOf,
-  withHeadings,
-  wordingOf,
-} from '../../../meeting/parts/agenda/standing/wording.ts'
+import { topicsOf, titleOf, withHeadings, wordingOf } from '../../../meeting/parts/agenda/standing/wording.ts'
 import { isProposal } from '../../../meeting/voting/words.ts'
 import { outcomeTexts, t as ofVotes } from '../ballot/texts.ts'
 import { putAs } from '../ballot/words.ts'
@@ -54,7 +49,7 @@ export function decisionsShown({ agenda }: Pick<State, 'agenda'>): ShownDecision
     const { kind, label, voted, outcome } = item
     if (kind === 'amendment' || (outcome && voted ? outcome.whole : wholeOf(agenda, item))) return []
     if (outcome?.verdict !== 'rejected' && hasLostToRival(agenda, item)) return []
-    const name = `${label} ${withHeadings(headingsOf(agenda, item), titleOf(item))}`
+    const name = `${label} ${withHeadings(topicsOf(agenda, item), titleOf(item))}`
     const isPutOff = item.state === 'postponed' && label !== ''
     if (isPutOff || isLeftUndecided(agenda, item))
       return {

@@ -204,6 +204,65 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     )
   })
 
+  test('the desk asks about the club rules at a part, a counter-motion and a choice, and threatens no box', async (t) => {
+    const rival = (title: string) => subItems(motion(title, '', { relation: 'rival' }))
+    const { chair, count, assertResolved } = await hold(t, [
+      motion('Dogs and guests', 'Rule 12 is changed to allow dogs and guests.'),
+      motion('Term', 'Rule 5 is changed so that officers serve three years.'),
+      ...rival('Officers serve two years'),
+      motion('Dress', 'Rule 9 is struck.'),
+      ...rival('Grey is allowed'),
+    ])
+    async function missTwoThirds(question: RegExp): Promise<void> {
+      await press(radio(chair.locator('.doubt.open'), 'Yes: two thirds'))
+      assert.equal(await chair.getByText(/a box in the minutes/).count(), 0)
+      await count(question, [0, 0, 0, 1, 1])
+    }
+    await goToMotion(chair, '1')
+    await divide(chair, 'Dogs are allowed.', 'Guests are allowed.')
+    await goOn(chair, 'Divide the motion')
+    for (const [label, question] of [
+      ['1.1', /Dogs/],
+      ['1.2', /Guests/],
+      ['2', /Term/],
+      ['2.1', /two years/],
+    ]) {
+      await goToMotion(chair, label)
+      await goOn(chair, 'Put to the vote')
+      await missTwoThirds(question)
+    }
+    await goToMotion(chair, '3')
+    await pressRare(chair, 'Choose among the sub-items')
+    await missTwoThirds(/Dress/)
+    await assertResolved()
+  })
+
+  test('a member’s motion on the club rules gets its majority when it is accepted', async (t) => {
+    const { meeting, phones } = await call({ items: [report('Reports')], online: ['Bo'] })
+    phones.Bo.send({ type: 'propose', title: 'Dress', text: 'Rule 9 is struck.' })
+    const chair = await deskOf(t, meeting.id)
+    await scrollAndPress(button(chair, 'Accept “Dress”'))
+    await lookAt(chair, 'one-text-accept')
+    await scrollAndPress(radio(chair, 'Yes: two thirds'))
+    await scrollAndPress(button(chair, 'Accept “Dress”'))
+    await chair.getByRole('row', { name: /Dress.*two thirds/ }).waitFor()
+  })
+
+  test('a counter-motion is not named by the one-line motion that it has beaten', async (t) => {
+    const { chair, count, assertResolved } = await hold(t, [
+      motion('The rent is 60', ''),
+      ...subItems(motion('The rent stays at 50.', '', { relation: 'rival' })),
+    ])
+    await goToMotion(chair, '1')
+    await goOn(chair, 'Put to the vote')
+    await count(/60/, [0, 0, 1, 1, 1])
+    await goToMotion(chair, '1.1')
+    await agree(chair)
+    const { mail } = await assertResolved('')
+    assert.equal(occurrences(mail, 'The rent is 60'), 1)
+    assert.match(mail, /Resolved: The rent stays at 50\./)
+  })
+
   test('members read a background, which is never resolved, and the desk asks about the club rules', async (t) => {
     const [text, background] = ['Rule 9 is struck.', 'Nobody wears <b>white</b>.']
     const { meeting, chair, assertResolved } = await hold(t, [motion('Dress', text, { background })])

@@ -5,7 +5,7 @@ import { confirm, goOn } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop } from '../../../support/in-sight.ts'
 import { give, openAsClerk } from '../../../support/officers.ts'
 import { field, write } from '../../../support/organise-vote.ts'
-import { lookAt } from '../../../support/preparing.ts'
+import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
 import { occurrences, RealMeeting } from '../../../support/real-meeting.ts'
 import {
   addCandidate,
@@ -47,6 +47,24 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
     }
     return { page, finish }
   }
+
+  test('the answer on the club rules outlasts a corrected count, but not other words', async (t) => {
+    const { page } = await sitDown(t, 1)
+    const yes = page.getByRole('radio', { name: 'Yes: two thirds' })
+    await write(field(page, 'Decision'), 'Rule 12 is changed to allow dogs.')
+    await scrollAndPress(yes)
+    await pressEach(page, 'All 4 in favour', 'Change')
+    assert.ok(await yes.isChecked())
+    await write(field(page, 'Decision'), 'To hold a guest evening.')
+    await yes.waitFor({ state: 'detached' })
+    assert.equal(
+      await page
+        .locator('.table-decision')
+        .getByText(/two thirds/)
+        .count(),
+      0,
+    )
+  })
 
   test('an unsaved task or note outlasts another item and a reload, and is named before the end', async (t) => {
     const { page, finish } = await sitDown(t, 1)

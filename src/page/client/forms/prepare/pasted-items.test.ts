@@ -52,6 +52,14 @@ test('labels give the wording and the background, in each language', () => {
   ])
 })
 
+test('a line that begins with “That” is a motion', () => {
+  const motions = ['That hens are allowed.', 'That the report be printed.']
+  assert.deepEqual(wordingsOf(around(`From members\n2.1 ${motions[0]}\n2.2 ${motions[1]}`)), [
+    false,
+    ...motions,
+  ])
+})
+
 test('who moves and seconds is background, but a wording after “Moved:” is not', () => {
   for (const movers of ['Moved: Ada Berg\nSeconded: Bo Lind', 'Proposed by Ada Berg, seconded by Bo Lind.'])
     assert.deepEqual(wordsOf(around(`Fees\nMotion: That fees rise.\n${movers}\nReason: Costs.`)), [

@@ -101,7 +101,7 @@ function arranged(block: Block, level: number, { kind: chosen, isSeveral = false
   const [head, ...below] = block
   const texts = textLinesOf(below)
   const words = `${allWordsOf(head)}\n${textOf(texts)}`
-  const titled = kindOf(head.title)
+  const titled = /^(?:that|dass) /i.test(head.title) ? 'motion' : kindOf(head.title)
   const suggested = titled === 'other' ? (head.kindAbove ?? titled) : titled
   const kind = chosen ?? (suggested !== 'election' && hasLabel(words, 'motion') ? 'motion' : suggested)
   const motions = below.filter(

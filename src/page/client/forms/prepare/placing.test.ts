@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { termsFor } from '../../../../meeting/voting/item-terms.ts'
 import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
+import { doubtOn } from '../terms/open-majority.ts'
 import { isMajorityInDoubt, keepingRelations, placedFields, recastFields, usualPlacing } from './placing.ts'
 
 const item = (id, more) => ({
@@ -43,6 +44,19 @@ test('a further decision has the majority of its own title, and the secrecy and 
     [1, 2, 4].map((parent) => isMajorityInDoubt(state, item(9, { parent }), usualPlacing)),
     [true, false, false],
   )
+})
+
+test('a further decision that names the club rules stores no guess, so its vote asks', () => {
+  for (const words of [
+    { title: 'To put the constitution online' },
+    { text: 'The constitution is amended.' },
+  ]) {
+    const motion = item(9, { parent: 4, ...words })
+    assert.equal(
+      doubtOn(state, { ...motion, ...placedFields(state, motion, usualPlacing) })?.about,
+      'statutes',
+    )
+  }
 })
 
 test('no move and no other kind makes a clause, or leaves the majority of the former place', () => {

@@ -3,6 +3,7 @@
 import type { Relation } from '../../../../meeting/parts/agenda/standing/data.ts'
 import { relationOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { termsFor } from '../../../../meeting/voting/item-terms.ts'
+import { majorityDoubt } from '../../../../meeting/voting/majority-doubt.ts'
 import { isHeading, type Item } from '../../live/assembly/items.ts'
 import type { ItemPatch } from '../../live/assembly/protocol.ts'
 import type { Command } from '../../live/protocol.ts'
@@ -14,7 +15,7 @@ export type Placing = Readonly<{ relation: Relation; majority: 'own' | 'above' }
 
 export const usualPlacing: Placing = { relation: 'independent', majority: 'own' }
 
-type PlacedMotion = Pick<Item, 'parent' | 'title'>
+type PlacedMotion = Pick<Item, 'parent' | 'title'> & { text?: string }
 
 /** The motion to which this one is a further decision. A topic that had a vote of its own counts as one. */
 function motionAbove({ agenda }: State, { parent }: PlacedMotion, relation: Relation): Item | undefined {
@@ -43,6 +44,9 @@ export function placedFields(
 ): Pick<ItemPatch, 'relation' | 'draft'> {
   const above = motionAbove(state, motion, relation)
   if (!above || draft?.['majority']) return { relation }
+  // A stored guess would pass for somebody's answer, and nobody would be asked before the vote.
+  const doubt = majorityDoubt({ text: '', ...motion, kind: 'motion' }, termsSettingOf(state).majorities)
+  if (doubt && !termsOf(above, state).majority) return { relation }
   const needed = majority === 'above' ? termsOf(above, state).majority : majorityByTitle(state, motion)
   return { relation, draft: { question: '', ...draft, inherits: true, majority: needed } }
 }

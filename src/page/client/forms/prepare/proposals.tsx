@@ -1,48 +1,80 @@
 import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
 import { Changes } from '../../kit/changes.tsx'
+import type { Item } from '../../live/assembly/items.ts'
+import type { ItemPatch } from '../../live/assembly/protocol.ts'
 import { useKept, useTools } from '../../live/hooks.ts'
 import type { PreparedPolls } from '../../live/prepared.ts'
 import type { State } from '../../live/state.ts'
+import { DoubtOnMajority } from '../rules/doubt.tsx'
 import { t } from '../rules/texts.ts'
+import { doubtOn } from '../terms/open-majority.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
 
-/** The items and amendments that members have proposed, and that wait for an answer. */
-export function Proposals({ state: { agenda, phase } }: { state: State }): JSX.Element | null {
+/** The majority is asked now, since a later change would drop the votes that are given in advance. */
+function Proposal({ state, item }: { state: State; item: Item }): JSX.Element {
   const { client } = useTools()
-  const waiting = agenda.filter(({ proposed }) => proposed)
+  const [majority, setMajority] = useState<string>()
+  const { agenda, assembly, phase } = state
+  const { id, kind, parent, title, text, background, original, mover } = item
+  function answer(patch: Pick<ItemPatch, 'state' | 'draft'>): void {
+    if (phase.type === 'in') client.give({ type: 'item', item: id, ...patch })
+  }
+  function accept(event: Event): void {
+    event.preventDefault()
+    answer({
+      state: 'planned',
+      ...(majority && { draft: { question: '', ...item.draft, majority, inherits: true } }),
+    })
+  }
+  return (
+    <li>
+      <form id={`proposal-${id}`} onSubmit={accept}>
+        <p class="hint">
+          {parent === null
+            ? t('proposals.item', { mover })
+            : t('proposals.amendment', {
+                mover,
+                title: agenda.find((one) => one.id === parent)?.title ?? '',
+              })}
+        </p>
+        {original === undefined && <strong dir="auto">{title}</strong>}
+        <p dir="auto">{original === undefined ? text : <Changes before={original} after={text} />}</p>
+        {background && (
+          <p class="hint" dir="auto">
+            {background}
+          </p>
+        )}
+        <DoubtOnMajority
+          doubt={kind === 'motion' ? doubtOn(state, item) : null}
+          majorities={assembly?.rules.majorities ?? {}}
+          value={majority}
+          isRequired
+          onAnswer={setMajority}
+        />
+      </form>
+      <button
+        type="button"
+        aria-label={t('proposals.withdrawnTitle', { title })}
+        onClick={() => answer({ state: 'withdrawn' })}
+      >
+        {t('proposals.withdrawn')}
+      </button>
+      <button form={`proposal-${id}`} aria-label={t('proposals.plannedTitle', { title })}>
+        {t('proposals.planned')}
+      </button>
+    </li>
+  )
+}
+
+/** The items and amendments that members have proposed, and that wait for an answer. */
+export function Proposals({ state }: { state: State }): JSX.Element | null {
+  const waiting = state.agenda.filter(({ proposed }) => proposed)
   if (waiting.length === 0) return null
   return (
     <ul class="prepare-waiting" aria-label={t('proposals')}>
-      {waiting.map(({ id, parent, title, text, background, original, mover }) => (
-        <li key={id}>
-          <div>
-            <p class="hint">
-              {parent === null
-                ? t('proposals.item', { mover })
-                : t('proposals.amendment', {
-                    mover,
-                    title: agenda.find((one) => one.id === parent)?.title ?? '',
-                  })}
-            </p>
-            {original === undefined && <strong dir="auto">{title}</strong>}
-            <p dir="auto">{original === undefined ? text : <Changes before={original} after={text} />}</p>
-            {background && (
-              <p class="hint" dir="auto">
-                {background}
-              </p>
-            )}
-          </div>
-          {(['withdrawn', 'planned'] as const).map((next) => (
-            <button
-              key={next}
-              type="button"
-              aria-label={t(`proposals.${next}Title`, { title })}
-              onClick={() => phase.type === 'in' && client.give({ type: 'item', item: id, state: next })}
-            >
-              {t(`proposals.${next}`)}
-            </button>
-          ))}
-        </li>
+      {waiting.map((item) => (
+        <Proposal key={item.id} state={state} item={item} />
       ))}
     </ul>
   )

@@ -20,7 +20,7 @@ export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: I
     onChange: (value) => setTyped({ ...typed, [name]: value }),
   })
   const [placing, place] = useState(usualPlacing)
-  const motion = { parent: parent.id, title: typed.title }
+  const motion = { parent: parent.id, title: typed.title, text: typed.text }
   const placed = kind === 'motion' && placedFields(state, motion, placing)
   const onPress = (): void => send({ type: 'item', parent: parent.id, kind, ...placed, ...typed })
   return (

@@ -1,7 +1,6 @@
 import type { JSX } from 'preact'
-import { majorityDoubt } from '../../../../meeting/voting/majority-doubt.ts'
 import { DoubtOnMajority } from '../../forms/rules/doubt.tsx'
-import { termsOf } from '../../forms/terms/terms.ts'
+import { doubtOn } from '../../forms/terms/open-majority.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import type { Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
@@ -10,12 +9,12 @@ type CheckProps = { state: State; item: Item; terms: Draft; onAnswer: (majority:
 
 /** Before its vote, asks about a motion that names the club rules and for which nobody has chosen a majority. */
 export function MajorityCheck({ state, item, terms, onAnswer }: CheckProps): JSX.Element | null {
-  const { kind, purpose, question, text = item.text, majority } = terms
-  if (kind !== 'motion' || purpose !== 'motion' || termsOf(item, state).majority) return null
+  const { kind, purpose, majority } = terms
+  if (purpose !== 'choice' && (kind !== 'motion' || purpose !== 'motion')) return null
   const { majorities = {} } = state.assembly?.rules ?? {}
   return (
     <DoubtOnMajority
-      doubt={majorityDoubt({ kind, title: item.title, text: `${question}\n${text}` }, majorities)}
+      doubt={doubtOn(state, item, terms)}
       majorities={majorities}
       value={typeof majority === 'string' ? majority : undefined}
       onAnswer={onAnswer}

@@ -16,10 +16,15 @@ const votersOf = ({ barred = [], class: only }: Draft): unknown => [barred.toSor
 const isSecret = ({ mode = 'named', manner }: Draft): boolean =>
   isSecretBallot({ mode, ...(manner && { manner }) })
 
-function hasOtherTerms(prepared: Draft, terms: Draft): boolean {
+/** Where nothing was stored or suggested, members were told of no majority. */
+const hasOtherMajority = ({ draft }: Item, prepared: Draft, terms: Draft): boolean =>
+  (Boolean(prepared.majority) || draft?.['majority'] === null) &&
+  differs(prepared.majority ?? 'ordinary', terms.majority ?? 'ordinary')
+
+function hasOtherTerms(item: Item, prepared: Draft, terms: Draft): boolean {
   if (isSecret(prepared) && !isSecret(terms)) return true
   if (terms.repeats || terms.purpose === 'choice') return false
-  return differs(prepared.majority, terms.majority) || differs(prepared.election, terms.election)
+  return hasOtherMajority(item, prepared, terms) || differs(prepared.election, terms.election)
 }
 
 /** The parts in which the form departs from its item. Only the server knows whether members were sent that item. */
@@ -29,7 +34,7 @@ function changedParts(state: State, item: Item, terms: Draft): ('terms' | 'candi
   const hasTypedNames = terms.election && !terms.repeats && item.candidates.length === 0
   const isLeftToDesk = isBarLeftToDesk(state.agenda, item)
   const changes = {
-    terms: isPrepared && hasOtherTerms(prepared, terms),
+    terms: isPrepared && hasOtherTerms(item, prepared, terms),
     candidates: hasTypedNames && prepared.answers.some((name) => !terms.answers.includes(name)),
     voters: !isLeftToDesk && differs(votersOf(prepared), votersOf(terms)),
   }

@@ -78,7 +78,8 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
       {amendments.length > 0 && <Warning>{t('review.amendments', { n: amendments.length })}</Warning>}
       {item && (
         <MajorityCheck
-          {...{ state, item, terms }}
+          {...{ state, item }}
+          terms={{ ...terms, majority: review.terms.majority ?? null }}
           onAnswer={(majority) => words.onChange({ ...review, terms: { ...review.terms, majority } })}
         />
       )}

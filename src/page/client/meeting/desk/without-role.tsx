@@ -9,11 +9,13 @@ type WithoutRoleProps = {
   state: State
   item: number
   office: ElectedOffice | undefined
-  elected: readonly { name: string }[]
+  elected: readonly { name: string; accepts?: boolean | undefined }[]
 }
 
 /** Names the winners who got no role: their name is not exactly one person's, or they had accepted before this vote. */
 export function WithoutRole({ state, item, office, elected }: WithoutRoleProps): JSX.Element | null {
+  if (office && elected.some(({ accepts }) => accepts === undefined))
+    return <p class="hint">{t('roleAhead')}</p>
   const lacksRole = ({ user, name }: Candidate): boolean =>
     rolesIn(office).some(
       (role) => !state.offices.some((one) => one.role === role && (one.user === user || one.name === name)),

@@ -3,6 +3,7 @@ import { useLayoutEffect, useState } from 'preact/hooks'
 import { answersOf } from '../../ballot/terms.ts'
 import { termsLine } from '../../ballot/terms-line.ts'
 import { rowsFor, Text } from '../../forms/terms/fields.tsx'
+import { doubtOn } from '../../forms/terms/open-majority.ts'
 import { rolesOf, termsOf, termsToPut } from '../../forms/terms/terms.ts'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { hasLostToRival, type Item } from '../../live/assembly/items.ts'
@@ -65,12 +66,13 @@ function questionOn(item: Item, typed: TypedDecision, state: State): Draft {
   // An edit is outdated once another clause is decided.
   const edited = typed.whole?.base === words ? typed.whole?.text : undefined
   const usual = item.kind === 'motion' ? item.title : ''
+  const question = isWorded(item, state) ? terms.question : (typed.question ?? usual)
   return {
     ...terms,
-    question: isWorded(item, state) ? terms.question : (typed.question ?? usual),
+    question,
     roles: rolesOf(tidy(terms)),
     manner: 'hands',
-    ...(typed.majority && { majority: typed.majority }),
+    ...(typed.majority && doubtOn(state, item, { question }) && { majority: typed.majority }),
     ...wordedByChair(state, item),
     ...withCorrection(edited ?? text, typed.correction?.trim()),
   }

@@ -9,6 +9,7 @@ import { isUnderWay, type State } from '../../live/state.ts'
 import { annulling } from '../desk/actions.ts'
 import { Standing } from '../desk/standing.tsx'
 import { ActionButton } from '../desk/buttons.tsx'
+import { doubtOn } from '../../forms/terms/open-majority.ts'
 import { t } from './texts.ts'
 import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { motionVerdict } from '../../ballot/verdict.ts'
@@ -61,11 +62,15 @@ type DecidedProps = {
 
 /** An entry as it was typed. Hands that were all in favour need no count. */
 function asTyped({ question, tally, decision }: MinutesPoll, item: Item, state: State): TypedDecision {
-  const { items, correction, text, outcome, census } = decision ?? {}
+  const { items, correction, text, outcome, census, majority } = decision ?? {}
   const wasCounted = !outcome?.declared && census && outcome?.yes !== census.present + census.represented
   const isWhole = text && !items && !correction && hasClauses(state.agenda, item)
+  const special = doubtOn(state, item, { question })?.majority
+  const wasSpecial =
+    special && String(state.assembly?.rules.majorities[special]?.need) === String(majority?.need)
   return {
     question,
+    ...(special && { majority: wasSpecial ? special : 'ordinary' }),
     ...(items && { items }),
     ...(correction && { correction }),
     ...(wasCounted && tally && { hands: tally }),

@@ -100,7 +100,7 @@ export function FurtherDecision({ state, item, words, onWrite, onAdded }: Furthe
           type: 'item',
           kind: 'motion',
           parent,
-          ...placedFields(state, { parent, title }, placing),
+          ...placedFields(state, { parent, title, text: words }, placing),
           title,
           text: isLong ? words : '',
         })

@@ -146,6 +146,11 @@ test('a file past a limit is refused', () => {
   refused(zipSync({ ...files, 'xl/worksheets/sheet1.xml': strToU8(far) }), 'sheetTooLarge')
 })
 
+test('a caption with a comma does not make commas part the cells', () => {
+  const list = 'Members, active\nAsh, Ann;a@example.org\nBox, Ben;b@example.org\nCox, Cat;c@example.org'
+  assert.deepEqual(column(list, 'email'), ['a@example.org', 'b@example.org', 'c@example.org'])
+})
+
 test('a terminal’s colours are no part of a name, and their semicolons part no cells', () => {
   const list =
     '\u001b[1mName\u001b[m;E-mail\n\u001b[1;31mAda Berg\u001b(B\u001b[0m\u001b[K;ada@example.org\nBen [2m] Lind;'

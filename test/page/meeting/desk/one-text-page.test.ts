@@ -5,6 +5,7 @@ import { after, suite, test } from 'node:test'
 import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
 import { castAll, confirm, goOn, mainButton } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
+import { give } from '../../../support/officers.ts'
 import { lookAt, radio, scrollAndPress } from '../../../support/preparing.ts'
 import { occurrences, motion, report, subItems } from '../../../support/real-meeting.ts'
 import { declare, pressRare } from '../../../support/secretary-pages.ts'
@@ -234,12 +235,14 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     await goToMotion(chair, '3')
     await pressRare(chair, 'Choose among the sub-items')
     await missTwoThirds(/Dress/)
+    await goOn(chair, /^Yes or no on/)
+    await count(/^Dress$/, [0, 0, 0, 1, 1])
     await assertResolved()
   })
 
   test('a member’s motion on the club rules gets its majority when it is accepted', async (t) => {
     const { meeting, phones } = await call({ items: [report('Reports')], online: ['Bo'] })
-    phones.Bo.send({ type: 'propose', title: 'Dress', text: 'Rule 9 is struck.' })
+    await give(phones.Bo, { type: 'motion', title: 'Dress', text: 'Rule 9 is struck.' })
     const chair = await deskOf(t, meeting.id)
     await scrollAndPress(button(chair, 'Accept “Dress”'))
     await lookAt(chair, 'one-text-accept')

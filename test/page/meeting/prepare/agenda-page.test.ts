@@ -165,6 +165,18 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     ])
   })
 
+  test('the preview asks whether a title above “That …” is resolved, and says that it takes no names', async (t) => {
+    const { chair } = await begin(t)
+    await press(button(chair, 'Write the agenda'))
+    await chair.keyboard.insertText(
+      '1. Motion on fees\nThat they be raised.\n2. Election of the treasurer\nCandidates: Ada Berg, Bo Lind\n3. Close',
+    )
+    await chair.getByText('Names here are only text').waitFor()
+    await scrollAndPress(radio(chair, 'Only the lines below the title'))
+    await lookAt(chair, 'agenda-paste-title')
+    assert.equal(await chair.locator('.agenda-preview .quoted').innerText(), 'That they be raised.')
+  })
+
   test('the preview shows each motion’s majority, asks where it is unsure, and keeps the answer', async (t) => {
     const { chair } = await begin(t)
     await press(button(chair, 'Write the agenda'))

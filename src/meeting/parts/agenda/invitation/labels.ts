@@ -65,7 +65,7 @@ const moverLabels =
   /(?:moved|proposed|seconded)(?: by\b|:)|(?:mover|proposer|seconder|antragsteller(?:in)?|motionär):|proposée? par|propuest[ao] por/gi
 
 /** "Moved:" can also begin a wording, so the line may have only such labels and capitalised names. */
-function namesMover(line: string): boolean {
+export function namesMover(line: string): boolean {
   const [before, ...names] = line.split(moverLabels)
   const isName = (words: string): boolean => /^:?(?: the)?(?: \p{Lu}[\p{L}.’'-]*){1,3}[,;)]* *$/u.test(words)
   return (before === '' || before === '(') && names.length > 0 && names.every(isName)

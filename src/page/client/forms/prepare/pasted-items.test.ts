@@ -60,6 +60,10 @@ test('a line that begins with “That” is a motion', () => {
   ])
 })
 
+test('earlier minutes are a report, so that agreeing approves them', () => {
+  assert.equal(between(around('Minutes of the 2026 AGM'))[0].kind, 'report')
+})
+
 test('who moves and seconds is background, but a wording after “Moved:” is not', () => {
   for (const movers of ['Moved: Ada Berg\nSeconded: Bo Lind', 'Proposed by Ada Berg, seconded by Bo Lind.'])
     assert.deepEqual(wordsOf(around(`Fees\nMotion: That fees rise.\n${movers}\nReason: Costs.`)), [

@@ -5,7 +5,7 @@ import { withPossiblePlaces } from '../../../../meeting/parts/agenda/invitation/
 import type { Place, PlacedLine } from '../../../../meeting/parts/agenda/invitation/outline.ts'
 import { maxLevels } from '../../../../meeting/parts/agenda/tree.ts'
 import { type Kind, kindOf } from '../../../../meeting/voting/item-kinds.ts'
-import { allWordsOf } from './pasted-words.ts'
+import { allWordsOf, beginsAsMotion } from './pasted-words.ts'
 
 export type PastedLine = PlacedLine &
   Readonly<{
@@ -97,11 +97,18 @@ function asElection([head, ...below]: Block, level: number, isSeveral: boolean):
   return [asked, ...(isSeveral ? withItems(below, texts, isOffice ? level : level + 1, 'election') : below)]
 }
 
+/** Minutes are approved, as a report is. */
+function kindByTitle(title: string): Kind {
+  if (beginsAsMotion(title)) return 'motion'
+  const kind = kindOf(title)
+  return kind === 'other' && /^(?:minutes|protokoll|procès-verbal|acta) /i.test(title) ? 'report' : kind
+}
+
 function arranged(block: Block, level: number, { kind: chosen, isSeveral = false }: Choices): Block {
   const [head, ...below] = block
   const texts = textLinesOf(below)
   const words = `${allWordsOf(head)}\n${textOf(texts)}`
-  const titled = /^(?:that|dass) /i.test(head.title) ? 'motion' : kindOf(head.title)
+  const titled = kindByTitle(head.title)
   const suggested = titled === 'other' ? (head.kindAbove ?? titled) : titled
   const kind = chosen ?? (suggested !== 'election' && hasLabel(words, 'motion') ? 'motion' : suggested)
   const motions = below.filter(
@@ -117,6 +124,7 @@ function arranged(block: Block, level: number, { kind: chosen, isSeveral = false
       ...withItems(below, motions, level + 1, 'motion'),
     ]
   if (kind === 'motion') return asMotion([{ ...head, kind }, ...below], level, isSeveral)
+  if (kind === 'report') return [{ ...head, kind }, ...below]
   return kind === 'election' ? asElection(block, level, isSeveral) : block
 }
 

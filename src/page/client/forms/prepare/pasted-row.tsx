@@ -2,6 +2,7 @@
 
 import type { JSX } from 'preact'
 import type { Rules } from '../../../../meeting/assembly/data.ts'
+import { namesMover } from '../../../../meeting/parts/agenda/invitation/labels.ts'
 import { isSameNumber } from '../../../../meeting/parts/agenda/invitation/levels.ts'
 import type { Place } from '../../../../meeting/parts/agenda/invitation/outline.ts'
 import { maxLevels } from '../../../../meeting/parts/agenda/tree.ts'
@@ -12,7 +13,7 @@ import { t } from '../rules/texts.ts'
 import { kinds } from './kinds.ts'
 import type { PastedAgenda } from './pasted-agenda.ts'
 import type { PastedItem } from './pasted-items.ts'
-import type { Words } from './pasted-words.ts'
+import { type Words, wordsBelowTitle } from './pasted-words.ts'
 
 type RowProps = Readonly<{
   agenda: PastedAgenda
@@ -102,10 +103,22 @@ function Controls(props: RowProps): JSX.Element {
 }
 
 function Doubts({ agenda, item, majorities, fixedKind }: RowProps): JSX.Element {
-  const { key, kind, asksOf, doubt } = item
-  const { isSeveral, majority } = agenda.corrections[key] ?? {}
+  const { key, kind, asksOf, doubt, read } = item
+  const { isSeveral, majority, text } = agenda.corrections[key] ?? {}
+  const below = kind === 'motion' && wordsBelowTitle(read)
   return (
     <>
+      {below && [read.text, below].includes(item.text) && (
+        <Doubt
+          question={t('paste.ask.title')}
+          answers={[
+            [below, t('paste.withoutTitle')],
+            [read.text, t('paste.withTitle')],
+          ]}
+          value={text && item.text}
+          onAnswer={(typed) => agenda.correct(key, { text: { read: read.text, typed } })}
+        />
+      )}
       {asksOf && (
         <Doubt
           question={t(`paste.ask.${asksOf}`)}
@@ -140,6 +153,9 @@ function summaryOf({ item, majorities }: RowProps): string {
     .join(' · ')
 }
 
+const mayHaveNames = ({ kind, title, text, background }: PastedItem): boolean =>
+  kind === 'election' ? /: \p{Lu}/u.test(`${title}\n${text}`) : background.split('\n').some(namesMover)
+
 export function PastedRow(
   props: RowProps & { label: string; isChosen: boolean; onChoose: () => void },
 ): JSX.Element {
@@ -173,6 +189,7 @@ export function PastedRow(
           )}
         </>
       )}
+      {mayHaveNames(item) && <p class="hint">{t('paste.names')}</p>}
       <Doubts {...props} />
     </li>
   )

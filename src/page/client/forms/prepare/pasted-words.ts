@@ -21,6 +21,14 @@ export function allWordsOf({ title, text, written }: Pasted): string {
   return joined(written.endsWith(':') ? `${title}:` : title, text)
 }
 
+export const beginsAsMotion = (words: string): boolean => /^(?:that|dass) /i.test(words)
+
+/** The "That …" below a title. It may be the whole motion, or a remark such as "That would bring in £900". */
+export function wordsBelowTitle({ title, text }: Words): string | null {
+  const below = text.split('\n').slice(1).join('\n')
+  return text.startsWith(title) && !beginsAsMotion(title) && beginsAsMotion(below) ? below : null
+}
+
 export const titleFrom = (wording: string): string => shortened(wording.replace(/\s+/g, ' ').trim(), maxTitle)
 
 /**

@@ -1,6 +1,7 @@
 // An item that attaches earlier minutes, and moves their approval.
 
 import type { TransactionSql } from 'postgres'
+import { undated } from '../edge/text/undated.ts'
 import { isRejection } from '../hub/rejection.ts'
 import { attachMinutes, holdMeetingWrites, listUnapproved, planItems } from '../meeting/api.ts'
 import { heldDayText, postTextsIn, readNotice, textsIn } from './invitations/notice.ts'
@@ -36,7 +37,8 @@ export async function approvalItem(
     )
   const held = await readNotice(tx, earlier)
   const p = postTextsIn(language)
-  const values = { title: held.title, day: await heldDayText(tx, held, textsIn(language)) }
+  const day = await heldDayText(tx, held, textsIn(language))
+  const values = { title: undated(held.title, day), day }
   return { kind: 'motion', title: p('approval.title', values), text: p('approval.text', values) }
 }
 

@@ -62,6 +62,7 @@ const differences = {
   omitsMarkOnOtherBusiness: since070,
   namesFirstMinuteTaker: since070,
   givesLastStage: since070,
+  ignoresOrderOfTyping: since070,
   countsPapersForSeats: since070,
   givesAttendanceInExtracts: since070,
   ordersStepsBeforeJointVote: since070,

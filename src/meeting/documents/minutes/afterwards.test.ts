@@ -76,10 +76,10 @@ test('the clock’s times stay unless the restated meeting was over before them'
 
 test('a restated attendance is told, and the sealed quorum does not read as a count of its names', () => {
   const { short, extract } = printWith([{ field: 'presence', id: 6, name: 'Gus', value: 'present' }])
-  assert.match(short, /Gus\..*The attendance was corrected afterwards\. As first recorded: With 5 of 5/s)
+  assert.match(short, /Gus\..*The attendance was corrected afterwards\. \(As first recorded: With 5 of 5/s)
   assert.match(
     extract,
-    /corrected afterwards\. It lists 5 voting members\. As first recorded: .* 4 were present/,
+    /corrected afterwards\. It lists 5 voting members\. \(As first recorded: .* 4 were present/,
   )
 })
 

@@ -37,10 +37,10 @@ export function mainItems(facts: MinutesFacts): MinutesItem[] {
   return items.filter(({ parent }) => !ids.has(parent))
 }
 
-/** Sorts the items that were called by that order. One that was never called keeps its place. */
+/** Sorts the items that were called by that order. One that was never called keeps its place. The order of typing up says nothing. */
 function inOrderTaken(siblings: readonly MinutesItem[], facts: MinutesFacts): MinutesItem[] {
   const { taken, items } = facts
-  if (!taken) return [...siblings]
+  if (!taken || (facts.typedUp && editionOf(facts).ignoresOrderOfTyping)) return [...siblings]
   const rankOf = (item: MinutesItem): number => {
     const ids = new Set([item, ...descendantsOf(items, item.id)].map(({ id }) => id))
     return taken.findIndex((id) => ids.has(id))

@@ -128,7 +128,7 @@ details.add button { margin: .8rem 0; }
   .minutes.short h2.item { margin-top: 1em; font-size: 11.5pt; }
   .minutes.short .terms { break-after: auto; }
   .outcome { orphans: 3; widows: 3; }
-  .outcome .terms, .short .signatures, .minutes.short :has(+ .signatures) { break-before: avoid; }
+  :not(.outcome) + .outcome, .outcome .terms, .short .signatures, .minutes.short :has(+ .signatures) { break-before: avoid; }
   .kept, .signatures { break-inside: avoid; }
   .minutes { font-size: 9.5pt; line-height: 1.3; }
   .minutes h1 { margin-top: 8pt; font-size: 17pt; }

@@ -237,6 +237,21 @@ test('a declared election does not repeat its list of nominees', () => {
   assert.match(printedWith(), /Put forward: Bo and Cy/)
 })
 
+test('new minutes that were typed up follow the agenda, and others the order of the evening', () => {
+  const orderOf = (changes) => print({ taken: [2, 1], edition: 3, ...changes }).match(/^[12](?= [A-Z])/gm)
+  const typedUp = { by: 'Ada' }
+  assert.deepEqual(orderOf({ typedUp }), ['1', '2'])
+  for (const changes of [{}, { typedUp, edition: 2 }]) assert.deepEqual(orderOf(changes), ['2', '1'])
+})
+
+test('new minutes say how many voted for several seats', () => {
+  const terms = { kind: 'election', roles: null, majority: null, election: { method: 'limited', seats: 2 } }
+  const election = { elected: [0, 1], counts: [], stoodDown: [], drawn: [], runOff: [] }
+  const poll = vote(terms, { electors: 9, notVoted: 2, election }, { answers: ['Bo', 'Cy', 'Di'] })
+  assert.match(print({ ...held(poll), edition: 3 }), /7 voted, each for up to 2 names\./)
+  assert.doesNotMatch(print(held(poll)), /each for up to/)
+})
+
 test('a new extract gives the attendance if more than a few officers are listed', () => {
   const extractWith = (present) => extract({ ...attended({ ...unneeded, present }, declared), edition: 3 })
   assert.match(extractWith(9), /Of 140 voting members, 9 were present/)

@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { isShortFor } from '../../../edge/text/shortened.ts'
+import { undated } from '../../../edge/text/undated.ts'
 import { catalogue } from '../../../texts/catalogue.ts'
 import postInEnglish from '../../../texts/en/post.json' with { type: 'json' }
 import { languages } from '../../../texts/languages.ts'
@@ -83,12 +84,13 @@ const maxDayLength = 40
 
 /** The day of the earlier minutes, if these are the words with which Plenum moves their approval, in any language. */
 function usualApprovalIn(words: string, { title }: AttachedMinutes): { day: string; name: string } | null {
-  for (const t of languages.map((language) => postTexts(language))) {
-    const [before = '', after = ''] = t('approval.text', { title, day: '\n' }).split('\n')
-    const day = words.slice(before.length, words.length - after.length)
-    if (words === before + day + after && day.length <= maxDayLength && /\d{4}$/.test(day))
-      return { day, name: t('approval.title', { day }) }
-  }
+  for (const t of languages.map((language) => postTexts(language)))
+    for (const name of [title, undated(title, words)]) {
+      const [before = '', after = ''] = t('approval.text', { title: name, day: '\n' }).split('\n')
+      const day = words.slice(before.length, words.length - after.length)
+      if (words === before + day + after && day.length <= maxDayLength && /\d{4}$/.test(day))
+        return { day, name: t('approval.title', { day }) }
+    }
   return null
 }
 

@@ -218,7 +218,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
         </div>
         <Footer class="desk-foot">
           {isPreparing && <Unconfirmed state={state} />}
-          <Refusals state={state} step={step} />
+          <Refusals state={state} step={`${step} ${local.review?.terms.manner}`} />
           {phase.type === 'review' && !isPanelShown && (
             <ReviewBoxes state={state} item={phase.item} review={phase.review} />
           )}

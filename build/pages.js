@@ -196,8 +196,12 @@ const scale = new Map(
 )
 
 /** The scales of type and space never change in a browser, and a page is smaller with their values in place. */
-const withScale = (style) =>
-  style.replaceAll(scaleStep, '').replaceAll(/var\((--\w+)\)/g, (use, name) => scale.get(name) ?? use)
+function withScale(style) {
+  const rest = style.replaceAll(scaleStep, (step, name, size) => (scale.get(name) === size ? '' : step))
+  const changed = [...scale.keys()].find((name) => rest.includes(`${name}:`))
+  if (changed) throw new Error(`${changed} is a step of the scale, so no style can give it another value`)
+  return rest.replaceAll(/var\((--\w+)\)/g, (use, name) => scale.get(name) ?? use)
+}
 
 const finished = (style) => withFallbacks(withScale(style))
 

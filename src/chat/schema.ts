@@ -78,7 +78,7 @@ async function migrateChat(sql: Sql, schema: string): Promise<boolean> {
       ? `: GRANT CREATE ON SCHEMA ${name} TO ${role};`
       : ` one of these:\n  CREATE SCHEMA ${name} AUTHORIZATION ${role};\n  GRANT CREATE ON DATABASE ${quoteName(who?.database ?? '')} TO ${role};`
     throw new SetupError(
-      `the role ${who?.role} may not make the chat's tables; run "plenum migrate -chat" as a role that may, or as the database's owner run${statements}`,
+      `the role ${who?.role} may not make the chat's tables; run "plenum migrate -chat" as a role that may, or as a superuser run${statements}`,
     )
   }
 }

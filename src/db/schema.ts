@@ -194,7 +194,7 @@ export async function migrate(
   const role = quoteName(who.role)
   if (!who.exists && !who.may_create)
     throw new SetupError(
-      `the role ${who.role} may not create Plenum's schema; as the database's owner run one of these:\n  CREATE SCHEMA plenum AUTHORIZATION ${role};\n  GRANT CREATE ON DATABASE ${quoteName(who.database)} TO ${role};`,
+      `the role ${who.role} may not create Plenum's schema; as a superuser run one of these:\n  CREATE SCHEMA plenum AUTHORIZATION ${role};\n  GRANT CREATE ON DATABASE ${quoteName(who.database)} TO ${role};`,
     )
   if (who.exists && !who.may_use)
     throw new SetupError(

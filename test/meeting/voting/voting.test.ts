@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
 import { after, test } from 'node:test'
 import { createDatabase } from '../../support/database.ts'
 import { disconnectText, createMeetingFixture, settle } from '../../support/meeting-fixture.ts'
@@ -36,6 +37,22 @@ async function askedQuestions(meeting: MeetingFixture): Promise<string[]> {
     select question from plenum.poll where meeting_id = ${meeting.id} order by id`
   return rows.map((row) => row.question)
 }
+
+test('the manual’s way back leaves no poll whose old count Plenum would record later', async () => {
+  const meeting = await createMeetingFixture(db.sql, plenum, 2, opened)
+  const chair = await meeting.join(0)
+  chair.send(poll)
+  await chair.line(`A new poll has been posted for ${question}`)
+  await plenum.stop()
+  await db.sql.unsafe(/UPDATE plenum\.poll .*/.exec(readFileSync('docs/operator/migrating.md', 'utf8'))[0])
+  plenum = await startPlenum({ ...options, listen: plenum.listen })
+  const again = await meeting.join(0)
+  again.send({ type: 'finish' })
+  await again.line('This meeting is now finished')
+  const counts = await db.sql`
+    select from membership_meetingmessagelog where meeting_id = ${meeting.id} and message like 'Answer %'`
+  assert.equal(counts.length, 0)
+})
 
 test('the timer of a poll that was aborted does not end the next poll', async () => {
   const { meeting, again, member } = await playInTime(5, async (seconds) => {

@@ -5,6 +5,7 @@ import { useState } from 'preact/hooks'
 import type { MeetingData } from '../../../association/data.ts'
 import { addressOf, call, inNewTab, useAction, useLoaded } from './api.ts'
 import { Fault, Field, Form } from './controls.tsx'
+import { meetingsUpTo } from './open-items.tsx'
 import { PeopleField } from './people-field.tsx'
 import { goTo } from './section.ts'
 import { t } from './texts.ts'
@@ -45,7 +46,7 @@ export function EarlierMinutes({ meeting, onChange }: ApprovalProps): JSX.Elemen
   const [picked, pick] = useState(0)
   const action = useAction()
   const attached = meeting.agenda.filter(({ approves }) => approves)
-  const offered = meeting.state === 'pending' ? (data ?? []) : []
+  const offered = meeting.state === 'pending' ? meetingsUpTo(meeting.when, data ?? []) : []
   // The minutes of another body are never chosen unasked: all who are invited can read them.
   const chosen =
     offered.find(({ id }) => id === picked) ??

@@ -2,11 +2,18 @@
 
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { MeetingData, OpenItem } from '../../../association/data.ts'
+import type { MeetingData, MeetingSummary, OpenItem } from '../../../association/data.ts'
 import { dayText } from '../kit/day-text.ts'
 import { call, useAction, useLoaded } from './api.ts'
 import { Fault, Form } from './controls.tsx'
 import { t } from './texts.ts'
+
+/** A meeting that is typed up late takes nothing over from those held after it. `when` is empty until it is chosen. */
+export const meetingsUpTo = (when: string, meetings: readonly MeetingSummary[]): MeetingSummary[] =>
+  meetings.filter((one) => when === '' || one.when <= when)
+
+export const leftOpenBy = (meetings: readonly MeetingSummary[], items: readonly OpenItem[]): OpenItem[] =>
+  items.filter(({ meeting }) => meetings.some(({ id }) => id === meeting))
 
 /** A tick for each item, set at first, and the matters that are ticked. */
 export function useOpenItemTicks(offered: readonly OpenItem[]): { ticks: JSX.Element[]; matters: string[] } {
@@ -38,9 +45,12 @@ export function OpenItems({
 }): JSX.Element | null {
   const path = `/meetings/${meeting.id}/open-items` as const
   const { data, fault, reload } = useLoaded(path)
-  const { ticks, matters } = useOpenItemTicks(data ?? [])
+  const meetings = useLoaded('/meetings')
+  const earlier = meetingsUpTo(meeting.when, meetings.data ?? [])
+  const { ticks, matters } = useOpenItemTicks(leftOpenBy(earlier, data ?? []))
   const action = useAction()
-  if (ticks.length === 0) return fault ? <Fault>{fault}</Fault> : null
+  const failure = fault ?? meetings.fault
+  if (ticks.length === 0) return failure ? <Fault>{failure}</Fault> : null
   const takeUp = async (): Promise<void> => {
     await call('POST', path, { matters })
     await Promise.all([onChange(), reload()])

@@ -93,13 +93,14 @@ export function useTableAgenda(
     !matterAt.has(item.key)
   const takenUp = matters.flatMap((one): Addition[] => {
     if (one.reason === 'task') return one === firstTask ? [tasks.addition] : []
+    const isItsTitle = (title: string): boolean => title.toLowerCase() === one.name.toLowerCase()
     const { own, addition } = place(
       { key: one.matter, title: one.title, before: end, joins: 'table.instead' },
       withoutSubItems.filter(isFree),
-      (title) => title.toLowerCase() === one.name.toLowerCase(),
+      isItsTitle,
     )
     if (own) matterAt.set(own.key, one.matter)
-    return [addition]
+    return own && isItsTitle(own.title) ? [] : [addition]
   })
   const fields = {
     agenda: items.map((item) => ({ ...sentFields(item), matter: matterAt.get(item.key) })),

@@ -8,7 +8,7 @@ import type { Rules } from '../../../meeting/assembly/data.ts'
 import { usualRules } from '../../../meeting/voting/usual-rules.ts'
 import { maxAtTable } from '../../../meeting/parts/hall/data.ts'
 import { LimitedInput } from '../kit/limited.tsx'
-import { useOpenItemTicks } from './open-items.tsx'
+import { leftOpenBy, meetingsUpTo, useOpenItemTicks } from './open-items.tsx'
 import { addressOf, call, Refused, useAction, useLoaded } from './api.ts'
 import { Fault, Field, Form } from './controls.tsx'
 import { goTo, type SectionProps } from './section.ts'
@@ -34,7 +34,6 @@ async function readPrecedent(wanted: number): Promise<Precedent | null> {
   if (!group) return null
   const own = meetings.filter((one) => one.group === group.id && !one.until)
   const last = own.find(({ unseen }) => !unseen.includes('rules'))
-  const held = own.find(({ state }) => state === 'over')
   const rules = last && (await call('GET', `/meetings/${last.id}/rules`))
   const members = people.filter(({ id }) => group.members.includes(id))
   const quorum = rules
@@ -49,7 +48,8 @@ async function readPrecedent(wanted: number): Promise<Precedent | null> {
     hasCastingVote: rules?.majorities['ordinary']?.tie === 'chair',
     majorities: (rules ?? usualRules).majorities,
     openItems: await call('GET', `/groups/${group.id}/open-items`),
-    toApprove: unapproved.find(({ id }) => id === held?.id),
+    held: own.filter(({ state }) => state === 'over'),
+    unapproved,
   }
 }
 
@@ -63,7 +63,9 @@ type Precedent = Readonly<{
   hasCastingVote: boolean
   majorities: Rules['majorities']
   openItems: readonly OpenItem[]
-  toApprove: MeetingSummary | undefined
+  /** The latest comes first. */
+  held: readonly MeetingSummary[]
+  unapproved: readonly MeetingSummary[]
 }>
 
 export function NewTable({ group, ...props }: SectionProps & { group: number }): JSX.Element {
@@ -103,13 +105,22 @@ function TableForm({
   quorum,
   hasCastingVote,
   majorities,
-  toApprove,
+  held,
+  unapproved,
   openItems,
   agenda,
   onAgenda,
 }: FormProps): JSX.Element {
   const action = useAction()
-  const { ticks, matters } = useOpenItemTicks(openItems)
+  const [plan, setPlan] = useState({
+    when: '',
+    place: last?.place ?? '',
+    chair: String(members.find(({ id }) => id === last?.chairs[0]?.id)?.id ?? ''),
+    quorum: String(quorum),
+  })
+  const earlier = meetingsUpTo(plan.when, held)
+  const toApprove = unapproved.find(({ id }) => id === earlier[0]?.id)
+  const { ticks, matters } = useOpenItemTicks(leftOpenBy(earlier, openItems))
   const [approves, setApproves] = useState(true)
   const [castingVote, setCastingVote] = useState(hasCastingVote)
   const { preview, fields } = useTableAgenda(
@@ -118,12 +129,6 @@ function TableForm({
     openItems.filter(({ matter }) => matters.includes(matter)),
     majorities,
   )
-  const [plan, setPlan] = useState({
-    when: '',
-    place: last?.place ?? '',
-    chair: String(members.find(({ id }) => id === last?.chairs[0]?.id)?.id ?? ''),
-    quorum: String(quorum),
-  })
   const typed = (name: keyof typeof plan) => ({
     value: plan[name],
     onInput: ({ currentTarget: { value } }: { currentTarget: { value: string } }) =>

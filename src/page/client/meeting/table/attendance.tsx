@@ -17,6 +17,8 @@ type Seat = Readonly<{
   id: number
   name: string
   isCheckedIn: boolean
+  /** Whether a decision was recorded since they were marked present, as far as this page knows. */
+  mayBeCounted: boolean
   mark: 'present' | 'apologies' | 'absent' | 'online'
 }>
 
@@ -30,7 +32,7 @@ export type Seating = Readonly<{
   overruled: readonly Seat[]
   forgetTicks: () => void
   toggle: (seat: Seat, wasMistake?: boolean) => void
-  apologise: (seat: Seat) => void
+  toggleApology: (seat: Seat) => void
 }>
 
 const refreshMs = 20_000
@@ -51,6 +53,7 @@ export function useSeating(state: State): Seating {
   const [ticks, keepTicks] = useKept('table.ticks', noTicks)
   const [saved, setSaved] = useState({ times: 0, hasFailed: false })
   const [isSaving, setSaving] = useState(false)
+  const [resultAtArrival, setResultAtArrival] = useState<Readonly<Record<number, number | undefined>>>({})
   const now = useNow(refreshMs)
   const apologies = useFetched('apologies', isConnected ? `${now} ${saved.times}` : null)
   useEffect(() => setSaving(false), [apologies])
@@ -70,6 +73,7 @@ export function useSeating(state: State): Seating {
       id,
       name: number ? `${name} (${number})` : name,
       isCheckedIn: way !== null,
+      mayBeCounted: isPresent && resultAtArrival[id] !== state.result?.id,
       mark: isPresent ? 'present' : people.has(id) ? 'online' : absence,
     }
   })
@@ -84,10 +88,12 @@ export function useSeating(state: State): Seating {
   /** Before the opening it goes round from present to absent to apologies. After it, whoever is away comes in. */
   function toggle({ id, mark }: Seat, wasMistake = false): void {
     if (mark === 'absent' && isPending) return void storeApology(id, true)
-    if (mark === 'apologies') void storeApology(id, false)
+    // Apologies outlast an arrival, which may be taken back. The minutes omit those of anybody who came.
+    if (mark === 'apologies' && isPending) void storeApology(id, false)
     if (isPending) return keepTicks({ ...ticks, [id]: mark !== 'present' })
     const { [id]: _, ...otherTicks } = ticks
     keepTicks(otherTicks)
+    if (mark !== 'present') setResultAtArrival({ ...resultAtArrival, [id]: state.result?.id })
     client.give(
       wasMistake ? { type: 'checkin', user: id, way: null, wasMistake } : checkIn(id, mark !== 'present'),
     )
@@ -103,7 +109,7 @@ export function useSeating(state: State): Seating {
     overruled: isPending ? [] : seats.filter(({ id, isCheckedIn }) => isCheckedIn && ticks[id] === false),
     forgetTicks: () => keepTicks(noTicks),
     toggle,
-    apologise: ({ id }) => void storeApology(id, true),
+    toggleApology: ({ id, mark }) => void storeApology(id, mark !== 'apologies'),
   }
 }
 
@@ -114,32 +120,48 @@ function headline({ assembly, meeting }: State): string {
   return t('present', { present, entitled, represented, quorum })
 }
 
-type AskProps = { state: State; seating: Seating; seat: Seat; onClose: () => void }
+type Answer = Readonly<{ says: string; give: () => void }>
 
-function AskAboutSeat({ state, seating, seat, onClose }: AskProps): JSX.Element {
-  const isPresent = seat.mark === 'present'
+/** The likelier answer comes first. */
+function answersOn(seat: Seat, { toggle, toggleApology, overruled }: Seating): [Answer, Answer] {
+  if (seat.mark !== 'present')
+    return [
+      { says: t('away.come'), give: () => toggle(seat) },
+      {
+        says: t(seat.mark === 'apologies' ? 'away.noApologies' : 'away.apologies'),
+        give: () => toggleApology(seat),
+      },
+    ]
+  const left = { says: t('away.left'), give: () => toggle(seat) }
+  const never = { says: t('away.never'), give: () => toggle(seat, true) }
+  return seat.mayBeCounted && !overruled.some(({ id }) => id === seat.id) ? [left, never] : [never, left]
+}
+
+type AskProps = { seating: Seating; seat: Seat; onClose: () => void }
+
+function AskAboutSeat({ seating, seat, onClose }: AskProps): JSX.Element {
+  const [likely, other] = answersOn(seat, seating)
   return (
     <AskDialog
       title={seat.name}
-      yes={t(isPresent ? 'away.never' : 'away.come')}
+      yes={likely.says}
       no={ofDesk('do.back')}
       isHarmless
-      onYes={() => seating.toggle(seat, isPresent)}
+      onYes={likely.give}
       onClose={onClose}
     >
-      {isPresent && <p>{t('away.about')}</p>}
-      {isPresent && state.result && <p class="fault">{t('away.counted')}</p>}
+      {seat.mark === 'present' && <p>{t('away.about')}</p>}
       <button
         type="button"
         onClick={({ detail }) => {
           if (detail > 1) return
-          if (isPresent) seating.toggle(seat)
-          else seating.apologise(seat)
+          other.give()
           onClose()
         }}
       >
-        {t(isPresent ? 'away.left' : 'away.apologies')}
+        {other.says}
       </button>
+      {seat.mayBeCounted && <p class="hint">{t('away.counted')}</p>}
     </AskDialog>
   )
 }
@@ -147,11 +169,7 @@ function AskAboutSeat({ state, seating, seat, onClose }: AskProps): JSX.Element 
 export function Attendance({ state, seating }: { state: State; seating: Seating }): JSX.Element {
   const { seats, isBusy, hasFailed, overruled, forgetTicks, toggle } = seating
   const [asked, ask] = useState<Seat | null>(null)
-  // Everybody is ticked at the opening, and apologies are often taken only after it.
-  const isAmbiguous = (seat: Seat): boolean =>
-    state.meeting?.state === 'open' &&
-    ['present', 'absent'].includes(seat.mark) &&
-    (!state.result || overruled.includes(seat))
+  const isAmbiguous = ({ mark }: Seat): boolean => state.meeting?.state === 'open' && mark !== 'online'
   const isOff = isBusy || state.phase.type !== 'in'
   return (
     <section class="table-seats" aria-labelledby="table-seats" aria-busy={isBusy}>
@@ -184,7 +202,7 @@ export function Attendance({ state, seating }: { state: State; seating: Seating 
           </button>
         </p>
       )}
-      {asked && <AskAboutSeat {...{ state, seating }} seat={asked} onClose={() => ask(null)} />}
+      {asked && <AskAboutSeat seating={seating} seat={asked} onClose={() => ask(null)} />}
       {hasFailed && (
         <p class="fault" role="alert">
           {ofDesk('notSaved')}

@@ -151,6 +151,10 @@ export const isLastMinutes = (title: string): boolean => lastMinutes().test(titl
 
 export const isMattersArising = (title: string): boolean => mattersArising().test(title)
 
+const apologies = words('apologies|entschuldig(?:ungen|te)|excusée?s|excusas|förhinder')
+
+export const isApologies = (title: string): boolean => apologies().test(title)
+
 /** The words for two to nine. */
 const numbers = [
   'two|zwei|zweier|deux|två|dos',

@@ -9,6 +9,7 @@ import { openMailingClub } from '../../../support/mailing-club.ts'
 import { finishedMinutes, give, openAsClerk } from '../../../support/officers.ts'
 import { confirmMails, field, link, followLink, write } from '../../../support/organise-vote.ts'
 import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
+import { pressEach } from '../../../support/secretary-pages.ts'
 
 suite('minutes from a notebook', { skip: noChromium }, async () => {
   const { club, members, mails } = await openMailingClub()
@@ -122,7 +123,7 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     assert.doesNotMatch(short, /part of the time|mistake/)
   })
 
-  test('somebody who steps out for a decision is back with one press', async (t) => {
+  test('somebody who steps out for a decision comes back', async (t) => {
     const id = await call('Epiphany', '2021-01-06T19:30', { items: ['Motion: Spend £900'] })
     const page = await openPage(t, browser, club.plenum, await chairsPath(id), { viewport: laptop })
     await press(button(page, 'Type it up'))
@@ -132,6 +133,7 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await scrollAndPress(button(page, 'All 4 in favour'))
     await button(page, 'Change').waitFor()
     await scrollAndPress(button(page, 'Ed: absent'))
+    await confirm(page, 'Has come')
     const seat = page.getByRole('button', { name: /✓ Ed|Ed: apologies/ })
     assert.equal(await seat.innerText(), '✓ Ed')
     await press(button(page, 'Finish the minutes'))
@@ -154,6 +156,7 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await write(form.getByLabel('Agenda, one item'), '1. Minutes of 1 March\n2. Roof\n3. Fees\n4. AOB')
     await button(form, /^4 Pond/).scrollIntoViewIfNeeded()
     await lookAt(form, 'notebook-in-place')
+    assert.equal(await button(form, /Roof/).count(), 1)
     await scrollAndPress(button(form, 'Take the minutes'))
     await button(form, 'Type it up').waitFor()
     const items = await club.db.sql`
@@ -337,5 +340,88 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await press(link(page, 'Open the minutes'))
     await sendMinutes(page)
     assert.match(await mails(), /Approved with a correction.*Cy came late/)
+  })
+
+  test('an older meeting is offered nothing of a later one', async (t) => {
+    for (const [title, when, item] of [
+      ['Spring', '2019-03-01T19:30', 'Well'],
+      ['Harvest', '2019-09-01T19:30', 'Barn'],
+    ]) {
+      const held = await call(title, when, { items: [item] })
+      const { desk } = await openAsClerk(club, held)
+      await give(desk, { type: 'open', isTypedUp: true }, { type: 'item', item: 1, state: 'postponed' })
+      await finishedMinutes(club, held, desk)
+    }
+    const form = await club.visit(t, browser, `table/${group}`, { viewport: laptop })
+    await form.getByLabel('Postponed: Barn').waitFor()
+    await write(field(form, 'Date and time'), '2019-06-01T19:00')
+    assert.equal(await form.getByText(/Harvest|Barn/).count(), 0)
+    assert.ok(await form.getByLabel('Approve the minutes of “Spring”').isChecked())
+
+    const id = await call('June', '2019-06-01T19:00')
+    const office = await club.visit(t, browser, `meeting/${id}/papers`, { viewport: laptop })
+    await button(office, 'Put them on the agenda').waitFor()
+    assert.match(await office.getByRole('option').innerText(), /^Spring/)
+    await press(link(office, 'Overview'))
+    await office.getByLabel('Postponed: Well').waitFor()
+    assert.equal(await office.getByLabel('Postponed: Barn').count(), 0)
+  })
+
+  test('after a decision, apologies are entered, and a wrong arrival leaves no trace', async (t) => {
+    const id = await call('Martinmas', '2020-11-11T19:30', { items: ['Gate', 'Hens'] })
+    const page = await openPage(t, browser, club.plenum, await chairsPath(id), { viewport: laptop })
+    await pressEach(page, '✓ Ed', 'Type it up')
+    await write(field(page, 'Decision'), 'The gate is painted.')
+    await pressEach(page, 'All 4 in favour', 'Next: 2 Hens', '✓ Di')
+    await lookAt(page, 'notebook-leaving')
+    assert.equal(await page.getByRole('dialog').count(), 1)
+    await confirm(page, 'Back')
+    for (const [seat, answer] of [
+      ['Ed: absent', 'Has sent apologies'],
+      ['Ed: apologies', 'Absent without apologies'],
+      ['Ed: absent', 'Has sent apologies'],
+      ['Ed: apologies', 'Has come'],
+      ['✓ Ed', 'Was not here'],
+    ]) {
+      await pressEach(page, seat)
+      await confirm(page, answer)
+    }
+    await write(field(page, 'Decision'), 'Hens are allowed.')
+    await pressEach(page, 'All 4 in favour', 'Finish the minutes')
+    await confirm(page, 'Finish')
+    const { short } = await minutesOf(id)
+    assert.match(short, /Apologies: Ed\./)
+    assert.doesNotMatch(short, /part of the time|Not present|mistake/)
+  })
+
+  test('a decision stands if its change is not recorded', async (t) => {
+    const id = await call('Hallowe’en', '2020-10-31T19:30', { items: ['Gate', 'Hens'] })
+    const page = await openPage(t, browser, club.plenum, await chairsPath(id), { viewport: laptop })
+    await pressEach(page, 'Type it up')
+    await write(field(page, 'Decision'), 'The gate is painted.')
+    await pressEach(page, 'Agreed', 'Change', 'Leave it so', 'Change')
+    await write(field(page, 'Decision'), 'The gate is oiled.')
+    await lookAt(page, 'notebook-changing')
+    await pressEach(page, 'Finish the minutes')
+    await page.getByText('typed, but not saved: 1 Gate').waitFor()
+    await confirm(page, 'Back')
+    await pressEach(page, '2. Hens')
+    await page.getByText('without what you had typed: “The gate is oiled.”').waitFor()
+    await pressEach(page, 'Finish the minutes')
+    await confirm(page, 'Finish')
+    const { short, full } = await minutesOf(id)
+    assert.match(short, /Resolved: The gate is painted/)
+    assert.doesNotMatch(full, /annul|oiled/i)
+  })
+
+  test('untouched items are named before the finish, and not after it', async (t) => {
+    const id = await call('Michaelmas', '2020-09-29T19:30', { items: ['Apologies', 'Gate'] })
+    const page = await openPage(t, browser, club.plenum, await chairsPath(id), { viewport: laptop })
+    await pressEach(page, '✓ Ed', 'Ed: absent', 'Type it up', 'Finish the minutes')
+    assert.match(await page.getByRole('dialog').innerText(), /One item was not dealt with: 2 Gate\./)
+    await lookAt(page, 'notebook-untouched')
+    await confirm(page, 'Finish')
+    await link(page, 'Open the minutes').waitFor()
+    assert.equal(await page.getByText('not dealt with').count(), 0)
   })
 })

@@ -18,7 +18,7 @@ import {
   write,
 } from '../../../support/organise-vote.ts'
 import { lookAt, pressInMore, scrollAndPress } from '../../../support/preparing.ts'
-import { pressRare } from '../../../support/secretary-pages.ts'
+import { pressEach, pressRare } from '../../../support/secretary-pages.ts'
 
 suite('a committee round a table', { skip: noChromium }, async () => {
   const { club, members, mails } = await openMailingClub()
@@ -210,6 +210,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await scrollAndPress(page.getByRole('checkbox', { name: 'The bar' }))
     await lookAt(page, 'sub-items-table')
     await scrollAndPress(button(page, 'All 7 in favour'))
+    await pressEach(page, 'Change', 'All 7 in favour')
     await goOnTo(page, 'The bar')
     await scrollAndPress(button(page, /Budget Resolved/))
     await write(field(page, 'A further decision'), 'Ask for three quotes.')
@@ -347,6 +348,8 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await page.reload()
     await countHands(page, 3, 3)
     await scrollAndPress(button(page, 'Record the vote'))
+    await button(page, 'Yes').waitFor()
+    await pressEach(page, 'Change', 'Record the vote')
     await button(page, 'Yes').waitFor()
     await lookAt(page, 'table-tie')
     await scrollAndPress(button(page, 'Yes'))

@@ -15,20 +15,23 @@ const fewItems = 8
 export const UndecidedWholes = ({ motions }: { motions: readonly Item[] }): JSX.Element | null =>
   motions.length === 0 ? null : <Warning>{t('end.wholes', { items: t.list(motions.map(nameOf)) })}</Warning>
 
-/** The decisions and what was left open, before and after the chair finishes. */
+export function ItemsLeftOpen({ open }: { open: readonly Item[] }): JSX.Element | null {
+  const items = open.slice(0, fewItems).map(nameOf).join('; ') + (open.length > fewItems ? '; …' : '')
+  return open.length === 0 ? null : <Warning>{t('end.open', { n: open.length, items })}</Warning>
+}
+
+/** The decisions and, until the chair finishes, what is left open. */
 export function EndStep({ state }: { state: State }): JSX.Element {
   const { agenda, meeting, seal } = state
   const isOver = meeting?.state !== 'open'
-  const open = leftOpen(agenda)
   const decided = decisionsShown(state).filter(({ item }) => item.voted)
-  const items = open.slice(0, fewItems).map(nameOf).join('; ') + (open.length > fewItems ? '; …' : '')
   return (
     <>
       <Heading
         over={[t('end.decisions', { n: decided.length })]}
         title={t(isOver ? 'end.over' : 'end.title')}
       />
-      {open.length > 0 && <Warning>{t('end.open', { n: open.length, items })}</Warning>}
+      {!isOver && <ItemsLeftOpen open={leftOpen(agenda)} />}
       {!isOver && <UndecidedWholes motions={agenda.filter((item) => isHalfDecided(agenda, item))} />}
       {!isOver && <UnsavedWarning state={state} />}
       {!isOver && <p class="hint">{t('end.more')}</p>}

@@ -14,6 +14,7 @@ import { demandedResult } from '../desk/actions.ts'
 import { aftermathOf } from '../desk/aftermath.ts'
 import { Demanded } from '../desk/demands.tsx'
 import { moverCommands, type TypedMovers } from './movers.ts'
+import { annulmentFor, type TypedChange } from './change.ts'
 import { HandCount } from './hand-count.tsx'
 import type { State } from '../../live/state.ts'
 import { GiveButton } from '../desk/buttons.tsx'
@@ -30,6 +31,7 @@ import { MajorityCheck } from '../desk/majority-check.tsx'
 
 /** What has been typed for an item's next decision. `whole` has a motion's words, and those that they were edited from. */
 export type TypedDecision = TypedMovers &
+  TypedChange &
   Readonly<{
     items?: number[]
     question?: string
@@ -116,7 +118,12 @@ export function entryOf({ state, item, typed, recorder, isBesideVote }: Decision
     async record(tally, isOfAll, put = { type: 'newpoll', ...tidy(terms) }) {
       const movers = poll ? [] : await moverCommands(item, typed)
       if (!movers) return
-      const steps: Command[] = [{ type: 'goto', item: item.id }, ...movers, put]
+      const steps: Command[] = [
+        ...annulmentFor(state, typed),
+        { type: 'goto', item: item.id },
+        ...movers,
+        put,
+      ]
       recorder.record({ question, tally, isOfAll }, poll ? [] : steps)
     },
   }

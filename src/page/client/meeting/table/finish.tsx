@@ -1,21 +1,27 @@
 import type { JSX } from 'preact'
 import type { Sent } from '../../../../meeting/parts/details/data.ts'
+import { isApologies } from '../../../../meeting/voting/item-kinds.ts'
 import { isOrganiser } from '../../../../secretariat/organiser-id.ts'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
+import type { Item } from '../../live/assembly/items.ts'
 import { useNow, useTools } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
+import { Warning } from '../desk/heading.tsx'
 import { unsavedNotes } from '../desk/note-sender.tsx'
 import { isHalfDecided, leftOpen, nameOf } from '../desk/order.ts'
 import { UnsavedWarning } from '../desk/unsaved-entries.tsx'
+import type { Seating } from './attendance.tsx'
+import { canReplace } from './change.ts'
 import type { TypedDecision } from './decision.tsx'
 import { t } from './texts.ts'
-import { UndecidedWholes } from '../desk/end-step.tsx'
+import { ItemsLeftOpen, UndecidedWholes } from '../desk/end-step.tsx'
 
 /** `onState` is null if an invitation is on record. Minutes that are typed up do not say that one is missing. */
 type FinishProps = {
   state: State
   typed: Readonly<Record<number, TypedDecision>>
+  left: readonly Item[]
   onClose: () => void
   onState: (() => void) | null
 }
@@ -27,18 +33,25 @@ export function lacksInvitation({ meeting, details }: State, { ways, unreached }
   return !details.convened?.invitedOn && unreached > 0 && reached <= chairs
 }
 
+/** The items that were not dealt with. Apologies are entered at the names, and not under their item. */
+export function itemsLeft({ agenda }: State, { seats }: Seating): Item[] {
+  const hasApologies = seats.some(({ mark }) => mark === 'apologies')
+  return leftOpen(agenda).filter(
+    ({ kind, title }) => !(hasApologies && kind === 'other' && isApologies(title)),
+  )
+}
+
 /** Asks before the minutes are signed, and waits until the server has every note. */
-export function AskToFinish({ state, typed, onClose, onState }: FinishProps): JSX.Element {
+export function AskToFinish({ state, typed, left, onClose, onState }: FinishProps): JSX.Element {
   const { client, vault } = useTools()
   const { agenda } = state
   const isTypedUp = state.details.typedUpBy !== undefined
   useNow(250)
   const unsaved = agenda.filter(({ id }) => id in unsavedNotes(vault))
-  const forVote = leftOpen(agenda).filter(({ kind }) => kind === 'motion' || kind === 'election')
-  const undecided = agenda.filter(
-    (item) =>
-      forVote.includes(item) || item.outcome?.verdict === 'annulled' || typed[item.id]?.question?.trim(),
-  )
+  const changed = agenda.find(({ id }) => canReplace(state, typed[id]?.replaces))
+  const undecided = agenda
+    .filter((item) => item !== changed)
+    .filter(({ id, outcome }) => outcome?.verdict === 'annulled' || typed[id]?.question?.trim())
   return (
     <AskDialog
       title={t('finish')}
@@ -58,7 +71,9 @@ export function AskToFinish({ state, typed, onClose, onState }: FinishProps): JS
           </button>
         </div>
       )}
+      <ItemsLeftOpen open={left} />
       <UnsavedWarning state={state} />
+      {changed && <Warning>{ofDesk('follow.unsaved', { items: nameOf(changed) })}</Warning>}
       <UndecidedWholes motions={agenda.filter((item) => isHalfDecided(agenda, item))} />
       {undecided.length > 0 && (
         <p class="fault" dir="auto">

@@ -5,7 +5,7 @@ import { Text } from '../../forms/terms/fields.tsx'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import { useSend } from '../../live/send.ts'
-import { isUnderWay, type State } from '../../live/state.ts'
+import type { State } from '../../live/state.ts'
 import { annulling } from '../desk/actions.ts'
 import { Standing } from '../desk/standing.tsx'
 import { ActionButton } from '../desk/buttons.tsx'
@@ -19,9 +19,9 @@ import { OutcomeWords } from '../../proceedings/outcome.tsx'
 import { PlacingFields } from '../../forms/prepare/sub-item-form.tsx'
 import { placedFields, usualPlacing } from '../../forms/prepare/placing.ts'
 import { hasClauses, itemWith } from '../desk/order.ts'
-import { useTools } from '../../live/hooks.ts'
 import { usualWords } from '../desk/review.ts'
-import type { TypedDecision } from './decision.tsx'
+import { canReplace } from './change.ts'
+import { needsDesk, type TypedDecision } from './decision.tsx'
 
 type RowProps = {
   item: Item
@@ -57,11 +57,12 @@ type DecidedProps = {
   state: State
   item: Item
   facts: MinutesFacts | undefined
+  isChanging: boolean
   onChange: (entry: TypedDecision) => void
 }
 
 /** An entry as it was typed. Hands that were all in favour need no count. */
-function asTyped({ question, tally, decision }: MinutesPoll, item: Item, state: State): TypedDecision {
+function asTyped({ id, question, tally, decision }: MinutesPoll, item: Item, state: State): TypedDecision {
   const { items, correction, text, outcome, census, majority } = decision ?? {}
   const wasCounted = !outcome?.declared && census && outcome?.yes !== census.present + census.represented
   const isWhole = text && !items && !correction && hasClauses(state.agenda, item)
@@ -69,6 +70,7 @@ function asTyped({ question, tally, decision }: MinutesPoll, item: Item, state: 
   const wasSpecial =
     special && String(state.assembly?.rules.majorities[special]?.need) === String(majority?.need)
   return {
+    replaces: id,
     question,
     ...(special && { majority: wasSpecial ? special : 'ordinary' }),
     ...(items && { items }),
@@ -78,31 +80,25 @@ function asTyped({ question, tally, decision }: MinutesPoll, item: Item, state: 
   }
 }
 
-/** Takes one's own last entry back into the fields. */
+/** Takes one's own last entry into the fields, or empties them again. */
 function ChangeButton({
   state,
   item,
   poll,
+  isChanging,
   onChange,
 }: Omit<DecidedProps, 'facts'> & { poll: MinutesPoll }): JSX.Element | null {
-  const { client } = useTools()
   const { result, you } = state
   const isEntered = result?.manner === 'hands' || result?.manner === 'declared'
-  const isOwnLast = poll.id === result?.id && poll.by.id === you?.id && !result.annulled && !state.poll
-  if (!isEntered || !isOwnLast || result.purpose === 'side') return null
-  const isOff = state.phase.type !== 'in' || isUnderWay(state, 'annul')
-  const change = (): void => {
-    client.give({ type: 'annul', poll: poll.id, reason: t('change.reason'), isSlip: true })
-    onChange(asTyped(poll, item, state))
-  }
+  const isOwnLast = canReplace(state, poll.id) && poll.by.id === you?.id
+  if (!isEntered || !isOwnLast || result.purpose === 'side' || needsDesk(item, state)) return null
   return (
     <button
       type="button"
       class="link"
-      aria-disabled={isOff}
-      onClick={({ detail }) => !isOff && detail < 2 && change()}
+      onClick={({ detail }) => detail < 2 && onChange(isChanging ? {} : asTyped(poll, item, state))}
     >
-      {t('change')}
+      {isChanging ? ofDesk('do.leaveSo') : t('change')}
     </button>
   )
 }
@@ -114,7 +110,11 @@ function votesUnder(item: Item, facts: MinutesFacts | undefined): MinutesPoll[] 
   return polls.filter((poll) => (poll.item ?? poll.standing?.during) === item.id && !poll.annulled)
 }
 
-export function Annulments({ state, item, facts }: Omit<DecidedProps, 'onChange'>): JSX.Element {
+export function Annulments({
+  state,
+  item,
+  facts,
+}: Pick<DecidedProps, 'state' | 'item' | 'facts'>): JSX.Element {
   const motions = votesUnder(item, facts).filter(
     ({ decision }) => decision?.kind === 'motion' && decision.outcome,
   )
@@ -135,7 +135,7 @@ export function Annulments({ state, item, facts }: Omit<DecidedProps, 'onChange'
   )
 }
 
-export function Decided({ state, item, facts, onChange }: DecidedProps): JSX.Element {
+export function Decided({ state, item, facts, isChanging, onChange }: DecidedProps): JSX.Element {
   const own = votesUnder(item, facts)
   return (
     <>
@@ -156,7 +156,7 @@ export function Decided({ state, item, facts, onChange }: DecidedProps): JSX.Ele
               {declared ? ofMembers('outcome.declared', { outcome: word }) : word}{' '}
               {!assent && !declared && `${yes}–${no}`}
             </b>
-            <ChangeButton {...{ state, item, poll, onChange }} />
+            <ChangeButton {...{ state, item, poll, isChanging, onChange }} />
           </p>
         )
       })}

@@ -14,15 +14,7 @@ import { Door, ToOverview } from '../desk/head.tsx'
 import { Wording } from '../desk/heading.tsx'
 import { FollowUps } from '../desk/follow-ups.tsx'
 import { Notes } from '../desk/notes.tsx'
-import {
-  awaitsElection,
-  isHalfDecided,
-  itemAfterResult,
-  itemNow,
-  itemWith,
-  leftOpen,
-  nameOf,
-} from '../desk/order.ts'
+import { awaitsElection, isHalfDecided, itemAfterResult, itemNow, itemWith, nameOf } from '../desk/order.ts'
 import { isTieOpen } from '../desk/phase.ts'
 import { Tie } from '../desk/result-step.tsx'
 import { ConvenedPanel, useConvening } from '../prepare/convened-panel.tsx'
@@ -30,9 +22,10 @@ import { decisionsName } from '../../forms/unsaved/names.ts'
 import { isTextField } from '../desk/writing.ts'
 import { Papers } from '../papers.tsx'
 import { Attendance, useSeating } from './attendance.tsx'
+import { canReplace, withLastAnnulled } from './change.ts'
 import { Decision, type DecisionProps, needsDesk, type TypedDecision } from './decision.tsx'
 import { useFetched } from '../desk/fetched.ts'
-import { AskToFinish, lacksInvitation } from './finish.tsx'
+import { AskToFinish, itemsLeft, lacksInvitation } from './finish.tsx'
 import { AddItem, Annulments, Decided, ItemRow } from './items.tsx'
 import { useShowOfHands } from './show-of-hands.ts'
 import { t } from './texts.ts'
@@ -68,7 +61,7 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
   const [isFinishing, setFinishing] = useState(false)
   const isPending = meeting?.state === 'pending'
   const isOpen = meeting?.state === 'open'
-  const isThrough = leftOpen(state.agenda).length === 0
+  const left = itemsLeft(state, seating)
   const [isStating, setStating] = useState(false)
   const sent = useConvening(isOpen)
   const isUninvited = typeof sent === 'object' && sent !== null && lacksInvitation(state, sent)
@@ -90,7 +83,7 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
           {isOpen && (
             <button
               type="button"
-              class={isThrough ? 'main' : ''}
+              class={left.length === 0 ? 'main' : ''}
               onClick={({ detail }) => detail < 2 && setFinishing(true)}
             >
               {t('finish')}
@@ -132,6 +125,7 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
         <AskToFinish
           state={state}
           typed={typed}
+          left={left}
           onClose={() => setFinishing(false)}
           onState={isUninvited ? () => askHowCalled(true) : null}
         />
@@ -163,8 +157,18 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
   const isUnfolded = (item: Item): boolean => item === shown || item === beside
   const draft = useFetched('minutes.json', isConnected && result ? `${result?.id} ${state.log.last}` : null)
 
+  const unrecorded = useUnrecorded(state)
+  const changing = agenda.find(({ id }) => canReplace(state, typed[id]?.replaces))
+
+  function dropChange({ id }: Item): void {
+    const { question, correction, whole } = typed[id] ?? {}
+    unrecorded.rescue([question, correction, whole?.text])
+    onType({ ...typed, [id]: {} })
+  }
+
   function unfold(item: Item | undefined): void {
     if (!item || poll) return
+    if (changing && item !== changing) dropChange(changing)
     pick(item.id)
     // The first item, such as the apologies, is dealt with by going on to the second.
     const isPassed = shown === agenda[0] && item === agenda[1] && shown?.kind === 'other'
@@ -189,7 +193,6 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
     keepWritten(noItems)
   }, [written, isConnected, poll?.id, state.queue])
 
-  const unrecorded = useUnrecorded(state)
   const seenResult = useRef(result?.id)
   useLayoutEffect(() => {
     // A result arrives a moment before its vote goes.
@@ -208,25 +211,29 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
   // The button waits for the decision's line above it, which would move it.
   const isListed = draft?.facts.polls.some(({ id, ended }) => id === result?.id && ended !== null)
   const isDecided = isListed && result?.outcome && !result.annulled && !poll && !isTieOpen(state)
-  const next = isDecided ? itemAfterResult(agenda, result) : undefined
+  const next = isDecided && !changing ? itemAfterResult(agenda, result) : undefined
 
   const isLeft = (motion: Item, at: Item): boolean =>
     at === shown && isHalfDecided(agenda, motion) && ![at, ...ancestorsOf(agenda, at)].includes(motion)
 
   const wasCounted = ({ id }: Item): boolean =>
     (draft?.facts.polls ?? []).some(
-      ({ item, annulled, decision }) => item === id && annulled && decision?.manner === 'hands',
+      ({ id: vote, item, annulled, decision }) =>
+        item === id && (annulled || vote === typed[id]?.replaces) && decision?.manner === 'hands',
     )
 
-  const tie = result && isTieOpen(state) && aftermathOf(state, result).tie
+  const tie = result && !changing && isTieOpen(state) && aftermathOf(state, result).tie
   const isIdle = (item: Item): boolean => item.isTask === true || item.state === 'postponed'
 
   /** Null if the item cannot be decided on this page now. */
   function decisionProps(item: Item): DecisionProps | null {
     const isVoting = poll !== null && item === shown && !hasVoteForDesk(state)
     if (tie || (!isVoting && (isIdle(item) || needsDesk(item, state)))) return null
+    const ahead = item === changing ? withLastAnnulled(state) : state
     return {
-      ...{ state, item, recorder },
+      state: ahead,
+      item: itemWith(ahead.agenda, item.id) ?? item,
+      recorder,
       isBesideVote: poll !== null && !isVoting,
       wasCounted: wasCounted(item),
       typed: typed[item.id] ?? {},
@@ -285,6 +292,7 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
               state={state}
               item={item}
               facts={draft?.facts}
+              isChanging={item === changing}
               onChange={(entry) => onType({ ...typed, [item.id]: entry })}
             />
             {item === shown && unrecorded.notice}

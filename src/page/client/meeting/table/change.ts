@@ -1,0 +1,30 @@
+// "Change" only fills the fields. The entry stands until its replacement is recorded.
+
+import { needsQuorum } from '../../ballot/shares.tsx'
+import type { Item } from '../../live/assembly/items.ts'
+import type { Command } from '../../live/protocol.ts'
+import type { State } from '../../live/state.ts'
+import { t } from './texts.ts'
+
+/** `replaces` is the poll whose entry is in the fields. */
+export type TypedChange = Readonly<{ replaces?: number }>
+
+/** Without a quorum the annulment would be accepted, and its replacement refused. */
+export function canReplace({ result, poll, assembly }: State, id: number | undefined): boolean {
+  const lacksQuorum = assembly && needsQuorum(assembly) && !assembly.quorate
+  return result !== null && result.id === id && !result.annulled && !poll && !lacksQuorum
+}
+
+export const annulmentFor = (state: State, { replaces }: TypedChange): Command[] =>
+  replaces !== undefined && canReplace(state, replaces)
+    ? [{ type: 'annul', poll: replaces, reason: t('change.reason'), isSlip: true }]
+    : []
+
+/** The state with its agenda as the annulment of the last result will leave it. */
+export function withLastAnnulled(state: State): State {
+  const decided = state.result?.items ?? [state.result?.item]
+  const agenda = state.agenda.map((item): Item =>
+    decided.includes(item.id) ? { ...item, voted: false, outcome: { verdict: 'annulled', names: [] } } : item,
+  )
+  return { ...state, agenda }
+}

@@ -155,9 +155,8 @@ test('changed shares are told before the vote, and weigh as they were', async ()
   await changeMember(club, ed, { weight: '25' })
   await ageLog()
   await changeMember(club, ed, { weight: '1' })
-  const [{ rules }] = await sql`select rules from plenum.assembly limit 1`
-  rules.majorities.ordinary.by = 'shares'
-  const vote = await invited({ rules })
+  const ordinary = { ...houseRules.majorities.ordinary, by: 'shares', tie: 'fails' }
+  const vote = await invited({ rules: { ...houseRules, quorum: null, majorities: { ordinary } } })
   assert.match(await mails(), /^ed@.*shares were changed.*You now have 1\./m)
   await vote.begin()
   for (const member of members.slice(0, 8)) await vote.cast(member, 0)

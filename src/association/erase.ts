@@ -59,12 +59,14 @@ export async function eraseMeeting(
   tx: ISql,
   id: number,
   by?: Organiser,
-  { tellsInvited = false } = {},
+  { tellsInvited = false, onlyIfPlanned = false } = {},
 ): Promise<void> {
   const isOurs = await isOwn(tx)
   // Without the meeting's row of the lease, the writes that follow fail.
   await holdMeetingWrites(tx, id)
   const isSent = !isOurs || (await wasSent(tx, id))
+  if (onlyIfPlanned && (await lockMeeting(tx, id)) !== pending)
+    throw new Refusal(409, 'notPlanned', `meeting ${id} has begun or is over`)
   if (!isSent) await renameAct(tx, 'draftErased')
   else if (by && by.type !== 'administrator') throw notAllowed()
   if (isOurs && isSent) {

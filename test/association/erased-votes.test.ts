@@ -162,3 +162,12 @@ test('a guest who holds a proxy is told that the meeting is erased', async () =>
   await club.ok('DELETE', `/meetings/${id}`)
   assert.match(await mails(), /^gus@.*Dear Gus.*has been deleted/m)
 })
+
+test('a request to erase a planned vote leaves one that has since run', async () => {
+  const erasePlanned = ({ id }: LongVote) => club.call('DELETE', `/meetings/${id}?only=planned`)
+  const vote = await makeLongVote(club, { chair: ada })
+  await vote.end()
+  assert.equal((await erasePlanned(vote)).json.error, 'notPlanned')
+  for (const phase of ['draft', 'waiting'] as const)
+    assert.equal((await erasePlanned(await makeLongVote(club, { chair: ada, phase }))).status, 200)
+})

@@ -85,6 +85,29 @@ suite('what people are told next', { skip: noChromium }, async () => {
     )
   })
 
+  for (const box of ['ticked', 'unticked'])
+    test(`calling off does not erase a meeting that was held meanwhile, with the box ${box}`, async (t) => {
+      const id = await club.schedule(ada)
+      await club.ok('POST', `/meetings/${id}/invitations/mails`, { whom: 'toInvite' })
+      await mails()
+      const page = await club.visit(t, browser, `meeting/${id}`, {
+        viewport: laptop,
+        mayComplain: /status of 409/,
+      })
+      await pressInMore(button(page, 'Call the meeting off'))
+      await page
+        .getByRole('dialog')
+        .getByRole('checkbox')
+        .setChecked(box === 'ticked')
+      await give(await club.join(id, ada), { type: 'open' }, { type: 'finish' })
+      const answer = page.waitForResponse((response) => response.request().method() === 'DELETE')
+      await confirm(page, 'Erase permanently')
+      assert.equal((await answer).status(), 409)
+      await assertInSight(page.getByText('Nothing was erased'))
+      await lookAt(page, 'told-held-meanwhile')
+      await club.ok('DELETE', `/meetings/${id}?tell=invited`)
+    })
+
   test('a renamed committee keeps its rules, and a form asks before it is left', async (t) => {
     await club.ok('PUT', '/board', { members })
     const [{ id: group }] = await club.ok('GET', '/groups')

@@ -231,7 +231,8 @@ function RareActs({
   const [wantsToTell, setTelling] = useState(true)
   const tells = mayTell && wantsToTell
   const erase = async (): Promise<void> => {
-    await call('DELETE', tells ? `/meetings/${id}?tell=invited` : `/meetings/${id}`)
+    const query = tells ? 'only=planned&tell=invited' : 'only=planned'
+    await call('DELETE', state === 'pending' ? `/meetings/${id}?${query}` : `/meetings/${id}`)
     await onChange()
     goTo('')
   }

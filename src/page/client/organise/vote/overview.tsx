@@ -264,7 +264,8 @@ function Minutes({ meeting, desk: { secret, calledOff, results } }: VoteProps): 
 function Erase({ meeting, desk, association, onChange }: VoteProps): JSX.Element | null {
   if (association.role !== 'administrator' && wasSent(desk)) return null
   const erase = async (): Promise<void> => {
-    await call('DELETE', `/meetings/${meeting.id}`)
+    const path = `/meetings/${meeting.id}` as const
+    await call('DELETE', phaseHas(desk.phase, 'isUnopened') ? `${path}?only=planned` : path)
     await onChange()
     goTo('')
   }

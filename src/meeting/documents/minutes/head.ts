@@ -1,4 +1,4 @@
-import { undated } from '../../../edge/text/undated.ts'
+import { undated, withDetails } from '../../../edge/text/undated.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { heldOf } from '../../minutes/restated/held.ts'
 import { formatsOf } from '../record/formats.ts'
@@ -17,7 +17,9 @@ export const associationOf = ({ details, rules }: MinutesFacts): string =>
 /** What each sheet says, so that none can pass for a part of other minutes. */
 export function footOf(facts: MinutesFacts, { t, times }: Wording): string {
   const day = facts.long?.closed ? times.date(facts.long.closed) : formatsOf(t).date(heldOf(facts).day)
-  return [associationOf(facts), undated(facts.meeting.name, day), day].filter(Boolean).join(', ')
+  return [associationOf(facts), withDetails(undated(facts.meeting.name, day), [day])]
+    .filter(Boolean)
+    .join(', ')
 }
 
 /** Whose meeting it was, when and where, who led it, and whether it could decide. */

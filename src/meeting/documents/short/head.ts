@@ -1,6 +1,6 @@
 // The few lines above the items.
 
-import { undated } from '../../../edge/text/undated.ts'
+import { undated, withDetails } from '../../../edge/text/undated.ts'
 import { incidentText } from '../../incidents/words.ts'
 import type { LongFacts } from '../../minutes/facts.ts'
 import { heldOf } from '../../minutes/restated/held.ts'
@@ -41,7 +41,7 @@ function subtitle(wording: ShortWording, withName: boolean): string {
   const isNew = (words: string): boolean => !meeting.name.toLowerCase().includes(words.toLowerCase())
   const what = [...new Set([body, details?.kind ?? ''])].filter(isNew)
   const when = whenAndWhere(wording)
-  return [withName ? undated(meeting.name, when.join(' ')) : '', ...what, ...when].filter(Boolean).join(', ')
+  return withDetails(withName ? undated(meeting.name, when.join(' ')) : '', [...what, ...when])
 }
 
 function longTexts(long: LongFacts, wording: ShortWording): string[] {

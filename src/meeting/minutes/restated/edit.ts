@@ -133,10 +133,10 @@ function newShortfall(
   return polls.length === 0 || polls.join() === accepted ? null : { type: 'shortfall', polls }
 }
 
-/** One that is the last note already came with a form that was sent twice. */
+/** One that is the last note already, write-ups aside, came with a form that was sent twice. */
 function correctionIn({ notes }: Minutes, form: Typed): string {
   const text = tidy('correction', form.get('correction') ?? '')
-  return notes.at(-1)?.text === text ? '' : text
+  return notes.findLast((note) => !isWriteUp(note))?.text === text ? '' : text
 }
 
 /** A field that the form lacks stays as it is. */

@@ -82,8 +82,9 @@ export async function openMailServer(
     answer: null as string | null,
     /** Every command as it was written. */
     commands: [] as string[],
-    /** The mail with this number is kept, and never answered. */
+    /** The mail with this number is kept, and not answered until `resume`. */
     stallsAt: 0,
+    resume: (): void => undefined,
     logins: 0,
   }
   const note = (about: { tnx?: string } | undefined, _mark: unknown, line: string): void =>
@@ -111,6 +112,7 @@ export async function openMailServer(
         if (behaviour.answer !== null) return done(answering(behaviour.answer))
         if (received.push({ ...parse(raw), to, isEncrypted: secure, at: Date.now() }) !== behaviour.stallsAt)
           done()
+        else behaviour.resume = done
       }, done)
     },
     ...options,

@@ -59,17 +59,18 @@ export type Errand = Readonly<
   | { type: 'links'; member: number; name: string; entries: readonly Entry[] }
 >
 
-/** `id` is that of its row in `table`. `isFirst`: it was queued ahead of the others. */
+/** `id` is that of its row in `table`. `isFirst`: it was queued ahead of the others. It is written after `claimedAt`. */
 export type Claimed = Readonly<{
   table: 'invitation' | 'post'
   id: number
   claim: string
+  claimedAt: string
   isFirst: boolean
   email: string
   errand: Errand
 }>
 
-type Taken = Pick<Claimed, 'id' | 'claim' | 'isFirst' | 'email'> & {
+type Taken = Pick<Claimed, 'id' | 'claim' | 'claimedAt' | 'isFirst' | 'email'> & {
   meeting: number
   member: number
   isWanted: boolean
@@ -108,7 +109,7 @@ export async function claimInvitation(tx: ISql, among: PendingQuery<Row[]>): Pro
     claimed as (
       update plenum.invitation set claim = gen_random_uuid(), due_at = now() + make_interval(secs => ${claimSeconds})
       from next where key_id = next_id returning *)
-    select i.key_id id, k.meeting_id meeting, k.member_id member, i.claim, "isFirst", e.email,
+    select i.key_id id, k.meeting_id meeting, k.member_id member, i.claim, to_json(statement_timestamp()) "claimedAt", "isFirst", e.email,
       coalesce(i.occasion, case when i.is_reminder then 'reminder' else 'invitation' end) occasion,
       coalesce(e.email is not null and case when i.occasion = 'minutes' then m.state > 1
         when m.state > 1 or ${isClosedVote(tx)} then false when not i.is_reminder then true
@@ -185,7 +186,7 @@ export async function claimPost(tx: ISql, among: PendingQuery<Row[]>): Promise<C
     claimed as (
       update plenum.post set claim = gen_random_uuid(), due_at = now() + make_interval(secs => ${claimSeconds})
       from next where id = next_id returning *)
-    select k.id, k.meeting_id meeting, k.member_id member, k.claim, "isFirst", k.details post,
+    select k.id, k.meeting_id meeting, k.member_id member, k.claim, to_json(statement_timestamp()) "claimedAt", "isFirst", k.details post,
       o.id organiser, coalesce(k.details #>> '{to,address}', e.email, o.email) email, coalesce(k.details #>> '{to,name}', p.fullname, o.name) as name,
       ${isBanned(tx)} "isBanned",
       coalesce(coalesce(k.details #>> '{to,address}', e.email, o.email) is not null

@@ -220,11 +220,13 @@ const nextTry = (tx: ISql, maxMinutes: number): PendingQuery<Row[]> =>
  */
 function changeAfter(
   tx: ISql,
-  { isFirst }: Claimed,
+  { isFirst, errand, claimedAt }: Claimed,
   trouble: Trouble | null,
   maxMinutes: number,
 ): PendingQuery<Row[]> {
-  if (trouble === null) return tx`due_at = null, refusal = null, unconfirmed = 0, sent_at = now()`
+  // A mail of the minutes lacks a correction that was made while it was on its way.
+  const sentAt = errand.type === 'minutes' ? tx`${claimedAt}::text::timestamptz` : tx`now()`
+  if (trouble === null) return tx`due_at = null, refusal = null, unconfirmed = 0, sent_at = ${sentAt}`
   // A mail that was stopped meanwhile stays so.
   const again = (condition = tx`true`, at = isFirst ? tx`timestamptz 'epoch'` : tx`now()`) =>
     tx`due_at = case when due_at is not null and ${condition} then ${at} end`
@@ -241,7 +243,7 @@ function changeAfter(
 }
 
 /** Keeps what a member has been told by a mail that the server has taken. */
-async function noteTold(tx: ISql, { errand, email }: Claimed): Promise<void> {
+async function noteTold(tx: ISql, { errand, email, claimedAt }: Claimed): Promise<void> {
   if (!('holder' in errand)) return
   const { meeting, holder } = errand
   if (errand.type === 'notice') {
@@ -250,7 +252,8 @@ async function noteTold(tx: ISql, { errand, email }: Claimed): Promise<void> {
     await tx`update plenum.invitation set sent_at = now(), sent_to = ${email} where key_id = ${holder.keyId} and address is not null`
   } else if (errand.type === 'minutes' || errand.news.kind === 'result' || errand.news.kind === 'calledOff')
     await tx`
-      update plenum.invitation set minutes_sent = (select coalesce(max(version), 0) from plenum.minutes where meeting_id = ${meeting}),
+      update plenum.invitation set minutes_sent = (select coalesce(max(version), 0) from plenum.minutes
+          where meeting_id = ${meeting} and made_at <= ${claimedAt}::text::timestamptz),
         minutes_first_sent_at = coalesce(minutes_first_sent_at, now())
       where key_id = ${holder.keyId}`
 }

@@ -7,7 +7,7 @@ import { openMailingClub } from '../../support/mailing-club.ts'
 import { motion, RealMeeting, report } from '../../support/real-meeting.ts'
 import { until } from '../../support/until.ts'
 
-const { club, members, mails } = await openMailingClub(['-rate', '0'])
+const { club, members, mails, smtp } = await openMailingClub(['-rate', '0'])
 const [Ada, Bo, Cy] = members
 const typeUp = { type: 'open', isTypedUp: true }
 const flat = (text) => text.replace(/\s+/g, ' ')
@@ -270,4 +270,37 @@ test('an invited meeting that is moved into the past and typed up still marks wh
     facts.unannouncedItems.map(({ how }) => how),
     ['added'],
   )
+})
+
+test('a mail that was on its way during an edit does not count as the newest version', async () => {
+  const meeting = await typedUp('2020-10-01T19:30', [report('Rents')])
+  await meeting.finish()
+  await mails()
+  smtp.stallsAt = 1
+  await asChair(meeting, 'minutes.mails', {})
+  const [{ to }] = await smtp.has(1)
+  await edit(meeting, 'Five are unpaid.')
+  smtp.stallsAt = 0
+  smtp.resume()
+  await mails()
+  await asChair(meeting, 'minutes.mails', {})
+  assert.match(await mails(), new RegExp(`^${to[0]}.*changed since you last got them.*$`))
+})
+
+test('a correction that is sent again after another edit is stored once', async () => {
+  const meeting = await typedUp('2020-11-05T19:30', [report('Rents')])
+  await meeting.finish()
+  const correct = () => asChair(meeting, 'minutes.write', { correction: 'Di came late.' })
+  await correct()
+  await edit(meeting, 'Five are unpaid.')
+  assert.equal((await correct()).status, 303)
+  assert.equal((await asChair(meeting, 'minutes.txt')).text.match(/Di came late/g).length, 1)
+})
+
+test('no comma follows the full stop of a title', async () => {
+  const meeting = new RealMeeting(club, { Ada })
+  await meeting.call([report('Rents')], {}, { title: 'On the rents.' })
+  await meeting.open('Ada')
+  await meeting.finish()
+  assert.match((await asChair(meeting, 'minutes?form=short')).text, /Rowers, On the rents\. \d+ \w+ \d{4}/)
 })

@@ -44,14 +44,14 @@ export const letterStyle = `
 .letter .access { gap: 4mm; padding: 1mm 3mm 1mm 1mm; border: .3mm solid #000; }
 .letter .facts { font-weight: 700; }
 .letter h3 { break-after: avoid; }
-.letter li p { margin: .5mm 0 1.5mm 6mm; }
+.letter li p { margin: 0 0 1mm 6mm; }
 .letter ol { padding-left: 6mm; list-style: decimal; break-inside: avoid; }
-.letter .postal { padding-right: 0; }
-.letter .postal > * + * { margin-top: 2mm; }
-.letter .postal address { margin-top: 0; }
-.letter.left .postal .dated { margin-top: -5mm; }
-.letter .postal svg { width: 30mm; height: 30mm; }
-.letter .postal .slip { margin-top: 5mm; padding-top: 1mm; border-top: .3mm dashed #000; break-inside: avoid; }
+.letter .addressed { padding-right: 0; }
+.letter .addressed > * + * { margin-top: 2mm; }
+.letter .addressed address { margin-top: 0; }
+.letter.left .addressed .dated { margin-top: -5mm; }
+.letter .addressed svg { width: 30mm; height: 30mm; }
+.letter .addressed .slip { margin-top: 5mm; padding-top: 1mm; border-top: .3mm dashed #000; break-inside: avoid; }
 .letter .slip p { margin-top: 2mm; }
 .letter .slip .blank { width: 90mm; min-height: 0; padding-top: 3mm; }
 .letter .signed { break-inside: avoid; break-before: avoid; }
@@ -123,7 +123,7 @@ export function lettersFor(
       mayGiveProxy(notice, card) ? proxy : '',
     ]
     const remarks = [personal, hints].map((sentences) => sentences.filter(Boolean).join(' '))
-    return markup`<article class="${ballot && 'postal'}"><header dir="auto">${association}</header>
+    return markup`<article class="addressed"><header dir="auto">${association}</header>
 <address><small dir="auto">${sender}</small>${paragraphs(addressLines(card, t))}</address><p class="dated">${dated}</p>
 <h2>${subjectOf(notice, t)}</h2>${paragraphs(openingOf(notice, card, 'invitation', t))}${matter}
 ${vote && waysToVote(notice, vote, card, enclosed)}${access(card, notice, base, t)}

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { maxPostalAddress } from '../../../association/data.ts'
+import { maxPostalAddress, type Overview } from '../../../association/data.ts'
 import { languageNames, languages } from '../../../texts/languages.ts'
 import { LimitedInput } from '../kit/limited.tsx'
 import { call, useAction } from './api.ts'
@@ -9,6 +9,12 @@ import type { SectionProps } from './section.ts'
 import { t } from './texts.ts'
 import { ownZone, ZoneField } from './zone-field.tsx'
 import { reconcile } from '../kit/reconcile.tsx'
+import type { FormFields } from '../kit/merge-fields.ts'
+
+const withOwnAddress = (association: Overview): Overview & FormFields => ({
+  ...association,
+  email: association.organiser.email,
+})
 
 export function AssociationForm(
   props: SectionProps & { submit: string; isPlain?: boolean; isFirstStep?: boolean; onSaved: () => void },
@@ -24,21 +30,22 @@ export function AssociationForm(
   const [postalAddress, setPostalAddress] = useState(association.postalAddress)
   // A new association is asked for it when its first letters need it.
   const hasPostalField = association.role !== 'groupOrganiser' && !isFirstStep
-  const [seen, setSeen] = useState(association)
+  const [seen, setSeen] = useState<FormFields>(withOwnAddress(association))
   const save = async (): Promise<void> => {
-    if (!isAdministrator) await call('PUT', '/own-address', { email: email || null })
-    else {
-      const merged = await reconcile(seen, { name, language, zone }, await call('GET', '/association'))
-      if (!merged) return
+    const typed = { name, language, zone, postalAddress, email: email || null }
+    const stored = withOwnAddress(await call('GET', '/association'))
+    const merged = await reconcile(seen, typed, stored)
+    if (!merged) return
+    const { postalAddress: postal, ...settings } = merged
+    if (!isAdministrator) await call('PUT', '/own-address', { email: settings.email })
+    else
       await call('PUT', '/association', {
-        ...merged,
-        language: languages.find((one) => one === merged.language) ?? 'en',
-        email: email || null,
+        ...settings,
+        language: languages.find((one) => one === settings.language) ?? 'en',
         ...(isUnnamed && { organiser }),
       })
-    }
-    if (postalAddress !== seen.postalAddress) await call('PUT', '/postal-address', { postalAddress })
-    setSeen({ ...association, name, language, zone, postalAddress })
+    if (postal !== stored.postalAddress) await call('PUT', '/postal-address', { postalAddress: postal })
+    setSeen(typed)
     await onChange()
     onSaved()
   }

@@ -88,6 +88,32 @@ suite('secret votes for members without a device', { skip }, async () => {
     },
   )
 
+  test('the settings keep an address that was changed meanwhile, or ask', async (t) => {
+    const page = await club.visit(t, browser, 'settings', { viewport: laptop })
+    await typeIn(page.getByLabel('Postal address'), '4 Sample Road')
+    await club.ok('PUT', '/postal-address', { postalAddress: '5 Other Road' })
+    await club.ok('PUT', '/own-address', { email: 'olga@example.org' })
+    await scrollAndPress(button(page, 'Save').first())
+    assert.equal(await page.getByRole('dialog').getByRole('textbox').inputValue(), '5 Other Road')
+    await press(button(page, 'Replace it'))
+    await button(page, 'Saved').waitFor()
+    const { postalAddress, organiser } = await club.ok('GET', '/association')
+    assert.deepEqual([postalAddress, organiser.email], ['4 Sample Road', 'olga@example.org'])
+  })
+
+  test('a letter with ten items takes one sheet', { skip: noReader }, async (t) => {
+    const id = await club.schedule(ada, { place: 'The hut' })
+    const desk = await club.join(id, ada)
+    for (let n = 1; n <= 10; n++) {
+      const item = { type: 'item', kind: 'motion', title: `Plot ${n}`, text: 'That it be let.' }
+      assert.equal(await ask(desk, item), 'done')
+    }
+    const page = await club.visit(t, browser, '')
+    await page.goto(`${club.origin}/organise/api/meetings/${id}/invitations/print?form=letters&member=${hal}`)
+    await picture(page, 'letter-ten-items', true)
+    assert.equal((await sheetsOf(page)).length, 1)
+  })
+
   test('the settings ask before an unsaved postal address is left', async (t) => {
     const page = await club.visit(t, browser, 'settings', { viewport: laptop })
     await typeIn(page.getByLabel('Postal address'), '3 Sample Road')

@@ -57,7 +57,7 @@ const kinds = {
   reread: { place: 'meeting/ID' },
   unsentMinutes: { place: 'meeting/ID/send' },
   noChair: { place: 'meeting/ID/change' },
-  newBoard: { place: 'meeting/ID', canWait: true },
+  newBoard: { place: 'board/ID/elected', canWait: true },
   motion: { place: 'meeting/ID' },
   mailSlow: { place: 'settings' },
   backups: { isMailed: true },

@@ -67,6 +67,9 @@ export function wordingFor(
 const isOfMeeting = ({ vote }: Notice, { type }: IncidentNews['incident']): boolean =>
   typesWhere((one) => one.isOfMeeting ?? (!vote && one.isDifference === true)).includes(type)
 
+const incidentOccasion = (notice: Notice, { incident, isWaiting }: IncidentNews): string =>
+  isWaiting ? 'held' : isOfMeeting(notice, incident) ? 'meetingIncident' : 'incident'
+
 function incidentParagraphs(
   notice: Notice,
   { incident, refilled, reader, holds, isWaiting }: IncidentNews,
@@ -192,7 +195,7 @@ function bodyOf(notice: Notice, holder: Holder, news: News, { base, decisions }:
 export function newsMail(notice: Notice, holder: Holder, news: News, extras: NewsExtras): Mail {
   const { name, email } = holder
   const { title, language } = notice
-  const occasion = news.kind === 'incident' && news.isWaiting ? 'held' : news.kind
+  const occasion = news.kind === 'incident' ? incidentOccasion(notice, news) : news.kind
   const p = postTextsIn(language)
   const about =
     news.kind === 'teller' && news.round
@@ -221,7 +224,7 @@ export function newsMail(notice: Notice, holder: Holder, news: News, extras: New
 export function unlinkedMail(notice: Notice, to: Mail['to'], news: IncidentNews): Mail {
   const { title, language } = notice
   const p = postTextsIn(language)
-  const subject = p('subject', { occasion: news.kind, title, name: to.name })
+  const subject = p('subject', { occasion: incidentOccasion(notice, news), title, name: to.name })
   return addressed(notice, to, subject, [...incidentParagraphs(notice, news), p('incident.unlinked')])
 }
 

@@ -78,9 +78,16 @@ suite('what a vote’s page says in time', { skip: noChromium }, async () => {
     await assertInSight(note)
   })
 
-  test('a running postal vote says to keep the envelopes closed', async (t) => {
-    const { vote } = await makeElection(club, { chair, terms: { byPost: true } })
+  test('a running postal vote says to keep the envelopes closed, and that its minimum is of online ballots', async (t) => {
+    const { vote } = await makeElection(club, { chair, terms: { byPost: true, leastBallots: 2 } })
     const page = await club.visit(t, browser, `vote/${vote.id}`, { viewport: smallPhone })
     await assertInSight(page.getByText('Keep the envelopes closed'))
+    await assertInSight(page.getByText('2 members vote online. Envelopes do not count'))
+    await see(page, 'postal-minimum')
+    await vote.timeUp()
+    await vote.reaches('interrupted')
+    await page.reload()
+    await assertInSight(page.getByText(/0 of the 2 ballots.*Envelopes do not count/))
+    await see(page, 'postal-too-few')
   })
 })

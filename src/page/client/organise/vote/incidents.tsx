@@ -59,6 +59,7 @@ export function Holds({ desk, reload }: { desk: DeskData; reload: () => Promise<
       <h3>{t('hold', { when })}</h3>
       <p class="caution" dir="auto">
         {holds.map((one) => incidentWords(one, timesIn(desk), 'officer')).join(' ')}{' '}
+        {isShort && desk.terms.byPost && `${t('onlyOnline')} `}
         {t('hold.about', { when })}
       </p>
       <div class="row">

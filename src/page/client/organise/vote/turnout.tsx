@@ -53,6 +53,7 @@ export function CountNow({ desk, reload }: { desk: DeskData; reload: () => Promi
 export function Turnout({ desk, children }: { desk: DeskData; children?: ComponentChildren }): JSX.Element {
   const { voters, turnout, terms, meeting, actions } = desk
   const { shares } = turnout
+  const { leastBallots = 0 } = terms
   const missing = new Set(turnout.missing)
   return (
     <section class="card stack close turnout">
@@ -61,7 +62,13 @@ export function Turnout({ desk, children }: { desk: DeskData; children?: Compone
         <Gauge value={turnout.voted} of={turnout.voters} />
       </div>
       {children}
-      {terms.byPost && phaseHas(desk.phase, 'takesAnswers') && <p>{t('turnout.envelopes')}</p>}
+      {terms.byPost && phaseHas(desk.phase, 'takesAnswers') && (
+        <p>
+          {t('turnout.envelopes')}
+          {turnout.voted < leastBallots &&
+            ` ${t('said.leastOnline', { n: leastBallots })} ${t('onlyOnline')}`}
+        </p>
+      )}
       {mayEndEarly(terms) &&
         !desk.mayEnd &&
         phaseHas(desk.phase, 'takesAnswers') &&

@@ -27,6 +27,14 @@ export const changesIn070: Rule[] = [
       [found.item, ...found.item.below()].some(isAddedUnderAnnounced),
   },
   {
+    name: 'added as a main item',
+    reason: 'Wording: the remark says that the item was added, and not only that its words are new.',
+    allows: (found) =>
+      (loses(found, { remarks: ['late.words'] }) || gains(found, { remarks: ['late.item'] })) &&
+      found.answers.now[found.entry].remarks.includes('late.item') &&
+      !found.item.at(found.item.opening),
+  },
+  {
     name: 'remark after downloaded links',
     reason:
       'Corrected: if links were downloaded and nothing was mailed, 0.6.0 was silent on a changed agenda.',

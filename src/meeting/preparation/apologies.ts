@@ -24,15 +24,17 @@ export async function storeApology(
   by?: string,
 ): Promise<boolean> {
   await holdMeetingWrites(tx, meeting)
-  const invited = await tx`
-    select from membership_membermeetingkey k join membership_meeting m on m.id = k.meeting_id
+  const [invited] = await tx<{ isPast: boolean }[]>`
+    select m.dateandtime < now() - interval '8 hours' "isPast"
+    from membership_membermeetingkey k join membership_meeting m on m.id = k.meeting_id
     where m.id = ${meeting} and k.member_id = ${member}::bigint and m.state < 2
       and not exists (select from plenum.long_vote where meeting_id = m.id)`
-  if (invited.count === 0) return false
+  if (!invited) return false
   const { count } = isSent
     ? await tx`insert into plenum.apology (meeting_id, member_id) values (${meeting}, ${member}) on conflict do nothing`
     : await tx`delete from plenum.apology where meeting_id = ${meeting} and member_id = ${member}`
-  if (count > 0 && isSent && by !== undefined)
+  // The mail says that they can still take part, which is untrue of a meeting that is being typed up.
+  if (count > 0 && isSent && by !== undefined && !invited.isPast)
     await askForMail(tx, meeting, [member], {
       kind: 'memo',
       item: 'apology',

@@ -36,6 +36,12 @@ test('a member is told of apologies that somebody else enters', async () => {
   assert.match(await mails(), /cy@example.org: .*Olga has noted that you cannot come/)
 })
 
+test('apologies for a meeting that is typed up afterwards send no mail', async () => {
+  const past = await club.schedule(ada, { when: '2026-03-14T19:00', table: { items: [] } })
+  await club.ok('PUT', `/meetings/${past}/apologies`, { member: cy, isSent: true })
+  assert.doesNotMatch(await mails(), /cannot come/)
+})
+
 test('a name is found when it is typed as two words', async () => {
   await change(cy, { name: 'Cy McDonald' })
   assert.equal((await club.ok('GET', '/members?search=Mc+Donald')).found, 1)

@@ -22,6 +22,15 @@ const deputy = /deputy|\bvice|stellv|adjoint|suppl[ée]ant|suplente|ersättare/i
 
 export const officeOf = (roles: Role[]): Draft['office'] => (roles.length > 1 ? roles : roles[0])
 
+/** "Secretary" under "Election of the chair and the secretary of the meeting" is that of the meeting. */
+export function officeUnder(heading: string, title: string): Draft['office'] {
+  const isOfMeeting = words.chair.test(heading) || words.secretary.test(heading)
+  const [isChair, isSecretary] = [anyChair.test(title), anySecretary.test(title)]
+  if (!isOfMeeting || isChair === isSecretary || deputy.test(title)) return undefined
+  if (isChair) return anyChair.test(heading) ? 'chair' : undefined
+  return anySecretary.test(heading) ? 'secretary' : undefined
+}
+
 /** The roles that an election with this title gives. A chair or secretary beside another role means several elections. */
 export function officeIn(title: string): Draft['office'] {
   const roles = (['chair', 'secretary', 'teller', 'checker'] as const).filter((role) =>

@@ -9,7 +9,7 @@ import { type Draft, type Limits, usualLimits } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { t } from './texts.ts'
 import { countsShares, moreThanHalf, usesShares } from '../../../../meeting/voting/needed.ts'
-import { officeIn } from './office.ts'
+import { officeIn, officeUnder } from './office.ts'
 import { usualRoles } from '../../../../meeting/voting/answer-roles.ts'
 import { termsFor, type TermsSetting } from '../../../../meeting/voting/item-terms.ts'
 import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
@@ -50,7 +50,10 @@ export const termsSettingOf = ({ assembly, details }: Pick<State, 'assembly' | '
 })
 
 /** An item's question, with defaults for all that was not prepared. */
-export function termsOf(item: Item, state: Pick<State, 'assembly' | 'details'>): Draft {
+export function termsOf(
+  item: Item,
+  state: Pick<State, 'assembly' | 'details'> & Partial<Pick<State, 'agenda'>>,
+): Draft {
   const { assembly } = state
   // Only a desk can have written the draft, and the server validates it when the question is put.
   const { purpose: _, ...draft } = (item.draft ?? {}) as Partial<Draft>
@@ -70,7 +73,8 @@ export function termsOf(item: Item, state: Pick<State, 'assembly' | 'details'>):
         Math.min(seatsIn(item.title), maxNames),
         rules,
       )
-  const office = isElection && officeIn(item.title)
+  const heading = state.agenda?.find(({ id }) => id === item.parent)?.title ?? ''
+  const office = isElection && (officeIn(item.title) ?? officeUnder(heading, item.title))
   return office ? { office, ...fitted } : fitted
 }
 

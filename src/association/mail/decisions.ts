@@ -27,10 +27,11 @@ type Told = Readonly<{
   isCorrected: boolean
 }>
 
-/** A motion without words of its own can have a sentence as its subject, as in "Roof: To ask for quotes." */
+/** A motion without words of its own can have them in its subject, as in "Roof: To ask for quotes". A question stays a heading. */
 function wordsOf({ subject, verdict, decision: { words } }: Told): string {
-  const isSentence = subject.endsWith('.') && (verdict === 'carried' || verdict === 'rejected')
-  return words === '' && isSentence ? subject.replace(/^.*?: (?=\p{Lu})/u, '') : words
+  const isMotion = verdict === 'carried' || verdict === 'rejected'
+  const isWorded = /: |\.$|^\p{Ll}/u.test(subject) && !subject.includes('?')
+  return words === '' && isMotion && isWorded ? subject.replace(/^[^(]*?: (?=\p{L})/u, '') : words
 }
 
 /** Where a title is the wording, the words stand only beside the outcome. */

@@ -165,14 +165,16 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     ])
   })
 
-  test('the preview asks whether a title above “That …” is resolved, and says that it takes no names', async (t) => {
+  test('the preview asks whether a title or the lines below it are resolved, and says that it takes no names', async (t) => {
     const { chair } = await begin(t)
     await press(button(chair, 'Write the agenda'))
     await chair.keyboard.insertText(
       '1. Motion on fees\nThat they be raised.\n2. Election of the treasurer\nCandidates: Ada Berg, Bo Lind\n3. Close',
     )
     await chair.getByText('Names here are only text').waitFor()
-    await scrollAndPress(radio(chair, 'Only the lines below the title'))
+    await scrollAndPress(radio(chair, 'The title'))
+    await chair.getByText('Background: That they be raised.').waitFor()
+    await scrollAndPress(radio(chair, 'The lines below it'))
     await lookAt(chair, 'agenda-paste-title')
     assert.equal(await chair.locator('.agenda-preview .quoted').innerText(), 'That they be raised.')
   })

@@ -5,7 +5,7 @@ import { withPossiblePlaces } from '../../../../meeting/parts/agenda/invitation/
 import type { Place, PlacedLine } from '../../../../meeting/parts/agenda/invitation/outline.ts'
 import { maxLevels } from '../../../../meeting/parts/agenda/tree.ts'
 import { type Kind, kindOf } from '../../../../meeting/voting/item-kinds.ts'
-import { allWordsOf, beginsAsMotion } from './pasted-words.ts'
+import { allWordsOf } from './pasted-words.ts'
 
 export type PastedLine = PlacedLine &
   Readonly<{
@@ -99,7 +99,7 @@ function asElection([head, ...below]: Block, level: number, isSeveral: boolean):
 
 /** Minutes are approved, as a report is. */
 function kindByTitle(title: string): Kind {
-  if (beginsAsMotion(title)) return 'motion'
+  if (/^(?:that|dass) /i.test(title)) return 'motion'
   const kind = kindOf(title)
   return kind === 'other' && /^(?:minutes|protokoll|procès-verbal|acta) /i.test(title) ? 'report' : kind
 }

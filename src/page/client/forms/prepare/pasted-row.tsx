@@ -102,23 +102,39 @@ function Controls(props: RowProps): JSX.Element {
   )
 }
 
+/** Lines that are not resolved become background, so no answer drops words. */
+function DoubtOnWording({ agenda, item }: Pick<RowProps, 'agenda' | 'item'>): JSX.Element | null {
+  const { key, read, text, background } = item
+  const below = wordsBelowTitle(read)
+  const backgroundFor = (wording: string): string =>
+    wording === read.title ? `${below}\n${read.background}`.trim() : read.background
+  const isEdited = ![read.text, read.title, below].includes(text) || background !== backgroundFor(text)
+  if (!below || isEdited) return null
+  return (
+    <Doubt
+      question={t('paste.ask.title')}
+      answers={[
+        [read.title, t('paste.onlyTitle')],
+        [below, t('paste.withoutTitle')],
+        [read.text, t('paste.withTitle')],
+      ]}
+      value={agenda.corrections[key]?.text && text}
+      onAnswer={(wording) =>
+        agenda.correct(key, {
+          text: { read: read.text, typed: wording },
+          background: { read: read.background, typed: backgroundFor(wording) },
+        })
+      }
+    />
+  )
+}
+
 function Doubts({ agenda, item, majorities, fixedKind }: RowProps): JSX.Element {
-  const { key, kind, asksOf, doubt, read } = item
-  const { isSeveral, majority, text } = agenda.corrections[key] ?? {}
-  const below = kind === 'motion' && wordsBelowTitle(read)
+  const { key, kind, asksOf, doubt } = item
+  const { isSeveral, majority } = agenda.corrections[key] ?? {}
   return (
     <>
-      {below && [read.text, below].includes(item.text) && (
-        <Doubt
-          question={t('paste.ask.title')}
-          answers={[
-            [below, t('paste.withoutTitle')],
-            [read.text, t('paste.withTitle')],
-          ]}
-          value={text && item.text}
-          onAnswer={(typed) => agenda.correct(key, { text: { read: read.text, typed } })}
-        />
-      )}
+      {kind === 'motion' && !asksOf && <DoubtOnWording agenda={agenda} item={item} />}
       {asksOf && (
         <Doubt
           question={t(`paste.ask.${asksOf}`)}

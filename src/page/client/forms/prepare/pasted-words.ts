@@ -21,12 +21,9 @@ export function allWordsOf({ title, text, written }: Pasted): string {
   return joined(written.endsWith(':') ? `${title}:` : title, text)
 }
 
-export const beginsAsMotion = (words: string): boolean => /^(?:that|dass) /i.test(words)
-
-/** The "That …" below a title. It may be the whole motion, or a remark such as "That would bring in £900". */
+/** The lines below a title that does not run on into them. They may be the whole motion, a part of it, or a remark. */
 export function wordsBelowTitle({ title, text }: Words): string | null {
-  const below = text.split('\n').slice(1).join('\n')
-  return text.startsWith(title) && !beginsAsMotion(title) && beginsAsMotion(below) ? below : null
+  return text.startsWith(`${title}\n`) ? text.slice(title.length).trim() : null
 }
 
 export const titleFrom = (wording: string): string => shortened(wording.replace(/\s+/g, ' ').trim(), maxTitle)

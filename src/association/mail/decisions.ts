@@ -19,20 +19,13 @@ import { type Body, indented, strong, warning } from './body.ts'
 
 type Told = Readonly<{
   subject: string
-  verdict: string
+  wordsInName: string | null
   decision: WordedDecision
   group: string | null
   isOfAll: boolean
   shared: SharedNotes | null
   isCorrected: boolean
 }>
-
-/** A motion without words of its own can have them in its subject, as in "Roof: To ask for quotes". A question stays a heading. */
-function wordsOf({ subject, verdict, decision: { words } }: Told): string {
-  const isMotion = verdict === 'carried' || verdict === 'rejected'
-  const isWorded = /: |\.$|^\p{Ll}/u.test(subject) && !subject.includes('?')
-  return words === '' && isMotion && isWorded ? subject.replace(/^[^(]*?: (?=\p{L})/u, '') : words
-}
 
 /** Where a title is the wording, the words stand only beside the outcome. */
 function headingOf(subject: string, words: string): string[] {
@@ -46,15 +39,14 @@ function decisionParagraphs(rows: readonly Told[], language: Language): Body {
   const agreed = rows.map(({ decision }) => decision).filter(({ figures }) => figures === t('agreed'))
   // The one sentence would be false of an outcome that lacks figures for another reason.
   const isSaidOnce = agreed.length > 2 && rows.every(({ decision }) => decision.figures !== '')
-  const paragraphs = rows.map((row, place) => {
-    const { subject, decision } = row
+  const paragraphs = rows.map(({ subject, decision, wordsInName }, place) => {
     const isQuotedAbove = (remark: string): boolean =>
       divisions.includes(remark) && rows[place - 1]?.decision.remarks.includes(remark) === true
     const remarks = decision.remarks
       .filter((remark) => !sentences.includes(remark))
       .map((remark) => (isQuotedAbove(remark) ? decisionTextsIn(language)('furtherPart') : remark))
     const figures = isSaidOnce && agreed.includes(decision) ? '' : decision.figures
-    const words = wordsOf(row)
+    const words = wordsInName ?? decision.words
     const [first = '', ...rest] = [
       ...headingOf(subject, words),
       ...decisionLines({ ...decision, words, figures, remarks, warnings: [] }, language),
@@ -79,7 +71,7 @@ export async function readMailedDecisions(
 ): Promise<Body> {
   const reader = isGuest ? 'public' : 'member'
   const rows = await sql<Told[]>`
-    select ${decisionName(sql)} subject, verdict, ${wordedFor(sql, reader, language)} decision, "group", "isOfAll", is_corrected "isCorrected",
+    select ${decisionName(sql)} subject, d.worded ->> 'wordsInName' "wordsInName", ${wordedFor(sql, reader, language)} decision, "group", "isOfAll", is_corrected "isCorrected",
       ${sharedNotesFor(sql, reader, language)} shared
     from plenum.decision d,
       (select ${bodyOf(sql, sql`m.id`)} "group", ${isForAll(sql)} "isOfAll" from membership_meeting m where m.id = ${id}) voters

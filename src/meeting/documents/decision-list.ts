@@ -7,7 +7,13 @@ import type { Minutes, MinutesFacts } from '../minutes/facts.ts'
 import { atPlace, heldOf } from '../minutes/restated/held.ts'
 import { printedFacts } from '../minutes/versions.ts'
 import { readStoredMinutes } from '../store/minutes.ts'
-import { type Decision, decisionsOf, type SharedNotes, sharedNotesOf } from './decision/decision.ts'
+import {
+  type Decision,
+  decisionsOf,
+  ownQuestion,
+  type SharedNotes,
+  sharedNotesOf,
+} from './decision/decision.ts'
 import { repetitionRemarks } from './decision/remarks.ts'
 import { settleRewording } from './minutes/rewording.ts'
 import { minutesTexts } from './minutes/wording.ts'
@@ -25,6 +31,7 @@ type Listed = {
   worded?: Record<'member' | 'public', Translated<WordedDecision>> & {
     poll: number | null
     name: string
+    wordsInName?: string
     actRemarks?: Translated<string>
     /** Only a meeting's first row has them. */
     shared?: Record<'member' | 'public', Translated<SharedNotes>>
@@ -40,6 +47,13 @@ const inEachLanguage = <Value>(make: (language: Language) => Value): Record<Lang
 
 function wordingOf({ outcome, words, figures, remarks, warnings }: Decision): WordedDecision {
   return { outcome, words, figures, remarks, warnings }
+}
+
+/** A motion that was typed in one line has no `words`, and its name ends with that line. A mail puts it beside the outcome. */
+function wordsInNameOf({ vote, verdict, words, name }: Decision): { wordsInName?: string } {
+  if (!vote || vote.isWritten || words !== '' || !['carried', 'rejected'].includes(verdict)) return {}
+  const line = ownQuestion(vote) || (vote.item?.kind === 'motion' && vote.item.parent && vote.item.title)
+  return line && !line.endsWith('?') && `: ${name}`.endsWith(`: ${line}`) ? { wordsInName: line } : {}
 }
 
 /** For the field `outcome` of programs. Heads alone would mislead where shares decide. */
@@ -74,6 +88,7 @@ function decisionRowsOf(facts: MinutesFacts, ownLanguage: Language): Listed[] {
       worded: {
         poll: decision.vote?.poll.id ?? null,
         name: pick(forMembers, ownLanguage).name,
+        ...wordsInNameOf(pick(forMembers, ownLanguage)),
         ...(decision.actRemarks?.[0] && {
           actRemarks: inEachLanguage((language) => pick(forMembers, language).actRemarks?.join(' ') ?? ''),
         }),

@@ -33,14 +33,14 @@ export function titleOf(item: WordedItem): string {
 export const headingsOf = (items: readonly (TreeItem & WordedItem)[], item: TreeItem): string[] =>
   ancestorsOf(items, item).map(titleOf).toReversed()
 
-/** Those that name a decision. A one-line motion is no heading for its rival: "The rent is £60" must not name "The rent stays". */
-export function topicsOf(
-  items: readonly (TreeItem & WordedItem & { wasHeading?: true })[],
-  item: RelatedItem,
-): string[] {
+/** Those that name a decision. A one-line motion is no heading for its rival, nor once it is rejected: "The rent is £60" must not name "The rent stays". */
+export function topicsOf(items: readonly (Clause & { wasHeading?: true })[], item: RelatedItem): string[] {
   const [above] = ancestorsOf(items, item)
   const isOneLine = above?.kind === 'motion' && !above.wasHeading && wordingOf(above) === titleOf(above)
-  return headingsOf(items, item.relation === 'rival' && isOneLine ? above : item)
+  return headingsOf(
+    items,
+    isOneLine && (item.relation === 'rival' || above.outcome?.verdict === 'rejected') ? above : item,
+  )
 }
 
 /** Names an item outside its agenda, as in "Clubhouse roof: Budget". A heading that the title has already is left out. */

@@ -64,8 +64,10 @@ export function splitAtReason(text: string): [before: string, reason: string] {
 const moverLabels =
   /(?:moved|proposed|seconded)(?: by\b|:)|(?:mover|proposer|seconder|antragsteller(?:in)?|motionär):|proposée? par|propuest[ao] por/gi
 
-/** "Moved:" can also begin a wording, so the line may have only such labels and capitalised names. */
+/** "Moved:" can also begin a wording, so without "by" the line may have only such labels and capitalised names. */
 export function namesMover(line: string): boolean {
+  if (/^\(?(?:moved|proposed|seconded) by [^:]{1,100}$/i.test(line))
+    return !/\b(?:that|to)\b|\w{4}\. (?!seconded)/i.test(line)
   const [before, ...names] = line.split(moverLabels)
   const isName = (words: string): boolean => /^:?(?: the)?(?: \p{Lu}[\p{L}.’'-]*){1,3}[,;)]* *$/u.test(words)
   return (before === '' || before === '(') && names.length > 0 && names.every(isName)

@@ -53,6 +53,7 @@ test('labels give the wording and the background, in each language', () => {
 })
 
 test('a line that begins with “That” is a motion', () => {
+  assert.equal(between(around('Bar hours\nThat the bar shuts at ten.'))[0].kind, 'motion')
   const motions = ['That hens are allowed.', 'That the report be printed.']
   assert.deepEqual(wordingsOf(around(`From members\n2.1 ${motions[0]}\n2.2 ${motions[1]}`)), [
     false,
@@ -62,6 +63,7 @@ test('a line that begins with “That” is a motion', () => {
 
 test('earlier minutes are a report, so that agreeing approves them', () => {
   assert.equal(between(around('Minutes of the 2026 AGM'))[0].kind, 'report')
+  assert.equal(between(around('Minutes secretary'))[0].kind, 'other')
 })
 
 test('Swedish clauses with a small “att” do not join the title', () => {
@@ -70,13 +72,19 @@ test('Swedish clauses with a small “att” do not join the title', () => {
 })
 
 test('who moves and seconds is background, but a wording after “Moved:” is not', () => {
-  for (const movers of ['Moved: Ada Berg\nSeconded: Bo Lind', 'Proposed by Ada Berg, seconded by Bo Lind.'])
+  for (const movers of [
+    'Moved: Ada Berg\nSeconded: Bo Lind',
+    'Proposed by Ada Berg, seconded by Bo Lind.',
+    'Proposed by the committee and seconded by Bo Lind (plot 4)',
+  ])
     assert.deepEqual(wordsOf(around(`Fees\nMotion: That fees rise.\n${movers}\nReason: Costs.`)), [
       ['motion', 'Fees', 'That fees rise.', `${movers}\nCosts.`],
     ])
   for (const lines of [
     'Moved: That fees rise.',
     'Proposed: Fees are frozen',
+    'Moved by Ada that fees rise.',
+    'Moved by Ada Berg. Fees rise.',
     'Moved by Ada Berg\nFees rise.',
   ])
     assert.deepEqual(wordingsOf(around(`Motion on fees\n${lines}`)), [`Motion on fees\n${lines}`])

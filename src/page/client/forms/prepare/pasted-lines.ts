@@ -26,6 +26,7 @@ export type Choices = Readonly<{ place?: Place; kind?: Kind; isSeveral?: boolean
 type Block = readonly [head: PastedLine, ...below: PastedLine[]]
 
 const lettered = /^\(?[a-z][.)]\s/i
+const formula = /^(?:that|dass) /i
 const maxOffice = 40
 
 function blockAt(lines: readonly PastedLine[], head: PastedLine): Block {
@@ -98,17 +99,20 @@ function asElection([head, ...below]: Block, level: number, isSeveral: boolean):
 }
 
 /** Minutes are approved, as a report is. */
-function kindByTitle(title: string): Kind {
-  if (/^(?:that|dass) /i.test(title)) return 'motion'
+function kindByWords(title: string, text: string): Kind {
   const kind = kindOf(title)
-  return kind === 'other' && /^(?:minutes|protokoll|procès-verbal|acta) /i.test(title) ? 'report' : kind
+  if (formula.test(title) || (kind === 'other' && formula.test(text))) return 'motion'
+  return kind === 'other' &&
+    /^(?:minutes|protokoll|procès-verbal|acta) (?:of|from|vom|d[eu][lr]?) /i.test(title)
+    ? 'report'
+    : kind
 }
 
 function arranged(block: Block, level: number, { kind: chosen, isSeveral = false }: Choices): Block {
   const [head, ...below] = block
   const texts = textLinesOf(below)
   const words = `${allWordsOf(head)}\n${textOf(texts)}`
-  const titled = kindByTitle(head.title)
+  const titled = kindByWords(head.title, textOf(texts))
   const suggested = titled === 'other' ? (head.kindAbove ?? titled) : titled
   const kind = chosen ?? (suggested !== 'election' && hasLabel(words, 'motion') ? 'motion' : suggested)
   const motions = below.filter(

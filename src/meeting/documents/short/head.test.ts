@@ -248,8 +248,8 @@ test('new minutes say how many voted for several seats', () => {
   const terms = { kind: 'election', roles: null, majority: null, election: { method: 'limited', seats: 2 } }
   const election = { elected: [0, 1], counts: [], stoodDown: [], drawn: [], runOff: [] }
   const poll = vote(terms, { electors: 9, notVoted: 2, election }, { answers: ['Bo', 'Cy', 'Di'] })
-  assert.match(print({ ...held(poll), edition: 3 }), /7 voted, each for up to 2 names\./)
-  assert.doesNotMatch(print(held(poll)), /each for up to/)
+  assert.match(print({ ...held(poll), edition: 3 }), /7 took part, with up to 2 votes each\./)
+  assert.doesNotMatch(print(held(poll)), /took part/)
 })
 
 test('a new extract gives the attendance if more than a few officers are listed', () => {

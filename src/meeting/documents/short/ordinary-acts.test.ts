@@ -32,6 +32,7 @@ const attended = (census: object) => ({
 testRows('all were present only in person, each time, and if nobody had lost their vote', wereAllPresent, [
   [{ polls: [attended({})] }, [{ kind: 'left' }], true],
   [{ polls: [attended({}), attended({ present: 4, represented: 1 })] }, [], false],
+  [{ polls: [{ ...attended({ present: 4 }), annulled: { by: 'Ada' } }, attended({})] }, [], false],
   [{ polls: [attended({ class: { name: 'Rowers' } })] }, [], false],
   [{ polls: [attended({})] }, [{ kind: 'taken' }], false],
   [{ polls: [attended({})] }, [{ kind: 'checkInUndone' }], false],

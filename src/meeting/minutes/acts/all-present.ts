@@ -1,16 +1,15 @@
 import type { FoundAct } from './data.ts'
 import type { WeighedFacts } from './effect.ts'
 import type { ActKind } from './kinds.ts'
-import { isDecided } from './of-polls.ts'
 
 /** After one of these, a full attendance may be an officer's doing. */
 const doubts: ReadonlySet<ActKind> = new Set(['excluded', 'taken', 'removed', 'checkInUndone'])
 
-/** Whether each voting member was there in person at every decision. The census of one class cannot show that. */
+/** Whether each voting member was there in person at every decision, annulled ones too. The census of one class cannot show that. */
 export function wereAllPresent({ long, polls }: WeighedFacts, acts: readonly FoundAct[]): boolean {
   if (long || acts.some(({ kind }) => doubts.has(kind))) return false
   return polls
-    .filter(isDecided)
+    .filter(({ decision }) => decision?.outcome)
     .flatMap(({ decision }) => decision?.census ?? [])
     .every((census) => !census.class && census.present === census.entitled)
 }

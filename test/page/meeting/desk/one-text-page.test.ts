@@ -215,6 +215,7 @@ suite('a motion is one text', { skip: noChromium }, async () => {
       ...rival('Grey is allowed'),
     ])
     async function missTwoThirds(question: RegExp): Promise<void> {
+      await chair.getByText('Choose the majority first').waitFor()
       await press(radio(chair.locator('.doubt.open'), 'Yes: two thirds'))
       assert.equal(await chair.getByText(/a box in the minutes/).count(), 0)
       await count(question, [0, 0, 0, 1, 1])
@@ -251,19 +252,24 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     await chair.getByRole('row', { name: /Dress.*two thirds/ }).waitFor()
   })
 
-  test('a counter-motion is not named by the one-line motion that it has beaten', async (t) => {
+  test('a rejected one-line motion names neither its counter-motion nor a further decision', async (t) => {
     const { chair, count, assertResolved } = await hold(t, [
       motion('The rent is 60', ''),
-      ...subItems(motion('The rent stays at 50.', '', { relation: 'rival' })),
+      ...subItems(
+        motion('The rent stays at 50.', '', { relation: 'rival' }),
+        motion('If costs rise: We meet again', '', { relation: 'independent' }),
+      ),
     ])
     await goToMotion(chair, '1')
     await goOn(chair, 'Put to the vote')
     await count(/60/, [0, 0, 1, 1, 1])
     await goToMotion(chair, '1.1')
     await agree(chair)
-    const { mail } = await assertResolved('')
+    await goToMotion(chair, '1.2')
+    await agree(chair)
+    const { mail } = await assertResolved('', '')
     assert.equal(occurrences(mail, 'The rent is 60'), 1)
-    assert.match(mail, /Resolved: The rent stays at 50\./)
+    assert.match(mail, /Resolved: The rent stays at 50\..*Resolved: If costs rise: We meet again/)
   })
 
   test('members read a background, which is never resolved, and the desk asks about the club rules', async (t) => {

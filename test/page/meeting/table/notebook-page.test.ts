@@ -394,6 +394,23 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     assert.doesNotMatch(short, /part of the time|Not present|mistake/)
   })
 
+  test('somebody who was counted by mistake keeps their apologies once the count is changed', async (t) => {
+    const id = await call('Advent', '2020-11-29T19:30', { items: ['Gate'] })
+    const page = await openPage(t, browser, club.plenum, await chairsPath(id), { viewport: laptop })
+    await pressEach(page, 'Type it up')
+    await write(field(page, 'Decision'), 'The gate is painted.')
+    await pressEach(page, 'All 5 in favour', '✓ Ed')
+    await confirm(page, 'Was not here')
+    await pressEach(page, 'Ed: absent')
+    await confirm(page, 'Has sent apologies')
+    await pressEach(page, 'Change')
+    await page.getByText('The attendance has changed since').waitFor()
+    await lookAt(page, 'notebook-other-voters')
+    await pressEach(page, 'All 4 in favour', 'Finish the minutes')
+    await confirm(page, 'Finish')
+    assert.match((await minutesOf(id)).short, /Apologies: Ed\./)
+  })
+
   test('a decision stands if its change is not recorded', async (t) => {
     const id = await call('Hallowe’en', '2020-10-31T19:30', { items: ['Gate', 'Hens'] })
     const page = await openPage(t, browser, club.plenum, await chairsPath(id), { viewport: laptop })
@@ -406,6 +423,8 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await page.getByText('typed, but not saved: 1 Gate').waitFor()
     await confirm(page, 'Back')
     await pressEach(page, '2. Hens')
+    await page.getByText('Your change to “1 Gate” was not recorded').waitFor()
+    await lookAt(page, 'notebook-dropped')
     await page.getByText('without what you had typed: “The gate is oiled.”').waitFor()
     await pressEach(page, 'Finish the minutes')
     await confirm(page, 'Finish')

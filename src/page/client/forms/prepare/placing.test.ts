@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { termsFor } from '../../../../meeting/voting/item-terms.ts'
 import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
 import { doubtOn } from '../terms/open-majority.ts'
+import { termsToPut } from '../terms/terms.ts'
 import { isMajorityInDoubt, keepingRelations, placedFields, recastFields, usualPlacing } from './placing.ts'
 
 const item = (id, more) => ({
@@ -57,6 +58,19 @@ test('a further decision that names the club rules stores no guess, so its vote 
       'statutes',
     )
   }
+})
+
+test('a simple majority that was chosen for a motion answers nothing about the motions under it', () => {
+  const answered = item(1, { text: 'The rules go online.', draft: { question: '', majority: 'ordinary' } })
+  const [further, rival] = ['independent', 'rival'].map((relation, n) => ({
+    ...answered,
+    ...{ id: n + 2, parent: 1, relation, text: 'The constitution is amended.' },
+  }))
+  const all = [answered, further, rival]
+  assert.deepEqual(
+    all.map((one) => termsToPut(one, { ...state, agenda: all }).majority),
+    ['ordinary', null, null],
+  )
 })
 
 test('no move and no other kind makes a clause, or leaves the majority of the former place', () => {

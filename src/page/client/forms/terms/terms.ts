@@ -10,6 +10,7 @@ import type { State } from '../../live/state.ts'
 import { t } from './texts.ts'
 import { countsShares, moreThanHalf, usesShares } from '../../../../meeting/voting/needed.ts'
 import { officeIn, officeUnder } from './office.ts'
+import { withOpenMajority } from './open-majority.ts'
 import { usualRoles } from '../../../../meeting/voting/answer-roles.ts'
 import { termsFor, type TermsSetting } from '../../../../meeting/voting/item-terms.ts'
 import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
@@ -84,7 +85,7 @@ export function termsToPut(item: Item, state: Pick<State, 'assembly' | 'details'
   const purpose = purposeOf(state.agenda, item)
   const isUnfit = purpose === 'clause' && prepared.kind !== 'motion'
   const terms = isUnfit ? withKind(prepared, 'motion', state.assembly?.rules) : prepared
-  return { ...terms, item: item.id, ...(purpose && { purpose }) }
+  return withOpenMajority(state, { ...terms, item: item.id, ...(purpose && { purpose }) })
 }
 
 /** An election has no mode until somebody chooses one. `contested.ts` proposes it meanwhile. */

@@ -28,6 +28,7 @@ import { amendedMotion, ancestorsOf, descendantsOf } from '../../../../meeting/p
 import { jointTerms } from './joint.ts'
 import { wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { textToAmend, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { doubtAtVote } from '../../forms/terms/open-majority.ts'
 import { atDividing, dividing, undoingDivision } from './division.ts'
 
 /** What a button says and does. With none of `give`, `set`, `opens`, `declares`, `reports` and `annuls` it says what is awaited, and cannot be pressed. */
@@ -308,7 +309,8 @@ function start(state: State, review: Review): Action {
 /** A warning about votes in advance is passed beside the main button, so that a second press on that cannot pass it. */
 function atReview(state: State, review: Review): Actions {
   const { terms } = reviewed(state, review)
-  const main = start(state, review)
+  const isUnanswered = !review.terms.majority && doubtAtVote(state, terms)
+  const main: Action = isUnanswered ? { says: 'wait.majority' } : start(state, review)
   const back: Action = { says: 'do.back', set: { review: null } }
   if (!isAdvanceTold(state, terms))
     return { main, beside: back, links: [...agreeing(state, review), ...declaring(state, review)] }

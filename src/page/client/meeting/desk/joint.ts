@@ -2,6 +2,7 @@
 
 import { canBeJoined, jointWords } from '../../../../meeting/parts/agenda/joint-words.ts'
 import { descendantsOf, subItemsOf } from '../../../../meeting/parts/agenda/tree.ts'
+import { withOpenMajority } from '../../forms/terms/open-majority.ts'
 import { termsOf, withKind } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { isHeading, type Item } from '../../live/assembly/items.ts'
@@ -90,9 +91,6 @@ export function jointTerms(state: State, parent: Item, kind: 'motion' | 'choice'
     kind === 'choice'
       ? { ...withKind(terms, kind, state.assembly?.rules), answers: [t('joint.none')] }
       : terms
-  return withItems(
-    state,
-    asked,
-    items.map(({ id }) => id),
-  )
+  const ids = items.map(({ id }) => id)
+  return withOpenMajority(state, withItems(state, asked, ids))
 }

@@ -1,20 +1,18 @@
 import type { JSX } from 'preact'
 import { DoubtOnMajority } from '../../forms/rules/doubt.tsx'
-import { doubtOn } from '../../forms/terms/open-majority.ts'
-import type { Item } from '../../live/assembly/items.ts'
+import { doubtAtVote } from '../../forms/terms/open-majority.ts'
 import type { Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 
-type CheckProps = { state: State; item: Item; terms: Draft; onAnswer: (majority: string) => void }
+type CheckProps = { state: State; terms: Draft; onAnswer: (majority: string) => void }
 
 /** Before its vote, asks about a motion that names the club rules and for which nobody has chosen a majority. */
-export function MajorityCheck({ state, item, terms, onAnswer }: CheckProps): JSX.Element | null {
-  const { kind, purpose, majority } = terms
-  if (purpose !== 'choice' && (kind !== 'motion' || purpose !== 'motion')) return null
+export function MajorityCheck({ state, terms, onAnswer }: CheckProps): JSX.Element {
+  const { majority } = terms
   const { majorities = {} } = state.assembly?.rules ?? {}
   return (
     <DoubtOnMajority
-      doubt={doubtOn(state, item, terms)}
+      doubt={doubtAtVote(state, terms)}
       majorities={majorities}
       value={typeof majority === 'string' ? majority : undefined}
       onAnswer={onAnswer}

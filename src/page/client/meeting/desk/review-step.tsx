@@ -76,13 +76,11 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
         </Warning>
       )}
       {amendments.length > 0 && <Warning>{t('review.amendments', { n: amendments.length })}</Warning>}
-      {item && (
-        <MajorityCheck
-          {...{ state, item }}
-          terms={{ ...terms, majority: review.terms.majority ?? null }}
-          onAnswer={(majority) => words.onChange({ ...review, terms: { ...review.terms, majority } })}
-        />
-      )}
+      <MajorityCheck
+        state={state}
+        terms={{ ...terms, majority: review.terms.majority ?? null }}
+        onAnswer={(majority) => words.onChange({ ...review, terms: { ...review.terms, majority } })}
+      />
       {unfilled > 0 && <Warning>{t('review.unfilled', { n: unfilled })}</Warning>}
       {few && (
         <FewOnPaper

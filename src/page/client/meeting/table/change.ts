@@ -28,3 +28,9 @@ export function withLastAnnulled(state: State): State {
   )
   return { ...state, agenda }
 }
+
+/** The replacement is a new vote, of those who are here now. */
+export function hasOtherVoters({ result, assembly }: State, { replaces }: TypedChange): boolean {
+  const then = result?.id === replaces ? result?.census : undefined
+  return then !== undefined && then.present !== assembly?.present
+}

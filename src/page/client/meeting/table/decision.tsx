@@ -3,7 +3,7 @@ import { useLayoutEffect, useState } from 'preact/hooks'
 import { answersOf } from '../../ballot/terms.ts'
 import { termsLine } from '../../ballot/terms-line.ts'
 import { rowsFor, Text } from '../../forms/terms/fields.tsx'
-import { doubtOn } from '../../forms/terms/open-majority.ts'
+import { doubtAtVote, doubtOn } from '../../forms/terms/open-majority.ts'
 import { rolesOf, termsOf, termsToPut } from '../../forms/terms/terms.ts'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { hasLostToRival, type Item } from '../../live/assembly/items.ts'
@@ -12,9 +12,10 @@ import type { Command, Draft } from '../../live/protocol.ts'
 import { agreementOn } from '../desk/agreement.ts'
 import { demandedResult } from '../desk/actions.ts'
 import { aftermathOf } from '../desk/aftermath.ts'
+import { Warning } from '../desk/heading.tsx'
 import { Demanded } from '../desk/demands.tsx'
 import { moverCommands, type TypedMovers } from './movers.ts'
-import { annulmentFor, type TypedChange } from './change.ts'
+import { annulmentFor, hasOtherVoters, type TypedChange } from './change.ts'
 import { HandCount } from './hand-count.tsx'
 import type { State } from '../../live/state.ts'
 import { GiveButton } from '../desk/buttons.tsx'
@@ -142,6 +143,7 @@ export function Decision(props: DecisionProps): JSX.Element {
   const count = demanded && aftermathOf(state, demanded).repeat
   const allInFavour = answers.map((_, n) => (n === roles?.indexOf('yes') ? votes : 0))
   const agreement = poll || wasCounted ? null : agreementOn(state, tidy(terms))
+  const isUnanswered = !poll && !terms.items && !terms.majority && doubtAtVote(state, terms) !== null
   const demands = (
     <>
       <Demanded state={state} />
@@ -218,13 +220,16 @@ export function Decision(props: DecisionProps): JSX.Element {
         />
       )}
       {!poll && !terms.items && (
-        <MajorityCheck {...{ state, item, terms }} onAnswer={(majority) => onType({ ...typed, majority })} />
+        <MajorityCheck {...{ state, terms }} onAnswer={(majority) => onType({ ...typed, majority })} />
       )}
       {terms.majority && <p class="hint">{termsLine(terms, assembly?.rules)}</p>}
       {item.outcome?.verdict === 'annulled' && <BoxAhead lead="box.annulled" when="otherOutcome" />}
+      {isCounting && isUnanswered && <p class="fault">{ofDesk('wait.majority')}</p>}
+      {hasOtherVoters(state, typed) && <Warning>{t('change.attendance')}</Warning>}
       {isCounting ? (
         <HandCount
-          {...{ votes, isOff }}
+          votes={votes}
+          isOff={isOff || isUnanswered}
           entered={typed.hands}
           answers={answersOf({ question, answers, roles })}
           onCount={(tally) => void record(tally, false)}

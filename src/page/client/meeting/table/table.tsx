@@ -11,7 +11,7 @@ import { aftermathOf } from '../desk/aftermath.ts'
 import { EndStep, UndecidedWholes } from '../desk/end-step.tsx'
 import { AskAboutAdvance, Refusals, Unconfirmed } from '../../forms/prepare/refusals.tsx'
 import { Door, ToOverview } from '../desk/head.tsx'
-import { Wording } from '../desk/heading.tsx'
+import { Warning, Wording } from '../desk/heading.tsx'
 import { FollowUps } from '../desk/follow-ups.tsx'
 import { Notes } from '../desk/notes.tsx'
 import { awaitsElection, isHalfDecided, itemAfterResult, itemNow, itemWith, nameOf } from '../desk/order.ts'
@@ -160,15 +160,20 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
   const unrecorded = useUnrecorded(state)
   const changing = agenda.find(({ id }) => canReplace(state, typed[id]?.replaces))
 
-  function dropChange({ id }: Item): void {
-    const { question, correction, whole } = typed[id] ?? {}
+  const [dropped, setDropped] = useState<Item | undefined>()
+
+  /** Says that this item's change is not recorded, and returns what stays typed. */
+  function withoutChange(item: Item | undefined): TypedByItem {
+    setDropped(item)
+    if (!item) return typed
+    const { question, correction, whole } = typed[item.id] ?? {}
     unrecorded.rescue([question, correction, whole?.text])
-    onType({ ...typed, [id]: {} })
+    return { ...typed, [item.id]: {} }
   }
 
   function unfold(item: Item | undefined): void {
     if (!item || poll) return
-    if (changing && item !== changing) dropChange(changing)
+    if (changing && item !== changing) onType(withoutChange(changing))
     pick(item.id)
     // The first item, such as the apologies, is dealt with by going on to the second.
     const isPassed = shown === agenda[0] && item === agenda[1] && shown?.kind === 'other'
@@ -204,8 +209,12 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
     if (result.purpose === 'side') return
     const { question = result.question, correction, whole, mover, seconder } = typed[decided.id] ?? {}
     unrecorded.rescue([correction, whole?.text, mover, seconder])
+    const overtaken = agenda.find(({ id, voted }) => voted && id !== decided.id && typed[id]?.replaces)
     // Other words for the decision stay in their field.
-    onType({ ...typed, [decided.id]: fold(question) === result.question ? {} : { question } })
+    onType({
+      ...withoutChange(overtaken),
+      [decided.id]: fold(question) === result.question ? {} : { question },
+    })
   }, [result?.id, poll?.id])
 
   // The button waits for the decision's line above it, which would move it.
@@ -295,6 +304,9 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
               isChanging={item === changing}
               onChange={(entry) => onType({ ...typed, [item.id]: entry })}
             />
+            {item === shown && dropped && !changing && (
+              <Warning>{t('change.dropped', { item: nameOf(dropped) })}</Warning>
+            )}
             {item === shown && unrecorded.notice}
             {next && item.id === result?.item && (
               <button

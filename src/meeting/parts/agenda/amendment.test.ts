@@ -11,6 +11,8 @@ testMeetings(
       amend('We pay six a year', { mover: 'Jo' }),
       item(2, { title: 'Fee: ten → six', original: 'We pay ten a year', mover: 'Jo', proposed: false }),
     ],
+    [edit(1, { text: 'Pay £48.' }), amend('Pay £45.50.'), titled('Fee: £48 → £45.50')],
+    [edit(1, { text: 'Pay £48,' }), amend('Pay £48.'), titled('Fee: £48, → £48.')],
     [amend('We pay ten'), titled('Fee: − a year')],
     [amend('We pay ten ten a year'), titled('Fee: + ten')],
     [amend(`We pay ten a ${'x'.repeat(41)}`), titled(`Fee: year → ${'x'.repeat(39)}…`)],

@@ -52,5 +52,12 @@ export function declaredOutcome(
 export const isUncounted = (outcome: Pick<Outcome, 'assent' | 'declared'> | null | undefined): boolean =>
   Boolean(outcome?.assent ?? outcome?.declared)
 
+/** With words of the chair's own, such as "by a majority", not all may have agreed. */
+export function isAgreement(declared: Declaration | undefined, answers: readonly unknown[]): boolean {
+  const { result, words, winners } = declared ?? {}
+  const isUncontested = result === 'elected' && winners?.length === answers.length
+  return (result === 'carried' || isUncontested) && !words
+}
+
 export const declaredReason = ({ words }: Declaration): Reason =>
   words ? { type: 'declared.words', values: { words } } : { type: 'declared' }

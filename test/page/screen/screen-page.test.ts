@@ -81,4 +81,45 @@ suiteInEachFont('an assembly on the big screen', { skip }, async (font) => {
     await chairs({ type: 'finish' })
     await shows('end', 'Decisions', 'Resolved', /Åsa Lindström and Grete/)
   })
+
+  test('it says what is put, who votes how, and what was agreed', async (t) => {
+    const { meeting, chair, chairs } = await stageAssembly(t, served, 3)
+    const text = 'The rent is £45.'
+    const motion = { type: 'newpoll', kind: 'motion', question: 'Plot rents', minutes: 5 }
+    await chairs(
+      { type: 'item', kind: 'motion', title: 'Plot rents', text: 'The rent is £48.' },
+      { type: 'checkin', user: meeting.user(1), way: 'paper' },
+      { type: 'open' },
+      { type: 'amend', item: 1, text },
+      { type: 'goto', item: 2 },
+    )
+    const path = `/meeting/${meeting.id}/${meeting.key(2)}/hall`
+    const page = await openPage(t, served.browser, served.plenum, path, { viewport: laptop })
+    const ending = page.locator('.ending')
+    await page.locator('ins').waitFor()
+
+    await t.test('an agreement is worded as in the minutes', async () => {
+      await chairs({ ...motion, question: 'Less?', item: 2, declared: { result: 'carried' } })
+      await page.locator('.decided').waitFor()
+      assert.equal(await ending.innerText(), 'Agreed without a count.')
+    })
+    await t.test('an amended motion is put in its new words alone', async () => {
+      await chairs({ type: 'goto', item: 1 }, { type: 'item', item: 1, text }, { ...motion, item: 1 })
+      await assertInSight(page.getByText(/^Vote now/), page.getByRole('timer'))
+      assert.equal(await page.locator('.wording').innerText(), text)
+      await assertInSight(page.getByText(/^The motion as amended/))
+    })
+    await t.test('members without a phone are asked once the others have voted', async () => {
+      await ask(chair, { type: 'vote', question: motion.question, vote: 0 })
+      await page.getByText('1 of 2 have voted').waitFor()
+      assert.equal(await ending.innerText(), 'If you have no phone, vote by raising your hand.')
+      assert.equal(await page.getByRole('timer').count(), 0)
+      await picture(page, 'screen-amended')
+    })
+    await t.test('a show of hands has no countdown', async () => {
+      await chairs({ type: 'abortpoll' }, { ...motion, question: 'A break?', manner: 'hands' })
+      await page.getByRole('heading', { name: 'A break?' }).waitFor()
+      assert.equal(await page.getByRole('timer').count(), 0)
+    })
+  })
 })

@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Majority, Outcome } from '../../assembly/data.ts'
 import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesPoll } from '../../minutes/facts.ts'
+import { isAgreement } from '../../voting/declaration.ts'
 import { isBlankAbstention } from '../../voting/parts.ts'
 import { baseOf, needsText, spokenPart } from '../minutes/share.ts'
 import { answerText } from '../minutes/verdict.ts'
@@ -140,12 +141,8 @@ function countedText(poll: MinutesPoll, outcome: Outcome, wording: DecisionWordi
 export const isSecret = ({ decision }: MinutesPoll): boolean =>
   decision?.mode === 'secret' || decision?.manner === 'paper'
 
-/** With words of the chair's own, such as "by a majority", not all may have agreed. */
-export function isAgreed({ decision, answers }: MinutesPoll, { facts }: DecisionWording): boolean {
-  const { result, words, winners } = decision?.outcome?.declared ?? {}
-  const isUncontested = result === 'elected' && winners?.length === answers.length
-  return (result === 'carried' || isUncontested) && !words && editionOf(facts).hasPlainWords
-}
+export const isAgreed = ({ decision, answers }: MinutesPoll, { facts }: DecisionWording): boolean =>
+  isAgreement(decision?.outcome?.declared, answers) && editionOf(facts).hasPlainWords
 
 function mannerOrCounts(poll: MinutesPoll, outcome: Outcome, wording: DecisionWording): string {
   const { figureTexts, reader, hasManyDeclarations } = wording

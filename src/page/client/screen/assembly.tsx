@@ -11,7 +11,7 @@ import { Elected } from '../ballot/result-elected.tsx'
 import { Points } from '../ballot/result-points.tsx'
 import { Stages } from '../ballot/result-stages.tsx'
 import { AnswerTallies } from '../ballot/result-tallies.tsx'
-import { isUncounted } from '../../../meeting/voting/declaration.ts'
+import { isAgreement, isUncounted } from '../../../meeting/voting/declaration.ts'
 import { sharesHere, Thresholds } from '../ballot/shares.tsx'
 import { SoFar } from '../ballot/standing.tsx'
 import { wordingOf } from '../ballot/step.tsx'
@@ -19,9 +19,11 @@ import { answersOf } from '../ballot/terms.ts'
 import { termsLine } from '../ballot/terms-line.ts'
 import { reasonsOf, turnoutOf, verdictOf } from '../ballot/verdict.ts'
 import { Asked, Names } from './asked.tsx'
+import { awaitsOnlyHall } from './hall-only.ts'
 import { t } from './texts.ts'
 import { reasonTexts, t as ofVotes } from '../ballot/texts.ts'
 import { namesOn } from '../../../meeting/voting/marks.ts'
+import { isByHand } from '../../../meeting/voting/parts.ts'
 import { decidedWords, wordsBelow } from '../ballot/words.ts'
 import { hasCrossedAnswer } from '../../../meeting/voting/answer-roles.ts'
 import { titleOf } from '../../../meeting/parts/agenda/standing/wording.ts'
@@ -72,25 +74,31 @@ export function Debate({ agenda, item }: { agenda: readonly Item[]; item: Item }
   )
 }
 
+function instructionFor(poll: Poll): string {
+  if (poll.manner) return ofVotes(`hall.${poll.manner}`)
+  if (poll.phase === 'closed') return t('counting')
+  if (poll.phase === 'papers') return t('papers')
+  if (awaitsOnlyHall(poll)) return t(isByHand(poll) ? 'noPhone.hands' : 'noPhone.paper')
+  return t('voteNow')
+}
+
 export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element {
+  const item = state.agenda.find(({ id }) => id === poll.item)
+  const words = wordsBelow(poll, item)
+  // With its changes marked, an amended motion would look like the amendment again.
+  const isAmended = item?.kind === 'motion' && item.original !== undefined && poll.purpose !== 'side'
   return (
     <section class="vote" aria-labelledby="question">
-      <p class="eyebrow">{termsLine(poll)}</p>
+      <p class="eyebrow">
+        {isAmended && `${t('asAmended')} · `}
+        {termsLine(poll)}
+      </p>
       <Asked question={poll.question} />
-      <Wording
-        item={wordsBelow(
-          poll,
-          state.agenda.find(({ id }) => id === poll.item),
-        )}
-      />
+      <Wording item={isAmended ? { text: words.text } : words} />
       {(poll.kind !== 'motion' || poll.bloc) && <Names names={poll.bloc ?? poll.answers} />}
       {hasCrossedAnswer(poll) && <Names names={answersOf(poll)} />}
       <SoFar state={state} poll={poll} />
-      <p class="ending">
-        {poll.manner
-          ? ofVotes(`hall.${poll.manner}`)
-          : t(poll.phase === 'closed' ? 'counting' : poll.phase === 'papers' ? 'papers' : 'voteNow')}
-      </p>
+      <p class="ending">{instructionFor(poll)}</p>
     </section>
   )
 }
@@ -108,6 +116,7 @@ export function Decided({ result, agenda, isDemanded }: DecidedProps): JSX.Eleme
   const { word, isWon } = verdictOf(result, agenda)
   const counted = outcome?.election
   const ranked = counted?.ranked
+  const isAgreed = isAgreement(result.outcome?.declared, answers)
   return (
     <section class="decided" aria-labelledby="question">
       <Asked question={question} />
@@ -123,7 +132,9 @@ export function Decided({ result, agenda, isDemanded }: DecidedProps): JSX.Eleme
       <p class="ending" dir="auto">
         {[
           ...(outcome ? [turnoutOf(outcome, result)] : []),
-          ...reasonsOf(result),
+          ...reasonsOf(result).map((reason) =>
+            isAgreed && reason === reasonTexts('declared') ? t('agreed') : reason,
+          ),
           ...(isDemanded ? [reasonTexts('demanded')] : []),
         ].join(' ')}
       </p>

@@ -19,6 +19,7 @@ import { goneWords } from '../live/words.ts'
 import { asDebated } from './debated.ts'
 import { Attendance, Debate, Decided, hasMatter, Overview, Vote } from './assembly.tsx'
 import { HandsView, SpeakerFigure, SpeakerView } from './floor.tsx'
+import { awaitsOnlyHall } from './hall-only.ts'
 import { PlainPoll, PlainResult } from './poll.tsx'
 import { t } from './texts.ts'
 
@@ -106,9 +107,11 @@ export function Screen(): JSX.Element {
       </main>
       {!isOver && state.wasIn && (
         <footer>
-          {poll && poll.phase !== 'papers' && poll.phase !== 'closed' && (
-            <TimeLeft endsAt={pollEndsAt} label={t('left')} />
-          )}
+          {poll &&
+            !poll.manner &&
+            !awaitsOnlyHall(poll) &&
+            poll.phase !== 'papers' &&
+            poll.phase !== 'closed' && <TimeLeft endsAt={pollEndsAt} label={t('left')} />}
           {votes !== null && <Figure value={votes} label={t('cast', { n: votes })} />}
           {floor && speaker && !isSpeakerLarge && <SpeakerFigure floor={floor} speaker={speaker} />}
           {assembly ? (

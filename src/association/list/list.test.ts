@@ -149,6 +149,8 @@ test('a file past a limit is refused', () => {
 test('a caption with a comma does not make commas part the cells', () => {
   const list = 'Members, active\nAsh, Ann;a@example.org\nBox, Ben;b@example.org\nCox, Cat;c@example.org'
   assert.deepEqual(column(list, 'email'), ['a@example.org', 'b@example.org', 'c@example.org'])
+  const numbered = list.replaceAll(/\w@example.org/g, (address) => String(address.codePointAt(0)))
+  assert.deepEqual(column(numbered, 'name'), column(list, 'name'))
 })
 
 test('a terminal’s colours are no part of a name, and their semicolons part no cells', () => {

@@ -120,11 +120,8 @@ function hasCommaHeadings(text: string): boolean {
   const lines = above.split('\n', 10)
   const known = lines.map((line) => line.split(/[\t;,|]/, limits.columns).filter(roleOf).length)
   const headings = lines[known.lastIndexOf(Math.max(1, ...known))] ?? ''
-  // Above "Ash, Ann;ann@example.org", a line with commas is only a caption.
-  const [firstRow = ''] = text.slice(above.length).split('\n', 1)
-  const cell = firstRow.split(',').find((one) => one.includes('@')) ?? ''
-  const isAddressApart = cell.split(/[\t;|]/).every((part) => part.includes('@') || part.trim() === '')
-  return isAddressApart && headings.includes(',') && !/[\t;|]/.test(headings)
+  // With a space after its comma, the line may be a caption such as "Members, active".
+  return /,(?! )/.test(headings) && !/[\t;|]/.test(headings)
 }
 
 /**

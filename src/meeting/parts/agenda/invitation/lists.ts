@@ -21,8 +21,7 @@ const isLevelWith = (one: Line, other: Line): boolean =>
 /** Whether `line` is the rest of the line before it, which a mail program or an editor has wrapped. */
 export function isWrapped(before: Line, line: Line): boolean {
   if (line.text === '' || line.marker || line.level > 0 || /^(?:https?:|www\.)/.test(line.text)) return false
-  // A Swedish motion's clauses each begin with a small "att".
-  if (/^(?!att )\p{Ll}/u.test(line.text) || before.text.endsWith(',') || isUnfinished(before.text))
+  if (/^\p{Ll}/u.test(line.text) || before.text.endsWith(',') || isUnfinished(before.text))
     return !before.text.endsWith(':')
   if (isClosing(line)) return false
   const width = before.indent + before.text.length

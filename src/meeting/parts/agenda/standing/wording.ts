@@ -34,12 +34,13 @@ export const headingsOf = (items: readonly (TreeItem & WordedItem)[], item: Tree
   ancestorsOf(items, item).map(titleOf).toReversed()
 
 /** Those that name a decision. A one-line motion is no heading for its rival, nor once it is rejected: "The rent is £60" must not name "The rent stays". */
-export function topicsOf(items: readonly (Clause & { wasHeading?: true })[], item: RelatedItem): string[] {
+export function topicsOf(items: readonly (Clause & { wasHeading?: true })[], item: Clause): string[] {
   const [above] = ancestorsOf(items, item)
   const isOneLine = above?.kind === 'motion' && !above.wasHeading && wordingOf(above) === titleOf(above)
+  const isOneLineRival = item.relation === 'rival' && wordingOf(item) === titleOf(item)
   return headingsOf(
     items,
-    isOneLine && (item.relation === 'rival' || above.outcome?.verdict === 'rejected') ? above : item,
+    isOneLine && (isOneLineRival || above.outcome?.verdict === 'rejected') ? above : item,
   )
 }
 

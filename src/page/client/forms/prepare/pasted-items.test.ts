@@ -66,11 +66,6 @@ test('earlier minutes are a report, so that agreeing approves them', () => {
   assert.equal(between(around('Minutes secretary'))[0].kind, 'other')
 })
 
-test('Swedish clauses with a small “att” do not join the title', () => {
-  const words = 'Motion om ny grill\natt köpa en grill.\natt sälja den gamla.'
-  assert.deepEqual(wordsOf(around(words)), [['motion', 'Motion om ny grill', words, '']])
-})
-
 test('who moves and seconds is background, but a wording after “Moved:” is not', () => {
   for (const movers of [
     'Moved: Ada Berg\nSeconded: Bo Lind',

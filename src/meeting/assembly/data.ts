@@ -219,6 +219,8 @@ export type Annulment = {
   replacedBy?: number
   /** Set if it was the last entry, and was taken back as a slip: the id of `by`. */
   slipBy?: MemberId
+  /** Set with `slipBy`, for any entry, if it was a slip in typing up a meeting that had not been finished yet. */
+  isMistyped?: true
 }
 
 /** A teller who countersigns the papers of a secret vote. */

@@ -63,6 +63,7 @@ const differences = {
   namesFirstMinuteTaker: since070,
   givesLastStage: since070,
   ignoresOrderOfTyping: since070,
+  omitsMistypedTicks: since070,
   countsPapersForSeats: since070,
   givesAttendanceInExtracts: since070,
   ordersStepsBeforeJointVote: since070,

@@ -29,12 +29,16 @@ export function shownPoll(
   return slip ? enteredAgain(polls, slip)?.id : id
 }
 
-/** A slip that was not entered again, or with another outcome, stays an annulment like any other. */
+/**
+ * A slip that was not entered again, or with another outcome, stays an annulment like any other. Not so in typing up: the
+ * meeting was over by then, and never knew of that entry.
+ */
 export function findMendedEntries(polls: readonly MinutesPoll[]): Pick<MinutesFacts, 'mendedEntries'> {
   const mendedEntries = polls.filter(isOwnSlip).flatMap((slip) => {
     const again = enteredAgain(polls, slip)
     const outcome = enteredOutcome(slip)
-    return outcome !== null && again && enteredOutcome(again) === outcome ? slip.id : []
+    const isMended = slip.annulled?.isMistyped ?? (again && enteredOutcome(again) === outcome)
+    return outcome !== null && isMended ? slip.id : []
   })
   return mendedEntries.length > 0 ? { mendedEntries } : {}
 }

@@ -246,6 +246,31 @@ test('a slip stays in the short minutes if it is reversed, left open, not the la
   for (const { decision } of marked) assert.match(decision.remarks.join(' '), /From March/)
 })
 
+test('only the typist’s own entry is mistyped, and neither in a live meeting nor after the finish', async () => {
+  const titles = ['Own', 'Other', 'Reopened']
+  const items = titles.map((title) => motion(title, `${title} words.`))
+  const mistyped = (title) => ({
+    type: 'annul',
+    item: titles.indexOf(title) + 1,
+    reason: `Slip-${title}`,
+    isMistyped: true,
+  })
+  const toldIn = (minutes) => titles.filter((title) => minutes.includes(`Slip-${title}`))
+  const meeting = await typedUp('2020-07-09T19:30', items)
+  for (const title of titles) await meeting.hands(title, [3, 0, 0], { purpose: 'motion' })
+  await meeting.give(mistyped('Own'))
+  assert.equal(await ask(await club.join(meeting.id, Ada), mistyped('Other')), 'done')
+  assert.deepEqual(toldIn((await meeting.finish()).text), ['Own', 'Other'])
+  await meeting.give({ type: 'open' }, mistyped('Reopened'))
+  assert.deepEqual(toldIn((await meeting.finish()).short), ['Other', 'Reopened'])
+
+  const live = await call('2020-07-16T19:30', items)
+  await live.open('Ada', 'Bo', 'Cy')
+  await live.hands('Own', [3, 0, 0], { purpose: 'motion' })
+  await live.give(mistyped('Own'))
+  assert.deepEqual(toldIn((await live.finish()).short), ['Own'])
+})
+
 test('what is typed in after the opening is not called unannounced, as Plenum sent no agenda', async () => {
   const meeting = await typedUp('2020-08-06T19:30', [motion('Hens', 'Hens are allowed.')])
   await meeting.hands('Hens', [3, 0, 0], { purpose: 'motion', text: 'Four hens are allowed.' })

@@ -104,17 +104,25 @@ export function quorumTexts(wording: ShortWording): string[] {
   ]
 }
 
+/** In typing up, a wrong tick is only a slip, unless the quorum, proxies or shares could depend on it. */
+function withoutMistyped(census: Census, mistaken: number, { facts }: ShortWording): Census {
+  const present = census.present - mistaken
+  const isHarmless = present >= census.needed && census.represented === 0 && !census.shares
+  return facts.typedUp && editionOf(facts).omitsMistypedTicks && isHarmless ? { ...census, present } : census
+}
+
 function censusTexts(opening: Census, wording: ShortWording): string[] {
   const { facts, votes, t, short } = wording
-  const census = decidingCensus(opening, wording)
-  const { present, represented, advance = 0, entitled, shares } = census
-  const poll = votes.find((vote) => vote.poll.decision?.census === census)?.poll
+  const recorded = decidingCensus(opening, wording)
+  const poll = votes.find((vote) => vote.poll.decision?.census === recorded)?.poll
   const { hasExactAttendance } = editionOf(facts)
   const mistaken = countMistakenAt(
     facts.restated?.sealed ?? facts,
     (poll ?? facts).opened,
     hasExactAttendance ? poll : undefined,
   )
+  const census = withoutMistyped(recorded, mistaken, wording)
+  const { present, represented, advance = 0, entitled, shares } = census
   const quorum = needsQuorum(opening) ? (census.quorate ? 'met' : 'missed') : 'none'
   const count = hasExactAttendance && quorum !== 'none' ? countedIn(census) : takingPart(census)
   const held = [shares?.present, shares?.represented, shares?.advance].map((part = '0') => millionths(part))
@@ -122,7 +130,7 @@ function censusTexts(opening: Census, wording: ShortWording): string[] {
     listsNames(wording) && advance === 0
       ? short('quorum', { count, entitled, quorum })
       : short('attendance', { present, represented, advance, entitled, quorum }),
-    ...(mistaken > 0 ? [short('mistaken', { n: mistaken })] : []),
+    ...(mistaken > 0 && census === recorded ? [short('mistaken', { n: mistaken })] : []),
     ...(shares
       ? [
           short('shares', {

@@ -52,7 +52,8 @@ function annulmentsOf(facts: Meeting, poll: MinutesPoll, stored: readonly FoundA
   const { id, annulled } = poll
   if (!annulled || annulled.replacedBy) return []
   const act: FoundAct = { ...stored.find(({ former }) => former === id), kind: 'annulled', by: annulled.by }
-  if (facts.mendedEntries?.includes(id)) return [{ ...act, kind: 'repeatedAlike', former: id, polls: [id] }]
+  if (facts.mendedEntries?.includes(id))
+    return annulled.isMistyped ? [] : [{ ...act, kind: 'repeatedAlike', former: id, polls: [id] }]
   return [voided(facts, poll, { ...act, leaning: resultOf(poll) ?? '' })]
 }
 

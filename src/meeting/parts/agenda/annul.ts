@@ -3,6 +3,7 @@ import { withoutDirections } from '../../../hub/text.ts'
 import { type Change, changeOf } from '../../model/change.ts'
 import { type SystemLine, systemLine } from '../../model/lines.ts'
 import type { Attendee, InAssembly } from '../../model/view.ts'
+import { isTypedUp } from '../details/typed-up.ts'
 import { refuse } from '../../model/rejections.ts'
 import type { Annulment } from '../../assembly/data.ts'
 import { annulmentLine } from '../../voting/lines.ts'
@@ -54,7 +55,7 @@ type UndoneResult = { change: Change; agenda: Agenda; lines: SystemLine[] }
 export function annul(
   meeting: InAssembly,
   by: Attendee,
-  { reason, isSlip, ...named }: Annulling,
+  { reason, isSlip, isMistyped, ...named }: Annulling,
 ): UndoneResult | Rejection {
   const { agenda } = meeting.assembly.parts
   if (meeting.poll) return refuse('pollUnderWay')
@@ -64,7 +65,10 @@ export function annul(
   // A side question is annulled by its poll.
   const poll = named.poll ?? (last?.purpose ? item?.decidedBy : last?.poll) ?? 0
   if (isTakenOver(agenda, poll)) return refuse('amendedSince')
-  const slip = isSlip && poll === meeting.result?.id && { slipBy: by.id }
+  const slip =
+    isMistyped && isTypedUp(meeting) && !meeting.assembly.wasFinished
+      ? { slipBy: by.id, isMistyped }
+      : isSlip && poll === meeting.result?.id && { slipBy: by.id }
   return undoResult(meeting, poll, { by: withoutDirections(by.name), reason, ...slip })
 }
 

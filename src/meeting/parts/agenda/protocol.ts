@@ -177,6 +177,7 @@ export const AnnulFields = v.pipe(
     poll: v.exactOptional(id('poll')),
     item: v.exactOptional(id('item')),
     isSlip: v.exactOptional(v.boolean(invalid('isSlip'))),
+    isMistyped: v.exactOptional(v.boolean(invalid('isMistyped'))),
     reason: v.pipe(
       textField(fault('noReason')),
       v.transform((given) => foldText(withoutDirections(given))),

@@ -9,7 +9,7 @@ import { openMailingClub } from '../../../support/mailing-club.ts'
 import { finishedMinutes, give, openAsClerk } from '../../../support/officers.ts'
 import { confirmMails, field, link, followLink, write } from '../../../support/organise-vote.ts'
 import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
-import { pressEach } from '../../../support/secretary-pages.ts'
+import { pressEach, pressRare, unfoldItem } from '../../../support/secretary-pages.ts'
 
 suite('minutes from a notebook', { skip: noChromium }, async () => {
   const { club, members, mails } = await openMailingClub()
@@ -278,7 +278,7 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await page.getByText('Resolved 4–1').waitFor()
     await scrollAndPress(button(page, 'Change'))
     await write(field(page, 'Decision'), 'The gate is mended.')
-    await page.getByText(/If the outcome changes, a box.*was annulled/).waitFor()
+    assert.equal(await page.getByText(/a box in the minutes/).count(), 0)
     await lookAt(page, 'notebook-change')
     await scrollAndPress(button(page, 'Record the vote'))
     await press(button(page, 'Finish the minutes'))
@@ -409,6 +409,40 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await pressEach(page, 'All 4 in favour', 'Finish the minutes')
     await confirm(page, 'Finish')
     assert.match((await minutesOf(id)).short, /Apologies: Ed\./)
+  })
+
+  test('late apologies, an earlier count and another outcome are slips of typing', async (t) => {
+    const id = await call('Yule', '2020-12-21T19:30', { items: ['Gate', 'Hens', 'Pond'], quorum: 3 })
+    const page = await openPage(t, browser, club.plenum, await chairsPath(id), { viewport: laptop })
+    await pressEach(page, 'Type it up')
+    await write(field(page, 'Decision'), 'The gate is painted.')
+    await pressEach(page, 'Agreed', 'Next: 2 Hens')
+    await write(field(page, 'Decision'), 'Hens are alowed.')
+    await pressEach(page, 'All 5 in favour', 'Next: 3 Pond')
+    await write(field(page, 'Decision'), 'A pond is dug.')
+    await pressEach(page, 'Agreed', '✓ Ed')
+    await lookAt(page, 'notebook-apologies')
+    await confirm(page, 'Has sent apologies')
+    await page.getByText('enter them anew: Hens are alowed.').waitFor()
+    await lookAt(page, 'notebook-miscounted')
+    await pressEach(page, 'Change', 'Count hands')
+    await page.keyboard.type('1')
+    await write(field(page, 'No'), '3')
+    await pressEach(page, 'Record the vote')
+    await page.getByText('Rejected 1–3').waitFor()
+    await unfoldItem(page, 'Hens')
+    await pressRare(page, 'Annul the vote')
+    await write(field(page, 'Reason'), 'Ed was away')
+    await lookAt(page, 'notebook-slip')
+    await confirm(page, 'Annul the vote')
+    await write(field(page, 'Decision'), 'Hens are allowed.')
+    await pressEach(page, 'All 4 in favour', 'Finish the minutes')
+    await confirm(page, 'Finish')
+    const { short, full } = await minutesOf(id)
+    assert.match(short, /Apologies: Ed\..*With 4 of 5.*allowed\W+4 for.*Rejected: A pond/)
+    assert.doesNotMatch(short, /annul|alowed|mistake|part of the time/i)
+    assert.match(full, /alowed.*Ed was away.*Entered by mistake/)
+    assert.doesNotMatch(full, /went the same way/)
   })
 
   test('a decision stands if its change is not recorded', async (t) => {

@@ -55,6 +55,7 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
     await scrollAndPress(yes)
     await pressEach(page, 'All 4 in favour', 'Change')
     assert.ok(await yes.isChecked())
+    await page.getByText(/If the outcome changes, a box.*was annulled/).waitFor()
     await write(field(page, 'Decision'), 'To hold a guest evening.')
     await yes.waitFor({ state: 'detached' })
     assert.equal(

@@ -152,7 +152,7 @@ export type AssemblyCommand =
   /** With `user` or `name`, the desk answers for somebody else. */
   | { type: 'stand'; item: number; accept: boolean; user?: number; name?: string }
   | { type: 'accept'; item: number; name: string; accepts: boolean }
-  | { type: 'annul'; poll?: number; item?: number; reason: string; isSlip?: true }
+  | { type: 'annul'; poll?: number; item?: number; reason: string; isSlip?: true; isMistyped?: boolean }
   | { type: 'tiebreak'; poll: number; answer: number; by: 'chair' | 'lot' }
   | { type: 'checkin'; user: number; way: Way | null; fewAgree?: boolean; wasMistake?: boolean }
   | ({ type: 'papercount'; poll: number } & Count)

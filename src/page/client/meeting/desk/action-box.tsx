@@ -27,7 +27,7 @@ type Props = Readonly<{ action: Action; state: State; stands: boolean }>
 /** The box that one of the desk's actions will give, if any. `stands`: a vote is repeated, and not annulled. */
 export function ActionBox({ action: { says, annuls }, state, stands }: Props): JSX.Element | null {
   if (stands) return <BoxAhead lead="box.reversed" when="otherOutcome" />
-  if (annuls) return <BoxAhead lead="box.annulled" when="unrepeated" />
+  if (annuls && !('isMistyped' in annuls)) return <BoxAhead lead="box.annulled" when="unrepeated" />
   if (says === 'do.reopen') return <BoxAhead lead="always.reopened" />
   return says === 'do.abort' ? <StopBox state={state} /> : null
 }

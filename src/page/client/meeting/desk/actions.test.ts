@@ -256,7 +256,8 @@ test('a secretary can lead through the agenda, but starts and ends no vote', () 
 test('a motion to change the statutes is put with their majority, unless the chair has chosen another', () => {
   const majorityOf = (more: Partial<Item>, rules = presets.de) => {
     const assembly = { ...census, rules, forecast: false }
-    return pollIn(desk(stateOf([motion({ state: 'now', ...more })], { assembly }), 1).give).majority
+    const { give, main } = desk(stateOf([motion({ state: 'now', ...more })], { assembly }), 1)
+    return give.length > 0 ? pollIn(give).majority : main.says
   }
   for (const title of [
     ...['Satzungsänderung § 7', 'Neufassung der Satzung', 'Amendment of the club’s constitution'],
@@ -268,10 +269,11 @@ test('a motion to change the statutes is put with their majority, unless the cha
     'New fees under the statutes',
     'Auflösung der Rücklage',
   ])
-    assert.equal(majorityOf({ title }), null, title)
+    assert.equal(majorityOf({ title }), 'wait.majority', title)
+  assert.equal(majorityOf({ title: 'New fees' }), null)
   assert.equal(majorityOf({ title: 'Auflösung des Vereins' }), 'dissolution')
   assert.equal(majorityOf({ title: 'Auflösung des Vereins' }, presets.fr), 'statutes')
-  assert.equal(majorityOf({ title: 'Auflösung des Vereins' }, presets['de-weg']), null)
+  assert.equal(majorityOf({ title: 'Auflösung des Vereins' }, presets['de-weg']), 'wait.majority')
   assert.equal(majorityOf({ title: 'Satzungsänderung', draft: { majority: 'ordinary' } }), 'ordinary')
 })
 

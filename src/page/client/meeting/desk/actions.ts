@@ -43,7 +43,7 @@ export type Action = {
   /** The question whose outcome it asks for. */
   declares?: Draft
   /** The vote that is annulled first, for a reason that `ask` asks for. An item stands for its last vote. */
-  annuls?: { poll: number } | { item: number }
+  annuls?: { poll: number; isMistyped?: true } | { item: number }
   /** Whether the user may let that vote stand instead: some laws give a rejected motion a second vote. */
   mayStand?: boolean
   /** A question that the user has to answer first. */
@@ -171,7 +171,11 @@ export const annulling = (annuls: Required<Action>['annuls'], subject: string): 
   says: 'do.annul',
   values: { subject },
   annuls,
-  ask: { title: 'poll' in annuls ? 'ask.annul' : 'ask.annulLast', more: 'ask.annulMore', yes: 'do.annul' },
+  ask: {
+    title: 'poll' in annuls ? 'ask.annul' : 'ask.annulLast',
+    more: 'isMistyped' in annuls ? 'ask.annulSlip' : 'ask.annulMore',
+    yes: 'do.annul',
+  },
 })
 
 const annullingOn = ({ agenda }: State, item: Item): Action[] =>

@@ -123,7 +123,7 @@ function headline({ assembly, meeting }: State): string {
 type Answer = Readonly<{ says: string; give: () => void }>
 
 /** The likelier answer comes first. */
-function answersOn(seat: Seat, { toggle, toggleApology, overruled }: Seating): [Answer, Answer] {
+function answersOn(seat: Seat, { toggle, toggleApology, overruled }: Seating): [Answer, ...Answer[]] {
   if (seat.mark !== 'present')
     return [
       { says: t('away.come'), give: () => toggle(seat) },
@@ -134,13 +134,22 @@ function answersOn(seat: Seat, { toggle, toggleApology, overruled }: Seating): [
     ]
   const left = { says: t('away.left'), give: () => toggle(seat) }
   const never = { says: t('away.never'), give: () => toggle(seat, true) }
-  return seat.mayBeCounted && !overruled.some(({ id }) => id === seat.id) ? [left, never] : [never, left]
+  const apologised = {
+    says: t('away.apologies'),
+    give() {
+      toggle(seat, true)
+      toggleApology(seat)
+    },
+  }
+  return seat.mayBeCounted && !overruled.some(({ id }) => id === seat.id)
+    ? [left, never, apologised]
+    : [never, left, apologised]
 }
 
 type AskProps = { seating: Seating; seat: Seat; onClose: () => void }
 
 function AskAboutSeat({ seating, seat, onClose }: AskProps): JSX.Element {
-  const [likely, other] = answersOn(seat, seating)
+  const [likely, ...others] = answersOn(seat, seating)
   return (
     <AskDialog
       title={seat.name}
@@ -151,16 +160,19 @@ function AskAboutSeat({ seating, seat, onClose }: AskProps): JSX.Element {
       onClose={onClose}
     >
       {seat.mark === 'present' && <p>{t('away.about')}</p>}
-      <button
-        type="button"
-        onClick={({ detail }) => {
-          if (detail > 1) return
-          other.give()
-          onClose()
-        }}
-      >
-        {other.says}
-      </button>
+      {others.map((other) => (
+        <button
+          key={other.says}
+          type="button"
+          onClick={({ detail }) => {
+            if (detail > 1) return
+            other.give()
+            onClose()
+          }}
+        >
+          {other.says}
+        </button>
+      ))}
       {seat.mayBeCounted && <p class="hint">{t('away.counted')}</p>}
     </AskDialog>
   )

@@ -1,5 +1,6 @@
 // "Change" only fills the fields. The entry stands until its replacement is recorded.
 
+import { maxAtTable } from '../../../../meeting/parts/hall/data.ts'
 import { needsQuorum } from '../../ballot/shares.tsx'
 import type { Item } from '../../live/assembly/items.ts'
 import type { Command } from '../../live/protocol.ts'
@@ -9,6 +10,10 @@ import { t } from './texts.ts'
 /** `replaces` is the poll whose entry is in the fields. */
 export type TypedChange = Readonly<{ replaces?: number }>
 
+/** Whether taking one's own entry back is a slip of typing, which only the full version of the minutes shows. */
+export const isTypingUp = ({ details, assembly }: State): boolean =>
+  details.typedUpBy !== undefined && (assembly?.present ?? 0) <= maxAtTable
+
 /** Without a quorum the annulment would be accepted, and its replacement refused. */
 export function canReplace({ result, poll, assembly }: State, id: number | undefined): boolean {
   const lacksQuorum = assembly && needsQuorum(assembly) && !assembly.quorate
@@ -17,7 +22,15 @@ export function canReplace({ result, poll, assembly }: State, id: number | undef
 
 export const annulmentFor = (state: State, { replaces }: TypedChange): Command[] =>
   replaces !== undefined && canReplace(state, replaces)
-    ? [{ type: 'annul', poll: replaces, reason: t('change.reason'), isSlip: true }]
+    ? [
+        {
+          type: 'annul',
+          poll: replaces,
+          reason: t('change.reason'),
+          isSlip: true,
+          isMistyped: isTypingUp(state),
+        },
+      ]
     : []
 
 /** The state with its agenda as the annulment of the last result will leave it. */

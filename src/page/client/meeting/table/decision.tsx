@@ -15,7 +15,7 @@ import { aftermathOf } from '../desk/aftermath.ts'
 import { Warning } from '../desk/heading.tsx'
 import { Demanded } from '../desk/demands.tsx'
 import { moverCommands, type TypedMovers } from './movers.ts'
-import { annulmentFor, hasOtherVoters, type TypedChange } from './change.ts'
+import { annulmentFor, hasOtherVoters, isTypingUp, type TypedChange } from './change.ts'
 import { HandCount } from './hand-count.tsx'
 import type { State } from '../../live/state.ts'
 import { GiveButton } from '../desk/buttons.tsx'
@@ -223,7 +223,9 @@ export function Decision(props: DecisionProps): JSX.Element {
         <MajorityCheck {...{ state, terms }} onAnswer={(majority) => onType({ ...typed, majority })} />
       )}
       {terms.majority && <p class="hint">{termsLine(terms, assembly?.rules)}</p>}
-      {item.outcome?.verdict === 'annulled' && <BoxAhead lead="box.annulled" when="otherOutcome" />}
+      {item.outcome?.verdict === 'annulled' && !isTypingUp(state) && (
+        <BoxAhead lead="box.annulled" when="otherOutcome" />
+      )}
       {isCounting && isUnanswered && <p class="fault">{ofDesk('wait.majority')}</p>}
       {hasOtherVoters(state, typed) && <Warning>{t('change.attendance')}</Warning>}
       {isCounting ? (

@@ -20,7 +20,7 @@ import { PlacingFields } from '../../forms/prepare/sub-item-form.tsx'
 import { placedFields, usualPlacing } from '../../forms/prepare/placing.ts'
 import { hasClauses, itemWith } from '../desk/order.ts'
 import { usualWords } from '../desk/review.ts'
-import { canReplace } from './change.ts'
+import { canReplace, isTypingUp } from './change.ts'
 import { needsDesk, type TypedDecision } from './decision.tsx'
 
 type RowProps = {
@@ -120,10 +120,13 @@ export function Annulments({
   )
   return (
     <>
-      {motions.map(({ id, question }) => (
+      {motions.map(({ id, question, by }) => (
         <span key={id}>
           <ActionButton
-            action={annulling({ poll: id }, question)}
+            action={annulling(
+              { poll: id, ...(isTypingUp(state) && by.id === state.you?.id && { isMistyped: true }) },
+              question,
+            )}
             state={state}
             onChange={() => undefined}
             look="link"

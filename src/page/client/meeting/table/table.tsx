@@ -27,6 +27,7 @@ import { Decision, type DecisionProps, needsDesk, type TypedDecision } from './d
 import { useFetched } from '../desk/fetched.ts'
 import { AskToFinish, itemsLeft, lacksInvitation } from './finish.tsx'
 import { AddItem, Annulments, Decided, ItemRow } from './items.tsx'
+import { Miscounted } from './miscounted.tsx'
 import { useShowOfHands } from './show-of-hands.ts'
 import { t } from './texts.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
@@ -307,6 +308,7 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
             {item === shown && dropped && !changing && (
               <Warning>{t('change.dropped', { item: nameOf(dropped) })}</Warning>
             )}
+            {item === shown && isOpen && draft && !changing && <Miscounted facts={draft.facts} />}
             {item === shown && unrecorded.notice}
             {next && item.id === result?.item && (
               <button

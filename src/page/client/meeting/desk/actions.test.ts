@@ -277,6 +277,15 @@ test('a motion to change the statutes is put with their majority, unless the cha
   assert.equal(majorityOf({ title: 'Satzungsänderung', draft: { majority: 'ordinary' } }), 'ordinary')
 })
 
+test('no vote starts while the motion’s amended text is on its way', () => {
+  const now = motion({ state: 'now' })
+  const started = (patch) => {
+    const queue = [{ command: { type: 'item', item: now.id, ...patch } }]
+    return desk(stateOf([now], { queue }), 1).give.length
+  }
+  assert.deepEqual([{ text: 'Pay 110' }, { notes: 'Bo spoke.' }].map(started), [0, 1])
+})
+
 test('before a vote is ended the chair hears of their own missing vote, and of a secret vote’s last seconds', () => {
   const during = (poll: object, more: object = {}) =>
     desk(

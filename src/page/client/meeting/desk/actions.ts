@@ -316,6 +316,13 @@ function atReview(state: State, review: Review): Actions {
   const isUnanswered = !review.terms.majority && doubtAtVote(state, terms)
   const main: Action = isUnanswered ? { says: 'wait.majority' } : start(state, review)
   const back: Action = { says: 'do.back', set: { review: null } }
+  // Until the amended text is stored, the question still has the old one.
+  if (
+    state.queue.some(
+      ({ command, asks }) => !asks && command.type === 'item' && command.item === terms.item && command.text,
+    )
+  )
+    return { main: { says: 'do.start' }, beside: back, links: [] }
   if (!isAdvanceTold(state, terms))
     return { main, beside: back, links: [...agreeing(state, review), ...declaring(state, review)] }
   const give: Command[] = [{ type: 'newpoll', ...draftOf(terms), advanceKnown: true }]

@@ -29,10 +29,12 @@ test('a motion’s words, from the pasted line to the first page', { skip: noChr
     await lookAt(page, 'pasted-motion')
     await scrollAndPress(button(page, 'Take the minutes'))
     await button(page, 'Type it up').waitFor()
-    const [item] = await club.db.sql`select title, text from plenum.item where title like 'Subscriptions%'`
+    const [item] = await club.db
+      .sql`select title, text, background from plenum.item where title like 'Subscriptions%'`
     assert.deepEqual(item, {
       title: 'Subscriptions go up next year',
-      text: 'Subscriptions go up next year\nThe hall costs more.\nProposed: Ada Seconded: Bo',
+      text: 'Subscriptions go up next year\nThe hall costs more.',
+      background: 'Proposed: Ada Seconded: Bo',
     })
   })
 

@@ -103,7 +103,7 @@ suite('what people are told next', { skip: noChromium }, async () => {
       const answer = page.waitForResponse((response) => response.request().method() === 'DELETE')
       await confirm(page, 'Erase permanently')
       assert.equal((await answer).status(), 409)
-      await assertInSight(page.getByText('Nothing was erased'))
+      await assertInSight(page.getByText('Nothing was changed'))
       await lookAt(page, 'told-held-meanwhile')
       await club.ok('DELETE', `/meetings/${id}?tell=invited`)
     })

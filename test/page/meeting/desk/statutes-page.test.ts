@@ -127,6 +127,7 @@ suite('the votes that statutes ask for, in the browser', { skip }, async () => {
     await scrollAndPress(chair.getByLabel('Only one class of members votes'))
     await chair.getByLabel('Name of the class').fill('Juniors')
     for (const name of clubs.slice(2, 5)) await scrollAndPress(button(chair.locator('.terms-form'), name))
+    await chair.getByText('Notes for the minutes').first().scrollIntoViewIfNeeded()
     await lookAt(chair, 'statutes-class')
     await goOn(chair, /^Start/)
     await assertFits(ivan, 'statutes-outside', said(ivan, 'Only this class of members votes: Juniors.'))

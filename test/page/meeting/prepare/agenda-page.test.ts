@@ -154,7 +154,7 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await chair.getByLabel('Kind of “Fees go up').selectOption('Motion')
     await chooseRow(chair, 'the roof')
     await chair.getByLabel('To be resolved').fill('We mend it.')
-    await press(button(chair, 'Add 3 items'))
+    await scrollAndPress(button(chair, 'Add 3 items'))
     await press(button(chair, 'Add items'))
     await chair.keyboard.insertText(pasted)
     await press(chair.getByLabel('Replace the current agenda'))

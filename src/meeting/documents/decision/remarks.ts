@@ -89,7 +89,9 @@ function annulmentRemarks(vote: Vote, wording: DecisionWording): string[] {
   if (!annulled) return []
   const { outcomes, isForOutsiders } = wording
   const was = outcomes('void', { outcome: countedOutcomeText(vote, wording) })
-  return annulled.replacedBy || isForOutsiders ? [was] : [outcomes('annulledBy', annulled), was]
+  return annulled.replacedBy || isForOutsiders
+    ? [was]
+    : [outcomes('annulledBy', { by: annulled.by, reason: annulled.reason }), was]
 }
 
 /** A vote that repeats an erased run-off decides nothing. */

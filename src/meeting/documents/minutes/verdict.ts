@@ -45,7 +45,7 @@ export function verdictText(
     ...(demanders ? [t('declared.demanded', { names: t.list(demanders) })] : []),
   ].join(' ')
   if (annulled?.replacedBy) return t('declared.replaced', { number: annulled.replacedBy, result })
-  return annulled ? t('annulled', { ...annulled, result }) : result
+  return annulled ? t('annulled', { by: annulled.by, reason: annulled.reason, result }) : result
 }
 
 function decidedText(

@@ -100,7 +100,8 @@ export function verdictOf(result: Result, agenda: readonly Item[] = []): Verdict
 export function reasonsOf(result: Result, isFinal = false): string[] {
   const { outcome } = result
   if (!outcome) return [t(result.tally ? 'needs.plain' : 'result.stopped')]
-  if (result.annulled) return [t('result.annulled', result.annulled)]
+  if (result.annulled)
+    return [t('result.annulled', { by: result.annulled.by, reason: result.annulled.reason })]
   const awaited = isFinal ? undefined : (result.majority?.tie ?? 'lot')
   return [
     ...(outcome.assent ? [t('result.assent')] : []),

@@ -147,6 +147,7 @@ export {
   unlistDecisions,
   decisionName,
   sharedNotesFor,
+  typedLine,
   wordedFor,
 } from './documents/decision-list.ts'
 export { answerText } from './documents/minutes/verdict.ts'

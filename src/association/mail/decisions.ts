@@ -2,6 +2,7 @@
 import type { ISql } from 'postgres'
 import {
   bodyOf,
+  typedLine,
   decisionLines,
   decisionName,
   figureTexts,
@@ -71,7 +72,7 @@ export async function readMailedDecisions(
 ): Promise<Body> {
   const reader = isGuest ? 'public' : 'member'
   const rows = await sql<Told[]>`
-    select ${decisionName(sql)} subject, d.worded ->> 'wordsInName' "wordsInName", ${wordedFor(sql, reader, language)} decision, "group", "isOfAll", is_corrected "isCorrected",
+    select ${decisionName(sql)} subject, ${typedLine(sql)} "wordsInName", ${wordedFor(sql, reader, language)} decision, "group", "isOfAll", is_corrected "isCorrected",
       ${sharedNotesFor(sql, reader, language)} shared
     from plenum.decision d,
       (select ${bodyOf(sql, sql`m.id`)} "group", ${isForAll(sql)} "isOfAll" from membership_meeting m where m.id = ${id}) voters

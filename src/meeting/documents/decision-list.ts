@@ -159,6 +159,9 @@ export const sharedNotesFor = (
 /** SQL for the subject of decision `d` with its headings. */
 export const decisionName = (sql: ISql): PendingQuery<Row[]> => sql`coalesce(d.worded ->> 'name', d.subject)`
 
+/** SQL for the one line in which decision `d` was typed; null if it has other words. */
+export const typedLine = (sql: ISql): PendingQuery<Row[]> => sql`d.worded ->> 'wordsInName'`
+
 /** Has the clock list all minutes again, as their index depends on the association's language. */
 export async function unlistDecisions(tx: ISql): Promise<void> {
   await tx`update plenum.minutes set is_listed = false`

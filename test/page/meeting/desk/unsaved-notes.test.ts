@@ -199,8 +199,9 @@ suite('what the secretary types while the chair goes on', { skip: noChromium }, 
     for (const deliver of line.delayed) deliver()
     await stored(id, 1, begun + rest)
     // The page has heard of the notes by the time it shows this.
-    await give(chair, { type: 'item', item: 1, title: 'Tiles' })
-    assert.equal(await unsaved(page, 'Notes: 1 Tiles').inputValue(), begun + rest)
+    await give(chair, { type: 'item', item: 2, title: 'Dues', state: 'postponed' })
+    await page.getByText(/Dues/).first().waitFor()
+    assert.equal(await unsaved(page, 'Notes: 1 Roof').inputValue(), begun + rest)
 
     await useCookie(page, club.cookie)
     await scrollAndPress(link(page, 'Open the minutes'))

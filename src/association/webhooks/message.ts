@@ -9,8 +9,6 @@ import {
   readIncident,
   readRefilledSeats,
   refilledText,
-  type SharedNotes,
-  sharedNotesFor,
   withShortWords,
 } from '../../meeting/api.ts'
 import { readAssociationLanguage } from '../../secretariat/activity/field-words.ts'
@@ -37,28 +35,17 @@ export type WebhookMessage = Readonly<{
 
 const headlineRoom = 500
 
-/** The remarks that are about the whole meeting, although each decision has them. */
-async function readSharedRemarks(sql: ISql, meeting: number, language: Language): Promise<readonly string[]> {
-  const [first] = await sql<{ shared: SharedNotes | null }[]>`
-    select ${sharedNotesFor(sql, 'public', language)} shared from plenum.decision d
-    where meeting_id = ${meeting} and worded is not null order by place limit 1`
-  return first?.shared?.sentences ?? []
-}
-
 /** The headline has named a group, and all members need no mention. */
 function resultLines(
   { questions, body, summary }: PublicResult,
-  shared: readonly string[],
   { group, isForAll }: Readonly<{ group: string | null; isForAll: boolean }>,
   language: Language,
   maxResults: number,
 ): string[] {
-  const isOwn = (remark: string): boolean => !shared.includes(remark)
   const linesOf = (all: readonly PublicQuestion[]): string[] => [
     ...(group === null && !isForAll ? [decisionTextsIn(language)('voters', { body })] : []),
-    ...shared.filter((remark) => all.some(({ decision }) => decision.remarks.includes(remark))),
     ...all.flatMap(({ name, decision }) => [
-      `• ${name} – ${decisionLines({ ...decision, remarks: decision.remarks.filter(isOwn), warnings: [] }, language).join(' · ')}`,
+      `• ${name} – ${decisionLines({ ...decision, warnings: [] }, language).join(' · ')}`,
       ...decision.warnings.map(({ lead }) => `⚠ ${lead}`),
     ]),
     summary,
@@ -107,10 +94,9 @@ export async function writeMessage(
     start: wording.time(opens),
     end: end ? wording.end(end) : '',
   })
-  const shared = result ? await readSharedRemarks(sql, meeting.id, language) : []
   const lines = [
     group === null ? headline : `${group}: ${headline}`,
-    ...(result ? resultLines(result, shared, meeting, language, maxText - headlineRoom) : []),
+    ...(result ? resultLines(result, meeting, language, maxText - headlineRoom) : []),
     ...(await noticeLines(sql, event, wording)),
   ]
   const text = shortened(lines.filter(Boolean).map(chatLine).join('\n'), maxText)

@@ -13,7 +13,6 @@ import { decide, decisionsOf, holdMeeting } from '../../support/decisions.ts'
 import { election, inHours, makeLongVote } from '../../support/long-vote.ts'
 import { moveTime } from '../../support/move-time.ts'
 import { followVote, startSecondNode } from '../../support/program.ts'
-import { motion, RealMeeting } from '../../support/real-meeting.ts'
 import { backUp, confirmReal, restore } from '../../support/restore.ts'
 import { runPlenum } from '../../support/server.ts'
 import { until } from '../../support/until.ts'
@@ -216,27 +215,5 @@ test("groups' votes are told only from the choice on, and two nodes tell each on
   assert.deepEqual(
     (await received()).map(({ text }): string => /^Board: The vote “(.)”/.exec(text)[1]).sort(),
     titles,
-  )
-})
-
-test('a remark about the whole meeting is in the text once, and in the data of each decision', async () => {
-  await restart('-webhook-groups')
-  const meeting = new RealMeeting(club, { Ada: ada, Bo: bo })
-  const titles = ['Hens', 'Bees']
-  await meeting.call(
-    titles.map((title) => motion(title, `${title} are allowed.`)),
-    {},
-    { group: 1, table: { items: ['Apologies'] } },
-  )
-  await meeting.arrive('Ada', 'Bo')
-  await meeting.give({ type: 'open' })
-  for (const title of titles) await meeting.hands(title, [2, 0, 0])
-  await meeting.finish()
-  const { text, data } = (await received()).find(({ type }) => type === 'result.announced')
-  const remark = /No invitation is on record/g
-  assert.equal(text.match(remark).length, 1)
-  assert.deepEqual(
-    data.result.questions.map(({ decision }) => decision.remarks.join().match(remark).length),
-    [1, 1],
   )
 })

@@ -72,11 +72,11 @@ test('an organiser runs a meeting under her own name, for a chair without a devi
 
 test('she has no casting vote, and a chair who did not come is not named', async () => {
   const { id, desk } = await openMeeting([bo, cy])
+  await give(desk, { type: 'appoint', user: bo, role: 'secretary' })
   const poll = await putInHall(desk, 'Roof?')
   await give(desk, tiedHands(poll), confirmation(poll))
   await desk.next('pollend')
   assert.match(await ask(desk, castingVote(poll)), /No chair is present/)
-  await give(desk, { type: 'appoint', user: bo, role: 'secretary' })
   const { file, text } = await finishedMinutes(club, id, desk)
   assert.deepEqual(file.facts.chairs, [])
   assert.match(text, /Secretary: Bo .*Entries made by: Sue .*Secretary, Bo/)

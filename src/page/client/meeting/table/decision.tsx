@@ -3,7 +3,7 @@ import { useLayoutEffect, useState } from 'preact/hooks'
 import { answersOf } from '../../ballot/terms.ts'
 import { termsLine } from '../../ballot/terms-line.ts'
 import { rowsFor, Text } from '../../forms/terms/fields.tsx'
-import { doubtAtVote, doubtOn } from '../../forms/terms/open-majority.ts'
+import { doubtAtVote } from '../../forms/terms/open-majority.ts'
 import { rolesOf, termsOf, termsToPut } from '../../forms/terms/terms.ts'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { hasLostToRival, type Item } from '../../live/assembly/items.ts'
@@ -70,15 +70,15 @@ function questionOn(item: Item, typed: TypedDecision, state: State): Draft {
   const edited = typed.whole?.base === words ? typed.whole?.text : undefined
   const usual = item.kind === 'motion' ? item.title : ''
   const question = isWorded(item, state) ? terms.question : (typed.question ?? usual)
-  return {
+  const draft: Draft = {
     ...terms,
     question,
     roles: rolesOf(tidy(terms)),
     manner: 'hands',
-    ...(typed.majority && doubtOn(state, item, { question }) && { majority: typed.majority }),
     ...wordedByChair(state, item),
     ...withCorrection(edited ?? text, typed.correction?.trim()),
   }
+  return typed.majority && doubtAtVote(state, draft) ? { ...draft, majority: typed.majority } : draft
 }
 
 /** `isBesideVote`: another vote is open, so that this one can be typed, but not taken. */

@@ -411,6 +411,23 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     assert.match((await minutesOf(id)).short, /Apologies: Ed\./)
   })
 
+  test('a change warns of other voters, although as many have come as have left', async (t) => {
+    const id = await call('Candlemas', '2020-02-02T19:30', { items: ['Gate'] })
+    const page = await openPage(t, browser, club.plenum, await chairsPath(id), { viewport: laptop })
+    await pressEach(page, '✓ Ed', 'Type it up')
+    await write(field(page, 'Decision'), 'The gate is painted.')
+    await pressEach(page, 'All 4 in favour', 'Change')
+    const warning = page.getByText('The attendance has changed since')
+    await field(page, 'Decision').waitFor()
+    assert.equal(await warning.count(), 0)
+    await pressEach(page, 'Leave it so', 'Ed: absent')
+    await confirm(page, 'Has come')
+    await pressEach(page, '✓ Di')
+    await confirm(page, 'Has left')
+    await pressEach(page, 'Change')
+    await warning.waitFor()
+  })
+
   test('late apologies, an earlier count and another outcome are slips of typing', async (t) => {
     const id = await call('Yule', '2020-12-21T19:30', { items: ['Gate', 'Hens', 'Pond'], quorum: 3 })
     const page = await openPage(t, browser, club.plenum, await chairsPath(id), { viewport: laptop })

@@ -45,7 +45,7 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
       await confirm(page, 'Finish')
       return await verifiedText(club, id)
     }
-    return { page, finish }
+    return { id, page, finish }
   }
 
   test('the answer on the club rules outlasts a corrected count, but not other words', async (t) => {
@@ -65,6 +65,31 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
         .count(),
       0,
     )
+  })
+
+  test('a changed entry presumes no answer on the club rules', async (t) => {
+    const { page } = await sitDown(t, 1)
+    await write(field(page, 'Decision'), 'Rule 12 is changed to allow dogs.')
+    await pressEach(page, 'All 4 in favour', 'Change')
+    await page.getByRole('radio', { name: 'Yes: two thirds' }).waitFor()
+    assert.equal(await page.getByRole('radio', { checked: true }).count(), 0)
+  })
+
+  test('sub-items that are taken together get the majority for the club rules', async (t) => {
+    const { id, page, finish } = await sitDown(t, 1)
+    const { desk } = await openAsClerk(club, id)
+    for (const [title, text] of [
+      ['Dogs', 'Rule 12 is struck.'],
+      ['Cats', 'Rule 13 is struck.'],
+    ])
+      await give(desk, { type: 'item', parent: 1, kind: 'motion', title, text })
+    await desk.close()
+    await page.reload()
+    await pressEach(page, 'Take sub-items together')
+    await lookAt(page, 'slips-joint-majority')
+    await scrollAndPress(page.getByRole('radio', { name: 'Yes: two thirds' }))
+    await pressEach(page, 'All 4 in favour')
+    assert.match(await finish(), /two thirds/i)
   })
 
   test('an unsaved task or note outlasts another item and a reload, and is named before the end', async (t) => {

@@ -1,5 +1,6 @@
 // "Change" only fills the fields. The entry stands until its replacement is recorded.
 
+import type { MinutesFacts, MinutesPoll } from '../../../../meeting/minutes/facts.ts'
 import { maxAtTable } from '../../../../meeting/parts/hall/data.ts'
 import { needsQuorum } from '../../ballot/shares.tsx'
 import type { Item } from '../../live/assembly/items.ts'
@@ -42,8 +43,23 @@ export function withLastAnnulled(state: State): State {
   return { ...state, agenda }
 }
 
-/** The replacement is a new vote, of those who are here now. */
-export function hasOtherVoters({ result, assembly }: State, { replaces }: TypedChange): boolean {
-  const then = result?.id === replaces ? result?.census : undefined
-  return then !== undefined && then.present !== assembly?.present
+/** The item's entries that were annulled, or are about to be. */
+export const formerEntries = (
+  item: Item,
+  facts: MinutesFacts | undefined,
+  { replaces }: TypedChange,
+): MinutesPoll[] =>
+  (facts?.polls ?? []).filter((poll) => poll.item === item.id && (poll.annulled || poll.id === replaces))
+
+/** The replacement is a new vote, of those who are here now. As many may have come as have left. */
+export function hasOtherVoters(
+  { assembly }: State,
+  { attendance }: MinutesFacts,
+  { decision, electors = [] }: MinutesPoll,
+): boolean {
+  const gone = attendance.filter(({ stays }) => stays.every(({ went }) => went !== null)).map(({ id }) => id)
+  return (
+    decision?.census?.present !== assembly?.present ||
+    electors.some(({ id, holder }) => holder === null && gone.includes(id))
+  )
 }

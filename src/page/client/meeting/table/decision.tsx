@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
+import type { MinutesFacts } from '../../../../meeting/minutes/facts.ts'
 import { answersOf } from '../../ballot/terms.ts'
 import { termsLine } from '../../ballot/terms-line.ts'
 import { rowsFor, Text } from '../../forms/terms/fields.tsx'
@@ -15,7 +16,7 @@ import { aftermathOf } from '../desk/aftermath.ts'
 import { Warning } from '../desk/heading.tsx'
 import { Demanded } from '../desk/demands.tsx'
 import { moverCommands, type TypedMovers } from './movers.ts'
-import { annulmentFor, hasOtherVoters, isTypingUp, type TypedChange } from './change.ts'
+import { annulmentFor, formerEntries, hasOtherVoters, isTypingUp, type TypedChange } from './change.ts'
 import { HandCount } from './hand-count.tsx'
 import type { State } from '../../live/state.ts'
 import { GiveButton } from '../desk/buttons.tsx'
@@ -70,7 +71,7 @@ function questionOn(item: Item, typed: TypedDecision, state: State): Draft {
   const edited = typed.whole?.base === words ? typed.whole?.text : undefined
   const usual = item.kind === 'motion' ? item.title : ''
   const question = isWorded(item, state) ? terms.question : (typed.question ?? usual)
-  const draft: Draft = {
+  return {
     ...terms,
     question,
     roles: rolesOf(tidy(terms)),
@@ -78,7 +79,6 @@ function questionOn(item: Item, typed: TypedDecision, state: State): Draft {
     ...wordedByChair(state, item),
     ...withCorrection(edited ?? text, typed.correction?.trim()),
   }
-  return typed.majority && doubtAtVote(state, draft) ? { ...draft, majority: typed.majority } : draft
 }
 
 /** `isBesideVote`: another vote is open, so that this one can be typed, but not taken. */
@@ -88,8 +88,7 @@ export type DecisionProps = {
   typed: TypedDecision
   recorder: HandsRecorder
   isBesideVote: boolean
-  /** Only another count can follow one that was annulled. */
-  wasCounted: boolean
+  facts: MinutesFacts | undefined
   onType: (typed: TypedDecision) => void
   onUnfold: (item: Item) => void
   onDesk: () => void
@@ -102,13 +101,16 @@ type Entry = Readonly<{
   isTooLong: boolean
   isBusy: boolean
   isOff: boolean
+  /** Only another count can follow one that was annulled. */
+  wasCounted: boolean
   record: (tally: number[], isOfAll: boolean, put?: Command) => Promise<void>
 }>
 
 /** The decision as it is typed, and the way to record it. */
-export function entryOf({ state, item, typed, recorder, isBesideVote }: DecisionProps): Entry {
+export function entryOf({ state, facts, item, typed, recorder, isBesideVote }: DecisionProps): Entry {
   const poll = isBesideVote ? null : state.poll
-  const terms = questionOn(item, typed, state)
+  const asked = questionOn(item, typed, state)
+  const terms = typed.majority && doubtAtVote(state, asked) ? { ...asked, majority: typed.majority } : asked
   const { question } = poll ?? tidy(terms)
   const isTooLong = excess(question, state.limits.question) > 0
   const isBusy = recorder.isBusy || (poll !== null && poll.id === state.result?.id)
@@ -116,6 +118,7 @@ export function entryOf({ state, item, typed, recorder, isBesideVote }: Decision
   return {
     ...{ poll, terms, isTooLong, isBusy },
     isOff: isUnfit || isBusy || isBesideVote || state.phase.type !== 'in',
+    wasCounted: formerEntries(item, facts, typed).some(({ decision }) => decision?.manner === 'hands'),
     async record(tally, isOfAll, put = { type: 'newpoll', ...tidy(terms) }) {
       const movers = poll ? [] : await moverCommands(item, typed)
       if (!movers) return
@@ -131,9 +134,9 @@ export function entryOf({ state, item, typed, recorder, isBesideVote }: Decision
 }
 
 export function Decision(props: DecisionProps): JSX.Element {
-  const { state, item, typed, wasCounted, onType, onUnfold } = props
+  const { state, item, typed, facts, onType, onUnfold } = props
   const { assembly, limits } = state
-  const { poll, terms, isTooLong, isBusy, isOff, record } = entryOf(props)
+  const { poll, terms, isTooLong, isBusy, isOff, wasCounted, record } = entryOf(props)
   const [isCounting, setCounting] = useState(false)
   useLayoutEffect(() => setCounting(typed.hands !== undefined), [state.result?.id, typed.hands?.join()])
   const { question, answers, roles } = poll ?? tidy(terms)
@@ -142,8 +145,9 @@ export function Decision(props: DecisionProps): JSX.Element {
   const demanded = poll ? null : demandedResult(state)
   const count = demanded && aftermathOf(state, demanded).repeat
   const allInFavour = answers.map((_, n) => (n === roles?.indexOf('yes') ? votes : 0))
+  const replaced = formerEntries(item, facts, typed).at(-1)
   const agreement = poll || wasCounted ? null : agreementOn(state, tidy(terms))
-  const isUnanswered = !poll && !terms.items && !terms.majority && doubtAtVote(state, terms) !== null
+  const isUnanswered = !poll && !terms.majority && doubtAtVote(state, terms) !== null
   const demands = (
     <>
       <Demanded state={state} />
@@ -219,7 +223,7 @@ export function Decision(props: DecisionProps): JSX.Element {
           onWrite={(correction) => onType({ ...typed, correction })}
         />
       )}
-      {!poll && !terms.items && (
+      {!poll && (
         <MajorityCheck {...{ state, terms }} onAnswer={(majority) => onType({ ...typed, majority })} />
       )}
       {terms.majority && <p class="hint">{termsLine(terms, assembly?.rules)}</p>}
@@ -227,7 +231,9 @@ export function Decision(props: DecisionProps): JSX.Element {
         <BoxAhead lead="box.annulled" when="otherOutcome" />
       )}
       {isCounting && isUnanswered && <p class="fault">{ofDesk('wait.majority')}</p>}
-      {hasOtherVoters(state, typed) && <Warning>{t('change.attendance')}</Warning>}
+      {facts && replaced && hasOtherVoters(state, facts, replaced) && (
+        <Warning>{t('change.attendance')}</Warning>
+      )}
       {isCounting ? (
         <HandCount
           votes={votes}

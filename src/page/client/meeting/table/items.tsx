@@ -66,13 +66,14 @@ function asTyped({ id, question, tally, decision }: MinutesPoll, item: Item, sta
   const { items, correction, text, outcome, census, majority } = decision ?? {}
   const wasCounted = !outcome?.declared && census && outcome?.yes !== census.present + census.represented
   const isWhole = text && !items && !correction && hasClauses(state.agenda, item)
-  const special = doubtOn(state, item, { question })?.majority
+  const special = doubtOn(state, item, { question, ...(items && { items }) })?.majority
   const wasSpecial =
     special && String(state.assembly?.rules.majorities[special]?.need) === String(majority?.need)
   return {
     replaces: id,
     question,
-    ...(special && { majority: wasSpecial ? special : 'ordinary' }),
+    // Only a count waits for the answer, so another entry may have had none.
+    ...(special && (wasSpecial || wasCounted) && { majority: wasSpecial ? special : 'ordinary' }),
     ...(items && { items }),
     ...(correction && { correction }),
     ...(wasCounted && tally && { hands: tally }),

@@ -9,8 +9,8 @@ import { t } from './texts.ts'
 
 /** What a decision seldom needs. It stands under the item's "More actions". */
 export function RareActs(props: DecisionProps): JSX.Element {
-  const { state, item, typed, wasCounted, onType, onDesk } = props
-  const { poll, terms, isOff, record } = entryOf(props)
+  const { state, item, typed, onType, onDesk } = props
+  const { poll, terms, isOff, record, wasCounted } = entryOf(props)
   const isToDecide =
     !poll && (terms.items !== undefined || !(item.separately || isSettled(state.agenda, item)))
   return (

@@ -226,12 +226,6 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
   const isLeft = (motion: Item, at: Item): boolean =>
     at === shown && isHalfDecided(agenda, motion) && ![at, ...ancestorsOf(agenda, at)].includes(motion)
 
-  const wasCounted = ({ id }: Item): boolean =>
-    (draft?.facts.polls ?? []).some(
-      ({ id: vote, item, annulled, decision }) =>
-        item === id && (annulled || vote === typed[id]?.replaces) && decision?.manner === 'hands',
-    )
-
   const tie = result && !changing && isTieOpen(state) && aftermathOf(state, result).tie
   const isIdle = (item: Item): boolean => item.isTask === true || item.state === 'postponed'
 
@@ -245,7 +239,7 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
       item: itemWith(ahead.agenda, item.id) ?? item,
       recorder,
       isBesideVote: poll !== null && !isVoting,
-      wasCounted: wasCounted(item),
+      facts: draft?.facts,
       typed: typed[item.id] ?? {},
       onUnfold: unfold,
       onDesk: () => onDesk(item.id),

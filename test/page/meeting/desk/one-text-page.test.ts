@@ -252,6 +252,17 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     await chair.getByRole('row', { name: /Dress.*two thirds/ }).waitFor()
   })
 
+  test('a motion whose text is typed later gets its majority in the item’s form', async (t) => {
+    const { meeting } = await call({ items: [motion('Dress', '')], online: [] })
+    const chair = await deskOf(t, meeting.id)
+    await scrollAndPress(button(chair, '1 Dress'))
+    await chair.locator('.of-item textarea').first().fill('Rule 9 is struck.')
+    await lookAt(chair, 'one-text-typed')
+    await scrollAndPress(radio(chair, 'Yes: two thirds'))
+    await scrollAndPress(button(chair, 'Save the item'))
+    await chair.getByRole('row', { name: /Dress.*two thirds/ }).waitFor()
+  })
+
   test('a rejected one-line motion names neither its counter-motion nor a further decision', async (t) => {
     const { chair, count, assertResolved } = await hold(t, [
       motion('The rent is 60', ''),

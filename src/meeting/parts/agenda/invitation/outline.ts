@@ -81,9 +81,18 @@ function isAmount(line: Line, main: number | null): boolean {
   return /\.\d\d$/.test(number) && Number.parseInt(number, 10) !== main
 }
 
-/** On a page, a line such as "Motion: …" is never the rest of a long title. */
-function withoutLabelled(wrapped: readonly Line[], isForScript: boolean): readonly Line[] {
-  const end = isForScript ? -1 : wrapped.findIndex(({ text }) => beginsWithLabel(text))
+/** A Swedish motion's clauses begin with a small "att", which is then no sign of a wrapped line. */
+const beginsClause = (before: Line, line: Line): boolean =>
+  line.text.startsWith('att ') && !isWrapped(before, { ...line, text: `A${line.text.slice(1)}` })
+
+/** On a page, a line that begins a wording, such as "Motion: …", is never the rest of a long title. */
+function restOfTitle(head: Line, wrapped: readonly Line[], isForScript: boolean): readonly Line[] {
+  if (isForScript) return wrapped
+  const end = wrapped.findIndex(
+    (line, at) =>
+      beginsWithLabel(line.text) ||
+      (beginsClause(wrapped[at - 1] ?? head, line) && kindOf(titleOf(head)) === 'motion'),
+  )
   return end === -1 ? wrapped : wrapped.slice(0, end)
 }
 
@@ -110,7 +119,7 @@ function placeBody(body: readonly Line[], parent: Parent): PlacedLine[] {
   return starts.flatMap((start, n) => {
     const [head = first, ...below] = body.slice(start, starts[n + 1])
     const end = below.findIndex((line, at) => !isWrapped(below[at - 1] ?? head, line))
-    const wrapped = withoutLabelled(end === -1 ? below : below.slice(0, end), parent.isForScript)
+    const wrapped = restOfTitle(head, end === -1 ? below : below.slice(0, end), parent.isForScript)
     const part = partNumberOf(head)
     const main = part === null || parent.main === null ? parent.main : Number.parseInt(part, 10)
     // "3a" is no part of item 2, even if no line has the 3.
@@ -140,7 +149,7 @@ function placeItem(
 ): PlacedLine[] {
   const { titleEnd, number: main } = item
   const inTitle = below.filter(({ number }) => number <= titleEnd)
-  const wrapped = head.marker?.rest ? withoutLabelled(inTitle, isForScript) : inTitle
+  const wrapped = head.marker?.rest ? restOfTitle(head, inTitle, isForScript) : inTitle
   // A heading between the entries of a list names a section, and belongs to no item.
   const body = below.slice(wrapped.length).filter((line) => line.level === 0 || head.level > 0)
   const entry = placed(head, wrapped, level, head.marker?.style)

@@ -66,6 +66,13 @@ test('earlier minutes are a report, so that agreeing approves them', () => {
   assert.equal(between(around('Minutes secretary'))[0].kind, 'other')
 })
 
+test('Swedish clauses with a small “att” join only a title that is unfinished', () => {
+  const words = 'Motion om ny grill\natt köpa en grill.\natt sälja den gamla.'
+  assert.deepEqual(wordsOf(around(words)), [['motion', 'Motion om ny grill', words, '']])
+  for (const wrapped of ['Motion om\natt köpa en grill', 'Information om planen\natt köpa en grill'])
+    assert.equal(between(around(wrapped))[0].title, wrapped.replace('\n', ' '))
+})
+
 test('who moves and seconds is background, but a wording after “Moved:” is not', () => {
   for (const movers of [
     'Moved: Ada Berg\nSeconded: Bo Lind',

@@ -3,7 +3,7 @@ import type { Outcome } from '../live/assembly/protocol.ts'
 import type { Result } from '../live/protocol.ts'
 import { sumOf } from '../live/results.ts'
 import { sharesTurnout, thresholdSentence } from './shares.tsx'
-import { isUncounted } from '../../../meeting/voting/declaration.ts'
+import { isAgreement, isUncounted } from '../../../meeting/voting/declaration.ts'
 import { answersOf, onlySentences } from './terms.ts'
 import { outcomeTexts, reasonTexts, t } from './texts.ts'
 import { isByHand } from '../../../meeting/voting/parts.ts'
@@ -107,7 +107,11 @@ export function reasonsOf(result: Result, isFinal = false): string[] {
     ...(outcome.assent ? [t('result.assent')] : []),
     ...reasonsFor({ ...result, awaited }, outcome)
       .filter(({ type }) => type !== 'threshold')
-      .map((one) => reasonText(one, reasonTexts)),
+      .map((one) =>
+        one.type === 'declared' && isAgreement(outcome.declared, result.answers)
+          ? t('result.agreed')
+          : reasonText(one, reasonTexts),
+      ),
     ...onlySentences(result.census),
   ]
 }

@@ -11,7 +11,7 @@ import { Elected } from '../ballot/result-elected.tsx'
 import { Points } from '../ballot/result-points.tsx'
 import { Stages } from '../ballot/result-stages.tsx'
 import { AnswerTallies } from '../ballot/result-tallies.tsx'
-import { isAgreement, isUncounted } from '../../../meeting/voting/declaration.ts'
+import { isUncounted } from '../../../meeting/voting/declaration.ts'
 import { sharesHere, Thresholds } from '../ballot/shares.tsx'
 import { SoFar } from '../ballot/standing.tsx'
 import { wordingOf } from '../ballot/step.tsx'
@@ -116,7 +116,6 @@ export function Decided({ result, agenda, isDemanded }: DecidedProps): JSX.Eleme
   const { word, isWon } = verdictOf(result, agenda)
   const counted = outcome?.election
   const ranked = counted?.ranked
-  const isAgreed = isAgreement(result.outcome?.declared, answers)
   return (
     <section class="decided" aria-labelledby="question">
       <Asked question={question} />
@@ -132,9 +131,7 @@ export function Decided({ result, agenda, isDemanded }: DecidedProps): JSX.Eleme
       <p class="ending" dir="auto">
         {[
           ...(outcome ? [turnoutOf(outcome, result)] : []),
-          ...reasonsOf(result).map((reason) =>
-            isAgreed && reason === reasonTexts('declared') ? t('agreed') : reason,
-          ),
+          ...reasonsOf(result),
           ...(isDemanded ? [reasonTexts('demanded')] : []),
         ].join(' ')}
       </p>

@@ -30,7 +30,7 @@ suite('outcomes without a further count', { skip }, async () => {
     await lookAt(chair, 'declare-motion')
     await press(phone.getByRole('tab', { name: 'People' }))
     await press(button(chair, 'Agreed'))
-    await assertInSight(phone.locator('.decided').getByText('Declared by the chair, without a count.'))
+    await assertInSight(phone.locator('.decided').getByText('Agreed without a count.'))
     await picture(phone, 'declare-member')
     await press(button(phone, 'Demand a count'))
     await assertInSight(

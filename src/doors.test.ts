@@ -158,6 +158,12 @@ const released = [
   'd2863304cabf4f93',
   '31453bfeb962625a',
   '582f37e91183b102',
+  '3aa133c2b780aa73',
+  'fd0ad1472e3309ea',
+  'bef62265bef59551',
+  'a99c53375d1f6ba8',
+  'a3119a22238cd082',
+  '2df1150d3b3523d3',
 ]
 
 test('migrations are numbered from 1 without gaps, and released ones are unchanged', () => {

@@ -24,6 +24,9 @@ export const schemaOf050 = 136
 /** That release brought purposes, relations, and edits of more than the minutes' notes. */
 export const schemaOf060 = 149
 
+/** That release brought backgrounds, and corrections of a decision's words. */
+export const schemaOf070 = 155
+
 /** The dumps of the `last` release are played in the first tier, and `older` ones in the second. */
 export type DumpAge = 'last' | 'older'
 

@@ -129,11 +129,12 @@ function testDump(name: string): void {
       assert.deepEqual(await readVoters(club), left.voters)
     })
 
-    test('both verifiers accept the minutes, and only the edited ones are plenum-minutes-7', async () => {
+    test('both verifiers accept the minutes, and only the edited ones are plenum-minutes-7 or 8', async () => {
       for (const { id, key, title } of left.meetings) {
         const { text } = await club.request('GET', `/meeting/${id}/${key}/minutes.json`, {})
         await verifiedOutcomes(text)
         assert.equal(JSON.parse(text).format === 'plenum-minutes-7', title === 'Harbour', title)
+        assert.equal(JSON.parse(text).format === 'plenum-minutes-8', title === 'Stores', title)
       }
     })
 

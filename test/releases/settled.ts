@@ -11,7 +11,7 @@ import { presenceFolder } from '../support/presence-client.ts'
 import { connectProgram } from '../support/program.ts'
 import { motion as item, RealMeeting, report, subItems } from '../support/real-meeting.ts'
 import { until } from '../support/until.ts'
-import { schemaOf050, schemaOf060 } from './saved-votes.ts'
+import { schemaOf050, schemaOf060, schemaOf070 } from './saved-votes.ts'
 import { enterForm } from './running-votes.ts'
 
 // What an association has settled before an upgrade: its voters, approved minutes and published results.
@@ -238,11 +238,8 @@ async function editedMeeting(club: Association, ids: Ids): Promise<number> {
   await meeting.hands('Oars', [2, 4], { kind: 'choice', purpose: 'choice', answers, items })
   const { facts } = await meeting.finish()
 
-  const path = `/meeting/${meeting.id}/${(await club.keys(meeting.id)).get(ids.Ada)}/minutes.write`
-  const [, seen] = /name="seen" value="(\w+)"/.exec((await club.request('GET', path, {})).text)!
   const jetty = meeting.item('Jetty').id
-  const form = new URLSearchParams({
-    seen,
+  await editMinutes(club, meeting.id, ids.Ada, {
     place: 'The boathouse',
     [`name-${ids.Cy}`]: 'Cyril Holm',
     [`presence-${ids.Gus}`]: 'present',
@@ -250,14 +247,35 @@ async function editedMeeting(club: Association, ids: Ids): Promise<number> {
     [`owner-under${jetty}`]: 'Ed Olsen',
     [`correction-${facts.polls[2].id}`]: 'The jetty is the one at the north shore.',
   })
-  const { status, text } = await club.request(
-    'POST',
-    path,
-    { origin: club.origin },
-    Buffer.from(String(form)),
-  )
-  assert.equal(status, 303, text)
   return meeting.id
+}
+
+/** A background, and words that are corrected into `plenum-minutes-8`. This needs a release from 0.7.0 on. */
+async function rewordedMeeting(club: Association, ids: Ids): Promise<number> {
+  const meeting = new RealMeeting(club, ids)
+  const agenda = [
+    item('We buy rope for £30', ''),
+    item('Buoys', 'We buy two buoys.', { background: 'The old ones leak.' }),
+  ]
+  await meeting.call(agenda, {}, { title: 'Stores', zone: 'UTC', table: { items: [] } })
+  await meeting.open('Ada', 'Bo', 'Cy', 'Di', 'Ed')
+  for (const { title } of agenda) await meeting.hands(title, [4, 1, 0], { purpose: 'motion' })
+  const { facts } = await meeting.finish()
+  await editMinutes(club, meeting.id, ids.Ada, { [`wording-${facts.polls[0].id}`]: 'We buy rope for £80' })
+  return meeting.id
+}
+
+async function editMinutes(
+  club: Association,
+  id: number,
+  chair: number,
+  fields: Record<string, string>,
+): Promise<void> {
+  const path = `/meeting/${id}/${(await club.keys(id)).get(chair)}/minutes.write`
+  const [, seen] = /name="seen" value="(\w+)"/.exec((await club.request('GET', path, {})).text)!
+  const form = Buffer.from(String(new URLSearchParams({ seen, ...fields })))
+  const { status, text } = await club.request('POST', path, { origin: club.origin }, form)
+  assert.equal(status, 303, text)
 }
 
 async function publish(club: Association, id: number, chair: number, isApproved: boolean): Promise<Settled> {
@@ -291,6 +309,7 @@ export async function settle(club: Association, schema: number) {
     await publish(club, await uninvitedVote(club, ids), ids.Ada, false),
     ...(schema >= schemaOf050 ? [await publish(club, await nestedMeeting(club, ids), ids.Ada, true)] : []),
     ...(schema >= schemaOf060 ? [await publish(club, await editedMeeting(club, ids), ids.Ada, true)] : []),
+    ...(schema >= schemaOf070 ? [await publish(club, await rewordedMeeting(club, ids), ids.Ada, true)] : []),
   ]
   const { token } = await connectProgram(club, 'Website')
   return { link: club.link, token, meetings }

@@ -329,3 +329,28 @@ test('no comma follows the full stop of a title', async () => {
   await meeting.finish()
   assert.match((await asChair(meeting, 'minutes?form=short')).text, /Rowers, On the rents\. \d+ \w+ \d{4}/)
 })
+
+test('a declaration can follow only a mistyped count, also after a restart', async () => {
+  const titles = ['Mistyped', 'Annulled']
+  const meeting = await typedUp(
+    '2020-07-23T19:30',
+    titles.map((title) => motion(title, `${title} words.`)),
+  )
+  for (const title of titles) await meeting.hands(title, [3, 0, 0], { purpose: 'motion' })
+  await meeting.give(
+    { type: 'annul', item: 1, reason: 'Slip', isMistyped: true },
+    { type: 'annul', item: 2, reason: 'Unfair' },
+  )
+  await club.plenum.stop()
+  await club.start(['-rate', '0'])
+  const chair = await club.join(meeting.id, Ada)
+  const agreed = {
+    type: 'newpoll',
+    kind: 'motion',
+    purpose: 'motion',
+    minutes: 5,
+    declared: { result: 'carried' },
+  }
+  assert.match(await ask(chair, { ...agreed, item: 2, question: 'Second' }), /only a count can decide/)
+  assert.equal(await ask(chair, { ...agreed, item: 1, question: 'First' }), 'done')
+})

@@ -47,12 +47,13 @@ function decidingCensus(opening: Census, { facts, votes }: ShortWording): Census
     decision && !decision.census.class ? decision.census : [],
   )
   const [first = opening] = later
-  const { hasExactAttendance } = editionOf(facts)
+  const { hasExactAttendance, omitsMistypedTicks } = editionOf(facts)
+  const wasTickedLate = omitsMistypedTicks && facts.typedUp !== undefined && first.present > opening.present
   const wasMistaken = hasExactAttendance && countMistakenAt(facts.restated?.sealed ?? facts, facts.opened) > 0
   // A quorum can hold since the opening, and then still rests on the mistake.
   const mayRestOnIt =
     needsQuorum(opening) && first.quorate && (first.shares ?? countedIn(first) < first.needed)
-  const start = wasMistaken && !mayRestOnIt ? first : opening
+  const start = (wasMistaken || wasTickedLate) && !mayRestOnIt ? first : opening
   if (needsQuorum(opening)) return [start, ...later].find(({ quorate }) => quorate) ?? start
   const compared = hasExactAttendance ? later : [first]
   return compared.reduce((most, one) => (takingPart(one) > takingPart(most) ? one : most), start)

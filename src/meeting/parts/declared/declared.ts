@@ -16,7 +16,7 @@ function lastEnded({ result }: InAssembly): EndedQuestion[] {
   const openTo = declared
     ? { barred: barred.toSorted((a, b) => a - b), only: census?.class?.members ?? null }
     : null
-  return [{ ...subjectIn({ ...result, kind }), poll, hasQuorum, openTo, demands: [] }]
+  return [{ ...subjectIn({ ...result, kind }), poll, hasQuorum, isMistyped: false, openTo, demands: [] }]
 }
 
 function afterFact(question: EndedQuestion, fact: DeclaredTypes['fact']): EndedQuestion {
@@ -52,6 +52,10 @@ export const declared: Part<'declared'> = {
     if (fact.type === 'pollEnded') parts.declared = [...parts.declared, ...lastEnded(meeting)]
     if (fact.type === 'part' && fact.part === 'declared')
       parts.declared = parts.declared.map((question) => afterFact(question, fact.fact))
+    if (fact.type === 'assembly' && fact.fact.type === 'annulled' && fact.fact.annulled.isMistyped) {
+      const { poll } = fact.fact
+      parts.declared = parts.declared.map((one) => (one.poll === poll ? { ...one, isMistyped: true } : one))
+    }
   },
   due(meeting) {
     if (meeting.state !== 'open' || meeting.poll) return null

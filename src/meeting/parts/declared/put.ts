@@ -58,7 +58,9 @@ export function declarationRefusal(assembly: KnownVotes, subject: QuestionSubjec
     )
   )
     return refuse('advanceToCount')
-  const counts = ended.filter((one) => isByCount(one) || one.demands.length > 0)
+  const counts = ended.filter(
+    (one) => (isByCount(one) && !(one.isMistyped && one.manner === 'hands')) || one.demands.length > 0,
+  )
   if (counts.some((one) => couldOverrule(agenda, one, subject))) return refuse('countedBefore')
   const isDecided = ended.some((one) => assembly.decided.has(one.poll) && asksAgain(agenda, one, subject))
   return isDecided ? refuse('decidedBefore') : null

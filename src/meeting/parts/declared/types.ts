@@ -28,6 +28,8 @@ type DemandRight = { barred: MemberId[]; only: MemberId[] | null }
 export type EndedQuestion = QuestionSubject & {
   poll: number
   hasQuorum: boolean
+  /** It was annulled as a slip in typing up, so the meeting never held it. */
+  isMistyped: boolean
   /** Null unless it was declared, and no item has begun since. */
   openTo: DemandRight | null
   demands: CountDemand[]

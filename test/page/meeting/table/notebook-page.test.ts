@@ -269,8 +269,6 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await write(field(page, 'Decision'), 'The gaet is mended.')
     await scrollAndPress(button(page, 'All 5 in favour'))
     await scrollAndPress(button(page, 'Change'))
-    await button(page, 'Count hands').waitFor()
-    await button(page, 'Agreed').waitFor({ state: 'detached' })
     await scrollAndPress(button(page, 'Count hands'))
     await page.keyboard.type('4')
     await write(field(page, 'No'), '1')
@@ -426,6 +424,20 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await confirm(page, 'Has left')
     await pressEach(page, 'Change')
     await warning.waitFor()
+  })
+
+  test('a forgotten tick and a count that never was leave no trace in the short minutes', async (t) => {
+    const id = await call('Lent', '2020-02-26T19:30', { items: ['Gate'] })
+    const page = await openPage(t, browser, club.plenum, await chairsPath(id), { viewport: laptop })
+    await pressEach(page, '✓ Ed', 'Type it up')
+    await write(field(page, 'Decision'), 'The gate is painted.')
+    await pressEach(page, 'All 4 in favour', 'Ed: absent')
+    await confirm(page, 'Has come')
+    await pressEach(page, 'Change', 'Agreed', 'Finish the minutes')
+    await confirm(page, 'Finish')
+    const { short } = await minutesOf(id)
+    assert.match(short, /With 5 of 5 .*Resolved: The gate is painted\./)
+    assert.doesNotMatch(short, /\d for|annulled|!!/)
   })
 
   test('late apologies, an earlier count and another outcome are slips of typing', async (t) => {

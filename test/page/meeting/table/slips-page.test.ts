@@ -55,6 +55,8 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
     await scrollAndPress(yes)
     await pressEach(page, 'All 4 in favour', 'Change')
     assert.ok(await yes.isChecked())
+    await button(page, 'Count hands').waitFor()
+    await button(page, 'Agreed').waitFor({ state: 'detached' })
     await page.getByText(/If the outcome changes, a box.*was annulled/).waitFor()
     await write(field(page, 'Decision'), 'To hold a guest evening.')
     await yes.waitFor({ state: 'detached' })

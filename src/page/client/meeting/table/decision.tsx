@@ -101,7 +101,7 @@ type Entry = Readonly<{
   isTooLong: boolean
   isBusy: boolean
   isOff: boolean
-  /** Only another count can follow one that was annulled. */
+  /** Only another count can follow one that was annulled, unless that was mistyped. */
   wasCounted: boolean
   record: (tally: number[], isOfAll: boolean, put?: Command) => Promise<void>
 }>
@@ -118,7 +118,10 @@ export function entryOf({ state, facts, item, typed, recorder, isBesideVote }: D
   return {
     ...{ poll, terms, isTooLong, isBusy },
     isOff: isUnfit || isBusy || isBesideVote || state.phase.type !== 'in',
-    wasCounted: formerEntries(item, facts, typed).some(({ decision }) => decision?.manner === 'hands'),
+    wasCounted: formerEntries(item, facts, typed).some(
+      ({ decision, annulled }) =>
+        decision?.manner === 'hands' && !(annulled ? annulled.isMistyped : isTypingUp(state)),
+    ),
     async record(tally, isOfAll, put = { type: 'newpoll', ...tidy(terms) }) {
       const movers = poll ? [] : await moverCommands(item, typed)
       if (!movers) return

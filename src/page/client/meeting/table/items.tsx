@@ -90,7 +90,9 @@ function ChangeButton({
   onChange,
 }: Omit<DecidedProps, 'facts'> & { poll: MinutesPoll }): JSX.Element | null {
   const { result, you } = state
-  const isEntered = result?.manner === 'hands' || result?.manner === 'declared'
+  // A tally with votes in advance is more than was entered.
+  const isEntered =
+    (result?.manner === 'hands' || result?.manner === 'declared') && !result.census?.advanceVotes
   const isOwnLast = canReplace(state, poll.id) && poll.by.id === you?.id
   if (!isEntered || !isOwnLast || result.purpose === 'side' || needsDesk(item, state)) return null
   return (

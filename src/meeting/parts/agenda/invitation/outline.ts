@@ -89,9 +89,7 @@ const beginsClause = (before: Line, line: Line): boolean =>
 function restOfTitle(head: Line, wrapped: readonly Line[], isForScript: boolean): readonly Line[] {
   if (isForScript) return wrapped
   const end = wrapped.findIndex(
-    (line, at) =>
-      beginsWithLabel(line.text) ||
-      (beginsClause(wrapped[at - 1] ?? head, line) && kindOf(titleOf(head)) === 'motion'),
+    (line, at) => beginsWithLabel(line.text) || beginsClause(wrapped[at - 1] ?? head, line),
   )
   return end === -1 ? wrapped : wrapped.slice(0, end)
 }

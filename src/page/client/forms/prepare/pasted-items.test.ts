@@ -67,10 +67,12 @@ test('earlier minutes are a report, so that agreeing approves them', () => {
 })
 
 test('Swedish clauses with a small “att” join only a title that is unfinished', () => {
-  const words = 'Motion om ny grill\natt köpa en grill.\natt sälja den gamla.'
+  const clauses = 'att köpa en grill.\natt sälja den gamla.'
+  const words = `Motion om ny grill\n${clauses}`
   assert.deepEqual(wordsOf(around(words)), [['motion', 'Motion om ny grill', words, '']])
-  for (const wrapped of ['Motion om\natt köpa en grill', 'Information om planen\natt köpa en grill'])
-    assert.equal(between(around(wrapped))[0].title, wrapped.replace('\n', ' '))
+  const [{ title, text }] = between(around(`Ny grill\n${clauses}`))
+  assert.deepEqual([title, text], ['Ny grill', clauses])
+  assert.equal(between(around('Motion om\natt köpa en grill'))[0].title, 'Motion om att köpa en grill')
 })
 
 test('who moves and seconds is background, but a wording after “Moved:” is not', () => {

@@ -108,6 +108,17 @@ suite('what people are told next', { skip: noChromium }, async () => {
       await club.ok('DELETE', `/meetings/${id}?tell=invited`)
     })
 
+  test('the question about a planned meeting goes once the page hears that it was held', async (t) => {
+    const id = await club.schedule(ada)
+    const page = await club.visit(t, browser, `meeting/${id}`, { viewport: laptop })
+    await pressInMore(button(page, /^Erase/))
+    await page.getByRole('dialog').waitFor()
+    await give(await club.join(id, ada), { type: 'open' }, { type: 'finish' })
+    await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')))
+    await page.getByRole('dialog').waitFor({ state: 'hidden' })
+    await club.ok('DELETE', `/meetings/${id}`)
+  })
+
   test('a renamed committee keeps its rules, and a form asks before it is left', async (t) => {
     await club.ok('PUT', '/board', { members })
     const [{ id: group }] = await club.ok('GET', '/groups')

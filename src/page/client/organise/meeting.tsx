@@ -255,6 +255,7 @@ function RareActs({
       )}
       {state !== 'open' && (role === 'administrator' || isToInvite) && (
         <Asking
+          key={state}
           label={t(isCalled ? 'erase.cancel' : 'erase.meeting')}
           title={t('erase.title', { name: title })}
           yes={t('erase.yes')}

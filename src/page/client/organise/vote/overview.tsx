@@ -271,6 +271,7 @@ function Erase({ meeting, desk, association, onChange }: VoteProps): JSX.Element
   }
   return (
     <Asking
+      key={desk.phase}
       label={t('erase')}
       title={common('erase.title', { name: meeting.title })}
       yes={common('erase.yes')}

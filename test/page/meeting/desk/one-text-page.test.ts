@@ -5,10 +5,11 @@ import { after, suite, test } from 'node:test'
 import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
 import { castAll, confirm, goOn, mainButton } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
+import { LongVote } from '../../../support/long-vote.ts'
 import { give } from '../../../support/officers.ts'
 import { lookAt, radio, scrollAndPress } from '../../../support/preparing.ts'
 import { occurrences, motion, report, subItems } from '../../../support/real-meeting.ts'
-import { declare, pressRare } from '../../../support/secretary-pages.ts'
+import { declare, pressEach, pressRare } from '../../../support/secretary-pages.ts'
 import { flat, openSociety } from '../../../support/society.ts'
 
 const agree = (chair) => press(button(chair, 'Agreed'))
@@ -261,6 +262,63 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     await scrollAndPress(radio(chair, 'Yes: two thirds'))
     await scrollAndPress(button(chair, 'Save the item'))
     await chair.getByRole('row', { name: /Dress.*two thirds/ }).waitFor()
+  })
+
+  test('new words and a new sub-item are asked about the club rules too', async (t) => {
+    const draft = { question: '', majority: 'ordinary', inherits: true }
+    const { meeting } = await call({
+      items: [motion('Print', 'We print the rules.', { draft }), report('Motions')],
+    })
+    const chair = await deskOf(t, meeting.id)
+    async function save(): Promise<void> {
+      await chair.getByLabel('Wording of the motion').fill('Rule 9 is struck.')
+      await scrollAndPress(radio(chair, 'Yes: two thirds'))
+      await lookAt(chair, 'one-text-sub-item-majority')
+      await scrollAndPress(button(chair, 'Save the item'))
+    }
+    await scrollAndPress(button(chair, '1 Print'))
+    await save()
+    await chair.getByRole('row', { name: /Print.*two thirds/ }).waitFor()
+    await scrollAndPress(button(chair, '2 Motions'))
+    await scrollAndPress(button(chair, 'Add a sub-item'))
+    await chair.getByLabel('Title', { exact: true }).fill('Dress')
+    await scrollAndPress(radio(chair, 'Motion'))
+    await save()
+    await button(chair, 'Add a sub-item').waitFor()
+    await scrollAndPress(button(chair, 'Cancel'))
+    await chair.getByRole('row', { name: /Dress.*two thirds/ }).waitFor()
+  })
+
+  test('words in an item’s form stay in sight when another officer opens the meeting', async (t) => {
+    const { meeting, open } = await call()
+    const chair = await deskOf(t, meeting.id)
+    await scrollAndPress(button(chair, '1 Lights'))
+    await chair.getByLabel('Wording of the motion').fill('Lanterns are bought.')
+    await open('Bo')
+    await assertInSight(chair.getByRole('alert').filter({ hasText: 'Lanterns are bought.' }))
+    await lookAt(chair, 'one-text-rescued')
+  })
+
+  test('the table offers no change of a count that includes votes in advance', async (t) => {
+    const advance = {
+      days: 0,
+      quorum: true,
+      replacedBy: 'attending',
+      byHolder: true,
+      amended: 'yesLapses',
+      otherNames: 'stand',
+    }
+    const { meeting, open } = await call({ rules: { advance }, plan: { when: '2098-02-01T19:00' } })
+    const { path } = await club.ok('POST', `/meetings/${meeting.id}/pass`)
+    await new LongVote(club, meeting.id, path).cast(ids.Flo, 1)
+    const chair = await deskOf(t, meeting.id)
+    await open('Ada', 'Bo', 'Cy')
+    await mainButton(chair, /^Next: /).waitFor()
+    await pressEach(chair, 'More', 'Round a table')
+    await scrollAndPress(button(chair, 'All 3 in favour'))
+    await chair.getByText('Resolved 3–1').waitFor()
+    await chair.getByLabel('A further decision').or(button(chair, 'A further decision')).waitFor()
+    assert.equal(await button(chair, 'Change').count(), 0)
   })
 
   test('a rejected one-line motion names neither its counter-motion nor a further decision', async (t) => {

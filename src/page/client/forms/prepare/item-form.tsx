@@ -23,10 +23,11 @@ import { t as ofDesk } from '../terms/texts.ts'
 import { SubItemList } from '../../proceedings/items.tsx'
 import { ParentField, RelationField, SubItemForm } from './sub-item-form.tsx'
 import { keepingRelations, recastFields } from './placing.ts'
-import { allClausesOf, clausesOf, relationOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
+import { allClausesOf, clausesOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { hasFailed, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { DoubtOnMajority } from '../rules/doubt.tsx'
-import { doubtOn } from '../terms/open-majority.ts'
+import { doubtInPreparation, withAnswer } from '../terms/open-majority.ts'
+import { useRescueAtOpening } from '../unsaved/at-opening.ts'
 import { ownDraft } from './own-draft.ts'
 import { draftFor } from '../../../../meeting/voting/item-terms.ts'
 
@@ -154,9 +155,9 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   const isElection = kind === 'election' && item.state !== 'done'
   const isRewordedLate =
     state.meeting?.state === 'open' && kind === 'motion' && known.text !== '' && item.text !== known.text
-  // An answer that waited for the desk would drop the votes in advance.
-  const asksMajority =
-    state.meeting?.state === 'pending' && kind === 'motion' && relationOf(state.agenda, item) !== 'clause'
+  const isAnswerOutdated = item.text !== known.text && known.draft?.['majority'] === 'ordinary'
+  const answered = isAnswerOutdated ? null : (known.draft ?? null)
+  useRescueAtOpening(state, [changed.title, changed.text, changed.background])
   const seen = useSeen(known, changed)
   const store = async (): Promise<void> => {
     const merged = await reconcile(seen, changed, known)
@@ -217,11 +218,11 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
             onChange={(text) => change({ text })}
           />
           <DoubtOnMajority
-            doubt={asksMajority ? doubtOn(state, { ...item, draft: known.draft ?? null }) : null}
+            doubt={doubtInPreparation(state, { ...item, draft: answered })}
             majorities={state.assembly?.rules.majorities ?? {}}
             value={typeof own?.['majority'] === 'string' ? own['majority'] : undefined}
-            isRequired={Boolean(state.assembly?.rules.advance)}
-            onAnswer={(majority) => change({ draft: { question: '', ...own, majority, inherits: true } })}
+            isRequired={isAnswerOutdated || Boolean(state.assembly?.rules.advance)}
+            onAnswer={(majority) => change({ draft: withAnswer(own, majority) })}
           />
           {clauses.length > 0 && (
             <Tick

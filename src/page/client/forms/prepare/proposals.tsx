@@ -8,7 +8,7 @@ import type { PreparedPolls } from '../../live/prepared.ts'
 import type { State } from '../../live/state.ts'
 import { DoubtOnMajority } from '../rules/doubt.tsx'
 import { t } from '../rules/texts.ts'
-import { doubtOn } from '../terms/open-majority.ts'
+import { doubtOn, withAnswer } from '../terms/open-majority.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
 
 /** The majority is asked now, since a later change would drop the votes that are given in advance. */
@@ -24,7 +24,7 @@ function Proposal({ state, item }: { state: State; item: Item }): JSX.Element {
     event.preventDefault()
     answer({
       state: 'planned',
-      ...(majority && { draft: { question: '', ...item.draft, majority, inherits: true } }),
+      ...(majority && { draft: withAnswer(item.draft, majority) }),
     })
   }
   return (

@@ -5,6 +5,11 @@ import { t } from '../rules/texts.ts'
 import { type Item, takesSubItems } from '../../live/assembly/items.ts'
 import type { State } from '../../live/state.ts'
 import { isMajorityInDoubt, placedFields, type Placing, usualPlacing } from './placing.ts'
+import { draftFor } from '../../../../meeting/voting/item-terms.ts'
+import { DoubtOnMajority } from '../rules/doubt.tsx'
+import { doubtInPreparation, withAnswer } from '../terms/open-majority.ts'
+import { termsSettingOf } from '../terms/terms.ts'
+import { useRescueAtOpening } from '../unsaved/at-opening.ts'
 import { kinds } from './kinds.ts'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
 import { descendantsOf } from '../../../../meeting/parts/agenda/tree.ts'
@@ -21,8 +26,16 @@ export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: I
   })
   const [placing, place] = useState(usualPlacing)
   const motion = { parent: parent.id, title: typed.title, text: typed.text }
-  const placed = kind === 'motion' && placedFields(state, motion, placing)
-  const onPress = (): void => send({ type: 'item', parent: parent.id, kind, ...placed, ...typed })
+  const placed = kind === 'motion' ? placedFields(state, motion, placing) : {}
+  const item: Item = { ...parent, id: 0, kind, draft: null, ...motion, ...placed }
+  const doubt = doubtInPreparation(state, {
+    ...item,
+    draft: draftFor(state.agenda, item, termsSettingOf(state)),
+  })
+  const [majority, setMajority] = useState<string>()
+  const answer = doubt && majority ? { draft: withAnswer(placed.draft, majority) } : {}
+  const onPress = (): void => send({ type: 'item', parent: parent.id, kind, ...placed, ...answer, ...typed })
+  useRescueAtOpening(state, [typed.title, typed.text, typed.background])
   return (
     <Panel
       title={t('item.newUnder', { label: parent.label, title: parent.title })}
@@ -43,6 +56,13 @@ export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: I
         limit={10_000}
         rows={3}
         {...field('text')}
+      />
+      <DoubtOnMajority
+        doubt={doubt}
+        majorities={state.assembly?.rules.majorities ?? {}}
+        value={majority}
+        isRequired={Boolean(state.assembly?.rules.advance)}
+        onAnswer={setMajority}
       />
       {(kind === 'motion' || typed.background !== '') && (
         <TextField label={t('item.background')} limit={10_000} rows={2} {...field('background')} />

@@ -38,6 +38,20 @@ export function doubtAtVote(state: Pick<State, 'agenda' | 'assembly'>, terms: Dr
   return item && isOnMotion ? doubtOn(state, item, terms) : null
 }
 
+/** The same for a form before the opening. An answer that waited for the desk would drop the votes in advance. */
+export function doubtInPreparation(state: State, item: Item): MajorityDoubt | null {
+  const isMotion = item.kind === 'motion' && relationOf(state.agenda, item) !== 'clause'
+  return isMotion && state.meeting?.state === 'pending' ? doubtOn(state, item) : null
+}
+
+/** The draft that stores an answer. */
+export const withAnswer = (draft: Item['draft'], majority: string): Record<string, unknown> => ({
+  question: '',
+  ...draft,
+  majority,
+  inherits: true,
+})
+
 /** Leaves the majority for the chair to choose. */
 export const withOpenMajority = (state: Pick<State, 'agenda' | 'assembly'>, terms: Draft): Draft =>
   terms.majority === 'ordinary' && doubtAtVote(state, terms) ? { ...terms, majority: null } : terms

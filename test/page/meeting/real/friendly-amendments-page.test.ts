@@ -93,9 +93,9 @@ suite('a student society at the desk', { skip: noChromium }, async () => {
     const key = (await club.keys(id)).get(ids.Hana)
     const phone = await openPage(t, browser, club.plenum, `/meeting/${id}/${key}`, { viewport: smallPhone })
     async function assertAnnounced(...lines: string[]): Promise<void> {
-      const onScreen = lines[0] === 'Resolved' ? 'Agreed without a count.' : wasDeclared
+      const manner = lines[0] === 'Resolved' ? 'Agreed without a count.' : wasDeclared
       for (const page of [screen, phone])
-        for (const line of [...lines, page === screen ? onScreen : wasDeclared])
+        for (const line of [...lines, manner])
           await assertInSight(
             page.getByRole('main').getByText(line, { exact: true }).filter({ visible: true }),
           )

@@ -70,5 +70,7 @@ test(
     await page.goto(`${club.origin}/organise#meeting/${id}/invitations`)
     await page.getByRole('heading', { name: 'Annual meeting' }).waitFor()
     await shows(page, /sends no backups elsewhere/, 'risk-advance')
+    // The first hook kills the server, which would fail the requests that are still under way.
+    await Promise.all([page.close(), member.close()])
   },
 )

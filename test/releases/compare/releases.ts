@@ -28,6 +28,12 @@ export const releases: readonly Release[] = [
     unknownFields: [],
     rules: changesIn070,
   },
+  {
+    version: '0.7.0',
+    commit: 'a02696a4e6ce5e22424a510e6b3f7a31c60772cf',
+    unknownFields: [],
+    rules: [],
+  },
 ]
 
 export const lastRelease = releases.at(-1)

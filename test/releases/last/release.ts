@@ -1,7 +1,7 @@
 // The last release, whose own tests `npm run test:release` runs against today's build.
 
-export const commit = '34cada2519cc7a5e5a133ab23f1d78763d9fbee4'
-export const schema = 149
+export const commit = 'a02696a4e6ce5e22424a510e6b3f7a31c60772cf'
+export const schema = 155
 
 /** Parts of paths in that release. These files drive the built program, and need no broker. */
 const usualPatterns = [

@@ -10,8 +10,11 @@ import { cataloguesByName, cataloguesIn, languages, messagesOf, textsScript } fr
 
 const folder = 'src/page/client'
 
-/** What a page says whose script does not run, or fails before it has shown anything: nobody knows in which language. */
-const unready = languages.map((language) => {
+/**
+ * What a page says whose script does not run, or fails before it has shown anything: nobody knows in which language. Every reader
+ * loads all of these, so a further language is not added here.
+ */
+const unready = ['en', 'de', 'fr', 'sv', 'es'].map((language) => {
   const { unready, tooOld } = messagesOf(language, 'notices')
   return `<p lang="${language}"><span>${unready}</span><b>${tooOld}</b></p>`
 })
@@ -142,7 +145,7 @@ async function buildParts(page, loaded, reuse) {
     reuse(`part ${page} ${source} ${loaded.join()} ${[...scale].join()}`, () =>
       buildPart(page, source, loaded),
     )
-  return (await Promise.all(sources.sort().map(partOf))).flat()
+  return await Promise.all(sources.sort().map(partOf))
 }
 
 /** `loaded` are the catalogues that the page has already. */
@@ -157,21 +160,37 @@ async function buildPart(page, source, loaded) {
   const name = source.replace(/\.tsx?$/, '')
   const { tag, brotli } = await pack(`${page}/${name}`, Buffer.from(textOf('.js') + adopting(textOf('.css'))))
   const catalogues = cataloguesIn(metafile).filter((one) => !loaded.includes(one))
-  return [
-    { key: name, file: `${name}-${tag}.js`, brotli, metafile },
-    ...(await buildTexts(page, name, catalogues)),
-  ]
+  return {
+    name,
+    file: `${name}-${tag}.js`,
+    brotli,
+    metafile,
+    texts: await buildTexts(page, name, catalogues),
+  }
 }
 
-/** The texts of a page or a part, a file for each language. Like a part, it is named by its hash, which the page's hash covers. */
+/** The texts of a page or a part, once for each language. */
 const buildTexts = (page, name, catalogues) =>
   Promise.all(
     (catalogues.length > 0 ? languages : []).map(async (language) => {
-      const key = `${name}.${language}`
-      const { tag, brotli } = await pack(`${page}/${key}`, Buffer.from(textsScript(language, catalogues)))
-      return { key, file: `texts-${tag}.js`, brotli }
+      const key = `${name}-${language}`
+      return { name, key, ...(await pack(`${page}/${key}`, Buffer.from(textsScript(language, catalogues)))) }
     }),
   )
+
+/**
+ * Makes the files of a page's texts, and first a list of their hashes. The page names only that list, by its hash: so the page's hash
+ * covers all languages, and it does not grow with them. The other files are named after the list, so a browser need not load it.
+ */
+async function buildTextFiles(page, texts) {
+  if (texts.length === 0) return []
+  const hashes = JSON.stringify(Object.fromEntries(texts.map(({ key, tag }) => [key, tag])))
+  const list = await pack(`${page}/texts`, Buffer.from(`export default ${hashes}`))
+  return [
+    { file: `texts-${list.tag}.js`, brotli: list.brotli },
+    ...texts.map(({ key, brotli }) => ({ file: `texts-${list.tag}-${key}.js`, brotli })),
+  ]
+}
 
 /** Pages that also work as a file by themselves: they hold every language. */
 const selfContained = new Set(['check', 'teller'])
@@ -215,13 +234,18 @@ async function buildPage(name, reuse) {
   })
   const catalogues = cataloguesIn(metafile)
   const inside = selfContained.has(name) ? languages.map((one) => textsScript(one, catalogues)).join('') : ''
-  const parts = (
-    await Promise.all([
-      buildParts(name, catalogues, reuse),
-      inside ? [] : buildTexts(name, 'page', catalogues),
-    ])
-  ).flat()
-  const files = JSON.stringify(Object.fromEntries(parts.map(({ key, file }) => [key, file])))
+  const [scripts, ownTexts] = await Promise.all([
+    buildParts(name, catalogues, reuse),
+    inside ? [] : buildTexts(name, 'page', catalogues),
+  ])
+  const texts = [...ownTexts, ...scripts.flatMap((part) => part.texts)]
+  const textFiles = await buildTextFiles(name, texts)
+  const parts = [...scripts, ...textFiles]
+  const files = JSON.stringify({
+    parts: Object.fromEntries(scripts.map((part) => [part.name, part.file])),
+    textList: textFiles[0]?.file,
+    withTexts: [...new Set(texts.map((text) => text.name))],
+  })
   const textOf = (file) => outputFiles.find(({ path }) => path.endsWith(file)).text.trim()
   const [code, style] = [
     `const PAGE_FILES=${files};${inside}${textOf('script.js')}`,

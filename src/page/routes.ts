@@ -78,7 +78,8 @@ export function servePage(name: string): (c: Context) => Promise<Response> {
   return async function page(c) {
     // Any other value is somebody's own parameter, which pages ignore.
     const file = c.req.query('file') ?? ''
-    if (/^[a-z]+-[\w-]{22}\.js$/.test(file)) return await (servePart(c, file) ?? c.notFound())
+    if (/^[a-z]+-[\w-]{22}(-[a-z]+-[a-z]+)?\.js$/.test(file))
+      return await (servePart(c, file) ?? c.notFound())
     const { policy, tag, text } = await pageFor(brandOf(c))
     const encoding = chooseEncoding(c.req.header('accept-encoding') ?? '')
     const headers = {

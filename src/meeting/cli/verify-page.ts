@@ -17,17 +17,34 @@ const brand = new RegExp(
  */
 const partName = /"([a-z]+-([\w-]{22})\.js)"/g
 
+/** The page's list of texts has such a hash for each part and language, as for `desk-de`. */
+const listedTexts = /"([a-z]+-[a-z]+)":"([\w-]{22})"/g
+
+type Finding = { ok: boolean; text: string }
+
 async function download(url: URL): Promise<Buffer> {
   const answer = await fetch(url, { redirect: 'manual', signal: AbortSignal.timeout(maxWaitMs) })
   if (answer.status !== 200) throw new Error(`the server answers with status ${answer.status}`)
   return Buffer.from(await answer.arrayBuffer())
 }
 
+/** Checks a script against its hash, and then the texts that it lists. */
+async function checkScript(folder: string, file: string, tag: string): Promise<Finding[]> {
+  const script = await download(new URL(folder + file))
+  const ok = createHash('sha256').update(script).digest('base64url').startsWith(tag)
+  const finding = { ok, text: `The script ${file} is ${ok ? '' : 'not '}the one that the page names` }
+  if (!ok || file !== `texts-${tag}.js` || !script.toString().startsWith('export default')) return [finding]
+  const texts = Array.from(script.toString().matchAll(listedTexts), ([, key = '', hash = '']) =>
+    checkScript(folder, `texts-${tag}-${key}.js`, hash),
+  )
+  return [finding, ...(await Promise.all(texts)).flat()]
+}
+
 /**
  * Compares the meeting page at `url`, and the scripts that it loads, with a release's SHA-256. Throws if a
  * download fails.
  */
-export async function checkPage(url: URL, expected: string): Promise<{ ok: boolean; text: string }[]> {
+export async function checkPage(url: URL, expected: string): Promise<Finding[]> {
   const [folder] = /^.*\/meeting\/\d+\//.exec(url.pathname) ?? []
   if (folder === undefined) throw new Error('this is not the address of a meeting')
   // Latin-1 keeps every byte as it is.
@@ -36,10 +53,6 @@ export async function checkPage(url: URL, expected: string): Promise<{ ok: boole
   if (hash !== expected.toLowerCase())
     return [{ ok: false, text: `The page has the SHA-256 ${hash}: it was changed, or is of another release` }]
   const named = new Map(Array.from(page.matchAll(partName), ([, file = '', tag = '']) => [file, tag]))
-  const parts = Array.from(named, async ([file, tag]) => {
-    const script = await download(new URL(url.origin + folder + file))
-    const ok = createHash('sha256').update(script).digest('base64url').startsWith(tag)
-    return { ok, text: `The script ${file} is ${ok ? '' : 'not '}the one that the page names` }
-  })
-  return [{ ok: true, text: `The page has the SHA-256 ${hash}` }, ...(await Promise.all(parts))]
+  const parts = Array.from(named, ([file, tag]) => checkScript(url.origin + folder, file, tag))
+  return [{ ok: true, text: `The page has the SHA-256 ${hash}` }, ...(await Promise.all(parts)).flat()]
 }

@@ -146,16 +146,26 @@ suite('serving the meeting page', () => {
     assert.equal((await ask(`/meeting/11/${file?.replace('.js', 'x.js')}`)).status, 404)
   })
 
+  /** Gives the address of a page's part, or of texts such as `page-de`. */
+  async function filesOf(page: string): Promise<(name: string) => string> {
+    const [, listed = ''] = /PAGE_FILES=(\{.*?\});/.exec((await ask(page)).body.toString()) ?? []
+    const { parts, textList } = JSON.parse(listed)
+    return (name) => `/meeting/11/${parts[name] ?? textList.replace('.js', `-${name}.js`)}`
+  }
+
+  test('the page names one file for the texts of all languages', async () => {
+    assert.equal((await ask(path)).body.toString().match(/texts-[\w-]+\.js/g)?.length, 1)
+  })
+
   test('a member loads at most 100 KB before they can vote, in any language, a secret ballot included', async () => {
-    const [, listed = ''] = /PAGE_FILES=(\{.*?\})/.exec((await ask(path)).body.toString()) ?? []
-    const files = JSON.parse(listed) as Record<string, string>
+    const addressOf = await filesOf(path)
     for (const encoding of ['br', 'gzip'])
       for (const language of languages) {
-        const parts = [`page.${language}`, 'assembly', `assembly.${language}`]
+        const parts = [`page-${language}`, 'assembly', `assembly-${language}`]
         // A secret ballot needs TLS, over which browsers take Brotli.
         if (encoding === 'br') parts.push('ballot')
         const sizes = []
-        for (const address of [path, ...parts.map((part) => `/meeting/11/${files[part]}`)]) {
+        for (const address of [path, ...parts.map(addressOf)]) {
           const { status, body } = await ask(address, { 'accept-encoding': encoding })
           assert.equal(status, 200, address)
           sizes.push(body.length)
@@ -166,10 +176,9 @@ suite('serving the meeting page', () => {
   })
 
   test('the page of a vote that lasts days loads at most 100 KB, with what encrypts a secret ballot', async () => {
-    const [, listed = ''] = /PAGE_FILES=(\{.*?\})/.exec((await ask(`${path}/vote`)).body.toString()) ?? []
-    const files = JSON.parse(listed) as Record<string, string>
+    const addressOf = await filesOf(`${path}/vote`)
     for (const language of languages) {
-      const parts = [`page.${language}`, 'secret'].map((part) => `/meeting/11/${files[part]}`)
+      const parts = [`page-${language}`, 'secret'].map(addressOf)
       const sizes = []
       for (const address of [`${path}/vote`, ...parts]) {
         const { status, body } = await ask(address, { 'accept-encoding': 'gzip' })

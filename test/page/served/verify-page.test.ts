@@ -36,6 +36,12 @@ test('plenum verify --page accepts a brand, but no other change to the page or t
     [(body) => body.replace(/<style>@media screen\{:root\{--accent.*\n.*id="brand".*\n/, ''), 0, /^ok/],
     [(body) => body.replace('id="brand">', '$&</script><script>steal()//'), 1, /^WRONG The page/],
     [(body, url) => (url.includes('/ballot-') ? `${body};steal()` : body), 1, /^WRONG The script ballot-/m],
+    [
+      (body, url) => (url.endsWith('-assembly-de.js') ? `${body};steal()` : body),
+      1,
+      /^WRONG .*-assembly-de/m,
+    ],
+    [(body) => body.replace(/"assembly-de":"[^"]+",/, ''), 1, /^WRONG The script texts-[\w-]{22}\.js/m],
   ]
   for (const [one, status, said] of cases) {
     change = one

@@ -1,8 +1,8 @@
 import { type Language, languageOf } from '../../../texts/languages.ts'
 import { pause, request } from './request.ts'
 
-/** The files that this page may load (build/pages.js): a part by its name, and texts as in `page.de` or `desk.de`. */
-declare const PAGE_FILES: Readonly<Record<string, string>>
+/** The files that this page may load (build/pages.js). `withTexts` names the parts that have texts, and the `page` itself. */
+declare const PAGE_FILES: Readonly<{ parts: Record<string, string>; textList?: string; withTexts: string[] }>
 
 const waitMs = 2000
 /** A file that takes longer than this is asked for a second time. */
@@ -21,7 +21,7 @@ function addressOf(file: string, times: number): string {
 
 /** Has the browser fetch a file without running it. One that cannot do so fetches it when it is imported. */
 export function preload(name: string): void {
-  const file = PAGE_FILES[name]
+  const file = PAGE_FILES.parts[name]
   if (file === undefined || imports.has(file)) return
   document.head.append(
     Object.assign(document.createElement('link'), { rel: 'modulepreload', href: addressOf(file, 0) }),
@@ -31,18 +31,28 @@ export function preload(name: string): void {
 /** Each file is imported once: from another address it would be another module. */
 const imports = new Map<string, Promise<unknown>>()
 
+type OnFailure = (times: number) => void
+
+export const importPart = (name: string, failed: OnFailure): Promise<unknown> =>
+  importFile(PAGE_FILES.parts[name], failed)
+
+/** Imports the texts of a part or of the `page`, in the reader's language. */
+export async function importTexts(name: string, failed: OnFailure): Promise<void> {
+  if (PAGE_FILES.withTexts.includes(name))
+    await importFile(PAGE_FILES.textList?.replace('.js', `-${name}-${readersLanguage()}.js`), failed)
+}
+
 /**
- * Imports one of the page's files, if it has one of this name. It retries forever and calls `failed` after each failure:
+ * Imports a file, if the page has it. It retries forever and calls `failed` after each failure:
  * the network may be down, or the server may have been upgraded, in which case only a reload helps.
  */
-export async function importFile(name: string, failed?: (times: number) => void): Promise<unknown> {
-  const file = PAGE_FILES[name]
+async function importFile(file: string | undefined, failed: OnFailure): Promise<unknown> {
   if (file === undefined) return null
   if (!imports.has(file)) imports.set(file, keepImporting(file, failed))
   return await imports.get(file)
 }
 
-async function keepImporting(file: string, failed?: (times: number) => void): Promise<unknown> {
+async function keepImporting(file: string, failed: OnFailure): Promise<unknown> {
   const attempts: Promise<unknown>[] = []
   let hasHung = false
   for (let times = 0; ; times++) {
@@ -56,7 +66,7 @@ async function keepImporting(file: string, failed?: (times: number) => void): Pr
       if (module) return module
       hasHung = true
     } catch {
-      failed?.(times + 1)
+      failed(times + 1)
       await pause(waitMs)
     }
   }

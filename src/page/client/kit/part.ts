@@ -1,7 +1,7 @@
 import * as preact from 'preact'
 import * as preactHooks from 'preact/hooks'
 import * as jsx from 'preact/jsx-runtime'
-import { importFile, preload, readersLanguage } from './files.ts'
+import { importPart, importTexts, preload } from './files.ts'
 
 /**
  * Lazily loads a module from this page's `parts/` folder, after its texts. `hooks` is the page's hooks.ts, which the module
@@ -21,8 +21,8 @@ export async function loadPart<Part>(
       './part.ts': { loadPart },
     },
   })
-  const texts = importFile(`${name}.${readersLanguage()}`, failed)
+  const texts = importTexts(name, failed)
   preload(name)
   await texts
-  return (await importFile(name, failed)) as Part
+  return (await importPart(name, failed)) as Part
 }

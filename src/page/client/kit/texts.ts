@@ -1,6 +1,6 @@
 import compile from 'icu-minify/compile'
 import { type Catalogue, type Compiled, type Texts, textsOf } from '../../../texts/texts.ts'
-import { importFile, readersLanguage } from './files.ts'
+import { importTexts, readersLanguage } from './files.ts'
 
 /** Set by build/pages.js. Unit tests run without a build, and get English. */
 declare const BUILT_AS: 'page' | 'part' | undefined
@@ -14,7 +14,7 @@ if (typeof BUILT_AS !== 'undefined' && BUILT_AS === 'page') {
   const unready = document.getElementById('unready')
   const hide = (isHidden: boolean): void => void unready?.toggleAttribute('hidden', isHidden)
   hide(true)
-  await importFile(`page.${readersLanguage()}`, () => hide(false))
+  await importTexts('page', () => hide(false))
   hide(false)
 }
 

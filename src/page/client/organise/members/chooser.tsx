@@ -3,7 +3,7 @@ import { useRef, useState } from 'preact/hooks'
 import { checkFileSize, readSheets } from '../../../../association/list/sheets.ts'
 import type { Sheet } from '../../../../association/list/types.ts'
 import { sheetOfYaml, type YamlParser } from '../../../../association/list/yaml.ts'
-import { importFile } from '../../kit/files.ts'
+import { importPart } from '../../kit/files.ts'
 import { t as organiseTexts } from '../texts.ts'
 import { Fault, Field } from '../controls.tsx'
 import { afterNextFrame } from './reading.ts'
@@ -20,7 +20,7 @@ export function Chooser({ onRead, children }: Props): JSX.Element {
   async function sheetsOf(given: Uint8Array | string): Promise<Sheet[]> {
     const content = readSheets(given)
     if (!('yaml' in content)) return content
-    const parser = await importFile('yaml', () => setFault(organiseTexts('partMissing')))
+    const parser = await importPart('yaml', () => setFault(organiseTexts('partMissing')))
     return [sheetOfYaml(content.yaml, parser as YamlParser)]
   }
   const read = (sheets: () => Promise<Sheet[]>): void => {

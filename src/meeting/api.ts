@@ -64,6 +64,7 @@ export {
   readTellerRefusals,
   remindTellers,
 } from './long/secret/progress.ts'
+export { copyAgenda } from './store/copy-agenda.ts'
 export { attachMinutes, listUnapproved, planItems } from './store/planned-items.ts'
 export {
   describeOpenItem,
@@ -118,13 +119,7 @@ export {
 export { isMotion, readMotions, readWaitingMotions } from './preparation/motions.ts'
 export { losingProxyOrMotion, readGivenProxy, reviewProxies } from './preparation/proxies.ts'
 export { copyRules, giveUsualRules, readRules } from './preparation/rules.ts'
-export {
-  copyAgenda,
-  createDetails,
-  renameInComingMeetings,
-  storePlace,
-  storeZone,
-} from './preparation/scheduling.ts'
+export { createDetails, renameInComingMeetings, storePlace, storeZone } from './preparation/scheduling.ts'
 export { settleMeeting } from './preparation/settle.ts'
 export { type MemberColumns, readMeetingData, readMemberRows } from './store/member-data.ts'
 export { holdVotesOf, recordListedTwice } from './long/listed-twice.ts'

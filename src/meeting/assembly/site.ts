@@ -1,5 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
-import { difference, itemOf } from '../parts/agenda/items.ts'
+import { pickFields, storedFields } from '../parts/agenda/item-fields.ts'
+import { changedFields, difference, itemOf } from '../parts/agenda/items.ts'
+import { withResults } from '../parts/agenda/results.ts'
 import type { Agenda } from '../parts/agenda/types.ts'
 import type { Details } from '../parts/details/data.ts'
 import { followDetails } from '../parts/details/details.ts'
@@ -38,35 +40,18 @@ export type SiteAssembly = {
   keyHolders?: { count: number; sum: number } | null
 }
 
-/** What changes in an item when the organiser changes a group. */
-const groupsOn = ({ draft }: Agenda[number]): unknown[] => [
-  draft?.['class'] ?? null,
-  draft?.['barredGroup'] ?? null,
-]
-
 /** All that the operator can change, in a form that is equal wherever they have changed nothing. */
 export const planOf = ({ rules, mandates, agenda }: SiteAssembly): string =>
   canonical({
     rules,
     mandates: mandates.map(({ principal, holder }) => `${principal} ${holder}`).toSorted(),
-    agenda: (agenda ?? []).map((item) => [
-      item.id,
-      item.title,
-      item.text,
-      item.label,
-      item.state,
-      groupsOn(item),
-    ]),
+    agenda: (agenda ?? []).map((item) => pickFields(item, storedFields)),
   })
 
-/** The operator adds, removes and moves items, and changes no more of one than an import or an erasure says. */
 function followAgenda(planned: Agenda, stored: Agenda): Change | null {
-  const after = stored.map((item) => {
+  const after = withResults(stored).map((item) => {
     const known = itemOf(planned, item.id)
-    const isSame = (['title', 'text', 'background', 'label', 'state', 'mover', 'seconder'] as const).every(
-      (field) => (known?.[field] ?? '') === (item[field] ?? ''),
-    )
-    return known && isSame && isDeepStrictEqual(groupsOn(known), groupsOn(item)) ? known : item
+    return known && changedFields(known, item).length === 0 ? known : item
   })
   const changed = difference(planned, after)
   if (changed.items.length === 0 && !changed.isMoved) return null

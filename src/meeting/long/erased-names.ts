@@ -2,6 +2,7 @@
 
 import type { ISql } from 'postgres'
 import { englishOf, type Said } from '../model/line-codes.ts'
+import { columnOf, fieldsWith } from '../parts/agenda/item-fields.ts'
 import type { Standing } from './questions.ts'
 
 export type StoredNominee = Standing
@@ -57,7 +58,7 @@ export async function eraseNameFromComing(tx: ISql, name: string): Promise<LineT
   const coming = (await tx<{ id: number }[]>`select id from membership_meeting where state = 0`).map(
     ({ id }) => id,
   )
-  for (const role of ['mover', 'seconder'])
+  for (const role of fieldsWith('name').map(columnOf))
     await tx`update plenum.item set ${tx(role)} = '' where meeting_id = any(${coming}::int[]) and ${tx(role)} = ${name}`
   for (const role of ['owner', 'by'])
     await tx`update plenum.item set follow_up = follow_up - ${role}::text where meeting_id = any(${coming}::int[]) and follow_up ->> ${role}::text = ${name}`

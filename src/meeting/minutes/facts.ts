@@ -1,5 +1,6 @@
-import type { ItemAct, ItemData } from '../parts/agenda/data.ts'
-import type { Relation, Standings } from '../parts/agenda/standing/data.ts'
+import type { Item, ItemAct, ItemData } from '../parts/agenda/data.ts'
+import type { FieldWith } from '../parts/agenda/item-fields.ts'
+import type { Standings } from '../parts/agenda/standing/data.ts'
 import type { Census, Choice, Mandate, Outcome, QuestionResult, Rules } from '../assembly/data.ts'
 import type { Published } from '../parts/ballot/published.ts'
 import type { Convened } from '../parts/details/data.ts'
@@ -81,32 +82,23 @@ export type AttachedMinutes = { meeting: number; title: string; code: string; ch
 
 export type TimedItemAct = ItemAct & { at: Moment }
 
-/** An agenda item. `notes` are the secretary's notes. */
-export type MinutesItem = Pick<ItemData, 'id' | 'label' | 'kind' | 'title' | 'text' | 'mover' | 'state'> & {
-  notes: string
+/** An agenda item. `notes` are the secretary's notes. Only an amendment has `original`. */
+export type MinutesItem = Pick<Item, Exclude<FieldWith<'sealed'>, 'parent' | 'followUp'>> & {
   parent?: number | null
-  relation?: Relation
-  separately?: boolean
   acts?: TimedItemAct[]
   /** The text as it was moved; null if `text` is still that. */
   moved?: string | null
-  background?: string
   /** The background in an invitation, if it was changed afterwards. It is empty if the invitation had none. */
   backgroundSent?: string
   /** The title that a member gave their motion, if it has another now. */
   movedTitle?: string
   /** The member who sent the motion in, if `mover` is not their name. */
   submitter?: string
-  /** The text of its motion, if an amendment was moved by editing that. */
-  original?: string
   /** What the elected have said to their election; absent if nobody was asked. */
   acceptances?: { name: string; accepts: boolean }[]
-  isTask?: true
   followUp?: ItemData['followUp'] & { at: Moment }
-  origin?: ItemData['origin']
   /** Whether a member proposed it. */
   isProposal?: boolean
-  seconder?: string
   /** The minutes that it puts for approval. */
   approves?: AttachedMinutes
 }

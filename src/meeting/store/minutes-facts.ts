@@ -32,6 +32,14 @@ import { namesOfChairs, type ChairEvidence, withOpeningTerm } from '../minutes/c
 import { withSentBackgrounds } from './sent/backgrounds.ts'
 import { withItemActs } from './item-acts.ts'
 import { findMendedEntries } from '../minutes/mended-entries.ts'
+import { fieldsWith, type StoredField } from '../parts/agenda/item-fields.ts'
+import { itemJson } from '../parts/agenda/item-sql.ts'
+
+/** SQL for an optional field of item `i`. An empty text is left out, and a motion has `moved` instead of `original`. */
+const sealedValue = (column: string, field: StoredField): string =>
+  field === 'original'
+    ? `case when i.kind = 'amendment' then i.${column} end`
+    : `nullif(to_jsonb(i.${column}), '""')`
 
 type GuestFacts = Pick<MinutesFacts, 'guestSpeakers' | 'guestHolders' | 'visitors'>
 type PeopleRow = Pick<
@@ -78,12 +86,9 @@ async function readPeople(
         from plenum.office f where f.meeting_id = y.meeting_id and ${heldSince}), '[]') offices,
       coalesce((select json_agg(json_build_object('name', f.name, 'role', f.role) order by f.role, f.from_at, f.member_id)
         from plenum.office f where f.meeting_id = y.meeting_id and f.to_at is null), '[]') officers,
-      coalesce((select json_agg(json_build_object('id', i.id, 'label', i.label, 'kind', i.kind, 'title', i.title,
-          'text', i.text, 'mover', i.mover, 'state', i.state, 'notes', i.notes, 'parent', i.parent_id,
-          'moved', case when i.kind = 'motion' and i.original_text = '' and i.text <> '' then i.title else i.moved_text end, 'isProposal', i.proposed_by is not null)::jsonb || jsonb_strip_nulls(jsonb_build_object(
-          'original', case when i.kind = 'amendment' then i.original_text end, 'seconder', nullif(i.seconder, ''),
-          'movedTitle', nullif(i.moved_title, i.title), 'background', nullif(i.background, ''),
-          'relation', i.relation, 'separately', i.separately, 'isTask', i.is_task, 'origin', i.origin, 'followUp', i.follow_up || jsonb_build_object('at', ${moment(sql, 'i.followed_up_at')}),
+      coalesce((select json_agg(${itemJson(sql, fieldsWith('sealed'), sealedValue)} || jsonb_build_object(
+          'moved', case when i.kind = 'motion' and i.original_text = '' and i.text <> '' then i.title else i.moved_text end, 'isProposal', i.proposed_by is not null) || jsonb_strip_nulls(jsonb_build_object(
+          'movedTitle', nullif(i.moved_title, i.title), 'followUp', i.follow_up || jsonb_build_object('at', ${moment(sql, 'i.followed_up_at')}),
           'submitter', (select nullif(fullname, i.mover) from membership_member where user_id = i.proposed_by
             and (i.mover <> '' or exists (select from plenum.roll where meeting_id = i.meeting_id and member_id = user_id))),
           'acceptances', (select jsonb_agg(jsonb_build_object('name', c -> 'name', 'accepts', c -> 'accepts') order by n)

@@ -1,11 +1,13 @@
 // Puts a corrected name wherever the facts name that person. Typed words, such as a motion's, stay as they are.
 
+import { fieldsWith } from '../../parts/agenda/item-fields.ts'
 import type { MinutesFacts, MinutesPoll } from '../facts.ts'
 import type { Statement } from './statements.ts'
 
 const personFields = new Set([
   ...['name', 'by', 'holder', 'principal', 'chairs', 'clerks', 'guestSpeakers', 'barred', 'bloc'],
-  ...['mover', 'seconder', 'submitter', 'proposer', 'owner', 'enteredBy', 'confirmedBy', 'correctedBy'],
+  ...fieldsWith('name'),
+  ...['submitter', 'proposer', 'owner', 'enteredBy', 'confirmedBy', 'correctedBy'],
 ])
 
 /** These have names of things, or are evidence that is printed as it was sealed. */

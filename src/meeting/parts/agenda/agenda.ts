@@ -79,8 +79,8 @@ export function become(
 ): Change | Rejection {
   if (isRejection(after)) return after
   const changed = difference(before, withResults(after))
-  const { known, items, order } = changed
-  const write = { known, items, order, ...(wording && { wording }) }
+  const { known, items, fields, order } = changed
+  const write = { known, items, fields, order, ...(wording && { wording }) }
   if (items.length === 0 && !changed.isMoved) return changeIn('agenda', lines, wording && write)
   return changeIn('agenda', lines, write, { type: 'itemsChanged', ...changed })
 }

@@ -1,6 +1,8 @@
 // The agenda data sent to `plenum.v1` clients (docs/clients/assembly-protocol.md). Pages import these types.
 
 import type { MemberId } from '../../model/member.ts'
+import type { Declaration, Purpose } from '../../voting/data.ts'
+import type { ElectedOffice } from '../office/data.ts'
 import type { Relation, WholeFate } from './standing/data.ts'
 
 /** An amendment belongs to a motion, and is put before it. */
@@ -146,6 +148,35 @@ export type DeskData = {
   notes: string
   /** A prepared question, in the form of the fields of `newpoll`. */
   draft: Readonly<Record<string, unknown>> | null
+}
+
+/** An item on the server. `by` is the member who proposed the item. `counts` are its questions, oldest first, and `decidedBy` the poll that stands. */
+export type Item = ItemData &
+  DeskData & { by: MemberId | null; counts?: readonly Count[]; decidedBy?: number }
+
+/** What an ended question says about its item. `winner` and `elected` are indexes of `answers`. */
+export type Count = {
+  poll: number
+  /** The item that it was put on. */
+  item: number
+  question: string
+  repeats: number | null
+  purpose?: Purpose
+  text?: string
+  wordings?: string[]
+  items?: number[]
+  declared?: Declaration
+  kind: 'motion' | 'choice' | 'election'
+  answers: readonly string[]
+  carried: boolean | null
+  winner: number | null
+  elected: readonly number[] | null
+  bloc: readonly string[] | null
+  office: ElectedOffice | null
+  lacks?: 'quorum' | 'turnout'
+  isAnnulled: boolean
+  /** Set if it has no result. It then counts as annulled too. */
+  isStopped?: true
 }
 
 /** An item update: all visible fields at first, then only the changed ones. */

@@ -4,6 +4,7 @@ import type { Assembly } from '../../model/assembly.ts'
 import type { Fact } from '../../model/facts.ts'
 import type { DeskData, ItemNews } from './data.ts'
 import { draftFor, type TermsSetting } from '../../voting/item-terms.ts'
+import { deskData } from './items.ts'
 import { ancestorsOf } from './tree.ts'
 import type { Agenda, Changed, Item } from './types.ts'
 
@@ -23,7 +24,7 @@ function deskDraft(assembly: Prepared, item: Item): DeskData['draft'] {
 }
 
 export const deskItems = (assembly: Prepared): DeskData[] =>
-  assembly.parts.agenda.map((item) => ({ id: item.id, notes: item.notes, draft: deskDraft(assembly, item) }))
+  assembly.parts.agenda.map((item) => ({ ...deskData(item), draft: deskDraft(assembly, item) }))
 
 const changesTerms = (news: ItemNews): boolean =>
   ['draft', 'title', 'kind', 'parent'].some((field) => field in news)

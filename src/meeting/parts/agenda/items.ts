@@ -4,7 +4,8 @@ import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { MemberId } from '../../model/member.ts'
 import type { DeskData, ItemData, ItemNews, ItemState } from './data.ts'
 import { decidingCount, isCarried, lessDeclined } from './outcome.ts'
-import type { Agenda, Changed, Item } from './types.ts'
+import { fieldsWith, pickFields, publicFields, storedFields } from './item-fields.ts'
+import type { Agenda, Changed, Item, ItemPatch } from './types.ts'
 import { refuse } from '../../model/rejections.ts'
 import {
   amendedMotion,
@@ -18,28 +19,7 @@ import {
 import { allClausesOf, motionsAbove, rivalsOf, wholeOf } from './standing/relations.ts'
 
 /** A requested change to an item. Omitted fields stay unchanged. */
-export type Patch = Partial<
-  Pick<
-    Item,
-    | 'kind'
-    | 'parent'
-    | 'relation'
-    | 'separately'
-    | 'title'
-    | 'text'
-    | 'background'
-    | 'original'
-    | 'mover'
-    | 'seconder'
-    | 'notes'
-    | 'draft'
-    | 'closed'
-  > & {
-    state: Exclude<ItemState, 'now' | 'done'>
-    /** The item to place it before, or null for the end. */
-    before: number | null
-  }
->
+export type Patch = Omit<ItemPatch, 'item' | 'base'> & Pick<Item, 'original'>
 
 export const maxItems = 200
 /**
@@ -51,6 +31,9 @@ const maxTexts = 100_000
 const maxNotes = 200_000
 /** Limits for members' proposals that have not been taken up; the rest is reserved for the chair. */
 const maxProposed = { items: 50, texts: maxTexts / 2 }
+
+const textFields = fieldsWith('limited')
+const deskFields = fieldsWith('deskOnly')
 
 export const noItem = refuse('noItem')
 export const wasVotedOn = refuse('votedOn')
@@ -77,13 +60,14 @@ export const itemNow = (agenda: Agenda): Item | undefined => agenda.find(({ stat
 export const isOn = ({ proposed, state }: Item): boolean => !proposed && state !== 'withdrawn'
 
 export function itemData(item: Item): ItemData {
-  const { notes: _, draft, by: __, counts: ___, decidedBy: ____, ...open } = item
+  const { draft } = item
+  const open = pickFields(item, publicFields)
   const titled = item.kind === 'election' ? seatsIn(item.title) : 1
   const { seats } = (draft?.['election'] ?? (titled > 1 ? { seats: titled } : {})) as { seats?: unknown }
   const shown = typeof seats === 'number' ? { ...open, seats } : open
   return item.outcome ? { ...shown, outcome: lessDeclined(item.outcome, item.candidates) } : shown
 }
-const deskData = ({ id, notes, draft }: Item): DeskData => ({ id, notes, draft })
+export const deskData = (item: Item): DeskData => pickFields(item, ['id', ...deskFields])
 
 /** The changed fields of each item; unchanged items are left out. */
 function newsOf(before: Agenda, items: readonly Item[], dataOf: (item: Item) => ItemNews): ItemNews[] {
@@ -97,12 +81,19 @@ function newsOf(before: Agenda, items: readonly Item[], dataOf: (item: Item) => 
   })
 }
 
+/** The stored fields in which an item differs from its former self: all that it has, if it is new. */
+export const changedFields = (known: Item | undefined, item: Item): (keyof Item)[] =>
+  storedFields.filter((field) => !isDeepStrictEqual(known?.[field], item[field]))
+
 export function difference(before: Agenda, after: Agenda): Changed {
   const order = after.map(({ id }) => id)
   const items = after.filter((item) => !before.includes(item))
   const isMoved = order.length !== before.length || before.some(({ id }, index) => order[index] !== id)
   const [shown, forDesk] = [newsOf(before, items, itemData), newsOf(before, items, deskData)]
-  return { known: before.map(({ id }) => id), items, order, isMoved, shown, forDesk }
+  const fields = Object.fromEntries(
+    items.map((item) => [item.id, changedFields(itemOf(before, item.id), item)]),
+  )
+  return { known: before.map(({ id }) => id), items, fields, order, isMoved, shown, forDesk }
 }
 
 export const changedBy = (agenda: Agenda, { items, order }: Pick<Changed, 'items' | 'order'>): Agenda =>
@@ -139,9 +130,11 @@ function labelled(agenda: Agenda, isFixed: boolean): Agenda {
 
 const sumOf = (items: readonly Item[], lengthOf: (item: Item) => number): number =>
   items.reduce((sum, item) => sum + lengthOf(item), 0)
-const textOf = ({ title, text, background = '', original = '', mover, seconder = '' }: Item): number =>
-  title.length + text.length + background.length + original.length + mover.length + seconder.length
-const notesOf = ({ notes, draft }: Item): number => notes.length + (draft ? JSON.stringify(draft).length : 0)
+const asText = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value))
+const lengthIn = (item: Item, fields: readonly (keyof Item)[]): number =>
+  fields.reduce((sum, field) => sum + asText(item[field] ?? '').length, 0)
+const textOf = (item: Item): number => lengthIn(item, textFields)
+const notesOf = (item: Item): number => lengthIn(item, deskFields)
 
 /** Adds a member's proposal, which awaits a chair's acceptance. */
 export function proposeItem(
@@ -200,10 +193,8 @@ export function changeItem(
 ): Agenda | Rejection {
   const known = itemOf(agenda, id)
   if (!known) return noItem
-  const { kind, parent, relation, separately, title, text, background, mover, seconder, state } = patch
-  const isOther = [kind, parent, relation, separately, title, text, background, mover, seconder, state].some(
-    (field) => field !== undefined,
-  )
+  const { separately, text, state } = patch
+  const isOther = fieldsWith('frozen').some((field) => patch[field] !== undefined)
   if (isOther && asked === id) return underVote
   if (isOther && known.voted) return wasVotedOn
   // A rival that has lost must not be put as a decision of its own.

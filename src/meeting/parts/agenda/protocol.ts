@@ -5,6 +5,7 @@ import { atMost, baseField, foldText, idField, isDay, textField } from '../../mo
 import { trimAroundCells, withPlainSigns } from '../../../hub/controls.ts'
 import { fault, invalid, missing } from '../../model/rejections.ts'
 import { maxReason } from './data.ts'
+import { fieldsWith } from './item-fields.ts'
 import { relations } from './standing/data.ts'
 import { maxLevels } from './tree.ts'
 
@@ -51,20 +52,24 @@ const Draft = v.pipe(
 const kinds = ['report', 'motion', 'amendment', 'election', 'other'] as const
 
 const relation = v.exactOptional(v.picklist(relations, invalid('relation')))
-const background = v.exactOptional(text('text', maxText))
+const paragraphs = v.exactOptional(text('text', maxText))
+
+const schemasOf = <Name extends string, Schema>(
+  names: readonly Name[],
+  schemaOf: (name: Name) => Schema,
+): Record<Name, Schema> =>
+  Object.fromEntries(names.map((name) => [name, schemaOf(name)])) as Record<Name, Schema>
 
 /** A missing `item` creates a new one. */
 export const ItemFields = v.object({
   item: v.optional(v.nullable(id('item')), null),
   title: v.exactOptional(title),
-  text: v.exactOptional(text('text', maxText)),
-  background,
+  ...schemasOf(fieldsWith('paragraphs'), () => paragraphs),
   kind: v.exactOptional(v.picklist(kinds, invalid('kind'))),
   parent: v.exactOptional(v.nullable(id('parent'))),
   relation,
   separately: v.exactOptional(v.boolean(invalid('separately'))),
-  mover: v.exactOptional(line('mover')),
-  seconder: v.exactOptional(line('seconder')),
+  ...schemasOf(fieldsWith('line'), (name) => v.exactOptional(line(name))),
   notes: v.exactOptional(text('notes', maxNotes)),
   draft: v.exactOptional(v.nullable(Draft)),
   state: v.exactOptional(v.picklist(['planned', 'withdrawn', 'postponed'], invalid('state'))),
@@ -97,7 +102,7 @@ export const KeepOpenFields = v.object({
 
 export const ProposalFields = v.object({ title, text: v.optional(text('text', maxText), '') })
 
-export const MotionFields = v.object({ ...ProposalFields.entries, background })
+export const MotionFields = v.object({ ...ProposalFields.entries, background: paragraphs })
 
 /** `text` is the whole text of the motion `item` as it would be, and `original` the text that was edited. */
 export const AmendFields = v.object({

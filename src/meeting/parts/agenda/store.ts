@@ -6,18 +6,29 @@ import { readMotions, tellOfMotions } from '../../preparation/motions.ts'
 import { storeWording } from '../../../secretariat/wording.ts'
 import { guardBackgrounds } from '../../preparation/advance/background.ts'
 import { writeItemActs } from './act-store.ts'
+import { columnOf, storedFields } from './item-fields.ts'
+import { itemJson, listColumns } from './item-sql.ts'
+import type { Item } from './types.ts'
 
 /** SQL for `lackOf` of poll `q`. */
 export const storedLack = (sql: ISql): PendingQuery<Row[]> => sql`case
   when q.outcome #> '{leastCast,met}' = 'false' then 'turnout' when q.census -> 'quorate' = 'false' then 'quorum' end`
 
+const updatedFields = storedFields.filter((field) => field !== 'id')
+
+/**
+ * An item's id and changed fields, by column. A room hears of an organiser's act only at the next poll, so writing
+ * the other fields too could bring back a name that was just erased.
+ */
+function changedColumns(item: Item, changed: readonly (keyof Item)[] = []): Record<string, unknown> {
+  const written = storedFields.filter((field) => field === 'id' || changed.includes(field))
+  return Object.fromEntries(written.map((field) => [columnOf(field), item[field] ?? null]))
+}
+
 export const agendaStore: PartStore<'agenda'> = {
   stored: (sql) => sql`coalesce((
-    select json_agg(jsonb_strip_nulls(jsonb_build_object('original', i.original_text, 'closed', i.nominations_closed, 'vote', i.vote_id,
-        'relation', i.relation, 'separately', i.separately, 'wasHeading', i.was_heading, 'unconfirmed', carried.ids,
-        'background', i.background, 'seconder', i.seconder, 'approves', i.approves, 'isTask', i.is_task, 'followUp', i.follow_up, 'origin', i.origin)) || jsonb_build_object('id', i.id, 'label', i.label, 'kind', i.kind, 'parent', i.parent_id, 'title', i.title,
-      'text', i.text, 'mover', i.mover, 'by', i.proposed_by, 'proposed', i.proposed, 'draft', i.draft, 'state', i.state, 'notes', i.notes,
-      'candidates', i.candidates,
+    select json_agg(${itemJson(sql, storedFields)}
+      || jsonb_strip_nulls(jsonb_build_object('unconfirmed', carried.ids)) || jsonb_build_object(
       'voted', exists (select from plenum.poll q
         where q.meeting_id = m.id and i.id = any(q.item_id || q.items) and q.ended_at is not null and q.ending <> 'aborted' and q.annulled is null),
       'amended', carried.ids is not null)
@@ -36,11 +47,11 @@ export const agendaStore: PartStore<'agenda'> = {
         and q.annulled is null and coalesce(q.text, a.text) = a.text) carried
     where i.meeting_id = m.id), '[]')`,
 
-  async write(tx, meeting, { known, items, order, wording, acts = [] }) {
+  async write(tx, meeting, { known, items, fields, order, wording, acts = [] }) {
     // The operator may have added or replaced items on the command line.
     await tx`select from plenum.assembly where meeting_id = ${meeting} for update`
     const stored = await tx<{ id: number }[]>`
-      select id from plenum.item where meeting_id = ${meeting} order by position`
+      select id from plenum.item where meeting_id = ${meeting} order by position for no key update`
     if (stored.map(({ id }) => id).join() !== known.join())
       throw new Conflict('the agenda was changed elsewhere')
     await guardBackgrounds(tx, meeting, items)
@@ -57,18 +68,17 @@ export const agendaStore: PartStore<'agenda'> = {
     await writeItemActs(tx, meeting, acts)
     const namesGroups = items.some(({ draft }) => draft?.['class'] ?? draft?.['barredGroup'])
     const allowed = namesGroups ? await withOfferedGroups(tx, meeting, items) : items
+    const changes = allowed.map((item) => changedColumns(item, fields[item.id]))
     const written = await tx`
-      insert into plenum.item as known (meeting_id, id, position, label, kind, parent_id, title, text, mover, proposed_by, proposed,
-        draft, state, notes, candidates, original_text, nominations_closed, seconder, relation, separately, was_heading, background, started_at)
-      select ${meeting}::bigint, i.id, 0, i.label, i.kind, i.parent, i.title, i.text, i.mover, i.by, i.proposed, i.draft, i.state, i.notes, i.candidates, i.original, i.closed, i.seconder,
-        i.relation, i.separately, i."wasHeading", i.background, case when i.state = 'now' then now() end
-      from jsonb_to_recordset(${JSON.stringify(allowed)}::text::jsonb) i(id integer, label text, kind text, parent integer, title text,
-        text text, mover text, by bigint, proposed boolean, draft jsonb, state text, notes text, amended boolean, candidates jsonb, original text, closed boolean, seconder text,
-        relation text, separately boolean, "wasHeading" boolean, background text)
-      on conflict (meeting_id, id) do update set label = excluded.label, kind = excluded.kind, parent_id = excluded.parent_id,
-        title = excluded.title, text = excluded.text, original_text = excluded.original_text, mover = excluded.mover, proposed = excluded.proposed, draft = excluded.draft,
-        seconder = excluded.seconder, state = excluded.state, notes = excluded.notes, candidates = excluded.candidates, nominations_closed = excluded.nominations_closed,
-        relation = excluded.relation, separately = excluded.separately, background = excluded.background, started_at = coalesce(known.started_at, excluded.started_at),
+      insert into plenum.item as known (meeting_id, position, ${listColumns(tx, storedFields)}, started_at, followed_up_at)
+      select ${meeting}::bigint, 0, ${listColumns(tx, storedFields, (column) => `i.${column}`)},
+        case when i.state = 'now' then now() end, case when i.follow_up is not null then now() end
+      from jsonb_array_elements(${JSON.stringify(changes)}::text::jsonb) change
+        left join plenum.item was on was.meeting_id = ${meeting} and was.id = (change ->> 'id')::int,
+        jsonb_populate_record(was, change) i
+      on conflict (meeting_id, id) do update set ${listColumns(tx, updatedFields, (column) => `${column} = excluded.${column}`)},
+        started_at = coalesce(known.started_at, excluded.started_at),
+        followed_up_at = case when known.follow_up is distinct from excluded.follow_up then now() else known.followed_up_at end,
         moved_title = coalesce(known.moved_title, case when known.proposed_by is not null then nullif(known.title, excluded.title) end),
         moved_text = coalesce(known.moved_text, case when known.proposed_by is not null then nullif(known.text, excluded.text)
           when known.text not in ('', excluded.text) and (known.kind <> 'motion' or known.original_text is null) and (known.started_at is not null
@@ -76,12 +86,6 @@ export const agendaStore: PartStore<'agenda'> = {
             where a.meeting_id = known.meeting_id and known.id in (a.id, a.parent_id))) then known.text end),
         ended_at = case when excluded.state = 'now' then null when known.state = 'now' then now() else known.ended_at end`
     await tx`select plenum.require_rows('plenum.item', ${written.count}, ${items.length})`
-    const followed = items.filter(({ followUp }) => followUp)
-    if (followed.length > 0)
-      await tx`
-        update plenum.item known set is_task = i."isTask", follow_up = i."followUp", origin = i.origin, followed_up_at = now()
-        from jsonb_to_recordset(${JSON.stringify(followed)}::text::jsonb) i(id integer, "isTask" boolean, "followUp" jsonb, origin jsonb)
-        where known.meeting_id = ${meeting} and known.id = i.id and known.follow_up is distinct from i."followUp"`
     const whole = items.filter(({ amended }) => !amended).map(({ id }) => id)
     await tx`
       update plenum.item set position = array_position(${order as number[]}::int[], id),

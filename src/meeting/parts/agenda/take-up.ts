@@ -2,6 +2,7 @@
 
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { Origin } from './data.ts'
+import { fieldsWith, pickFields } from './item-fields.ts'
 import { addItem, changeItem, isOn, itemOf, removeItem } from './items.ts'
 import { decidingCount, isCarried } from './outcome.ts'
 import { draftFor, handedDown, termsFor, type TermsSetting } from '../../voting/item-terms.ts'
@@ -69,25 +70,31 @@ export function withMajorityOfTitle(matter: LeftOpen, setting: TermsSetting): Le
   return isRetitled ? { majority: termsFor(agenda, item, setting)['majority'], ...matter } : matter
 }
 
-/** Notes and candidates belong to the earlier day. */
+function carriedFields(item: Item): Partial<Item> {
+  const filled = fieldsWith('carriedOver').filter((field) => item[field])
+  return pickFields(item, filled)
+}
+
+/** The fields that are carried over, with the words and terms as the earlier meeting left them. */
 function copiedFields(item: Item, agenda: Agenda): Partial<Item> {
-  const { kind, text, background, mover, draft, separately, wasHeading } = item
+  const { kind, text, draft } = item
   const title = titleOf(item)
   const { items: _, answers, ...terms } = draft ?? {}
   if (keptOpenAs(item) === 'reading') {
     const kept = Object.entries(terms).filter(([field]) => [...handedDown, 'inherits'].includes(field))
+    // It comes as one text, without the items under it.
+    const { separately: __, wasHeading: ___, ...carried } = carriedFields(item)
     return {
+      ...carried,
       kind: 'motion',
       title,
-      mover,
-      ...(background && { background }),
       text: firstReadingOf(item) ?? text,
       draft: kept.length > 0 ? { question: '', ...Object.fromEntries(kept) } : null,
     }
   }
   return {
-    ...{ kind, title, mover, ...(separately && { separately }), ...(wasHeading && { wasHeading }) },
-    ...(background && { background }),
+    ...carriedFields(item),
+    title,
     text:
       item.outcome?.whole && item.outcome.words
         ? item.outcome.words
@@ -167,8 +174,8 @@ export function takeUp(
   function addWithParts(old: Item, fields: (item: Item) => Partial<Item>, from: Agenda): number {
     const { item, amendments } = asAmended(from, old)
     const id = add(fields(item))
-    for (const { kind, title, text, original, mover } of amendments)
-      add({ kind, title, text, mover, parent: id, ...(original !== undefined && { original }) })
+    for (const amendment of amendments)
+      add({ ...carriedFields(amendment), ...pickFields(amendment, ['original']), draft: null, parent: id })
     const clauses = takesClauses(old, from) || goesWithMotion(old, from) ? clausesLeft(from, item) : []
     for (const clause of clauses.filter((one) => !hasFailed(one) && !isResolvedAlone(one)))
       addWithParts(clause, (one) => ({ ...copiedFields(one, from), parent: id, relation: 'clause' }), from)

@@ -1,6 +1,6 @@
 import type * as v from 'valibot'
 import type { MemberId } from '../../model/member.ts'
-import type { DeskData, ElectedOffice, ItemAct, ItemData, ItemNews } from './data.ts'
+import type { Count, Item, ItemAct, ItemNews } from './data.ts'
 import type {
   AmendFields,
   AnnulFields,
@@ -9,36 +9,11 @@ import type {
   KeepOpenFields,
   TaskFields,
 } from './protocol.ts'
-import type { Declaration, Purpose } from '../../voting/data.ts'
 
-/** `by` is the member who proposed the item. `counts` are its questions, oldest first, and `decidedBy` the poll that stands. */
-export type Item = ItemData &
-  DeskData & { by: MemberId | null; counts?: readonly Count[]; decidedBy?: number }
+export type { Count, Item }
 
-/** What an ended question says about its item. `winner` and `elected` are indexes of `answers`. */
-export type Count = {
-  poll: number
-  /** The item that it was put on. */
-  item: number
-  question: string
-  repeats: number | null
-  purpose?: Purpose
-  text?: string
-  wordings?: string[]
-  items?: number[]
-  declared?: Declaration
-  kind: 'motion' | 'choice' | 'election'
-  answers: readonly string[]
-  carried: boolean | null
-  winner: number | null
-  elected: readonly number[] | null
-  bloc: readonly string[] | null
-  office: ElectedOffice | null
-  lacks?: 'quorum' | 'turnout'
-  isAnnulled: boolean
-  /** Set if it has no result. It then counts as annulled too. */
-  isStopped?: true
-}
+/** A chair's or secretary's change to an item. Without `item` it creates one. `before` is the item to place it before, or null for the end. */
+export type ItemPatch = Omit<v.InferOutput<typeof ItemFields>, 'item'> & { item?: number }
 
 /** All items in order. Each is followed by those under it. */
 export type Agenda = readonly Item[]
@@ -48,6 +23,8 @@ export type Changed = {
   /** The previous order. */
   known: readonly number[]
   items: readonly Item[]
+  /** The stored fields that have changed, by the item's id. */
+  fields: Readonly<Record<number, readonly (keyof Item)[]>>
   order: readonly number[]
   isMoved: boolean
   /** The updates for everybody, and the additional ones for chairs and secretaries. */
@@ -97,6 +74,6 @@ export type AgendaTypes = {
   state: Agenda
   /** The database has an item's counts, and not its outcome. */
   stored: Agenda
-  write: Pick<Changed, 'known' | 'items' | 'order'> &
+  write: Pick<Changed, 'known' | 'items' | 'fields' | 'order'> &
     Pick<v.InferOutput<typeof ItemsFields>, 'wording'> & { acts?: readonly ActOnItem[] }
 }

@@ -18,6 +18,7 @@ import type {
 import type { Terms } from '../../../../meeting/voting/repeat.ts'
 import type { FloorCommand, FloorData } from './floor.ts'
 import type { Item } from './items.ts'
+import type { ItemPatch } from '../../../../meeting/parts/agenda/types.ts'
 
 export type {
   Census,
@@ -72,29 +73,7 @@ export type Hall = {
 
 export type Officer = Extract<PartEvent, { type: 'offices' }>['data'][number]
 
-/** A chair's or secretary's change to an item. Without `item` it creates one. */
-export type ItemPatch = Partial<
-  Pick<
-    Item,
-    | 'title'
-    | 'text'
-    | 'background'
-    | 'kind'
-    | 'parent'
-    | 'relation'
-    | 'separately'
-    | 'mover'
-    | 'seconder'
-    | 'notes'
-    | 'draft'
-    | 'closed'
-  >
-> & {
-  item?: number
-  state?: 'planned' | 'postponed' | 'withdrawn'
-  before?: number | null
-  base?: BaseStamps
-}
+export type { ItemPatch }
 
 /** The chair's options for deciding a question. `plain` is an ordinary poll, for which no rule is sent. */
 export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes' | 'kind'> & {

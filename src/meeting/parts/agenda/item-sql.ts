@@ -1,0 +1,26 @@
+// The SQL that follows from the table of an item's fields.
+
+import type { ISql, PendingQuery, Row } from 'postgres'
+import { columnOf, type StoredField } from './item-fields.ts'
+import { blank } from './items.ts'
+
+/** Returns SQL for one field. It must contain no input. */
+type FieldSql = (column: string, field: StoredField) => string
+
+export const listColumns = (
+  sql: ISql,
+  fields: readonly StoredField[],
+  sqlOf: FieldSql = (column) => column,
+): PendingQuery<Row[]> => sql.unsafe(fields.map((field) => sqlOf(columnOf(field), field)).join(', '))
+
+/** SQL for these fields of item `i` as JSON. An optional field is left out where `optionalValue` is null. */
+export function itemJson(
+  sql: ISql,
+  fields: readonly StoredField[],
+  optionalValue: FieldSql = (column) => `i.${column}`,
+): PendingQuery<Row[]> {
+  const required = fields.filter((field) => field in blank)
+  const optional = fields.filter((field) => !(field in blank))
+  return sql`jsonb_build_object(${listColumns(sql, required, (column, field) => `'${field}', i.${column}`)})
+    || jsonb_strip_nulls(jsonb_build_object(${listColumns(sql, optional, (column, field) => `'${field}', ${optionalValue(column, field)}`)}))`
+}

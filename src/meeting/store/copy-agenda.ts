@@ -1,0 +1,42 @@
+import type { ISql } from 'postgres'
+import { fieldsWith, type StoredField } from '../parts/agenda/item-fields.ts'
+import { listColumns } from '../parts/agenda/item-sql.ts'
+
+const copiedFields = fieldsWith('copied')
+
+/** SQL for the fields that a copy does not take as they are. */
+const adapted: Partial<Record<StoredField, string>> = {
+  label: 'path',
+  parent: '(select n from item above where above.id = item.parent_id)',
+  text: 'coalesce(moved_text, original_text, text)',
+  // A motion that was divided in the meeting comes whole, without its parts.
+  separately: `case when id in (select parent_id from item where coalesce(relation, 'clause') = 'clause') then separately end`,
+  wasHeading: 'case when id in (select parent_id from item) then was_heading end',
+  draft: `case when kind = 'election' then draft - 'barred' - 'answers'
+    else nullif(draft, '{"question": "", "inherits": false}') - 'barred' end`,
+}
+
+/**
+ * Gives a new meeting the kind and the agenda of another. What belonged to that day stays behind: amendments, members'
+ * proposals, withdrawn items, late sub-items, tasks, what it took up, candidates, notes, and who could not vote.
+ */
+export async function copyAgenda(tx: ISql, from: number, meeting: number): Promise<void> {
+  await tx`
+    update plenum.details new set kind = old.kind
+    from plenum.details old where old.meeting_id = ${from} and new.meeting_id = ${meeting}`
+  const { count } = await tx`
+    with recursive lasting as (
+      select *, row_number() over (partition by parent_id order by position)::text place from plenum.item
+      where meeting_id = ${from} and kind <> 'amendment' and proposed_by is null and vote_id is null and approves is null
+        and (parent_id is null or id not in (select item_id from plenum.item_act where meeting_id = ${from} and act ->> 'type' = 'added'))
+        and is_task is null and origin is null and state <> 'withdrawn'),
+    tree as (
+      select *, place path from lasting where parent_id is null
+      union all select lasting.*, tree.path || '.' || lasting.place from lasting join tree on tree.id = lasting.parent_id),
+    item as (select *, row_number() over (order by position) n from tree)
+    insert into plenum.item (meeting_id, id, position, ${listColumns(tx, copiedFields)})
+    select ${meeting}, n, n, ${listColumns(tx, copiedFields, (column, field) => adapted[field] ?? column)}
+    from item`
+  if (count > 0)
+    await tx`update plenum.details set unseen = array_append(unseen, 'agenda') where meeting_id = ${meeting}`
+}

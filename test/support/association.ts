@@ -63,6 +63,8 @@ export class Association {
   cookie = ''
   /** For the server's process. */
   env: Record<string, string> = {}
+  /** Another build of the server, for the next start. */
+  bundle: string | undefined
 
   constructor(db: Database, origin: string, link: string) {
     this.db = db
@@ -79,6 +81,7 @@ export class Association {
       origin: [origin, ...otherOrigins].join(),
       poll: 0.2,
       env: this.env,
+      ...(this.bundle && { bundle: this.bundle }),
       flags,
     })
   }

@@ -38,6 +38,8 @@ export function assemblyDue(meeting: Meeting, now: Millis): Change | null {
       rules: assembly.rules,
       mandates: storedMandates(assembly),
       agenda: assembly.parts.agenda,
+      office: assembly.parts.office,
+      hall: Array.from(assembly.parts.hall),
     })
     return changeOf({ lines: [], assembly: { readRoll: 'fixed', planned } })
   }

@@ -7,8 +7,9 @@ import type { Details } from '../parts/details/data.ts'
 import { followDetails } from '../parts/details/details.ts'
 import { followGuests } from '../parts/guests/guests.ts'
 import type { Invited } from '../parts/guests/types.ts'
-import { canonical } from '../minutes/hashes.ts'
-import type { Assembly, MandateChanges } from '../model/assembly.ts'
+import type { OfficesData } from '../parts/office/data.ts'
+import { canonical, sha256 } from '../minutes/hashes.ts'
+import type { Assembly, MandateChanges, Roll } from '../model/assembly.ts'
 import { both, type Change, changeOf } from '../model/change.ts'
 import { systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
@@ -19,7 +20,7 @@ import { changeIn } from '../model/part.ts'
 import type { Rules } from './rules.ts'
 import { partiesOf } from '../voting/lines.ts'
 import { storedMandates } from '../voting/mandate.ts'
-import { isEntitled } from '../voting/roll.ts'
+import { packRoll } from '../voting/roll.ts'
 
 /** The state that an operator can change on the command line while the meeting is served. */
 export type SiteAssembly = {
@@ -32,20 +33,29 @@ export type SiteAssembly = {
   admins?: readonly MemberId[]
   /** Those who have voted in advance are included only before the opening. */
   advanceVoters?: MemberId[] | null
-  /** The members whom an association has told that their proxy is void, before the opening. */
-  voided?: MemberId[] | null
   /** Everybody whom a stored proxy names, ended or not, before the opening. Erasing somebody deletes their proxies. */
   parties?: MemberId[] | null
-  /** How many have a key from an association, and the sum of their ids, before the opening. */
-  keyHolders?: { count: number; sum: number } | null
+  /** The `rollDigest` of an association's list, before the opening. */
+  listDigest?: string
+  /** Officers and check-ins are included only before the opening. Erasing somebody deletes theirs. */
+  office?: OfficesData | null
+  hall?: readonly (readonly [MemberId, unknown])[] | null
 }
 
 /** All that the operator can change, in a form that is equal wherever they have changed nothing. */
-export const planOf = ({ rules, mandates, agenda }: SiteAssembly): string =>
+export const planOf = ({
+  rules,
+  mandates,
+  agenda,
+  office,
+  hall,
+}: Pick<SiteAssembly, 'rules' | 'mandates' | 'agenda' | 'office' | 'hall'>): string =>
   canonical({
     rules,
     mandates: mandates.map(({ principal, holder }) => `${principal} ${holder}`).toSorted(),
     agenda: (agenda ?? []).map((item) => pickFields(item, storedFields)),
+    officers: office?.length ?? 0,
+    checkedIn: hall?.length ?? 0,
   })
 
 function followAgenda(planned: Agenda, stored: Agenda): Change | null {
@@ -58,19 +68,31 @@ function followAgenda(planned: Agenda, stored: Agenda): Change | null {
   return changeIn('agenda', [], undefined, { type: 'itemsChanged', ...changed })
 }
 
-/** Whether a proxy's holder has left or come back since the roll was read. Where guests may hold one, the roll does not say. */
-const isRollStale = ({ roll, isFixed, rules, mandates, valid }: Assembly, voided: MemberId[]): boolean =>
-  roll !== null &&
-  !isFixed &&
-  !rules.mandates.guests &&
-  Array.from(mandates.keys()).some((one) => isEntitled(roll, one) && valid.has(one) === voided.includes(one))
-
-/** An association gives keys to just those on the roll and to guests. So the keys show cheaply that its members have changed. */
-function hasOtherMembers({ roll, isFixed }: Assembly, { keyHolders, guests = [] }: SiteAssembly): boolean {
-  if (!roll || isFixed || !keyHolders) return false
-  const known = Array.from(new Set([...roll.keys(), ...guests.map(([id]) => id)]))
-  return known.length !== keyHolders.count || known.reduce((sum, id) => sum + id, 0) !== keyHolders.sum
+/** `readListDigest` makes the same of the list in the database. */
+function rollDigest(roll: Roll): string {
+  const people = packRoll(roll).map(
+    ([id, name, isVoteless, weight = '1']) => `${id} ${name} ${isVoteless} ${weight}`,
+  )
+  return sha256(people.join())
 }
+
+const isRollStale = ({ roll, isFixed }: Assembly, { listDigest }: SiteAssembly): boolean =>
+  roll !== null && !isFixed && listDigest !== undefined && listDigest !== rollDigest(roll)
+
+/** Drops the roles and check-ins of those who were erased. */
+function followErasures({ parts, isFixed }: Assembly, { office, hall }: SiteAssembly): Change[] {
+  if (isFixed || !office || !hall) return []
+  const checkedIn = new Map(hall)
+  const changes = Array.from(parts.hall.keys())
+    .filter((member) => !checkedIn.has(member))
+    .map((member) => changeIn('hall', [], undefined, { type: 'checkedIn', member, way: null }))
+  if (office.length < parts.office.length)
+    changes.push(changeIn('office', [], undefined, { type: 'officesChanged', officers: office }))
+  return changes
+}
+
+const hasSameNames = (one: Mandate, other: Mandate | undefined): boolean =>
+  one.principalName === other?.principalName && one.holderName === other.holderName
 
 const isSameMandate = (one: Mandate, other: Mandate | undefined): boolean =>
   one.holder === other?.holder && one.isResting === other.isResting
@@ -79,7 +101,7 @@ const isSameMandate = (one: Mandate, other: Mandate | undefined): boolean =>
  * Returns the change that syncs the view with the database, except for local changes since `asOf`; null if they agree.
  */
 export function followAssembly({ assembly }: Meeting, site: SiteAssembly, asOf: number): Change | null {
-  const { rules, mandates, agenda, details, guests, admins, advanceVoters, voided, parties } = site
+  const { rules, mandates, agenda, details, guests, admins, advanceVoters, parties } = site
   if (assembly && assembly.revision > asOf) return null
   const ofAgenda = assembly && agenda ? followAgenda(assembly.parts.agenda, agenda) : null
   const known = new Map(assembly ? storedMandates(assembly).map((one) => [one.principal, one]) : [])
@@ -87,10 +109,15 @@ export function followAssembly({ assembly }: Meeting, site: SiteAssembly, asOf: 
   const given = mandates.filter((one) => !isSameMandate(one, known.get(one.principal)))
   const ended = Array.from(known.values()).filter((one) => !isSameMandate(one, valid.get(one.principal)))
   const facts: AssemblyFact[] = []
+  const renamed = mandates.filter((one) => {
+    const before = known.get(one.principal)
+    return isSameMandate(one, before) && !hasSameNames(one, before)
+  })
+  if (renamed.length > 0) facts.push({ type: 'mandated', given: renamed, ended: [] })
   // The rules cannot change once the roll is fixed.
   if (!assembly?.isFixed && !isDeepStrictEqual(assembly?.rules, rules))
     facts.push({ type: 'rulesSet', rules }, { type: 'rollRead', people: null, isFixed: false })
-  else if (assembly && (hasOtherMembers(assembly, site) || (voided && isRollStale(assembly, voided))))
+  else if (assembly && isRollStale(assembly, site))
     facts.push({ type: 'rollRead', people: null, isFixed: false })
   if (
     advanceVoters &&
@@ -108,7 +135,10 @@ export function followAssembly({ assembly }: Meeting, site: SiteAssembly, asOf: 
   const ofRules = facts.length === 0 ? null : changeOf({ lines: [] }, ...facts)
   const ofDetails = followDetails(assembly?.parts.details, details ?? undefined)
   const ofGuests = followGuests(assembly?.parts.guests.invited, guests)
-  const changes = [ofRules, ofMandates, ofAgenda, ofDetails, ofGuests].filter((one) => one !== null)
+  const ofErasures = assembly ? followErasures(assembly, site) : []
+  const changes = [...ofErasures, ofRules, ofMandates, ofAgenda, ofDetails, ofGuests].filter(
+    (one) => one !== null,
+  )
   return changes.length === 0 ? null : changes.reduce((all, one) => both(all, one))
 }
 

@@ -108,7 +108,7 @@ export async function writeAssembly(
 async function requirePlan(tx: TransactionSql, meeting: number, planned: string): Promise<void> {
   await tx`select from plenum.assembly where meeting_id = ${meeting} for update`
   const stored = await readAssembly(tx, meeting)
-  if (stored && planOf({ ...stored, agenda: stored.parts?.agenda ?? null }) !== planned)
+  if (stored && planOf({ ...stored, ...stored.parts }) !== planned)
     throw new Conflict('the rules, the proxies or the agenda were changed elsewhere')
 }
 

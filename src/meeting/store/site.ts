@@ -6,6 +6,9 @@ import type { Details } from '../parts/details/data.ts'
 import { detailsStore } from '../parts/details/store.ts'
 import { guestsStore } from '../parts/guests/store.ts'
 import type { Invited } from '../parts/guests/types.ts'
+import { hallStore } from '../parts/hall/store.ts'
+import { officeStore } from '../parts/office/store.ts'
+import { entitledWithWeights } from '../parts/shares/store.ts'
 import type { Mandate } from '../assembly/data.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Rules } from '../assembly/rules.ts'
@@ -75,6 +78,8 @@ type SiteRow = {
     }[]
     assembly: {
       rules: Rules
+      listMark: string | null
+      listDigest?: string
       mandates: Mandate[]
       agenda: Agenda | null
       details: Details | null
@@ -103,8 +108,29 @@ export async function readSite(
     left join (${watched.length > 0 ? news(sql, watched) : noNews(sql)}) s on true`
   const { timezone = 'UTC', utc_offset: utcOffset = 0, live = [] } = rows[0] ?? {}
   const reports: SiteReport[] = []
-  for (const row of rows) reports.push(...reportsOf(await withoutEndedPowers(sql, row)))
+  for (const row of rows) {
+    const assembly = row.details?.assembly
+    if (row.id !== null && assembly?.listMark) assembly.listDigest = await readListDigest(sql, row.id)
+    reports.push(...reportsOf(await withoutEndedPowers(sql, row)))
+  }
   return { reports, live, zone: { timezone, utcOffset } }
+}
+
+/**
+ * SQL for a value that changes whenever the list of meeting `m` may have, and costs far less than reading that list.
+ * It has several of the last acts, as they need not commit in the order of their ids.
+ */
+const listMark = (sql: ISql): PendingQuery<Row[]> => sql`(
+  select concat_ws(' ', count(*), sum(member_id), array(select id from plenum.activity order by id desc limit 20))
+  from membership_membermeetingkey where meeting_id = m.id)`
+
+/** `rollDigest` makes the same of a room's roll. */
+async function readListDigest(sql: ISql, meeting: number): Promise<string> {
+  const [{ digest }] = await sql<[{ digest: string }]>`
+    select encode(sha256(convert_to(coalesce(
+      string_agg(concat_ws(' ', member_id, name, is_voteless::text, trim_scale(weight)), ',' order by member_id), ''), 'UTF8')), 'hex') digest
+    from (${entitledWithWeights(sql, meeting)}) people`
+  return digest
 }
 
 /** A chair whose link has lost its powers may still be connected to a finished meeting, and must not reopen it. */
@@ -154,11 +180,9 @@ function news(sql: ISql, watched: readonly Watched[]): PendingQuery<Row[]> {
         'assembly', (select json_build_object('rules', y.rules, 'mandates', ${validMandates(sql)}, 'admins', ${namedAdmins(sql)},
             'details', ${detailsStore.stored(sql)}, 'guests', ${guestsStore.stored(sql)},
             'advanceVoters', case when y.roll_fixed_at is null then ${advanceVoters(sql)} end,
-            'voided', (select array(select principal_id from plenum.mandate where meeting_id = m.id and ended_at is null and told_void order by id)
-              from plenum.association where y.roll_fixed_at is null),
-            'keyHolders', (select (select json_build_object('count', count(*), 'sum', coalesce(sum(member_id), 0))
-                from membership_membermeetingkey where meeting_id = m.id)
-              from plenum.association where y.roll_fixed_at is null),
+            'listMark', (select ${listMark(sql)} from plenum.association where y.roll_fixed_at is null),
+            'office', (select ${officeStore.stored(sql)} from plenum.association where y.roll_fixed_at is null),
+            'hall', (select ${hallStore.stored(sql)} from plenum.association where y.roll_fixed_at is null),
             'parties', (select array(select distinct unnest(array[principal_id, holder_id]) from plenum.mandate where meeting_id = m.id order by 1)
               from plenum.association where y.roll_fixed_at is null),
             'agenda', case when m.state = ${codeOf('pending')} then ${agendaStore.stored(sql)} end)

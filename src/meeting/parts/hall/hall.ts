@@ -24,10 +24,12 @@ export const hall: Part<'hall'> = {
       : decideCount(meeting, by, command),
   build: (stored = []) => new Map(stored),
   pack: (state) => Array.from(state).sort(([one], [other]) => one - other),
-  apply({ assembly, poll }, whole, now) {
+  apply(meeting, whole, now) {
     if (whole.type !== 'part' || whole.part !== 'hall') return
+    const { assembly, poll } = meeting
     const { fact } = whole
     if (fact.type === 'checkedIn') {
+      if (!assembly.isFixed) assembly.revision = ++meeting.revision
       if (fact.way) assembly.parts.hall.set(fact.member, fact.way)
       else assembly.parts.hall.delete(fact.member)
     } else if (poll) {

@@ -96,6 +96,7 @@ export const office: Part<'office'> = {
       if (attendee && role === 'chair' && replaced) attendee.revision = ++meeting.revision
     }
     parts.office = fact.fact.officers
+    if (!meeting.assembly.isFixed) meeting.assembly.revision = ++meeting.revision
   },
   tell: (meeting, fact) =>
     fact.type === 'part' && fact.part === 'office'

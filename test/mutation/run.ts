@@ -32,7 +32,9 @@ console.log(`${mutants.length} of ${total} possible changes to ${files.length} f
 
 const folder = mkdtempSync(join(tmpdir(), 'plenum-mutation-'))
 process.on('exit', () => rmSync(folder, { recursive: true }))
-const unitTests = testFiles().filter((file) => /^src\/(counting|meeting|association)\//.test(file))
+const unitTests = testFiles().filter((file) =>
+  /^src\/(counting|meeting|association|page\/client)\//.test(file),
+)
 const compiled = await compileTests([...unitTests, ...sources.keys()], folder, sources)
 const trials = new TrialProcess()
 

@@ -2,9 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { presets } from '../../../../meeting/assembly/presets.ts'
 import type { Item } from '../../live/assembly/items.ts'
-import type { Outcome } from '../../live/assembly/protocol.ts'
-import type { Command, Draft, Poll, Result } from '../../live/protocol.ts'
-import { firstState, type State } from '../../live/state.ts'
+import type { Command, Draft, Poll } from '../../live/protocol.ts'
+import type { State } from '../../live/state.ts'
 import { blankTerms } from '../../forms/terms/terms.ts'
 import { foldLinks } from './fold.ts'
 import { actionsOf } from './actions.ts'
@@ -12,48 +11,17 @@ import { leftOpen } from './order.ts'
 import { type Local, momentOf, phaseOf } from './phase.ts'
 import { isSecretAgain, reviewed, reviewOf } from './review.ts'
 import { withBase } from '../../../../hub/base-stamps.ts'
-
-const ada = { id: 1, name: 'Ada', color: '1' }
-const census = { entitled: 10, present: 6, represented: 0, needed: 5, quorate: true, call: 1 } as const
-const byChair = { base: 'decided', need: [1, 2], atLeast: false, tie: 'chair' }
-
-const item = (id: number, more: Partial<Item> = {}): Item => ({
-  ...{ id, label: String(id), kind: 'other', parent: null, title: `Title ${id}`, text: '', mover: '' },
-  ...{ proposed: false, state: 'planned', voted: false, amended: false, candidates: [] },
-  ...more,
-})
-const motion = (more: Partial<Item> = {}): Item =>
-  item(1, { kind: 'motion', text: 'Pay 120 in May', ...more })
-const amendment = (id: number, text: string, more: Partial<Item> = {}): Item =>
-  item(id, { kind: 'amendment', parent: 1, text, original: 'Pay 120 in May', ...more })
-const carried = { voted: true, state: 'done', outcome: { verdict: 'carried', names: [] } } as const
-const standing = (...names: string[]) => names.map((name) => ({ user: null, name, stands: true }))
-
-const stateOf = (agenda: Item[], more: Partial<State> = {}): State => ({
-  ...firstState({ queue: [], refusals: [], seen: null, looking: true }),
-  you: ada,
-  people: new Map([[ada.id, ada]]),
-  meeting: { id: 1, name: 'Assembly', state: 'open', admins: [ada.id] },
-  assembly: { ...census, rules: presets.sv, forecast: false },
-  agenda,
-  ...more,
-})
-
-const resultOf = (outcome: Partial<Outcome> | null, more: object = {}): Result =>
-  ({
-    ...{ id: 7, number: 1, question: 'Shall we?', answers: ['Yes', 'No'], roles: ['yes', 'no'], item: 1 },
-    ...{
-      kind: 'motion',
-      mode: 'named',
-      majority: byChair,
-      barred: [],
-      repeats: null,
-      census,
-      ending: 'voted',
-    },
-    ...{ tally: [3, 3], outcome: outcome && { carried: true, tied: false, tiebreak: null, ...outcome } },
-    ...more,
-  }) as Result
+import {
+  ada,
+  amendment,
+  carried,
+  census,
+  item,
+  motion,
+  resultOf,
+  standing,
+  stateOf,
+} from '../../../../../test/support/page-state.ts'
 
 /** The desk in a state, after the chair has pressed the main button so many times without any news from the server. */
 function desk(state: State, presses = 0, given: Partial<Local> = {}) {

@@ -1,0 +1,62 @@
+// Who must not get a mail, and what counts as sent.
+
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { longPresets } from '../../../src/meeting/long/presets.ts'
+import { readCirculation } from '../../../src/meeting/store/edit-basis.ts'
+import { election, makeLongVote, motion } from '../../support/long-vote.ts'
+import { openMailingClub } from '../../support/mailing-club.ts'
+import { RealMeeting, report } from '../../support/real-meeting.ts'
+import { until } from '../../support/until.ts'
+
+const { club, members, takeMails, smtp } = await openMailingClub(['-rate', '0'])
+const [ada, bo, cy] = members
+
+async function invite(meeting: number, whom: unknown): Promise<void> {
+  await club.ok('POST', `/meetings/${meeting}/invitations/mails`, { whom })
+  await takeMails()
+}
+
+test('a cancellation goes only to those who got the invitation', async () => {
+  const id = await club.schedule(ada)
+  await invite(id, { member: bo })
+  await club.ok('DELETE', `/meetings/${id}?tell=invited`)
+  const cancellations = (await takeMails()).filter(({ subject }) => subject.startsWith('Cancelled: '))
+  assert.deepEqual(
+    cancellations.flatMap(({ to }) => to),
+    ['bo@example.org'],
+  )
+})
+
+test('minutes have gone out once an invitation has had them', async () => {
+  const meeting = new RealMeeting(club, { Ada: ada })
+  await meeting.call([report('Hut')])
+  await meeting.open('Ada')
+  await meeting.finish()
+  const next = await club.schedule(ada)
+  await club.ok('POST', `/meetings/${next}/approval`, { minutesOf: meeting.id })
+  assert.equal((await readCirculation(club.db.sql, meeting.id)).isSent, false)
+  await invite(next, 'toInvite')
+  assert.equal((await readCirculation(club.db.sql, meeting.id)).isSent, true)
+})
+
+test('nobody is mailed that a vote is decided if any of the organisers stands in it', async () => {
+  await club.ok('POST', '/organisers', { name: 'Pia', email: 'pia@example.org' })
+  const terms = { ...longPresets.board.terms, showsTotals: true }
+  // An election is decided only once all its voters have voted, so here they are fewer than the motion's.
+  const officers = { name: 'Officers', members: [ada, bo, cy] }
+  for (const name of ['Olga', 'Pia', 'Yan']) {
+    const questions = [election('Chair', [name, 'Zed'], 'single', 1, { class: officers }), motion('Pay?')]
+    const vote = await makeLongVote(club, {
+      chair: ada,
+      meeting: { title: `With ${name}` },
+      terms,
+      questions,
+    })
+    for (const member of [ada, bo, cy]) await vote.cast(member, [1, 0], 0)
+  }
+  await club.db.sql`update plenum.written_vote set cast_at = cast_at - interval '2 minutes'`
+  const toldOf = (mails) => mails.flatMap(({ text }) => /“With (\w+)” can be counted/.exec(text)?.[1] ?? [])
+  await until('the mail on the last vote', () => toldOf(smtp.received).includes('Yan'))
+  assert.deepEqual(toldOf(await takeMails()), ['Yan', 'Yan'])
+})

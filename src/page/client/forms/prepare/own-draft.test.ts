@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { like, testRows } from '../../../../../test/support/rows.ts'
 import { draftFor } from '../../../../meeting/voting/item-terms.ts'
 import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
 import { termsOf } from '../terms/terms.ts'
@@ -38,3 +39,22 @@ test('a draft that is saved again keeps the terms that it left out', () => {
   const draft = ownDraft(termsOf(clause, state), clause, state)
   assert.equal(draftFor(state.agenda, { ...clause, draft }, usualRules).majority, above.majority)
 })
+
+const unprepared = { ...motion, draft: null }
+const asked = { question: 'Dig?', kind: 'motion', mode: 'named' }
+const electing = { ...asked, election: { method: 'single', seats: 1 } }
+
+testRows(
+  'an election stores all its terms, and a choice its majority',
+  (terms, kind = 'motion') => ownDraft(terms, { ...unprepared, kind }, state),
+  [
+    [
+      { ...asked, hallTotals: true },
+      { question: 'Dig?', kind: 'motion', inherits: true },
+    ],
+    [{ ...asked, question: 'Pond' }, like({ question: '' })],
+    [{ ...asked, kind: 'choice', majority: 'ordinary' }, like({ majority: 'ordinary', mode: undefined })],
+    [asked, 'election', asked],
+    [electing, 'other', electing],
+  ],
+)

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { testRows } from '../../../../../test/support/rows.ts'
 import { termsFor } from '../../../../meeting/voting/item-terms.ts'
 import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
 import { doubtOn } from '../terms/open-majority.ts'
@@ -87,3 +88,27 @@ test('no move and no other kind makes a clause, or leaves the majority of the fo
   assert.deepEqual(recast(added(1), { parent: 2 }), ['independent', 'statutes'])
   assert.deepEqual(keepingRelations(state, agenda[1]), [{ type: 'item', item: 3, relation: 'independent' }])
 })
+
+testRows(
+  'only undecided motions without a relation are kept from becoming clauses',
+  (kind, more) =>
+    keepingRelations({ agenda: [item(1, { kind }), item(2, { parent: 1, ...more })] }, item(1, { kind })),
+  [
+    ['other', {}, [{ type: 'item', item: 2, relation: 'independent' }]],
+    ['other', { relation: 'rival' }, []],
+    ['other', { voted: true }, []],
+    ['other', { kind: 'report' }, []],
+    ['other', { parent: null }, []],
+    ['motion', {}, []],
+  ],
+)
+
+testRows(
+  'only a motion under an item is sent with a relation',
+  (change) => recastFields(state, item(9), change),
+  [
+    [{ parent: 2 }, { relation: 'independent' }],
+    [{ parent: 2, kind: 'report' }, {}],
+    [{ kind: 'motion' }, {}],
+  ],
+)

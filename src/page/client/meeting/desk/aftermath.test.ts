@@ -25,6 +25,7 @@ const electionOf = (elected: number[], runOff: number[] = []) => ({ election: { 
 testRows('who can break a tie', (...row) => after(...row).tie, [
   [tied, { roles: ['yes', 'no', 'abstain'] }, { by: 'chair', among: [0, 1] }],
   [tied, { barred: [1] }, { by: 'chair', among: [] }],
+  [tied, { majority: null }, { by: 'chair', among: [0, 1] }],
   [tied, {}, asMember, { by: 'chair', among: [] }],
   [tied, { barred: [1], majority: { ...byChair, tie: 'lot' } }, { by: 'lot', among: [0, 1] }],
   [{ ...tied, ...electionOf([0], [1, 2]) }, electing, { by: 'lot', among: [1, 2] }],
@@ -51,6 +52,7 @@ testRows(
     [short(3, 2, 1), putAlone('A', { item: 2, question: 'Title 2' })],
     [short(2, 3, 1), { items: undefined }, putAlone('B', { item: 1, question: 'Pay 90', text: 'Pay 90' })],
     [short(1, 2, 3), { name: 'None', terms: null }],
+    [short(3, 2, 1), { wordings: undefined }, { name: 'A', terms: null }],
     [short(3, 3, 0), undefined],
     [short(0, 0, 0), undefined],
     [{ ...short(5, 1, 0), carried: true }, undefined],

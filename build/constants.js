@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { brotliDecompressSync } from 'node:zlib'
 import { checkMigrations } from './check-migrations.js'
 import { findCommit } from './commit.js'
+import { buildDraftScript } from './draft-script.js'
 import { buildHelp } from './help.js'
 import { buildPages } from './pages.js'
 import { buildTranslations } from './texts.js'
@@ -30,8 +31,11 @@ export async function buildConstants(reuse = (_name, make) => make()) {
   const { pages, modules, parts, style, standalone, metafiles } = await buildPages(reuse)
   const pageHash = createHash('sha256').update(htmlOf(pages.meeting)).digest('hex')
   const thread = await reuse('thread', buildThread)
-  // A page's policy has the hash of its style, so the threads must never keep a former one.
-  const jobs = await reuse(`jobs with ${style}`, () => buildJobs({ PLENUM_STYLE: JSON.stringify(style) }))
+  const draftScript = await buildDraftScript()
+  // A page's policy has the hashes of its style and script, so the threads must never keep former ones.
+  const jobs = await reuse(`jobs with ${style} ${draftScript}`, () =>
+    buildJobs({ PLENUM_STYLE: JSON.stringify(style), PLENUM_DRAFT_SCRIPT: JSON.stringify(draftScript) }),
+  )
   const values = {
     PLENUM_VERSION: version,
     PLENUM_COMMIT_NOTE: commitNote,
@@ -44,6 +48,7 @@ export async function buildConstants(reuse = (_name, make) => make()) {
     PLENUM_JOBS: { packed: jobs.packed },
     PLENUM_TEXTS: await reuse('translations', buildTranslations),
     PLENUM_STYLE: style,
+    PLENUM_DRAFT_SCRIPT: draftScript,
   }
   const constants = Object.entries(values)
     .map(([name, value]) => `const ${name} = ${codeOf(value)};`)

@@ -24,7 +24,7 @@ export type PassHolder =
   | (Scope & Readonly<{ type: 'actingOrganiser'; meeting: number; name: string }>)
   | Readonly<{ type: 'readingOrganiser'; meeting: number; name: string }>
   | Readonly<{ type: 'clerk'; meeting: number; name: string }>
-  | Readonly<{ type: 'editingOrganiser'; meeting: number; name: string }>
+  | Readonly<{ type: 'editingOrganiser'; meeting: number; name: string; organiser: number }>
   | Readonly<{ type: 'sharedReader'; meeting: number }>
 
 /** Has the link to their own page, which was mailed to `address`. That is null if they have signed in. */

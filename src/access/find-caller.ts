@@ -152,7 +152,7 @@ async function findOrganisersPass(sql: ISql, meeting: number, pass: string): Pro
     const [opensDesk] = await sql`select from ${deskPasses(sql)} d where key = ${hashOf(pass)}`
     return opensDesk ? { type: 'clerk', meeting, name: found.name } : null
   }
-  if (found.may_edit) return { type: 'editingOrganiser', meeting, name: found.name }
+  if (found.may_edit) return { type: 'editingOrganiser', meeting, name: found.name, organiser: found.id }
   return {
     type: found.may_act ? 'actingOrganiser' : 'readingOrganiser',
     meeting,

@@ -12,6 +12,9 @@ export const clerkIdOf = (organiser: number): number => clerksBelow + deskIdOf(o
 
 export const isClerk = (person: number): boolean => person < clerksBelow
 
+/** An organiser's drafts are the same whether they prepare or run a meeting. */
+export const draftOwnerOf = (person: number): number => (isClerk(person) ? person - clerksBelow : person)
+
 /** The id that an officer has in a meeting. A token or a command has none. */
 export function personIdOf({
   type,

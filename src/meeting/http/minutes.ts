@@ -61,7 +61,10 @@ const page: Write = async ({
     : isSigned && isOneOf(caller, ['readingOrganiser', 'clerk'])
   const editAddress = mayEdit ? addressFor(caller, 'minutes.write') : null
   const adding = mayAdd
-    ? { hasApproved: await read(() => hasApproved(sql, caller.meeting, minutes.facts.version, caller.id)) }
+    ? {
+        person: caller.id,
+        hasApproved: await read(() => hasApproved(sql, caller.meeting, minutes.facts.version, caller.id)),
+      }
     : null
   const sending = isSigned ? await read(() => readSending(sql, caller)) : null
   const isOrganiser = isOneOf(caller, ['readingOrganiser', 'editingOrganiser', 'clerk'])

@@ -14,6 +14,7 @@ import { readCirculation, readLateNotes } from '../store/edit-basis.ts'
 import { readListed } from '../store/minutes-notes.ts'
 import { type KeyRequest, keyRoute } from './route.ts'
 import { type MinutesRequest, threadedOnMinutes } from './minutes-job.ts'
+import { deskIdOf } from '../../secretariat/organiser-id.ts'
 
 type FormPage = Readonly<{ status: 200 | 409 | 422; html: string }>
 
@@ -23,7 +24,7 @@ const obstacleIn = ({ hash, wrong, notes }: Minutes): Fault | null =>
 
 /** Shows the form. What could not be saved is in its fields, so that nothing is lost. */
 async function show(
-  { sql, read, caller, minutes, words, brand }: MinutesRequest,
+  { sql, read, caller, minutes, words, brand }: MinutesRequest<MinutesEditor['type']>,
   typed: Typed,
   fault: Fault | null,
 ): Promise<FormPage> {
@@ -43,6 +44,7 @@ async function show(
       language: words.language,
       brand,
       back,
+      person: caller.type === 'editingOrganiser' ? deskIdOf(caller.organiser) : caller.id,
     }),
   }
 }
@@ -52,7 +54,7 @@ function answerWith({ c }: KeyRequest, { status, html }: FormPage): Response {
   return c.body(html, status, pageHeaders(words, editPolicy(brandOf(c))))
 }
 
-const renderWriteUp = threadedOnMinutes('renderWriteUp', (request) =>
+const renderWriteUp = threadedOnMinutes('renderWriteUp', (request: MinutesRequest<MinutesEditor['type']>) =>
   show(request, new Map(), obstacleIn(request.minutes)),
 )
 

@@ -77,7 +77,7 @@ suite("preparing a meeting on the organiser's page", { skip: noChromium }, async
     await page.getByLabel('One item per line').fill('Boathouse')
     const second = await page.context().newPage()
     await second.goto(page.url())
-    await mainButton(second, 'Check the rules').waitFor()
+    await mainButton(second, 'Add one item').waitFor()
     await second.close()
     await page.getByText('Nothing more can be saved here.').waitFor()
     await lookAt(page, 'prepare-tab-ended')

@@ -36,7 +36,7 @@ export const isTyped = ({ typed }: Editing, stored: Statement): boolean => typed
 /** What another editor has saved meanwhile. */
 export const storedMarkup = ({ t, typed, isStale }: Editing, name: string, text: string): Markup | null =>
   isStale && typed.has(name)
-    ? markup`<span class="written terms stored"><b>${t('labelled', { label: t('write.stored'), text: '' })}</b><bdi lang="">${text}</bdi></span>`
+    ? markup`<span data-stored-in="${name}" class="written terms stored"><b>${t('labelled', { label: t('write.stored'), text: '' })}</b><bdi lang="">${text}</bdi></span>`
     : null
 
 export const textArea = (attributes: Markup, text: string): Markup =>

@@ -48,7 +48,8 @@ ${nominees.length > 0 ? markup`<div class="row chips">${nominees}</div>` : null}
 function reportMarkup(editing: Editing, { id, title, notes }: MinutesItem): Markup {
   const { t, typed } = editing
   const name = reportName(id)
-  const attributes = markup`name="${name}" aria-label="${t('labelled', { label: t('notes'), text: title })}"`
+  const stored = typed.has(name) ? markup` data-stored="${notes}"` : null
+  const attributes = markup`name="${name}"${stored} aria-label="${t('labelled', { label: t('notes'), text: title })}"`
   const late = editing.lateNotes.get(id)
   const offer = markup`<div class="late"><b>${t('write.late')}</b><p class="written" lang="" dir="auto">${late ?? ''}</p>
 <button type="button" data-takes="${name}">${t('write.takeLate')}</button></div>`

@@ -21,6 +21,7 @@ import { type Editing, folded, isTyped, labelled, textArea } from './controls.ts
 import { headFields } from './head.ts'
 import { itemFields } from './items.ts'
 import { script } from './script.ts'
+import { draftNotice, lastCorrection } from '../minutes/draft-notice.ts'
 
 const style = `
 html { scroll-padding-top: 5rem; }
@@ -62,6 +63,8 @@ type EditPage = Pick<Editing, 'circulation' | 'lateNotes'> &
     language: Language
     brand: Brand | null
     back: string
+    /** Whose draft the form keeps. */
+    person: number
   }>
 
 function faultText(fault: Fault, { facts, votes, t }: Editing): string {
@@ -82,29 +85,32 @@ function faultText(fault: Fault, { facts, votes, t }: Editing): string {
   })
 }
 
-const generalField = (editing: Editing): Markup | null =>
+const generalField = (minutes: Minutes, editing: Editing): Markup | null =>
   folded(
     editing.t('write.correctWhole'),
     isTyped(editing, generalCorrection),
     labelled(
       editing.t('correction'),
-      textArea(markup`name="correction"`, editing.typed.get('correction') ?? ''),
+      textArea(
+        markup`name="correction" data-stored="" ${lastCorrection(minutes)}`,
+        editing.typed.get('correction') ?? '',
+      ),
     ),
   )
 
 const isLock = (fault: Fault | null): boolean => fault?.type === 'approved' || fault?.type === 'underVote'
 
 /** With autocomplete, Back would put old text beside the newest `seen`, and saving it would undo another editor's work. */
-const formMarkup = ({ hash, notes }: Minutes, editing: Editing, fault: Fault | null): Markup =>
+const formMarkup = (minutes: Minutes, editing: Editing, fault: Fault | null): Markup =>
   markup`<form id="edit" method="post" action="minutes.write" enctype="multipart/form-data" autocomplete="off" data-unsaved="${String(editing.typed.size > 0)}">
-<input type="hidden" name="seen" value="${newestCode(hash ?? '', notes)}">
+<input type="hidden" name="seen" value="${newestCode(minutes.hash ?? '', minutes.notes)}">
 ${fault?.type === 'shortfall' ? markup`<input type="hidden" name="accepted" value="${fault.polls.join()}">` : null}
-${headFields(editing)}${itemFields(editing)}<div class="end">${isLock(fault) ? null : generalField(editing)}<p class="hint">${editing.t('write.about')}</p></div>
+${headFields(editing)}${itemFields(editing)}<div class="end">${isLock(fault) ? null : generalField(minutes, editing)}<p class="hint">${editing.t('write.about')}</p></div>
 </form>\n`
 
 export function editPage(
   minutes: Minutes,
-  { roll, typed, fault, language, brand, back, ...basis }: EditPage,
+  { roll, typed, fault, language, brand, back, person, ...basis }: EditPage,
 ): string {
   const wording = shortWording(
     { ...minutes, notes: minutes.notes.map((note) => ({ ...note, restated: [] })) },
@@ -122,10 +128,10 @@ export function editPage(
     isStale: fault?.type === 'stale',
   }
   const isLocked = isLock(fault)
-  const correction = markup`<div class="add">${correctionForm(minutes, { isShort: true, text: typed.get('correction') }, t)}</div>`
+  const correction = markup`<div class="add">${correctionForm(minutes, { isShort: true, person, text: typed.get('correction') }, t)}</div>`
   const buttons = isLocked
     ? markup`<a href="${back}">${t('toMinutes')}</a>`
-    : markup`<a href="${back}">${t('write.cancel')}</a><button class="main" form="edit">${t(fault?.type === 'shortfall' ? 'write.saveAnyway' : 'write.save')}</button>`
+    : markup`<a data-cancels="edit" href="${back}">${t('write.cancel')}</a><button class="main" form="edit">${t(fault?.type === 'shortfall' ? 'write.saveAnyway' : 'write.save')}</button>`
   return [
     beginning(language, `${facts.meeting.name} – ${t('write')}`, styleOf(brand) + style),
     headerWithTools(brand, associationOf(facts), t('minutes'), markup``),
@@ -133,7 +139,7 @@ export function editPage(
 ${fault && markup`<p class="provisional" role="alert">${faultText(fault, editing)}</p>`}
 ${fault === null && basis.lateNotes.size > 0 ? markup`<p class="provisional">${t('write.hasLate')}</p>` : null}
 <div id="unreached" hidden><p class="provisional" role="alert">${t('write.unreached')}</p></div>
-<h1 lang="" dir="auto">${t('labelled', { label: t('minutes'), text: facts.meeting.name })}</h1>
+${draftNotice(minutes, person, 'edit', t)}<h1 lang="" dir="auto">${t('labelled', { label: t('minutes'), text: facts.meeting.name })}</h1>
 ${isLocked && typed.size === 0 ? null : formMarkup(minutes, editing, fault)}
 ${isLocked ? correction : null}</main>
 <script>${new Markup(script)}</script>\n`.text,

@@ -1,11 +1,10 @@
 // The script of the page on which minutes are edited.
 
-/** Asks before typed text is left behind. A form that has come back with a refusal has some from the start. */
-const leaving = `const form = document.getElementById('edit')
-const warnOfLeaving = () => void (onbeforeunload = () => true)
-oninput = warnOfLeaving
-onsubmit = ({ target }) => void (target !== form && (onbeforeunload = null))
-if (form?.dataset.unsaved === 'true') warnOfLeaving()`
+import { draftScript } from '../minutes/draft-notice.ts'
+
+/** A value that a script sets fires no event, and the draft would miss it. */
+const beginning = `const form = document.getElementById('edit')
+const keepDraft = () => form.dispatchEvent(new Event('input'))`
 
 /**
  * Sends only what has changed, as a long voting list would not fit into a request. The page stays unless the edit is stored, or the
@@ -25,8 +24,9 @@ form?.addEventListener('submit', async (event) => {
   document.getElementById('unreached').hidden = isStored || isRefused
   if (!isStored && !isRefused) return scrollTo(0, 0)
   onbeforeunload = null
-  if (isStored) location.replace(answer.url)
-  else form.submit()
+  if (isRefused) return form.submit()
+  form.dispatchEvent(new Event('saved'))
+  location.replace(answer.url)
 })`
 
 /** A whole name is taken at once, unless another begins with it. Enter also takes the only name that has the typed letters. */
@@ -46,6 +46,7 @@ function addPerson(event) {
     found.firstElementChild.value = 'present'
     Array.from(search.list.options).find(({ value }) => value === found.dataset.name).remove()
     search.value = ''
+    keepDraft()
   }
   search.setCustomValidity(found || !typed ? '' : search.dataset.fault)
   if (isEnter) search.reportValidity()
@@ -60,7 +61,7 @@ const takingLateNotes = `for (const button of document.querySelectorAll('[data-t
     field.value = typed + button.previousElementSibling.textContent
     button.parentElement.remove()
     field.focus()
-    warnOfLeaving()
+    keepDraft()
   }`
 
-export const script = [leaving, saving, searching, takingLateNotes].join('\n')
+export const script = [draftScript, beginning, saving, searching, takingLateNotes].join('\n')

@@ -18,17 +18,16 @@ import { draftText } from './long.ts'
 import { minutesStyle } from './style.ts'
 import { subjectOf, votesOf } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
+import { draftNotice, draftScript, draftStyle, lastCorrection } from './draft-notice.ts'
 
 /**
  * A page that is made to be passed on takes the key out of the browser's address, and so out of its printed footer. What
  * stands there instead is the public page on which minutes are checked. Its links have the key only while they are
- * followed, so that a saved page has none. Any page asks before a typed correction is left behind.
+ * followed, so that a saved page has none.
  */
-const script = `${printScript}
+const script = `${draftScript}
+${printScript}
 addEventListener('DOMContentLoaded', () => {
-  const correction = document.querySelector('textarea#text')
-  correction?.addEventListener('input', () => (onbeforeunload = correction.value ? () => true : null))
-  correction?.form.addEventListener('submit', () => (onbeforeunload = null))
   if (!document.querySelector('[data-keyless]')) return
   const base = location.href
   const resolving = (element, name, relative = element.getAttribute(name) || '') => () => {
@@ -40,16 +39,18 @@ addEventListener('DOMContentLoaded', () => {
   history.replaceState(null, '', '../check')
 })`
 
-export const styleOf = (brand: Brand | null): string => styleFor(brand) + minutesStyle
+export const styleOf = (brand: Brand | null): string => styleFor(brand) + minutesStyle + draftStyle
 
 /** The record's content security policy, but forms may post to the same origin. */
 export const minutesPolicy = (brand: Brand | null): string => inlinePolicy(styleOf(brand), script, true)
+
+type Adding = Readonly<{ person: number; hasApproved: boolean }>
 
 /** `adding` is null unless the reader may correct and approve the minutes. */
 type Reader = Readonly<{
   words: Words
   brand: Brand | null
-  adding: { hasApproved: boolean } | null
+  adding: Adding | null
   editAddress: string | null
   sending: Sending | null
   backAddress: string | null
@@ -146,13 +147,13 @@ ${isCrowded && !printing.withAttendance ? markup`<li><a href="minutes${withList}
 <li><a href="minutes.txt${queryOf(printing)}" download>${t('file.text')}</a></li>
 <li><a href="check">${t('check')}</a></li>
 </ul></nav>
-<div${hasAnchor ? null : markup` id="corrections"`}>${adding ? forms(minutes, adding.hasApproved, printing, t) : null}</div>\n`
+<div${hasAnchor ? null : markup` id="corrections"`}>${adding ? forms(minutes, adding, printing, t) : null}</div>\n`
 }
 
 function fullBody(minutes: Minutes, printed: Printed, { adding, printing }: Reader, t: MinutesTexts): Markup {
   const [first = [], decisions = [], ...sections] = sectionsOf(printed.blocks)
   const withForms = (blocks: readonly Block[]): Markup =>
-    markup`${idOf(blocks) === 'signatures' && adding ? forms(minutes, adding.hasApproved, printing, t) : null}${sectionMarkup(blocks, t)}`
+    markup`${idOf(blocks) === 'signatures' && adding ? forms(minutes, adding, printing, t) : null}${sectionMarkup(blocks, t)}`
   return markup`${blocksMarkup(first, t)}${sectionMarkup(decisions, t)}${links(minutes, queryOf(printing), t)}${sections.map(withForms)}`
 }
 
@@ -270,7 +271,7 @@ ${facts.long ? null : markup`<li><a href="minutes.csv" download>${t('file.attend
 /** These forms only append notes. An approval is permanent, so its button is behind a question. */
 function forms(
   minutes: Minutes,
-  hasApproved: boolean,
+  { person, hasApproved }: Adding,
   { isShort = false }: Printing,
   t: MinutesTexts,
 ): Markup {
@@ -284,7 +285,9 @@ function forms(
 <input type="hidden" name="seenCorrections" value="${countCorrections(notes)}">
 <button class="main" name="kind" value="approval">${t('approveNow')}</button></form>
 </details>`
-  return markup`<div class="add">${correctionForm(minutes, { isShort }, t)}
+  // Approved minutes have no way to the form in which they were edited.
+  const unsavedEdit = isApproved(notes) ? draftNotice(minutes, person, 'edit', t) : null
+  return markup`<div class="add">${unsavedEdit}${correctionForm(minutes, { isShort, person }, t)}
 ${approval}</div>
 `
 }
@@ -304,10 +307,10 @@ function decisionChoice(minutes: Minutes, t: MinutesTexts): Markup | null {
 /** Readers share this page, so the form's id is not drawn. It is new after each note that is saved. */
 export const correctionForm = (
   minutes: Minutes,
-  { isShort, text = '' }: Readonly<{ isShort: boolean; text?: string | undefined }>,
+  { isShort, person, text = '' }: Readonly<{ isShort: boolean; person: number; text?: string | undefined }>,
   t: MinutesTexts,
-): Markup => markup`<form method="post" action="minutes?${isShort ? 'form=short&' : ''}request=${minutes.facts.version}-${minutes.notes.length}#corrections">
+): Markup => markup`${draftNotice(minutes, person, 'correct', t)}<form id="correct" method="post" action="minutes?${isShort ? 'form=short&' : ''}request=${minutes.facts.version}-${minutes.notes.length}#corrections">
 ${decisionChoice(minutes, t)}<label for="text">${t('correction')}</label>
-<textarea id="text" name="text" rows="3" required>${text}</textarea>
+<textarea ${lastCorrection(minutes)} id="text" name="text" rows="3" required>${text}</textarea>
 <button name="kind" value="correction">${t('correct')}</button>
 </form>`

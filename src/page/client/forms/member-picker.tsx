@@ -29,7 +29,7 @@ const maxShown = 12
 const collator = new Intl.Collator(t.language)
 
 /** Asks the meeting for its members, and in a crowd for those who fit the name. */
-function AskForMembers({ state, name }: { state: PickerState; name: string }): null {
+export function AskForMembers({ state, name }: { state: PickerState; name: string }): null {
   const { client } = useTools()
   const canAsk = state.phase?.type === 'in' && state.assembly !== null
   useEffect(() => {

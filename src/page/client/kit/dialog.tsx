@@ -11,6 +11,8 @@ export type Question = {
   /** Whether something has still to be filled in. */
   isIncomplete?: boolean
   onYes: () => void
+  /** Called for the button alone. Escape and a phone's Back only close the dialog. */
+  onNo?: (() => void) | undefined
   onClose: () => void
 }
 
@@ -26,6 +28,7 @@ export function AskDialog({
   isHarmless,
   isIncomplete,
   onYes,
+  onNo,
   onClose,
 }: Question): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null)
@@ -47,7 +50,14 @@ export function AskDialog({
         {children}
       </div>
       <div class="row end">
-        <button type="button" ref={back} onClick={() => dialog.current?.close()}>
+        <button
+          type="button"
+          ref={back}
+          onClick={() => {
+            onNo?.()
+            dialog.current?.close()
+          }}
+        >
           {no}
         </button>
         <button

@@ -6,23 +6,34 @@ const t = catalogue(english)
 
 const typedField = 'textarea, input:not([type=search], [type=radio], [type=checkbox], [type=file])'
 
-/** A link to another section unloads nothing, so the browser would not ask. A form's own "Cancel" needs no question. */
-function askBeforeLink(event: MouseEvent): void {
-  const isToSection = (event.target as Element).closest('a[href^="#"]:not(form .foot a)') !== null
-  if (isToSection && !event.defaultPrevented && !confirm(t('leave'))) event.preventDefault()
+/** Each form that would lose something cancels this event. */
+const leavingEvent = 'leavingforms'
+
+/** Asks, if a form has something that the browser does not keep. For ways out that unload nothing. */
+export const mayLeaveForms = (): boolean =>
+  dispatchEvent(new Event(leavingEvent, { cancelable: true })) || confirm(t('leave'))
+
+function warnOfUnloading(event: BeforeUnloadEvent): void {
+  event.preventDefault()
+  // Chrome needs this before version 119.
+  event.returnValue = true
 }
 
-/** Asks before a page is closed, or left by a link, while something is typed into a form and not saved. */
-export function useLeaveWarning(isSaving = false): { onInput: (event: Event) => void; onSaved: () => void } {
-  const [isUnsaved, setUnsaved] = useState(false)
+export function useWarningWhile(isUnsaved: boolean): void {
   useLayoutEffect(() => {
-    if (!isUnsaved || isSaving) return
+    if (!isUnsaved) return
     const listening = new AbortController()
     const { signal } = listening
-    addEventListener('beforeunload', (event) => event.preventDefault(), { signal })
-    addEventListener('click', (event) => askBeforeLink(event), { signal })
+    addEventListener('beforeunload', (event) => warnOfUnloading(event), { signal })
+    addEventListener(leavingEvent, (event) => event.preventDefault(), { signal })
     return () => listening.abort()
-  }, [isUnsaved, isSaving])
+  }, [isUnsaved])
+}
+
+/** For a form that keeps no draft: asks before it is left while something is typed and not saved. */
+export function useLeaveWarning(isOn: boolean): { onInput: (event: Event) => void; onSaved: () => void } {
+  const [isUnsaved, setUnsaved] = useState(false)
+  useWarningWhile(isOn && isUnsaved)
   return {
     onInput: ({ target }) => setUnsaved(isUnsaved || (target as Element).matches(typedField)),
     onSaved: () => setUnsaved(false),

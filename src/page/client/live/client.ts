@@ -114,8 +114,7 @@ export class MeetingClient {
   }
 
   /** Sends a command now, or when the server is reachable again. The booth says `as` whom it acts. */
-  give(command: Command & { as?: number }): string {
-    const id = randomId()
+  give(command: Command & { as?: number }, id = randomId()): string {
     this.#update(states.command(this.state, id, askingFirst(command), steadyNow()))
     this.onSending?.()
     this.#sendDue()

@@ -6,7 +6,7 @@ export type Entry = commandQueue.Entry<Command>
 export type CommandQueue = commandQueue.CommandQueue<Command>
 
 /** A chair's lost command is resent without confirmation for this long. */
-const deskMs = 60_000
+export const deskMs = 60_000
 
 /** Queues a command. A vote replaces unsent votes for the same member. */
 export function enqueue(queue: CommandQueue, id: string, command: Command, now: Moment): CommandQueue {

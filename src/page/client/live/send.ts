@@ -10,19 +10,34 @@ export function useGive(state: State): (command: Command) => (() => void) | null
     state.phase.type === 'in' && !isUnderWay(state, command.type) ? () => void client.give(command) : null
 }
 
-/** Sends a form. `onStored` is called only once the server has taken it, so that a refusal loses nothing. */
-export function useSend(state: State, onStored: () => void): ((command: Command) => void) | null {
+export type Sender = Readonly<{
+  send: (...commands: Command[]) => void
+  /** Set while commands are under way, and without a connection. */
+  isBusy: boolean
+  /** The rest is for a form that chooses its commands' ids, and keeps them across a reload. */
+  sendAs: (ids: readonly string[], commands: readonly Command[]) => void
+  waitFor: (ids: readonly string[] | null) => void
+  awaited: readonly string[] | null
+}>
+
+/** Sends a form. `onStored` is called only once the server has taken all of it, so that a refusal loses nothing. */
+export function useSend(state: State, onStored: () => void, onRefused?: () => void): Sender {
   const { client } = useTools()
-  const [sent, setSent] = useState<string | null>(null)
+  const [waiting, setWaiting] = useState<{ client: unknown; ids: Sender['awaited'] } | null>(null)
+  // The client of a new pass has an empty queue, which confirms nothing.
+  const awaited = waiting?.client === client ? waiting.ids : null
+  const waitFor: Sender['waitFor'] = (ids) => setWaiting({ client, ids })
   useEffect(() => {
-    const { refusals } = client.state
-    if (sent === null || pendingIn(client.state).includes(sent)) return
-    setSent(null)
-    if (!refusals.some(({ key }) => key === sent)) onStored()
-  }, [sent, state.queue, state.refusals])
-  if (sent !== null || state.phase.type !== 'in') return null
-  return (command) => {
-    for (const one of state.refusals) if (one.command?.type === command.type) client.dismissRefusal(one.key)
-    setSent(client.give(command))
+    if (!awaited || pendingIn(client.state).some((id) => awaited.includes(id))) return
+    waitFor(null)
+    if (client.state.refusals.some(({ key }) => awaited.includes(key))) onRefused?.()
+    else onStored()
+  }, [awaited, state.queue, state.refusals])
+  const sendAs: Sender['sendAs'] = (ids, commands) => {
+    for (const { key, command } of state.refusals)
+      if (commands.some(({ type }) => type === command?.type)) client.dismissRefusal(key)
+    waitFor(commands.map((command, n) => client.give(command, ids[n])))
   }
+  const isBusy = awaited !== null || state.phase.type !== 'in'
+  return { send: (...commands) => sendAs([], commands), isBusy, sendAs, waitFor, awaited }
 }

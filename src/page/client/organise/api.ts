@@ -43,8 +43,16 @@ const bytesPerMs = 10
 const changeIds = new Map<string, string>()
 addEventListener('hashchange', () => changeIds.clear())
 
+let givenId: string | null = null
+
+/** Gives this id to the changes of `work`. The server also goes by what a request asks for, so others may share it meanwhile. */
+export function withChangeId<Answer>(id: string, work: () => Promise<Answer>): Promise<Answer> {
+  givenId = id
+  return work().finally(() => (givenId = null))
+}
+
 function change(method: string, address: string, body: unknown, asked: string): Promise<Response> {
-  const id = changeIds.get(asked) ?? randomId()
+  const id = givenId ?? changeIds.get(asked) ?? randomId()
   changeIds.set(asked, id)
   const init = { method, headers: { 'idempotency-key': id } }
   if (body instanceof Blob) return request(address, { ...init, body }, changeMs + body.size / bytesPerMs)

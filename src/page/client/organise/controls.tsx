@@ -5,6 +5,8 @@ import { LimitedInput } from '../kit/limited.tsx'
 import { type Action, useAction } from './api.ts'
 import { t } from './texts.ts'
 import { useLeaveWarning } from '../kit/leave-warning.ts'
+import { DraftNotice } from '../kit/drafts/notice.tsx'
+import type { DraftHandle } from '../kit/drafts/use-draft.ts'
 
 type FieldProps = { label: string; hint?: string; children: ComponentChildren }
 
@@ -62,12 +64,23 @@ type FormProps = {
   beside?: ComponentChildren
   /** Stands above the button. */
   above?: ComponentChildren
+  /** Without one, the form asks before typed words are left. */
+  draft?: DraftHandle
   children: ComponentChildren
 }
 
 /** A form that ends in its button. A refusal is brought into sight there. */
-export function Form({ action, submit, onSubmit, isPlain, beside, above, children }: FormProps): JSX.Element {
-  const { onInput, onSaved } = useLeaveWarning(action.isBusy)
+export function Form({
+  action,
+  submit,
+  onSubmit,
+  isPlain,
+  beside,
+  above,
+  draft,
+  children,
+}: FormProps): JSX.Element {
+  const { onInput, onSaved } = useLeaveWarning(!draft && !action.isBusy)
   const foot = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     if (action.fault !== null) foot.current?.scrollIntoView({ block: 'nearest' })
@@ -81,6 +94,7 @@ export function Form({ action, submit, onSubmit, isPlain, beside, above, childre
         action.run(() => onSubmit().then(onSaved))
       }}
     >
+      {draft && <DraftNotice {...draft} />}
       {children}
       <div class="foot" ref={foot}>
         {above}
@@ -108,6 +122,7 @@ type AskingProps = {
   yes: string
   isHarmless?: boolean
   isIncomplete?: boolean
+  draft?: DraftHandle
   onYes: () => Promise<unknown>
   children: ComponentChildren
 }
@@ -119,6 +134,7 @@ export function Asking({
   yes,
   isHarmless = false,
   isIncomplete = false,
+  draft,
   onYes,
   children,
 }: AskingProps): JSX.Element {
@@ -143,8 +159,10 @@ export function Asking({
           isHarmless={isHarmless}
           isIncomplete={isIncomplete}
           onYes={() => action.run(onYes)}
+          onNo={draft?.discard}
           onClose={() => setAsking(false)}
         >
+          {draft && <DraftNotice {...draft} />}
           {children}
         </AskDialog>
       )}

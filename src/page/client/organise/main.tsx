@@ -1,17 +1,19 @@
 import { type JSX, render } from 'preact'
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useMemo, useState } from 'preact/hooks'
 import { keepFocus } from '../kit/focus.ts'
 import { Header } from '../kit/header.tsx'
 import { replaceAddress } from '../kit/tab.ts'
-import { send, signedOut, useAction, useLoaded } from './api.ts'
+import { signedOut, useAction, useLoaded } from './api.ts'
 import { Fault } from './controls.tsx'
 import { Office, Sections } from './office.tsx'
 import { OwnRole } from './role.ts'
-import { sessionAddress, SignIn } from './sign-in.tsx'
+import { SignIn } from './sign-in.tsx'
 import { t } from './texts.ts'
-import { AskDialog } from '../kit/dialog.tsx'
 import { HelpLink } from '../kit/help.tsx'
 import { helpFor } from './help-topics.ts'
+import { openOwnDrafts, OwnDrafts } from './drafts.ts'
+import { followSections } from './navigation.ts'
+import { signOut } from './sign-out.tsx'
 
 /** The fragment is a link's secret, whole or cut off, or names a section. */
 const isSecret = (fragment: string): boolean => /^[\w-]{20,}$/.test(fragment)
@@ -20,7 +22,7 @@ function App(): JSX.Element {
   const [fragment, setFragment] = useState(location.hash.slice(1))
   const [isSignedOut, setSignedOut] = useState(false)
   useEffect(() => {
-    addEventListener('hashchange', () => {
+    followSections(() => {
       setFragment(location.hash.slice(1))
       scrollTo(0, 0)
     })
@@ -42,14 +44,10 @@ function App(): JSX.Element {
 
 function SignedIn({ place }: { place: string }): JSX.Element {
   const { data, fault, reload } = useLoaded('/association')
-  const [isAsking, setAsking] = useState(false)
+  const drafts = useMemo(() => data && openOwnDrafts(data.organiser.id), [data?.organiser.id])
   const [hasMainNeed, setMainNeed] = useState(false)
   const leaving = useAction()
-  const leave = async (): Promise<void> => {
-    await send('DELETE', sessionAddress)
-    dispatchEvent(new Event(signedOut))
-  }
-  const tools = data && (
+  const tools = data && drafts && (
     <>
       <HelpLink to={helpFor(place)} />
       {data.entitled > 0 && (
@@ -57,13 +55,7 @@ function SignedIn({ place }: { place: string }): JSX.Element {
           {t('new')}
         </a>
       )}
-      <button
-        type="button"
-        class="link"
-        onClick={() =>
-          (data.organiser.email && data.sender) || data.hasAccount ? leaving.run(leave) : setAsking(true)
-        }
-      >
+      <button type="button" class="link" onClick={() => leaving.run(() => signOut(data, drafts))}>
         {t('signOut')}
       </button>
     </>
@@ -74,22 +66,13 @@ function SignedIn({ place }: { place: string }): JSX.Element {
         <Header title={data?.name || t('title')} tools={tools} />
         {data && <Sections association={data} place={place} />}
       </div>
-      {isAsking && (
-        <AskDialog
-          title={t('signOut')}
-          yes={t('signOut.yes')}
-          no={t('cancel')}
-          onYes={() => leaving.run(leave)}
-          onClose={() => setAsking(false)}
-        >
-          <p>{t('signOut.about')}</p>
-        </AskDialog>
-      )}
       <Fault>{leaving.fault ?? fault}</Fault>
       {!data && fault === null && <p class="loading">{t('loading')}</p>}
-      {data && (
+      {data && drafts && (
         <OwnRole.Provider value={data.role}>
-          <Office place={place} association={data} onChange={reload} onMainNeed={setMainNeed} />
+          <OwnDrafts.Provider value={drafts}>
+            <Office place={place} association={data} onChange={reload} onMainNeed={setMainNeed} />
+          </OwnDrafts.Provider>
         </OwnRole.Provider>
       )}
     </>

@@ -1,5 +1,4 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
 import type { MeetingData, MeetingSummary } from '../../../association/data.ts'
 import { LimitedInput } from '../kit/limited.tsx'
 import { call, useAction, useLoaded } from './api.ts'
@@ -12,6 +11,8 @@ import { ownZone, ZoneField } from './zone-field.tsx'
 import { countLeftOut, LostVoteBox } from './lost-vote-box.tsx'
 import { WhoField } from './who-field.tsx'
 import { reconcile } from '../kit/reconcile.tsx'
+import { useDraft } from '../kit/drafts/use-draft.ts'
+import { sendOnce, useOwnDrafts } from './drafts.ts'
 
 type Props = Pick<SectionProps, 'association'> & {
   /** Null for a new one. */
@@ -29,14 +30,17 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
   const action = useAction()
   const known = meeting ?? source
   const { title = '', place = '', zone = association.zone ?? ownZone() } = known ?? {}
-  const [keepsRules, keepRules] = useState(true)
-  const [plan, setPlan] = useState({
+  const first = {
     ...{ title, when: meeting?.when ?? '', zone, place, call: known?.call ?? '', copyOf: source?.id ?? null },
     chairs: known?.chairs.map(({ id }) => id) ?? [],
     members: known?.members ?? null,
     group: known?.group ?? association.ownGroup,
-  })
-  const [seen] = useState(plan)
+    keepsRules: true,
+  }
+  const form = meeting ? `meeting ${meeting.id}` : `new meeting ${source?.id ?? 0}`
+  const draft = useDraft(useOwnDrafts(), form, first, (typed) => [typed.title, typed.place])
+  const { seen, change } = draft
+  const { keepsRules, ...plan } = draft.values
   if (!people) return <Fault>{fault}</Fault>
   const checked = earlier.filter(({ unseen }) => !unseen.includes('rules'))
   // A committee's quorum is no start for a meeting of anybody else.
@@ -44,7 +48,6 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
     checked.find(({ group }) => group !== null && group === plan.group) ??
     checked.find(({ body }) => body === null)
   const rulesOf = plan.copyOf ?? (keepsRules && last ? last.id : null)
-  const change = (some: Partial<typeof plan>): void => setPlan((before) => ({ ...before, ...some }))
   const typed = (name: 'title' | 'when' | 'place' | 'call') => ({
     value: plan[name],
     onInput: ({ currentTarget }: { currentTarget: HTMLInputElement }) =>
@@ -53,11 +56,16 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
   const save = async (): Promise<void> => {
     // The chairs of a copied meeting may have left since, or have been its guests.
     const made = { ...plan, rulesOf, chairs: plan.chairs.filter((id) => people.some((one) => one.id === id)) }
-    if (!meeting) return await onSaved((await call('POST', '/meetings', made)).id)
+    if (!meeting) {
+      const { id } = await sendOnce(draft, made, (body) => call('POST', '/meetings', body))
+      draft.end()
+      return await onSaved(id)
+    }
     const stored = await call('GET', `/meetings/${meeting.id}`)
     const merged = await reconcile(seen, plan, { ...stored, chairs: stored.chairs.map(({ id }) => id) })
     if (!merged) return
     await call('PUT', `/meetings/${meeting.id}`, merged)
+    draft.end()
     await onSaved(meeting.id)
   }
   const guests = (meeting?.guests ?? []).map(({ id, name }) => ({ id, name, number: t('guests.one') }))
@@ -68,6 +76,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
       action={action}
       submit={meeting ? t('save') : t('meeting.create')}
       onSubmit={save}
+      draft={draft}
     >
       {isOpen ? (
         <p class="hint">{t('refused.opened')}</p>
@@ -83,10 +92,9 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
         <Field label={t('meeting.copy')} hint={t('meeting.copyHint')}>
           <select
             value={plan.copyOf ?? (rulesOf ? 'last' : '')}
-            onChange={({ currentTarget: { value } }) => {
-              change({ copyOf: Number(value) || null })
-              keepRules(value === 'last')
-            }}
+            onChange={({ currentTarget: { value } }) =>
+              change({ copyOf: Number(value) || null, keepsRules: value === 'last' })
+            }
           >
             {last && <option value="last">{t('meeting.rulesOf', { title: last.title })}</option>}
             <option value="">{t('meeting.fresh')}</option>

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact'
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useMemo, useState } from 'preact/hooks'
 import type { MeetingData } from '../../../association/data.ts'
 import { clerkIdOf } from '../../../secretariat/organiser-id.ts'
-import { ownerName } from '../forms/unsaved/names.ts'
+import { headingsName, ownerName } from '../forms/unsaved/names.ts'
 import { UnsavedTexts } from '../forms/unsaved/unsaved-texts.tsx'
 import { openLastVault } from '../kit/vault.ts'
 import { call, useAnswer, useLoaded } from './api.ts'
@@ -23,6 +23,7 @@ import { NewBoard } from './new-board.tsx'
 import type { InvitationList } from '../../../association/invitations/data.ts'
 import { useBoardName } from './board-name.ts'
 import { MoreMenu } from './more-menu.tsx'
+import { openMeetingDrafts } from '../forms/unsaved/former.ts'
 
 /** What a chair still has to do before the invitations go out, in sentences. */
 const toPrepare = ({ state, items, unseen }: MeetingData): string[] => [
@@ -120,6 +121,27 @@ function Prepare({ meeting, onChange }: { meeting: MeetingData; onChange: () => 
   return <PreparePart meeting={meeting.id} isToInvite={isToInvite} onChange={onChange} />
 }
 
+function UnsavedOfMeeting({
+  meeting: { id, state },
+  person,
+}: {
+  meeting: MeetingData
+  person: number
+}): JSX.Element {
+  const deskVault = openLastVault(ownerName(id, person))
+  const drafts = useMemo(
+    () => openMeetingDrafts(person, id, state === 'over' ? deskVault : null),
+    [person, id, state],
+  )
+  return (
+    <UnsavedTexts
+      drafts={drafts}
+      headings={deskVault?.read(headingsName, {}) ?? {}}
+      canStillSave={state !== 'over'}
+    />
+  )
+}
+
 function Overview({
   meeting,
   association: { mailsOnly, url, organiser },
@@ -136,10 +158,9 @@ function Overview({
   const isToSend = Boolean(server && counts?.toReport)
   const isReady = isToInvite && open.length === 0 && meeting.motions === 0
   const isToHold = state === 'open' || (isAtTable && !isToInvite && meeting.motions === 0)
-  const deskVault = state === 'over' ? openLastVault(ownerName(id, clerkIdOf(organiser.id))) : null
   return (
     <>
-      {deskVault && <UnsavedTexts vault={deskVault} agenda={[]} />}
+      <UnsavedOfMeeting meeting={meeting} person={clerkIdOf(organiser.id)} />
       <section class="card stack">
         <h3>{state === 'over' ? t('minutes') : t(isAtTable ? 'new.table' : 'desk')}</h3>
         <p>

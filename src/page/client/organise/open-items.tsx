@@ -7,6 +7,7 @@ import { dayText } from '../kit/day-text.ts'
 import { call, useAction, useLoaded } from './api.ts'
 import { Fault, Form } from './controls.tsx'
 import { t } from './texts.ts'
+import type { DraftField } from '../kit/drafts/use-draft.ts'
 
 /** A meeting that is typed up late takes nothing over from those held after it. `when` is empty until it is chosen. */
 export const meetingsUpTo = (when: string, meetings: readonly MeetingSummary[]): MeetingSummary[] =>
@@ -15,9 +16,13 @@ export const meetingsUpTo = (when: string, meetings: readonly MeetingSummary[]):
 export const leftOpenBy = (meetings: readonly MeetingSummary[], items: readonly OpenItem[]): OpenItem[] =>
   items.filter(({ meeting }) => meetings.some(({ id }) => id === meeting))
 
+export type SkippedMatters = Readonly<Record<string, boolean>>
+
 /** A tick for each item, set at first, and the matters that are ticked. */
-export function useOpenItemTicks(offered: readonly OpenItem[]): { ticks: JSX.Element[]; matters: string[] } {
-  const [skipped, skip] = useState<Readonly<Record<string, boolean>>>({})
+export function openItemTicks(
+  offered: readonly OpenItem[],
+  [skipped, skip]: DraftField<SkippedMatters>,
+): { ticks: JSX.Element[]; matters: string[] } {
   const ticks = offered.map(({ matter, reason, name, owner, due, meetingTitle }) => (
     <label key={matter} class="choice">
       <input
@@ -47,7 +52,7 @@ export function OpenItems({
   const { data, fault, reload } = useLoaded(path)
   const meetings = useLoaded('/meetings')
   const earlier = meetingsUpTo(meeting.when, meetings.data ?? [])
-  const { ticks, matters } = useOpenItemTicks(leftOpenBy(earlier, data ?? []))
+  const { ticks, matters } = openItemTicks(leftOpenBy(earlier, data ?? []), useState<SkippedMatters>({}))
   const action = useAction()
   const failure = fault ?? meetings.fault
   if (ticks.length === 0) return failure ? <Fault>{failure}</Fault> : null

@@ -1,16 +1,26 @@
 // The agenda of a meeting round a table: the typed items, and among them those that Plenum adds.
 
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
 import type { OpenItem } from '../../../association/data.ts'
 import type { Rules } from '../../../meeting/assembly/data.ts'
 import { isLastBusiness, isLastMinutes, isMattersArising } from '../../../meeting/voting/item-kinds.ts'
 import { type Addition, AgendaPreview } from '../forms/prepare/agenda-preview.tsx'
 import { usePastedAgenda } from '../forms/prepare/pasted-agenda.ts'
-import { type PastedItem, sentFields, type SentItem } from '../forms/prepare/pasted-items.ts'
+import {
+  type Corrections,
+  type PastedItem,
+  sentFields,
+  type SentItem,
+} from '../forms/prepare/pasted-items.ts'
 import { List } from '../forms/rules/fields.tsx'
 import { t as prepareText } from '../forms/rules/texts.ts'
 import { t } from './texts.ts'
+import type { DraftField } from '../kit/drafts/use-draft.ts'
+
+/** For what Plenum adds, the key of the typed item that it joins. */
+export type Joins = Readonly<Record<string, string>>
+
+type TypedAgenda = Readonly<{ text: string; corrections: DraftField<Corrections>; joins: DraftField<Joins> }>
 
 type TableAgenda = Readonly<{
   preview: JSX.Element
@@ -32,8 +42,7 @@ type Placer = (
 ) => { own: PastedItem | undefined; addition: Addition }
 
 /** An item is added, unless one of `candidates` is that item already: by its title, or as the secretary says. */
-function usePlacer(): Placer {
-  const [chosen, choose] = useState<Readonly<Record<string, string>>>({})
+function placerFor([chosen, choose]: DraftField<Joins>): Placer {
   return ({ key, title, before, joins }, candidates, isItsTitle) => {
     const [fitting, another] = candidates.filter((one) => isItsTitle(one.title))
     const own = key in chosen || another ? candidates.find((one) => one.key === chosen[key]) : fitting
@@ -58,18 +67,18 @@ function usePlacer(): Placer {
 
 /** `toApprove` is the title of the meeting whose minutes are put. */
 export function useTableAgenda(
-  text: string,
+  { text, corrections, joins }: TypedAgenda,
   toApprove: string | undefined,
   matters: readonly OpenItem[],
   majorities: Rules['majorities'],
 ): TableAgenda {
-  const agenda = usePastedAgenda(text, majorities)
+  const agenda = usePastedAgenda(text, corrections, majorities)
   const { items } = agenda
   const mainItems = items.filter(({ level }) => level === 1)
   const end = mainItems.find(({ title }) => isLastBusiness(title))?.line ?? Number.MAX_SAFE_INTEGER
   const firstTask = matters.find(({ reason }) => reason === 'task')
   const withoutSubItems = items.filter(({ level }, at) => (items[at + 1]?.level ?? 1) <= level)
-  const place = usePlacer()
+  const place = placerFor(joins)
   const minutes = place(
     {
       key: 'minutes',

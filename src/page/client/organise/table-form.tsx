@@ -1,22 +1,26 @@
 // One form calls a committee's meeting. It begins with what the group's last one had.
 
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useMemo, useState } from 'preact/hooks'
 import type { GroupData, MeetingSummary, OpenItem, Person } from '../../../association/data.ts'
 import { sortedByLastName } from '../../../meeting/model/last-name.ts'
 import type { Rules } from '../../../meeting/assembly/data.ts'
 import { usualRules } from '../../../meeting/voting/usual-rules.ts'
 import { maxAtTable } from '../../../meeting/parts/hall/data.ts'
 import { LimitedInput } from '../kit/limited.tsx'
-import { leftOpenBy, meetingsUpTo, useOpenItemTicks } from './open-items.tsx'
+import { leftOpenBy, meetingsUpTo, openItemTicks, type SkippedMatters } from './open-items.tsx'
 import { addressOf, call, Refused, useAction, useLoaded } from './api.ts'
 import { Fault, Field, Form } from './controls.tsx'
 import { goTo, type SectionProps } from './section.ts'
 import { t } from './texts.ts'
 import { WhenField } from './when-field.tsx'
 import { ownZone } from './zone-field.tsx'
-import { useTableAgenda } from './table-agenda.tsx'
+import { type Joins, useTableAgenda } from './table-agenda.tsx'
 import { wallNow } from '../kit/clock.ts'
+import { useDraft } from '../kit/drafts/use-draft.ts'
+import { sendOnce, useOwnDrafts } from './drafts.ts'
+import type { Corrections } from '../forms/prepare/pasted-items.ts'
+import { Tick } from '../forms/rules/fields.tsx'
 
 export const fitsTable = ({ members }: GroupData): boolean =>
   members.length > 0 && members.length <= maxAtTable
@@ -68,9 +72,17 @@ type Precedent = Readonly<{
   unapproved: readonly MeetingSummary[]
 }>
 
-export function NewTable({ group, ...props }: SectionProps & { group: number }): JSX.Element {
+const formPrefix = 'table '
+
+/** Without a group, it is that of the latest draft. */
+export function NewTable({ group: asked, ...props }: SectionProps & { group: number }): JSX.Element {
+  const drafts = useOwnDrafts()
+  const group = useMemo(() => {
+    const latest = drafts.list().find(({ form }) => form.startsWith(formPrefix))
+    return asked || Number(latest?.form.slice(formPrefix.length) ?? 0)
+  }, [asked])
+  const [carriedTo, setCarriedTo] = useState(0)
   const { data, fault } = useLoaded(`table ${group}`, async () => ({ precedent: await readPrecedent(group) }))
-  const [agenda, setAgenda] = useState('')
   return (
     <>
       <h2>{t('new.table')}</h2>
@@ -80,8 +92,8 @@ export function NewTable({ group, ...props }: SectionProps & { group: number }):
           key={data.precedent.group.id}
           {...props}
           {...data.precedent}
-          agenda={agenda}
-          onAgenda={setAgenda}
+          carriedTo={carriedTo}
+          onCarry={setCarriedTo}
         />
       )}
       {data?.precedent === null && (
@@ -93,7 +105,8 @@ export function NewTable({ group, ...props }: SectionProps & { group: number }):
   )
 }
 
-type FormProps = SectionProps & Precedent & { agenda: string; onAgenda: (agenda: string) => void }
+/** `carriedTo` is the group to which the typed agenda has just gone along. That is no draft from last time. */
+type FormProps = SectionProps & Precedent & { carriedTo: number; onCarry: (group: number) => void }
 
 function TableForm({
   association,
@@ -108,36 +121,54 @@ function TableForm({
   held,
   unapproved,
   openItems,
-  agenda,
-  onAgenda,
+  carriedTo,
+  onCarry,
 }: FormProps): JSX.Element {
   const action = useAction()
-  const [plan, setPlan] = useState({
+  const drafts = useOwnDrafts()
+  const first = {
     when: '',
     place: last?.place ?? '',
     chair: String(members.find(({ id }) => id === last?.chairs[0]?.id)?.id ?? ''),
     quorum: String(quorum),
-  })
+    approves: true,
+    castingVote: hasCastingVote,
+    agenda: '',
+    corrections: {} as Corrections,
+    joins: {} as Joins,
+    skipped: {} as SkippedMatters,
+  }
+  const draft = useDraft(drafts, formPrefix + group.id, first, (typed) => [typed.agenda])
+  const { approves, castingVote, ...plan } = draft.values
   const earlier = meetingsUpTo(plan.when, held)
   const toApprove = unapproved.find(({ id }) => id === earlier[0]?.id)
-  const { ticks, matters } = useOpenItemTicks(leftOpenBy(earlier, openItems))
-  const [approves, setApproves] = useState(true)
-  const [castingVote, setCastingVote] = useState(hasCastingVote)
+  const { ticks, matters } = openItemTicks(leftOpenBy(earlier, openItems), draft.field('skipped'))
   const { preview, fields } = useTableAgenda(
-    agenda,
+    { text: plan.agenda, corrections: draft.field('corrections'), joins: draft.field('joins') },
     approves ? toApprove?.title : undefined,
     openItems.filter(({ matter }) => matters.includes(matter)),
     majorities,
   )
-  const typed = (name: keyof typeof plan) => ({
+  const typed = (name: 'when' | 'place' | 'chair' | 'quorum' | 'agenda') => ({
     value: plan[name],
     onInput: ({ currentTarget: { value } }: { currentTarget: { value: string } }) =>
-      setPlan((before) => ({ ...before, [name]: value })),
+      draft.change({ [name]: value }),
   })
 
   const zone = last?.zone ?? association.zone ?? ownZone()
   const today = new Date(wallNow()).toLocaleDateString('sv', { timeZone: zone })
   const isToTypeUp = plan.when !== '' && plan.when < today && !association.mailsOnly
+
+  /** The agenda goes along, unless that group has a draft of its own. */
+  function chooseGroup(id: string): void {
+    const { agenda, corrections } = plan
+    if (!drafts.read(formPrefix + id)) {
+      drafts.write(formPrefix + id, { changed: { agenda, corrections }, base: {}, words: agenda })
+      draft.end()
+      onCarry(Number(id))
+    }
+    location.replace(`#table/${id}`)
+  }
 
   async function save(): Promise<void> {
     if (!fields) throw new Refused('unclearAgenda')
@@ -147,7 +178,7 @@ function TableForm({
       month: 'long',
       timeZone: 'UTC',
     })
-    const { id } = await call('POST', '/meetings', {
+    const meeting = {
       title: `${Array.from(group.name).slice(0, 75).join('')}, ${day}`,
       when: plan.when,
       zone,
@@ -165,20 +196,24 @@ function TableForm({
         matters,
         minutesOf: approves ? toApprove?.id : null,
       },
-    })
+    }
+    const { id } = await sendOnce(draft, meeting, (body) => call('POST', '/meetings', body))
+    draft.end()
     if (isToTypeUp) return location.assign(addressOf(`/meetings/${id}/visit?to=run`))
     await onChange()
     goTo(`meeting/${id}/invitations`)
   }
 
   return (
-    <Form action={action} submit={t(isToTypeUp ? 'table.open' : 'meeting.create')} onSubmit={save}>
+    <Form
+      action={action}
+      submit={t(isToTypeUp ? 'table.open' : 'meeting.create')}
+      onSubmit={save}
+      draft={carriedTo === group.id ? { ...draft, found: null } : draft}
+    >
       <div class="pair">
         <Field label={t('meeting.who')}>
-          <select
-            value={group.id}
-            onChange={({ currentTarget }) => location.replace(`#table/${currentTarget.value}`)}
-          >
+          <select value={group.id} onChange={({ currentTarget }) => chooseGroup(currentTarget.value)}>
             {groups.map((one) => (
               <option key={one.id} value={one.id}>{`${one.name} (${t.number(one.members.length)})`}</option>
             ))}
@@ -201,24 +236,21 @@ function TableForm({
           <LimitedInput limit={200} {...typed('place')} />
         </Field>
       </div>
-      <label class="choice">
-        <input type="checkbox" checked={castingVote} onChange={() => setCastingVote(!castingVote)} />
-        {t('table.castingVote')}
-      </label>
+      <Tick
+        label={t('table.castingVote')}
+        value={castingVote}
+        onChange={(isOn) => draft.change({ castingVote: isOn })}
+      />
       {toApprove && (
-        <label class="choice">
-          <input type="checkbox" checked={approves} onChange={() => setApproves(!approves)} />
-          {t('table.approve', { title: toApprove.title })}
-        </label>
+        <Tick
+          label={t('table.approve', { title: toApprove.title })}
+          value={approves}
+          onChange={(isOn) => draft.change({ approves: isOn })}
+        />
       )}
       {ticks}
       <Field label={t('table.agenda')}>
-        <textarea
-          rows={4}
-          dir="auto"
-          value={agenda}
-          onInput={({ currentTarget }) => onAgenda(currentTarget.value)}
-        />
+        <textarea rows={4} dir="auto" {...typed('agenda')} />
       </Field>
       {preview}
       {quorum !== null && (

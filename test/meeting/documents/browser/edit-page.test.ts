@@ -83,5 +83,5 @@ test('Back brings no old text beside the version of another editor', { skip: noC
   await press(button(page, 'Save'))
   await link(page, 'Edit').waitFor()
   assert.match(await page.locator('main').innerText(), /the orchard/)
-  assert.deepEqual(asked, ['beforeunload'])
+  assert.deepEqual(asked, ['confirm'])
 })

@@ -295,7 +295,9 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     await scrollAndPress(button(chair, '1 Lights'))
     await chair.getByLabel('Wording of the motion').fill('Lanterns are bought.')
     await open('Bo')
-    await assertInSight(chair.getByRole('alert').filter({ hasText: 'Lanterns are bought.' }))
+    const words = chair.getByRole('region', { name: 'Not saved' }).getByLabel('Item: 1 Lights')
+    await assertInSight(words)
+    assert.equal(await words.inputValue(), 'Lanterns are bought.')
     await lookAt(chair, 'one-text-rescued')
   })
 

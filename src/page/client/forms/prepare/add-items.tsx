@@ -8,11 +8,17 @@ import { AskDialog } from '../../kit/dialog.tsx'
 import { TextField, Tick } from '../rules/fields.tsx'
 import { AgendaPreview } from './agenda-preview.tsx'
 import { bytesOf, maxCommandBytes, type PastedAgenda, usePastedAgenda } from './pasted-agenda.ts'
-import { sentFields } from './pasted-items.ts'
-import { Panel, type PanelProps, useSend } from './panel.tsx'
+import { type Corrections, sentFields } from './pasted-items.ts'
+import { Panel, type PanelProps } from './panel.tsx'
 import { t } from '../rules/texts.ts'
+import { useDraft } from '../../kit/drafts/use-draft.ts'
+import { formName } from '../unsaved/form-names.ts'
+import { useMeetingDrafts } from '../unsaved/meeting-drafts.ts'
+import { useSendDraft } from '../unsaved/send-draft.tsx'
 
 const maxNamed = 12
+
+const blank = { text: '', corrections: {} as Corrections, wantsReplace: false, keepsWording: true }
 
 /** The words around the agenda, if there are any, and if they fit their limits and the frame. */
 function wordingOf(
@@ -35,17 +41,18 @@ function wordingOf(
 /** Adds typed items or those of a pasted invitation, after showing them. Until the opening they can replace the agenda. */
 export function AddItems({ state, onClose }: PanelProps): JSX.Element {
   const { agenda } = state
-  const [text, write] = useState('')
-  const [wantsReplace, setReplace] = useState(false)
-  const [keepsWording, setKeepsWording] = useState(true)
+  const draft = useDraft(useMeetingDrafts(), formName('newItems'), blank, (typed) => [typed.text])
+  const [text, write] = draft.field('text')
+  const [wantsReplace, setReplace] = draft.field('wantsReplace')
+  const [keepsWording, setKeepsWording] = draft.field('keepsWording')
   const [isAsking, setAsking] = useState(false)
   const [isPasted, setPasted] = useState(false)
-  const { send, isBusy } = useSend(state, onClose)
+  const { send, isBusy } = useSendDraft(state, draft, onClose)
   const { majorities = {} } = state.assembly?.rules ?? {}
   const isPending = state.meeting?.state === 'pending'
   const mayReplace = isPending && agenda.some(({ proposed }) => !proposed)
   const replace = wantsReplace && mayReplace
-  const pasted = usePastedAgenda(text, majorities, replace ? agenda : [])
+  const pasted = usePastedAgenda(text, draft.field('corrections'), majorities, replace ? agenda : [])
   const { items } = pasted
   const offered = isPending ? wordingOf(text, pasted) : null
   const wording = keepsWording ? offered : null
@@ -76,6 +83,7 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
         )
       }
       step={isChecking ? 'check' : 'text'}
+      draft={draft}
       onClose={onClose}
       save={{
         label: replace ? t('paste.replace') : t('paste.add', { n: items.length }),

@@ -4,10 +4,15 @@ import type { State } from '../../live/state.ts'
 import { AddItems } from './add-items.tsx'
 import { AgendaTable } from './agenda-table.tsx'
 import { ItemForm } from './item-form.tsx'
-import { Panel, type PanelProps, useSend } from './panel.tsx'
+import { Panel, type PanelProps } from './panel.tsx'
 import { KeptPolls, Proposals } from './proposals.tsx'
 import { clausesOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { t } from '../rules/texts.ts'
+import { useSend } from '../../live/send.ts'
+import type { Drafts } from '../../kit/drafts/store.ts'
+import { placeOfForm } from '../unsaved/form-names.ts'
+import { LeftDrafts } from '../unsaved/left-drafts.tsx'
+import { useMeetingDrafts } from '../unsaved/meeting-drafts.ts'
 
 type Agenda = {
   /** The form that is in use in place of the table. */
@@ -17,9 +22,21 @@ type Agenda = {
   add: () => void
 }
 
+/** The form in which something was typed last, and not saved. */
+function formWithDraft(drafts: Drafts): number | 'new' | null {
+  for (const { form } of drafts.list()) {
+    const place = placeOfForm(form)
+    if (place?.kind === 'newItems') return 'new'
+    if (place?.kind === 'item' || place?.kind === 'subItem') return place.item
+  }
+  return null
+}
+
 /** The agenda's table, and the forms that are opened from it. */
 export function useAgenda(state: State): Agenda {
-  const [open, setOpen] = useState<number | 'new' | null>(null)
+  const drafts = useMeetingDrafts()
+  const isPending = state.meeting?.state === 'pending'
+  const [open, setOpen] = useState(() => (isPending ? formWithDraft(drafts) : null))
   const last = useRef(open)
   // The chair goes on where they were in a long table.
   useLayoutEffect(() => {
@@ -32,7 +49,6 @@ export function useAgenda(state: State): Agenda {
     if (typeof open === 'number' && !item) setOpen(null)
   }, [open, item])
   const props = { state, onClose: () => setOpen(null) }
-  const isPending = state.meeting?.state === 'pending'
   const withClauses = state.agenda
     .filter((one) => isPending && clausesOf(state.agenda, one).length > 0)
     .map(({ label, title }) => `${label} ${title}`)
@@ -52,6 +68,7 @@ export function useAgenda(state: State): Agenda {
     ),
     table: (
       <>
+        <LeftDrafts state={state} />
         <Proposals state={state} />
         <KeptPolls state={state} />
         {withClauses.length > 0 && <p role="status">{t('agenda.clauses', { items: t.list(withClauses) })}</p>}

@@ -14,7 +14,7 @@ export function Backers({ state, item }: { state: State; item: Item }): JSX.Elem
   const [chosen, choose] = useState<string | null>(null)
   const [typed, setTyped] = useState(nobody)
   const [recorded, setRecorded] = useState<string | null>(null)
-  const send = useSend(state, () => {
+  const { send, isBusy } = useSend(state, () => {
     setRecorded(chosen)
     setTyped(nobody)
     choose(null)
@@ -22,7 +22,7 @@ export function Backers({ state, item }: { state: State; item: Item }): JSX.Elem
   const nominee = item.candidates.find(({ name }) => name === chosen) ?? item.candidates.at(-1)
   if (!nominee) return null
   const { user, name } = nominee
-  const isReady = send !== null && `${typed.proposer}${typed.seconder}`.trim() !== ''
+  const isReady = !isBusy && `${typed.proposer}${typed.seconder}`.trim() !== ''
   const write = (names: Partial<typeof nobody>): void => {
     // A member may nominate another meanwhile.
     choose(name)

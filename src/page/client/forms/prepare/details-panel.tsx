@@ -1,19 +1,28 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
 import type { Details } from '../../live/assembly/protocol.ts'
 import { List, TextField } from '../rules/fields.tsx'
-import { Panel, type PanelProps, useSend } from './panel.tsx'
+import { Panel, type PanelProps } from './panel.tsx'
 import { t } from '../rules/texts.ts'
-import { reconcile, useSeen } from '../../kit/reconcile.tsx'
+import { reconcile } from '../../kit/reconcile.tsx'
 import { withBase } from '../../../../hub/base-stamps.ts'
+import { useDraft } from '../../kit/drafts/use-draft.ts'
+import { formName } from '../unsaved/form-names.ts'
+import { useMeetingDrafts } from '../unsaved/meeting-drafts.ts'
+import { useSendDraft } from '../unsaved/send-draft.tsx'
 
 /** What the head of the minutes says about the meeting. */
 export function DetailsPanel({ state, onClose }: PanelProps): JSX.Element {
   const { details, assembly } = state
+  const draft = useDraft(useMeetingDrafts(), formName('details'), details, (typed) => [
+    typed.association,
+    typed.kind,
+    typed.place,
+    typed.call,
+    typed.register,
+  ])
   // Only what was touched is sent, so that it overwrites nothing that an organiser has changed meanwhile.
-  const [changed, change] = useState<Partial<Details>>({})
-  const { send, isBusy } = useSend(state, onClose)
-  const seen = useSeen(details, changed)
+  const { changed, seen, change } = draft
+  const { send, isBusy } = useSendDraft(state, draft, onClose)
   const store = async (): Promise<void> => {
     const merged = await reconcile(seen, changed, details)
     if (merged) send({ type: 'details', ...withBase(merged, details) })
@@ -31,7 +40,7 @@ export function DetailsPanel({ state, onClose }: PanelProps): JSX.Element {
   ) => ({
     label: t(`details.${name}`),
     value: shown[name] ?? '',
-    onChange: (value: string) => change({ ...changed, [name]: value }),
+    onChange: (value: string) => change({ [name]: value }),
   })
   const here = new Intl.DateTimeFormat().resolvedOptions().timeZone
   const zones = new Set([
@@ -42,6 +51,7 @@ export function DetailsPanel({ state, onClose }: PanelProps): JSX.Element {
   return (
     <Panel
       title={t('details')}
+      draft={draft}
       onClose={onClose}
       save={{
         label: t('details.save'),

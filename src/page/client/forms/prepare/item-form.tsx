@@ -15,9 +15,9 @@ import { isChair, type State } from '../../live/state.ts'
 import { type Candidacy, CandidateList, commandOf } from './candidates.tsx'
 import { List, Pills, TextField, Tick } from '../rules/fields.tsx'
 import { hasVote, kinds } from './kinds.ts'
-import { Panel, type PanelProps, useSend } from './panel.tsx'
+import { Panel, type PanelProps } from './panel.tsx'
 import { t } from '../rules/texts.ts'
-import { reconcile, useSeen } from '../../kit/reconcile.tsx'
+import { reconcile } from '../../kit/reconcile.tsx'
 import { withBase } from '../../../../hub/base-stamps.ts'
 import { t as ofDesk } from '../terms/texts.ts'
 import { SubItemList } from '../../proceedings/items.tsx'
@@ -27,15 +27,24 @@ import { allClausesOf, clausesOf } from '../../../../meeting/parts/agenda/standi
 import { hasFailed, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { DoubtOnMajority } from '../rules/doubt.tsx'
 import { doubtInPreparation, withAnswer } from '../terms/open-majority.ts'
-import { useRescueAtOpening } from '../unsaved/at-opening.ts'
 import { ownDraft } from './own-draft.ts'
 import { draftFor } from '../../../../meeting/voting/item-terms.ts'
+import { useSend } from '../../live/send.ts'
+import { useDraft } from '../../kit/drafts/use-draft.ts'
+import { formName } from '../unsaved/form-names.ts'
+import { useMeetingDrafts } from '../unsaved/meeting-drafts.ts'
+import { useSendDraft } from '../unsaved/send-draft.tsx'
+import { nameIn } from '../../live/assembly/names.ts'
 
 type ItemProps = PanelProps & { item: Item }
 type Changed = Omit<ItemPatch, 'item' | 'state'>
+type ItemFields = Changed & { candidacies: readonly Candidacy[]; isRewritten: boolean }
 
 const isSame = (one: Candidate, other: Candidate): boolean =>
   one.user === other.user && (one.user !== null || one.name === other.name)
+
+const withMemberNamed = (one: Candidacy, nameOf: (user: number) => string): Candidacy =>
+  one.user === null ? one : { ...one, name: nameOf(one.user) }
 
 const candidatesAfter = (known: readonly Candidate[], changes: readonly Candidacy[]): Candidate[] => [
   ...known.filter((one) => !changes.some((change) => isSame(one, change))),
@@ -126,23 +135,33 @@ function AllowSecret({ state }: { state: State }): JSX.Element | null {
 
 /** Everything about one item, saved or cancelled as a whole. Only what was touched is sent. */
 export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Element {
-  const [changed, setChanged] = useState<Changed>({})
+  const drafts = useMeetingDrafts()
+  const form = useDraft<ItemFields>(
+    drafts,
+    // After a vote only the place can be changed. Words that were typed before it stay in their own draft.
+    known.voted ? `place ${known.id}` : formName('item', known.id),
+    { ...known, candidacies: [], isRewritten: false },
+    ({ title, text, background }) =>
+      title || text || background ? [title, text, background] : [known.title],
+  )
+  const { candidacies = [], isRewritten = false, ...changed } = form.changed
   // As they are typed: the stored form fills in a question that is empty.
   const [typed, setTyped] = useState<Draft | null>(null)
-  const [isRewritten, setRewritten] = useState(false)
-  const [isAdding, setAdding] = useState(false)
-  const [candidacies, setCandidacies] = useState<readonly Candidacy[]>([])
+  const [isAdding, setAdding] = useState(() => drafts.read(formName('subItem', known.id)) !== null)
   const removal = useSend(state, onClose)
   // The clauses go only once the text that replaces them is stored.
-  const { send, isBusy } = useSend(state, () =>
+  const { send, isBusy } = useSendDraft(state, form, () =>
     isRewritten
       ? removal.send(...clauses.map((one) => ({ type: 'removeitem', item: one.id }) as const))
       : onClose(),
   )
-  const item: Item = { ...known, ...changed, candidates: candidatesAfter(known.candidates, candidacies) }
+  const nameOf = (user: number): string =>
+    known.candidates.find((one) => one.user === user)?.name ?? nameIn(state, user)
+  const named = candidacies.map((one) => withMemberNamed(one, nameOf))
+  const item: Item = { ...known, ...changed, candidates: candidatesAfter(known.candidates, named) }
   const { id, kind, original } = item
   const change = (more: Changed): void => {
-    setChanged({ ...changed, ...more })
+    form.change(more)
     setTyped(null)
   }
   // What is inherited depends on the item's place and kind, which this form can change.
@@ -151,16 +170,14 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   const recast = (more: Changed): void =>
     change({ ...more, ...recastFields(state, { ...item, draft: own }, more) })
   const clauses = state.meeting?.state === 'pending' ? clausesOf(state.agenda, known) : []
-  const terms = typed ?? termsOf({ ...item, draft }, state)
+  const terms = typed && changed.draft ? typed : termsOf({ ...item, draft }, state)
   const isElection = kind === 'election' && item.state !== 'done'
   const isRewordedLate =
     state.meeting?.state === 'open' && kind === 'motion' && known.text !== '' && item.text !== known.text
   const isAnswerOutdated = item.text !== known.text && known.draft?.['majority'] === 'ordinary'
   const answered = isAnswerOutdated ? null : (known.draft ?? null)
-  useRescueAtOpening(state, [changed.title, changed.text, changed.background])
-  const seen = useSeen(known, changed)
   const store = async (): Promise<void> => {
-    const merged = await reconcile(seen, changed, known)
+    const merged = await reconcile(form.seen, changed, known)
     if (!merged) return
     send(
       ...(kind === 'motion' ? keepingRelations(state, known) : []),
@@ -181,17 +198,25 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
       </button>
     </div>
   )
+  function closeForGood(): void {
+    form.end()
+    onClose()
+  }
   if (isAdding) return <SubItemForm state={state} parent={known} onClose={() => setAdding(false)} />
   if (known.voted)
     return (
-      <Panel {...{ title, onClose, save }}>
+      <Panel {...{ title, onClose, save }} draft={form}>
         <p class="hint">{t('item.isVoted')}</p>
         {place}
         {subItems}
       </Panel>
     )
   return (
-    <Panel {...{ title, onClose, save }} tools={<Fate {...{ state, onClose }} item={known} />}>
+    <Panel
+      {...{ title, onClose, save }}
+      draft={form}
+      tools={<Fate state={state} item={known} onClose={closeForGood} />}
+    >
       <div class="prepare-columns of-item">
         <div class="prepare-body">
           <TextField
@@ -229,7 +254,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
               label={t('item.oneText')}
               value={isRewritten}
               onChange={(isOn) => {
-                setRewritten(isOn)
+                form.change({ isRewritten: isOn })
                 change({ text: isOn ? withClausesWritten(state.agenda, item) : known.text })
               }}
             />
@@ -255,7 +280,12 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
                 state={state}
                 candidates={item.candidates}
                 onChange={(one) =>
-                  setCandidacies([...candidacies.filter((other) => !isSame(one, other)), one])
+                  form.change({
+                    candidacies: [
+                      ...candidacies.filter((other) => !isSame(one, other)),
+                      withMemberNamed(one, () => ''),
+                    ],
+                  })
                 }
               />
             ) : (
@@ -296,7 +326,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
               {...{ state, item, terms }}
               proposed={proposedTerms(terms, item, state)}
               onChange={(next) => {
-                setChanged({ ...changed, draft: ownDraft(next, item, state) })
+                form.change({ draft: ownDraft(next, item, state) })
                 setTyped(next)
               }}
             />

@@ -1,10 +1,10 @@
 import { type ComponentChildren, createContext, type JSX } from 'preact'
-import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { useTools } from '../../live/hooks.ts'
-import type { Command } from '../../live/protocol.ts'
-import { pendingIn, type State } from '../../live/state.ts'
+import { useContext, useId, useLayoutEffect, useRef } from 'preact/hooks'
+import type { State } from '../../live/state.ts'
 import { t } from '../rules/texts.ts'
 import { useLeaveWarning } from '../../kit/leave-warning.ts'
+import { DraftNotice } from '../../kit/drafts/notice.tsx'
+import type { DraftHandle } from '../../kit/drafts/use-draft.ts'
 
 export type Main = { label: string; onPress: () => void; disabled?: boolean }
 export type PanelProps = { state: State; onClose: () => void }
@@ -24,14 +24,16 @@ type Props = {
   instead?: Main
   /** When this changes, the panel begins at its top again. */
   step?: string
+  /** Without one, the form asks before typed words are left. */
+  draft?: DraftHandle
 }
 
 /** The frame of everything that is prepared: a title, the content, and a way out. */
-export function Panel({ title, children, tools, onClose, save, instead, step }: Props): JSX.Element {
+export function Panel({ title, children, tools, onClose, save, instead, step, draft }: Props): JSX.Element {
   const id = useId()
   const form = useRef<HTMLFormElement>(null)
   const frame = useRef<HTMLElement>(null)
-  const { onInput } = useLeaveWarning()
+  const { onInput } = useLeaveWarning(!draft)
   const setMain = useContext(MainContext)
   const { label = t('done'), disabled = false } = save ?? instead ?? {}
   const close = useRef(onClose)
@@ -48,6 +50,10 @@ export function Panel({ title, children, tools, onClose, save, instead, step }: 
     )
     ;(first ?? frame.current?.querySelector('h2'))?.focus({ preventScroll: true })
   }, [step])
+  function cancel(): void {
+    draft?.discard()
+    onClose()
+  }
   return (
     <section class="prepare" aria-labelledby={id} ref={frame}>
       <div class="prepare-head">
@@ -57,7 +63,7 @@ export function Panel({ title, children, tools, onClose, save, instead, step }: 
         <div class="row">
           {tools}
           {(save || !setMain) && (
-            <button type="button" onClick={onClose}>
+            <button type="button" onClick={cancel}>
               {save ? t('cancel') : t('close')}
             </button>
           )}
@@ -75,6 +81,7 @@ export function Panel({ title, children, tools, onClose, save, instead, step }: 
             if (!disabled) save.onPress()
           }}
         >
+          {draft && <DraftNotice {...draft} />}
           {children}
           <div class="prepare-foot" hidden={setMain !== null}>
             <button class="main" aria-disabled={disabled}>
@@ -87,23 +94,4 @@ export function Panel({ title, children, tools, onClose, save, instead, step }: 
       )}
     </section>
   )
-}
-
-/** Gives commands, and calls `onDone` when all are stored. After a refusal the form stays, with what was typed. */
-export function useSend(
-  { queue, refusals, phase }: State,
-  onDone: () => void,
-): { send: (...commands: Command[]) => void; isBusy: boolean; isSent: boolean } {
-  const { client } = useTools()
-  const [sent, setSent] = useState<readonly string[] | null>(null)
-  useEffect(() => {
-    if (!sent || pendingIn(client.state).some((id) => sent.includes(id))) return
-    setSent(null)
-    if (!client.state.refusals.some(({ key }) => sent.includes(key))) onDone()
-  }, [sent, queue, refusals])
-  return {
-    send: (...commands) => setSent(commands.map((command) => client.give(command))),
-    isSent: sent !== null,
-    isBusy: sent !== null || phase.type !== 'in',
-  }
 }

@@ -1,6 +1,6 @@
-// Reads a typed or pasted agenda, and keeps what is corrected in its preview.
+// Reads a typed or pasted agenda, with what is corrected in its preview.
 
-import { useMemo, useState } from 'preact/hooks'
+import { useMemo } from 'preact/hooks'
 import type { ItemData } from '../../../../meeting/parts/agenda/data.ts'
 import {
   type Invitation,
@@ -17,6 +17,7 @@ import {
   sentFields,
 } from './pasted-items.ts'
 import type { PastedLine } from './pasted-lines.ts'
+import type { DraftField } from '../../kit/drafts/use-draft.ts'
 
 /** The items travel in one frame, and a larger one ends the connection. */
 export const maxCommandBytes = 60_000
@@ -53,11 +54,11 @@ export const bytesOf = (items: readonly PastedItem[], more?: object): number =>
 
 export function usePastedAgenda(
   text: string,
+  [corrections, setCorrections]: DraftField<Corrections>,
   majorities: object,
   replaced: readonly ItemData[] = [],
 ): PastedAgenda {
   const reading = useMemo(() => understand(text), [text])
-  const [corrections, setCorrections] = useState<Corrections>({})
   const { lines, items } = correctedAgenda(reading.lines, corrections, majorities, replaced)
   return {
     invitation: reading.invitation,

@@ -10,9 +10,10 @@ import type { State } from '../../live/state.ts'
 import { ChosenMember } from './chosen-member.tsx'
 import { TextField, Tick } from '../rules/fields.tsx'
 import type { Named } from '../member-picker.tsx'
-import { type Main, Panel, type PanelProps, useSend } from './panel.tsx'
+import { type Main, Panel, type PanelProps } from './panel.tsx'
 import { voidUnder } from '../rules/rules.ts'
 import { t } from '../rules/texts.ts'
+import { useSend } from '../../live/send.ts'
 
 const maxListed = 50
 

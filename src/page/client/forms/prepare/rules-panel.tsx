@@ -6,7 +6,7 @@ import { AskDialog } from '../../kit/dialog.tsx'
 import type { Rules } from '../../live/assembly/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { NumberField, Tick } from '../rules/fields.tsx'
-import { Panel, type PanelProps, useSend } from './panel.tsx'
+import { Panel, type PanelProps } from './panel.tsx'
 import { PlainHttp } from './plain-http.tsx'
 import { t } from '../rules/texts.ts'
 import { AdvanceVotes } from './rules-advance.tsx'
@@ -22,6 +22,7 @@ import { Section } from './section.tsx'
 import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
 import { groupLimits } from '../../../../secretariat/group-data.ts'
 import { reconcile } from '../../kit/reconcile.tsx'
+import { useSend } from '../../live/send.ts'
 
 const maxNamed = 10
 

@@ -5,8 +5,9 @@ import { nameSearch } from '../../../../edge/text/search-text.ts'
 import type { Found } from '../../live/assembly/protocol.ts'
 import { useTools } from '../../live/hooks.ts'
 import { TextField } from '../rules/fields.tsx'
-import { Panel, type PanelProps, useSend } from './panel.tsx'
+import { Panel, type PanelProps } from './panel.tsx'
 import { t } from '../rules/texts.ts'
+import { useSend } from '../../live/send.ts'
 
 /** The server finds, and takes, this many at a time. */
 const pageSize = 100

@@ -1,5 +1,4 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
 import { List, Pills, TextField } from '../rules/fields.tsx'
 import { t } from '../rules/texts.ts'
 import { type Item, takesSubItems } from '../../live/assembly/items.ts'
@@ -9,22 +8,33 @@ import { draftFor } from '../../../../meeting/voting/item-terms.ts'
 import { DoubtOnMajority } from '../rules/doubt.tsx'
 import { doubtInPreparation, withAnswer } from '../terms/open-majority.ts'
 import { termsSettingOf } from '../terms/terms.ts'
-import { useRescueAtOpening } from '../unsaved/at-opening.ts'
 import { kinds } from './kinds.ts'
-import { Panel, type PanelProps, useSend } from './panel.tsx'
+import { Panel, type PanelProps } from './panel.tsx'
 import { descendantsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import { type RelatedItem, relationOf, wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { type Relation, relations } from '../../../../meeting/parts/agenda/standing/data.ts'
+import { useDraft } from '../../kit/drafts/use-draft.ts'
+import { formName } from '../unsaved/form-names.ts'
+import { useMeetingDrafts } from '../unsaved/meeting-drafts.ts'
+import { useSendDraft } from '../unsaved/send-draft.tsx'
+
+const noWords = { title: '', text: '', background: '', mover: '', seconder: '' }
+
+type SubItemFields = typeof noWords & { kind: Item['kind']; placing: Placing; majority?: string }
 
 export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: Item }): JSX.Element {
-  const [kind, setKind] = useState<Item['kind']>(parent.kind === 'other' ? 'motion' : parent.kind)
-  const [typed, setTyped] = useState({ title: '', text: '', background: '', mover: '', seconder: '' })
-  const { send, isBusy } = useSend(state, onClose)
+  const draft = useDraft<SubItemFields>(
+    useMeetingDrafts(),
+    formName('subItem', parent.id),
+    { ...noWords, kind: parent.kind === 'other' ? 'motion' : parent.kind, placing: usualPlacing },
+    ({ title, text, background }) => [title, text, background],
+  )
+  const { kind, placing, majority, ...typed } = draft.values
+  const { send, isBusy } = useSendDraft(state, draft, onClose)
   const field = (name: keyof typeof typed): { value: string; onChange: (value: string) => void } => ({
     value: typed[name],
-    onChange: (value) => setTyped({ ...typed, [name]: value }),
+    onChange: (value) => draft.change({ [name]: value }),
   })
-  const [placing, place] = useState(usualPlacing)
   const motion = { parent: parent.id, title: typed.title, text: typed.text }
   const placed = kind === 'motion' ? placedFields(state, motion, placing) : {}
   const item: Item = { ...parent, id: 0, kind, draft: null, ...motion, ...placed }
@@ -32,13 +42,12 @@ export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: I
     ...item,
     draft: draftFor(state.agenda, item, termsSettingOf(state)),
   })
-  const [majority, setMajority] = useState<string>()
   const answer = doubt && majority ? { draft: withAnswer(placed.draft, majority) } : {}
   const onPress = (): void => send({ type: 'item', parent: parent.id, kind, ...placed, ...answer, ...typed })
-  useRescueAtOpening(state, [typed.title, typed.text, typed.background])
   return (
     <Panel
       title={t('item.newUnder', { label: parent.label, title: parent.title })}
+      draft={draft}
       onClose={onClose}
       save={{ label: t('item.save'), disabled: isBusy, onPress }}
     >
@@ -48,9 +57,11 @@ export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: I
         isLabelHidden
         value={kind}
         options={kinds.map((one) => [one, t(`kind.${one}`)])}
-        onChange={setKind}
+        onChange={(kind) => draft.change({ kind })}
       />
-      {kind === 'motion' && <PlacingFields {...{ state, motion, placing }} onChange={place} />}
+      {kind === 'motion' && (
+        <PlacingFields {...{ state, motion, placing }} onChange={(placing) => draft.change({ placing })} />
+      )}
       <TextField
         label={t(kind === 'motion' ? 'item.motionText' : 'item.text')}
         limit={10_000}
@@ -62,7 +73,7 @@ export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: I
         majorities={state.assembly?.rules.majorities ?? {}}
         value={majority}
         isRequired={Boolean(state.assembly?.rules.advance)}
-        onAnswer={setMajority}
+        onAnswer={(majority) => draft.change({ majority })}
       />
       {(kind === 'motion' || typed.background !== '') && (
         <TextField label={t('item.background')} limit={10_000} rows={2} {...field('background')} />

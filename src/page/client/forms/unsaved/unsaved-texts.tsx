@@ -1,50 +1,62 @@
 import type { JSX } from 'preact'
-import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import english from '../../../../texts/en/unsaved.json' with { type: 'json' }
 import { catalogue } from '../../kit/texts.ts'
-import type { Vault } from '../../kit/vault.ts'
-import { headingsName } from './names.ts'
-import { readUnsavedTexts, type StoredNotes, type UnsavedText } from './read.ts'
+import { readForms, readUnsavedTexts, type StoredNotes, type UnsavedText } from './read.ts'
+import type { Drafts } from '../../kit/drafts/store.ts'
+import { useDraftList } from '../../kit/drafts/use-draft.ts'
+import { isOfPreparation } from './form-names.ts'
 
 const t = catalogue(english)
 
-/** Shows what was typed at the desk or the table and can no longer be saved, so that it can be copied into the minutes. */
-export function UnsavedTexts({ vault, agenda }: { vault: Vault; agenda: StoredNotes }): JSX.Element | null {
-  const [discarded, countDiscarded] = useState(0)
-  const texts = readUnsavedTexts(vault, agenda)
-  const headings = vault.read<Record<number, string>>(headingsName, {})
+type UnsavedProps = {
+  drafts: Drafts
+  headings: Readonly<Record<number, string>>
+  agenda?: StoredNotes
+  /** Leaves out what the desk and the table show in their own fields. */
+  canStillSave?: boolean
+}
+
+/** Shows drafts whose forms have gone, so that their words can be copied. */
+export function UnsavedTexts({
+  drafts,
+  headings,
+  agenda = [],
+  canStillSave,
+}: UnsavedProps): JSX.Element | null {
+  const id = useId()
+  const list = useDraftList(drafts)
+  const texts = canStillSave
+    ? readForms(drafts, list).filter(({ kind }) => isOfPreparation(kind))
+    : readUnsavedTexts(drafts, agenda)
   const isShown = texts.length > 0
   useLayoutEffect(() => {
-    if (isShown) scrollTo(0, 0)
+    if (isShown && !canStillSave) scrollTo(0, 0)
   }, [isShown])
   if (!isShown) return null
   return (
-    <section class="unsaved" aria-labelledby="unsaved-title">
+    <section class={canStillSave ? 'unsaved inset' : 'unsaved'} aria-labelledby={id}>
       <div role="alert">
-        <h2 id="unsaved-title">{t('title')}</h2>
-        <p>{t('about')}</p>
+        <h2 id={id}>{t('title')}</h2>
+        <p>{t(canStillSave ? 'aboutLeft' : 'about')}</p>
       </div>
       {texts.map((unsaved) => (
         <CopyableText
-          key={`${unsaved.kind} ${unsaved.item}`}
+          key={`${unsaved.form} ${unsaved.item}`}
           unsaved={unsaved}
           heading={unsaved.item === null ? undefined : headings[unsaved.item]}
-          onDiscard={() => {
-            unsaved.discard()
-            countDiscarded(discarded + 1)
-          }}
         />
       ))}
     </section>
   )
 }
 
-type CopyableProps = { unsaved: UnsavedText; heading: string | undefined; onDiscard: () => void }
+type CopyableProps = { unsaved: UnsavedText; heading: string | undefined }
 
-function CopyableText({ unsaved: { kind, item, text }, heading, onDiscard }: CopyableProps): JSX.Element {
+function CopyableText({ unsaved: { kind, text, discard }, heading }: CopyableProps): JSX.Element {
   const field = useRef<HTMLTextAreaElement>(null)
   const [copied, setCopied] = useState<'copied' | 'notCopied' | null>(null)
-  const id = `unsaved-${kind}-${item}`
+  const id = useId()
   async function copy(): Promise<void> {
     try {
       await navigator.clipboard.writeText(text)
@@ -64,7 +76,7 @@ function CopyableText({ unsaved: { kind, item, text }, heading, onDiscard }: Cop
         </button>
         <span role="status">{copied && t(copied)}</span>
         {/* The next text's button may be in the same place by the second click of a double click. */}
-        <button type="button" class="link" onClick={({ detail }) => detail < 2 && onDiscard()}>
+        <button type="button" class="link" onClick={({ detail }) => detail < 2 && discard()}>
           {t('discard')}
         </button>
       </p>

@@ -24,7 +24,7 @@ export function RecordDemand({ state }: { state: State }): JSX.Element | null {
   const [isAsking, setAsking] = useState(false)
   const [name, write] = useState('')
   const [chosen, choose] = useState('')
-  const send = useSend(state, () => write(''))
+  const { send, isBusy } = useSend(state, () => write(''))
   const declared = declarations.find(({ poll }) => String(poll) === chosen) ?? declarations.at(-1)
   if (!declared) return null
   return (
@@ -38,8 +38,8 @@ export function RecordDemand({ state }: { state: State }): JSX.Element | null {
           yes={t('demand.yes')}
           no={t('do.back')}
           isHarmless
-          isIncomplete={!send || name.trim() === ''}
-          onYes={() => send?.({ type: 'demandcount', poll: declared.poll, name })}
+          isIncomplete={isBusy || name.trim() === ''}
+          onYes={() => send({ type: 'demandcount', poll: declared.poll, name })}
           onClose={() => setAsking(false)}
         >
           <List

@@ -35,6 +35,8 @@ import { Footer } from '../../ballot/footer.tsx'
 import { takeLinkedSheet } from '../member/sheets.ts'
 import { NoChair } from './no-chair.tsx'
 import { takesSubItems } from '../../live/assembly/items.ts'
+import { mayLeaveForms } from '../../kit/leave-warning.ts'
+import { StepDrafts } from './step-drafts.tsx'
 
 /** `onTable` is null unless the meeting can be held on one page. `broughtItem` is the item for which that page was left. */
 type DeskProps = Common & { state: State; onTable: (() => void) | null; broughtItem: number | null }
@@ -74,7 +76,9 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
     showTab('now')
     scrollTo(0, 0)
   }
-  useStepBack(isPanelShown ? () => open(null) : tab === 'now' ? null : () => showTab('now'))
+  useStepBack(
+    isPanelShown ? () => mayLeaveForms() && open(null) : tab === 'now' ? null : () => showTab('now'),
+  )
   const latest = useRef({ change, open })
   latest.current = { change, open }
   const pick = useCallback((picked: number) => {
@@ -176,6 +180,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
                 />
               </CountWriting.Provider>
             )}
+            <StepDrafts {...{ state, phase, local, isPanelShown }} onChange={change} />
             <NoChair state={state} />
             {editable && <StepTasks state={state} item={editable} />}
             {unrecorded}

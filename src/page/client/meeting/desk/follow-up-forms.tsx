@@ -1,41 +1,40 @@
 import type { ComponentChildren, JSX } from 'preact'
-import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useRef } from 'preact/hooks'
 import { withBase } from '../../../../hub/base-stamps.ts'
 import { canBeReadAgain } from '../../../../meeting/parts/agenda/still-open.ts'
 import type { TimedNote } from '../../../../meeting/parts/timed-notes/data.ts'
-import { MemberPicker } from '../../forms/member-picker.tsx'
+import { AskForMembers, MemberPicker } from '../../forms/member-picker.tsx'
 import { Text } from '../../forms/terms/fields.tsx'
 import { t } from '../../forms/terms/texts.ts'
 import { reconcile } from '../../kit/reconcile.tsx'
 import type { Item } from '../../live/assembly/items.ts'
 import type { OwnerAndDay } from '../../live/assembly/protocol.ts'
-import { useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
-import { type PanelProps, useSend } from '../../forms/prepare/panel.tsx'
-import { keepUnsaved, readKept, type UnsavedEntry } from './unsaved-entries.tsx'
+import type { PanelProps } from '../../forms/prepare/panel.tsx'
+import { type DraftHandle, useDraft } from '../../kit/drafts/use-draft.ts'
+import { formName } from '../../forms/unsaved/form-names.ts'
+import { useMeetingDrafts } from '../../forms/unsaved/meeting-drafts.ts'
+import { useSendDraft } from '../../forms/unsaved/send-draft.tsx'
+import { DraftNotice } from '../../kit/drafts/notice.tsx'
+import { nameIn } from '../../live/assembly/names.ts'
 
 type FormProps = PanelProps & {
   /** Null while the form is incomplete. It gives no commands if the writer has gone back. */
   commands: (() => Command[] | Promise<Command[]>) | null
   strike?: Command | undefined
-  /** What is typed is kept until it is sent or given up. */
-  unsaved: { item: number | null; entry: UnsavedEntry }
+  draft: DraftHandle
   children: ComponentChildren
 }
 
-function SmallForm({ state, onClose, commands, strike, unsaved, children }: FormProps): JSX.Element {
-  const { vault } = useTools()
-  const { send, isBusy, isSent } = useSend(state, close)
+function SmallForm({ state, onClose, commands, strike, draft, children }: FormProps): JSX.Element {
+  const { send, isBusy } = useSendDraft(state, draft, onClose)
   const form = useRef<HTMLFormElement>(null)
   useLayoutEffect(() => {
     form.current?.scrollIntoView({ block: 'nearest' })
     form.current?.querySelector('input')?.focus()
   }, [])
-  const keep = (isKept: boolean): void => keepUnsaved(vault, unsaved.item, isKept ? unsaved.entry : null)
-  // What is under way would be entered twice if it were offered again.
-  useLayoutEffect(() => keep(!isSent), [unsaved.entry.text, unsaved.entry.owner, isSent])
   function close(): void {
-    keep(false)
+    draft.discard()
     onClose()
   }
   async function save(): Promise<void> {
@@ -51,6 +50,7 @@ function SmallForm({ state, onClose, commands, strike, unsaved, children }: Form
         void save()
       }}
     >
+      <DraftNotice {...draft} />
       {children}
       <div class="row">
         <button aria-disabled={isBusy || !commands}>{t('follow.save')}</button>
@@ -67,25 +67,45 @@ function SmallForm({ state, onClose, commands, strike, unsaved, children }: Form
   )
 }
 
+/** `owner` is a member's id, or a typed name. */
+type Owned = { owner: number | string; due: string | null }
+
+const ownedOf = (item: Item | undefined): Owned => ({
+  owner: item?.followUp?.user ?? item?.followUp?.owner ?? '',
+  due: item?.followUp?.due ?? null,
+})
+
+/** Only what is changed is sent, so that the rest stays as another officer may have saved it. */
+const ownerAndDayOf = ({ owner, due }: Partial<Owned>): OwnerAndDay => ({
+  ...(typeof owner === 'number' && { user: owner }),
+  ...(typeof owner === 'string' && { owner }),
+  ...(due !== undefined && { due }),
+})
+
+const entryWords = (text: string, { owner, due }: Partial<Owned>): string[] => [
+  [text, typeof owner === 'string' && owner, due].filter(Boolean).join(', '),
+]
+
 type OwnerProps = Pick<PanelProps, 'state'> & {
   item: Item | undefined
-  changed: OwnerAndDay
-  onChange: (changed: OwnerAndDay) => void
+  owned: Owned
+  onChange: (changed: Partial<Owned>) => void
 }
 
-/** Only what is `changed` is sent, so that the rest stays as another officer may have saved it. */
-function OwnerFields({ state, item, changed, onChange }: OwnerProps): JSX.Element {
-  const { owner, due } = { ...item?.followUp, ...changed }
-  const { user: _, ...withoutUser } = changed
+function OwnerFields({ state, item, owned: { owner: chosen, due }, onChange }: OwnerProps): JSX.Element {
+  const nameOf = (user: number): string | undefined =>
+    user === item?.followUp?.user ? item.followUp.owner : nameIn(state, user)
+  const owner = typeof chosen === 'number' ? nameOf(chosen) : chosen
   return (
     <>
       {owner ? (
         <p class="row">
+          <AskForMembers state={state} name="" />
           {t('follow.owner')}
           <button
             type="button"
             aria-label={t('follow.noOwner', { name: owner })}
-            onClick={() => onChange({ ...withoutUser, owner: '' })}
+            onClick={() => onChange({ owner: '' })}
           >
             <bdi>{owner}</bdi> ×
           </button>
@@ -95,8 +115,8 @@ function OwnerFields({ state, item, changed, onChange }: OwnerProps): JSX.Elemen
           state={state}
           label={t('follow.owner')}
           mustPick
-          onPick={({ id, name }) => onChange({ ...changed, user: id, owner: name })}
-          onName={(name) => onChange({ ...withoutUser, owner: name })}
+          onPick={({ id }) => onChange({ owner: id })}
+          onName={(name) => onChange({ owner: name })}
         />
       )}
       <div class="field">
@@ -107,7 +127,7 @@ function OwnerFields({ state, item, changed, onChange }: OwnerProps): JSX.Elemen
           min="1900-01-01"
           max="2999-12-31"
           value={due ?? ''}
-          onInput={({ currentTarget }) => onChange({ ...changed, due: currentTarget.value || null })}
+          onInput={({ currentTarget }) => onChange({ due: currentTarget.value || null })}
         />
       </div>
     </>
@@ -119,52 +139,53 @@ export function TaskForm({
   task,
   ...panel
 }: PanelProps & { parent: number | null; task?: Item }): JSX.Element {
-  const { vault } = useTools()
-  const [kept] = useState(() => readKept(vault, parent, 'task', task?.id))
-  const [seen] = useState({ title: kept?.base?.text ?? task?.title ?? '' })
-  const base = task && { id: task.id, text: seen.title }
-  const [title, write] = useState(kept?.text ?? seen.title)
-  const [changed, change] = useState<OwnerAndDay>(kept?.owner ?? {})
+  const stored = { text: task?.title ?? '', ...ownedOf(task) }
+  const draft = useDraft(useMeetingDrafts(), formName('task', parent, task?.id), stored, (typed) =>
+    entryWords(typed.text ?? stored.text, typed),
+  )
+  const [title, write] = draft.field('text')
   async function commands(): Promise<Command[]> {
-    if (!task) return [{ type: 'task', parent, title, ...changed }]
-    const merged = await reconcile(seen, { title }, task)
+    if (!task) return [{ type: 'task', parent, title, ...ownerAndDayOf(draft.changed) }]
+    const merged = await reconcile(draft.seen, { ...draft.changed, text: title }, stored)
     if (!merged) return []
     return [
-      { type: 'item', item: task.id, ...withBase(merged, task) },
-      { type: 'keepopen', item: task.id, status: task.followUp?.status ?? 'open', ...changed },
+      { type: 'item', item: task.id, ...withBase({ title: merged.text }, task) },
+      { type: 'keepopen', item: task.id, status: task.followUp?.status ?? 'open', ...ownerAndDayOf(merged) },
     ]
   }
   return (
     <SmallForm
       {...panel}
-      unsaved={{ item: parent, entry: { form: 'task', text: title, owner: changed, base } }}
+      draft={draft}
       commands={title.trim() === '' ? null : commands}
       strike={task && { type: 'item', item: task.id, state: 'withdrawn' }}
     >
       <Text id="follow-task" label={t('follow.task')} value={title} onWrite={write} />
-      <OwnerFields state={panel.state} item={task} changed={changed} onChange={change} />
+      <OwnerFields state={panel.state} item={task} owned={draft.values} onChange={draft.change} />
     </SmallForm>
   )
 }
 
 export function KeepOpenForm({ item, ...panel }: PanelProps & { item: Item }): JSX.Element {
-  const { vault } = useTools()
-  const [kept] = useState(() => readKept(vault, item.id, 'keep'))
-  const stored = item.followUp?.status === 'reading' ? 'reading' : 'open'
-  const [chosen, choose] = useState(kept?.status ?? stored)
-  const [changed, change] = useState<OwnerAndDay>(kept?.owner ?? {})
-  const text = chosen !== stored || Object.keys(changed).length > 0 ? t(`follow.${chosen}`) : ''
+  const stored: Owned & { status: 'open' | 'reading' | 'done' } = {
+    status: item.followUp?.status === 'reading' ? 'reading' : 'open',
+    ...ownedOf(item),
+  }
+  const draft = useDraft(useMeetingDrafts(), formName('keep', item.id), stored, (typed) =>
+    entryWords(t(`follow.${typed.status ?? stored.status}`), typed),
+  )
+  const [chosen, choose] = draft.field('status')
   const choices = (['open', 'reading', 'done'] as const).filter(
     (one) => one !== 'reading' || canBeReadAgain(item),
   )
   // An item that began in this meeting needs no mark to be closed.
   const status = chosen === 'done' && !item.origin ? null : chosen
+  async function commands(): Promise<Command[]> {
+    const merged = await reconcile(draft.seen, draft.changed, stored)
+    return merged ? [{ type: 'keepopen', item: item.id, status, ...ownerAndDayOf(merged) }] : []
+  }
   return (
-    <SmallForm
-      {...panel}
-      unsaved={{ item: item.id, entry: { form: 'keep', text, status: chosen, owner: changed } }}
-      commands={() => [{ type: 'keepopen', item: item.id, status, ...changed }]}
-    >
+    <SmallForm {...panel} draft={draft} commands={commands}>
       {choices.map((one) => (
         <label key={one} class="choice">
           <input type="radio" name="status" checked={one === chosen} onChange={() => choose(one)} />
@@ -172,7 +193,7 @@ export function KeepOpenForm({ item, ...panel }: PanelProps & { item: Item }): J
         </label>
       ))}
       {chosen !== 'done' && (
-        <OwnerFields state={panel.state} item={item} changed={changed} onChange={change} />
+        <OwnerFields state={panel.state} item={item} owned={draft.values} onChange={draft.change} />
       )}
     </SmallForm>
   )
@@ -183,11 +204,12 @@ export function NoteForm({
   note,
   ...panel
 }: PanelProps & { item: number | null; note?: TimedNote }): JSX.Element {
-  const { vault } = useTools()
-  const [kept] = useState(() => readKept(vault, item, 'note', note?.id))
-  const [seen] = useState({ text: kept?.base?.text ?? note?.text ?? '' })
-  const base = note && { id: note.id, text: seen.text }
-  const [text, write] = useState(kept?.text ?? seen.text)
+  const stored = { text: note?.text ?? '' }
+  const draft = useDraft(useMeetingDrafts(), formName('note', item, note?.id), stored, (typed) => [
+    typed.text,
+  ])
+  const { seen } = draft
+  const [text, write] = draft.field('text')
   async function commands(): Promise<Command[]> {
     if (!note) return [{ type: 'minute', item, text }]
     const merged = await reconcile(seen, { text }, note)
@@ -196,7 +218,7 @@ export function NoteForm({
   return (
     <SmallForm
       {...panel}
-      unsaved={{ item, entry: { form: 'note', text, base } }}
+      draft={draft}
       commands={text.trim() === '' ? null : commands}
       strike={note && { type: 'minute', note: note.id, ...withBase({ text: '' }, seen) }}
     >

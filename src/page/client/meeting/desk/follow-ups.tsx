@@ -11,7 +11,8 @@ import { OwnerLine } from '../../proceedings/open-badge.tsx'
 import { GiveButton } from './buttons.tsx'
 import { KeepOpenForm, NoteForm, TaskForm } from './follow-up-forms.tsx'
 import { itemNow, itemWith, nameOf } from './order.ts'
-import { readUnsaved } from './unsaved-entries.tsx'
+import { unsavedEntryAt } from './unsaved-entries.tsx'
+import { useMeetingDrafts } from '../../forms/unsaved/meeting-drafts.ts'
 import './follow-ups.css'
 
 /** Without an `item` they are those between items. `children` are further rare acts, which are folded with its own. */
@@ -49,11 +50,13 @@ export const StepTasks = ({ state, item }: { state: State; item: Item }): JSX.El
 )
 
 export function FollowUps({ state, item, children }: FollowUpProps): JSX.Element {
-  const { client, vault } = useTools()
+  const { client } = useTools()
+  const drafts = useMeetingDrafts()
   const id = item?.id ?? null
   const [form, showForm] = useState<string | null>(() => {
-    const kept = readUnsaved(vault, id)
-    return kept && (kept.base ? `${kept.form} ${kept.base.id}` : kept.form)
+    const kept = unsavedEntryAt(drafts.list(), id)
+    if (!kept) return null
+    return kept.entry === null ? kept.kind : `${kept.kind} ${kept.entry}`
   })
   const panel = { state, onClose: () => showForm(null) }
   const notes = (state.timedNotes ?? []).filter((note) => note.item === id && note.text !== '')

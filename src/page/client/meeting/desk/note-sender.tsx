@@ -1,18 +1,16 @@
 import { type ComponentChildren, createContext, type JSX } from 'preact'
 import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { withBase } from '../../../../hub/base-stamps.ts'
-import type { Vault } from '../../kit/vault.ts'
-import { useKept, useTools } from '../../live/hooks.ts'
+import { useTools } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
-import { headingsName, notesName } from '../../forms/unsaved/names.ts'
+import { headingsName, writerName } from '../../forms/unsaved/names.ts'
 import { asStored, type NoteDraft, type NoteDrafts, rebaseDraft } from '../../forms/unsaved/note-draft.ts'
 import { nameOf } from './order.ts'
+import { useDeskValue } from '../../forms/unsaved/meeting-drafts.ts'
 
 const pauseMs = 700
 export const maxNotes = 20_000
 const noDrafts: NoteDrafts = {}
-
-export const unsavedNotes = (vault: Vault): NoteDrafts => vault.read(notesName, noDrafts)
 
 /** What is in the field that has the cursor: the server trims, which would swallow a space that was just typed. */
 type FieldInUse = { id: number; draft: NoteDraft | null }
@@ -34,7 +32,7 @@ export const useNoteDrafts = (): Drafts => useContext(DraftsContext)
 export function NoteSender({ state, children }: { state: State; children: ComponentChildren }): JSX.Element {
   const { client, vault } = useTools()
   const { agenda, phase, meeting } = state
-  const [unsaved, keep] = useKept(notesName, noDrafts)
+  const [unsaved, keep] = useDeskValue('notes', noDrafts)
   const [inUse, use] = useState<FieldInUse | null>(null)
   const sent = useRef(new Map<number, { notes: string; command: string; isRefused: boolean }>())
   const canSend = phase.type === 'in' && (meeting?.state === 'pending' || meeting?.state === 'open')
@@ -42,6 +40,7 @@ export function NoteSender({ state, children }: { state: State; children: Compon
   useEffect(() => {
     const headings = Object.fromEntries(agenda.map((item) => [item.id, nameOf(item)]))
     vault.write(headingsName, { ...vault.read(headingsName, {}), ...headings })
+    vault.write(writerName, [state.you?.id, meeting?.id])
   }, [agenda])
 
   // An effect that ran later could miss a key that was pressed meanwhile, and take the newer words for stored.

@@ -41,7 +41,7 @@ export type Local = {
   amending?: Amending | null
   dividing?: Dividing | null
   /** The text as amended, if the chair has edited it. */
-  wording?: string
+  wording?: string | undefined
   /** The seats for which nominations are open again. */
   seats?: number | null
 }

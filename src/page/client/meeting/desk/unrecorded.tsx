@@ -1,16 +1,14 @@
 // Words that one officer was typing when another went ahead. They stay in sight until they are recorded or dismissed.
 
 import type { JSX } from 'preact'
-import { useEffect } from 'preact/hooks'
 import { textBeforeCorrection } from '../../../../meeting/voting/words.ts'
 import { termsOf } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
-import { unrecordedName } from '../../forms/unsaved/names.ts'
-import { useKept, useTools } from '../../live/hooks.ts'
 import { fold } from '../../live/prepared.ts'
 import type { State } from '../../live/state.ts'
 import { textToAmend } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import type { Local, Review } from './phase.ts'
+import { useDeskValue } from '../../forms/unsaved/meeting-drafts.ts'
 
 type Typed = readonly (string | undefined)[]
 
@@ -56,10 +54,7 @@ export function useUnrecorded(
   overtaken: Typed = nothing,
   onDismiss?: () => void,
 ): { notice: JSX.Element | null; rescue: (typed: Typed) => void } {
-  const [kept, keep] = useKept(unrecordedName, nothing)
-  const { vault } = useTools()
-  // `useRescueAtOpening` writes in this tab, of which the vault tells nobody.
-  useEffect(() => keep(vault.read(unrecordedName, nothing)), [state.meeting?.state])
+  const [kept, keep] = useDeskValue('table.unrecorded', nothing)
   function withTyped(typed: Typed): readonly string[] {
     const all = [...new Set([...kept, ...typed])].flatMap((one) => one ?? [])
     if (all.length === 0) return nothing

@@ -2,10 +2,10 @@
 
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { useKept } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
 import { type Local, localNow, preparedFor } from './phase.ts'
 import { typedAtDesk, useUnrecorded } from './unrecorded.tsx'
+import { useDeskValue } from '../../forms/unsaved/meeting-drafts.ts'
 
 type KeptLocal = Readonly<{
   local: Local
@@ -14,7 +14,7 @@ type KeptLocal = Readonly<{
 }>
 
 export function useLocal(state: State, first: Local): KeptLocal {
-  const [kept, keep] = useKept('desk', first)
+  const [kept, keep] = useDeskValue('desk', first)
   const local = localNow(state, kept)
   const overtaken = kept === local || kept.isRescued ? [] : typedAtDesk(kept).filter(Boolean)
   function markRescued(): void {

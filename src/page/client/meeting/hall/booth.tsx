@@ -64,11 +64,11 @@ export function BoothQueue({ state }: { state: State }): JSX.Element | null {
 export function BoothSetUp({ state }: { state: State }): JSX.Element {
   const [code, setCode] = useState('')
   const [step, go] = useState<'closed' | 'asking' | 'shown'>('closed')
-  const send = useSend(state, () => go('shown'))
+  const { send, isBusy } = useSend(state, () => go('shown'))
   const make = (): void => {
     const next = codeFrom(crypto.getRandomValues(new Uint8Array(codeLength)))
     setCode(next)
-    send?.({ type: 'setbooth', key: keyOf(next) })
+    if (!isBusy) send({ type: 'setbooth', key: keyOf(next) })
   }
   const isSetUp = state.hall.booth !== undefined
   if (step === 'closed')
@@ -90,7 +90,9 @@ export function BoothSetUp({ state }: { state: State }): JSX.Element {
         </>
       )}
       <p class="row">
-        {step === 'asking' && <MainButton look="slim" label={t('booth.make')} onPress={send && make} />}
+        {step === 'asking' && (
+          <MainButton look="slim" label={t('booth.make')} onPress={isBusy ? null : make} />
+        )}
         <MainButton
           look="quiet"
           label={t(step === 'asking' ? 'count.cancel' : 'booth.hide')}

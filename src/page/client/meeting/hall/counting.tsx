@@ -133,7 +133,7 @@ function Writing({
     keep(null)
     onDone()
   }
-  const send = useSend(state, close)
+  const { send, isBusy } = useSend(state, close)
   const onChange = (next: Count): void => keep({ poll: poll.id, entry: { ...entry, ...next } })
   const common = { poll, entry, onChange }
   const invalid = (form !== 'votes' || isRanked(poll.election?.method)) && poll.manner !== 'hands' && (
@@ -164,7 +164,7 @@ function Writing({
         )}
         <MainButton
           label={t('count.send', { n: Math.max(0, papersIn(entry)), of: size })}
-          onPress={send && (() => send({ type: 'papercount', poll: poll.id, ...entry }))}
+          onPress={isBusy ? null : () => send({ type: 'papercount', poll: poll.id, ...entry })}
         />
       </Footer>
     </>

@@ -52,7 +52,7 @@ type FrameProps = FormProps & {
 }
 
 function Frame({ state, over, title, label, command, onStored, onClose, children }: FrameProps): JSX.Element {
-  const send = useSend(state, () => {
+  const { send, isBusy } = useSend(state, () => {
     onStored?.()
     onClose()
   })
@@ -76,7 +76,7 @@ function Frame({ state, over, title, label, command, onStored, onClose, children
       {children}
       <Footer class="step-foot">
         <MainButton look="other" label={t('back')} onPress={onClose} />
-        <MainButton label={label} onPress={send && command && (() => send(command))} />
+        <MainButton label={label} onPress={isBusy ? null : command && (() => send(command))} />
       </Footer>
     </section>
   )

@@ -5,8 +5,9 @@ import { read } from '../../kit/request.ts'
 import { pagePath } from '../../live/addresses.ts'
 import type { Details } from '../../live/assembly/protocol.ts'
 import { Pills, TextField } from '../../forms/rules/fields.tsx'
-import { Panel, type PanelProps, useSend } from '../../forms/prepare/panel.tsx'
+import { Panel, type PanelProps } from '../../forms/prepare/panel.tsx'
 import { t } from '../../forms/rules/texts.ts'
+import { useSend } from '../../live/send.ts'
 
 type Convening = Sent & Readonly<{ lastDay: string | null; unreachedNames: readonly string[] }>
 

@@ -7,8 +7,9 @@ import { ChosenMember } from '../../forms/prepare/chosen-member.tsx'
 import { Pills, TextField } from '../../forms/rules/fields.tsx'
 import type { Named } from '../../forms/member-picker.tsx'
 import { BoxAhead } from '../../forms/box-ahead.tsx'
-import { Panel, type PanelProps, useSend } from '../../forms/prepare/panel.tsx'
+import { Panel, type PanelProps } from '../../forms/prepare/panel.tsx'
 import { t } from '../../forms/rules/texts.ts'
+import { useSend } from '../../live/send.ts'
 
 /** One request for a hundred who come at once. */
 const askAfterMs = 500

@@ -9,6 +9,7 @@ import { useIsWriting } from '../desk/writing.ts'
 import { onlyPrepares } from '../../forms/prepare/who.ts'
 import type { Common } from '../member/page.tsx'
 import { hasVoteForDesk, Table, unfoldedItemKey } from './table.tsx'
+import { AwaitedReplies } from '../../forms/unsaved/send-draft.tsx'
 
 function fitsTable(state: State): boolean {
   const { entitled = 0, voteless = 0 } = state.assembly ?? {}
@@ -57,6 +58,7 @@ export function DeskOrTable(props: Common & { state: State }): JSX.Element {
       ) : (
         <Desk {...props} broughtItem={broughtItem} onTable={mayUseTable ? toTable : null} />
       )}
+      <AwaitedReplies state={state} />
     </NoteSender>
   )
 }

@@ -5,10 +5,10 @@ import { isOrganiser } from '../../../../secretariat/organiser-id.ts'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
 import type { Item } from '../../live/assembly/items.ts'
-import { useNow, useTools } from '../../live/hooks.ts'
+import { useTools } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
 import { Warning } from '../desk/heading.tsx'
-import { unsavedNotes } from '../desk/note-sender.tsx'
+import { useNoteDrafts } from '../desk/note-sender.tsx'
 import { isHalfDecided, leftOpen, nameOf } from '../desk/order.ts'
 import { UnsavedWarning } from '../desk/unsaved-entries.tsx'
 import type { Seating } from './attendance.tsx'
@@ -43,11 +43,11 @@ export function itemsLeft({ agenda }: State, { seats }: Seating): Item[] {
 
 /** Asks before the minutes are signed, and waits until the server has every note. */
 export function AskToFinish({ state, typed, left, onClose, onState }: FinishProps): JSX.Element {
-  const { client, vault } = useTools()
+  const { client } = useTools()
   const { agenda } = state
   const isTypedUp = state.details.typedUpBy !== undefined
-  useNow(250)
-  const unsaved = agenda.filter(({ id }) => id in unsavedNotes(vault))
+  const notes = useNoteDrafts()
+  const unsaved = agenda.filter(({ id }) => id in notes.unsaved)
   const changed = agenda.find(({ id }) => canReplace(state, typed[id]?.replaces))
   const undecided = agenda
     .filter((item) => item !== changed)

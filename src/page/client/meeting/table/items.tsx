@@ -180,7 +180,7 @@ export function AddItem({ state, parent = null, onAdded }: AddProps): JSX.Elemen
   const [placing, place] = useState(usualPlacing)
   // Any other sub-item is a topic, whose decision is typed when it comes up.
   const isMotion = above?.kind === 'motion' && !above.voted
-  const send = useSend(state, () => {
+  const { send, isBusy } = useSend(state, () => {
     write(null)
     onAdded()
   })
@@ -200,7 +200,7 @@ export function AddItem({ state, parent = null, onAdded }: AddProps): JSX.Elemen
           kind: 'motion' as const,
           ...placedFields(state, { parent, title }, placing),
         }
-        send?.({ type: 'item', title, parent, ...motion })
+        if (!isBusy) send({ type: 'item', title, parent, ...motion })
       }}
     >
       <Text id={id} label={t('newItem')} value={title} onWrite={write} />
@@ -208,7 +208,7 @@ export function AddItem({ state, parent = null, onAdded }: AddProps): JSX.Elemen
         <PlacingFields state={state} motion={{ parent, title }} placing={placing} onChange={place} />
       )}
       <div class="row">
-        <button aria-disabled={!send}>{says}</button>
+        <button aria-disabled={isBusy}>{says}</button>
         <button type="button" onClick={() => write(null)}>
           {ofDesk('do.back')}
         </button>

@@ -78,7 +78,7 @@ export function FurtherDecision({ state, item, words, onWrite, onAdded }: Furthe
   const { agenda } = state
   const [lastKnown, setLastKnown] = useState(Infinity)
   const [placing, place] = useState(usualPlacing)
-  const send = useSend(state, () => undefined)
+  const { send, isBusy } = useSend(state, () => undefined)
   const letters = Array.from(fold(words))
   const isLong = letters.length > maxTitle
   const title = isLong ? `${letters.slice(0, maxTitle / 2).join('')}…` : letters.join('')
@@ -94,7 +94,7 @@ export function FurtherDecision({ state, item, words, onWrite, onAdded }: Furthe
       class="table-decision"
       onSubmit={(event) => {
         event.preventDefault()
-        if (title === '' || !send) return
+        if (title === '' || isBusy) return
         setLastKnown(Math.max(...agenda.map(({ id }) => id)))
         send({
           type: 'item',
@@ -110,7 +110,7 @@ export function FurtherDecision({ state, item, words, onWrite, onAdded }: Furthe
       {title !== '' && (
         <MajorityQuestion state={state} motion={{ parent, title }} placing={placing} onChange={place} />
       )}
-      {title !== '' && <button aria-disabled={!send}>{ofDesk('do.put')}</button>}
+      {title !== '' && <button aria-disabled={isBusy}>{ofDesk('do.put')}</button>}
     </form>
   )
 }

@@ -18,7 +18,6 @@ import { awaitsElection, isHalfDecided, itemAfterResult, itemNow, itemWith, name
 import { isTieOpen } from '../desk/phase.ts'
 import { Tie } from '../desk/result-step.tsx'
 import { ConvenedPanel, useConvening } from '../prepare/convened-panel.tsx'
-import { decisionsName } from '../../forms/unsaved/names.ts'
 import { isTextField } from '../desk/writing.ts'
 import { Papers } from '../papers.tsx'
 import { Attendance, useSeating } from './attendance.tsx'
@@ -39,6 +38,10 @@ import { ChangedSinceSent } from '../desk/approval.tsx'
 import { minutesAddress } from '../../live/addresses.ts'
 import { OpenButtons, TypingUp } from './opening.tsx'
 import { RareActs } from './rare-acts.tsx'
+import { decisionWords } from '../../forms/unsaved/desk-values.ts'
+import { LeftDrafts } from '../../forms/unsaved/left-drafts.tsx'
+import { useDeskValue, useRestored } from '../../forms/unsaved/meeting-drafts.ts'
+import { DraftNotice } from '../../kit/drafts/notice.tsx'
 import './table.css'
 
 type TableProps = { state: State; connection: ComponentChildren; onDesk: (item: number | null) => void }
@@ -58,7 +61,7 @@ export const hasVoteForDesk = ({ poll, agenda }: State): boolean =>
 export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
   const { meeting, result } = state
   const seating = useSeating(state)
-  const [typed, keepTyped] = useKept(decisionsName, nothingTyped)
+  const [typed, keepTyped] = useDeskValue('table.decisions', nothingTyped)
   const [isFinishing, setFinishing] = useState(false)
   const isPending = meeting?.state === 'pending'
   const isOpen = meeting?.state === 'open'
@@ -106,6 +109,7 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
           <ConvenedPanel state={state} onClose={() => askHowCalled(false)} />
         ) : isPending || isOpen ? (
           <>
+            <LeftDrafts state={state} />
             <TypingUp state={state} />
             <Attendance state={state} seating={seating} />
             <NoChair state={state} />
@@ -159,6 +163,7 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
   const draft = useFetched('minutes.json', isConnected && result ? `${result?.id} ${state.log.last}` : null)
 
   const unrecorded = useUnrecorded(state)
+  const restored = useRestored(Object.entries(typed).flatMap(([id, one]) => (decisionWords(one) ? id : [])))
   const changing = agenda.find(({ id }) => canReplace(state, typed[id]?.replaces))
 
   const [dropped, setDropped] = useState<Item | undefined>()
@@ -312,6 +317,9 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
               >
                 {ofDesk('do.next', { item: nameOf(next) })}
               </button>
+            )}
+            {restored.includes(String(item.id)) && !poll && (
+              <DraftNotice found="restored" discard={() => onType({ ...typed, [item.id]: {} })} />
             )}
             {isOpen && isUnfolded(item) && decisionOn(item)}
             <FollowUps state={state} item={item}>

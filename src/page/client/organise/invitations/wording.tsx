@@ -8,13 +8,21 @@ import type { ListProps } from './send-button.tsx'
 import { t } from './texts.ts'
 import { reconcile } from '../../kit/reconcile.tsx'
 import { withBase } from '../../../../hub/base-stamps.ts'
+import { useDraft } from '../../kit/drafts/use-draft.ts'
+import { useOwnDrafts } from '../drafts.ts'
 
 const parts = ['opening', 'closing', 'signature'] as const
+
+const wordingFormName = (path: string): string => `wording ${path}`
+
+/** The form then opens by itself, so that no invitation goes out without those words unnoticed. */
+export const useHasWordingDraft = (path: string): boolean =>
+  useOwnDrafts().read(wordingFormName(path)) !== null
 
 /** What the invitation says, and by when it has to go. `layout` is the query for letters. */
 export function Contents({ layout, ...props }: ListProps & { layout: string }): JSX.Element {
   const { path, list } = props
-  const [shown, show] = useState<'form' | 'mail' | null>(null)
+  const [shown, show] = useState<'form' | 'mail' | null>(useHasWordingDraft(path) ? 'form' : null)
   const isOwn = parts.some((part) => list.wording[part] !== '')
   return (
     <section class="card stack">
@@ -51,25 +59,32 @@ export function WordingForm({
   onChange,
   onDone,
 }: ListProps & { onDone: (isSaved: boolean) => void }): JSX.Element {
-  const [wording, write] = useState(list.wording)
-  const [seen] = useState(wording)
+  const draft = useDraft(useOwnDrafts(), wordingFormName(path), list.wording, (typed) => Object.values(typed))
+  const { values: wording, seen } = draft
   const action = useAction(t)
   const save = async (): Promise<void> => {
     const stored = (await call('GET', path)).wording
     const merged = await reconcile(seen, wording, stored)
     if (!merged) return
     await call('PUT', `${path}/wording`, withBase(merged, stored))
+    draft.end()
     await onChange()
     onDone(true)
   }
   const cancel = (
-    <button type="button" onClick={() => onDone(false)}>
+    <button
+      type="button"
+      onClick={() => {
+        draft.discard()
+        onDone(false)
+      }}
+    >
       {t('cancel')}
     </button>
   )
   // The server refuses what is too long. A field with a greatest length would cut a pasted text off without a word.
   return (
-    <Form action={action} submit={t('wording.save')} onSubmit={save} beside={cancel}>
+    <Form action={action} submit={t('wording.save')} onSubmit={save} beside={cancel} draft={draft}>
       <p class="hint">{t('wording.about')}</p>
       {parts.map((part) => (
         <Field key={part} label={t(`wording.${part}`)}>
@@ -77,7 +92,7 @@ export function WordingForm({
             dir="auto"
             rows={part === 'opening' ? 5 : 3}
             value={wording[part]}
-            onInput={(event) => write({ ...wording, [part]: event.currentTarget.value })}
+            onInput={(event) => draft.change({ [part]: event.currentTarget.value })}
           />
         </Field>
       ))}

@@ -16,12 +16,13 @@ type Connection = Readonly<{ connected: Connected | null; fault: string | null; 
 function toolsFor(meeting: number, pass: string): Tools {
   const path = new URL(`.${pass}`, location.href).pathname
   const address = `${location.origin.replace(/^http/, 'ws')}/ws${path}`
+  const vault = openVault(`preparing ${meeting}`)
   return {
     path,
     language: readersTag(),
-    // Unsent commands end with their pass. The checklist's ticks are kept for the meeting.
-    client: new MeetingClient(address, openVault(path), localDay),
-    vault: openVault(`preparing ${meeting}`),
+    // Unsent commands end with their pass, so they are not stored. The checklist's ticks are kept for the meeting.
+    client: new MeetingClient(address, { ...vault, write: () => undefined }, localDay),
+    vault,
   }
 }
 

@@ -9,6 +9,7 @@ import { ToolsContext } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
 import { common as t, Fault, goTo, useAwaiting } from '../hooks.ts'
 import { useConnection } from './connection.ts'
+import { AwaitedReplies } from '../../forms/unsaved/send-draft.tsx'
 
 /** `onChange` is called when the rest of the page may be out of date. */
 export type PreparationProps = { meeting: number; isToInvite: boolean; onChange: () => void }
@@ -43,6 +44,7 @@ function Checklist({
           )
         )}
       </Footer>
+      <AwaitedReplies state={state} />
       <AskAboutAdvance state={state} />
     </>
   )

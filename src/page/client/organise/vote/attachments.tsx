@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useRef, useState } from 'preact/hooks'
 import type { Paper } from '../../../../association/data.ts'
-import { addPaper, call, PaperChooser } from '../hooks.ts'
+import { addPaper, call, PaperChooser, useWarningWhile } from '../hooks.ts'
 import { t } from './texts.ts'
 
 type Stored = Pick<Paper, 'id' | 'name'>
@@ -12,6 +12,8 @@ export function useAttachments(papers: readonly Stored[]): {
   store: (id: number) => Promise<void>
 } {
   const [files, set] = useState<readonly (File | Stored)[]>(papers)
+  // A draft cannot hold a file.
+  useWarningWhile(files.some((one) => one instanceof File))
   const stored = useRef(new Set(papers)).current
   const store = async (id: number): Promise<void> => {
     for (const paper of [...stored].filter((one) => !files.includes(one))) {

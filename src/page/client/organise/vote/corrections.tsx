@@ -4,7 +4,7 @@ import { type DeskData, longLimits, mayEndEarly } from '../../../../meeting/long
 import { namesOn } from '../../../../meeting/voting/marks.ts'
 import { BoxAhead } from '../../forms/box-ahead.tsx'
 import { LimitedArea } from '../../kit/limited.tsx'
-import { Asking, Field, useLoaded } from '../hooks.ts'
+import { Asking, Field, sendOnce, useDraft, useLoaded, useOwnDrafts } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import { isSecondEntry } from './incidents.tsx'
 import { t } from './texts.ts'
@@ -115,16 +115,19 @@ function Correction({
   reload,
   onDone,
 }: Props & { act: Act; onDone: (isDone: boolean) => void }): JSX.Element | null {
-  const [chosen, choose] = useState('')
-  const [text, setText] = useState('')
+  const draft = useDraft(useOwnDrafts(), `${act} ${desk.meeting}`, { chosen: '', text: '' }, (typed) => [
+    typed.text,
+  ])
+  const [chosen, choose] = draft.field('chosen')
+  const [text, setText] = draft.field('text')
   const subjects = act === 'notice' ? null : subjectsOf(act, desk)
   if (subjects?.length === 0) return null
   const subject = chosen === '' ? undefined : subjects?.find((one) => keyOf(one) === chosen)
   const send = async (): Promise<void> => {
     onDone(false)
-    await askDesk(desk.meeting, routes[act], subject ? { ...subject.body, reason: text } : { text })
-    choose('')
-    setText('')
+    const request = subject ? { ...subject.body, reason: text } : { text }
+    await sendOnce(draft, request, (body) => askDesk(desk.meeting, routes[act], body))
+    draft.discard()
     await reload()
     onDone(true)
   }
@@ -134,6 +137,7 @@ function Correction({
       title={t(act)}
       yes={t('correct.yes')}
       isIncomplete={text.trim() === '' || (subjects !== null && !subject)}
+      draft={draft}
       onYes={send}
     >
       {subjects && <SubjectField subjects={subjects} chosen={chosen} onChoose={choose} />}

@@ -2,7 +2,6 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { t as voteText } from '../../ballot/texts.ts'
-import { Tick } from '../../forms/terms/fields.tsx'
 import { AnswerLines, TermsForm, Wording } from '../../forms/terms/terms-form.tsx'
 import { Cross } from '../../kit/icons.tsx'
 import type { EditedQuestion } from './edited.ts'
@@ -12,6 +11,7 @@ import { formOf, inheritedMajority, type QuestionsProps } from './question-form.
 import { questionSentences } from './sentences.ts'
 import { Term, unfold } from './term.tsx'
 import { t } from './texts.ts'
+import { Tick } from '../../forms/rules/fields.tsx'
 
 type Props = QuestionsProps & {
   links: JSX.Element
@@ -38,9 +38,7 @@ export function OfficeList(props: Props): JSX.Element {
       </ol>
       <div class="spread">
         {links}
-        <Tick isOn={largest.nominations !== null} onTick={takeNominations}>
-          {t('nominations.take')}
-        </Tick>
+        <Tick label={t('nominations.take')} value={largest.nominations !== null} onChange={takeNominations} />
       </div>
       <details open={hadText || undefined} onInvalidCapture={unfold}>
         <summary>{t('offices.addText')}</summary>

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { longLimits } from '../../../../meeting/long/data.ts'
-import { Text, Tick } from '../../forms/terms/fields.tsx'
+import { Text } from '../../forms/terms/fields.tsx'
 import { AnswerLines, TermsForm, Wording } from '../../forms/terms/terms-form.tsx'
 import { type EditedQuestion, newQuestion } from './edited.ts'
 import { Nominees } from './nominees.tsx'
@@ -11,6 +11,7 @@ import { formOf, inheritedMajority, type QuestionsProps } from './question-form.
 import { questionSentences } from './sentences.ts'
 import { Term } from './term.tsx'
 import { t } from './texts.ts'
+import { Tick } from '../../forms/rules/fields.tsx'
 
 /** The questions of a vote, as a list of offices, or each in the form that the desk has. */
 export function QuestionFields(props: QuestionsProps): JSX.Element {
@@ -104,11 +105,10 @@ function Question(props: QuestionProps): JSX.Element {
   const names = terms.election && (
     <>
       <Tick
-        isOn={nominations !== null}
-        onTick={(isOn) => change({ nominations: isOn ? { nominees: [], struck: [] } : null })}
-      >
-        {t('nominations.take')}
-      </Tick>
+        label={t('nominations.take')}
+        value={nominations !== null}
+        onChange={(isOn) => change({ nominations: isOn ? { nominees: [], struck: [] } : null })}
+      />
       {nominations && (
         <>
           <p class="hint">{t('nominations.about')}</p>

@@ -3,8 +3,7 @@ import { useState } from 'preact/hooks'
 import type { Person } from '../../../../association/data.ts'
 import type { LongTerms } from '../../../../meeting/long/data.ts'
 import { termKinds } from '../../../../meeting/voting/term-kinds.ts'
-import { NumberField } from '../../forms/rules/fields.tsx'
-import { Tick } from '../../forms/terms/fields.tsx'
+import { NumberField, Tick } from '../../forms/rules/fields.tsx'
 import { Field } from '../hooks.ts'
 import { type Edited, withTerm, withTerms } from './edited.ts'
 import { KeyFields } from './key-fields.tsx'
@@ -81,11 +80,10 @@ export function SecrecyAndPost({ edited, offline, hasShares, onChange }: Props &
       <span>{t('secrecy', { way: isOn && !isAsked ? 'post' : terms.names })}</span>
       {isAsked && (
         <Tick
-          isOn={isOn}
-          onTick={(byPost) => onChange({ ...edited, terms: withTerm(terms, 'byPost', byPost) })}
-        >
-          {t(termKinds.byPost.tick)}
-        </Tick>
+          label={t(termKinds.byPost.tick)}
+          value={isOn}
+          onChange={(byPost) => onChange({ ...edited, terms: withTerm(terms, 'byPost', byPost) })}
+        />
       )}
     </span>
   )

@@ -14,6 +14,7 @@ import {
   useAction,
   useList,
   Visit,
+  useHasWordingDraft,
   WordingForm,
 } from '../hooks.ts'
 import { askDesk } from './desk.ts'
@@ -30,7 +31,7 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
   const path = `/meetings/${id}/invitations` as const
   const { data: list, fault, reload: reloadList } = useList(path)
   const action = useAction()
-  const [isWriting, setWriting] = useState(false)
+  const [isWriting, setWriting] = useState(useHasWordingDraft(path))
   const [isSettingUp, setSettingUp] = useState(false)
   if (!list) return <Fault>{fault}</Fault>
   const mails = { path, url: association.url, list, onChange: reloadList }

@@ -1,8 +1,8 @@
-import { call, reconcile, Refused } from '../hooks.ts'
+import { call, reconcile, Refused, sendOnce } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import { type Edited, editedOf, noticeOf, planOf } from './edited.ts'
 import { firstFault } from './faults.ts'
-import { wallTimeOf } from './times.ts'
+import type { DraftHandle } from '../../kit/drafts/use-draft.ts'
 
 const later = (one: string, other: string): string => (one > other ? one : other)
 
@@ -37,13 +37,10 @@ export async function withOthersChanges(edited: Edited): Promise<Edited | null> 
   return { ...whole, questions }
 }
 
-/**
- * Stores a vote at both doors, and returns its id. `onKnown` runs as soon as it has one, and before it can open.
- * `begun` is when its form was opened.
- */
+/** Stores a vote at both doors, and returns its id. `onKnown` runs as soon as it has one, and before it can open. */
 export async function storeVote(
   edited: Edited,
-  begun: string,
+  draft: DraftHandle,
   onKnown: (id: number) => Promise<void>,
 ): Promise<number> {
   const fault = firstFault(edited)
@@ -51,9 +48,9 @@ export async function storeVote(
   const notice = noticeOf(edited)
   if (edited.id === null) {
     const { rulesOf, madeAs } = edited
-    // With the present minute, a later try would be another request, and make a second vote.
-    const when = edited.when ?? wallTimeOf(begun, edited.zone)
-    const { id } = await call('POST', '/meetings', { ...notice, when, rulesOf, madeAs })
+    const { id } = await sendOnce(draft, { ...notice, rulesOf, madeAs }, (body) =>
+      call('POST', '/meetings', body),
+    )
     await onKnown(id)
     await askDesk(id, 'plan', planOf(edited))
     return id

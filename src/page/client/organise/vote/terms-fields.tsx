@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import type { Majority, Rules } from '../../../../meeting/assembly/data.ts'
 import { everybody, type LongTerms } from '../../../../meeting/long/data.ts'
 import { followsLaw, overHalfOfAll } from '../../../../meeting/long/presets.ts'
-import { List, Tick } from '../../forms/terms/fields.tsx'
+import { List } from '../../forms/terms/fields.tsx'
 import { namedMajorities, shareOf } from '../../forms/terms/majority-field.tsx'
 import { AmountField } from '../../forms/rules/rules-amount.tsx'
 import { Majorities } from '../../forms/rules/rules-majorities.tsx'
@@ -24,6 +24,7 @@ import {
   termsAbout,
 } from '../../../../meeting/voting/term-kinds.ts'
 import { termSentences } from '../../../../meeting/voting/term-words.ts'
+import { Tick } from '../../forms/rules/fields.tsx'
 
 export function majorityWords(majority: string | Majority, rules: Rules): string {
   if (typeof majority === 'string')
@@ -92,11 +93,10 @@ export function TermsFields({
           allowsTerm(terms, name) && (
             <Tick
               key={name}
-              isOn={terms[name] === true}
-              onTick={(isOn) => onChange(withTerm(terms, name, isOn))}
-            >
-              {t(tick)}
-            </Tick>
+              label={t(tick)}
+              value={terms[name] === true}
+              onChange={(isOn) => onChange(withTerm(terms, name, isOn))}
+            />
           )
         )
       })}
@@ -149,9 +149,11 @@ export function RulesFields({
     <div class="prepare">
       <p class="hint">{t('rules.about')}</p>
       {!followsLaw(terms) && (
-        <Tick isOn={rules.castingVoteOnly === true} onTick={(isOn) => onChange(withCastingVote(rules, isOn))}>
-          {rulesText('chair.castingOnly')}
-        </Tick>
+        <Tick
+          label={rulesText('chair.castingOnly')}
+          value={rules.castingVoteOnly === true}
+          onChange={(isOn) => onChange(withCastingVote(rules, isOn))}
+        />
       )}
       <Majorities rules={rules} onChange={onChange} />
       {Object.entries(rules.majorities).map(([name, majority]) => (

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useEffect, useMemo, useState } from 'preact/hooks'
+import { useEffect, useMemo } from 'preact/hooks'
 import type { Paper } from '../../../../association/data.ts'
 import type { WrittenQuestion } from '../../../../meeting/long/data.ts'
 import { BoxAhead } from '../../forms/box-ahead.tsx'
@@ -51,6 +51,7 @@ import type { Group } from '../../../../secretariat/group-data.ts'
 import { EligibilityFields } from './eligibility-fields.tsx'
 import { useGroupTerms } from './group-terms.ts'
 import { usePresetTitle } from './preset-title.ts'
+import { useVoteDraft, voteFormName } from './vote-draft.ts'
 
 type Props = {
   organiser: number
@@ -81,23 +82,19 @@ export function VoteForm({
   const groups = useLoaded('/groups').data ?? []
   const board = groups.find(({ isBoard }) => isBoard)
   const action = useAction(t)
-  const vault = useMemo(() => openVault(`organiser ${organiser}`), [organiser])
-  const nameOf = (id: number | null): string => `vote ${id ?? first.madeAs}`
   const attachments = useAttachments(papers)
-  const [kept] = useState(() => vault.read<Edited | null>(nameOf(first.id), null))
-  const [entered, set] = useState(first.id === null ? (kept ?? first) : { seen: first, ...(kept ?? first) })
+  const { draft, entered, update, moveTo } = useVoteDraft(first, people ?? [])
   const body = groups.find(({ id }) => id === entered.group)
   const { members } = body ?? entered
   const voters = useMemo(() => {
     const chosen = members && new Set(members)
     return (people ?? []).filter(({ id }) => chosen?.has(id) ?? true)
   }, [people, members])
-  const [begun] = useState(() => new Date().toISOString())
   const roster = useMemo(() => rosterOf(voters, groups), [voters, groups])
   useEffect(() => {
     if (first.id === null) document.querySelector<HTMLElement>('[id$=-question]')?.focus()
   }, [people === null])
-  useGroupTerms(entered, first, startFor, set)
+  useGroupTerms(entered, first, startFor, update)
   if (!people) return <Fault>{fault}</Fault>
   const entitled = voters.filter(({ hasVote }) => hasVote)
   const edited = withProposals(entered, entitled)
@@ -105,31 +102,26 @@ export function VoteForm({
   const hasShares = countsUnequalShares(edited, entitled)
   const offline = terms.names === 'secret' ? countOffline(entitled) : 0
   const apart = offline > 0 ? (['byPost'] as const) : []
-  const onChange = (changed: Edited): void => {
-    const own = withoutProposals(changed, edited, entered)
-    set(own)
-    vault.write(nameOf(own.id), own)
-  }
+  const onChange = (changed: Edited): void => update(() => withoutProposals(changed, edited, entered))
   const change = (some: Partial<Edited>): void => onChange({ ...edited, ...some })
   // If the questions are refused, neither the next attempt nor a reload may make a second vote.
   const remember = (id: number): void => {
-    change({ id })
-    vault.write(nameOf(null), null)
+    moveTo(id)
     history.replaceState(history.state, '', `#vote/${id}/change`)
   }
   const save = async (): Promise<void> => {
     const merged = await withOthersChanges(edited)
     if (!merged) return
-    const id = await storeVote(merged, begun, (known) => {
+    const id = await storeVote(merged, draft, (known) => {
       if (edited.id === null) remember(known)
       return attachments.store(known)
     })
-    vault.write(nameOf(id), null)
-    if (first.id === null) vault.write('chairs', edited.chairs)
+    draft.drafts.write(voteFormName({ id }), null)
+    if (first.id === null) openVault(`organiser ${organiser}`).write('chairs', edited.chairs)
     await onSaved(id)
   }
   const cancel = (): void => {
-    vault.write(nameOf(edited.id), null)
+    draft.end()
     goTo(edited.id === null ? '' : `vote/${edited.id}`)
   }
   const beside = (
@@ -186,8 +178,8 @@ export function VoteForm({
       submit={first.id === null ? t(hasNominations(edited) ? 'next.nominations' : 'next') : common('save')}
       onSubmit={save}
       beside={beside}
+      draft={draft}
     >
-      {kept && <p class="caution">{t('kept')}</p>}
       <QuestionFields
         edited={edited}
         roster={roster}

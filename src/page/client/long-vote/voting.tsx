@@ -11,10 +11,11 @@ import { Gauge } from '../ballot/gauge.tsx'
 import { Alarm, Link, Standing } from '../ballot/step.tsx'
 import { firstUse, linkPath } from './addresses.ts'
 import { answersIn, type Draft, fateOf, hasVoted, isPreview, replacing, type Row, rowsOf } from './answers.ts'
-import type { Change, VoteClient } from './client.ts'
+import type { VoteClient } from './client.ts'
 import { Form } from './form.tsx'
 import { Notices } from './notices.tsx'
 import { Overview } from './overview.tsx'
+import { useOwnBallot } from './own-ballot.ts'
 import { Review } from './review.tsx'
 import { useEncrypting } from './secret.ts'
 import { Refused, useSending } from './sending.tsx'
@@ -45,7 +46,7 @@ export function Voting(given: VoteProps): JSX.Element {
   const isSecret = data.terms.names === 'secret'
   const [draft, keep] = isSecret || isPreview(data) ? inMemory : inStorage
   const { progress, isUnloaded, encrypt } = useEncrypting(data)
-  const [tracker, keepTracker] = useKept<string | null>(vault, 'tracker', null)
+  const { tracker, isLost, isUnarrived, begin, end } = useOwnBallot(client, vault, data)
   const [wish, go] = useState<'form' | 'review' | null>(null)
   const sending = useSending(client)
   const rows = rowsOf(data, draft)
@@ -67,31 +68,29 @@ export function Voting(given: VoteProps): JSX.Element {
     keep(noDraft)
     go(null)
   }
+  const sendAnswers = (): Promise<boolean> => {
+    const sent = data.terms.names === 'totals' ? unsent.map((one) => ({ ...one, tag: randomId() })) : unsent
+    const body = replacing(sent, data)
+    return sending.send({ route: 'vote.answers', body, fateIn: (now) => fateOf(sent, data, now) })
+  }
+  const sendBallot = async (): Promise<boolean> => {
+    begin(null)
+    const ballot = await encrypt(unsent)
+    if (ballot) begin(ballot.tracker)
+    else sending.refuse({ code: 'cannotEncrypt' })
+    const isStored = ballot !== null && (await sending.send(ballot))
+    end(isStored ? ballot.tracker : null)
+    return isStored
+  }
   const send = async (): Promise<void> => {
     if (signed === 'checking') return sending.refuse({ code: 'unchecked' })
-    const sent = data.terms.names === 'totals' ? unsent.map((one) => ({ ...one, tag: randomId() })) : unsent
-    const change: (Change & { tracker?: string }) | null = isSecret
-      ? await encrypt(unsent)
-      : { route: 'vote.answers', body: replacing(sent, data), fateIn: (now) => fateOf(sent, data, now) }
-    if (!change) sending.refuse({ code: 'cannotEncrypt' })
-    else if (await sending.send(change)) {
-      keep(noDraft)
-      keepTracker(change.tracker ?? null)
-    }
+    if (await (isSecret ? sendBallot() : sendAnswers())) keep(noDraft)
     go(null)
   }
   const review = (): void => {
     sending.refuse(null)
     go('review')
   }
-  // From the end on, the server no longer knows whose each ballot is.
-  const isLost =
-    tracker !== null &&
-    tracker !== secret?.cast?.code &&
-    secret?.stage !== 'done' &&
-    secret?.stage !== 'abandoned'
-  // Another tab may have sent that ballot.
-  useEffect(() => void (isLost && client.refresh()), [tracker])
   const isLeftOver = rows.some((row) => row.unsent !== null && row.lock !== null)
   return (
     <>
@@ -110,7 +109,14 @@ export function Voting(given: VoteProps): JSX.Element {
         {typeof signed === 'object' && signed.former && (
           <Alarm text={t('signed.changed', { code: signed.former })} />
         )}
-        {isLost && !isBusy && step !== 'review' && <Alarm text={t('secret.lost', { code: tracker })} />}
+        {isLost && tracker !== null && !isBusy && step !== 'review' && (
+          <Alarm text={t('secret.lost', { code: tracker })} />
+        )}
+        {isUnarrived && !isBusy && step !== 'review' && (
+          <Alarm
+            text={t('secret.unarrived', { next: secret?.cast ? 'earlier' : isOpen ? 'again' : 'none' })}
+          />
+        )}
         {step === 'review' && <SetupNote signed={signed} data={data} />}
         {!isBusy && !sending.refusal && isLeftOver && <Alarm text={t('unsent.late')} />}
         {step === 'form' && wish === null && unsent.length > 0 && <p class="notice">{t('unsent')}</p>}

@@ -1,9 +1,7 @@
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join as joinPath } from 'node:path'
 import { after, before, suite, test } from 'node:test'
-import { fileURLToPath } from 'node:url'
 import { readDecisions } from '../../src/association/decisions.ts'
 import { listDecisions } from '../../src/meeting/documents/decision-list.ts'
 import { createEmptyDatabase } from '../support/association.ts'
@@ -17,14 +15,12 @@ import { answerTo, shown } from '../support/meeting-fixture.ts'
 import { presenceFolder } from '../support/presence-client.ts'
 import { stampOf } from '../support/secret-vote.ts'
 import { runPlenum, startPlenum } from '../support/server.ts'
+import { dumpPath, readDump } from './dump-files.ts'
 import { doorFlags, signingFlags, v1 } from './evening.ts'
 import { type DumpAge, dumpsOf, schemaOf050 } from './saved-votes.ts'
 import { within } from './within.ts'
 
 // Each dump was made by a release (make-dump.ts), and is never changed.
-
-const folder = new URL('dumps/', import.meta.url)
-const read = (name: string): string => readFileSync(new URL(name, folder), 'utf8')
 
 /** `asOf` is the time of the download. */
 const parse = (text: string): unknown => ({ ...JSON.parse(text), asOf: null })
@@ -49,7 +45,7 @@ async function verify(text: string): Promise<string> {
 export function testDataDumps(age: DumpAge): void {
   for (const name of dumpsOf('schema', age, 'sql'))
     suite(`a database of ${name}`, () => {
-      const { meeting, chat, document, assembly, downloads } = JSON.parse(read(`${name}.json`))
+      const { meeting, chat, document, assembly, downloads } = JSON.parse(readDump(`${name}.json`))
       let db
       let plenum
       let early
@@ -58,7 +54,7 @@ export function testDataDumps(age: DumpAge): void {
         db = await createDatabase({ isNew: true })
         // A dump changes the settings of its session.
         const restoring = connect(db.url)
-        await restoring.unsafe(`drop schema public cascade; create schema public; ${read(`${name}.sql`)}`)
+        await restoring.unsafe(`drop schema public cascade; create schema public; ${readDump(`${name}.sql`)}`)
         await restoring.end()
         // As if the upgrade had taken no time.
         await db.sql`update plenum.poll set closes_at = now() + interval '5 minutes' where ended_at is null`
@@ -178,7 +174,7 @@ export function testDataDumps(age: DumpAge): void {
   for (const name of dumpsOf('schema', age, 'backup'))
     test(`a backup of ${name} is restored, and what was finished is downloaded as it was`, async (t) => {
       const db = await createEmptyDatabase()
-      const file = fileURLToPath(new URL(`${name}.backup`, folder))
+      const file = dumpPath(`${name}.backup`)
       const { code, stderr } = await runPlenum([
         'restore',
         file,
@@ -193,6 +189,6 @@ export function testDataDumps(age: DumpAge): void {
         await plenum.kill()
         await db.drop()
       })
-      await assertDownloads(plenum, JSON.parse(read(`${name}.json`)).downloads)
+      await assertDownloads(plenum, JSON.parse(readDump(`${name}.json`)).downloads)
     })
 }

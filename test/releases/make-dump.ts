@@ -1,12 +1,11 @@
 import { execFileSync } from 'node:child_process'
-import { existsSync, readdirSync } from 'node:fs'
-import { readFile, writeFile } from 'node:fs/promises'
-import { fileURLToPath } from 'node:url'
+import { readFile } from 'node:fs/promises'
 import { type Association, openAssociation } from '../support/association.ts'
 import { findPgDump } from '../support/postgres.ts'
 import { createCluster, type Database } from '../support/database.ts'
 import { runPlenum, startPlenum } from '../support/server.ts'
 import { carryClauses, finishSubItems } from './clauses.ts'
+import { addChecksum, dumpPath, listDumps, writeDump } from './dump-files.ts'
 import { doorFlags, Evening, signingFlags } from './evening.ts'
 import { startVotes, voteFlags } from './running-votes.ts'
 import { leftBy, upgrade } from './saved-votes.ts'
@@ -19,18 +18,16 @@ import { openReceiver, readStatements, readVoters } from './statements.ts'
 // settled-N for one with approved minutes. settled-M-via-N is that of the release before, once this one has run on it.
 // clauses-N has an open meeting between a motion's clauses and the vote on its whole.
 
-const dumps = new URL('dumps/', import.meta.url)
-
 async function schemaOf({ sql }: Database): Promise<number> {
   const [{ version }] = await sql`select max(version) as version from plenum.migration`
   return version
 }
 
-/** Returns the files' path without an ending, or null if this schema has them already: a dump is never replaced. */
+/** Returns the files' path in dumps/ without an ending, or null if this schema has them already: a dump is never replaced. */
 async function newPath(db: Database, kind: string): Promise<string | null> {
   const version = await schemaOf(db)
-  const path = fileURLToPath(new URL(`${kind}-${version}`, dumps))
-  const exists = existsSync(`${path}.sql`)
+  const path = `${kind}-${version}`
+  const exists = listDumps().includes(`${path}.sql`)
   console.log(`${kind}-${version}: ${exists ? 'exists, and stays as it is' : 'new'}`)
   return exists ? null : path
 }
@@ -41,13 +38,14 @@ async function saveDump({ url }: Database, path: string, left: object): Promise<
   const args = ['--rows-per-insert=1000', '--no-owner', '--no-privileges', url]
   const dump = execFileSync(pgDump.program, args, { encoding: 'utf8', maxBuffer: Infinity })
   // Only psql knows the lines that begin with a backslash.
-  await writeFile(`${path}.sql`, dump.replaceAll(/^\\(?:un)?restrict .*\n/gm, ''), { flag: 'wx' })
-  await writeFile(`${path}.json`, `${JSON.stringify(left, null, 2)}\n`, { flag: 'wx' })
+  writeDump(`${path}.sql`, dump.replaceAll(/^\\(?:un)?restrict .*\n/gm, ''))
+  writeDump(`${path}.json`, `${JSON.stringify(left, null, 2)}\n`)
 }
 
 async function saveBackup({ url }: Database, path: string, flags: string[] = []): Promise<void> {
-  const { code, stderr } = await runPlenum(['backup', `${path}.backup`, '-dburl', url, ...flags])
+  const { code, stderr } = await runPlenum(['backup', dumpPath(`${path}.backup`), '-dburl', url, ...flags])
   if (code !== 0) throw new Error(stderr)
+  addChecksum(`${path}.backup`)
 }
 
 async function saveEvening(db: Database): Promise<void> {
@@ -126,7 +124,7 @@ async function saveSettled(): Promise<number> {
 }
 
 async function savePassedThrough(schema: number): Promise<void> {
-  const schemas = readdirSync(dumps).map((file) => Number(/^settled-(\d+)\.sql$/.exec(file)?.[1]))
+  const schemas = listDumps().map((file) => Number(/^settled-(\d+)\.sql$/.exec(file)?.[1]))
   const earlier = schemas.filter((one) => one < schema)
   if (earlier.length === 0) return
   const name = `settled-${Math.max(...earlier)}`

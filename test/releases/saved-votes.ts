@@ -1,8 +1,6 @@
 import assert from 'node:assert/strict'
-import { readdirSync, readFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { freePort } from '../../demo/port.ts'
 import { Association, createEmptyDatabase } from '../support/association.ts'
 import { connect } from '../support/database.ts'
@@ -10,13 +8,11 @@ import { Electorate } from '../support/election.ts'
 import { LongVote } from '../support/long-vote.ts'
 import { presenceFolder } from '../support/presence-client.ts'
 import { verifyBoth } from '../support/verifiers.ts'
+import { dumpPath, listDumps, readDump } from './dump-files.ts'
 import type { Access } from './running-votes.ts'
 import { schema } from './last/release.ts'
 
 // Opens the associations that make-dump.ts has saved.
-
-const dumps = fileURLToPath(new URL('dumps/', import.meta.url))
-const read = (name: string): string => readFileSync(join(dumps, name), 'utf8')
 
 /** That release brought sub-items, warnings and the short minutes. */
 export const schemaOf050 = 136
@@ -35,7 +31,7 @@ export function dumpsOf(
   age: DumpAge,
   ending = 'sql',
 ): string[] {
-  const names = readdirSync(dumps).flatMap((file) => {
+  const names = listDumps().flatMap((file) => {
     const [, name, version] = new RegExp(`^(${kind}-(?:\\d+-via-)?(\\d+))\\.${ending}$`).exec(file) ?? []
     return name && age === (Number(version) < schema ? 'older' : 'last') ? [name] : []
   })
@@ -44,7 +40,7 @@ export function dumpsOf(
 }
 
 /** What people had in hand when the dump was made. */
-export const leftBy = (name: string) => JSON.parse(read(`${name}.json`))
+export const leftBy = (name: string) => JSON.parse(readDump(`${name}.json`))
 
 export const sources = ['dump', 'backup'] as const
 
@@ -53,12 +49,12 @@ export const load = {
   async dump(club: Association, name: string, folder: string): Promise<void> {
     // A dump changes the settings of its session.
     const restoring = connect(club.db.url)
-    await restoring.unsafe(read(`${name}.sql`))
+    await restoring.unsafe(readDump(`${name}.sql`))
     await restoring.end()
     await writeFile(join(folder, 'signing.pem'), leftBy(name).signingKey)
   },
   async backup(club: Association, name: string, folder: string): Promise<void> {
-    const { code, stderr } = await club.run('restore', join(dumps, `${name}.backup`), '-files', folder)
+    const { code, stderr } = await club.run('restore', dumpPath(`${name}.backup`), '-files', folder)
     assert.equal(code, 0, stderr)
   },
 }

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { checksumLine, listDumps } from './dump-files.ts'
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8')
 const scripts = readdirSync(new URL('frozen/', import.meta.url)).filter((name) => name !== 'SHA256SUMS')
@@ -27,4 +28,11 @@ test("each frozen script is run, and imports none of today's code", () => {
     const path = existsSync(new URL(runner, import.meta.url)) ? runner : `older/${runner}`
     assert.ok(read(path).includes(`./frozen/${name}'`), name)
   }
+})
+
+test('no dump is edited or removed', () => {
+  assert.deepEqual(
+    listDumps().map(checksumLine).toSorted(),
+    read('dumps/SHA256SUMS').trim().split('\n').toSorted(),
+  )
 })

@@ -27,7 +27,7 @@ for (const [file, ...names] of [
   ['src/access/group-scope.ts', 'test/association/api/roles'],
   ['test/support/mailing-club.ts', 'test/association/api/join/own-matters'],
   ['test/association/api/who-may-call.txt', 'test/association/api/who-may-call'],
-  ['test/releases/dumps/votes-111.sql', 'test/releases/votes'],
+  ['test/releases/dumps/votes-111.sql.gz', 'test/releases/votes'],
   ['src/meeting/parts/declared/put.ts', 'test/meeting/parts/declared'],
   ['src/meeting/voting/repeat.ts', 'test/page/meeting/desk/assembly-page'],
   ['src/meeting/store/seals.ts', 'test/meeting/minutes/minutes'],

@@ -20,7 +20,8 @@ import { parseInvocation } from '../../src/server/settings/invocation.ts'
 import { dataFolder } from '../support/data-folder.ts'
 import type { Database } from '../support/database.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
-import { emptyDatabase, released, releasedDatabase } from '../support/released-database.ts'
+import { readDump } from '../releases/dump-files.ts'
+import { emptyDatabase, releasedDatabase } from '../support/released-database.ts'
 import { runPlenum, startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 import { testKey } from '../support/verifiers.ts'
@@ -136,7 +137,7 @@ suite('backup and restore', () => {
     })
 
     const server = await club.start()
-    const { downloads } = JSON.parse(await released('schema-26.json'))
+    const { downloads } = JSON.parse(readDump('schema-26.json'))
     const path = Object.keys(downloads).find((path) => path.includes('minutes'))!
     const minutes = join(club.around, 'minutes.json')
     await writeFile(minutes, (await server.get(path)).body)

@@ -1,8 +1,5 @@
-import { readFile } from 'node:fs/promises'
+import { readDump } from '../releases/dump-files.ts'
 import { connect, createDatabase, type Database } from './database.ts'
-
-export const released = (name: string) =>
-  readFile(new URL(`../releases/dumps/${name}`, import.meta.url), 'utf8')
 
 export async function emptyDatabase(): Promise<Database> {
   const db = await createDatabase({ isNew: true })
@@ -14,7 +11,7 @@ export async function emptyDatabase(): Promise<Database> {
 export async function releasedDatabase(dump = 'schema-26.sql'): Promise<Database> {
   const db = await emptyDatabase()
   const restoring = connect(db.url)
-  await restoring.unsafe(await released(dump))
+  await restoring.unsafe(readDump(dump))
   await restoring.end()
   return db
 }

@@ -4,7 +4,7 @@ import type { DatabaseHost, Env, Host, Settings } from '../edge/network/place.ts
 import { readTls } from './tls.ts'
 import type { Tls } from './tls.ts'
 
-export type { DatabaseHost, Env, Host, Tls }
+export type { DatabaseHost, Env, Host }
 
 export type SessionAttrs = (typeof sessionAttrs)[number]
 

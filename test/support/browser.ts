@@ -201,11 +201,3 @@ export async function assertAccessible(page: Page, what: string): Promise<void> 
   }
   await page.emulateMedia({ colorScheme: null })
 }
-
-/** Clicks a button and confirms its dialog. */
-export async function clickAndConfirm(page: Page, button: string | RegExp, yes: string): Promise<void> {
-  await page.getByRole('button', { name: button }).click()
-  const dialog = page.getByRole('dialog')
-  await dialog.getByRole('button', { name: yes, exact: true, disabled: false }).click()
-  await dialog.waitFor({ state: 'detached' })
-}

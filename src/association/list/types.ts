@@ -1,7 +1,7 @@
 import type { Look, Rows } from '../../workbook/types.ts'
 import { type Particular, particulars } from './member-fields.ts'
 
-export { type Look, placeOf, type Rows } from '../../workbook/types.ts'
+export { placeOf, type Rows } from '../../workbook/types.ts'
 
 export const addressParts = ['street', 'postcode', 'town', 'country'] as const
 

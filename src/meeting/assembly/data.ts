@@ -3,7 +3,7 @@
 
 import type { VisitorsData } from '../parts/visitors/data.ts'
 import type { BoothData } from '../parts/booth/data.ts'
-import type { RankedCount, SettledTie, Stage } from '../../counting/ranked.ts'
+import type { RankedCount, Stage } from '../../counting/ranked.ts'
 import type {
   AdvanceSums,
   AdvanceTerms,
@@ -30,7 +30,7 @@ import type { CheckInData, HallData, Manner, PaperCountData } from '../parts/hal
 import type { HallSums } from '../voting/data.ts'
 import type { PutWords } from '../voting/words.ts'
 
-export type { Declaration, Elected, Fraction, Majority, RankedCount, Rules, SealData, SettledTie, Stage }
+export type { Declaration, Fraction, Majority, RankedCount, Rules, SealData, Stage }
 
 /** Counts of the people who could vote at one moment; each person on the roll counts once. */
 export type Census = {

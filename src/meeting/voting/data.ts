@@ -5,7 +5,7 @@ import type { Bound, Decimal } from '../../counting/shares.ts'
 import type { Fraction, Majority } from '../assembly/rules.ts'
 import type { MemberId } from '../model/member.ts'
 
-export type { Bound, Decimal }
+export type { Decimal }
 
 /** The shares of those whom a census counts. */
 export type CensusShares = {

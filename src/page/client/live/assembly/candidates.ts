@@ -1,4 +1,3 @@
-import { byLastName } from '../../../../meeting/model/last-name.ts'
 import type { Item } from './items.ts'
 import type { Rules } from './protocol.ts'
 
@@ -18,10 +17,4 @@ export function candidatesOf({ candidates }: Pick<Item, 'candidates'>): {
   const namesOf = (isOne: boolean): string[] =>
     candidates.filter(({ stands }) => stands === isOne).map(({ name }) => name)
   return { standing: namesOf(true), waiting: namesOf(false) }
-}
-
-/** Returns the candidates in the order that the rules require. A random order is drawn again on every call. */
-export function paperOf(item: Pick<Item, 'candidates'>, rules: Rules | undefined): string[] {
-  const { standing } = candidatesOf(item)
-  return isDrawn(rules) ? shuffled(standing) : standing.toSorted(byLastName)
 }

@@ -3,7 +3,6 @@
 import type {
   AssemblyData,
   CountersignData,
-  Majority,
   MandatesData,
   MissingData,
   PartEvent,
@@ -27,7 +26,6 @@ export type {
   Fraction,
   Majority,
   Marks,
-  Method,
   Mode,
   Outcome,
   QuestionResult,
@@ -40,7 +38,6 @@ import type { Count } from '../../../../meeting/voting/data.ts'
 import type { BaseStamps } from '../../../../hub/base-stamps.ts'
 import type { Purpose } from '../../../../meeting/voting/words.ts'
 
-export type Base = Majority['base']
 export type Assembly = AssemblyData
 export type Mandate = MandatesData[number]
 export type Question = QuestionData
@@ -55,7 +52,6 @@ export type Papers = {
 }
 export type Seal = SealData
 export type Missing = MissingData
-export type Answers = { answers: readonly string[] }
 
 export type Waiting = Extract<PartEvent, { type: 'lobby' }>['data'][number]
 

@@ -17,7 +17,6 @@ export { Candidates } from '../../forms/prepare/candidates.tsx'
 export { usePrepare } from '../../forms/prepare/checklist.tsx'
 export { GuideLinks } from '../../forms/prepare/guides.tsx'
 export { ItemForm } from '../../forms/prepare/item-form.tsx'
-export { MemberPicker } from '../../forms/member-picker.tsx'
 export { SubItemForm } from '../../forms/prepare/sub-item-form.tsx'
 export { PlainHttp } from '../../forms/prepare/plain-http.tsx'
 

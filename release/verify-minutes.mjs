@@ -131,10 +131,9 @@ function checkExtract(file, digest, { key, code }) {
     const isIt = (hash) => letters.length >= 32 && hash.startsWith(letters)
     const isOwn = isIt(sha256(canonical(extract)).toString('hex'))
     const isSource = isIt(extract.minutes) || isIt(extract.digest)
-    need(
-      digest === undefined || isOwn || isSource,
-      `neither this extract nor its source has the code ${digest}`,
-    )
+    const isOther = digest !== undefined && !isOwn && !isSource
+    const lack = `neither this extract nor its source has the code ${digest}`
+    need(!isOther || (!isUnsigned && letters.length >= 32), lack)
     need(!isUnsigned || isOwn, 'this extract is not signed, so it proves nothing without its own code')
     const whose = key ? ', as expected' : ': is it that of your association?'
     const lines = [
@@ -145,7 +144,10 @@ function checkExtract(file, digest, { key, code }) {
       ...(isOwn ? [`${digest} is the code of this extract`] : []),
       ...(isSource ? [`The extract names ${digest} as its source; only its signature vouches for that`] : []),
     ]
-    return { status: 0, lines }
+    if (!isOther) return { status: 0, lines }
+    const advice =
+      "So it is not the file of that paper: it is another print, or the paper was altered. Compare the paper's words with its text"
+    return { status: 1, lines: [...lines, `OTHER: ${lack}. ${advice}`] }
   } catch (error) {
     return { status: 1, lines: [`WRONG: ${error.message}`] }
   }

@@ -29,7 +29,7 @@ type Input = {
   json: boolean
   maxBytes: number
 }
-type Finding = Readonly<{ ok: boolean | null; text: string }>
+type Finding = Readonly<{ ok: boolean | null; text: string; isOtherPrint?: true }>
 
 /** The limit of --max, which is about the longest text that a runtime holds. */
 const maxMib = 500
@@ -89,7 +89,7 @@ type Report = Awaited<ReturnType<LocalCommand['run']>>
 
 function report(checks: readonly Finding[], json: boolean): Report {
   const ok = checks.every((one) => one.ok !== false)
-  const lines = checks.map((one) => `${marks[`${one.ok}`]} ${one.text}`)
+  const lines = checks.map((one) => `${one.isOtherPrint ? 'OTHER' : marks[`${one.ok}`]} ${one.text}`)
   return { text: json ? JSON.stringify({ ok, checks }, null, 2) : lines.join('\n'), status: ok ? 0 : 1 }
 }
 

@@ -27,6 +27,8 @@ export type Finding = Readonly<{
   check: MinutesCheck['check'] | Check['check'] | 'code' | 'list' | 'ranks' | 'proofs'
   ok: boolean | null
   text: string
+  /** Set if a sound extract only lacks the given code. */
+  isOtherPrint?: true
 }>
 
 export type FoundBallot = Readonly<{ list: Published; says: Read }>

@@ -32,6 +32,12 @@ export type Extract = ExtractFile['extract']
 
 export const codeOfExtract = (extract: Extract): string => sha256(canonical(extract))
 
+/** An extract is worded anew at each print, so a well signed one can lack a true paper's code. It then has `isOtherPrint`. */
+type ExtractCheck = MinutesCheck & Readonly<{ isOtherPrint?: true }>
+
+const otherPrint =
+  "So it is not the file of that paper: it is another print, or the paper was altered. Compare the paper's words with its text"
+
 const provesNothing: MinutesCheck = {
   check: 'extract',
   ok: false,
@@ -43,21 +49,21 @@ export function checkExtract(
   input: unknown,
   digest: string | null,
   key: string | null,
-): { checks: MinutesCheck[]; extract?: Extract } | null {
+): { checks: ExtractCheck[]; extract?: Extract } | null {
   if (!v.is(v.object({ format }), input)) return null
   if (!v.is(ExtractFields, input))
     return { checks: [{ check: 'form', ok: false, text: 'The extract is damaged' }] }
   const { extract, signature } = input
   const source = `the minutes with the code ${digestText(extract.minutes)} and the digest ${digestText(extract.digest)}`
-  const [signed, code] = [
-    checkSignature(extract, signature),
-    digest === null ? null : findCode(extract, digest),
-  ]
+  const signed = checkSignature(extract, signature)
+  const keyChecks = checkKey(extract, key)
+  const isSound = signed.ok === true && keyChecks.every(({ ok }) => ok !== false)
+  const code = digest === null ? null : findCode(extract, digest, isSound)
   return {
     extract,
     checks: [
       signed,
-      ...checkKey(extract, key),
+      ...keyChecks,
       {
         ...{ check: 'extract', ok: null },
         text: `An extract of ${printable(extract.meeting.name)} has no votes to count again. For that, check ${source}`,
@@ -69,14 +75,15 @@ export function checkExtract(
 }
 
 /** An extract can only name the codes of its minutes, so these prove nothing without its signature. */
-function findCode(extract: Extract, typed: string): MinutesCheck {
+function findCode(extract: Extract, typed: string, isSound: boolean): ExtractCheck {
   const found = (ok: boolean | null, text: string): MinutesCheck => ({ check: 'digest', ok, text })
   const letters = typed.toLowerCase().replace(/[^0-9a-f]/g, '')
   if (letters.length < digestLetters)
     return found(false, `A digest has ${digestLetters} letters and digits at least`)
   const shown = digestText(letters)
   if (codeOfExtract(extract).startsWith(letters)) return found(true, `${shown} is the code of this extract`)
-  return [extract.minutes, extract.digest].some((one) => one.startsWith(letters))
-    ? found(null, `The extract names ${shown} as its source; only its signature vouches for that`)
-    : found(false, `Neither this extract nor its source has the code ${shown}`)
+  if ([extract.minutes, extract.digest].some((one) => one.startsWith(letters)))
+    return found(null, `The extract names ${shown} as its source; only its signature vouches for that`)
+  const lack = `Neither this extract nor its source has the code ${shown}`
+  return isSound ? { ...found(false, `${lack}. ${otherPrint}`), isOtherPrint: true } : found(false, lack)
 }

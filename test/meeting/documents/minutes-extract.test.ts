@@ -50,6 +50,24 @@ test('what a club hands to a court or a bank', async (t) => {
     for (const kept of [{}, { digest: file.facts.seals.at(-1).hash }])
       assert.equal((await verifyBoth(forged, kept)).status, 1)
     assert.equal((await verifyBoth(forged, { digest: codeOfExtract(forged.extract) })).status, 0)
+    const otherCode = { digest: '0'.repeat(32) }
+    for (const text of (await verifyBoth(extract, otherCode)).texts) {
+      assert.match(
+        text,
+        /igned by key \w{4}-.*your association.*^OTHER.*another print, or the paper was altered/ms,
+      )
+      assert.doesNotMatch(text, /WRONG/)
+    }
+    const altered = { ...extract, extract: { ...extract.extract, text: 'Carried' } }
+    for (const [one, kept] of [
+      [forged, otherCode],
+      [altered, otherCode],
+      [extract, { ...otherCode, key: '0'.repeat(16) }],
+    ])
+      for (const text of (await verifyBoth(one, kept)).texts) {
+        assert.match(text, /^WRONG/m)
+        assert.doesNotMatch(text, /another print/)
+      }
     for (const leaf of leavesOf(extract).slice(1)) {
       const changed = structuredClone(extract)
       changeAt(changed, leaf)

@@ -69,7 +69,7 @@ export async function answerFor(
   const wrong = findings.checks.filter(({ ok, check }) => ok === false && check !== 'extract')
   // A damaged file matters more than a code that is not in it.
   const fault = wrong.find(({ check }) => !typedChecks.has(check)) ?? wrong[0]
-  if (fault) {
+  if (fault && !fault.isOtherPrint) {
     const advice = t(typedChecks.has(fault.check) ? 'retype' : 'report')
     const isExtract = findings.extract && (fault.check === 'signature' || fault.check === 'digest')
     return {
@@ -80,6 +80,8 @@ export async function answerFor(
     }
   }
   const open = [...openPoints(findings, kept), ...(name === null ? [t('open.server')] : [])]
+  if (fault?.isOtherPrint)
+    return { tone: 'neither', sentence: t('extract.other'), advice: t('extract.compare'), findings, open }
   if (!archive && isOpen(findings, 'archive'))
     return {
       tone: 'neither',

@@ -71,7 +71,11 @@ async function packageEntries(contents: PackageContents): Promise<Entry[]> {
     throw new Error(`release/debian/changelog does not begin with version ${debianVersion(version)}`)
   return [
     { path: program, content: bundle, mode: 0o755 },
-    ...verifiers.map(({ name, content }) => ({ path: `usr/share/plenum/${name}`, content })),
+    ...verifiers.map(({ name, content }) => ({
+      path: `usr/share/plenum/${name}`,
+      content,
+      mode: name.endsWith('.mjs') ? 0o755 : 0o644,
+    })),
     {
       path: 'usr/share/plenum/nginx.conf',
       content: await readFile(new URL('../nginx.conf', deploy), 'utf8'),

@@ -310,8 +310,8 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       ['-rw-r--r--', 'root/root', './usr/share/plenum/nginx.conf'],
       ['-rwxr-xr-x', 'root/root', './usr/share/plenum/plenum.js'],
       ['-rw-r--r--', 'root/root', './usr/share/plenum/teller.html'],
-      ['-rw-r--r--', 'root/root', './usr/share/plenum/verify-ballots.mjs'],
-      ['-rw-r--r--', 'root/root', './usr/share/plenum/verify-minutes.mjs'],
+      ['-rwxr-xr-x', 'root/root', './usr/share/plenum/verify-ballots.mjs'],
+      ['-rwxr-xr-x', 'root/root', './usr/share/plenum/verify-minutes.mjs'],
       ['lrwxrwxrwx', 'root/root', './usr/bin/plenum'],
     ])
     for (const line of lines) if (line.startsWith('d')) assert.match(line, /^drwxr-xr-x root\/root /)

@@ -46,7 +46,7 @@ test('the tests that a title leaves out do not fail a strict run', async () => {
 })
 
 test('a run fails if all its tests are skipped', async () => {
-  const code = `test('one', { skip: 'there is no lintian' }, () => {})`
+  const code = `test('one', { skip: 'only root mounts a disk' }, () => {})`
   assert.match(await reportOf(code), /no test has run/)
 })
 

@@ -18,7 +18,6 @@ const machineLimits = [
   'a small file system cannot be mounted by this user',
   'this machine has no address but loopback',
   'this machine is in no network',
-  'there is no lintian',
   'this machine has no /proc',
   // .ci/run says at its start which of the following apply.
   'only root mounts a disk',

@@ -4,14 +4,19 @@ on:
   push:
     branches: ['**']
   pull_request:
+  # release.yml asks for both tiers.
+  workflow_call:
+    inputs:
+      all:
+        type: boolean
 
 permissions:
   contents: read
 
 jobs:
-  first-tier:
+  tests:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: ${{ inputs.all && 360 || 120 }}
     # .ci/run installs Debian's packages as root. Some tests make mounts and network namespaces.
     container:
       image: node:20-bookworm
@@ -24,4 +29,4 @@ jobs:
       # The checkout and the home folder belong to the runner's user, which git and Firefox refuse.
       - run: chown -R root . "$HOME"
       - run: npm install --global npm@11
-      - run: .ci/run
+      - run: .ci/run ${{ inputs.all && '--all' || '' }}

@@ -5,14 +5,22 @@ on:
     tags: ['v*']
 
 permissions:
-  contents: write
+  contents: read
 
 defaults:
   run:
     shell: bash
 
 jobs:
+  both-tiers:
+    uses: ./.github/workflows/ci.yml
+    with:
+      all: true
+
   draft:
+    needs: both-tiers
+    permissions:
+      contents: write
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:
@@ -27,7 +35,8 @@ jobs:
       - name: Build the files
         run: |
           npm ci --no-audit --no-fund
-          npm run --silent release -- "$RUNNER_TEMP/files" | tee "$RUNNER_TEMP/notes"
+          node --import tsx release/notes.ts "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME" > "$RUNNER_TEMP/notes"
+          npm run --silent release -- "$RUNNER_TEMP/files" | tee --append "$RUNNER_TEMP/notes"
       - name: Build the images
         run: |
           cp .containerignore .dockerignore

@@ -136,6 +136,17 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     assert.ok(hash && (await readFile(join(dist, 'plenum.js'), 'utf8')).includes(hash))
   })
 
+  test("the notes have this version's steps and changes, with links that work outside the repository", async () => {
+    const files = 'https://forge.example/blob/v1'
+    const { stdout } = await run(process.execPath, ['--import', 'tsx', 'release/notes.ts', files], {
+      cwd: root,
+    })
+    assert.deepEqual(stdout.match(/(?<=^## \[)[^\]]+/gm), [version])
+    assert.match(stdout, /^### Upgrading\n\n1\. /m)
+    assert.ok(stdout.includes(`](${files}/docs/operator/upgrades.md#going-back)`))
+    assert.doesNotMatch(stdout, /\]\((?!https?:)/)
+  })
+
   test('the bill of materials identifies the program by its hash', async () => {
     assert.deepEqual([bom.bomFormat, bom.specVersion], ['CycloneDX', '1.6'])
     const { name, version: said, hashes } = bom.metadata.component

@@ -1,11 +1,11 @@
 # An image with only a runtime and Plenum's single file: no shell, no package manager, nothing writable.
 #
-#     podman build --format docker --tag localhost/plenum .
-#     podman build --format docker --tag localhost/plenum --target deno .
+#     podman build --pull=always --format docker --tag localhost/plenum .
+#     podman build --pull=always --format docker --tag localhost/plenum --target deno .
 #
 # The target "data" also has PostgreSQL, and runs everything from the volume at /data.
 #
-#     podman build --format docker --tag localhost/plenum-data --target data .
+#     podman build --pull=always --format docker --tag localhost/plenum-data --target data .
 #
 # --format docker keeps HEALTHCHECK, which the OCI format lacks. With Docker, pass --file Containerfile instead.
 ARG BUILD_IMAGE=docker.io/library/node:24-trixie-slim

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
-import { execFile, execFileSync, spawnSync } from 'node:child_process'
+import { execFile, spawnSync } from 'node:child_process'
+import { createPublicKey } from 'node:crypto'
 import { once } from 'node:events'
-import { chmod, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
+import { chown, mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { connect, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
@@ -11,6 +12,7 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { freePort } from '../../demo/port.ts'
 import { newestOwn, programFolders } from '../../src/db/local/binaries.ts'
+import { ask, enroll, houseRules } from '../support/assembly.ts'
 import { createDatabase } from '../support/database.ts'
 import type { Database } from '../support/database.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
@@ -19,6 +21,7 @@ import { runPlenum, currentRuntime, denoPermissions } from '../support/server.ts
 import type { Plenum } from '../support/server.ts'
 import { commandOf, podmanArguments, readSection } from '../support/systemd-unit.ts'
 import { until } from '../support/until.ts'
+import { verifyBoth } from '../support/verifiers.ts'
 
 const image = 'localhost/plenum:latest'
 const found = await Podman.find()
@@ -126,50 +129,53 @@ suite('in a container', () => {
   })
 
   test(
-    'the container serves over Unix sockets without a network, using the command from its unit',
+    "the manual's steps and the unit give signed minutes, over Unix sockets without a network",
     { skip },
     async (t) => {
       const podman = found.podman!
       const db = await openDatabase(t)
-      const folder = await mkdtemp(join(tmpdir(), 'plenum-run-'))
-      await chmod(folder, 0o755)
-      t.after(() => rm(folder, { recursive: true, force: true }))
-      const unit = await readFile(file('deploy/plenum-podman.service'), 'utf8')
-      const [install = '', ...preparation] = commandOf(unit, 'ExecStartPre')
-      const ours = join(folder, 'plenum')
-      execFileSync(
-        install,
-        preparation.map((part) => part.replace('/run/plenum', ours)),
-      )
-
-      const { port, username, password } = new URL(db.url)
-      await forward(t, join(folder, '.s.PGSQL.5432'), Number(port))
-      const settings = join(folder, 'settings')
-      const example = (await readFile(file('deploy/plenum.default'), 'utf8')).replace('postgresqleu', db.name)
-      await writeFile(settings, `${example}PGUSER=${username}\nPGPASSWORD=${password}\n`)
-
-      const command = commandOf(unit, 'ExecStart')
-      assert.deepEqual(command.slice(0, 2), ['/usr/bin/podman', 'run'])
-      assert.equal(command.at(-1), image)
-      const args = command
-        .slice(2, -1)
-        // The container must end with this test, and stay within this machine's file limit.
-        .filter((part) => part !== '--detach' && !part.startsWith('--ulimit='))
-        .map((part) =>
-          part
-            .replace('=/run/plenum:', `=${ours}:`)
-            .replace('=/var/run/postgresql:', `=${folder}:`)
-            .replace('=/etc/default/plenum', `=${settings}`),
-        )
-      const plenum = podman.run(join(ours, 'socket'), [...args, ...limits, image])
-      t.after(() => podman.ask('rm', '--force', '--ignore', '--time=0', 'plenum'))
+      const { root, options } = await installByManual(t, podman, db)
+      // The container must end with this test.
+      const attached = options.filter((part) => part !== '--detach')
+      const plenum = podman.run(join(root, 'run/plenum/socket'), [...attached, image])
       const isOpen = async (): Promise<boolean> =>
         (((await stat(plenum.listen).catch(() => null))?.mode ?? 0) & 0o777) === 0o660
       await until('the socket is open', async () => plenum.hasExited || (await isOpen()), 20_000)
       assert.ok(!plenum.hasExited, plenum.stderr.join('\n'))
       const { uid, gid } = await stat(plenum.listen)
-      assert.deepEqual({ uid, gid }, { uid: 65532, gid: (await stat(ours)).gid })
+      assert.deepEqual({ uid, gid }, { uid: 65532, gid: (await stat(dirname(plenum.listen))).gid })
+
+      await until('it is ready', async () => (await plenum.get('/readyz')).status === 200, 60_000)
+      const key = createPublicKey(await readFile(join(root, 'etc/plenum/signing.pem')))
+      const { status, texts } = await verifyBoth(await minutesOfAssembly(plenum, db), {
+        key: key.export({ type: 'spki', format: 'der' }).toString('base64url'),
+      })
+      assert.equal(status, 0, texts.join('\n'))
+      assert.match(texts[0], /^ok +Signed by key/m)
       await serves(podman, 'plenum', plenum, db)
+    },
+  )
+
+  test(
+    'a wrong setting is named, and ends with the status at which no unit restarts',
+    { skip },
+    async (t) => {
+      const podman = found.podman!
+      const { root, options } = await installByManual(t, podman, await openDatabase(t))
+      await chown(join(root, 'etc/plenum/signing.pem'), 0, 0)
+      const pidFile = join(root, 'conmon.pid')
+      const command = [...podman.command.split(' '), 'run', `--conmon-pidfile=${pidFile}`, ...options, image]
+      const { stdout, stderr } = await promisify(execFile)('python3', [
+        '-c',
+        waitAsSystemd,
+        pidFile,
+        ...command,
+      ])
+      assert.match(stderr, /PLENUM_SIGNKEY.*signing\.pem cannot be read/)
+      for (const name of ['plenum-podman.service', 'plenum.container', 'plenum-data.container']) {
+        const unit = await readFile(file(`deploy/${name}`), 'utf8')
+        assert.deepEqual(commandOf(unit, 'RestartPreventExitStatus'), [stdout.trim()], name)
+      }
     },
   )
 
@@ -320,6 +326,66 @@ suite('in a container', () => {
     },
   )
 })
+
+/** Prints the exit status of conmon, which is a unit's main process. Only a subreaper (prctl 36) can wait for that. */
+const waitAsSystemd = `import ctypes, os, subprocess, sys
+ctypes.CDLL(None).prctl(36, 1, 0, 0, 0)
+subprocess.run(sys.argv[2:], stdout=subprocess.DEVNULL, check=True)
+print(os.waitstatus_to_exitcode(os.waitpid(int(open(sys.argv[1]).read()), 0)[1]))`
+
+/** Runs the manual's lines and the unit's preparations, with the host's paths below `root`. Returns the unit's options for `podman run`. */
+async function installByManual(
+  t: TestContext,
+  podman: Podman,
+  db: Database,
+): Promise<{ root: string; options: string[] }> {
+  const root = await mkdtemp(join(tmpdir(), 'plenum-run-'))
+  t.after(() => podman.ask('rm', '--force', '--ignore', '--time=0', 'plenum'))
+  t.after(() => rm(root, { recursive: true, force: true }))
+  for (const folder of ['etc/default', 'var/run/postgresql'])
+    await mkdir(join(root, folder), { recursive: true })
+  const { port, username, password } = new URL(db.url)
+  await forward(t, join(root, 'var/run/postgresql/.s.PGSQL.5432'), Number(port))
+  const onHost = (text: string): string =>
+    text.replaceAll(/(?<= |--[a-z-]+=)\/(?:etc|run|var)\//g, `${root}$&`)
+
+  const manual = await readFile(file('docs/operator/containers.md'), 'utf8')
+  const [steps] = /^ {4}useradd .*?\n\n/ms.exec(manual)!
+  const edit = `; sed -i 's/postgresqleu/${db.name}/; $a PGUSER=${username}\\nPGPASSWORD=${password}' /etc/default/plenum`
+  const unit = await readFile(file('deploy/plenum-podman.service'), 'utf8')
+  const preparations = readSection(unit, 'Service').flatMap(([key, line]) =>
+    key === 'ExecStartPre' ? line : [],
+  )
+  // The machine's accounts and units stay as they are.
+  const script = `useradd() { :; }; systemctl() { :; }
+    podman() { shift; ${podman.command} run ${limits.join(' ')} "$@"; }
+    ${onHost([steps.replace('# then edit it', () => edit), ...preparations].join('\n'))}`
+  await promisify(execFile)('sh', ['-ec', script], { cwd: file('') })
+
+  const command = commandOf(unit, 'ExecStart')
+  assert.deepEqual([...command.slice(0, 2), command.at(-1)], ['/usr/bin/podman', 'run', image])
+  // The container must stay within this machine's file limit.
+  const options = command.slice(2, -1).filter((part) => !part.startsWith('--ulimit='))
+  return { root, options: [...options.map(onHost), ...limits] }
+}
+
+async function minutesOfAssembly(plenum: Plenum, { sql }: Database): Promise<object> {
+  const meeting = await createMeetingFixture(sql, plenum, 2)
+  await enroll(sql, meeting, [0, 1])
+  const chair = await meeting.join(0, { protocols: ['plenum.v1'] })
+  await meeting.join(1)
+  for (const command of [
+    { type: 'rules', rules: houseRules },
+    { type: 'open' },
+    { type: 'newpoll', kind: 'motion', question: 'Boat?', minutes: 5 },
+    { type: 'vote', question: 'Boat?', vote: 0 },
+    { type: 'endpoll' },
+    { type: 'finish' },
+  ])
+    assert.equal(await ask(chair, command), 'done')
+  await until('the minutes are stored', async () => (await sql`select from plenum.minutes`).length > 0)
+  return JSON.parse((await plenum.get(`/meeting/${meeting.id}/${meeting.key(1)}/minutes.json`)).body)
+}
 
 /** The Unix socket of the tests' PostgreSQL is accessible only to PostgreSQL's own account. */
 async function forward(t: TestContext, path: string, port: number): Promise<void> {

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Checks the published ballots of a secret vote, as docs/clients/verifying.md describes them: node verify-ballots.mjs FILE [CODE] [--key KEY]
+// Checks the published ballots of a secret vote, as docs/clients/verifying-ballots.md describes them: node verify-ballots.mjs FILE [CODE] [--key KEY]
 // It is written from that description, and shares no code with Plenum. Sceptics can read it, or write their own.
 // It exits with 0 if everything is right, 1 if something is not, 2 if the file is not a list of ballots.
 import { createDecipheriv, createECDH, createHash, createPublicKey, hkdfSync, verify } from 'node:crypto'

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Checks the minutes of an assembly, as docs/clients/verifying.md describes them:
+// Checks the minutes of an assembly, as docs/clients/minutes-file.md describes them:
 //   node verify-minutes.mjs FILE [DIGEST] [--key KEY] [--code CODE]
 // It is written from that description, and shares no code with Plenum. Sceptics can read it, or write their own.
 // It exits with 0 if everything is right, 1 if something is not, 2 if the file has no minutes.

@@ -39,11 +39,11 @@ export const meetingEvents = {
     { meeting: 'number', error: 'text' },
   ),
   recordChanged: error(
-    "lines of an assembly's record have changed since it was sealed up to this `line`; see [verifying.md](../clients/verifying.md#when-a-record-was-changed)",
+    "lines of an assembly's record have changed since it was sealed up to this `line`; see [verifying-minutes.md](../clients/verifying-minutes.md#when-a-record-was-changed)",
     { meeting: 'number', line: 'number' },
   ),
   minutesRefused: error(
-    "an assembly's tables contradict its sealed record, so its minutes were not signed; see [verifying.md](../clients/verifying.md#when-the-tables-were-changed)",
+    "an assembly's tables contradict its sealed record, so its minutes were not signed; see [verifying-minutes.md](../clients/verifying-minutes.md#when-the-tables-were-changed)",
     { meeting: 'number', reason: 'text' },
   ),
   notSealed: warn(

@@ -111,7 +111,7 @@ const docx: Write = async ({ minutes, shelf, printing, query, words: { language 
   return [bytes]
 }
 
-/** The minutes as JSON (docs/clients/verifying.md), up to the record's lines, which the route streams. */
+/** The minutes as JSON (docs/clients/minutes-file.md), up to the record's lines, which the route streams. */
 const data: Write = ({ minutes, shelf }) => {
   const { facts, deflated, signature, notes } = minutes
   return [

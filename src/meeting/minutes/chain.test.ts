@@ -8,7 +8,7 @@ const said = { id: 13, t: 1_773_511_332_500_000, sender: 7, text: 'Grüße' }
 const hashOf = (lines: readonly ChainLine[]): string =>
   Buffer.from(lines.reduce(addLine, beginChain(3, 12))).toString('hex')
 
-test('a record’s digest is as docs/clients/verifying.md specifies, also when computed with an independent tool', () => {
+test('a record’s digest is as docs/clients/minutes-file.md specifies, also when computed with an independent tool', () => {
   // openssl hashes the text as documented there; ü and ß take two bytes.
   const sha256 = (input: Buffer | string): Buffer =>
     execFileSync('openssl', ['dgst', '-sha256', '-binary'], { input })

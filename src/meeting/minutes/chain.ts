@@ -6,7 +6,7 @@ export type ChainLine = Readonly<{ id: number; t: number; sender: number | null;
 /** The length prefix keeps a value from passing for part of the next one. */
 const field = (value: string | number): string => `${byteLength(`${value}`)}:${value}`
 
-/** Returns the first hash of a record's chain (docs/clients/verifying.md). `opening` is the id of the meeting's opening line. */
+/** Returns the first hash of a record's chain (docs/clients/minutes-file.md). `opening` is the id of the meeting's opening line. */
 export const beginChain = (meeting: number, opening: number): Uint8Array =>
   hash(`plenum-record-1\n${meeting}\n${opening}`)
 

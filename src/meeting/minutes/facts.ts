@@ -304,7 +304,7 @@ export const formats = [
 ] as const
 
 /**
- * The facts of an assembly, as read from its tables. The signature covers these (docs/clients/verifying.md). Stored minutes
+ * The facts of an assembly, as read from its tables. The signature covers these (docs/clients/minutes-file.md). Stored minutes
  * of the first format lack the optional fields, here and in the types above.
  */
 export type MinutesFacts = {

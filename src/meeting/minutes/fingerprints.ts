@@ -3,7 +3,7 @@ import type { MinutesFacts, MinutesPoll } from './facts.ts'
 import { hashOfJson } from './hashes.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'
 
-// The lines that put the facts of the minutes into the record, whose digest members keep (docs/clients/verifying.md).
+// The lines that put the facts of the minutes into the record, whose digest members keep (docs/clients/minutes-file.md).
 // Each hashes whole objects, so a field that is added to the facts is covered without a change here. Such a field has
 // to stay absent from a poll that ended without it.
 

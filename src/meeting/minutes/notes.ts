@@ -2,7 +2,7 @@ import type { MinutesFacts, Note } from './facts.ts'
 import { canonical, isSignedBy, sha256 } from './hashes.ts'
 
 /**
- * Returns the signed text of a note (docs/clients/verifying.md). It includes the minutes' SHA-256 and the previous note, so that
+ * Returns the signed text of a note (docs/clients/minutes-file.md). It includes the minutes' SHA-256 and the previous note, so that
  * no note can be changed, moved, or left out before another. Nothing shows that the last ones are missing.
  */
 export const noteText = (

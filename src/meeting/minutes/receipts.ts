@@ -7,7 +7,7 @@ import { codeOf, digestText } from '../parts/ballot/texts.ts'
 
 const id = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
 
-/** What a page saves if ballots that the urn stamped are missing from the list (docs/clients/verifying.md). */
+/** What a page saves if ballots that the urn stamped are missing from the list (docs/clients/verifying-ballots.md). */
 const Receipts = v.array(
   v.object({ meeting: id, poll: id, key: der, stampKey: der, ...BallotFields, stamp: bytes(64) }),
 )

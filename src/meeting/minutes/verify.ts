@@ -26,7 +26,7 @@ const id = v.pipe(v.number(), v.safeInteger())
 const Signature = v.strictObject({ key: v.string(), signature: v.string() })
 const noteFields = { name: v.string(), text: v.string(), added: v.string(), key: text, signature: text }
 
-/** The JSON form of minutes (docs/clients/verifying.md). The contents of `facts` are validated where they are used. */
+/** The JSON form of minutes (docs/clients/minutes-file.md). The contents of `facts` are validated where they are used. */
 const MinutesFields = v.strictObject({
   format,
   facts: v.looseObject({

@@ -1,4 +1,4 @@
-// What a write-up can say besides its reports (docs/clients/verifying.md).
+// What a write-up can say besides its reports (docs/clients/minutes-formats.md).
 
 export const statementFields = [
   // Of the meeting. A day is YYYY-MM-DD and a time HH:MM, at its place. `guests` has a name on each line.

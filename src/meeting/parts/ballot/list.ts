@@ -45,7 +45,7 @@ const countedIn = ({ tally, blank, unread = 0, election, hall }: Outcome) => ({
   }),
 })
 
-/** Reads the published list of a secret vote (docs/clients/verifying.md). Returns null unless the vote exists and has ended. */
+/** Reads the published list of a secret vote (docs/clients/verifying-ballots.md). Returns null unless the vote exists and has ended. */
 export async function readBallots(sql: ISql, meeting: number, poll: number): Promise<Published | null> {
   const [row] = await sql<Row[]>`
     select o.question, o.answers, o.election, o.outcome, o.census #>> '{shares,perPaper}' per_paper, k.public_key key, k.stamp_public stamp_key,

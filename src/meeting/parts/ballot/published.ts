@@ -29,7 +29,7 @@ const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
 /** Line breaks are forbidden, because they separate the signed fields. */
 const line = v.pipe(v.string(), v.regex(/^[^\n]*$/))
 
-/** The list that is published after a secret vote (docs/clients/verifying.md). */
+/** The list that is published after a secret vote (docs/clients/verifying-ballots.md). */
 const PublishedFields = v.object({
   format: Format,
   meeting: count,

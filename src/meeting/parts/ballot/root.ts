@@ -1,4 +1,4 @@
-// The root that the record names for a list of ballots, and the proofs that lead to it (docs/clients/verifying.md). This
+// The root that the record names for a list of ballots, and the proofs that lead to it (docs/clients/verifying-ballots.md). This
 // file runs on the server and in browsers.
 //
 // A leaf is a group of entries, not one ballot: whoever asks for a proof then does not say which ballot is theirs, and

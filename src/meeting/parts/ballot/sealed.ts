@@ -4,7 +4,7 @@ import type { Read } from '../../model/secret.ts'
 import { ballotKeys } from './check.ts'
 import { type Ballot, choiceOnPaper, fromBase64url, toBase64url, type Vote } from './texts.ts'
 
-// Choices sealed for tellers (docs/clients/verifying.md), using only WebCrypto. Pages seal them; the server, pages and
+// Choices sealed for tellers (docs/clients/verifying-ballots.md), using only WebCrypto. Pages seal them; the server, pages and
 // "plenum verify" open them.
 const { subtle } = crypto
 const curve = { name: 'ECDH', namedCurve: 'P-256' }

@@ -1,4 +1,4 @@
-// The texts that are signed in a secret ballot (docs/clients/verifying.md). This file runs on the server and in browsers.
+// The texts that are signed in a secret ballot (docs/clients/verifying-ballots.md). This file runs on the server and in browsers.
 
 import type { Choice, Election } from '../../assembly/data.ts'
 

@@ -3,7 +3,7 @@ import type { Seal } from '../../live/assembly/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { areTold, plain } from './results.ts'
 
-/** A line as it is sealed (docs/clients/verifying.md). `t` is more exact than the time that a page is sent. */
+/** A line as it is sealed (docs/clients/minutes-file.md). `t` is more exact than the time that a page is sent. */
 export type SealedLine = Readonly<{ id: number; t: number; sender: number | null; text: string }>
 
 /** `same`: the digest is that of the record, which has the `lines` that this page was sent. */

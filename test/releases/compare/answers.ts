@@ -5,6 +5,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { within } from '../within.ts'
 import type { Command } from './generator.ts'
 import type { CodeOf } from './note-codes.ts'
+import { candidates } from './people.ts'
 import type { Played, PlayedStep } from './player.ts'
 
 /** One meeting's entries, with names such as "step 12", "item Roof", "listed Roof" and "result Roof". */
@@ -45,6 +46,7 @@ const ofDecision = (
   wording,
   words: decision.words,
   score: outcome.match(/\d+/g),
+  names: outcome.match(new RegExp(`\\b(?:${candidates.join('|')})\\b`, 'g')) ?? undefined,
   bars: bars?.map(({ count }) => count),
   warnings: decision.warnings.map(({ lead }) => codeOf(lead)),
   remarks: decision.remarks.map(codeOf),

@@ -4,7 +4,7 @@ import { Association, createEmptyDatabase } from '../../support/association.ts'
 import { openMailServer } from '../../support/mail-server.ts'
 import { connectProgram } from '../../support/program.ts'
 import { runPlenum, startPlenum } from '../../support/server.ts'
-import { atHome, inHall } from './generator.ts'
+import { atHome, inHall } from './people.ts'
 
 export type Club = Awaited<ReturnType<typeof openClub>>
 

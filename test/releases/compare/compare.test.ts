@@ -7,7 +7,7 @@ import { describeMeeting, judge } from './judge.ts'
 import { readRecord, recordedScripts } from './recording.ts'
 import { lastRelease, releases, today } from './releases.ts'
 
-test('ten seeded meetings get the answers of the last release, but for the named rules', async () => {
+test('seeded meetings get the answers of the last release, but for the named rules', async () => {
   assert.equal(lastRelease.commit, commit, 'add the last release to releases.ts')
   const was = await readRecord(recordedScripts)
   const now = await answersFrom(today, recordedScripts)

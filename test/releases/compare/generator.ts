@@ -3,9 +3,8 @@
 import { Random } from '../../support/random.ts'
 import type { Act, Item, Role } from '../../support/reference-meeting.ts'
 import { commandOf, commandsToPrepare, rules } from '../../support/short-meetings.ts'
-
-export const inHall = ['Ada', 'Bo', 'Cy', 'Di', 'Ed']
-export const atHome = ['Fay', 'Gus']
+import { electionSteps } from './elections.ts'
+import { atHome } from './people.ts'
 
 /** `narrow` is more than half, and less than two thirds. The votes in advance can turn it. */
 const tallies = { narrow: [3, 2], wide: [4, 1], lost: [1, 4], tied: [2, 2] }
@@ -17,12 +16,17 @@ export type Command = Readonly<Record<string, any>>
 /** With `usesDraft`, the program adds the terms that the server has given for the item. The last of the `counts` is confirmed. */
 export type Question = Readonly<{ type: 'put'; command: Command; usesDraft: boolean; counts: number[][] }>
 
+/** The hall casts as many of the `papers` as it has votes. */
+export type Election = Readonly<{ type: 'elect'; command: Command; papers: number[][] }>
+
 export type Step = Readonly<
   | { type: 'give'; command: Command }
   | { type: 'invite'; by: 'mail' | 'download' | 'command' }
   | { type: 'answer'; item: number; choices: number[] }
   | { type: 'open' }
+  | { type: 'proxy'; principal: string; holder: string | null }
   | Question
+  | Election
 >
 
 export type Script = Readonly<{ seed: number; steps: readonly Step[] }>
@@ -238,8 +242,12 @@ class ScriptWriter {
   }
 }
 
+/** Of each 250 seeds, the last 50 hold elections. */
+const hasElections = (seed: number): boolean => (seed - 1) % 250 >= 200
+
 /** A seed gives the same meeting for each release, but for the fields that the release does not know. */
 export function generate(seed: number, unknownFields: readonly string[]): Script {
+  if (hasElections(seed)) return { seed, steps: electionSteps(seed) }
   const writer = new ScriptWriter(seed)
   writer.prepare()
   writer.hold()

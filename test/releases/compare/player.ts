@@ -8,7 +8,8 @@ import type { Member } from '../../support/meeting-client.ts'
 import { openAsClerk } from '../../support/officers.ts'
 import { until } from '../../support/until.ts'
 import { addressOf, type Club, openClub } from './club.ts'
-import { atHome, type Command, inHall, type Question, type Script, type Step } from './generator.ts'
+import type { Command, Election, Question, Script, Step } from './generator.ts'
+import { atHome, inHall } from './people.ts'
 
 /** `replies` has 'done' or a refusal's code for each request. A question has the `terms` taken from its draft, and its `pollend`. */
 export type PlayedStep = Readonly<{ replies: string[]; mails?: number; terms?: Command; pollend?: Command }>
@@ -25,6 +26,26 @@ export type Played = Readonly<{
 /** While one meeting waits for its mails or its minutes, the others go on. */
 const meetingsAtOnce = 5
 const patienceMs = 30_000
+
+/** An election's papers in the form that the server asks for. */
+function entryOf(papers: number[][], { form, voters }: Command, { answers, election }: Command): Command {
+  if (form === 'rankings') return { rankings: papers }
+  if (form === 'votes') {
+    const byName = voters.toSorted((one, other) => one.name.localeCompare(other.name))
+    return { votes: byName.map(({ member }, place) => ({ member, answer: papers[place] })) }
+  }
+  const count = (mark: number): number[] =>
+    answers.map((_, name) => papers.filter((paper) => paper[name] === mark).length)
+  const blank = papers.filter((paper) => paper.every((mark) => mark === 0)).length
+  return {
+    totals: {
+      papers: papers.length,
+      blank,
+      tally: count(1),
+      ...(election.method === 'each' && { against: count(-1) }),
+    },
+  }
+}
 
 class Player {
   readonly #club: Club
@@ -55,6 +76,17 @@ class Player {
         return { replies: await this.#open() }
       case 'put':
         return await this.#put(step)
+      case 'proxy': {
+        const { ids } = this.#club
+        const command = {
+          type: 'mandate',
+          principal: ids[step.principal],
+          holder: step.holder && ids[step.holder],
+        }
+        return { replies: [await this.#give(command)] }
+      }
+      case 'elect':
+        return await this.#elect(step)
     }
   }
 
@@ -70,6 +102,11 @@ class Player {
     return this.#desk.frames
       .slice(since)
       .flatMap((frame: Command) => (frame.type === type && frame.data) || [])
+  }
+
+  async #next(type: string, since: number, isIt: (data: Command) => boolean = () => true): Promise<Command> {
+    await until(`the frame ${type}`, () => this.#told(type, since).some(isIt), patienceMs)
+    return this.#told(type, since).find(isIt)
   }
 
   async #give(command: Command): Promise<string> {
@@ -137,14 +174,29 @@ class Player {
       ...(draft?.manner && !command.declared && { manner: draft.manner }),
     }
     const since = this.#desk.frames.length
-    const next = async (type: string): Promise<Command> => {
-      await until(`the frame ${type}`, () => this.#told(type, since).length > 0, patienceMs)
-      return this.#told(type, since)[0]
-    }
     const replies = [await this.#give({ ...command, ...terms })]
     if (replies[0] !== 'done') return { replies, terms }
-    if (!command.declared) replies.push(...(await this.#count(await next('poll'), counts)))
-    return { replies, terms, pollend: await next('pollend') }
+    if (!command.declared) replies.push(...(await this.#count(await this.#next('poll', since), counts)))
+    return { replies, terms, pollend: await this.#next('pollend', since) }
+  }
+
+  /** A tie gets one lot, whose effect is in the decision. */
+  async #elect({ command, papers }: Election): Promise<PlayedStep> {
+    const since = this.#desk.frames.length
+    const replies = [await this.#give(command)]
+    if (replies[0] !== 'done') return { replies, terms: {} }
+    const { id: poll } = await this.#next('poll', since)
+    const hall = await this.#next('papercount', since, (one) => one.poll === poll)
+    replies.push(
+      await this.#give({ type: 'papercount', poll, ...entryOf(papers.slice(0, hall.size), hall, command) }),
+    )
+    replies.push(await this.#give({ type: 'confirmcount', poll, version: 1 }))
+    if (replies.at(-1) !== 'done') replies.push(await this.#give({ type: 'abortpoll', poll }))
+    const pollend = await this.#next('pollend', since, ({ id }) => id === poll)
+    const { tied, election } = pollend.outcome ?? {}
+    if (tied)
+      replies.push(await this.#give({ type: 'tiebreak', poll, by: 'lot', answer: election.runOff[0] }))
+    return { replies, terms: {}, pollend }
   }
 
   /** Enters the hall's counts. A vote that gets no confirmed count is cancelled. */

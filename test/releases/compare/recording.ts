@@ -1,4 +1,4 @@
-// The last release's answers to ten meetings, so that the first tier needs no build of it.
+// The last release's answers to a few meetings, so that the first tier needs no build of it.
 
 import { createHash } from 'node:crypto'
 import { readFile, writeFile } from 'node:fs/promises'
@@ -9,7 +9,7 @@ import { lastRelease } from './releases.ts'
 const file = new URL('recorded.jsonl', import.meta.url)
 
 /** These were chosen so that few meetings have many kinds of steps and answers. */
-const seeds = [30, 56, 70, 77, 100, 123, 124, 141, 157, 162]
+const seeds = [30, 56, 70, 77, 100, 123, 124, 141, 157, 162, 202, 206, 218, 229]
 
 export const recordedScripts = seeds.map((seed) => generate(seed, lastRelease.unknownFields))
 

@@ -7,6 +7,7 @@ import type { Rule } from './judge.ts'
 import { notesIn060 } from './rules/0.6.0-notes.ts'
 import { resultsIn060 } from './rules/0.6.0-results.ts'
 import { changesIn070 } from './rules/0.7.0.ts'
+import { electionsIn060, electionsIn070 } from './rules/elections.ts'
 
 /** `unknownFields` are left out of the scripts. `rules` name what has changed since on purpose. */
 export type Release = Readonly<{ version: string; commit: string; unknownFields: string[]; rules: Rule[] }>
@@ -20,13 +21,13 @@ export const releases: readonly Release[] = [
     version: '0.5.0',
     commit: '61c430049de17dbbfe3b86d17fa4eca50831f7f9',
     unknownFields: ['relation', 'purpose', 'inherits'],
-    rules: [...resultsIn060, ...notesIn060, ...changesIn070],
+    rules: [...resultsIn060, ...notesIn060, ...electionsIn060, ...changesIn070, ...electionsIn070],
   },
   {
     version: '0.6.0',
     commit: '34cada2519cc7a5e5a133ab23f1d78763d9fbee4',
     unknownFields: [],
-    rules: changesIn070,
+    rules: [...changesIn070, ...electionsIn070],
   },
   {
     version: '0.7.0',

@@ -46,7 +46,7 @@ async function runTests(folder: string, args: string[]): Promise<number> {
   return status ?? 1
 }
 
-function seedsOf({ seed, count = seed ? '1' : '200' }: { seed?: string; count?: string }): number[] {
+function seedsOf({ seed, count = seed ? '1' : '250' }: { seed?: string; count?: string }): number[] {
   const [first, length] = [seed ?? 1, count].map(Number)
   if (![first, length].every((one) => Number.isInteger(one) && one > 0))
     throw new Error('--seed and --count take a whole number above 0')

@@ -80,8 +80,10 @@ export async function answerFor(
     }
   }
   const open = [...openPoints(findings, kept), ...(name === null ? [t('open.server')] : [])]
-  if (fault?.isOtherPrint)
-    return { tone: 'neither', sentence: t('extract.other'), advice: t('extract.compare'), findings, open }
+  if (fault?.isOtherPrint) {
+    const advice = t('extract.compare', { key: shortHash(hashOfKey(findings.extract?.key ?? '')) })
+    return { tone: 'neither', sentence: t('extract.other'), advice, findings, open }
+  }
   if (!archive && isOpen(findings, 'archive'))
     return {
       tone: 'neither',

@@ -140,7 +140,7 @@ test(
       await check(saved, '0'.repeat(32))
       await own.getByText('your paper is another print, or it was altered').waitFor()
       await own.getByText('Elected: Fay Gill').waitFor()
-      await own.getByText(/Whether the key \S+, which signed/).waitFor()
+      await own.getByText(/ask whether the key [\da-f-]{19}, which signed it/).waitFor()
       await look('extract-other-print')
       await check(saved.replaceAll('110 euros', '910 euros'))
       await own.getByText('This extract is not what the server signed.').waitFor()

@@ -4,7 +4,7 @@ import { RulesFields } from '../src/meeting/assembly/rules.ts'
 import { decisionFields, wordFields } from '../src/meeting/assembly/terms.ts'
 import * as meeting from '../src/meeting/commands/protocol.ts'
 import { meetingTable } from '../src/meeting/http/table.ts'
-import { SleepFields } from '../src/meeting/model/asleep.ts'
+import { SleepFields } from '../src/meeting/assembly/asleep.ts'
 import * as agenda from '../src/meeting/parts/agenda/protocol.ts'
 import { ActingFields, BoothFor, SetBooth } from '../src/meeting/parts/booth/protocol.ts'
 import { DemandFields } from '../src/meeting/parts/declared/demand.ts'
@@ -45,6 +45,7 @@ const ofAssembly: Commands = {
     ...wordFields,
     ...assembly.PurposeField.entries,
     ...assembly.AnywayFields.entries,
+    ...assembly.SleepersField.entries,
   }),
   'newpoll (in an election)': v.pick(ElectionFields, ['answers']),
   'members, holders, nominees': v.pick(meeting.PresentFields, ['search']),

@@ -127,6 +127,7 @@ CREATE TABLE plenum.attendance (
   left_at timestamp with time zone,
   attended_at timestamp with time zone,
   acted_at timestamp with time zone,
+  is_gone boolean NOT NULL DEFAULT false,
   PRIMARY KEY (meeting_id, member_id)
 );
 CREATE INDEX attendance_present ON plenum.attendance (meeting_id) WHERE left_at IS NULL;
@@ -661,6 +662,8 @@ CREATE TABLE plenum.poll (
   purpose text,
   subjects jsonb,
   correction text,
+  awaits_sleepers boolean NOT NULL DEFAULT false,
+  is_time_up boolean NOT NULL DEFAULT false,
   PRIMARY KEY (id),
   CHECK ((ended_at IS NULL) = (ending IS NULL)),
   CHECK (ending = ANY (ARRAY['voted'::text, 'time'::text, 'ended'::text, 'finished'::text, 'aborted'::text])),

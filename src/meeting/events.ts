@@ -17,13 +17,16 @@ export const meetingEvents = {
       arrival: 'text',
     },
   ),
-  ended: info("a member's connection ended: `left`, `lost`, or the message that they were sent", {
-    meeting: 'number',
-    member: 'number',
-    address: 'text',
-    request: 'text',
-    how: 'text',
-  }),
+  ended: info(
+    "a member's connection ended: `left`, `lost`, or the message that they were sent. This and `entered` are left out [around a secret ballot](../secrecy.md#locked-phones)",
+    {
+      meeting: 'number',
+      member: 'number',
+      address: 'text',
+      request: 'text',
+      how: 'text',
+    },
+  ),
   refused: info('somebody was not allowed to join; gives the message that they were sent', {
     meeting: 'number',
     address: 'text',

@@ -18,6 +18,7 @@ import { VoteClock } from './long/clock.ts'
 import { MeetingRoom } from './live/room.ts'
 import { type Together, writeTogether } from './store/meeting-store.ts'
 import type { Zone } from './store/site.ts'
+import { hidesLosses } from './parts/ballot/hidden-connections.ts'
 
 export type HubDeps = {
   sql: Sql
@@ -145,10 +146,16 @@ export class MeetingHub {
   status(): MeetingStatus[] {
     return Array.from(this.#rooms.all.values()).flatMap(({ view }) => {
       if (!view) return []
+      const isHidden = hidesLosses(view, this.#deps.clock())
       const members: StatusPerson[] = []
       const disconnectedmembers: StatusPerson[] = []
       for (const { id, name, admin, remote, presence } of view.attendees.values())
-        (presence.type === 'here' ? members : disconnectedmembers).push({ uid: id, name, admin, remote })
+        (presence.type === 'here' || isHidden ? members : disconnectedmembers).push({
+          uid: id,
+          name,
+          admin,
+          remote,
+        })
       for (const { id, name, admin, remote } of view.departed.values())
         disconnectedmembers.push({ uid: id, name, admin, remote })
       return [{ id: view.id, state: view.state, members, disconnectedmembers }]

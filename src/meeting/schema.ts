@@ -358,6 +358,10 @@ const migrations: Migrations = {
   154: 'alter table plenum.item add background text',
   // A meeting's first row gets the notes that a mail says once.
   155: 'update plenum.minutes set is_listed = false',
+  156: `
+  alter table plenum.poll add awaits_sleepers boolean not null default false, add is_time_up boolean not null default false;
+  -- Set if no question waits for the member: they chose to leave, or a chair went on without them.
+  alter table plenum.attendance add is_gone boolean not null default false`,
 }
 
 const site: ForeignTables = {

@@ -219,6 +219,10 @@ suite('a row that one of the site’s triggers silently skips', () => {
     return {
       ...stored,
       ...keys,
+      attendance: stored.attendance?.map(({ asleepMs, ...one }) => ({
+        ...one,
+        isAsleep: asleepMs !== undefined,
+      })),
       poll: poll && { ...poll, endsInMs: 0 },
       done: done?.map(({ id }) => id),
       endedPolls: endedPolls?.length,

@@ -11,10 +11,10 @@ function withoutLastEntry(write) {
   return { ...write, vote }
 }
 
-/** Writes have gained what the minutes say of an officer's act. No frame and no line has it. */
+/** Writes have gained what the minutes say of an officer's act, and who has left by choice. No frame and no line has it. */
 function asReleased(entry) {
   if (!entry?.lines) return entry
-  const { incidents: _incidents, acts: _acts, putBy: _putBy, ...write } = entry
+  const { incidents: _incidents, acts: _acts, putBy: _putBy, gone: _gone, ...write } = entry
   if (!write.parts) return write
   if (write.parts.hall) write.parts = { ...write.parts, hall: write.parts.hall.map(withoutLastEntry) }
   // The release had one write for each part, where there is now a list.

@@ -203,6 +203,8 @@ export type QuestionTerms = PutWords & {
   manner?: Manner
   /** Whether the hall gives totals in an open vote. Without it, the hall's votes are entered by name. */
   hallTotals?: boolean
+  /** Set if the question allows for phones that sleep and servers that fail (docs/clients/plenum-v1.md, Sleeping phones). */
+  awaitsSleepers?: true
   /** Set with the `manner` `declared`. */
   declared?: Declaration
   /** The people whom a motion elects if it is carried: en bloc, or by acclamation if the `manner` is `assent`. */
@@ -259,6 +261,8 @@ export type QuestionData = QuestionTerms & {
   /** The number of votes cast. `tally` is null while a hidden or secret vote is running. */
   cast: number
   electors: number
+  /** How many more will be electors once their phones wake. */
+  expected?: number
   /** Set if votes are cast in the hall. They are in `cast` once they are confirmed. */
   hall?: { voters: number; cast: number; isConfirmed: boolean }
 } & Partial<BallotData>

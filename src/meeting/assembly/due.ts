@@ -14,6 +14,8 @@ import { expelProxies } from './site-proxies.ts'
 import { listLines, systemLine } from '../model/lines.ts'
 import { changeVote, outdated } from '../parts/hall/count.ts'
 import { hallVoteOf } from '../voting/ledger.ts'
+import { arrivingMs } from '../parts/details/data.ts'
+import { asleepBefore, stopAwaiting } from '../voting/sleepers.ts'
 
 /** How long a change of quorum must last to be recorded. */
 const steadyMs = 30_000
@@ -41,7 +43,9 @@ export function assemblyDue(meeting: Meeting, now: Millis): Change | null {
       office: assembly.parts.office,
       hall: Array.from(assembly.parts.hall),
     })
-    return changeOf({ lines: [], assembly: { readRoll: 'fixed', planned } })
+    // Somebody who only looked at the page days ago is not asleep in the hall.
+    const onlyLooked = stopAwaiting(meeting, asleepBefore(meeting, now - arrivingMs))
+    return both(changeOf({ lines: [], assembly: { readRoll: 'fixed', planned } }), onlyLooked)
   }
   if (!roll || !census) return changeOf({ lines: [], assembly: { readRoll: 'forecast' } })
   const followed = followChair(meeting, assembly)
@@ -102,12 +106,12 @@ const mandatesTime = ({ mandates, untold, mandatesToldAt }: Assembly): Millis | 
 
 /** Returns the time of the next automatic change, or null. */
 export function assemblyNextDue(meeting: Meeting): Millis | null {
-  const { assembly, state, poll } = meeting
+  const { assembly, state } = meeting
   if (!assembly || state === 'closed') return null
   const times = [
     tellingTime(meeting, assembly),
     mandatesTime(assembly),
-    urnDueAt(poll, meeting.attendees),
+    urnDueAt(meeting),
     dueInParts(meeting)?.at ?? null,
   ]
   if (state === 'open' && assembly.crossedAt !== null) times.push(assembly.crossedAt + steadyMs)

@@ -30,6 +30,7 @@ export function shownTally(poll: Poll, isV1: boolean): number[] | null {
 
 export function questionData(question: Question, audience: 'admins' | 'members'): QuestionData {
   const { ledger, secret, hall, census } = question
+  const expected = (secret?.phase ?? 'papers') === 'papers' ? (question.expected?.size ?? 0) : 0
   const isConfirmed = hall?.confirmedBy !== undefined
   return {
     ...termsOf(question),
@@ -37,6 +38,7 @@ export function questionData(question: Question, audience: 'admins' | 'members')
     ...(census.class && { census: { ...census, class: { name: census.class.name } } }),
     cast: (secret?.urn.size ?? ledger.cast.length) + namelessIn(question).length,
     electors: papersInAll(question),
+    ...(expected > 0 && { expected }),
     ...ballotData(question, audience),
     ...(ledger.inHall > 0 && {
       hall: { voters: papersInHall(question), cast: isConfirmed ? papersIn(hall.count) : 0, isConfirmed },

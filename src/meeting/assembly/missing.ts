@@ -3,7 +3,7 @@ import type { MemberId } from '../model/member.ts'
 import type { Meeting } from '../model/view.ts'
 import type { MissingData } from './data.ts'
 import { questionOf } from '../model/poll.ts'
-import { isLost, rightTo } from '../voting/right.ts'
+import { mayReturn, rightTo } from '../voting/right.ts'
 import { unboundIn } from '../voting/ledger.ts'
 
 const maxListed = 30
@@ -21,9 +21,11 @@ export function missingIn(meeting: Meeting): MissingData | null {
     const presence = attendees.get(member)?.presence.type
     if (presence !== 'here' && assembly.parts.hall.get(member) === 'booth') return 'booth'
     if (presence) return presence === 'here' ? 'here' : 'lost'
-    return isLost(meeting, member) ? 'lost' : 'left'
+    return mayReturn(meeting, poll, member) ? 'lost' : 'left'
   }
-  const missing = ((poll.secret?.phase ?? 'papers') === 'papers' ? unboundIn(poll.ledger) : []).map((id) => {
+  const missing = (
+    (poll.secret?.phase ?? 'papers') === 'papers' ? [...unboundIn(poll.ledger), ...(poll.expected ?? [])] : []
+  ).map((id) => {
     const { voter } = rightTo(meeting, poll, id)
     const holder = voter === id ? undefined : (voter ?? assembly.valid.get(id)?.holder)
     const own = connectionOf(id)

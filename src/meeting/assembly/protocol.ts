@@ -181,6 +181,10 @@ export const PurposeField = v.object({
   isWorded: v.exactOptional(v.boolean(invalid('isWorded'))),
 })
 
+export const SleepersField = v.object({
+  awaitsSleepers: v.exactOptional(v.boolean(invalid('awaitsSleepers'))),
+})
+
 /** Parses `newpoll` from a client that may request a question decided by rules. */
 export function parseDraft(json: Readonly<Record<string, unknown>>): PollDraft | Rejection {
   // Without these fields it is a plain poll. With any of them, a mistake must not turn it into one.
@@ -190,8 +194,10 @@ export function parseDraft(json: Readonly<Record<string, unknown>>): PollDraft |
   if (isRejection(anyway)) return anyway
   const purpose = readFields(PurposeField, json)
   if (isRejection(purpose)) return purpose
+  const sleepers = readFields(SleepersField, json)
+  if (isRejection(sleepers)) return sleepers
   const { question, answers, minutes, ...decision } = terms
-  return { question, answers, minutes, assembly: { ...decision, ...anyway, ...purpose } }
+  return { question, answers, minutes, assembly: { ...decision, ...anyway, ...purpose, ...sleepers } }
 }
 
 export const VoteForFields = v.object({ for: v.optional(v.nullable(idField(missing('for'))), null) })

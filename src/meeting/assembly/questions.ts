@@ -184,6 +184,7 @@ function withAttendance(
     ...(item !== null && { item }),
     ...ofSecret,
     ...hallTotalsIn(roll, { ...draft, ...basis.terms, barred: basis.leftOut }),
+    ...(draft.awaitsSleepers && { awaitsSleepers: draft.awaitsSleepers }),
     ...(declared && { declared }),
     ...(office && { office }),
   }

@@ -16,7 +16,8 @@ import { lookAtAll, lookAtSome, noStandings } from '../voting/standings.ts'
 import { allowedMandates, storedMandates } from '../voting/mandate.ts'
 import { buildParts, packParts } from './parts.ts'
 import { enrolled, isEntitled, type PackedRoll, packRoll, rollOf } from '../voting/roll.ts'
-import { votersOnline, enterDrawn, enter } from '../voting/ledger.ts'
+import { enterDrawn, enter } from '../voting/ledger.ts'
+import { hasAllPapers } from '../parts/ballot/state.ts'
 
 /** The stored form of an assembly. */
 export type StoredAssembly = Pick<Assembly, 'rules' | 'isFixed' | 'recorded' | 'wasFinished'> & {
@@ -146,7 +147,7 @@ const noAssembly = {
 } satisfies Partial<StoredAssembly>
 
 /** Applies a fact to the running secret vote. */
-function applyToBallot(poll: Poll | null, fact: BallotFact, now: Millis): void {
+function applyToBallot({ poll, awaited }: Meeting, fact: BallotFact, now: Millis): void {
   if (!poll?.secret) return
   const { secret } = poll
   switch (fact.type) {
@@ -155,7 +156,8 @@ function applyToBallot(poll: Poll | null, fact: BallotFact, now: Millis): void {
       const isNew = !secret.papers.has(fact.paper.member)
       secret.papers.set(fact.paper.member, fact.paper)
       enterDrawn(poll.ledger, fact.paper)
-      if (isNew && secret.papers.size === votersOnline(poll)) poll.completeAt = now
+      if (poll.awaitsSleepers) awaited.voters.delete(fact.paper.member)
+      if (isNew && hasAllPapers(poll, awaited.voters)) poll.completeAt = now
       return
     }
     case 'papersSigned':
@@ -163,19 +165,20 @@ function applyToBallot(poll: Poll | null, fact: BallotFact, now: Millis): void {
         const paper = secret.papers.get(member)
         if (paper) secret.papers.set(member, withSignature(paper, fact.place, signed))
       }
-      if (secret.papers.size === votersOnline(poll)) poll.completeAt = now
+      if (hasAllPapers(poll, awaited.voters)) poll.completeAt = now
       return
     case 'tellerJoined':
       secret.tellers = [
         ...(secret.tellers ?? []).filter(({ member }) => member !== fact.teller.member),
         fact.teller,
       ].sort((one, other) => one.member - other.member)
-      if (secret.papers.size === votersOnline(poll)) poll.completeAt = now
+      if (hasAllPapers(poll, awaited.voters)) poll.completeAt = now
       return
     case 'urnOpened':
     case 'urnClosed':
       secret.phase = fact.type === 'urnOpened' ? 'urn' : 'closed'
       poll.endsAt = now + fact.endsInMs
+      delete poll.isTimeUp
       return
     case 'ballotsCast':
       for (const ballot of fact.ballots) secret.urn.set(ballot.hash, ballot)
@@ -268,6 +271,9 @@ export function applyToAssembly(meeting: Meeting, fact: AssemblyFact, now: Milli
     case 'electorsJoined':
       if (poll) for (const member of fact.members) enter(poll, member, weightOf(assembly.roll, member))
       return countAssembly(meeting, now, fact.members)
+    case 'timeUp':
+      if (poll) poll.isTimeUp = true
+      return
     case 'pollExtended':
       if (poll) moveDeadline(poll, now + fact.endsInMs, fact.isLastCall)
       return
@@ -277,7 +283,7 @@ export function applyToAssembly(meeting: Meeting, fact: AssemblyFact, now: Milli
     case 'urnOpened':
     case 'urnClosed':
     case 'ballotsCast':
-      return applyToBallot(poll, fact, now)
+      return applyToBallot(meeting, fact, now)
     case 'annulled':
       assembly.decided.delete(fact.poll)
       if (meeting.result?.id === fact.poll) meeting.result = { ...meeting.result, annulled: fact.annulled }
@@ -289,6 +295,8 @@ export function applyToAssembly(meeting: Meeting, fact: AssemblyFact, now: Milli
 
 function moveDeadline(poll: Poll, endsAt: Millis, isLastCall = false): void {
   poll.endsAt = endsAt
+  delete poll.isTimeUp
+  delete poll.loadedAt
   const secret = poll.secret
   // More time for a teller's key does not change why the urn was closed.
   if (secret?.phase === 'urn') secret.isLastCall = isLastCall

@@ -209,6 +209,7 @@ function tellFact(meeting: Meeting, assembly: Assembly, fact: AssemblyFact): Tel
             given.flatMap(({ principal, holder }) => [principal, holder]),
           )
     }
+    case 'timeUp':
     case 'rulesSet':
     case 'advanceRead':
     case 'adminsRead':

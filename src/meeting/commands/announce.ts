@@ -186,6 +186,8 @@ function tell(server: Server, meeting: Meeting, fact: Fact, now: Millis): Tellin
       return [{ type: 'sums', soon: false }]
     case 'voted':
       return [{ type: 'sums', soon: true }]
+    case 'gone':
+      return meeting.poll ? [{ type: 'sums', soon: true }] : []
     case 'said':
       return tellLines(meeting, fact.lines)
     case 'vanished':

@@ -301,11 +301,11 @@ test('a member who says goodbye leaves immediately; without a grace time so does
     people: [{ member: 2, subscriber: 102, told: null, lost }],
   })
   assert.deepEqual(outcomeOf(endConnections([left(bob)], 10_000)), {
-    write: written,
+    write: { ...written, gone: [2] },
     facts: [departed(false)],
   })
   assert.deepEqual(outcomeOf(endConnections([left(bob)], 0)), {
-    write: written,
+    write: { ...written, gone: [2] },
     facts: [departed(false)],
   })
   assert.deepEqual(outcomeOf(endConnections([lost(bob)], 0)), {
@@ -320,6 +320,7 @@ test('the ends of several connections make one write, in order', () => {
     write: {
       lines: [system('Member Eve left the meeting'), system('Member Tim left the meeting')],
       depart: [3, 12],
+      gone: [3, 12],
     },
     facts: [
       { type: 'away', people: [{ member: 2, subscriber: 102, told: null }], forMs: 10_000 },

@@ -7,6 +7,7 @@ import { type Attendee, type Meeting, type MeetingState, type Person, subscriber
 import { depart, leftLine } from '../model/departure.ts'
 import { onlyPrepares } from './organisers.ts'
 import { isTypedUp } from '../parts/details/typed-up.ts'
+import { hidesConnections } from '../parts/ballot/hidden-connections.ts'
 
 /** The database's data about a member who wants to join. */
 export type Credential = Person & {
@@ -98,7 +99,7 @@ export function join(meeting: Meeting, joining: readonly Joining[]): Change {
     const known = before ? subscriberOf(before) : null
     // The same connection joins again when another node has taken over the meeting.
     const arrival: Joined['arrival'] = before
-      ? known === subscriber || isBack(before, { subscriber, first })
+      ? known === subscriber || hidesConnections(meeting) || isBack(before, { subscriber, first })
         ? 'returned'
         : 'tookOver'
       : meeting.departed.has(id)
@@ -116,7 +117,7 @@ export function join(meeting: Meeting, joining: readonly Joining[]): Change {
       ...(ownMember !== undefined && { ownMember }),
       proxyName,
       key,
-      remote,
+      remote: before && hidesConnections(meeting) ? before.remote : remote,
       subscriber,
       previous,
       arrival,
@@ -132,12 +133,12 @@ export function join(meeting: Meeting, joining: readonly Joining[]): Change {
   return change({ lines, attend }, { type: 'joined', people })
 }
 
-/** A connection that has ended, and how. */
-export type Ended = { attendee: Attendee; how: 'left' | 'lost' }
+/** A connection that has ended, and how. `stays` is set if a secret vote keeps its member, even without a grace time. */
+export type Ended = { attendee: Attendee; how: 'left' | 'lost'; stays?: boolean }
 
 /** The change for ended connections: each member departs, or their grace period starts. */
 export function endConnections(ended: readonly Ended[], graceMs: number): Change {
-  const leavesAtOnce = ({ how }: Ended): boolean => how === 'left' || graceMs === 0
+  const leavesAtOnce = ({ how, stays }: Ended): boolean => how === 'left' || (graceMs === 0 && !stays)
   const away = ended.filter((one) => !leavesAtOnce(one)).map(({ attendee }) => attendee)
   const leaving = ended.filter(leavesAtOnce)
   const { write, facts } = depart(

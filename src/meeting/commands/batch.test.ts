@@ -339,7 +339,7 @@ test('ends of connections make one write, and still apply if it is refused: a me
   const lost = { type: 'away', people: [{ member: 3, subscriber: 103, told: null }], forMs: 10_000 } as const
   assert.deepEqual(decision, {
     taken: 4,
-    write: { lines: [system('Member Bob left the meeting')], depart: [2] },
+    write: { lines: [system('Member Bob left the meeting')], depart: [2], gone: [2] },
     facts: [lost, { type: 'departed', people: [{ member: 2, subscriber: 102, told: null, lost: false }] }],
     answers: [],
   })
@@ -406,7 +406,7 @@ test('the site’s state is followed, even if it cannot be written; its fingerpr
   )
   assert.deepEqual(decision, {
     taken: 1,
-    write: { lines: [system('User Bob has been disconnected by the operator')], depart: [2] },
+    write: { lines: [system('User Bob has been disconnected by the operator')], depart: [2], gone: [2] },
     facts: [
       { type: 'departed', people: [{ member: 2, subscriber: 102, told, lost: false }] },
       banned,

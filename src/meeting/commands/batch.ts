@@ -39,6 +39,7 @@ import { checkOut } from '../parts/hall/door.ts'
 import { isAtDesk } from '../parts/agenda/agenda.ts'
 import { withActs } from './officers-acts.ts'
 import { withOrganiser } from './organisers.ts'
+import { hidesLosses, staysUntilCount } from '../parts/ballot/hidden-connections.ts'
 
 export type MeetingDecision = Decision<Write, Fact, Answer>
 
@@ -118,7 +119,9 @@ export function decideRun(
     case 'ended': {
       const ended = (run as (Job & { type: 'ended' })[]).flatMap(({ member, subscriber, how }): Ended[] => {
         const attendee = attendeeBy(meeting, member, subscriber)
-        return attendee ? [{ attendee, how }] : []
+        return attendee
+          ? [{ attendee, how, stays: hidesLosses(meeting, now) || staysUntilCount(meeting, member) }]
+          : []
       })
       if (ended.length === 0) return nothing(run.length)
       const made = endConnections(ended, graceMs)

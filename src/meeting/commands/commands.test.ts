@@ -131,6 +131,7 @@ const kicked: Change = {
   write: {
     lines: [system('User Eve has been disconnected by Ada')],
     depart: [3],
+    gone: [3],
     ban: { member: 3, by: 1 },
   },
   facts: [
@@ -272,7 +273,7 @@ test('a member kicked with permission to rejoin is not banned; an admin may be k
   const boss = { ...bob, admin: true }
   const kick = { type: 'kick', target: { member: 2, canRejoin: true } } as const
   assert.deepEqual(outcomeOf(decide(meetingOf({ attendees: [ada, boss] }), ada, kick, now)), {
-    write: { lines: [system('User Bob has been disconnected by Ada')], depart: [2] },
+    write: { lines: [system('User Bob has been disconnected by Ada')], depart: [2], gone: [2] },
     facts: [
       {
         type: 'departed',

@@ -35,6 +35,8 @@ import { outcomeOf } from '../voting/poll.ts'
 import { onlyPrepares } from './organisers.ts'
 import { isClerk } from '../../secretariat/organiser-id.ts'
 import { beginTypingUp, isTypedUp } from '../parts/details/typed-up.ts'
+import { setDeadline } from '../voting/deadline.ts'
+import { awaitedSleepers, passOver, sleepingVoters } from '../voting/sleepers.ts'
 
 /** A command about the running poll may name it: it is then refused if that poll is over. */
 export type OfPoll = { poll?: number }
@@ -259,7 +261,10 @@ function openPoll(
   )
   const ended =
     meeting.assembly && endDemanded({ ...meeting, assembly: meeting.assembly }, put.question.terms)
-  return ended ? both(opened, ended) : opened
+  const whole = ended ? both(opened, ended) : opened
+  // Where latecomers have no vote, sleepers lose theirs as the question is put.
+  if (!assembly.awaitsSleepers || assembly.declared || meeting.assembly?.rules.latecomersVote) return whole
+  return both(whole, passOver(meeting, by, put.question.terms.number, sleepingVoters(meeting)))
 }
 
 /**
@@ -282,7 +287,8 @@ function endEarly(
   if (to === 'count' && phase === 'papers') return refuse('urnNotOpen')
   // It is counted as soon as a key arrives.
   if (to === 'count' && phase === 'closed') return change({ lines: [] })
-  return lastCall(poll, now) ?? endPoll(poll, 'ended', meeting)
+  const passed = passOver(meeting, by, poll.number, poll.secret ? [] : awaitedSleepers(meeting, poll))
+  return lastCall(poll, now) ?? both(passed, endPoll(poll, 'ended', meeting))
 }
 
 const withoutResult = (meeting: Meeting, poll: Poll, why: LineDraft): Change =>
@@ -341,10 +347,9 @@ function extendPoll({ poll }: Meeting, minutes: number | Rejection, now: Millis)
   if (isRejection(minutes)) return minutes
   if (!poll) return noPoll
   const line = systemLine('pollExtended', { minutes })
-  return changeOf(
-    { lines: [line], assembly: { extension: { poll: poll.id, minutes } } },
-    { type: 'pollExtended', endsInMs: poll.endsAt - now + minutes * 60_000 },
-  )
+  // The hall may have been counting for longer than the extension lasts.
+  const from = poll.awaitsSleepers ? Math.max(poll.endsAt, now) : poll.endsAt
+  return setDeadline(poll, now, { endsInMs: from - now + minutes * 60_000, line })
 }
 
 function kick(

@@ -10,6 +10,8 @@ import { assemblyDue, assemblyNextDue } from '../assembly/due.ts'
 import { endPoll } from './commands.ts'
 import { depart, leftLine } from '../model/departure.ts'
 import { isAnyVoterHere, awaitsHall } from '../voting/right.ts'
+import { hidesConnections, staysUntilCount } from '../parts/ballot/hidden-connections.ts'
+import { hasMissedDeadline, hasMovableDeadline, noteTimeUp, resumeAfterOutage } from '../voting/deadline.ts'
 
 const departureOf = (id: MemberId): string => `departure of ${id}`
 const endOf = (poll: Poll): string => `end of poll ${poll.id}`
@@ -35,6 +37,8 @@ export function due(
     if (until > now) break
     overdue.push(attendee)
   }
+  // The order in which they went would be that of their ballots.
+  if (meeting.hiddenUntil !== undefined) overdue.sort((one, other) => one.id - other.id)
   const gone = batchLimit.of(overdue)
   if (gone.length > 0)
     return {
@@ -48,7 +52,11 @@ export function due(
   if (ofRules) return { names: [ofAssembly], change: ofRules }
   if (poll && !postponed.has(endOf(poll))) {
     const names = [endOf(poll)]
+    if (state === 'open' && hasMissedDeadline(poll, now))
+      return { names, change: resumeAfterOutage(poll, now) }
     const isAwaiting = awaitsHall(meeting, poll)
+    if (isAwaiting && hasMovableDeadline(poll) && closingOf(poll) <= now)
+      return { names, change: noteTimeUp(poll) }
     // A vote in the hall takes the time that it takes.
     if (!isAwaiting && poll.manner) return { names, change: endPoll(poll, 'voted', meeting) }
     if (!isAwaiting && Math.max(closingOf(poll), heldUntil) <= now)
@@ -71,14 +79,17 @@ export function due(
 }
 
 /** The attendees who are away and not postponed, in the order in which their grace time ends. */
-function* absences(
-  { attendees, awaited }: Meeting,
-  postponed: Postponed,
-): Generator<{ attendee: Attendee; until: Millis }> {
+function* absences(meeting: Meeting, postponed: Postponed): Generator<{ attendee: Attendee; until: Millis }> {
+  const { attendees, awaited, hiddenUntil = -Infinity } = meeting
+  if (hidesConnections(meeting)) return
   for (const id of awaited.away) {
     const attendee = attendees.get(id)
-    if (attendee?.presence.type === 'away' && !postponed.has(departureOf(id)))
-      yield { attendee, until: attendee.presence.until }
+    if (
+      attendee?.presence.type === 'away' &&
+      !staysUntilCount(meeting, id) &&
+      !postponed.has(departureOf(id))
+    )
+      yield { attendee, until: Math.max(attendee.presence.until, hiddenUntil) }
   }
 }
 
@@ -107,7 +118,7 @@ export function nextDue(
   if (closesAt !== null && !postponed.has(closing)) times.push(closesAt)
   const ofRules = postponed.has(ofAssembly) ? null : assemblyNextDue(meeting)
   if (ofRules !== null) times.push(ofRules)
-  if (poll && !postponed.has(endOf(poll)) && !awaitsHall(meeting, poll))
+  if (poll && !postponed.has(endOf(poll)) && (hasMovableDeadline(poll) || !awaitsHall(meeting, poll)))
     times.push(Math.max(closingOf(poll), heldUntil))
   const [first] = absences(meeting, postponed)
   if (first) times.push(first.until)

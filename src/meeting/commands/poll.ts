@@ -10,6 +10,7 @@ import type { Poll, PollEnding } from '../model/poll.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'
 import { refuse } from '../model/rejections.ts'
 import { tallyLines } from '../voting/question.ts'
+import { hasMissedDeadline } from '../voting/deadline.ts'
 
 /**
  * A vote as it was sent. `answer` is null if the frame had no valid one, `poll` if it named none. `for`: the principal,
@@ -42,7 +43,8 @@ export function castVote(
     refusal = () => null,
   }: { principal?: string | null; refusal?: () => Rejection | null } = {},
 ): Rejection | { answer: Choice; line: SystemLine } | null {
-  if (!poll || (now >= poll.endsAt && !vote.isInTime)) return refuse('noPoll')
+  if (!poll || (now >= poll.endsAt && !vote.isInTime && !hasMissedDeadline(poll, now)))
+    return refuse('noPoll')
   if (foldText(vote.question) !== poll.question || (vote.poll !== null && vote.poll !== poll.id))
     return refuse('wrongQuestion')
   const refused = refusal()

@@ -5,7 +5,7 @@ import { textFrame, textFrames } from '../../edge/sockets/frame.ts'
 import { parseObject, readFields } from '../../hub/json.ts'
 import { burst } from '../../hub/rate.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
-import { type Sleep, SleepFields } from '../model/asleep.ts'
+import { type Sleep, SleepFields } from '../assembly/asleep.ts'
 import { disconnectCodeOf, type DisconnectText } from '../model/disconnects.ts'
 import type {
   Choice,
@@ -98,7 +98,7 @@ export type Question =
   | { type: 'askNominees'; search: string }
   | { type: 'askMissing' }
   | { type: 'askAsleep' }
-  | { type: 'askDoor'; search: string; key?: string }
+  | { type: 'askDoor'; search: string; key?: string; online?: boolean }
 
 const searches = { members: 'askMembers', holders: 'askHolders', nominees: 'askNominees' } as const
 

@@ -304,6 +304,7 @@ function byClock(meeting: Meeting, ahead: number): Meeting {
   const view = structuredClone(meeting)
   for (const { presence } of view.attendees.values()) if (presence.type === 'away') presence.until += ahead
   for (const one of view.departed.values()) if (one.lostAt !== null) one.lostAt += ahead
+  for (const one of view.departed.values()) if (one.asleepSince !== undefined) one.asleepSince += ahead
   view.awaited.until += ahead
   if (view.poll) view.poll.endsAt += ahead
   for (const times of [view.endedPolls, view.done]) for (const [key, at] of times) times.set(key, at + ahead)

@@ -54,7 +54,7 @@ const kicked = 'kicked without return'
 
 /** Bob is expelled because of their key; `subscriber` is the connection that ends. */
 const bobExpelled = (subscriber: number | null = 102, lost = false): Change => ({
-  write: { lines: [system('Member Bob left the meeting')], depart: [2] },
+  write: { lines: [system('Member Bob left the meeting')], depart: [2], ...(!lost && { gone: [2] }) },
   facts: [{ type: 'departed', people: [{ member: 2, subscriber, told: notAllowed, lost }] }],
 })
 const only = (fact: Fact): Change => ({ write: { lines: [], depart: [] }, facts: [fact] })
@@ -157,7 +157,7 @@ const cases: [what: string, Meeting, Site, Change | null][] = [
     meetingOf(),
     siteOf({ banned: new Set([2]) }),
     {
-      write: { lines: [system('User Bob has been disconnected by the operator')], depart: [2] },
+      write: { lines: [system('User Bob has been disconnected by the operator')], depart: [2], gone: [2] },
       facts: [
         { type: 'departed', people: [{ member: 2, subscriber: 102, told: kicked, lost: false }] },
         { type: 'banned', members: [2] },
@@ -209,6 +209,7 @@ test('with several changes together, kicks come first, then expulsions, then the
         system('Member Ada left the meeting'),
       ],
       depart: [2, 1],
+      gone: [2],
     },
     facts: [
       {

@@ -119,7 +119,7 @@ test('departed: attendees move to the departed, with the time at which they were
   for (const lost of [false, true])
     assert.deepEqual(changesAt(700, meeting, departed(4, lost)), {
       attendees: new Map([[1, ada]]),
-      departed: new Map([[4, { ...person, lostAt: lost ? 700 : null }]]),
+      departed: new Map([[4, { ...person, lostAt: lost ? 700 : null, ...(lost && { asleepSince: 700 }) }]]),
       revision: 11,
     })
   assert.deepEqual(changes(meeting, departed(99, true)), {})

@@ -13,6 +13,7 @@ import type { IdempotencyKey, Fact } from '../model/facts.ts'
 import { forgetRanges, rememberRange } from './forwarded.ts'
 import { sameQuestionMs } from './poll.ts'
 import { enterCast } from '../voting/ledger.ts'
+import { hiddenAfterCountMs, hidesConnections } from '../parts/ballot/hidden-connections.ts'
 
 /** A command's key in `Meeting.done`. */
 export const doneKey = ({ member, id }: IdempotencyKey): string => `${member} ${id}`
@@ -30,7 +31,13 @@ export const siteFingerprint = ({ followed, revision }: Meeting): string =>
 export type StoredMeeting = {
   name: string
   state: MeetingState
-  attendance: (Person & { admin: boolean; isOrganiser?: true; proxyName: string | null; present: boolean })[]
+  attendance: (Person & {
+    admin: boolean
+    isOrganiser?: true
+    proxyName: string | null
+    present: boolean
+    asleepMs?: number
+  })[]
   banned: MemberId[]
   poll: PackedPoll | null
   /** The polls that ended within the last `sameQuestionMs`. */
@@ -81,6 +88,7 @@ export function buildView(
     done: new Map(),
     forwarded: new Map(),
     lastLine: stored.lastLine,
+    ...(before?.hiddenUntil !== undefined && { hiddenUntil: before.hiddenUntil }),
     ...(stored.lacksOpening && { lacksOpening: true }),
     revision,
     stateRevision: revision,
@@ -88,12 +96,18 @@ export function buildView(
     followed: { fingerprint: '', revision: -1 },
     ...(assembly && { assembly }),
   }
-  for (const { present, proxyName, ...person } of stored.attendance) {
+  if (view.poll?.awaitsSleepers) view.poll.loadedAt = now
+  for (const { present, proxyName, asleepMs, ...person } of stored.attendance) {
     const known = before?.attendees.get(person.id)
     const gone = before?.departed.get(person.id)
     const remote = known?.remote ?? gone?.remote ?? ''
     if (!present) {
-      view.departed.set(person.id, { ...person, remote, lostAt: gone?.lostAt === null ? null : now })
+      view.departed.set(person.id, {
+        ...person,
+        remote,
+        lostAt: gone?.lostAt === null ? null : now,
+        ...(asleepMs !== undefined && { asleepSince: now - asleepMs }),
+      })
       continue
     }
     const subscriber = here.get(person.id)
@@ -121,7 +135,8 @@ export function apply(meeting: Meeting, fact: Fact, now: Millis): void {
   applyFact(meeting, fact, now)
   if (!meeting.assembly) return
   if (meeting.poll) meeting.poll.isPastDeadline = now >= meeting.poll.endsAt
-  if (fact.type === 'banned' || fact.type === 'unbanned') countAssembly(meeting, now, fact.members)
+  if (fact.type === 'banned' || fact.type === 'unbanned' || fact.type === 'gone')
+    countAssembly(meeting, now, fact.members)
   if (fact.type === 'joined') {
     const people = fact.people.map(({ id }) => id)
     countAssembly(meeting, now, people)
@@ -145,6 +160,9 @@ function applyFact(meeting: Meeting, fact: Fact, now: Millis): void {
     case 'departed':
       depart(meeting, fact.people, now)
       return countCrowd(meeting)
+    case 'gone':
+      for (const member of fact.members) delete meeting.departed.get(member)?.asleepSince
+      return
     case 'banned':
       for (const member of fact.members) meeting.banned.add(member)
       meeting.banRevision = ++meeting.revision
@@ -231,6 +249,7 @@ function endPoll(meeting: Meeting, { ending, outcome }: FactOf<'pollEnded'>, now
   for (const [question, endedAt] of meeting.endedPolls)
     if (endedAt + sameQuestionMs <= now) meeting.endedPolls.delete(question)
   if (!meeting.poll) return
+  if (hidesConnections(meeting)) meeting.hiddenUntil = now + hiddenAfterCountMs
   meeting.endedPolls.set(meeting.poll.question, now)
   meeting.result = resultOf(meeting.poll, ending, outcome)
   if (outcome) meeting.assembly?.decided.add(meeting.poll.id)
@@ -259,7 +278,16 @@ function depart(meeting: Meeting, people: FactOf<'departed'>['people'], now: Mil
     meeting.revision++
     meeting.attendees.delete(id)
     const why = told === disconnects.kicked && ({ wasKicked: true } as const)
-    meeting.departed.set(id, { id, name, color, admin, remote, lostAt: lost ? now : null, ...why })
+    meeting.departed.set(id, {
+      id,
+      name,
+      color,
+      admin,
+      remote,
+      lostAt: lost ? now : null,
+      ...(lost && { asleepSince: now }),
+      ...why,
+    })
   }
   lookAt(meeting, membersOf(people))
 }

@@ -27,6 +27,7 @@ const Key = v.strictObject({ key: BallotFields.pk, opens: bytes(32) })
 const Asked = v.strictObject({ root: v.string(), group: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) })
 
 const refusals = {
+  pending: [202, 'The ballot is not stored yet: send it again for its stamp'],
   unknown: [404, 'There is no such ballot'],
   closed: [409, 'The ballot is closed'],
   used: [409, 'This ballot paper has been used already'],
@@ -61,10 +62,13 @@ export function ballotRoutes({ sql, retry, lists, cast }: Deps): Hono {
     })
   post('/ballot/:poll{[0-9]{1,9}}', async (c, sent) => {
     const read = v.safeParse(Cast, sent)
-    const receipt = read.success ? await orNot(box.take(Number(c.req.param('poll')), read.output)) : 'invalid'
+    // RFC 7240. A browser has six connections to a server, too few for a holder's ballots to wait for their batch.
+    const waits = c.req.header('prefer') !== 'respond-async'
+    const poll = Number(c.req.param('poll'))
+    const receipt = read.success ? await orNot(box.take(poll, read.output, waits)) : 'invalid'
     if (typeof receipt !== 'string') return c.json(receipt, 200, headers)
     const [status, text] = refusals[receipt]
-    return c.text(`${text}\n`, status, headers)
+    return c.text(`${text}\n`, status, { ...headers, 'plenum-refusal': receipt })
   })
   post('/ballot/:poll{[0-9]{1,9}}/key', async (c, sent) => {
     const read = v.safeParse(Key, sent)

@@ -12,6 +12,7 @@ import { saidIn } from '../model/uncoded.ts'
 import type { PackedPoll } from '../model/poll.ts'
 import { packPoll, unpackPoll } from '../voting/poll.ts'
 import { rollState } from '../model/assembly.ts'
+import { isSleeper } from '../voting/right.ts'
 
 /** A database refusal on the meeting's owner node. The message is meant for members. */
 export class RefusedElsewhere extends Error {}
@@ -32,6 +33,8 @@ export const explain = (error: unknown): string =>
 type Packed = Pick<Meeting, 'id' | 'name' | 'state' | 'result' | 'lastLine'> & {
   attendees: (Omit<Attendee, 'presence'> & { subscriber: number | null; awayMs: number })[]
   kicked: Departed[]
+  /** A node of an earlier release sends none. */
+  sleepers?: Departed[]
   banned: number[]
   crowd: Omit<Crowd, 'speakers'> & { speakers: (readonly [number, { count: number; shownAt: number }])[] }
   poll: PackedPoll | null
@@ -48,6 +51,9 @@ function pack(meeting: Meeting, now: Millis): Packed {
       awayMs: presence.type === 'away' ? presence.until - now : 0,
     })),
     kicked: Array.from(meeting.departed.values()).filter(({ wasKicked }) => wasKicked),
+    sleepers: assembly
+      ? Array.from(meeting.departed.values()).filter(({ id }) => isSleeper(meeting, id))
+      : [],
     banned: Array.from(banned),
     crowd: { ...crowd, speakers: Array.from(crowd.speakers) },
     poll: poll && packPoll(poll, now),
@@ -56,7 +62,7 @@ function pack(meeting: Meeting, now: Millis): Packed {
 }
 
 function unpack(
-  { attendees, kicked, banned, crowd, poll, assembly: packed, ...rest }: Packed,
+  { attendees, kicked, sleepers = [], banned, crowd, poll, assembly: packed, ...rest }: Packed,
   now: Millis,
 ): Meeting {
   const assembly = packed && unpackAssembly(packed, now)
@@ -72,7 +78,10 @@ function unpack(
         },
       ]),
     ),
-    departed: new Map(kicked.map((one) => [one.id, { ...one, lostAt: null }])),
+    departed: new Map<number, Departed>([
+      ...kicked.map((one) => [one.id, { ...one, lostAt: null }] as const),
+      ...sleepers.map((one) => [one.id, { ...one, lostAt: now, asleepSince: now }] as const),
+    ]),
     banned: new Set(banned),
     crowd: { ...crowd, speakers: new Map(crowd.speakers) },
     poll: poll && unpackPoll(poll, assembly?.roll ?? null, now),

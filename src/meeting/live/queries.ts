@@ -4,7 +4,7 @@ import { findNominees } from '../parts/agenda/candidates.ts'
 import { explainRefusal, isRefused, isSchemaFault } from '../../db/failure.ts'
 import { readCode } from '../../edge/tokens/typed-code.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
-import { asleepIn } from '../model/asleep.ts'
+import { asleepIn } from '../assembly/asleep.ts'
 import type { Client } from './client.ts'
 import { isChairFull } from '../assembly/chair-proxies.ts'
 import { noRules } from '../assembly/commands.ts'
@@ -23,7 +23,7 @@ import {
 } from '../commands/protocol.ts'
 import { busy, notPermitted, refusedAs, unavailable } from '../model/rejections.ts'
 import type { Namesake } from '../parts/hall/data.ts'
-import { atDoor } from '../parts/hall/door.ts'
+import { atDoor, onlineVoters } from '../parts/hall/door.ts'
 import type { MemberId } from '../model/member.ts'
 import { type Group, groupLimits } from '../../secretariat/group-data.ts'
 import { isOrganiser } from '../../secretariat/organiser-id.ts'
@@ -99,7 +99,7 @@ export class Questions {
       if (!meeting || !isInAssembly(meeting)) return noRules
       const isUsher = hasOffice(meeting.assembly.parts.office, client.member, 'usher')
       if (!isUsher && !meeting.attendees.get(client.member)?.admin) return notPermitted
-      const { key, search } = question
+      const { key, search, online } = question
       if (this.#searches.pendingCount >= maxSearches) return busy
       // All wait in one line, so that answers come in the order of the questions.
       const [wanted, namesakes] = await this.#searches(() =>
@@ -108,7 +108,8 @@ export class Questions {
           this.#queries.namesakes(),
         ]),
       )
-      return eventFrame('door', { ...atDoor(meeting, wanted), ...(namesakes.length > 0 && { namesakes }) })
+      const found = online ? { ...atDoor(meeting, onlineVoters(meeting)), online } : atDoor(meeting, wanted)
+      return eventFrame('door', { ...found, ...(namesakes.length > 0 && { namesakes }) })
     }
     if (question.type === 'askPresent') {
       if (this.#searches.pendingCount >= maxSearches) return busy

@@ -37,6 +37,7 @@ import { readAbsent, readPresent } from '../store/people.ts'
 import type { SiteReport } from '../store/site.ts'
 import { ownersOfKey, readNamesakes } from '../parts/hall/store.ts'
 import { readOfferedGroups } from '../preparation/groups.ts'
+import { hidesConnections, hidesLosses } from '../parts/ballot/hidden-connections.ts'
 
 /** An authorized client about to join. `first` is the highest line id that it already has. */
 export type Joining = { client: Client; credential: Credential; first: number }
@@ -236,6 +237,7 @@ export class MeetingRoom implements ClientRoom {
   }
 
   joined(client: Client, arrival: string): void {
+    if (this.view && hidesConnections(this.view)) return
     const { member, ending, socket } = client
     const { remote: address, request } = socket
     this.#deps.log({ level: 'info', event: 'entered', meeting: this.id, member, address, request, arrival })
@@ -251,6 +253,7 @@ export class MeetingRoom implements ClientRoom {
   }
 
   #logEnd({ member, socket }: Client, how: string): void {
+    if (this.view && hidesLosses(this.view, this.#deps.clock())) return
     const { remote: address, request } = socket
     this.#deps.log({ level: 'info', event: 'ended', meeting: this.id, member, address, request, how })
   }

@@ -16,6 +16,7 @@ export function depart(departing: readonly Departing[], lines: LineDraft[]): Cha
     told,
     lost,
   }))
-  const write = { lines, depart: people.map(({ member }) => member) }
+  const gone = people.flatMap(({ member, lost }) => (lost ? [] : [member]))
+  const write = { lines, depart: people.map(({ member }) => member), ...(gone.length > 0 && { gone }) }
   return people.length === 0 ? change(write) : change(write, { type: 'departed', people })
 }

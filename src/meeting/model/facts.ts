@@ -53,6 +53,8 @@ export type Fact =
   | { type: 'away'; people: Gone[]; forMs: number }
   /** `lost` means that their connection was lost, rather than that they left or were removed. */
   | { type: 'departed'; people: (Gone & { lost: boolean })[] }
+  /** No question waits for these sleepers any more. */
+  | { type: 'gone'; members: MemberId[] }
   | { type: 'banned'; members: MemberId[] }
   | { type: 'unbanned'; members: MemberId[] }
   | { type: 'stateChanged'; state: MeetingState }
@@ -91,6 +93,7 @@ export type AssemblyFact =
   /** These members may also vote on the current question. */
   | { type: 'electorsJoined'; members: MemberId[] }
   | { type: 'pollExtended'; endsInMs: number; isLastCall?: true }
+  | { type: 'timeUp' }
   | { type: 'tieBroken'; outcome: Outcome }
   | { type: 'annulled'; poll: number; annulled: Annulment }
   | { type: 'paperDrawn'; paper: Paper }

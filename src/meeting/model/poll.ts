@@ -28,6 +28,12 @@ type Running = {
   completeAt?: Millis
   /** Whether the last change to the meeting came after `endsAt`, while the poll waits for the hall. */
   isPastDeadline?: boolean
+  /** Set once it is stored that the deadline has passed. This and the next two exist only with `awaitsSleepers`. */
+  isTimeUp?: true
+  /** When the poll was read from the database, as after a restart. */
+  loadedAt?: Millis
+  /** The members whose votes it waits for, although they are not in the ledger yet. */
+  expected?: Set<MemberId>
 }
 
 /** A running poll that rules decide. */

@@ -15,6 +15,7 @@ export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes'> & {
   purpose?: Purpose
   /** Whether the chair was asked to word the motion from its clauses or amendments. */
   isWorded?: boolean
+  awaitsSleepers?: boolean
   anyway: boolean
   fewAgree?: boolean
   advanceKnown?: boolean
@@ -29,6 +30,7 @@ export type PackedQuestion = QuestionTerms & {
   secret?: PackedSecret
   hall?: HallVote
   held?: HeldVotes
+  isTimeUp?: true
 }
 
 /**

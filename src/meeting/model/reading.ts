@@ -18,6 +18,7 @@ const rosters: readonly LineCode[] = [
     'ranking',
     'onPaper',
     'noPaper',
+    'notAwaited',
     'proxies',
     'votesHeld',
   ] as const),

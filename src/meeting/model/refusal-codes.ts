@@ -659,6 +659,8 @@ export const invalidFields: Readonly<Record<string, string>> = {
   hallTotals: '`newpoll`',
   advanceKnown: '`newpoll`',
   isWorded: '`newpoll`',
+  awaitsSleepers: '`newpoll`',
+  online: '`door`',
   election:
     '`newpoll`: `method`, `seats`, `unranked`, `leastCast` or `by` is invalid, `by` contradicts the majority, `reopen` or `dropsLast` does not suit the method, or `election` and `kind` do not match',
   seal: '`newpoll`: it must be `tellers`, and is only for secret votes',

@@ -83,6 +83,8 @@ const ofAssembly = [
   'Bob was let in by Ada',
   'The urn of question 3 is open; papers given out: 41',
   'Question 3: no paper: Ada, Bob',
+  'Connection lost, and passed over by Ada in question 3: Bob, Eve',
+  'Question 3: the server was interrupted, so the vote lasts another minute',
   'The urn of question 3 is about to be closed',
   'Ballot papers of question 3 are signed by these tellers too: Ada, Eve',
   'Question 3 is sealed with key 9f3a-07c1-55be-2d10 of Ada',

@@ -68,7 +68,14 @@ export type Attendee = Person & {
  * A former attendee. `lostAt`: when they were given up as lost; null if they left deliberately. `wasKicked` is for their
  * connection at a node that has missed the kick.
  */
-export type Departed = Person & { admin: boolean; remote: string; lostAt: Millis | null; wasKicked?: true }
+export type Departed = Person & {
+  admin: boolean
+  remote: string
+  lostAt: Millis | null
+  wasKicked?: true
+  /** Set while questions wait for them. Unlike `lostAt`, this is stored, and a chair can end it. */
+  asleepSince?: Millis
+}
 
 /** This process's view of one meeting. Only `apply` changes it. */
 export type Meeting = {
@@ -86,6 +93,8 @@ export type Meeting = {
    * When polls ended, keyed by question. It covers the last `sameQuestionMs`, and may include older polls.
    */
   endedPolls: Map<string, Millis>
+  /** After a secret vote that hid connections: when those who are away depart, all together. */
+  hiddenUntil?: Millis
   /** How the last poll ended. */
   result: PollResult | null
   /** When each command with an id was done, by `doneKey`, oldest first; kept for `rememberedMs`. */

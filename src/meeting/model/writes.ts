@@ -68,6 +68,8 @@ export type AssemblyWrite = {
   /** `motion` is the item whose text is again as it was moved. */
   annul?: { poll: number; annulled: Annulment; motion: number | null }
   extension?: { poll: number; minutes: number; isLastCall?: true }
+  /** The poll whose deadline has passed. */
+  timeUp?: number
 }
 
 /** The contents of one atomic commit. */
@@ -82,6 +84,8 @@ export type Write = {
   reopenedBy?: Readonly<{ id: MemberId; name: string }>
   attend?: MemberId[]
   depart?: MemberId[]
+  /** Those who have departed, now or earlier, and whom no question has to wait for. */
+  gone?: MemberId[]
   ban?: { member: MemberId; by: MemberId }
   openPoll?: Omit<PollDraft, 'assembly'> & { by: MemberId; assembly?: Put }
   /** `isSecret` is set for a secret vote, which has an urn. */

@@ -95,6 +95,8 @@ export async function writeAssembly(
     )
   if (write.annul) await annulPoll(tx, meeting, write.annul)
   if (extension) await extendPoll(tx, extension.poll, extension.minutes, extension.isLastCall)
+  if (write.timeUp !== undefined)
+    await tx`update plenum.poll set is_time_up = true where id = ${write.timeUp}`
   if (!readRoll) return undefined
   const taken = await takeRoll(tx, meeting, readRoll === 'fixed')
   if (readRoll === 'fixed') {
@@ -222,6 +224,7 @@ export async function writeQuestion(
         election = ${election ? json(election) : null}::text::jsonb, seal = ${seal}::text, manner = ${manner}::text,
         bloc = ${bloc}::text[], office = ${office && JSON.stringify(office)}::text::jsonb, text = ${text}::text, wordings = ${wordings}::text[],
         signers = ${signers ? json(signers) : null}::text::jsonb, hall = ${hall ? json(hall) : null}::text::jsonb,
+        awaits_sleepers = ${terms.awaitsSleepers === true},
         declared = ${terms.declared ? json(terms.declared) : null}::text::jsonb,
         correction = ${correction}::text, purpose = ${purpose}::text, subjects = ${subjects ? json(subjects) : null}::text::jsonb,
         hall_totals = ${hallTotals}::boolean, items = ${items}::int[], held = ${held ? json(held) : null}::text::jsonb
@@ -247,7 +250,7 @@ async function annulPoll(
 
 async function extendPoll(tx: ISql, poll: number, minutes: number, isLastCall = false): Promise<void> {
   const { count } = await tx`
-    update plenum.poll set closes_at = closes_at + ${minutes} * interval '1 minute',
+    update plenum.poll set closes_at = closes_at + ${minutes} * interval '1 minute', is_time_up = false,
       last_call = case when urn_closed_at is null then ${isLastCall} else last_call end
     where id = ${poll} and ended_at is null`
   if (count === 0) throw new Conflict('the poll was ended elsewhere')
@@ -348,12 +351,13 @@ export const storedTerms = (sql: ISql): PendingQuery<Row[]> => sql`
   json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode, 'roles', o.roles, 'majority', o.majority,
     'repeats', o.repeats, 'census', o.census, 'outcome', o.outcome, 'item', o.item_id, 'election', o.election, 'seal', o.seal, 'signers', o.signers,
     'bloc', o.bloc, 'office', o.office, 'text', o.text, 'wordings', o.wordings, 'items', o.items, 'annulled', o.annulled,
-    'correction', o.correction, 'purpose', o.purpose, 'subjects', o.subjects,
+    'correction', o.correction, 'purpose', o.purpose, 'subjects', o.subjects, 'awaitsSleepers', o.awaits_sleepers,
     'declared', o.declared, 'manner', o.manner, 'hallTotals', o.hall_totals, 'minutes', o.minutes, 'barred', coalesce((select json_agg(e.member_id) from plenum.elector e where e.poll_id = o.id and e.barred), '[]'))`
 
 /** SQL for the running question: its terms, its electors, and who has voted for others. */
 export const storedQuestion = (sql: ISql): PendingQuery<Row[]> => sql`
   case when o.number is not null then json_build_object('terms', ${storedTerms(sql)}, 'hall', o.hall, 'held', o.held,
+    'isTimeUp', o.is_time_up,
     'electors', coalesce((select json_agg(e.member_id order by e.member_id)
       from plenum.elector e where e.poll_id = o.id and not e.barred), '[]'),
     'present', coalesce((select json_agg(e.member_id) from plenum.elector e
@@ -370,6 +374,7 @@ export type StoredQuestion = {
   secret: StoredSecret | null
   hall: HallVote | null
   held: HeldVotes | null
+  isTimeUp: boolean
 }
 
 /** A question's terms as stored: the optional fields are null rather than absent. */
@@ -382,6 +387,7 @@ export type StoredTerms = Omit<
   | 'minutes'
   | 'manner'
   | 'hallTotals'
+  | 'awaitsSleepers'
   | 'declared'
   | 'bloc'
   | 'office'
@@ -399,6 +405,7 @@ export type StoredTerms = Omit<
     seal: 'tellers' | null
     manner: Manner | null
     hallTotals: boolean | null
+    awaitsSleepers: boolean
     declared: Declaration | null
   }
 
@@ -410,6 +417,7 @@ export const termsFrom = ({
   minutes,
   manner,
   hallTotals,
+  awaitsSleepers,
   declared,
   bloc,
   office,
@@ -427,6 +435,7 @@ export const termsFrom = ({
   ...(seal && { seal }),
   ...(manner && { manner }),
   ...(hallTotals !== null && { hallTotals }),
+  ...(awaitsSleepers && { awaitsSleepers }),
   ...(declared && { declared }),
   ...(signers && { signers }),
   ...(item !== null && { item }),
@@ -437,13 +446,21 @@ export const termsFrom = ({
   ...(annulled && { annulled }),
 })
 
-export const questionFrom = ({ terms, secret, hall, held, ...people }: StoredQuestion): PackedQuestion => {
+export const questionFrom = ({
+  terms,
+  secret,
+  hall,
+  held,
+  isTimeUp,
+  ...people
+}: StoredQuestion): PackedQuestion => {
   const { outcome: _, ...fixed } = termsFrom(terms)
   return {
     ...fixed,
     ...people,
     ...(hall && { hall }),
     ...(held && { held }),
+    ...(isTimeUp && { isTimeUp }),
     ...(secret && { secret: secretFrom(secret) }),
   }
 }

@@ -35,7 +35,7 @@ export async function writeBallot(tx: TransactionSql, write: BallotWrite): Promi
   const { poll, urnMinutes, put = [], teller, countersigned, keyMinutes, opened } = write
   if (urnMinutes !== undefined)
     await tx`
-      update plenum.poll set urn_opened_at = now(), closes_at = now() + ${urnMinutes} * interval '1 minute'
+      update plenum.poll set urn_opened_at = now(), is_time_up = false, closes_at = now() + ${urnMinutes} * interval '1 minute'
       where id = ${poll} and ended_at is null and urn_opened_at is null`
   if (keyMinutes !== undefined)
     await tx`

@@ -39,6 +39,7 @@ export async function writeChanges(
       write.state && updateState(tx, meeting, write.state),
       write.attend && write.attend.length > 0 && insertAttendance(tx, meeting, write.attend),
       write.depart && write.depart.length > 0 && updateAttendance(tx, meeting, write.depart),
+      write.gone && markGone(tx, meeting, write.gone),
       write.ban && insertBan(tx, meeting, write.ban),
       write.votes && upsertVotes(tx, write.votes),
       write.endPoll && updatePoll(tx, meeting, write.endPoll),
@@ -114,7 +115,7 @@ async function insertAttendance(tx: TransactionSql, meeting: number, members: Me
         select ${meeting}::bigint, member, (
           select now() from membership_meeting where id = ${meeting} and state = ${codeOf('open')})
         from unnest(${members}::bigint[]) member
-        on conflict (meeting_id, member_id) do update set left_at = null,
+        on conflict (meeting_id, member_id) do update set left_at = null, is_gone = false,
           attended_at = coalesce(attendance.attended_at, excluded.attended_at),
           entered_at = case when attendance.left_at is null then attendance.entered_at else excluded.entered_at end
         returning member_id)
@@ -131,6 +132,12 @@ async function updateAttendance(tx: TransactionSql, meeting: number, members: Me
   await tx`
     select plenum.require_rows('plenum.attendance', 0, count(*)) from plenum.attendance
     where meeting_id = ${meeting} and member_id = any(${members}::bigint[]) and left_at is null`
+}
+
+async function markGone(tx: TransactionSql, meeting: number, members: MemberId[]): Promise<void> {
+  await tx`
+    update plenum.attendance set is_gone = true
+    where meeting_id = ${meeting} and member_id = any(${members}::bigint[])`
 }
 
 async function insertBan(

@@ -26,6 +26,7 @@ class AnyAssembly extends SeededAssembly {
   #hasChairVote = true
   #inClass: number[] | null = null
   #hands = new Random(++handsPlayed)
+  #sleep = new Random(-handsPlayed)
   #advanceRules: AdvanceRules | undefined
   /** For the running question: the votes in advance, whether it was amended since, and where it begins in the log. */
   #before = { votes: new Map<number, unknown>(), isAmended: false, from: 0 }
@@ -150,6 +151,7 @@ class AnyAssembly extends SeededAssembly {
     }
     this.#tooLate.clear()
     if (terms.kind && this.#hands.chance(0.6)) terms.hallTotals = true
+    if (terms.kind && this.#sleep.chance(0.5)) terms.awaitsSleepers = true
     this.#answerBefore(terms)
   }
 

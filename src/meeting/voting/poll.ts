@@ -52,6 +52,8 @@ export function unpackPoll(
   for (const member of electors) enter(poll, member, weightOf(roll, member))
   for (const member of present) enterPresent(poll.ledger, member)
   if (assembly) poll.isPastDeadline = endsInMs <= 0
+  if (assembly?.isTimeUp) poll.isTimeUp = true
+  if (poll.awaitsSleepers) poll.expected = new Set()
   if (hall) enterHall(poll, hall)
   const holders = new Map(casters)
   for (const [member, answer] of votes) enterCast(poll, { member, answer, by: holders.get(member) ?? member })
@@ -79,6 +81,7 @@ export function packPoll(poll: Poll, now: Millis): PackedPoll {
     casters: cast.flatMap(({ member, by }) => (by === member ? [] : [[member, by]])),
     present: Array.from(ledger.entries).flatMap(([member, { wasPresent }]) => (wasPresent ? [member] : [])),
     ...(hall && { hall: hallVoteOf(poll) }),
+    ...(poll.isTimeUp && { isTimeUp: true }),
     ...(ledger.held.size > 0 && { held: Array.from(ledger.held) }),
     ...(secret && {
       secret: { ...secret, papers: [...secret.papers.values()], urn: [...secret.urn.values()] },
@@ -101,6 +104,7 @@ export const termsOf = (question: QuestionTerms): QuestionTerms => {
     ...(question.declared && { declared: question.declared }),
     ...(question.manner && { manner: question.manner }),
     ...(question.hallTotals !== undefined && { hallTotals: question.hallTotals }),
+    ...(question.awaitsSleepers && { awaitsSleepers: true }),
     ...wordsIn(question),
     ...(question.bloc && { bloc: question.bloc }),
     ...(question.office && { office: question.office }),

@@ -38,7 +38,16 @@ export type Attendance = Pick<Meeting, 'attendees' | 'departed' | 'banned' | 'as
 
 type Asked = Pick<
   Poll,
-  'kind' | 'mode' | 'barred' | 'ledger' | 'hall' | 'secret' | 'isPastDeadline' | 'manner' | 'hallTotals'
+  | 'kind'
+  | 'mode'
+  | 'barred'
+  | 'ledger'
+  | 'hall'
+  | 'secret'
+  | 'isPastDeadline'
+  | 'manner'
+  | 'hallTotals'
+  | 'awaitsSleepers'
 > & {
   census?: Census
 }
@@ -67,20 +76,41 @@ export function rightTo(
         entry.state === 'open' &&
         (advance.replacedBy === 'voting' || !attends(view, poll, voter))))
   const is = (state: Right['state']): Right => ({ state, voter, by, ...(stands && { isInAdvance: true }) })
-  if (!entry) {
-    const roll = view.assembly?.roll
-    return is(voter !== null && roll && isEntitled(roll, member) && !isLeftOut(poll, member) ? 'due' : 'none')
-  }
+  if (!entry) return is(voter !== null && hasFranchise(view, poll, member) ? 'due' : 'none')
   if (entry.channel === 'hall') return is('hall')
   if (entry.state !== 'open') return is(entry.state)
   if (voter !== null)
     return is(
       people.hall?.get(voter) === 'paper' && goesOnPaper(view, poll, member, people) ? 'forHall' : 'open',
     )
-  const holder = people.mandates.get(member)?.holder
-  const isCutOff =
-    isLost(view, member) || (holder !== undefined && !poll.barred.includes(holder) && isLost(view, holder))
+  const isCutOff = castersOf(people, member).some((person) => mayReturn(view, poll, person))
   return is(isCutOff ? 'cutOff' : 'absent')
+}
+
+/** Those who could cast a member's vote if they were there: the member, and a holder who is not barred. */
+function castersOf({ mandates, barred }: People, member: MemberId): MemberId[] {
+  const holder = mandates.get(member)?.holder
+  return holder === undefined || barred?.includes(holder) ? [member] : [member, holder]
+}
+
+/** The sleepers who could cast a member's vote after waking; none if somebody is there for it. */
+export function sleepersFor(view: Attendance, poll: Asked, member: MemberId): MemberId[] {
+  const people = peopleIn(view, poll)
+  if (voterFor(view, poll, people, member) !== null) return []
+  const casters = isKeptFromHolder(view, poll, member) ? [member] : castersOf(people, member)
+  return casters.filter((person) => isSleeper(view, person))
+}
+
+/** Whether a member has no vote yet in a question that awaits sleepers, but gets one now or when a phone wakes. */
+export function isExpected(view: Attendance, poll: Asked, member: MemberId): boolean {
+  if (!view.assembly?.rules.latecomersVote || poll.manner || poll.ledger.entries.has(member)) return false
+  if (rightTo(view, poll, member).state === 'due') return true
+  return hasFranchise(view, poll, member) && sleepersFor(view, poll, member).length > 0
+}
+
+function hasFranchise({ assembly }: Attendance, poll: Asked, member: MemberId): boolean {
+  const roll = assembly?.roll
+  return roll ? isEntitled(roll, member) && !isLeftOut(poll, member) : false
 }
 
 /** A check-in that was undone, or a connection that has ended, cancels no vote in advance. */
@@ -89,15 +119,13 @@ const attends = (view: Attendance, poll: Asked, voter: MemberId | null): boolean
   (isCheckedIn(peopleIn(view, poll), voter) || view.attendees.get(voter)?.presence.type === 'here')
 
 /** The rules may keep the vote of somebody who has voted in advance from their holder. */
-function voterFor(
-  { assembly }: Attendance,
-  { ledger }: Asked,
-  people: People,
-  member: MemberId,
-): MemberId | null {
+const isKeptFromHolder = ({ assembly }: Attendance, { ledger }: Asked, member: MemberId): boolean =>
+  ledger.held.has(member) && assembly?.rules.advance?.byHolder === false
+
+function voterFor(view: Attendance, poll: Asked, people: People, member: MemberId): MemberId | null {
   const standing = standingOf(people, member)
   if (standing === 'present') return member
-  return ledger.held.has(member) && assembly?.rules.advance?.byHolder === false ? null : standing
+  return isKeptFromHolder(view, poll, member) ? null : standing
 }
 
 /** Whether more votes can go on paper. After that, whoever is checked in on paper can vote only online in this question. */
@@ -132,6 +160,14 @@ function goesOnPaper(view: Attendance, poll: Asked, member: MemberId, people: Pe
 /** Whether somebody has lost the connection, rather than left. */
 export const isLost = ({ departed, banned }: Attendance, member: MemberId): boolean =>
   (departed.get(member)?.lostAt ?? null) !== null && !banned.has(member)
+
+/** Whether somebody has lost the connection, and no chair has gone on without them since. */
+export const isSleeper = ({ departed, banned }: Attendance, person: MemberId): boolean =>
+  departed.get(person)?.asleepSince !== undefined && !banned.has(person)
+
+/** Whether a poll counts on the return of somebody who has departed. */
+export const mayReturn = (view: Attendance, { awaitsSleepers }: Asked, person: MemberId): boolean =>
+  awaitsSleepers ? isSleeper(view, person) : isLost(view, person)
 
 /** Whether the poll waits for this vote. */
 export const isAwaited = ({ state }: Right): boolean =>

@@ -4,7 +4,7 @@ import type { Meeting } from '../model/view.ts'
 import { peopleIn, standingOf } from './census.ts'
 import { isEntitled } from './roll.ts'
 import { questionOf } from '../model/poll.ts'
-import { rightTo, isAwaited, electorFor } from './right.ts'
+import { rightTo, isAwaited, isExpected, electorFor } from './right.ts'
 import { enterPresent } from './ledger.ts'
 
 export const noStandings = (): Standings => ({
@@ -71,7 +71,9 @@ function lookAtMember(meeting: Meeting, assembly: Assembly, member: MemberId): v
   if (!poll || poll.kind === 'plain') return
   const right = rightTo(meeting, poll, member)
   if (right.voter === member) enterPresent(poll.ledger, member)
-  if (isAwaited(right)) awaited.voters.add(member)
+  if (poll.expected && isExpected(meeting, poll, member)) poll.expected.add(member)
+  else poll.expected?.delete(member)
+  if (isAwaited(right) || poll.expected?.has(member)) awaited.voters.add(member)
   else awaited.voters.delete(member)
   if (right.state === 'due' && rules.latecomersVote) late.set(member, electorFor(member, right))
 }

@@ -69,6 +69,8 @@ const byHeads = { base: 'cast', need: [1, 3], atLeast: false, tie: 'fails' }
 
 /** `hands` is a named vote by heads, in which the hall gives totals. */
 type Mode = 'named' | 'hidden' | 'secret' | 'hands'
+/** These questions also wait for those who were lost before they were put. */
+const withSleepers: Mode[] = ['hidden', 'hands']
 type Use = { by: number; answer: number; paper?: Awaited<ReturnType<typeof makePaper>>; ballot?: Ballot }
 
 class Assembly {
@@ -89,7 +91,14 @@ class Assembly {
   readonly #resting = new Set<number>()
   /** The urn answers in batches, seconds apart, so nobody waits for a stamp. */
   readonly #posted: Promise<string>[] = []
-  #poll = { id: 0, question: '', checker: null as Checker | null, isUrnOpen: false, isOver: true }
+  #poll = {
+    id: 0,
+    question: '',
+    checker: null as Checker | null,
+    isUrnOpen: false,
+    isOver: true,
+    awaitsSleepers: false,
+  }
   /** The members who could vote at some moment of the question, and the votes cast or papers drawn. */
   #electors = new Set<number>()
   #used = new Map<number, Use>()
@@ -240,6 +249,7 @@ class Assembly {
       ...(!bloc && { item: items[mode], advanceKnown: mode !== 'named' }),
       mode: mode === 'hands' ? 'named' : mode,
       hallTotals: true,
+      awaitsSleepers: withSleepers.includes(mode),
       question,
       minutes: 30,
       ...(mode === 'secret' ? { fewAgree: true } : { majority: mode === 'hands' ? byHeads : majority }),
@@ -258,7 +268,14 @@ class Assembly {
     )
     for (const one of [...voteless, ...this.#outside.slice(0, 1)])
       assert.notEqual(await ask(this.#page(one), { type: 'vote', question, vote: 0 }), 'done')
-    this.#poll = { id: told.id, question, checker, isUrnOpen: false, isOver: false }
+    this.#poll = {
+      id: told.id,
+      question,
+      checker,
+      isUrnOpen: false,
+      isOver: false,
+      awaitsSleepers: withSleepers.includes(mode),
+    }
     const atStart = inAdvance.filter((one) => this.#voterOf(one) !== undefined)
     this.#electors = new Set()
     this.#used = new Map()
@@ -378,7 +395,9 @@ class Assembly {
         this.#voterOf(one) !== undefined ||
         this.#lost.has(one) ||
         this.#lost.has(this.#holders.get(one) ?? -1)
-      if (!poll.checker) assert.deepEqual(open.filter(mayStillVote), [], 'the question waits for these')
+      const unused = everybody.filter((one) => !this.#used.has(one) && !this.#outside.includes(one))
+      const awaited = poll.awaitsSleepers ? unused : open
+      if (!poll.checker) assert.deepEqual(awaited.filter(mayStillVote), [], 'the question waits for these')
       return
     }
     for (const [one, page] of this.#here) {

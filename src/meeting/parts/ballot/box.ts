@@ -28,6 +28,7 @@ const maxKnown = 100
 /** The response to a ballot: its stamp, or the reason why it is not in the urn. */
 export type Receipt =
   | { stamp: string }
+  | 'pending'
   | 'unknown'
   | 'closed'
   | 'used'
@@ -50,14 +51,19 @@ export class BallotBox {
     this.#deps = deps
   }
 
-  async take(poll: number, ballot: Ballot): Promise<Receipt> {
+  /** Unless the sender `waits`, a valid ballot is `pending`, and goes into the urn with its batch all the same. */
+  async take(poll: number, ballot: Ballot, waits = true): Promise<Receipt> {
     const checker = await this.#checkerOf(poll)
     if (!checker) return 'unknown'
     const { vote } = checker
     if (!mayBeChoice(vote, ballot.choice)) return 'invalid'
     if (!(await isPaper(checker, ballot))) return 'foreign'
     if (!(await isSigned(checker, ballot))) return 'invalid'
-    return await this.#gather(checker, ballot)
+    const receipt = this.#gather(checker, ballot)
+    if (waits) return await receipt
+    // The sender learns of a failure when they ask for the stamp.
+    void receipt.catch(() => undefined)
+    return 'pending'
   }
 
   async #checkerOf(poll: number): Known {

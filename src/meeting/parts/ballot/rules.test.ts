@@ -76,23 +76,22 @@ test('the urn does not open for five papers in the hands of four people', () => 
   }
   const made = decide(meeting, ada, { type: 'ballot', command: { type: 'openUrn' } }, 0)
   assert.equal('text' in made && made.text, 'A secret ballot needs at least 5 voters')
-  assert.equal(urnDueAt(meeting.poll), null)
+  assert.equal(urnDueAt(meeting), null)
 })
 
 test('the urn opens automatically ten seconds after everybody has a paper, and only once', () => {
   const meeting = withFive(secretVote())
-  const question = meeting.poll
   const draw = (member: number, now: number): void => {
     const paper = { member, by: member, blinded: '', signed: '' }
     apply(meeting, { type: 'assembly', fact: { type: 'paperDrawn', paper } }, now)
   }
   for (const [n, member] of [1, 2, 3].entries()) {
-    assert.deepEqual([urnDueAt(question), urnDue(meeting, 1_000_000)], [null, null])
+    assert.deepEqual([urnDueAt(meeting), urnDue(meeting, 1_000_000)], [null, null])
     draw(member, n * 1000)
   }
   // The paper is requested again.
   draw(1, 9000)
-  assert.equal(urnDueAt(question), 12_000)
+  assert.equal(urnDueAt(meeting), 12_000)
   assert.equal(urnDue(meeting, 11_999), null)
   const opened = urnDue(meeting, 12_000)
   assert.deepEqual(opened?.write.ballot, { poll: 5, urnMinutes: 5 })
@@ -230,9 +229,9 @@ test('the urn does not open automatically before the tellers have signed all the
   }
   const signed = (...members: number[]) => members.map((member) => ({ member, signed: 'S' }))
   make({ type: 'papersSigned', place: 0, papers: signed(1, 2) }, 1000)
-  assert.deepEqual([unsignedIn(secret), urnDueAt(meeting.poll)], [[1], null])
+  assert.deepEqual([unsignedIn(secret), urnDueAt(meeting)], [[1], null])
   make({ type: 'papersSigned', place: 0, papers: signed(3) }, 5000)
-  assert.deepEqual([unsignedIn(secret), urnDueAt(meeting.poll)], [[0], 15_000])
+  assert.deepEqual([unsignedIn(secret), urnDueAt(meeting)], [[0], 15_000])
 })
 
 const timing = { graceMs: 0, joinWindowMs: null, closeAfterMs: 0 }
@@ -328,13 +327,13 @@ test('a sealed urn accepts ballots once a teller has a key, and is counted once 
     const paper = { member, by: member, blinded: '', signed: '' }
     apply(meeting, { type: 'assembly', fact: { type: 'paperDrawn', paper } }, 0)
   }
-  assert.equal(urnDueAt(poll()), null)
+  assert.equal(urnDueAt(meeting), null)
   const command = { type: 'ballot', command: { type: 'sealUrn', seal: { poll: 5, key: 'B' } } } as const
   // Being a chair does not make one a teller.
   assert.notEqual(authorise(ada, command, meeting), null)
   assert.equal(authorise(bob, command, meeting), null)
   make(outcomeOf(decide(meeting, bob, command, 5000)), 5000)
-  assert.equal(urnDueAt(poll()), 15_000)
+  assert.equal(urnDueAt(meeting), 15_000)
   make(outcomeOf(urnDue(meeting, 15_000)), 15_000)
 
   const ballots = ['a', 'b'].map((hash) => ({ hash, digest: hash, choice: 'unread' as const }))

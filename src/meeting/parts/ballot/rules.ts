@@ -1,4 +1,4 @@
-import { type Change, change, changeOf } from '../../model/change.ts'
+import { both, type Change, change, changeOf } from '../../model/change.ts'
 import { listLines, systemLine } from '../../model/lines.ts'
 import type { MemberId } from '../../model/member.ts'
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
@@ -13,11 +13,22 @@ import type { BlindedPaper } from '../../model/writes.ts'
 import { countersign, maySign } from './countersign.ts'
 import { maxTellers, type SealKey } from './sealed.ts'
 import { modulusOf } from './sign.ts'
-import { closingOf, isFull, isWhole, papersOut, tooManyTellers, unsignedIn, urnRefusal } from './state.ts'
+import {
+  closingOf,
+  hasAllPapers,
+  isFull,
+  isWhole,
+  papersOut,
+  tooManyTellers,
+  unsignedIn,
+  urnRefusal,
+} from './state.ts'
 import { fromBase64url, digestText, tellerText } from './texts.ts'
 import { refuse } from '../../model/rejections.ts'
-import { votersOnline, unboundIn } from '../../voting/ledger.ts'
+import { unboundIn } from '../../voting/ledger.ts'
 import { papersFor } from '../../voting/several-papers.ts'
+import { hasMissedDeadline, setDeadline } from '../../voting/deadline.ts'
+import { awaitedSleepers, passOver } from '../../voting/sleepers.ts'
 
 /** The urn opens automatically this long after the last paper was issued. */
 const restMs = 10_000
@@ -57,7 +68,8 @@ export function decideBallot(meeting: Meeting, by: Attendee, command: BallotComm
     if (secret.tellers?.length === 0) return refuse('notSealedYet')
     const { name } = secret.tellers?.[unsignedIn(secret).findIndex((count) => count > 0)] ?? {}
     if (name !== undefined) return refuse('papersUnsigned', { name })
-    return urnRefusal(poll, secret, meeting.attendees) ?? openUrn(meeting, poll, secret)
+    const passed = passOver(meeting, by, poll.number, awaitedSleepers(meeting, poll))
+    return urnRefusal(poll, secret, meeting.attendees) ?? both(passed, openUrn(meeting, poll, secret))
   }
   if (command.type === 'sealUrn') {
     const { seal } = command
@@ -189,15 +201,15 @@ function openUrn({ assembly }: Meeting, question: Poll, { minutes }: SecretVote)
 /** Opens the urn once everybody who may vote has had a paper for a while. */
 export function urnDue(meeting: Meeting, now: Millis): Change | null {
   const { poll } = meeting
-  const dueAt = urnDueAt(poll, meeting.attendees)
+  const dueAt = urnDueAt(meeting)
   if (!poll?.secret || dueAt === null || dueAt > now) return null
   return openUrn(meeting, poll, poll.secret)
 }
 
 /** Returns when the urn opens, or null while a paper is missing or no teller has a key. */
-export function urnDueAt(question: Poll | null, attendees: Meeting['attendees'] = new Map()): Millis | null {
+export function urnDueAt({ poll: question, attendees, awaited }: Meeting): Millis | null {
   const { secret, completeAt } = question ?? {}
-  if (secret?.phase !== 'papers' || !question || secret.papers.size < votersOnline(question)) return null
+  if (secret?.phase !== 'papers' || !question || !hasAllPapers(question, awaited.voters)) return null
   if (secret.tellers?.length === 0 || !Array.from(secret.papers.values()).every(isWhole)) return null
   return urnRefusal(question, secret, attendees) ? null : (completeAt ?? 0) + restMs
 }
@@ -210,17 +222,14 @@ const lastCallMs = 15_000
  * once.
  */
 export function lastCall(poll: Poll, now: Millis): Change | null {
-  const { id, number, secret, endsAt } = poll
+  const { number, secret, endsAt } = poll
   if (secret?.phase !== 'urn' || isFull(poll)) return null
-  const left = endsAt - now
-  if (left <= lastCallMs) return changeOf({ lines: [] })
-  return changeOf(
-    {
-      lines: [systemLine('lastCall', { number })],
-      assembly: { extension: { poll: id, minutes: (lastCallMs - left) / 60_000, isLastCall: true } },
-    },
-    { type: 'pollExtended', endsInMs: lastCallMs, isLastCall: true },
-  )
+  if (endsAt - now <= lastCallMs) return changeOf({ lines: [] })
+  return setDeadline(poll, now, {
+    endsInMs: lastCallMs,
+    line: systemLine('lastCall', { number }),
+    isLastCall: true,
+  })
 }
 
 /**
@@ -281,7 +290,10 @@ export function castBallots(
   isInTime = false,
 ): { results: CastResult[]; made: Change } {
   const secret = poll?.id === asked ? poll.secret : undefined
-  const isOpen = poll !== null && secret?.phase === 'urn' && (isInTime || now < closingOf(poll))
+  const isOpen =
+    poll !== null &&
+    secret?.phase === 'urn' &&
+    (isInTime || now < closingOf(poll) || hasMissedDeadline(poll, now))
   const room = poll && secret ? papersOut(poll) - secret.urn.size : 0
   const put = new Map<string, Checked>()
   const results = ballots.map((ballot): CastResult => {

@@ -47,6 +47,8 @@ export type Namesake = { id: MemberId; number: string }
  * `isFew` if its result could show how they vote on paper.
  */
 export type DoorData = {
+  /** Set if this answers the question for all who have come online. */
+  online?: true
   count: number
   /** Absent if no two have the same name. */
   namesakes?: Namesake[]

@@ -21,6 +21,7 @@ import { rightTo, takesPaper } from '../../voting/right.ts'
 import { noteDisplaced } from '../displaced/displaced.ts'
 import { cameLate, isTooLate, markLate } from './late.ts'
 import { cancelsAdvance, correctHands } from './mistake.ts'
+import { sleepingVoters, stopAwaiting, votesByConnection } from '../../voting/sleepers.ts'
 
 /** A holder of proxies may be a guest, who is not on the roll. */
 const holdersIn = ({ assembly }: InAssembly): MemberId[] =>
@@ -74,6 +75,7 @@ export function checkIn(
   // The question has to know this before it hears of the check-in.
   const marked = isLate && markLate(meeting, member)
   const made = marked ? both(marked, checkedIn) : ofVote ? both(checkedIn, ofVote) : checkedIn
+  if (way === null) return both(made, stopAwaiting(meeting, [member]))
   const revoked = before === null && !isLate && revokeOnJoin(meeting, [member])
   return revoked ? both(both(made, revoked), noteDisplaced(meeting, member)) : made
 }
@@ -106,6 +108,15 @@ function findNewcomers(
   const among = newcomersTo(assembly).filter(([id]) => isByName || wanted.includes(id))
   return findMembers(null, among, isByName ? wanted : '').people.slice(0, maxAtTable)
 }
+
+/** The voters who are not checked in, but have their page open or lost its connection. */
+export const onlineVoters = (meeting: Meeting): MemberId[] => [
+  ...Array.from(meeting.attendees.values()).flatMap(({ id, proxyName }) =>
+    // A check-in would say that the member has come in person.
+    !proxyName && votesByConnection(meeting, id) ? [id] : [],
+  ),
+  ...sleepingVoters(meeting),
+]
 
 /** The people whom an usher looks for: by a part of their name, or the one whose card was read. */
 export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]): DoorData {

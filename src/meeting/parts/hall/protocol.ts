@@ -43,8 +43,9 @@ export const ConfirmCount = v.object({
 
 export const Assent = v.object({ type: v.picklist(['adopt', 'object']), poll })
 
-/** An usher looks for a part of a name, or for the key on a card. */
+/** An usher looks for a part of a name, for the key on a card, or for all who have come `online`. */
 export const DoorFields = v.object({
   search: v.optional(v.pipe(v.string(invalid('search')), v.maxLength(200, invalid('search'))), ''),
   key: v.exactOptional(v.pipe(v.string(invalid('key')), v.regex(/^[\w-]{1,200}$/, invalid('key')))),
+  online: v.exactOptional(v.boolean(invalid('online'))),
 })

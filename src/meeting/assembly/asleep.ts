@@ -1,0 +1,48 @@
+import * as v from 'valibot'
+import type { MemberId } from '../model/member.ts'
+import type { Meeting } from '../model/view.ts'
+import { missing } from '../model/rejections.ts'
+import { hidesConnections } from '../parts/ballot/hidden-connections.ts'
+import { sleepingVoters, votesByConnection } from '../voting/sleepers.ts'
+
+// A page says when it is hidden, so that the chair can call its member. That decides nothing and is not stored: it
+// lasts as long as the connection, and only the node that has the connection knows it.
+
+export type Sleep = { type: 'sleep'; asleep: boolean }
+
+export const SleepFields = v.object({ asleep: v.boolean(missing('asleep')) })
+
+type Named = { id: MemberId; name: string }
+
+/** `people` has the first few by name. */
+type Listed = { count: number; people: Named[] }
+
+/** The attendees whose pages are asleep. `lost` has the voters who have lost the connection, and are not checked in. */
+export type Asleep = Listed & { lost?: Listed }
+
+type Sleeper = Readonly<{ member: MemberId; isAsleep: boolean; isScreen: boolean }>
+
+const maxListed = 30
+
+/** The order of connections could tell in which order people voted. */
+const listed = (people: readonly Named[]): Listed => ({
+  count: people.length,
+  people: people
+    .toSorted((one, other) => one.id - other.id)
+    .slice(0, maxListed)
+    .map(({ id, name }) => ({ id, name })),
+})
+
+export function asleepIn(meeting: Meeting, clients: Iterable<Sleeper>): Asleep {
+  if (hidesConnections(meeting)) return listed([])
+  const { attendees, departed, awaited } = meeting
+  const hidden = Array.from(clients).flatMap(({ member, isAsleep, isScreen }) =>
+    isAsleep && !isScreen ? (attendees.get(member) ?? []) : [],
+  )
+  // Those who are away may have departed by the time that the chair puts the question.
+  const away = Array.from(awaited.away).filter((person) => votesByConnection(meeting, person))
+  const lost = [...sleepingVoters(meeting), ...away].flatMap(
+    (id) => departed.get(id) ?? attendees.get(id) ?? [],
+  )
+  return { ...listed(hidden), ...(lost.length > 0 && !meeting.poll && { lost: listed(lost) }) }
+}

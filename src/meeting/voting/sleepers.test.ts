@@ -1,0 +1,149 @@
+import {
+  checkIn,
+  come,
+  open,
+  proxy,
+  put,
+  restart,
+  rules,
+  testMeetings,
+  vote,
+} from '../../../test/support/meeting-rows.ts'
+import { like } from '../../../test/support/rows.ts'
+import { asleepIn } from '../assembly/asleep.ts'
+import { missingIn } from '../assembly/missing.ts'
+import { meetingCodec } from '../live/codec.ts'
+
+const ask = (terms?) => put({ awaitsSleepers: true, ...terms })
+const sleep =
+  (...members) =>
+  (meeting) =>
+    members.forEach((member) => meeting.go(member, 'lost'))
+const leave = (member) => (meeting) => meeting.go(member, 'left')
+const wait = (seconds) => (meeting) => meeting.wait(seconds * 1000)
+const end = { type: 'endpoll', to: 'count' }
+const bothVote = [vote(1, 0), vote(2, 0)]
+const again = [wait(10), ask(), bothVote]
+const hands = (papers) => [
+  { type: 'papercount', poll: 1, totals: { papers, tally: [papers, 0, 0] } },
+  { type: 'confirmcount', poll: 1, version: 1 },
+]
+
+const missingAt = (view) => missingIn(view)?.people.map(({ id }) => id)
+
+function observe({ meeting, poll, result }) {
+  const { view, now } = meeting
+  const follower = meetingCodec.viewFrom(JSON.parse(JSON.stringify(meetingCodec.view(view, now))), now)
+  return {
+    is: poll ? (poll.secret?.phase ?? 'running') : result?.ending,
+    missing: missingAt(view),
+    missingElsewhere: missingAt(follower),
+    expected: meeting.told('members', 'poll')?.expected,
+    lost: asleepIn(view, []).lost?.people.map(({ id }) => id),
+    present: Array.from(view.attendees.keys()),
+    departed: Array.from(view.departed.keys()),
+    secondsLeft: poll && (poll.endsAt - now) / 1000,
+  }
+}
+
+testMeetings(
+  'an open vote waits for a sleeper who could still vote, until a chair passes them over',
+  [],
+  [
+    [open, sleep(3), ask(), bothVote, { is: 'running', missing: [3], missingElsewhere: [3], expected: 1 }],
+    [open, sleep(3), put(), bothVote, { is: 'voted' }],
+    [open, leave(3), ask(), bothVote, { is: 'voted' }],
+    [open, sleep(3), ask(), bothVote, come(3), { is: 'running', expected: undefined }],
+    [open, sleep(3), ask(), bothVote, come(3), vote(3, 1), { result: like({ tally: [2, 1, 0] }) }],
+    [open, sleep(3), ask({ barred: [3] }), bothVote, { is: 'voted' }],
+    [open, sleep(3), ask({ class: { name: 'Rowers', members: [1, 2] } }), bothVote, { is: 'voted' }],
+    [open, proxy(4, 3), sleep(3), ask(), bothVote, { missing: [3, 4], expected: 2 }],
+    [open, proxy(4, 3), sleep(3), ask({ barred: [3] }), bothVote, { is: 'voted' }],
+    [open, proxy(3, 2), sleep(3), ask(), bothVote, vote(2, 0, 3), { is: 'voted' }],
+    [open, sleep(3), ask({ manner: 'hands' }), hands(2), { is: 'voted' }],
+    [open, sleep(3), checkIn(4), ask({ hallTotals: true }), bothVote, hands(1), { is: 'running' }],
+    [open, sleep(3), ask(), end, { lines: like({ notAwaited: { number: 1, by: 'Ada', people: ['Eve'] } }) }],
+    [open, sleep(3), ask(), end, again, { is: 'voted' }],
+    [open, ask(), sleep(3), end, again, { is: 'voted' }],
+    [open, sleep(3), ask(), end, come(3), sleep(3), again, { is: 'running' }],
+    // Neither a clock nor a stopped vote passes anybody over, and nobody is passed over who has voted.
+    [open, sleep(3), ask(), wait(300), again, { is: 'running' }],
+    [open, sleep(3), ask(), { type: 'abortpoll' }, again, { is: 'running' }],
+    [open, ask(), vote(3, 0), sleep(3), end, again, { is: 'running' }],
+    [open, checkIn(3, 'device'), sleep(3), checkIn(3, null), again, { is: 'voted' }],
+    [sleep(3), wait(3600), open, again, { is: 'running' }],
+    [sleep(3), wait(86_400), open, again, { is: 'voted' }],
+    [open, sleep(2, 3), checkIn(2, 'device'), { lost: [3] }],
+    [rules({ latecomersVote: false }), open, sleep(3), again, { is: 'voted', lost: undefined }],
+    [rules({ latecomersVote: false }), open, ask(), sleep(3), bothVote, { is: 'running' }],
+    [open, ask({ awaitsSleepers: 'yes' }), 'invalid'],
+  ],
+  observe,
+)
+
+const secretly = ask({ mode: 'secret' })
+const draw = (...members) =>
+  members.map((as) => ({ type: 'paper', as, poll: 1, for: as, blinded: 'Q'.repeat(342) }))
+const fiveDraw = draw(1, 2, 3, 4, 5)
+const box = [leave(6), secretly, fiveDraw, wait(10)]
+const cast = (n) => (meeting) => {
+  const ballots = Array.from({ length: n }, (_, n) => ({ hash: `${n}`, digest: `${n}`, body: '', choice: 0 }))
+  meeting.run({ type: 'cast', poll: 1, ballots })
+}
+
+testMeetings(
+  'a ballot box waits for a sleeper’s paper, and then dates nobody’s connection',
+  [come(4, 5, 6), open],
+  [
+    [sleep(6), secretly, fiveDraw, wait(60), { is: 'papers', missing: [6] }],
+    [sleep(6), put({ mode: 'secret' }), fiveDraw, wait(10), { is: 'urn' }],
+    [sleep(6), secretly, fiveDraw, wait(60), come(6), draw(6), wait(9), { is: 'papers' }],
+    [sleep(6), secretly, fiveDraw, come(6), draw(6), wait(10), { is: 'urn' }],
+    [secretly, leave(6), fiveDraw, wait(10), { is: 'urn' }],
+    [sleep(6), secretly, fiveDraw, { type: 'openurn' }, { codes: ['notAwaited', 'urnOpened'] }],
+    [sleep(6), secretly, fiveDraw, { type: 'openurn' }, cast(5), { is: 'voted', lost: undefined }],
+    [secretly, fiveDraw, sleep(5, 6), { present: [1, 2, 3, 4, 5] }],
+    [box, sleep(5, 3), { writes: [], missing: [], lost: undefined }],
+    [box, sleep(5), restart, wait(60), come(5), { writes: [] }],
+    [box, sleep(5, 3, 4), cast(5), wait(89), { departed: [6] }],
+    [box, sleep(5, 3), cast(5), { lost: [3, 5] }],
+    [box, sleep(5, 3), cast(5), sleep(4), wait(60), { departed: [6, 3, 4, 5] }],
+    [box, sleep(5), end, wait(200), { is: 'ended', lost: [5] }],
+  ],
+  observe,
+)
+
+/** No server runs for so long. */
+const outage = (seconds) => (meeting) => {
+  meeting.now += seconds * 1000
+  meeting.view.poll.loadedAt = meeting.now
+}
+const suspended = (seconds) => (meeting) => (meeting.now += seconds * 1000)
+const extend = { type: 'extendpoll', minutes: 1 }
+const sealedBox = [
+  { type: 'appoint', user: 2, role: 'teller', appointed: true },
+  ask({ mode: 'secret', seal: 'tellers' }),
+  (meeting) => Object.assign(meeting.view.poll.secret, { phase: 'closed' }),
+]
+
+testMeetings(
+  'a deadline that falls into an outage is moved to a minute after it',
+  [come(4, 5, 6), open],
+  [
+    [ask(), outage(400), wait(0), { secondsLeft: 60, codes: ['pollResumed'] }],
+    [ask(), outage(290), wait(0), { secondsLeft: 60 }],
+    [ask(), outage(200), wait(0), { secondsLeft: 100 }],
+    [ask(), outage(400), vote(2, 1), wait(60), { result: like({ ending: 'time', tally: [0, 1, 0] }) }],
+    [ask(), suspended(400), wait(0), { secondsLeft: 60 }],
+    [put(), outage(400), wait(0), { is: 'time' }],
+    [box, outage(400), cast(2), wait(65), { result: like({ ending: 'time', tally: [2, 0, 0] }) }],
+    [box, end, outage(400), wait(65), { is: 'ended' }],
+    [sealedBox, outage(9000), wait(0), { is: 'aborted' }],
+    [checkIn(7), ask(), wait(300), restart, outage(100), wait(0), { secondsLeft: -100 }],
+    [checkIn(7), ask(), wait(900), vote(2, 1), 'noPoll'],
+    [checkIn(7), ask(), wait(900), extend, { secondsLeft: 60 }],
+    [checkIn(7), ask(), wait(900), extend, outage(100), wait(0), { secondsLeft: 60 }],
+    [checkIn(7), put(), wait(900), extend, { secondsLeft: -540 }],
+  ],
+  observe,
+)

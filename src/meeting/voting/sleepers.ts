@@ -1,0 +1,53 @@
+// A locked phone loses its connection, but its member is still in the hall. A question with `awaitsSleepers` waits for
+// such a member, until they return or a chair goes on without them.
+
+import type { Millis } from '../../hub/telling.ts'
+import { type Change, change } from '../model/change.ts'
+import { listLines, systemLine } from '../model/lines.ts'
+import type { MemberId } from '../model/member.ts'
+import type { Poll } from '../model/poll.ts'
+import type { Meeting, Person } from '../model/view.ts'
+import { isSleeper, sleepersFor } from './right.ts'
+import { isEntitled } from './roll.ts'
+
+/** Records that no question has to wait for these people, until they connect again. */
+export function stopAwaiting(meeting: Meeting, people: Iterable<MemberId>): Change {
+  const members = Array.from(people).filter((person) => isSleeper(meeting, person))
+  if (members.length === 0) return change({ lines: [] })
+  return change({ lines: [], gone: members }, { type: 'gone', members })
+}
+
+/** A chair goes on with the question `number` without these sleepers. */
+export function passOver(
+  meeting: Meeting,
+  by: Person,
+  number: number,
+  sleepers: readonly MemberId[],
+): Change {
+  const { write, facts } = stopAwaiting(meeting, sleepers)
+  const names = sleepers.map((sleeper) => meeting.departed.get(sleeper)?.name ?? '')
+  const lines = listLines(names, (people) => systemLine('notAwaited', { number, by: by.name, people }))
+  return { write: { ...write, lines }, facts }
+}
+
+/** The sleepers whose return the running question is waiting for. An open ballot box gives out no more papers. */
+export function awaitedSleepers(meeting: Meeting, poll: Poll): MemberId[] {
+  if (!poll.awaitsSleepers || (poll.secret?.phase ?? 'papers') !== 'papers') return []
+  const votes = Array.from(meeting.awaited.voters)
+  return Array.from(new Set(votes.flatMap((member) => sleepersFor(meeting, poll, member))))
+}
+
+/** Whether somebody would bring a vote, their own or a proxy, and is not kept present by a check-in. */
+export function votesByConnection({ assembly }: Meeting, person: MemberId): boolean {
+  if (!assembly?.roll || assembly.parts.hall.has(person)) return false
+  const { roll, mandates, valid } = assembly
+  return isEntitled(roll, person) || mandates.heldBy(person).some((principal) => valid.has(principal))
+}
+
+/** The sleepers who would not count as present if a question were put now. */
+export const sleepingVoters = (meeting: Meeting): MemberId[] =>
+  Array.from(meeting.departed.keys()).filter((id) => isSleeper(meeting, id) && votesByConnection(meeting, id))
+
+/** Those who lost the connection before this time. */
+export const asleepBefore = ({ departed }: Meeting, time: Millis): MemberId[] =>
+  Array.from(departed.values()).flatMap(({ id, asleepSince = Infinity }) => (asleepSince < time ? [id] : []))

@@ -61,7 +61,7 @@ export async function prepareAssembly(
       ...{ id: place + 1, kind, title: say(title), text: say(text), notes: say(notes) },
       mover: mover ? who(mover).name : '',
       draft: draft && {
-        ...{ kind, minutes: 5, ...draft, question: say(draft.question) },
+        ...{ kind, minutes: 120, ...draft, question: say(draft.question) },
         ...(kind === 'election' && { answers: [] }),
         ...(barred && { barred: [who(barred).user] }),
       },

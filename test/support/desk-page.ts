@@ -65,3 +65,7 @@ export async function atDesk(
   await chair.locator('.desk-page').waitFor()
   return { meeting, members, member: members[0] ?? assert.fail(), chair }
 }
+
+/** The desk's list of missing votes, once it has just these rows. */
+export const missingList = (within: Page | Locator, ...rows: string[]): Locator =>
+  within.locator('.desk-missing > ul').filter({ hasText: new RegExp(`^${rows.join('')}$`) })

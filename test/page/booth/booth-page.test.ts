@@ -184,7 +184,7 @@ suite('the booth', { skip }, async () => {
     const desk = await openPage(t, browser, plenum, `/meeting/${meeting.id}/${meeting.key(0)}`)
     const openFor = (index: number): Locator =>
       button(desk.getByRole('listitem').filter({ hasText: meeting.name(index) }), 'Open the booth')
-    await assertFits(desk, 'desk', desk.getByText(`${meeting.name(1)} (waiting for the booth)`), openFor(1))
+    await assertFits(desk, 'desk', desk.getByText(`${meeting.name(1)} · waiting for the booth`), openFor(1))
     await press(button(desk, 'End and count'))
     await assertFits(
       desk,

@@ -12,7 +12,7 @@ import { recountKept } from './recount.ts'
 import type { Announced, Ballots, Options } from './types.ts'
 
 // A page sends its pending items when it is closed; nothing is pending here.
-Object.assign(globalThis, { window: new EventTarget() })
+Object.assign(globalThis, { window: new EventTarget(), document: new EventTarget() })
 
 const keys = await makeBallotKeys()
 const keyHash = Buffer.from(await sha256(Uint8Array.from(keys.publicKey))).toString('hex')

@@ -2,7 +2,7 @@ import type { Choice } from '../../../meeting/assembly/data.ts'
 import { type Checker, hexOf, isStamped, sha256 } from '../../../meeting/parts/ballot/check.ts'
 import { sealChoice } from '../../../meeting/parts/ballot/sealed.ts'
 import { type Ballot, codeOf, digestText, tellerText } from '../../../meeting/parts/ballot/texts.ts'
-import { postAnonymously } from './anonymous.ts'
+import { BallotSender } from './sender.ts'
 import { ballotsPrefix, votePrefix } from './types.ts'
 import type { Ballots, Failure, KeptVote, Options, Paper, Seal } from './types.ts'
 import {
@@ -30,10 +30,6 @@ export type Kept =
 /** Requests for papers are spread out to this rate. */
 const papersPerSecond = 50
 const maxDrawMs = 20_000
-/** Ballots are sent after a random delay up to this, so that timing does not identify the voter. */
-const maxCastMs = 30_000
-const hurrySeconds = 60
-const retryMs = 2000
 
 /** The name under which a paper is kept: the member's id, with `+1` and so on for their further papers. */
 const slotOf = (member: number, n: number): string => (n > 0 ? `${member}+${n}` : `${member}`)
@@ -43,12 +39,10 @@ export class OwnBallots implements Ballots {
   readonly #checker: Checker
   readonly #options: Options
   readonly #name: string
-  #kept: Record<string, Kept | undefined>
+  #kept: Record<string, Kept | undefined> = {}
   /** The members whose papers are being prepared and are not requested yet. */
   readonly #drawing = new Set<number>()
-  readonly #timers = new Map<string, ReturnType<typeof setTimeout>>()
-  /** The ballots that were already hurried. Every later tally would trigger that again. */
-  readonly #hurried = new Set<string>()
+  readonly #sender: BallotSender
   /** Nothing is cast with keys that may have been given only to this page; the paper stays valid. */
   #isSealWrong = false
 
@@ -60,16 +54,39 @@ export class OwnBallots implements Ballots {
       ...options.vote,
       member: options.member,
     } satisfies KeptVote)
-    const kept = (this.#kept = options.vault.read<Record<string, Kept>>(this.#name, {}))
-    for (const [slot, { step }] of Object.entries(kept)) {
-      if (step === 'asked' && !slot.includes('+')) this.#ask(Number(slot))
-      if (step === 'sealed') this.#send(slot)
-    }
-    // A delayed ballot would be lost with the page, so it is sent now. It then arrives just as the member's websocket
-    // ends, which can reveal whose it is. That is why the page asks them to keep it open.
-    window.addEventListener('pagehide', () => {
-      for (const slot of this.#timers.keys()) this.#send(slot)
+    this.#sender = new BallotSender({
+      urn: options.urn,
+      unanswered: (slot) => this.#sealedIn(slot)?.ballot,
+      answered: (slot, answer) => this.#answered(slot, answer),
     })
+    const sendSealed = (): void => {
+      for (const [slot, kept] of Object.entries(this.#reread()))
+        if (kept?.step === 'sealed') this.#sender.add(slot)
+    }
+    sendSealed()
+    for (const [slot, kept] of Object.entries(this.#kept))
+      if (kept?.step === 'asked' && !slot.includes('+')) this.#ask(Number(slot))
+    options.vault.watch?.(this.#name, () => {
+      this.#reread()
+      options.changed()
+    })
+    // A frozen tab hears of no changes, and the ballots that were under way may have been lost.
+    document.addEventListener('visibilitychange', () => {
+      if (document.visibilityState === 'hidden') return
+      sendSealed()
+      options.changed()
+    })
+  }
+
+  /** Takes in what other tabs have done with the papers. */
+  #reread(): Record<string, Kept | undefined> {
+    this.#kept = { ...this.#kept, ...this.#options.vault.read<Record<string, Kept>>(this.#name, {}) }
+    return this.#kept
+  }
+
+  #sealedIn(slot: string): Written | undefined {
+    const kept = this.#kept[slot]
+    return kept?.step === 'sealed' ? kept : undefined
   }
 
   #papersOf(member: number): [slot: string, Kept][] {
@@ -94,7 +111,7 @@ export class OwnBallots implements Ballots {
 
   draw(member: number, papers = 1): void {
     if (this.#drawing.has(member)) return
-    if (this.#kept[member]) return this.#ask(member)
+    if (this.#reread()[member]) return this.#ask(member)
     this.#drawing.add(member)
     void this.#makePapers(member, papers)
   }
@@ -134,8 +151,7 @@ export class OwnBallots implements Ballots {
   }
 
   drawn({ for: member, more = [], ...first }: Parameters<Ballots['drawn']>[0]): void {
-    const asked = this.#kept[member]
-    if (asked?.step !== 'asked') return
+    if (this.#kept[member]?.step !== 'asked') return
     const unblinded = this.#papersOf(member).map(async ([slot, kept], n): Promise<[string, Kept]> => {
       if (kept.step !== 'asked') return [slot, kept]
       const paper = await unblind(this.#checker, kept.blinded, n > 0 ? { signed: more[n - 1] ?? '' } : first)
@@ -145,7 +161,7 @@ export class OwnBallots implements Ballots {
       ]
     })
     void Promise.all(unblinded).then((papers) => {
-      if (this.#kept[member] === asked) this.#keep(Object.fromEntries(papers))
+      if (this.#reread()[member]?.step === 'asked') this.#keep(Object.fromEntries(papers))
     })
   }
 
@@ -165,52 +181,31 @@ export class OwnBallots implements Ballots {
       return await signBallot(this.#checker, { ...paper, choice: written }, key)
     }
     void write().then((ballot) => {
-      if (this.#kept[slot] !== kept) return
+      if (this.#reread()[slot]?.step !== 'ready') return this.#options.changed()
       if (!ballot) {
         this.#isSealWrong = true
         return this.#options.changed()
       }
       this.#keep({ [slot]: { step: 'sealed', ballot, tellers } })
-      const latest = secondsLeft > hurrySeconds ? maxCastMs : 0
-      this.#later(slot, Math.min(Math.random() * latest, (secondsLeft - hurrySeconds) * 1000))
+      this.#sender.add(slot, secondsLeft)
     })
   }
 
   hurry(secondsLeft: number): void {
-    if (secondsLeft > hurrySeconds) return
-    for (const [slot, timer] of Array.from(this.#timers)) {
-      if (this.#hurried.has(slot)) continue
-      this.#hurried.add(slot)
-      clearTimeout(timer)
-      this.#later(slot, (Math.random() * secondsLeft * 1000) / 3)
-    }
+    this.#sender.hurry(secondsLeft)
   }
 
-  #later(slot: string, milliseconds: number): void {
-    this.#timers.set(
-      slot,
-      setTimeout(() => this.#send(slot), milliseconds),
-    )
-  }
-
-  /** Sends a ballot until the urn answers. Sending it twice is harmless. */
-  #send(slot: string): void {
-    clearTimeout(this.#timers.get(slot))
-    this.#timers.delete(slot)
-    const kept = this.#kept[slot]
-    if (kept?.step !== 'sealed') return
-    const { ballot } = kept
-    const again = (): void => this.#later(slot, retryMs * (0.5 + Math.random()))
-    postAnonymously(this.#options.urn, ballot)
-      .then(async (answer) => {
-        if (!answer) return again()
-        if (answer.ok)
-          return await this.#stamped(slot, kept, ((await answer.json()) as { stamp: string }).stamp)
-        this.#keep({
-          [slot]: { ...kept, step: 'failed', reason: answer.status === 409 ? 'closed' : 'refused' },
-        })
-      })
-      .catch(again)
+  async #answered(slot: string, answer: Response): Promise<void> {
+    const stamped = answer.ok && ((await answer.json()) as { stamp: string })
+    this.#reread()
+    const written = this.#sealedIn(slot)
+    if (!written) return this.#options.changed()
+    if (stamped) return await this.#stamped(slot, written, stamped.stamp)
+    // The paper's first ballot counts, so the recount must not look for this one.
+    if (answer.headers.get('plenum-refusal') === 'used')
+      return this.#keep({ [slot]: { step: 'failed', reason: 'used' } })
+    const reason = answer.status === 409 ? 'closed' : 'refused'
+    this.#keep({ [slot]: { ...written, step: 'failed', reason } })
   }
 
   async #stamped(slot: string, { ballot, tellers }: Written, stamp: string): Promise<void> {
@@ -229,7 +224,7 @@ export class OwnBallots implements Ballots {
   }
 
   #keep(papers: Record<string, Kept | undefined>): void {
-    this.#kept = { ...this.#kept, ...papers }
+    this.#kept = { ...this.#reread(), ...papers }
     this.#options.vault.write(this.#name, this.#kept)
     this.#options.changed()
   }

@@ -32,7 +32,7 @@ const openingMs = 120_000
 
 /** Releases the private key to the address `urn`, so that everybody can count. */
 export async function openUrn(urn: string, { key, opens }: SealKey): Promise<void> {
-  while (!(await postAnonymously(`${urn}/key`, { key, opens }, openingMs)))
+  while (!(await postAnonymously(`${urn}/key`, { key, opens }, { limitMs: openingMs })))
     await pause(retryMs * (0.5 + Math.random()))
 }
 

@@ -60,9 +60,10 @@ export type Paper =
 
 /**
  * `closed`: the ballot arrived too late; `refused`: the server rejected it; `unsigned`: a signature on the paper is
- * invalid; `unstamped`: the ballot's stamp is invalid; `unsealed`: the record does not name the sealing keys.
+ * invalid; `unstamped`: the ballot's stamp is invalid; `unsealed`: the record does not name the sealing keys; `used`: another tab
+ * has cast the paper.
  */
-export type Failure = 'closed' | 'refused' | 'unsigned' | 'unstamped' | 'unsealed'
+export type Failure = 'closed' | 'used' | 'refused' | 'unsigned' | 'unstamped' | 'unsealed'
 
 /** The public keys of the tellers; `announced`: the first digits of their hashes, as they appear in the record. */
 export interface Seal {
@@ -77,6 +78,8 @@ export type PaperToSign = CountersignData['papers'][number]
 export interface Vault {
   read: <Value>(name: string, fallback: Value) => Value
   write: (name: string, value: unknown) => void
+  /** Calls back when another tab writes the value. */
+  watch?: (name: string, changed: () => void) => unknown
 }
 
 /** The result of checking the published list. */
@@ -144,7 +147,7 @@ export interface Ballots {
   drawn(answer: Omit<PaperData, 'poll'>): void
   /**
    * Casts a final choice; null is a blank ballot. It is sent after some seconds, so that timing does not identify the
-   * voter, or at once if the vote ends within a minute.
+   * voter, or at once if the page is hidden or the vote ends within a minute.
    */
   cast(member: number, choice: Choice | null, secondsLeft: number, seal?: Seal): void
   /** Sends delayed ballots now if the vote is about to end. */

@@ -13,6 +13,7 @@ import { NoVote, SoFar } from './standing.tsx'
 import { MainButton, Standing } from './step.tsx'
 import { t } from './texts.ts'
 import { Footer } from './footer.tsx'
+import { useTimeUp } from './time-up.ts'
 
 export type VoteProps = { state: State; poll: Poll; isCompact: boolean }
 
@@ -30,15 +31,17 @@ export function OpenVote({ state, poll, isCompact }: VoteProps): JSX.Element {
   const [isChanging, change] = useState(
     () => draftIn(vault)?.poll === poll.id && votesIn(state, poll).every(({ answer }) => answer !== null),
   )
+  const isTimeUp = useTimeUp(state)
   const votes = votesIn(state, poll)
-  const voters = votes
+  const held = votes
     .filter((vote) => vote.state !== 'taken')
     .map(({ for: member, name, answer }) => {
       const isOwn = member === state.you?.id
       const pending = pendingVote(state, isOwn ? undefined : member)
       return { for: member, name, isOwn, stored: pending ?? answer, isPending: pending !== null }
     })
-  const open = voters.filter(({ stored }) => stored === null)
+  const open = held.filter(({ stored }) => stored === null)
+  const voters = isTimeUp ? held.filter((one) => !open.includes(one)) : held
   const cast = (marked: readonly Marked[]): void => {
     change(false)
     for (const { for: member, isOwn, choice, stored } of marked)
@@ -62,7 +65,7 @@ export function OpenVote({ state, poll, isCompact }: VoteProps): JSX.Element {
         {t(member === state.you?.id ? 'taken.own' : 'taken.other', { name, by })}
       </p>
     ))
-  if (open.length > 0 || (isChanging && voters.length > 0))
+  if (!isTimeUp && (open.length > 0 || (isChanging && voters.length > 0)))
     return (
       <>
         {taken}
@@ -83,7 +86,7 @@ export function OpenVote({ state, poll, isCompact }: VoteProps): JSX.Element {
       {votes.length === 0 ? (
         <NoVote state={state} poll={poll} />
       ) : voters.length === 0 ? (
-        <Standing word={t('none.title')}>{taken}</Standing>
+        <Standing word={t(open.length > 0 ? 'time.over' : 'none.title')}>{taken}</Standing>
       ) : (
         <Standing
           sign={isPending ? 'wait' : 'tick'}
@@ -100,7 +103,7 @@ export function OpenVote({ state, poll, isCompact }: VoteProps): JSX.Element {
       )}
 
       {!isCompact && <SoFar state={state} poll={poll} />}
-      {voters.length > 0 && (
+      {voters.length > 0 && !isTimeUp && (
         <Footer class="step-foot">
           <MainButton
             look={isCompact ? 'slim' : 'other'}

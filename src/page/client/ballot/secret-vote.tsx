@@ -15,6 +15,7 @@ import { Alarm, Link, MainButton, Standing } from './step.tsx'
 import { useTellerNotes } from './tellers.tsx'
 import { t } from './texts.ts'
 import { Footer } from './footer.tsx'
+import { useTimeUp } from './time-up.ts'
 
 /** One of the user's votes, with what this browser has of its paper. */
 export type Held = Vote & { isOwn: boolean; paper: Paper }
@@ -55,8 +56,11 @@ function WithPapers({ state, poll, isCompact }: VoteProps): JSX.Element {
     if (isWithProxy) ballots?.leaveToProxy()
   }, [ballots, isWithProxy])
   const { caller } = useTools()
+  const isTimeUp = useTimeUp(state)
   const isToMark =
-    poll.phase === 'urn' && held.some(({ state, paper }) => state !== 'taken' && paper.state === 'ready')
+    !isTimeUp &&
+    poll.phase === 'urn' &&
+    held.some(({ state, paper }) => state !== 'taken' && paper.state === 'ready')
   useEffect(() => {
     caller?.holdsPaper(isToMark)
     return () => caller?.holdsPaper(false)
@@ -108,6 +112,7 @@ function WithPapers({ state, poll, isCompact }: VoteProps): JSX.Element {
           <Codes votes={inBox} />
         </Standing>
       )
+    if (isTimeUp && ready.length > 0) return <Standing word={t('time.over')} />
     const isComing = own.some(
       ({ paper, state }) => paper.state === 'asked' || (paper.state === 'none' && state === 'open'),
     )

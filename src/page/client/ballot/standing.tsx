@@ -12,13 +12,13 @@ import { Bloc } from './paper.tsx'
 
 /** How many have voted, and how if that is shown live; or how many have their ballot paper. */
 export function SoFar({ state, poll }: { state: State; poll: Poll }): JSX.Element | null {
-  const { tally, hall } = poll
+  const { tally, hall, expected = 0 } = poll
   if (poll.manner) return null
   const isPapers = poll.phase === 'papers'
   const n = isPapers ? (poll.papers ?? 0) : (poll.cast ?? sumOf(poll.tally ?? []))
   const of = Math.max(
     n,
-    (poll.electors ?? (state.here || state.people.size)) - (isPapers ? (hall?.voters ?? 0) : 0),
+    (poll.electors ?? (state.here || state.people.size)) + expected - (isPapers ? (hall?.voters ?? 0) : 0),
   )
   return (
     <p class="so-far hint">

@@ -7,7 +7,7 @@ import { makeBallotKeys } from '../../../meeting/parts/ballot/sign.ts'
 import { memoryVault } from './memory.ts'
 import { openAtBooth } from './parts/ballot.ts'
 
-Object.assign(globalThis, { window: new EventTarget() })
+Object.assign(globalThis, { window: new EventTarget(), document: new EventTarget() })
 
 test('the booth draws a paper that a teller signs too, seals its choice, and forgets it', async () => {
   const [server, teller] = [await makeTeller(), await makeTeller()]

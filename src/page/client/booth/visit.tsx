@@ -17,6 +17,7 @@ import { t as ofVote } from '../ballot/texts.ts'
 import { memoryVault } from './memory.ts'
 import type { BoothBallots } from './parts/ballot.ts'
 import { t } from './texts.ts'
+import { useTimeUp } from '../ballot/time-up.ts'
 
 /** A visit ends by itself this long after the last touch: soon if all is cast, and otherwise later. */
 const [doneMs, idleMs] = [20_000, 180_000]
@@ -41,11 +42,14 @@ export function Visit({ poll, member, votes, ballots, onDone, ...props }: VisitP
     paper: ballots?.paper(vote.for) ?? { state: 'asked' },
   }))
   const isSending = isUnderWay(state, 'vote') || held.some(({ paper }) => paper.state === 'sealed')
-  const isToVote = held.some(({ state, paper, answer }) =>
-    isSecret
-      ? state !== 'taken' && (paper.state === 'ready' || poll.phase === 'papers')
-      : state !== 'taken' && answer === null,
-  )
+  const isTimeUp = useTimeUp(state)
+  const isToVote =
+    !isTimeUp &&
+    held.some(({ state, paper, answer }) =>
+      isSecret
+        ? state !== 'taken' && (paper.state === 'ready' || poll.phase === 'papers')
+        : state !== 'taken' && answer === null,
+    )
   const done = isSending ? null : onDone
   useIdle(isSending || poll.phase === 'papers' ? null : isToVote ? idleMs : doneMs, onDone)
   const shares = ownShares(held, member.id)
@@ -67,7 +71,7 @@ export function Visit({ poll, member, votes, ballots, onDone, ...props }: VisitP
             refusal.command?.type === 'vote' && <Alarm key={refusal.key} text={refusalText(refusal)} />,
         )}
         {isSecret ? (
-          <Secret poll={poll} held={held} ballots={ballots} />
+          <Secret poll={poll} held={held} ballots={ballots} isTimeUp={isTimeUp} />
         ) : (
           <OpenVote state={state} poll={poll} isCompact={false} />
         )}
@@ -116,7 +120,8 @@ function Secret({
   poll,
   held,
   ballots,
-}: Pick<VisitProps, 'poll' | 'ballots'> & { held: Held[] }): JSX.Element {
+  isTimeUp,
+}: Pick<VisitProps, 'poll' | 'ballots'> & { held: Held[]; isTimeUp: boolean }): JSX.Element {
   const own = held.filter((vote) => vote.state !== 'taken')
   const having = (wanted: Held['paper']['state']): Held[] => own.filter(({ paper }) => paper.state === wanted)
   const cast = (marked: readonly Marked[]): void => {
@@ -141,6 +146,8 @@ function Secret({
       })}
       {poll.phase === 'papers' ? (
         <Standing sign="wait" word={ofVote('secret.soon')} />
+      ) : ready.length > 0 && isTimeUp ? (
+        <Standing word={ofVote('time.over')} />
       ) : ready.length > 0 && poll.phase === 'urn' ? (
         <Marking
           poll={poll}

@@ -5,7 +5,7 @@ import type { Vault } from '../kit/vault.ts'
 import * as commandQueue from '../kit/talk/command-queue.ts'
 import { type DayOf, firstId } from '../kit/talk/log.ts'
 import { look } from '../kit/talk/reading.ts'
-import type { CommandQueue } from './command-queue.ts'
+import { type CommandQueue, furtherVote } from './command-queue.ts'
 import { leavingCode, lostCode, retryDelay, subprotocol } from './protocol.ts'
 import type { Command, Frame } from './protocol.ts'
 import * as states from './state.ts'
@@ -184,8 +184,13 @@ export class MeetingClient {
     this.#ask({ type: 'asleep' })
   }
 
+  /** Drops that answer once nobody renews it. */
+  forgetAsleep(): void {
+    this.#update({ ...this.state, asleep: null })
+  }
+
   /** Looks a member up for an usher, by name or by the key on their card. The answer appears in the state. */
-  askDoor(wanted: { search: string } | { key: string }): void {
+  askDoor(wanted: { search: string } | { key: string } | { online: true }): void {
     this.#ask({ type: 'door', ...wanted })
   }
 
@@ -283,6 +288,8 @@ export class MeetingClient {
   #tellSleep(): void {
     const asleep = document.visibilityState === 'hidden'
     if (asleep === this.#isAsleep || this.state.phase.type !== 'in') return
+    // A hidden page sends its ballots, so the frame would tell whose they are.
+    if (this.state.poll?.phase === 'urn') return
     this.#isAsleep = asleep
     this.#ask({ type: 'sleep', asleep })
   }
@@ -310,13 +317,14 @@ export class MeetingClient {
     const left = this.#tokens.left + ((now - this.#tokens.at) / 1000) * perSecond
     this.#tokens = { left: Math.min(burst - 2, left), at: now }
     const moment = states.momentAt(this.state, now)
-    const next = commandQueue.due(this.state.queue, moment)
+    const next = commandQueue.due(this.state.queue, moment) ?? furtherVote(this.state.queue)
     // Half of the burst is reserved for the user's actions.
     if (!next && (!isLimited || this.#tokens.left > burst / 2)) this.#askEarlier(now)
     if (!next || (isLimited && this.#tokens.left < 1)) return
     this.#tokens.left--
     this.#socket.say({ ...next.command, id: next.id })
     this.#update({ ...this.state, queue: commandQueue.sent(this.state.queue, next.id, moment) })
+    if (next.command.type === 'vote') this.#sendDue()
   }
 
   /**

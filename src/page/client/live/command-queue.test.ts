@@ -16,6 +16,15 @@ const fresh = votes.freshFor(hour)
 /** A page's monotonic clock starts when the page loads; the server's clock is years ahead. */
 const at = (steady: number): Moment => ({ steady, server: 1_773_000_000_000 + steady })
 
+test('a holder’s votes go together, but none overtakes a vote for the same member or another command', () => {
+  const entry = (id, member, more = {}) => ({ id, command: { type: 'vote', for: member }, tries: 0, ...more })
+  const after = (...others) => votes.furtherVote([entry('sent', 2, { onWire: true }), ...others])?.id
+  assert.equal(after(entry('other', 3)), 'other')
+  assert.equal(after(entry('same', 2), entry('other', 3)), undefined)
+  assert.equal(after(entry('refused', 3, { tries: 1 })), undefined)
+  assert.equal(after({ command: { type: 'delegate' } }, entry('other', 3)), undefined)
+})
+
 test('queued commands keep their order: none overtakes a command that is waiting for a retry', () => {
   let queue: CommandQueue = []
   for (const id of ['a', 'b', 'c']) queue = commandQueue.enqueue(queue, id, say(id), at(0))

@@ -20,6 +20,21 @@ export function enqueue(queue: CommandQueue, id: string, command: Command, now: 
   return commandQueue.enqueue(others, id, command, now)
 }
 
+/**
+ * A vote that need not wait for those in flight, since they are for other members. A holder's phone may be locked before
+ * the first is answered.
+ */
+export function furtherVote(queue: CommandQueue): Entry | null {
+  const members = new Set<number | undefined>()
+  for (const entry of queue) {
+    const { command, onWire, asks, tries } = entry
+    if (command.type !== 'vote' || members.has(command.for) || asks || tries > 0) return null
+    if (!onWire) return entry
+    members.add(command.for)
+  }
+  return null
+}
+
 /** Messages, votes, and the commands that pages send automatically in a secret vote. */
 const lasting: readonly Command['type'][] = ['message', 'vote', 'paper', 'sealurn', 'countersign']
 

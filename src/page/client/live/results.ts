@@ -22,6 +22,9 @@ export function secondsLeft(endsAt: number, now: number): number {
   return Math.max(0, Math.ceil((endsAt - now) / 1000))
 }
 
+/** A vote with over an hour left is one that the chair ends, and a clock would only hurry people. */
+export const isCountedDown = (seconds: number): boolean => seconds <= 3600
+
 /** Formats seconds as 4:05, or 1:04:05 from an hour on. */
 export function clockText(seconds: number): string {
   const two = (n: number): string => String(n).padStart(2, '0')

@@ -29,6 +29,7 @@ import { hasCrossedAnswer } from '../../../meeting/voting/answer-roles.ts'
 import { titleOf } from '../../../meeting/parts/agenda/standing/wording.ts'
 import { shortened } from '../../../edge/text/shortened.ts'
 import { AsMoved, DecisionList } from '../proceedings/outcome.tsx'
+import { useTimeUp } from '../ballot/time-up.ts'
 
 /** The agenda before the opening and between items, or the decisions at the end. */
 export function Overview({ state: { agenda, meeting } }: { state: State }): JSX.Element {
@@ -74,17 +75,18 @@ export function Debate({ agenda, item }: { agenda: readonly Item[]; item: Item }
   )
 }
 
-function instructionFor(poll: Poll): string {
+function instructionFor(poll: Poll, isTimeUp: boolean): string {
   if (poll.manner) return ofVotes(`hall.${poll.manner}`)
   if (poll.phase === 'closed') return t('counting')
   if (poll.phase === 'papers') return t('papers')
   if (awaitsOnlyHall(poll)) return t(isByHand(poll) ? 'noPhone.hands' : 'noPhone.paper')
-  return t('voteNow')
+  return isTimeUp ? ofVotes('time.over') : t('voteNow')
 }
 
 export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element {
   const item = state.agenda.find(({ id }) => id === poll.item)
   const words = wordsBelow(poll, item)
+  const isTimeUp = useTimeUp(state)
   // With its changes marked, an amended motion would look like the amendment again.
   const isAmended = item?.kind === 'motion' && item.original !== undefined && poll.purpose !== 'side'
   return (
@@ -98,7 +100,7 @@ export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element
       {(poll.kind !== 'motion' || poll.bloc) && <Names names={poll.bloc ?? poll.answers} />}
       {hasCrossedAnswer(poll) && <Names names={answersOf(poll)} />}
       <SoFar state={state} poll={poll} />
-      <p class="ending">{instructionFor(poll)}</p>
+      <p class="ending">{instructionFor(poll, isTimeUp)}</p>
     </section>
   )
 }

@@ -9,7 +9,7 @@ import { useNow, useTools } from '../live/hooks.ts'
 import { nameOf } from '../proceedings/items.tsx'
 import { elsewhereCode, kickedForGoodCode } from '../live/protocol.ts'
 import { refusalText } from '../live/refusals.ts'
-import { clockText, secondsLeft, sumOf } from '../live/results.ts'
+import { clockText, isCountedDown, secondsLeft, sumOf } from '../live/results.ts'
 import { currentResult } from '../live/state.ts'
 import type { Phase } from '../live/state.ts'
 import { t as ofMeeting } from '../live/texts.ts'
@@ -176,8 +176,9 @@ function Figure({ value, label }: { value: number; label: string }): JSX.Element
   )
 }
 
-function TimeLeft({ endsAt, label }: { endsAt: number; label: string }): JSX.Element {
+function TimeLeft({ endsAt, label }: { endsAt: number; label: string }): JSX.Element | null {
   const left = secondsLeft(endsAt, useNow(250))
+  if (!isCountedDown(left)) return null
   return (
     <p class={`figure${left <= 15 ? ' urgent' : ''}`} role="timer" aria-label={ofMeeting('timeLeft')}>
       <b>{clockText(left)}</b> <span>{label}</span>

@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core'
 import { ask, enroll } from '../../../support/assembly.ts'
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../../../support/browser.ts'
 import { createDatabase } from '../../../support/database.ts'
-import { askAll } from '../../../support/desk-page.ts'
+import { askAll, missingList } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press } from '../../../support/in-sight.ts'
 import { createMeetingFixture, type MeetingFixture } from '../../../support/meeting-fixture.ts'
 import {
@@ -68,9 +68,7 @@ suite('accidents of an assembly in the browser', { skip }, async () => {
     await lost.reset()
     const admit = button(chair, `Admit ${meeting.name(1)}`)
     await button(chair, `2 at the door: ${meeting.name(1)}`).waitFor()
-    const missing = chair.getByText(
-      `Missing: ${meeting.name(2)} (connection lost), you, and ${meeting.name(3)}.`,
-    )
+    const missing = missingList(chair, `${meeting.name(2)} · phone asleep or offline`, 'you', meeting.name(3))
     for (const viewport of [small, laptop]) {
       await chair.setViewportSize(viewport)
       await chair.getByRole('tablist').waitFor({ state: viewport === small ? 'visible' : 'detached' })

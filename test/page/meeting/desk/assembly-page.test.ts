@@ -2,7 +2,17 @@ import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { ask as order, enroll, houseRules, toldOf } from '../../../support/assembly.ts'
 import { assertAccessible, noChromium, picture, servePages, visit } from '../../../support/browser.ts'
-import { askAll, atDesk, castAll, confirm, goOn, mainButton, pollOf, v1 } from '../../../support/desk-page.ts'
+import {
+  askAll,
+  atDesk,
+  castAll,
+  confirm,
+  goOn,
+  mainButton,
+  pollOf,
+  v1,
+  missingList,
+} from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { createMeetingFixture } from '../../../support/meeting-fixture.ts'
 import { checkerOf, draw, secretPollOf, secretRules, stampOf } from '../../../support/secret-vote.ts'
@@ -93,12 +103,13 @@ suite('the desk of an assembly', { skip }, async () => {
         await press(button(stage, meeting.name(index)))
       }
       await see('04-review')
+      await chair.getByLabel('Time to vote').selectOption('5')
       await goOn(chair, 'Start the vote')
       const discharge = await pollOf(members[4] ?? member, /Discharge/)
       assert.deepEqual([discharge['item'], discharge['barred']], [1, [4, 5, 6].map((n) => meeting.user(n))])
       await castAll(members, /Discharge/, [0, 0])
       await stage.getByText('2 of 4 have voted').waitFor()
-      await assertInSight(stage.getByText(`Missing: you and ${meeting.name(3)}.`))
+      await assertInSight(missingList(stage, 'you', meeting.name(3)))
       await press(button(chair, '+1 minute'))
       await stage
         .getByRole('timer')
@@ -106,7 +117,7 @@ suite('the desk of an assembly', { skip }, async () => {
         .waitFor()
       await see('05-voting')
       await vote('No')
-      await stage.getByText(`Missing: ${meeting.name(3)}.`).waitFor()
+      await missingList(stage, meeting.name(3)).waitFor()
       await goOn(chair, 'End and count')
       await confirm(chair, 'End and count')
       await assertInSight(stage.getByText('Resolved', { exact: true }))
@@ -152,7 +163,7 @@ suite('the desk of an assembly', { skip }, async () => {
         await secretPollOf(member, 'Shall the old boathouse be sold?'),
       )
       const papers = await Promise.all(members.map((one, n) => draw(one, checker, meeting.user(n + 1))))
-      await stage.getByText(`Missing: ${meeting.name(6)}.`).waitFor()
+      await missingList(stage, meeting.name(6)).waitFor()
       await see('13-papers')
       await goOn(chair, 'Open the ballot box')
       await confirm(chair, 'Open the ballot box')

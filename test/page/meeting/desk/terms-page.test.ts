@@ -5,7 +5,16 @@ import { fromPreset } from '../../../../src/page/client/forms/rules/rules.ts'
 import { presets } from '../../../../src/meeting/assembly/presets.ts'
 import { toldOf } from '../../../support/assembly.ts'
 import { assertAccessible, noChromium, picture, servePages, visit } from '../../../support/browser.ts'
-import { askAll, atDesk, castAll, confirm, goOn, mainButton, pollOf } from '../../../support/desk-page.ts'
+import {
+  askAll,
+  atDesk,
+  castAll,
+  confirm,
+  goOn,
+  mainButton,
+  pollOf,
+  missingList,
+} from '../../../support/desk-page.ts'
 import { assertInSight, button, press, smallPhone } from '../../../support/in-sight.ts'
 import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
 import { secretRules } from '../../../support/secret-vote.ts'
@@ -281,7 +290,7 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await chair.setViewportSize(smallPhone)
     await chair.getByRole('tablist').waitFor()
     const paper = chair.getByRole('region', { name: 'What members get' })
-    const [shown, list] = [chair.locator('.wrapped > span'), await majority.boundingBox()]
+    const [shown, list] = [chair.locator('#review-majority + span'), await majority.boundingBox()]
     assert.equal(
       await shown.innerText(),
       'Over 2/3 of yes and no votes + At least 1/2 of all shares (Building work at all owners’ expense)',
@@ -337,14 +346,14 @@ suite('the terms of a question at the desk', { skip }, async () => {
       ],
       { beforehand: (page) => page.routeWebSocket(/\/ws\//, withhold) },
     )
-    await chair.getByText(/^Missing: you, /).waitFor()
+    await missingList(chair, 'you', ...[1, 2, 3, 4, 5].map((n) => meeting.name(n))).waitFor()
     isAnswered = false
     await castAll(members, /^Tea/, [0, 0, 0, 0])
     await chair.getByText('4 of 6 have voted').waitFor()
     assert.equal(await chair.getByText(/^Missing/).isVisible(), false)
     await picture(chair, 'terms-missing-outdated')
     isAnswered = true
-    await assertInSight(chair.getByText(`Missing: you and ${meeting.name(5)}.`))
+    await assertInSight(missingList(chair, 'you', meeting.name(5)))
     await picture(chair, 'terms-missing')
   })
 

@@ -12,6 +12,7 @@ import { said } from '../../../support/member-page.ts'
 import { radio, typeIn } from '../../../support/preparing.ts'
 import { currentRuntime } from '../../../support/server.ts'
 import { openServerFixture } from '../../../support/server-fixture.ts'
+import { missingList } from '../../../support/desk-page.ts'
 
 // A club's general meeting, held through its pages alone by people who press only what they can see: a chair, a
 // secretary, a holder of two proxies, a member who reads German, one without a pointer, a latecomer, and the big screen.
@@ -258,7 +259,7 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   await assertInSight(shown(screen, '5 of 8 have voted'), said(holder, '5 of 8 have voted'))
   await see('04-voting', { desk, secretary, holder, german, late, screen })
   for (const page of [desk, secretary]) await vote(own(page), 'Yes')
-  await assertInSight(stage.getByText(`Missing: ${asa}.`))
+  await assertInSight(missingList(stage, asa))
   chair.begins('end a vote early')
   await chair.goesOn('End and count')
   await chair.presses(button(desk.getByRole('dialog'), 'End and count'))
@@ -280,7 +281,7 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   await assertInSight(said(holder, 'You have an interest in this question. Nor can you cast your 2 proxies.'))
   await vote(german, 'Ja', 'Stimme abgeben: Ja')
   await vote(late, 'Yes')
-  await assertInSight(stage.getByText('2 of 3 have voted'), stage.getByText(`Missing: ${ivan}.`))
+  await assertInSight(stage.getByText('2 of 3 have voted'), missingList(stage, ivan))
   await see('07-barred', { desk, secretary, holder, screen })
   await type('No')
 

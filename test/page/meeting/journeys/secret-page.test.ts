@@ -106,7 +106,7 @@ suite('a secret vote on a member’s page', { skip }, async () => {
       member,
       'secret-on-its-way',
       said(member, 'Your ballot is on its way'),
-      said(member, /^Keep this page open/),
+      said(member, /^It takes up to half a minute/),
     )
     assert.equal(await member.locator('.cast-tick').count(), 0)
     await member.reload()

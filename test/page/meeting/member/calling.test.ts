@@ -10,6 +10,7 @@ import { putSecretMotion, said, stageAssembly, tab } from '../../../support/memb
 import { secretRules } from '../../../support/secret-vote.ts'
 import { currentRuntime } from '../../../support/server.ts'
 import { until } from '../../../support/until.ts'
+import { showing } from '../../../support/phone.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
@@ -22,10 +23,6 @@ const phoneParts = `window.calls = { locks: 0, buzzes: 0, tones: 0 }
     calls.tones++
     return createOscillator.call(this)
   }`
-
-const show = (page: Page, state: 'hidden' | 'visible'): Promise<unknown> =>
-  page.evaluate(`Object.defineProperty(document, 'visibilityState', { value: '${state}', configurable: true })
-    document.dispatchEvent(new Event('visibilitychange'))`)
 
 const holds = (page: Page, condition: string): Promise<void> =>
   until(condition, () => page.evaluate<boolean>(condition))
@@ -131,16 +128,16 @@ suite('calling a member to a vote', { skip }, async () => {
     ])
     const page = await visit(t, browser, plenum, meeting, 6, { viewport: smallPhone })
     await page.locator('.member').waitFor()
-    await show(page, 'hidden')
+    await page.evaluate(showing('hidden'))
     await press(button(chair, 'Skip the rest'))
     await goOn(chair, 'Next: the opening', 'Open the meeting', 'Next: 1 Boathouse', 'Put to the vote')
-    const warning = chair.getByText(`The page is asleep for ${meeting.name(6)}.`)
+    const warning = chair.getByText(`Phone asleep or connection lost: ${meeting.name(6)}.`)
     await assertInSight(warning)
     await picture(chair, 'desk-asleep-review')
     await goOn(chair, 'Start the vote')
     await assertInSight(chair.getByText('The ballots are being handed out'), warning)
     await picture(chair, 'desk-asleep-papers')
-    await show(page, 'visible')
+    await page.evaluate(showing('visible'))
     await warning.waitFor({ state: 'detached' })
     assert.equal(await ask(member, { type: 'asleep' }), 'Permission denied')
     assert.match(await ask(member, { type: 'sleep', asleep: 'yes' }), /asleep/)

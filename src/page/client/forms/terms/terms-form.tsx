@@ -11,7 +11,15 @@ import { ClassFields } from './class-fields.tsx'
 import { ElectionFields, OfficeField, RareElectionFields } from './election-fields.tsx'
 import { List, Text, Tick } from './fields.tsx'
 import { MajorityField } from './majority-field.tsx'
-import { type FormState, type Kind, secretMinutes, withKind, withMethod, withMode } from './terms.ts'
+import {
+  type FormState,
+  type Kind,
+  secretMinutes,
+  untilEnded,
+  withKind,
+  withMethod,
+  withMode,
+} from './terms.ts'
 import './terms-form.css'
 import { t } from './texts.ts'
 import { MannerField } from './manner-field.tsx'
@@ -42,7 +50,7 @@ type FormProps = {
   onChange: (terms: Draft, isMethodChosen?: boolean) => void
 }
 
-const usualMinutes = [1, 2, 3, 5, 10, 15, 30, 60]
+const usualMinutes = [1, 2, 3, 5, 10, 15, 30, 60, untilEnded]
 
 /** The one form for every question: its wording, what it needs, who sees the votes, who is barred, and its time. */
 export function TermsForm(props: FormProps): JSX.Element | null {
@@ -68,7 +76,11 @@ export function TermsForm(props: FormProps): JSX.Element | null {
       id={`${id}-minutes`}
       label={t('form.time')}
       chosen={String(minutes)}
-      options={times.map((n) => [String(n), t('form.minutes', { n })])}
+      options={times.map((n) => [
+        String(n),
+        n === untilEnded ? t('form.untilEnded') : t('form.minutes', { n }),
+      ])}
+      isWrapped
       onChoose={(chosen) => onChange({ ...terms, minutes: Number(chosen) })}
     />
   )

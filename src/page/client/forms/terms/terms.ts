@@ -27,7 +27,8 @@ export type FormState = Roster &
     agenda: readonly { draft?: unknown }[]
   }
 
-const usualMinutes = 5
+/** The longest time there is. With it the chair ends the vote, and no clock does. */
+export const untilEnded = usualLimits.minutes
 /** A secret ballot needs this long for its papers and its delays. */
 export const secretMinutes = 2
 
@@ -35,7 +36,7 @@ const usualAnswers = (): string[] => [t('answer.yes'), t('answer.no'), t('answer
 
 /** A question that nobody has worded yet. */
 export const blankTerms = (): Draft => ({
-  ...{ question: '', answers: usualAnswers(), minutes: usualMinutes },
+  ...{ question: '', answers: usualAnswers(), minutes: untilEnded },
   ...{ kind: 'motion', mode: 'named', roles: null, majority: null, barred: [], repeats: null },
 })
 

@@ -76,6 +76,7 @@ export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes' | 'ki
   kind: Terms['kind'] | 'plain'
   purpose?: Purpose
   isWorded?: boolean
+  awaitsSleepers?: boolean
   anyway: boolean
   fewAgree?: boolean
   advanceKnown?: boolean

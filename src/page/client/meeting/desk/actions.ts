@@ -1,8 +1,6 @@
 import { hasLostToRival, type Item, withText } from '../../live/assembly/items.ts'
-import { isLastCall } from '../../live/log.ts'
-import { draftOf } from '../../live/prepared.ts'
-import type { Command, Draft, Poll, Result } from '../../live/protocol.ts'
-import { isAsked, isChair, type State } from '../../live/state.ts'
+import type { Command, Draft, Result } from '../../live/protocol.ts'
+import { isChair, type State } from '../../live/state.ts'
 import { aftermathOf } from './aftermath.ts'
 import { agreementOn } from './agreement.ts'
 import {
@@ -21,7 +19,7 @@ import { type Amending, isTieOpen, type Local, type Phase, type Review } from '.
 import { isAdvanceTold, namesIn, reviewed, reviewOf } from './review.ts'
 import { blankTerms, termsOf, termsToPut } from '../../forms/terms/terms.ts'
 import { type Key, t } from '../../forms/terms/texts.ts'
-import { countIn, mayConfirm } from '../hall/duties.ts'
+import { atVote, starting } from './vote-actions.ts'
 import { onlyPrepares } from '../../forms/prepare/who.ts'
 import { withBase } from '../../../../hub/base-stamps.ts'
 import { amendedMotion, ancestorsOf, descendantsOf } from '../../../../meeting/parts/agenda/tree.ts'
@@ -306,7 +304,7 @@ function start(state: State, review: Review): Action {
   return {
     says: short ? 'do.startShort' : silent.length > 0 ? 'do.startWithout' : 'do.start',
     values: { n: silent.length },
-    give: [{ type: 'newpoll', ...draftOf(terms) }],
+    ...starting(state, terms),
   }
 }
 
@@ -325,66 +323,8 @@ function atReview(state: State, review: Review): Actions {
     return { main: { says: 'do.start' }, beside: back, links: [] }
   if (!isAdvanceTold(state, terms))
     return { main, beside: back, links: [...agreeing(state, review), ...declaring(state, review)] }
-  const give: Command[] = [{ type: 'newpoll', ...draftOf(terms), advanceKnown: true }]
-  return { main, beside: { says: 'do.startAllTheSame', give }, links: [back] }
-}
-
-function atVote(
-  state: State,
-  { id: poll, number = 0, phase, cast = 0, electors = 0, papers, hall, manner, bloc }: Poll,
-): Actions {
-  const online = electors - (hall?.voters ?? 0)
-  const abort: Action = {
-    says: 'do.abort',
-    give: [{ type: 'abortpoll', poll }],
-    ask: { title: 'ask.abort', more: 'ask.abortMore', yes: 'do.abort' },
-  }
-  const extend = (minutes: number): Action => ({
-    says: 'do.extend',
-    values: { n: minutes },
-    give: [{ type: 'extendpoll', poll, minutes }],
-  })
-  if (manner === 'assent') {
-    const objected: Action = { says: 'do.objected', give: [{ type: 'abortpoll', poll }] }
-    return {
-      main: { says: bloc ? 'do.unopposed' : 'do.agreed', give: [{ type: 'adopt', poll }] },
-      beside: objected,
-      links: [],
-    }
-  }
-  if (phase === 'papers') {
-    const ask = { title: 'ask.openBox', more: 'ask.openBoxMore', yes: 'do.openBox' } as const
-    const values = { n: online - (papers ?? 0) }
-    return { main: { says: 'do.openBox', values, give: [{ type: 'openurn', poll }], ask }, links: [abort] }
-  }
-  if (phase === 'closed') {
-    const ask = { title: 'ask.giveUp', more: 'ask.giveUpMore', yes: 'do.giveUp' } as const
-    const giveUp: Action = { says: 'do.giveUp', give: [{ type: 'endpoll', poll, to: 'giveup' }], ask }
-    return { main: { says: 'wait.key' }, beside: extend(1), links: [giveUp] }
-  }
-  if (hall && !hall.isConfirmed) {
-    const entered = countIn(state)?.entered
-    const version = entered && mayConfirm(state, entered) && entered.version
-    const main: Action = version
-      ? { says: 'do.confirmCount', give: [{ type: 'confirmcount', poll, version }] }
-      : { says: 'wait.hall' }
-    return manner ? { main, links: [abort] } : { main, beside: extend(1), links: [extend(5), abort] }
-  }
-  if (phase === 'urn' && isLastCall(state.log, number))
-    return { main: { says: 'wait.ballots' }, beside: extend(1), links: [extend(5), abort] }
-  const more = phase === 'urn' ? 'ask.countSecret' : isAsked(state) ? 'ask.countYours' : 'ask.countMore'
-  const n = (papers ?? online) - (cast - (hall?.cast ?? 0))
-  const { at, waiting = [] } = state.hall.booth ?? {}
-  const names = [...(at ? [at] : []), ...waiting].map(({ name }) => name)
-  const booth = names.length > 0 && { also: t('ask.countBooth', { n: names.length, names: t.list(names) }) }
-  return {
-    main: {
-      ...{ says: 'do.count', values: { n }, give: [{ type: 'endpoll', poll, to: 'count' }] },
-      ...(n > 0 && { ask: { title: 'ask.count', more, yes: 'do.count', ...booth } }),
-    },
-    beside: extend(1),
-    links: [extend(5), abort],
-  }
+  const knowingly = starting(state, { ...terms, advanceKnown: true })
+  return { main, beside: { says: 'do.startAllTheSame', ...knowingly }, links: [back] }
 }
 
 function atResult(state: State, result: Result): Actions {

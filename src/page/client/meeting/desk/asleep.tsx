@@ -4,30 +4,47 @@ import { useTools } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
 import type { Phase } from './phase.ts'
 import { t } from '../../forms/terms/texts.ts'
+import { fewNamesOf } from './missing.ts'
 
 const askEveryMs = 2000
-const fewNames = 8
 
 /** Whether members need their pages now or in a moment. Once a ballot box is open, a page put away tells of a ballot cast. */
 export const isCalling = (phase: Phase): boolean =>
-  phase.type === 'review'
-    ? !phase.review.terms.manner
-    : phase.type === 'voting' && !phase.poll.manner && (phase.poll.phase ?? 'papers') === 'papers'
+  phase.type === 'review' ||
+  (phase.type === 'voting' && !phase.poll.manner && (phase.poll.phase ?? 'papers') === 'papers')
 
-/** Names those who would not notice a vote, so that the chair can call them. */
-export function Asleep({ state: { asleep } }: { state: State }): JSX.Element | null {
+type Props = { state: State; phase: Phase; onRoomList: () => void }
+
+/** Names those who would not notice a vote, or not count as present, so that the chair can call them. */
+export function Asleep({ state: { asleep }, phase, onRoomList }: Props): JSX.Element | null {
   const { client } = useTools()
   useEffect(() => {
     client.askAsleep()
     const timer = setInterval(() => client.askAsleep(), askEveryMs)
-    return () => clearInterval(timer)
+    return () => {
+      clearInterval(timer)
+      client.forgetAsleep()
+    }
   }, [])
-  if (!asleep || asleep.count === 0) return null
-  const names = asleep.people.slice(0, fewNames).map(({ name }) => name)
-  if (asleep.count > names.length) names.push(t('voting.others', { n: asleep.count - names.length }))
+  const isReview = phase.type === 'review'
+  // In an open vote, the list of missing votes says who is asleep.
+  if (!asleep || (phase.type === 'voting' && phase.poll.kind && !phase.poll.phase)) return null
+  const lost = isReview ? asleep.lost : undefined
+  // Nobody needs a page for a vote in the hall.
+  const hidden = isReview && phase.review.terms.manner ? undefined : asleep
+  const count = (lost?.count ?? 0) + (hidden?.count ?? 0)
+  if (count === 0) return null
+  const names = [...(lost?.people ?? []), ...(hidden?.people ?? [])].map(({ name }) => name)
   return (
-    <p class="desk-warning" dir="auto">
-      {t('asleep', { names: t.list(names) })}
-    </p>
+    <div class="desk-warning" dir="auto">
+      <p>
+        {t('asleep', { names: fewNamesOf(names, count) })} {t('asleep.unlock')}{' '}
+        {lost && (
+          <button type="button" class="link" onClick={onRoomList}>
+            {t('more.roomList')}
+          </button>
+        )}
+      </p>
+    </div>
   )
 }

@@ -50,7 +50,7 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
     setAsking(false)
     setReason('')
     letStand(false)
-  }, [says, JSON.stringify([give, action.annuls])])
+  }, [says, ask?.title, JSON.stringify([give, action.annuls])])
   if (action.reports) return <ReportButton item={action.reports} look={look} />
   if (action.declares)
     return (

@@ -37,6 +37,7 @@ import { NoChair } from './no-chair.tsx'
 import { takesSubItems } from '../../live/assembly/items.ts'
 import { mayLeaveForms } from '../../kit/leave-warning.ts'
 import { StepDrafts } from './step-drafts.tsx'
+import { useTimeUp } from '../../ballot/time-up.ts'
 
 /** `onTable` is null unless the meeting can be held on one page. `broughtItem` is the item for which that page was left. */
 type DeskProps = Common & { state: State; onTable: (() => void) | null; broughtItem: number | null }
@@ -61,6 +62,8 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
   const preparing = usePrepare(state)
   const phase = phaseOf(state, local)
   const [isWritingCount, setWritingCount] = useState(false)
+  // The buttons change at the deadline.
+  useTimeUp(state)
   const due = actionsOf(state, phase)
   // The form hides the figures that would be confirmed.
   const actions: typeof due =
@@ -184,7 +187,6 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
             <NoChair state={state} />
             {editable && <StepTasks state={state} item={editable} />}
             {unrecorded}
-            {isChair(state) && isCalling(phase) && <Asleep state={state} />}
             <div class="step-links">
               {inView.map(link)}
               {undo && link(undo)}
@@ -224,6 +226,9 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
         <Footer class="desk-foot">
           {isPreparing && <Unconfirmed state={state} />}
           <Refusals state={state} step={`${step} ${local.review?.terms.manner}`} />
+          {isChair(state) && isCalling(phase) && !isPanelShown && (
+            <Asleep state={state} phase={phase} onRoomList={() => open('roomList')} />
+          )}
           {phase.type === 'review' && !isPanelShown && (
             <ReviewBoxes state={state} item={phase.item} review={phase.review} />
           )}

@@ -16,6 +16,11 @@ export function CheckIn({ state }: { state: State }): JSX.Element | null {
   return part && <part.Door state={state} />
 }
 
+export function RoomList(props: { state: State; onClose: () => void }): JSX.Element | null {
+  const { part } = usePart('hall', true)
+  return part && <part.RoomList {...props} />
+}
+
 export function AtBooth({ state }: { state: State }): JSX.Element | null {
   const { part } = usePart('hall', state.hall.booth !== undefined)
   return part && <part.BoothQueue state={state} />

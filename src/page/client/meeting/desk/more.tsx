@@ -12,7 +12,7 @@ import { itemWith } from './order.ts'
 import { AllSpeakers } from './speakers.tsx'
 import { t } from '../../forms/terms/texts.ts'
 import { mayCheckIn } from '../hall/duties.ts'
-import { CheckIn } from './hall.tsx'
+import { CheckIn, RoomList } from './hall.tsx'
 import { onlyPrepares } from '../../forms/prepare/who.ts'
 import { HelpLink } from '../../kit/help.tsx'
 
@@ -57,6 +57,7 @@ export function More({ state, panel, settings, onOpen, onFinish, onTable }: More
   if (parent) return <SubItemForm {...common} parent={parent} />
   if (panel === 'followUps') return <FollowUpPanel state={state} />
   if (panel === 'checkIn') return <CheckIn state={state} />
+  if (panel === 'roomList') return <RoomList {...common} />
   if (panel === 'proxy' || panel === 'motion') return <Form {...common} sheet={{ type: panel }} />
   if (panel === 'door')
     return (
@@ -85,6 +86,7 @@ export function More({ state, panel, settings, onOpen, onFinish, onTable }: More
       <h2 class="step-title">{t('more')}</h2>
       <div class="desk-menu">
         {mayCheckIn(state) && opener('checkIn', t('more.checkIn'))}
+        {mayCheckIn(state) && opener('roomList', t('more.roomList'))}
         {panels.flatMap(({ id, title }) => (usualPanels.includes(id) ? opener(id, title()) : []))}
         {isOpen && opener('followUps', t('follow.title'))}
         {onTable && (

@@ -1,14 +1,10 @@
 import type { JSX } from 'preact'
-import { useEffect, useRef, useState } from 'preact/hooks'
-import { steadyNow } from '../../kit/clock.ts'
-import type { Missing } from '../../live/assembly/protocol.ts'
-import { useTools } from '../../live/hooks.ts'
 import type { Poll } from '../../live/protocol.ts'
 import { sumOf } from '../../live/results.ts'
 import { isChair, type State } from '../../live/state.ts'
 import { Bloc, answersOf, Ballot, Countdown, Gauge, termsLine } from '../question/index.ts'
 import { Heading, Wording } from './heading.tsx'
-import { missingNow } from './missing.ts'
+import { WhoIsMissing } from './who-is-missing.tsx'
 import { itemWith } from './order.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { AtBooth, HallCount } from './hall.tsx'
@@ -52,12 +48,14 @@ export function VotingStep({ state, poll }: VoteProps): JSX.Element {
 
 function Count({ state, poll }: VoteProps): JSX.Element {
   const { phase, tally, election, tellers = [], signers = [], papers = 0 } = poll
-  const { cast = sumOf(tally ?? []), electors = state.here || state.people.size } = poll
+  const { cast = sumOf(tally ?? []), expected = 0 } = poll
+  const electors = (poll.electors ?? (state.here || state.people.size)) + expected
   const held = poll.census?.advanceVotes?.held ?? 0
   const done = phase === 'papers' ? papers : cast
   const all = electors - (phase === 'papers' ? (poll.hall?.voters ?? 0) : 0)
   const left =
     electors - (poll.hall?.voters ?? 0) - (phase === 'papers' ? papers : cast - (poll.hall?.cast ?? 0))
+  const notInBox = papers - (cast - (poll.hall?.cast ?? 0))
   const unsigned = signers.filter(
     ({ member }) => (tellers.find((one) => one.member === member)?.unsigned ?? 1) > 0,
   )
@@ -84,69 +82,17 @@ function Count({ state, poll }: VoteProps): JSX.Element {
       {phase === 'papers' && unsigned.length > 0 && (
         <p>{t('voting.signers', { names: namesOf(unsigned) })}</p>
       )}
-      {phase === 'urn' && <p class="hint">{t('voting.secret')}</p>}
+      {phase === 'urn' && notInBox > 0 && <p>{t('voting.notInBox', { n: notInBox })}</p>}
+      {phase === 'urn' && (
+        <p class="hint">
+          {t('voting.secret')} {notInBox > 0 && t('asleep.unlock')}
+        </p>
+      )}
       {phase === 'closed' && <p>{t('voting.closed', { names: namesOf(tellers) })}</p>}
       {isChair(state) && poll.kind && (phase ?? 'papers') === 'papers' && (
         <WhoIsMissing state={state} poll={poll} left={left} />
       )}
       <AtBooth state={state} />
     </section>
-  )
-}
-
-/** No frame says that a connection is lost, so the desk asks again and again. */
-const askEveryMs = 2000
-/** It asks sooner for a list that the count has outdated, but well within the limit of commands. */
-const soonestMs = 400
-const fewNames = 8
-
-/** `left` is the number of votes that the count still lacks, without those of the hall. */
-function WhoIsMissing({ state, poll, left }: VoteProps & { left: number }): JSX.Element | null {
-  const { client } = useTools()
-  const { you } = state
-  const told = state.missing?.poll === poll.id ? state.missing : null
-  const current = told && missingNow(told, left)
-  const askedAt = useRef(-Infinity)
-  const [asked, setAsked] = useState(0)
-  const gap = current ? askEveryMs : soonestMs
-  useEffect(() => {
-    const ask = (): void => {
-      askedAt.current = steadyNow()
-      client.askMissing()
-      setAsked(asked + 1)
-    }
-    const timer = setTimeout(ask, Math.max(0, askedAt.current + gap - steadyNow()))
-    return () => clearTimeout(timer)
-  }, [asked, gap])
-  const missing = current ?? told
-  if (!missing || missing.count === 0 || left === 0) return null
-  // An outdated list keeps its room, so that the ballot below it does not jump.
-  const style = current ? {} : { visibility: 'hidden' }
-  const nameOf = ({ id, name, holder, connection }: Missing['people'][number]): string => {
-    const who = id === you?.id ? t('voting.you') : holder ? t('proxyFor', { proxy: holder, name }) : name
-    return connection === 'here' ? who : t(`voting.${connection}`, { name: who })
-  }
-  const listOf = (people: Missing['people']): string => {
-    const more = missing.count - people.length
-    return t.list([...people.map(nameOf), ...(more > 0 ? [t('voting.others', { n: more })] : [])])
-  }
-  const few = t('voting.missing', { names: listOf(missing.people.slice(0, fewNames)) })
-  return (
-    <>
-      <p class="desk-missing" dir="auto" style={style}>
-        {few}
-      </p>
-      {missing.lost > 0 && (
-        <p class="hint" style={style}>
-          {t('voting.waitsForLost', { n: missing.lost })}
-        </p>
-      )}
-      {missing.count > fewNames && (
-        <details style={style}>
-          <summary>{t('voting.moreNames')}</summary>
-          <p dir="auto">{listOf(missing.people)}</p>
-        </details>
-      )}
-    </>
   )
 }

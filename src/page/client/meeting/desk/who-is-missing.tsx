@@ -1,0 +1,73 @@
+import type { JSX } from 'preact'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import { t } from '../../forms/terms/texts.ts'
+import { steadyNow } from '../../kit/clock.ts'
+import type { Missing } from '../../live/assembly/protocol.ts'
+import { useTools } from '../../live/hooks.ts'
+import type { Poll } from '../../live/protocol.ts'
+import type { State } from '../../live/state.ts'
+import { fewNames, missingNow, voterName } from './missing.ts'
+
+/** No frame says that a connection is lost, so the desk asks again and again. */
+const askEveryMs = 2000
+/** It asks sooner for a list that the count has outdated, but well within the limit of commands. */
+const soonestMs = 400
+
+type Props = { state: State; poll: Poll; left: number }
+
+/** `left` is the number of votes that the count still lacks, without those of the hall. */
+export function WhoIsMissing({ state, poll, left }: Props): JSX.Element | null {
+  const { client } = useTools()
+  const { you, asleep } = state
+  const told = state.missing?.poll === poll.id ? state.missing : null
+  const current = told && missingNow(told, left)
+  const askedAt = useRef(-Infinity)
+  const [asked, setAsked] = useState(0)
+  const gap = current ? askEveryMs : soonestMs
+  useEffect(() => {
+    const ask = (): void => {
+      askedAt.current = steadyNow()
+      client.askMissing()
+      setAsked(asked + 1)
+    }
+    const timer = setTimeout(ask, Math.max(0, askedAt.current + gap - steadyNow()))
+    return () => clearTimeout(timer)
+  }, [asked, gap])
+  const missing = current ?? told
+  if (!missing || missing.count === 0 || left === 0) return null
+  // An outdated list keeps its room, so that the ballot below it does not jump.
+  const style = current ? {} : { visibility: 'hidden' }
+  const reasonOf = ({ id, connection }: Missing['people'][number]): typeof connection =>
+    asleep?.people.some((one) => one.id === id) ? 'lost' : connection
+  const rowsOf = (people: Missing['people']): JSX.Element[] =>
+    people.map((one) => {
+      const reason = reasonOf(one)
+      return (
+        <li key={one.id}>
+          <bdi>{one.id === you?.id ? t('voting.you') : voterName(one)}</bdi>
+          {reason !== 'here' && <span class="hint"> · {t(`voting.${reason}`)}</span>}
+        </li>
+      )
+    })
+  const unnamed = missing.count - missing.people.length
+  return (
+    <div class="desk-missing" style={style}>
+      <b>{t('voting.missing')}</b>
+      <ul>{rowsOf(missing.people.slice(0, fewNames))}</ul>
+      {missing.count > fewNames && (
+        <details>
+          <summary>{t('voting.others', { n: missing.count - fewNames })}</summary>
+          <ul>
+            {rowsOf(missing.people.slice(fewNames))}
+            {unnamed > 0 && <li>{t('voting.others', { n: unnamed })}</li>}
+          </ul>
+        </details>
+      )}
+      {missing.people.some((one) => reasonOf(one) === 'lost') && (
+        <p class="desk-warning">
+          {t('asleep.unlock')} {t('voting.waitsForLost')}
+        </p>
+      )}
+    </div>
+  )
+}

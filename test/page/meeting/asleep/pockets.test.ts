@@ -1,0 +1,189 @@
+import assert from 'node:assert/strict'
+import { after, suite, test } from 'node:test'
+import type { Locator, Page } from 'playwright-core'
+import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../../../support/browser.ts'
+import { confirm, goOn, mainButton } from '../../../support/desk-page.ts'
+import { assertInSight, button, laptop, press, settled, smallPhone } from '../../../support/in-sight.ts'
+import { said } from '../../../support/member-page.ts'
+import { type Phone, showing } from '../../../support/phone.ts'
+import { castButton, castOn, hasPapers, openSleepyHall } from '../../../support/sleepy-hall.ts'
+import { until } from '../../../support/until.ts'
+
+const all = (phones: Phone[], act: 'lock' | 'wake') => Promise.all(phones.map((phone) => phone.does(act)))
+
+async function see(desk: Page, name: string, ...controls: Locator[]): Promise<void> {
+  for (const viewport of [smallPhone, laptop]) {
+    await desk.setViewportSize(viewport)
+    await settled(desk.locator('html'))
+    for (const control of controls) await control.waitFor()
+    await picture(desk, `asleep-${name}-${viewport.width}`)
+    await assertInSight(...controls)
+  }
+}
+
+async function boxOpens(desk: Page): Promise<void> {
+  await desk.getByText(/ballots are missing/).waitFor()
+}
+
+suite('phones in pockets', { skip: noChromium }, async () => {
+  const browser = await launchChromium()
+  after(() => browser.close())
+
+  test('an evening of 20 phones that sleep between votes and lock at each press counts every vote', async (t) => {
+    const hall = await openSleepyHall(t, browser, {
+      phones: 20,
+      proxies: 2,
+      motions: [{}, { mode: 'secret' }],
+    })
+    const { desk, phones } = hall
+    const vote = async (some: Phone[], answer: string): Promise<void> => {
+      const locked = []
+      for (const phone of some) {
+        await phone.does('wake')
+        await castOn(phone, answer)
+        locked.push(phone.does('lock'))
+      }
+      await Promise.all(locked)
+    }
+    await all(phones.slice(0, 17), 'lock')
+    await hall.givenUp()
+    await hall.review(1)
+    await see(desk, 'review', desk.getByText(/and 11 others. Ask everybody to unlock/))
+    assert.equal(await desk.getByLabel('Time to vote').inputValue(), '120')
+    await goOn(desk, 'Start the vote')
+    for (const phone of phones.slice(17)) await castOn(phone, 'Yes')
+    await see(desk, 'voting', desk.getByText('3 of 22 have voted'), desk.getByText('The vote waits for them'))
+    await assertAccessible(desk, 'a vote that waits')
+    await assertInSight(said(phones[19].page, '3 of 22 have voted'))
+    for (const page of [desk, phones[19].page]) assert.equal(await page.getByRole('timer').count(), 0)
+    await goOn(desk, 'End and count')
+    await see(desk, 'ask', desk.getByRole('dialog').getByText('19 votes are missing'), button(desk, 'Back'))
+    await confirm(desk, 'Back')
+    await all(phones.slice(17), 'lock')
+    await vote(phones.slice(0, 17), 'No')
+    assert.deepEqual(await hall.result(), { ending: 'voted', tally: [3, 19, 0] })
+
+    await all(phones.slice(14), 'wake')
+    await hall.givenUp()
+    await hall.review(2)
+    await goOn(desk, 'Start the vote')
+    await see(desk, 'papers', desk.getByText('6 of 22 have a ballot'))
+    await all(phones.slice(14), 'lock')
+    for (const phone of phones.slice(0, 14)) {
+      await phone.does('wake')
+      await hasPapers(phone)
+      await phone.does(phone === phones[3] ? 'discard' : 'lock')
+    }
+    await boxOpens(desk)
+    await vote(phones.slice(0, 8), 'Yes')
+    await see(desk, 'box', desk.getByText('12 ballots are missing'))
+    await vote(phones.slice(8), 'No')
+    assert.deepEqual(await hall.result(), { ending: 'voted', tally: [10, 12, 0] })
+    await phones[0].does('wake')
+    await phones[0].page.getByText('Your 3 ballots were counted').waitFor()
+  })
+
+  test('30 sealed ballots leave a phone at its lock, also one that is signed later, and an old tab follows a new one', async (t) => {
+    const motions = [{ mode: 'secret', seal: 'tellers' }]
+    const hall = await openSleepyHall(t, browser, { phones: 5, proxies: 29, motions })
+    const [holder, hasty, twoTabs, ...others] = hall.phones
+    const inBox = (n: number) => until(`${n} ballots`, async () => (await hall.stored()).inBox === n, 15_000)
+    await hall.review(1)
+    await goOn(hall.desk, 'Start the vote')
+    await boxOpens(hall.desk)
+    await castOn(holder, 'No')
+    await said(holder.page, 'Your ballots are on their way').waitFor()
+    await picture(holder.page, 'asleep-on-its-way')
+    await holder.does('discard')
+    await inBox(30)
+
+    // A hidden page's timers may not fire for minutes.
+    await press(hasty.page.getByRole('radio', { name: 'Yes' }))
+    await hasty.page.evaluate(`addEventListener('click', () => {
+      window.frameTypes = []
+      const { send } = WebSocket.prototype
+      WebSocket.prototype.send = function (text) {
+        frameTypes.push(JSON.parse(text).type)
+        send.call(this, text)
+      }
+      window.setTimeout = () => 0
+      ${showing('hidden')}
+    })`)
+    await press(castButton(hasty, 'Yes'))
+    await inBox(31)
+    assert.equal(await hasty.page.evaluate(`frameTypes.includes('sleep')`), false)
+
+    const page = await twoTabs.page.context().newPage()
+    await page.goto(twoTabs.page.url())
+    await castOn({ page }, 'Yes')
+    await page.evaluate(showing('hidden'))
+    await said(page, 'Your ballot is in the box').waitFor()
+    await press(twoTabs.page.locator('.gone').getByRole('button'))
+    await assertInSight(said(twoTabs.page, 'Your ballot is in the box'))
+
+    await holder.does('wake')
+    await said(holder.page, 'Your 30 ballots are in the box').waitFor({ timeout: 90_000 })
+    for (const phone of others) await castOn(phone, 'Yes')
+    await all(others, 'lock')
+    assert.deepEqual(await hall.result(), { ending: 'voted', tally: [4, 30, 0] })
+  })
+
+  test('where latecomers have no vote the desk asks first, and ticking who is in the room keeps their votes', async (t) => {
+    const hall = await openSleepyHall(t, browser, {
+      phones: 3,
+      rules: { latecomersVote: false },
+      motions: [{}, {}],
+    })
+    const { desk, nameOf } = hall
+    const [awake, inRoom, atHome] = hall.phones
+    await all([inRoom, atHome], 'lock')
+    await hall.givenUp()
+    await hall.review(1)
+    await goOn(desk, 'Start the vote')
+    await see(
+      desk,
+      'start',
+      desk.getByRole('dialog').getByText(nameOf(inRoom)),
+      button(desk, 'Start without them'),
+    )
+    await confirm(desk, 'Back')
+    await press(button(desk, 'Tick who is in the room'))
+    await press(desk.getByRole('checkbox', { name: 'All of them' }))
+    await press(desk.getByRole('checkbox', { name: nameOf(atHome) }))
+    await see(desk, 'room', button(desk, 'Check in 2'))
+    await assertAccessible(desk, 'who is in the room')
+    await press(button(desk, 'Check in 2'))
+    await desk.getByText(`connection lost: ${nameOf(atHome)}.`).waitFor()
+    await goOn(desk, 'Start the vote')
+    await confirm(desk, 'Start without them')
+    await castOn(awake, 'Yes')
+    await inRoom.does('wake')
+    await castOn(inRoom, 'No')
+    assert.deepEqual(await hall.result(), { ending: 'voted', tally: [1, 1, 0] })
+    await hall.review(2)
+    await goOn(desk, 'Start the vote')
+    await mainButton(desk, 'End and count').waitFor()
+  })
+
+  test('once a short time is up no page offers the ballot, and the desk offers time from now', async (t) => {
+    const hall = await openSleepyHall(t, browser, { phones: 1, proxies: 1, motions: [{ minutes: 1 }] })
+    const { desk, meeting, house } = hall
+    const [phone] = hall.phones
+    const screen = await openPage(t, browser, house.nodes[0], `/meeting/${meeting.id}/${meeting.key(0)}/hall`)
+    await press(button(desk, 'More'))
+    await press(button(desk, 'Check-in at the door'))
+    await press(button(desk.getByRole('group', { name: meeting.name(2) }), 'No phone'))
+    await press(desk.locator('.desk-buttons button'))
+    await hall.review(1)
+    await goOn(desk, 'Start the vote')
+    await assertInSight(phone.page.getByRole('timer'), phone.page.getByRole('radio', { name: 'Yes' }))
+    await said(phone.page, 'The time to vote is over').waitFor({ timeout: 120_000 })
+    assert.equal(await phone.page.getByRole('radio').count(), 0)
+    await picture(phone.page, 'asleep-time-over')
+    await assertInSight(screen.getByText('The time to vote is over'))
+    await see(desk, 'time-up', button(desk, '1 minute from now'))
+    await press(button(desk, '1 minute from now'))
+    await castOn(phone, 'Yes')
+    await assertInSight(said(phone.page, 'Your vote is cast'))
+  })
+})

@@ -34,6 +34,8 @@ export type AppDeps = Omit<UpgradeDeps, 'callerOf' | 'upgradeWebSocket'> & {
   readiness: Readiness
   /** Resolves to what somebody has to see to, though the server is ready; otherwise to null. */
   worry: () => Promise<string | null>
+  /** Says that the certificate has expired; null if it has not. */
+  expiry: () => string | null
   /** Resolves to null if the database responds, otherwise to the reason. */
   databaseAnswers: () => Promise<string | null>
   report: () => unknown
@@ -187,7 +189,7 @@ export function routeOperators(admin: Hono, deps: AppDeps): void {
     '/',
     healthRoutes(
       deps.readiness,
-      () => (serving.nodes?.isIsolated ? serving.nodes.trouble : null),
+      () => (serving.nodes?.isIsolated ? serving.nodes.trouble : deps.expiry()),
       deps.worry,
     ),
   )

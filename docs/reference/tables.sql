@@ -481,6 +481,7 @@ CREATE TABLE plenum.long_backlog (
 CREATE TABLE plenum.long_clock (
   one boolean NOT NULL DEFAULT true,
   seen_at timestamp with time zone NOT NULL,
+  refused_at timestamp with time zone,
   PRIMARY KEY (one),
   CHECK (one)
 );

@@ -32,6 +32,10 @@ const unavailableStates = /^(?:08...|40...|53...|57...|58...|25006|25P0[34]|5500
 
 export const diskFullState = '53100'
 
+/** Whether the database cannot write, whatever is sent: its disk is full or faulty, it is read-only, or a privilege is gone. */
+export const isUnwritable = (error: unknown): boolean =>
+  /^(?:53100|58...|XX00[12]|25006|42501)$/.test(codeOf(error) ?? '')
+
 /**
  * Whether a transaction was rolled back because it used a statement that was prepared before its table changed. Its later
  * statements fail with 25P02. The driver forgets the statement, but retries by itself only outside a transaction.

@@ -190,6 +190,8 @@ export type Node = PlainNode &
   Readonly<{
     pollMs: number
     certificateEnding: () => CertificateEnding | null
+    /** Whether members cannot use this node, for its full disk or its certificate. */
+    isOutOfService: () => Promise<boolean>
     /** A backup to download, with the signing key. Throws `BackupRefused` while a secret vote is under way. */
     backup: () => Promise<ReadableStream<Uint8Array>>
     upkeep: Upkeep

@@ -31,6 +31,7 @@ export type HubDeps = {
   graceMs: number
   closeAfterMs: number
   pollMs: number
+  isOutOfService: () => Promise<boolean>
   joinWindowMs: number | null
   ratePerSecond: () => number
   crowd: number

@@ -362,6 +362,8 @@ const migrations: Migrations = {
   alter table plenum.poll add awaits_sleepers boolean not null default false, add is_time_up boolean not null default false;
   -- Set if no question waits for the member: they chose to leave, or a chair went on without them.
   alter table plenum.attendance add is_gone boolean not null default false`,
+  // When the database last refused to store a vote. It is null once that outage is recorded.
+  157: 'alter table plenum.long_clock add refused_at timestamptz',
 }
 
 const site: ForeignTables = {

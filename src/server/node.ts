@@ -317,6 +317,7 @@ export class RunningNode {
           pollMs,
           backup,
           certificateEnding: () => this.#certificateEnding(),
+          isOutOfService: () => this.#isOutOfService(),
           upkeep: this.#caretaker,
           database: { options, pool },
         },
@@ -355,6 +356,7 @@ export class RunningNode {
         (await this.#databaseAnswers()),
       worry: () =>
         this.#caretaker.worry(this.#doors.map(({ door }) => serving.hub(door.name)?.worry?.() ?? null)),
+      expiry: () => this.#expiry(),
       home: this.#config.home,
       report: () =>
         report({
@@ -399,6 +401,17 @@ export class RunningNode {
   #uncertified(): string | null {
     if (!this.#keeper || this.#certificate) return null
     return `no certificate yet: ${this.#keeper.failure?.reason ?? 'it is being ordered'}`
+  }
+
+  #expiry(): string | null {
+    const end = this.#certificate?.validTo
+    return end && end.getTime() < Date.now() ? `the certificate expired at ${end.toISOString()}` : null
+  }
+
+  async #isOutOfService(): Promise<boolean> {
+    // Behind a proxy members see its certificate, and most proxies ignore the end of ours.
+    const isExpired = !this.#config.behindProxy && this.#expiry() !== null
+    return isExpired || this.#uncertified() !== null || (await this.#caretaker.isOwnDiskFull())
   }
 
   #certificateEnding(): CertificateEnding | null {

@@ -111,9 +111,11 @@ export class Caretaker implements Upkeep {
 
   /** Why this process is not ready; null if it is. Nodes that share a full disk elsewhere must not all be dropped. */
   async obstacle(): Promise<string | null> {
+    return (await this.isOwnDiskFull()) ? diskWords.full : await this.#hostFault()
+  }
+
+  async isOwnDiskFull(): Promise<boolean> {
     return this.#config.data !== null && (await this.disk()) === 'full'
-      ? diskWords.full
-      : await this.#hostFault()
   }
 
   /** Logs each fault once. */

@@ -12,6 +12,7 @@ import { parseObject, readFields } from '../../hub/json.ts'
 import type { LoggingOf } from '../../secretariat/activity/record.ts'
 import { inBacklog, reportUntilIdle } from '../long/backlog.ts'
 import { accepted, Refused, refused } from '../long/refused.ts'
+import { noteIfRefused } from '../long/refused-writes.ts'
 import { areTooManyWaiting, transactInTurn } from '../long/turns.ts'
 import { confirmCaller, denyReader, readerHeaders } from './readers.ts'
 import type { HttpDeps, KeyDeclaration, KeyRequest } from './route.ts'
@@ -99,7 +100,10 @@ export function voteRoute<
       const request = { ...deps, c, caller }
       return handle({
         ...request,
-        transaction: (work) => transactInTurn({ sql: deps.sql, retry: deps.retrier() }, caller.meeting, work),
+        transaction(work) {
+          const done = transactInTurn({ sql: deps.sql, retry: deps.retrier() }, caller.meeting, work)
+          return countsByArrival ? noteIfRefused(deps.sql, waitedMs, done) : done
+        },
         confirmCaller: (tx) => confirmCaller(tx, c, declared, caller),
         waitedMs,
         readBody: (max) => readBody(request, max),

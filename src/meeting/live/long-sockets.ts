@@ -12,6 +12,7 @@ import { greeting, news, type Server } from '../long/frames.ts'
 import { lockVote, readVote, type Vote } from '../long/read.ts'
 import { Refused } from '../long/refused.ts'
 import { showVote } from '../long/show.ts'
+import { noteIfRefused } from '../long/refused-writes.ts'
 import { transactInTurn } from '../long/turns.ts'
 import { refuse, unavailable } from '../model/rejections.ts'
 import type { Credential } from '../commands/attendance.ts'
@@ -107,9 +108,9 @@ export class LongSockets {
     command: Parameters<ClientRoom['command']>[1],
     id: string | null,
   ): Promise<void> {
-    const { clock, server } = this.#deps
+    const { sql, clock, server } = this.#deps
     const { meeting } = visitor.credential
-    const result = await inBacklog(clock, (waitedMs) =>
+    const store = (waitedMs: () => number): Promise<'unknown' | 'done'> =>
       transactInTurn(this.#deps, meeting, async (tx) => {
         const vote = await lockVote(tx, meeting)
         // The link may have been suspended or replaced since the client connected.
@@ -118,8 +119,9 @@ export class LongSockets {
         await noteUse(tx, meeting, by.id)
         await carryOut(tx, vote, by, command, waitedMs())
         return 'done'
-      }),
-    ).catch((error: unknown) => {
+      })
+    const stored = inBacklog(clock, (waitedMs) => noteIfRefused(sql, waitedMs, store(waitedMs)))
+    const result = await stored.catch((error: unknown) => {
       if (error instanceof Refused) return error.rejection
       if (isUnavailable(error)) return unavailable
       this.#deps.log({ level: 'warn', event: 'recordFailed', meeting, error: describeError(error) })

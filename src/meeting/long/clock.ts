@@ -35,6 +35,7 @@ import { readShortfall } from './secret/least.ts'
 import { readElection } from './secret/read.ts'
 import { unwatched, watchTellers } from './secret/watch.ts'
 import { Refused } from './refused.ts'
+import { hasUnrecordedRefusal, isDiskStillFull, wasJustRefused } from './refused-writes.ts'
 import { transactInTurn } from './turns.ts'
 import { takeStep } from './steps.ts'
 import { isCopy } from '../../db/backup/restored.ts'
@@ -57,16 +58,21 @@ type Deps = Readonly<{
   log: Log
   signer: Signer | null
   pollMs: number
+  isOutOfService: () => Promise<boolean>
   listDecisions: (tx: TransactionSql, meeting: number) => Promise<void>
 }>
 
 /** `tellers`: its tellers are to be looked after, whatever its phase. `minutes`: a vote's or a meeting's decisions are to be listed. */
 type Due = { meeting: number; phase: Phase | 'tellers' | 'minutes' }
 
+const followsDeadline = ({ phase }: Due): boolean => phase !== 'counting' && phase !== 'minutes'
+
 /** `silentSince` is the last sign of life, if it may be followed by an outage. */
 type Look = {
   isOwn: boolean
   silentSince: Instant | null
+  /** How long ago the database refused a vote, unless that outage is recorded. */
+  refusal: 'recent' | 'earlier' | null
   isSignDue: boolean
   isEndNear: boolean
   /** The time until the next tick, which falls on the next end if that is near. */
@@ -104,17 +110,15 @@ export class VoteClock {
   async #tick(): Promise<void> {
     let nextMs = maxTickMs
     try {
-      const { isOwn, silentSince, isSignDue, isEndNear, pauseMs, due } = await this.#retry(() => this.#look())
-      nextMs = pauseMs
+      const look = await this.#retry(() => this.#look())
+      nextMs = look.pauseMs
       // A site's database has no long votes.
-      if (!isOwn) return
-      // An outage is stored before the sign of life hides it.
-      if (silentSince !== null) await this.#recordOutages(silentSince)
-      if (isSignDue || isEndNear || silentSince !== null)
-        await this.#retry(() => leaveSign(this.#deps.sql, silentSince))
-      if (isEndNear) await this.#retry(() => reportBacklog(this.#deps.sql))
-      this.#isAfresh = false
-      for (const one of due) this.#begin(one)
+      if (!look.isOwn) return
+      const isDown = await this.#isDown(look)
+      if (!isDown) await this.#showLife(look)
+      if (look.isEndNear) await this.#retry(() => reportBacklog(this.#deps.sql))
+      this.#isAfresh = isDown
+      for (const one of look.due) if (!isDown || !followsDeadline(one)) this.#begin(one)
     } catch (error) {
       this.#isAfresh = true
       // The poller reports a database that is away.
@@ -124,12 +128,26 @@ export class VoteClock {
     this.#timer = setTimeout(() => void this.#tick(), Math.min(this.#deps.pollMs, nextMs))
   }
 
+  /** A server that cannot take votes is down, although it runs. */
+  async #isDown({ refusal }: Look): Promise<boolean> {
+    if (refusal === 'recent' || (await this.#deps.isOutOfService())) return true
+    return refusal === 'earlier' && (await isDiskStillFull(this.#deps.sql))
+  }
+
+  async #showLife({ silentSince, isSignDue, isEndNear }: Look): Promise<void> {
+    // An outage is stored before the sign of life hides it.
+    if (silentSince !== null) await this.#recordOutages(silentSince)
+    if (isSignDue || isEndNear || silentSince !== null)
+      await this.#retry(() => leaveSign(this.#deps.sql, silentSince))
+  }
+
   async #look(): Promise<Look> {
     const { sql } = this.#deps
     if (await isCopy(sql))
       return {
         isOwn: true,
         silentSince: null,
+        refusal: null,
         isSignDue: false,
         isEndNear: false,
         pauseMs: maxTickMs,
@@ -143,7 +161,9 @@ export class VoteClock {
         where l.phase in ${phasesWith(sql, 'isClocked')} and coalesce(e.stage not in ('shuffling', 'decrypting'), true))
       select exists (select from plenum.association) "isOwn",
         (select ${instantOf(sql, sql`seen_at`)} from plenum.long_clock
-          where seen_at < now() - make_interval(secs => ${silence})) "silentSince",
+          where seen_at < now() - make_interval(secs => ${silence}) or refused_at is not null) "silentSince",
+        (select case when ${wasJustRefused(sql)} then 'recent' else 'earlier' end from plenum.long_clock
+          where refused_at is not null) refusal,
         not exists (select from plenum.long_clock where abs(extract(epoch from now() - seen_at)) <= ${signSeconds}) "isSignDue",
         exists (select from running l where (phase = 'open' and until < now() + interval '1 minute')
           or (phase = 'waiting' and abs(extract(epoch from ${acceptanceEnd(sql)} - now())) < 60)) "isEndNear",
@@ -222,11 +242,15 @@ async function reportOverdue(tx: TransactionSql, { meeting, opens, until }: Vote
   await recordIncident(tx, meeting, { type: 'overdue', from: opens, until })
 }
 
+/** Whether a request from before the deadline still waits, or was refused since the clock looked. It notes that before it leaves the backlog. */
+const isUnsettled = async (tx: TransactionSql, vote: Vote, deadline: Instant): Promise<boolean> =>
+  (await hasBacklog(tx, vote, deadline)) || (await hasUnrecordedRefusal(tx))
+
 /** A vote that cannot open becomes a draft again. Its officers' page says why. */
 async function openIfDue(tx: TransactionSql, vote: Vote): Promise<void> {
   if (!isDueToOpen(vote)) return
   const lastAcceptance = acceptUntil(vote)
-  if (lastAcceptance !== null && (await hasBacklog(tx, vote, lastAcceptance))) return
+  if (lastAcceptance !== null && (await isUnsettled(tx, vote, lastAcceptance))) return
   const back = afterCutNominations(vote, await readIncidents(tx, vote.meeting))
   if (back) return await takeStep(tx, vote, back)
   if ((await readElection(tx, vote.meeting))?.stage === 'keys') return await reportOverdue(tx, vote)
@@ -249,7 +273,7 @@ async function closeIfDue(tx: TransactionSql, vote: Vote, pause: () => void): Pr
   // Its news stays, so that an early end follows the last invitation.
   if ((await holdForInvitations(tx, vote)) && !isDueToClose(vote)) return pause()
   if (isDueToClose(vote)) {
-    if (await hasBacklog(tx, vote, vote.until)) return
+    if (await isUnsettled(tx, vote, vote.until)) return
     await recordProviderOutage(tx, vote.meeting)
     const shortfall = await readShortfall(tx, vote)
     if (shortfall) await recordIncident(tx, vote.meeting, shortfall)

@@ -1,4 +1,4 @@
-// The clock leaves signs of life in the database. A gap between two of them is a time in which no server ran.
+// The clock leaves signs of life in the database. A gap between two of them is a time in which no server took votes.
 
 import type { ISql } from 'postgres'
 import { acceptanceEnd } from './organising.ts'
@@ -9,14 +9,16 @@ import { readAdvanceVote } from './advance/read.ts'
 import type { Instant } from './data.ts'
 import { isBefore, longOutage, outage, postponement, silenceSeconds, type State } from './phases.ts'
 import { instantOf, openingTime, type Vote } from './read.ts'
+import { wasJustRefused } from './refused-writes.ts'
 import { takeStep } from './steps.ts'
 import { phasesWith } from '../voting/phase-kinds.ts'
 
 /** Replaces only the sign that the clock has looked at, so that a gap which began since then is not covered up. */
 export async function leaveSign(sql: ISql, silentSince: Instant | null): Promise<void> {
   await sql`
-    insert into plenum.long_clock (seen_at) values (now()) on conflict (one) do update set seen_at = now()
-    where long_clock.seen_at >= coalesce(${silentSince}::text::timestamptz, now() - make_interval(secs => ${silenceSeconds.usual}))`
+    insert into plenum.long_clock (seen_at) values (now()) on conflict (one) do update set seen_at = now(), refused_at = null
+    where not ${wasJustRefused(sql)}
+      and long_clock.seen_at >= coalesce(${silentSince}::text::timestamptz, now() - make_interval(secs => ${silenceSeconds.usual}))`
 }
 
 /** Leaves the questions out, so that one which cannot be read does not stop the clock for all votes. */

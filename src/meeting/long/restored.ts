@@ -104,5 +104,6 @@ export async function resumeVotes(tx: ISql, since: Instant): Promise<void> {
   // Set-ups have to be signed again, so the clock calls their tellers now.
   await tx`update plenum.election set watched_at = '-infinity' where stage in ('keys', 'ready')`
   // This sign replaces any earlier one.
+  await tx`update plenum.long_clock set refused_at = null`
   await leaveSign(tx, new Date(0).toISOString())
 }

@@ -3,7 +3,7 @@ import type { QuestionResult } from '../../live/assembly/protocol.ts'
 import type { Draft, Result } from '../../live/protocol.ts'
 import { isChair, type State } from '../../live/state.ts'
 import { itemWith } from './order.ts'
-import { usualQuestion, withKind, withoutMode } from '../../forms/terms/terms.ts'
+import { untilEnded, usualQuestion, withKind, withoutMode } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
 import { lacksTurnout, verdictOf } from '../../../../meeting/voting/verdict.ts'
@@ -71,7 +71,7 @@ export function aftermathOf(state: State, result: Result): Aftermath {
   const outcome = result.annulled ? null : result.outcome
   const verdict = outcome && verdictOf(result, outcome)
   const { subjects: _, ...asked } = result
-  const terms = termsPut(asked, 5)
+  const terms = termsPut(asked, untilEnded)
   const runOff = outcome && runOffOf(terms, id, outcome)
   const repeat = forForm(repeatOf(terms, id))
   const item = itemWith(state.agenda, result.item)

@@ -12,7 +12,7 @@ import {
   sentFields,
   type SentItem,
 } from '../forms/prepare/pasted-items.ts'
-import { List } from '../forms/rules/fields.tsx'
+import { List } from '../forms/choice-fields.tsx'
 import { t as prepareText } from '../forms/rules/texts.ts'
 import { t } from './texts.ts'
 import type { DraftField } from '../kit/drafts/use-draft.ts'

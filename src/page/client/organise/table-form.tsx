@@ -20,7 +20,7 @@ import { wallNow } from '../kit/clock.ts'
 import { useDraft } from '../kit/drafts/use-draft.ts'
 import { sendOnce, useOwnDrafts } from './drafts.ts'
 import type { Corrections } from '../forms/prepare/pasted-items.ts'
-import { Tick } from '../forms/rules/fields.tsx'
+import { Tick } from '../forms/choice-fields.tsx'
 
 export const fitsTable = ({ members }: GroupData): boolean =>
   members.length > 0 && members.length <= maxAtTable

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { List, TextField } from '../rules/fields.tsx'
+import { List } from '../choice-fields.tsx'
+import { TextField } from '../rules/fields.tsx'
 import { t } from '../rules/texts.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import { useSend } from '../../live/send.ts'

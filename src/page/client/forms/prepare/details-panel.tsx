@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import type { Details } from '../../live/assembly/protocol.ts'
-import { List, TextField } from '../rules/fields.tsx'
+import { List } from '../choice-fields.tsx'
+import { TextField } from '../rules/fields.tsx'
 import { Panel, type PanelProps } from './panel.tsx'
 import { t } from '../rules/texts.ts'
 import { reconcile } from '../../kit/reconcile.tsx'

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { List, Tick } from '../rules/fields.tsx'
+import { List, Tick } from '../choice-fields.tsx'
 import { AmountField } from '../rules/rules-amount.tsx'
 import {
   BaseField,

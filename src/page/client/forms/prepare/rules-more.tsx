@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import type { Rules } from '../../live/assembly/protocol.ts'
-import { List, NumberField, TextField, Tick } from '../rules/fields.tsx'
+import { List, Tick } from '../choice-fields.tsx'
+import { NumberField, TextField } from '../rules/fields.tsx'
 import { t } from '../rules/texts.ts'
 import type { RulesProps } from '../rules/rules-majorities.tsx'
 import { withCastingVote } from '../rules/rules.ts'

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { type PresetName, presetNames } from '../../../../meeting/assembly/presets.ts'
-import { List, Pills } from '../rules/fields.tsx'
+import { List } from '../choice-fields.tsx'
+import { Pills } from '../rules/fields.tsx'
 import { t } from '../rules/texts.ts'
 import { useTools } from '../../live/hooks.ts'
 import { Section } from './section.tsx'

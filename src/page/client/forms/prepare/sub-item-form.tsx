@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
-import { List, Pills, TextField } from '../rules/fields.tsx'
+import { List } from '../choice-fields.tsx'
+import { Pills, TextField } from '../rules/fields.tsx'
 import { t } from '../rules/texts.ts'
 import { type Item, takesSubItems } from '../../live/assembly/items.ts'
 import type { State } from '../../live/state.ts'

@@ -84,17 +84,6 @@ export function NumberField({ label, value, onChange, min = 1, max, step, empty 
   )
 }
 
-export const Tick = ({ label, value, onChange }: Field<boolean>): JSX.Element => (
-  <label class="choice">
-    <input
-      type="checkbox"
-      checked={value}
-      onChange={({ currentTarget }) => onChange(currentTarget.checked)}
-    />
-    {label}
-  </label>
-)
-
 type ChoiceProps<Value> = Field<Value> & { options: Options<Value>; isLabelHidden?: boolean }
 
 /** A choice that shows all its options, so that it takes one click. */
@@ -111,24 +100,5 @@ export function Pills<Value extends string>(props: ChoiceProps<Value>): JSX.Elem
         </label>
       ))}
     </fieldset>
-  )
-}
-
-export function List<Value extends string>(props: ChoiceProps<Value>): JSX.Element {
-  const { label, value, onChange, options, isLabelHidden } = props
-  const id = useId()
-  return (
-    <div class="field">
-      <label for={id} class={isLabelHidden ? 'hidden' : ''}>
-        {label}
-      </label>
-      <select id={id} value={value} onChange={({ currentTarget }) => onChange(currentTarget.value as Value)}>
-        {options.map(([one, text]) => (
-          <option key={one} value={one}>
-            {text}
-          </option>
-        ))}
-      </select>
-    </div>
   )
 }

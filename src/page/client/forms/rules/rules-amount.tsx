@@ -1,7 +1,8 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Fraction } from '../../live/assembly/protocol.ts'
-import { List, NumberField } from './fields.tsx'
+import { List } from '../choice-fields.tsx'
+import { NumberField } from './fields.tsx'
 import { t } from './texts.ts'
 
 /** A share of the members, a number of them, or nothing. A field that is left empty is 0. */

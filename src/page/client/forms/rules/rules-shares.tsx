@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import type { Majority } from '../../live/assembly/protocol.ts'
-import { List, Tick } from './fields.tsx'
+import { List, Tick } from '../choice-fields.tsx'
 import { AmountField } from './rules-amount.tsx'
 import { shareName } from './rules-words.ts'
 import { t } from './texts.ts'

@@ -3,7 +3,8 @@ import { isAlike } from '../rules/rules.ts'
 import { MemberPicker } from '../member-picker.tsx'
 import type { Draft } from '../../live/protocol.ts'
 import { Chosen } from './chosen.tsx'
-import { Text, Tick } from './fields.tsx'
+import { Tick } from '../choice-fields.tsx'
+import { Text } from './fields.tsx'
 import type { FormState } from './terms.ts'
 import { t } from './texts.ts'
 import { barredByName, groupLimits, withGroups } from '../../../../secretariat/group-data.ts'
@@ -41,11 +42,10 @@ export function ClassFields({ id, state, terms, onChange }: FieldsProps): JSX.El
         }
       />
       <Tick
-        isOn={only !== undefined}
-        onTick={(on) => (on ? change({ name: '', members: [] }) : onChange(forAll))}
-      >
-        {t('form.class')}
-      </Tick>
+        value={only !== undefined}
+        onChange={(on) => (on ? change({ name: '', members: [] }) : onChange(forAll))}
+        label={t('form.class')}
+      />
       {only?.members.length === 0 &&
         classesIn(state).map((known, n) => (
           <button key={n} type="button" class="slim" onClick={() => change(known)}>

@@ -3,7 +3,8 @@ import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { isByPairs, isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Election, Rules } from '../../live/assembly/protocol.ts'
 import type { Draft } from '../../live/protocol.ts'
-import { List, Text, Tick } from './fields.tsx'
+import { List, Tick } from '../choice-fields.tsx'
+import { Text } from './fields.tsx'
 import { measureOf, methodKey, withMethod, withSeats } from './terms.ts'
 import { t } from './texts.ts'
 import { allRoles, type Role, rolesIn } from '../../../../meeting/parts/office/data.ts'
@@ -46,22 +47,22 @@ export function ElectionFields({
             id={`${id}-method`}
             isWrapped
             label={t('form.method')}
-            chosen={method}
+            value={method}
             options={methods
               .filter(
                 (one) => (one !== 'single' || seats === 1) && (!isRanked(one) || isRanked(election.method)),
               )
               .map((one) => [one, t(methodKey(one, isShared), { n: seats })])}
-            onChoose={(chosen) => onChange(withMethod(terms, chosen, seats, rules), true)}
+            onChange={(chosen) => onChange(withMethod(terms, chosen, seats, rules), true)}
           />
         )}
         {!isShared && (
           <List
             id={`${id}-seats`}
             label={t('form.seats')}
-            chosen={String(seats)}
+            value={String(seats)}
             options={Array.from({ length: maxNames }, (_, n) => [String(n + 1), t.number(n + 1)])}
-            onChoose={(chosen) => onChange(withSeats(terms, Number(chosen), rules))}
+            onChange={(chosen) => onChange(withSeats(terms, Number(chosen), rules))}
           />
         )}
       </div>
@@ -69,9 +70,9 @@ export function ElectionFields({
         <List
           id={`${id}-by`}
           label={t('form.by')}
-          chosen={by}
+          value={by}
           options={(['shares', 'heads'] as const).map((one) => [one, t(`form.by.${one}`)])}
-          onChoose={(chosen) => onChange({ ...terms, election: { ...election, by: chosen } })}
+          onChange={(chosen) => onChange({ ...terms, election: { ...election, by: chosen } })}
         />
       )}
       {isRanked(method) && <p class="hint">{t(`method.about.${method}`)}</p>}
@@ -79,12 +80,12 @@ export function ElectionFields({
         <List
           id={`${id}-unranked`}
           label={t('form.unranked')}
-          chosen={election.unranked ?? 'last'}
+          value={election.unranked ?? 'last'}
           options={[
             ['last', t('form.unranked.last')],
             ['no-opinion', t('form.unranked.none')],
           ]}
-          onChoose={(unranked) => onChange({ ...terms, election: { ...election, unranked } })}
+          onChange={(unranked) => onChange({ ...terms, election: { ...election, unranked } })}
         />
       )}
     </>
@@ -114,27 +115,24 @@ export function RareElectionFields({
       />
       {method !== 'each' && (
         <Tick
-          isOn={election.reopen === true}
-          onTick={(reopen) => onChange({ ...terms, election: { ...election, reopen } })}
-        >
-          {t('form.reopen')}
-        </Tick>
+          value={election.reopen === true}
+          onChange={(reopen) => onChange({ ...terms, election: { ...election, reopen } })}
+          label={t('form.reopen')}
+        />
       )}
       {!hasRunOff && (
         <Tick
-          isOn={election.openTie === true}
-          onTick={(openTie) => onChange({ ...terms, election: { ...election, openTie } })}
-        >
-          {t('form.openTie')}
-        </Tick>
+          value={election.openTie === true}
+          onChange={(openTie) => onChange({ ...terms, election: { ...election, openTie } })}
+          label={t('form.openTie')}
+        />
       )}
       {method === 'single' && hasRunOff && (
         <Tick
-          isOn={election.dropsLast === true}
-          onTick={(dropsLast) => onChange({ ...terms, election: { ...election, dropsLast } })}
-        >
-          {t('form.dropsLast')}
-        </Tick>
+          value={election.dropsLast === true}
+          onChange={(dropsLast) => onChange({ ...terms, election: { ...election, dropsLast } })}
+          label={t('form.dropsLast')}
+        />
       )}
     </>
   )
@@ -158,9 +156,12 @@ export function OfficeField({
       <div role="group" aria-labelledby={`${id}-office`}>
         <p id={`${id}-office`}>{t('form.office')}</p>
         {allRoles.map((role) => (
-          <Tick key={role} isOn={roles.includes(role)} onTick={(isOn) => tick(role, isOn)}>
-            {t(`office.${role}`)}
-          </Tick>
+          <Tick
+            key={role}
+            value={roles.includes(role)}
+            onChange={(isOn) => tick(role, isOn)}
+            label={t(`office.${role}`)}
+          />
         ))}
       </div>
       {roles.includes('chair') && <p class="hint">{t('form.officeChair')}</p>}

@@ -1,40 +1,4 @@
-import type { ComponentChildren, JSX } from 'preact'
-
-type ListProps<Value extends string> = {
-  id: string
-  label: string
-  chosen: Value
-  options: readonly (readonly [value: Value, text: string])[]
-  /** Whether the chosen text is shown in full, on several lines. A browser's list cuts it off. */
-  isWrapped?: boolean
-  onChoose: (value: Value) => void
-}
-
-export function List<Value extends string>(props: ListProps<Value>): JSX.Element {
-  const { id, label, chosen, options, isWrapped = false, onChoose } = props
-  return (
-    <div class={isWrapped ? 'field wrapped' : 'field'}>
-      <label for={id}>{label}</label>
-      <select id={id} value={chosen} onChange={({ currentTarget }) => onChoose(currentTarget.value as Value)}>
-        {options.map(([value, text]) => (
-          <option key={value} value={value}>
-            {text}
-          </option>
-        ))}
-      </select>
-      {isWrapped && <span aria-hidden="true">{options.find(([value]) => value === chosen)?.[1]}</span>}
-    </div>
-  )
-}
-
-type TickProps = { isOn: boolean; onTick: (isOn: boolean) => void; children: ComponentChildren }
-
-export const Tick = ({ isOn, onTick, children }: TickProps): JSX.Element => (
-  <label class="choice">
-    <input type="checkbox" checked={isOn} onChange={({ currentTarget }) => onTick(currentTarget.checked)} />
-    {children}
-  </label>
-)
+import type { JSX } from 'preact'
 
 type TextProps = {
   id: string

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import type { Group } from '../../../../secretariat/group-data.ts'
-import { List } from './fields.tsx'
+import { List } from '../choice-fields.tsx'
 import { t } from './texts.ts'
 
 type Props = {
@@ -23,6 +23,6 @@ export function GroupField({ id, label, groups, chosen, onChoose }: Props): JSX.
     onChoose(group && { group: group.id, name: group.name })
   }
   return options.size > 1 ? (
-    <List id={id} label={label} chosen={value} options={[...options]} onChoose={choose} />
+    <List id={id} label={label} value={value} options={[...options]} onChange={choose} />
   ) : null
 }

@@ -4,7 +4,7 @@ import { moreThanHalf } from '../../../../meeting/voting/needed.ts'
 import { isAlike } from '../rules/rules.ts'
 import type { Majority, Rules } from '../../live/assembly/protocol.ts'
 import type { Draft } from '../../live/protocol.ts'
-import { List } from './fields.tsx'
+import { List } from '../choice-fields.tsx'
 import { t } from './texts.ts'
 
 type FieldProps = {
@@ -66,7 +66,7 @@ export function MajorityField({ id, rules, terms, inherited, onChange }: FieldPr
     <List
       id={id}
       label={t('form.majority')}
-      chosen={chosen}
+      value={chosen}
       isWrapped
       options={[
         ...(spelled && chosen === unnamed ? [[unnamed, shareOf(spelled)] as const] : []),
@@ -75,7 +75,7 @@ export function MajorityField({ id, rules, terms, inherited, onChange }: FieldPr
         ...(hasHalf ? [[half, t('majority.half')] as const] : []),
         ...namedMajorities(rules),
       ]}
-      onChoose={(name) =>
+      onChange={(name) =>
         name !== unnamed && onChange({ ...terms, majority: name === half ? moreThanHalf : name || null })
       }
     />

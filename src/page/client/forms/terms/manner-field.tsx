@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { isByHand } from '../../../../meeting/voting/parts.ts'
 import type { Draft } from '../../live/protocol.ts'
-import { List } from './fields.tsx'
+import { List } from '../choice-fields.tsx'
 import { type FormState, withMode } from './terms.ts'
 import { t } from './texts.ts'
 
@@ -28,12 +28,12 @@ export function MannerField({ id, state, terms, onChange }: MannerProps): JSX.El
     <List
       id={`${id}-manner`}
       label={t('form.manner')}
-      chosen={manner ?? (hasHands && hallTotals === false ? 'byName' : 'devices')}
+      value={manner ?? (hasHands && hallTotals === false ? 'byName' : 'devices')}
       options={manners.map((one) => [
         one,
         t(one === 'devices' && hasHands ? 'manner.besideHands' : `manner.${one}`),
       ])}
-      onChoose={choose}
+      onChange={choose}
     />
   )
 }

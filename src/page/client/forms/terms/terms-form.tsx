@@ -9,7 +9,8 @@ import type { Draft } from '../../live/protocol.ts'
 import { Chosen } from './chosen.tsx'
 import { ClassFields } from './class-fields.tsx'
 import { ElectionFields, OfficeField, RareElectionFields } from './election-fields.tsx'
-import { List, Text, Tick } from './fields.tsx'
+import { List, Tick } from '../choice-fields.tsx'
+import { Text } from './fields.tsx'
 import { MajorityField } from './majority-field.tsx'
 import {
   type FormState,
@@ -75,13 +76,13 @@ export function TermsForm(props: FormProps): JSX.Element | null {
     <List
       id={`${id}-minutes`}
       label={t('form.time')}
-      chosen={String(minutes)}
+      value={String(minutes)}
       options={times.map((n) => [
         String(n),
         n === untilEnded ? t('form.untilEnded') : t('form.minutes', { n }),
       ])}
       isWrapped
-      onChoose={(chosen) => onChange({ ...terms, minutes: Number(chosen) })}
+      onChange={(chosen) => onChange({ ...terms, minutes: Number(chosen) })}
     />
   )
   return (
@@ -214,9 +215,9 @@ function KindField({ id, state, item, terms, written, onChange }: FormProps): JS
     <List
       id={`${id}-kind`}
       label={t('form.kind')}
-      chosen={terms.kind ?? 'plain'}
+      value={terms.kind ?? 'plain'}
       options={kinds.map((one) => [one, t(`kind.${one}`)])}
-      onChoose={(chosen) => onChange(withKind(terms, chosen, state.assembly?.rules))}
+      onChange={(chosen) => onChange(withKind(terms, chosen, state.assembly?.rules))}
     />
   )
 }
@@ -283,11 +284,12 @@ function RareTerms(props: FormProps): JSX.Element {
       <summary>{t('form.rare')}</summary>
       {election && !props.together && (
         <Tick
-          isOn={isRanked(election.method)}
-          onTick={(isOn) => onChange(withMethod(terms, isOn ? 'scottish' : 'limited', election.seats), true)}
-        >
-          {t('form.ranked')}
-        </Tick>
+          value={isRanked(election.method)}
+          onChange={(isOn) =>
+            onChange(withMethod(terms, isOn ? 'scottish' : 'limited', election.seats), true)
+          }
+          label={t('form.ranked')}
+        />
       )}
       {election && (
         <RareElectionFields
@@ -309,18 +311,19 @@ function Tellers({ terms, onChange }: Pick<FormProps, 'terms' | 'onChange'>): JS
   return (
     <details>
       <summary>{t(seal ? 'form.tellersSealed' : 'form.tellers')}</summary>
-      <Tick isOn={seal !== undefined} onTick={(on) => onChange(on ? { ...open, seal: 'tellers' } : open)}>
-        {t('form.seal')}
-      </Tick>
+      <Tick
+        value={seal !== undefined}
+        onChange={(on) => onChange(on ? { ...open, seal: 'tellers' } : open)}
+        label={t('form.seal')}
+      />
       <p class="hint">{t('form.sealMore')}</p>
       {seal && (
         <>
           <Tick
-            isOn={signers === true}
-            onTick={(on) => onChange({ ...open, seal, ...(on && { signers: on }) })}
-          >
-            {t('form.signers')}
-          </Tick>
+            value={signers === true}
+            onChange={(on) => onChange({ ...open, seal, ...(on && { signers: on }) })}
+            label={t('form.signers')}
+          />
           <p class="hint">{t('form.signersMore')}</p>
         </>
       )}

@@ -11,7 +11,8 @@ import { DeclareButton } from './declare.tsx'
 import type { Local } from './phase.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
-import { Text, Tick } from '../../forms/terms/fields.tsx'
+import { Tick } from '../../forms/choice-fields.tsx'
+import { Text } from '../../forms/terms/fields.tsx'
 import { excess } from '../../live/prepared.ts'
 import { maxReason } from '../../../../meeting/parts/agenda/data.ts'
 import { ReportButton } from './report.tsx'
@@ -116,11 +117,7 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
               onWrite={setReason}
             />
           )}
-          {mayStand && (
-            <Tick isOn={stands} onTick={letStand}>
-              {t('ask.stands')}
-            </Tick>
-          )}
+          {mayStand && <Tick value={stands} onChange={letStand} label={t('ask.stands')} />}
         </AskDialog>
       )}
     </>

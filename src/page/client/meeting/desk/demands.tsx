@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { List, Text } from '../../forms/terms/fields.tsx'
+import { List } from '../../forms/choice-fields.tsx'
+import { Text } from '../../forms/terms/fields.tsx'
 import { t } from '../../forms/terms/texts.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { useSend } from '../../live/send.ts'
@@ -45,9 +46,9 @@ export function RecordDemand({ state }: { state: State }): JSX.Element | null {
           <List
             id="demand-poll"
             label={t('form.question')}
-            chosen={String(declared.poll)}
+            value={String(declared.poll)}
             options={declarations.map(({ poll, question }) => [String(poll), question])}
-            onChoose={choose}
+            onChange={choose}
           />
           <Text id="demand-name" label={t('demand.name')} value={name} onWrite={write} />
         </AskDialog>

@@ -4,7 +4,7 @@ import { countIn } from '../hall/duties.ts'
 import { usePart } from '../use-part.ts'
 import type { Poll } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
-import { Tick } from '../../forms/terms/fields.tsx'
+import { Tick } from '../../forms/choice-fields.tsx'
 import { Warning } from './heading.tsx'
 import { t } from '../../forms/terms/texts.ts'
 
@@ -32,9 +32,7 @@ type FewProps = { people: number | undefined; areAgreed: boolean; onAgree: (areA
 export const FewOnPaper = ({ people, areAgreed, onAgree }: FewProps): JSX.Element => (
   <Warning>
     <p>{people === undefined ? t('hall.fewAll') : t('hall.few', { n: people })}</p>
-    <Tick isOn={areAgreed} onTick={onAgree}>
-      {t('hall.fewAgree')}
-    </Tick>
+    <Tick value={areAgreed} onChange={onAgree} label={t('hall.fewAgree')} />
   </Warning>
 )
 

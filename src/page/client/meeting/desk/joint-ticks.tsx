@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { areWordsTooLong, maxWords } from '../../../../meeting/voting/words.ts'
-import { Tick } from '../../forms/terms/fields.tsx'
+import { Tick } from '../../forms/choice-fields.tsx'
 import { t } from '../../forms/terms/texts.ts'
 import type { Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
@@ -23,9 +23,12 @@ export function JointTicks({ state, terms, onChange }: TicksProps): JSX.Element 
   return (
     <div role="group" aria-label={t('joint.items')}>
       {offered.map((item) => (
-        <Tick key={item.id} isOn={chosen.includes(item.id)} onTick={(isOn) => tick(item.id, isOn)}>
-          <bdi>{nameOf(item)}</bdi>
-        </Tick>
+        <Tick
+          key={item.id}
+          value={chosen.includes(item.id)}
+          onChange={(isOn) => tick(item.id, isOn)}
+          label={<bdi>{nameOf(item)}</bdi>}
+        />
       ))}
       {areWordsTooLong(terms) && <p class="fault">{t('fault.long', { max: maxWords })}</p>}
     </div>

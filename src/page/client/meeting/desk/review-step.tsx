@@ -5,7 +5,7 @@ import { PlainHttp } from '../prepare/index.ts'
 import type { State } from '../../live/state.ts'
 import { Bloc, PaperPreview } from '../question/index.ts'
 import { type Change, GiveButton } from './buttons.tsx'
-import { Tick } from '../../forms/terms/fields.tsx'
+import { Tick } from '../../forms/choice-fields.tsx'
 import { Warning } from './heading.tsx'
 import { itemNow, nameOf } from './order.ts'
 import type { Review } from './phase.ts'
@@ -106,9 +106,11 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
         />
       )}
       {isUnopposed && (
-        <Tick isOn={review.asksEach} onTick={(asksEach) => onChange({ review: { ...review, asksEach } })}>
-          <span class="hint">{t('review.unopposed')}</span>
-        </Tick>
+        <Tick
+          value={review.asksEach}
+          onChange={(asksEach) => onChange({ review: { ...review, asksEach } })}
+          label={<span class="hint">{t('review.unopposed')}</span>}
+        />
       )}
       <div class="desk-review">
         <TermsForm

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { Tick } from '../../forms/terms/fields.tsx'
+import { Tick } from '../../forms/choice-fields.tsx'
 import { useTools } from '../../live/hooks.ts'
 import { isUnderWay, type State } from '../../live/state.ts'
 import { labelOf } from './label.ts'
@@ -30,21 +30,19 @@ export function RoomList({ state, onClose }: { state: State; onClose: () => void
       <p>{t(door?.online && count === 0 ? 'room.none' : 'room.why')}</p>
       {people.length > 1 && (
         <Tick
-          isOn={chosen.length === people.length}
-          onTick={(isOn) => setTicked(isOn ? people.map(({ id }) => id) : [])}
-        >
-          <b>{t('room.all')}</b>
-        </Tick>
+          value={chosen.length === people.length}
+          onChange={(isOn) => setTicked(isOn ? people.map(({ id }) => id) : [])}
+          label={<b>{t('room.all')}</b>}
+        />
       )}
       <div class="hall-room">
         {people.map((one) => (
           <Tick
             key={one.id}
-            isOn={ticked.includes(one.id)}
-            onTick={(isOn) => setTicked(isOn ? [...ticked, one.id] : ticked.filter((id) => id !== one.id))}
-          >
-            <bdi>{labelOf(state, one)}</bdi>
-          </Tick>
+            value={ticked.includes(one.id)}
+            onChange={(isOn) => setTicked(isOn ? [...ticked, one.id] : ticked.filter((id) => id !== one.id))}
+            label={<bdi>{labelOf(state, one)}</bdi>}
+          />
         ))}
       </div>
       {count > people.length && <p class="hint">{t('room.more', { n: count - people.length })}</p>}

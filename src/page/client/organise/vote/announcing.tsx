@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { MeetingSummary } from '../../../../association/data.ts'
 import type { DeskData, LongTerms } from '../../../../meeting/long/data.ts'
-import { List } from '../../forms/terms/fields.tsx'
+import { List } from '../../forms/choice-fields.tsx'
 import { Asking, timeOf, useLoaded, Visit } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import { withTerm } from './edited.ts'
@@ -25,12 +25,12 @@ export function HoldField({
       id="terms-hold"
       label={t('announce.term')}
       isWrapped
-      chosen={String(terms.holdDays ?? 0)}
+      value={String(terms.holdDays ?? 0)}
       options={Array.from({ length: termKinds.holdDays.limits.max + 1 }, (_, days) => [
         String(days),
         t('announce.days', { days }),
       ])}
-      onChoose={(days) => onChange(withTerm(terms, 'holdDays', Number(days) || undefined))}
+      onChange={(days) => onChange(withTerm(terms, 'holdDays', Number(days) || undefined))}
     />
   )
 }
@@ -61,9 +61,9 @@ export function Report({ desk, reload }: Props): JSX.Element {
         <List
           id="report-at"
           label={t('report.at')}
-          chosen={String(at.id)}
+          value={String(at.id)}
           options={coming.map((one) => [String(one.id), `${one.title}, ${timeOf(one)}`])}
-          onChoose={choose}
+          onChange={choose}
         />
       )}
       <p>

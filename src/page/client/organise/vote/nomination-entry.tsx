@@ -10,7 +10,7 @@ import {
 } from '../../../../meeting/long/data.ts'
 import { LimitedText, words } from '../../ballot/participation.tsx'
 import { MemberPicker } from '../../forms/member-picker.tsx'
-import { List } from '../../forms/terms/fields.tsx'
+import { List } from '../../forms/choice-fields.tsx'
 import type { Roster } from '../../live/assembly/names.ts'
 import { Asking, Field } from '../hooks.ts'
 import { askDesk } from './desk.ts'
@@ -79,9 +79,9 @@ export function NominationEntry({
       <List
         id="entry-act"
         label={t('entry.act')}
-        chosen={act}
+        value={act}
         options={acts.map((one) => [one, t('entry.acts', { act: one })])}
-        onChoose={setAct}
+        onChange={setAct}
       />
       {person('nominee', roster)}
       {!nominee && (act !== 'nominate' || desk.terms.needsProposer) && (

@@ -11,7 +11,7 @@ import { formOf, inheritedMajority, type QuestionsProps } from './question-form.
 import { questionSentences } from './sentences.ts'
 import { Term, unfold } from './term.tsx'
 import { t } from './texts.ts'
-import { Tick } from '../../forms/rules/fields.tsx'
+import { Tick } from '../../forms/choice-fields.tsx'
 
 type Props = QuestionsProps & {
   links: JSX.Element

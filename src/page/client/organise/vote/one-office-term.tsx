@@ -3,7 +3,7 @@ import type { LongTerms } from '../../../../meeting/long/data.ts'
 import { withTerm } from './edited.ts'
 import { bold, Term } from './term.tsx'
 import { t } from './texts.ts'
-import { Tick } from '../../forms/rules/fields.tsx'
+import { Tick } from '../../forms/choice-fields.tsx'
 
 type Props = { terms: LongTerms; onChange: (terms: LongTerms) => void }
 

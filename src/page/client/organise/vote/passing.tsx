@@ -10,7 +10,7 @@ import {
   successionReasons,
 } from '../../../../meeting/voting/seats.ts'
 import { reasonTexts } from '../../ballot/texts.ts'
-import { List } from '../../forms/terms/fields.tsx'
+import { List } from '../../forms/choice-fields.tsx'
 import { Asking, explain } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import { ReasonField } from './reason-field.tsx'
@@ -99,9 +99,9 @@ export function PassingOver({
           <List
             id="pass-who"
             label={t('correct.who')}
-            chosen={name}
+            value={name}
             options={['', ...names].map((one) => [one, one || '–'])}
-            onChoose={pick}
+            onChange={pick}
           />
           <p role="status" dir="auto">
             <b>{typeof found === 'string' ? found || '…' : successorWords(found)}</b>
@@ -117,9 +117,9 @@ export function PassingOver({
           <List
             id="pass-cause"
             label={t('passOver.why')}
-            chosen={cause}
+            value={cause}
             options={causes.map((one) => [one, t('passOver.cause', { cause: one })])}
-            onChoose={setCause}
+            onChange={setCause}
           />
           {why}
         </Asking>

@@ -11,7 +11,7 @@ import { formOf, inheritedMajority, type QuestionsProps } from './question-form.
 import { questionSentences } from './sentences.ts'
 import { Term } from './term.tsx'
 import { t } from './texts.ts'
-import { Tick } from '../../forms/rules/fields.tsx'
+import { Tick } from '../../forms/choice-fields.tsx'
 
 /** The questions of a vote, as a list of offices, or each in the form that the desk has. */
 export function QuestionFields(props: QuestionsProps): JSX.Element {

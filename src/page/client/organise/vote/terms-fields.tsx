@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import type { Majority, Rules } from '../../../../meeting/assembly/data.ts'
 import { everybody, type LongTerms } from '../../../../meeting/long/data.ts'
 import { followsLaw, overHalfOfAll } from '../../../../meeting/long/presets.ts'
-import { List } from '../../forms/terms/fields.tsx'
+import { List, Tick } from '../../forms/choice-fields.tsx'
 import { namedMajorities, shareOf } from '../../forms/terms/majority-field.tsx'
 import { AmountField } from '../../forms/rules/rules-amount.tsx'
 import { Majorities } from '../../forms/rules/rules-majorities.tsx'
@@ -24,7 +24,6 @@ import {
   termsAbout,
 } from '../../../../meeting/voting/term-kinds.ts'
 import { termSentences } from '../../../../meeting/voting/term-words.ts'
-import { Tick } from '../../forms/rules/fields.tsx'
 
 export function majorityWords(majority: string | Majority, rules: Rules): string {
   if (typeof majority === 'string')
@@ -62,9 +61,9 @@ function MajorityList({ terms, rules, onChange }: TermsProps): JSX.Element {
       id="terms-majority"
       label={t('terms.majority')}
       isWrapped
-      chosen={String(choices.findIndex((one) => isAlike(one, majority ?? 'ordinary')))}
+      value={String(choices.findIndex((one) => isAlike(one, majority ?? 'ordinary')))}
       options={choices.map((one, at) => [String(at), majorityWords(one, rules)])}
-      onChoose={(at) => {
+      onChange={(at) => {
         const chosen = choices[Number(at)] ?? null
         onChange(withTerms(terms, { majority: chosen === 'ordinary' ? null : chosen }))
       }}
@@ -107,12 +106,12 @@ export function TermsFields({
           <List
             id="terms-paper"
             label={t('terms.paperDays')}
-            chosen={String(terms.paperDays ?? 0)}
+            value={String(terms.paperDays ?? 0)}
             options={Array.from({ length: termKinds.paperDays.limits.max + 1 }, (_, days) => [
               String(days),
               t('terms.days', { days }),
             ])}
-            onChoose={(days) => onChange(withTerm(terms, 'paperDays', Number(days) || undefined))}
+            onChange={(days) => onChange(withTerm(terms, 'paperDays', Number(days) || undefined))}
           />
         )}
         <AmountField

@@ -69,6 +69,15 @@ test('a page asks again for the same paper when a vote comes back to it', async 
   assert.deepEqual(asked, [asked[0], asked[0]])
 })
 
+test('a tab that slept while it made a paper keeps the one that another tab has drawn', async () => {
+  const stored = {}
+  const page = await open(undefined, { vault: vaultOf(stored), ask: () => undefined })
+  page.draw(1)
+  stored[`ballot.${list.poll}`] = kept
+  await until('the tab has made its paper', () => page.paper(1).state === 'cast')
+  assert.deepEqual(stored[`ballot.${list.poll}`], kept)
+})
+
 test('a page finds its ballot among those that are counted', async () => {
   const { isRight, ballots, counted, proof } = await recount(list)
   assert.deepEqual(

@@ -127,8 +127,8 @@ export class OwnBallots implements Ballots {
       const { pk, key } = await makeBallotKey()
       made[slotOf(member, n)] = { step: 'asked', blinded: await blind(this.#checker, pk), key }
     }
-    // Store them before requesting them, because the server issues them only once.
-    this.#keep(made)
+    // Store them before requesting them, because the server issues them only once. Another tab may have been first.
+    this.#keep(this.#reread()[member] ? {} : made)
     const latest = Math.min(maxDrawMs, (this.#options.vote.electors / papersPerSecond) * 1000)
     setTimeout(() => {
       this.#drawing.delete(member)

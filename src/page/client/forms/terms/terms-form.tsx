@@ -117,6 +117,7 @@ export function TermsForm(props: FormProps): JSX.Element | null {
         />
       )}
       <div class="terms-pair">
+        {!written && (!isDecided || (isCounted && !manner)) && time}
         {isDecided && (
           <MemberPicker
             state={state}
@@ -125,7 +126,6 @@ export function TermsForm(props: FormProps): JSX.Element | null {
             onPick={({ id }) => onChange({ ...terms, barred: [...barred, id] })}
           />
         )}
-        {!written && (!isDecided || (isCounted && !manner)) && time}
       </div>
       {isDecided && (
         <Chosen

@@ -3,7 +3,7 @@ import { codeOf } from '../../db/pool.ts'
 import type { RoomCodec } from '../../hub/nodes/contracts.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { MessageData } from '../model/lines.ts'
-import type { Attendee, Crowd, Departed, Meeting } from '../model/view.ts'
+import type { Attendee, Crowd, Departed, Meeting, Person } from '../model/view.ts'
 import { withAwaited } from '../commands/awaited.ts'
 import { countAssembly, type PackedAssembly, packAssembly, unpackAssembly } from '../assembly/state.ts'
 import type { Answer, Job, JoinJob } from '../commands/jobs.ts'
@@ -34,11 +34,23 @@ type Packed = Pick<Meeting, 'id' | 'name' | 'state' | 'result' | 'lastLine'> & {
   attendees: (Omit<Attendee, 'presence'> & { subscriber: number | null; awayMs: number })[]
   kicked: Departed[]
   /** A node of an earlier release sends none. */
-  sleepers?: Departed[]
+  sleepers?: PackedSleeper[]
   banned: number[]
   crowd: Omit<Crowd, 'speakers'> & { speakers: (readonly [number, { count: number; shownAt: number }])[] }
   poll: PackedPoll | null
   assembly?: PackedAssembly
+}
+
+type PackedSleeper = Person & { admin: boolean }
+
+/** The sleepers who are on the roll or hold a proxy. Somebody who was erased is neither. */
+function packSleepers(meeting: Meeting): PackedSleeper[] {
+  if (!meeting.assembly) return []
+  const { roll, mandates } = meeting.assembly
+  const holders = new Set(Array.from(mandates.values(), ({ holder }) => holder))
+  return Array.from(meeting.departed.values())
+    .filter(({ id }) => isSleeper(meeting, id) && (!roll || roll.has(id) || holders.has(id)))
+    .map(({ id, name, color, admin }) => ({ id, name, color, admin }))
 }
 
 function pack(meeting: Meeting, now: Millis): Packed {
@@ -51,9 +63,7 @@ function pack(meeting: Meeting, now: Millis): Packed {
       awayMs: presence.type === 'away' ? presence.until - now : 0,
     })),
     kicked: Array.from(meeting.departed.values()).filter(({ wasKicked }) => wasKicked),
-    sleepers: assembly
-      ? Array.from(meeting.departed.values()).filter(({ id }) => isSleeper(meeting, id))
-      : [],
+    sleepers: packSleepers(meeting),
     banned: Array.from(banned),
     crowd: { ...crowd, speakers: Array.from(crowd.speakers) },
     poll: poll && packPoll(poll, now),
@@ -80,7 +90,7 @@ function unpack(
     ),
     departed: new Map<number, Departed>([
       ...kicked.map((one) => [one.id, { ...one, lostAt: null }] as const),
-      ...sleepers.map((one) => [one.id, { ...one, lostAt: now, asleepSince: now }] as const),
+      ...sleepers.map((one) => [one.id, { ...one, remote: '', lostAt: now, asleepSince: now }] as const),
     ]),
     banned: new Set(banned),
     crowd: { ...crowd, speakers: new Map(crowd.speakers) },

@@ -3,12 +3,12 @@ import { hasOffice } from '../../../meeting/parts/office/data.ts'
 import { loadPart } from '../kit/part.ts'
 import type { Countersigner, TellerKeys } from '../ballot-box/teller.ts'
 import * as hooks from '../live/hooks.ts'
-import type * as part from '../meeting/parts/ballot.ts'
+import type * as part from '../meeting/parts/teller.ts'
 import type { Poll } from '../live/protocol.ts'
 import type { State } from '../live/state.ts'
 import { sealOf, urnAddress } from './secret.ts'
 
-const load = (): Promise<typeof part> => loadPart<typeof part>('ballot', hooks, () => undefined)
+const load = (): Promise<typeof part> => loadPart<typeof part>('teller', hooks, () => undefined)
 
 /**
  * A teller's state in a vote. The key is `named` if the record lists it as theirs, and `unnamed` if not, in which case

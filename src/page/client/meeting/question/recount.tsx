@@ -191,15 +191,17 @@ function Findings({ poll }: { poll: number }): JSX.Element {
       {found === 'unread' && <Alarm text={t('recount.unread')} />}
       {recount?.isStray && <Alarm text={t('secret.inYourName')} />}
       {recount?.isUnsent && (
-        <Alarm text={t(recount.counted.length > 0 ? 'recount.partly' : 'failed.closed')} />
+        <Alarm
+          text={t(recount.counted.length > 0 ? 'recount.partly' : 'failed.closed', {
+            n: recount.counted.length,
+          })}
+        />
       )}
       {recount?.isRight === false && <Alarm text={t('recount.wrong')} />}
       <p class="hint" role="status">
         {found === null && t('recount.busy')}
-        {recount?.isRight && recount.counted.length > 0 && (
-          <span class="badge">
-            ✓ {t(recount.isUnsent ? 'recount.some' : 'recount.counted', { n: recount.counted.length })}
-          </span>
+        {recount?.isRight && !recount.isUnsent && recount.counted.length > 0 && (
+          <span class="badge">✓ {t('recount.counted', { n: recount.counted.length })}</span>
         )}{' '}
         {recount?.isRight &&
           t(!recount.isWhole ? 'recount.own' : hasHidden ? 'recount.online' : 'recount.same', {

@@ -52,6 +52,11 @@ export function WhoIsMissing({ state, poll, left }: Props): JSX.Element | null {
   const unnamed = missing.count - missing.people.length
   return (
     <div class="desk-missing" style={style}>
+      {missing.people.some((one) => reasonOf(one) === 'lost') && (
+        <p class="desk-warning">
+          {t('asleep.unlock')} {t('voting.waitsForLost')}
+        </p>
+      )}
       <b>{t('voting.missing')}</b>
       <ul>{rowsOf(missing.people.slice(0, fewNames))}</ul>
       {missing.count > fewNames && (
@@ -62,11 +67,6 @@ export function WhoIsMissing({ state, poll, left }: Props): JSX.Element | null {
             {unnamed > 0 && <li>{t('voting.others', { n: unnamed })}</li>}
           </ul>
         </details>
-      )}
-      {missing.people.some((one) => reasonOf(one) === 'lost') && (
-        <p class="desk-warning">
-          {t('asleep.unlock')} {t('voting.waitsForLost')}
-        </p>
       )}
     </div>
   )

@@ -3,7 +3,7 @@
 
 import type { Minutes, MinutesFacts } from './facts.ts'
 
-export const currentEdition = 3
+export const currentEdition = 4
 
 type Signs = Pick<MinutesFacts, 'edition' | 'standings' | 'acts'> & Pick<Minutes, 'wasApprovedInFull'>
 
@@ -13,6 +13,7 @@ const since060 = ({ edition }: Signs): boolean => edition !== undefined
 const withActs = ({ acts }: Signs): boolean => acts !== undefined
 const withStandings = ({ standings }: Signs): boolean => standings !== undefined
 const since070 = ({ edition }: Signs): boolean => (edition ?? 0) >= 3
+const since080 = ({ edition }: Signs): boolean => (edition ?? 0) >= 4
 
 /** What newer minutes state and older ones do not, each with the minutes for which it holds. */
 const differences = {
@@ -67,6 +68,9 @@ const differences = {
   countsPapersForSeats: since070,
   givesAttendanceInExtracts: since070,
   ordersStepsBeforeJointVote: since070,
+
+  /** A side question was added under the item that was under way. Before, it was on no item. */
+  placesSideQuestions: since080,
 }
 
 export type Edition = Readonly<Record<keyof typeof differences, boolean>>

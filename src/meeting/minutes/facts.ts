@@ -310,7 +310,7 @@ export const formats = [
 export type MinutesFacts = {
   format: (typeof formats)[number]
   /** The rules by which the short minutes choose what to state. Older minutes lack it, and so keep their statements. */
-  edition?: 2 | 3
+  edition?: 2 | 3 | 4
   /** The version increases each time the meeting finishes. `previous` is the SHA-256 of the prior version. */
   version: number
   previous: string | null

@@ -14,6 +14,8 @@ export type Vote = Readonly<{
   number: string
   /** The item that it was put on, or during. */
   item: MinutesItem | undefined
+  /** The number of the item that was under way, if it names none itself. */
+  addedUnder?: string | undefined
   /** Whether it stands, and has put that item itself: not a part of it, other words or a side question. */
   isOnWhole: boolean
   /** Those of its several items that its count has carried. */
@@ -47,6 +49,7 @@ export function votesOf(facts: MinutesFacts): Vote[] {
   const numbers = new Map(polls.map(({ id, decision }) => [id, decision?.number]))
   const byId = new Map(items.map((item) => [item.id, item]))
   const standings = new Map(standingsOf(facts).votes.map((vote) => [vote.poll, vote]))
+  const { placesSideQuestions, omitsReplacedWords } = editionOf(facts)
   let census = opening
   const votes = polls.map((poll, n): Vote => {
     const { decision, item, standing } = poll
@@ -63,6 +66,7 @@ export function votesOf(facts: MinutesFacts): Vote[] {
       poll,
       number: decision ? `${decision.number}` : `${n + 1}${taken.has(n + 1) ? 'a' : ''}`,
       item: byId.get(item ?? standing?.during ?? -1),
+      addedUnder: placesSideQuestions && item === null ? byId.get(standing?.during ?? -1)?.label : undefined,
       isOnWhole: decided.length > 0 && !decision?.items && !decision?.wordings,
       carriedItems: (decision?.items ?? []).flatMap((id, place) =>
         decision?.outcome && carriesPlace({ ...decision.outcome, kind: decision.kind }, place)
@@ -85,7 +89,7 @@ export function votesOf(facts: MinutesFacts): Vote[] {
       restated: facts.restated?.decisions[poll.id],
     }
   })
-  return editionOf(facts).omitsReplacedWords ? votes.map(withWordsLeft) : votes
+  return omitsReplacedWords ? votes.map(withWordsLeft) : votes
 }
 
 /** An item with the title under which a vote has put it. What was decided never goes by a restated one. */

@@ -105,6 +105,8 @@ export const ordinaryMeetings: Record<string, OrdinaryMeeting> = {
     title: 'Annual general meeting',
     agenda: [election('Election of the committee')],
     async hold(meeting) {
+      const side = { purpose: 'side', item: null, question: 'To elect only one captain.' }
+      await agree(meeting, 'Election of the committee', side)
       for (const office of ['Treasurer', 'Captain'])
         await meeting.add(election(office), 'Election of the committee')
       await meeting.declare(

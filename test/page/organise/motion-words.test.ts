@@ -38,7 +38,7 @@ test('a motion’s words, from the pasted line to the first page', { skip: noChr
     })
   })
 
-  await t.test('the table’s form shows a majority that a title suggests, and takes another', async (t) => {
+  await t.test('the table’s form guesses no majority, and takes a chosen one', async (t) => {
     const page = await club.visit(t, browser, 'table', { viewport: laptop })
     await write(field(page, 'Date and time'), '2020-12-10T19:30')
     await chooseIn(page, /^Chaired by/, 'Ada')
@@ -46,12 +46,11 @@ test('a motion’s words, from the pasted line to the first page', { skip: noChr
       page.getByLabel('Agenda, one item'),
       '1. Rule change\nThat we recommend rule 5 to the AGM.\n2. Merger\n2.1 Terms',
     )
-    await scrollAndPress(radio(page, 'Yes: two thirds').last())
     await scrollAndPress(radio(page, 'Several motions'))
     await chooseRow(page, 'Rule change')
     const majority = page.getByLabel('Majority for “Rule change”')
-    assert.equal(await majority.inputValue(), 'statutes')
-    await button(page, '2.1 Terms Motion · two thirds').waitFor()
+    assert.equal(await majority.inputValue(), '')
+    await button(page, '2.1 Terms Motion').waitFor()
     await majority.scrollIntoViewIfNeeded()
     await assertInSight(majority)
     await majority.selectOption('ordinary')

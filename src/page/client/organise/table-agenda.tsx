@@ -72,7 +72,7 @@ export function useTableAgenda(
   matters: readonly OpenItem[],
   majorities: Rules['majorities'],
 ): TableAgenda {
-  const agenda = usePastedAgenda(text, corrections, majorities)
+  const agenda = usePastedAgenda(text, corrections)
   const { items } = agenda
   const mainItems = items.filter(({ level }) => level === 1)
   const end = mainItems.find(({ title }) => isLastBusiness(title))?.line ?? Number.MAX_SAFE_INTEGER

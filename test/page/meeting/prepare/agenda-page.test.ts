@@ -54,17 +54,15 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await typeIn(chair.getByLabel('To be resolved'), 'That the subscription be £75.')
     await lookAt(chair, 'agenda-paste-wording')
     // The button leads to each question that has no answer yet.
-    for (const answer of ['Yes: two thirds', 'One motion']) {
-      await scrollAndPress(button(chair, 'Add 6 items'))
-      await press(radio(chair, answer))
-    }
+    await scrollAndPress(button(chair, 'Add 6 items'))
+    await press(radio(chair, 'One motion'))
     await scrollAndPress(button(chair, 'Add 6 items'))
     await chair.getByRole('table', { name: 'Agenda' }).waitFor()
     const stored = await sql`
       select text, background, draft ->> 'majority' majority from plenum.item where meeting_id = ${meeting.id} and kind = 'motion' order by id`
     assert.deepEqual(stored.map(Object.values), [
       ['That the subscription be £75.', 'The last rise was in 2021.', null],
-      ['That in Rule 9 “white” be replaced by “club colours”.', null, 'statutes'],
+      ['That in Rule 9 “white” be replaced by “club colours”.', null, null],
       ['Approval of\na) the accounts\nb) the budget', null, null],
     ])
   })
@@ -179,24 +177,22 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     assert.equal(await chair.locator('.agenda-preview .quoted').innerText(), 'That they be raised.')
   })
 
-  test('the preview shows each motion’s majority, asks where it is unsure, and keeps the answer', async (t) => {
-    const { chair } = await begin(t)
+  test('the preview guesses no majority, and keeps one that is chosen', async (t) => {
+    const { chair, meeting } = await begin(t)
     await press(button(chair, 'Write the agenda'))
-    await chair.keyboard.insertText(
-      '1. Änderung von § 5 der Satzung\n2. Amendment to Rule 4\n3. To elect the committee',
-    )
-    const unsure = chair.locator('.doubt.open', { hasText: 'Does this change the club rules?' })
-    await unsure.waitFor()
-    await button(chair, '1 Änderung von § 5 der Satzung Motion · two thirds').waitFor()
+    await chair.keyboard.insertText('1. Änderung von § 5 der Satzung\n2. Amendment to Rule 4')
+    await button(chair, '1 Änderung von § 5 der Satzung Motion').waitFor()
+    await chooseRow(chair, 'Rule 4')
+    await chair.getByLabel('Majority for').selectOption('statutes')
+    await button(chair, '2 Amendment to Rule 4 Motion · two thirds').waitFor()
     await lookAt(chair, 'agenda-paste-majorities')
-    await scrollAndPress(radio(chair, 'No'))
-    await unsure.waitFor({ state: 'detached' })
-    await press(button(chair, 'Add 3 items'))
-    await assertRows(chair, [
-      '1 Änderung von § 5 der Satzung Motion two thirds',
-      '2 Amendment to Rule 4 Motion more than half',
-      '3 To elect the committee Election: 1 seat, 0 names most votes',
-    ])
+    await scrollAndPress(button(chair, 'Add 2 items'))
+    await chair.getByRole('table', { name: 'Agenda' }).waitFor()
+    const stored = await sql`select draft from plenum.item where meeting_id = ${meeting.id} order by id`
+    assert.deepEqual(
+      stored.map(({ draft }) => draft?.majority),
+      [undefined, 'statutes'],
+    )
   })
 
   test('an item becomes a motion or a secret election without scrolling, and Cancel keeps nothing', async (t) => {

@@ -53,7 +53,7 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
   const isPending = state.meeting?.state === 'pending'
   const mayReplace = isPending && agenda.some(({ proposed }) => !proposed)
   const replace = wantsReplace && mayReplace
-  const pasted = usePastedAgenda(text, draft.field('corrections'), majorities, replace ? agenda : [])
+  const pasted = usePastedAgenda(text, draft.field('corrections'), replace ? agenda : [])
   const { items } = pasted
   const offered = isPending ? wordingOf(text, pasted) : null
   const wording = keepsWording ? offered : null

@@ -55,11 +55,10 @@ export const bytesOf = (items: readonly PastedItem[], more?: object): number =>
 export function usePastedAgenda(
   text: string,
   [corrections, setCorrections]: DraftField<Corrections>,
-  majorities: object,
   replaced: readonly ItemData[] = [],
 ): PastedAgenda {
   const reading = useMemo(() => understand(text), [text])
-  const { lines, items } = correctedAgenda(reading.lines, corrections, majorities, replaced)
+  const { lines, items } = correctedAgenda(reading.lines, corrections, replaced)
   return {
     invitation: reading.invitation,
     lines,

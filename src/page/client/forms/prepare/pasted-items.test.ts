@@ -6,10 +6,9 @@ import { randomAgenda } from '../../../../../test/support/random-agenda.ts'
 import { readInvitation } from '../../../../meeting/parts/agenda/invitation/invitation.ts'
 import { correctedAgenda, keyedLines, sentFields } from './pasted-items.ts'
 
-const majorities = { ordinary: {}, statutes: {}, dissolution: {} }
 const file = (name: string) => readFileSync(`test/files/motions/${name}.txt`, 'utf8')
-const read = (text: string, corrections = {}, rules = majorities) =>
-  correctedAgenda(keyedLines(text, readInvitation(text)), corrections, rules)
+const read = (text: string, corrections = {}) =>
+  correctedAgenda(keyedLines(text, readInvitation(text)), corrections)
 const around = (lines: string) => `1. Welcome\n2. ${lines}\n3. AOB`
 const between = (text: string, corrections = {}) => read(text, corrections).items.slice(1, -1)
 const wordsOf = (text: string, corrections = {}) =>
@@ -129,17 +128,13 @@ test('each label begins a motion, and none of them is a clause', () => {
   const [first, further] = between(
     around('Motion: That we change the constitution.\nMotion: That we print it.'),
   )
-  assert.deepEqual(
-    [first.kind, first.majority, further.doubt],
-    ['motion', 'statutes', { about: 'above', majority: 'statutes' }],
-  )
+  assert.equal(first.kind, 'motion')
   assert.deepEqual(sentFields(further), {
     title: 'That we print it.',
     text: '',
     kind: 'motion',
     level: 2,
     relation: 'independent',
-    majority: 'ordinary',
   })
 })
 
@@ -148,29 +143,26 @@ test('lettered lines are one motion until somebody says that they are several', 
   const [{ key, asksOf }, ...others] = between(text)
   assert.deepEqual([asksOf, others], ['motion', []])
   assert.deepEqual(
-    between(text, { [key]: { isSeveral: true } }).map(({ kind, text, majority }) => [kind, text, majority]),
+    between(text, { [key]: { isSeveral: true } }).map(({ kind, text }) => [kind, text]),
     [
-      ['other', '', 'statutes'],
-      ['motion', 'Juniors vote', 'statutes'],
-      ['motion', 'Guests speak', 'statutes'],
+      ['other', ''],
+      ['motion', 'Juniors vote'],
+      ['motion', 'Guests speak'],
     ],
   )
   assert.equal(between(around('Motion to mow\nReasons:\na) Moss\nb) Weeds'))[0].asksOf, undefined)
 })
 
-test('a motion that names the rules, or closing, is asked about if the rules know a second majority', () => {
-  const doubts = (text: string, rules) =>
-    read(text, {}, rules).items.flatMap(({ doubt }) => doubt?.majority ?? [])
-  assert.deepEqual(doubts(file('club-rules')), [
-    'statutes',
-    'statutes',
-    'statutes',
-    'statutes',
-    'dissolution',
-  ])
-  assert.deepEqual(doubts(around('Dress\nMotion: That Rule 9 be struck.')), ['statutes'])
-  assert.deepEqual(doubts(around('Motion to close the bar')), [])
-  assert.deepEqual(doubts(file('club-rules'), { ordinary: {} }), [])
+test('a pasted item has a majority only if somebody has chosen one', () => {
+  const text = around('Change of the constitution')
+  const sent = (choice) => sentFields(between(text, { '1 Change of the constitution': choice })[0]).majority
+  assert.deepEqual(
+    read(file('club-rules')).items.filter(({ majority }) => majority),
+    [],
+  )
+  assert.equal(sent({}), undefined)
+  assert.equal(sent({ majority: 'statutes' }), 'statutes')
+  assert.equal(sent({ majority: 'statutes', kind: 'report' }), undefined)
 })
 
 test('offices keep their numbers, and lines that may be offices are asked about', () => {

@@ -5,9 +5,7 @@ import type { Invitation } from '../../../../meeting/parts/agenda/invitation/inv
 import { itemsOf, withGuesses } from '../../../../meeting/parts/agenda/invitation/levels.ts'
 import { outlineOf } from '../../../../meeting/parts/agenda/invitation/outline.ts'
 import { pairUp } from '../../../../meeting/parts/agenda/invitation/replace.ts'
-import { parentIndexes } from '../../../../meeting/parts/agenda/tree.ts'
-import { guess, type Kind, majorityOn } from '../../../../meeting/voting/item-kinds.ts'
-import { type MajorityDoubt, majorityDoubt } from '../../../../meeting/voting/majority-doubt.ts'
+import type { Kind } from '../../../../meeting/voting/item-kinds.ts'
 import { withLastText } from './pasted-end.ts'
 import { type Choices, type PastedLine, placeLines } from './pasted-lines.ts'
 import { motionWords, titleFrom, type Words } from './pasted-words.ts'
@@ -28,10 +26,8 @@ export type PastedItem = PastedLine &
     typed: Words
     /** The item of the agenda that stays in its place, with its kind and its terms. */
     twin: ItemData | undefined
+    /** Empty unless somebody has chosen one. */
     majority: string
-    /** Set if the majority has to be stored, as it does not follow from titles. */
-    isOwnMajority: boolean
-    doubt: MajorityDoubt | null
   }>
 
 export function keyedLines(text: string, invitation: Invitation): PastedLine[] {
@@ -70,29 +66,14 @@ function edited(read: Words, correction: Correction): Words {
 
 const titleOf = ({ title, text }: Words): string => title.trim() || titleFrom(text)
 
-/** A motion follows the majority of its heading. Under another motion it is a further decision, which has its own. */
-function termsOf(
-  item: Words & { kind: Kind },
-  above: PastedItem | undefined,
-  chosen: string | undefined,
-  majorities: object,
-): Pick<PastedItem, 'majority' | 'isOwnMajority' | 'doubt'> {
-  const isFurther = item.kind === 'motion' && above?.kind === 'motion'
-  const inherited = above?.majority ?? 'ordinary'
-  const titled = majorityOn(guess(item).matter, majorities)
-  const underSpecial = isFurther && !titled ? ({ about: 'above', majority: inherited } as const) : null
-  return {
-    majority: chosen ?? titled ?? (isFurther ? 'ordinary' : inherited),
-    isOwnMajority: item.kind !== 'election' && (chosen !== undefined || isFurther),
-    doubt: inherited === 'ordinary' ? majorityDoubt(item, majorities) : underSpecial,
-  }
-}
+/** A heading passes its majority to the motions below it. */
+export const takesMajority = ({ kind, isHeading = false }: PastedLine): boolean =>
+  kind === 'motion' || isHeading
 
 /** `replaced` is the agenda that these items are to replace. */
 export function correctedAgenda(
   pasted: readonly PastedLine[],
   corrections: Corrections,
-  majorities: object,
   replaced: readonly ItemData[] = [],
 ): { lines: PastedLine[]; items: PastedItem[] } {
   const lines = placeLines(pasted, ({ key, title }) => ({
@@ -108,17 +89,15 @@ export function correctedAgenda(
     replaced,
     guessed.map((item) => ({ ...item, title: titleOf(readWords(item, item.kind)) })),
   )
-  const parents = parentIndexes(guessed)
-  const items: PastedItem[] = []
-  for (const [at, item] of guessed.entries()) {
+  const items = guessed.map((item, at): PastedItem => {
     const twin = twins[at]
     const correction = corrections[item.key] ?? {}
     const kind = twin && twin.kind !== 'amendment' ? twin.kind : item.kind
     const read = wordsBeside(twin, readWords(item, kind))
     const typed = edited(read, correction)
     const worded = { ...item, ...typed, title: titleOf(typed) || item.title, kind, read, typed, twin }
-    items.push({ ...worded, ...termsOf(worded, items[parents[at] ?? -1], correction.majority, majorities) })
-  }
+    return { ...worded, majority: takesMajority(worded) ? (correction.majority ?? '') : '' }
+  })
   return { lines, items }
 }
 
@@ -133,6 +112,6 @@ export function sentFields(item: PastedItem): SentItem {
     ...{ title, text: isOneLine ? '' : text, kind, level },
     ...(background !== (twin?.background ?? '') && { background }),
     ...(kind === 'motion' && level > 1 && !twin && { relation: 'independent' }),
-    ...(item.isOwnMajority && { majority }),
+    ...(majority !== '' && { majority }),
   }
 }

@@ -6,14 +6,14 @@ import { namesMover } from '../../../../meeting/parts/agenda/invitation/labels.t
 import { isSameNumber } from '../../../../meeting/parts/agenda/invitation/levels.ts'
 import type { Place } from '../../../../meeting/parts/agenda/invitation/outline.ts'
 import { maxLevels } from '../../../../meeting/parts/agenda/tree.ts'
-import { Doubt, DoubtOnMajority } from '../rules/doubt.tsx'
 import { List } from '../choice-fields.tsx'
 import { TextField } from '../rules/fields.tsx'
 import { majorityName, shareName } from '../rules/rules-words.ts'
 import { t } from '../rules/texts.ts'
 import { kinds } from './kinds.ts'
 import type { PastedAgenda } from './pasted-agenda.ts'
-import type { PastedItem } from './pasted-items.ts'
+import { Doubt } from './pasted-doubt.tsx'
+import { type PastedItem, takesMajority } from './pasted-items.ts'
 import { type Words, wordsBelowTitle } from './pasted-words.ts'
 
 type RowProps = Readonly<{
@@ -23,9 +23,6 @@ type RowProps = Readonly<{
   /** The words that stand in place of its kind, if that cannot be chosen. */
   fixedKind: string | undefined
 }>
-
-const hasMajority = ({ kind, majority }: PastedItem): boolean =>
-  kind === 'motion' || (kind === 'other' && majority !== 'ordinary')
 
 function WordFields({ agenda, item }: RowProps): JSX.Element {
   const { key, kind, read, typed } = item
@@ -86,15 +83,17 @@ function Controls(props: RowProps): JSX.Element {
           onChange={(kind) => agenda.correct(key, { kind })}
         />
       )}
-      {!fixedKind && hasMajority(item) && (
+      {!fixedKind && takesMajority(item) && Object.keys(majorities).length > 1 && (
         <List
           label={t('paste.majorityOf', { title })}
           isLabelHidden
           value={item.majority}
-          options={Object.entries(majorities).map(([name, one]) => [
-            name,
-            `${majorityName(name)}: ${shareName(one)}`,
-          ])}
+          options={[
+            ['', t('paste.noMajority')],
+            ...Object.entries(majorities).map(
+              ([name, one]) => [name, `${majorityName(name)}: ${shareName(one)}`] as const,
+            ),
+          ]}
           onChange={(majority) => agenda.correct(key, { majority })}
         />
       )}
@@ -130,9 +129,9 @@ function DoubtOnWording({ agenda, item }: Pick<RowProps, 'agenda' | 'item'>): JS
   )
 }
 
-function Doubts({ agenda, item, majorities, fixedKind }: RowProps): JSX.Element {
-  const { key, kind, asksOf, doubt } = item
-  const { isSeveral, majority } = agenda.corrections[key] ?? {}
+function Doubts({ agenda, item }: RowProps): JSX.Element {
+  const { key, kind, asksOf } = item
+  const { isSeveral } = agenda.corrections[key] ?? {}
   return (
     <>
       {kind === 'motion' && !asksOf && <DoubtOnWording agenda={agenda} item={item} />}
@@ -148,23 +147,13 @@ function Doubts({ agenda, item, majorities, fixedKind }: RowProps): JSX.Element 
           onAnswer={(answer) => agenda.correct(key, { isSeveral: answer })}
         />
       )}
-      {!fixedKind && (
-        <DoubtOnMajority
-          {...{ doubt, majorities }}
-          value={majority}
-          isRequired={kind === 'motion'}
-          onAnswer={(answer) =>
-            agenda.correct(key, { majority: answer, ...(answer !== 'ordinary' && { kind: 'motion' }) })
-          }
-        />
-      )}
     </>
   )
 }
 
 /** Such as "Motion · two thirds". */
 function summaryOf({ item, majorities }: RowProps): string {
-  const needed = hasMajority(item) && majorities[item.majority]
+  const needed = majorities[item.majority]
   return [item.kind !== 'other' && t(`kind.${item.kind}`), needed && shareName(needed)]
     .filter(Boolean)
     .join(' · ')

@@ -19,13 +19,18 @@ function addressOf(file: string, times: number): string {
   return `${location.origin}${location.pathname}?file=${file}${again && `&${again}`}`
 }
 
-/** Has the browser fetch a file without running it. One that cannot do so fetches it when it is imported. */
+const textsOf = (name: string): string | undefined =>
+  PAGE_FILES.withTexts.includes(name)
+    ? PAGE_FILES.textList?.replace('.js', `-${name}-${readersLanguage()}.js`)
+    : undefined
+
+/** Has the browser fetch a part and its texts without running them. One that cannot do so fetches them when they are imported. */
 export function preload(name: string): void {
-  const file = PAGE_FILES.parts[name]
-  if (file === undefined || imports.has(file)) return
-  document.head.append(
-    Object.assign(document.createElement('link'), { rel: 'modulepreload', href: addressOf(file, 0) }),
-  )
+  for (const file of [textsOf(name), PAGE_FILES.parts[name]])
+    if (file !== undefined && !imports.has(file))
+      document.head.append(
+        Object.assign(document.createElement('link'), { rel: 'modulepreload', href: addressOf(file, 0) }),
+      )
 }
 
 /** Each file is imported once: from another address it would be another module. */
@@ -38,8 +43,7 @@ export const importPart = (name: string, failed: OnFailure): Promise<unknown> =>
 
 /** Imports the texts of a part or of the `page`, in the reader's language. */
 export async function importTexts(name: string, failed: OnFailure): Promise<void> {
-  if (PAGE_FILES.withTexts.includes(name))
-    await importFile(PAGE_FILES.textList?.replace('.js', `-${name}-${readersLanguage()}.js`), failed)
+  await importFile(textsOf(name), failed)
 }
 
 /**

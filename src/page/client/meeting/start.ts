@@ -1,4 +1,4 @@
-import { preload, readersLanguage } from '../kit/files.ts'
+import { preload } from '../kit/files.ts'
 import { replaceAddress } from '../kit/tab.ts'
 import { localDay } from '../kit/talk/log.ts'
 import { openVault } from '../kit/vault.ts'
@@ -22,5 +22,5 @@ client.start()
 if (location.hash === '#invited') {
   replaceAddress(location.pathname + location.search)
   // The page's own texts are needed first.
-  queueMicrotask(() => [`assembly.${readersLanguage()}`, 'assembly'].forEach(preload))
+  queueMicrotask(() => preload('assembly'))
 }

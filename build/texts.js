@@ -9,11 +9,16 @@ const english = /(^|[\\/])src[\\/]texts[\\/]en[\\/][\w-]+\.json$/
 
 export const languages = Object.keys(read(`${folder}/languages.json`))
 
+/** In some languages the plural form `one` also takes 0 or 21, for which an English "One vote" would be false. */
+const withExactOne = (message) =>
+  message.includes('=1 {') ? message : message.replaceAll(/(?<=plural, |\} )one \{/g, '=1 {')
+
 /** A catalogue's messages in a language. Where a translation lacks one, it is the English. */
-export const messagesOf = (language, name) => ({
-  ...read(`${folder}/en/${name}.json`),
-  ...read(`${folder}/${language}/${name}.json`),
-})
+export function messagesOf(language, name) {
+  const own = read(`${folder}/${language}/${name}.json`)
+  const source = Object.entries(read(`${folder}/en/${name}.json`))
+  return Object.fromEntries(source.map(([key, message]) => [key, own[key] ?? withExactOne(message)]))
+}
 
 /** For pages: an English file becomes its name (client/kit/texts.ts), and the parser of messages stays out. */
 export const cataloguesByName = {
@@ -60,7 +65,7 @@ export async function buildTranslations() {
   const names = onServer()
   const packed = {}
   for (const language of languages.slice(1)) {
-    const catalogues = names.map((name) => [name, read(`${folder}/${language}/${name}.json`)])
+    const catalogues = names.map((name) => [name, messagesOf(language, name)])
     packed[language] = await packText(`texts ${language}`, JSON.stringify(Object.fromEntries(catalogues)))
   }
   return packed

@@ -3,9 +3,13 @@ import { readSettings, storeSettings } from '../src/association/settings.ts'
 import type { Language } from '../src/texts/languages.ts'
 import words from './words.json' with { type: 'json' }
 
+const rows: readonly Partial<Record<Language, string>>[] = words
+
 /** Gives one of the sample's texts in a language, whichever it is in now. Any other text stays as it is. */
-export const inLanguage = (language: Language, text: string): string =>
-  words.find((row) => Object.values(row).includes(text))?.[language] ?? text
+export function inLanguage(language: Language, text: string): string {
+  const row = rows.find((one) => Object.values(one).includes(text))
+  return row?.[language] ?? row?.en ?? text
+}
 
 /** Gives a text of the sample in the language that its club speaks now. */
 export type Say = (text: string) => string

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import compile from 'icu-minify/compile'
-import { languages } from './languages.ts'
+import { completeLanguages, languages } from './languages.ts'
 import type { Catalogue } from './texts.ts'
 
 const folder = new URL('./', import.meta.url)
@@ -49,7 +49,7 @@ function missingForms(language: string, { type, branches }: Argument): string[] 
 }
 
 function faultsOf(language: string, english: string | undefined, message: string | undefined): string[] {
-  if (message === undefined) return ['is missing']
+  if (message === undefined) return completeLanguages.some((one) => one === language) ? ['is missing'] : []
   if (english === undefined) return ['is not in English']
   if (message.trim() === '' && english.trim() !== '') return ['is empty']
   try {
@@ -81,14 +81,19 @@ test('every language has the messages of the English, with their arguments and i
     await t.test(file, () => {
       const english = read('en', file)
       const faults = languages.flatMap((language) => {
-        if (!filesOf(language).includes(file)) return `${language}/${file} is missing`
-        const own = read(language, file)
+        const own = filesOf(language).includes(file) ? read(language, file) : {}
         return Object.keys({ ...english, ...own }).flatMap((key) =>
           faultsOf(language, english[key], own[key]).map((fault) => `${language}/${file}: ${key} ${fault}`),
         )
       })
       assert.deepEqual(faults, [])
     })
+})
+
+test('only a further language may leave messages out', () => {
+  assert.deepEqual(faultsOf('sv', 'Yes', undefined), ['is missing'])
+  assert.deepEqual(faultsOf('nl', 'Yes', undefined), [])
+  assert.deepEqual(faultsOf('nl', 'Yes', ''), ['is empty'])
 })
 
 test('a translator’s mistakes are named', () => {

@@ -8,6 +8,9 @@ export const languageNames: Readonly<Record<Language, string>> = names
 /** English comes first: it is the source of the others, and what a reader of none of them gets. */
 export const languages = Object.keys(names) as [Language, ...Language[]]
 
+/** These have every message. Any other language may be partial, and shows English where it lacks one. */
+export const completeLanguages: readonly Language[] = ['en', 'de', 'fr', 'sv', 'es']
+
 /** Returns the reader's first language that Plenum speaks, ignoring regions, or else English. */
 export function languageOf(wanted: readonly string[]): Language {
   for (const tag of wanted) {

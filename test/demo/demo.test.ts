@@ -25,7 +25,7 @@ import { currentRuntime } from '../support/server.ts'
 import { until } from '../support/until.ts'
 import { agenda, pastAgenda } from '../../demo/agenda.ts'
 import { inLanguage } from '../../demo/language.ts'
-import { languages } from '../../src/texts/languages.ts'
+import { completeLanguages } from '../../src/texts/languages.ts'
 
 // Tests `npm start` without its build.
 
@@ -254,7 +254,7 @@ suite('the demo', { skip }, () => {
       ],
     )
     for (const text of [...texts, ...people.map(({ greeting }) => greeting)].filter(Boolean))
-      for (const language of languages.filter((one) => one !== 'en'))
+      for (const language of completeLanguages.filter((one) => one !== 'en'))
         assert.notEqual(inLanguage(language, text), text)
   })
 

@@ -6,7 +6,7 @@ import * as v from 'valibot'
 import { column, read, today } from '../../../test/support/lists.ts'
 import { Random, seed } from '../../../test/support/random.ts'
 import { byteOrderMark, row } from '../../edge/files/csv.ts'
-import { languages } from '../../texts/languages.ts'
+import { completeLanguages } from '../../texts/languages.ts'
 import { line } from '../fields.ts'
 import { guessLayout } from '../list/layout.ts'
 import { particulars } from '../list/member-fields.ts'
@@ -143,7 +143,7 @@ test('whatever members are stored, their table is imported unchanged', () => {
 })
 
 test('Plenum’s own names for its columns are recognised in every language', () => {
-  for (const texts of languages.map(textsOf)) {
+  for (const texts of completeLanguages.map(textsOf)) {
     // A list has the whole name, or its parts.
     for (const lacking of [['name'], ['first', 'middle', 'last']]) {
       const used = roles.filter((role) => !lacking.includes(role))
@@ -165,7 +165,7 @@ test('a list under Plenum’s own names comes back unchanged, in every language'
     sv: ['ja', 'nej'],
     es: ['sí', 'no'],
   }
-  for (const language of languages)
+  for (const language of completeLanguages)
     for (let round = 0; round < 30; round++) {
       const texts = textsOf(language)
       const members = membersOf(random, () => random.pick(people)).map((one) => ({

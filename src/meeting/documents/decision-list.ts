@@ -154,7 +154,8 @@ export const sharedNotesFor = (
   sql: ISql,
   reader: 'member' | 'public',
   language: Language,
-): PendingQuery<Row[]> => sql`d.worded -> 'shared' -> ${reader}::text -> ${language}::text`
+): PendingQuery<Row[]> =>
+  sql`coalesce(d.worded -> 'shared' -> ${reader}::text -> ${language}::text, d.worded -> 'shared' -> ${reader}::text -> 'en')`
 
 /** SQL for the subject of decision `d` with its headings. */
 export const decisionName = (sql: ISql): PendingQuery<Row[]> => sql`coalesce(d.worded ->> 'name', d.subject)`

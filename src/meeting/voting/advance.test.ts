@@ -8,7 +8,7 @@ import { PureMeeting } from '../../../test/support/pure-meeting.ts'
 import { attendeeOf } from '../../../test/support/view.ts'
 import { onEachName } from './uncontested.ts'
 import { translation } from '../../texts/files.ts'
-import { languages } from '../../texts/languages.ts'
+import { completeLanguages } from '../../texts/languages.ts'
 import { presets } from '../assembly/presets.ts'
 
 const french = presets['fr-copro'].advance
@@ -256,7 +256,7 @@ test('marks follow their names into another order, and into a run-off if the rul
 })
 
 test('the usual words of each desk ask the same, and no other words do, whatever the rule for amendments', () => {
-  for (const language of languages) {
+  for (const language of completeLanguages) {
     const desk = translation(language, 'desk')
     const question = formTextsIn(language)('usual', { title: 'Roof' })
     const answers = roles.map((role) => desk[`answer.${role}`])

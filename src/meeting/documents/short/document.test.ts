@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { test } from 'node:test'
 import { minutesOf } from '../../../../test/support/minutes-sample.ts'
-import { type Language, languages } from '../../../texts/languages.ts'
+import { type Language, completeLanguages } from '../../../texts/languages.ts'
 import { usualTerms } from '../../long/data.ts'
 import { textOf } from '../minutes/text.ts'
 import { minutesTexts } from '../minutes/wording.ts'
@@ -16,7 +16,7 @@ function print(changes: object, language: Language = 'en'): string {
 }
 
 test('the short minutes have the expected text in each language', async () => {
-  for (const language of languages)
+  for (const language of completeLanguages)
     assert.equal(
       print({}, language),
       await readFile(new URL(`golden/${language}.txt`, import.meta.url), 'utf8'),

@@ -26,6 +26,10 @@ import { Warnings } from '../ballot/warnings.tsx'
 import { timeOf } from './times.ts'
 import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 
+/** A decision may have been worded before the reader's language was added. */
+const inReadersLanguage = <Value,>(worded: Readonly<Record<string, Value>> = {}): Value | undefined =>
+  worded[t.language] ?? worded['en']
+
 type OverviewProps = VoteProps & {
   rows: readonly Row[]
   signed: Signed
@@ -93,8 +97,8 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
             )}
             {result && (
               <Warnings
-                warnings={data.warnings?.[result.poll]?.[t.language] ?? []}
-                remark={data.actRemarks?.[result.poll]?.[t.language]}
+                warnings={inReadersLanguage(data.warnings?.[result.poll]) ?? []}
+                remark={inReadersLanguage(data.actRemarks?.[result.poll])}
               />
             )}
             {isBefore && question.nominees ? (

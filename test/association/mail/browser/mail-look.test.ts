@@ -3,7 +3,7 @@ import { after, test } from 'node:test'
 import { overHalfOfAll } from '../../../../src/meeting/long/presets.ts'
 import { mailOrganisers } from '../../../../src/secretariat/memos.ts'
 import { usualRules } from '../../../../src/meeting/voting/usual-rules.ts'
-import { languages } from '../../../../src/texts/languages.ts'
+import { completeLanguages } from '../../../../src/texts/languages.ts'
 import { openAssociation } from '../../../support/association.ts'
 import { assertAccessible, launchChromium, noChromium, picture } from '../../../support/browser.ts'
 import { makeElection, tellersOf } from '../../../support/election.ts'
@@ -51,7 +51,7 @@ test(
       plan,
       terms: { majority: overHalfOfAll, hasComments: true },
     })
-    for (const language of [...languages.filter((one) => one !== 'en'), 'en']) {
+    for (const language of [...completeLanguages.filter((one) => one !== 'en'), 'en']) {
       await club.ok('PUT', '/association', { name: 'History Society', language, zone: 'Europe/London' })
       await invite(vote.id, `vote-${language}`)
     }

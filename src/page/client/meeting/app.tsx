@@ -21,7 +21,6 @@ import { Gone } from './gone.tsx'
 import { backEvent, useKept, useTools } from '../live/hooks.ts'
 import { MemberFrame } from './member-frame.tsx'
 import { PendingView } from './pending-view.tsx'
-import { PeopleView } from './people-view.tsx'
 import { lastSaid } from '../kit/talk/log.ts'
 import { finishedCode } from '../live/protocol.ts'
 import type { Draft, Person } from '../live/protocol.ts'
@@ -292,15 +291,17 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
               ) : (
                 <section aria-label={t('present')}>
                   <Contained>
-                    <PeopleView
-                      people={people}
-                      here={state.here}
-                      present={state.present}
-                      admins={admins}
-                      you={you?.id ?? null}
-                      voted={poll?.voted ?? null}
-                      onRemove={chair && phase.type === 'in' ? askKick : null}
-                    />
+                    {polls && (
+                      <polls.PeopleView
+                        people={people}
+                        here={state.here}
+                        present={state.present}
+                        admins={admins}
+                        you={you?.id ?? null}
+                        voted={poll?.voted ?? null}
+                        onRemove={chair && phase.type === 'in' ? askKick : null}
+                      />
+                    )}
                   </Contained>
                 </section>
               )}

@@ -3,7 +3,6 @@ import { Contained } from '../kit/contained.tsx'
 import { HowConnected } from '../live/connection.tsx'
 import { canRunDesk, isAtDesk } from './desk/who.ts'
 import type { MemberPage } from './member/page.tsx'
-import { PeopleView } from './people-view.tsx'
 import type { State } from '../live/state.ts'
 import { TalkView } from './talk-view.tsx'
 import { t } from '../live/texts.ts'
@@ -15,8 +14,6 @@ type FrameProps = {
   onLeave: () => void
 }
 
-const noAdmins: readonly number[] = []
-
 const Talk = ({ state, children }: { state: State; children: ComponentChildren }): JSX.Element => (
   <Contained>
     <TalkView state={state} canWrite={state.meeting?.state !== 'closed'}>
@@ -27,7 +24,6 @@ const Talk = ({ state, children }: { state: State; children: ComponentChildren }
 
 /** Hands a member's page of an assembly the views that every meeting has, so that its part need not bring them again. */
 export function MemberFrame({ state, Page, switches, onLeave }: FrameProps): JSX.Element {
-  const { people, here, present, meeting, you } = state
   return (
     <Page
       state={state}
@@ -37,17 +33,6 @@ export function MemberFrame({ state, Page, switches, onLeave }: FrameProps): JSX
           <HowConnected state={state} />
           {isAtDesk(state) && !canRunDesk() && <p class="fault">{t('noDesk')}</p>}
         </>
-      }
-      attendees={
-        <PeopleView
-          people={people}
-          here={here}
-          present={present}
-          admins={meeting?.admins ?? noAdmins}
-          you={you?.id ?? null}
-          voted={null}
-          onRemove={null}
-        />
       }
       settings={
         <>

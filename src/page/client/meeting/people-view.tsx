@@ -8,6 +8,7 @@ import { useFocusAfter, useSearch, useTools } from '../live/hooks.ts'
 import type { Person, Present } from '../live/protocol.ts'
 import { t } from '../live/texts.ts'
 import { nameOf } from '../live/words.ts'
+import './people.css'
 
 type PeopleProps = {
   people: ReadonlyMap<number, Person>

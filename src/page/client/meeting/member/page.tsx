@@ -30,18 +30,11 @@ export type Common = {
   connection: ComponentChildren
   /** Sound, reading out, and leaving. */
   settings: ComponentChildren
-  attendees: ComponentChildren
   Talk: ComponentType<{ state: State; children: ComponentChildren }>
 }
 
 /** A member's page of an assembly. The current step fills it; the talk is a tab, or beside it on a wide screen in an online meeting. */
-export function MemberPage({
-  state,
-  connection,
-  settings,
-  attendees,
-  Talk,
-}: Common & { state: State }): JSX.Element {
+export function MemberPage({ state, connection, settings, Talk }: Common & { state: State }): JSX.Element {
   const { poll, meeting, you } = state
   const hasSide = useMedia('(min-width: 60rem)') && !isInHall(state)
   const [wanted, setTab] = useState<Tab>('now')
@@ -150,9 +143,7 @@ export function MemberPage({
             {tab === 'people' && !forms && <Awaited />}
             {tab === 'people' && forms && (
               <Contained>
-                <forms.People state={state} open={open} settings={settings} instead={backToVote}>
-                  {attendees}
-                </forms.People>
+                <forms.People state={state} open={open} settings={settings} instead={backToVote} />
               </Contained>
             )}
           </div>

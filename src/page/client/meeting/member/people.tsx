@@ -10,6 +10,7 @@ import { t } from '../../proceedings/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
 import { HelpLink } from '../../kit/help.tsx'
 import { s } from './sheet-texts.ts'
+import { PeopleView } from '../people-view.tsx'
 
 type PeopleProps = {
   state: State
@@ -17,13 +18,13 @@ type PeopleProps = {
   settings: ComponentChildren
   /** The main button, if there is one. */
   instead: ComponentChildren
-  /** The list of those who are here. */
-  children: ComponentChildren
 }
 
+const noAdmins: readonly number[] = []
+
 /** The user with their proxies and settings, the attendance, and who has a role. */
-export function People({ state, open, settings, instead, children }: PeopleProps): JSX.Element {
-  const { you, assembly, offices, meeting } = state
+export function People({ state, open, settings, instead }: PeopleProps): JSX.Element {
+  const { you, assembly, offices, meeting, people, here, present } = state
   return (
     <section class="step">
       <Title>{t('youAre', { name: you?.name ?? '' })}</Title>
@@ -50,7 +51,15 @@ export function People({ state, open, settings, instead, children }: PeopleProps
           ))}
         </ul>
       )}
-      {children}
+      <PeopleView
+        people={people}
+        here={here}
+        present={present}
+        admins={meeting?.admins ?? noAdmins}
+        you={you?.id ?? null}
+        voted={null}
+        onRemove={null}
+      />
       {instead && <Footer class="step-foot">{instead}</Footer>}
     </section>
   )

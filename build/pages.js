@@ -273,7 +273,7 @@ ${unready.join('\n')}
 </html>
 `)
   return {
-    page: { policy: policyFor(code, style, parts.length > 0), ...(await pack(name, html)) },
+    page: { policy: policyFor(name, code, style, parts.length > 0), ...(await pack(name, html)) },
     parts,
     metafile,
   }
@@ -296,7 +296,7 @@ const pack = async (name, text) => ({
  * 'self' in connect-src is this host by http(s) and ws(s), where the page's websocket is; in script-src it is for texts and parts. (Nothing
  * that members bring is served as a script.)
  */
-function policyFor(code, style, hasParts) {
+function policyFor(name, code, style, hasParts) {
   const hash = (text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`
   return [
     "default-src 'none'",
@@ -308,6 +308,7 @@ function policyFor(code, style, hasParts) {
     "form-action 'none'",
     "frame-ancestors 'none'",
     "require-trusted-types-for 'script'",
-    "trusted-types 'none'",
+    // Pages that take a pasted agenda hand the clipboard's HTML to a parser (pasted-html.ts).
+    `trusted-types ${['meeting', 'organise'].includes(name) ? 'clipboard' : "'none'"}`,
   ].join('; ')
 }

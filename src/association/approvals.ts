@@ -13,8 +13,10 @@ export const agendaFull = (): Refusal => new Refusal(409, 'agendaFull', 'the age
 /** Adds items to a meeting that has not been opened, and returns their ids. */
 export async function addItems(...given: Parameters<typeof planItems>): Promise<number[]> {
   const added = await planItems(...given)
-  if (isRejection(added)) throw agendaFull()
-  return added
+  if (!isRejection(added)) return added
+  throw added.code === 'noMember'
+    ? new Refusal(404, 'noMember', 'an item names somebody who is not invited')
+    : agendaFull()
 }
 
 /** The motion that approves earlier minutes, if this meeting may put it. */

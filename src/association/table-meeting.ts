@@ -55,6 +55,7 @@ export async function planTable(
     minutesAt,
     tasksAt,
   }: v.InferOutput<typeof TableFields>,
+  by: string,
 ): Promise<void> {
   const { until, invited } = await readMeeting(tx, meeting)
   if (until !== null || invited > maxAtTable)
@@ -82,7 +83,7 @@ export async function planTable(
     const { kind, text } = await approvalItem(tx, meeting, minutesOf)
     agenda[at] = { ...own, kind, text: `${text}\n${own.text}`.trim() }
   }
-  const ids = await addItems(tx, meeting, agenda, 'last')
+  const ids = await addItems(tx, meeting, agenda, 'last', by)
   if (own && minutesOf !== null) await attachMinutes(tx, meeting, ids.slice(at, at + 1), minutesOf)
   const places = new Map(ids.flatMap((id, n) => (given[n]?.matter ? [[given[n].matter, id]] : [])))
   await takeUpMatters(tx, meeting, matters, agenda[tasksAt ?? -1]?.title, places)

@@ -56,3 +56,10 @@ export async function lookAt(page: Page, name: string): Promise<void> {
   await assertCalm(page, name)
   await assertAccessible(page, name)
 }
+
+/** Answers "Which words are voted on?" by ticking these lines too. */
+export async function tickWords(page: Page, ...lines: string[]): Promise<void> {
+  const dialog = page.getByRole('dialog', { name: 'Which words are voted on?' })
+  for (const name of lines) await scrollAndPress(dialog.getByRole('checkbox', { name }))
+  await scrollAndPress(dialog.getByRole('button', { name: 'Use the ticked words', disabled: false }))
+}

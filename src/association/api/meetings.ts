@@ -90,7 +90,7 @@ export const meetingRoutes = [
         for (const source of [copyOf, rulesOf, table?.minutesOf ?? null])
           await requireOwnMeeting(tx, caller, source)
         const id = await createMeeting(tx, plan, copyOf, rulesOf ?? copyOf)
-        if (table) await planTable(tx, id, table)
+        if (table) await planTable(tx, id, table, caller.name)
         if (madeAs) await storeKind(tx, id, madeAs)
         return { id }
       }),

@@ -673,6 +673,7 @@ export const invalidFields: Readonly<Record<string, string>> = {
     '`item`: the draft has no `question`, has more than 10,000 characters, or contains something that no question can have',
   closed: '`item`',
   replace: '`items`',
+  people: '`items`',
   details: '`details`',
   accept: '`stand`; `accepts` of `accept`',
   paused: '`pause`',

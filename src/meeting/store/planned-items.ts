@@ -6,23 +6,34 @@ import { difference, itemOf, type Patch } from '../parts/agenda/items.ts'
 import { agendaStore } from '../parts/agenda/store.ts'
 import { readAssembly } from './assembly.ts'
 import { appendItems } from '../parts/agenda/import.ts'
+import type { ItemPeople } from '../parts/agenda/data.ts'
+import { idsIn, newCandidacies, withPeople } from '../parts/agenda/import-people.ts'
 
-/** Adds items at the start or the end of the agenda, and returns their ids. Call `holdMeetingWrites` first. */
+/** Adds items at the start or the end of the agenda, and returns their ids. `by` enters their candidates. Call `holdMeetingWrites` first. */
 export async function planItems(
   tx: TransactionSql,
   meeting: number,
-  items: readonly (Pick<Patch, 'title' | 'text' | 'kind'> & { level?: number })[],
+  items: readonly (Pick<Patch, 'title' | 'text' | 'kind'> & { level?: number; people?: ItemPeople })[],
   place: 'first' | 'last',
+  by = '',
 ): Promise<number[] | Rejection> {
   const known = (await readAssembly(tx, meeting))?.parts?.agenda ?? []
   const before = place === 'first' ? (known[0]?.id ?? null) : null
+  const invited = await tx<{ id: number; name: string }[]>`
+    select user_id id, fullname as name from membership_member join membership_membermeetingkey on member_id = user_id
+    where meeting_id = ${meeting} and user_id = any(${items.flatMap(({ people }) => idsIn(people))}::bigint[])`
+  const named = withPeople(items, (member) => invited.find(({ id }) => id === member)?.name)
+  if (isRejection(named)) return named
   const agenda = appendItems(
     known,
-    items.map((item) => ({ ...item, before })),
+    named.map((item) => ({ ...item, before })),
     false,
   )
   if (isRejection(agenda)) return agenda
-  await agendaStore.write(tx, meeting, difference(known, agenda))
+  await agendaStore.write(tx, meeting, {
+    ...difference(known, agenda),
+    acts: newCandidacies(known, agenda, by),
+  })
   return agenda.flatMap(({ id }) => (itemOf(known, id) ? [] : [id]))
 }
 

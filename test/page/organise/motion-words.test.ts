@@ -5,7 +5,7 @@ import { launchChromium, noChromium } from '../../support/browser.ts'
 import { holdMeeting } from '../../support/decisions.ts'
 import { assertInSight, button, laptop, press } from '../../support/in-sight.ts'
 import { field, write } from '../../support/organise-vote.ts'
-import { chooseIn, chooseRow, lookAt, radio, scrollAndPress } from '../../support/preparing.ts'
+import { chooseIn, chooseRow, lookAt, radio, scrollAndPress, tickWords } from '../../support/preparing.ts'
 import { pressRare } from '../../support/secretary-pages.ts'
 
 test('a motion’s words, from the pasted line to the first page', { skip: noChromium }, async (t) => {
@@ -22,20 +22,26 @@ test('a motion’s words, from the pasted line to the first page', { skip: noChr
     await write(field(page, 'Date and time'), '2020-12-03T19:30')
     await chooseIn(page, /^Chaired by/, 'Ada')
     const agenda =
-      '1. Subscriptions go up next year\nThe hall costs more.\nProposed: Ada Seconded: Bo\n2. AOB'
+      '1. Subscriptions go up next year\nThe hall costs more.\nProposed: Ada Seconded: Bo\n2. Election of the chair: Bo\n3. AOB'
     await write(page.getByLabel('Agenda, one item'), agenda)
     await chooseRow(page, 'Subscriptions')
     await chooseIn(page, /Subscriptions/, 'Motion')
     await lookAt(page, 'pasted-motion')
     await scrollAndPress(button(page, 'Take the minutes'))
+    await tickWords(page, 'Subscriptions go up')
     await button(page, 'Type it up').waitFor()
     const [item] = await club.db
-      .sql`select title, text, background from plenum.item where title like 'Subscriptions%'`
+      .sql`select title, text, background, mover, seconder from plenum.item where title like 'Subscriptions%'`
     assert.deepEqual(item, {
       title: 'Subscriptions go up next year',
-      text: 'Subscriptions go up next year\nThe hall costs more.',
-      background: 'Proposed: Ada Seconded: Bo',
+      text: '',
+      background: 'The hall costs more.',
+      mover: 'Ada',
+      seconder: 'Bo',
     })
+    const [{ candidates }] = await club.db
+      .sql`select candidates from plenum.item where title = 'Election of the chair'`
+    assert.deepEqual(candidates, [{ user: members[1], name: 'Bo', stands: true }])
   })
 
   await t.test('the table’s form guesses no majority, and takes a chosen one', async (t) => {
@@ -55,6 +61,7 @@ test('a motion’s words, from the pasted line to the first page', { skip: noChr
     await assertInSight(majority)
     await majority.selectOption('ordinary')
     await scrollAndPress(button(page, 'Take the minutes'))
+    await tickWords(page, 'That we recommend')
     await button(page, 'Type it up').waitFor()
     const [{ draft }] = await club.db.sql`select draft from plenum.item where title = 'Rule change'`
     assert.equal(draft.majority, 'ordinary')

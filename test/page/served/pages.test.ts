@@ -128,7 +128,8 @@ suite('serving the meeting page', () => {
       'form-action': `'none'`,
       'frame-ancestors': `'none'`,
       'require-trusted-types-for': `'script'`,
-      'trusted-types': `'none'`,
+      // The one policy that lets a parser read a pasted agenda.
+      'trusted-types': 'clipboard',
     })
     assert.equal(/\b(src|href)=["']?(https?:)?\/\//.test(html), false)
     assert.equal(headers['referrer-policy'], 'no-referrer')

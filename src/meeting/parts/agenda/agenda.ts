@@ -16,6 +16,7 @@ import { followUp } from './follow-up.ts'
 import { withTieEnded } from './tie-withdrawal.ts'
 import { changeCandidates } from './candidates.ts'
 import { appendItems, replaceItems } from './import.ts'
+import { newCandidacies, withPeople } from './import-people.ts'
 import {
   AmendFields,
   AnnulFields,
@@ -53,7 +54,7 @@ import { changeOffices } from '../office/office.ts'
 import type { Agenda, Amending, Changed, Count, Item } from './types.ts'
 import { type SystemLine, systemLine } from '../../model/lines.ts'
 import { refuse } from '../../model/rejections.ts'
-import { isGuest } from '../../voting/names.ts'
+import { isGuest, nameIn } from '../../voting/names.ts'
 import { wordsIn } from '../../voting/words.ts'
 import { erasesUnseen } from '../../../hub/base-stamps.ts'
 import { notingLateChanges, withActs } from './acts.ts'
@@ -120,12 +121,18 @@ function patchItem(
 }
 
 function importItems(
-  { assembly, state }: InAssembly,
-  { items, replace, wording }: v.InferOutput<typeof ItemsFields>,
+  meeting: InAssembly,
+  by: Attendee,
+  { items: given, replace, wording }: v.InferOutput<typeof ItemsFields>,
 ): Change | Rejection {
-  const before = assembly.parts.agenda
-  if (!replace) return become(before, appendItems(before, items, state !== 'pending'), [], wording)
-  return state !== 'pending' ? isOpened : become(before, replaceItems(before, items), [], wording)
+  const before = meeting.assembly.parts.agenda
+  const isFixed = meeting.state !== 'pending'
+  if (replace && isFixed) return isOpened
+  const items = withPeople(given, (member) => nameIn(meeting, member))
+  if (isRejection(items)) return items
+  const after = replace ? replaceItems(before, items) : appendItems(before, items, isFixed)
+  if (isRejection(after)) return after
+  return withActs(become(before, after, [], wording), newCandidacies(before, after, by.name))
 }
 
 /** The line that lists the candidates so far: none was recorded before the opening. */
@@ -320,7 +327,7 @@ export const agenda: Part<'agenda'> = {
       case 'item':
         return patchItem(meeting, command.fields)
       case 'items':
-        return importItems(meeting, command)
+        return importItems(meeting, by, command)
       case 'goto':
         return go(meeting, by, command.item)
       case 'task':

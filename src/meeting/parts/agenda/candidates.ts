@@ -43,6 +43,24 @@ function withCandidate(candidates: Candidates, person: Person, stands: boolean):
   return known ? candidates.map((one) => (one === known ? candidate : one)) : [...candidates, candidate]
 }
 
+/** Lets these people stand at an item, beside its candidates. */
+export function withStanding(
+  agenda: Agenda | Rejection,
+  id: number | undefined,
+  people: Candidates = [],
+): Agenda | Rejection {
+  if (isRejection(agenda) || people.length === 0) return agenda
+  const item = itemOf(agenda, id ?? null)
+  if (item?.kind !== 'election') return noElection
+  let candidates: Candidates = item.candidates
+  for (const person of people) {
+    const more = withCandidate(candidates, { ...person, hasNamesake: false }, true)
+    if (isRejection(more)) return more
+    candidates = more
+  }
+  return agenda.map((one) => (one === item ? { ...one, candidates } : one))
+}
+
 /** A member's name as it fits on a ballot paper. */
 export function paperName(name: string): string {
   const letters = Array.from(foldText(name))

@@ -193,3 +193,6 @@ export { wordingLimits } from '../../../hub/wording.ts'
 export type { Relation, WholeFate } from './standing/data.ts'
 
 export type { ElectedOffice } from '../office/data.ts'
+
+/** The members whom an entry of the command `items` names, by their ids. */
+export type ItemPeople = { candidates?: number[]; mover?: number; seconder?: number }

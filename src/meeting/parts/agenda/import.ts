@@ -4,6 +4,8 @@ import { keptItems, pairUp } from './invitation/replace.ts'
 import type { Relation } from './data.ts'
 import type { Agenda, Item } from './types.ts'
 import { parentIndexes } from './tree.ts'
+import { withStanding } from './candidates.ts'
+import type { NamedFields } from './import-people.ts'
 
 /** An item stands under the last one before it that has a lower `level`. */
 export type Imported = Readonly<{
@@ -14,21 +16,23 @@ export type Imported = Readonly<{
   draft?: Item['draft']
   relation?: Relation
   level?: number
-}>
+}> &
+  NamedFields
 
 /** Adds items to the end of the agenda: all, or none. */
 export function appendItems(
   agenda: Agenda,
-  items: readonly (Patch & { level?: number })[],
+  items: readonly (Patch & NamedFields & { level?: number })[],
   isFixed: boolean,
 ): Agenda | Rejection {
   let after = agenda
   const firstId = Math.max(0, ...agenda.map(({ id }) => id)) + 1
   const parents = parentIndexes(items).map((index) => (index === -1 ? null : firstId + index))
-  for (const [at, { level: _, ...item }] of items.entries()) {
+  for (const [at, { level: _, candidates, ...item }] of items.entries()) {
     const added = addItem(after, { ...item, parent: parents[at] ?? null }, null, isFixed, firstId + at)
-    if (isRejection(added)) return added
-    after = added
+    const named = withStanding(added, firstId + at, candidates)
+    if (isRejection(named)) return named
+    after = named
   }
   return after
 }
@@ -45,12 +49,15 @@ export function replaceItems(agenda: Agenda, items: readonly Imported[]): Agenda
   const ids = twins.map((twin) => twin?.id ?? ++lastId)
   const parents = parentIndexes(items).map((index) => ids[index] ?? null)
   const waiting = after.find(({ proposed, parent }) => proposed && parent === null)?.id ?? null
-  for (const [at, { title, text, background, kind = 'other', draft = null, relation }] of items.entries()) {
+  for (const [at, item] of items.entries()) {
+    const { title, text, background, kind = 'other', draft = null, relation, mover, seconder } = item
     const twin: Item | undefined = twins[at]
     const patch = {
       title,
       text: text || (twin?.text ?? ''),
       ...(background !== undefined && { background }),
+      ...(mover && { mover }),
+      ...(seconder && { seconder }),
       state: 'planned',
       ...(relation && { relation }),
       before: parents[at] ? null : waiting,
@@ -58,8 +65,9 @@ export function replaceItems(agenda: Agenda, items: readonly Imported[]): Agenda
     const changed = twin
       ? changeItem(after, twin.id, patch, { asked: null, isFixed: false })
       : addItem(after, { ...patch, kind, draft, parent: parents[at] ?? null }, null, false, ids[at])
-    if (isRejection(changed)) return changed
-    after = changed
+    const named = withStanding(changed, ids[at], item.candidates)
+    if (isRejection(named)) return named
+    after = named
   }
   return after
 }

@@ -115,11 +115,21 @@ export const AmendFields = v.object({
 
 export const RemoveFields = v.object({ item: id('item') })
 
+const People = v.object(
+  {
+    candidates: v.exactOptional(v.array(id('people'), invalid('people'))),
+    mover: v.exactOptional(id('people')),
+    seconder: v.exactOptional(id('people')),
+  },
+  invalid('people'),
+)
+
 export const ImportedFields = v.object(
   {
     ...MotionFields.entries,
     kind: v.exactOptional(v.picklist(['report', 'motion', 'election', 'other'], invalid('kind'))),
     draft: v.exactOptional(Draft),
+    people: v.exactOptional(People),
     relation,
     level: v.exactOptional(
       v.pipe(

@@ -5,7 +5,7 @@ import type { OpenItem } from '../../../association/data.ts'
 import type { Rules } from '../../../meeting/assembly/data.ts'
 import { isLastBusiness, isLastMinutes, isMattersArising } from '../../../meeting/voting/item-kinds.ts'
 import { type Addition, AgendaPreview } from '../forms/prepare/agenda-preview.tsx'
-import { usePastedAgenda } from '../forms/prepare/pasted-agenda.ts'
+import { type PastedAgenda, usePastedAgenda } from '../forms/prepare/pasted-agenda.ts'
 import {
   type Corrections,
   type PastedItem,
@@ -16,13 +16,20 @@ import { List } from '../forms/choice-fields.tsx'
 import { t as prepareText } from '../forms/rules/texts.ts'
 import { t } from './texts.ts'
 import type { DraftField } from '../kit/drafts/use-draft.ts'
+import type { Member } from '../forms/prepare/pasted-names.ts'
 
 /** For what Plenum adds, the key of the typed item that it joins. */
 export type Joins = Readonly<Record<string, string>>
 
-type TypedAgenda = Readonly<{ text: string; corrections: DraftField<Corrections>; joins: DraftField<Joins> }>
+type TypedAgenda = Readonly<{
+  text: string
+  struck: readonly string[]
+  corrections: DraftField<Corrections>
+  joins: DraftField<Joins>
+}>
 
 type TableAgenda = Readonly<{
+  agenda: PastedAgenda
   preview: JSX.Element
   /** Null if the text is not clearly one agenda. */
   fields: {
@@ -67,12 +74,12 @@ function placerFor([chosen, choose]: DraftField<Joins>): Placer {
 
 /** `toApprove` is the title of the meeting whose minutes are put. */
 export function useTableAgenda(
-  { text, corrections, joins }: TypedAgenda,
+  { text, struck, corrections, joins }: TypedAgenda,
   toApprove: string | undefined,
   matters: readonly OpenItem[],
-  majorities: Rules['majorities'],
+  { majorities, members }: { majorities: Rules['majorities']; members: readonly Member[] },
 ): TableAgenda {
-  const agenda = usePastedAgenda(text, corrections)
+  const agenda = usePastedAgenda(text, corrections, members)
   const { items } = agenda
   const mainItems = items.filter(({ level }) => level === 1)
   const end = mainItems.find(({ title }) => isLastBusiness(title))?.line ?? Number.MAX_SAFE_INTEGER
@@ -123,10 +130,11 @@ export function useTableAgenda(
   const preview = (
     <AgendaPreview
       agenda={agenda}
+      struck={struck}
       majorities={majorities}
       additions={toApprove ? [minutes.addition, ...takenUp] : takenUp}
       fixedKindOf={fixedKindOf}
     />
   )
-  return { preview, fields: agenda.fault ? null : fields }
+  return { agenda, preview, fields: agenda.fault ? null : fields }
 }

@@ -21,6 +21,8 @@ import { useDraft } from '../kit/drafts/use-draft.ts'
 import { sendOnce, useOwnDrafts } from './drafts.ts'
 import type { Corrections } from '../forms/prepare/pasted-items.ts'
 import { Tick } from '../forms/choice-fields.tsx'
+import { pasteAgenda } from '../forms/prepare/pasted-html.ts'
+import { WordsQuestion } from '../forms/prepare/pasted-ticks.tsx'
 
 export const fitsTable = ({ members }: GroupData): boolean =>
   members.length > 0 && members.length <= maxAtTable
@@ -125,6 +127,7 @@ function TableForm({
   onCarry,
 }: FormProps): JSX.Element {
   const action = useAction()
+  const [asksWords, setAsksWords] = useState(false)
   const drafts = useOwnDrafts()
   const first = {
     when: '',
@@ -135,6 +138,7 @@ function TableForm({
     castingVote: hasCastingVote,
     agenda: '',
     corrections: {} as Corrections,
+    struck: [] as readonly string[],
     joins: {} as Joins,
     skipped: {} as SkippedMatters,
   }
@@ -143,11 +147,20 @@ function TableForm({
   const earlier = meetingsUpTo(plan.when, held)
   const toApprove = unapproved.find(({ id }) => id === earlier[0]?.id)
   const { ticks, matters } = openItemTicks(leftOpenBy(earlier, openItems), draft.field('skipped'))
-  const { preview, fields } = useTableAgenda(
-    { text: plan.agenda, corrections: draft.field('corrections'), joins: draft.field('joins') },
+  const {
+    agenda: pasted,
+    preview,
+    fields,
+  } = useTableAgenda(
+    {
+      text: plan.agenda,
+      struck: plan.struck,
+      corrections: draft.field('corrections'),
+      joins: draft.field('joins'),
+    },
     approves ? toApprove?.title : undefined,
     openItems.filter(({ matter }) => matters.includes(matter)),
-    majorities,
+    { majorities, members },
   )
   const typed = (name: 'when' | 'place' | 'chair' | 'quorum' | 'agenda') => ({
     value: plan[name],
@@ -161,9 +174,9 @@ function TableForm({
 
   /** The agenda goes along, unless that group has a draft of its own. */
   function chooseGroup(id: string): void {
-    const { agenda, corrections } = plan
+    const { agenda, corrections, struck } = plan
     if (!drafts.read(formPrefix + id)) {
-      drafts.write(formPrefix + id, { changed: { agenda, corrections }, base: {}, words: agenda })
+      drafts.write(formPrefix + id, { changed: { agenda, corrections, struck }, base: {}, words: agenda })
       draft.end()
       onCarry(Number(id))
     }
@@ -208,7 +221,9 @@ function TableForm({
     <Form
       action={action}
       submit={t(isToTypeUp ? 'table.open' : 'meeting.create')}
-      onSubmit={save}
+      onSubmit={async () =>
+        pasted.items.some(({ isUnsettled }) => isUnsettled) ? setAsksWords(true) : await save()
+      }
       draft={carriedTo === group.id ? { ...draft, found: null } : draft}
     >
       <div class="pair">
@@ -250,9 +265,17 @@ function TableForm({
       )}
       {ticks}
       <Field label={t('table.agenda')}>
-        <textarea rows={4} dir="auto" {...typed('agenda')} />
+        <textarea
+          rows={4}
+          dir="auto"
+          {...typed('agenda')}
+          onPaste={(event) => pasteAgenda(event, draft.field('struck'))}
+        />
       </Field>
       {preview}
+      {asksWords && (
+        <WordsQuestion agenda={pasted} onYes={() => action.run(save)} onClose={() => setAsksWords(false)} />
+      )}
       {quorum !== null && (
         <Field label={t('table.quorum')} hint={last ? '' : t('table.majority')}>
           <input required class="short" type="number" min={0} max={members.length} {...typed('quorum')} />

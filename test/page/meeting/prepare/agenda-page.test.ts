@@ -5,7 +5,15 @@ import { ask, enroll, houseRules, toldOf } from '../../../support/assembly.ts'
 import { noChromium, picture, servePages, visit } from '../../../support/browser.ts'
 import { button, laptop, press } from '../../../support/in-sight.ts'
 import { createMeetingFixture } from '../../../support/meeting-fixture.ts'
-import { chooseIn, chooseRow, lookAt, radio, scrollAndPress, typeIn } from '../../../support/preparing.ts'
+import {
+  chooseIn,
+  chooseRow,
+  lookAt,
+  radio,
+  scrollAndPress,
+  tickWords,
+  typeIn,
+} from '../../../support/preparing.ts'
 import { currentRuntime } from '../../../support/server.ts'
 import { until } from '../../../support/until.ts'
 
@@ -57,6 +65,7 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await scrollAndPress(button(chair, 'Add 6 items'))
     await press(radio(chair, 'One motion'))
     await scrollAndPress(button(chair, 'Add 6 items'))
+    await tickWords(chair, 'Approval of', 'the accounts', 'the budget')
     await chair.getByRole('table', { name: 'Agenda' }).waitFor()
     const stored = await sql`
       select text, background, draft ->> 'majority' majority from plenum.item where meeting_id = ${meeting.id} and kind = 'motion' order by id`
@@ -73,10 +82,11 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await chair.keyboard.insertText('1. Subscriptions\na) Adults £20\nb) Juniors £5\n2. AOB')
     await chooseRow(chair, 'Subscriptions')
     await chooseIn(chair, 'Kind of “Subscriptions”', 'Motion')
-    assert.equal(
-      await chair.getByLabel('To be resolved').inputValue(),
-      'Subscriptions\na) Adults £20\nb) Juniors £5',
-    )
+    assert.deepEqual(await chair.locator('.line-ticks label').allTextContents(), [
+      'Subscriptions',
+      'a) Adults £20',
+      'b) Juniors £5',
+    ])
     await scrollAndPress(radio(chair, 'Several motions'))
     await scrollAndPress(button(chair, 'Add 4 items'))
     await assertRows(chair, [
@@ -153,6 +163,7 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await chooseRow(chair, 'the roof')
     await chair.getByLabel('To be resolved').fill('We mend it.')
     await scrollAndPress(button(chair, 'Add 3 items'))
+    await tickWords(chair, 'Fees go up', 'The hall')
     await press(button(chair, 'Add items'))
     await chair.keyboard.insertText(pasted)
     await press(chair.getByLabel('Replace the current agenda'))
@@ -161,20 +172,6 @@ suite('preparing the agenda in the browser', { skip }, async () => {
       'Fees go up next year\nThe hall costs more.',
       'We mend it.',
     ])
-  })
-
-  test('the preview asks whether a title or the lines below it are resolved, and says that it takes no names', async (t) => {
-    const { chair } = await begin(t)
-    await press(button(chair, 'Write the agenda'))
-    await chair.keyboard.insertText(
-      '1. Motion on fees\nThat they be raised.\n2. Election of the treasurer\nCandidates: Ada Berg, Bo Lind\n3. Close',
-    )
-    await chair.getByText('Names here are only text').waitFor()
-    await scrollAndPress(radio(chair, 'The title'))
-    await chair.getByText('Background: That they be raised.').waitFor()
-    await scrollAndPress(radio(chair, 'The lines below it'))
-    await lookAt(chair, 'agenda-paste-title')
-    assert.equal(await chair.locator('.agenda-preview .quoted').innerText(), 'That they be raised.')
   })
 
   test('the preview guesses no majority, and keeps one that is chosen', async (t) => {

@@ -2,7 +2,7 @@
 
 const labels = {
   en: {
-    motion: '(?:proposed )?(?:motion|resolution)(?: to be moved)?|proposal',
+    motion: '(?:proposed |special |ordinary )?(?:motion|resolution)(?: to be moved)?|proposal',
     reason: 'reasons?|background|rationale|explanation',
   },
   de: { motion: 'antrag|beschluss(?:vorschlag|antrag)', reason: 'begründung|hintergrund|erläuterung' },
@@ -11,13 +11,15 @@ const labels = {
   sv: { motion: 'förslag(?: till beslut)?|yrkande', reason: 'motivering|bakgrund' },
 }
 
+const numbering = ' (?:n[°ºor]\\.? ?)?\\d\\d?'
+
 type Label = 'motion' | 'reason'
 
 /** A label begins a line or a sentence, or follows a dash. It can have a bullet or a number: "- Motion 2:". Alone on its line it needs no colon. */
 function patternOf(label: Label): RegExp {
   const words = Object.values(labels).map((language) => language[label])
   return new RegExp(
-    `(?:^(?:[-•*] |\\(?\\w[.)] )?|(?<=[.:] )| [–—-] )((?:${words.join('|')})( \\d\\d?)?)(?: ?:|$(?<=^\\1))\\s*`,
+    `(?:^(?:[-•*] |\\(?\\w[.)] )?|(?<=[.:] )| [–—-] )((?:${words.join('|')})(${numbering})?)(?: ?:|$(?<=^\\1))\\s*`,
     'im',
   )
 }
@@ -29,19 +31,30 @@ export const hasLabel = (text: string, label: Label): boolean => patterns[label]
 export const beginsWithLabel = (text: string): boolean =>
   Object.values(patterns).some((pattern) => text.search(pattern) === 0)
 
+const motionLabels = Object.values(labels)
+  .map(({ motion }) => motion)
+  .join('|')
+const numberedMotion = new RegExp(
+  `^(?:[-•*] )?(?:(?:${motionLabels})${numbering}(?!\\d)|(?:\\S+(?:ère|ème)|\\d\\d?r?e|seconde) résolution)`,
+  'i',
+)
+
+/** Whether a line begins like "Motion 2", whatever follows. */
+export const isNumberedMotion = (line: string): boolean => numberedMotion.test(line)
+
 export const formula = /^["“„«]? ?(?:(?:that|dass|que|att)[\s,:]|to (?!be |follow))/i
 const pointer = /^(?:see|siehe|voir|véase|ver|se bil\w+)\s/i
 
 /** "Motion:" is also followed by a mover's name, a topic, or "see the paper". None of these is a wording. */
 function isSentence(words: string): boolean {
-  const [first = ''] = words.split(/\n(?!\p{Ll})/u)
+  const [first = ''] = words.split(/\n(?![\p{Ll}\d](?![.)]))/u)
   if (formula.test(words)) return true
   const isStatement = /^\P{Ll}.*\s\p{Ll}/su.test(first) && !pointer.test(first)
   return isStatement && (/[.!:]["”“»]?$/.test(first) || first.split(/\s/).length >= 8)
 }
 
-/** `name` is a label with a number, by which members know the motion. */
-type Labelled = Readonly<{ above: string; name: string; wording: string }>
+/** `name` is a label by which members know the motion, such as one with a number. The wording begins at `column`. */
+type Labelled = Readonly<{ above: string; name: string; wording: string; column: number }>
 
 /** Finds the first "Motion:" that a sentence follows. */
 export function findMotion(text: string): Labelled | null {
@@ -49,7 +62,14 @@ export function findMotion(text: string): Labelled | null {
     new RegExp(patterns.motion, 'gim'),
   )) {
     const wording = text.slice(index + label.length)
-    if (isSentence(wording)) return { above: text.slice(0, index), name: number ? name : '', wording }
+    if (!isSentence(wording.replace(/^(?:[-•*]|\(?\w[.)]) /, ''))) continue
+    const column = text.slice(0, -wording.length).split('\n').at(-1)?.length ?? 0
+    return {
+      above: text.slice(0, index),
+      name: number || /^special/i.test(name) ? name : '',
+      wording,
+      column,
+    }
   }
   return null
 }
@@ -61,21 +81,39 @@ export function splitAtReason(text: string): [before: string, reason: string] {
   return [text.slice(0, found.index).trim(), text.slice(found.index + found[0].length).trim()]
 }
 
-const moverLabels =
-  /(?:moved|proposed|seconded)(?: by\b|:)|(?:mover|proposer|seconder|antragsteller(?:in)?|motionär):|proposée? par|propuest[ao] por/gi
+const moverLabel =
+  '(?:moved|proposed)(?: by\\b|:)|(?:mover|proposer|antragsteller(?:in)?|motionär|förslagsställare|proponente):|' +
+  '(?:eingebracht|beantragt) von|(?:proposée?|présentée?) par|(?:propuest|presentad)[ao] por'
+const seconderLabel =
+  'seconded(?: by\\b|:)|seconder:|unterstützt von|appuyée? par|(?:secundad|apoyad)[ao] por|stöds av'
+const backerLabels = new RegExp(`(${moverLabel})|${seconderLabel}`, 'gi')
+
+/** The names after "Moved by" and "Seconded by", if a line begins with one of these. */
+export function moversIn(line: string): { role: 'mover' | 'seconder'; name: string }[] {
+  const bare = line.replace(/^[-•*] /, '').replace(/^\((.*)\)\.?$/, '$1')
+  const found = [...bare.matchAll(backerLabels)]
+  if (found[0]?.index !== 0) return []
+  return found.map(({ 0: label, 1: mover, index }, at) => ({
+    role: mover ? 'mover' : 'seconder',
+    name: bare
+      .slice(index + label.length, found[at + 1]?.index)
+      .replace(/^[ :]+|[ ,;./–-]*(?: (?:and|und|et|och|y) )?$/g, ''),
+  }))
+}
 
 /** "Moved:" can also begin a wording, so without "by" the line may have only such labels and capitalised names. */
 export function namesMover(line: string): boolean {
   if (/^\(?(?:moved|proposed|seconded) by [^:]{1,100}$/i.test(line))
     return !/\b(?:that|to)\b|\w{4}\. (?!seconded)/i.test(line)
-  const [before, ...names] = line.split(moverLabels)
-  const isName = (words: string): boolean => /^:?(?: the)?(?: \p{Lu}[\p{L}.’'-]*){1,3}[,;)]* *$/u.test(words)
-  return (before === '' || before === '(') && names.length > 0 && names.every(isName)
+  const names = moversIn(line).map(({ name }) => ` ${name}`)
+  const isName = (words: string): boolean =>
+    /^(?:(?: (?:the|v[ao]n|de[lr]?|la|af)){0,2} \p{Lu}[\p{L}.’'-]*){1,4}$/u.test(words)
+  return names.length > 0 && names.every(isName)
 }
 
-/** A wording, and its last lines if they only say who moves and seconds it. */
-export function splitAtMovers(text: string): [wording: string, movers: string] {
-  const lines = text.split('\n')
-  const end = lines.findLastIndex((line, at) => at === 0 || !namesMover(line)) + 1
-  return [lines.slice(0, end).join('\n').trim(), lines.slice(end).join('\n')]
+/** A line's words, and its last sentence or bracket if that only says who moves and seconds them. */
+export function splitAtMovers(line: string): [words: string, movers: string] {
+  const starts = line.matchAll(new RegExp(`(?:^|(?<=[.!] ))(?:${backerLabels.source})|^[-•*] | ?\\(`, 'gi'))
+  const at = [...starts].find(({ index }) => namesMover(line.slice(index).trim()))?.index ?? line.length
+  return [line.slice(0, at).trim(), line.slice(at).trim()]
 }

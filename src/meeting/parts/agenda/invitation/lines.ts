@@ -130,7 +130,7 @@ const unquoted = (raw: string): string => raw.replace(/^>[> ]{0,8}?(?: |$)(?!>)/
 
 const rule = /^(?:[-=_*~|:+ ]{3,}|==?|--)$/
 
-function lineOf(raw: string, number: number): Line {
+export function lineOf(raw: string, number: number): Line {
   const own = unquoted(raw)
   const trimmed = own.trim()
   const indent = own.slice(0, own.length - own.trimStart().length).replaceAll('\t', '    ').length

@@ -4,9 +4,10 @@ import { kindOf } from '../../../voting/item-kinds.ts'
 import { maxLevels } from '../tree.ts'
 import type { Invitation } from './invitation.ts'
 import { type Invited, itemOf, unwrapped } from './items.ts'
-import { beginsWithLabel } from './labels.ts'
+import { beginsWithLabel, namesMover } from './labels.ts'
 import { type Line, lineBreak, linesOf, shown } from './lines.ts'
 import { isWrapped } from './lists.ts'
+import { isUnfinished } from './words.ts'
 
 /** The level of an item, or the text of the item above, or left out. */
 export type Place = number | 'text' | 'out'
@@ -85,12 +86,19 @@ function isAmount(line: Line, main: number | null): boolean {
 const beginsClause = (before: Line, line: Line): boolean =>
   line.text.startsWith('att ') && !isWrapped(before, { ...line, text: `A${line.text.slice(1)}` })
 
+const sentenceStart =
+  /^(?:Th(?:e|is|at)|We|It|Der|Die|Das|Wir|Es|Les?|La|Nous|El|Los|Se|De[nt]|Vi|Styrelsen) |^\p{Lu}[^:]{1,30}:/u
+
+/** Whether a line's first words show that it is not the rest of a long line before it. */
+export function beginsAnew(before: Line, line: Line): boolean {
+  if (beginsWithLabel(line.text) || beginsClause(before, line)) return true
+  return !isUnfinished(before.text) && (sentenceStart.test(line.text) || namesMover(line.text))
+}
+
 /** On a page, a line that begins a wording, such as "Motion: …", is never the rest of a long title. */
 function restOfTitle(head: Line, wrapped: readonly Line[], isForScript: boolean): readonly Line[] {
   if (isForScript) return wrapped
-  const end = wrapped.findIndex(
-    (line, at) => beginsWithLabel(line.text) || beginsClause(wrapped[at - 1] ?? head, line),
-  )
+  const end = wrapped.findIndex((line, at) => beginsAnew(wrapped[at - 1] ?? head, line))
   return end === -1 ? wrapped : wrapped.slice(0, end)
 }
 

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useMemo, useState } from 'preact/hooks'
 import { wordingLimits } from '../../../../meeting/parts/agenda/data.ts'
 import { maxInvitationBytes } from '../../../../meeting/parts/agenda/invitation/invitation.ts'
 import { letterOf } from '../../../../meeting/parts/agenda/invitation/letter.ts'
@@ -16,10 +16,22 @@ import { useDraft } from '../../kit/drafts/use-draft.ts'
 import { formName } from '../unsaved/form-names.ts'
 import { useMeetingDrafts } from '../unsaved/meeting-drafts.ts'
 import { useSendDraft } from '../unsaved/send-draft.tsx'
+import { everyone } from '../../live/assembly/names.ts'
+import { useSearch, useTools } from '../../live/hooks.ts'
+import { AskForMembers } from '../member-picker.tsx'
+import { pasteAgenda } from './pasted-html.ts'
+import { mayBeName } from './pasted-names.ts'
+import { WordsQuestion } from './pasted-ticks.tsx'
 
 const maxNamed = 12
 
-const blank = { text: '', corrections: {} as Corrections, wantsReplace: false, keepsWording: true }
+const blank = {
+  text: '',
+  corrections: {} as Corrections,
+  struck: [] as readonly string[],
+  wantsReplace: false,
+  keepsWording: true,
+}
 
 /** The words around the agenda, if there are any, and if they fit their limits and the frame. */
 function wordingOf(
@@ -39,6 +51,22 @@ function wordingOf(
   return fits && parts.some((part) => wording[part] !== '') ? wording : null
 }
 
+/** The page knows only some of a long list of members, so it asks for one pasted name after another. Returns whether any is left. */
+function useNameSearch({ items }: PastedAgenda, isListPartial: boolean): boolean {
+  const { client } = useTools()
+  const [sought, setSought] = useState<readonly string[]>([])
+  const names = items.flatMap(({ naming, kind, title }) => [
+    ...naming.names.map(({ written }) => written),
+    ...(kind === 'election' && mayBeName(title) ? [title] : []),
+  ])
+  const next = isListPartial ? names.find((name) => name !== '' && !sought.includes(name)) : undefined
+  useSearch(next ?? '', (name) => {
+    client.askMembers(name)
+    setSought((before) => [...before, name])
+  })
+  return next !== undefined
+}
+
 /** Adds typed items or those of a pasted invitation, after showing them. Until the opening they can replace the agenda. */
 export function AddItems({ state, onClose }: PanelProps): JSX.Element {
   const { agenda } = state
@@ -47,14 +75,17 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
   const [wantsReplace, setReplace] = draft.field('wantsReplace')
   const [keepsWording, setKeepsWording] = draft.field('keepsWording')
   const [isAsking, setAsking] = useState(false)
+  const [asksWords, setAsksWords] = useState(false)
   const [isPasted, setPasted] = useState(false)
   const { send, isBusy } = useSendDraft(state, draft, onClose)
   const { majorities = {} } = state.assembly?.rules ?? {}
   const isPending = state.meeting?.state === 'pending'
   const mayReplace = isPending && agenda.some(({ proposed }) => !proposed)
   const replace = wantsReplace && mayReplace
-  const pasted = usePastedAgenda(text, draft.field('corrections'), replace ? agenda : [])
+  const members = useMemo(() => [...everyone(state).values()], [state.members, state.people])
+  const pasted = usePastedAgenda(text, draft.field('corrections'), members, replace ? agenda : [])
   const { items } = pasted
+  const isSearching = useNameSearch(pasted, state.members.isPart)
   const offered = isPending ? wordingOf(text, pasted) : null
   const wording = keepsWording ? offered : null
   const kept = replace ? keptItems(agenda, items) : agenda
@@ -73,6 +104,7 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
       replace,
       ...(wording && { wording }),
     })
+  const storeOrAsk = (): void => (gone.length > 0 ? setAsking(true) : store())
   return (
     <Panel
       title={t(isChecking ? 'paste.check' : 'paste')}
@@ -88,8 +120,8 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
       onClose={onClose}
       save={{
         label: replace ? t('paste.replace') : t('paste.add', { n: items.length }),
-        disabled: isBusy || pasted.fault !== null || items.length === 0,
-        onPress: () => (gone.length > 0 ? setAsking(true) : store()),
+        disabled: isBusy || isSearching || pasted.fault !== null || items.length === 0,
+        onPress: () => (items.some(({ isUnsettled }) => isUnsettled) ? setAsksWords(true) : storeOrAsk()),
       }}
     >
       <div hidden={isChecking}>
@@ -104,18 +136,25 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
             write(typed)
             if (text !== '') setPasted(false)
           }}
-          onPaste={() => setPasted(text === '')}
+          onPaste={(event) => {
+            setPasted(text === '')
+            pasteAgenda(event, draft.field('struck'))
+          }}
         />
       </div>
       {mayReplace && <Tick label={t('paste.instead')} value={replace} onChange={setReplace} />}
       {isUnread && <p class="hint">{t('paste.unread')}</p>}
+      <AskForMembers state={state} name="" />
+      {isSearching && <p class="hint">{t('paste.searching')}</p>}
       <AgendaPreview
         agenda={pasted}
         first={first}
+        struck={draft.values.struck}
         majorities={majorities}
         fixedKindOf={({ twin }) => twin && t('paste.stays')}
       />
       {offered && <Tick label={t('paste.wording')} value={keepsWording} onChange={setKeepsWording} />}
+      {asksWords && <WordsQuestion agenda={pasted} onYes={storeOrAsk} onClose={() => setAsksWords(false)} />}
       {isAsking && (
         <AskDialog
           title={t('paste.replaceAsk')}

@@ -9,6 +9,7 @@ import type { PastedAgenda } from './pasted-agenda.ts'
 import type { PastedItem } from './pasted-items.ts'
 import type { PastedLine } from './pasted-lines.ts'
 import { PastedRow } from './pasted-row.tsx'
+import { hasLabel, isNumberedMotion } from '../../../../meeting/parts/agenda/invitation/labels.ts'
 
 /** What Plenum adds before the pasted line with the number `before`. Without a `level` it is no item of its own. */
 export type Addition = Readonly<{
@@ -24,18 +25,25 @@ type PreviewProps = Readonly<{
   /** The number of the first item. */
   first?: number
   majorities: Rules['majorities']
+  /** The words that were struck out in what was pasted. */
+  struck: readonly string[]
   additions?: readonly Addition[]
   /** The words that stand in place of an item's kind, if that cannot be chosen. */
   fixedKindOf: (item: PastedItem) => string | undefined
 }>
 
-/** A line with a number or a bullet may well be an item, and one below a last motion its wording. So they stand out. */
+const quoted = (text: string): string => t('quoted', { text })
+
+const namesMotion = (written: string): boolean => hasLabel(written, 'motion') || isNumberedMotion(written)
+
+/** A line with a number, a bullet or a motion's label may well be an item, and one below a last motion its wording. So they stand out. */
 function LeftOut({ agenda }: Pick<PreviewProps, 'agenda'>): JSX.Element | null {
   const lines = agenda.lines.filter(({ place }) => place === 'out')
   if (lines.length === 0) return null
   const last = agenda.items.at(-1)
-  const isMissed = ({ key, line, hasMarker }: PastedLine): boolean =>
-    (hasMarker || (last?.kind === 'motion' && line > last.line)) && !agenda.corrections[key]
+  const isMissed = ({ key, line, hasMarker, written }: PastedLine): boolean =>
+    (hasMarker || namesMotion(written) || (last?.kind === 'motion' && line > last.line)) &&
+    !agenda.corrections[key]
   return (
     <div class={lines.some(isMissed) ? 'doubt open' : 'row'} role="group" aria-label={t('paste.leftOut')}>
       <span class="hint">{t('paste.leftOut')}</span>
@@ -47,7 +55,7 @@ function LeftOut({ agenda }: Pick<PreviewProps, 'agenda'>): JSX.Element | null {
           dir="auto"
           onClick={() => agenda.correct(key, { place: 1 })}
         >
-          {t('quoted', { text: written })}
+          {namesMotion(written) ? <strong>{quoted(written)}</strong> : quoted(written)}
         </button>
       ))}
     </div>
@@ -59,6 +67,7 @@ export function AgendaPreview({
   first = 1,
   additions = [],
   majorities,
+  struck,
   fixedKindOf,
 }: PreviewProps): JSX.Element {
   const { invitation, items, fault } = agenda
@@ -73,6 +82,11 @@ export function AgendaPreview({
       <p role="status" class={fault ? 'fault' : 'hint'}>
         {fault ?? found} {!fault && rows.length > 0 && t('paste.press')}
       </p>
+      {struck.length > 0 && invitation && (
+        <div class="doubt open" role="status">
+          {t('paste.struck', { words: struck.map(quoted).join(', ') })}
+        </div>
+      )}
       {rows.length > 0 && (
         <ol class="rows list" aria-label={found}>
           {rows.map((row) => {

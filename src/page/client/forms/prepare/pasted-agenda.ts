@@ -5,7 +5,6 @@ import type { ItemData } from '../../../../meeting/parts/agenda/data.ts'
 import {
   type Invitation,
   maxInvitationBytes,
-  readInvitation,
 } from '../../../../meeting/parts/agenda/invitation/invitation.ts'
 import { t } from '../rules/texts.ts'
 import {
@@ -18,6 +17,8 @@ import {
 } from './pasted-items.ts'
 import type { PastedLine } from './pasted-lines.ts'
 import type { DraftField } from '../../kit/drafts/use-draft.ts'
+import { readPasted } from './pasted-inner.ts'
+import { type Member, memberFinder } from './pasted-names.ts'
 
 /** The items travel in one frame, and a larger one ends the connection. */
 export const maxCommandBytes = 60_000
@@ -36,12 +37,12 @@ export type PastedAgenda = Reading &
 
 const unread = (fault: string | null): Reading => ({ invitation: null, lines: [], fault })
 
-function understand(text: string): Reading {
-  if (text.trim() === '') return unread(null)
-  if (text.length >= maxInvitationBytes) return unread(t('paste.tooMuch'))
-  const read = readInvitation(text)
+function understand(pasted: string): Reading {
+  if (pasted.trim() === '') return unread(null)
+  if (pasted.length >= maxInvitationBytes) return unread(t('paste.tooMuch'))
+  const { text, read } = readPasted(pasted)
   if ('doubt' in read) {
-    const starts = read.starts.map((text) => t('quoted', { text })).join(', ')
+    const starts = read.starts.map((start) => t('quoted', { text: start })).join(', ')
     if (read.doubt === 'several') return unread(t('paste.several', { starts }))
     return unread(read.doubt === 'long' ? t('paste.tooMuch') : t('paste.none'))
   }
@@ -55,10 +56,12 @@ export const bytesOf = (items: readonly PastedItem[], more?: object): number =>
 export function usePastedAgenda(
   text: string,
   [corrections, setCorrections]: DraftField<Corrections>,
+  members: readonly Member[],
   replaced: readonly ItemData[] = [],
 ): PastedAgenda {
   const reading = useMemo(() => understand(text), [text])
-  const { lines, items } = correctedAgenda(reading.lines, corrections, replaced)
+  const find = useMemo(() => memberFinder(members), [members])
+  const { lines, items } = correctedAgenda(reading.lines, corrections, find, replaced)
   return {
     invitation: reading.invitation,
     lines,

@@ -5,28 +5,164 @@ import { Random, seed } from '../../../../../test/support/random.ts'
 import { randomAgenda } from '../../../../../test/support/random-agenda.ts'
 import { readInvitation } from '../../../../meeting/parts/agenda/invitation/invitation.ts'
 import { correctedAgenda, keyedLines, sentFields } from './pasted-items.ts'
+import { readPasted } from './pasted-inner.ts'
+import { memberFinder } from './pasted-names.ts'
 
 const file = (name: string) => readFileSync(`test/files/motions/${name}.txt`, 'utf8')
-const read = (text: string, corrections = {}) =>
-  correctedAgenda(keyedLines(text, readInvitation(text)), corrections)
+const names = ['Ada Berg', 'Bo Lind', 'Jürgen von Roth', 'Cy Dahl', 'Cy Dahl']
+const find = memberFinder(names.map((name, at) => ({ id: at + 1, name })))
+function read(pasted: string, corrections = {}) {
+  const { text, read: invitation } = readPasted(pasted)
+  return correctedAgenda(keyedLines(text, invitation), corrections, find)
+}
 const around = (lines: string) => `1. Welcome\n2. ${lines}\n3. AOB`
 const between = (text: string, corrections = {}) => read(text, corrections).items.slice(1, -1)
 const wordsOf = (text: string, corrections = {}) =>
   between(text, corrections).map(({ kind, title, text, background }) => [kind, title, text, background])
 const wordingsOf = (text: string) => between(text).map(({ kind, text }) => kind === 'motion' && text)
 
-test('a motion’s wording is its title with the lines below it', () => {
+/** Each line's tick, and a question mark if adding asks first. */
+const ticksOf = ({ motionLines, isUnsettled }) =>
+  motionLines.map(({ isTicked }) => (isTicked ? 'x' : '-')).join('') + (isUnsettled ? '?' : '')
+const firstMotion = (text: string, corrections = {}) =>
+  read(text, corrections).items.find(({ kind }) => kind === 'motion')
+
+function ticked(text: string, ticks: string) {
+  const { key, motionLines } = firstMotion(text)
+  return firstMotion(text, {
+    [key]: { ticks: Object.fromEntries(motionLines.map((line, at) => [line.key, ticks[at] === 'x'])) },
+  })
+}
+
+test('only a labelled wording’s own line and its list are ticked, and any other line is asked about', () => {
   const expected = {
-    'short-title': [
-      'Approve accounts\nSee the attached paper',
-      'Budget approval 2027\nKarl Roth, 10 minutes',
-    ],
-    entlastung: ['Entlastung Vorstand\n(Antrag durch die Kassenprüfer)'],
-    that: ['Motion to raise the fee to £40\nThat would bring in £900 a year.'],
-    amounts: ['Motion to set the fees:\n12.50 for juniors\n30.00 for adults'],
-    conditions: ['That we buy a trailer for £2,000, provided that\na) the grant is paid\nb) a shed is found'],
+    'short-title': '--?',
+    entlastung: '--?',
+    that: '--?',
+    amounts: '---?',
+    conditions: 'xxx',
+    advice: '-x-?',
+    bakgrund: '----?',
+    'end-of-letter': '-x--?',
+    'proposal-last': '---?',
+    'two-reasons': '-----?',
+    yttrande: '-x-?',
+    'inner-numbers': 'xxx',
   }
-  for (const [name, wordings] of Object.entries(expected)) assert.deepEqual(wordingsOf(file(name)), wordings)
+  for (const [name, ticks] of Object.entries(expected))
+    assert.equal(ticksOf(firstMotion(file(name))), ticks, name)
+  assert.equal(ticksOf(read(file('caption')).items[1]), '--?')
+  for (const [lines, ticks] of [
+    ['Motion: That we mow.\nReason: Moss.', '-x-'],
+    ['Motion: That we mow.\n- The board is against', '-x-?'],
+    ['Antrag:\na) Wir mähen.\nb) Wir säen.\nBegründung:\nMoos.', '-xx-'],
+    ['Yrkande\natt vi klipper.\natt vi sår.\nStyrelsen avstyrker.', '-xx-?'],
+    ['Résolution : L’assemblée décide :\n- de tondre\n- de semer\nLe bureau est contre.', '-xxx-?'],
+    ['Propuesta: Que se corte el césped.\nMotivos: El musgo.\nQue se siembre.', '-x--?'],
+  ])
+    assert.equal(ticksOf(firstMotion(around(`Green\n${lines}`))), ticks, lines)
+})
+
+test('wrapped lines count as one, and a doubtful wrap is asked about', () => {
+  for (const [lines, ticks] of [
+    ['Motion: That the fee be raised to\n£45 from April, and that it\nstay so.', '-x'],
+    ['Antrag: Der Beitrag steigt vom kommenden Jahr an für alle Mitglieder auf\n50 Euro.', '-x'],
+    ['Antrag: Der Beitrag steigt vom kommenden Jahr an für alle erwachsenen\nMitglieder.', '-x?'],
+    [
+      'Motion: That the annual subscription be raised from £60 to £70 in April\nThe board is against.',
+      '-x-?',
+    ],
+  ])
+    assert.equal(ticksOf(firstMotion(around(`Fees\n${lines}`))), ticks, lines)
+})
+
+test('neither movers nor a remark run on in a motion’s own line', () => {
+  const wording = 'That the annual subscription be raised from £60 to £70 in April'
+  assert.equal(ticksOf(firstMotion(around(`Motion: ${wording}\nThe board is against.`))), 'x-?')
+  for (const movers of [
+    '. Proposed by Ada Berg, seconded by Bo Lind.',
+    '. (Moved: Ada Berg, Seconded: Bo Lind)',
+  ]) {
+    const { title, people } = sentFields(firstMotion(around(wording + movers)))
+    assert.deepEqual([title, people], [`${wording}.`, { mover: 1, seconder: 2 }])
+  }
+})
+
+test('the ticked lines are the wording, the others background, and a new line is asked about again', () => {
+  const { title, text, background, isUnsettled } = ticked(file('two-reasons'), '-x-x-')
+  assert.deepEqual(
+    [title, text, background, isUnsettled],
+    [
+      'Satzungsänderung',
+      'a) Der Vorstand hat fünf Mitglieder.\nb) Die Amtszeit beträgt zwei Jahre.',
+      'Die Arbeit ist gewachsen.\nEin Jahr ist zu kurz.',
+      false,
+    ],
+  )
+  assert.equal(
+    ticked(file('amounts'), 'xxx').text,
+    'Motion to set the fees:\n12.50 for juniors\n30.00 for adults',
+  )
+  assert.equal(ticksOf(ticked(file('advice'), '---')), '---?')
+  const answer = { '1 Motion to mow': { ticks: { '0 Motion to mow': true, '1 In May.': false } } }
+  assert.equal(ticksOf(firstMotion(around('Motion to mow\nIn May.'), answer)), 'x-')
+  assert.equal(ticksOf(firstMotion(around('Motion to mow\nIn May.\nTwice.'), answer)), 'x--?')
+})
+
+test('“vote on” and its like are motions, and so are the items under “Motions”', () => {
+  const kinds = (text: string) => between(text).map(({ kind }) => kind)
+  assert.deepEqual(kinds(file('votes')), Array(6).fill('motion'))
+  for (const title of [
+    'Abstimmung über den Haushalt',
+    'Votación del presupuesto',
+    'Vote on the annual report',
+  ])
+    assert.deepEqual(kinds(around(title)), ['motion'], title)
+  for (const title of ['Vote of thanks', 'Motions', 'Anträge', 'Inkomna förslag', 'Voting rights'])
+    assert.deepEqual(kinds(around(title)), ['other'], title)
+  for (const name of ['under-motions', 'special-resolutions'])
+    assert.deepEqual(kinds(file(name)), ['other', 'motion', 'motion'])
+})
+
+test('numbered motions without a wording are asked about', () => {
+  for (const text of [
+    file('topics'),
+    around('Toit\nPremière résolution : devis\nDeuxième résolution : emprunt'),
+  ]) {
+    const [{ key, asksOf }] = between(text)
+    assert.equal(asksOf, 'motion')
+    assert.deepEqual(
+      between(text, { [key]: { isSeveral: true } }).map(({ kind }) => kind),
+      ['other', 'motion', 'motion'],
+    )
+  }
+})
+
+test('members’ names at an election become its candidates, and leave its words', () => {
+  for (const [title, listed] of [
+    ['Election of the treasurer', ': Ada Berg, Jürgen von Roth'],
+    ['Wahl des Kassenwarts', ' (Kandidaten: Frau Ada Berg und Juergen von Roth)'],
+    ['Élection du trésorier', '\nCandidats : BERG Ada et M. Jürgen von Roth.'],
+    ['Val av kassör', '\n- Ada Berg\n- Jürgen von Roth'],
+    ['Elección del tesorero', '\na) Ada Berg\nb) Jürgen von Roth'],
+    ['Treasurer', '\nCandidates:\nAda Berg\nJürgen von Roth'],
+  ])
+    assert.deepEqual(between(around(title + listed)).map(sentFields), [
+      { title, text: '', kind: 'election', level: 1, people: { candidates: [1, 3] } },
+    ])
+})
+
+test('names stay whole if one fits nobody or two, and wait for a tick if they need not be candidates', () => {
+  const sent = (listed: string, choice = {}) => {
+    const text = around(`Election of the chair${listed}`)
+    const { title, text: below, people } = sentFields(between(text, { [between(text)[0].key]: choice })[0])
+    return people?.candidates ?? `${title}\n${below}`.trim().replace('Election of the chair', '')
+  }
+  for (const listed of [': Ada Berg, Zoe Nye', ': Ada Berg, Cy Dahl', ': Ada Berg (stands down)'])
+    assert.equal(sent(listed, { takesNames: true }), listed)
+  for (const listed of [' (Ada Berg)', ': A. Berg', ', retiring: Ada Berg', '\nRetiring:\nAda Berg'])
+    assert.deepEqual([sent(listed), sent(listed, { takesNames: true })], [listed, [1]])
+  assert.equal(sent(': Ada Berg', { takesNames: false }), ': Ada Berg')
 })
 
 test('labels give the wording and the background, in each language', () => {
@@ -68,52 +204,61 @@ test('earlier minutes are a report, so that agreeing approves them', () => {
 test('Swedish clauses with a small “att” join only a title that is unfinished', () => {
   const clauses = 'att köpa en grill.\natt sälja den gamla.'
   const words = `Motion om ny grill\n${clauses}`
-  assert.deepEqual(wordsOf(around(words)), [['motion', 'Motion om ny grill', words, '']])
+  assert.equal(ticked(around(words), 'xxx').text, words)
   const [{ title, text }] = between(around(`Ny grill\n${clauses}`))
   assert.deepEqual([title, text], ['Ny grill', clauses])
   assert.equal(between(around('Motion om\natt köpa en grill'))[0].title, 'Motion om att köpa en grill')
 })
 
-test('who moves and seconds is background, but a wording after “Moved:” is not', () => {
+test('mover and seconder go to their fields if both are members, and a wording after “Moved:” is no name', () => {
+  const sent = (movers: string) => {
+    const { text, background, people } = sentFields(
+      firstMotion(around(`Fees\nMotion: That fees rise.\n${movers}\nReason: Costs.`)),
+    )
+    return [text, background, people]
+  }
   for (const movers of [
     'Moved: Ada Berg\nSeconded: Bo Lind',
     'Proposed by Ada Berg, seconded by Bo Lind.',
-    'Proposed by the committee and seconded by Bo Lind (plot 4)',
+    '(Antragstellerin: Ada Berg, unterstützt von Bo Lind)',
+    'Proposée par Ada Berg et appuyée par Bo Lind',
   ])
-    assert.deepEqual(wordsOf(around(`Fees\nMotion: That fees rise.\n${movers}\nReason: Costs.`)), [
-      ['motion', 'Fees', 'That fees rise.', `${movers}\nCosts.`],
-    ])
+    assert.deepEqual(sent(movers), ['That fees rise.', 'Costs.', { mover: 1, seconder: 2 }])
+  for (const movers of [
+    'Proposed by the committee and seconded by Bo Lind (plot 4)',
+    'Moved: Cy Dahl Seconded: Bo Lind',
+  ])
+    assert.deepEqual(sent(movers), ['That fees rise.', `${movers}\nCosts.`, undefined])
   for (const lines of [
     'Moved: That fees rise.',
     'Proposed: Fees are frozen',
     'Moved by Ada that fees rise.',
     'Moved by Ada Berg. Fees rise.',
-    'Moved by Ada Berg\nFees rise.',
   ])
-    assert.deepEqual(wordingsOf(around(`Motion on fees\n${lines}`)), [`Motion on fees\n${lines}`])
+    assert.equal(ticked(around(`Motion on fees\n${lines}`), '-x').text, lines)
 })
 
 test('the last item has its unindented lines, and the letter’s end is left out', () => {
   for (const [below, wording] of [
-    ['The fee is £40.', 'Motion on fees\nThe fee is £40.'],
+    ['The fee is £40.', 'The fee is £40.'],
     ['\nMotion: That the fee be £40.\n\nReason: Costs.', 'That the fee be £40.'],
     ['Motion\nThat the fee be £40.', 'That the fee be £40.'],
     ['\nTea is served afterwards.', 'Motion on fees'],
   ])
     assert.equal(
-      read(`Agenda\n1. Apologies\n2. Motion on fees\n${below}\nKind regards\nNora`).items[1].text,
+      ticked(`Agenda\n1. Apologies\n2. Motion on fees\n${below}\nKind regards\nNora`, '-x-x').text,
       wording,
     )
 })
 
-test('a label before a name or a pointer takes nothing from the wording', () => {
+test('a label before a name or a pointer ticks nothing', () => {
   for (const line of [
     'Motion: Ada Berg',
     'Antrag: Karl von Roth',
     'Motion: See the paper.',
     'Motion: to follow',
   ])
-    assert.deepEqual(wordingsOf(around(`Raise the fee\n${line}`)), [`Raise the fee\n${line}`])
+    assert.equal(ticksOf(firstMotion(around(`Raise the fee\n${line}`))), '--?')
 })
 
 test('each label begins a motion, and none of them is a clause', () => {
@@ -177,15 +322,15 @@ test('offices keep their numbers, and lines that may be offices are asked about'
 })
 
 test('an item that is left out takes its lines along, and an edit hides no later words', () => {
-  const text = '1. Motion to mow\n2. Motion to sow\nIn May.\n3. AOB'
+  const text = '1. Motion to mow\n2. Motion to sow\nMotion: That we sow in May.\n3. AOB'
   const left = read(text, { '1 Motion to sow': { place: 'out' } }).items
   assert.deepEqual(
     left.map(({ text }) => text),
     ['Motion to mow', ''],
   )
-  const edit = { '1 Motion to sow': { text: { read: 'Motion to sow\nIn May.', typed: 'We sow.' } } }
+  const edit = { '1 Motion to sow': { text: { read: 'That we sow in May.', typed: 'We sow.' } } }
   assert.equal(between(text, edit)[0].text, 'We sow.')
-  assert.equal(between(text.replace('May', 'June'), edit)[0].text, 'Motion to sow\nIn June.')
+  assert.equal(between(text.replace('May', 'June'), edit)[0].text, 'That we sow in June.')
 })
 
 test('every pasted word is in a title, a wording or a background, or is shown as left out', () => {

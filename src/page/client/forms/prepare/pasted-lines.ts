@@ -1,10 +1,18 @@
 // Gives each pasted line its final place, by its labels and by what somebody has chosen in the preview.
 
-import { beginsWithLabel, findMotion, hasLabel } from '../../../../meeting/parts/agenda/invitation/labels.ts'
+import {
+  beginsWithLabel,
+  findMotion,
+  hasLabel,
+  isNumberedMotion,
+  namesMover,
+} from '../../../../meeting/parts/agenda/invitation/labels.ts'
 import { withPossiblePlaces } from '../../../../meeting/parts/agenda/invitation/levels.ts'
 import type { Place, PlacedLine } from '../../../../meeting/parts/agenda/invitation/outline.ts'
 import { maxLevels } from '../../../../meeting/parts/agenda/tree.ts'
-import { type Kind, kindOf } from '../../../../meeting/voting/item-kinds.ts'
+import type { Kind } from '../../../../meeting/voting/item-kinds.ts'
+import { announcesMotions, kindByWords } from './pasted-kinds.ts'
+import { namesCandidates } from './pasted-names.ts'
 import { allWordsOf } from './pasted-words.ts'
 
 export type PastedLine = PlacedLine &
@@ -26,7 +34,6 @@ export type Choices = Readonly<{ place?: Place; kind?: Kind; isSeveral?: boolean
 type Block = readonly [head: PastedLine, ...below: PastedLine[]]
 
 const lettered = /^\(?[a-z][.)]\s/i
-const formula = /^(?:that|dass) /i
 const maxOffice = 40
 
 function blockAt(lines: readonly PastedLine[], head: PastedLine): Block {
@@ -64,27 +71,41 @@ const withItems = (
     parts.includes(line) ? { ...line, place: Math.min(place, maxLevels), kindAbove } : line,
   )
 
-/** Lettered lines belong to the wording, until somebody says that they are several motions. */
-function asMotion([head, ...below]: Block, level: number, isSeveral: boolean): Block {
+function letteredParts(below: readonly PastedLine[], level: number): PastedLine[] {
   const texts = textLinesOf(below)
   const isInWording = (at: number): boolean =>
     !hasLabel(texts.slice(0, at).findLast(({ written }) => beginsWithLabel(written))?.written ?? '', 'reason')
   const subItems = below.filter(({ place }) => place === level + 1)
-  const parts =
-    subItems.length > 0
-      ? subItems
-      : texts.filter(({ written }, at) => lettered.test(written) && isInWording(at))
+  return subItems.length > 0
+    ? subItems
+    : texts.filter(({ written }, at) => lettered.test(written) && isInWording(at))
+}
+
+/** `parts` are lines of one motion, until somebody says that they are several. */
+function asMotion(
+  [head, ...below]: Block,
+  parts: readonly PastedLine[],
+  level: number,
+  isSeveral: boolean,
+): Block {
   if (parts.length === 0) return [head, ...below]
   const asked = { ...head, asksOf: 'motion', isHeading: isSeveral } as const
   if (isSeveral) return [asked, ...withItems(below, parts, level + 1, 'motion')]
   return [asked, ...moved([head, ...below], 'text').slice(1)]
 }
 
+/** An office can have its candidates after a colon. */
+function mayBeOffice({ written, title }: PastedLine): boolean {
+  const [office = ''] = title.split(':')
+  return (
+    office.length <= maxOffice && !office.includes('.') && !namesCandidates(written) && !namesMover(written)
+  )
+}
+
 /** Short lines under an election are its candidates, or further offices. Only a person can tell. */
 function asElection([head, ...below]: Block, level: number, isSeveral: boolean): Block {
   const texts = textLinesOf(below)
-  const isList =
-    texts.length > 1 && texts.every(({ title }) => title.length <= maxOffice && !/[.:]/.test(title))
+  const isList = texts.length > 1 && texts.every(mayBeOffice)
   const isOffice = head.kindAbove === 'election'
   const subItems = below.filter(({ place }) => place === level + 1)
   // "1. Vorsitzender" and "2. Vorsitzender" differ only in what was read as their numbers.
@@ -93,43 +114,40 @@ function asElection([head, ...below]: Block, level: number, isSeveral: boolean):
       ? { ...line, title: line.written }
       : line,
   )
-  if (!isList) return [head, ...offices]
+  if (!isList) return [namesCandidates(textOf(texts)) ? { ...head, kind: 'election' } : head, ...offices]
   const asked = { ...head, asksOf: 'election' } as const
   return [asked, ...(isSeveral ? withItems(below, texts, isOffice ? level : level + 1, 'election') : below)]
-}
-
-/** Minutes are approved, as a report is. */
-function kindByWords(title: string, text: string): Kind {
-  const kind = kindOf(title)
-  if (formula.test(title) || (kind === 'other' && formula.test(text))) return 'motion'
-  return kind === 'other' &&
-    /^(?:minutes|protokoll|procès-verbal|acta) (?:of|from|vom|d[eu][lr]?) /i.test(title)
-    ? 'report'
-    : kind
 }
 
 function arranged(block: Block, level: number, { kind: chosen, isSeveral = false }: Choices): Block {
   const [head, ...below] = block
   const texts = textLinesOf(below)
   const words = `${allWordsOf(head)}\n${textOf(texts)}`
-  const titled = kindByWords(head.title, textOf(texts))
-  const suggested = titled === 'other' ? (head.kindAbove ?? titled) : titled
-  const kind = chosen ?? (suggested !== 'election' && hasLabel(words, 'motion') ? 'motion' : suggested)
+  const suggested = kindByWords(head.title, textOf(texts), head.kindAbove)
+  const numbered = texts.filter(({ written }) => isNumberedMotion(written))
+  const hasMotion = hasLabel(words, 'motion') || numbered.length > 1
+  const kind = chosen ?? (suggested !== 'election' && hasMotion ? 'motion' : suggested)
   const motions = below.filter(
     (line, at) =>
       (line.place === level + 1 || texts.includes(line)) &&
       hasLabel(line.written, 'motion') &&
       findMotion(`${allWordsOf(line)}\n${textOf(below.slice(at + 1))}`)?.above === '',
   )
+  if (kind === 'motion' && numbered.length > 1 && numbered.some((line) => !motions.includes(line)))
+    return asMotion([{ ...head, kind }, ...below], numbered, level, isSeveral)
   const hasOwn = findMotion(words)?.above.includes('\n') === false
   if (motions.length > (kind === 'motion' && !hasOwn ? 1 : 0) && (kind === 'motion' || !chosen))
     return [
       { ...head, kind, isHeading: kind === 'motion' && !hasOwn },
       ...withItems(below, motions, level + 1, 'motion'),
     ]
-  if (kind === 'motion') return asMotion([{ ...head, kind }, ...below], level, isSeveral)
+  if (kind === 'motion')
+    return asMotion([{ ...head, kind }, ...below], letteredParts(below, level), level, isSeveral)
   if (kind === 'report') return [{ ...head, kind }, ...below]
-  return kind === 'election' ? asElection(block, level, isSeveral) : block
+  if (kind === 'election') return asElection(block, level, isSeveral)
+  const subItems = below.filter(({ place }) => place === level + 1)
+  if (subItems.length === 0 || !announcesMotions(head.title)) return block
+  return [{ ...head, isHeading: true }, ...withItems(below, subItems, level + 1, 'motion')]
 }
 
 export function placeLines(

@@ -2,7 +2,6 @@
 
 import type { JSX } from 'preact'
 import type { Rules } from '../../../../meeting/assembly/data.ts'
-import { namesMover } from '../../../../meeting/parts/agenda/invitation/labels.ts'
 import { isSameNumber } from '../../../../meeting/parts/agenda/invitation/levels.ts'
 import type { Place } from '../../../../meeting/parts/agenda/invitation/outline.ts'
 import { maxLevels } from '../../../../meeting/parts/agenda/tree.ts'
@@ -14,7 +13,8 @@ import { kinds } from './kinds.ts'
 import type { PastedAgenda } from './pasted-agenda.ts'
 import { Doubt } from './pasted-doubt.tsx'
 import { type PastedItem, takesMajority } from './pasted-items.ts'
-import { type Words, wordsBelowTitle } from './pasted-words.ts'
+import { LineTicks, NamesTick } from './pasted-ticks.tsx'
+import type { Words } from './pasted-words.ts'
 
 type RowProps = Readonly<{
   agenda: PastedAgenda
@@ -102,71 +102,56 @@ function Controls(props: RowProps): JSX.Element {
   )
 }
 
-/** Lines that are not resolved become background, so no answer drops words. */
-function DoubtOnWording({ agenda, item }: Pick<RowProps, 'agenda' | 'item'>): JSX.Element | null {
-  const { key, read, text, background } = item
-  const below = wordsBelowTitle(read)
-  const backgroundFor = (wording: string): string =>
-    wording === read.title ? `${below}\n${read.background}`.trim() : read.background
-  const isEdited = ![read.text, read.title, below].includes(text) || background !== backgroundFor(text)
-  if (!below || isEdited) return null
+function OneOrSeveral({ agenda, item }: RowProps): JSX.Element | null {
+  const { key, asksOf } = item
+  if (!asksOf || (asksOf === 'election' && item.takesNames && item.text === '')) return null
   return (
     <Doubt
-      question={t('paste.ask.title')}
+      question={t(`paste.ask.${asksOf}`)}
       answers={[
-        [read.title, t('paste.onlyTitle')],
-        [below, t('paste.withoutTitle')],
-        [read.text, t('paste.withTitle')],
+        [false, t(`paste.one.${asksOf}`)],
+        [true, t(`paste.several.${asksOf}`)],
       ]}
-      value={agenda.corrections[key]?.text && text}
-      onAnswer={(wording) =>
-        agenda.correct(key, {
-          text: { read: read.text, typed: wording },
-          background: { read: read.background, typed: backgroundFor(wording) },
-        })
-      }
+      value={agenda.corrections[key]?.isSeveral}
+      isRequired={asksOf === 'motion'}
+      onAnswer={(isSeveral) => agenda.correct(key, { isSeveral })}
     />
   )
 }
 
-function Doubts({ agenda, item }: RowProps): JSX.Element {
-  const { key, kind, asksOf } = item
-  const { isSeveral } = agenda.corrections[key] ?? {}
+/** Such as "Motion · two thirds". A heading leaves it to the rows below it whether there is a vote. */
+function summaryOf({ agenda, item, majorities }: RowProps): string {
+  const needed = majorities[item.majority]
+  const hasSubItems = (agenda.items[agenda.items.indexOf(item) + 1]?.level ?? 1) > item.level
+  const kind = item.kind === 'other' ? !hasSubItems && t('paste.noVote') : t(`kind.${item.kind}`)
+  return [kind, needed && shareName(needed)].filter(Boolean).join(' · ')
+}
+
+function ReadWords({ item: { title, text, background, kind } }: RowProps): JSX.Element {
   return (
     <>
-      {kind === 'motion' && !asksOf && <DoubtOnWording agenda={agenda} item={item} />}
-      {asksOf && (
-        <Doubt
-          question={t(`paste.ask.${asksOf}`)}
-          answers={[
-            [false, t(`paste.one.${asksOf}`)],
-            [true, t(`paste.several.${asksOf}`)],
-          ]}
-          value={isSeveral}
-          isRequired={asksOf === 'motion'}
-          onAnswer={(answer) => agenda.correct(key, { isSeveral: answer })}
-        />
+      {text !== '' && text !== title && (
+        <p class={kind === 'motion' ? 'quoted' : 'hint'} dir="auto">
+          {text}
+        </p>
+      )}
+      {background !== '' && (
+        <p class="hint" dir="auto">
+          {t('paste.background', { background })}
+        </p>
       )}
     </>
   )
 }
 
-/** Such as "Motion · two thirds". */
-function summaryOf({ item, majorities }: RowProps): string {
-  const needed = majorities[item.majority]
-  return [item.kind !== 'other' && t(`kind.${item.kind}`), needed && shareName(needed)]
-    .filter(Boolean)
-    .join(' · ')
-}
-
-const mayHaveNames = ({ kind, title, text, background }: PastedItem): boolean =>
-  kind === 'election' ? /: \p{Lu}/u.test(`${title}\n${text}`) : background.split('\n').some(namesMover)
-
 export function PastedRow(
   props: RowProps & { label: string; isChosen: boolean; onChoose: () => void },
 ): JSX.Element {
   const { item, label, isChosen, onChoose, fixedKind } = props
-  const { title, text, background, kind, number } = item
+  const { title, number, motionLines } = item
+  // A title with just its labelled wording reads as text.
+  const isPlain = motionLines.map(({ role }) => role).join() === 'title,wording' && !item.isUnsettled
+  const hasTicks = motionLines.length > 1 && (isChosen || !isPlain)
   return (
     <li class={isChosen ? 'chosen' : ''} data-level={item.level}>
       <button type="button" class="list-line" aria-expanded={isChosen} onClick={onChoose}>
@@ -176,27 +161,12 @@ export function PastedRow(
       {number !== null && !isSameNumber(number, label) && (
         <p class="hint">{t('paste.otherNumber', { number })}</p>
       )}
-      {isChosen ? (
-        <>
-          <WordFields {...props} />
-          <Controls {...props} />
-        </>
-      ) : (
-        <>
-          {text !== '' && text !== title && (
-            <p class={kind === 'motion' ? 'quoted' : 'hint'} dir="auto">
-              {text}
-            </p>
-          )}
-          {background !== '' && (
-            <p class="hint" dir="auto">
-              {t('paste.background', { background })}
-            </p>
-          )}
-        </>
-      )}
-      {mayHaveNames(item) && <p class="hint">{t('paste.names')}</p>}
-      <Doubts {...props} />
+      <NamesTick {...props} />
+      {hasTicks && <LineTicks {...props} />}
+      {!hasTicks && !isChosen && <ReadWords {...props} />}
+      {isChosen && <WordFields {...props} />}
+      {isChosen && <Controls {...props} />}
+      <OneOrSeveral {...props} />
     </li>
   )
 }

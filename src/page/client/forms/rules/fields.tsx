@@ -16,7 +16,7 @@ type TextProps = Field<string> & {
   /** Whether the panel begins with the focus here. */
   isFirst?: boolean
   suggestions?: readonly string[]
-  onPaste?: () => void
+  onPaste?: (event: ClipboardEvent) => void
 }
 
 export function TextField(props: TextProps): JSX.Element {

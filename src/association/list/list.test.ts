@@ -153,6 +153,12 @@ test('a caption with a comma does not make commas part the cells', () => {
   assert.deepEqual(column(numbered, 'name'), column(list, 'name'))
 })
 
+test('a space may follow each comma, although groups have semicolons', () => {
+  const list = 'Name, Email, Groups\nAnn, a@example.org, Choir; Canoe\nBen, b@example.org, Canoe; Chess'
+  assert.deepEqual(column(list, 'name'), ['Ann', 'Ben'])
+  assert.deepEqual(column(list, 'groups'), ['Canoe; Choir', 'Canoe; Chess'])
+})
+
 test('a terminal’s colours are no part of a name, and their semicolons part no cells', () => {
   const list =
     '\u001b[1mName\u001b[m;E-mail\n\u001b[1;31mAda Berg\u001b(B\u001b[0m\u001b[K;ada@example.org\nBen [2m] Lind;'

@@ -34,6 +34,8 @@ test('birth dates and addresses are read as lists name and split them', () => {
       '4 rue Haute;Bât. B;69001;Lyon',
       '|4 rue Haute, Bât. B|69001|Lyon|',
     ],
+    ['Personnummer', '20140310-****', '2014-03-10||||'],
+    ['Personnummer', '810311XXXX', '1981-03-11||||'],
     [
       'Personnummer;Adress;Postadress',
       '100203-1234;Storgatan 1;222 20 Lund',

@@ -3,9 +3,9 @@ import type { DateOrder, ListSource, Role } from './types.ts'
 
 export const earliestBirth = '1900-01-01'
 
-/** A Swedish personal number begins with the day of birth. The rest is not read. */
+/** A Swedish personal number begins with the day of birth. The rest is not read, and may be masked. */
 function dayInNumber(cell: string): string {
-  const [, year = '', month, date] = /^((?:19|20)?\d\d)(\d\d)(\d\d)[- ]?\d{4}$/.exec(cell) ?? []
+  const [, year = '', month, date] = /^((?:19|20)?\d\d)(\d\d)(\d\d)[- ]?[\p{L}\d*#?•._]{4}$/u.exec(cell) ?? []
   return year === '' ? cell : `${date}.${month}.${year}`
 }
 

@@ -40,10 +40,16 @@ suite('the form for a committee’s meeting', { skip: noChromium }, async () => 
     await page.goto(`${club.origin}/organise#table`)
     assert.ok(await page.getByLabel('casting vote').isChecked())
     await write(field(page, 'Date and time'), '2021-01-07T19:30')
+    assert.match(await field(page, 'Title').inputValue(), /^\w+, 7 January$/)
+    await write(field(page, 'Title'), 'Annual general meeting')
     await write(page.getByLabel('Agenda, one item'), 'Apologies\nMinutes of last mtg\nRoof\nPond\nGate\nAOB')
     await lookAt(page, 'table-form-next')
     await scrollAndPress(button(page, 'Take the minutes'))
     await scrollAndPress(button(page, '2. Minutes of last mtg'))
     assert.equal(await button(page, /^\d\. Minutes/).count(), 1)
+    assert.equal(
+      (await club.db.sql`select from membership_meeting where name = 'Annual general meeting'`).length,
+      1,
+    )
   })
 })

@@ -74,6 +74,15 @@ type Precedent = Readonly<{
   unapproved: readonly MeetingSummary[]
 }>
 
+/** Such as "Committee, 3 March". */
+function usualTitle(group: GroupData, when: string, language: string): string {
+  const name = Array.from(group.name).slice(0, 75).join('')
+  const start = new Date(`${when}Z`)
+  if (Number.isNaN(start.getTime())) return name
+  const locale = language === 'en' ? 'en-GB' : language
+  return `${name}, ${start.toLocaleDateString(locale, { day: 'numeric', month: 'long', timeZone: 'UTC' })}`
+}
+
 const formPrefix = 'table '
 
 /** Without a group, it is that of the latest draft. */
@@ -130,6 +139,7 @@ function TableForm({
   const [asksWords, setAsksWords] = useState(false)
   const drafts = useOwnDrafts()
   const first = {
+    title: null as string | null,
     when: '',
     place: last?.place ?? '',
     chair: String(members.find(({ id }) => id === last?.chairs[0]?.id)?.id ?? ''),
@@ -168,6 +178,7 @@ function TableForm({
       draft.change({ [name]: value }),
   })
 
+  const title = plan.title ?? usualTitle(group, plan.when, association.language)
   const zone = last?.zone ?? association.zone ?? ownZone()
   const today = new Date(wallNow()).toLocaleDateString('sv', { timeZone: zone })
   const isToTypeUp = plan.when !== '' && plan.when < today && !association.mailsOnly
@@ -176,7 +187,11 @@ function TableForm({
   function chooseGroup(id: string): void {
     const { agenda, corrections, struck } = plan
     if (!drafts.read(formPrefix + id)) {
-      drafts.write(formPrefix + id, { changed: { agenda, corrections, struck }, base: {}, words: agenda })
+      drafts.write(formPrefix + id, {
+        changed: { agenda, corrections, struck, title: plan.title },
+        base: {},
+        words: agenda,
+      })
       draft.end()
       onCarry(Number(id))
     }
@@ -185,14 +200,8 @@ function TableForm({
 
   async function save(): Promise<void> {
     if (!fields) throw new Refused('unclearAgenda')
-    const locale = association.language === 'en' ? 'en-GB' : association.language
-    const day = new Date(`${plan.when}Z`).toLocaleDateString(locale, {
-      day: 'numeric',
-      month: 'long',
-      timeZone: 'UTC',
-    })
     const meeting = {
-      title: `${Array.from(group.name).slice(0, 75).join('')}, ${day}`,
+      title,
       when: plan.when,
       zone,
       place: plan.place,
@@ -236,6 +245,14 @@ function TableForm({
         </Field>
         <WhenField {...typed('when')} />
       </div>
+      <Field label={t('meeting.title')}>
+        <LimitedInput
+          required
+          limit={100}
+          value={title}
+          onInput={({ currentTarget }) => draft.change({ title: currentTarget.value })}
+        />
+      </Field>
       <div class="pair">
         <Field label={t('meeting.chairs')}>
           <select required {...typed('chair')}>

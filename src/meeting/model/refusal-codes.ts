@@ -598,6 +598,7 @@ export const refusalCodes = {
     'Raise your hand: only who has the floor may write now',
     '`message`, if the rules say so',
   ),
+  lastDesk: forPeople('Nobody else who attends can run the meeting', '`appoint` with `keepsDesk`'),
   tooManyOfficers: forPeople('Too many have an office, at most {max:n}', '`appoint`: the limit is 50'),
   tooManyVisitors: forPeople(
     'Too many guests are listed by name, at most {max:n}',
@@ -678,6 +679,8 @@ export const invalidFields: Readonly<Record<string, string>> = {
   accept: '`stand`; `accepts` of `accept`',
   paused: '`pause`',
   appointed: '`appoint`',
+  replacesOthers: '`appoint`',
+  keepsDesk: '`appoint`',
   held: '`convened`',
   invitedOn: '`convened`: a day such as 2026-03-14',
   invitedBy: '`convened`',

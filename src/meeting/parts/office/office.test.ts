@@ -53,3 +53,16 @@ test('at most 50 people hold an office, and a dismissal makes room', () => {
   assert.deepEqual(appoint(meeting, { user: 10, appointed: false }), ['Gil is teller no more'])
   assert.deepEqual(appoint(meeting, { user: 2 }), ['Bob is teller'])
 })
+
+test('a new chair replaces the others in one step, unless that takes the last desk away', () => {
+  const meeting = meetingWith([
+    { user: 1, name: 'Ada', role: 'chair', replaced: [] },
+    { user: 1, name: 'Ada', role: 'teller' },
+  ])
+  meeting.assembly.admins = []
+  const handOver = { user: 4, role: 'chair', replacesOthers: true, keepsDesk: true }
+  for (const fields of [handOver, { user: 1, role: 'chair', appointed: false, keepsDesk: true }])
+    assert.equal(appoint(meeting, fields), 'Nobody else who attends can run the meeting')
+  meeting.attendees.set(2, { ...bob, admin: true })
+  assert.deepEqual(appoint(meeting, handOver), ['Ada is chair no more', 'Dan is chair'])
+})

@@ -23,17 +23,28 @@ const tooMany = refuse('tooManyOfficers', { max: maxOfficers })
 function appoint(
   meeting: InAssembly,
   by: MemberId,
-  { user, role, appointed }: Appointment,
+  { user, role, appointed, replacesOthers, keepsDesk }: Appointment,
 ): Change | Rejection {
   const officers = meeting.assembly.parts.office
   const isOne = ({ user: other, role: theirs }: Officer): boolean => other === user && theirs === role
   const known = officers.find(isOne)
   const name = known?.name ?? meeting.attendees.get(user)?.name ?? nameIn(meeting, user)
   if (name === undefined || isOrganiser(user)) return noMember
-  if ((known !== undefined) === appointed) return changeIn('office', [])
-  if (appointed && officers.length >= maxOfficers) return tooMany
-  const others = officers.filter((one) => !isOne(one))
-  return changeOffices(meeting, appointed ? [...others, { user, name, role }] : others, by)
+  const staying = officers.filter((one) =>
+    isOne(one) ? appointed : !(replacesOthers && appointed && one.role === role),
+  )
+  const isNew = appointed && !known
+  if (isNew && staying.length >= maxOfficers) return tooMany
+  const after = isNew ? [...staying, { user, name, role }] : staying
+  return keepsDesk && !hasDeskLeft(meeting, after) ? refuse('lastDesk') : changeOffices(meeting, after, by)
+}
+
+function hasDeskLeft({ assembly, attendees }: InAssembly, after: OfficesData): boolean {
+  const losesDesk = (id: MemberId): boolean =>
+    !assembly.admins.includes(id) &&
+    isElected(assembly.parts.office, id, 'chair') &&
+    !isElected(after, id, 'chair')
+  return Array.from(attendees.values()).some(({ id, admin }) => admin && !losesDesk(id))
 }
 
 const isElected = (officers: OfficesData, member: MemberId, role: Role): boolean =>

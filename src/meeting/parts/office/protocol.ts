@@ -8,6 +8,8 @@ export const Appoint = v.object({
   user: idField(missing('user')),
   role: v.picklist(allRoles, missing('role')),
   appointed: v.optional(v.boolean(invalid('appointed')), true),
+  replacesOthers: v.exactOptional(v.boolean(invalid('replacesOthers'))),
+  keepsDesk: v.exactOptional(v.boolean(invalid('keepsDesk'))),
 }) satisfies v.GenericSchema<unknown, Appointment>
 
 const badOffice = invalid('office')

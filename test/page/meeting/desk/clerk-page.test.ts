@@ -6,8 +6,8 @@ import { launchChromium, noChromium, openPage } from '../../../support/browser.t
 import { button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { tab } from '../../../support/member-page.ts'
 import { give, openAsClerk, putInHall } from '../../../support/officers.ts'
-import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
-import { goOn } from '../../../support/desk-page.ts'
+import { lookAt, radio, scrollAndPress } from '../../../support/preparing.ts'
+import { confirm, goOn } from '../../../support/desk-page.ts'
 import { until } from '../../../support/until.ts'
 
 suite('the officers’ pages', { skip: noChromium }, async () => {
@@ -60,6 +60,31 @@ suite('the officers’ pages', { skip: noChromium }, async () => {
     await page.locator('.desk-page.at-voting').waitFor()
     const [{ office }] = await club.db.sql`select office from plenum.poll`
     assert.deepEqual(office, ['teller', 'checker', 'usher'])
+  })
+
+  test('a new chair presides instead of the last one, or beside them', async (t) => {
+    const { id, desk, path } = await openMeeting({ title: 'Welcome' })
+    await give(desk, ...[ada, bo].map((user) => ({ type: 'checkin', user, way: 'paper' })), {
+      type: 'appoint',
+      user: ada,
+      role: 'chair',
+    })
+    const chairs = async () => {
+      const rows = await club.db
+        .sql`select member_id from plenum.office where meeting_id = ${id} and to_at is null order by 1`
+      return rows.map(Object.values).join()
+    }
+    const page = await openPage(t, browser, club.plenum, path, { viewport: laptop })
+    await press(button(page, 'More'))
+    await press(button(page, 'Roles'))
+    await press(radio(page, 'Chair'))
+    await press(button(page, 'Bo Ek'))
+    await lookAt(page, 'roles-new-chair')
+    await confirm(page, 'Instead of Ada')
+    await until('only Bo chairs', async () => (await chairs()) === `${bo}`)
+    await press(button(page, 'Ada'))
+    await press(button(page, 'Beside Bo Ek'))
+    await until('both chair', async () => (await chairs()) === `${ada},${bo}`)
   })
 
   test('a speaker can move an amendment, the talk has only what was said, and an elected chair gets the desk', async (t) => {

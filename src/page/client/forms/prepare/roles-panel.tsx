@@ -4,20 +4,24 @@ import type { Officer } from '../../live/assembly/protocol.ts'
 import { useTools } from '../../live/hooks.ts'
 import { Chip } from './chip.tsx'
 import { Pills } from '../rules/fields.tsx'
-import { MemberPicker } from '../member-picker.tsx'
+import { MemberPicker, type Named } from '../member-picker.tsx'
 import { Panel, type PanelProps } from './panel.tsx'
 import { Section } from './section.tsx'
 import { t } from '../rules/texts.ts'
+import { AskDialog } from '../../kit/dialog.tsx'
 
 const roles = ['secretary', 'teller', 'usher', 'checker', 'signer', 'chair'] as const
 
 export function RolesPanel({ state, onClose }: PanelProps): JSX.Element {
   const { client } = useTools()
   const [role, choose] = useState<Officer['role']>('secretary')
+  const [newChair, setNewChair] = useState<Named | null>(null)
   const holders = (of: Officer['role']): Officer[] => state.offices.filter((one) => one.role === of)
-  const appoint = (user: number, to: Officer['role'], appointed: boolean): void => {
-    if (state.phase.type === 'in') client.give({ type: 'appoint', user, role: to, appointed })
+  const appoint = (user: number, to: Officer['role'], appointed: boolean, replacesOthers = false): void => {
+    if (state.phase.type === 'in')
+      client.give({ type: 'appoint', user, role: to, appointed, replacesOthers, keepsDesk: true })
   }
+  const chairs = t.list(holders('chair').map(({ name }) => name))
   return (
     <Panel title={t('roles')} onClose={onClose}>
       <div aria-live="polite">
@@ -51,8 +55,23 @@ export function RolesPanel({ state, onClose }: PanelProps): JSX.Element {
         label={t(`role.${role}.who`)}
         isListed
         but={holders(role).map(({ user }) => user)}
-        onPick={({ id }) => appoint(id, role, true)}
+        onPick={(person) =>
+          role === 'chair' && chairs !== '' ? setNewChair(person) : appoint(person.id, role, true)
+        }
       />
+      {newChair && (
+        <AskDialog
+          title={t('roles.newChair', { name: newChair.name, names: chairs })}
+          yes={t('roles.instead', { names: chairs })}
+          no={t('roles.beside', { names: chairs })}
+          isHarmless
+          onYes={() => appoint(newChair.id, 'chair', true, true)}
+          onNo={() => appoint(newChair.id, 'chair', true)}
+          onClose={() => setNewChair(null)}
+        >
+          <p>{t('roles.handover')}</p>
+        </AskDialog>
+      )}
     </Panel>
   )
 }

@@ -107,7 +107,14 @@ export type AssemblyCommand =
   | { type: 'openurn'; poll: number }
   | { type: 'sealurn'; poll: number; key: string; signs?: string }
   | { type: 'countersign'; poll: number; papers: { for: number; signed: string }[] }
-  | { type: 'appoint'; user: number; role: Officer['role']; appointed: boolean }
+  | {
+      type: 'appoint'
+      user: number
+      role: Officer['role']
+      appointed: boolean
+      replacesOthers?: boolean
+      keepsDesk?: boolean
+    }
   | ({ type: 'item' } & ItemPatch)
   | {
       type: 'items'

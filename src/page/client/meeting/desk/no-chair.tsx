@@ -10,9 +10,7 @@ export function NoChair({ state }: { state: State }): JSX.Element | null {
   const { client } = useTools()
   if (state.presiding !== null || state.meeting?.state !== 'open' || state.poll) return null
   const handOver = (to: number): void => {
-    for (const { user, role } of state.offices)
-      if (role === 'chair' && user !== to) client.give({ type: 'appoint', user, role, appointed: false })
-    client.give({ type: 'appoint', user: to, role: 'chair', appointed: true })
+    client.give({ type: 'appoint', user: to, role: 'chair', appointed: true, replacesOthers: true })
   }
   return (
     <section>

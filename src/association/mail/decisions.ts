@@ -29,8 +29,11 @@ type Told = Readonly<{
 }>
 
 /** Where a title is the wording, the words stand only beside the outcome. */
-function headingOf(subject: string, words: string): string[] {
+function headingOf(subject: string, words: string, isTyped: boolean): string[] {
   if (subject === words) return []
+  // "We mend it. (on the agenda: Roof)" is headed by its bracket.
+  const [above, bracket] = isTyped ? subject.split(`${words} (`) : []
+  if (bracket?.endsWith(')')) return [above + bracket.charAt(0).toUpperCase() + bracket.slice(1, -1)]
   return [subject.endsWith(`: ${words}`) ? subject.slice(0, -words.length - 2) : subject]
 }
 
@@ -49,7 +52,7 @@ function decisionParagraphs(rows: readonly Told[], language: Language): Body {
     const figures = isSaidOnce && agreed.includes(decision) ? '' : decision.figures
     const words = wordsInName ?? decision.words
     const [first = '', ...rest] = [
-      ...headingOf(subject, words),
+      ...headingOf(subject, words, wordsInName !== null),
       ...decisionLines({ ...decision, words, figures, remarks, warnings: [] }, language),
     ]
     return [

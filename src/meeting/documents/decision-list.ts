@@ -49,11 +49,11 @@ function wordingOf({ outcome, words, figures, remarks, warnings }: Decision): Wo
   return { outcome, words, figures, remarks, warnings }
 }
 
-/** A motion that was typed in one line has no `words`, and its name ends with that line. A mail puts it beside the outcome. */
+/** A motion that was typed in one line has no `words`, and its name ends with that line, or with a bracket after it. A mail puts it beside the outcome. */
 function wordsInNameOf({ vote, verdict, words, name }: Decision): { wordsInName?: string } {
   if (!vote || vote.isWritten || words !== '' || !['carried', 'rejected'].includes(verdict)) return {}
   const line = ownQuestion(vote) || (vote.item?.kind === 'motion' && vote.item.parent && vote.item.title)
-  return line && !line.endsWith('?') && `: ${name}`.endsWith(`: ${line}`) ? { wordsInName: line } : {}
+  return line && !line.endsWith('?') && `: ${name} (`.includes(`: ${line} (`) ? { wordsInName: line } : {}
 }
 
 /** For the field `outcome` of programs. Heads alone would mislead where shares decide. */

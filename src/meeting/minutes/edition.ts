@@ -71,6 +71,16 @@ const differences = {
 
   /** A side question was added under the item that was under way. Before, it was on no item. */
   placesSideQuestions: since080,
+  /** Any title that was made from a wording follows it, and heads no other decision once it is void. */
+  followsWordings: since080,
+  /** An amendment that was edited has its last words. Before, it had its first. */
+  quotesAmendmentsAsPut: since080,
+  keepsAmountsWhole: since080,
+  /** A decision that has only its words has no heading. Before, it had its number. */
+  omitsBareHeadings: since080,
+  tellsOfCounterMotions: since080,
+  /** A title that has only lost the names of its candidates is not quoted. */
+  omitsCutCandidates: since080,
 }
 
 export type Edition = Readonly<Record<keyof typeof differences, boolean>>

@@ -1,7 +1,8 @@
 // After the meeting the secretary writes its reports up. Each write-up is a signed note, and makes a new version of the
 // minutes. The facts stay as they were sealed, so the digest of the evening proves them in every version.
 
-import { titleOf } from '../parts/agenda/standing/wording.ts'
+import { isMadeFrom } from '../parts/agenda/standing/titles.ts'
+import { beginsWithTitle, titleOf } from '../parts/agenda/standing/wording.ts'
 import { editionOf } from './edition.ts'
 import type { Minutes, MinutesFacts, MinutesItem, Note, Report } from './facts.ts'
 import { sha256 } from './hashes.ts'
@@ -41,11 +42,22 @@ export const countCorrections = (notes: readonly Note[]): number =>
 
 export type PrintedFacts = MinutesFacts & Pick<Minutes, 'wasApprovedInFull'>
 
+/** The earlier wording that a title was made from. After an edit, only the amendments still have it. */
+function wordingInTitle(facts: MinutesFacts, item: MinutesItem): string | undefined {
+  const { id, title, moved } = item
+  if (!moved) return undefined
+  if (!editionOf(facts).followsWordings) return beginsWithTitle(moved, item) ? moved : undefined
+  const amended = facts.items.flatMap(({ parent, original }) => (parent === id && original) || [])
+  return [moved, ...amended].find((words) => isMadeFrom(title, words))
+}
+
 /** The facts before any statement is applied. Since 0.6.0 a title that was amended appears only as the text that was moved. */
 export function sealedFacts({ facts, notes }: Pick<Minutes, 'facts' | 'notes'>): MinutesFacts {
   const { items, ...written } = withReports(facts, notes)
-  const renamed = (item: MinutesItem): MinutesItem =>
-    item.moved ? { ...item, title: titleOf({ ...item, original: item.moved }) } : item
+  const renamed = (item: MinutesItem): MinutesItem => ({
+    ...item,
+    title: titleOf({ ...item, original: wordingInTitle(facts, item) }),
+  })
   return { ...written, items: editionOf(facts).renamesAmendedTitles ? items.map(renamed) : items }
 }
 

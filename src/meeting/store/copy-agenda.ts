@@ -1,6 +1,7 @@
 import type { ISql } from 'postgres'
 import { fieldsWith, type StoredField } from '../parts/agenda/item-fields.ts'
 import { listColumns } from '../parts/agenda/item-sql.ts'
+import { retitled } from '../parts/agenda/standing/titles.ts'
 
 const copiedFields = fieldsWith('copied')
 
@@ -8,12 +9,21 @@ const copiedFields = fieldsWith('copied')
 const adapted: Partial<Record<StoredField, string>> = {
   label: 'path',
   parent: '(select n from item above where above.id = item.parent_id)',
+  title: 'coalesce(title_as_moved, title)',
   text: 'coalesce(moved_text, original_text, text)',
   // A motion that was divided in the meeting comes whole, without its parts.
   separately: `case when id in (select parent_id from item where coalesce(relation, 'clause') = 'clause') then separately end`,
   wasHeading: 'case when id in (select parent_id from item) then was_heading end',
   draft: `case when kind = 'election' then draft - 'barred' - 'answers'
     else nullif(draft, '{"question": "", "inherits": false}') - 'barred' end`,
+}
+
+/** A copy has the text as it was moved, so a title that has followed an edit goes back with it. The keys are ids. */
+async function readTitlesAsMoved(tx: ISql, meeting: number): Promise<Record<number, string | undefined>> {
+  const edited = await tx<{ id: number; title: string; text: string; moved: string }[]>`
+    select id, title, coalesce(original_text, text) as text, moved_text moved from plenum.item
+    where meeting_id = ${meeting} and kind = 'motion' and moved_text <> coalesce(original_text, text)`
+  return Object.fromEntries(edited.map(({ id, title, text, moved }) => [id, retitled(title, text, moved)]))
 }
 
 /**
@@ -24,6 +34,7 @@ export async function copyAgenda(tx: ISql, from: number, meeting: number): Promi
   await tx`
     update plenum.details new set kind = old.kind
     from plenum.details old where old.meeting_id = ${from} and new.meeting_id = ${meeting}`
+  const titles = JSON.stringify(await readTitlesAsMoved(tx, from))
   const { count } = await tx`
     with recursive lasting as (
       select *, row_number() over (partition by parent_id order by position)::text place from plenum.item
@@ -33,7 +44,7 @@ export async function copyAgenda(tx: ISql, from: number, meeting: number): Promi
     tree as (
       select *, place path from lasting where parent_id is null
       union all select lasting.*, tree.path || '.' || lasting.place from lasting join tree on tree.id = lasting.parent_id),
-    item as (select *, row_number() over (order by position) n from tree)
+    item as (select *, row_number() over (order by position) n, ${titles}::text::jsonb ->> id::text title_as_moved from tree)
     insert into plenum.item (meeting_id, id, position, ${listColumns(tx, copiedFields)})
     select ${meeting}, n, n, ${listColumns(tx, copiedFields, (column, field) => adapted[field] ?? column)}
     from item`

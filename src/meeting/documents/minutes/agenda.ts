@@ -19,6 +19,7 @@ import { jointOutcomes } from './joint.ts'
 import { nominees } from './nominees.ts'
 import { warningReader } from '../warnings/reader.ts'
 import { sinceSentTexts } from './since-sent.ts'
+import { decidedTitle } from './titles.ts'
 
 /** Each item as it was dealt with. `others` are the votes of no item. */
 export function agenda(
@@ -31,14 +32,14 @@ export function agenda(
   const items = printedItems(facts)
   const votesOn = (item: MinutesItem): Vote[] => votes.filter((vote) => vote.item === item)
   const opening = (item: MinutesItem): Block[] => [
-    headingOf(facts, item, t),
+    headingOf(facts, { ...item, title: decidedTitle(facts, item, votes, t) }, t),
     ...announcement({ ...facts, items }, item, votes, t),
     ...lines(item.mover === '' ? [] : [t('labelled', { label: t('mover'), text: item.mover })]),
     ...lines(item.submitter ? [t('labelled', { label: t('submitter'), text: item.submitter })] : []),
     ...lines(item.seconder ? [t('labelled', { label: t('seconder'), text: item.seconder })] : []),
     ...originBlocks(item, t),
     ...written(t('movedTitle'), item.movedTitle ?? ''),
-    ...movedText(item, votesOn(item), t),
+    ...movedText(facts, item, votesOn(item), t),
     ...written(t('background'), item.background ?? ''),
     ...lines(item.backgroundSent === undefined ? [] : [t('background.changed')]),
     ...written(t('background.sent'), item.backgroundSent ?? ''),
@@ -93,13 +94,19 @@ export function headingOf(
 }
 
 function movedText(
+  facts: MinutesFacts,
   { kind, text, moved, original }: MinutesItem,
   votes: readonly Vote[],
   t: MinutesTexts,
 ): Block[] {
   const first = moved ?? text
-  if (original !== undefined)
-    return [{ type: 'text', label: t('change'), pieces: changesOf(original, first) }]
+  if (original !== undefined) {
+    const put = editionOf(facts).quotesAmendmentsAsPut ? text : first
+    return [
+      ...written(t('asMoved'), put === first ? '' : first),
+      { type: 'text', label: t('change'), pieces: changesOf(original, put) },
+    ]
+  }
   if (first === text && votes.some((vote) => adoptedText(vote) === text))
     return written(t('asMovedAndDecided'), text)
   return written(kind === 'motion' || first !== text ? t('asMoved') : '', first)

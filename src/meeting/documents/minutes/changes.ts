@@ -1,16 +1,13 @@
 import { diffArrays } from 'diff'
+import { tokensOf } from '../../parts/agenda/standing/edits.ts'
 import type { Piece } from './block.ts'
 
 /** The work grows with the square of the changed words, and beyond this their marks would help no reader. */
 const maxEditLength = 400
 
-/** An amount such as 1,500.50 is one word. */
-const wordsIn = (text: string): string[] =>
-  text.match(/\d+(?:[.,]\d+)+|[\p{L}\p{M}\p{N}]+|[^\S\n]+|./gsu) ?? []
-
 /** A text with its changes marked word by word. A text that was written anew is marked as a whole. */
 export function changesOf(before: string, after: string): Piece[] {
-  const changes = diffArrays(wordsIn(before), wordsIn(after), { maxEditLength })
+  const changes = diffArrays(tokensOf(before), tokensOf(after), { maxEditLength })
   if (!changes)
     return [
       { text: before, mark: 'removed' },

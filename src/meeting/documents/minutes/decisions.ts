@@ -6,13 +6,14 @@ import { announcementMarks } from './announced.ts'
 import { isPutIn } from './joint.ts'
 import { subItemsOf } from '../../parts/agenda/tree.ts'
 import { motionsAbove, wholeOf } from '../../parts/agenda/standing/relations.ts'
-import { headingsOf, withHeadings } from '../../parts/agenda/standing/wording.ts'
+import { withHeadings } from '../../parts/agenda/standing/wording.ts'
 import { standingTexts } from './standing.ts'
 import { proposedText } from '../../voting/words.ts'
 import { type Block, type Decision, lines } from './block.ts'
 import { verdictText } from './verdict.ts'
 import { byItem, itemAsPut, standing, subjectOf, type Vote } from './votes.ts'
 import { type MinutesTexts, reasonTexts } from './wording.ts'
+import { hasVoidTitle, headingsAbove } from './titles.ts'
 
 export function decisions(facts: MinutesFacts, votes: readonly Vote[], t: MinutesTexts): Block[] {
   const rows = decisionRows(facts, votes, t).map((row) => ({ ...row, subject: row.name }))
@@ -59,7 +60,7 @@ export function decisionRows(facts: MinutesFacts, votes: readonly Vote[], t: Min
         item,
         verdict,
         place: placeOf(item, t),
-        ...named(headingsAbove(facts, item), item.title),
+        ...named(headingsAbove(facts, item, votes), item.title),
         wording: '',
         result,
       },
@@ -86,9 +87,6 @@ const isPutOff = ({ state, followUp }: MinutesItem): boolean =>
 /** Whether its vote was stopped, or only its clauses were put. */
 export const isLeftUndecided = ({ standings }: MinutesFacts, { id, state }: MinutesItem): boolean =>
   standings?.undecided.includes(id) === true && state !== 'withdrawn' && state !== 'postponed'
-
-const headingsAbove = (facts: MinutesFacts, item: MinutesItem | undefined): string[] =>
-  editionOf(facts).namesHeadings && item ? headingsOf(facts.items, item) : []
 
 const named = (headings: readonly string[], subject: string): Pick<DecisionRow, 'subject' | 'name'> => ({
   subject,
@@ -166,14 +164,14 @@ function rowOf(facts: MinutesFacts, vote: Vote, votes: readonly Vote[], t: Minut
     !poll.decision.purpose
   const subject =
     isPartial && !takesAllSubItems(items, vote) ? t('otherWords', { title: question }) : question
-  const isNamed = question.toLowerCase().includes(title.toLowerCase())
+  const isUnderVoidTitle = poll.decision?.items && item && hasVoidTitle(facts, item, votes)
+  const isNamed = isUnderVoidTitle || question.toLowerCase().includes(title.toLowerCase())
   const titleNow = vote.item?.title ?? ''
   // The title of a motion without a text may be a wording that these words have replaced.
   const isReworded =
     poll.decision?.purpose === 'motion' && item?.kind === 'motion' && item.text === '' && !hasOwnWords
   const name = isNamed ? subject : t(isReworded ? 'reworded' : 'labelled', { label: titleNow, text: subject })
-  const asPut = poll.decision?.subjects?.find(({ id }) => id === item?.id)
-  const headings = asPut?.headings ?? headingsAbove(facts, poll.item === null ? undefined : item)
+  const headings = item && poll.item !== null ? headingsAbove(facts, item, votes, vote) : []
   return [
     {
       place: isWritten

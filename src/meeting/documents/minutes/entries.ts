@@ -1,5 +1,6 @@
 // A meeting as one sequence. The minutes, the full version and an extract print the same entries, each in its own words.
 
+import { isLate } from '../../minutes/announced-words.ts'
 import { editionOf } from '../../minutes/edition.ts'
 import type { MinutedNote, MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import type { PrintedFacts } from '../../minutes/versions.ts'
@@ -24,10 +25,20 @@ const noteDelay = 0.5
 const itemDelay = 0.75
 const justBefore = 0.125
 
+/** Whether it is a part of a division that was taken back, and nothing else has happened to it. */
+function isUnusedPart(facts: MinutesFacts, item: MinutesItem): boolean {
+  const { id, acts, state, notes } = item
+  if (state !== 'withdrawn' || !isLate(item) || !acts?.some(({ type }) => type === 'undivided')) return false
+  return notes === '' && notesOn(facts, item).length === 0 && facts.items.every(({ parent }) => parent !== id)
+}
+
 /** An item without a number was never on the agenda. */
-export function printedItems({ items, polls }: MinutesFacts): MinutesItem[] {
-  const voted = new Set(polls.map(({ item, standing }) => item ?? standing?.during))
-  return items.filter(({ id, label, isProposal }) => label !== '' || isProposal === true || voted.has(id))
+export function printedItems(facts: MinutesFacts): MinutesItem[] {
+  const voted = new Set(facts.polls.map(({ item, standing }) => item ?? standing?.during))
+  return facts.items.filter(
+    (item) =>
+      (item.label !== '' && !isUnusedPart(facts, item)) || item.isProposal === true || voted.has(item.id),
+  )
 }
 
 /** The items that stand under no other. */

@@ -2,13 +2,14 @@
 
 import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
-import { motionsAbove } from '../../parts/agenda/standing/relations.ts'
+import { motionsAbove, rivalsOf } from '../../parts/agenda/standing/relations.ts'
 import { descendantsOf } from '../../parts/agenda/tree.ts'
 import { formatsOf } from '../record/formats.ts'
 import { type Block, lines, withFullStop, written } from './block.ts'
 import { isFirstReading, isLeftUndecided, itemsToReadAgain } from './decisions.ts'
 import { isPutIn } from './joint.ts'
-import type { Vote } from './votes.ts'
+import { hasLostToRival } from './titles.ts'
+import { standing, type Vote } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
 
 function ownerAndDay({ followUp }: MinutesItem, t: MinutesTexts): string {
@@ -57,7 +58,9 @@ function undecidedTexts(
   t: MinutesTexts,
 ): string[] {
   const { id, state, label, kind } = item
-  if (state === 'withdrawn' && editionOf(facts).tellsOfWithdrawnRest && hasDecisionBelow(facts, item, votes))
+  const { tellsOfWithdrawnRest, tellsOfCounterMotions } = editionOf(facts)
+  const isCountered = tellsOfCounterMotions && !item.wasHeading && rivalsOf(facts.items, item).length > 0
+  if (state === 'withdrawn' && tellsOfWithdrawnRest && !isCountered && hasDecisionBelow(facts, item, votes))
     return [t('restWithdrawn')]
   if (state === 'postponed' || state === 'withdrawn') return [t(label === '' ? 'declined' : state)]
   const isForVote = kind === 'motion' || kind === 'amendment' || kind === 'election'
@@ -67,6 +70,8 @@ function undecidedTexts(
   const isInWhole = ({ poll, item: voted, isOnWhole }: Vote): boolean =>
     isOnWhole && poll.decision?.purpose !== undefined && above.some((one) => one === voted)
   if (kind === 'motion' && votes.some(isInWhole)) return []
+  const hadVote = standing(votes).some((vote) => vote.poll.item === id || isPutIn(vote, item))
+  if (isCountered && !hadVote && hasLostToRival(facts, item, votes)) return [t('lostToRival')]
   const parts = descendantsOf(facts.items, id).filter((one) => one.kind === kind)
   const wasPut = (vote: Vote): boolean =>
     vote.poll.item === id ||

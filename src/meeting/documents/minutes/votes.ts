@@ -5,7 +5,7 @@ import type { MinutesFacts, MinutesItem, MinutesPoll, RestatedDecision } from '.
 import { type Passing, passingsOn } from '../../voting/seats.ts'
 import { standingsOf } from '../../minutes/standings.ts'
 import type { Departure, WholeFate } from '../../parts/agenda/standing/data.ts'
-import { carriesPlace, jointWords } from '../../parts/agenda/joint-words.ts'
+import { carriesPlace, jointWords, withoutRepeatedTitles } from '../../parts/agenda/joint-words.ts'
 
 /** A poll with its place in the minutes. */
 export type Vote = Readonly<{
@@ -32,7 +32,7 @@ export type Vote = Readonly<{
   departures: readonly Departure[]
   /** The items that a later vote has put again, where one of the two took several. */
   putAgain: readonly { item: MinutesItem; number: number }[]
-  /** The words of a joint motion that still stand, if some of its items were put again. */
+  /** The words of a joint motion as they are printed: without items that were put again, and without repeated titles. */
   wordsLeft?: string
   /** Whether its words go beyond what was announced. */
   isUnannounced: boolean
@@ -49,7 +49,7 @@ export function votesOf(facts: MinutesFacts): Vote[] {
   const numbers = new Map(polls.map(({ id, decision }) => [id, decision?.number]))
   const byId = new Map(items.map((item) => [item.id, item]))
   const standings = new Map(standingsOf(facts).votes.map((vote) => [vote.poll, vote]))
-  const { placesSideQuestions, omitsReplacedWords } = editionOf(facts)
+  const { placesSideQuestions, omitsReplacedWords, followsWordings } = editionOf(facts)
   let census = opening
   const votes = polls.map((poll, n): Vote => {
     const { decision, item, standing } = poll
@@ -89,7 +89,13 @@ export function votesOf(facts: MinutesFacts): Vote[] {
       restated: facts.restated?.decisions[poll.id],
     }
   })
-  return omitsReplacedWords ? votes.map(withWordsLeft) : votes
+  const left = omitsReplacedWords ? votes.map(withWordsLeft) : votes
+  return followsWordings ? left.map((vote) => withWordsOnce(vote, items)) : left
+}
+
+function withWordsOnce(vote: Vote, items: readonly MinutesItem[]): Vote {
+  const { text, items: ids } = vote.poll.decision ?? {}
+  return ids && text ? { ...vote, wordsLeft: withoutRepeatedTitles(vote.wordsLeft ?? text, items) } : vote
 }
 
 /** An item with the title under which a vote has put it. What was decided never goes by a restated one. */

@@ -4,10 +4,12 @@ import { isLate } from '../../minutes/announced-words.ts'
 import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesItem } from '../../minutes/facts.ts'
 import { relationOf } from '../../parts/agenda/standing/relations.ts'
-import { isAmendment } from '../../parts/agenda/tree.ts'
+import { descendantsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import { plainMarkOn } from '../minutes/announced.ts'
 import type { Heading } from '../minutes/block.ts'
-import { decidedWords } from '../minutes/decisions.ts'
+import { decidedWords, isAdopted, isStep } from '../minutes/decisions.ts'
+import { printedItems } from '../minutes/entries.ts'
+import { decidedTitle, hasVoidTitle } from '../minutes/titles.ts'
 import { subjectOf } from '../minutes/votes.ts'
 import type { ShortWording } from './texts.ts'
 
@@ -32,16 +34,37 @@ export function isTitledByWords(item: MinutesItem, { facts, votes }: ShortWordin
     .some((vote) => isShortFor(item.title, foldText(decidedWords(vote, subjectOf(vote)))))
 }
 
+/** Such a decision stands beside the others of the item above it, unless it has amendments or sub-items itself. */
+export const hasNoHeading = (item: MinutesItem, wording: ShortWording): boolean =>
+  isTitledByWords(item, wording) &&
+  editionOf(wording.facts).omitsBareHeadings &&
+  printedItems(wording.facts).every(({ parent, isTask }) => parent !== item.id || isTask)
+
+/** Words that were not resolved must not head what was. They are quoted under a plain heading. */
+export function isTitleQuoted(item: MinutesItem, { facts, votes }: ShortWording): boolean {
+  if (!hasVoidTitle(facts, item, votes)) return false
+  const family = [item, ...descendantsOf(facts.items, item.id)]
+  const adopted = votes.filter(
+    (vote) => isAdopted(vote) && !isStep(vote) && family.some((one) => one === vote.item),
+  )
+  return adopted.length > 0 && !adopted.some((vote) => vote.item === item && vote.isOnWhole)
+}
+
 function titleOf(item: MinutesItem, wording: ShortWording): string {
-  const { facts, t } = wording
+  const { facts, votes, t, short } = wording
   const { label, title } = item
   if (facts.long && facts.items.length === 1) return title
   if (label === '') return t('labelled', { label: t('proposal'), text: title })
-  return isTitledByWords(item, wording) ? label : `${label} ${title}`
+  if (isTitledByWords(item, wording) && !editionOf(facts).omitsBareHeadings) return label
+  return `${label} ${isTitleQuoted(item, wording) ? short('motion') : decidedTitle(facts, item, votes, t)}`
 }
 
+/** How an item came about; empty if it was announced. */
+export const asideOf = (item: MinutesItem, wording: ShortWording): string =>
+  `${divisionAside(item, wording)} ${lateAside(item, wording)}`.trim()
+
 export function headingOf(item: MinutesItem, wording: ShortWording): Heading {
-  const aside = `${divisionAside(item, wording)} ${lateAside(item, wording)}`.trim()
+  const aside = asideOf(item, wording)
   return {
     type: wording.facts.items.some(({ id }) => id === item.parent) ? 'part' : 'item',
     number: '',

@@ -5,7 +5,8 @@ import { isDecided } from '../../minutes/acts/of-polls.ts'
 import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesItem } from '../../minutes/facts.ts'
 import { isLate } from '../../minutes/announced-words.ts'
-import { amendedMotion, descendantsOf, isAmendment } from '../../parts/agenda/tree.ts'
+import { descendantsOf, isAmendment } from '../../parts/agenda/tree.ts'
+import { ownQuestion } from '../decision/decision.ts'
 import { announcement } from '../minutes/announced.ts'
 import { asides, type Block, lines, written } from '../minutes/block.ts'
 import { decidedWords } from '../minutes/decisions.ts'
@@ -19,8 +20,8 @@ import { noteBlock, notesOn } from '../minutes/timed-notes.ts'
 import type { Vote } from '../minutes/votes.ts'
 import { reasonTexts } from '../minutes/wording.ts'
 import { warningReader } from '../warnings/reader.ts'
-import { amendmentText, followsFromAmendments } from './amendments.ts'
-import { headingOf, lateAside } from './headings.ts'
+import { amendmentAsSent, amendmentText, followsFromAmendments } from './amendments.ts'
+import { hasNoHeading, headingOf, isTitleQuoted, lateAside } from './headings.ts'
 import { hasManyDeclarations, usualManner } from './terms.ts'
 import type { ShortWording } from './texts.ts'
 import { voteBlocks } from './votes.ts'
@@ -51,6 +52,7 @@ function amendmentBlocks(item: MinutesItem, wording: ShortWording): Block[] {
   const label = item.mover === '' ? short('amendment') : short('amendmentBy', { name: item.mover })
   return [
     ...written(label, amendmentText(item, wording)),
+    ...written(wording.t('asMoved'), amendmentAsSent(item, wording)),
     ...lines(backingTexts({ ...item, mover: '' }, wording)),
   ]
 }
@@ -82,12 +84,19 @@ function nominationBlocks(item: MinutesItem, { facts, votes, t }: ShortWording):
 }
 
 /** An item's text as it was moved, unless its decision and its amendments give that. */
-function textBlocks(item: MinutesItem, { facts, votes, t }: ShortWording): Block[] {
+function textBlocks(item: MinutesItem, wording: ShortWording): Block[] {
+  const { facts, votes, t } = wording
   const { quotesAllRivals, omitsTextAsMoved } = editionOf(facts)
   const moved = item.moved ?? item.text
+  if (moved === '' && isTitleQuoted(item, wording)) {
+    const isPutByTitle = votes.some(
+      (vote) => vote.item === item && vote.isOnWhole && ownQuestion(vote) === '',
+    )
+    return isPutByTitle ? [] : written(t('asMoved'), item.title)
+  }
   const isInChoice =
     quotesAllRivals && votes.some((vote) => isPutIn(vote, item) && vote.poll.decision?.wordings)
-  const words = omitsTextAsMoved && followsFromAmendments(item, votes) ? item.text : moved
+  const words = omitsTextAsMoved && followsFromAmendments(item, wording) ? item.text : moved
   if (isPrintedAtVote(words, item, votes) && !isInChoice) return []
   return item.kind === 'motion' ? written(t('asMoved'), moved) : typed(moved)
 }
@@ -127,6 +136,7 @@ function openingBlocks(item: MinutesItem, wording: ShortWording): Block[] {
     ...asides(sinceSentTexts(item.approves, t).slice(0, wording.isForOutsiders ? 1 : undefined)),
     ...nominationBlocks(item, wording),
   ]
+  if (hasNoHeading(item, wording)) return blocks
   // The joint decision names a sub-item of which there is nothing else to say.
   const isOnlyInJointVote =
     blocks.length === 0 &&
@@ -201,6 +211,7 @@ export function itemBlocks(
   }
 
   const headedBy = (item: MinutesItem): MinutesItem =>
-    facts.items.find(({ id }) => id === amendedMotion(item)) ?? item
+    facts.items.find(({ id }) => id === item.parent && (isAmendment(item) || hasNoHeading(item, wording))) ??
+    item
   return printEntries(entries, { blocksOf, back, headedBy })
 }

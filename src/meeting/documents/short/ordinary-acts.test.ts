@@ -84,3 +84,29 @@ test('an office that changed hands has all its holders in its row, and several d
   const chairs = { field: 'chair', value: 'Ada (items 1 and 2), Ben (item 3)' }
   assert.match(print({}, [chairs]), /^Chair: Ada \(items.*_\nChair$/ms)
 })
+
+test('an edited amendment is minuted as it was put, with whole amounts, and older minutes keep their words', () => {
+  const texts = { original: 'Pay 1 200 kr', moved: 'Pay 1 400 kr', text: 'Pay 1 500 kr' }
+  const amendment = { ...facts.items[1], id: 9, parent: 2, kind: 'amendment', mover: '', ...texts }
+  const printIn = (edition: number, more = {}, isShort = true): string =>
+    print({ edition, items: [...facts.items, { ...amendment, ...more }] }, [], isShort)
+  assert.match(printIn(3), /Replace “200” by “400”/)
+  assert.match(printIn(4), /Replace “1 200” by “1 500”/)
+  assert.doesNotMatch(printIn(4), /400/)
+  assert.match(printIn(4, { isProposal: true }), /by “1 500”\.\nAs moved: Replace “1 200” by “1 400”/)
+  assert.match(printIn(4, {}, false), /Pay \[removed: 1 200\]\[added: 1 500\] kr/)
+})
+
+test('a title is not quoted if it has lost only the names of its candidates', () => {
+  function quotesTitle(title: string, value: string, edition = 4): boolean {
+    const bloc = { ...poll, item: 2, question: title, decision: { ...poll.decision, bloc: ['Jo Ek', 'Al'] } }
+    const items = [{ ...facts.items[1], kind: 'election', title }]
+    return print({ edition, items, polls: [bloc] }, [{ field: 'title', id: 2, value }]).includes(title)
+  }
+  assert.equal(quotesTitle('Auditors: Jo Ek, Al', 'Auditors'), false)
+  assert.equal(quotesTitle('Auditors (Jo Ek and Al)', 'Auditors'), false)
+  assert.equal(quotesTitle('Auditors: Jo Ek, Al', 'Auditors', 3), true)
+  assert.equal(quotesTitle('Deputy auditors: Jo Ek, Al', 'Auditors'), true)
+  assert.equal(quotesTitle('Auditors: Jo Ek, Alma', 'Auditors'), true)
+  assert.equal(quotesTitle('Auditors: Jo Ek, Al', 'Auditors: Al'), true)
+})

@@ -21,7 +21,7 @@ import { answerText } from '../minutes/verdict.ts'
 import { itemAsPut, type Vote } from '../minutes/votes.ts'
 import { warningReader } from '../warnings/reader.ts'
 import type { Notes, Warning } from '../warnings/warning.ts'
-import { isTitledByWords } from './headings.ts'
+import { asideOf, hasNoHeading, isTitledByWords, isTitleQuoted } from './headings.ts'
 import { isForFrenchCoOwners } from './law.ts'
 import { awayTexts } from './people.ts'
 import { hasAdvanceVotes, mannerSaid, openManner } from './terms.ts'
@@ -33,7 +33,7 @@ export type VotePrinting = Readonly<{
   hasManyDeclarations: boolean
   /** The notes that the head has. */
   common: Notes
-  /** Set if the heading says that the item was not announced. */
+  /** Set if an aside says that the item was not announced. */
   isMarked: boolean
 }>
 
@@ -107,7 +107,8 @@ function wordsOf(vote: Vote, words: string, wording: ShortWording): string {
   const { item, poll, carriedItems } = vote
   if (words === '') {
     if (poll.decision?.kind !== 'motion' || poll.decision.bloc) return ''
-    return questionOf(vote) || (item && isTitledByWords(item, wording) ? item.title : '')
+    const needsTitle = item && (isTitledByWords(item, wording) || isTitleQuoted(item, wording))
+    return questionOf(vote) || (needsTitle ? item.title : '')
   }
   if (item && isAmendment(item) && words === item.text) return ''
   const correction = (poll.decision?.outcome?.carried && poll.decision.correction) || ''
@@ -166,8 +167,12 @@ export function voteBlocks(vote: Vote, wording: ShortWording, printing: VotePrin
     ...(printing.isMarked ? announcementMarks(facts, vote, votes, t, wording.reader) : []),
     ...warningReader(facts, wording).divisions(),
   ]
+  const aside =
+    vote.item && vote.poll.item !== null && hasNoHeading(vote.item, wording)
+      ? asideOf(vote.item, wording)
+      : ''
   const details = [
-    figuresOf(vote, result.figures, wording, printing),
+    `${figuresOf(vote, result.figures, wording, printing)} ${aside}`.trim(),
     remarks.filter((remark) => !saidApart.includes(remark)).join(' '),
     ...awayTexts(vote, wording),
     ...(wording.reader === 'extract' ? [] : opponentTexts(vote, wording)),

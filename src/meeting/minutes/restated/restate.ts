@@ -10,6 +10,7 @@ import type {
 } from '../facts.ts'
 import { shownPoll } from '../mended-entries.ts'
 import { shortfallsAt, withAttendance } from './attendance.ts'
+import { cutsOnlyCandidates, withCutTitle } from './cut-candidates.ts'
 import { candidatesOf, respell } from './spelling.ts'
 import { keyOf, type Statement, valueIn } from './statements.ts'
 import { sealedValues } from './values.ts'
@@ -116,21 +117,23 @@ export function restate(sealed: MinutesFacts, notes: readonly Note[]): MinutesFa
     ),
   ].map((one) => ({ ...one, id: shownPoll(sealed, one.id) }))
   if (changes.length + wordings.length + corrections.length === 0) return sealed
+  const cuts = changes.filter((one) => cutsOnlyCandidates(sealed, one))
   const decisionAt = (poll: MinutesPoll): RestatedDecision => ({
-    putAs: putAs(sealed, poll, changes),
+    putAs: putAs(sealed, poll, changes).filter((one) => !cuts.includes(one)),
     shortfalls: shortfallsAt(sealed, poll, changes),
     corrections: corrections.filter(({ id }) => id === poll.id),
     wording: wordingAt(poll, wordings),
   })
   const worded = changes.filter(isWording).reduce(withWording, sealed)
   const items = restateItems(worded.items, changes)
+  const polls = worded.polls.map((poll) => cuts.reduce(withCutTitle, poll))
   const timedNotes = (sealed.timedNotes ?? []).map((note) => ({
     ...note,
     text: valueIn(changes, 'note', note.id) ?? note.text,
   }))
   const about = valueIn(changes, 'about')
   return {
-    ...respell(withHead(withAttendance({ ...worded, items, timedNotes }, changes), changes), changes),
+    ...respell(withHead(withAttendance({ ...worded, items, polls, timedNotes }, changes), changes), changes),
     restated: {
       sealed,
       changes,

@@ -4,6 +4,7 @@ import { shortened } from '../../../edge/text/shortened.ts'
 import { descendantsOf } from '../../parts/agenda/tree.ts'
 import type { MinutesFacts, MinutesPoll, Note, RestatedDecision, RestatedValue } from '../facts.ts'
 import type { Statement } from './statements.ts'
+import { onOneLine } from '../../parts/agenda/standing/titles.ts'
 
 export const isWording = ({ field }: Statement): boolean => field === 'wording'
 
@@ -13,7 +14,7 @@ export const wordingsIn = (notes: readonly Note[]): RestatedValue[] =>
     restated.filter(isWording).map((one) => ({ ...one, sealed: one.was ?? '', by, at })),
   )
 
-export const onOneLine = (text: string): string => text.replaceAll(/\s+/g, ' ')
+export { onOneLine }
 
 /** The table gives a long decision its own beginning as a title. */
 function rewordTitle(title: string, { was = '', value }: Statement): string {

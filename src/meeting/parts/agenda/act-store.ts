@@ -37,5 +37,5 @@ export async function writeItemActs(tx: ISql, meeting: number, acts: readonly Ac
 
 /** An opening that is taken back has made nothing late. */
 export async function forgetLateChanges(tx: ISql, meeting: number): Promise<void> {
-  await tx`delete from plenum.item_act where meeting_id = ${meeting} and act ->> 'type' in ('added', 'reworded')`
+  await tx`delete from plenum.item_act where meeting_id = ${meeting} and act ->> 'type' in ('added', 'reworded', 'undivided')`
 }

@@ -5,7 +5,7 @@ import type { Change } from '../../model/change.ts'
 import type { Part } from '../../model/part.ts'
 import type { ItemAct } from './data.ts'
 import { itemOf } from './items.ts'
-import type { ActOnItem, Item } from './types.ts'
+import type { ActOnItem, Agenda, Item } from './types.ts'
 
 type Decide = Part<'agenda'>['decide']
 
@@ -21,9 +21,18 @@ export function withActs(change: Change | Rejection, acts: readonly ActOnItem[])
   return { ...change, write: { ...change.write, parts: { ...parts, agenda } } }
 }
 
+/** The desk takes a division back by withdrawing each part as a motion of its own. */
+const isUndivided = (agenda: Agenda, known: Item, { relation, state }: Item): boolean =>
+  itemOf(agenda, known.parent)?.separately === true &&
+  known.relation === 'clause' &&
+  relation === 'independent' &&
+  state === 'withdrawn'
+
 /** An item is on the agenda once it has a number. A proposal that waited at the opening had none. */
-function lateChangeOf(known: Item | undefined, item: Item, by: string): ItemAct | null {
+function lateChangeOf(agenda: Agenda, item: Item, by: string): ItemAct | null {
+  const known = itemOf(agenda, item.id)
   if (!known?.label) return item.label === '' ? null : { type: 'added', by }
+  if (isUndivided(agenda, known, item)) return { type: 'undivided', by }
   const { title, text } = known
   return title === item.title && text === item.text ? null : { type: 'reworded', by, title, text }
 }
@@ -36,7 +45,7 @@ export const notingLateChanges =
     if (isRejection(change) || meeting.state === 'pending') return change
     const written = change.write.parts?.agenda?.flatMap(({ items }) => items) ?? []
     const acts = written.flatMap((item): ActOnItem[] => {
-      const act = lateChangeOf(itemOf(meeting.assembly.parts.agenda, item.id), item, by.name)
+      const act = lateChangeOf(meeting.assembly.parts.agenda, item, by.name)
       return act ? [{ item: item.id, member: null, act }] : []
     })
     return withActs(change, acts)

@@ -3,7 +3,6 @@ import { foldText } from '../../model/fields.ts'
 import { isOn, itemOf, noItem, noMotion, underVote, wasVotedOn } from './items.ts'
 import { decidingCount } from './outcome.ts'
 import {
-  beginsWithTitle,
   carriedAmendments,
   clausesLeft,
   hasFailed,
@@ -14,6 +13,8 @@ import {
 } from './standing/wording.ts'
 import type { Agenda, Amending, Item } from './types.ts'
 import { refuse } from '../../model/rejections.ts'
+import { wordsOf } from './standing/edits.ts'
+import { isMadeFrom, retitled } from './standing/titles.ts'
 
 const isOutdated = refuse('motionChanged')
 const changesNothing = refuse('amendsNothing')
@@ -26,8 +27,6 @@ function quoted(words: readonly string[], max = maxQuoted): string {
   const letters = Array.from(words.join(' '))
   return (letters.length > max ? [...letters.slice(0, max - 1), '…'] : letters).join('')
 }
-
-const wordsOf = (text: string): string[] => text.match(/\S+/g) ?? []
 
 /** Punctuation that ends both passages is no part of the change. */
 function replacement(struck: string, added: string): string {
@@ -46,6 +45,15 @@ function changeOf(before: string, after: string): string | null {
   const [struck, added] = [old, edited].map((words) => quoted(words.slice(head, words.length - tail)))
   if (struck && added) return replacement(struck, added)
   return struck ? `− ${struck}` : added ? `+ ${added}` : null
+}
+
+/** An amendment that is named by its change gets another name with another text. */
+export function renewedTitle(known: Item | undefined, text: string | undefined): { title?: string } {
+  if (known?.kind !== 'amendment' || known.original === undefined || text === undefined) return {}
+  const before = changeOf(known.original, known.text)
+  const after = changeOf(known.original, text)
+  const title = before && after && retitled(known.title, before, after)
+  return title ? { title: foldText(title) } : {}
 }
 
 /** Whether a text goes back to what a clause said before it was amended. The clause's words would replace that passage again. */
@@ -75,7 +83,7 @@ export function amendmentOf(
   const change = changeOf(edited, text)
   if (change === null) return changesNothing
   // A title that is the motion's wording would stand beside the amendment's outcome.
-  const isTitleEdited = beginsWithTitle(edited, motion) || titleOf(motion) !== motion.title
+  const isTitleEdited = isMadeFrom(motion.title, edited) || titleOf(motion) !== motion.title
   const usual = foldText(isTitleEdited ? change : `${quoted(wordsOf(motion.title), maxNamed)}: ${change}`)
   return { kind: 'amendment', parent: item, title: title ?? usual, text, original: edited }
 }

@@ -136,10 +136,10 @@ export type NomineeAct = {
   seconder?: string
 }
 
-/** What the minutes keep beside an item's last state. `reworded` has the words that it had at the opening. */
+/** What the minutes keep beside an item's last state. `reworded` has the words that it had at the opening. `undivided` marks a part of a division that was taken back. */
 export type ItemAct =
   | NomineeAct
-  | { type: 'added'; by: string }
+  | { type: 'added' | 'undivided'; by: string }
   | { type: 'reworded'; by: string; title: string; text: string }
 
 /** The fields that only chairs and secretaries see. */

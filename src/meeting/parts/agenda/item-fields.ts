@@ -38,7 +38,7 @@ const itemFields = {
   parent: { column: 'parent_id', is: ['frozen', 'copied', 'sealed'] },
   relation: { column: 'relation', is: ['frozen', 'copied', 'sealed'] },
   separately: { column: 'separately', is: ['frozen', 'copied', 'carriedOver', 'sealed'] },
-  wasHeading: { column: 'was_heading', is: ['copied', 'carriedOver'] },
+  wasHeading: { column: 'was_heading', is: ['copied', 'carriedOver', 'sealed'] },
   title: { column: 'title', is: ['limited', 'frozen', 'copied', 'carriedOver', 'sealed'] },
   text: { column: 'text', is: ['paragraphs', 'limited', 'frozen', 'copied', 'carriedOver', 'sealed'] },
   background: {

@@ -16,10 +16,10 @@ import {
   maxLevels,
   subItemsOf,
 } from './tree.ts'
-import { allClausesOf, motionsAbove, rivalsOf, wholeOf } from './standing/relations.ts'
+import { allClausesOf, counterMotionsOf, motionsAbove, rivalsOf, wholeOf } from './standing/relations.ts'
 
 /** A requested change to an item. Omitted fields stay unchanged. */
-export type Patch = Omit<ItemPatch, 'item' | 'base'> & Pick<Item, 'original'>
+export type Patch = Omit<ItemPatch, 'item' | 'base' | 'keepsRivals'> & Pick<Item, 'original'>
 
 export const maxItems = 200
 /**
@@ -189,7 +189,11 @@ export function changeItem(
   agenda: Agenda,
   id: number,
   { before, ...patch }: Patch,
-  { asked, isFixed }: { asked: number | null; isFixed: boolean },
+  {
+    asked,
+    isFixed,
+    keepsRivals,
+  }: { asked: number | null; isFixed: boolean; keepsRivals?: boolean | undefined },
 ): Agenda | Rejection {
   const known = itemOf(agenda, id)
   if (!known) return noItem
@@ -220,7 +224,8 @@ export function changeItem(
   const last = lastBusinessOf(agenda)
   const sibling = agenda.slice(agenda.indexOf(known) + 1).find((one) => one.parent === item.parent)
   const next = (isAccepted && last ? last : sibling)?.id ?? null
-  const followers = followersOf(agenda, known, item.state)
+  const kept = keepsRivals ? counterMotionsOf(agenda, known) : []
+  const followers = followersOf(agenda, known, item.state).filter((one) => !kept.includes(one))
   if (followers.some((one) => one.id === asked)) return underVote
   const followed = agenda.map((one) => (followers.includes(one) ? { ...one, state: item.state } : one))
   return checked(followed, item, before === undefined ? next : before, isFixed)

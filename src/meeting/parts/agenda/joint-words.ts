@@ -1,6 +1,7 @@
 // The words of a vote on several sub-items. Pages and the verifier import this file.
 
 import { proposedText, type PutWords } from '../../voting/words.ts'
+import { isMadeFrom } from './standing/titles.ts'
 
 type WordedItem = { label: string; kind: string; title: string; text: string }
 
@@ -16,6 +17,12 @@ export function jointWords(
   const lines = items.map((item) => [numberedTitle(item), proposedText(item)].filter(Boolean).join(': '))
   return { text: lines.join('\n') }
 }
+
+/** A joint motion for reading: a title that only repeats the words after it is left out. */
+export const withoutRepeatedTitles = (text: string, items: readonly WordedItem[]): string =>
+  items
+    .filter((item) => isMadeFrom(item.title, item.text))
+    .reduce((words, item) => words.replace(`${numberedTitle(item)}: `, `${item.label} `), text)
 
 /** Whether a vote names other words than these. */
 export const differsFrom = (words: PutWords, { text, wordings }: PutWords): boolean =>

@@ -73,6 +73,7 @@ export const ItemFields = v.object({
   notes: v.exactOptional(text('notes', maxNotes)),
   draft: v.exactOptional(v.nullable(Draft)),
   state: v.exactOptional(v.picklist(['planned', 'withdrawn', 'postponed'], invalid('state'))),
+  keepsRivals: v.exactOptional(v.boolean(invalid('keepsRivals'))),
   closed: v.exactOptional(v.boolean(invalid('closed'))),
   base: baseField(invalid('base')),
   before: v.exactOptional(v.nullable(id('before'))),

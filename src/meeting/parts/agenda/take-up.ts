@@ -10,9 +10,10 @@ import { motionsAbove, relationOf, rivalsOf } from './standing/relations.ts'
 import {
   clausesLeft,
   hasFailed,
-  headingsOf,
+  isTitledByWording,
   textWithClauses,
   titleOf,
+  topicsOf,
   withHeadings,
   wordingOf,
 } from './standing/wording.ts'
@@ -21,6 +22,7 @@ import { isStillOpen, keptOpenAs } from './still-open.ts'
 import { ancestorsOf, isAmendment } from './tree.ts'
 import type { Agenda, Item } from './types.ts'
 import { proposedText } from '../../voting/words.ts'
+import { replacesTitle, retitled } from './standing/titles.ts'
 
 /** An item, with the agenda and the title of its meeting. `name` has its headings, and `majority` takes the place of its draft's. */
 export type LeftOpen = Readonly<{
@@ -58,16 +60,19 @@ function asAmended(agenda: Agenda, motion: Item): { item: Item; amendments: Item
 /** An item's name on another agenda. A task that was taken up before has its heading already. */
 export function nameOutside(agenda: Agenda, left: Item): string {
   const { item } = asAmended(agenda, left)
-  return withHeadings(item.isTask && item.origin ? [] : headingsOf(agenda, item), titleOf(item))
+  return withHeadings(item.isTask && item.origin ? [] : topicsOf(agenda, item), titleOf(item))
 }
 
-/** An amendment can give a motion another title, and the majority that the old one suggested has to go with it. */
+/** A motion can come with another title, or without a heading. The majority that the old ones suggested has to go with it. */
 export function withMajorityOfTitle(matter: LeftOpen, setting: TermsSetting): LeftOpen {
   const { item, agenda } = matter
   const isRetitled = [item, ...ancestorsOf(agenda, item)].some(
     (one) => titleOf(asAmended(agenda, one).item) !== one.title,
   )
-  return isRetitled ? { majority: termsFor(agenda, item, setting)['majority'], ...matter } : matter
+  const losesHeading = topicsOf(agenda, item).length < ancestorsOf(agenda, item).length
+  return isRetitled || losesHeading
+    ? { majority: termsFor(agenda, item, setting)['majority'], ...matter }
+    : matter
 }
 
 function carriedFields(item: Item): Partial<Item> {
@@ -84,11 +89,12 @@ function copiedFields(item: Item, agenda: Agenda): Partial<Item> {
     const kept = Object.entries(terms).filter(([field]) => [...handedDown, 'inherits'].includes(field))
     // It comes as one text, without the items under it.
     const { separately: __, wasHeading: ___, ...carried } = carriedFields(item)
+    const words = firstReadingOf(item) ?? text
     return {
       ...carried,
       kind: 'motion',
-      title,
-      text: firstReadingOf(item) ?? text,
+      title: (text === '' && replacesTitle(words, title) && retitled(title, title, words)) || title,
+      text: words,
       draft: kept.length > 0 ? { question: '', ...Object.fromEntries(kept) } : null,
     }
   }
@@ -152,6 +158,13 @@ function takenFields({ matter, meetingTitle, item, agenda, majority }: LeftOpen)
   return { ...copied, origin, followUp, ...(item.isTask && { isTask: true, state: 'done' }) }
 }
 
+/** A title that was a motion's only wording moves into its text, since a name has headings and can be cut. */
+function withName(fields: Partial<Item>, name: string | undefined): Partial<Item> {
+  const { kind, title = '', text, wasHeading } = fields
+  if (!name || name === title) return fields
+  return { ...fields, title: name, ...(kind === 'motion' && !text && !wasHeading && { text: title }) }
+}
+
 const isBareHeading = ({ parent, kind, text, isTask }: Item): boolean =>
   parent === null && kind === 'other' && text === '' && !isTask
 
@@ -193,7 +206,9 @@ export function takeUp(
     if (matter === oldHeading) continue
     const oldParent = itemOf(agenda, item.parent)
     const ofRivals = newIds.has(oldParent) ? undefined : headingOfRivals(matter, matters)
-    if (ofRivals) newIds.set(oldParent, add(ofRivals))
+    // A wording that stays behind is no heading, so the first of its rivals takes its place.
+    const takesPlace = ofRivals && oldParent && isTitledByWording(oldParent)
+    if (ofRivals && !takesPlace) newIds.set(oldParent, add(ofRivals))
     const above = newIds.get(oldParent)
     const fields = (one: Item): Partial<Item> => {
       if (above !== undefined && !item.isTask)
@@ -201,9 +216,11 @@ export function takeUp(
       // Apart from its agenda, it needs its headings and the terms that it had from them.
       const alone = { ...one, draft: draftFor(agenda, one, { majorities: {} }) }
       const parent = item.isTask ? (heading ?? null) : null
-      return { ...takenFields({ ...matter, item: alone }), ...(name && { title: name }), parent }
+      return { ...withName(takenFields({ ...matter, item: alone }), name), parent }
     }
-    newIds.set(item, addWithParts(item, fields, agenda))
+    const id = addWithParts(item, fields, agenda)
+    newIds.set(item, id)
+    if (takesPlace) newIds.set(oldParent, id)
   }
   let agenda = known
   for (const { id, state, ...fields } of added) {

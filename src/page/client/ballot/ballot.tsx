@@ -52,7 +52,7 @@ export function Question({ state, poll }: BallotProps): JSX.Element {
   const [isExplained, explain] = useState(false)
   const { mode = 'named', phase = 'urn' } = poll
   const item = state.agenda.find(({ id }) => id === poll.item)
-  const words = wordsBelow(poll, item)
+  const words = wordsBelow(poll, state.agenda)
   const hasVote = votesIn(state, poll).length > 0
   return (
     <>

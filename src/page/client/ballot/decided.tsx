@@ -29,7 +29,7 @@ export function Decided({ result, agenda, isFinal, children }: DecidedProps): JS
   const { outcome, tally } =
     result.annulled || isUncounted(result.outcome) ? { outcome: null, tally: null } : result
   const { word, isWon } = verdictOf(result, agenda)
-  const text = agenda ? decidedWords(result) : ''
+  const text = agenda ? decidedWords(result, agenda) : ''
   const counted = outcome?.election
   const reasons = reasonsOf(result, isFinal).join(' ')
   return (

@@ -40,6 +40,10 @@ export function outcomeShown(item: Item): ShownOutcome | null {
   }
 }
 
+/** Whether a motion that had only a title was decided in other words. */
+export const isReworded = (item: Item, { words }: ShownOutcome): boolean =>
+  item.kind === 'motion' && item.text === '' && words !== '' && !words.includes(item.title)
+
 /** `name` has the item's number and its headings. */
 export type ShownDecision = ShownOutcome & Readonly<{ item: Item; name: string }>
 
@@ -61,6 +65,6 @@ export function decisionsShown({ agenda }: Pick<State, 'agenda'>): ShownDecision
         isAdopted: false,
       }
     const shown = voted && outcomeShown(item)
-    return shown ? { item, name, ...shown } : []
+    return shown ? { item, name: isReworded(item, shown) ? `${label} ${shown.words}` : name, ...shown } : []
   })
 }

@@ -3,7 +3,7 @@ import { titleOf } from '../../../meeting/parts/agenda/standing/wording.ts'
 import type { Item } from '../live/assembly/items.ts'
 import { fold } from '../live/prepared.ts'
 import type { State } from '../live/state.ts'
-import { decisionsShown, outcomeShown, type ShownDecision, type ShownOutcome } from './decisions.ts'
+import { decisionsShown, isReworded, outcomeShown, type ShownOutcome } from './decisions.ts'
 import { openBadge, OwnerLine } from './open-badge.tsx'
 import './outcome.css'
 import { t } from './texts.ts'
@@ -42,10 +42,6 @@ export const AsMoved = ({ item }: { item: Item }): JSX.Element | null =>
     </p>
   )
 
-/** Whether a motion that had only a title was decided in other words. */
-const isReworded = ({ item, words }: ShownDecision): boolean =>
-  item.kind === 'motion' && item.text === '' && words !== '' && !words.includes(item.title)
-
 type ListProps = { state: Pick<State, 'agenda'>; look?: string }
 
 export const DecisionList = ({ state, look = 'entries' }: ListProps): JSX.Element => (
@@ -54,10 +50,10 @@ export const DecisionList = ({ state, look = 'entries' }: ListProps): JSX.Elemen
       <li key={shown.item.id}>
         <span class="item-line">
           <span class="spread">
-            <bdi>{isReworded(shown) ? `${shown.item.label} ${shown.words}` : shown.name}</bdi>{' '}
+            <bdi>{shown.name}</bdi>{' '}
             {openBadge(shown.item) ?? <OutcomeBadge item={shown.item} shown={shown} />}
           </span>{' '}
-          {isReworded(shown) ? (
+          {isReworded(shown.item, shown) ? (
             <small dir="auto">{t('item.asMoved', { words: shown.item.title })}</small>
           ) : (
             <OutcomeWords item={shown.item} shown={shown} />

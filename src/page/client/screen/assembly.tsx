@@ -85,7 +85,7 @@ function instructionFor(poll: Poll, isTimeUp: boolean): string {
 
 export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element {
   const item = state.agenda.find(({ id }) => id === poll.item)
-  const words = wordsBelow(poll, item)
+  const words = wordsBelow(poll, state.agenda)
   const isTimeUp = useTimeUp(state)
   // With its changes marked, an amended motion would look like the amendment again.
   const isAmended = item?.kind === 'motion' && item.original !== undefined && poll.purpose !== 'side'
@@ -124,7 +124,7 @@ export function Decided({ result, agenda, isDemanded }: DecidedProps): JSX.Eleme
       <p class={`verdict${isWon ? '' : ' no'}${(counted ?? bloc) ? ' names' : ''}`} dir="auto">
         {word}
       </p>
-      <Wording item={{ text: shortened(decidedWords(result), maxDecidedText) }} />
+      <Wording item={{ text: shortened(decidedWords(result, agenda), maxDecidedText) }} />
       <Thresholds outcome={outcome} />
       {tally && !counted && <AnswerTallies terms={result} tally={tally} outcome={outcome} />}
       {counted && !ranked && <Elected result={result} counted={counted} />}

@@ -57,7 +57,7 @@ const [shed, loan] = [
 export const ordinaryMeetings: Record<string, OrdinaryMeeting> = {
   'full-committee': {
     title: 'Committee',
-    agenda: [report('Finances'), plain('Mower'), plain('Open day')],
+    agenda: [report('Finances'), plain('Mower'), motion('Open day', '')],
     isUninvited: true,
     async hold(meeting) {
       await meeting.take('Finances', 'There is £4,120 in the bank.')

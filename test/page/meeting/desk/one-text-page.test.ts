@@ -323,6 +323,23 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     assert.equal(await button(chair, 'Change').count(), 0)
   })
 
+  test('a title follows its edited wording, and a counter-motion outlasts its withdrawn motion', async (t) => {
+    const { chair, assertResolved } = await hold(t, [
+      motion('The rent is 60 from May', 'The rent is 60\nfrom May'),
+      ...subItems(motion('A lower rent', 'The rent is 55.', { relation: 'rival' })),
+    ])
+    await goToMotion(chair, '1')
+    await pressRare(chair, 'Edit the item')
+    await chair.locator('textarea').first().fill('The rent is 65\nfrom May')
+    assert.equal(await chair.getByLabel('Title', { exact: true }).inputValue(), 'The rent is 65 from May')
+    await pressEach(chair, 'Save the item')
+    await pressRare(chair, 'Withdraw')
+    await confirm(chair, 'Withdraw')
+    await chair.getByRole('heading', { name: 'A lower rent' }).waitFor()
+    await agree(chair)
+    await assertResolved('The rent is 55.')
+  })
+
   test('a rejected one-line motion names neither its counter-motion nor a further decision', async (t) => {
     const { chair, count, assertResolved } = await hold(t, [
       motion('The rent is 60', ''),

@@ -162,4 +162,20 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
     await pressEach(page, 'More', 'Round a table')
     assert.match(await finish(), /Cleo, proposed by Dag.*does not stand, was: Elected: Bo.*Elected: Cleo/)
   })
+
+  test('further decisions stand side by side, and a changed one keeps none of its first words', async (t) => {
+    const { page, finish } = await sitDown(t, 1)
+    await write(field(page, 'Decision'), 'To mend it.')
+    await pressEach(page, 'All 4 in favour')
+    for (const words of ['To ask for quotes.', 'To pay the roofer 300.']) {
+      await write(field(page, 'A further decision'), words)
+      await pressEach(page, 'Put to the vote', 'All 4 in favour')
+    }
+    await pressEach(page, 'Change')
+    await write(field(page, 'Decision'), 'To pay the roofer 350.')
+    await pressEach(page, 'All 4 in favour')
+    await button(page, /^1\.2 To pay the roofer 350\. Resolved/).waitFor()
+    await lookAt(page, 'further-side-by-side')
+    assert.doesNotMatch(await finish(), /on the agenda:|1\.1\.1|Item 1\.2: To pay the roofer 300/)
+  })
 })

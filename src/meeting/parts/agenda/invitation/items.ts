@@ -1,6 +1,7 @@
 import { type Line, linksOf, shown } from './lines.ts'
 import { isWrapped, type List } from './lists.ts'
 import { isAnnex, isBusiness } from './words.ts'
+import { maxTitle } from '../standing/titles.ts'
 
 /** An item as the invitation has it. `number` is its number there, if it has one; its title runs from `line` to `titleEnd`. */
 export type Invited = { title: string; text: string; number: number | null; line: number; titleEnd: number }
@@ -8,8 +9,7 @@ export type Invited = { title: string; text: string; number: number | null; line
 /** `end` is the number of the last line that the items were taken from. */
 export type Found = { items: Invited[]; end: number }
 
-/** The longest title that an agenda takes. */
-export const maxTitle = 200
+export { maxTitle }
 
 /** A title that is too long is cut, and stands in full in the text. */
 export function itemOf(line: Line, whole: string, texts: readonly string[], number: number | null): Invited {

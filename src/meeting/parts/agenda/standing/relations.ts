@@ -1,7 +1,7 @@
 // Clauses and rivals. Pages import this file, so it must import nothing server-only.
 
 import type { Purpose } from '../../../voting/words.ts'
-import { amendedMotion, isAmendment, type TreeItem } from '../tree.ts'
+import { amendedMotion, descendantsOf, isAmendment, type TreeItem } from '../tree.ts'
 import type { Relation } from './data.ts'
 
 export type RelatedItem = TreeItem & { relation?: Relation; separately?: boolean }
@@ -56,3 +56,12 @@ export function purposeOf(items: readonly RelatedItem[], item: RelatedItem): Pur
   if (isAmendment(item)) return 'amendment'
   return wholeOf(items, item) ? 'clause' : 'motion'
 }
+
+/** The counter-motions under a motion, with all that stands under them. */
+export const counterMotionsOf = <Item extends RelatedItem>(
+  items: readonly Item[],
+  motion: RelatedItem,
+): Item[] =>
+  rivalsOf(items, motion)
+    .filter(({ parent }) => parent === motion.id)
+    .flatMap((rival) => [rival, ...descendantsOf(items, rival.id)])

@@ -2,11 +2,18 @@
 
 import type { ItemOutcome } from '../data.ts'
 import { amendedMotion, ancestorsOf, type TreeItem } from '../tree.ts'
-import { clausesOf, type RelatedItem, relationOf } from './relations.ts'
+import { clausesOf, type RelatedItem, relationOf, rivalsOf } from './relations.ts'
 import { hasSentences } from './sentences.ts'
+import { firstLineOf, isMadeFrom, onOneLine, replacesTitle, retitled } from './titles.ts'
 
 /** `original` is a motion's text as it was moved, once it is amended. */
-type WordedItem = { kind: string; title: string; text: string; original?: string | undefined }
+type WordedItem = {
+  kind: string
+  title: string
+  text: string
+  original?: string | undefined
+  wasHeading?: true
+}
 
 type Clause = RelatedItem & WordedItem & { state: string; proposed?: boolean; outcome?: ItemOutcome }
 
@@ -15,33 +22,44 @@ export const wordingOf = ({ title, text }: Pick<WordedItem, 'title' | 'text'>): 
 
 const wordingAsMoved = (item: WordedItem): string => (item.original ?? item.text) || item.title
 
-const firstLineOf = (text: string): string => text.split('\n')[0] ?? ''
-
 /** Whether a motion's title is these words, or their first line. */
 export const beginsWithTitle = (words: string, { title }: Pick<WordedItem, 'title'>): boolean =>
   firstLineOf(words) === title
 
-/** A title that was the motion's wording is outdated by an amendment, so the amended words take its place. */
+/** A title that was made from the motion's wording is outdated by an amendment, so the amended words take its place. */
 export function titleOf(item: WordedItem): string {
   const { kind, title, text, original } = item
   const asMoved = wordingAsMoved(item)
-  if (kind !== 'motion' || original === undefined || !beginsWithTitle(asMoved, item)) return title
-  return (asMoved === title ? text : firstLineOf(text)).replace(/\s+/g, ' ') || title
+  if (kind !== 'motion' || original === undefined || wordingOf(item) === asMoved) return title
+  if (!beginsWithTitle(asMoved, item)) return retitled(title, asMoved, text) ?? title
+  return onOneLine(asMoved === title ? text : firstLineOf(text)) || title
+}
+
+/** Whether a motion's title says what it proposes, and not only what it is about. */
+export const isTitledByWording = (item: WordedItem): boolean =>
+  item.kind === 'motion' && !item.wasHeading && isMadeFrom(item.title, wordingAsMoved(item))
+
+/** Whether a motion's title has words that the meeting did not resolve: they fell, or were divided, put off or replaced. */
+export function isTitleVoid(items: readonly Clause[], motion: Clause): boolean {
+  const hasLost = rivalsOf(items, motion).some(({ outcome }) => outcome?.verdict === 'carried')
+  const isReplaced = motion.text === '' && replacesTitle(motion.outcome?.words ?? '', motion.title)
+  return (
+    isTitledByWording(motion) && (motion.separately === true || isStruck(motion) || hasLost || isReplaced)
+  )
 }
 
 /** The titles of the items above one, from the top. */
 export const headingsOf = (items: readonly (TreeItem & WordedItem)[], item: TreeItem): string[] =>
   ancestorsOf(items, item).map(titleOf).toReversed()
 
-/** Those that name a decision. A one-line motion is no heading for its rival, nor once it is rejected: "The rent is £60" must not name "The rent stays". */
-export function topicsOf(items: readonly (Clause & { wasHeading?: true })[], item: Clause): string[] {
-  const [above] = ancestorsOf(items, item)
-  const isOneLine = above?.kind === 'motion' && !above.wasHeading && wordingOf(above) === titleOf(above)
-  const isOneLineRival = item.relation === 'rival' && wordingOf(item) === titleOf(item)
-  return headingsOf(
-    items,
-    isOneLine && (isOneLineRival || above.outcome?.verdict === 'rejected') ? above : item,
-  )
+/** Those that name its decision. "The rent is £60" must not name "The rent stays". */
+export function topicsOf(items: readonly Clause[], item: Clause): string[] {
+  const above = items.find(({ id }) => id === item.parent)
+  if (!above) return []
+  const isRival = item.relation === 'rival' && isTitledByWording(above)
+  const goesWithIt = item.state === 'postponed' && above.state === 'postponed' && !above.separately
+  const misleads = isRival || (isTitleVoid(items, above) && !goesWithIt)
+  return [...topicsOf(items, above), ...(misleads ? [] : [titleOf(above)])]
 }
 
 /** Names an item outside its agenda, as in "Clubhouse roof: Budget". A heading that the title has already is left out. */

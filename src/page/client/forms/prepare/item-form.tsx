@@ -36,6 +36,7 @@ import { formName } from '../unsaved/form-names.ts'
 import { useMeetingDrafts } from '../unsaved/meeting-drafts.ts'
 import { useSendDraft } from '../unsaved/send-draft.tsx'
 import { nameIn } from '../../live/assembly/names.ts'
+import { stateChange, titleAfterEdit } from './item-changes.ts'
 
 type ItemProps = PanelProps & { item: Item }
 type Changed = Omit<ItemPatch, 'item' | 'state'>
@@ -70,7 +71,7 @@ function Fate({ state, item, onClose }: ItemProps): JSX.Element {
     </button>
   )
   const become = (next: 'planned' | 'postponed' | 'withdrawn') => () =>
-    send({ type: 'item', item: item.id, state: next })
+    send({ type: 'item', ...stateChange(item, next) })
   const isPending = state.meeting?.state === 'pending'
   const isOff = item.state === 'withdrawn' || item.state === 'postponed'
   return (
@@ -165,6 +166,11 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
     form.change(more)
     setTyped(null)
   }
+  function writeText(text: string): void {
+    const next = titleAfterEdit(known, text)
+    const isTitleTyped = item.title !== titleAfterEdit(known, item.text)
+    change(isTitleTyped || next === item.title ? { text } : { text, title: next })
+  }
   // What is inherited depends on the item's place and kind, which this form can change.
   const { draft: own = known.draft ? ownDraft(termsOf(known, state), known, state) : null } = changed
   const draft = draftFor(state.agenda, { ...item, draft: own }, termsSettingOf(state))
@@ -241,7 +247,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
             limit={10_000}
             rows={kind === 'election' ? 2 : 3}
             isFirst
-            onChange={(text) => change({ text })}
+            onChange={writeText}
           />
           <DoubtOnMajority
             doubt={doubtInPreparation(state, { ...item, draft: answered })}

@@ -24,10 +24,11 @@ import { onlyPrepares } from '../../forms/prepare/who.ts'
 import { withBase } from '../../../../hub/base-stamps.ts'
 import { amendedMotion, ancestorsOf, descendantsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import { jointTerms } from './joint.ts'
-import { wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
+import { counterMotionsOf, wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { textToAmend, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { doubtAtVote } from '../../forms/terms/open-majority.ts'
 import { atDividing, dividing, undoingDivision } from './division.ts'
+import { stateChange } from '../../forms/prepare/item-changes.ts'
 
 /** What a button says and does. With none of `give`, `set`, `opens`, `declares`, `reports` and `annuls` it says what is awaited, and cannot be pressed. */
 export type Action = {
@@ -148,9 +149,14 @@ const toItem = (state: State, item: Item): Action => ({
 /** Postponing and withdrawing. If the item is under way, the meeting goes on to the next one. */
 function dropping(state: State, item: Item): Action[] {
   if (item.voted) return []
-  const below = descendantsOf(state.agenda, item.id)
-  const agenda = state.agenda.filter((one) => !below.includes(one))
-  const onward = item.state === 'now' ? (goOn({ ...state, agenda }, item).give ?? []) : []
+  function commandsFor(next: 'postponed' | 'withdrawn'): Command[] {
+    const change = stateChange(item, next)
+    const kept = change.keepsRivals ? counterMotionsOf(state.agenda, item) : []
+    const gone = descendantsOf(state.agenda, item.id).filter((one) => !kept.includes(one))
+    const agenda = state.agenda.filter((one) => !gone.includes(one))
+    const onward = item.state === 'now' ? (goOn({ ...state, agenda }, item).give ?? []) : []
+    return [{ type: 'item', ...change }, ...onward]
+  }
   const ways = [
     ['postponed', 'postpone'],
     ['withdrawn', 'withdraw'],
@@ -160,7 +166,7 @@ function dropping(state: State, item: Item): Action[] {
     .map(([next, verb]) => ({
       says: `do.${verb}`,
       values: { item: nameOf(item) },
-      give: [{ type: 'item', item: item.id, state: next }, ...onward],
+      give: commandsFor(next),
       ask: { title: `ask.${verb}`, more: 'ask.dropMore', yes: `do.${verb}` },
     }))
 }

@@ -11,7 +11,7 @@ import type { Command, Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { hasClauses, isSettled, itemWith, nameOf } from './order.ts'
 import { purposeOf, relationOf, wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
-import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { isTitledByWording, titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
 import { maxTitle } from '../../../../meeting/parts/agenda/invitation/items.ts'
 
@@ -33,7 +33,7 @@ function chosenAmong(agenda: readonly Item[], parent: Item, open: readonly Item[
   const motions = open.filter((item) => item.kind === 'motion' && item.parent === parent.id)
   const rivals = motions.filter((item) => relationOf(agenda, item) === 'rival')
   if (rivals.length === 0) return isHeading(parent) && !hasClauses(agenda, parent) ? motions : []
-  const competes = !isHeading(parent) && !parent.voted && !parent.separately
+  const competes = !isHeading(parent) && !parent.voted && !parent.separately && parent.state !== 'withdrawn'
   return competes && !hasClauses(agenda, parent) ? [parent, ...rivals] : rivals
 }
 
@@ -81,11 +81,12 @@ export function jointTerms(state: State, parent: Item, kind: 'motion' | 'choice'
   const items = joinableItems(state, parent, kind)
   const [first, second] = items
   if (!first || !second) return null
+  const title = isTitledByWording(parent) ? t('item.label', { label: parent.label }) : titleOf(parent)
   const terms: Draft = {
     ...termsOf(first, state),
     item: parent.id,
     purpose: kind === 'choice' ? kind : (purposeOf(state.agenda, first) ?? kind),
-    question: t(`joint.${kind}`, { title: shortened(titleOf(parent), maxTitle) }),
+    question: t(`joint.${kind}`, { title: shortened(title, maxTitle) }),
   }
   const asked =
     kind === 'choice'

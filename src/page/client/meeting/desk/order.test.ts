@@ -127,3 +127,16 @@ testRows('what is left open at the end', (...agenda) => idsOf(leftOpen(agenda)),
   [item(1), own(2, now), own(3), [2, 3]],
   [item(1), own(2, carried), []],
 ])
+
+testRows(
+  'the meeting does not return to a settled motion whose last sub-item was postponed',
+  (fate) => {
+    const agenda = [motion(fate), subMotion(2, 'independent', { state: 'postponed' }), item(3, now)]
+    return itemAfter(agenda, agenda[2])?.id
+  },
+  [
+    [{ ...carried, state: 'planned' }, undefined],
+    [{ separately: true }, undefined],
+    [{}, 1],
+  ],
+)

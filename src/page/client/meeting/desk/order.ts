@@ -49,9 +49,13 @@ const awaitsVote = (agenda: Agenda, item: Item): boolean =>
 function isAhead(agenda: Agenda, item: Item): boolean {
   if (isAmendment(item) || item.isTask || item.state !== 'planned' || item.proposed) return false
   if (hasLostToRival(agenda, item) || (wholeOf(agenda, item) && isRewritten(agenda, item))) return false
-  if (item.parent === null) return true
-  const below = descendantsOf(agenda, item.id).filter((one) => !isAmendment(one) && !isDropped(one))
-  const isOpenBelow = below.length === 0 || below.some((one) => !isSettled(agenda, one))
+  const subItems = descendantsOf(agenda, item.id).filter((one) => !isAmendment(one))
+  const below = subItems.filter((one) => !isDropped(one))
+  // An item is closed with its last sub-item, and so stays planned if that one is dropped.
+  const mayBeOver =
+    subItems.some(isDropped) && (item.separately || [item, ...below].some(({ voted }) => voted))
+  if (item.parent === null && !mayBeOver) return true
+  const isOpenBelow = (below.length === 0 && !item.separately) || below.some((one) => !isSettled(agenda, one))
   return !item.voted && (isOpenBelow || awaitsVote(agenda, item))
 }
 

@@ -139,7 +139,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
           ) : (
             <>
               <h3 id="review-paper">{t('review.paper')}</h3>
-              <PaperPreview terms={terms} rules={rules} text={wordsBelow(terms, item).text} />
+              <PaperPreview terms={terms} rules={rules} text={wordsBelow(terms, state.agenda).text} />
             </>
           )}
           {terms.election && !terms.repeats && isDrawn(rules) && <p class="hint">{t('review.drawn')}</p>}

@@ -19,7 +19,7 @@ const shortText = 200
 /** A vote under way: the count, and beside it the user's own ballot. */
 export function VotingStep({ state, poll }: VoteProps): JSX.Element {
   const item = itemWith(state.agenda, poll.item)
-  const words = wordsBelow(poll, item)
+  const words = wordsBelow(poll, state.agenda)
   const isShort = words.text.length <= shortText
   return (
     <>

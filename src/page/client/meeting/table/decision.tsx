@@ -17,6 +17,7 @@ import { Warning } from '../desk/heading.tsx'
 import { Demanded } from '../desk/demands.tsx'
 import { moverCommands, type TypedMovers } from './movers.ts'
 import { annulmentFor, formerEntries, hasOtherVoters, isTypingUp, type TypedChange } from './change.ts'
+import { rewordingCommands } from './further.ts'
 import { HandCount } from './hand-count.tsx'
 import type { State } from '../../live/state.ts'
 import { GiveButton } from '../desk/buttons.tsx'
@@ -129,6 +130,7 @@ export function entryOf({ state, facts, item, typed, recorder, isBesideVote }: D
         ...annulmentFor(state, typed),
         { type: 'goto', item: item.id },
         ...movers,
+        ...rewordingCommands(state.agenda, item, tidy(terms), facts),
         put,
       ]
       recorder.record({ question, tally, isOfAll }, poll ? [] : steps)

@@ -11,6 +11,7 @@ import { Standing } from '../desk/standing.tsx'
 import { ActionButton } from '../desk/buttons.tsx'
 import { doubtOn } from '../../forms/terms/open-majority.ts'
 import { t } from './texts.ts'
+import { withoutRepeatedTitles } from '../../../../meeting/parts/agenda/joint-words.ts'
 import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { motionVerdict } from '../../ballot/verdict.ts'
 import { t as ofVotes } from '../../ballot/texts.ts'
@@ -157,7 +158,7 @@ export function Decided({ state, item, facts, isChanging, onChange }: DecidedPro
             : motionVerdict(vote, decision.outcome, state.agenda).word
         return (
           <p key={id} class="row quoted">
-            <bdi>{decision.text || question}</bdi>
+            <bdi>{withoutRepeatedTitles(decision.text || question, state.agenda)}</bdi>
             <b>
               {declared ? ofMembers('outcome.declared', { outcome: word }) : word}{' '}
               {!assent && !declared && `${yes}–${no}`}

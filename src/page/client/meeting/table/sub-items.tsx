@@ -1,11 +1,9 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { isSecretBallot } from '../../../../meeting/voting/data.ts'
-import { maxTitle } from '../../../../meeting/parts/agenda/invitation/items.ts'
 import { Text } from '../../forms/terms/fields.tsx'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
-import { type Item, takesSubItems } from '../../live/assembly/items.ts'
-import { fold } from '../../live/prepared.ts'
+import type { Item } from '../../live/assembly/items.ts'
 import type { Draft } from '../../live/protocol.ts'
 import { useSend } from '../../live/send.ts'
 import type { State } from '../../live/state.ts'
@@ -15,6 +13,7 @@ import { t } from './texts.ts'
 import { placedFields, usualPlacing } from '../../forms/prepare/placing.ts'
 import { MajorityQuestion } from '../../forms/prepare/sub-item-form.tsx'
 import { hasClauses, nameOf, nextPartOf } from '../desk/order.ts'
+import { furtherWords, parentOfFurther } from './further.ts'
 
 /** The terms of one vote on those of the ticked sub-items that are still open; null if there are none. */
 export function tickedTerms(state: State, item: Item, ticked: readonly number[] = []): Draft | null {
@@ -73,16 +72,13 @@ type FurtherProps = {
   onAdded: (item: Item) => void
 }
 
-/** Makes a further decision a motion under the decided item, or beside it at the deepest level. */
 export function FurtherDecision({ state, item, words, onWrite, onAdded }: FurtherProps): JSX.Element {
   const { agenda } = state
   const [lastKnown, setLastKnown] = useState(Infinity)
   const [placing, place] = useState(usualPlacing)
   const { send, isBusy } = useSend(state, () => undefined)
-  const letters = Array.from(fold(words))
-  const isLong = letters.length > maxTitle
-  const title = isLong ? `${letters.slice(0, maxTitle / 2).join('')}…` : letters.join('')
-  const parent = takesSubItems(agenda, item) ? item.id : item.parent
+  const { title, text } = furtherWords(words)
+  const parent = parentOfFurther(agenda, item)
   const added = agenda.find((one) => one.id > lastKnown && one.parent === parent && one.kind === 'motion')
   useLayoutEffect(() => {
     if (!added) return
@@ -102,7 +98,7 @@ export function FurtherDecision({ state, item, words, onWrite, onAdded }: Furthe
           parent,
           ...placedFields(state, { parent, title, text: words }, placing),
           title,
-          text: isLong ? words : '',
+          text,
         })
       }}
     >

@@ -45,6 +45,7 @@ export const fileTiers: Readonly<Record<string, Tier>> = {
   // The models that cost most.
   'test/association/activity/accountability-model.test.ts': 'second',
   'test/association/sign-in/accounts-model.test.ts': 'second',
+  'test/meeting/documents/words/words-model.test.ts': 'second',
   'test/meeting/long/advance/advance-model.test.ts': 'second',
   'test/meeting/long/events-model.test.ts': 'second',
   'test/meeting/long/long-votes-model.test.ts': 'second',

@@ -162,9 +162,9 @@ export function PastedRow(
         <p class="hint">{t('paste.otherNumber', { number })}</p>
       )}
       <NamesTick {...props} />
+      {isChosen && <WordFields {...props} />}
       {hasTicks && <LineTicks {...props} />}
       {!hasTicks && !isChosen && <ReadWords {...props} />}
-      {isChosen && <WordFields {...props} />}
       {isChosen && <Controls {...props} />}
       <OneOrSeveral {...props} />
     </li>

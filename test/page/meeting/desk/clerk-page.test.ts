@@ -7,7 +7,7 @@ import { button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { tab } from '../../../support/member-page.ts'
 import { give, openAsClerk, putInHall } from '../../../support/officers.ts'
 import { lookAt, radio, scrollAndPress } from '../../../support/preparing.ts'
-import { confirm, goOn } from '../../../support/desk-page.ts'
+import { goOn } from '../../../support/desk-page.ts'
 import { until } from '../../../support/until.ts'
 
 suite('the officers’ pages', { skip: noChromium }, async () => {
@@ -80,7 +80,7 @@ suite('the officers’ pages', { skip: noChromium }, async () => {
     await press(radio(page, 'Chair'))
     await press(button(page, 'Bo Ek'))
     await lookAt(page, 'roles-new-chair')
-    await confirm(page, 'Instead of Ada')
+    await press(button(page, 'Instead of Ada'))
     await until('only Bo chairs', async () => (await chairs()) === `${bo}`)
     await press(button(page, 'Ada'))
     await press(button(page, 'Beside Bo Ek'))

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { Officer } from '../../live/assembly/protocol.ts'
 import { useTools } from '../../live/hooks.ts'
 import { Chip } from './chip.tsx'
@@ -8,9 +8,47 @@ import { MemberPicker, type Named } from '../member-picker.tsx'
 import { Panel, type PanelProps } from './panel.tsx'
 import { Section } from './section.tsx'
 import { t } from '../rules/texts.ts'
-import { AskDialog } from '../../kit/dialog.tsx'
 
 const roles = ['secretary', 'teller', 'usher', 'checker', 'signer', 'chair'] as const
+
+/** `name` is the new chair's, and `names` are those who have the role. */
+type HandoverProps = Readonly<{
+  name: string
+  names: string
+  onAnswer: (isInstead: boolean) => void
+  onClose: () => void
+}>
+
+function InsteadOrBeside({ name, names, onAnswer, onClose }: HandoverProps): JSX.Element {
+  const box = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    box.current?.focus()
+    box.current?.scrollIntoView({ block: 'center' })
+  }, [])
+  const question = t('roles.newChair', { name, names })
+  function answer({ detail }: MouseEvent, isInstead: boolean): void {
+    // The second click of a double click on the name is no answer.
+    if (detail > 1) return
+    onAnswer(isInstead)
+    onClose()
+  }
+  return (
+    <div class="doubt open" role="group" aria-label={question} tabIndex={-1} ref={box}>
+      <p>
+        <strong>{question}</strong> {t('roles.handover')}
+      </p>
+      <button type="button" onClick={(event) => answer(event, true)}>
+        {t('roles.instead', { names })}
+      </button>
+      <button type="button" onClick={(event) => answer(event, false)}>
+        {t('roles.beside', { names })}
+      </button>
+      <button type="button" class="link" onClick={onClose}>
+        {t('cancel')}
+      </button>
+    </div>
+  )
+}
 
 export function RolesPanel({ state, onClose }: PanelProps): JSX.Element {
   const { client } = useTools()
@@ -50,27 +88,23 @@ export function RolesPanel({ state, onClose }: PanelProps): JSX.Element {
         onChange={choose}
       />
       <p class="hint">{t(`role.${role}.more`)}</p>
-      <MemberPicker
-        state={state}
-        label={t(`role.${role}.who`)}
-        isListed
-        but={holders(role).map(({ user }) => user)}
-        onPick={(person) =>
-          role === 'chair' && chairs !== '' ? setNewChair(person) : appoint(person.id, role, true)
-        }
-      />
-      {newChair && (
-        <AskDialog
-          title={t('roles.newChair', { name: newChair.name, names: chairs })}
-          yes={t('roles.instead', { names: chairs })}
-          no={t('roles.beside', { names: chairs })}
-          isHarmless
-          onYes={() => appoint(newChair.id, 'chair', true, true)}
-          onNo={() => appoint(newChair.id, 'chair', true)}
+      {newChair && role === 'chair' ? (
+        <InsteadOrBeside
+          name={newChair.name}
+          names={chairs}
+          onAnswer={(isInstead) => appoint(newChair.id, 'chair', true, isInstead)}
           onClose={() => setNewChair(null)}
-        >
-          <p>{t('roles.handover')}</p>
-        </AskDialog>
+        />
+      ) : (
+        <MemberPicker
+          state={state}
+          label={t(`role.${role}.who`)}
+          isListed
+          but={holders(role).map(({ user }) => user)}
+          onPick={(person) =>
+            role === 'chair' && chairs !== '' ? setNewChair(person) : appoint(person.id, role, true)
+          }
+        />
       )}
     </Panel>
   )

@@ -12,6 +12,8 @@ type NameIn<Key> = Key extends `memo.${infer Name}.subject` ? Name : never
 export type Memo = Readonly<{
   text: NameIn<keyof typeof english>
   values?: Readonly<Record<string, string | number>>
+  /** Those that differ in the subject. */
+  subjectValues?: Readonly<Record<string, string>>
   quote?: string
   place?: string
   /** A calendar file to attach. */

@@ -100,11 +100,20 @@ export const isPostDue = (sql: ISql): PendingQuery<Row[]> =>
   sql`due_at <= now() and (kind <> 'added' or meeting_id not in (${haltedVotes(sql)}))
     and (kind <> 'result' or meeting_id not in (${unlistedMeetings(sql)}))`
 
+/**
+ * SQL for whether an invitation's member has still to get a cancellation, which would seem to be of the newer meeting if it
+ * came later. One that is put off again and again holds up nothing.
+ */
+export const awaitsCancellation = (sql: ISql): PendingQuery<Row[]> => sql`
+  (member_id in (select member_id from plenum.post
+    where due_at is not null and not is_bulk and kind = 'memo' and tries < 5 and details ->> 'text' = 'cancelled')) is true`
+
 /** `among` is a condition on the rows. */
 export async function claimInvitation(tx: ISql, among: PendingQuery<Row[]>): Promise<Claimed | null> {
   const [mail] = await tx<(Taken & { occasion: Occasion })[]>`
     with next as materialized (
       select key_id next_id, due_at = 'epoch' "isFirst" from plenum.invitation where ${isInvitationDue(tx)} and ${among}
+        and not ${awaitsCancellation(tx)}
       order by due_at, key_id limit 1 for update skip locked),
     claimed as (
       update plenum.invitation set claim = gen_random_uuid(), due_at = now() + make_interval(secs => ${claimSeconds})

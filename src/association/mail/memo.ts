@@ -27,7 +27,7 @@ export async function memoMail(
     organiser && ['signIn', 'newOrganiser'].includes(memo.text)
       ? await newMailedLink(sql, organiser, address)
       : memo.place
-  const subject = `${p(`memo.${memo.text}.subject`, values)} (${name})`
+  const subject = `${p(`memo.${memo.text}.subject`, { ...values, ...memo.subjectValues })} (${name})`
   const mail = addressed({ association: settings.name, language }, { name, address }, subject, [
     p(`memo.${memo.text}`, values),
     indented(memo.quote ?? ''),

@@ -4,6 +4,7 @@ import { storeEvent } from '../../secretariat/webhook-events.ts'
 import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'
 import {
+  awaitsCancellation,
   type Claimed,
   claimInvitation,
   claimPost,
@@ -139,7 +140,8 @@ export async function untilTurn(sql: ISql): Promise<Turn | null> {
 
 /** SQL for whether a stored mail waits for its turn. */
 export const isAnyMailDue = (sql: ISql): PendingQuery<Row[]> =>
-  sql`(exists (select from plenum.invitation where ${isInvitationDue(sql)}) or exists (select from plenum.post where ${isPostDue(sql)}))`
+  sql`(exists (select from plenum.invitation where ${isInvitationDue(sql)} and not ${awaitsCancellation(sql)})
+    or exists (select from plenum.post where ${isPostDue(sql)}))`
 
 type Lane = (tx: ISql) => Promise<Claimed | null>
 

@@ -28,6 +28,31 @@ test('a cancellation goes only to those who got the invitation', async () => {
   )
 })
 
+test('a cancellation names the day that each was told, and goes before a later invitation', async () => {
+  const { sql } = club.db
+  const id = await club.schedule(ada)
+  const move = (day: string) =>
+    sql`update membership_meeting set name = 'AGM', dateandtime = ${`2099-${day}T12:00Z`} where id = ${id}`
+  await move('02-10')
+  await invite(id, 'toInvite')
+  await move('03-10')
+  await invite(id, { member: cy })
+  await move('04-10')
+  await sql`update plenum.mail_server set next_at = now() + interval '1 hour', lane = 0`
+  await club.ok('DELETE', `/meetings/${id}?tell=invited`)
+  await club.ok('POST', `/meetings/${await club.schedule(ada)}/invitations/mails`, { whom: 'toInvite' })
+  await sql`update plenum.mail_server set next_at = now()`
+  const sent = await takeMails()
+  for (const name of ['Ada', 'Bo', 'Cy', 'Di', 'Ed']) {
+    const [first, second] = sent.filter(({ to }) => to[0] === `${name.toLowerCase()}@example.org`)
+    const [day, stamp] = name === 'Cy' ? ['10 March 2099', '20990310'] : ['10 February 2099', '20990210']
+    assert.equal(first.subject, `Cancelled: AGM, ${day} (${name})`)
+    assert.ok(first.text.includes(`Tuesday, ${day}`), first.text)
+    assert.match(first.calendar, new RegExp(`DTSTART:${stamp}.*SUMMARY:Cancelled: AGM`, 's'))
+    assert.match(second.subject, /^Invitation/)
+  }
+})
+
 test('minutes have gone out once an invitation has had them', async () => {
   const meeting = new RealMeeting(club, { Ada: ada })
   await meeting.call([report('Hut')])

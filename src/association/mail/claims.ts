@@ -10,6 +10,7 @@ import {
   phasesWith,
   readHolds,
   readIncident,
+  readLeavingMemos,
   readOwnBallot,
   readRefilledSeats,
   readReplacement,
@@ -151,6 +152,11 @@ async function errandOfIncident(
     where meeting_id = ${mail.meeting} and phase in ${phasesWith(tx, 'isRunning')} and ${post.reader === 'officer'}`
   const holds = running ? await readHolds(tx, mail.meeting, running) : []
   if (!incident) return null
+  if (incident.type === 'voteLost' && post.reader === 'member') {
+    const memo = (await readLeavingMemos(tx, mail.meeting))(mail.member, incident.cause)
+    if (memo)
+      return { type: 'memo', meeting: null, name: mail.name, memo, organiser: null, reader: undefined }
+  }
   const refilled = await readRefilledSeats(tx, mail.meeting, incident)
   const news = { ...post, incident, refilled, holds, isWaiting: running?.isWaiting === true }
   const errand = mail.isBanned ? null : await errandOf(tx, mail, news)

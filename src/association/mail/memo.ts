@@ -22,7 +22,7 @@ export async function memoMail(
   const language = knownLanguage(settings.language)
   const [t, p] = [textsIn(language), postTextsIn(language)]
   const notice = meeting ? await readNotice(sql, meeting) : null
-  const values = { title: notice?.title ?? '', ...memo.values }
+  const values = { title: notice?.title ?? '', name, ...memo.values }
   const place =
     organiser && ['signIn', 'newOrganiser'].includes(memo.text)
       ? await newMailedLink(sql, organiser, address)
@@ -39,5 +39,8 @@ export async function memoMail(
       : '',
     reader ? small(t(reader.hasVote ? 'mail.personal' : 'mail.personalNoVote', { name })) : '',
   ])
+  // The member may have died, so it does not greet them.
+  if (memo.text === 'leftList')
+    return { ...mail, body: mail.body.filter((part) => part !== t('notice.greeting', { name })) }
   return memo.calendar ? { ...mail, calendar: memo.calendar } : mail
 }

@@ -22,30 +22,11 @@ import {
   activityTextsIn,
   readAssociationLanguage,
 } from '../../../secretariat/activity/field-words.ts'
-import { scopeOf } from '../../../secretariat/keys/member-scope.ts'
-import { entitledWithWeights } from '../../parts/shares/store.ts'
+import { type Person, readPeople } from './loss-causes.ts'
 import { entryAtSending } from './period.ts'
-
-type Person = Readonly<{ id: MemberId; name: string; cause: LossCause }>
 
 /** An incident names this many members at most, so that its mail stays short. */
 const namesEach = 50
-
-/** `cause` is why they would have no vote in this meeting. */
-export async function readPeople(
-  sql: ISql,
-  meeting: number,
-  members: readonly MemberId[],
-): Promise<Person[]> {
-  const people = await sql<Person[]>`
-    select id, case when l.member_id is null then '...' else fullname end as name,
-      case when l.entitled is not true then case when l.is_voteless and not l.is_unlisted then 'voteless' else 'left' end
-        when l.left_on < (select plenum.meeting_day(${meeting}::bigint)) then 'left'
-        when id in (select member_id from (${entitledWithWeights(sql, meeting, scopeOf(members))}) invited) then 'terms' else 'uninvited' end cause
-    from unnest(${members as number[]}::int[]) id left join plenum.member l on l.member_id = id left join membership_member on user_id = id
-    order by 3, 2, 1`
-  return people.map((one) => ({ ...one, name: withoutDirections(one.name) }))
-}
 
 async function incidentsOfVoters(
   sql: ISql,

@@ -8,6 +8,8 @@ import { entitledWithWeights } from '../../parts/shares/store.ts'
 import { usesShares } from '../../voting/needed.ts'
 import { readChangedRights } from './changed-rights.ts'
 import { readReweighings } from './voter-acts.ts'
+import { readPeople } from './loss-causes.ts'
+import { readLeavingMemos } from './leaving-memos.ts'
 
 /** Other meetings of the same people have told of the changes up to the entry `toldUpTo`, and up to the time `toldUntil`. */
 type FirstSending = Readonly<{ title: string; rules: Rules; toldUpTo: number; toldUntil: number }>
@@ -38,12 +40,20 @@ export async function tellOfEarlyChanges(tx: ISql, meeting: number): Promise<voi
     ),
     ...(usesShares(rules) ? await readReweighings(tx, meeting, voters, Infinity) : []),
   ]
+  if (acts.length === 0) return
+  const people = await readPeople(
+    tx,
+    meeting,
+    acts.map(({ member }) => member),
+  )
+  const causes = new Map(people.map(({ id, cause }) => [id, cause]))
+  const leavingMemo = await readLeavingMemos(tx, meeting)
   const byEntry = new Map<number, { member: MemberId; memo: Memo }[]>()
-  for (const { kind, member, entry = 0, time = 0 } of acts) {
+  for (const { kind, member, by, entry = 0, time = 0 } of acts) {
     if (entry <= toldUpTo || time <= toldUntil) continue
     const memo: Memo =
       kind === 'taken'
-        ? { text: 'takenEarly' }
+        ? (leavingMemo(member, causes.get(member), by) ?? { text: 'takenEarly' })
         : { text: 'reweighedEarly', values: { title, shares: voters.get(member) ?? '' } }
     if (!byEntry.get(entry)?.push({ member, memo })) byEntry.set(entry, [{ member, memo }])
   }

@@ -1,5 +1,6 @@
 // Tells invited members at once that they have lost a vote, while there is time to object. The opening makes it an incident.
 
+import { isDeepStrictEqual } from 'node:util'
 import type { ISql } from 'postgres'
 import { readAssociationLanguage } from '../../../secretariat/activity/field-words.ts'
 import { isInScope, maxInScope, type MemberScope, scopeOf } from '../../../secretariat/keys/member-scope.ts'
@@ -7,9 +8,10 @@ import { mailAboutEntry, type Memo } from '../../../secretariat/memos.ts'
 import { catalogue } from '../../../texts/catalogue.ts'
 import english from '../../../texts/en/incidents.json' with { type: 'json' }
 import type { MemberId } from '../../model/member.ts'
-import { readPeople } from './compare.ts'
+import { readPeople } from './loss-causes.ts'
 import { voterDifferences } from './differences.ts'
 import { readPresent, readSent } from './snapshot.ts'
+import { readLeavingMemos } from './leaving-memos.ts'
 
 const incidentTexts = catalogue('incidents', english)
 
@@ -25,8 +27,9 @@ const subjects = [
   'item',
 ]
 
-type ComingMeeting = Readonly<{ id: number; title: string }>
-type NewsLine = Readonly<{ member: MemberId; isLoss: boolean; text: string }>
+/** `by` is the person who has made the change, or empty. */
+type ComingMeeting = Readonly<{ id: number; title: string; by: string }>
+type NewsLine = Readonly<{ member: MemberId; isLoss: boolean; text: string; leaving?: Memo }>
 
 /** By member, the questions that they can no longer answer. An empty one stands for all. */
 async function readLosses(
@@ -45,7 +48,11 @@ async function readLosses(
 }
 
 /** Stores who is without a vote now, and returns what is news to them and to those who have it back. */
-async function reviewLosses(tx: ISql, { id, title }: ComingMeeting, scope: MemberScope): Promise<NewsLine[]> {
+async function reviewLosses(
+  tx: ISql,
+  { id, title, by }: ComingMeeting,
+  scope: MemberScope,
+): Promise<NewsLine[]> {
   const losses = await readLosses(tx, id, scope)
   const counts = [...losses].map(([member, questions]) => ({
     member,
@@ -68,6 +75,7 @@ async function reviewLosses(tx: ISql, { id, title }: ComingMeeting, scope: Membe
     text: `${title}\n${t('voteLost.undone')}`,
   }))
   if (lost.length === 0) return lines
+  const leavingMemo = await readLeavingMemos(tx, id)
   for (const { id: member, name, cause } of await readPeople(
     tx,
     id,
@@ -83,7 +91,8 @@ async function reviewLosses(tx: ISql, { id, title }: ComingMeeting, scope: Membe
         cause: question === '' ? cause : 'question',
       }),
     )
-    lines.push({ member, isLoss: true, text: [title, ...sentences].join('\n') })
+    const leaving = losses.get(member)?.has('') && leavingMemo(member, cause, by)
+    lines.push({ member, isLoss: true, text: [title, ...sentences].join('\n'), ...(leaving && { leaving }) })
   }
   return lines
 }
@@ -97,10 +106,21 @@ async function readEntryScope(sql: ISql, entry: string): Promise<MemberScope> {
   return members.length < rows.length ? null : scopeOf(members)
 }
 
+function memoOf(lines: readonly NewsLine[]): Memo {
+  const leaving = lines[0]?.leaving
+  if (leaving && lines.every((line) => isDeepStrictEqual(line.leaving, leaving))) return leaving
+  return {
+    text: 'rightChanged',
+    values: { isLoss: String(lines.some(({ isLoss }) => isLoss)) },
+    quote: lines.map(({ text }) => text).join('\n\n'),
+  }
+}
+
 /** Call it with a finished entry of the activity log. A member gets one mail for all meetings, even if they are erased before it goes. */
 export async function tellOfLostVotes(tx: ISql, entry: string): Promise<void> {
   const meetings = await tx<ComingMeeting[]>`
-    select m.id::int, m.name title from membership_meeting m join plenum.assembly y on y.meeting_id = m.id, plenum.activity a
+    select m.id::int, m.name title, case when actor_type in ('command', 'siteImport') then '' else actor end "by"
+    from membership_meeting m join plenum.assembly y on y.meeting_id = m.id, plenum.activity a
     where a.id = ${entry} and coalesce(a.meeting = m.id, true) and m.state = 0 and y.roll_fixed_at is null
       and m.dateandtime > now() - interval '1 day' and exists (select from plenum.mail_server)
       and exists (select from plenum.activity_change where activity_id = a.id and subject = any(${subjects}::text[]))
@@ -112,13 +132,6 @@ export async function tellOfLostVotes(tx: ISql, entry: string): Promise<void> {
     for (const line of await reviewLosses(tx, meeting, scope))
       news.set(line.member, [...(news.get(line.member) ?? []), line])
   if (news.size === 0) return
-  const notices = [...news].map(([member, lines]): { member: MemberId; memo: Memo } => ({
-    member,
-    memo: {
-      text: 'rightChanged',
-      values: { isLoss: String(lines.some(({ isLoss }) => isLoss)) },
-      quote: lines.map(({ text }) => text).join('\n\n'),
-    },
-  }))
+  const notices = [...news].map(([member, lines]) => ({ member, memo: memoOf(lines) }))
   await mailAboutEntry(tx, entry, notices)
 }

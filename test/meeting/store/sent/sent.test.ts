@@ -82,7 +82,7 @@ test('members whose vote is taken away for the opening are told why, and named',
   await vote.begin()
   const told = await mails()
   assert.match(told, /^bo@.*Bo and Cy lost the vote \(listed as a member without a vote\)/m)
-  assert.match(told, /^di@.*Di lost the vote \(listed as having left\)/m)
+  assert.match(told, /^di@.*the end of Di’s membership, and of the right to vote/m)
   for (const member of [bo, cy, di]) await setVote(member, true)
   await changeMember(club, ed, { weight: '1' })
   assert.match(

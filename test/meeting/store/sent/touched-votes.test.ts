@@ -93,7 +93,7 @@ async function remarksOn(vote: LongVote) {
 
 test('the first import touches no vote, and nobody is told of it', async () => {
   const vote = await invited()
-  assert.doesNotMatch(await mails(), /shortly before/)
+  assert.doesNotMatch(await mails(), /shortly before|records the end of/)
   await vote.begin()
   await vote.cast(ada, 0)
   const { notes, closing, facts } = await remarksOn(vote)
@@ -134,8 +134,8 @@ test('three invented members, with three opponents taken off before the invitati
   const vote = await invited({ terms: { names: 'totals' } })
   const second = await invited()
   const sent = await mails()
-  assert.doesNotMatch(sent, /^(?=.*right to vote was ended).*Circular resolution/m)
-  const told = sent.match(/^\w+(?=@.*right to vote was ended)/gm)
+  assert.doesNotMatch(sent, /^(?=.*records the end of).*Circular resolution/m)
+  const told = sent.match(/^\w+(?=@.*records the end of)/gm)
   assert.deepEqual(told?.toSorted(), ['jo', 'kit', 'lu'])
   await club.ok('DELETE', `/meetings/${second.id}`)
   await club.ok('DELETE', `/members/${opponents[2]}`)

@@ -50,7 +50,7 @@ test('erasing the member does not stop that mail', async () => {
   await changeMember(club, ed, { entitled: false })
   await club.ok('DELETE', `/members/${ed}`)
   await sql`update plenum.mail_server set next_at = now()`
-  assert.match(await mails(), /^ed@.*listed as having left/)
+  assert.match(await mails(), /^ed@.*the end of Ed’s membership/)
   assert.equal((await sql`select from plenum.post p where p::text like '%ed@example%'`).length, 0)
 })
 

@@ -63,3 +63,12 @@ export async function tickWords(page: Page, ...lines: string[]): Promise<void> {
   for (const name of lines) await scrollAndPress(dialog.getByRole('checkbox', { name }))
   await scrollAndPress(dialog.getByRole('button', { name: 'Use the ticked words', disabled: false }))
 }
+
+/** Copies a web page by the keyboard, over the text of the field that has the focus. */
+export async function pasteWebPage(page: Page, html: string): Promise<void> {
+  const source = await (page.context().browser() ?? assert.fail()).newPage()
+  await source.setContent(html)
+  for (const key of ['a', 'c']) await source.keyboard.press(`Control+${key}`)
+  await source.close()
+  for (const key of ['a', 'v']) await page.keyboard.press(`Control+${key}`)
+}

@@ -5,7 +5,15 @@ import { launchChromium, noChromium } from '../../support/browser.ts'
 import { holdMeeting } from '../../support/decisions.ts'
 import { assertInSight, button, laptop, press } from '../../support/in-sight.ts'
 import { field, write } from '../../support/organise-vote.ts'
-import { chooseIn, chooseRow, lookAt, radio, scrollAndPress, tickWords } from '../../support/preparing.ts'
+import {
+  chooseIn,
+  chooseRow,
+  lookAt,
+  pasteWebPage,
+  radio,
+  scrollAndPress,
+  tickWords,
+} from '../../support/preparing.ts'
 import { pressRare } from '../../support/secretary-pages.ts'
 
 test('a motion’s words, from the pasted line to the first page', { skip: noChromium }, async (t) => {
@@ -48,10 +56,12 @@ test('a motion’s words, from the pasted line to the first page', { skip: noChr
     const page = await club.visit(t, browser, 'table', { viewport: laptop })
     await write(field(page, 'Date and time'), '2020-12-10T19:30')
     await chooseIn(page, /^Chaired by/, 'Ada')
-    await write(
-      page.getByLabel('Agenda, one item'),
-      '1. Rule change\nThat we recommend rule 5 to the AGM.\n2. Merger\n2.1 Terms',
+    await scrollAndPress(page.getByLabel('Agenda, one item'))
+    await pasteWebPage(
+      page,
+      '<ol><li>Rule change<br>That we recommend rule <s>4</s>5 to the AGM.<li>Merger<ol><li>Terms</ol></ol>',
     )
+    await page.getByText('struck out, and are left out: “4”.').waitFor()
     await scrollAndPress(radio(page, 'Several motions'))
     await chooseRow(page, 'Rule change')
     const majority = page.getByLabel('Majority for “Rule change”')
@@ -61,6 +71,7 @@ test('a motion’s words, from the pasted line to the first page', { skip: noChr
     await assertInSight(majority)
     await majority.selectOption('ordinary')
     await scrollAndPress(button(page, 'Take the minutes'))
+    await lookAt(page, 'table-words')
     await tickWords(page, 'That we recommend')
     await button(page, 'Type it up').waitFor()
     const [{ draft }] = await club.db.sql`select draft from plenum.item where title = 'Rule change'`

@@ -6,7 +6,7 @@ import { ask, enroll, houseRules } from '../../../support/assembly.ts'
 import { noChromium, servePages, visit } from '../../../support/browser.ts'
 import { button, laptop, press } from '../../../support/in-sight.ts'
 import { createMeetingFixture } from '../../../support/meeting-fixture.ts'
-import { lookAt, scrollAndPress, tickWords } from '../../../support/preparing.ts'
+import { lookAt, pasteWebPage, scrollAndPress, tickWords } from '../../../support/preparing.ts'
 
 const file = (name: string): string => readFileSync(`test/files/motions/${name}`, 'utf8')
 
@@ -27,11 +27,7 @@ suite('what a pasted agenda puts to the vote', { skip: noChromium }, async () =>
 
   /** Copies a web page over the field's text, and returns what the field has then. */
   async function pasteFrom(page: Page, html: string): Promise<string> {
-    const source = await browser.newPage()
-    await source.setContent(html)
-    for (const key of ['a', 'c']) await source.keyboard.press(`Control+${key}`)
-    await source.close()
-    for (const key of ['a', 'v']) await page.keyboard.press(`Control+${key}`)
+    await pasteWebPage(page, html)
     return await page.getByLabel('One item per line').inputValue()
   }
 

@@ -64,6 +64,7 @@ test('a motion’s words, from the pasted line to the first page', { skip: noChr
     await page.getByText('struck out, and are left out: “4”.').waitFor()
     await scrollAndPress(radio(page, 'Several motions'))
     await chooseRow(page, 'Rule change')
+    assert.equal(await page.getByLabel('Background (not').count(), 0)
     const majority = page.getByLabel('Majority for “Rule change”')
     assert.equal(await majority.inputValue(), '')
     await button(page, '2.1 Terms Motion').waitFor()

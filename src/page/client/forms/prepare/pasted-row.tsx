@@ -38,7 +38,8 @@ function WordFields({ agenda, item }: RowProps): JSX.Element {
     <>
       {!item.twin && field('title', t('item.title'))}
       {field('text', t(kind === 'motion' ? 'paste.resolved' : 'item.text'))}
-      {(kind === 'motion' || read.background + typed.background !== '') &&
+      {!item.isUnsettled &&
+        (kind === 'motion' || read.background + typed.background !== '') &&
         field('background', t('item.background'))}
     </>
   )

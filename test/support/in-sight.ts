@@ -5,6 +5,7 @@ import type { Locator, Page } from 'playwright-core'
 // Playwright scrolls to a control before it presses it. A person does not know that there is something to scroll to.
 
 export const smallPhone = { width: 360, height: 660 }
+export const uprightTablet = { width: 820, height: 1180 }
 export const laptop = { width: 1280, height: 720 }
 
 /** A button that can be pressed, or with `disabled` one that cannot. */

@@ -73,7 +73,7 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
               <li key={one.for} class="step-text" dir="auto">
                 <span class="hint">{isApart ? whoseOf(one) : allOf(voters)}</span>
 
-                <b>{choiceText(poll, one.choice)}</b>
+                <b translate={!election}>{choiceText(poll, one.choice)}</b>
                 <LeftOut terms={poll} choice={one.choice} />
               </li>
             ))}
@@ -174,7 +174,8 @@ function useTop(page: string): { current: HTMLDivElement | null } {
   useLayoutEffect(() => {
     if (!first.current) {
       top.current?.focus({ preventScroll: true })
-      if ((top.current?.getBoundingClientRect().top ?? 0) < 0) top.current?.scrollIntoView()
+      const y = top.current?.getBoundingClientRect().top ?? 0
+      if (y < 0 || y > innerHeight / 2) top.current?.scrollIntoView()
     }
     first.current = false
   }, [page])

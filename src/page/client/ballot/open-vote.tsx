@@ -95,7 +95,7 @@ export function OpenVote({ state, poll, isCompact }: VoteProps): JSX.Element {
           {(isAlike ? voters.slice(0, 1) : voters).map((one) => (
             <p key={one.for} dir="auto">
               {!isAlike && <span class="hint">{whoseOf(one)} · </span>}
-              <b>{choiceText(poll, one.stored ?? 0)}</b>
+              <b translate={!poll.election}>{choiceText(poll, one.stored ?? 0)}</b>
             </p>
           ))}
           {taken}

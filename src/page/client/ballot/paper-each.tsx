@@ -7,7 +7,7 @@ export const EachName = ({ name, answers, marks, onMark }: MarksProps): JSX.Elem
   <div class="picks">
     {answers.map((answer, index) => (
       <div key={index} class="yes-no" role="group" aria-label={answer}>
-        <bdi>{answer}</bdi>
+        <bdi translate={false}>{answer}</bdi>
         <span>
           {[1, -1].map((mark) => (
             <label key={mark} class="pick">

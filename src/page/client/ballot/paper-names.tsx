@@ -28,7 +28,7 @@ export const Names = ({
             onMark((isSingle ? marks.map(() => 0) : marks).with(index, checked ? 1 : 0))
           }
         />
-        <bdi>{answer}</bdi>
+        <bdi translate={false}>{answer}</bdi>
       </label>
     ))}
   </div>

@@ -29,7 +29,7 @@ export function Ranking({ name, answers, marks, onMark }: MarksProps): JSX.Eleme
                 {rank}
               </span>
             )}
-            <bdi>{answer}</bdi>
+            <bdi translate={false}>{answer}</bdi>
           </label>
         )
       })}

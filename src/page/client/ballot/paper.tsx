@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { markedIn } from '../../../meeting/voting/marks.ts'
+import { markedIn, maxMarks } from '../../../meeting/voting/marks.ts'
 import { isRanked, rankingText } from '../../../meeting/voting/ranks.ts'
 import type { Choice, Marks } from '../live/assembly/protocol.ts'
 import { Answers } from './paper-answers.tsx'
@@ -29,7 +29,7 @@ type PaperProps = {
 export const Bloc = ({ terms: { bloc } }: { terms: Asked }): JSX.Element | null =>
   bloc ? (
     <p class="bloc" dir="auto">
-      {t('bloc')} <b>{t.list(bloc)}</b>
+      {t('bloc')} <b translate={false}>{t.list(bloc)}</b>
     </p>
   ) : null
 
@@ -78,8 +78,9 @@ export function LeftOut({ terms, choice }: { terms: Asked; choice: Choice }): JS
   const method = terms.election?.method
   // With yes or no for each name, the words of a marked paper have them all.
   if (names.length === 0 || (method === 'each' && markedIn(choice) > 0)) return null
+  const isFull = terms.election && markedIn(choice) >= maxMarks(terms.election, choice.length)
   return (
-    <span class="left-out" dir="auto">
+    <span class={isFull ? 'left-out hint' : 'left-out'} dir="auto" translate={false}>
       {t(isRanked(method) ? 'review.notRanked' : 'review.notChosen', { names: t.list(names) })}
     </span>
   )

@@ -71,7 +71,7 @@ function WithPapers({ state, poll, isCompact }: VoteProps): JSX.Element {
   const having = (wanted: Paper['state']): Held[] => own.filter(({ paper }) => paper.state === wanted)
   // The paper is still good where it was drawn, which matters more than the alarm below.
   const isElsewhere = poll.phase !== 'closed' && having('none').some((vote) => vote.state === 'drawn')
-  const advice = isElsewhere && <p class="step-text">{t('secret.elsewhere')}</p>
+  const advice = isElsewhere && <p class="step-text advice">{t('secret.elsewhere')}</p>
   const troubles = held.map((vote) => (
     <Trouble key={vote.for} vote={vote} poll={poll} isAlone={held.length === 1} />
   ))

@@ -62,9 +62,13 @@ export const Standing = ({ sign, word, children }: StandingProps): JSX.Element =
   </div>
 )
 
+function bringIntoView(element: Element | null): void {
+  element?.scrollIntoView({ block: 'nearest' })
+}
+
 /** A text that the reader must act on. */
 export const Alarm = ({ text }: { text: string }): JSX.Element => (
-  <p class="alarm" role="alert">
+  <p ref={bringIntoView} class="alarm" role="alert">
     {text}
   </p>
 )

@@ -48,6 +48,7 @@ export function Announcer({ readsLines, wording }: AnnouncerProps): JSX.Element 
   useEffect(() => {
     let lines: LogLine[] = []
     let isKeyTold = false
+    let toldBox = 0
     let timer: ReturnType<typeof setTimeout> | undefined
     let warned = { poll: 0, at: Infinity }
     const tell = (set: typeof setCalm, text: string): void => {
@@ -99,6 +100,11 @@ export function Announcer({ readsLines, wording }: AnnouncerProps): JSX.Element 
             timer ??= setTimeout(tellLines, pauseMs)
             break
         }
+      // The box may have opened while the page was away, so this does not compare with the state before.
+      const { poll, votes } = state
+      if (poll?.phase !== 'urn' || poll.id === toldBox || votes?.poll !== poll.id) return
+      toldBox = poll.id
+      if (votes.votes.some((vote) => vote.state === 'drawn')) tell(setUrgent, t('tell.box'))
     })
     const clock = setInterval(() => {
       const { poll, pollEndsAt, vote } = client.state

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import type { Page } from 'playwright-core'
+import { announced } from '../../../support/announcements.ts'
 import { ask } from '../../../support/assembly.ts'
 import { noChromium, picture, servePages, visit } from '../../../support/browser.ts'
 import { atDesk, goOn } from '../../../support/desk-page.ts'
@@ -54,6 +55,52 @@ suite('calling a member to a vote', { skip }, async () => {
     await holds(page, `!document.title.includes('Vote!') && calls.locks === 1`)
     await chairs({ type: 'abortpoll' }, { type: 'finish' })
     await holds(page, 'calls.locks === 0')
+  })
+
+  test('a screen reader hears once that the box is open, and once of an outage', async (t) => {
+    const staged = await stageAssembly(t, served, 5)
+    await staged.chairs({ type: 'open' })
+    const sockets = []
+    let isDown = false
+    const page = await staged.enter(1, {
+      beforehand: (page) =>
+        page.routeWebSocket(/./, (socket) => {
+          sockets.push(socket)
+          return isDown ? socket.close({ code: 1011 }) : socket.connectToServer()
+        }),
+    })
+    const timesHeard = async (text: RegExp): Promise<number> =>
+      (await page.evaluate<string[]>('Object.values(announcements).flat()')).filter((one) => text.test(one))
+        .length
+    const openBox = await putSecretMotion(staged)
+    await said(page, 'Your ballot paper is ready').waitFor()
+    assert.equal(await timesHeard(/open for voting/), 0)
+    await openBox()
+    await page.getByRole('radio', { name: 'No' }).waitFor()
+    isDown = true
+    await sockets[0].close({ code: 1011 })
+    await until('two attempts', () => sockets.length > 2, 30_000)
+    isDown = false
+    await page.getByText('Connected', { exact: true }).waitFor()
+    assert.deepEqual([await timesHeard(/open for voting/), await timesHeard(/lost/i)], [1, 1])
+  })
+
+  test('an usher who has voted is called to those who wait for the booth', async (t) => {
+    const { meeting, chairs, enter } = await stageAssembly(t, served, 3)
+    await chairs(
+      { type: 'open' },
+      { type: 'appoint', user: meeting.user(1), role: 'usher', appointed: true },
+      { type: 'setbooth', key: 'B'.repeat(54) },
+      { type: 'checkin', user: meeting.user(2), way: 'booth' },
+    )
+    const page = await enter(1)
+    await chairs({ type: 'newpoll', kind: 'motion', question: 'A new boat?', minutes: 5 })
+    await press(page.getByRole('radio', { name: 'No' }))
+    await press(button(page, 'Vote No'))
+    await announced(page, 'Somebody is waiting for the booth')
+    await picture(page, 'usher-called')
+    await press(button(page, 'Somebody is waiting for the booth'))
+    await assertInSight(button(page, 'Open the booth'))
   })
 
   test('a reload keeps a ranking and a change of mind, which the next question does not inherit', async (t) => {

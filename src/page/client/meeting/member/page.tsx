@@ -21,8 +21,7 @@ import { takeLinkedSheet, type Sheet } from './sheets.ts'
 import { type Tab, Tabs } from './tabs.tsx'
 import { useTalk } from './talk.ts'
 import { t } from '../../proceedings/texts.ts'
-import { HallDuties, hasHallDuty } from './hall.tsx'
-import { countIn } from '../hall/duties.ts'
+import { CallToHall, HallDuties, hasHallDuty } from './hall.tsx'
 import { isInHall } from '../hall/in-hall.ts'
 
 /** What every meeting's page has, and so need not be loaded a second time. */
@@ -101,11 +100,9 @@ export function MemberPage({ state, connection, settings, Talk }: Common & { sta
           <Contained until={poll?.id}>
             <Notices state={state} isToVote={isToVote} />
           </Contained>
-          {tab !== 'hall' && !isToVote && countIn(state) && !poll?.hall?.isConfirmed && (
-            <div class="to-count">
-              <MainButton label={t('toCount')} onPress={() => show('hall')} />
-            </div>
-          )}
+          <div role="status">
+            {tab !== 'hall' && !isToVote && <CallToHall state={state} onGo={() => show('hall')} />}
+          </div>
           {forms && <forms.LeaveIfForgotten />}
           {forms && sheet && (
             <Contained key={JSON.stringify(sheet)}>

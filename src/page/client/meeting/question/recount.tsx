@@ -45,6 +45,12 @@ const shown = new Set<number>()
 const isAlarming = ({ found }: Count): boolean =>
   typeof found === 'string' || (found !== null && (!found.isRight || found.isStray || found.isUnsent))
 
+/** Whether a finding stands at the top of the page. An alarm does, because the end of a result may be out of sight. */
+function standsApart(count: Count): boolean {
+  const isUnshown = count.isLate && Boolean(count.found ?? count.countAll) && !shown.has(count.vote.poll)
+  return !count.isDismissed && (isAlarming(count) || isUnshown)
+}
+
 /** Lets `useSpentSecrets` delete the vote's ballots. */
 function forget(vault: Vault, poll: number): void {
   vault.write(`${votePrefix}${poll}`, null)
@@ -118,7 +124,7 @@ async function countAgain(
 
 /**
  * Recounts each secret vote that this browser took part in, also one that ended while the page was closed. Shows the
- * findings that no result card shows.
+ * alarms, and the findings that no result card shows.
  */
 export function Recounts({ state }: { state: State }): JSX.Element {
   const tools = hooks.useTools()
@@ -149,8 +155,7 @@ export function Recounts({ state }: { state: State }): JSX.Element {
   return (
     <>
       {Array.from(counts.values())
-        .filter((count) => isAlarming(count) || (count.isLate && (count.found ?? count.countAll)))
-        .filter((count) => !count.isDismissed && !shown.has(count.vote.poll))
+        .filter(standsApart)
         .map((count) => (
           <section key={count.vote.poll} class="recounted apart" aria-label={count.vote.question}>
             <strong dir="auto">{count.vote.question}</strong>
@@ -175,11 +180,8 @@ export function OwnRecount({ poll }: { poll: number }): JSX.Element {
       redrawSecretViews()
     }
   }, [poll])
-  return (
-    <div class="recounted">
-      <Findings poll={poll} />
-    </div>
-  )
+  const count = counts.get(poll)
+  return <div class="recounted">{!(count && standsApart(count)) && <Findings poll={poll} />}</div>
 }
 
 function Findings({ poll }: { poll: number }): JSX.Element {

@@ -3,7 +3,7 @@ import type { Millis } from '../../../hub/telling.ts'
 import type { Attendee, Meeting } from '../../model/view.ts'
 import { notPermitted, refuse } from '../../model/rejections.ts'
 import type { MemberId } from '../../model/member.ts'
-import { isInHall, type Request, type RequestKind } from './data.ts'
+import { isInHall, type Request, type RequestKind, type WaitingRequest } from './data.ts'
 import type { FloorFact, FloorWrite } from './facts.ts'
 import { inOrder } from './order.ts'
 import { type FloorRules, defaultFloor } from './rules.ts'
@@ -16,6 +16,7 @@ export type InFloor = Pick<Meeting, 'attendees' | 'state'> & {
   floor: Floor
   rules?: FloorRules | undefined
   item: number | null
+  debate?: number | undefined
 }
 
 /** A command's effect: record lines, a write and facts. */
@@ -33,11 +34,25 @@ const notOpen = refuse('notOpen')
 const noMember = refuse('noMember')
 const nobodySpeaks = refuse('nobodySpeaks')
 
+const withoutDebate = ({ number, user, name, kind, note }: WaitingRequest): Request => ({
+  number,
+  user,
+  name,
+  kind,
+  note,
+})
+
 /** The requests of waiting attendees, in speaking order. Losing the connection does not lose the place. */
 export function waitingIn({ attendees, floor, rules = defaultFloor, item }: InFloor): Request[] {
   const here = Array.from(floor.requests.values()).filter(({ user }) => isInHall(user) || attendees.has(user))
-  return inOrder(here, rules.quietFirst ? floor.turns.get(item) : undefined)
+  return inOrder(here, rules.quietFirst ? floor.turns.get(item) : undefined).map(withoutDebate)
 }
+
+/** The numbers of the requests that were made at another item. A point of order belongs to none. */
+export const earlierRequests = ({ floor, debate }: InFloor): number[] =>
+  Array.from(floor.requests.values())
+    .filter((one) => one.kind !== 'order' && one.debate !== debate)
+    .map(({ number }) => number)
 
 /** Decides one of these commands. The permission of `by` has already been checked. */
 export function decideFloor(
@@ -53,18 +68,20 @@ export function decideFloor(
       return raise(meeting, by, command)
     case 'lower':
       return lower(floor, by, command)
+    case 'lowerEarlier':
+      return by.admin ? withdraw(earlierRequests(meeting), by) : notPermitted
     case 'call':
       return call(meeting, by, command.user)
     case 'enqueue': {
       const { user, kind } = command
       const attendee = meeting.attendees.get(user)
       if (!attendee) return noMember
-      return requestOf(floor, user, kind) ? nothing : enlist(floor, attendee, kind, '')
+      return requestOf(floor, user, kind) ? nothing : enlist(meeting, attendee, kind, '')
     }
     case 'enqueueGuest': {
       const { name, kind } = command
       const id = floor.guests.get(name) ?? -(floor.last + 1)
-      return requestOf(floor, id, kind) ? nothing : enlist(floor, { id, name }, kind, '')
+      return requestOf(floor, id, kind) ? nothing : enlist(meeting, { id, name }, kind, '')
     }
     case 'pause':
       return pause(floor, command.isPaused, now)
@@ -111,23 +128,24 @@ const requestFor = ({ last }: Floor, { id, name }: Named, kind: RequestKind, not
 })
 
 /** Adds the attendee to the speakers' list. */
-function enlist(floor: Floor, attendee: Named, kind: RequestKind, note: string): Done {
-  const request = requestFor(floor, attendee, kind, note)
+function enlist({ floor, debate }: InFloor, attendee: Named, kind: RequestKind, note: string): Done {
+  const request = { ...requestFor(floor, attendee, kind, note), ...(debate !== undefined && { debate }) }
   const { name } = attendee
   const order = note ? systemLine('pointOfOrderOn', { name, note }) : systemLine('pointOfOrder', { name })
   return done({ requests: [request] }, [{ type: 'requested', request }], kind === 'order' ? [order] : [])
 }
 
 function raise(
-  { floor }: InFloor,
+  meeting: InFloor,
   by: Attendee,
   { kind, note }: { kind: RequestKind; note: string },
 ): Done | Rejection {
+  const { floor } = meeting
   if (requestOf(floor, by.id, kind)) return refuse('askedAlready')
   if (!floor.isOpen && kind !== 'order') return refuse('listClosed')
   // Otherwise a reply would be a way to jump the queue.
   if (kind === 'reply' && !floor.speech) return nobodySpeaks
-  return enlist(floor, by, kind, note)
+  return enlist(meeting, by, kind, note)
 }
 
 function lower(
@@ -140,6 +158,10 @@ function lower(
   const requests = Array.from(floor.requests.values())
     .filter((one) => one.user === whose && (kind === null || one.kind === kind))
     .map(({ number }) => number)
+  return withdraw(requests, by)
+}
+
+function withdraw(requests: number[], by: Attendee): Done {
   if (requests.length === 0) return nothing
   return done({ ended: { requests, by: by.id } }, [{ type: 'withdrawn', requests }])
 }

@@ -17,6 +17,9 @@ export type Request = {
   note: string
 }
 
+/** A request that waits. `debate` is the item at which it was made, or the motion if that was an amendment. */
+export type WaitingRequest = Request & { debate?: number }
+
 export const isInHall = (user: MemberId): boolean => user < 0
 
 /** The `floor` event is sent on joining and after changes. */
@@ -26,6 +29,8 @@ export type FloorData = {
   /** The start of the queue, in speaking order. `waiting` is the queue's full length. */
   queue: Request[]
   waiting: number
+  /** How many of them asked at another item; absent if none did. */
+  earlier?: number
   /** Whether anybody can join the queue. Points of order are always accepted. */
   open: boolean
   /** Whether only the speaker and chairs may write. */

@@ -1,12 +1,12 @@
 import type { MemberId } from '../../model/member.ts'
-import type { Request } from './data.ts'
+import type { Request, WaitingRequest } from './data.ts'
 
 /** `item` is the agenda item, if any. `leftMs` is the speaking time, or null for no limit. */
 type Call = { request: Request; item: number | null; leftMs: number | null }
 
 /** A change to the floor. Like all facts, it is plain data. */
 export type FloorFact =
-  | { type: 'requested'; request: Request }
+  | { type: 'requested'; request: WaitingRequest }
   /** `requests` holds request numbers. */
   | { type: 'withdrawn'; requests: number[] }
   /** This member now has the floor, and nobody else does. */
@@ -22,7 +22,7 @@ export type FloorFact =
 
 /** The floor changes to store. */
 export type FloorWrite = {
-  requests?: Request[]
+  requests?: WaitingRequest[]
   /** The requests that are no longer waiting, or whose speech has ended. */
   ended?: { requests: number[]; by: MemberId }
   called?: Call
@@ -35,7 +35,7 @@ export type FloorWrite = {
 
 export type StoredFloor = {
   /** The waiting requests, ordered by number. */
-  requests: Request[]
+  requests: WaitingRequest[]
   /** The highest request number so far. */
   last: number
   speech: { request: Request; leftMs: number | null; isPaused: boolean } | null

@@ -10,6 +10,7 @@ import { defaultFloor, type FloorRules } from './rules.ts'
 import { silenceOf } from './silence.ts'
 import { applyToFloor, buildFloor, packFloor } from './state.ts'
 import type { FloorCommand } from './types.ts'
+import { goTo, motion, open, restart, testMeetings } from '../../../../test/support/meeting-rows.ts'
 
 const ada = attendeeOf(1, { admin: false })
 const chair = attendeeOf(9, { name: 'Cleo', admin: true })
@@ -203,3 +204,22 @@ test('if speakers are called, only the speaker, chairs and secretaries can write
   assert.equal(silenceOf({ assembly, state: 'open' }, eve, 'Hand!'), null)
   assert.equal(silenceOf({ assembly, state: 'pending' }, eve, 'Hello'), null)
 })
+
+const lowerEarlier = { type: 'lower', earlier: true }
+
+testMeetings(
+  'a chair clears the hands of earlier items, and no others',
+  [motion('Roof'), motion('Fees'), open, goTo(1), { type: 'raise', as: 2 }],
+  [
+    [lowerEarlier, { raised: [2] }],
+    [restart, lowerEarlier, { raised: [2] }],
+    [{ type: 'amend', item: 1, text: 'We tile.' }, goTo(3), lowerEarlier, { raised: [2] }],
+    [goTo(2), { type: 'raise', as: 3 }, lowerEarlier, { raised: [3] }],
+    [{ type: 'raise', as: 3, kind: 'order' }, goTo(2), lowerEarlier, { raised: [3] }],
+    [goTo(2), (meeting) => meeting.go(2, 'lost'), lowerEarlier, { raised: [] }],
+    [goTo(2), { ...lowerEarlier, as: 3 }, 'notPermitted'],
+  ],
+  ({ meeting }) => ({
+    raised: Array.from(meeting.view.assembly.parts.floor.requests.values(), ({ user }) => user),
+  }),
+)

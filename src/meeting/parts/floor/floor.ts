@@ -1,6 +1,7 @@
 import { isRejection } from '../../../hub/rejection.ts'
 import type { Millis } from '../../../hub/telling.ts'
 import { itemNow } from '../agenda/items.ts'
+import { amendedMotion } from '../agenda/tree.ts'
 import type { PartEvent } from '../../assembly/data.ts'
 import { changeIn, type Part, type PartTelling, type WallAt } from '../../model/part.ts'
 import type { MemberId } from '../../model/member.ts'
@@ -13,13 +14,17 @@ import { applyToFloor, buildFloor, packFloor } from './state.ts'
 /** Updates for raised hands are throttled to this interval. A chair's actions are sent at once. */
 const tellEveryMs = 1000
 
-const floorIn = ({ attendees, state, assembly }: InAssembly): InFloor => ({
-  attendees,
-  state,
-  floor: assembly.parts.floor,
-  rules: assembly.rules.floor,
-  item: itemNow(assembly.parts.agenda)?.id ?? null,
-})
+function floorIn({ attendees, state, assembly }: InAssembly): InFloor {
+  const item = itemNow(assembly.parts.agenda)
+  return {
+    attendees,
+    state,
+    floor: assembly.parts.floor,
+    rules: assembly.rules.floor,
+    item: item?.id ?? null,
+    debate: amendedMotion(item) ?? item?.id,
+  }
+}
 
 /** Derives the monotonic time from `wallAt`, the only clock that parts get. */
 const nowBy = (wallAt: WallAt): Millis => wallAt() - wallAt(0)

@@ -1,6 +1,6 @@
 import type { Millis } from '../../../hub/telling.ts'
 import type { MemberId } from '../../model/member.ts'
-import { type InFloor, waitingIn } from './commands.ts'
+import { earlierRequests, type InFloor, waitingIn } from './commands.ts'
 import type { FloorData, RequestKind } from './data.ts'
 import { defaultFloor } from './rules.ts'
 import { leftOf } from './state.ts'
@@ -18,6 +18,8 @@ export function floorDataIn(meeting: InFloor, now: Millis): (member: MemberId | 
   const { floor, rules = defaultFloor, state } = meeting
   const isOpen = state === 'open'
   const waiting = isOpen ? waitingIn(meeting) : []
+  const leftOver = new Set(earlierRequests(meeting))
+  const earlier = waiting.filter(({ number }) => leftOver.has(number)).length
   const speech = isOpen ? floor.speech : null
   const hands = isOpen ? floor.hands : null
   const shown = Array.from(hands?.shown.values() ?? [])
@@ -30,6 +32,7 @@ export function floorDataIn(meeting: InFloor, now: Millis): (member: MemberId | 
     },
     queue: waiting.slice(0, maxNamed),
     waiting: waiting.length,
+    ...(earlier > 0 && { earlier }),
     open: floor.isOpen,
     called: isOpen && rules.mode === 'called',
     hands: hands && { question: hands.question, yes, no: shown.length - yes },

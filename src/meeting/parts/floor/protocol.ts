@@ -19,7 +19,11 @@ export const fields = {
     kind: v.optional(kind, 'speak'),
     note: v.optional(shortText(invalid('note'), maxNote), ''),
   }),
-  lower: v.object({ user: v.optional(v.nullable(user), null), kind: v.optional(v.nullable(kind), null) }),
+  lower: v.object({
+    user: v.optional(v.nullable(user), null),
+    kind: v.optional(v.nullable(kind), null),
+    earlier: v.optional(v.boolean(invalid('earlier')), false),
+  }),
   call: v.object({ user: v.optional(v.nullable(user), null) }),
   enqueue: v.object({ user, kind: v.optional(kind, 'speak') }),
   enqueueGuest: v.object({
@@ -42,7 +46,12 @@ const askHands = reading(fields.hands, ({ question }) => ({ type: 'askHands', qu
 /** Commands by their names on the wire (docs/clients/assembly-protocol.md). */
 export const floorCommands = {
   raise: { for: 'everybody', read: reading(fields.raise, (asked) => ({ type: 'raise', ...asked })) },
-  lower: { for: 'everybody', read: reading(fields.lower, (asked) => ({ type: 'lower', ...asked })) },
+  lower: {
+    for: 'everybody',
+    read: reading(fields.lower, ({ earlier, ...asked }) =>
+      earlier ? { type: 'lowerEarlier' } : { type: 'lower', ...asked },
+    ),
+  },
   call: { for: 'chair', read: reading(fields.call, ({ user }) => ({ type: 'call', user })) },
   enqueue: {
     for: 'chair',

@@ -1,6 +1,6 @@
 import type { ISql, Row, RowList } from 'postgres'
 import type { PartStore } from '../../store/part-store.ts'
-import { isInHall, type Request } from './data.ts'
+import { isInHall, type WaitingRequest } from './data.ts'
 
 const fields = (sql: ISql) =>
   sql`'number', r.number, 'user', r.member_id, 'name', coalesce(p.fullname, g.name), 'kind', r.kind, 'note', r.note`
@@ -10,7 +10,7 @@ export const floorStore: PartStore<'floor'> = {
   stored: (sql) => sql`(
     select json_build_object(
       'last', coalesce(max(r.number), 0),
-      'requests', coalesce(json_agg(json_build_object(${fields(sql)}) order by r.number)
+      'requests', coalesce(json_agg(json_strip_nulls(json_build_object(${fields(sql)}, 'debate', r.item_id)) order by r.number)
         filter (where r.called_at is null and r.ended_at is null), '[]'),
       'speech', (json_agg(json_build_object('request', json_build_object(${fields(sql)}),
           'leftMs', r.left_ms - coalesce(extract(epoch from now() - r.running_since) * 1000, 0),
@@ -33,9 +33,9 @@ export const floorStore: PartStore<'floor'> = {
     const changed = async (table: string, rows: RowList<Row[]>, expected = 1): Promise<void> => {
       await tx`select plenum.require_rows(${table}::text, ${rows.count}::bigint, ${expected}::bigint)`
     }
-    const insert = ({ number, user, kind, note }: Request) => tx`
-      insert into plenum.request (meeting_id, number, member_id, kind, note)
-      values (${meeting}, ${number}, ${user}, ${kind}, ${note})
+    const insert = ({ number, user, kind, note, debate }: WaitingRequest) => tx`
+      insert into plenum.request (meeting_id, number, member_id, kind, note, item_id)
+      values (${meeting}, ${number}, ${user}, ${kind}, ${note}, ${debate ?? null})
       on conflict (meeting_id, number) do nothing`
     for (const request of requests) await changed('plenum.request', await insert(request))
     for (const { user, name } of requests.filter((one) => isInHall(one.user)))

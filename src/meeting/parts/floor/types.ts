@@ -1,6 +1,6 @@
 import type { Millis } from '../../../hub/telling.ts'
 import type { MemberId } from '../../model/member.ts'
-import type { Request, RequestKind } from './data.ts'
+import type { Request, RequestKind, WaitingRequest } from './data.ts'
 import type { FloorFact, FloorWrite, StoredFloor } from './facts.ts'
 
 /** A speaker's remaining time. They may go on speaking past `until`. */
@@ -12,7 +12,7 @@ export type SpeakingTime =
 /** The speaker, the requests to speak, and the current show of hands. */
 export type Floor = {
   /** The waiting requests, keyed by number. */
-  requests: Map<number, Request>
+  requests: Map<number, WaitingRequest>
   /** The highest request number so far. */
   last: number
   speech: { request: Request; time: SpeakingTime } | null
@@ -31,6 +31,7 @@ export type FloorCommand =
   | { type: 'raise'; kind: RequestKind; note: string }
   /** A null `user` means the sender, and a null `kind` means all kinds. */
   | { type: 'lower'; user: MemberId | null; kind: RequestKind | null }
+  | { type: 'lowerEarlier' }
   /** A null `user` means the next speaker. */
   | { type: 'call'; user: MemberId | null }
   | { type: 'enqueue'; user: MemberId; kind: RequestKind }

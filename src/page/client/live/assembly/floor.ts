@@ -8,7 +8,7 @@ export type Floor = FloorData & { toldAt: number }
 
 export type FloorCommand =
   | { type: 'raise'; kind: FloorData['yourKinds'][number]; note: string }
-  | { type: 'lower'; user?: number; kind?: FloorData['yourKinds'][number] }
+  | { type: 'lower'; earlier?: true; user?: number; kind?: FloorData['yourKinds'][number] }
   | { type: 'call'; user: number }
   | { type: 'enqueue'; user: number }
   | { type: 'enqueue'; name: string }

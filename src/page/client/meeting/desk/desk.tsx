@@ -38,6 +38,7 @@ import { takesSubItems } from '../../live/assembly/items.ts'
 import { mayLeaveForms } from '../../kit/leave-warning.ts'
 import { StepDrafts } from './step-drafts.tsx'
 import { useTimeUp } from '../../ballot/time-up.ts'
+import { WaitingProposals } from './proposals.tsx'
 
 /** `onTable` is null unless the meeting can be held on one page. `broughtItem` is the item for which that page was left. */
 type DeskProps = Common & { state: State; onTable: (() => void) | null; broughtItem: number | null }
@@ -57,6 +58,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
   /** The vote that has come to the front, over a panel that stays as it was. */
   const [front, setFront] = useState<number | null>(null)
   const isWide = useMedia('(min-width: 60rem)')
+  const isTablet = useMedia('(min-width: 44rem) and (min-height: 30rem)') && !isWide
   const talk = useTalk(state)
   const showSide = useHiddenSide(talk)
   const preparing = usePrepare(state)
@@ -112,11 +114,11 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
   if (!assembly) return <></>
   // The preparation has its own table of the agenda, and needs neither the talk nor a count of those present.
   const isPreparing = phase.type === 'prepare'
-  const hasTabs = !isWide && !isPreparing
+  const hasTabs = !isWide && !isTablet && !isPreparing
   const ofPreparing = isPreparing ? preparing.main : null
   const pane = (name: Tab): object => ({
     id: `desk-${name}`,
-    hidden: isPreparing ? name !== 'now' : name === 'talk' && showSide !== null,
+    hidden: isPreparing ? name !== 'now' : name === 'talk' && isWide && showSide !== null,
     ...(hasTabs && { role: 'tabpanel', 'aria-labelledby': `desk-tab-${name}`, hidden: name !== tab }),
   })
   const undo = phase.type === 'between' && undoOpening(state)
@@ -134,7 +136,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
     hasNotes && isChair(state) && !state.details.convened && ['between', 'end'].includes(phase.type)
   const notes = <Notes state={state} item={itemWith(agenda, local.picked) ?? itemNow(agenda)} />
   return (
-    <div class={`desk-page at-${phase.type}`} tabIndex={-1}>
+    <div class={`desk-page at-${phase.type}${isTablet && !isPreparing ? ' on-tablet' : ''}`} tabIndex={-1}>
       <Head
         state={state}
         assembly={isPreparing ? null : assembly}
@@ -228,6 +230,9 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
           <Refusals state={state} step={`${step} ${local.review?.terms.manner}`} />
           {isChair(state) && isCalling(phase) && !isPanelShown && (
             <Asleep state={state} phase={phase} onRoomList={() => open('roomList')} />
+          )}
+          {isChair(state) && !isPanelShown && (
+            <WaitingProposals agenda={agenda} phase={phase} onPick={pick} />
           )}
           {phase.type === 'review' && !isPanelShown && (
             <ReviewBoxes state={state} item={phase.item} review={phase.review} />

@@ -9,6 +9,7 @@ import { UnsavedWarning } from './unsaved-entries.tsx'
 import { t } from '../../forms/terms/texts.ts'
 import { decisionsShown } from '../../proceedings/decisions.ts'
 import { DecisionList } from '../../proceedings/outcome.tsx'
+import { ProposalsLeft } from './proposals.tsx'
 
 const fewItems = 8
 
@@ -32,6 +33,7 @@ export function EndStep({ state }: { state: State }): JSX.Element {
         title={t(isOver ? 'end.over' : 'end.title')}
       />
       {!isOver && <ItemsLeftOpen open={leftOpen(agenda)} />}
+      {!isOver && <ProposalsLeft agenda={agenda} />}
       {!isOver && <UndecidedWholes motions={agenda.filter((item) => isHalfDecided(agenda, item))} />}
       {!isOver && <UnsavedWarning state={state} />}
       {!isOver && <p class="hint">{t('end.more')}</p>}

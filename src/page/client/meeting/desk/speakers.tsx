@@ -34,6 +34,13 @@ export function Speakers({ state, floor, onAll }: FloorProps & { onAll: () => vo
           <Waiting key={request.number} state={state} request={request} />
         ))}
       </ol>
+      {isChair(state) && floor.earlier !== undefined && (
+        <GiveButton
+          state={state}
+          command={{ type: 'lower', earlier: true }}
+          says={t('floor.lowerEarlier', { n: floor.earlier })}
+        />
+      )}
       {!speaker && waiting === 0 && <p class="hint">{t('floor.nobody')}</p>}
       {isChair(state) && <Written state={state} floor={floor} />}
       {floor.hands && <Hands state={state} floor={floor} hands={floor.hands} />}

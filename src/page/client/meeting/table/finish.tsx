@@ -16,6 +16,7 @@ import { canReplace } from './change.ts'
 import type { TypedDecision } from './decision.tsx'
 import { t } from './texts.ts'
 import { ItemsLeftOpen, UndecidedWholes } from '../desk/end-step.tsx'
+import { ProposalsLeft } from '../desk/proposals.tsx'
 
 /** `onState` is null if an invitation is on record. Minutes that are typed up do not say that one is missing. */
 type FinishProps = {
@@ -72,6 +73,7 @@ export function AskToFinish({ state, typed, left, onClose, onState }: FinishProp
         </div>
       )}
       <ItemsLeftOpen open={left} />
+      <ProposalsLeft agenda={agenda} />
       <UnsavedWarning state={state} />
       {changed && <Warning>{ofDesk('follow.unsaved', { items: nameOf(changed) })}</Warning>}
       <UndecidedWholes motions={agenda.filter((item) => isHalfDecided(agenda, item))} />

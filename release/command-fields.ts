@@ -82,6 +82,7 @@ const ofAssembly: Commands = {
   'hands (to ask)': floor.hands,
   'hands (to respond)': floor.hand,
   checkin: hall.CheckIn,
+  byhand: hall.ByHand,
   door: hall.DoorFields,
   papercount: hall.EnterCount,
   confirmcount: hall.ConfirmCount,

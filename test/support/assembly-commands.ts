@@ -97,6 +97,7 @@ export const assemblyCommands: Readonly<Record<string, (random: Random, known: K
   roll: (random, { users }) => ({ user: random.pick(users), entitled: random.chance(0.8), reason: 'Paid' }),
   census: () => ({}),
   checkin: (random, { users }) => ({ user: random.pick(users), way: random.pick(['device', 'paper', null]) }),
+  byhand: (random, { users, poll }) => ({ poll, user: random.pick(users), undo: random.chance(0.3) }),
   papercount: (random, { users, poll }) => ({
     poll,
     ...random.pick<Values>([

@@ -95,6 +95,7 @@ export const chairsActs: Record<string, (scene: DeskScene) => object> = {
   openUrn: onPoll('openurn'),
   appoint: onVictim('appoint', { role: 'teller', appointed: true }),
   checkin: ({ absent }) => ({ type: 'checkin', user: absent, way: 'paper' }),
+  byhand: ({ poll, victim }) => ({ type: 'byhand', poll, user: victim }),
   papercount: onPoll('papercount', { tally: [1, 0, 0] }),
   confirmcount: onPoll('confirmcount', { version: 1 }),
   adopt: onPoll('adopt'),

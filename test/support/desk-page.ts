@@ -68,4 +68,6 @@ export async function atDesk(
 
 /** The desk's list of missing votes, once it has just these rows. */
 export const missingList = (within: Page | Locator, ...rows: string[]): Locator =>
-  within.locator('.desk-missing > ul').filter({ hasText: new RegExp(`^${rows.join('')}$`) })
+  within
+    .locator('.desk-missing > ul')
+    .filter({ hasText: new RegExp(`^${rows.map((row) => `${row}(Votes by hand)?`).join('')}$`) })

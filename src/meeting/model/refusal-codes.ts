@@ -320,6 +320,10 @@ export const refusalCodes = {
     'The count in the hall is confirmed, and cannot be changed',
     '`papercount`, `confirmcount`, `adopt`, `object`',
   ),
+  cannotSwitch: forPeople(
+    'How this member votes can no longer be changed in this vote',
+    '`byhand` in a secret vote, after the deadline or the hall’s count, or if it would move no vote',
+  ),
   notByAssent: forPeople(
     'This question is decided by a vote',
     '`adopt` or `object`, unless the question has the `manner` `assent`',

@@ -90,6 +90,8 @@ export type HallVote = {
   agreed?: readonly MemberId[]
   /** In a show of hands, those who are not counted because a check-in was a mistake. Their votes in advance stand again. */
   undone?: readonly MemberId[]
+  /** The people who were switched to a hand in this vote, each with how they were checked in before. */
+  switched?: Readonly<Record<MemberId, 'device' | 'booth' | 'paper' | null>>
   /** Set once a vote in advance is here that only another vote replaces. Totals would not show whether it was. */
   needsNames?: true
   count?: Count

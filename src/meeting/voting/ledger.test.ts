@@ -27,6 +27,7 @@ class AnyAssembly extends SeededAssembly {
   #inClass: number[] | null = null
   #hands = new Random(++handsPlayed)
   #sleep = new Random(-handsPlayed)
+  #switches = new Random(handsPlayed * 7919)
   #advanceRules: AdvanceRules | undefined
   /** For the running question: the votes in advance, whether it was amended since, and where it begins in the log. */
   #before = { votes: new Map<number, unknown>(), isAmended: false, from: 0 }
@@ -180,6 +181,29 @@ class AnyAssembly extends SeededAssembly {
       if (this.ways.delete(one)) seen.add('checked out by going')
     }
     if (wasLate) assert.deepEqual(this.#onPaper, before, 'nobody joins on paper after the deadline')
+    if (this.#isRunning && this.#switches.chance(0.3)) this.#switchToHand(this.#switches.pick(this.members))
+  }
+
+  /** The chair tries to switch somebody to a hand, and may take it back. */
+  #switchToHand(user: number): void {
+    const { meeting, poll } = this
+    const before = this.#onPaper
+    const command = { type: 'byhand', poll: poll.id, user }
+    const isInTime = poll.mode !== 'secret' && !this.#isLate && this.#hall?.confirmedBy === undefined
+    if (meeting.ask(1, command) !== 'done') return assert.deepEqual(this.#onPaper, before)
+    const moved = this.#hall.voters.filter(({ member }) => !before.includes(member))
+    assert.ok(isInTime && moved.length > 0 && !moved.some(({ member }) => this.#used.has(member)))
+    const { proxies } = this.#hall.switched.find(({ member }) => member === user)
+    assert.deepEqual(new Set(proxies), new Set(moved.flatMap(({ name, by }) => (by ? name : []))))
+    seen.add(this.here.has(user) ? 'switched to a hand' : 'switched while away')
+    if (this.#switches.chance(0.3)) meeting.reload()
+    if (this.#switches.chance(0.5)) return void this.ways.set(user, 'paper')
+    assert.equal(meeting.ask(1, { ...command, undo: true }), 'done')
+    assert.ok(
+      !this.#hall.voters.some(({ member, by }) => (by ? by === attendeeOf(user).name : member === user)),
+    )
+    if (this.ways.get(user) === 'booth' && this.here.has(user)) this.ways.set(user, 'device')
+    seen.add('switched back')
   }
 
   /** Who is left without a way to vote by their check-in takes no vote from anybody, and is no elector. */
@@ -470,6 +494,7 @@ test('whatever happens, each vote counts at most once, who is there has one way 
     ...['lost', 'link replaced', 'left out of an import', 'checked out by going', 'shares on paper'],
     ...['online though checked in on paper', 'confirmation: done', 'confirmation: moreOnPaper'],
     'checked in too late',
+    ...['switched to a hand', 'switched while away', 'switched back'],
     ...['paper drawn by the booth', 'proxy at the booth', 'from paper to the booth'],
     ...['booth: boothTaken', 'booth: noBoothVote', 'booth: onOwnDevice'],
     ...[

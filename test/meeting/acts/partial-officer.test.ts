@@ -91,6 +91,26 @@ test('opponents who are online, and are checked in without a phone, are named', 
   assert.doesNotMatch(forPublic, anyName)
 })
 
+test('an opponent whose phone is offline, and who is switched to a hand, is named unless that is undone', async () => {
+  const { meeting, cast, finish } = await openOnline(4)
+  for (const user of idsOf('Gus', 'Hal')) await meeting.give({ type: 'checkin', user, way: 'device' })
+  await meeting.put('Lights', { hallTotals: true }, async (poll) => {
+    await cast(poll, 'yynn')
+    for (const user of idsOf('Gus', 'Hal')) await meeting.give({ type: 'byhand', poll, user })
+    await toldOf(meeting.desk, 'papercount', (told) => told?.voters.length === 2)
+    await meeting.give({ type: 'byhand', poll, user: ids.Hal, undo: true })
+    await meeting.give(entry(poll, [1, 0, 0]), confirmation(poll))
+    await ask(meeting.desk, { type: 'endpoll', poll })
+  })
+  const { short, acts, forPublic } = await finish()
+  assert.match(short, /3 for, 2 against.*Olga moved the vote of Gus from a device that was asleep or offline/)
+  assert.deepEqual(
+    acts.map(({ kind, name }) => [kind, name]),
+    [['movedFromOffline', 'Gus']],
+  )
+  assert.doesNotMatch(forPublic, anyName)
+})
+
 for (const presence of ['suspends', 'revokes'])
   test(`absent givers of proxies who are checked in are named, where presence ${presence} a proxy`, async () => {
     const { meeting, open, finish } = await call({

@@ -43,6 +43,8 @@ export const actKinds = {
     paperTakenBack: 'An officer took a paper answer back.',
     envelopesClosed: 'Postal envelopes stayed closed, as their codes had been used online.',
     movedFromPhone: 'A check-in moved a vote from a connected device to the hall.',
+    movedFromOffline:
+      'During a vote, an officer moved a vote from a device that was asleep or offline to the hall.',
     movedFromProxy: 'A check-in moved a vote from its proxy to the hall.',
     advanceReplaced: 'Votes in advance gave way because their members were present.',
     advanceLapsed: 'Votes in advance lapsed because the wording or the candidates changed in the meeting.',

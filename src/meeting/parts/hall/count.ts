@@ -61,7 +61,7 @@ export const mostInHall = (question: Question): number =>
 export function decideCount(
   meeting: InAssembly,
   by: Attendee,
-  command: Exclude<HallCommand, { type: 'checkin' }>,
+  command: Exclude<HallCommand, { type: 'checkin' | 'byhand' }>,
 ): Change | Rejection {
   const question = questionOf(meeting.poll)
   if (!question) return refuse('noPoll')

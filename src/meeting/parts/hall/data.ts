@@ -27,7 +27,10 @@ export type HallData = { checkedIn: number; onPaper: number }
 export type CheckInData = { way: Way | null }
 
 /** The `papercount` event goes to chairs and tellers. `by` names the holder of a vote. */
-export type PaperCountData = Omit<HallVote, 'voters' | 'agreed' | 'needsNames' | 'omitted' | 'last'> & {
+export type PaperCountData = Omit<
+  HallVote,
+  'voters' | 'agreed' | 'needsNames' | 'omitted' | 'last' | 'switched'
+> & {
   poll: number
   form: Form
   /** The number of votes, and of the people who cast them. */
@@ -37,6 +40,8 @@ export type PaperCountData = Omit<HallVote, 'voters' | 'agreed' | 'needsNames' |
   voters: { member: MemberId; name: string; by?: string }[]
   /** Where hands are counted beside devices: the members without a phone whose own hand does not count. Absent if none. */
   notCounted?: string[]
+  /** Those who were switched to a hand in this vote, with the names of those for whom they raise it too. Absent if none. */
+  switched?: { member: MemberId; name: string; proxies: string[] }[]
 }
 
 /** What tells somebody from another of the same name: their member number, or else their id after a `#`. */

@@ -30,7 +30,7 @@ const holdersIn = ({ assembly }: InAssembly): MemberId[] =>
 const lineFor = { device: 'checkedIn', booth: 'checkedInAtBooth', paper: 'checkedInOnPaper' } as const
 
 /** No usher takes the vote of somebody who is connected, unless the booth may hold their secret paper already. */
-function votesOnOwnPage({ attendees, poll }: Meeting, member: MemberId): boolean {
+export function votesOnOwnPage({ attendees, poll }: Meeting, member: MemberId): boolean {
   const attendee = attendees.get(member)
   const hasDrawn =
     poll?.secret !== undefined && boundTo(poll.ledger, member).some((of) => poll.secret?.papers.has(of))

@@ -9,7 +9,7 @@ import { byLastName } from '../../model/last-name.ts'
 import { nameIn } from '../../voting/names.ts'
 import { type Question, questionOf } from '../../model/poll.ts'
 import { takesTotals } from '../../voting/secrecy.ts'
-import { hallVoteOf } from '../../voting/ledger.ts'
+import { hallVoteOf, votesUsedBy } from '../../voting/ledger.ts'
 
 function sumsOf({ assembly }: InAssembly): PartEvent {
   const ways = Array.from(assembly.parts.hall.values())
@@ -40,6 +40,7 @@ function countOf(meeting: InAssembly): PartEvent | null {
     omitted: _omitted,
     late: _late,
     last: _last,
+    switched: formerWays = {},
     ...entry
   } = hallVoteOf(question)
   const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
@@ -51,6 +52,15 @@ function countOf(meeting: InAssembly): PartEvent | null {
   const size = mostInHall(question)
   const people = question.manner ? question.ledger.inHall : new Set(inHall.map(([, by]) => by)).size
   const notCounted = takesTotals(question) ? withoutHand(meeting, question) : []
+  const switched = Object.keys(formerWays)
+    .map(Number)
+    .map((member) => ({
+      member,
+      name: nameOf(member),
+      proxies: votesUsedBy(question, member)
+        .filter((one) => one in voters)
+        .map(nameOf),
+    }))
   listed.sort((one, other) => byLastName(one.name, other.name, 'en'))
   return {
     type: 'papercount',
@@ -61,6 +71,7 @@ function countOf(meeting: InAssembly): PartEvent | null {
       people,
       voters: listed,
       ...(notCounted.length > 0 && { notCounted }),
+      ...(switched.length > 0 && { switched }),
       ...entry,
     },
   }

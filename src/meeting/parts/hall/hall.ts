@@ -1,11 +1,12 @@
 import { readFields } from '../../../hub/json.ts'
 import type { Part } from '../../model/part.ts'
+import { decideByHand } from './by-hand.ts'
 import { changeVote, decideCount, withVoters } from './count.ts'
 import { checkIn, checkOut } from './door.ts'
 import { greetInHall, tellHall } from './frames.ts'
 import { admitLate } from './late.ts'
 import { undoCheckIn } from './mistake.ts'
-import { Assent, CheckIn, ConfirmCount, EnterCount } from './protocol.ts'
+import { Assent, ByHand, CheckIn, ConfirmCount, EnterCount } from './protocol.ts'
 import { newOnPaper } from '../../voting/right.ts'
 import { enterHall } from '../../voting/ledger.ts'
 
@@ -13,15 +14,18 @@ import { enterHall } from '../../voting/ledger.ts'
 export const hall: Part<'hall'> = {
   commands: {
     checkin: { for: 'usher', read: (json) => readFields(CheckIn, json) },
+    byhand: { for: 'chair', read: (json) => readFields(ByHand, json) },
     papercount: { for: 'teller', read: (json) => readFields(EnterCount, json) },
     confirmcount: { for: 'teller', read: (json) => readFields(ConfirmCount, json) },
     adopt: { for: 'chair', read: (json) => readFields(Assent, json) },
     object: { for: 'everybody', read: (json) => readFields(Assent, json) },
   },
-  decide: (meeting, by, command, now) =>
-    command.type === 'checkin'
+  decide(meeting, by, command, now) {
+    if (command.type === 'byhand') return decideByHand(meeting, by, command, now)
+    return command.type === 'checkin'
       ? (undoCheckIn(meeting, by, command, now) ?? checkIn(meeting, by, command, now))
-      : decideCount(meeting, by, command),
+      : decideCount(meeting, by, command)
+  },
   build: (stored = []) => new Map(stored),
   pack: (state) => Array.from(state).sort(([one], [other]) => one - other),
   apply(meeting, whole, now) {

@@ -42,14 +42,16 @@ export function undoCheckIn(
  * Takes a person's votes from the tellers, so that they can be cast in another way. Totals may have their hand, and are
  * dropped. A secret paper cannot be taken out of the box, so there the votes stay.
  */
-function releaseVotes({ poll }: InAssembly, person: MemberId, now: Millis): Change | null {
+export function releaseVotes({ poll }: InAssembly, person: MemberId, now: Millis): Change | null {
   if (!poll || poll.mode === 'secret' || !takesPaper(poll) || now >= poll.endsAt) return null
-  const { voters, count, undone, ...hall } = outdated(hallVoteOf(poll))
+  const { voters, count, undone, switched, ...hall } = outdated(hallVoteOf(poll))
   const released = boundTo(poll.ledger, person).filter((member) => member in voters)
   if (released.length === 0) return null
   const stays = (member: MemberId): boolean => !released.includes(member)
+  const { [person]: _, ...stillSwitched } = switched ?? {}
   const vote = {
     ...hall,
+    ...(switched && { switched: stillSwitched }),
     voters: Object.fromEntries(Object.entries(voters).filter(([, by]) => by !== person)),
     ...(undone && { undone: undone.filter(stays) }),
     ...(count?.votes && { count: { ...count, votes: count.votes.filter(({ member }) => stays(member)) } }),

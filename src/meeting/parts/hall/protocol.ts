@@ -16,6 +16,13 @@ export const CheckIn = v.object({
   fewAgree: v.exactOptional(v.boolean(invalid('fewAgree'))),
 })
 
+export const ByHand = v.object({
+  type: v.literal('byhand'),
+  poll,
+  user: idField(missing('user')),
+  undo: v.exactOptional(v.boolean(invalid('undo'))),
+})
+
 const NamedVote = v.object(
   { member: idField(invalid('votes')), answer: v.union([idField(invalid('vote')), marks], invalid('vote')) },
   invalid('votes'),

@@ -4,6 +4,7 @@ import type { Count, HallVote } from '../../voting/data.ts'
 
 export type HallCommand =
   | { type: 'checkin'; user: MemberId; way: Way | null; fewAgree?: boolean; wasMistake?: boolean }
+  | { type: 'byhand'; poll: number; user: MemberId; undo?: boolean }
   | ({ type: 'papercount'; poll: number } & Count)
   | { type: 'confirmcount'; poll: number; version: number }
   | { type: 'adopt' | 'object'; poll: number }

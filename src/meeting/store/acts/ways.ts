@@ -8,20 +8,26 @@ import { moment } from '../record.ts'
 /** Compares who could cast each vote of a question with who could have without the check-ins. */
 export async function readMovedVotes(
   sql: ISql,
-  { meeting: { id }, attendance }: WeighedFacts,
+  { meeting: { id }, attendance, opened }: WeighedFacts,
 ): Promise<Act[]> {
   if (!attendance.some(({ stays }) => stays.some(({ hall }) => hall))) return []
   const wasConnectedSince = (time: PendingQuery<Row[]>): PendingQuery<Row[]> => sql`exists (
     select from plenum.stay s where s.meeting_id = ${id} and s.member_id = c.member_id
       and s.came < p.ended_at and coalesce(s.went, 'infinity') > ${time})`
+  const wasConnected = wasConnectedSince(sql`c.came`)
+  // At the door, only an earlier connection tells a sleeping phone from a latecomer who has none.
+  const wasSwitched = sql`exists (
+    select from plenum.poll q where q.meeting_id = ${id} and c.came between q.opened_at and q.ended_at
+      and (q.hall -> 'switched' ? c.member_id::text or ${wasConnectedSince(sql`${opened}::text::timestamptz`)}))`
   const rows = await sql<{ act: Act }[]>`
     with c as (select * from plenum.check_in where meeting_id = ${id} and checked_by <> member_id),
       p as (select id, opened_at, ended_at, hall -> 'voters' voters from plenum.poll where meeting_id = ${id} and outcome is not null),
       moves as (
-        select 'movedFromPhone' kind, v.key::bigint member, checked_by officer, came, p.id poll
+        select case when ${wasConnected} then 'movedFromPhone' else 'movedFromOffline' end kind,
+          v.key::bigint member, checked_by officer, came, p.id poll
         from p, jsonb_each_text(p.voters) v, c
         where c.member_id = v.value::bigint and way = 'paper' and undone_by is null
-          and came < p.ended_at and coalesce(went, 'infinity') > opened_at and ${wasConnectedSince(sql`c.came`)}
+          and came < p.ended_at and coalesce(went, 'infinity') > opened_at and (${wasConnected} or ${wasSwitched})
         union
         select case when undone_by is null then 'movedFromProxy' else 'proxyLost' end, c.member_id, coalesce(undone_by, checked_by), came, p.id
         from c join p on came < p.ended_at, lateral (

@@ -182,6 +182,12 @@ suite('phones in pockets', { skip: noChromium }, async () => {
     await picture(phone.page, 'asleep-time-over')
     await assertInSight(screen.getByText('The time to vote is over'))
     await see(desk, 'time-up', button(desk, '1 minute from now'))
+    await desk.setViewportSize(smallPhone)
+    const label = desk.locator('.desk-buttons > .main > span')
+    assert.ok(
+      await label.evaluate((span) => span.scrollHeight <= span.clientHeight + 2),
+      'the label is whole',
+    )
     await press(button(desk, '1 minute from now'))
     await castOn(phone, 'Yes')
     await assertInSight(said(phone.page, 'Your vote is cast'))

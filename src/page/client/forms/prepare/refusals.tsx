@@ -13,7 +13,7 @@ import { t } from '../terms/texts.ts'
 
 /** The commands whose refusal is of no use once the desk has gone on. */
 const ofTheStep: ReadonlySet<Command['type'] | undefined> = new Set([
-  ...(['newpoll', 'goto', 'open', 'finish', 'endpoll', 'openurn', 'extendpoll'] as const),
+  ...(['newpoll', 'goto', 'open', 'finish', 'endpoll', 'openurn', 'extendpoll', 'byhand'] as const),
   ...(['abortpoll', 'tiebreak', 'amend', 'accept', 'papercount', 'confirmcount', 'adopt'] as const),
 ])
 

@@ -138,6 +138,7 @@ export type AssemblyCommand =
   | { type: 'annul'; poll?: number; item?: number; reason: string; isSlip?: true; isMistyped?: boolean }
   | { type: 'tiebreak'; poll: number; answer: number; by: 'chair' | 'lot' }
   | { type: 'checkin'; user: number; way: Way | null; fewAgree?: boolean; wasMistake?: boolean }
+  | { type: 'byhand'; poll: number; user: number; undo?: boolean }
   | ({ type: 'papercount'; poll: number } & Count)
   | { type: 'confirmcount'; poll: number; version: number }
   | { type: 'adopt' | 'object'; poll: number }

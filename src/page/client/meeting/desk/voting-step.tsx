@@ -3,6 +3,7 @@ import type { Poll } from '../../live/protocol.ts'
 import { sumOf } from '../../live/results.ts'
 import { isChair, type State } from '../../live/state.ts'
 import { Bloc, answersOf, Ballot, Countdown, Gauge, termsLine } from '../question/index.ts'
+import { SwitchedToHand } from './by-hand.tsx'
 import { Heading, Wording } from './heading.tsx'
 import { WhoIsMissing } from './who-is-missing.tsx'
 import { itemWith } from './order.ts'
@@ -92,6 +93,7 @@ function Count({ state, poll }: VoteProps): JSX.Element {
       {isChair(state) && poll.kind && (phase ?? 'papers') === 'papers' && (
         <WhoIsMissing state={state} poll={poll} left={left} />
       )}
+      {isChair(state) && <SwitchedToHand state={state} poll={poll} />}
       <AtBooth state={state} />
     </section>
   )

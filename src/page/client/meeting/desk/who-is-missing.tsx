@@ -2,10 +2,12 @@ import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { t } from '../../forms/terms/texts.ts'
 import { steadyNow } from '../../kit/clock.ts'
+import { useMedia } from '../../kit/media.ts'
 import type { Missing } from '../../live/assembly/protocol.ts'
 import { useTools } from '../../live/hooks.ts'
 import type { Poll } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
+import { SwitchToHand, takesHands } from './by-hand.tsx'
 import { fewNames, missingNow, voterName } from './missing.ts'
 
 /** No frame says that a connection is lost, so the desk asks again and again. */
@@ -23,6 +25,9 @@ export function WhoIsMissing({ state, poll, left }: Props): JSX.Element | null {
   const current = told && missingNow(told, left)
   const askedAt = useRef(-Infinity)
   const [asked, setAsked] = useState(0)
+  // A phone has room only for the names, until the chair asks for more.
+  const [isUnfolded, unfold] = useState(false)
+  const isFolded = useMedia('(max-width: 30rem)') && !isUnfolded
   const gap = current ? askEveryMs : soonestMs
   useEffect(() => {
     const ask = (): void => {
@@ -44,14 +49,17 @@ export function WhoIsMissing({ state, poll, left }: Props): JSX.Element | null {
       const reason = reasonOf(one)
       return (
         <li key={one.id}>
-          <bdi>{one.id === you?.id ? t('voting.you') : voterName(one)}</bdi>
-          {reason !== 'here' && <span class="hint"> · {t(`voting.${reason}`)}</span>}
+          <span>
+            <bdi>{one.id === you?.id ? t('voting.you') : voterName(one)}</bdi>
+            {reason !== 'here' && <span class="hint"> · {t(`voting.${reason}`)}</span>}
+          </span>
+          {!isFolded && <SwitchToHand state={state} poll={poll} vote={one} />}
         </li>
       )
     })
   const unnamed = missing.count - missing.people.length
   return (
-    <div class="desk-missing" style={style}>
+    <div class={isFolded ? 'desk-missing folded' : 'desk-missing'} style={style}>
       {missing.people.some((one) => reasonOf(one) === 'lost') && (
         <p class="desk-warning">
           {t('asleep.unlock')} {t('voting.waitsForLost')}
@@ -67,6 +75,11 @@ export function WhoIsMissing({ state, poll, left }: Props): JSX.Element | null {
             {unnamed > 0 && <li>{t('voting.others', { n: unnamed })}</li>}
           </ul>
         </details>
+      )}
+      {isFolded && takesHands({ state, poll }) && (
+        <button type="button" class="link" onClick={() => unfold(true)}>
+          {t('byHand')}…
+        </button>
       )}
     </div>
   )

@@ -128,7 +128,10 @@ function Writing({
   const empty = form === 'totals' ? { totals: noTotals(poll) } : { [form]: [] }
   const begun = kept?.poll === poll.id ? kept.entry : count
   // An open vote can change from totals to names, and a program may have entered names.
-  const entry: Count = begun?.[form] ? begun : empty
+  const typed: Count = begun?.[form] ? begun : empty
+  // Somebody may have got their vote back since it was typed.
+  const votes = typed.votes?.filter(({ member }) => voters.some((one) => one.member === member))
+  const entry: Count = { ...typed, ...(votes && { votes }) }
   const close = (): void => {
     keep(null)
     onDone()
@@ -156,7 +159,7 @@ function Writing({
         ) : (
           <BoxAhead lead="box.countChanged" when="close" />
         ))}
-      <Footer class="step-foot">
+      <Footer class={papersIn(entry) > size ? 'step-foot wrong' : 'step-foot'}>
         {count && (
           <button type="button" class="big" onClick={close}>
             {t('count.cancel')}

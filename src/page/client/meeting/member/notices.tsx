@@ -40,6 +40,9 @@ export function Notices({ state, isToVote }: { state: State; isToVote: boolean }
         <Recounts state={state} />
         <div role="status">
           <OwnNominations state={state} />
+          {state.hall.checkin?.way === 'paper' && state.meeting?.state === 'open' && !hasHallDuty(state) && (
+            <p class="notice">{t('noPhone')}</p>
+          )}
         </div>
         <ShowOfHands state={state} />
       </div>

@@ -1,0 +1,57 @@
+import type { JSX } from 'preact'
+import { isByHand } from '../../../../meeting/voting/parts.ts'
+import { isTimeUp } from '../../ballot/time-up.ts'
+import { t } from '../../forms/terms/texts.ts'
+import type { Missing } from '../../live/assembly/protocol.ts'
+import type { Poll } from '../../live/protocol.ts'
+import type { State } from '../../live/state.ts'
+import { countIn } from '../hall/duties.ts'
+import { GiveButton } from './buttons.tsx'
+
+type VoteProps = { state: State; poll: Poll }
+
+export const takesHands = ({ state, poll }: VoteProps): boolean =>
+  isByHand(poll) && !poll.hall?.isConfirmed && !isTimeUp(state)
+
+/** Switches whoever casts a missing vote, its member or their proxy, to a hand. */
+export function SwitchToHand({
+  vote,
+  ...props
+}: VoteProps & { vote: Missing['people'][number] }): JSX.Element | null {
+  const { state, poll } = props
+  const user = vote.holder ? state.mandates.find(({ principal }) => principal === vote.id)?.holder : vote.id
+  if (!takesHands(props) || user === undefined || user === state.you?.id) return null
+  return (
+    <GiveButton
+      state={state}
+      command={{ type: 'byhand', poll: poll.id, user }}
+      says={t('byHand')}
+      label={`${t('byHand')}: ${vote.holder ?? vote.name}`}
+      look="link"
+    />
+  )
+}
+
+/** Those who were switched in this vote, for as long as that can be undone. */
+export function SwitchedToHand({ state, poll }: VoteProps): JSX.Element | null {
+  const switched = countIn(state)?.switched
+  if (!switched || !takesHands({ state, poll })) return null
+  return (
+    <ul class="desk-missing">
+      {switched.map(({ member: user, name, proxies }) => (
+        <li key={user}>
+          <span dir="auto">
+            {t(proxies.length > 0 ? 'byHand.withProxies' : 'byHand.done', { name, names: t.list(proxies) })}
+          </span>
+          <GiveButton
+            state={state}
+            command={{ type: 'byhand', poll: poll.id, user, undo: true }}
+            says={t('byHand.undo')}
+            label={`${t('byHand.undo')}: ${name}`}
+            look="link"
+          />
+        </li>
+      ))}
+    </ul>
+  )
+}

@@ -28,6 +28,7 @@ export const ballotStyle = `
 .ballot .boxes { column-gap: 6mm; }
 .ballot .boxes span { gap: 2.5mm; }
 .ballot .boxes i { min-width: 6mm; height: 6mm; }
+.ballot bdi:empty { display: block; width: 60mm; height: 7mm; border-bottom: .2mm solid #000; margin-bottom: 1mm; }
 .ballot small { font-size: .92em; }
 .ballot footer { padding-top: 1.6em; font-size: .8em; }
 .ballots.several { display: grid; grid-template-columns: 1fr 1fr; }
@@ -41,6 +42,8 @@ export type PaperChoices = Readonly<{
   answers?: readonly string[] | undefined
   roles?: readonly Role[] | null | undefined
   election?: Election | null | undefined
+  /** The number of lines on which voters can write those who are nominated later. */
+  blanks?: number
 }>
 
 /** The three usual answers of a motion are stored in English. */
@@ -69,7 +72,7 @@ function answerOnPaper(answer: string, role: Role | undefined, f: FormTexts): st
 /** `byRoles`: a motion has the words for, against and abstain, whatever its own answers are. */
 export function choiceBoxes(choices: PaperChoices, f: FormTexts, byRoles = false): Markup {
   const usual = [f('for'), f('against'), f('abstain')]
-  const { answers = usual, election, roles } = choices
+  const { answers = usual, election, roles, blanks = 0 } = choices
   if (!election)
     return boxes(
       byRoles && roles
@@ -77,7 +80,7 @@ export function choiceBoxes(choices: PaperChoices, f: FormTexts, byRoles = false
         : answers.map((answer, n) => answerOnPaper(answer, roles?.[n], f)),
     )
   const { method, withdrawn = [] } = election
-  const names = answers
+  const names = [...answers, ...Array<string>(blanks).fill('')]
     .map((name, n) => (withdrawn.includes(n) ? f('withdrawn', { name }) : name))
     .map((name) => (method === 'each' ? markup`<div><bdi>${name}</bdi>${boxes(usual)}</div>` : boxes([name])))
   return markup`<div class="names ${isRanked(method) ? 'ranks' : ''}"><small>${howToMark(election, f)}</small>${names}</div>`

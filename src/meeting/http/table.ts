@@ -1,7 +1,7 @@
 import type { SignaturesOf } from '../../access/route.ts'
 import { apologyRoutes } from './apologies.ts'
 import { ballotListRoutes } from './ballot-lists.ts'
-import { ballotPapersRoute } from './ballot-papers.ts'
+import { ballotPapersRoute, preparedPapersRoute } from './ballot-papers.ts'
 import { detailRoutes } from './details.ts'
 import { electedRoutes } from './elected.ts'
 import { electionRoutes } from './election.ts'
@@ -34,6 +34,7 @@ export const meetingTable = [
   ...apologyRoutes,
   ...ballotListRoutes,
   ballotPapersRoute,
+  preparedPapersRoute,
 ] as const
 
 export type MeetingApi = SignaturesOf<typeof meetingTable>

@@ -218,7 +218,7 @@ async function isLetIn(route, scene, secret: string): Promise<boolean> {
   const body = route.path === 'vote.report' ? '{"meeting":999999,"title":"x"}' : '{'
   const { status, text } = await club.request(
     route.method,
-    route.path === 'minutes.attached' ? `${path}?item=99` : path,
+    ['minutes.attached', 'ballot-papers'].includes(route.path) ? `${path}?item=99` : path,
     headers,
     route.method === 'GET' ? undefined : Buffer.from(body),
   )

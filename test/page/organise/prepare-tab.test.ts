@@ -3,7 +3,7 @@ import { after, suite, test, type TestContext } from 'node:test'
 import type { Page } from 'playwright-core'
 import { ask, toldOf } from '../../support/assembly.ts'
 import { openAssociation } from '../../support/association.ts'
-import { launchChromium, noChromium } from '../../support/browser.ts'
+import { launchChromium, noChromium, picture } from '../../support/browser.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../support/in-sight.ts'
 import { link } from '../../support/organise-vote.ts'
 import { chooseIn, lookAt, scrollAndPress, typeIn } from '../../support/preparing.ts'
@@ -26,6 +26,32 @@ suite("preparing a meeting on the organiser's page", { skip: noChromium }, async
     await mainButton(page, 'Check the rules').waitFor()
     return { id, chair, page }
   }
+
+  test('ballot papers are printed from a prepared election, and again after a change', async (t) => {
+    const { chair, page } = await begin(t)
+    const stand = (name: string) => ask(chair, { type: 'stand', item: 1, name, accept: true })
+    await ask(chair, { type: 'item', kind: 'election', title: 'Treasurer' })
+    for (const name of ['Felix Hart', 'Miriam Achebe']) await stand(name)
+    await scrollAndPress(button(page, '1 Treasurer'))
+    async function print(): Promise<string[]> {
+      const [papers] = await Promise.all([
+        page.waitForEvent('popup'),
+        scrollAndPress(link(page, 'Print ballot papers')),
+      ])
+      await papers.getByText(/Print again if/).waitFor()
+      await picture(papers, 'prepared-papers')
+      assert.equal(await papers.locator('.ballot').count(), 4)
+      return await papers.locator('.ballot').first().locator('h3, bdi').allInnerTexts()
+    }
+    assert.deepEqual(await print(), ['Treasurer', 'Miriam Achebe', 'Felix Hart', '', ''])
+    const hint = page.getByText('The ballot has changed since you printed it.')
+    assert.equal(await hint.count(), 0)
+    await stand('Flo Nye')
+    await hint.waitFor()
+    await picture(page, 'prepared-papers-changed')
+    assert.deepEqual(await print(), ['Treasurer', 'Miriam Achebe', 'Felix Hart', 'Flo Nye', '', ''])
+    assert.equal(await hint.count(), 0)
+  })
 
   test('rules, agenda and papers are made in one tab, while the chair stays in, and alone counts as present', async (t) => {
     const { id, chair, page } = await begin(t)

@@ -17,6 +17,9 @@ import { createMeetingFixture } from '../../support/meeting-fixture.ts'
 import type { MeetingFixture } from '../../support/meeting-fixture.ts'
 import { currentRuntime, startPlenum } from '../../support/server.ts'
 import { until } from '../../support/until.ts'
+import { pollOf } from '../../support/desk-page.ts'
+import { checkIn, put } from '../../support/meeting-rows.ts'
+import { stageAssembly } from '../../support/member-page.ts'
 
 // The big-screen view: what the audience in a hall sees of a meeting from a distance.
 
@@ -47,6 +50,31 @@ suite('the big screen', { skip }, async () => {
     })
   const tea = { type: 'newpoll', question: 'Tea or coffee?', answers: ['Tea', 'Coffee'], minutes: 5 }
   const voteFor = (vote: number) => ({ type: 'vote', question: tea.question, vote })
+
+  test('a first round without a winner says who goes to the run-off, and nothing of a vacancy', async (t) => {
+    const { meeting, chair, chairs } = await stageAssembly(t, { sql: db.sql, plenum, browser }, 9)
+    const checkIns = meeting.members.map(({ id }) => checkIn(id))
+    const answers = ['Karl-Heinz Krämer', 'Ulrike Schulze-Wehrmann', 'Waltraud Weiß']
+    const terms = {
+      kind: 'election',
+      election: { method: 'single', seats: 1 },
+      majority: 'ordinary',
+      manner: 'hands',
+    }
+    await chairs(...checkIns, { type: 'open' }, put({ ...terms, question: 'Chair', answers }))
+    const page = await show(t, meeting, 0)
+    const { id: poll } = await pollOf(chair, /Chair/)
+    await chairs(
+      { type: 'papercount', poll, totals: { papers: 9, tally: [4, 3, 2] } },
+      { type: 'confirmcount', poll, version: 1 },
+    )
+    assert.equal(
+      await page.locator('.verdict').innerText(),
+      `Run-off between ${answers[0]} and ${answers[1]}`,
+    )
+    await picture(page, 'screen-run-off')
+    assert.match(await page.locator('.decided .ending').innerText(), /^9 of 9[^.]*\.$/)
+  })
 
   test('the screen follows an evening from before the opening to the count, with words and numbers but no names', async (t) => {
     const meeting = await createMeetingFixture(db.sql, plenum, 4, { name: 'Annual General Meeting' })

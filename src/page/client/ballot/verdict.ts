@@ -8,7 +8,7 @@ import { answersOf, onlySentences } from './terms.ts'
 import { outcomeTexts, reasonTexts, t } from './texts.ts'
 import { isByHand } from '../../../meeting/voting/parts.ts'
 import { reasonsFor } from '../../../meeting/voting/reasons.ts'
-import { reasonText } from '../../../meeting/voting/reason-words.ts'
+import { type Reason, reasonText } from '../../../meeting/voting/reason-words.ts'
 import { type MotionOutcome, outcomeWord } from '../../../meeting/documents/decision/outcome-word.ts'
 import type { Item } from '../live/assembly/items.ts'
 import { putAs } from './words.ts'
@@ -96,8 +96,8 @@ export function verdictOf(result: Result, agenda: readonly Item[] = []): Verdict
   }
 }
 
-/** The sentences that explain a verdict, but for its thresholds. `isFinal`: nobody can decide a tie any more. */
-export function reasonsOf(result: Result, isFinal = false): string[] {
+/** The sentences that explain a verdict, but for its thresholds and what is `shown` otherwise. `isFinal`: nobody can decide a tie any more. */
+export function reasonsOf(result: Result, isFinal = false, shown: readonly Reason['type'][] = []): string[] {
   const { outcome } = result
   if (!outcome) return [t(result.tally ? 'needs.plain' : 'result.stopped')]
   if (result.annulled)
@@ -106,7 +106,7 @@ export function reasonsOf(result: Result, isFinal = false): string[] {
   return [
     ...(outcome.assent ? [t('result.assent')] : []),
     ...reasonsFor({ ...result, awaited }, outcome)
-      .filter(({ type }) => type !== 'threshold')
+      .filter(({ type }) => type !== 'threshold' && !shown.includes(type))
       .map((one) =>
         one.type === 'declared' && isAgreement(outcome.declared, result.answers)
           ? t('result.agreed')

@@ -17,7 +17,7 @@ import { SoFar } from '../ballot/standing.tsx'
 import { wordingOf } from '../ballot/step.tsx'
 import { answersOf } from '../ballot/terms.ts'
 import { termsLine } from '../ballot/terms-line.ts'
-import { reasonsOf, turnoutOf, verdictOf } from '../ballot/verdict.ts'
+import { namesIn, reasonsOf, turnoutOf, verdictOf } from '../ballot/verdict.ts'
 import { Asked, Names } from './asked.tsx'
 import { awaitsOnlyHall } from './hall-only.ts'
 import { t } from './texts.ts'
@@ -30,6 +30,7 @@ import { titleOf } from '../../../meeting/parts/agenda/standing/wording.ts'
 import { shortened } from '../../../edge/text/shortened.ts'
 import { AsMoved, DecisionList } from '../proceedings/outcome.tsx'
 import { useTimeUp } from '../ballot/time-up.ts'
+import { lacksTurnout } from '../../../meeting/voting/verdict.ts'
 
 /** The agenda before the opening and between items, or the decisions at the end. */
 export function Overview({ state: { agenda, meeting } }: { state: State }): JSX.Element {
@@ -118,12 +119,22 @@ export function Decided({ result, agenda, isDemanded }: DecidedProps): JSX.Eleme
   const { word, isWon } = verdictOf(result, agenda)
   const counted = outcome?.election
   const ranked = counted?.ranked
+  // A tie may be decided by lot instead.
+  const runOff =
+    counted && !ranked && !outcome.tied && !lacksTurnout(outcome) ? namesIn(result, counted.runOff) : ''
   return (
     <section class="decided" aria-labelledby="question">
       <Asked question={question} />
-      <p class={`verdict${isWon ? '' : ' no'}${(counted ?? bloc) ? ' names' : ''}`} dir="auto">
-        {word}
-      </p>
+      {(isWon || runOff === '') && (
+        <p class={`verdict${isWon ? '' : ' no'}${(counted ?? bloc) ? ' names' : ''}`} dir="auto">
+          {word}
+        </p>
+      )}
+      {runOff !== '' && (
+        <p class="verdict no names" dir="auto">
+          {t('runOff', { names: runOff })}
+        </p>
+      )}
       <Wording item={{ text: shortened(decidedWords(result, agenda), maxDecidedText) }} />
       <Thresholds outcome={outcome} />
       {tally && !counted && <AnswerTallies terms={result} tally={tally} outcome={outcome} />}
@@ -133,7 +144,7 @@ export function Decided({ result, agenda, isDemanded }: DecidedProps): JSX.Eleme
       <p class="ending" dir="auto">
         {[
           ...(outcome ? [turnoutOf(outcome, result)] : []),
-          ...reasonsOf(result),
+          ...reasonsOf(result, false, runOff === '' ? [] : ['short', 'runOff', 'empty']),
           ...(isDemanded ? [reasonTexts('demanded')] : []),
         ].join(' ')}
       </p>

@@ -37,6 +37,7 @@ import { useMeetingDrafts } from '../unsaved/meeting-drafts.ts'
 import { useSendDraft } from '../unsaved/send-draft.tsx'
 import { nameIn } from '../../live/assembly/names.ts'
 import { stateChange, titleAfterEdit } from './item-changes.ts'
+import { PrintBallots } from './print-ballots.tsx'
 
 type ItemProps = PanelProps & { item: Item }
 type Changed = Omit<ItemPatch, 'item' | 'state'>
@@ -339,6 +340,13 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
             />
           )}
           {hasVote(item) && <AllowSecret state={state} />}
+          {hasVote(item) && (
+            <PrintBallots
+              {...{ state, item }}
+              terms={proposedTerms(terms, item, state)}
+              isSaved={Object.keys(form.changed).length === 0}
+            />
+          )}
         </div>
       </div>
     </Panel>

@@ -35,6 +35,8 @@ testRows('the words and the purpose that are put', (...row) => review(...row).te
       hallTotals: undefined,
     }),
   ],
+  [{}, { agenda: [motion({ kind: 'other', mover: 'Bo' })] }, like({ text: 'Pay 120 in May' })],
+  [{}, { agenda: [motion({ kind: 'other', mover: '' })] }, like({ text: undefined })],
   [{ text: ' Pay 90 ' }, like({ text: 'Pay 90' })],
   [{ correction: ' June ' }, like({ text: 'Pay 120 in May\nJune', question: 'Pay?, with a correction' })],
   [{ correction: 'June', repeats: 7 }, like({ question: 'Pay?' })],

@@ -168,6 +168,8 @@ function asBloc(listing: Draft, together: Together, { assembly }: State): Draft 
 
 /** The words with which an item is put, unless the chair edits those of a motion with clauses. */
 export function usualWords({ agenda }: State, item: Item | undefined): string | undefined {
+  // A proposal from the floor comes as a topic. If it is put, its text is the motion.
+  if (item?.kind === 'other' && item.mover !== '' && item.text !== '') return item.text
   return item && hasClauses(agenda, item) ? wordsOfWhole(agenda, item) : proposedText(item)
 }
 

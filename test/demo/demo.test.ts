@@ -239,7 +239,7 @@ suite('the demo', { skip }, () => {
         },
         20_000,
       )
-    await shows('Rejected', '5 for, 8 against', 'Carried', '4 for, 1 against', 'Boat committee')
+    await shows('Rejected', '5 for, 8 against', 'Resolved', '4 for, 1 against', 'Boat committee')
     await fetch(demo.entrance, { headers: { 'accept-language': 'de', accept: 'text/html' } })
     await shows('Gastbeiträge', 'Bootsausschuss')
     assert.doesNotMatch(await readHome(home), /trailer|jetty|Postal ballot/)

@@ -81,6 +81,11 @@ const differences = {
   tellsOfCounterMotions: since080,
   /** A title that has only lost the names of its candidates is not quoted. */
   omitsCutCandidates: since080,
+  omitsVacancyBeforeRunOff: since080,
+  statesUnchangedQuorum: since080,
+  fillsItemForApologies: since080,
+  /** A motion without a meeting is "Resolved" even if it has only its question. Before, it was "Carried". */
+  resolvesWrittenQuestions: since080,
 }
 
 export type Edition = Readonly<Record<keyof typeof differences, boolean>>

@@ -17,6 +17,8 @@ type Asked = Readonly<{
   election?: Election | undefined
   /** The winners who were passed over after the count. */
   passings?: readonly Passing[] | undefined
+  /** Set once a run-off has been held for its empty seats. */
+  hasRunOff?: boolean | undefined
   /** Who is still to decide a tie. It is left out once nobody can. */
   awaited?: Majority['tie'] | undefined
 }>
@@ -132,7 +134,7 @@ function seatReasons(asked: Asked, { election }: Outcome): Reason[] {
       values: { method: isRanked(method) && !isByPoints(method) ? 'ranked' : method },
       names: namesAt(asked, withdrawn),
     }),
-    ...when(empty > 0, { type: 'empty', values: { n: empty } }),
+    ...when(empty > 0 && !asked.hasRunOff, { type: 'empty', values: { n: empty } }),
     ...when(election.reopened, { type: 'reopened' }),
   ]
 }

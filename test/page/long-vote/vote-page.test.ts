@@ -393,7 +393,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     await electorate.step(ada, eva)
     await vote.reaches('over')
     await lookAgain(phone)
-    await assertAtTop(phone, 'secret-result', phone.getByText('Carried'))
+    await assertAtTop(phone, 'secret-result', phone.getByText('Resolved'))
     assert.deepEqual(await questionOn(phone, 'Buy a boat?').locator('.tallies b').allInnerTexts(), [
       '2',
       '0',

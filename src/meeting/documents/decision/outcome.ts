@@ -1,5 +1,6 @@
 // What a vote has decided, as a code and in a few words.
 
+import { editionOf } from '../../minutes/edition.ts'
 import { seatHolders } from '../../voting/seats.ts'
 import { lacksTurnout, verdictOf } from '../../voting/verdict.ts'
 import { electedIn } from '../minutes/acceptance.ts'
@@ -40,7 +41,7 @@ const isClause = ({ whole, poll }: Vote): boolean =>
   whole !== undefined || (poll.annulled !== undefined && poll.decision?.purpose === 'clause')
 
 /** A vote with a purpose resolves the words on its ballot, even if they are only its question. */
-function putAs(vote: Vote): MotionOutcome['on'] {
+function putAs(vote: Vote, { facts }: DecisionWording): MotionOutcome['on'] {
   const { poll, item, isOnWhole, carriedItems, departures } = vote
   if (isClause(vote)) return 'clause'
   if (!isAdopted(vote)) return 'step'
@@ -52,13 +53,14 @@ function putAs(vote: Vote): MotionOutcome['on'] {
     (text || poll.question) === itemAsPut(vote, item).title
   const approvesMinutes = Boolean(item?.approves) && !departures.includes('wordsUnknown')
   if (approvesReports || (isOnWhole && (isBareReport || approvesMinutes))) return 'approval'
+  if (vote.isWritten && editionOf(facts).resolvesWrittenQuestions) return 'motion'
   return adoptedText(vote) !== '' || (purpose && purpose !== 'amendment') ? 'motion' : 'step'
 }
 
-const carriedWord = (vote: Vote, { outcomes }: DecisionWording): string =>
+const carriedWord = (vote: Vote, wording: DecisionWording): string =>
   isFirstReading(vote)
-    ? outcomes('firstReading')
-    : outcomeWord({ verdict: 'carried', on: putAs(vote) }, outcomes)
+    ? wording.outcomes('firstReading')
+    : outcomeWord({ verdict: 'carried', on: putAs(vote, wording) }, wording.outcomes)
 
 function carriedText(vote: Vote, wording: DecisionWording): string {
   const outcome = vote.poll.decision?.correction ? wording.t('approvedCorrected') : carriedWord(vote, wording)
@@ -88,7 +90,7 @@ export function countedOutcomeText(vote: Vote, wording: DecisionWording): string
     case 'rejected':
     case 'disposed': {
       const how = decision.purpose && outcome.declared?.words
-      return outcomeWord({ verdict: verdict.type, on: putAs(vote), how }, outcomes)
+      return outcomeWord({ verdict: verdict.type, on: putAs(vote, wording), how }, outcomes)
     }
     case 'chosen':
       if (decidedWords(vote) !== '') return carriedText(vote, wording)

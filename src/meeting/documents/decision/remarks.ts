@@ -19,10 +19,13 @@ import type { DecisionWording } from './texts.ts'
 /** The figures or the majority say these already. */
 const saidElsewhere = new Set<Reason['type']>(['needed', 'minimum', 'declared', 'declared.words'])
 
-function reasonRemarks({ poll, passings }: Vote, { t, outcomes, reader }: DecisionWording): string[] {
+function reasonRemarks(
+  { poll, passings, hasRunOff }: Vote,
+  { t, outcomes, reader }: DecisionWording,
+): string[] {
   const { decision, answers } = poll
   if (!decision?.outcome) return []
-  return reasonsFor({ ...decision, answers, passings }, decision.outcome).flatMap((reason) => {
+  return reasonsFor({ ...decision, answers, passings, hasRunOff }, decision.outcome).flatMap((reason) => {
     if (saidElsewhere.has(reason.type)) return []
     if (reader === 'public' && reason.type === 'tiebreak.entered') return []
     if (reader === 'public' && reason.type === 'tiebreak') return outcomes('tiebreak', reason.values)

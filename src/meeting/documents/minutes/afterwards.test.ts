@@ -83,6 +83,17 @@ test('a restated attendance is told, and the sealed quorum does not read as a co
   )
 })
 
+test('a quorum is stated plainly if a correction has changed none of its figures', () => {
+  const came = { field: 'presence', id: 6, name: 'Gus', value: 'present' }
+  const swap = [came, { field: 'presence', id: 2, name: 'Ben', value: '' }]
+  const extractOn = (restated, changes = {}): string =>
+    printWith(restated, { edition: 4, polls: [], ...changes }).extract
+  assert.match(extractOn(swap), /corrected afterwards\. Of 5 voting members, 4 were present/)
+  const mandates = [{ ...facts.mandates[0], holderId: 2 }]
+  for (const text of [extractOn([came]), extractOn(swap, { edition: 3 }), extractOn(swap, { mandates })])
+    assert.match(text, /As first recorded/)
+})
+
 test('an estimate replaces the number of those who were ticked', () => {
   const opening = { ...facts.opening, needed: 0, entitled: 140 }
   const { short, extract, turnout } = printWith([{ field: 'about', value: '70' }], { opening, polls: [] })

@@ -26,6 +26,7 @@ export function verdictText(
   t: MinutesTexts,
   r: ReasonTexts,
   passings: readonly Passing[] = [],
+  hasRunOff = false,
 ): string | null {
   const { answers, decision, annulled } = poll
   if (!decision?.outcome) return null
@@ -36,7 +37,7 @@ export function verdictText(
   )
   const result = [
     decidedText(answers, decision, outcome, t, passings),
-    ...reasonsFor({ ...decision, answers, passings }, outcome).map((one) => reasonText(one, r)),
+    ...reasonsFor({ ...decision, answers, passings, hasRunOff }, outcome).map((one) => reasonText(one, r)),
     ...(heads?.met ? [t('votesCast', { cast: heads.cast, needed: heads.needed })] : []),
     ...(shares?.met
       ? [t('sharesCast', { cast: t.number(shares.cast), needed: t.number(shares.needed) })]

@@ -25,6 +25,8 @@ export type Vote = Readonly<{
   /** The numbers of the vote that this one takes up again, and of the one that takes this up. */
   repeats: number | undefined
   repeatedIn: number | undefined
+  /** Whether a run-off was held for all seats that it left empty, so that those are not told. */
+  hasRunOff?: boolean
   /** The number of the earlier vote that stands in its place, as only that one had a quorum. */
   yieldsTo: number | undefined
   /** Set for a clause, which resolves nothing by itself. */
@@ -43,13 +45,19 @@ export type Vote = Readonly<{
   restated?: RestatedDecision | undefined
 }>
 
+function isRunOffOf({ decision }: MinutesPoll, next: MinutesPoll | undefined): boolean {
+  const empty = (decision?.election?.seats ?? 0) - (decision?.outcome?.election?.elected.length ?? 0)
+  return empty > 0 && (next?.decision?.election?.seats ?? 0) >= empty
+}
+
 export function votesOf(facts: MinutesFacts): Vote[] {
   const { polls, items, opening, long, unannounced = [] } = facts
   const taken = new Set(polls.map(({ decision }) => decision?.number))
   const numbers = new Map(polls.map(({ id, decision }) => [id, decision?.number]))
   const byId = new Map(items.map((item) => [item.id, item]))
   const standings = new Map(standingsOf(facts).votes.map((vote) => [vote.poll, vote]))
-  const { placesSideQuestions, omitsReplacedWords, followsWordings } = editionOf(facts)
+  const { placesSideQuestions, omitsReplacedWords, followsWordings, omitsVacancyBeforeRunOff } =
+    editionOf(facts)
   let census = opening
   const votes = polls.map((poll, n): Vote => {
     const { decision, item, standing } = poll
@@ -76,6 +84,12 @@ export function votesOf(facts: MinutesFacts): Vote[] {
       censusBefore,
       repeats: numbers.get(decision?.repeats ?? -1),
       repeatedIn: replacedBy > poll.id ? numbers.get(replacedBy) : undefined,
+      hasRunOff:
+        omitsVacancyBeforeRunOff &&
+        isRunOffOf(
+          poll,
+          polls.find(({ id }) => id === replacedBy),
+        ),
       yieldsTo: replacedBy < poll.id ? numbers.get(replacedBy) : undefined,
       whole,
       departures,

@@ -8,7 +8,7 @@ import { isLate } from '../../minutes/announced-words.ts'
 import { descendantsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import { ownQuestion } from '../decision/decision.ts'
 import { announcement } from '../minutes/announced.ts'
-import { asides, type Block, lines, written } from '../minutes/block.ts'
+import { asides, type Block, lines, withFullStop, written } from '../minutes/block.ts'
 import { decidedWords } from '../minutes/decisions.ts'
 import type { Entry } from '../minutes/entries.ts'
 import { fateBlocks, originBlocks, taskBlocks } from '../minutes/follow-up.ts'
@@ -27,6 +27,8 @@ import type { ShortWording } from './texts.ts'
 import { voteBlocks } from './votes.ts'
 import { sinceSentTexts } from '../minutes/since-sent.ts'
 import { isProposal, textBeforeCorrection } from '../../voting/words.ts'
+import { isApologies } from '../../voting/item-kinds.ts'
+import { apologiesText } from './people.ts'
 
 /** Typed text without a label. Plain text indents it, so that it cannot pass for a decision. */
 export const typed = (text: string): Block[] =>
@@ -122,6 +124,14 @@ function undecidedTexts(item: MinutesItem, { facts, votes, reader, short }: Shor
   return hasDecision ? [] : [short('noDecision')]
 }
 
+/** Apologies are entered at the names, which would leave their item empty. */
+function apologyTexts({ kind, title, text, notes }: MinutesItem, wording: ShortWording): string[] {
+  const { facts, t, isForOutsiders } = wording
+  if (kind !== 'other' || text + notes !== '' || isForOutsiders || !facts.apologies?.length) return []
+  if (!isApologies(title) || !editionOf(facts).fillsItemForApologies) return []
+  return [withFullStop(t('labelled', { label: t('apologies'), text: apologiesText(wording) }))]
+}
+
 function openingBlocks(item: MinutesItem, wording: ShortWording): Block[] {
   if (isAmendment(item)) return amendmentBlocks(item, wording)
   const { facts, votes, t } = wording
@@ -135,6 +145,7 @@ function openingBlocks(item: MinutesItem, wording: ShortWording): Block[] {
     ...asides(papers.length > 0 ? [t('labelled', { label: t('attached'), text: papers.join(', ') })] : []),
     ...asides(sinceSentTexts(item.approves, t).slice(0, wording.isForOutsiders ? 1 : undefined)),
     ...nominationBlocks(item, wording),
+    ...lines(apologyTexts(item, wording)),
   ]
   if (hasNoHeading(item, wording)) return blocks
   // The joint decision names a sub-item of which there is nothing else to say.

@@ -110,3 +110,10 @@ test('a title is not quoted if it has lost only the names of its candidates', ()
   assert.equal(quotesTitle('Auditors: Jo Ek, Alma', 'Auditors'), true)
   assert.equal(quotesTitle('Auditors: Jo Ek, Al', 'Auditors: Al'), true)
 })
+
+test('an empty item for apologies names those who sent them', () => {
+  const items = [{ ...facts.items[0], kind: 'other', title: 'Apologies for absence', text: '', notes: '' }]
+  const changes = { items, apologies: [{ id: 9, name: 'Ivo' }] }
+  assert.match(print({ ...changes, edition: 4 }), /for absence\n-+\nApologies: Ivo\./)
+  assert.doesNotMatch(print(changes), /-\nApologies: Ivo/)
+})

@@ -84,7 +84,7 @@ function representedText({ facts, t }: ShortWording): string {
   return names.length > maxNamed ? t.number(names.length) : names.join(', ')
 }
 
-function apologiesText({ facts, t }: ShortWording): string {
+export function apologiesText({ facts, t }: ShortWording): string {
   const { apologies = [] } = facts
   if (apologies.length > maxNamed) return t.number(apologies.length)
   const named = namingIn(facts)

@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { inShares, millionths } from '../../../counting/shares.ts'
 import type { Census, Majority } from '../../assembly/data.ts'
 import { editionOf } from '../../minutes/edition.ts'
+import type { MinutesFacts } from '../../minutes/facts.ts'
 import { countMistakenAt, presentIn } from '../../minutes/presence.ts'
 import { maxAtTable } from '../../parts/hall/data.ts'
 import { countedIn } from '../../voting/census.ts'
@@ -76,15 +77,31 @@ const wasAttendanceTaken = (opening: Census, { facts, votes, reader }: ShortWord
 /** Where the head lists those present, one number is enough. */
 const listsNames = ({ facts, reader }: ShortWording): boolean => reader !== 'extract' && !hasCrowd(facts)
 
+const votersPresent = (facts: MinutesFacts): number =>
+  presentIn(facts).filter(({ isEntitled }) => isEntitled).length
+
+/** Whether a correction has only put some members in the place of as many others, so that no figure changes. */
+function keepsFigures({ shares, advance }: Census, facts: MinutesFacts): boolean {
+  if (!facts.restated || shares || advance || !editionOf(facts).statesUnchangedQuorum) return false
+  const { sealed, changes, about, decisions } = facts.restated
+  const inProxies = facts.mandates.flatMap(({ principalId, holderId }) => [principalId, holderId])
+  return (
+    about === null &&
+    votersPresent(facts) === votersPresent(sealed) &&
+    !changes.some(({ field, id }) => field === 'presence' && inProxies.includes(id)) &&
+    Object.values(decisions).every(({ shortfalls }) => shortfalls.length === 0)
+  )
+}
+
 /** Nothing is counted again after a correction, so quorum and shares stay as they were sealed. */
 function attendanceTexts(opening: Census, wording: ShortWording): string[] {
   const { facts, short } = wording
   const { restated } = facts
-  if (!restated?.hasAttendance)
+  if (!restated?.hasAttendance || keepsFigures(opening, facts))
     return !editionOf(facts).omitsUntakenAttendance || wasAttendanceTaken(opening, wording)
       ? censusTexts(opening, wording)
       : []
-  const n = presentIn(facts).filter(({ isEntitled }) => isEntitled).length
+  const n = votersPresent(facts)
   const text = censusTexts(opening, wording).join(' ')
   return [
     ...(restated.about === null && !listsNames(wording) ? [short('attended', { n })] : []),

@@ -29,7 +29,8 @@ function putIn(
   if (purpose === 'side') return 'motion'
   const put = agenda.filter(({ id }) => (items ?? [item]).includes(id))
   const [first] = put
-  if (!first) return text ? 'motion' : 'step'
+  // A vote without a meeting has items, but no agenda.
+  if (!first) return text || item ? 'motion' : 'step'
   if (items) return put.every(({ kind }) => kind === 'report') ? 'approval' : 'motion'
   return putAs(first, text || question)
 }

@@ -96,7 +96,7 @@ suite('votes without a meeting, from the organiser’s page to the minutes', { s
     await vote.timeUp()
     await vote.reaches('over')
     await refresh(page)
-    await assertInSight(link(page, 'Open the minutes'), page.getByText('Carried', { exact: true }))
+    await assertInSight(link(page, 'Open the minutes'), page.getByText('Resolved', { exact: true }))
     await see(page, 'board-5-over')
     await assertMinutes(page, 'Open the minutes', 'A board vote by e-mail', 'Ben Okafor')
     await mailTo(smtp, 'Cem', /Result.*A new eight/)

@@ -223,3 +223,17 @@ export type LegalKind = (typeof legalKinds)[number]
 export const maxLegalText = 20_000
 
 export type { OpenItem } from '../meeting/api.ts'
+
+export type ListedDecision = Decision & Readonly<{ correctionMark?: string | undefined }>
+
+/** A corrected decision's last remark says so. A list has that once for each meeting, as the `correctionMark` of its first row. */
+export const withCorrectionsMarkedOnce = (decisions: readonly Decision[]): ListedDecision[] =>
+  decisions.map((one, n) => {
+    const { meeting, decision, isCorrected } = one
+    const corrected = decisions.find((other) => other.meeting === meeting && other.isCorrected)
+    return {
+      ...one,
+      ...(isCorrected && { decision: { ...decision, remarks: decision.remarks.slice(0, -1) } }),
+      ...(meeting !== decisions[n - 1]?.meeting && { correctionMark: corrected?.decision.remarks.at(-1) }),
+    }
+  })

@@ -1,12 +1,16 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { decide, decisionsOf, holdMeeting } from '../support/decisions.ts'
+import { decide, decisionsOf, holdMeeting, homeOf } from '../support/decisions.ts'
 import { election, makeLongVote, motion } from '../support/long-vote.ts'
 import { until } from '../support/until.ts'
 import { sharedAssociation } from '../support/shared-association.ts'
 
 const club = await sharedAssociation()
-const [ada, bo, cy] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }, { name: 'Cy' }])
+const [ada, bo, cy] = await club.addMembers([
+  { name: 'Ada', email: 'ada@example.org' },
+  { name: 'Bo' },
+  { name: 'Cy' },
+])
 const subjects = async (search: string) => (await decisionsOf(club, { search })).map(({ subject }) => subject)
 
 const [fees, cafe, formula] = ['Raise the fees', 'Sell the CAFÉ in Große Straße', '=SUM(A1);@x "<b>"']
@@ -88,6 +92,9 @@ test('a later correction is pointed out', async () => {
     Buffer.from('kind=correction&text=Typo'),
   )
   assert.match((await decisionsOf(club))[0].result, /A correction was added/)
+  assert.ok((await decisionsOf(club)).filter(({ isCorrected }) => isCorrected).length > 1)
+  const { text } = await club.request('GET', await homeOf(club, ada), {})
+  assert.equal(text.match(/A correction was added/g).length, 1)
 })
 
 test('a vote that was called off says so, and German is found inside its long words', async () => {

@@ -79,10 +79,12 @@ export async function findNeedsOf(
   const uninvited = (await findUninvited(deps.sql)).filter(({ meeting, values }) =>
     letters.every((one) => one.meeting !== meeting || one.values?.['n'] !== values?.['n']),
   )
+  const countable = await findCountable(deps.sql, organiser)
+  const isUndecided = ({ meeting }: Need): boolean => countable.every((one) => one.meeting !== meeting)
   const all = [
     ...(await findNeeds(deps, organiser.id)),
-    ...(await findCountable(deps.sql, organiser)),
-    ...letters,
+    ...countable,
+    ...letters.filter(isUndecided),
     ...uninvited,
     ...(await findReworded(deps.sql)),
     ...(await findZoneNeeds(deps.sql)),

@@ -284,8 +284,14 @@ export const itemLine = ({ label, title }: Readonly<{ label: string; title: stri
   `${label}${/^\d+$/.test(label) ? '.' : ''} ${title}`
 
 /** What a meeting's invitation says below an item's title. */
-export const itemTexts = ({ text, background }: Notice['agenda'][number], t: InvitationTexts): string[] =>
-  background ? [text, t('notice.background', { background })] : [text]
+export function itemTexts(
+  { text, background, hasMinutes }: Notice['agenda'][number],
+  t: InvitationTexts,
+): string[] {
+  // "The minutes are approved" alone would read as a fact.
+  const words = hasMinutes && text !== '' ? postTextsIn(t.language)('approval.proposed', { text }) : text
+  return background ? [words, t('notice.background', { background })] : [words]
+}
 
 export const agendaLines = ({ agenda }: Notice): string[] => agenda.map(itemLine)
 

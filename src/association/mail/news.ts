@@ -87,8 +87,14 @@ function incidentParagraphs(
 /** `base` is the address with which links begin. `decisions` are those of a result. */
 type NewsExtras = Readonly<{ base: string; decisions: Body }>
 
-function ownBallotLine({ isCounted, replaced }: News & { kind: 'result' }, p: PostTexts): string {
+/** `others` are those in charge, without the reader. */
+function ownBallotLine(
+  { isCounted, replaced }: News & { kind: 'result' },
+  others: string[],
+  p: PostTexts,
+): string {
   if (replaced && isCounted !== false) return p(`result.replaced.${replaced}`)
+  if (isCounted && others.length > 0) return p('result.ownTell', { names: p.list(others) })
   return isCounted === undefined ? '' : p('result.own', { isCounted: String(isCounted) })
 }
 
@@ -167,7 +173,9 @@ function bodyOf(notice: Notice, holder: Holder, news: News, { base, decisions }:
     return [
       p('result', { title }),
       news.abandoned ? incidentText(news.abandoned, wordingFor(notice)) : '',
-      news.envelope === 'opened' ? '' : ownBallotLine(news, p),
+      news.envelope === 'opened'
+        ? ''
+        : ownBallotLine(news, vote?.askers.filter((name) => name !== holder.name) ?? [], p),
       news.envelope ? p(`result.envelope.${news.envelope}`) : '',
       ...decisions,
       button(p('result.link'), `${own}/vote`),

@@ -175,3 +175,37 @@ test('a table in a vote’s background keeps its empty corner, and so its column
   await vote.end()
   assert.match((await vote.minutes('minutes?form=short')).text, /<t[dh][^>]*><\/t[dh]>\s*<t[dh][^>]*>Chapel/)
 })
+
+test('an invitation proposes the approval of earlier minutes, and does not state it', async () => {
+  const meeting = await RealMeeting.foundIn(await sharedAssociation(), 2, 'Sue')
+  await meeting.call([])
+  await meeting.open('Ada')
+  await meeting.finish()
+  const { club, ids } = meeting
+  const next = await club.schedule(ids.Ada)
+  await club.ok('POST', `/meetings/${next}/approval`, { minutesOf: meeting.id })
+  const { text } = await club.request(
+    'GET',
+    `/organise/api/meetings/${next}/invitations/print?form=letters`,
+    { cookie: club.cookie },
+  )
+  assert.match(text, /Proposed: The minutes of .* are approved/)
+})
+
+test('a seat is called empty only if no run-off followed', async () => {
+  const meeting = await RealMeeting.foundIn(await sharedAssociation(), 6, 'Sue')
+  await meeting.call([election('Bosun'), election('Cook')])
+  await meeting.open(...memberNames(6))
+  const terms = { kind: 'election', answers: ['Bo', 'Cleo', 'Dag'], election: { method: 'single', seats: 1 } }
+  await meeting.hands('Bosun', [3, 2, 1], terms)
+  const repeats = meeting.desk.frames.findLast(({ type }) => type === 'pollend').data.id
+  await meeting.hands('Bosun', [4, 2], { ...terms, question: 'Run-off', answers: ['Bo', 'Cleo'], repeats })
+  await meeting.hands('Cook', [3, 2, 1], terms)
+  const { short, text } = await meeting.finish()
+  for (const minutes of [short, text.slice(text.indexOf('Item 1: Bosun', text.indexOf('Cook')))]) {
+    const [bosun, ...cook] = minutes.split('Cook')
+    assert.match(bosun, /Going through to a run-off/)
+    assert.doesNotMatch(bosun, /empty/)
+    assert.match(cook.join(), /One seat is empty/)
+  }
+})

@@ -89,7 +89,7 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await press(page.getByRole('checkbox', { name: 'Ada Müller' }))
       await page.getByLabel('Place').fill('The boathouse')
       await scrollAndPress(button('Create the meeting'))
-      await assertInSight(page.getByText('Nobody has compared the rules'), link('Prepare the meeting'))
+      await assertInSight(page.getByText('Check your quorum and majorities'), link('Prepare the meeting'))
       await press(link('Invitations'))
       await link('Prepare it first').waitFor()
       await look('invitations')

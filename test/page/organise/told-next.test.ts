@@ -119,7 +119,7 @@ suite('what people are told next', { skip: noChromium }, async () => {
     await club.ok('DELETE', `/meetings/${id}`)
   })
 
-  test('a renamed committee keeps its rules, and a form asks before it is left', async (t) => {
+  test('a renamed committee keeps its rules, and a form that is left its draft', async (t) => {
     await club.ok('PUT', '/board', { members })
     const [{ id: group }] = await club.ok('GET', '/groups')
     const id = await club.schedule(ada, {
@@ -132,9 +132,9 @@ suite('what people are told next', { skip: noChromium }, async () => {
     assert.equal(await field(page, 'Members needed for a quorum').inputValue(), '5')
     assert.ok(await page.getByLabel('casting vote').isChecked())
     await write(page.getByLabel('Agenda, one item'), 'Pond')
-    const asked = page.waitForEvent('dialog').then((dialog) => dialog.dismiss())
     await press(link(page, 'Meetings'))
-    await asked
+    await page.getByRole('heading', { name: 'Meetings' }).waitFor()
+    await page.goBack()
     assert.equal(await page.getByLabel('Agenda, one item').inputValue(), 'Pond')
 
     const table = await openPage(
@@ -154,5 +154,28 @@ suite('what people are told next', { skip: noChromium }, async () => {
     const [first, , task] = await club.db
       .sql`select state, follow_up from plenum.item where meeting_id = ${id} order by id`
     assert.deepEqual([first.state, task.follow_up.user], ['done', bo])
+  })
+
+  test('a decided vote needs no letter, and planned meetings come before it', async (t) => {
+    const [offline] = await club.addMembers([{ name: 'Ivo' }])
+    const meeting = { title: 'Oars', members: [ada, bo, offline] }
+    const vote = await makeLongVote(club, {
+      chair: ada,
+      meeting,
+      terms: { ...longPresets.board.terms, showsTotals: true },
+    })
+    await club.ok('POST', `/meetings/${vote.id}/invitations/mails`, { whom: 'toInvite' })
+    await mails()
+    const needs = async () =>
+      (await club.ok('GET', '/needs')).flatMap((one) => (one.meeting === vote.id ? one.kind : []))
+    assert.deepEqual(await needs(), ['letters'])
+    for (const member of [ada, bo]) await vote.cast(member, 0)
+    assert.deepEqual(await needs(), ['countable'])
+    await vote.end()
+
+    await club.schedule(ada, { title: 'Overdue', when: '2020-03-14T19:00' })
+    const page = await club.visit(t, browser, 'meetings', { viewport: laptop })
+    await page.getByRole('link', { name: 'Overdue' }).waitFor()
+    assert.match(await page.locator('.entries').innerText(), /Overdue.*Oars/s)
   })
 })

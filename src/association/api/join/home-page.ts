@@ -5,7 +5,7 @@ import { wordMarker } from '../../../secretariat/decision-search.ts'
 import { decisionTextsIn } from '../../../secretariat/decisions.ts'
 import type { ShownEntry } from '../../activity/data.ts'
 import { activityTextsIn } from '../../../secretariat/activity/field-words.ts'
-import { type Decision, type DecisionPage, maxSearch } from '../../data.ts'
+import { type DecisionPage, type ListedDecision, maxSearch, withCorrectionsMarkedOnce } from '../../data.ts'
 import type { Holder } from '../../invitations/list.ts'
 import {
   dayText,
@@ -87,14 +87,14 @@ function marked(text: string, search: string): (Markup | string)[] {
     : text.split(/(\s+)/).map((piece) => (isSought(piece) ? markup`<b>${piece}</b>` : piece))
 }
 
-function rowOf(one: Decision, search: string, link: Link, t: InvitationTexts): Markup {
+function rowOf(one: ListedDecision, search: string, link: Link, t: InvitationTexts): Markup {
   const d = decisionTextsIn(t.language)
   const minutes = markup` · <a href="${link({ minutes: `${one.meeting}`, form: 'short' })}">${d('minutes')}</a>`
   const { decision } = one
   return markup`<li><p dir="auto">${marked(one.name, search)}</p>${outcomeMarkup(one.verdict, decision)}
 ${wordsMarkup(decision.words, t.language, marked(decision.words, search))}
 ${decision.remarks.length > 0 ? markup`<p class="hint">${decision.remarks.join(' ')}</p>` : null}${warningsMarkup(decision)}
-<p class="hint"><bdi>${one.body}</bdi> · ${dayText(new Date(one.day), { zone: 'UTC' }, t)}${one.verdict === 'erased' ? null : minutes}</p></li>\n`
+<p class="hint"><bdi>${one.body}</bdi> · ${dayText(new Date(one.day), { zone: 'UTC' }, t)}${one.verdict === 'erased' ? null : minutes}${one.correctionMark ? ` · ${one.correctionMark}` : null}</p></li>\n`
 }
 
 function pastOf(
@@ -106,7 +106,7 @@ function pastOf(
   const d = decisionTextsIn(t.language)
   const turn = (by: number, label: string): Markup =>
     markup`<p><a href="${link({ search, from: `${Math.max(from + by, 0)}` })}#past">${label}</a></p>`
-  const rows = decisions.map((one) => rowOf(one, search, link, t))
+  const rows = withCorrectionsMarkedOnce(decisions).map((one) => rowOf(one, search, link, t))
   return markup`<h2 id="past" class="part">${d('past')}</h2>
 <form role="search" action="#past"><input type="hidden" name="list" value="${secret}">
 <input type="search" name="search" value="${search}" aria-labelledby="past"><button>${d('search')}</button></form>

@@ -228,7 +228,11 @@ function amend(meeting: InAssembly, by: Attendee, moved: Amending): Change | Rej
   const fields = amendmentOf(before, moved, itemAsked(before, poll, moved.item))
   if (isRejection(fields)) return fields
   if (!isAtDesk(meeting, by)) return propose(meeting, by, fields)
-  return become(before, addItem(before, { ...fields, mover: moved.mover ?? '' }, null, state !== 'pending'))
+  const { mover = '', seconder } = moved
+  return become(
+    before,
+    addItem(before, { ...fields, mover, ...(seconder && { seconder }) }, null, state !== 'pending'),
+  )
 }
 
 /** The attendees who see notes and prepared questions. */

@@ -18,6 +18,7 @@ testMeetings(
     [edit(1, { text: 'By May 1 2027' }), amend('By May 1 2028'), titled('Fee: 2027 → 2028')],
     [amend('We pay six a year'), edit(2, { text: 'We pay two a year' }), titled('Fee: ten → two')],
     [amend('No', { title: 'Mine' }), edit(2, { text: 'Yes' }), titled('Mine')],
+    [amend('No', { seconder: 'Al' }), item(2, { seconder: 'Al' })],
     [amend('We pay ten'), titled('Fee: − a year')],
     [amend('We pay ten ten a year'), titled('Fee: + ten')],
     [amend(`We pay ten a ${'x'.repeat(41)}`), titled(`Fee: year → ${'x'.repeat(39)}…`)],

@@ -112,6 +112,7 @@ export const AmendFields = v.object({
   original: v.exactOptional(text('text', maxText)),
   title: v.exactOptional(title),
   mover: v.exactOptional(line('mover')),
+  seconder: v.exactOptional(line('seconder')),
 })
 
 export const RemoveFields = v.object({ item: id('item') })

@@ -1,6 +1,11 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { type Decision, maxSearch } from '../../../association/data.ts'
+import {
+  type Decision,
+  type ListedDecision,
+  maxSearch,
+  withCorrectionsMarkedOnce,
+} from '../../../association/data.ts'
 import { addressOf, call, useLoaded } from './api.ts'
 import { Asking, Fault, Field } from './controls.tsx'
 import { Outcome, Remarks, Words } from './decision-parts.tsx'
@@ -9,7 +14,11 @@ import { dayOf } from './when.ts'
 
 const pageSize = 50
 
-function Source({ of: { body, day, meeting, verdict } }: { of: Decision }): JSX.Element {
+function Source({
+  of: { body, day, meeting, verdict, correctionMark },
+}: {
+  of: ListedDecision
+}): JSX.Element {
   return (
     <p class="hint">
       <bdi>{body}</bdi> · {dayOf(day)}
@@ -18,6 +27,7 @@ function Source({ of: { body, day, meeting, verdict } }: { of: Decision }): JSX.
           {' · '} <a href={addressOf(`/meetings/${meeting}/visit?to=minutes&form=short`)}>{t('minutes')}</a>
         </>
       )}
+      {correctionMark && ` · ${correctionMark}`}
     </p>
   )
 }
@@ -32,7 +42,7 @@ export function DecisionList({
 }): JSX.Element {
   return (
     <ul class="decision-list">
-      {decisions.map((one) => (
+      {withCorrectionsMarkedOnce(decisions).map((one) => (
         <li key={`${one.meeting} ${one.place}`}>
           <p dir="auto">{one.name}</p>
           <Outcome {...one} />
@@ -62,7 +72,7 @@ function Sharing({
         <p>{t(`${way}About`)}</p>
       </Asking>
       <a class="link" href={`#publish/${meeting}`}>
-        {t('publish')}
+        {t('decisions.publish')}
       </a>
     </div>
   )
@@ -97,7 +107,7 @@ export function Decisions(): JSX.Element {
       </Field>
       <Fault>{fault}</Fault>
       {data && all.length === 0 && <p role="status">{t(search ? 'decisions.notFound' : 'decisions.none')}</p>}
-      {all
+      {withCorrectionsMarkedOnce(all)
         .filter(({ meeting }, n) => meeting !== all[n - 1]?.meeting)
         .map((first) => (
           <section key={first.meeting} class="stack">

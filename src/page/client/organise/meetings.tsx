@@ -9,6 +9,7 @@ import { fitsTable } from './table-form.tsx'
 import { t } from './texts.ts'
 import { isUnnamedBoard, useKindTitle } from './board-name.ts'
 
+/** What is not over comes first. */
 export function Meetings(): JSX.Element {
   const { data: meetings, fault } = useLoaded('/meetings')
   return (
@@ -16,21 +17,23 @@ export function Meetings(): JSX.Element {
       <h2>{t('meetings')}</h2>
       <Fault>{fault}</Fault>
       <ul class="card rows entries">
-        {meetings?.map((meeting) => (
-          <li key={meeting.id}>
-            <div>
-              <a class="whole" href={`#${meeting.until ? 'vote' : 'meeting'}/${meeting.id}`} dir="auto">
-                {meeting.title}
-              </a>
-              <Standing meeting={meeting} />
-            </div>
-            {meeting.state === 'over' && meeting.hasMinutes && (
-              <Visit meeting={meeting} to="minutes">
-                {t('minutes')}
-              </Visit>
-            )}
-          </li>
-        ))}
+        {meetings
+          ?.toSorted((one, other) => Number(one.state === 'over') - Number(other.state === 'over'))
+          .map((meeting) => (
+            <li key={meeting.id}>
+              <div>
+                <a class="whole" href={`#${meeting.until ? 'vote' : 'meeting'}/${meeting.id}`} dir="auto">
+                  {meeting.title}
+                </a>
+                <Standing meeting={meeting} />
+              </div>
+              {meeting.state === 'over' && meeting.hasMinutes && (
+                <Visit meeting={meeting} to="minutes">
+                  {t('minutes')}
+                </Visit>
+              )}
+            </li>
+          ))}
       </ul>
     </>
   )

@@ -243,7 +243,7 @@ function TableForm({
             ))}
           </select>
         </Field>
-        <WhenField {...typed('when')} />
+        <WhenField isAtTable {...typed('when')} />
       </div>
       <Field label={t('meeting.title')}>
         <LimitedInput

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { decisionsShown } from './decisions.ts'
+import { item, standing } from '../../../../test/support/page-state.ts'
+import { testRows } from '../../../../test/support/rows.ts'
+import { decisionsShown, isUnopposed } from './decisions.ts'
 
 test('the closing screen names a postponed motion, but not the clauses that go with it', () => {
   const postponed = { kind: 'motion', text: '', state: 'postponed', voted: false }
@@ -13,3 +15,14 @@ test('the closing screen names a postponed motion, but not the clauses that go w
     [['1 Pond', 'Postponed']],
   )
 })
+
+testRows(
+  'a winner is unopposed only if nobody else stood',
+  (names) =>
+    isUnopposed(item(1, { candidates: standing(...names), outcome: { verdict: 'elected', names: ['Di'] } })),
+  [
+    [['Di'], true],
+    [['Di', 'Ed'], false],
+    [[], false],
+  ],
+)

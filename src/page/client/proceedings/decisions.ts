@@ -40,6 +40,12 @@ export function outcomeShown(item: Item): ShownOutcome | null {
   }
 }
 
+/** Whether all who stood were elected. Without candidates, the page does not know who was on the ballot. */
+export const isUnopposed = ({ candidates, outcome }: Item): boolean =>
+  outcome?.verdict === 'elected' &&
+  candidates.length > 0 &&
+  candidates.every(({ name, stands }) => !stands || outcome.names.includes(name))
+
 /** Whether a motion that had only a title was decided in other words. */
 export const isReworded = (item: Item, { words }: ShownOutcome): boolean =>
   item.kind === 'motion' && item.text === '' && words !== '' && !words.includes(item.title)

@@ -3,7 +3,7 @@ import { titleOf } from '../../../meeting/parts/agenda/standing/wording.ts'
 import type { Item } from '../live/assembly/items.ts'
 import { fold } from '../live/prepared.ts'
 import type { State } from '../live/state.ts'
-import { decisionsShown, isReworded, outcomeShown, type ShownOutcome } from './decisions.ts'
+import { decisionsShown, isReworded, isUnopposed, outcomeShown, type ShownOutcome } from './decisions.ts'
 import { openBadge, OwnerLine } from './open-badge.tsx'
 import './outcome.css'
 import { t } from './texts.ts'
@@ -16,10 +16,11 @@ export function OutcomeBadge({ item, shown = outcomeShown(item) }: OutcomeProps)
   const { verdict, isDeclared, isAccepted, how, whole } = item.outcome ?? {}
   // The chair's words can be a sentence, which no badge holds.
   if (how) return <bdi class="outcome-how">{shown.outcome}</bdi>
+  const declared = isUnopposed(item) ? 'outcome.unopposed' : 'outcome.declared'
   const isPlain = verdict === 'voted' || whole !== undefined
   return (
     <span class={shown.isAdopted ? 'badge' : isPlain ? 'badge plain' : 'badge no'}>
-      {isDeclared && !isAccepted ? t('outcome.declared', { outcome: shown.outcome }) : shown.outcome}
+      {isDeclared && !isAccepted ? t(declared, { outcome: shown.outcome }) : shown.outcome}
     </span>
   )
 }

@@ -75,7 +75,10 @@ test('postal ballots turn an election, and each document and verifier says what 
   assert.doesNotMatch(full, /Flo|Gus/)
   const sent = await mails()
   assert.match(sent, /^di@example.org: .*Your postal ballot was put into the count/m)
-  assert.match(sent, /^cy@example.org: .*Your ballot was counted.*Your envelope stayed closed/m)
+  assert.match(
+    sent,
+    /^cy@example.org: .*Your ballot was counted\. Not you\? Tell Ada at once.*Your envelope stayed closed/m,
+  )
   assert.doesNotMatch(sent, /No ballot was counted for you/)
   assert.equal((await vote.as(flo, 'json')).json.secret.envelope, 'opened')
 

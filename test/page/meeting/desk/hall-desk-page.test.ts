@@ -5,7 +5,7 @@ import { askAll, goOn } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press } from '../../../support/in-sight.ts'
 import { openMailingClub } from '../../../support/mailing-club.ts'
 import { followLink, link } from '../../../support/organise-vote.ts'
-import { lookAt } from '../../../support/preparing.ts'
+import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
 
 suite('an organiser at the desk in a hall', { skip: noChromium }, async () => {
   const { club, members } = await openMailingClub()
@@ -33,7 +33,19 @@ suite('an organiser at the desk in a hall', { skip: noChromium }, async () => {
     await lookAt(page, 'hall-desk-more')
     await press(button(page, 'Check-in at the door'))
     await page.locator('.hall-rows > li').nth(59).waitFor()
+    await press(button(page, 'Apologies').first())
+    await assertInSight(button(page, '✓ Apologies'))
+    assert.equal((await club.ok('GET', `/meetings/${id}/apologies`)).length, 1)
+    await lookAt(page, 'hall-desk-apologies')
     await press(button(page, 'Back to the meeting'))
+
+    await scrollAndPress(button(page, 'Add an amendment'))
+    await page.getByLabel('Change the motion’s text').fill('The rent is 45.')
+    await page.getByLabel('Seconded by').fill('Di')
+    await lookAt(page, 'hall-desk-seconder')
+    await goOn(page, 'Add the amendment')
+    await chair.next('agenda', ({ data }) => data.items.some(({ seconder }) => seconder === 'Di'))
+    await askAll(chair, { type: 'item', item: 2, state: 'withdrawn' })
 
     await askAll(chair, { type: 'message', message: 'Louder, please' })
     await assertInSight(page.locator('.log').getByText('Louder, please'))

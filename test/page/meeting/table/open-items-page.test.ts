@@ -163,7 +163,7 @@ suite('what a meeting leaves open', { skip: noChromium }, async () => {
     )
     await press(page.locator('.desk-head').getByRole('button', { name: 'More' }))
     await scrollAndPress(button(page, 'Tasks and timed notes'))
-    await scrollAndPress(button(page, 'Keep open'))
+    await scrollAndPress(button(page, 'Postpone'))
     await lookAt(page, 'open-desk')
     await other.next('agenda', ({ data }) => data.items.some(({ state }) => state === 'postponed'))
     await ask(other, { type: 'finish' })

@@ -69,7 +69,7 @@ suite('the secrecy that the form of a vote proposes', { skip: noChromium }, asyn
 
   test('a motion is open, and with unequal shares a secret one is offered no post', async (t) => {
     const page = await club.visit(t, browser, 'vote/new/members', options)
-    await assertInSight(page.getByText('Not secret: the minutes say who voted how.'))
+    await assertInSight(page.getByText('Not secret: the full minutes say who voted how.'))
     await unfold(page, 'terms')
     await pick(page.getByLabel('Preset'), 'A UK company’s written resolution')
     await pick(page.getByLabel('Open or secret'), 'Secret')

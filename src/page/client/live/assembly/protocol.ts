@@ -127,7 +127,15 @@ export type AssemblyCommand =
   | { type: 'minute'; hands: true }
   | { type: 'goto'; item: number | null }
   | { type: 'propose' | 'motion'; title: string; text: string; background?: string }
-  | { type: 'amend'; item: number; text: string; original: string; title?: string; mover?: string }
+  | {
+      type: 'amend'
+      item: number
+      text: string
+      original: string
+      title?: string
+      mover?: string
+      seconder?: string
+    }
   | { type: 'removeitem' | 'unpropose'; item: number }
   | ({ type: 'details'; seen?: 'agenda'; base?: BaseStamps } & Partial<Details>)
   | ({ type: 'convened' } & Required<Details>['convened'])

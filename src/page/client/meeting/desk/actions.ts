@@ -239,11 +239,14 @@ function atItem(state: State, item: Item): Actions {
   }
 }
 
-function atAmending({ agenda }: State, item: Item, { text, mover }: Amending): Action {
+function atAmending({ agenda }: State, item: Item, { text, mover, seconder }: Amending): Action {
   const [original, words] = [wordingOf(item), text.trim()]
   return words === original || words === textToAmend(agenda, item)
     ? { says: 'wait.change' }
-    : { says: 'do.addAmendment', give: [{ type: 'amend', item: item.id, text, original, mover }] }
+    : {
+        says: 'do.addAmendment',
+        give: [{ type: 'amend', item: item.id, text, original, mover, ...(seconder && { seconder }) }],
+      }
 }
 
 function jointActions(state: State, item: Item | undefined): Action[] {

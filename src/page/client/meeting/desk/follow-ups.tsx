@@ -75,7 +75,10 @@ export function FollowUps({ state, item, children }: FollowUpProps): JSX.Element
     )
   const rare = (
     <>
-      {item && !item.isTask && canStayOpen(item) && opener('keep', t('follow.keep'))}
+      {item &&
+        !item.isTask &&
+        canStayOpen(item) &&
+        opener('keep', t(item.voted ? 'follow.keep' : 'do.postpone'))}
       {opener('note', t('follow.addNote'))}
     </>
   )

@@ -5,6 +5,7 @@ import { usePart } from '../use-part.ts'
 import type { Poll } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { Tick } from '../../forms/choice-fields.tsx'
+import { useApologies } from './apologies.ts'
 import { Warning } from './heading.tsx'
 import { t } from '../../forms/terms/texts.ts'
 
@@ -13,7 +14,29 @@ export const CountWriting = createContext<(isWriting: boolean) => void>(() => un
 
 export function CheckIn({ state }: { state: State }): JSX.Element | null {
   const { part } = usePart('hall', true)
-  return part && <part.Door state={state} />
+  const { apologies, hasFailed, storeApology } = useApologies(state.phase.type === 'in' ? 0 : null)
+  function apologyButton(member: number): JSX.Element {
+    const isSent = apologies?.some(({ id }) => id === member) ?? false
+    return (
+      <button
+        type="button"
+        class="link"
+        aria-pressed={isSent}
+        onClick={() => void storeApology(member, !isSent)}
+      >
+        {isSent && '✓ '}
+        {t('hall.apologies')}
+      </button>
+    )
+  }
+  return (
+    part && (
+      <>
+        {hasFailed && <Warning>{t('hall.apologiesFailed')}</Warning>}
+        <part.Door state={state} besideAbsent={apologyButton} />
+      </>
+    )
+  )
 }
 
 export function RoomList(props: { state: State; onClose: () => void }): JSX.Element | null {

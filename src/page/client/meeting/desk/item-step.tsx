@@ -113,7 +113,7 @@ type AmendingProps = { item: Item; amending: Amending; onChange: Change }
 
 /** The desk takes down an amendment that was moved aloud. */
 export function AmendingStep({ item, amending, onChange }: AmendingProps): JSX.Element {
-  const { text, mover } = amending
+  const { text } = amending
   return (
     <>
       <Heading over={[nameOf(item)]} title={t('amending.title')} />
@@ -125,12 +125,17 @@ export function AmendingStep({ item, amending, onChange }: AmendingProps): JSX.E
         onWrite={(typed) => onChange({ amending: { ...amending, text: typed } })}
       />
       <Marked before={wordingOf(item)} after={text} />
-      <Text
-        id="amending-mover"
-        label={t('amending.mover')}
-        value={mover}
-        onWrite={(typed) => onChange({ amending: { ...amending, mover: typed } })}
-      />
+      <div class="pair">
+        {(['mover', 'seconder'] as const).map((field) => (
+          <Text
+            key={field}
+            id={`amending-${field}`}
+            label={t(`amending.${field}`)}
+            value={amending[field] ?? ''}
+            onWrite={(typed) => onChange({ amending: { ...amending, [field]: typed } })}
+          />
+        ))}
+      </div>
     </>
   )
 }

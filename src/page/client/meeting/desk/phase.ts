@@ -22,7 +22,7 @@ export type Review = {
 }
 
 /** An amendment that the desk is writing. `known` is the highest item id when it began. */
-export type Amending = { text: string; mover: string; known: number }
+export type Amending = { text: string; mover: string; seconder?: string; known: number }
 
 /** Where this desk has gone without telling the server. */
 export type Local = {

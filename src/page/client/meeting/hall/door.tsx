@@ -1,4 +1,4 @@
-import type { JSX } from 'preact'
+import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useId, useRef, useState } from 'preact/hooks'
 import type { DoorData, Way } from '../../../../meeting/parts/hall/data.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
@@ -16,8 +16,11 @@ const keyIn = (text: string): string | undefined => /\/\d+\/([\w-]+)\/?$/.exec(t
 
 const askAfterMs = 200
 
+/** `besideAbsent` gives what else the desk can record of a member who is not here. */
+type DoorProps = { state: State; besideAbsent?: (member: number) => ComponentChildren }
+
 /** Finds a member by name or by their card, and checks them in or out. */
-export function Door({ state }: { state: State }): JSX.Element {
+export function Door({ state, besideAbsent }: DoorProps): JSX.Element {
   const { client } = useTools()
   const give = useGive(state)
   const id = useId()
@@ -87,6 +90,7 @@ export function Door({ state }: { state: State }): JSX.Element {
             key={one.id}
             one={{ ...one, name: labelOf(state, one) }}
             onUndo={give({ type: 'checkin', user: one.id, way: null, wasMistake: true })}
+            beside={one.way === null && !one.isOnline && besideAbsent?.(one.id)}
             mayRecord={isChair(state)}
             hasBooth={booth !== undefined}
             onBooth={
@@ -119,6 +123,7 @@ type FoundProps = {
   one: DoorData['people'][number]
   /** Whether the user may record that somebody agrees to be one of few on paper. */
   mayRecord: boolean
+  beside: ComponentChildren
   hasBooth: boolean
   /** Opens the booth for somebody who was looked for, if it is free and a vote is running. */
   onBooth: (() => void) | null
@@ -129,6 +134,7 @@ type FoundProps = {
 function Found({
   one: { name, way, isOnline, thisVote, isFew, isVoteless, cancelsAdvance },
   mayRecord,
+  beside,
   hasBooth,
   onBooth,
   onUndo,
@@ -146,6 +152,7 @@ function Found({
         <bdi>{name}</bdi>
         {isVoteless && <span class="badge plain">{t('door.voteless')}</span>}
         {isOnline && <span class="badge plain">{t('door.online')}</span>}
+        {beside}
         {(way ?? cancelsAdvance) && (
           <button type="button" class="link" aria-disabled={!onUndo} onClick={() => setUndoing(true)}>
             {t('door.mistake')}

@@ -3,13 +3,11 @@ import { useEffect, useState } from 'preact/hooks'
 import { needsQuorum } from '../../ballot/shares.tsx'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
-import { request } from '../../kit/request.ts'
-import { pagePath } from '../../live/addresses.ts'
 import { useKept, useNow, useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
 import { isUnderWay, type State } from '../../live/state.ts'
 import { GuestButtons } from '../hall/guests.tsx'
-import { useFetched } from '../desk/fetched.ts'
+import { useApologies } from '../desk/apologies.ts'
 import { t } from './texts.ts'
 
 /** Somebody who is `online` has their page open, and counts as present wherever they are. */
@@ -51,12 +49,9 @@ export function useSeating(state: State): Seating {
   const isConnected = state.phase.type === 'in'
   const isPending = meeting?.state === 'pending'
   const [ticks, keepTicks] = useKept('table.ticks', noTicks)
-  const [saved, setSaved] = useState({ times: 0, hasFailed: false })
-  const [isSaving, setSaving] = useState(false)
   const [resultAtArrival, setResultAtArrival] = useState<Readonly<Record<number, number | undefined>>>({})
   const now = useNow(refreshMs)
-  const apologies = useFetched('apologies', isConnected ? `${now} ${saved.times}` : null)
-  useEffect(() => setSaving(false), [apologies])
+  const { apologies, isSaving, hasFailed, storeApology } = useApologies(isConnected ? now : null)
   useEffect(() => {
     if (!isConnected) return
     const timer = setTimeout(() => client.askDoor({ search: '' }), 50)
@@ -78,13 +73,6 @@ export function useSeating(state: State): Seating {
     }
   })
 
-  async function storeApology(member: number, isSent: boolean): Promise<void> {
-    setSaving(true)
-    const body = new URLSearchParams({ member: String(member), sent: isSent ? 'yes' : 'no' })
-    const answer = await request(`${pagePath}/apologies`, { method: 'POST', body }).catch(() => null)
-    setSaved(({ times }) => ({ times: times + 1, hasFailed: !answer?.ok }))
-  }
-
   /** Before the opening it goes round from present to absent to apologies. After it, whoever is away comes in. */
   function toggle({ id, mark }: Seat, wasMistake = false): void {
     if (mark === 'absent' && isPending) return void storeApology(id, true)
@@ -105,7 +93,7 @@ export function useSeating(state: State): Seating {
       isCheckedIn === (mark === 'present') ? [] : [checkIn(id, !isCheckedIn)],
     ),
     isBusy: isConnected && (!apologies || !hall.door || isSaving || isUnderWay(state, 'checkin')),
-    hasFailed: saved.hasFailed,
+    hasFailed,
     overruled: isPending ? [] : seats.filter(({ id, isCheckedIn }) => isCheckedIn && ticks[id] === false),
     forgetTicks: () => keepTicks(noTicks),
     toggle,

@@ -84,9 +84,13 @@ export function MemberPage({ state, connection, settings, Talk }: Common & { sta
     show('now')
     focusBallot()
   }
+  // In a low window the header makes way, unless it tells of a lost connection.
+  const isBallotFirst = poll !== null && tab === 'now' && state.phase.type === 'in'
   const backToVote = isToVote ? <MainButton label={t('toVote')} onPress={toVote} /> : null
   return (
-    <div class={`member${hasSide ? ' with-side' : ''}${tab === 'talk' && !sheet ? ' talking' : ''}`}>
+    <div
+      class={`member${hasSide ? ' with-side' : ''}${tab === 'talk' && !sheet ? ' talking' : ''}${isBallotFirst ? ' ballot-first' : ''}`}
+    >
       <MemberHeader association={state.details.association} title={meeting?.name}>
         <p class="who" dir="auto">
           <span>{state.isGuest ? t('who.guest', { name: you?.name ?? '' }) : you?.name}</span>{' '}

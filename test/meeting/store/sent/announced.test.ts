@@ -262,10 +262,11 @@ const ordinaryCourse = {
       await decide('Fee', 'side', carried, { question: 'Close it?', text: 'The debate is closed.' })
       return 'The debate is closed.'
     },
+    ['A break?: Added in the meeting'],
   ],
 }
 
-for (const [name, [items, hold]] of Object.entries(ordinaryCourse))
+for (const [name, [items, hold, marks = []]] of Object.entries(ordinaryCourse))
   test(`no difference: ${name}`, async () => {
     await meeting.call(items)
     await print()
@@ -273,7 +274,7 @@ for (const [name, [items, hold]] of Object.entries(ordinaryCourse))
     const lastWords = await hold()
     const { told, notes, facts, short, text } = await finish()
     assert.equal(facts.polls.at(-1).decision.text, lastWords)
-    assert.deepEqual([told, notes], [[], []])
+    assert.deepEqual([told, notes], [[], marks])
     assert.doesNotMatch(short + text, /announced|that was sent/)
   })
 

@@ -115,7 +115,9 @@ export class WordedMeeting extends RealMeeting {
     const { result, agenda } = this.state
     const { text } = wordsBelow(result, agenda)
     this.allowOnly(wordings, 'ballot', [result.question, text, ...result.answers].join(' | '))
-    if (new Set(amountsIn(text)).size < amountsIn(text).length) this.faults.push(`twice on a ballot: ${text}`)
+    // In a choice, each wording follows the name of its answer.
+    if (terms.kind === 'motion' && new Set(amountsIn(text)).size < amountsIn(text).length)
+      this.faults.push(`twice on a ballot: ${text}`)
   }
 
   async vote(id: number, isCarried: boolean, typed = {}): Promise<void> {
@@ -129,7 +131,7 @@ export class WordedMeeting extends RealMeeting {
     const terms = jointTerms(this.state, this.at(id), kind)
     const { items } = terms
     const declared =
-      kind === 'motion' ? { result: 'carried' } : { result: 'elected', winners: [items.length - 1] }
+      kind === 'motion' ? { result: 'carried' } : { result: 'chosen', winners: [items.length - 1] }
     await this.#decide(
       terms,
       declared,

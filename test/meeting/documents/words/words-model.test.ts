@@ -2,7 +2,10 @@
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { choicesOf } from '../../../../src/meeting/documents/short/extract.ts'
 import { wordingOf } from '../../../../src/meeting/parts/agenda/standing/wording.ts'
+import { ancestorsOf } from '../../../../src/meeting/parts/agenda/tree.ts'
+import type { Item } from '../../../../src/page/client/live/assembly/items.ts'
 import { decisionsShown } from '../../../../src/page/client/proceedings/decisions.ts'
 import { decisionsOf } from '../../../support/decisions.ts'
 import { openMailingClub } from '../../../support/mailing-club.ts'
@@ -53,9 +56,13 @@ const divide: Course = async (meeting, id, random) => {
   for (const part of parts) for (const course of [debate, settle]) await course(meeting, part, random)
 }
 
+/** These take turns, so that a few rounds have them all. */
+const waysToCounter = ['choice', 'rivalFirst', 'rejected', 'withdrawn']
+let countered = 0
+
 const counter: Course = async (meeting, id, random) => {
   const rival = await meeting.counter(id, random.chance(0.3))
-  const way = random.pick(['choice', 'rivalFirst', 'rejected', 'withdrawn'])
+  const way = waysToCounter[countered++ % waysToCounter.length]
   if (way === 'choice') return await meeting.voteJointly(id, 'choice')
   if (way === 'rivalFirst') return await meeting.vote(rival, true)
   await (way === 'rejected' ? meeting.vote(id, false) : meeting.press(id, 'do.withdraw'))
@@ -93,12 +100,13 @@ async function readMail({ id }: WordedMeeting): Promise<string> {
 
 /** What each outlet says of the decisions that were carried. */
 async function finishAndRead(meeting: WordedMeeting) {
-  const { short, vote } = await meeting.finish()
+  const { short, vote, facts } = await meeting.finish()
+  const choices = choicesOf(facts).map(({ id }) => id)
   const carried = [...meeting.carried].map((id) => meeting.at(id))
   const full = (await vote.minutes('minutes.txt')).text.split('\n')
-  const query = carried
-    .map(({ id, parent, relation }) => `item=${relation === 'rival' ? parent : id}`)
-    .join('&')
+  const extractedWith = (item: Item): Item =>
+    [item, ...ancestorsOf(meeting.state.agenda, item)].find((one) => choices.includes(one.id))
+  const query = carried.map((item) => `item=${extractedWith(item).id}`).join('&')
   const extract = query && JSON.parse((await vote.minutes(`minutes.extract.json?${query}`)).text).extract.text
   const listed = (await decisionsOf(club)).filter(
     (one) => one.meeting === meeting.id && ['carried', 'chosen'].includes(one.verdict),
@@ -119,7 +127,7 @@ async function finishAndRead(meeting: WordedMeeting) {
 }
 
 /** These say that their words are not the resolved ones. */
-const labelledQuotations = /on the agenda: [^)\n]*|“[^”]*”/gi
+const labelledQuotations = /Put forward: .*|on the agenda: [^)\n]*|“[^”]*”/gi
 
 async function checkOutlets(meeting: WordedMeeting): Promise<void> {
   const { faults, carried, wordings, amendments, slips } = meeting

@@ -29,9 +29,11 @@ export function PrintBallots({ state: { assembly }, item, terms, isSaved }: Prop
       marking,
     ]),
   )
+  const isOutdated = printed !== '' && printed !== version
+  if (!isSaved && !isOutdated) return null
   return (
     <p>
-      {printed !== '' && printed !== version && <b>{t('ballots.changed')} </b>}
+      {isOutdated && <b>{t('ballots.changed')} </b>}
       {isSaved ? (
         <a
           class="link"

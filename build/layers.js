@@ -165,7 +165,7 @@ export const boundaries = [
       'meeting/voting/{ancestors,item-terms}.ts',
       'meeting/parts/ballot/{blind,check,published,root,sealed,texts}.ts',
       'meeting/voting/{data,declaration,marks,needed,parts,ranked-count,ranks,reasons,repeat,verdict}.ts',
-      'meeting/voting/{answer-roles,item-kinds,majority-doubt,reason-words,seats,uncontested,usual-rules,words}.ts',
+      'meeting/voting/{answer-roles,item-kinds,motion-majorities,reason-words,seats,uncontested,usual-rules,words}.ts',
       'meeting/incidents/{kinds,words}.ts',
       'meeting/voting/{phase-kinds,proxy-limits,term-kinds,term-words}.ts',
       'meeting/long/participation/nomination-words.ts',

@@ -364,6 +364,7 @@ const migrations: Migrations = {
   alter table plenum.attendance add is_gone boolean not null default false`,
   // When the database last refused to store a vote. It is null once that outage is recorded.
   157: 'alter table plenum.long_clock add refused_at timestamptz',
+  158: 'alter table plenum.poll add is_majority_chosen boolean',
 }
 
 const site: ForeignTables = {

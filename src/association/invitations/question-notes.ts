@@ -1,10 +1,12 @@
-// Says in an invitation what each motion of a long vote needs to carry, and who stands in each election.
+// Says in an invitation what each motion needs to carry, and who stands in each election.
 import type { ISql } from 'postgres'
 import { type Majority, neededOf } from '../../counting/majority.ts'
 import {
   countElectors,
   namesOn,
+  ofAll,
   type Question,
+  readPreparedMajorities,
   readStandingNames,
   readVote,
   shownQuestion,
@@ -22,11 +24,18 @@ function partText(part: Part, of: number, p: PostTexts): string {
     base,
     by = 'heads',
   } = part
-  if (by === 'heads' && of > 0 && (base === 'entitled' || base === 'present'))
-    return p('needs.count', { n: neededOf(of, part), of })
+  if (by === 'heads' && of > 0 && base === 'entitled') return p('needs.count', { n: neededOf(of, part), of })
   if (by === 'heads' && base === 'decided' && !atLeast && top * 2 === bottom) return p('needs.simple')
   const share = (top * 100) % bottom === 0 ? p.percent(top / bottom) : `${top}/${bottom}`
   return p('needs.part', { share, base, by, bound: top === bottom ? 'all' : atLeast ? 'atLeast' : 'above' })
+}
+
+function majorityText(majority: Majority, of: number, p: PostTexts): string {
+  const { and, minimum } = majority
+  const parts = [majority, and, minimum && { ...minimum, base: 'entitled' as const }].flatMap((one) =>
+    one ? partText(one, of, p) : [],
+  )
+  return p('needs', { what: p.list(parts) })
 }
 
 /** Names such as "Berg, Ada" would run together in a list with commas. */
@@ -48,13 +57,10 @@ function electionText({ terms, isClosed }: Question, p: PostTexts): string {
 
 function needsText(vote: Vote, question: Question, of: number, p: PostTexts): string {
   const { terms: draft } = question
-  const { majority } = shownQuestion(question, vote.terms, vote.rules)
+  const majority = ofAll(shownQuestion(question, vote.terms, vote.rules).majority)
   if (draft.election) return electionText(question, p)
   if (draft.kind !== 'motion' || !majority) return ''
-  const { and, minimum, leastCast, quorum, sharesQuorum } = majority
-  const parts = [majority, and, minimum && { ...minimum, base: 'entitled' as const }].flatMap((one) =>
-    one ? partText(one, of, p) : [],
-  )
+  const { leastCast, quorum, sharesQuorum } = majority
   const quorums = [
     vote.terms.turnout,
     leastCast,
@@ -66,7 +72,7 @@ function needsText(vote: Vote, question: Question, of: number, p: PostTexts): st
       return p('needs.persons', { n: Math.min(one.persons, draft.class?.members.length ?? Infinity) })
     return partText({ ...('need' in one ? one : { need: one }), atLeast: true, base: 'entitled' }, of, p)
   })
-  const needs = p('needs', { what: p.list(parts) })
+  const needs = majorityText(majority, of, p)
   return quorums.length === 0 ? needs : `${needs} ${p('needs.quorum', { what: p.list(quorums) })}`
 }
 
@@ -76,9 +82,14 @@ export async function readQuestionNotes(sql: ISql, notice: Notice): Promise<Map<
   const p = postTextsIn(notice.language)
   if (!vote) {
     const standing = await readStandingNames(sql, notice.id)
-    return new Map(
-      Array.from(standing, ([item, names]) => [item, p('standing', { names: namesText(names, p) })]),
-    )
+    const prepared = await readPreparedMajorities(sql, notice.id)
+    return new Map([
+      ...Array.from(prepared, ([item, majority]) => [item, majorityText(majority, 0, p)] as const),
+      ...Array.from(
+        standing,
+        ([item, names]) => [item, p('standing', { names: namesText(names, p) })] as const,
+      ),
+    ])
   }
   // The voters of a vote that opens later can still change.
   const isSettled = notice.start <= new Date() && (vote.isFixed || notice.vote?.isDraft)

@@ -97,7 +97,7 @@ async function meetingBody(
   occasion: Occasion,
   base: string,
 ): Promise<Body> {
-  const notes = notice.agenda.some((item) => item.isElection) ? await readQuestionNotes(sql, notice) : null
+  const notes = await readQuestionNotes(sql, notice)
   const [t, f] = [textsIn(notice.language), formTextsIn(notice.language)]
   const [join, own] = [linkOf(base, notice.id, holder.key), documentsOf(base, notice, holder)]
   const { title, call, agenda } = notice
@@ -119,7 +119,7 @@ async function meetingBody(
       agenda.flatMap((item) => [
         itemLine(item),
         ...itemTexts(item, t).map((text) => indented(text)),
-        indented(notes?.get(item.id) ?? ''),
+        indented(notes.get(item.id) ?? ''),
       ]),
     ),
     papersOf(notice, own, occasion, t),

@@ -205,6 +205,8 @@ export type QuestionTerms = PutWords & {
   hallTotals?: boolean
   /** Set if the question allows for phones that sleep and servers that fail (docs/clients/plenum-v1.md, Sleeping phones). */
   awaitsSleepers?: true
+  /** Whether a person was asked for the majority. With either value, no title suggests one. */
+  isMajorityChosen?: boolean
   /** Set with the `manner` `declared`. */
   declared?: Declaration
   /** The people whom a motion elects if it is carried: en bloc, or by acclamation if the `manner` is `assent`. */

@@ -5,7 +5,7 @@ import type { QuestionDraft } from '../model/question.ts'
 import { refuse } from '../model/rejections.ts'
 import { termsSettingOf } from '../parts/agenda/desk-data.ts'
 import { itemsPut } from '../parts/agenda/put-purpose.ts'
-import { termsFor } from '../voting/item-terms.ts'
+import { settingFor, termsFor } from '../voting/item-terms.ts'
 import { MajorityChoice } from './rules.ts'
 
 /** A question with a purpose that names no majority has that of its items. Rivals need what they would need as motions. */
@@ -13,7 +13,7 @@ export function withItemsMajority(assembly: Assembly, draft: QuestionDraft): Que
   const { agenda } = assembly.parts
   const [first] = itemsPut(agenda, draft)
   if (!first || draft.majority !== null) return draft
-  const { majority } = termsFor(agenda, first, termsSettingOf(assembly))
+  const { majority } = termsFor(agenda, first, settingFor(draft, termsSettingOf(assembly)))
   if (!majority) return draft.purpose === 'choice' ? { ...draft, majority: 'ordinary' } : draft
   // A draft is stored unchecked.
   const read = v.safeParse(MajorityChoice, majority)

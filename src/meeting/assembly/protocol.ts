@@ -179,6 +179,7 @@ export const AnywayFields = v.object({
 export const PurposeField = v.object({
   purpose: v.exactOptional(v.picklist(purposes, invalid('purpose'))),
   isWorded: v.exactOptional(v.boolean(invalid('isWorded'))),
+  isMajorityChosen: v.exactOptional(v.boolean(invalid('isMajorityChosen'))),
 })
 
 export const SleepersField = v.object({

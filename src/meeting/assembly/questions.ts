@@ -143,6 +143,7 @@ function withAttendance(
     mode,
     repeats,
     ...(manner && { manner }),
+    ...(draft.isMajorityChosen !== undefined && { isMajorityChosen: draft.isMajorityChosen }),
   }
   const putting = {
     ...common,

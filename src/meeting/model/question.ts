@@ -16,6 +16,7 @@ export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes'> & {
   /** Whether the chair was asked to word the motion from its clauses or amendments. */
   isWorded?: boolean
   awaitsSleepers?: boolean
+  isMajorityChosen?: boolean
   anyway: boolean
   fewAgree?: boolean
   advanceKnown?: boolean

@@ -665,6 +665,7 @@ export const invalidFields: Readonly<Record<string, string>> = {
   advanceKnown: '`newpoll`',
   isWorded: '`newpoll`',
   awaitsSleepers: '`newpoll`',
+  isMajorityChosen: '`newpoll`',
   online: '`door`',
   election:
     '`newpoll`: `method`, `seats`, `unranked`, `leastCast` or `by` is invalid, `by` contradicts the majority, `reopen` or `dropsLast` does not suit the method, or `election` and `kind` do not match',

@@ -146,10 +146,11 @@ export async function readOwnedItems(sql: ISql, member: number): Promise<OpenIte
 async function withMajorityUsed(sql: ISql, matter: LeftOpen): Promise<LeftOpen> {
   const { item } = matter
   const poll = item.decidedBy
-  if (keptOpenAs(item) !== 'reading' || poll === undefined || item.draft?.['majority']) return matter
+  if (keptOpenAs(item) !== 'reading' || poll === undefined) return matter
   const [special] = await sql<{ majority: unknown }[]>`
     select o.majority from plenum.poll o join plenum.assembly y using (meeting_id)
-    where o.id = ${poll} and o.majority not in ('null', y.rules #> '{majorities,ordinary}')`
+    where o.id = ${poll} and o.majority not in ('null', y.rules #> '{majorities,ordinary}')
+      and (o.is_majority_chosen or ${!item.draft?.['majority']})`
   return special ? { ...matter, majority: special.majority } : matter
 }
 

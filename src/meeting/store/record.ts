@@ -292,8 +292,9 @@ async function readLines(
 }
 
 type Decision = Exclude<RecordPoll['decision'], undefined>
-type StoredDecision = Omit<Decision, 'election' | 'manner' | 'bloc' | keyof PutWords> &
+type StoredDecision = Omit<Decision, 'election' | 'manner' | 'bloc' | 'isMajorityChosen' | keyof PutWords> &
   StoredWords & {
+    isMajorityChosen: boolean | null
     bloc: string[] | null
     election: Election | null
     manner: Manner | null
@@ -310,12 +311,14 @@ const decisionFrom = ({
   items,
   purpose,
   subjects,
+  isMajorityChosen,
   ...decision
 }: StoredDecision): Decision => ({
   ...decision,
   outcome: decision.outcome && shownOutcome(decision.outcome),
   ...(election && { election }),
   ...(manner && { manner }),
+  ...(isMajorityChosen !== null && { isMajorityChosen }),
   ...(bloc && { bloc: bloc.map(withoutDirections) }),
   ...wordsIn({
     purpose,
@@ -351,7 +354,7 @@ export async function readPolls(sql: ISql, meeting: number, after: number): Prom
       case when o.number is not null then json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode,
         'roles', o.roles, 'majority', o.majority, 'census', o.census, 'outcome', o.outcome,
         'election', o.election, 'manner', o.manner, 'bloc', o.bloc, 'text', o.text, 'wordings', o.wordings, 'items', o.items,
-        'correction', o.correction, 'purpose', o.purpose, 'subjects', o.subjects) end decision
+        'correction', o.correction, 'purpose', o.purpose, 'subjects', o.subjects, 'isMajorityChosen', o.is_majority_chosen) end decision
     from plenum.poll o left join membership_member p on p.user_id = o.opened_by
     where o.meeting_id = ${meeting} and o.id > ${after} order by o.id limit ${page.polls}`
   return rows.map(({ opened_by: id, opener: name, choices, decision, annulled, ...poll }) => ({

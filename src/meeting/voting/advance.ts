@@ -52,6 +52,7 @@ export type Putting = Pick<
   | 'barred'
   | 'census'
   | 'purpose'
+  | 'isMajorityChosen'
 > & {
   chosen: Draft & { advanceKnown?: boolean }
   isOnClause?: boolean
@@ -79,10 +80,10 @@ function fitOf(
   if (isSecretBallot(putting)) return 'secret'
   if (manner === 'assent' || manner === 'declared') return 'uncounted'
   const now = wordingOf({ ...item, papers, draft: chosen }, rules).asked
-  // The terms allow a second vote by another majority. An election that named no measure leaves that to the chair.
+  // The terms allow another majority, if the chair states it or repeats the vote. An election that named no measure leaves that to the chair.
   if (asked.needs)
     now.needs =
-      repeats === null && !putting.lacksInherited
+      repeats === null && !putting.lacksInherited && putting.isMajorityChosen === undefined
         ? { ...now.needs, by: asked.needs.by && now.needs.by }
         : asked.needs
   // Members who were asked no question of its own have answered the motion's words alone.

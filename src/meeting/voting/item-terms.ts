@@ -62,6 +62,20 @@ export function inheritedTerms(
 export const termsFor = (items: readonly PreparedItem[], item: PreparedItem, setting: TermsSetting): Draft =>
   nearestOf([...settingsOn(item, setting), inheritedTerms(items, item, setting)])
 
+/** A title suggests no majority where the rules seem to have none. */
+export const withoutGuesses = (setting?: Partial<TermsSetting>): TermsSetting => ({
+  ...setting,
+  majorities: {},
+})
+
+/** A title's guess holds only for a question whose sender leaves the majority to no person. */
+export const settingFor = (question: { isMajorityChosen?: boolean }, setting: TermsSetting): TermsSetting =>
+  question.isMajorityChosen === undefined ? setting : withoutGuesses(setting)
+
+/** The majority that a person or a program has chosen for an item, or for one above it. */
+export const storedMajority = (items: readonly PreparedItem[], item: PreparedItem): unknown =>
+  termsFor(items, item, withoutGuesses())['majority'] ?? null
+
 /** An item's prepared question with the terms that it inherits. It is the stored one if it inherits none. */
 export function draftFor(
   items: readonly PreparedItem[],

@@ -105,6 +105,7 @@ export const termsOf = (question: QuestionTerms): QuestionTerms => {
     ...(question.manner && { manner: question.manner }),
     ...(question.hallTotals !== undefined && { hallTotals: question.hallTotals }),
     ...(question.awaitsSleepers && { awaitsSleepers: true }),
+    ...(question.isMajorityChosen !== undefined && { isMajorityChosen: question.isMajorityChosen }),
     ...wordsIn(question),
     ...(question.bloc && { bloc: question.bloc }),
     ...(question.office && { office: question.office }),

@@ -11,6 +11,7 @@ import { answerText } from '../minutes/verdict.ts'
 import type { Vote } from '../minutes/votes.ts'
 import { capitalised } from '../warnings/sentences.ts'
 import type { DecisionWording } from './texts.ts'
+import { majoritiesForMotions, resolvesWords } from '../../voting/motion-majorities.ts'
 
 type Count = number | string | null | undefined
 
@@ -25,9 +26,21 @@ const isMoreThanHalf = (majority: Majority): boolean =>
 export const isSimpleMajority = (majority: Majority): boolean =>
   isMoreThanHalf(majority) && majority.base === 'decided'
 
+/** A chair's choice is named if it is a special majority, or if two thirds would have turned the outcome. */
+function isChoiceNotable({ decision }: MinutesPoll, { facts }: DecisionWording): boolean {
+  const { majorities } = facts.rules
+  if (decision?.isMajorityChosen === undefined || !decision.outcome || !resolvesWords(decision)) return false
+  if (!isDeepStrictEqual(decision.majority, majorities.ordinary)) return true
+  const { carried, yes, no, thresholds = [] } = decision.outcome
+  const isNarrow = yes < no * 2 || thresholds.some((one) => Number(one.yes) * 3 < Number(one.of) * 2)
+  return carried === true && isNarrow && majoritiesForMotions(majorities).length > 1
+}
+
 /** More than half, of whatever base, needs no mention as long as it gives what a reader expects from the figures. */
-function unusualMajority({ decision }: MinutesPoll, { facts }: DecisionWording): Majority | null {
-  const { majority, outcome, kind } = decision ?? {}
+function unusualMajority(poll: MinutesPoll, wording: DecisionWording): Majority | null {
+  const { facts } = wording
+  const { majority, outcome, kind } = poll.decision ?? {}
+  if (majority && isChoiceNotable(poll, wording)) return majority
   if (!majority || !outcome || isSimpleMajority(majority)) return null
   // The remarks have each threshold with its figures.
   if (outcome.thresholds && isDeepStrictEqual(majority, facts.rules.majorities.ordinary)) return null
@@ -39,10 +52,11 @@ function unusualMajority({ decision }: MinutesPoll, { facts }: DecisionWording):
 
 /** Such a majority has a name that everybody knows. */
 const hasName = (majority: Majority): boolean =>
-  isPlain(majority) &&
-  majority.base === 'decided' &&
-  majority.atLeast &&
-  ['twoThirds', 'threeQuarters'].includes(spokenPart(majority.need))
+  isSimpleMajority(majority) ||
+  (isPlain(majority) &&
+    majority.base === 'decided' &&
+    majority.atLeast &&
+    ['twoThirds', 'threeQuarters'].includes(spokenPart(majority.need)))
 
 /** The sentences on a majority that is too intricate for the line of figures. */
 export function majorityRemarks({ poll }: Vote, wording: DecisionWording): string[] {
@@ -172,6 +186,7 @@ export function figuresText({ poll }: Vote, wording: DecisionWording): string {
   const majority = unusualMajority(poll, wording)
   if (!majority || !hasName(majority)) return figures
   const part = spokenPart(majority.need)
+  if (part === 'half') return figures && wording.figureTexts('needingSimple', { figures })
   if (figures !== '') return wording.figureTexts('needing', { figures, part })
   return outcome.assent || outcome.declared?.result === 'accepted'
     ? ''

@@ -1,5 +1,6 @@
 import type { CountChange } from '../../voting/data.ts'
 import type { ActKind } from './kinds.ts'
+import type { Majority } from '../../assembly/data.ts'
 
 /** What an officer did. Members can download it, so it holds no choice, hidden subtotal, address, key or ballot's time. */
 export type Act = {
@@ -63,4 +64,6 @@ export type IncidentIds = Pick<FoundAct, 'byId' | 'items' | 'wasMember' | 'ticke
   isOfFloor?: true
   /** The desk has asked the chair for these words, as no program can compose them. */
   isWorded?: true
+  /** The chair was asked for the majority, and has chosen another than this. */
+  preparedMajority?: Majority
 }

@@ -6,6 +6,7 @@ import type { MinutesFacts, MinutesPoll } from '../facts.ts'
 import { postalCountIn } from '../postal.ts'
 import type { Act, FoundAct, IncidentIds } from './data.ts'
 import type { ActKind } from './kinds.ts'
+import { hasSameOutcomeUnder } from './same-outcome.ts'
 
 type Of<Type extends IncidentType> = Extract<Incident, { type: Type }>
 
@@ -126,7 +127,9 @@ const finders: { readonly [Type in IncidentType]?: Finder<Type> } = {
   copied: ({ fate }) => [{ kind: 'copied', fate }],
   changed: changedPart,
   itemChanged: ({ how }) => (how === 'added' ? [{ kind: 'added' }] : []),
-  putDiffers: ({ what, ...change }, _, { isOfFloor, isWorded }) => {
+  putDiffers: ({ what, ...change }, { polls }, { isOfFloor, isWorded, preparedMajority }) => {
+    const poll = polls.find(({ decision }) => decision?.number === change.number)
+    if (preparedMajority && poll && hasSameOutcomeUnder(preparedMajority, poll)) return []
     if (isOfFloor || (what === 'words' && isSlip(change))) return []
     return isWorded ? [{ kind: 'worded' }] : [{ kind: what === 'majority' ? 'terms' : what }]
   },
@@ -218,7 +221,7 @@ function scopeOf(
 }
 
 export function actsOfIncident(incident: Incident, facts: Meeting, setting: IncidentSetting): FoundAct[] {
-  const { shares: _, items: __, isWorded: ___, byId, ...when } = setting
+  const { shares: _, items: __, isWorded: ___, preparedMajority: _prepared, byId, ...when } = setting
   const { by, reason } = incident as Pick<Act, 'by' | 'reason'>
   const find = finders[incident.type] as Finder<IncidentType> | undefined
   const found = find?.(incident, facts, setting) ?? []

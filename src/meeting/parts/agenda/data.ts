@@ -180,7 +180,10 @@ export type Count = {
 }
 
 /** An item update: all visible fields at first, then only the changed ones. */
-export type ItemNews = { id: number } & Partial<ItemData & DeskData>
+export type ItemNews = { id: number } & Partial<ItemData & DeskData> & {
+    /** It comes with a `draft` whose majority only a title suggests: the one that somebody has chosen, or null. */
+    storedMajority?: unknown
+  }
 
 /** The `agenda` event has all items on joining, and later the changed ones. `order` is included when it changes. */
 export type AgendaData = { items: readonly ItemNews[]; order?: readonly number[] }

@@ -3,7 +3,7 @@
 import type { Assembly } from '../../model/assembly.ts'
 import type { Fact } from '../../model/facts.ts'
 import type { DeskData, ItemNews } from './data.ts'
-import { draftFor, type TermsSetting } from '../../voting/item-terms.ts'
+import { draftFor, storedMajority, type TermsSetting } from '../../voting/item-terms.ts'
 import { deskData } from './items.ts'
 import { ancestorsOf } from './tree.ts'
 import type { Agenda, Changed, Item } from './types.ts'
@@ -16,15 +16,17 @@ export const termsSettingOf = ({ rules, parts }: Prepared): TermsSetting => ({
 })
 
 /** It lacks `inherits`, because a program that saves it back lifts a term by leaving that out. */
-function deskDraft(assembly: Prepared, item: Item): DeskData['draft'] {
+function deskDraft(assembly: Prepared, item: Item): Pick<DeskData & ItemNews, 'draft' | 'storedMajority'> {
   const draft = draftFor(assembly.parts.agenda, item, termsSettingOf(assembly))
-  if (!draft) return null
+  if (!draft) return { draft }
   const { inherits: _, ...terms } = draft
-  return terms
+  const stored = storedMajority(assembly.parts.agenda, item)
+  const isGuessed = item.kind !== 'election' && Boolean(terms['majority']) && terms['majority'] !== stored
+  return { draft: terms, ...(isGuessed && { storedMajority: stored }) }
 }
 
 export const deskItems = (assembly: Prepared): DeskData[] =>
-  assembly.parts.agenda.map((item) => ({ ...deskData(item), draft: deskDraft(assembly, item) }))
+  assembly.parts.agenda.map((item) => ({ ...deskData(item), ...deskDraft(assembly, item) }))
 
 const changesTerms = (news: ItemNews): boolean =>
   ['draft', 'title', 'kind', 'parent'].some((field) => field in news)
@@ -39,7 +41,7 @@ export function deskNews(assembly: Prepared, { shown, forDesk }: Changed): ItemN
     const inherits =
       item.parent !== null && [item, ...ancestorsOf(agenda, item)].some(({ id }) => sources.has(id))
     if (!isMoved && !inherits && !(own && 'draft' in own)) return own ?? []
-    return { ...own, id: item.id, draft: deskDraft(assembly, item) }
+    return { ...own, id: item.id, ...deskDraft(assembly, item) }
   })
 }
 

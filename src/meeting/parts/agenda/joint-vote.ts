@@ -12,27 +12,36 @@ import { canBeJoined, differsFrom, jointWords } from './joint-words.ts'
 import { termsSettingOf } from './desk-data.ts'
 import { standing } from './outcome.ts'
 import { clausesOf } from './standing/relations.ts'
-import { termsFor } from '../../voting/item-terms.ts'
+import { settingFor, storedMajority, termsFor } from '../../voting/item-terms.ts'
 import { descendantsOf } from './tree.ts'
 import type { Item } from './types.ts'
 
 type JointDraft = QuestionDraft & { answers: readonly string[] }
 type Setting = Pick<Assembly, 'parts' | 'rules' | 'advance'>
 
+const spelledOut = ({ rules }: Setting, majority: unknown): unknown =>
+  typeof majority === 'string' ? rules.majorities[majority] : (majority ?? rules.majorities['ordinary'])
+
+/** A person's answer holds for all items that were prepared with the same majority as the first. */
+function hasOtherMajority(assembly: Setting, prepared: unknown, draft: QuestionDraft): boolean {
+  const { agenda } = assembly.parts
+  const differs = (other: unknown): boolean =>
+    !isDeepStrictEqual(spelledOut(assembly, prepared), spelledOut(assembly, other))
+  const first = draft.isMajorityChosen && itemOf(agenda, draft.items?.[0] ?? null)
+  return first ? differs(storedMajority(agenda, first)) : Boolean(prepared) && differs(draft.majority)
+}
+
 /** Whether this vote would pass over the majority, the secrecy or the voters that were prepared for an item. */
 export function hasOtherTerms(assembly: Setting, item: Item, draft: QuestionDraft): boolean {
-  const { rules, parts } = assembly
-  const setting = termsSettingOf(assembly)
+  const { parts } = assembly
+  const setting = settingFor(draft, termsSettingOf(assembly))
   const prepared = draft.purpose ? { ...item.draft, ...termsFor(parts.agenda, item, setting) } : item.draft
   if (!prepared) return false
-  const spelledOut = (majority: unknown): unknown =>
-    typeof majority === 'string' ? rules.majorities[majority] : majority
   const { majority, barred, class: voters, kind = 'motion' } = prepared
   return (
     kind !== 'motion' ||
     (isSecretBallot(prepared) && !isSecretBallot(draft)) ||
-    (Boolean(majority) &&
-      !isDeepStrictEqual(spelledOut(majority), spelledOut(draft.majority ?? 'ordinary'))) ||
+    hasOtherMajority(assembly, majority, draft) ||
     (Array.isArray(barred) && barred.some((member: number) => !draft.barred.includes(member))) ||
     (Boolean(voters) && !isDeepStrictEqual(voters, draft.class))
   )

@@ -12,7 +12,7 @@ import {
   textBeforeCorrection,
   withCorrection,
 } from '../../voting/words.ts'
-import { termsFor } from '../../voting/item-terms.ts'
+import { settingFor, termsFor } from '../../voting/item-terms.ts'
 import { termsSettingOf } from './desk-data.ts'
 import { hasOtherTerms } from './joint-vote.ts'
 import { isOn, itemOf, noItem, putRefusal } from './items.ts'
@@ -93,7 +93,7 @@ function orderRefusal(agenda: Agenda, item: Item, all: readonly Item[]): Rejecti
 /** The whole must not resolve a clause on other terms than the clause's own, unless that has had its vote. */
 function clauseRefusal(assembly: Assembly, motion: Item, draft: QuestionDraft): Rejection | null {
   const { agenda } = assembly.parts
-  const termsOf = (item: Item): object => termsFor(agenda, item, termsSettingOf(assembly))
+  const termsOf = (item: Item): object => termsFor(agenda, item, settingFor(draft, termsSettingOf(assembly)))
   const clause = allClausesOf(agenda, motion).find(
     (one) =>
       isOn(one) &&

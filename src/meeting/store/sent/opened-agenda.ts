@@ -84,13 +84,14 @@ export async function compareWithOpened(
   const withdrawals = setting.withdrawals.map((one) => ({ ...one, member: null }))
   const lacksAnnounced = (): boolean =>
     putDifferences(put, { ...whole, withdrawals }).some(({ what }) => what === 'candidates')
-  for (const { isWorded, ...difference } of putDifferences(put, whole))
+  for (const { isWorded, preparedMajority, ...difference } of putDifferences(put, whole))
     await recordIncident(tx, meeting, {
       type: 'putDiffers',
       by: putBy,
       number: put.number,
       ...difference,
       ...(isWorded && { ids: { isWorded } }),
+      ...(preparedMajority && { ids: { preparedMajority } }),
       ...(difference.what === 'candidates' && !lacksAnnounced() && { ids: { isOfFloor: true } }),
     })
 }

@@ -26,7 +26,7 @@ import {
 import { isAmendment } from '../../parts/agenda/tree.ts'
 import type { Agenda, Item } from '../../parts/agenda/types.ts'
 import { isSameQuestion } from '../../voting/asked.ts'
-import { draftFor, isBarLeftToDesk } from '../../voting/item-terms.ts'
+import { draftFor, isBarLeftToDesk, settingFor } from '../../voting/item-terms.ts'
 import { namesOn } from '../../voting/marks.ts'
 import { majorityFor } from '../../voting/needed.ts'
 import { isUncontested } from '../../voting/uncontested.ts'
@@ -34,6 +34,7 @@ import { isProposal, proposedText, textBeforeCorrection } from '../../voting/wor
 import { differenceTexts, fullTitleOf, isSecret } from './differences.ts'
 import { type Aspect, itemDifferences, type Offer } from './item-differences.ts'
 import { leftByMeeting, type LeftItem, type OpenedItem, openedMotionAbove } from './left-by-meeting.ts'
+import { resolvesWords } from '../../voting/motion-majorities.ts'
 
 export const incidentTextsIn = catalogue('incidents', english)
 
@@ -56,6 +57,7 @@ export type Setting = Readonly<{
 
 type Difference = Pick<Extract<Happening, { type: 'putDiffers' }>, 'what' | 'before' | 'after'> & {
   isWorded?: true
+  preparedMajority?: Majority
 }
 
 const ifValid = <Schema extends v.GenericSchema>(schema: Schema) => v.fallback(v.optional(schema), undefined)
@@ -129,7 +131,7 @@ function subjectsOf(
       const was = asOpened(is)
       if (!was) return []
       // An amendment can be accepted by its mover, whatever terms its motion has.
-      const draft = isAmendment(was) ? was.draft : draftFor(opened, was, rules)
+      const draft = isAmendment(was) ? was.draft : draftFor(opened, was, settingFor(put, rules))
       return { put, was, is, left, prepared: v.parse(PreparedFields, draft ?? {}) }
     })
 }
@@ -269,7 +271,8 @@ function majoritySides({ put, prepared, rules, language }: Comparison): Sides[] 
   const isUsualMotion = majority === null && kind === 'motion' && put.kind === 'motion' && !put.bloc
   if (!majority && !isUsualMotion) return []
   const planned = majorityFor(rules, { kind, majority: majority ?? null, ...(election && { election }) })
-  if (!planned) return []
+  const isLeftToChair = put.isMajorityChosen !== undefined && resolvesWords(put)
+  if (!planned || (isLeftToChair && isDeepStrictEqual(planned, rules.majorities['ordinary']))) return []
   const needed = (one: Majority | null): string =>
     incidentTextsIn(language)('putDiffers.need', {
       reach: one ? (one.atLeast ? 'atLeast' : 'above') : 'most',
@@ -279,12 +282,16 @@ function majoritySides({ put, prepared, rules, language }: Comparison): Sides[] 
     needed(planned) === needed(put.majority)
       ? differenceTexts(planned, put.majority, activityTextsIn(language))
       : [needed(planned), needed(put.majority)]
-  return sides('majority', [planned, put.majority], passages('majority', before, after))
+  return sides('majority', [planned, put.majority], {
+    ...passages('majority', before, after),
+    ...(isLeftToChair && { preparedMajority: planned }),
+  })
 }
 
 function countingSides(comparison: Comparison): Sides[] {
   const { put, prepared, language } = comparison
   const { election } = prepared
+  if (put.isMajorityChosen && resolvesWords(put)) return majoritySides(comparison)
   // Those who stand unopposed can be elected together, by a motion.
   if (isLaterRound(comparison) || (election && put.bloc && put.bloc.length <= election.seats)) return []
   if (!election || !put.election) return majoritySides(comparison)

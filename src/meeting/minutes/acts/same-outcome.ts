@@ -1,0 +1,19 @@
+import type { Majority } from '../../assembly/data.ts'
+import { countedIn } from '../../voting/census.ts'
+import { countsShares, hasSharesQuorum, quorumFor } from '../../voting/needed.ts'
+import { decisionOn } from '../../voting/outcome.ts'
+import { totalsOf } from '../../voting/totals-of-outcome.ts'
+import type { MinutesPoll } from '../facts.ts'
+
+/** Whether a vote's totals prove that it would have ended the same under another majority. */
+export function hasSameOutcomeUnder(majority: Majority, { decision, answers }: MinutesPoll): boolean {
+  const outcome = decision?.outcome
+  if (!decision || !outcome || outcome.declared || outcome.assent || outcome.tied) return false
+  const { census } = decision
+  const lacksShares = (countsShares(majority) || hasSharesQuorum(majority)) && !outcome.shares
+  if (lacksShares || census.shares?.perPaper || outcome.tally.includes(null)) return false
+  if (!quorumFor(majority, census, countedIn(census)).quorate) return false
+  const { terms, counts, electorate } = totalsOf({ ...decision, answers, majority }, outcome)
+  const { carried, winner } = decisionOn(terms, counts, electorate, 'deciding')
+  return carried === outcome.carried && (decision.kind === 'motion' || winner === outcome.winner)
+}

@@ -10,7 +10,7 @@ const deciding = [
   /^src\/association\/members\/(duplicates|match|report|rights|succession|table|twins)\.ts$/,
   /^src\/page\/client\/meeting\/desk\/(aftermath|agreement|division|joint|order|review)\.ts$/,
   /^src\/page\/client\/meeting\/table\/change\.ts$/,
-  /^src\/page\/client\/forms\/terms\/(contested|open-majority|terms)\.ts$/,
+  /^src\/page\/client\/forms\/terms\/(asked-majority|contested|proposed-ballot|terms|unanimity)\.ts$/,
   /^src\/page\/client\/forms\/prepare\/(own-draft|placing)\.ts$/,
   /^src\/page\/client\/live\/assembly\/items\.ts$/,
 ]

@@ -15,9 +15,32 @@ export const v1 = { protocols: ['plenum.v1'] }
 export const mainButton = (page: Page, name: string | RegExp): Locator =>
   button(page.locator('.desk-buttons'), name).and(page.locator('.desk-buttons > .main'))
 
-/** Presses the main button for each of these in turn. Fails if one is out of sight. */
+/** Answers "Which majority does it need?". Without a name it is the first, which is the ordinary one. */
+export async function chooseMajority(within: Page | Locator, name: string | RegExp = ''): Promise<void> {
+  const option = within.locator('.majority-question > label').filter({ hasText: name }).first()
+  await option.evaluate((label) => label.scrollIntoView({ block: 'center' }))
+  await press(option)
+}
+
+/** Unfolds the terms that a motion's review has as a sentence. */
+export async function changeTerms(page: Page): Promise<void> {
+  const change = page.locator('.terms-sentence > button')
+  await change.evaluate((link) => link.scrollIntoView({ block: 'center' }))
+  await press(change)
+}
+
+/**
+ * Presses the main button for each of these in turn. Fails if one is out of sight. Where the desk asks for a majority and
+ * has no answer yet, it chooses the prepared one, or else the ordinary one.
+ */
 export async function goOn(page: Page, ...names: (string | RegExp)[]): Promise<void> {
-  for (const name of names) await press(mainButton(page, name))
+  const unanswered = page.locator('.majority-question:visible:not(:has(:checked))')
+  for (const name of names) {
+    await mainButton(page, name).waitFor()
+    if ((await unanswered.count()) > 0)
+      await chooseMajority(page, (await unanswered.locator('.tag').allTextContents())[0])
+    await press(mainButton(page, name))
+  }
 }
 
 export async function confirm(page: Page, yes: string): Promise<void> {

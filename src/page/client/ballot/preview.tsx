@@ -4,10 +4,15 @@ import { Paper } from './paper.tsx'
 import { ClippedText } from './step.tsx'
 import { type Asked, howTo, needsSentence } from './terms.ts'
 
-type PreviewProps = { terms: Asked; rules?: Rules | undefined; text?: string | undefined }
+type PreviewProps = {
+  terms: Asked
+  rules?: Rules | undefined
+  text?: string | undefined
+  isMajorityOpen?: boolean
+}
 
 /** A ballot as members will get it. It cannot be marked. */
-export function PaperPreview({ terms, rules, text }: PreviewProps): JSX.Element {
+export function PaperPreview({ terms, rules, text, isMajorityOpen }: PreviewProps): JSX.Element {
   const { question, answers, election } = terms
   return (
     <div class="step vote compact">
@@ -16,7 +21,7 @@ export function PaperPreview({ terms, rules, text }: PreviewProps): JSX.Element 
       </p>
       {text && <ClippedText lines={2}>{text}</ClippedText>}
       <p class={election ? 'hint' : 'hint needs'}>
-        {election && howTo(election, answers.length)} {needsSentence(terms, rules)}
+        {election && howTo(election, answers.length)} {!isMajorityOpen && needsSentence(terms, rules)}
       </p>
       <fieldset disabled>
         <Paper name="preview" terms={terms} choice={null} onChoose={() => undefined} />

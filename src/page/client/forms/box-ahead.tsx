@@ -10,7 +10,7 @@ type Lead = Extract<keyof typeof english, `${'box' | 'always'}.${string}`>
 type Props = Readonly<{
   lead: Lead | Lead[]
   /** What the box depends on, if anything. */
-  when?: 'close' | 'otherOutcome' | 'unrepeated' | 'changed' | 'invited'
+  when?: 'close' | 'otherOutcome' | 'otherMajority' | 'unrepeated' | 'changed' | 'invited'
   n?: number
   values?: Values
 }>

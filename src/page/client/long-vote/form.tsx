@@ -3,7 +3,7 @@ import type { Choice } from '../../../meeting/assembly/data.ts'
 import { markedIn } from '../../../meeting/voting/marks.ts'
 import { noMarks, Paper } from '../ballot/paper.tsx'
 import { Link, MainButton } from '../ballot/step.tsx'
-import { howTo, needsSentence, toCorrect } from '../ballot/terms.ts'
+import { howTo, toCorrect } from '../ballot/terms.ts'
 import { t as voteText } from '../ballot/texts.ts'
 import { BallotCaveats, Reading, Terms, Times } from './about.tsx'
 import { answersIn, type Row, isPresiding } from './answers.ts'
@@ -14,6 +14,7 @@ import { t } from './texts.ts'
 import type { VoteProps } from './voting.tsx'
 import { Vacancies } from '../ballot/decided.tsx'
 import { Footer } from '../ballot/footer.tsx'
+import { statedNeeds } from './stated-needs.ts'
 
 type FormProps = VoteProps & {
   rows: readonly Row[]
@@ -78,7 +79,7 @@ function Ballot({ row, onMark }: BallotProps): JSX.Element {
       {row.isChanged && <p class="warning">{t('form.changed')}</p>}
       <Statements question={question} />
       <p class="hint" id={`how-${item}`}>
-        {election && howTo(election, answers.length)} {needsSentence(question)}
+        {election && howTo(election, answers.length)} {statedNeeds(question)}
       </p>
       {/* A browser must not keep the marks with the page's history: they may be secret. */}
       <form autocomplete="off" onSubmit={(event) => event.preventDefault()}>

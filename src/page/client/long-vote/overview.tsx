@@ -6,7 +6,7 @@ import type { Result } from '../live/protocol.ts'
 import { Decided, Vacancies } from '../ballot/decided.tsx'
 import { Ranked } from '../ballot/result-ranked.tsx'
 import { MainButton } from '../ballot/step.tsx'
-import { answersOf, needsSentence } from '../ballot/terms.ts'
+import { answersOf } from '../ballot/terms.ts'
 import { Reading, Terms, Times } from './about.tsx'
 import { linkPath, listAddress } from './addresses.ts'
 import { hasVoted, isPreview, type Row, isPresiding } from './answers.ts'
@@ -25,6 +25,7 @@ import { Seats } from '../ballot/seats.tsx'
 import { Warnings } from '../ballot/warnings.tsx'
 import { timeOf } from './times.ts'
 import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
+import { statedNeeds } from './stated-needs.ts'
 
 /** A decision may have been worded before the reader's language was added. */
 const inReadersLanguage = <Value,>(worded: Readonly<Record<string, Value>> = {}): Value | undefined =>
@@ -107,7 +108,7 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
               <p class="hint" dir="auto">
                 {answersOf(question).join(' · ')}
                 <br />
-                {needsSentence(question)}
+                {statedNeeds(question)}
               </p>
             ) : (
               !secret && (isVoter || row.stored) && <Stored row={row} />

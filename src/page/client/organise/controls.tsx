@@ -60,6 +60,8 @@ type FormProps = {
   onSubmit: () => Promise<unknown>
   /** Whether it is not what the section is mainly for. */
   isPlain?: boolean
+  /** Whether its buttons stay in the window. */
+  isPinned?: boolean
   /** Further buttons. */
   beside?: ComponentChildren
   /** Stands above the button. */
@@ -75,6 +77,7 @@ export function Form({
   submit,
   onSubmit,
   isPlain,
+  isPinned,
   beside,
   above,
   draft,
@@ -96,7 +99,7 @@ export function Form({
     >
       {draft && <DraftNotice {...draft} />}
       {children}
-      <div class="foot" ref={foot}>
+      <div class={isPinned ? 'foot sticky' : 'foot'} ref={foot}>
         {above}
         <Fault>{action.fault}</Fault>
         <button

@@ -17,6 +17,7 @@ import { shareName } from '../rules/rules-words.ts'
 import { t } from '../rules/texts.ts'
 import { relationOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import type { Relation } from '../../../../meeting/parts/agenda/data.ts'
+import { isLeftToChair } from '../terms/asked-majority.ts'
 
 type RowProps = {
   item: Item
@@ -137,7 +138,11 @@ export function AgendaTable({ state, onEdit }: { state: State; onEdit: RowProps[
             relation={relationOf(items, item)}
             isSecret={isSecretBallot(proposedTerms(termsOf(item, state), item, state))}
             barred={termsOf(item, state).barred?.length ?? 0}
-            needs={assembly && hasVote(item) ? needsOf(termsOf(item, state), assembly) : ''}
+            needs={
+              assembly && hasVote(item) && !isLeftToChair(state, item)
+                ? needsOf(termsOf(item, state), assembly)
+                : ''
+            }
             isFirst={siblings.get(item.parent)?.first === item}
             isLast={siblings.get(item.parent)?.last === item}
           />

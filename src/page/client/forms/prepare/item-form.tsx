@@ -26,8 +26,6 @@ import { ParentField, RelationField, SubItemForm } from './sub-item-form.tsx'
 import { keepingRelations, recastFields } from './placing.ts'
 import { allClausesOf, clausesOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { hasFailed, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
-import { DoubtOnMajority } from '../rules/doubt.tsx'
-import { doubtInPreparation, withAnswer } from '../terms/open-majority.ts'
 import { ownDraft } from './own-draft.ts'
 import { draftFor } from '../../../../meeting/voting/item-terms.ts'
 import { useSend } from '../../live/send.ts'
@@ -175,15 +173,12 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   // What is inherited depends on the item's place and kind, which this form can change.
   const { draft: own = known.draft ? ownDraft(termsOf(known, state), known, state) : null } = changed
   const draft = draftFor(state.agenda, { ...item, draft: own }, termsSettingOf(state))
-  const recast = (more: Changed): void =>
-    change({ ...more, ...recastFields(state, { ...item, draft: own }, more) })
+  const recast = (more: Changed): void => change({ ...more, ...recastFields(item, more) })
   const clauses = state.meeting?.state === 'pending' ? clausesOf(state.agenda, known) : []
   const terms = typed && changed.draft ? typed : termsOf({ ...item, draft }, state)
   const isElection = kind === 'election' && item.state !== 'done'
   const isRewordedLate =
     state.meeting?.state === 'open' && kind === 'motion' && known.text !== '' && item.text !== known.text
-  const isAnswerOutdated = item.text !== known.text && known.draft?.['majority'] === 'ordinary'
-  const answered = isAnswerOutdated ? null : (known.draft ?? null)
   const store = async (): Promise<void> => {
     const merged = await reconcile(form.seen, changed, known)
     if (!merged) return
@@ -249,13 +244,6 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
             rows={kind === 'election' ? 2 : 3}
             isFirst
             onChange={writeText}
-          />
-          <DoubtOnMajority
-            doubt={doubtInPreparation(state, { ...item, draft: answered })}
-            majorities={state.assembly?.rules.majorities ?? {}}
-            value={typeof own?.['majority'] === 'string' ? own['majority'] : undefined}
-            isRequired={isAnswerOutdated || Boolean(state.assembly?.rules.advance)}
-            onAnswer={(majority) => change({ draft: withAnswer(own, majority) })}
           />
           {clauses.length > 0 && (
             <Tick

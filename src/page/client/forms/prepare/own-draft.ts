@@ -29,9 +29,10 @@ export function ownDraft(terms: Draft, item: Item, state: State): Fields {
     (fields) => JSON.stringify(spelledOut(own, fields)) === JSON.stringify(spelledOut(given, fields)),
   )
   const set = handedDownTerms.filter((fields) => !left.includes(fields)).flat()
-  // A choice goes by the most votes unless it names a majority, even the ordinary one.
+  // Even the ordinary majority is stored once it is chosen: a choice would go by the most votes, and a program by the title.
+  const isChosen = terms.kind === 'choice' || (Boolean(terms.majority) && !given['majority'])
   const isLeft = (field: string): boolean =>
-    left.flat().includes(field) && !(field === 'majority' && terms.kind === 'choice')
+    left.flat().includes(field) && !(field === 'majority' && isChosen)
   return {
     ...Object.fromEntries(Object.entries(own).filter(([field]) => !isLeft(field))),
     ...spelledOut(own, set),

@@ -1,35 +1,23 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
 import { Changes } from '../../kit/changes.tsx'
 import type { Item } from '../../live/assembly/items.ts'
 import type { ItemPatch } from '../../live/assembly/protocol.ts'
 import { useKept, useTools } from '../../live/hooks.ts'
 import type { PreparedPolls } from '../../live/prepared.ts'
 import type { State } from '../../live/state.ts'
-import { DoubtOnMajority } from '../rules/doubt.tsx'
 import { t } from '../rules/texts.ts'
-import { doubtOn, withAnswer } from '../terms/open-majority.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
 
-/** The majority is asked now, since a later change would drop the votes that are given in advance. */
 function Proposal({ state, item }: { state: State; item: Item }): JSX.Element {
   const { client } = useTools()
-  const [majority, setMajority] = useState<string>()
-  const { agenda, assembly, phase } = state
-  const { id, kind, parent, title, text, background, original, mover } = item
-  function answer(patch: Pick<ItemPatch, 'state' | 'draft'>): void {
+  const { agenda, phase } = state
+  const { id, parent, title, text, background, original, mover } = item
+  function answer(patch: Pick<ItemPatch, 'state'>): void {
     if (phase.type === 'in') client.give({ type: 'item', item: id, ...patch })
-  }
-  function accept(event: Event): void {
-    event.preventDefault()
-    answer({
-      state: 'planned',
-      ...(majority && { draft: withAnswer(item.draft, majority) }),
-    })
   }
   return (
     <li>
-      <form id={`proposal-${id}`} onSubmit={accept}>
+      <div>
         <p class="hint">
           {parent === null
             ? t('proposals.item', { mover })
@@ -45,14 +33,7 @@ function Proposal({ state, item }: { state: State; item: Item }): JSX.Element {
             {background}
           </p>
         )}
-        <DoubtOnMajority
-          doubt={kind === 'motion' ? doubtOn(state, item) : null}
-          majorities={assembly?.rules.majorities ?? {}}
-          value={majority}
-          isRequired
-          onAnswer={setMajority}
-        />
-      </form>
+      </div>
       <button
         type="button"
         aria-label={t('proposals.withdrawnTitle', { title })}
@@ -60,7 +41,11 @@ function Proposal({ state, item }: { state: State; item: Item }): JSX.Element {
       >
         {t('proposals.withdrawn')}
       </button>
-      <button form={`proposal-${id}`} aria-label={t('proposals.plannedTitle', { title })}>
+      <button
+        type="button"
+        onClick={() => answer({ state: 'planned' })}
+        aria-label={t('proposals.plannedTitle', { title })}
+      >
         {t('proposals.planned')}
       </button>
     </li>

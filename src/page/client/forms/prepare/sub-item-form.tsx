@@ -3,12 +3,8 @@ import { List } from '../choice-fields.tsx'
 import { Pills, TextField } from '../rules/fields.tsx'
 import { t } from '../rules/texts.ts'
 import { type Item, takesSubItems } from '../../live/assembly/items.ts'
-import type { State } from '../../live/state.ts'
-import { isMajorityInDoubt, placedFields, type Placing, usualPlacing } from './placing.ts'
 import { draftFor } from '../../../../meeting/voting/item-terms.ts'
-import { DoubtOnMajority } from '../rules/doubt.tsx'
-import { doubtInPreparation, withAnswer } from '../terms/open-majority.ts'
-import { termsSettingOf } from '../terms/terms.ts'
+import { termsOf, termsSettingOf } from '../terms/terms.ts'
 import { kinds } from './kinds.ts'
 import { Panel, type PanelProps } from './panel.tsx'
 import { descendantsOf } from '../../../../meeting/parts/agenda/tree.ts'
@@ -18,33 +14,33 @@ import { useDraft } from '../../kit/drafts/use-draft.ts'
 import { formName } from '../unsaved/form-names.ts'
 import { useMeetingDrafts } from '../unsaved/meeting-drafts.ts'
 import { useSendDraft } from '../unsaved/send-draft.tsx'
+import { MajorityField } from '../terms/majority-field.tsx'
+import type { Draft } from '../../live/protocol.ts'
 
 const noWords = { title: '', text: '', background: '', mover: '', seconder: '' }
 
-type SubItemFields = typeof noWords & { kind: Item['kind']; placing: Placing; majority?: string }
+type SubItemFields = typeof noWords & { kind: Item['kind']; relation: Relation } & Pick<Draft, 'majority'>
 
 export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: Item }): JSX.Element {
   const draft = useDraft<SubItemFields>(
     useMeetingDrafts(),
     formName('subItem', parent.id),
-    { ...noWords, kind: parent.kind === 'other' ? 'motion' : parent.kind, placing: usualPlacing },
+    { ...noWords, kind: parent.kind === 'other' ? 'motion' : parent.kind, relation: 'independent' },
     ({ title, text, background }) => [title, text, background],
   )
-  const { kind, placing, majority, ...typed } = draft.values
+  const { kind, relation, majority, ...typed } = draft.values
   const { send, isBusy } = useSendDraft(state, draft, onClose)
   const field = (name: keyof typeof typed): { value: string; onChange: (value: string) => void } => ({
     value: typed[name],
     onChange: (value) => draft.change({ [name]: value }),
   })
-  const motion = { parent: parent.id, title: typed.title, text: typed.text }
-  const placed = kind === 'motion' ? placedFields(state, motion, placing) : {}
-  const item: Item = { ...parent, id: 0, kind, draft: null, ...motion, ...placed }
-  const doubt = doubtInPreparation(state, {
-    ...item,
-    draft: draftFor(state.agenda, item, termsSettingOf(state)),
-  })
-  const answer = doubt && majority ? { draft: withAnswer(placed.draft, majority) } : {}
-  const onPress = (): void => send({ type: 'item', parent: parent.id, kind, ...placed, ...answer, ...typed })
+  const item: Item = { ...parent, id: 0, parent: parent.id, kind, relation, ...typed, draft: null }
+  const inherited = termsOf({ ...item, draft: draftFor(state.agenda, item, termsSettingOf(state)) }, state)
+  const ofMotion = kind === 'motion' && {
+    relation,
+    ...(majority && { draft: { question: '', inherits: true, majority } }),
+  }
+  const onPress = (): void => send({ type: 'item', parent: parent.id, kind, ...ofMotion, ...typed })
   return (
     <Panel
       title={t('item.newUnder', { label: parent.label, title: parent.title })}
@@ -60,22 +56,26 @@ export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: I
         options={kinds.map((one) => [one, t(`kind.${one}`)])}
         onChange={(kind) => draft.change({ kind })}
       />
-      {kind === 'motion' && (
-        <PlacingFields {...{ state, motion, placing }} onChange={(placing) => draft.change({ placing })} />
-      )}
+      <RelationField agenda={state.agenda} item={item} onChange={(relation) => draft.change({ relation })} />
       <TextField
         label={t(kind === 'motion' ? 'item.motionText' : 'item.text')}
         limit={10_000}
         rows={3}
         {...field('text')}
       />
-      <DoubtOnMajority
-        doubt={doubt}
-        majorities={state.assembly?.rules.majorities ?? {}}
-        value={majority}
-        isRequired={Boolean(state.assembly?.rules.advance)}
-        onAnswer={(majority) => draft.change({ majority })}
-      />
+      {kind === 'motion' && state.assembly && (
+        <div class="terms-form">
+          <MajorityField
+            id="sub-item-majority"
+            rules={state.assembly.rules}
+            terms={{ ...inherited, ...(majority && { majority }) }}
+            isAskedLater
+            onChange={({ majority }) =>
+              draft.change({ majority: majority ?? (inherited.majority ? 'ordinary' : null) })
+            }
+          />
+        </div>
+      )}
       {(kind === 'motion' || typed.background !== '') && (
         <TextField label={t('item.background')} limit={10_000} rows={2} {...field('background')} />
       )}
@@ -84,42 +84,6 @@ export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: I
         <TextField label={t('item.seconder')} {...field('seconder')} />
       </div>
     </Panel>
-  )
-}
-
-type PlacingProps = {
-  state: State
-  motion: Pick<Item, 'parent' | 'title'>
-  placing: Placing
-  onChange: (placing: Placing) => void
-}
-
-/** Asks whether a further decision needs the special majority of its motion. */
-export function MajorityQuestion({ state, motion, placing, onChange }: PlacingProps): JSX.Element | null {
-  if (!isMajorityInDoubt(state, motion, placing)) return null
-  return (
-    <Pills
-      label={t('further.majority')}
-      value={placing.majority}
-      options={(['own', 'above'] as const).map((one) => [one, t(`further.${one}`)])}
-      onChange={(majority) => onChange({ ...placing, majority })}
-    />
-  )
-}
-
-/** What has to be asked of a new motion under another item. */
-export function PlacingFields(props: PlacingProps): JSX.Element {
-  const { state, motion, placing, onChange } = props
-  const item = { id: 0, kind: 'motion', parent: motion.parent, relation: placing.relation }
-  return (
-    <>
-      <RelationField
-        agenda={state.agenda}
-        item={item}
-        onChange={(relation) => onChange({ ...placing, relation })}
-      />
-      <MajorityQuestion {...props} />
-    </>
   )
 }
 

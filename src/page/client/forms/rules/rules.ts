@@ -1,6 +1,7 @@
 import { type PresetName, presetNames, presets } from '../../../../meeting/assembly/presets.ts'
 import { holdsAll } from '../../../../meeting/voting/proxy-limits.ts'
 import type { Mandate, Rules } from '../../live/assembly/protocol.ts'
+import { expectedMethods } from './expected-methods.ts'
 
 const inOrder = (_: string, value: unknown): unknown =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -19,10 +20,11 @@ export function asOwn(rules: Rules): Rules {
   return { ...rules, preset: null, source: isBorrowed ? '' : rules.source }
 }
 
-/** British societies elect by a cross for each seat. The preset that programs get keeps its yes or no for each name. */
-const offered: Readonly<Record<PresetName, Rules>> = {
-  ...presets,
-  uk: { ...presets.uk, elections: { method: 'limited', order: 'name' } },
+/** The presets as pages store them. Those that programs get keep their yes or no for each name. */
+const offered: Record<PresetName, Rules> = { ...presets }
+for (const name of presetNames) {
+  const method = expectedMethods[name]
+  if (method) offered[name] = { ...presets[name], elections: { method, order: 'name' } }
 }
 
 /** A preset, with what `rules` say about this meeting alone. Choosing one must not publish withheld counts either. */

@@ -6,6 +6,7 @@ import type { Majority, Rules } from '../../live/assembly/protocol.ts'
 import type { Draft } from '../../live/protocol.ts'
 import { List } from '../choice-fields.tsx'
 import { t } from './texts.ts'
+import { majoritiesForMotions } from '../../../../meeting/voting/motion-majorities.ts'
 
 type FieldProps = {
   id: string
@@ -13,6 +14,8 @@ type FieldProps = {
   terms: Draft
   /** The words for what carries a question that names no majority, if that is not the rules' usual one. */
   inherited?: string | undefined
+  /** Set for a motion that is being prepared. */
+  isAskedLater?: boolean
   onChange: (terms: Draft) => void
 }
 
@@ -23,6 +26,7 @@ const half = '\nhalf'
 
 /** A majority in a few words. The share comes first, because a narrow list of options may cut off the end. */
 export function shareOf({ need: [part, whole], atLeast, base, by, and }: Omit<Majority, 'tie'>): string {
+  if (part === whole && base === 'entitled' && by !== 'shares') return t('majority.everybody')
   const share = whole === 100 || part === whole ? t.percent(part / whole) : `${part}/${whole}`
   const isSimple = base === 'decided' && part * 2 === whole && !atLeast
   const first = t(by === 'shares' ? 'majority.shares' : isSimple ? 'majority.simple' : 'majority.share', {
@@ -41,11 +45,19 @@ export const namedMajorities = ({ majorities }: Rules): (readonly [string, strin
   })
 
 /** The choice of a question's majority. That of a repeated question is spelled out, and may have no name. */
-export function MajorityField({ id, rules, terms, inherited, onChange }: FieldProps): JSX.Element {
+export function MajorityField({
+  id,
+  rules,
+  terms,
+  isAskedLater,
+  onChange,
+  ...props
+}: FieldProps): JSX.Element {
+  const isOpen = isAskedLater && majoritiesForMotions(rules.majorities).length > 1
+  const inherited = isOpen ? t('majority.later') : props.inherited
   const { election, majority = null } = terms
   const named = Object.entries(rules.majorities)
-  // A choice that resolves words needs what a motion needs.
-  const ofRules = terms.purpose === 'choice' ? 'ordinary' : defaultMajority(rules.majorities, terms)
+  const ofRules = defaultMajority(rules.majorities, terms)
   const spelled = typeof majority === 'object' ? majority : null
   const byDefault = ofRules && !inherited ? ofRules : ''
   const hasHalf = !ofRules && (election?.method === 'limited' || election?.method === 'approval')

@@ -48,6 +48,8 @@ type FormProps = {
   written?: { majority: string | undefined; isShared?: true }
   /** The fields for the words that are put. */
   words?: { belowQuestion: JSX.Element; belowAnswers: JSX.Element }
+  /** Set before a count whose majority is asked for. The other terms are then folded away behind `sentence`. */
+  asked?: { question: JSX.Element; sentence: string } | undefined
   onChange: (terms: Draft, isMethodChosen?: boolean) => void
 }
 
@@ -57,6 +59,8 @@ const usualMinutes = [1, 2, 3, 5, 10, 15, 30, 60, untilEnded]
 export function TermsForm(props: FormProps): JSX.Element | null {
   const { id, state, item, terms, proposed = terms, together, isEach = false, written, onChange } = props
   const { assembly, limits } = state
+  const { asked } = props
+  const [isUnfolded, unfold] = useState(!asked)
   if (!assembly) return null
   const { rules } = assembly
   const { kind = 'plain', election, barred = [] } = terms
@@ -85,14 +89,9 @@ export function TermsForm(props: FormProps): JSX.Element | null {
       onChange={(chosen) => onChange({ ...terms, minutes: Number(chosen) })}
     />
   )
-  return (
-    <div class="terms-form">
-      {written ? (
-        !written.isShared && <KindField {...props} />
-      ) : (
-        <Wording {...props} label={t('form.question')} />
-      )}
-      {props.words?.belowQuestion}
+  const isAskedApart = written ? kind === 'motion' : asked !== undefined
+  const fields = (
+    <>
       {isCounted && isInHall(how) && <MannerField {...how} />}
       {isCounted && !manner && !written && <Modes {...how} hasSecret={rules.secretVotes === true} />}
       {election && (
@@ -107,12 +106,13 @@ export function TermsForm(props: FormProps): JSX.Element | null {
           onChange={onChange}
         />
       )}
-      {isCounted && !isRanked(shown.election?.method) && (
+      {isCounted && !isAskedApart && !isRanked(shown.election?.method) && (
         <MajorityField
           id={`${id}-majority`}
           rules={rules}
           terms={shown}
           inherited={written?.majority}
+          isAskedLater={kind === 'motion' && item?.kind !== 'amendment'}
           onChange={({ majority = null }) => onChange({ ...terms, majority })}
         />
       )}
@@ -147,6 +147,27 @@ export function TermsForm(props: FormProps): JSX.Element | null {
       {election && item && <OfficeField id={id} terms={terms} onChange={onChange} />}
       {isCounted && mode === 'secret' && <Tellers terms={proposed} onChange={onChange} />}
       {isDecided && kind !== 'motion' && <RareTerms {...props} />}
+    </>
+  )
+  const hasFields = isUnfolded || !asked || faultInAnswers(terms, limits) !== null
+  return (
+    <div class="terms-form">
+      {written ? (
+        !written.isShared && <KindField {...props} />
+      ) : (
+        <Wording {...props} label={t('form.question')} />
+      )}
+      {props.words?.belowQuestion}
+      {asked?.question}
+      {asked && (
+        <p class="hint terms-sentence">
+          {asked.sentence}{' '}
+          <button type="button" class="link" aria-expanded={hasFields} onClick={() => unfold(!isUnfolded)}>
+            {t('terms.change')}
+          </button>
+        </p>
+      )}
+      {hasFields && fields}
     </div>
   )
 }
@@ -217,7 +238,9 @@ function KindField({ id, state, item, terms, written, onChange }: FormProps): JS
       label={t('form.kind')}
       value={terms.kind ?? 'plain'}
       options={kinds.map((one) => [one, t(`kind.${one}`)])}
-      onChange={(chosen) => onChange(withKind(terms, chosen, state.assembly?.rules))}
+      onChange={(chosen) =>
+        onChange(withKind(written ? { ...terms, majority: null } : terms, chosen, state.assembly?.rules))
+      }
     />
   )
 }

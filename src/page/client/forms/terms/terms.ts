@@ -10,12 +10,12 @@ import type { State } from '../../live/state.ts'
 import { t } from './texts.ts'
 import { countsShares, moreThanHalf, usesShares } from '../../../../meeting/voting/needed.ts'
 import { officeIn, officeUnder } from './office.ts'
-import { withOpenMajority } from './open-majority.ts'
 import { usualRoles } from '../../../../meeting/voting/answer-roles.ts'
-import { termsFor, type TermsSetting } from '../../../../meeting/voting/item-terms.ts'
+import { termsFor, type TermsSetting, withoutGuesses } from '../../../../meeting/voting/item-terms.ts'
 import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { purposeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
+import { proposedMajority, proposedMethod } from './proposed-ballot.ts'
 
 export type Kind = Exclude<Draft['kind'], undefined>
 
@@ -46,10 +46,8 @@ export function usualQuestion(item: Item): string {
   return shortened(item.kind === 'amendment' ? t('usual.amendment', { title }) : title, usualLimits.question)
 }
 
-export const termsSettingOf = ({ assembly, details }: Pick<State, 'assembly' | 'details'>): TermsSetting => ({
-  majorities: assembly?.rules.majorities ?? {},
-  board: details.board,
-})
+export const termsSettingOf = ({ details: { board } }: Pick<State, 'details'>): TermsSetting =>
+  withoutGuesses({ board })
 
 /** An item's question, with defaults for all that was not prepared. */
 export function termsOf(
@@ -86,7 +84,7 @@ export function termsToPut(item: Item, state: Pick<State, 'assembly' | 'details'
   const purpose = purposeOf(state.agenda, item)
   const isUnfit = purpose === 'clause' && prepared.kind !== 'motion'
   const terms = isUnfit ? withKind(prepared, 'motion', state.assembly?.rules) : prepared
-  return withOpenMajority(state, { ...terms, item: item.id, ...(purpose && { purpose }) })
+  return { ...terms, item: item.id, ...(purpose && { purpose }) }
 }
 
 /** An election has no mode until somebody chooses one. `contested.ts` proposes it meanwhile. */
@@ -99,7 +97,8 @@ export function withKind(terms: Draft, kind: Kind, rules: Rules | undefined): Dr
   if (rest.manner === 'assent') delete rest.manner
   if (kind === 'election') {
     const kept = rest.mode === 'named' && !rest.manner ? withoutMode(rest) : rest
-    return withMethod({ ...kept, kind, answers: [], roles: null }, rules?.elections?.method ?? 'limited', 1)
+    const majority = kept.majority ?? proposedMajority(rules)
+    return withMethod({ ...kept, kind, answers: [], roles: null, majority }, proposedMethod(rules), 1)
   }
   const keeps = terms.kind !== 'election' && terms.kind !== 'motion' && kind !== 'motion'
   return {

@@ -15,7 +15,10 @@ export type Item = ItemData & Partial<DeskData>
 /** Applies an update of items or their order to the agenda. */
 export function takeItems(known: readonly Item[], { items, order }: AgendaData): readonly Item[] {
   const all = new Map(known.map((item) => [item.id, item]))
-  for (const item of items) all.set(item.id, { ...all.get(item.id), ...item } as Item)
+  for (const { storedMajority: majority, ...item } of items) {
+    if (majority !== undefined) item.draft = { ...item.draft, majority }
+    all.set(item.id, { ...all.get(item.id), ...item } as Item)
+  }
   return (order ?? known.map(({ id }) => id)).flatMap((id) => all.get(id) ?? [])
 }
 

@@ -77,6 +77,7 @@ export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes' | 'ki
   purpose?: Purpose
   isWorded?: boolean
   awaitsSleepers?: boolean
+  isMajorityChosen?: boolean
   anyway: boolean
   fewAgree?: boolean
   advanceKnown?: boolean

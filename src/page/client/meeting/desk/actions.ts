@@ -26,7 +26,8 @@ import { amendedMotion, ancestorsOf, descendantsOf } from '../../../../meeting/p
 import { jointTerms } from './joint.ts'
 import { counterMotionsOf, wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { textToAmend, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
-import { doubtAtVote } from '../../forms/terms/open-majority.ts'
+import { awaitsAnswer } from '../../forms/terms/asked-majority.ts'
+import { isLastMinutes } from '../../../../meeting/voting/item-kinds.ts'
 import { atDividing, dividing, undoingDivision } from './division.ts'
 import { stateChange } from '../../forms/prepare/item-changes.ts'
 
@@ -37,6 +38,8 @@ export type Action = {
   give?: readonly Command[]
   set?: Partial<Local>
   opens?: 'minutes'
+  /** Set if it leads to the question on the majority, in the review of `set`. */
+  asksMajority?: true
   /** The item whose long vote it announces. */
   reports?: Item
   /** The question whose outcome it asks for. */
@@ -49,8 +52,18 @@ export type Action = {
   ask?: { title: Key; more: Key; yes: Key; also?: string }
 }
 
-/** The main button, the one beside it, and the rarer actions, which are links. */
-export type Actions = { main: Action; beside?: Action | undefined; links: Action[] }
+/**
+ * The main button, the one beside it, and the rarer actions, which are links. `apart` decides at one press, so it has a row
+ * of its own, where no step has "Back" or its main button.
+ */
+export type Actions = {
+  main: Action
+  beside?: Action | undefined
+  apart?: Action | undefined
+  links: Action[]
+}
+
+const askingMajority = (says: Key, review: Review): Action => ({ says, set: { review }, asksMajority: true })
 
 const toReview = (terms: Draft): Partial<Local> => ({ review: reviewOf(terms) })
 
@@ -89,7 +102,9 @@ function declaring(state: State, review: Review | null | undefined): Action[] {
   const isPossible = !fault && (terms.kind ?? 'plain') !== 'plain' && amendments.length === 0
   const wasSlip = state.result?.declared && state.result.annulled
   const repeatsCount = Boolean(terms.repeats) && state.result?.manner !== 'assent' && !wasSlip
-  return isPossible && !repeatsCount ? [{ says: 'do.declare', declares: terms }] : []
+  if (!isPossible || repeatsCount) return []
+  if (awaitsAnswer(state, terms, 'unopposed')) return [askingMajority('do.declare', review)]
+  return [{ says: 'do.declare', declares: terms }]
 }
 
 /** The one press for what nobody opposes. It never replaces a secret ballot that somebody has chosen, or passes over a nominee. */
@@ -99,6 +114,7 @@ function agreeing(state: State, review: Review | null | undefined, first: readon
   const isSecret = review.terms.mode === 'secret' || review.terms.manner === 'paper'
   const command = agreementOn(state, terms)
   if (!command || isSecret || silent.length > 0) return []
+  if (awaitsAnswer(state, terms, 'unopposed')) return [askingMajority('do.agreed', review)]
   return [{ says: review.terms.election ? 'do.unopposed' : 'do.agreed', give: [...first, command] }]
 }
 
@@ -216,18 +232,21 @@ function atItem(state: State, item: Item): Actions {
   // The report puts the vote's check code into the text.
   if (item.vote && !/([0-9a-f]{4}-){7}/.test(text))
     return { main: { says: 'do.report', reports: item }, links: [next, ...drop] }
-  if (kind === 'report' || kind === 'other')
-    return item.draft ? { main: vote, links: [next, ...drop] } : { main: next, beside: vote, links: drop }
+  // The chair first has to see the words that its clauses have left of a motion.
+  const [apart] = hasClauses(agenda, item) ? [] : agreeing(state, vote.set?.review)
+  if (kind === 'report' || kind === 'other') {
+    if (item.draft) return { main: vote, apart, links: [next, ...drop] }
+    const isUsuallyAgreed = kind === 'report' || isLastMinutes(item.title)
+    return { main: next, beside: vote, ...(isUsuallyAgreed && { apart }), links: drop }
+  }
   const [amendment] = openAmendments(agenda, item)
   const main = amendment ? toItem(state, amendment) : vote
   const declare = declaring(state, vote.set?.review)
-  // The chair first has to see the words that its clauses have left of a motion.
-  const [beside] = hasClauses(agenda, item) ? [] : agreeing(state, vote.set?.review)
-  if (kind !== 'motion') return { main, beside, links: [...declare, anotherQuestion(null), ...drop] }
+  if (kind !== 'motion') return { main, apart, links: [...declare, anotherQuestion(null), ...drop] }
   const skip: Action = { ...next, says: 'do.skip' }
   return {
     main,
-    beside,
+    apart,
     links: [
       ...declare,
       amending(state, item),
@@ -284,7 +303,7 @@ function atNominations(state: State, item: Item, seats: number | null): Actions 
     : { says: 'do.closeNominations', ...nominations(item, true) }
   return {
     main: hasNames ? { ...close, set } : { says: 'wait.candidate' },
-    beside: agreeing(state, set.review, close.give)[0],
+    apart: agreeing(state, set.review, close.give)[0],
     links: [
       ...(item.closed ? [{ says: 'do.reopenNominations', ...nominations(item, false) } as const] : []),
       { ...goOn(state, item), ...leavingElection(state), says: 'do.skipElection' },
@@ -310,6 +329,7 @@ function start(state: State, review: Review): Action {
   const { terms, fault, short, silent, lacksTeller } = reviewed(state, review)
   if (fault) return { says: terms.question === '' ? 'wait.question' : 'wait.form' }
   if (lacksTeller) return { says: 'wait.teller' }
+  if (awaitsAnswer(state, terms)) return askingMajority(short ? 'do.startShort' : 'do.start', review)
   return {
     says: short ? 'do.startShort' : silent.length > 0 ? 'do.startWithout' : 'do.start',
     values: { n: silent.length },
@@ -317,11 +337,10 @@ function start(state: State, review: Review): Action {
   }
 }
 
-/** A warning about votes in advance is passed beside the main button, so that a second press on that cannot pass it. */
+/** A warning about votes in advance is passed apart from the main button, so that a second press on that cannot pass it. */
 function atReview(state: State, review: Review): Actions {
   const { terms } = reviewed(state, review)
-  const isUnanswered = !review.terms.majority && doubtAtVote(state, terms)
-  const main: Action = isUnanswered ? { says: 'wait.majority' } : start(state, review)
+  const main = start(state, review)
   const back: Action = { says: 'do.back', set: { review: null } }
   // Until the amended text is stored, the question still has the old one.
   if (
@@ -330,10 +349,10 @@ function atReview(state: State, review: Review): Actions {
     )
   )
     return { main: { says: 'do.start' }, beside: back, links: [] }
-  if (!isAdvanceTold(state, terms))
-    return { main, beside: back, links: [...agreeing(state, review), ...declaring(state, review)] }
+  if (main.asksMajority || !isAdvanceTold(state, terms))
+    return { main, beside: back, apart: agreeing(state, review)[0], links: declaring(state, review) }
   const knowingly = starting(state, { ...terms, advanceKnown: true })
-  return { main, beside: { says: 'do.startAllTheSame', ...knowingly }, links: [back] }
+  return { main, beside: back, apart: { says: 'do.startAllTheSame', ...knowingly }, links: [] }
 }
 
 function atResult(state: State, result: Result): Actions {

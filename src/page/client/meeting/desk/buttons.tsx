@@ -18,6 +18,7 @@ import { maxReason } from '../../../../meeting/parts/agenda/data.ts'
 import { ReportButton } from './report.tsx'
 import { withRivals } from './joint.ts'
 import { minutesAddress } from '../../live/addresses.ts'
+import { leadToMajority } from '../../forms/terms/majority-question.tsx'
 
 export type Change = (changes: Partial<Local>) => void
 
@@ -77,6 +78,7 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
     for (const command of (give ?? []).flatMap((one) => withRivals(one, state)))
       client.give(withDrawnOrder(command, state))
     if (set) onChange(set)
+    if (action.asksMajority) leadToMajority()
   }
   return (
     <>

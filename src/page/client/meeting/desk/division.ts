@@ -5,7 +5,6 @@ import { maxTitle } from '../../../../meeting/parts/agenda/invitation/items.ts'
 import { clausesOf, relationOf, rivalsOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { ownDraft } from '../../forms/prepare/own-draft.ts'
-import { doubtOn } from '../../forms/terms/open-majority.ts'
 import { termsOf } from '../../forms/terms/terms.ts'
 import { isHeading, type Item, takesSubItems } from '../../live/assembly/items.ts'
 import { fold } from '../../live/prepared.ts'
@@ -68,13 +67,12 @@ export function undoingDivision(state: State, motion: Item): Action[] {
   ]
 }
 
-/** Each part has all terms of the motion, whatever its own words suggest. A majority that is in doubt is asked for each. */
+/** Each part has all terms of the motion, whatever its own words suggest. */
 function partCommand(state: State, motion: Item, text: string): Command {
   const title = shortened(fold(text), maxTitle)
   const part = { parent: motion.id, kind: 'motion', relation: 'clause', title, text } as const
   const { text: _, ...terms } = termsOf(motion, state)
   const draft = ownDraft({ ...terms, question: '' }, { ...motion, ...part, id: 0 }, state)
-  if (doubtOn(state, motion)) delete draft['majority']
   return { type: 'item', ...part, draft }
 }
 

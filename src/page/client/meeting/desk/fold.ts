@@ -5,15 +5,16 @@ const maxInView = 3
 
 /** The usual next steps. Any act that is not named here stands under "More". */
 const usualActs: ReadonlySet<Action['says']> = new Set([
-  ...(['do.next', 'do.nextAmendment', 'do.toMotion', 'do.toEnd', 'do.back', 'do.backTo'] as const),
+  ...(['do.next', 'do.nextAmendment', 'do.toMotion', 'do.toEnd', 'do.backTo'] as const),
   ...(['do.amend', 'do.confirm', 'do.question', 'do.skipElection', 'do.takeUp'] as const),
-  ...(['do.agreed', 'do.unopposed'] as const),
   ...(['do.reopenNominations', 'do.accept', 'do.runnerUp', 'do.runOff', 'do.refill'] as const),
   ...(['do.extend', 'do.abort', 'do.giveUp', 'do.repeat', 'do.reopen', 'do.holdCount'] as const),
 ])
 
 /** Divides a step's links into those in view and those under "More". */
-export function foldLinks({ beside, links }: Actions): { inView: Action[]; folded: Action[] } {
-  const inView = links.filter(({ says }) => usualActs.has(says)).slice(0, maxInView - (beside ? 1 : 0))
+export function foldLinks({ beside, apart, links }: Actions): { inView: Action[]; folded: Action[] } {
+  const inView = links
+    .filter(({ says }) => usualActs.has(says))
+    .slice(0, maxInView - [beside, apart].filter(Boolean).length)
   return { inView, folded: links.filter((link) => !inView.includes(link)) }
 }

@@ -1,17 +1,31 @@
-import type { JSX } from 'preact'
+import type { ComponentProps, JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import type { State } from '../../live/state.ts'
-import type { Actions } from './actions.ts'
+import type { Action, Actions } from './actions.ts'
 import { ActionButton, type Change } from './buttons.tsx'
 import { t } from '../../forms/terms/texts.ts'
+import type { Command } from '../../live/protocol.ts'
+import { useIsJustShown } from './just-shown.ts'
 
 /** A vote can end by itself just before the chair presses "End and count", and the press must not skip its result. */
 const holdMs = 600
 
+const deciding: ReadonlySet<Command['type']> = new Set([
+  'adopt',
+  'accept',
+  'confirmcount',
+  'endpoll',
+  'abortpoll',
+  'finish',
+])
+
+const decidesUnasked = (action: Action | undefined): boolean =>
+  !action?.ask && action?.give?.some(({ type }) => deciding.has(type)) === true
+
 type MainProps = { state: State; actions: Actions; onChange: Change }
 
-/** The main button, and the one beside it. */
-export function MainButtons({ state, actions: { main, beside }, onChange }: MainProps): JSX.Element {
+/** The main button, and those with it. */
+export function MainButtons({ state, actions: { main, beside, apart }, onChange }: MainProps): JSX.Element {
   const poll = state.poll?.id ?? null
   const [last, setLast] = useState(poll)
   useEffect(() => {
@@ -19,11 +33,23 @@ export function MainButtons({ state, actions: { main, beside }, onChange }: Main
     const timer = setTimeout(() => setLast(null), holdMs)
     return () => clearTimeout(timer)
   }, [poll])
-  const common = { state, onChange, isHeld: poll === null && last !== null }
+  const isNew = useIsJustShown(main.says)
+  const isUncovered = useIsJustShown(null)
+  const common = (action: Action): ComponentProps<typeof ActionButton> => ({
+    ...{ state, onChange, action },
+    look: action === main ? 'big main' : 'big',
+    isHeld:
+      (poll === null && last !== null) || (action === apart ? isUncovered : isNew && decidesUnasked(action)),
+  })
   return (
     <>
-      {beside && <ActionButton key="beside" {...common} action={beside} look="big" />}
-      <ActionButton key="main" {...common} action={main} look="big main" />
+      {apart && (
+        <div class="desk-apart">
+          <ActionButton {...common(apart)} look="" />
+        </div>
+      )}
+      {beside && <ActionButton key="beside" {...common(beside)} />}
+      <ActionButton key="main" {...common(main)} />
     </>
   )
 }

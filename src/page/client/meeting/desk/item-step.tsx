@@ -19,6 +19,8 @@ import { SubItemList } from '../../proceedings/items.tsx'
 import { titleOf, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { AsMoved, OutcomeWords } from '../../proceedings/outcome.tsx'
 import { ChangedSinceSent } from './approval.tsx'
+import { isLeftToChair } from '../../forms/terms/asked-majority.ts'
+import { t as ofVotes } from '../../ballot/texts.ts'
 
 type ItemProps = { state: State; item: Item }
 
@@ -39,7 +41,10 @@ export function ItemHeading({ state, item }: ItemProps): JSX.Element {
         : t('item.label', { label }),
     item.state !== 'now' && t('item.notNow'),
     kind === 'motion' && (original ?? item.text) !== item.text && t('item.asAmended'),
-    isToPut && termsLine(terms, state.assembly?.rules),
+    isToPut &&
+      (isLeftToChair(state, item)
+        ? ofVotes(`mode.${terms.manner ?? terms.mode ?? 'named'}`)
+        : termsLine(terms, state.assembly?.rules)),
     isToPut && barred > 0 && t('item.barred', { n: barred }),
   ]
   return <Heading over={over} title={titleOf(item)} />

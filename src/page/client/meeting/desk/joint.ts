@@ -2,7 +2,6 @@
 
 import { canBeJoined, jointWords } from '../../../../meeting/parts/agenda/joint-words.ts'
 import { descendantsOf, subItemsOf } from '../../../../meeting/parts/agenda/tree.ts'
-import { withOpenMajority } from '../../forms/terms/open-majority.ts'
 import { termsOf, withKind } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { isHeading, type Item } from '../../live/assembly/items.ts'
@@ -93,5 +92,5 @@ export function jointTerms(state: State, parent: Item, kind: 'motion' | 'choice'
       ? { ...withKind(terms, kind, state.assembly?.rules), answers: [t('joint.none')] }
       : terms
   const ids = items.map(({ id }) => id)
-  return withOpenMajority(state, withItems(state, asked, ids))
+  return withItems(state, asked, ids)
 }

@@ -7,6 +7,7 @@ import { type Dividing, isDivisionStored } from './division.ts'
 import { mayBreakTie } from './who.ts'
 import { handedDown } from '../../../../meeting/voting/item-terms.ts'
 import { unconfirmedOf, workIn } from '../../../../meeting/parts/agenda/standing/work-in.ts'
+import type { MajorityAnswer } from '../../forms/terms/asked-majority.ts'
 
 /**
  * A question under review. `asksEach`: whether an unopposed election asks yes or no for each name. `fewAgree`: whether
@@ -16,7 +17,9 @@ export type Review = {
   /** The wordings of a choice, by answer, so that none moves to another when the answers are edited. */
   wordings?: Readonly<Record<string, string>>
   terms: Draft
-  asksEach: boolean
+  /** The answer to the question on the majority. */
+  majority?: MajorityAnswer | undefined
+  asksEach?: boolean | undefined
   fewAgree?: boolean
   together?: Together | undefined
 }

@@ -16,7 +16,7 @@ const votersOf = ({ barred = [], class: only }: Draft): unknown => [barred.toSor
 const isSecret = ({ mode = 'named', manner }: Draft): boolean =>
   isSecretBallot({ mode, ...(manner && { manner }) })
 
-/** Where nothing was stored or suggested, members were told of no majority. */
+/** Where nothing was stored, members were told of no majority. */
 const hasOtherMajority = ({ draft }: Item, prepared: Draft, terms: Draft): boolean =>
   (Boolean(prepared.majority) || draft?.['majority'] === null) &&
   differs(prepared.majority ?? 'ordinary', terms.majority ?? 'ordinary')

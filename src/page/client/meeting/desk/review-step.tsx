@@ -20,12 +20,14 @@ import { MotionWords, RivalWordings } from './words-fields.tsx'
 import { withItems } from './joint.ts'
 import { JointTicks } from './joint-ticks.tsx'
 import { MajorityCheck } from './majority-check.tsx'
+import { awaitsAnswer, isAsked } from '../../forms/terms/asked-majority.ts'
+import { termsSentence } from './terms-sentence.ts'
 
 type ReviewProps = { state: State; item: Item | undefined; review: Review; onChange: Change }
 
 /** The last look before a vote: its terms, the ballot as members get it, and whatever speaks against starting. */
 export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.Element {
-  const { terms, proposed, ...found } = reviewed(state, review)
+  const { terms, proposed, asksEach, ...found } = reviewed(state, review)
   const { short, silent, isUnopposed, unfilled, amendments, lacksTeller, few, uncontested, together } = found
   const rules = state.assembly?.rules
   const words = { state, item, review, terms, onChange: (changed: Review) => onChange({ review: changed }) }
@@ -41,6 +43,9 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
     <button type="button" onClick={() => onChange({ review: onPaper })}>
       {t('manner.paper')}
     </button>
+  )
+  const question = (
+    <MajorityCheck {...{ state, terms }} onAnswer={(majority) => words.onChange({ ...review, majority })} />
   )
   const now = itemNow(state.agenda)
   return (
@@ -76,11 +81,6 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
         </Warning>
       )}
       {amendments.length > 0 && <Warning>{t('review.amendments', { n: amendments.length })}</Warning>}
-      <MajorityCheck
-        state={state}
-        terms={{ ...terms, majority: review.terms.majority ?? null }}
-        onAnswer={(majority) => words.onChange({ ...review, terms: { ...review.terms, majority } })}
-      />
       {unfilled > 0 && <Warning>{t('review.unfilled', { n: unfilled })}</Warning>}
       {few && (
         <FewOnPaper
@@ -107,7 +107,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
       )}
       {isUnopposed && (
         <Tick
-          value={review.asksEach}
+          value={asksEach}
           onChange={(asksEach) => onChange({ review: { ...review, asksEach } })}
           label={<span class="hint">{t('review.unopposed')}</span>}
         />
@@ -117,9 +117,10 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
           id="review"
           state={state}
           item={item}
-          terms={terms.purpose === 'choice' ? { ...review.terms, purpose: 'choice' } : review.terms}
+          terms={review.terms}
+          asked={isAsked(state, terms) ? { question, sentence: termsSentence(state, terms) } : undefined}
           proposed={proposed}
-          isEach={(isUnopposed && review.asksEach) || together !== undefined}
+          isEach={(isUnopposed && asksEach) || together !== undefined}
           together={together}
           words={
             terms.items
@@ -127,7 +128,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
               : { belowQuestion: <MotionWords {...words} />, belowAnswers: <RivalWordings {...words} /> }
           }
           onChange={(changed, isMethodChosen) =>
-            onChange({ review: { ...review, terms: changed, asksEach: review.asksEach && !isMethodChosen } })
+            onChange({ review: { ...review, terms: changed, ...(isMethodChosen && { asksEach: false }) } })
           }
         />
         <section aria-labelledby="review-paper">
@@ -139,7 +140,12 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
           ) : (
             <>
               <h3 id="review-paper">{t('review.paper')}</h3>
-              <PaperPreview terms={terms} rules={rules} text={wordsBelow(terms, state.agenda).text} />
+              <PaperPreview
+                isMajorityOpen={awaitsAnswer(state, terms)}
+                terms={terms}
+                rules={rules}
+                text={wordsBelow(terms, state.agenda).text}
+              />
             </>
           )}
           {terms.election && !terms.repeats && isDrawn(rules) && <p class="hint">{t('review.drawn')}</p>}

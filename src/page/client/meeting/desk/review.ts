@@ -20,6 +20,8 @@ import {
 } from '../../../../meeting/voting/words.ts'
 import { withItems } from './joint.ts'
 import { wordsOfWhole } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { answerIn, withAnswer } from '../../forms/terms/asked-majority.ts'
+import { offersNo } from '../../forms/terms/proposed-ballot.ts'
 
 /** A question as it would start now, and what the chair should know first. */
 export type Reviewed = {
@@ -33,6 +35,7 @@ export type Reviewed = {
   silent: Item['candidates']
   /** Whether a single mark would elect each name, with no way to say no. */
   isUnopposed: boolean
+  asksEach: boolean
   /** The number of names, if there is a seat for each; otherwise 0. They can then be elected `together`. */
   uncontested: number
   together: Together | undefined
@@ -129,13 +132,14 @@ export function isAdvanceTold({ refusals }: State, terms: Draft): boolean {
 
 /** The review of these terms. The form holds a bloc as the election that it is. */
 export function reviewOf({ bloc, wordings, ...terms }: Draft): Review {
+  const majority = answerIn(terms)
   if (wordings) {
     const byAnswer = Object.fromEntries(terms.answers.map((answer, n) => [answer, wordings[n] ?? '']))
-    return { terms, asksEach: true, wordings: byAnswer }
+    return { terms, majority, wordings: byAnswer }
   }
   if (terms.correction)
-    return { terms: { ...terms, ...wordsIn({ text: textBeforeCorrection(terms) }) }, asksEach: true }
-  if (!bloc) return { terms, asksEach: true }
+    return { terms: { ...terms, ...wordsIn({ text: textBeforeCorrection(terms) }) }, majority }
+  if (!bloc) return { terms, majority }
   const { manner, ...rest } = terms
   const election = { method: 'each', seats: bloc.length } as const
   return {
@@ -146,7 +150,6 @@ export function reviewOf({ bloc, wordings, ...terms }: Draft): Review {
       roles: null,
       election,
     },
-    asksEach: true,
     together: manner === 'assent' ? 'acclamation' : 'bloc',
   }
 }
@@ -201,11 +204,11 @@ function withWords(
 /** The form can turn the button's question into an election or a plain poll, which have no purpose, or into a choice of wordings. */
 function withPurpose({ purpose, ...terms }: Draft): Draft {
   if (!purpose || terms.kind === 'election' || terms.kind === 'plain') return terms
-  if (terms.wordings) return { ...terms, purpose: 'choice', majority: terms.majority ?? 'ordinary' }
+  if (terms.wordings) return { ...terms, purpose: 'choice' }
   return { ...terms, purpose: purpose === 'choice' ? 'motion' : purpose }
 }
 
-export function reviewed(state: State, { terms: given, asksEach, fewAgree, ...review }: Review): Reviewed {
+export function reviewed(state: State, { terms: given, fewAgree, ...review }: Review): Reviewed {
   const item = itemWith(state.agenda, given.item)
   const tidied = withPurpose(
     given.items
@@ -224,6 +227,9 @@ export function reviewed(state: State, { terms: given, asksEach, fewAgree, ...re
   // One name is no bloc.
   const together = mayBeTogether && (seats > 1 || review.together !== 'bloc') ? review.together : undefined
   const isUnopposed = hasNoContest && election.method !== 'each' && !together
+  // Votes in advance on a prepared election were given as yes or no.
+  const rules = state.assembly?.rules
+  const asksEach = review.asksEach ?? (Boolean(rules?.advance && item?.draft) || offersNo(tidied, rules))
   const listing: Draft = {
     ...proposedTerms(tidied, item, state),
     answers: election?.reopen && answers.length > 0 ? [...answers, t('usual.reopen')] : answers,
@@ -231,7 +237,7 @@ export function reviewed(state: State, { terms: given, asksEach, fewAgree, ...re
       election: isUnopposed && asksEach ? onEachName({ ...election, seats }) : { ...election, seats },
     }),
   }
-  const asked = together ? asBloc(listing, together, state) : listing
+  const asked = withAnswer(state, together ? asBloc(listing, together, state) : listing, review.majority)
   if (asked.class?.name.trim() === '') asked.class = { ...asked.class, name: t('usual.class') }
   const short = shortOf(state, asked)
   // By name, each vote would be a roll call of those without a phone.
@@ -249,7 +255,7 @@ export function reviewed(state: State, { terms: given, asksEach, fewAgree, ...re
     },
     proposed: proposedTerms(given, item, state),
     fault: faultOf(listing, state.limits),
-    ...{ short, isUnopposed, few, together },
+    ...{ short, isUnopposed, asksEach, few, together },
     uncontested: mayBeTogether ? seats : 0,
     silent: listed?.candidates.filter(({ stands }) => !stands) ?? [],
     unfilled: election ? election.seats - seats : 0,

@@ -4,15 +4,16 @@ import type { MinutesFacts } from '../../../../meeting/minutes/facts.ts'
 import { answersOf } from '../../ballot/terms.ts'
 import { termsLine } from '../../ballot/terms-line.ts'
 import { rowsFor, Text } from '../../forms/terms/fields.tsx'
-import { doubtAtVote } from '../../forms/terms/open-majority.ts'
+import { awaitsAnswer, type MajorityAnswer, withAnswer } from '../../forms/terms/asked-majority.ts'
+import { leadToMajority } from '../../forms/terms/majority-question.tsx'
+import { useIsJustShown } from '../desk/just-shown.ts'
+import { DemandedCount } from './demanded-count.tsx'
 import { rolesOf, termsOf, termsToPut } from '../../forms/terms/terms.ts'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { hasLostToRival, type Item } from '../../live/assembly/items.ts'
 import { excess, tidy } from '../../live/prepared.ts'
 import type { Command, Draft } from '../../live/protocol.ts'
 import { agreementOn } from '../desk/agreement.ts'
-import { demandedResult } from '../desk/actions.ts'
-import { aftermathOf } from '../desk/aftermath.ts'
 import { Warning } from '../desk/heading.tsx'
 import { Demanded } from '../desk/demands.tsx'
 import { moverCommands, type TypedMovers } from './movers.ts'
@@ -39,7 +40,7 @@ export type TypedDecision = TypedMovers &
     items?: number[]
     question?: string
     correction?: string
-    majority?: string
+    majority?: MajorityAnswer
     hands?: readonly (number | null)[]
     whole?: { text: string; base: string }
   }>
@@ -110,8 +111,7 @@ type Entry = Readonly<{
 /** The decision as it is typed, and the way to record it. */
 export function entryOf({ state, facts, item, typed, recorder, isBesideVote }: DecisionProps): Entry {
   const poll = isBesideVote ? null : state.poll
-  const asked = questionOn(item, typed, state)
-  const terms = typed.majority && doubtAtVote(state, asked) ? { ...asked, majority: typed.majority } : asked
+  const terms = withAnswer(state, questionOn(item, typed, state), typed.majority)
   const { question } = poll ?? tidy(terms)
   const isTooLong = excess(question, state.limits.question) > 0
   const isBusy = recorder.isBusy || (poll !== null && poll.id === state.result?.id)
@@ -144,25 +144,24 @@ export function Decision(props: DecisionProps): JSX.Element {
   const { poll, terms, isTooLong, isBusy, isOff, wasCounted, record } = entryOf(props)
   const [isCounting, setCounting] = useState(false)
   useLayoutEffect(() => setCounting(typed.hands !== undefined), [state.result?.id, typed.hands?.join()])
+  const [backs, setBacks] = useState(0)
+  const isHeld = useIsJustShown(backs || null) || isOff
   const { question, answers, roles } = poll ?? tidy(terms)
   const votes = countIn(state)?.size ?? (assembly ? assembly.present + assembly.represented : 0)
   const isWaiting = poll !== null && !isBusy
-  const demanded = poll ? null : demandedResult(state)
-  const count = demanded && aftermathOf(state, demanded).repeat
   const allInFavour = answers.map((_, n) => (n === roles?.indexOf('yes') ? votes : 0))
   const replaced = formerEntries(item, facts, typed).at(-1)
   const agreement = poll || wasCounted ? null : agreementOn(state, tidy(terms))
-  const isUnanswered = !poll && !terms.majority && doubtAtVote(state, terms) !== null
+  const isUnanswered =
+    !poll && question !== '' && awaitsAnswer(state, terms, isCounting ? 'counted' : 'unopposed')
+  function decide(...entry: Parameters<Entry['record']>): void {
+    if (isUnanswered) leadToMajority()
+    else void record(...entry)
+  }
   const demands = (
     <>
       <Demanded state={state} />
-      {count?.kind === 'motion' && (
-        <GiveButton
-          state={state}
-          command={{ type: 'newpoll', ...count, manner: 'hands' }}
-          says={ofDesk('do.holdCount')}
-        />
-      )}
+      {!poll && <DemandedCount key={state.result?.id} state={state} />}
     </>
   )
   const together = (
@@ -228,45 +227,52 @@ export function Decision(props: DecisionProps): JSX.Element {
           onWrite={(correction) => onType({ ...typed, correction })}
         />
       )}
-      {!poll && (
+      {isUnanswered || (!poll && typed.majority) ? (
         <MajorityCheck {...{ state, terms }} onAnswer={(majority) => onType({ ...typed, majority })} />
+      ) : (
+        terms.majority &&
+        terms.majority !== 'ordinary' && <p class="hint">{termsLine(terms, assembly?.rules)}</p>
       )}
-      {terms.majority && <p class="hint">{termsLine(terms, assembly?.rules)}</p>}
       {item.outcome?.verdict === 'annulled' && !isTypingUp(state) && (
         <BoxAhead lead="box.annulled" when="otherOutcome" />
       )}
-      {isCounting && isUnanswered && <p class="fault">{ofDesk('wait.majority')}</p>}
       {facts && replaced && hasOtherVoters(state, facts, replaced) && (
         <Warning>{t('change.attendance')}</Warning>
       )}
       {isCounting ? (
         <HandCount
           votes={votes}
-          isOff={isOff || isUnanswered}
+          isOff={isOff}
           entered={typed.hands}
           answers={answersOf({ question, answers, roles })}
-          onCount={(tally) => void record(tally, false)}
-          onBack={() => setCounting(false)}
+          onCount={(tally) => decide(tally, false)}
+          onBack={() => {
+            setCounting(false)
+            setBacks(backs + 1)
+          }}
         />
       ) : (
         <div class="row">
           <button
             type="button"
             class={isClauseAhead ? '' : 'main'}
-            aria-disabled={isOff}
+            aria-disabled={isHeld}
             // Another button may be in the same place by the second click of a double click.
-            onClick={({ detail }) => !isOff && detail < 2 && void record(allInFavour, true)}
+            onClick={({ detail }) => !isHeld && detail < 2 && decide(allInFavour, true)}
           >
             {t('allInFavour', { n: votes })}
           </button>
-          <button type="button" aria-disabled={isOff} onClick={() => setCounting(!isOff)}>
-            {t('countHands')}
-          </button>
+          {/* A vote that "All in favour" has opened was not asked for its majority. */}
+          {!(isWaiting && poll.isMajorityChosen === false && awaitsAnswer(state, terms)) && (
+            <button type="button" aria-disabled={isOff} onClick={() => setCounting(!isOff)}>
+              {t('countHands')}
+            </button>
+          )}
           {agreement && (
             <button
               type="button"
-              aria-disabled={isOff}
-              onClick={({ detail }) => !isOff && detail < 2 && void record([], false, agreement)}
+              aria-disabled={isHeld}
+              onClick={({ detail }) => !isHeld && detail < 2 && decide([], false, agreement)}
             >
               {ofDesk('do.agreed')}
             </button>

@@ -9,7 +9,6 @@ import type { State } from '../../live/state.ts'
 import { annulling } from '../desk/actions.ts'
 import { Standing } from '../desk/standing.tsx'
 import { ActionButton } from '../desk/buttons.tsx'
-import { doubtOn } from '../../forms/terms/open-majority.ts'
 import { t } from './texts.ts'
 import { withoutRepeatedTitles } from '../../../../meeting/parts/agenda/joint-words.ts'
 import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
@@ -17,12 +16,12 @@ import { motionVerdict } from '../../ballot/verdict.ts'
 import { t as ofVotes } from '../../ballot/texts.ts'
 import { t as ofMembers } from '../../proceedings/texts.ts'
 import { OutcomeWords } from '../../proceedings/outcome.tsx'
-import { PlacingFields } from '../../forms/prepare/sub-item-form.tsx'
-import { placedFields, usualPlacing } from '../../forms/prepare/placing.ts'
+import { RelationField } from '../../forms/prepare/sub-item-form.tsx'
 import { hasClauses, itemWith } from '../desk/order.ts'
 import { usualWords } from '../desk/review.ts'
 import { canReplace, isTypingUp } from './change.ts'
 import { needsDesk, type TypedDecision } from './decision.tsx'
+import type { Relation } from '../../../../meeting/parts/agenda/standing/data.ts'
 
 type RowProps = {
   item: Item
@@ -67,14 +66,10 @@ function asTyped({ id, question, tally, decision }: MinutesPoll, item: Item, sta
   const { items, correction, text, outcome, census, majority } = decision ?? {}
   const wasCounted = !outcome?.declared && census && outcome?.yes !== census.present + census.represented
   const isWhole = text && !items && !correction && hasClauses(state.agenda, item)
-  const special = doubtOn(state, item, { question, ...(items && { items }) })?.majority
-  const wasSpecial =
-    special && String(state.assembly?.rules.majorities[special]?.need) === String(majority?.need)
   return {
     replaces: id,
     question,
-    // Only a count waits for the answer, so another entry may have had none.
-    ...(special && (wasSpecial || wasCounted) && { majority: wasSpecial ? special : 'ordinary' }),
+    ...(decision?.isMajorityChosen && majority && { majority }),
     ...(items && { items }),
     ...(correction && { correction }),
     ...(wasCounted && tally && { hands: tally }),
@@ -178,7 +173,7 @@ export function AddItem({ state, parent = null, onAdded }: AddProps): JSX.Elemen
   const id = `table-title-${parent}`
   const [title, write] = useState<string | null>(null)
   const above = itemWith(state.agenda, parent)
-  const [placing, place] = useState(usualPlacing)
+  const [relation, relate] = useState<Relation>('independent')
   // Any other sub-item is a topic, whose decision is typed when it comes up.
   const isMotion = above?.kind === 'motion' && !above.voted
   const { send, isBusy } = useSend(state, () => {
@@ -197,16 +192,17 @@ export function AddItem({ state, parent = null, onAdded }: AddProps): JSX.Elemen
       class="table-decision"
       onSubmit={(event) => {
         event.preventDefault()
-        const motion = isMotion && {
-          kind: 'motion' as const,
-          ...placedFields(state, { parent, title }, placing),
-        }
+        const motion = isMotion && { kind: 'motion' as const, relation }
         if (!isBusy) send({ type: 'item', title, parent, ...motion })
       }}
     >
       <Text id={id} label={t('newItem')} value={title} onWrite={write} />
       {isMotion && (
-        <PlacingFields state={state} motion={{ parent, title }} placing={placing} onChange={place} />
+        <RelationField
+          agenda={state.agenda}
+          item={{ id: 0, kind: 'motion', parent, relation }}
+          onChange={relate}
+        />
       )}
       <div class="row">
         <button aria-disabled={isBusy}>{says}</button>

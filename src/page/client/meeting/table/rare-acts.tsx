@@ -6,6 +6,9 @@ import { RecordDemand } from '../desk/demands.tsx'
 import { isSettled } from '../desk/order.ts'
 import { type DecisionProps, entryOf, isWorded } from './decision.tsx'
 import { t } from './texts.ts'
+import { awaitsAnswer } from '../../forms/terms/asked-majority.ts'
+import { leadToMajority } from '../../forms/terms/majority-question.tsx'
+import { t as ofDesk } from '../../forms/terms/texts.ts'
 
 /** What a decision seldom needs. It stands under the item's "More actions". */
 export function RareActs(props: DecisionProps): JSX.Element {
@@ -13,6 +16,7 @@ export function RareActs(props: DecisionProps): JSX.Element {
   const { poll, terms, isOff, record, wasCounted } = entryOf(props)
   const isToDecide =
     !poll && (terms.items !== undefined || !(item.separately || isSettled(state.agenda, item)))
+  const isUnanswered = awaitsAnswer(state, terms, 'unopposed')
   return (
     <>
       {item.state === 'now' && <RecordDemand state={state} />}
@@ -21,7 +25,12 @@ export function RareActs(props: DecisionProps): JSX.Element {
           {t('amendAtDesk')}
         </button>
       )}
-      {isToDecide && !wasCounted && (
+      {isToDecide && !wasCounted && isUnanswered && (
+        <button type="button" class="link" aria-disabled={isOff} onClick={leadToMajority}>
+          {ofDesk('do.declare')}
+        </button>
+      )}
+      {isToDecide && !wasCounted && !isUnanswered && (
         <DeclareButton
           key={state.result?.id}
           state={state}

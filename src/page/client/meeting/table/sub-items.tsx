@@ -10,8 +10,6 @@ import type { State } from '../../live/state.ts'
 import { JointTicks } from '../desk/joint-ticks.tsx'
 import { joinableItems, jointTerms, withItems } from '../desk/joint.ts'
 import { t } from './texts.ts'
-import { placedFields, usualPlacing } from '../../forms/prepare/placing.ts'
-import { MajorityQuestion } from '../../forms/prepare/sub-item-form.tsx'
 import { hasClauses, nameOf, nextPartOf } from '../desk/order.ts'
 import { furtherWords, parentOfFurther } from './further.ts'
 
@@ -75,7 +73,6 @@ type FurtherProps = {
 export function FurtherDecision({ state, item, words, onWrite, onAdded }: FurtherProps): JSX.Element {
   const { agenda } = state
   const [lastKnown, setLastKnown] = useState(Infinity)
-  const [placing, place] = useState(usualPlacing)
   const { send, isBusy } = useSend(state, () => undefined)
   const { title, text } = furtherWords(words)
   const parent = parentOfFurther(agenda, item)
@@ -96,16 +93,13 @@ export function FurtherDecision({ state, item, words, onWrite, onAdded }: Furthe
           type: 'item',
           kind: 'motion',
           parent,
-          ...placedFields(state, { parent, title, text: words }, placing),
+          relation: 'independent',
           title,
           text,
         })
       }}
     >
       <Text id="table-question" label={t('further')} value={words} onWrite={onWrite} />
-      {title !== '' && (
-        <MajorityQuestion state={state} motion={{ parent, title }} placing={placing} onChange={place} />
-      )}
       {title !== '' && <button aria-disabled={isBusy}>{ofDesk('do.put')}</button>}
     </form>
   )

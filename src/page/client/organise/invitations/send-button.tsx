@@ -99,7 +99,7 @@ export function SendForm(props: FormProps): JSX.Element {
     await onChange()
   }
   return (
-    <Form action={action} submit={label} onSubmit={send} beside={beside}>
+    <Form action={action} submit={label} onSubmit={send} beside={beside} isPinned>
       {isOnlyHere(url) && (
         <label class="choice caution">
           <input type="checkbox" required />

@@ -11,13 +11,14 @@ import {
   type VotePlan,
 } from '../../../../meeting/long/data.ts'
 import {
+  followsLaw,
   isLongPreset,
   type LongPreset,
   type LongPresetName,
   longPresets,
 } from '../../../../meeting/long/presets.ts'
 import { randomId } from '../../kit/id.ts'
-import { blankTerms, electionOf, rolesOf, withKind, withMethod } from '../../forms/terms/terms.ts'
+import { blankTerms, rolesOf, withKind, withMethod } from '../../forms/terms/terms.ts'
 import { t as deskText } from '../../forms/terms/texts.ts'
 import { tidy } from '../../live/prepared.ts'
 import type { Draft } from '../../live/protocol.ts'
@@ -26,6 +27,8 @@ import type { Group } from '../../../../secretariat/group-data.ts'
 import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
 import { kindOfTerm, type TermName, withoutConflicts } from '../../../../meeting/voting/term-kinds.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
+import { isProposedAgainstLaw, leavesLaw } from './majorities.ts'
+import { asEntered, electionToStore, withNominations } from './unopposed.ts'
 
 export type Nominations = Required<Pick<PlannedQuestion, 'nominees' | 'struck'>>
 
@@ -36,6 +39,7 @@ export type EditedQuestion = {
   text: string
   terms: Draft
   nominations: Nominations | null
+  isMethodChosen?: true
 }
 
 /** Times are wall times in `zone`. */
@@ -114,7 +118,7 @@ export function editedOf(meeting: MeetingData, { plan, rules, opens, until, now,
     when: phaseHas(phase, 'isHidden') && Date.parse(opens) <= Date.parse(now) ? null : when,
     until: wallTimeOf(until, zone),
     nominationsUntil: plan.nominationsUntil === null ? '' : wallTimeOf(plan.nominationsUntil, zone),
-    questions: plan.questions.length > 0 ? plan.questions.map(questionOf) : [newQuestion()],
+    questions: plan.questions.length > 0 ? asEntered(plan.questions.map(questionOf), rules) : [newQuestion()],
   }
 }
 
@@ -125,14 +129,16 @@ export const offersOneOffice = ({ questions, madeAs, terms }: Edited): boolean =
   questions.filter((one) => one.terms.election).length > 1 || (!madeAs && terms.oneOffice === true)
 
 /** Nominations need time before the opening. A vote that had none gets a week and a day for tellers to sign, and ends that much later. */
-export function withQuestions(edited: Edited, questions: EditedQuestion[]): Edited {
+export function withQuestions(edited: Edited, entered: EditedQuestion[]): Edited {
+  const questions = entered.map((one) => (isProposedAgainstLaw(edited, one) ? withoutMajority(one) : one))
   const { preset } = edited.terms
   const method = isLongPreset(preset) && longPresets[preset].election?.method
   // The minutes must not cite a preset whose way of counting was changed.
   const differs =
     method &&
     questions.some(({ terms: { election } }) => election && !(election.method === method && election.openTie))
-  const changed = { ...edited, questions, ...(differs && { terms: { ...edited.terms, preset: null } }) }
+  const isOwn = differs || questions.some((one) => leavesLaw(edited, one))
+  const changed = { ...edited, questions, ...(isOwn && { terms: { ...edited.terms, preset: null } }) }
   if (!hasNominations(changed) || hasNominations(edited)) return changed
   if (edited.when !== null) return { ...changed, nominationsUntil: edited.when }
   const nominationsUntil = eveningAfter(wallNow(edited.zone), 7)
@@ -148,8 +154,10 @@ function withElections(edited: Edited, preset: NonNullable<LongPreset['election'
     const terms =
       preset.method && asked.election ? withMethod(asked, preset.method, asked.election.seats) : asked
     if (!terms.election) return one
-    const nominations = one.nominations ?? (terms.answers.some(Boolean) ? null : { nominees: [], struck: [] })
-    return { ...one, nominations, terms: { ...terms, election: { ...terms.election, openTie: true } } }
+    const fitted = { ...one, terms: { ...terms, election: { ...terms.election, openTie: true } } }
+    return one.nominations || terms.answers.some(Boolean)
+      ? fitted
+      : withNominations(fitted, true, edited.rules)
   })
   const changed = withQuestions(edited, questions)
   const inDays = (days: number): string => eveningAfter(wallNow(edited.zone), days)
@@ -162,6 +170,12 @@ function withElections(edited: Edited, preset: NonNullable<LongPreset['election'
 export const withBoardTotals = (terms: LongTerms): LongTerms =>
   terms.preset === 'board' ? withoutConflicts({ ...terms, showsTotals: true }) : terms
 
+/** A law's majority takes the place of an earlier answer. */
+const withoutMajority = (one: EditedQuestion): EditedQuestion => ({
+  ...one,
+  terms: { ...one.terms, majority: null },
+})
+
 export function withPreset(before: Edited, name: LongPresetName, board?: Group): Edited {
   const { terms, days, election } = longPresets[name]
   const edited = election ? withElections(before, election) : before
@@ -169,6 +183,7 @@ export function withPreset(before: Edited, name: LongPresetName, board?: Group):
   const { oneOffice } = before.terms
   const changed = {
     ...edited,
+    ...(followsLaw(terms) && { questions: edited.questions.map(withoutMajority) }),
     terms: { ...withBoardTotals(terms), ...(oneOffice && { oneOffice }) },
     ...(edited.id === null && { until }),
     ...(terms.names === 'secret' && edited.keys.holders === 'server' && { keys: tellersKeys }),
@@ -190,9 +205,10 @@ export function withTerm(terms: LongTerms, name: TermName, value: boolean | numb
     : withTerms(terms, { [name]: value })
 }
 
-function plannedOf({ item, text, terms, nominations }: EditedQuestion, rules: Rules): PlannedQuestion {
+function plannedOf(question: EditedQuestion, rules: Rules): PlannedQuestion {
+  const { item, text, terms, nominations } = question
   const { minutes: _minutes, mode: _mode, answers, ...draft } = tidy(terms)
-  const election = electionOf(terms, rules)
+  const election = electionToStore(question, rules)
   const names = nominations ? [] : answers
   return {
     ...{ item, text, ...nominations },

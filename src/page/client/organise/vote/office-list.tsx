@@ -12,6 +12,7 @@ import { questionSentences } from './sentences.ts'
 import { Term, unfold } from './term.tsx'
 import { t } from './texts.ts'
 import { Tick } from '../../forms/choice-fields.tsx'
+import { asksEach, withNominations } from './unopposed.ts'
 
 type Props = QuestionsProps & {
   links: JSX.Element
@@ -27,7 +28,7 @@ export function OfficeList(props: Props): JSX.Element {
   const [hadText] = useState(edited.text !== '')
   const largest = largestOffice(questions)
   const takeNominations = (isOn: boolean): void =>
-    onChange(questions.map((one) => ({ ...one, nominations: isOn ? { nominees: [], struck: [] } : null })))
+    onChange(questions.map((one) => withNominations(one, isOn, edited.rules)))
   return (
     <section class="terms-form">
       {hasTitle && whole.title}
@@ -45,12 +46,20 @@ export function OfficeList(props: Props): JSX.Element {
         {!hasTitle && whole.title}
         {whole.text}
       </details>
-      <Term name="question" says={questionSentences(edited, largest.terms, voters, true)}>
+      <Term name="question" says={questionSentences(edited, largest, voters, true)}>
         <TermsForm
           {...formOf(props, largest)}
           id="offices"
-          written={{ majority: inheritedMajority(edited, largest), isShared: true }}
-          onChange={(shared) => onChange(withSharedTerms(questions, shared))}
+          isEach={questions.every((one) => asksEach(one, edited.rules))}
+          written={{ majority: inheritedMajority(edited), isShared: true }}
+          onChange={(shared, isMethodChosen) =>
+            onChange(
+              withSharedTerms(questions, shared).map((one) => ({
+                ...one,
+                ...(isMethodChosen && { isMethodChosen }),
+              })),
+            )
+          }
         />
         <div class="row others">
           <button type="button" class="link" onClick={onSeparate}>

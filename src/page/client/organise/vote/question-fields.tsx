@@ -12,6 +12,9 @@ import { questionSentences } from './sentences.ts'
 import { Term } from './term.tsx'
 import { t } from './texts.ts'
 import { Tick } from '../../forms/choice-fields.tsx'
+import { MajorityQuestion } from '../../forms/terms/majority-question.tsx'
+import { majorityOf, majorityOptions } from './majorities.ts'
+import { withNominations } from './unopposed.ts'
 
 /** The questions of a vote, as a list of offices, or each in the form that the desk has. */
 export function QuestionFields(props: QuestionsProps): JSX.Element {
@@ -107,7 +110,7 @@ function Question(props: QuestionProps): JSX.Element {
       <Tick
         label={t('nominations.take')}
         value={nominations !== null}
-        onChange={(isOn) => change({ nominations: isOn ? { nominees: [], struck: [] } : null })}
+        onChange={(isOn) => change(withNominations(question, isOn, edited.rules))}
       />
       {nominations && (
         <>
@@ -152,8 +155,16 @@ function Question(props: QuestionProps): JSX.Element {
       {names}
       {!nominations && terms.kind !== 'motion' && <AnswerLines {...form} />}
       {children}
-      <Term name="question" says={questionSentences(edited, terms, voters)} isOpen={hadText}>
-        <TermsForm {...form} written={{ majority: inheritedMajority(edited, question) }} />
+      {terms.kind === 'motion' && (
+        <MajorityQuestion
+          rules={edited.rules}
+          options={majorityOptions(edited, question)}
+          answer={majorityOf(edited, question)}
+          onAnswer={(majority) => change({ terms: { ...terms, majority } })}
+        />
+      )}
+      <Term name="question" says={questionSentences(edited, question, voters)} isOpen={hadText}>
+        <TermsForm {...form} written={{ majority: inheritedMajority(edited) }} />
         {folded}
         <details open={hadText || undefined}>
           <summary>{t('question.addText')}</summary>

@@ -10,6 +10,7 @@ import type { Edited, EditedQuestion } from './edited.ts'
 import { limitsOf } from './faults.ts'
 import { majorityWords } from './terms-fields.tsx'
 import { t } from './texts.ts'
+import { asksEach } from './unopposed.ts'
 
 export type QuestionsProps = {
   edited: Edited
@@ -31,18 +32,20 @@ export function formOf(
     id: `question-${question.key}`,
     state: { ...roster, assembly: { rules }, limits: limitsOf(question.terms), agenda },
     terms: question.terms,
-    onChange: (terms) =>
+    isEach: asksEach(question, rules),
+    onChange: (terms, isMethodChosen) =>
       onChange(
         questions.with(questions.indexOf(question), {
           ...question,
           terms,
+          ...(isMethodChosen && { isMethodChosen }),
           ...(!terms.election && { nominations: null }),
         }),
       ),
   }
 }
 
-export const inheritedMajority = ({ terms, rules }: Edited, question: EditedQuestion): string | undefined =>
-  terms.majority === null || (question.terms.kind !== 'motion' && !followsLaw(terms))
+export const inheritedMajority = ({ terms, rules }: Edited): string | undefined =>
+  terms.majority === null || !followsLaw(terms)
     ? undefined
     : t('question.inherited', { majority: majorityWords(terms.majority, rules) })

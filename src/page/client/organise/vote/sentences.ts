@@ -9,12 +9,13 @@ import { answersOf, needsSentence, onlySentences, turnoutSentence } from '../../
 import { t as voteText } from '../../ballot/texts.ts'
 import { electionOf, methodKey } from '../../forms/terms/terms.ts'
 import { t as deskText } from '../../forms/terms/texts.ts'
-import type { Draft } from '../../live/protocol.ts'
 import { timeOf } from '../hooks.ts'
-import { type Edited, hasNominations } from './edited.ts'
+import { type Edited, type EditedQuestion, hasNominations } from './edited.ts'
 import { bold } from './term.tsx'
 import { t } from './texts.ts'
 import { eligibilitySentences } from '../../ballot/eligibility.ts'
+import { majorityOf } from './majorities.ts'
+import { asksEach, electionToStore } from './unopposed.ts'
 
 export const namesOf = (ids: readonly number[], people: readonly Person[]): string =>
   bold(t.list(people.filter(({ id }) => ids.includes(id)).map(({ name }) => name)))
@@ -22,15 +23,17 @@ export const namesOf = (ids: readonly number[], people: readonly Person[]): stri
 /** `isShared`: they hold for a list of offices, which shows the seats itself. */
 export function questionSentences(
   edited: Edited,
-  draft: Draft,
+  question: EditedQuestion,
   voters: readonly Person[],
   isShared = false,
 ): string[] {
   const { rules, terms } = edited
+  const draft = question.terms
+  const unopposed = (isShared ? edited.questions : [question]).map((one) => asksEach(one, rules))
   const { kind, barred = [], class: only } = draft
-  const election = electionOf(draft, rules)
+  const election = unopposed.includes(false) ? electionOf(draft, rules) : electionToStore(question, rules)
   const least = election?.leastCast
-  const named = draft.majority ?? (kind === 'motion' ? terms.majority : null)
+  const named = kind === 'motion' ? majorityOf(edited, question) : (draft.majority ?? null)
   const ruled = kind === 'motion' ? ofAll(majorityFor(rules, { kind, majority: named })) : null
   const electors = voters.filter(({ id, hasVote }) => hasVote && !barred.includes(id))
   const chair = tiebreakerAmong(edited.chairs, terms)
@@ -53,7 +56,10 @@ export function questionSentences(
       ? `${deskText(methodKey(election.method, isShared), { n: election.seats })}.`
       : '',
     kind === 'motion' ? `${answersOf(draft).filter(Boolean).join(' / ')}.` : '',
-    needsSentence({ ...draft, ...counted, election, majority: majority ?? named }, rules),
+    kind === 'motion' && !named
+      ? ''
+      : needsSentence({ ...draft, ...counted, election, majority: majority ?? named }, rules),
+    unopposed.includes(true) && unopposed.includes(false) ? t('said.unopposed') : '',
     election?.openTie ? voteText('how.openTie') : '',
     election?.reopen ? t('said.reopen', { name: deskText('usual.reopen') }) : '',
     least ? turnoutSentence('persons' in least ? least : { need: least, by: 'heads' }) : '',

@@ -1,8 +1,8 @@
 import type { Overview, VoteKind } from '../../../../association/data.ts'
-import { isLongPreset } from '../../../../meeting/long/presets.ts'
+import { followsLaw, isLongPreset, longPresets } from '../../../../meeting/long/presets.ts'
 import { allowsTerm } from '../../../../meeting/voting/term-kinds.ts'
 import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
-import { withKind } from '../../forms/terms/terms.ts'
+import { withKind, withSeats } from '../../forms/terms/terms.ts'
 import { call, ownZone } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import {
@@ -16,6 +16,7 @@ import {
 } from './edited.ts'
 import { eveningAfter, wallNow, wallTimeOf } from './times.ts'
 import { openVault } from '../../kit/vault.ts'
+import { withNominations } from './unopposed.ts'
 
 /** Moves a wall time by as many days as lie between two others. */
 const moved = (wall: string, from: string, to: string): string =>
@@ -67,9 +68,12 @@ export async function startOf(
     const terms = last.terms.preset ? withBoardTotals(last.terms) : { ...last.terms, endsWhenDecided: false }
     const now = wallNow(start.zone)
     const until = moved(last.until, last.when, now)
-    const isKnown = typeof terms.majority !== 'string' || terms.majority in rules.majorities
     if (until > now) start.until = until
-    start.terms = isKnown ? terms : { ...terms, majority: null }
+    // The last vote's majority answers nothing about a new motion, but a preset's does.
+    start.terms = {
+      ...terms,
+      majority: (isLongPreset(terms.preset) ? longPresets[terms.preset] : start).terms.majority,
+    }
     if (kind === 'board' && allowsTerm(terms, 'endsWhenAllVoted'))
       start.terms = { endsWhenAllVoted: true, ...start.terms }
     start.keys = keys.holders === 'tellers' ? { ...keys, tellers: keys.tellers.filter(isMember) } : keys
@@ -80,10 +84,17 @@ export async function startOf(
   if (!last) start.terms = { ...start.terms, names: 'totals' }
   const [blank, former] = [newQuestion(), last?.questions.find((one) => one.terms.election)]
   const { election, majority = null } = former?.terms ?? {}
-  const terms = { ...withKind(blank.terms, kind, rules), ...(election && { election, majority }) }
-  const nominations = former?.nominations ? { nominees: [], struck: [] } : null
-  start = withQuestions(start, [{ ...blank, terms, nominations }])
-  if (!last || !nominations) return start
+  // A preset's yes or no for each name was nobody's choice.
+  const wasChosen = election && !(election.method === 'each' && start.rules.elections?.method === 'each')
+  const proposed = withSeats(withKind(blank.terms, kind, rules), election?.seats ?? 1, rules)
+  const terms = {
+    ...proposed,
+    ...(followsLaw(start.terms) && { majority: null }),
+    ...(wasChosen && { election, majority }),
+  }
+  const first = { ...blank, terms }
+  start = withQuestions(start, [former?.nominations ? withNominations(first, true, rules) : first])
+  if (!last || !former?.nominations) return start
   const { preset } = start.terms
   const { nominationsUntil } = isLongPreset(preset) ? withPreset(start, preset) : start
   const anew = (wall: string): string => moved(wall, last.nominationsUntil, nominationsUntil)

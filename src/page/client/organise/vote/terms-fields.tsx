@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import type { Majority, Rules } from '../../../../meeting/assembly/data.ts'
-import { everybody, type LongTerms } from '../../../../meeting/long/data.ts'
-import { followsLaw, overHalfOfAll } from '../../../../meeting/long/presets.ts'
+import type { LongTerms } from '../../../../meeting/long/data.ts'
+import { followsLaw } from '../../../../meeting/long/presets.ts'
 import { List, Tick } from '../../forms/choice-fields.tsx'
 import { namedMajorities, shareOf } from '../../forms/terms/majority-field.tsx'
 import { AmountField } from '../../forms/rules/rules-amount.tsx'
@@ -9,7 +9,7 @@ import { Majorities } from '../../forms/rules/rules-majorities.tsx'
 import { CountedBy, Thresholds } from '../../forms/rules/rules-shares.tsx'
 import { majorityName } from '../../forms/rules/rules-words.ts'
 import { t as rulesText } from '../../forms/rules/texts.ts'
-import { isAlike, withCastingVote } from '../../forms/rules/rules.ts'
+import { withCastingVote } from '../../forms/rules/rules.ts'
 import { shareOf as partOf } from '../../ballot/terms.ts'
 import { withTerm, withTerms } from './edited.ts'
 import { unfold } from './term.tsx'
@@ -28,7 +28,7 @@ import { termSentences } from '../../../../meeting/voting/term-words.ts'
 export function majorityWords(majority: string | Majority, rules: Rules): string {
   if (typeof majority === 'string')
     return namedMajorities(rules).find(([name]) => name === majority)?.[1] ?? majority
-  return isAlike(majority, everybody) ? t('terms.everybody') : shareOf(majority)
+  return shareOf(majority)
 }
 
 const turnoutWords = (turnout: NonNullable<LongTerms['turnout']>): string =>
@@ -47,43 +47,15 @@ export const termsSentences = (terms: LongTerms, saidApart: readonly TermName[] 
     ])
     .join(' ')
 
-type TermsProps = { terms: LongTerms; rules: Rules; onChange: (terms: LongTerms) => void }
-
-function MajorityList({ terms, rules, onChange }: TermsProps): JSX.Element {
-  const { majority } = terms
-  const isOwn =
-    typeof majority === 'object' &&
-    majority &&
-    ![overHalfOfAll, everybody].some((one) => isAlike(one, majority))
-  const choices = [...Object.keys(rules.majorities), overHalfOfAll, everybody, ...(isOwn ? [majority] : [])]
-  return (
-    <List
-      id="terms-majority"
-      label={t('terms.majority')}
-      isWrapped
-      value={String(choices.findIndex((one) => isAlike(one, majority ?? 'ordinary')))}
-      options={choices.map((one, at) => [String(at), majorityWords(one, rules)])}
-      onChange={(at) => {
-        const chosen = choices[Number(at)] ?? null
-        onChange(withTerms(terms, { majority: chosen === 'ordinary' ? null : chosen }))
-      }}
-    />
-  )
-}
+type TermsProps = { terms: LongTerms; hidden: readonly TermName[]; onChange: (terms: LongTerms) => void }
 
 /** The terms that hold for all questions, but for who sees the votes. `hidden` are ticks that are not offered here. */
-export function TermsFields({
-  hasMotion,
-  hidden,
-  ...props
-}: TermsProps & { hasMotion: boolean; hidden: readonly TermName[] }): JSX.Element {
-  const { terms, onChange } = props
+export function TermsFields({ terms, hidden, onChange }: TermsProps): JSX.Element {
   const { turnout } = terms
   const change = (some: Partial<LongTerms>): void => onChange(withTerms(terms, some))
   const part = turnout && 'need' in turnout ? turnout : null
   return (
     <div class="terms-form">
-      {(hasMotion || terms.majority !== null) && <MajorityList {...props} />}
       {termsAbout('voting', 'end').map((name) => {
         const { tick } = kindOfTerm(name)
         return (

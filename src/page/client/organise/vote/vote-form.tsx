@@ -232,10 +232,8 @@ export function VoteForm({
         )}
         <SecrecyFields {...fields} people={voters} isForTellers={isForTellers} />
         <TermsFields
-          hasMotion={edited.questions.some((one) => one.terms.kind === 'motion')}
           hidden={[...apart, ...(hasShares ? [] : (['sharesMayTell'] as const))]}
           terms={terms}
-          rules={rules}
           onChange={(changed) => change({ terms: changed })}
         />
         <details onInvalidCapture={unfold}>

@@ -1,0 +1,34 @@
+import { barredByName } from '../../../../secretariat/group-data.ts'
+import { onlySentences } from '../../ballot/terms.ts'
+import { untilEnded } from '../../forms/terms/terms.ts'
+import { t } from '../../forms/terms/texts.ts'
+import { nameIn } from '../../live/assembly/names.ts'
+import type { Draft } from '../../live/protocol.ts'
+import type { State } from '../../live/state.ts'
+import { fewNamesOf } from './missing.ts'
+
+/** How those without a phone vote beside the others. */
+function wayInHall({ hall }: State, { mode, hallTotals }: Draft): string {
+  if (!hall.hall?.onPaper) return 'none'
+  if (mode === 'secret') return 'paper'
+  return hallTotals === false ? 'names' : 'hands'
+}
+
+/** How a motion is voted on, for how long, and by whom. */
+export function termsSentence(state: State, terms: Draft): string {
+  const { mode = 'named', manner, minutes, barredGroup, class: only } = terms
+  const way = t('terms.way', {
+    way: manner ?? mode,
+    hall: manner ? 'all' : wayInHall(state, terms),
+    minutes: manner || minutes >= untilEnded ? 0 : minutes,
+  })
+  const barred = [
+    ...(barredGroup ? [barredGroup.name] : []),
+    ...barredByName(terms).map((id) => nameIn(state, id)),
+  ]
+  const voters = [
+    ...onlySentences(only && { class: only }),
+    ...(barred.length > 0 ? [t('terms.barred', { names: fewNamesOf(barred, barred.length) })] : []),
+  ]
+  return `${way} ${voters.join(' ') || t('terms.all')}`
+}

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { enroll } from '../../support/assembly.ts'
 import { noChromium, openPage, picture, servePages, visit } from '../../support/browser.ts'
-import { askAll, castAll, goOn, mainButton, v1 } from '../../support/desk-page.ts'
+import { chooseMajority, askAll, castAll, goOn, mainButton, v1 } from '../../support/desk-page.ts'
 import { suiteInEachFont } from '../../support/fonts.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../support/in-sight.ts'
 import { createMeetingFixture } from '../../support/meeting-fixture.ts'
@@ -81,8 +81,7 @@ suiteInEachFont('flat owners in the browser', { skip }, async (font) => {
     await goOn(chair, 'Ask another question')
     const question = 'Shall a lift be built at the cost of all?'
     await typeIn(chair.getByLabel('Question', { exact: true }), question)
-    await assertInSight(chair.getByLabel('Majority'))
-    await chair.getByLabel('Majority').selectOption('building')
+    await chooseMajority(chair, 'Building work')
     await lookAt(chair, 'shares-review')
     await goOn(chair, /^Start/)
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import { launchChromium, noChromium } from '../../support/browser.ts'
-import { confirm } from '../../support/desk-page.ts'
+import { chooseMajority, confirm } from '../../support/desk-page.ts'
 import { assertInSight, button, laptop, press } from '../../support/in-sight.ts'
 import { openMailingClub } from '../../support/mailing-club.ts'
 import { field, link, write } from '../../support/organise-vote.ts'
@@ -28,6 +28,7 @@ suite('the form for a committee’s meeting', { skip: noChromium }, async () => 
     await press(button(page, 'Type it up'))
     await write(field(page, 'Decision'), 'The fee is 50.')
     await scrollAndPress(button(page, 'Count hands'))
+    await chooseMajority(page)
     for (const answer of ['Yes', 'No']) await write(field(page, answer), '2')
     await scrollAndPress(button(page, 'Record the vote'))
     await scrollAndPress(button(page, 'Yes'))

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../../../support/browser.ts'
-import { confirm, goOn, mainButton } from '../../../support/desk-page.ts'
+import { changeTerms, confirm, goOn, mainButton } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, settled, smallPhone } from '../../../support/in-sight.ts'
 import { said } from '../../../support/member-page.ts'
 import { type Phone, showing } from '../../../support/phone.ts'
@@ -49,6 +49,7 @@ suite('phones in pockets', { skip: noChromium }, async () => {
     await hall.givenUp()
     await hall.review(1)
     await see(desk, 'review', desk.getByText(/and 11 others. Ask everybody to unlock/))
+    await changeTerms(desk)
     assert.equal(await desk.getByLabel('Time to vote').inputValue(), '120')
     await goOn(desk, 'Start the vote')
     for (const phone of phones.slice(17)) await castOn(phone, 'Yes')

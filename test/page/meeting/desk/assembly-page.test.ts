@@ -3,6 +3,7 @@ import { suite, test } from 'node:test'
 import { ask as order, enroll, houseRules, toldOf } from '../../../support/assembly.ts'
 import { assertAccessible, noChromium, picture, servePages, visit } from '../../../support/browser.ts'
 import {
+  changeTerms,
   askAll,
   atDesk,
   castAll,
@@ -95,8 +96,9 @@ suite('the desk of an assembly', { skip }, async () => {
       await press(button(chair, 'End the speech'))
       await show(/^Now/)
 
-      // A discharge that nobody has prepared, with three barred: six presses.
+      // A discharge that nobody has prepared, with three barred.
       await press(button(chair, 'Put to the vote'))
+      await changeTerms(chair)
       await press(chair.getByLabel('Who may not vote on this'))
       for (const index of [4, 5, 6]) {
         await chair.keyboard.type(meeting.name(index))
@@ -153,8 +155,9 @@ suite('the desk of an assembly', { skip }, async () => {
       await press(button(stage, 'No'))
       await confirm(chair, 'Record it')
 
-      // A secret motion: three presses.
+      // A secret motion.
       await goOn(chair, /^Next: 3 Shall/, 'Put to the vote')
+      await changeTerms(chair)
       await press(chair.getByRole('radio', { name: 'Secret ballot' }))
       await see('12-review-secret')
       await goOn(chair, 'Start the vote')
@@ -282,6 +285,7 @@ suite('the desk of an assembly', { skip }, async () => {
     const chair = await visit(t, browser, plenum, meeting, 0, { viewport: laptop })
     await goOn(chair, 'Put to the vote')
     await assertInSight(button(chair, '80 Motion 80'), button(chair, '81 Motion 81'))
+    await changeTerms(chair)
     await press(chair.getByLabel('Who may not vote on this'))
     await chair.keyboard.type(meeting.name(4999).toUpperCase())
     await press(button(chair, meeting.name(4999)))

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { houseRules } from '../../../support/assembly.ts'
 import { noChromium, servePages } from '../../../support/browser.ts'
-import { atDesk, castAll, confirm, goOn } from '../../../support/desk-page.ts'
+import { changeTerms, atDesk, castAll, confirm, goOn } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { lookAt } from '../../../support/preparing.ts'
 
@@ -34,6 +34,7 @@ suite('the desk shows a box before the act that gives it', { skip: noChromium },
       { type: 'goto', item: 1 },
     ])
     await goOn(chair, 'Put to the vote')
+    await changeTerms(chair)
     await press(chair.getByLabel('Who may not vote on this'))
     assert.equal(await chair.getByText(/box in the minutes/).count(), 0)
     await chair.keyboard.type(meeting.name(3))

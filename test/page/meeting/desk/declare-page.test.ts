@@ -1,7 +1,16 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { noChromium, picture, servePages, visit } from '../../../support/browser.ts'
-import { askAll, atDesk, castAll, confirm, goOn, pollOf, v1 } from '../../../support/desk-page.ts'
+import {
+  changeTerms,
+  askAll,
+  atDesk,
+  castAll,
+  confirm,
+  goOn,
+  pollOf,
+  v1,
+} from '../../../support/desk-page.ts'
 import { assertInSight, button, press, smallPhone } from '../../../support/in-sight.ts'
 import { lookAt } from '../../../support/preparing.ts'
 import { declare, pressRare } from '../../../support/secretary-pages.ts'
@@ -40,6 +49,7 @@ suite('outcomes without a further count', { skip }, async () => {
     await lookAt(chair, 'declare-demanded')
     for (const member of members) await pollOf(member, /Fee/)
     await goOn(chair, 'Hold a count')
+    await changeTerms(chair)
     assert.equal(await chair.getByLabel('Time to vote').inputValue(), '120')
     await goOn(chair, 'Start the vote')
     await castAll(members, /Fee/, [1, 1, 1, 0, 0])

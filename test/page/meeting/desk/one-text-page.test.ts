@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
-import { castAll, confirm, goOn, mainButton } from '../../../support/desk-page.ts'
+import { chooseMajority, castAll, confirm, goOn, mainButton } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { LongVote } from '../../../support/long-vote.ts'
 import { give } from '../../../support/officers.ts'
@@ -167,7 +167,8 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     await pressRare(chair, 'Add a sub-item')
     await chair.getByLabel('Title').fill('Handbooks')
     await chair.getByLabel('Wording of the motion').fill(books)
-    await assertInSight(chair.getByText('Does it need the special majority'))
+    assert.equal(await chair.getByLabel('Majority').inputValue(), 'statutes')
+    await chair.getByLabel('Majority').selectOption('ordinary')
     await lookAt(chair, 'one-text-further')
     await press(button(chair, 'Save the item'))
     await goOn(chair, 'Next: 2.1 Handbooks', 'Put to the vote')
@@ -216,8 +217,9 @@ suite('a motion is one text', { skip: noChromium }, async () => {
       ...rival('Grey is allowed'),
     ])
     async function missTwoThirds(question: RegExp): Promise<void> {
-      await chair.getByText('Choose the majority first').waitFor()
-      await press(radio(chair.locator('.doubt.open'), 'Yes: two thirds'))
+      await press(mainButton(chair, 'Start the vote'))
+      await assertInSight(chair.getByText('Choose the majority first'))
+      await chooseMajority(chair, 'club rules')
       assert.equal(await chair.getByText(/a box in the minutes/).count(), 0)
       await count(question, [0, 0, 0, 1, 1])
     }
@@ -242,15 +244,13 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     await assertResolved()
   })
 
-  test('a member’s motion on the club rules gets its majority when it is accepted', async (t) => {
+  test('a member’s motion on the club rules is accepted at one press, and gets no guessed majority', async (t) => {
     const { meeting, phones } = await call({ items: [report('Reports')], online: ['Bo'] })
     await give(phones.Bo, { type: 'motion', title: 'Dress', text: 'Rule 9 is struck.' })
     const chair = await deskOf(t, meeting.id)
     await scrollAndPress(button(chair, 'Accept “Dress”'))
     await lookAt(chair, 'one-text-accept')
-    await scrollAndPress(radio(chair, 'Yes: two thirds'))
-    await scrollAndPress(button(chair, 'Accept “Dress”'))
-    await chair.getByRole('row', { name: /Dress.*two thirds/ }).waitFor()
+    assert.doesNotMatch(await chair.getByRole('row', { name: /Dress/ }).innerText(), /half|thirds/)
   })
 
   test('a motion whose text is typed later gets its majority in the item’s form', async (t) => {
@@ -259,12 +259,12 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     await scrollAndPress(button(chair, '1 Dress'))
     await chair.locator('.of-item textarea').first().fill('Rule 9 is struck.')
     await lookAt(chair, 'one-text-typed')
-    await scrollAndPress(radio(chair, 'Yes: two thirds'))
+    await chair.getByLabel('Majority').selectOption('statutes')
     await scrollAndPress(button(chair, 'Save the item'))
     await chair.getByRole('row', { name: /Dress.*two thirds/ }).waitFor()
   })
 
-  test('new words and a new sub-item are asked about the club rules too', async (t) => {
+  test('new words and a new sub-item can be given a majority too', async (t) => {
     const draft = { question: '', majority: 'ordinary', inherits: true }
     const { meeting } = await call({
       items: [motion('Print', 'We print the rules.', { draft }), report('Motions')],
@@ -272,7 +272,7 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     const chair = await deskOf(t, meeting.id)
     async function save(): Promise<void> {
       await chair.getByLabel('Wording of the motion').fill('Rule 9 is struck.')
-      await scrollAndPress(radio(chair, 'Yes: two thirds'))
+      await chair.getByLabel('Majority').selectOption('statutes')
       await lookAt(chair, 'one-text-sub-item-majority')
       await scrollAndPress(button(chair, 'Save the item'))
     }
@@ -369,12 +369,12 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     await assertInSight(phone.getByText(background))
     await goOn(chair, 'Put to the vote')
     await lookAt(chair, 'one-text-doubt')
-    await press(radio(chair, 'Yes: two thirds'))
+    await chooseMajority(chair, 'club rules')
     await chair
       .locator('.desk-review section')
       .getByText(/two thirds/)
       .waitFor()
-    await press(radio(chair.getByRole('radiogroup'), 'No'))
+    await chooseMajority(chair)
     await goOn(chair, 'Start the vote')
     await press(phone.locator('.background:not([open]) > summary'))
     await assertInSight(phone.getByText(background))

@@ -1,7 +1,15 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { noChromium, openPage, picture, servePages, visit } from '../../../support/browser.ts'
-import { atDesk, castAll, confirm, goOn, mainButton, pollOf } from '../../../support/desk-page.ts'
+import {
+  chooseMajority,
+  atDesk,
+  castAll,
+  confirm,
+  goOn,
+  mainButton,
+  pollOf,
+} from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
 import { secretRules } from '../../../support/secret-vote.ts'
@@ -101,7 +109,7 @@ suite('a motion, its clauses and its rivals on the pages', { skip: noChromium },
     const desk = await meetingOn(t, [{ title: 'The hut' }, ...rivals, { title: 'Hens' }])
     const { chair, count, assertShown, assertNowhere } = desk
     await pressInMore(chair, 'Choose among the sub-items')
-    assert.match(await chair.getByLabel('Majority').innerText(), /^Simple majority/)
+    await chooseMajority(chair, 'Simple majority')
     await goOn(chair, 'Start the vote')
     await count(/which proposal/, [0, 0, 1, 2, 3])
     await assertShown('hut', 'No answer has the majority')

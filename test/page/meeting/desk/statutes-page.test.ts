@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { enroll, houseRules } from '../../../support/assembly.ts'
 import { noChromium, openPage, picture, servePages, visit } from '../../../support/browser.ts'
-import { askAll, castAll, goOn, v1 } from '../../../support/desk-page.ts'
+import { changeTerms, askAll, castAll, goOn, v1 } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { createMeetingFixture } from '../../../support/meeting-fixture.ts'
 import { assertFits, said } from '../../../support/member-page.ts'
@@ -61,6 +61,7 @@ suite('the votes that statutes ask for, in the browser', { skip }, async () => {
     }
 
     await ask('Treasurer')
+    await changeTerms(chair)
     await scrollAndPress(chair.getByText('Other answers, or another kind of question'))
     await chair.getByLabel('Kind of question').selectOption('election')
     await chair.getByLabel('Names, one per line').fill('Ada Berg\nBo Lind')
@@ -122,6 +123,7 @@ suite('the votes that statutes ask for, in the browser', { skip }, async () => {
     )
 
     await ask('New boats for the juniors?')
+    await changeTerms(chair)
     await scrollAndPress(chair.getByText('Other answers, or another kind of question'))
     await scrollAndPress(chair.getByText('More options'))
     await scrollAndPress(chair.getByLabel('Only one class of members votes'))

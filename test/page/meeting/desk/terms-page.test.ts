@@ -6,6 +6,8 @@ import { presets } from '../../../../src/meeting/assembly/presets.ts'
 import { toldOf } from '../../../support/assembly.ts'
 import { assertAccessible, noChromium, picture, servePages, visit } from '../../../support/browser.ts'
 import {
+  changeTerms,
+  chooseMajority,
   askAll,
   atDesk,
   castAll,
@@ -33,8 +35,10 @@ suite('the terms of a question at the desk', { skip }, async () => {
       ...underWay,
     ])
     await goOn(chair, 'Put to the vote')
-    await assertInSight(chair.getByLabel('Majority'), chair.getByLabel('Time to vote'))
-    await chair.getByLabel('Majority').selectOption('statutes')
+    await assertInSight(chair.getByText('An open vote, on phones. Everybody may vote.'))
+    await lookAt(chair, 'terms-majority')
+    await chooseMajority(chair, 'Change to the club rules')
+    await changeTerms(chair)
     await chair.getByLabel('Time to vote').selectOption('10')
     await press(chair.getByRole('radio', { name: 'Secret ballot' }))
     await press(chair.getByLabel('Who may not vote on this'))
@@ -62,7 +66,7 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await chair.evaluate('localStorage.clear()')
     await chair.reload()
     await press(button(chair, 'Vote again'))
-    assert.match(await chair.getByLabel('Majority').inputValue(), /^(statutes|dissolution)$/)
+    await assertInSight(chair.getByRole('radio', { name: /^Change to the club rules/, checked: true }))
     await chair.getByLabel('Question', { exact: true }).fill('Once more?')
     await goOn(chair, 'Start the vote')
     const second = await pollOf(member, /^Once more/)
@@ -72,7 +76,8 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await goOn(chair, 'Back to 1 New statutes')
     await press(button(chair, 'Ask another question'))
     await chair.getByLabel('Question', { exact: true }).fill('Which room?')
-    await press(chair.getByText('Other answers, or another kind of question'))
+    await changeTerms(chair)
+    await scrollAndPress(chair.getByText('Other answers, or another kind of question'))
     await chair.getByLabel('Kind of question').selectOption('choice')
     await chair.getByLabel('Answers, one per line').fill('Hall\nHall')
     await chair.getByRole('button', { name: 'Check the question and its answers', disabled: true }).waitFor()
@@ -98,6 +103,7 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await question.fill('Clause 1')
     await assertInSight(chair.getByText('This still puts the whole motion'))
     await question.fill('How do we go?')
+    await changeTerms(chair)
     await scrollAndPress(chair.getByText('Other answers, or another kind of question'))
     await chair.getByLabel('Kind of question').selectOption('choice')
     await chair.getByLabel('Answers, one per line').fill('Bus\nBoat')
@@ -120,6 +126,7 @@ suite('the terms of a question at the desk', { skip }, async () => {
       ...underWay,
     ])
     await mainButton(chair, 'Put to the vote').dblclick()
+    await changeTerms(chair)
     await press(chair.getByLabel('Who may not vote on this'))
     for (const index of [4, 5]) {
       await chair.keyboard.type(meeting.name(index))
@@ -263,7 +270,7 @@ suite('the terms of a question at the desk', { skip }, async () => {
     )
   })
 
-  test('a phone shows the terms, a double majority whole, and what members get, all at once', async (t) => {
+  test('a phone shows a double majority whole, and the box for leaving it', async (t) => {
     const { chair } = await atDesk(
       t,
       served,
@@ -281,27 +288,18 @@ suite('the terms of a question at the desk', { skip }, async () => {
       { viewport: smallPhone },
     )
     await goOn(chair, 'Put to the vote')
-    const majority = chair.getByLabel('Majority')
-    await majority.selectOption('ordinary')
+    await chooseMajority(chair, 'Ordinary motion')
     await assertInSight(chair.getByText(/box in the minutes will say: “The majority/))
     await picture(chair, 'terms-usual-phone')
-    await majority.selectOption('building')
+    await chooseMajority(chair, 'Building work')
     await lookAt(chair, 'terms-double')
     await chair.setViewportSize(smallPhone)
     await chair.getByRole('tablist').waitFor()
-    const paper = chair.getByRole('region', { name: 'What members get' })
-    const [shown, list] = [chair.locator('#review-majority + span'), await majority.boundingBox()]
-    assert.equal(
-      await shown.innerText(),
-      'Over 2/3 of yes and no votes + At least 1/2 of all shares (Building work at all owners’ expense)',
+    await assertInSight(
+      chair.getByText('Over 2/3 of yes and no votes + At least 1/2 of all shares'),
+      chair.getByText('Prepared', { exact: true }),
     )
-    const box = await shown.boundingBox()
-    assert.ok(
-      box && list && box.y + box.height < list.y + list.height && box.x + box.width < list.x + list.width,
-    )
-    const lastAnswer = paper.getByRole('radio', { name: 'Abstain' })
-    await lastAnswer.evaluate((answer) => answer.scrollIntoView({ block: 'end' }))
-    await assertInSight(majority, lastAnswer)
+    assert.equal(await chair.getByText(/box in the minutes/).count(), 0)
   })
 
   test('a phone offers to stand only while nominations are open', async (t) => {

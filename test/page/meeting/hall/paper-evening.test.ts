@@ -9,7 +9,7 @@ import {
   servePages,
   visit,
 } from '../../../support/browser.ts'
-import { castAll, goOn, mainButton, v1 } from '../../../support/desk-page.ts'
+import { changeTerms, castAll, goOn, mainButton, v1 } from '../../../support/desk-page.ts'
 import { assertInSight, button, isInSight, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { said, stageAssembly, tab } from '../../../support/member-page.ts'
 import { checkerOf, draw, secretPollOf, stampOf } from '../../../support/secret-vote.ts'
@@ -119,6 +119,7 @@ suite('a meeting in a hall', { skip }, async () => {
 
     // The agenda was prepared for adoption without objection.
     await goOn(chair, /^Next: 1/, 'Put to the vote')
+    await changeTerms(chair)
     const manner = chair.getByLabel('How members vote')
     await assertInSight(manner)
     assert.equal(await manner.inputValue(), 'assent')
@@ -171,6 +172,7 @@ suite('a meeting in a hall', { skip }, async () => {
 
     // A show of hands, which the chair counts.
     await goOn(chair, /^Next: 3/, 'Put to the vote')
+    await changeTerms(chair)
     await manner.selectOption('hands')
     await goOn(chair, 'Start the vote')
     await assertInSight(said(usher, 'Vote by raising your hand'), said(usher, /^Not in the hall\?/))
@@ -256,6 +258,7 @@ suite('a meeting in a hall', { skip }, async () => {
     const chair = await visit(t, browser, plenum, meeting, 0, { viewport: laptop, beforehand: noDelay })
     await press(button(chair, 'Ask another question'))
     await write(field(chair, 'Question'), 'Sell?')
+    await changeTerms(chair)
     await press(chair.getByRole('radio', { name: 'Secret ballot' }))
     await goOn(chair, 'Start the vote')
     await assertInSight(chair.getByText(/Fewer than 5 people vote on paper/))
@@ -347,6 +350,7 @@ suite('a meeting in a hall', { skip }, async () => {
     const chair = await visit(t, browser, plenum, meeting, 0, { viewport: laptop })
     await press(button(chair, 'Ask another question'))
     await write(field(chair, 'Question'), 'Sell?')
+    await changeTerms(chair)
     await chair.getByLabel('How members vote').selectOption({ label: 'On their devices, or by roll call' })
     await goOn(chair, 'Start the vote')
     await assertInSight(said(first, 'Vote by raising your hand'))
@@ -361,6 +365,7 @@ suite('a meeting in a hall', { skip }, async () => {
     await row(chair, 'No', 1, 0, 'By hand: 1').waitFor()
 
     await press(button(chair, 'Ask another question'))
+    await changeTerms(chair)
     await press(chair.getByRole('radio', { name: 'Secret ballot' }))
     await assertInSight(chair.getByText(/^Only 3 people vote on paper/))
     await assertInSight(chair.getByText(/^A secret ballot needs five voters/))

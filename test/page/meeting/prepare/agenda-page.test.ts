@@ -89,12 +89,7 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     ])
     await scrollAndPress(radio(chair, 'Several motions'))
     await scrollAndPress(button(chair, 'Add 4 items'))
-    await assertRows(chair, [
-      '1 Subscriptions',
-      '1.1 Adults £20 Motion more than half',
-      '1.2 Juniors £5 Motion more than half',
-      '2 AOB',
-    ])
+    await assertRows(chair, ['1 Subscriptions', '1.1 Adults £20 Motion', '1.2 Juniors £5 Motion', '2 AOB'])
   })
 
   test('a pasted invitation is shown as understood, added in two clicks, and replaced by a second one', async (t) => {
@@ -123,10 +118,7 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await preview.getByLabel('Kind of “Fees”').selectOption('Motion')
     await lookAt(chair, 'agenda-paste')
     await scrollAndPress(button(chair, 'Add 4 items'))
-    const [fees, board] = [
-      'Fees Motion more than half',
-      'Election of the board Election: 1 seat, 0 names most votes',
-    ]
+    const [fees, board] = ['Fees Motion', 'Election of the board Election: 1 seat, 0 names most votes']
     await assertRows(chair, ['1 Welcome', '2 Reports Report', `3 ${fees}`, `4 ${board}`])
     await button(chair, '3 Fees').hover()
     await press(button(chair, 'Move “Fees” down'))
@@ -215,10 +207,7 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await chair.keyboard.press('Enter')
     await lookAt(chair, 'agenda-election')
     await press(button(chair, 'Save the item'))
-    const rows = [
-      '1 Annual fee Motion more than half',
-      '2 The board Election: 2 seats, 2 names most votes secret',
-    ]
+    const rows = ['1 Annual fee Motion', '2 The board Election: 2 seats, 2 names most votes secret']
     await assertRows(chair, rows)
     const [stored] = await sql`select candidates from plenum.item where meeting_id = ${meeting.id} and id = 2`
     assert.deepEqual(stored?.['candidates'], [
@@ -253,7 +242,7 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await press(button(chair, 'Decline “Summer party”'))
     await press(button(chair, 'Accept “Fee: 120 → 110”'))
     await assertRows(chair, [
-      '1 Fee Motion more than half',
+      '1 Fee Motion',
       '1.1 Fee: 120 → 110 Amendment more than half',
       'Summer party withdrawn',
     ])

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import { signedMinutes } from '../../../support/advance.ts'
 import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
-import { confirm } from '../../../support/desk-page.ts'
+import { chooseMajority, confirm } from '../../../support/desk-page.ts'
 import { button, laptop, press } from '../../../support/in-sight.ts'
 import { LongVote } from '../../../support/long-vote.ts'
 import { openMailingClub } from '../../../support/mailing-club.ts'
@@ -272,6 +272,7 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await scrollAndPress(button(page, 'Count hands'))
     await page.keyboard.type('4')
     await write(field(page, 'No'), '1')
+    await chooseMajority(page)
     await scrollAndPress(button(page, 'Record the vote'))
     await page.getByText('Resolved 4–1').waitFor()
     await scrollAndPress(button(page, 'Change'))
@@ -457,6 +458,7 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await pressEach(page, 'Change', 'Count hands')
     await page.keyboard.type('1')
     await write(field(page, 'No'), '3')
+    await chooseMajority(page)
     await pressEach(page, 'Record the vote')
     await page.getByText('Rejected 1–3').waitFor()
     await unfoldItem(page, 'Hens')

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
-import { confirm, goOn } from '../../../support/desk-page.ts'
+import { chooseMajority, confirm, goOn } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop } from '../../../support/in-sight.ts'
 import { give, openAsClerk } from '../../../support/officers.ts'
 import { field, write } from '../../../support/organise-vote.ts'
@@ -48,32 +48,24 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
     return { id, page, finish }
   }
 
-  test('the answer on the club rules outlasts a corrected count, but not other words', async (t) => {
+  test('the answer on the majority outlasts a corrected count', async (t) => {
     const { page } = await sitDown(t, 1)
-    const yes = page.getByRole('radio', { name: 'Yes: two thirds' })
+    const yes = page.getByRole('radio', { name: /^Change to the club rules/ })
     await write(field(page, 'Decision'), 'Rule 12 is changed to allow dogs.')
+    await pressEach(page, 'Count hands')
     await scrollAndPress(yes)
-    await pressEach(page, 'All 4 in favour', 'Change')
+    await pressEach(page, 'Back', 'All 4 in favour', 'Change')
     assert.ok(await yes.isChecked())
     await button(page, 'Count hands').waitFor()
     await button(page, 'Agreed').waitFor({ state: 'detached' })
     await page.getByText(/If the outcome changes, a box.*was annulled/).waitFor()
-    await write(field(page, 'Decision'), 'To hold a guest evening.')
-    await yes.waitFor({ state: 'detached' })
-    assert.equal(
-      await page
-        .locator('.table-decision')
-        .getByText(/two thirds/)
-        .count(),
-      0,
-    )
   })
 
   test('a changed entry presumes no answer on the club rules', async (t) => {
     const { page } = await sitDown(t, 1)
     await write(field(page, 'Decision'), 'Rule 12 is changed to allow dogs.')
-    await pressEach(page, 'All 4 in favour', 'Change')
-    await page.getByRole('radio', { name: 'Yes: two thirds' }).waitFor()
+    await pressEach(page, 'All 4 in favour', 'Change', 'Count hands')
+    await page.getByRole('radio', { name: /^Change to the club rules/ }).waitFor()
     assert.equal(await page.getByRole('radio', { checked: true }).count(), 0)
   })
 
@@ -87,10 +79,10 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
       await give(desk, { type: 'item', parent: 1, kind: 'motion', title, text })
     await desk.close()
     await page.reload()
-    await pressEach(page, 'Take sub-items together')
+    await pressEach(page, 'Take sub-items together', 'Count hands')
     await lookAt(page, 'slips-joint-majority')
-    await scrollAndPress(page.getByRole('radio', { name: 'Yes: two thirds' }))
-    await pressEach(page, 'All 4 in favour')
+    await chooseMajority(page, 'club rules')
+    await pressEach(page, 'Back', 'All 4 in favour')
     assert.match(await finish(), /two thirds/i)
   })
 

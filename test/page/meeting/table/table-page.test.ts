@@ -3,7 +3,7 @@ import { after, suite, test } from 'node:test'
 import { signedMinutes } from '../../../support/advance.ts'
 import { ask, houseRules } from '../../../support/assembly.ts'
 import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
-import { confirm } from '../../../support/desk-page.ts'
+import { chooseMajority, confirm } from '../../../support/desk-page.ts'
 import { button, laptop, press } from '../../../support/in-sight.ts'
 import { LongVote } from '../../../support/long-vote.ts'
 import { openMailingClub } from '../../../support/mailing-club.ts'
@@ -162,7 +162,8 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await write(field(page, 'Decision'), 'Mend the <b>pontoon</b>.')
     await countHands(page, 4, 1, 1)
     await lookAt(page, 'table-hands')
-    await page.keyboard.press('Enter')
+    await chooseMajority(page)
+    await field(page, 'No').press('Enter')
     await page.getByText('Resolved 4–1').waitFor()
     await finish(page)
     await lookAt(page, 'table-finished')
@@ -257,6 +258,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await scrollAndPress(button(page, 'All 7 in favour'))
     await goOnTo(page, 'borrow')
     await countHands(page, 2, 5)
+    await chooseMajority(page)
     await scrollAndPress(button(page, 'Record the vote'))
     await goOnTo(page, 'Pond')
     await button(page, /money. Clause struck out/).waitFor()

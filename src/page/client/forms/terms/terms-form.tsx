@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Item } from '../../live/assembly/items.ts'
@@ -61,6 +61,10 @@ export function TermsForm(props: FormProps): JSX.Element | null {
   const { assembly, limits } = state
   const { asked } = props
   const [isUnfolded, unfold] = useState(!asked)
+  const form = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    if (asked && isUnfolded) form.current?.scrollIntoView({ block: 'end' })
+  }, [isUnfolded])
   if (!assembly) return null
   const { rules } = assembly
   const { kind = 'plain', election, barred = [] } = terms
@@ -151,7 +155,7 @@ export function TermsForm(props: FormProps): JSX.Element | null {
   )
   const hasFields = isUnfolded || !asked || faultInAnswers(terms, limits) !== null
   return (
-    <div class="terms-form">
+    <div class="terms-form" ref={form}>
       {written ? (
         !written.isShared && <KindField {...props} />
       ) : (

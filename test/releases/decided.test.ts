@@ -11,10 +11,17 @@ function withoutLastEntry(write) {
   return { ...write, vote }
 }
 
+/** The plan is neither stored nor sent. The opening compares it with the database, now in two more counts. */
+function withPlanAsReleased(assembly) {
+  const { officers: _officers, checkedIn: _checkedIn, ...plan } = JSON.parse(assembly.planned)
+  return { ...assembly, planned: canonical(plan) }
+}
+
 /** Writes have gained what the minutes say of an officer's act, and who has left by choice. No frame and no line has it. */
 function asReleased(entry) {
   if (!entry?.lines) return entry
   const { incidents: _incidents, acts: _acts, putBy: _putBy, gone: _gone, ...write } = entry
+  if (write.assembly?.planned) write.assembly = withPlanAsReleased(write.assembly)
   if (!write.parts) return write
   if (write.parts.hall) write.parts = { ...write.parts, hall: write.parts.hall.map(withoutLastEntry) }
   // The release had one write for each part, where there is now a list.

@@ -31,8 +31,12 @@ suite("preparing a meeting on the organiser's page", { skip: noChromium }, async
     const { chair, page } = await begin(t)
     const stand = (name: string) => ask(chair, { type: 'stand', item: 1, name, accept: true })
     await ask(chair, { type: 'item', kind: 'election', title: 'Treasurer' })
-    for (const name of ['Felix Hart', 'Miriam Achebe']) await stand(name)
+    await stand('Felix Hart')
     await scrollAndPress(button(page, '1 Treasurer'))
+    // A sole candidate gets a yes or a no, as at the desk.
+    await page.locator('a[href*="method=each"]').waitFor()
+    await stand('Miriam Achebe')
+    await page.locator('a[href*="method=limited"]').waitFor()
     async function print(): Promise<string[]> {
       const [papers] = await Promise.all([
         page.waitForEvent('popup'),

@@ -8,6 +8,8 @@ import type { State } from '../../live/state.ts'
 import { t } from '../rules/texts.ts'
 import { electionOf } from '../terms/terms.ts'
 import { useMeetingPath } from './meeting-path.ts'
+import { isUncontested, onEachName } from '../../../../meeting/voting/uncontested.ts'
+import { offersNo } from '../terms/proposed-ballot.ts'
 
 type Props = { state: State; item: Item; terms: Draft; isSaved: boolean }
 
@@ -15,7 +17,10 @@ type Props = { state: State; item: Item; terms: Draft; isSaved: boolean }
 export function PrintBallots({ state: { assembly }, item, terms, isSaved }: Props): JSX.Element | null {
   const path = useMeetingPath()
   const [printed, setPrinted] = useKept(`printedBallot.${item.id}`, '')
-  const election = electionOf(terms, assembly?.rules)
+  const prepared = electionOf(terms, assembly?.rules)
+  const names = item.candidates.length > 0 ? candidatesOf(item).standing : terms.answers.filter(Boolean)
+  const asksEach = prepared && isUncontested(prepared, names) && offersNo(terms, assembly?.rules)
+  const election: Draft['election'] = asksEach ? onEachName(prepared) : prepared
   if (!election && terms.mode !== 'secret' && terms.manner !== 'paper') return null
   const marking = election
     ? `&method=${election.method}&seats=${election.seats}${election.reopen ? '&reopen=true' : ''}`

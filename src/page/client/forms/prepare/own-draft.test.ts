@@ -30,6 +30,13 @@ test('a draft stores no term that its item inherits, or that is the default', ()
   assert.deepEqual(storedTerms(motion), above)
 })
 
+test('a draft stores a chosen majority, also the one that its title suggests to programs', () => {
+  const item = { ...motion, title: 'Change of the statutes', draft: null }
+  const alone = { ...state, agenda: [item] }
+  for (const majority of ['ordinary', 'statutes', undefined])
+    assert.equal(ownDraft({ ...termsOf(item, alone), majority }, item, alone).majority, majority)
+})
+
 test('a draft lifts an inherited term by naming the default', () => {
   const lifted = storedTerms(clause, { majority: null, mode: 'named', barred: [], class: undefined })
   assert.deepEqual(lifted, { majority: 'ordinary', mode: 'named', barred: [], class: null })

@@ -23,11 +23,16 @@ import {
   stateOf,
 } from '../../../../../test/support/page-state.ts'
 
-/** The desk in a state, after the chair has pressed the main button so many times without any news from the server. */
+/**
+ * The desk in a state, after the chair has pressed the main button so many times without any news from the server.
+ * Asked for a majority, the chair takes the ordinary one.
+ */
 function desk(state: State, presses = 0, given: Partial<Local> = {}) {
   const local = { at: momentOf(state), ...given }
   const phase = phaseOf(state, local)
   const actions = actionsOf(state, phase)
+  if (actions.main.asksMajority)
+    return desk(state, presses, { ...local, review: { ...phase.review, majority: 'ordinary' } })
   if (presses > 0) return desk(state, presses - 1, { ...local, ...actions.main.set })
   return { phase, ...actions, is: [phase.type, actions.main.says], give: actions.main.give ?? [] }
 }
@@ -70,7 +75,7 @@ test('a motion is reviewed before it starts, with its prepared terms and a quest
   assert.deepEqual([desk(short, 1).main.says, pollIn(desk(short, 1).give).anyway], ['do.startShort', true])
 })
 
-test('no state has more than three acts in view beside the main button, and none is lost', () => {
+function* everyStep() {
   const kinds = ['report', 'motion', 'amendment', 'election', 'other'] as const
   const stages = [{}, { amended: true }, carried, { closed: true, candidates: standing('Bo') }]
   const results = [
@@ -82,11 +87,24 @@ test('no state has more than three acts in view beside the main button, and none
   const agendas = items.flatMap((first) => [[first], [first, amendment(2, 'Pay 110 in May')]])
   const states = agendas.flatMap((agenda) => results.map((result) => stateOf(agenda, { result })))
   for (const state of states.flatMap((one) => [one, { ...one, you: { ...ada, id: 2 } }]))
-    for (const actions of locals.flatMap((local) => [desk(state, 0, local), desk(state, 1, local)])) {
-      const { inView, folded } = foldLinks(actions)
-      assert.ok(inView.length + (actions.beside ? 1 : 0) <= 3, actions.is.join())
-      assert.deepEqual(new Set([...inView, ...folded]), new Set(actions.links))
-    }
+    yield* locals.flatMap((local) => [desk(state, 0, local), desk(state, 1, local)])
+}
+
+test('no step has "Agreed" in a place where any step has "Back", or as its main button', () => {
+  const steps = [...everyStep()]
+  const placesOf = (says: string) =>
+    ['main', 'beside', 'apart', 'links'].filter((place) =>
+      steps.some((step) => [step[place]].flat().some((action) => action?.says === says)),
+    )
+  assert.deepEqual(['do.back', 'do.agreed', 'do.unopposed'].map(placesOf), [['beside'], ['apart'], ['apart']])
+})
+
+test('no state has more than three acts in view beside the main button, and none is lost', () => {
+  for (const actions of everyStep()) {
+    const { inView, folded } = foldLinks(actions)
+    assert.ok(inView.length + [actions.beside, actions.apart].filter(Boolean).length <= 3, actions.is.join())
+    assert.deepEqual(new Set([...inView, ...folded]), new Set(actions.links))
+  }
   const { folded } = foldLinks(desk(stateOf([motion({ state: 'now' })])))
   assert.ok(folded.some(({ says }) => says === 'do.withdraw'))
 })
@@ -94,10 +112,12 @@ test('no state has more than three acts in view beside the main button, and none
 test('one press decides only what needs no second look', () => {
   const offered = (more, assembly = {}) => {
     const state = stateOf([motion({ state: 'now', ...more })])
-    return desk({ ...state, assembly: { ...state.assembly, ...assembly } }).beside?.says
+    return desk({ ...state, assembly: { ...state.assembly, ...assembly } }).apart?.says
   }
   const sole = { kind: 'election', candidates: standing('Bo') }
   assert.deepEqual([offered({}), offered(sole)], ['do.agreed', 'do.unopposed'])
+  assert.equal(offered({ kind: 'other', title: 'Minutes of the last meeting' }), 'do.agreed')
+  assert.equal(offered({ kind: 'other', title: 'Welcome' }), undefined)
   for (const one of [{}, sole]) {
     for (const draft of [{ mode: 'secret' }, { manner: 'paper' }])
       assert.equal(offered({ ...one, draft }), undefined)
@@ -221,28 +241,18 @@ test('a secretary can lead through the agenda, but starts and ends no vote', () 
   assert.deepEqual(offered({ poll: { id: 7 } as Poll }), [])
 })
 
-test('a motion to change the statutes is put with their majority, unless the chair has chosen another', () => {
-  const majorityOf = (more: Partial<Item>, rules = presets.de) => {
-    const assembly = { ...census, rules, forecast: false }
-    const { give, main } = desk(stateOf([motion({ state: 'now', ...more })], { assembly }), 1)
-    return give.length > 0 ? pollIn(give).majority : main.says
+test('no motion is counted before the chair has chosen its majority, whatever its title or its draft says', () => {
+  const titles = ['New fees', 'Bylaws amendment', 'Auflösung des Vereins'].map((title) => ({ title }))
+  const drafts = ['ordinary', 'statutes'].map((majority) => ({ draft: { majority } }))
+  for (const more of [...titles, ...drafts]) {
+    const state = stateOf([motion({ state: 'now', ...more })])
+    const { main } = actionsOf(state, phaseOf(state, { at: momentOf(state), ...desk(state).main.set }))
+    assert.deepEqual([main.asksMajority, main.give], [true, undefined])
+    for (const majority of ['ordinary', 'statutes']) {
+      const sent = pollIn(desk(state, 0, { review: { ...main.set.review, majority } }).give)
+      assert.deepEqual([sent.majority, sent.isMajorityChosen], [majority, true])
+    }
   }
-  for (const title of [
-    ...['Satzungsänderung § 7', 'Neufassung der Satzung', 'Amendment of the club’s constitution'],
-    ...['Bylaws amendment', 'Modification des statuts', 'Ändring av stadgarna', 'Reforma de los estatutos'],
-  ])
-    assert.equal(majorityOf({ title }), 'statutes', title)
-  for (const title of [
-    'Beitragsänderung nach § 5 der Satzung',
-    'New fees under the statutes',
-    'Auflösung der Rücklage',
-  ])
-    assert.equal(majorityOf({ title }), 'wait.majority', title)
-  assert.equal(majorityOf({ title: 'New fees' }), null)
-  assert.equal(majorityOf({ title: 'Auflösung des Vereins' }), 'dissolution')
-  assert.equal(majorityOf({ title: 'Auflösung des Vereins' }, presets.fr), 'statutes')
-  assert.equal(majorityOf({ title: 'Auflösung des Vereins' }, presets['de-weg']), 'wait.majority')
-  assert.equal(majorityOf({ title: 'Satzungsänderung', draft: { majority: 'ordinary' } }), 'ordinary')
 })
 
 test('no vote starts while the motion’s amended text is on its way', () => {
@@ -443,7 +453,7 @@ test('the parts of a division have the motion’s majority whatever they say, an
   assert.deepEqual(
     parts.map(({ draft }) => [draft.majority, draft.inherits]),
     [
-      ['ordinary', true],
+      [undefined, true],
       [undefined, true],
     ],
   )

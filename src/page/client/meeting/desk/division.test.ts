@@ -60,7 +60,8 @@ testRows(
       'A',
       like({ question: '', text: undefined, minutes: 9, inherits: true }),
     ],
-    [null, 'Amendment of the statutes', like({ majority: 'ordinary' })],
+    [null, 'Amendment of the statutes', like({ majority: undefined })],
+    [{ majority: 'statutes' }, 'A', like({ majority: undefined, inherits: true })],
   ],
 )
 

@@ -178,21 +178,23 @@ testRows(
 const asElection = { kind: 'election', answers: ['Bo'], roles: null, election: { method: 'each', seats: 1 } }
 
 testRows('a question that was put goes back into the form', reviewOf, [
-  [{ text: 'Pay' }, { terms: { text: 'Pay' }, asksEach: true }],
+  [{ majority: 'statutes', isMajorityChosen: true }, like({ majority: 'statutes' })],
+  [{ majority: 'statutes', isMajorityChosen: false }, like({ majority: undefined })],
+  [{ text: 'Pay' }, { terms: { text: 'Pay' }, majority: undefined }],
   [
     { ...choice, wordings: ['Pay'] },
-    { terms: choice, asksEach: true, wordings: { A: 'Pay', B: '' } },
+    { terms: choice, majority: undefined, wordings: { A: 'Pay', B: '' } },
   ],
   [
     { text: 'Pay\nJune', correction: 'June' },
-    { terms: { text: 'Pay', correction: 'June' }, asksEach: true },
+    { terms: { text: 'Pay', correction: 'June' }, majority: undefined },
   ],
   [
     { bloc: ['Bo'], manner: 'assent' },
-    { terms: asElection, asksEach: true, together: 'acclamation' },
+    { terms: asElection, together: 'acclamation' },
   ],
   [
     { bloc: ['Bo'], manner: 'hands' },
-    { terms: { ...asElection, manner: 'hands' }, asksEach: true, together: 'bloc' },
+    { terms: { ...asElection, manner: 'hands' }, together: 'bloc' },
   ],
 ])

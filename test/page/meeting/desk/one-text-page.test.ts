@@ -317,6 +317,7 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     await open('Ada', 'Bo', 'Cy')
     await mainButton(chair, /^Next: /).waitFor()
     await pressEach(chair, 'More', 'Round a table')
+    await chooseMajority(chair)
     await scrollAndPress(button(chair, 'All 3 in favour'))
     await chair.getByText('Resolved 3–1').waitFor()
     await chair.getByLabel('A further decision').or(button(chair, 'A further decision')).waitFor()

@@ -44,7 +44,13 @@ export function MajorityQuestion({ rules, options, answer, prepared, onAnswer }:
         const { name, share } = wordsFor(rules, option)
         return (
           // A press on a label would focus the group first, and so show its reminder.
-          <label key={n} class="choice" onMouseDown={(event) => event.preventDefault()}>
+          <label
+            key={n}
+            class="choice"
+            onMouseDown={(event) => event.preventDefault()}
+            // An answer can appear under the second click of a double click.
+            onClick={(event) => event.detail > 1 && event.preventDefault()}
+          >
             <input
               type="radio"
               name={id}

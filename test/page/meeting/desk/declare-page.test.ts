@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { noChromium, picture, servePages, visit } from '../../../support/browser.ts'
 import {
+  chooseMajority,
   changeTerms,
   askAll,
   atDesk,
@@ -97,6 +98,7 @@ suite('outcomes without a further count', { skip }, async () => {
       chair.locator('b', { hasText: /^Rejected \(no count\)\s*$/ }),
     )
     await lookAt(chair, 'declare-table')
+    await chooseMajority(chair)
     await press(button(chair, 'Hold a count'))
     await press(button(chair, 'All 6 in favour'))
     await assertInSight(chair.getByText('Resolved 6–0'))

@@ -63,22 +63,24 @@ export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: I
         rows={3}
         {...field('text')}
       />
-      {kind === 'motion' && state.assembly && (
-        <div class="terms-form">
-          <MajorityField
-            id="sub-item-majority"
-            rules={state.assembly.rules}
-            terms={{ ...inherited, ...(majority && { majority }) }}
-            isAskedLater
-            onChange={({ majority }) =>
-              draft.change({ majority: majority ?? (inherited.majority ? 'ordinary' : null) })
-            }
-          />
-        </div>
-      )}
-      {(kind === 'motion' || typed.background !== '') && (
-        <TextField label={t('item.background')} limit={10_000} rows={2} {...field('background')} />
-      )}
+      <div class="prepare-columns">
+        {kind === 'motion' && state.assembly && (
+          <div class="terms-form">
+            <MajorityField
+              id="sub-item-majority"
+              rules={state.assembly.rules}
+              terms={{ ...inherited, ...(majority && { majority }) }}
+              isAskedLater
+              onChange={({ majority }) =>
+                draft.change({ majority: majority ?? (inherited.majority ? 'ordinary' : null) })
+              }
+            />
+          </div>
+        )}
+        {(kind === 'motion' || typed.background !== '') && (
+          <TextField label={t('item.background')} limit={10_000} rows={2} {...field('background')} />
+        )}
+      </div>
       <div class="prepare-columns">
         <TextField label={t('item.mover')} {...field('mover')} />
         <TextField label={t('item.seconder')} {...field('seconder')} />

@@ -63,16 +63,18 @@ export function nameOutside(agenda: Agenda, left: Item): string {
   return withHeadings(item.isTask && item.origin ? [] : topicsOf(agenda, item), titleOf(item))
 }
 
-/** A motion can come with another title, or without a heading. The majority that the old ones suggested has to go with it. */
+/** A motion can come with another title, or without a heading. The majority that the old ones suggested goes with it, unless its new name suggests the same. */
 export function withMajorityOfTitle(matter: LeftOpen, setting: TermsSetting): LeftOpen {
   const { item, agenda } = matter
   const isRetitled = [item, ...ancestorsOf(agenda, item)].some(
     (one) => titleOf(asAmended(agenda, one).item) !== one.title,
   )
   const losesHeading = topicsOf(agenda, item).length < ancestorsOf(agenda, item).length
-  return isRetitled || losesHeading
-    ? { majority: termsFor(agenda, item, setting)['majority'], ...matter }
-    : matter
+  if (!isRetitled && !losesHeading) return matter
+  const { majority } = termsFor(agenda, item, setting)
+  const renamed = { ...item, title: nameOutside(agenda, item), parent: null, draft: null }
+  // A stored majority passes for one that somebody has chosen.
+  return majority === termsFor([], renamed, setting)['majority'] ? matter : { majority, ...matter }
 }
 
 function carriedFields(item: Item): Partial<Item> {

@@ -68,6 +68,7 @@ export const fileTiers: Readonly<Record<string, Tier>> = {
   'test/meeting/long/result/election-slips.test.ts': 'second',
   'test/meeting/long/secret/result-inputs.test.ts': 'second',
   'test/meeting/minutes/minutes-proof.test.ts': 'second',
+  'test/meeting/voting/chosen-majority.test.ts': 'second',
   'test/page/meeting/journeys/assembly-evening.test.ts': 'second',
   'test/page/organise/journeys/long-vote-ways-secret.test.ts': 'second',
   'test/page/organise/journeys/long-vote-ways.test.ts': 'second',

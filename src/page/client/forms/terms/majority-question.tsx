@@ -55,6 +55,11 @@ export function MajorityQuestion({ rules, options, answer, prepared, onAnswer }:
               type="radio"
               name={id}
               required
+              // The browser's own reminder would cover the second option, and leave the question out of view.
+              onInvalid={(event) => {
+                event.preventDefault()
+                leadToMajority()
+              }}
               checked={option === chosen}
               onChange={() => onAnswer(option)}
             />

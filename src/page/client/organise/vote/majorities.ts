@@ -20,11 +20,14 @@ const british: readonly Majority[] = [
 const ofPreset = ({ majority }: LongTerms): readonly (MajorityAnswer | null)[] =>
   isAlike(majority, overHalfOfShares) ? british : [majority]
 
+export const presetsAnswer = (terms: LongTerms): MajorityAnswer | null =>
+  ofPreset(terms).length === 1 ? terms.majority : null
+
 /** Null until the author has answered. A stored motion has the majority that it was stored with. */
 export function majorityOf({ terms }: Edited, question: EditedQuestion): MajorityAnswer | null {
   if (question.terms.majority) return question.terms.majority
   if (question.item !== null) return terms.majority ?? 'ordinary'
-  return ofPreset(terms).length === 1 ? terms.majority : null
+  return presetsAnswer(terms)
 }
 
 export function majorityOptions({ terms, rules }: Edited, question: EditedQuestion): MajorityAnswer[] {

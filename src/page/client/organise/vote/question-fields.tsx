@@ -13,7 +13,7 @@ import { Term } from './term.tsx'
 import { t } from './texts.ts'
 import { Tick } from '../../forms/choice-fields.tsx'
 import { MajorityQuestion } from '../../forms/terms/majority-question.tsx'
-import { majorityOf, majorityOptions } from './majorities.ts'
+import { majorityOf, majorityOptions, presetsAnswer } from './majorities.ts'
 import { withNominations } from './unopposed.ts'
 
 /** The questions of a vote, as a list of offices, or each in the form that the desk has. */
@@ -127,6 +127,16 @@ function Question(props: QuestionProps): JSX.Element {
     </>
   )
   const form = formOf(props, question)
+  // A board's vote fits one screen: the sentence states its preset's majority, and "Change" shows the question.
+  const isAnswered = edited.madeAs === 'board' && presetsAnswer(edited.terms) !== null
+  const majorityQuestion = terms.kind === 'motion' && (
+    <MajorityQuestion
+      rules={edited.rules}
+      options={majorityOptions(edited, question)}
+      answer={majorityOf(edited, question)}
+      onAnswer={(majority) => change({ terms: { ...terms, majority } })}
+    />
+  )
   return (
     <section
       class={questions.length > 1 ? 'card terms-form' : 'terms-form'}
@@ -155,15 +165,9 @@ function Question(props: QuestionProps): JSX.Element {
       {names}
       {!nominations && terms.kind !== 'motion' && <AnswerLines {...form} />}
       {children}
-      {terms.kind === 'motion' && (
-        <MajorityQuestion
-          rules={edited.rules}
-          options={majorityOptions(edited, question)}
-          answer={majorityOf(edited, question)}
-          onAnswer={(majority) => change({ terms: { ...terms, majority } })}
-        />
-      )}
+      {!isAnswered && majorityQuestion}
       <Term name="question" says={questionSentences(edited, question, voters)} isOpen={hadText}>
+        {isAnswered && majorityQuestion}
         <TermsForm {...form} written={{ majority: inheritedMajority(edited) }} />
         {folded}
         <details open={hadText || undefined}>

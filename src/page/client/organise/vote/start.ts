@@ -17,6 +17,7 @@ import {
 import { eveningAfter, wallNow, wallTimeOf } from './times.ts'
 import { openVault } from '../../kit/vault.ts'
 import { withNominations } from './unopposed.ts'
+import { isAlike } from '../../forms/rules/rules.ts'
 
 /** Moves a wall time by as many days as lie between two others. */
 const moved = (wall: string, from: string, to: string): string =>
@@ -69,11 +70,10 @@ export async function startOf(
     const now = wallNow(start.zone)
     const until = moved(last.until, last.when, now)
     if (until > now) start.until = until
-    // The last vote's majority answers nothing about a new motion, but a preset's does.
-    start.terms = {
-      ...terms,
-      majority: (isLongPreset(terms.preset) ? longPresets[terms.preset] : start).terms.majority,
-    }
+    // The last vote's majority answers nothing about a new motion, but a preset's does. A board that has left it is asked.
+    const { majority } = (isLongPreset(terms.preset) ? longPresets[terms.preset] : start).terms
+    const wasKept = last.questions.every((one) => isAlike(one.terms.majority ?? terms.majority, majority))
+    start.terms = { ...terms, majority: wasKept || followsLaw(terms) ? majority : null }
     if (kind === 'board' && allowsTerm(terms, 'endsWhenAllVoted'))
       start.terms = { endsWhenAllVoted: true, ...start.terms }
     start.keys = keys.holders === 'tellers' ? { ...keys, tellers: keys.tellers.filter(isMember) } : keys

@@ -3,9 +3,9 @@ import { after, suite, test } from 'node:test'
 import { council, prepareMeeting, printedVersion, roof } from '../../support/advance.ts'
 import { openAssociation } from '../../support/association.ts'
 import { launchChromium, noChromium, openPage, picture } from '../../support/browser.ts'
-import { askAll, goOn, pollOf } from '../../support/desk-page.ts'
+import { askAll, changeTerms, chooseMajority, goOn, pollOf } from '../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../support/in-sight.ts'
-import { link, tick } from '../../support/organise-vote.ts'
+import { link, tick, write } from '../../support/organise-vote.ts'
 import { startFromPreset, scrollAndPress } from '../../support/preparing.ts'
 import { currentRuntime } from '../../support/server.ts'
 import { questionOn, reach } from '../../support/vote-page.ts'
@@ -64,6 +64,7 @@ suite('votes before a meeting', { skip }, async () => {
     for (const title of ['Roof', 'Lift'])
       await reach(questionOn(phone, title).getByRole('radio', { name: 'Yes' }))
     await phone.getByText('An answer is cancelled if you are there for the vote.').waitFor()
+    assert.doesNotMatch(await questionOn(phone, 'Roof').innerText(), /needs/i)
     await picture(phone, 'advance-questions', true)
     await press(button(phone, /^Review/))
     await press(button(phone, 'Send my vote'))
@@ -84,7 +85,10 @@ suite('votes before a meeting', { skip }, async () => {
     const desk = await open(await vote.pathOf(ada), laptop)
     const screen = await open(`${await vote.pathOf(ada)}/hall`, laptop)
     await see(desk, 'arrival', desk.getByText('3 members have voted in advance.'))
-    await goOn(desk, /Roof/, /^Put/, 'Start the vote')
+    // They count under any majority that the chair states.
+    await goOn(desk, /Roof/, /^Put/)
+    await chooseMajority(desk, /article 25/i)
+    await goOn(desk, 'Start the vote')
     await reach(member.getByRole('radio', { name: 'No' }))
     await press(button(member, 'Vote No'))
     await see(
@@ -110,6 +114,10 @@ suite('votes before a meeting', { skip }, async () => {
     }
 
     await goOn(desk, /Lift/, /^Put/)
+    await changeTerms(desk)
+    await scrollAndPress(desk.getByText('Other answers, or another kind of question'))
+    await desk.getByLabel('Kind of question').selectOption('choice')
+    await write(desk.getByLabel('Answers, one per line'), 'Inside\nOutside')
     await desk.getByLabel('Majority').selectOption({ index: 1 })
     await goOn(desk, 'Start the vote')
     await see(

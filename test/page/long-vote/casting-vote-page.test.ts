@@ -8,6 +8,7 @@ import { makeLongVote } from '../../support/long-vote.ts'
 import { field, link, see, tick, voteOn, write, unfold } from '../../support/organise-vote.ts'
 import { scrollAndPress } from '../../support/preparing.ts'
 import { assertAtTop, lookAgain, reach } from '../../support/vote-page.ts'
+import { chooseMajority } from '../../support/desk-page.ts'
 
 test(
   'a chair who has only a casting vote is told what their answer does',
@@ -71,6 +72,7 @@ test(
     await press(link(page, 'A members’ vote'))
     await unfold(page, 'terms')
     await write(field(page, 'What is proposed?'), 'Buy a boat?')
+    await chooseMajority(page)
     await tick(page, 'In charge of the vote', 'Ada Müller')
     await scrollAndPress(page.getByText('Majorities in your club rules'))
     await scrollAndPress(page.getByText('The chair has no vote of their own'))

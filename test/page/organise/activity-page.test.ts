@@ -9,6 +9,7 @@ import { openMailServer, trustingMail } from '../../support/mail-server.ts'
 import { field, link, pick, see, voteOn, write } from '../../support/organise-vote.ts'
 import { addOrganiser, changeMember } from '../../support/organisers.ts'
 import { scrollAndPress } from '../../support/preparing.ts'
+import { chooseMajority } from '../../support/desk-page.ts'
 
 suite('roles and the activity log', { skip: noChromium }, async () => {
   const club = await openAssociation({ after }, [], trustingMail)
@@ -70,8 +71,9 @@ suite('roles and the activity log', { skip: noChromium }, async () => {
     assert.equal(await link(page, 'Members').count(), 0)
     await page.goto(`${club.origin}/organise#vote/new/members`)
     await write(field(page, 'What is proposed?'), 'Buy buoys')
+    await chooseMajority(page)
     await see(page, 'activity-group')
-    await press(button(page, 'Preview the invitation'))
+    await scrollAndPress(button(page, 'Preview the invitation'))
     const { voters } = await (await voteOn(club, page)).desk()
     assert.deepEqual(
       voters.map(({ id }) => id),

@@ -24,6 +24,7 @@ import {
 } from '../../../support/organise-vote.ts'
 import { scrollAndPress } from '../../../support/preparing.ts'
 import { currentRuntime } from '../../../support/server.ts'
+import { chooseMajority } from '../../../support/desk-page.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
@@ -138,6 +139,7 @@ suite('the organiser’s pages of a secret vote without a meeting', { skip }, as
     await pick(page.getByLabel('Preset'), 'A UK company’s written resolution')
     await page.getByText('Based on Companies Act 2006').waitFor()
     await write(field(page, 'What is proposed?'), 'Pay a dividend?')
+    await chooseMajority(page)
     await tick(page, 'In charge of the vote', 'Ada Müller')
     await pick(page.getByLabel('Open or secret'), 'Secret')
     await scrollAndPress(page.getByText('More about secrecy'))

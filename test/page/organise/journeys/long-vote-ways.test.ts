@@ -161,6 +161,7 @@ suite('votes without a meeting, from the organiser’s page to the minutes', { s
       'Ben Okafor',
       'Dora Holm',
       'Eve Lind',
+      'Kandidatenliste neu eröffnen',
     ])
     for (const [one, marks] of [
       [bens, ['Ben Okafor', 'Dora Holm']],

@@ -7,6 +7,7 @@ import { assertInSight, button, laptop, press, smallPhone } from '../../../suppo
 import { election, makeLongVote } from '../../../support/long-vote.ts'
 import { field, link, pick, see, tick, unfold, voteOn, write } from '../../../support/organise-vote.ts'
 import { scrollAndPress } from '../../../support/preparing.ts'
+import { chooseMajority } from '../../../support/desk-page.ts'
 
 suite('groups of members', { skip: noChromium }, async () => {
   const club = await openAssociation({ after })
@@ -43,6 +44,7 @@ suite('groups of members', { skip: noChromium }, async () => {
     await page.setViewportSize(laptop)
     await page.goto(`${club.origin}/organise#vote/new/members`)
     await write(field(page, 'What is proposed?'), 'Buy shelves')
+    await chooseMajority(page)
     await unfold(page, 'question', 'voters')
     await pick(page.getByLabel('Who votes'), 'Archive team (3)')
     await scrollAndPress(page.getByText('Conditions for taking part'))

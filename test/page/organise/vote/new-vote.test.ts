@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import type { Page } from 'playwright-core'
+import { longPresets } from '../../../../src/meeting/long/presets.ts'
 import { ask } from '../../../support/assembly.ts'
 import { openAssociation } from '../../../support/association.ts'
 import { launchChromium, noChromium, openPage, picture } from '../../../support/browser.ts'
@@ -18,6 +19,7 @@ import {
   write,
 } from '../../../support/organise-vote.ts'
 import { scrollAndPress } from '../../../support/preparing.ts'
+import { chooseMajority } from '../../../support/desk-page.ts'
 
 async function attach(page: Page, files: Record<string, string>): Promise<void> {
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(button(page, 'Attach a PDF'))])
@@ -90,10 +92,12 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
     const page = await club.visit(t, browser, 'vote/new/board', options)
     await write(field(page, 'What is proposed?'), 'Sell it. '.repeat(20))
     await attach(page, { 'offer.pdf': '%PDF-offer', 'old.pdf': '%PDF-old', 'letter.docx': 'PK' })
-    await press(button(page, 'Preview the invitation'))
+    // The last vote did not have the preset's majority.
+    await chooseMajority(page, 'Over 1/2')
+    await scrollAndPress(button(page, 'Preview the invitation'))
     await assertInSight(page.getByText('letter.docx is not a PDF file'))
-    for (const name of ['letter.docx', 'old.pdf']) await press(button(page, `Remove ${name}`))
-    await press(button(page, 'Preview the invitation'))
+    for (const name of ['letter.docx', 'old.pdf']) await scrollAndPress(button(page, `Remove ${name}`))
+    await scrollAndPress(button(page, 'Preview the invitation'))
     const vote = await voteOn(club, page)
     const { terms, voters, until, title } = await vote.desk()
     assert.deepEqual(terms, (await last.desk()).terms)
@@ -115,6 +119,7 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
       terms: { holdDays: 9 },
     })
     const page = await club.visit(t, browser, 'vote/new/members', options)
+    await page.locator('[data-term=chairs]').scrollIntoViewIfNeeded()
     await assertInSight(page.getByText('Ada Müller is in charge'))
     const said = page.locator('.term > summary')
     assert.doesNotMatch((await said.allInnerTexts()).join(), /Racing|9 days/)
@@ -192,6 +197,8 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
   })
 
   test('a board vote fits one screen in the other languages', async (t) => {
+    const meeting = { madeAs: 'board', group: 1 }
+    await makeLongVote(club, { chair: members[5], meeting, terms: longPresets.board.terms })
     for (const locale of ['de', 'fr', 'es', 'sv']) {
       const page = await club.visit(t, browser, 'vote/new/board', { ...options, locale })
       await assertInSight(page.locator('[data-term=chairs]'))

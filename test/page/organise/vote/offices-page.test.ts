@@ -73,7 +73,7 @@ test(
       .getByText(/One office each/)
       .first()
       .waitFor()
-    await vote.cast(ada, [1], [1, 1], [1])
+    await vote.cast(ada, [1, 0], [1, 1, 0], [1, 0])
     await vote.end()
 
     const isAsked = async () => (await club.ok('GET', '/needs')).some(({ kind }) => kind === 'newBoard')

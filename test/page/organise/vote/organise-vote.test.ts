@@ -20,6 +20,7 @@ import {
 } from '../../../support/organise-vote.ts'
 import { chooseIn, pressInMore, radio, scrollAndPress } from '../../../support/preparing.ts'
 import { currentRuntime } from '../../../support/server.ts'
+import { chooseMajority } from '../../../support/desk-page.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
@@ -53,6 +54,7 @@ suite('the organiser’s pages of a vote without a meeting', { skip }, async () 
     }
     await write(field(page, 'Title'), 'Roof and caretaker')
     assert.equal(await page.getByRole('navigation', { name: 'First steps' }).count(), 0)
+    await chooseMajority(page)
     await refusal('Question 1: Write the question.')
     await write(field(question(1), 'What is proposed?'), 'Mend the roof?')
     await write(field(question(1), 'Who may not vote on this'), 'cem')
@@ -68,7 +70,7 @@ suite('the organiser’s pages of a vote without a meeting', { skip }, async () 
     )
     await scrollAndPress(page.getByText(/club rules: heads or shares/i))
     await page.locator('details[open] > .prepare-body').getByRole('combobox').first().selectOption('shares')
-    await field(question(1), 'Majority').selectOption('statutes')
+    await chooseMajority(question(1), /club rules/i)
 
     await scrollAndPress(button(page, 'Add a question'))
     await write(field(question(2), 'What is proposed?'), 'Mend the roof?')

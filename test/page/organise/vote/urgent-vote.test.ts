@@ -16,6 +16,7 @@ import {
   voteOn,
   write,
 } from '../../../support/organise-vote.ts'
+import { chooseMajority } from '../../../support/desk-page.ts'
 
 suite('what a vote’s page says in time', { skip: noChromium }, async () => {
   const club = await openAssociation({ after })
@@ -51,6 +52,7 @@ suite('what a vote’s page says in time', { skip: noChromium }, async () => {
     await club.run('rules', String(await club.schedule(chair)), 'uk')
     const page = await club.visit(t, browser, 'vote/new/members', { viewport: laptop })
     const promise = page.locator('[data-term=question] > summary').getByText('The chair decides a tie')
+    await chooseMajority(page)
     await tick(page, 'In charge of the vote', 'Member A')
     await promise.waitFor()
     await unfold(page, 'terms')

@@ -201,7 +201,8 @@ async function play(
     for (const question of [...(random.chance(0.5) ? [`Postpone ${title}?`] : []), title]) {
       const reworded = question === title &&
         random.chance(0.5) && { purpose: 'motion', question: `Adopt ${title}` }
-      await give({ type: 'newpoll', kind: 'motion', question, item, minutes: 5, ...reworded })
+      const chosen = random.chance(0.5) && { majority: 'article25', isMajorityChosen: true }
+      await give({ type: 'newpoll', kind: 'motion', question, item, minutes: 5, ...reworded, ...chosen })
       await give({ type: 'endpoll' })
     }
   await give({ type: 'finish' })

@@ -66,6 +66,10 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
     await write(field(page, 'Decision'), 'Rule 12 is changed to allow dogs.')
     await pressEach(page, 'All 4 in favour', 'Change', 'Count hands')
     await page.getByRole('radio', { name: /^Change to the club rules/ }).waitFor()
+    // The second click of a double click lands on an answer.
+    await page.getByText('Ordinary motion').hover()
+    await page.mouse.down({ clickCount: 2 })
+    await page.mouse.up({ clickCount: 2 })
     assert.equal(await page.getByRole('radio', { checked: true }).count(), 0)
   })
 

@@ -15,13 +15,12 @@ type QuestionProps = Readonly<{
   onAnswer: (answer: MajorityAnswer) => void
 }>
 
-/** What a button does in place of its act while the answer is missing. The question may appear only with that press. */
+const firstUnanswered = (): HTMLElement | null =>
+  document.querySelector('.majority-question:not(:has(:checked))')
+
+/** What a button outside a form does while the answer is missing. The question may appear only with that press. */
 export function leadToMajority(): void {
-  requestAnimationFrame(() => {
-    const question = document.querySelector<HTMLElement>('.majority-question:not(:has(:checked))')
-    question?.focus({ preventScroll: true })
-    question?.scrollIntoView({ block: 'nearest' })
-  })
+  requestAnimationFrame(() => firstUnanswered()?.querySelector('input')?.checkValidity())
 }
 
 function wordsFor(rules: Rules, option: MajorityAnswer): { name: string; share?: string } {
@@ -37,29 +36,29 @@ export function MajorityQuestion({ rules, options, answer, prepared, onAnswer }:
   const id = useId()
   const [isUrged, urge] = useState(false)
   const chosen = optionFor(rules, options, answer)
+  function remind(event: Event): void {
+    // The browser's own reminder would cover the second option, and leave the question out of view.
+    event.preventDefault()
+    urge(true)
+    requestAnimationFrame(() => {
+      firstUnanswered()?.focus({ preventScroll: true })
+      firstUnanswered()?.scrollIntoView({ block: 'nearest' })
+    })
+  }
   return (
-    <fieldset class="majority-question" tabIndex={-1} onFocus={() => urge(true)}>
+    <fieldset class="majority-question" tabIndex={-1}>
       <legend>{t('majority.which')}</legend>
       {options.map((option, n) => {
         const { name, share } = wordsFor(rules, option)
         return (
-          // A press on a label would focus the group first, and so show its reminder.
-          <label
-            key={n}
-            class="choice"
-            onMouseDown={(event) => event.preventDefault()}
-            // An answer can appear under the second click of a double click.
-            onClick={(event) => event.detail > 1 && event.preventDefault()}
-          >
+          <label key={n} class="choice">
             <input
               type="radio"
               name={id}
               required
-              // The browser's own reminder would cover the second option, and leave the question out of view.
-              onInvalid={(event) => {
-                event.preventDefault()
-                leadToMajority()
-              }}
+              onInvalid={remind}
+              // An answer can appear under the second click of a double click.
+              onClick={(event) => event.detail > 1 && event.preventDefault()}
               checked={option === chosen}
               onChange={() => onAnswer(option)}
             />

@@ -48,7 +48,7 @@ const signed = (
 /** A JWT signed with one of the keys, which it identifies as `kid`. */
 async function tokenBy(algorithm: Algorithm, claims: object, kid: string = algorithm): Promise<string> {
   const key = { ...pairs[algorithm].privateKey.export({ format: 'jwk' }), alg: algorithm, kid }
-  return await sign({ exp: inAMinute(), ...claims }, key as Parameters<typeof sign>[1], algorithm)
+  return await sign({ exp: inAMinute(), ...claims }, key, algorithm)
 }
 
 const published = (algorithm: Algorithm, more: object = {}): JsonWebKey => ({

@@ -3,6 +3,22 @@ import { translation } from './files.ts'
 import type { Language } from './languages.ts'
 import { type Catalogue, type Compiled, type Texts, textsOf } from './texts.ts'
 
+/** Messages that stand in for a language's own, by the name of their catalogue. */
+type StandIns = Readonly<Record<string, Catalogue>>
+
+let standIns: Partial<Record<Language, StandIns>> = {}
+
+/** Runs `write` with other messages in place of today's. It must be synchronous, as all catalogues share them meanwhile. */
+export function withStandIns<Result>(messages: typeof standIns, write: () => Result): Result {
+  const before = standIns
+  standIns = messages
+  try {
+    return write()
+  } finally {
+    standIns = before
+  }
+}
+
 /** The server's way to a catalogue, in any language. `name` is that of its files. Messages are compiled on first use. */
 export function catalogue<English extends Catalogue>(
   name: string,
@@ -13,9 +29,10 @@ export function catalogue<English extends Catalogue>(
     const messages = new Map(Object.entries({ ...english, ...translation(language, name) }))
     const compiled = new Map<string, Compiled>()
     return textsOf(language, (key) => {
-      const message = messages.get(key)
-      if (message !== undefined && !compiled.has(key)) compiled.set(key, compile(message))
-      return compiled.get(key)
+      const message = standIns[language]?.[name]?.[key] ?? messages.get(key)
+      if (message === undefined) return undefined
+      if (!compiled.has(message)) compiled.set(message, compile(message))
+      return compiled.get(message)
     })
   }
   return (language) => {

@@ -76,6 +76,7 @@ const differences = {
   /** An amendment that was edited has its last words. Before, it had its first. */
   quotesAmendmentsAsPut: since080,
   keepsAmountsWhole: since080,
+  hasRevisedTranslationsInExtracts: since080,
   /** A decision that has only its words has no heading. Before, it had its number. */
   omitsBareHeadings: since080,
   tellsOfCounterMotions: since080,

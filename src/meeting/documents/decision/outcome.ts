@@ -101,6 +101,7 @@ export function countedOutcomeText(vote: Vote, wording: DecisionWording): string
       if (winners.length === 0) return outcomes('nobody')
       return outcomes('elected', {
         names: t.list(winners),
+        n: winners.length,
         answer: commonAnswer(vote) ?? 'none',
       })
     }

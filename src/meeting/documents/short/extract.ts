@@ -1,8 +1,10 @@
 // An extract is the short minutes with fewer entries, so a decision's warnings stay with it.
 
+import { withStandIns } from '../../../texts/catalogue.ts'
 import { digestText } from '../../parts/ballot/texts.ts'
 import { relationOf, wholeOf } from '../../parts/agenda/standing/relations.ts'
 import { ancestorsOf, isAmendment } from '../../parts/agenda/tree.ts'
+import { editionOf } from '../../minutes/edition.ts'
 import { codeOfExtract, type ExtractFile, extractFormat } from '../../minutes/extract.ts'
 import type { Minutes, MinutesFacts, MinutesItem, Particulars } from '../../minutes/facts.ts'
 import { canonical } from '../../minutes/hashes.ts'
@@ -22,6 +24,7 @@ import { codeLines, laterBlocks, signatureBlock } from './end.ts'
 import { headBlocks, letterheadOf } from './head.ts'
 import { itemBlocks, typed, votesAmong } from './items.ts'
 import { isOnLetterPaper } from './law.ts'
+import releasedWords from './released-words.json' with { type: 'json' }
 import { type ShortWording, shortWording } from './texts.ts'
 
 /** Stands for the votes outside the agenda, among the ids of items. */
@@ -94,12 +97,18 @@ function bodyOf(minutes: Minutes, { items, persons }: Excerpt, wording: ShortWor
   ]
 }
 
-/** An extract of finished minutes. Its file has the same text, signed. */
-export function extractOf(
-  minutes: Minutes,
-  excerpt: Excerpt,
-  t: MinutesTexts,
-): { printed: Printed; file: ExtractFile } {
+type PrintedExtract = { printed: Printed; file: ExtractFile }
+
+/**
+ * An extract of finished minutes. Its file has the same text, signed.
+ * Its code covers that text, so older minutes keep the translations of 0.7.0.
+ */
+export function extractOf(minutes: Minutes, excerpt: Excerpt, t: MinutesTexts): PrintedExtract {
+  const words = editionOf(minutes).hasRevisedTranslationsInExtracts ? {} : releasedWords
+  return withStandIns(words, () => printExtract(minutes, excerpt, t))
+}
+
+function printExtract(minutes: Minutes, excerpt: Excerpt, t: MinutesTexts): PrintedExtract {
   const { facts, hash, notes } = minutes
   const { signer, checkAt } = excerpt
   const wording = shortWording(minutes, t.language, 'extract')

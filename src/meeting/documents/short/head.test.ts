@@ -283,3 +283,13 @@ test('a quorum that counts no proxies is stated without them, unless a release h
   assert.match(print({ ...meeting, acts: [] }), /With 16 of 60 there was a quorum/)
   assert.match(print(meeting), /With 18 of 60/)
 })
+
+test('only the extracts of older minutes keep the translations of 0.7.0', () => {
+  const french = minutesTexts('fr')
+  const excerpt = { items: new Set([2]), persons: [], signer: null, checkAt: null }
+  const extractIn = (edition) => extractOf(minutesWith({ edition }), excerpt, french).file.extract.text
+  assert.match(extractIn(4), /2 voix pour/)
+  assert.match(extractIn(3), /2 pour/)
+  const short = printedMinutes(minutesWith({ edition: 3 }), french, { isShort: true })
+  assert.match(textOf(short, french), /2 voix pour/)
+})

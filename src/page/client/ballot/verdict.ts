@@ -61,8 +61,8 @@ function isOutranked({ census, purpose, item, items, outcome }: Result, agenda: 
 export function verdictOf(result: Result, agenda: readonly Item[] = []): Verdict {
   const { outcome, tally, kind = 'choice' } = result
   const lost = (word: string): Verdict => ({ word, isWon: false })
-  const elected = (names: string): Verdict => ({
-    word: outcomeTexts('elected', { names, answer: 'none' }),
+  const elected = (names: string, n: number): Verdict => ({
+    word: outcomeTexts('elected', { names, n, answer: 'none' }),
     isWon: true,
   })
   const undecided = lost(outcomeTexts('undecided'))
@@ -74,9 +74,11 @@ export function verdictOf(result: Result, agenda: readonly Item[] = []): Verdict
     case 'annulled':
       return lost(outcomeTexts('annulled'))
     case 'bloc':
-      return verdict.elected.length > 0 ? elected(t.list(verdict.elected)) : lost(outcomeTexts('nobody'))
+      return verdict.elected.length > 0
+        ? elected(t.list(verdict.elected), verdict.elected.length)
+        : lost(outcomeTexts('nobody'))
     case 'elected':
-      if (verdict.names.length > 0) return elected(namesIn(result, verdict.names))
+      if (verdict.names.length > 0) return elected(namesIn(result, verdict.names), verdict.names.length)
       return lost(outcome.tied ? t('verdict.tied') : outcomeTexts('nobody'))
     case 'chosen':
       if (result.wordings?.[verdict.answer])

@@ -11,11 +11,12 @@ import { startVotes, voteFlags } from './running-votes.ts'
 import { leftBy, upgrade } from './saved-votes.ts'
 import { importList, settle } from './settled.ts'
 import { startStages } from './stages.ts'
-import { openReceiver, readStatements, readVoters } from './statements.ts'
+import { openReceiver, readExtracts, readStatements, readVoters } from './statements.ts'
 
 // Lets the built server (or PLENUM_BUNDLE) fill some databases, and saves each with what its users have in hand:
 // schema-N after an evening on a site's tables, votes-N and stages-N for associations whose votes are running, and
 // settled-N for one with approved minutes. settled-M-via-N is that of the release before, once this one has run on it.
+// extracts-N has the extracts of settled-N in each language.
 // clauses-N has an open meeting between a motion's clauses and the vote on its whole.
 
 async function schemaOf({ sql }: Database): Promise<number> {
@@ -123,6 +124,13 @@ async function saveSettled(): Promise<number> {
   return schema
 }
 
+async function saveExtracts(schema: number): Promise<void> {
+  const [name, path] = [`settled-${schema}`, `extracts-${schema}.json`]
+  if (listDumps().includes(path)) return
+  const club = await upgrade({ after }, name, voteFlags)
+  writeDump(path, JSON.stringify(await readExtracts(club, leftBy(name).meetings), null, 2))
+}
+
 async function savePassedThrough(schema: number): Promise<void> {
   const schemas = listDumps().map((file) => Number(/^settled-(\d+)\.sql$/.exec(file)?.[1]))
   const earlier = schemas.filter((one) => one < schema)
@@ -146,7 +154,9 @@ try {
   await saveVotes('stages', startStages)
   await saveClauses()
   await saveFallenClauses()
-  await savePassedThrough(await saveSettled())
+  const schema = await saveSettled()
+  await saveExtracts(schema)
+  await savePassedThrough(schema)
 } finally {
   receiver.close()
   await Promise.allSettled(ends.map((end) => end()))

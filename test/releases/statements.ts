@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { text as readText } from 'node:stream/consumers'
+import { completeLanguages } from '../../src/texts/languages.ts'
 import type { Association } from '../support/association.ts'
 import { decisionsOf } from '../support/decisions.ts'
 import { programOf } from '../support/program.ts'
@@ -64,6 +65,29 @@ export async function readVoters(club: Association) {
   }
 }
 
+/** The query for an extract of all that the page offers. */
+const allItemsOn = (page: string): string =>
+  Array.from(page.matchAll(/name="item" value="(\d+)"/g), ([, item]) => `item=${item}`).join('&')
+
+/** Each meeting's extract in each language: its signed file, and the code that its paper ends with. */
+export async function readExtracts(club: Association, meetings: readonly Settled[]) {
+  const extracts = []
+  for (const { id, title, key } of meetings)
+    for (const language of completeLanguages) {
+      const get = async (name: string): Promise<string> =>
+        (await club.request('GET', `/meeting/${id}/${key}/minutes.${name}`, { 'accept-language': language }))
+          .text
+      const query = `${allItemsOn(await get('choose'))}&lang=${language}`
+      const code = textOfPage(await get(`extract?${query}`))
+        .match(/(?:[\da-f]{4}-){7}[\da-f]{4}/g)
+        .at(-1)
+      const file = JSON.parse(await get(`extract.json?${query}`))
+      assert.equal(file.extract.language, language)
+      extracts.push({ title, language, code, file })
+    }
+  return extracts
+}
+
 /** The statements on each meeting, by its title and then by their outlet. */
 export async function readStatements(
   club: Association,
@@ -82,8 +106,7 @@ export async function readStatements(
   const statements = {}
   for (const { id, title, key } of meetings) {
     const minutes = `/meeting/${id}/${key}/minutes`
-    const items = (await get(`${minutes}.choose`)).matchAll(/name="item" value="(\d+)"/g)
-    const query = Array.from(items, ([, item]) => `item=${item}`).join('&')
+    const query = allItemsOn(await get(`${minutes}.choose`))
     const isOwn = ({ meeting }): boolean => meeting === id
     statements[title] = {
       short: await get(`${minutes}.txt?form=short`),

@@ -52,7 +52,7 @@ export function ElectionFields({
               .filter(
                 (one) => (one !== 'single' || seats === 1) && (!isRanked(one) || isRanked(election.method)),
               )
-              .map((one) => [one, t(methodKey(one, isShared), { n: seats })])}
+              .map((one) => [one, t(methodKey(one, seats, isShared), { n: seats })])}
             onChange={(chosen) => onChange(withMethod(terms, chosen, seats, rules), true)}
           />
         )}

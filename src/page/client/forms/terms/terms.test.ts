@@ -115,10 +115,11 @@ testRows('an election is put with only the terms of its method', electionOf, [
   [{ ...by('limited'), majority: 'ordinary' }, inShares, like({ by: undefined })],
 ])
 
-testRows('offices that share limited voting have one mark for each seat', methodKey, [
-  ['limited', true, 'method.perSeat'],
-  ['limited', false, 'method.limited'],
-  ['each', true, 'method.each'],
+testRows('limited voting has one mark for each seat, if offices share it or there is one seat', methodKey, [
+  ['limited', 2, true, 'method.perSeat'],
+  ['limited', 1, false, 'method.perSeat'],
+  ['limited', 2, false, 'method.limited'],
+  ['each', 1, true, 'method.each'],
 ])
 
 testRows('only the answers of a motion have roles', rolesOf, [

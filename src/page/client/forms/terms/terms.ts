@@ -126,12 +126,13 @@ export function withMethod(terms: Draft, method: Election['method'], seats: numb
   }
 }
 
-/** Offices that share a method can differ in their seats. */
+/** Offices that share a method can differ in their seats, and nobody says "up to 1". */
 export const methodKey = (
   method: Election['method'],
+  seats: number,
   isShared: boolean,
 ): `method.${Election['method'] | 'perSeat'}` =>
-  isShared && method === 'limited' ? 'method.perSeat' : `method.${method}`
+  (isShared || seats === 1) && method === 'limited' ? 'method.perSeat' : `method.${method}`
 
 /** One mark per paper could fill only one seat. */
 export function withSeats(terms: Draft, seats: number, rules: Rules | undefined): Draft {

@@ -53,7 +53,7 @@ export function questionSentences(
   return [
     election && !isShared ? `${bold(voteText('short.seats', { n: election.seats }))}.` : '',
     election && !isRanked(election.method)
-      ? `${deskText(methodKey(election.method, isShared), { n: election.seats })}.`
+      ? `${deskText(methodKey(election.method, election.seats, isShared), { n: election.seats })}.`
       : '',
     kind === 'motion' ? `${answersOf(draft).filter(Boolean).join(' / ')}.` : '',
     kind === 'motion' && !named

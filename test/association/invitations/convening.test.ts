@@ -125,7 +125,7 @@ test('the invitation has the convener’s words, the motions, the papers and how
     /bis zum 7\. März 2099/,
     /mehr als 3 Vollmachten.*\n.*\nhttp\S+#proxy$/m,
     /ohne Handy/,
-    new RegExp(`^So nehmen Sie teil, auf einer Seite\nhttp\\S+/meeting/${id}/member-guide$`, 'm'),
+    new RegExp(`^Kurzanleitung zur Teilnahme\nhttp\\S+/meeting/${id}/member-guide$`, 'm'),
   ])
     assert.match(mail.text, part)
   const [paper, form] = await Promise.all(

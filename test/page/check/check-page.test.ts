@@ -167,7 +167,7 @@ test('the page "Check"', { skip }, async (t) => {
     })()`)
       await german.locator('.file').dispatchEvent('drop', { dataTransfer })
       await says(german, 'good', 'Dieses Protokoll ist in Ordnung')
-      await assertInSight(german.getByText('Angenommen: 5 dafür, 0 dagegen, 1 Enthaltung.'))
+      await assertInSight(german.getByText('Angenommen: 5 Ja-Stimmen, 0 Nein-Stimmen, 1 Enthaltung.'))
       await picture(german, 'check-file-german')
     },
   )

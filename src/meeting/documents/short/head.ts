@@ -12,6 +12,7 @@ import { spanText } from '../minutes/times.ts'
 import type { Vote } from '../minutes/votes.ts'
 import { formatsOf } from '../record/formats.ts'
 import { warningReader } from '../warnings/reader.ts'
+import { capitalised } from '../warnings/sentences.ts'
 import { leadingOfficers, peopleBlocks } from './people.ts'
 import { noticeTexts, quorumTexts, votingTexts } from './terms.ts'
 import type { ShortWording } from './texts.ts'
@@ -41,7 +42,10 @@ function subtitle(wording: ShortWording, withName: boolean): string {
   const isNew = (words: string): boolean => !meeting.name.toLowerCase().includes(words.toLowerCase())
   const what = [...new Set([body, details?.kind ?? ''])].filter(isNew)
   const when = whenAndWhere(wording)
-  return withDetails(withName ? undated(meeting.name, when.join(' ')) : '', [...what, ...when])
+  if (withName) return withDetails(undated(meeting.name, when.join(' ')), [...what, ...when])
+  const line = withDetails('', [...what, ...when])
+  // Some languages write weekdays in lower case. What an officer typed stays as it is.
+  return what.length === 0 ? capitalised(line) : line
 }
 
 function longTexts(long: LongFacts, wording: ShortWording): string[] {

@@ -74,7 +74,7 @@ suite('the guides to print', { skip }, async () => {
   test('a member’s link leads to theirs, in the language of the browser or another', async (t) => {
     const options = { viewport: smallPhone, locale: 'de' }
     const page = await openPage(t, browser, club.plenum, `/join/${id}/${key}`, options)
-    await scrollAndPress(page.getByRole('link', { name: 'So nehmen Sie teil' }))
+    await scrollAndPress(page.getByRole('link', { name: 'Kurzanleitung zur Teilnahme' }))
     await button(page, 'Drucken').waitFor()
     await lookAt(page, 'guide-member')
     await press(page.getByRole('link', { name: 'Svenska' }))

@@ -244,7 +244,7 @@ test(
     await minutes.getByText('Dieser Auszug stimmt mit dem Protokoll überein.').waitFor()
     await picture(minutes, 'first-meeting-extract', true)
     const extract = await minutes.locator('body').innerText()
-    for (const part of ['Eingeladen wurde am', 'ordnungsgemäße Einberufung', `Beschlossen: ${clause}`])
+    for (const part of ['Die Einladung erfolgte am', 'ordnungsgemäß einberufen', `Beschlossen: ${clause}`])
       assert.ok(extract.includes(part), `${part}\n${extract}`)
     assert.doesNotMatch(extract, /Clara Albrecht|nicht beschlussfähig|fehlte/)
 

@@ -36,7 +36,7 @@ export function voteBlocks(vote: Vote, wording: Wording): Block[] {
   const { poll, isWritten } = vote
   const terms = [
     ...(isWritten ? [] : howHeld(vote, wording)),
-    ...rule(poll, t),
+    ...(vote.wasMajorityMoot ? [] : rule(poll, t)),
     ...specialRules(vote, t),
     ...electorate(vote, t),
     ...turnout(vote, t),

@@ -1,3 +1,5 @@
+import { isDeepStrictEqual } from 'node:util'
+import { majoritiesForMotions } from '../../voting/motion-majorities.ts'
 import { editionOf } from '../../minutes/edition.ts'
 import { isSameQuestion } from '../../voting/asked.ts'
 import type { Census } from '../../assembly/data.ts'
@@ -27,6 +29,8 @@ export type Vote = Readonly<{
   repeatedIn: number | undefined
   /** Whether a run-off was held for all seats that it left empty, so that those are not told. */
   hasRunOff?: boolean
+  /** Nobody is asked which majority an unopposed motion needs, so the minutes must not claim that it was the ordinary one. */
+  wasMajorityMoot?: boolean
   /** The number of the earlier vote that stands in its place, as only that one had a quorum. */
   yieldsTo: number | undefined
   /** Set for a clause, which resolves nothing by itself. */
@@ -48,6 +52,16 @@ export type Vote = Readonly<{
 function isRunOffOf({ decision }: MinutesPoll, next: MinutesPoll | undefined): boolean {
   const empty = (decision?.election?.seats ?? 0) - (decision?.outcome?.election?.elected.length ?? 0)
   return empty > 0 && (next?.decision?.election?.seats ?? 0) >= empty
+}
+
+function wasMajorityMoot({ decision }: MinutesPoll, { rules }: MinutesFacts): boolean {
+  if (decision?.isMajorityChosen !== false || decision.kind !== 'motion' || decision.bloc) return false
+  const isUnopposed = decision.outcome?.carried === true && decision.outcome.no === 0
+  return (
+    isUnopposed &&
+    isDeepStrictEqual(decision.majority, rules.majorities.ordinary) &&
+    majoritiesForMotions(rules.majorities).length > 1
+  )
 }
 
 export function votesOf(facts: MinutesFacts): Vote[] {
@@ -90,6 +104,7 @@ export function votesOf(facts: MinutesFacts): Vote[] {
           poll,
           polls.find(({ id }) => id === replacedBy),
         ),
+      wasMajorityMoot: wasMajorityMoot(poll, facts),
       yieldsTo: replacedBy < poll.id ? numbers.get(replacedBy) : undefined,
       whole,
       departures,

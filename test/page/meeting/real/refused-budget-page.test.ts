@@ -119,7 +119,7 @@ suite('a professional association round a table', { skip: noChromium }, async ()
       /Item 1\.7: Committee 7 Notes: It reported\. Note, [^A-Z]+In a straw poll/,
       /1,400 euros are spent on a trade mark\. Carried\. Declared by the chair, without a count\./,
       /Item 3: Rule 4 is changed\. \(on the agenda: Change of the statutes\) Carried\. Declared[^.]+“unanimously”/,
-      /Rule 4 is changed\. Entered by Sue[^.]+\. Needed: at least two thirds/,
+      /Rule 4 is changed\. Entered by Sue[^.]+\. (?!Needed)/,
       /The mission is widened\. Carried\. Declared[^.]+“unanimously”/,
       /Travel Moved by: Ada.*To do: Bring better reasons next year\. The board/,
       /Elected: Bo and Cleo\./,

@@ -73,6 +73,16 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
     assert.equal(await page.getByRole('radio', { checked: true }).count(), 0)
   })
 
+  test('the minutes claim no majority for what all were in favour of, as nobody was asked', async (t) => {
+    const { page, finish } = await sitDown(t, 1)
+    await write(field(page, 'Decision'), 'Rule 12 is changed to allow dogs.')
+    await pressEach(page, 'All 4 in favour')
+    await button(page, 'Change').waitFor()
+    const minutes = await finish()
+    assert.match(minutes, /4 for, 0 against/)
+    assert.doesNotMatch(minutes, /Needed:/)
+  })
+
   test('sub-items that are taken together get the majority for the club rules', async (t) => {
     const { id, page, finish } = await sitDown(t, 1)
     const { desk } = await openAsClerk(club, id)
@@ -164,6 +174,7 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
     await write(field(page, 'Decision'), 'To mend it.')
     await pressEach(page, 'All 4 in favour')
     for (const words of ['To ask for quotes.', 'To pay the roofer 300.']) {
+      await button(page, 'Change').waitFor()
       await write(field(page, 'A further decision'), words)
       await pressEach(page, 'Put to the vote', 'All 4 in favour')
     }

@@ -430,7 +430,7 @@ export const refusalCodes = {
   ),
   advanceOther: forPeople(
     'Votes in advance were cast on another question, and there are {votes:n}: put it as it was asked, or confirm that they are left out',
-    '`newpoll` without `advanceKnown`, whose words, answers, method or majority differ, or with whose change the rules let all of them lapse',
+    '`newpoll` without `advanceKnown`, whose words, answers or method differ, or its majority without `isMajorityChosen`, or with whose change the rules let all of them lapse',
   ),
   advanceChanged: forPeople(
     'The wording or the names have changed since votes in advance were cast, and there are {votes:n}: confirm that the rules decide what becomes of them',

@@ -19,6 +19,8 @@ type Asked = Readonly<{
   passings?: readonly Passing[] | undefined
   /** Set once a run-off has been held for its empty seats. */
   hasRunOff?: boolean | undefined
+  /** Set if nobody has said which majority it needs, as nobody was against. */
+  wasMajorityMoot?: boolean | undefined
   /** Who is still to decide a tie. It is left out once nobody can. */
   awaited?: Majority['tie'] | undefined
 }>
@@ -65,6 +67,7 @@ function quorumReasons({ leastCast: heads, leastShares: shares }: Outcome): Reas
 
 function majorityReasons(asked: Asked, outcome: Outcome): Reason[] {
   const { base, of, needed, minimum, thresholds, tied } = outcome
+  if (asked.wasMajorityMoot && !thresholds) return []
   if (of === 0 && !thresholds) return [{ type: 'nobodyVoted' }]
   const counted = base === 'decided' && asked.kind !== 'motion' ? 'cast' : (base ?? '')
   return [

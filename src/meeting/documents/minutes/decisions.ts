@@ -149,7 +149,7 @@ function rowOf(facts: MinutesFacts, vote: Vote, votes: readonly Vote[], t: Minut
   const { items } = facts
   const { poll, number, repeatedIn, isWritten } = vote
   const item = vote.item && itemAsPut(vote, vote.item)
-  const verdict = verdictText(poll, t, reasonTexts(t.language), vote.passings, vote.hasRunOff)
+  const verdict = verdictText(poll, t, reasonTexts(t.language), vote)
   if (verdict === null) return []
   const question = subjectOf({ poll, item })
   const title = poll.item === null ? '' : (item?.title ?? '')

@@ -11,6 +11,12 @@ import { holdersOf, type Passing } from '../../voting/seats.ts'
 
 type MinutesTexts = Texts<typeof english>
 type Asked = Pick<MinutesPoll, 'answers' | 'decision' | 'annulled' | 'demands'>
+/** What the rest of the minutes tells of a vote. */
+type Context = Readonly<{
+  passings?: readonly Passing[] | undefined
+  hasRunOff?: boolean
+  wasMajorityMoot?: boolean
+}>
 
 const usual = { Yes: 'answer.yes', No: 'answer.no', Abstain: 'answer.abstain' } as const
 
@@ -25,8 +31,7 @@ export function verdictText(
   poll: Asked,
   t: MinutesTexts,
   r: ReasonTexts,
-  passings: readonly Passing[] = [],
-  hasRunOff = false,
+  { passings = [], hasRunOff, wasMajorityMoot }: Context,
 ): string | null {
   const { answers, decision, annulled } = poll
   if (!decision?.outcome) return null
@@ -37,7 +42,9 @@ export function verdictText(
   )
   const result = [
     decidedText(answers, decision, outcome, t, passings),
-    ...reasonsFor({ ...decision, answers, passings, hasRunOff }, outcome).map((one) => reasonText(one, r)),
+    ...reasonsFor({ ...decision, answers, passings, hasRunOff, wasMajorityMoot }, outcome).map((one) =>
+      reasonText(one, r),
+    ),
     ...(heads?.met ? [t('votesCast', { cast: heads.cast, needed: heads.needed })] : []),
     ...(shares?.met
       ? [t('sharesCast', { cast: t.number(shares.cast), needed: t.number(shares.needed) })]

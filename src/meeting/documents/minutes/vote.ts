@@ -179,9 +179,9 @@ function turnout({ poll, isWritten }: Vote, t: MinutesTexts): string[] {
   ]
 }
 
-function resultOf({ poll, passings, hasRunOff }: Vote, t: MinutesTexts): string | null {
-  const { ending } = poll
+function resultOf(vote: Vote, t: MinutesTexts): string | null {
+  const { ending } = vote.poll
   if (ending === null) return t('underWay')
   if (ending === 'aborted') return t('aborted')
-  return verdictText(poll, t, reasonTexts(t.language), passings, hasRunOff)
+  return verdictText(vote.poll, t, reasonTexts(t.language), vote)
 }

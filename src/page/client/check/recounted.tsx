@@ -17,7 +17,7 @@ const tallyText = (answers: readonly string[], tally: readonly (number | null)[]
 function pollText(poll: MinutesPoll, passings: Passing[]): string {
   const { ending, answers, tally } = poll
   if (ending === null || ending === 'aborted') return words(ending === null ? 'underWay' : 'aborted')
-  return verdictText(poll, words, reasonTexts, passings) ?? tallyText(answers, tally ?? [])
+  return verdictText(poll, words, reasonTexts, { passings }) ?? tallyText(answers, tally ?? [])
 }
 
 /** Why a vote resolves nothing, or not all that it carried. */

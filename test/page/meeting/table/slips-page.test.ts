@@ -80,7 +80,7 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
     await button(page, 'Change').waitFor()
     const minutes = await finish()
     assert.match(minutes, /4 for, 0 against/)
-    assert.doesNotMatch(minutes, /Needed:/)
+    assert.doesNotMatch(minutes.split('Rules in force')[0], /needed/i)
   })
 
   test('sub-items that are taken together get the majority for the club rules', async (t) => {

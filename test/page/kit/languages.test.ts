@@ -98,7 +98,7 @@ suite('members’ pages pass axe and fit a phone', { skip: noChromium }, async (
         await assertInSight(button(page, voter['review.send']))
         await check(page, `${name}-review`)
         await press(button(page, voter['review.send']))
-        await assertInSight(page.getByText(voter.stored).first())
+        await assertInSight(page.getByText(new RegExp(voter.stored)).first())
         await check(page, `${name}-stored`)
       }
       await ranked.end()

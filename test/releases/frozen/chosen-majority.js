@@ -1,0 +1,42 @@
+// What else programs did with 0.8.0: a majority that a person chose, and a vote that waits for sleeping phones.
+import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { after, before, test } from 'node:test'
+import { WebSocket } from 'ws'
+import { Club, countRoof, no, yes } from './client.js'
+
+export function run(machine) {
+  const club = new Club(machine)
+  before(() => club.open())
+  after(() => club.close())
+
+  test('votes in advance count under a majority that is chosen at the count', async () => {
+    const prepared = await club.voteInAdvance('lapse')
+    const majority = { base: 'decided', need: [4, 5], atLeast: true, tie: 'fails' }
+    assert.deepEqual(await countRoof(prepared, { majority, isMajorityChosen: true }), [3, 1, 0])
+    const { decision } = (await prepared.meeting.minutes()).facts.polls[0]
+    assert.deepEqual([decision.isMajorityChosen, decision.outcome.carried], [true, false])
+  })
+
+  test('a vote waits for a phone that is asleep', async () => {
+    const meeting = await club.schedule('Annual meeting', 0)
+    const chair = await meeting.join('Ada')
+    await chair.give({ type: 'open' })
+    const address = `ws://${club.listen}/ws${meeting.paths.Ben}/0`
+    const phone = new WebSocket(address, ['plenum.v1'], { origin: club.origin })
+    await once(phone, 'message')
+    await chair.sees('adduser', ({ name }) => name === 'Ben')
+    phone.terminate()
+    await chair.sees('removeuser', ({ name }) => name === 'Ben')
+
+    const question = 'Buy a boat?'
+    const poll = { type: 'newpoll', kind: 'motion', question, minutes: 5, anyway: true }
+    await chair.give({ ...poll, awaitsSleepers: true })
+    await chair.sees('poll', (data) => data?.awaitsSleepers && data.expected === 1)
+    await chair.give({ type: 'vote', question, vote: yes })
+    await (await meeting.join('Ben')).give({ type: 'vote', question, vote: no })
+    await chair.sees('pollend')
+    await chair.give({ type: 'finish' })
+    assert.deepEqual((await meeting.minutes()).facts.polls[0].decision.outcome.tally, [1, 1, 0])
+  })
+}

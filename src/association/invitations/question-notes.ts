@@ -1,4 +1,4 @@
-// Says in an invitation what each motion needs to carry, and who stands in each election.
+// Says in an invitation who has moved each motion, what it needs to carry, and who stands in each election.
 import type { ISql } from 'postgres'
 import { type Majority, neededOf } from '../../counting/majority.ts'
 import {
@@ -6,6 +6,7 @@ import {
   namesOn,
   ofAll,
   type Question,
+  readMovers,
   readPreparedMajorities,
   readStandingNames,
   readVote,
@@ -76,21 +77,27 @@ function needsText(vote: Vote, question: Question, of: number, p: PostTexts): st
   return quorums.length === 0 ? needs : `${needs} ${p('needs.quorum', { what: p.list(quorums) })}`
 }
 
+async function readAgendaNotes(sql: ISql, meeting: number, p: PostTexts): Promise<Map<number, string>> {
+  const notes = new Map<number, string>()
+  const add = (item: number, sentence: string): void => {
+    notes.set(item, `${notes.get(item) ?? ''} ${sentence}`.trim())
+  }
+  for (const { item, mover, seconder } of await readMovers(sql, meeting)) {
+    if (mover) add(item, p('mover', { name: mover }))
+    if (seconder) add(item, p('seconder', { name: seconder }))
+  }
+  for (const [item, majority] of await readPreparedMajorities(sql, meeting))
+    add(item, majorityText(majority, 0, p))
+  for (const [item, names] of await readStandingNames(sql, meeting))
+    notes.set(item, p('standing', { names: namesText(names, p) }))
+  return notes
+}
+
 /** The sentences by item. */
 export async function readQuestionNotes(sql: ISql, notice: Notice): Promise<Map<number, string>> {
   const vote = await readVote(sql, notice.id)
   const p = postTextsIn(notice.language)
-  if (!vote) {
-    const standing = await readStandingNames(sql, notice.id)
-    const prepared = await readPreparedMajorities(sql, notice.id)
-    return new Map([
-      ...Array.from(prepared, ([item, majority]) => [item, majorityText(majority, 0, p)] as const),
-      ...Array.from(
-        standing,
-        ([item, names]) => [item, p('standing', { names: namesText(names, p) })] as const,
-      ),
-    ])
-  }
+  if (!vote) return await readAgendaNotes(sql, notice.id, p)
   // The voters of a vote that opens later can still change.
   const isSettled = notice.start <= new Date() && (vote.isFixed || notice.vote?.isDraft)
   const counts = isSettled ? await countElectors(sql, vote) : null

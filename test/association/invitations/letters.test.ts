@@ -178,3 +178,15 @@ test('the mail and the letter for a meeting name who stands so far', async () =>
   assert.match(JSON.stringify(await mailOf(meeting)), standing)
   assert.match(wordsOf(await print(meeting, `member=${una}`)), standing)
 })
+
+test('the mail and the letter name a motion’s mover and seconder, and the link’s page has its words', async () => {
+  const meeting = { id: await club.schedule(ada) }
+  const desk = await club.join(meeting.id, ada)
+  const motion = { kind: 'motion', title: 'Rent', text: 'The rent is 50.', mover: 'Bo', seconder: 'Ada' }
+  assert.equal(await ask(desk, { type: 'item', ...motion }), 'done')
+  const moved = /The rent is 50\..*Moved by Bo\. Seconded by Ada\./s
+  assert.match(JSON.stringify(await mailOf(meeting)), moved)
+  assert.match(wordsOf(await print(meeting, `member=${una}`)), moved)
+  const page = await club.request('GET', `/join/${meeting.id}/${(await club.keys(meeting.id)).get(ada)}`, {})
+  assert.match(page.text, /1\. Rent.*The rent is 50\./s)
+})

@@ -17,6 +17,7 @@ import {
   factLines,
   type InvitationTexts,
   itemLine,
+  itemTexts,
   type Notice,
   postTextsIn,
   whenText,
@@ -122,25 +123,25 @@ export function linkPage(
   const { vote, isOver } = notice
   const p = postTextsIn(t.language)
   const facts = factLines(notice, t).map((line) => factMarkup(line, notice, t))
-  const when = facts.splice(0, vote ? facts.length : 1)
   const enter = vote ? p(isOver ? 'join.result' : 'join.enter') : t('join.enter')
   const over = vote ? vote.isClosed && p('join.over') : isOver && t('join.over')
   const items = (vote?.isDraft ? [] : notice.agenda).map((item) =>
     item.hasMinutes
       ? markup`<li dir="auto"><a href="../../meeting/${notice.id}/${key}/minutes.attached?item=${item.id}&amp;form=short">${itemLine(item)}</a></li>`
-      : markup`<li dir="auto">${itemLine(item)}</li>`,
+      : markup`<li dir="auto">${itemLine(item)}${itemTexts(item, t)
+          .filter(Boolean)
+          .map((text) => markup`<p class="written soft">${text}</p>`)}</li>`,
   )
   const papers = (vote?.isDraft ? [] : notice.papers).map(
     (paper) =>
       markup`<li><a dir="auto" href="../../meeting/${notice.id}/${key}/papers/${paper.id}">${paper.name}</a>${paper.isFiledLater ? ` (${t('join.filedLater')})` : ''}</li>`,
   )
-  const body = markup`<div>${when}</div>
+  const body = markup`<div>${facts}</div>
 <form method="post" action="#invited"><p class="lead">${t('join.for', { name })}</p>
 ${isOver ? markup`<button class="main" formaction="?to=minutes&amp;form=short">${p('join.minutes')}</button><button>${enter}</button>` : markup`<button class="main">${enter}</button>`}
 <p class="soft">${over || t('join.keep')}</p></form>${holder ? advanceWays(notice, holder, t) : null}
 <p>${usedAt ? t('join.used', { when: whenText(notice, t, usedAt) }) : t('join.unused')}</p>${holder ? [apologyForm(notice, holder, t), actsAhead(notice, holder, t)] : null}
 ${vote || isOver ? null : markup`<p><a href="../..${guidePath(notice)}">${t('notice.guide')}</a></p>`}
-${facts}
 ${items.length === 0 ? null : markup`<div id="agenda"><h2>${agendaHeading(notice, t)}</h2><ul>${items}</ul></div>`}
 ${papers.length === 0 ? null : markup`<div><h2>${t('notice.papers')}</h2><ul>${papers}</ul></div>`}
 <form action="${key}/list"><button class="link">${p('list.title')}</button></form>`

@@ -53,4 +53,16 @@ suite('the form for a committee’s meeting', { skip: noChromium }, async () => 
       1,
     )
   })
+
+  test('a title that ends with the day follows a new date', async (t) => {
+    const id = await club.schedule(members[0], { title: 'Board, 3 February', when: '2099-02-03T19:00' })
+    const page = await club.visit(t, browser, `meeting/${id}`, { viewport: laptop })
+    await press(button(page, 'More'))
+    await press(link(page, 'Change'))
+    await write(field(page, 'Date and time'), '2099-01-05T19:00')
+    assert.equal(await field(page, 'Title').inputValue(), 'Board, 5 January')
+    await write(field(page, 'Title'), 'Board at the pub')
+    await write(field(page, 'Date and time'), '2099-01-06T19:00')
+    assert.equal(await field(page, 'Title').inputValue(), 'Board at the pub')
+  })
 })

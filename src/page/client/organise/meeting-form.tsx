@@ -13,6 +13,7 @@ import { WhoField } from './who-field.tsx'
 import { reconcile } from '../kit/reconcile.tsx'
 import { useDraft } from '../kit/drafts/use-draft.ts'
 import { sendOnce, useOwnDrafts } from './drafts.ts'
+import { redatedTitle } from './dated-title.ts'
 
 type Props = Pick<SectionProps, 'association'> & {
   /** Null for a new one. */
@@ -48,11 +49,16 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
     checked.find(({ group }) => group !== null && group === plan.group) ??
     checked.find(({ body }) => body === null)
   const rulesOf = plan.copyOf ?? (keepsRules && last ? last.id : null)
-  const typed = (name: 'title' | 'when' | 'place' | 'call') => ({
+  const typed = (name: 'title' | 'place' | 'call') => ({
     value: plan[name],
     onInput: ({ currentTarget }: { currentTarget: HTMLInputElement }) =>
       change({ [name]: currentTarget.value }),
   })
+  const move = (when: string): void => {
+    const titleOn = (day: string): string => (known ? redatedTitle(known, day, association.language) : title)
+    const isUntouched = [title, titleOn(plan.when)].includes(plan.title)
+    change({ when, ...(isUntouched && { title: titleOn(when) }) })
+  }
   const save = async (): Promise<void> => {
     // The chairs of a copied meeting may have left since, or have been its guests.
     const made = { ...plan, rulesOf, chairs: plan.chairs.filter((id) => people.some((one) => one.id === id)) }
@@ -85,7 +91,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
           <Field label={t('meeting.title')}>
             <LimitedInput required limit={100} placeholder={t('meeting.titleExample')} {...typed('title')} />
           </Field>
-          <WhenField {...typed('when')} />
+          <WhenField value={plan.when} onInput={({ currentTarget }) => move(currentTarget.value)} />
         </div>
       )}
       {earlier.length > 0 && (

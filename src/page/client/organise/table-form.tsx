@@ -23,6 +23,7 @@ import type { Corrections } from '../forms/prepare/pasted-items.ts'
 import { Tick } from '../forms/choice-fields.tsx'
 import { pasteAgenda } from '../forms/prepare/pasted-html.ts'
 import { WordsQuestion } from '../forms/prepare/pasted-ticks.tsx'
+import { datedTitle } from './dated-title.ts'
 
 export const fitsTable = ({ members }: GroupData): boolean =>
   members.length > 0 && members.length <= maxAtTable
@@ -73,15 +74,6 @@ type Precedent = Readonly<{
   held: readonly MeetingSummary[]
   unapproved: readonly MeetingSummary[]
 }>
-
-/** Such as "Committee, 3 March". */
-function usualTitle(group: GroupData, when: string, language: string): string {
-  const name = Array.from(group.name).slice(0, 75).join('')
-  const start = new Date(`${when}Z`)
-  if (Number.isNaN(start.getTime())) return name
-  const locale = language === 'en' ? 'en-GB' : language
-  return `${name}, ${start.toLocaleDateString(locale, { day: 'numeric', month: 'long', timeZone: 'UTC' })}`
-}
 
 const formPrefix = 'table '
 
@@ -178,7 +170,7 @@ function TableForm({
       draft.change({ [name]: value }),
   })
 
-  const title = plan.title ?? usualTitle(group, plan.when, association.language)
+  const title = plan.title ?? datedTitle(group.name, plan.when, association.language)
   const zone = last?.zone ?? association.zone ?? ownZone()
   const today = new Date(wallNow()).toLocaleDateString('sv', { timeZone: zone })
   const isToTypeUp = plan.when !== '' && plan.when < today && !association.mailsOnly

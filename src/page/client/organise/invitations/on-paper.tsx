@@ -40,9 +40,11 @@ type Props = ListProps & { layout: Layout; onLayout: (layout: Layout) => void }
 export function OnPaper({ path, list, layout, onLayout }: Props): JSX.Element {
   const { counts, allowsProxies, hasPapers, isOnlyOnline } = list
   const [chosen, choose] = useState<{ group: Group; start: number } | null>(null)
+  // Letters that were opened may not have left the printer.
+  const withoutMail = counts.toPrint > 0 ? 'toPrint' : 'unmailed'
   // Once mail has gone out, a letter to everybody would hand out voting codes that nobody needs.
   const { group, start } = chosen ?? {
-    group: counts.sent + counts.waiting > 0 && counts.unmailed > 0 ? 'toPrint' : 'all',
+    group: counts.sent + counts.waiting > 0 && counts.unmailed > 0 ? withoutMail : 'all',
     start: 0,
   }
   const found = counts[group]

@@ -103,7 +103,7 @@ function WithPapers({ state, poll, isCompact }: VoteProps): JSX.Element {
     if (sealed.length > 0)
       return (
         <Standing sign="wait" word={t('secret.onItsWay', papersIn(sealed))}>
-          <p>{t('secret.keepOpen')}</p>
+          <p>{t(state.phase.type === 'in' ? 'secret.keepOpen' : 'secret.offline')}</p>
         </Standing>
       )
     if (inBox.length > 0)

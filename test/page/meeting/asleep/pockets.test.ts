@@ -129,6 +129,24 @@ suite('phones in pockets', { skip: noChromium }, async () => {
     assert.deepEqual(await hall.result(), { ending: 'voted', tally: [4, 30, 0] })
   })
 
+  test('a secret ballot asks for unlocked phones while too few are awake, and while the server is away', async (t) => {
+    const hall = await openSleepyHall(t, browser, { phones: 5, motions: [{ mode: 'secret' }] })
+    const { desk, phones } = hall
+    await all(phones.slice(2), 'lock')
+    await hall.givenUp()
+    await hall.review(1)
+    await see(desk, 'few', desk.getByText('some phones are asleep'))
+    await all(phones.slice(2), 'wake')
+    await desk.getByText('needs five voters').waitFor({ state: 'detached' })
+    await goOn(desk, 'Start the vote')
+    await boxOpens(desk)
+    await phones[0].page.getByRole('radio', { name: 'Yes' }).waitFor()
+    await hall.house.nodes[0].stop()
+    await castOn(phones[0], 'Yes')
+    await assertInSight(phones[0].page.getByText('Keep this page open and your phone unlocked'))
+    await picture(phones[0].page, 'asleep-offline')
+  })
+
   test('where latecomers have no vote the desk asks first, and ticking who is in the room keeps their votes', async (t) => {
     const hall = await openSleepyHall(t, browser, {
       phones: 3,

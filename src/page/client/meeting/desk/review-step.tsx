@@ -92,7 +92,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
       {isSecretAgain(state, terms) && <Warning>{t('review.secretAgain')}</Warning>}
       {found.lacksDevices && (
         <Warning>
-          <p>{t('review.fewDevices')}</p>
+          <p>{t(state.asleep?.lost ? 'review.fewAwake' : 'review.fewDevices')}</p>
           {toPaper}
         </Warning>
       )}

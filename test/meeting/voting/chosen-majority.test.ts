@@ -125,6 +125,28 @@ for (const isChosen of [true, false])
       )
     })
 
+    test(`a counter-motion from the floor gets ${isChosen ? 'a' : 'no'} box if it leaves its motion’s majority`, async () => {
+      const meeting = await opened([motion('Mice', 'Mice may come.', prepared)])
+      await meeting.give({
+        type: 'item',
+        parent: 1,
+        relation: 'rival',
+        ...motion('Tame mice', 'Tame ones may.'),
+      })
+      await meeting.hands('Tame mice', [3, 2, 0], under('ordinary'))
+      assert.equal((await minutesOf(meeting))('Mice').includes(box), isChosen)
+    })
+
+    test(`a choice without a majority goes by ${isChosen ? 'the most votes' : 'its item’s'}`, async () => {
+      const meeting = await opened([motion('Mice', 'Mice may come.', prepared)])
+      const choice = { kind: 'choice', answers: ['Allow', 'Forbid'], purpose: 'motion', majority: null }
+      const { winner } = await meeting.hands('Mice', [3, 2], {
+        ...choice,
+        ...(isChosen && { isMajorityChosen: false }),
+      })
+      assert.equal(winner, isChosen ? 0 : null)
+    })
+
     test(`a second reading has the first’s majority, ${isChosen ? 'even if' : 'unless'} another was prepared`, async () => {
       const items = [motion('Dogs', 'Dogs may come.'), motion('Cats', 'Cats may come.', prepared)]
       const meeting = await opened(items)

@@ -377,9 +377,21 @@ function sidesOf(comparison: Comparison): Sides[] {
   ]
 }
 
+/** A counter-motion from the floor takes the place of the motion above it, and so needs what was prepared for that. */
+function lateRivalSides(put: PutQuestion, setting: Setting): Sides[] {
+  const { agenda, opened } = setting
+  const item = agenda.find(({ id }) => id === (put.items?.[0] ?? put.item))
+  if (!item?.parent || put.isMajorityChosen === undefined) return []
+  if (relationOf(agenda, item) !== 'rival' || opened.some(({ id }) => id === item.id)) return []
+  return subjectsOf({ ...put, items: [item.parent] }, setting).flatMap((subject) =>
+    majoritySides({ ...setting, ...subject, put }),
+  )
+}
+
 export function putDifferences(put: PutQuestion, setting: Setting): Difference[] {
   const all = subjectsOf(put, setting)
     .flatMap((subject) => sidesOf({ ...setting, ...subject }))
+    .concat(lateRivalSides(put, setting))
     .filter((one) => itemDifferences(one.planned, one.put).length > 0)
     .map(({ told }) => told)
   return all.filter((one, n) => all.findIndex((other) => isDeepStrictEqual(one, other)) === n)

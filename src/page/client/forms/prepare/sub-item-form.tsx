@@ -36,9 +36,11 @@ export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: I
   })
   const item: Item = { ...parent, id: 0, parent: parent.id, kind, relation, ...typed, draft: null }
   const inherited = termsOf({ ...item, draft: draftFor(state.agenda, item, termsSettingOf(state)) }, state)
+  // A counter-motion needs what its motion needs.
+  const hasOwnMajority = kind === 'motion' && !(relation === 'rival' && parent.kind === 'motion')
   const ofMotion = kind === 'motion' && {
     relation,
-    ...(majority && { draft: { question: '', inherits: true, majority } }),
+    ...(hasOwnMajority && majority && { draft: { question: '', inherits: true, majority } }),
   }
   const onPress = (): void => send({ type: 'item', parent: parent.id, kind, ...ofMotion, ...typed })
   return (
@@ -64,7 +66,7 @@ export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: I
         {...field('text')}
       />
       <div class="prepare-columns">
-        {kind === 'motion' && state.assembly && (
+        {hasOwnMajority && state.assembly && (
           <div class="terms-form">
             <MajorityField
               id="sub-item-majority"

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { addItem } from './items.ts'
 import { isStillOpen } from './still-open.ts'
-import { firstReadingOf, takeUp } from './take-up.ts'
+import { firstReadingOf, nameOutside, takeUp } from './take-up.ts'
 
 const agendaOf = (...items) => items.reduce((agenda, item) => addItem(agenda, item, null, false), [])
 const hut = { title: 'Hut', followUp: { status: 'open' } }
@@ -36,6 +36,13 @@ test('a first reading has the words of the vote that stands, and not of a later 
     outcome: { verdict: 'carried', names: [], words: 'We are Hillside.' },
   })
   assert.equal(firstReadingOf(name), 'We are Hillside.')
+})
+
+test('a motion of one line returns for its second reading under the words that were carried', () => {
+  const outcome = { verdict: 'carried', names: [], words: 'That the levy is 70' }
+  const levy = { kind: 'motion', title: 'That the levy is 80', followUp: { status: 'reading' } }
+  const agenda = agendaOf({ ...levy, ...put('carried'), outcome })
+  assert.equal(nameOutside(agenda, agenda[0]), outcome.words)
 })
 
 test('a motion that was taken up is dealt with once its rival is resolved', () => {

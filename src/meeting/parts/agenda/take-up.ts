@@ -57,10 +57,18 @@ function asAmended(agenda: Agenda, motion: Item): { item: Item; amendments: Item
   return { item: { ...motion, text: only.text, original: motion.original ?? motion.text }, amendments: [] }
 }
 
+/** A title that was a motion's only wording follows the words of its first reading. */
+function titleLeft(item: Item): string {
+  const title = titleOf(item)
+  if (keptOpenAs(item) !== 'reading' || item.text !== '') return title
+  const words = firstReadingOf(item) ?? ''
+  return (replacesTitle(words, title) && retitled(title, title, words)) || title
+}
+
 /** An item's name on another agenda. A task that was taken up before has its heading already. */
 export function nameOutside(agenda: Agenda, left: Item): string {
   const { item } = asAmended(agenda, left)
-  return withHeadings(item.isTask && item.origin ? [] : topicsOf(agenda, item), titleOf(item))
+  return withHeadings(item.isTask && item.origin ? [] : topicsOf(agenda, item), titleLeft(item))
 }
 
 /** A motion can come with another title, or without a heading. The majority that the old ones suggested goes with it, unless its new name suggests the same. */
@@ -85,18 +93,17 @@ function carriedFields(item: Item): Partial<Item> {
 /** The fields that are carried over, with the words and terms as the earlier meeting left them. */
 function copiedFields(item: Item, agenda: Agenda): Partial<Item> {
   const { kind, text, draft } = item
-  const title = titleOf(item)
+  const title = titleLeft(item)
   const { items: _, answers, ...terms } = draft ?? {}
   if (keptOpenAs(item) === 'reading') {
     const kept = Object.entries(terms).filter(([field]) => [...handedDown, 'inherits'].includes(field))
     // It comes as one text, without the items under it.
     const { separately: __, wasHeading: ___, ...carried } = carriedFields(item)
-    const words = firstReadingOf(item) ?? text
     return {
       ...carried,
       kind: 'motion',
-      title: (text === '' && replacesTitle(words, title) && retitled(title, title, words)) || title,
-      text: words,
+      title,
+      text: firstReadingOf(item) ?? text,
       draft: kept.length > 0 ? { question: '', ...Object.fromEntries(kept) } : null,
     }
   }

@@ -52,14 +52,18 @@ export function isTitleVoid(items: readonly Clause[], motion: Clause): boolean {
 export const headingsOf = (items: readonly (TreeItem & WordedItem)[], item: TreeItem): string[] =>
   ancestorsOf(items, item).map(titleOf).toReversed()
 
-/** Those that name its decision. "The rent is £60" must not name "The rent stays". */
+/** Whether the title above an item may stand with it. "The rent is £60" must not name "The rent stays". */
+export function isTopicOf(items: readonly Clause[], above: Clause, item: Clause): boolean {
+  const isRival = item.relation === 'rival' && isTitledByWording(above)
+  const goesWithIt = item.state === 'postponed' && above.state === 'postponed' && !above.separately
+  return !isRival && (goesWithIt || !isTitleVoid(items, above))
+}
+
+/** The titles that name an item's decision. */
 export function topicsOf(items: readonly Clause[], item: Clause): string[] {
   const above = items.find(({ id }) => id === item.parent)
   if (!above) return []
-  const isRival = item.relation === 'rival' && isTitledByWording(above)
-  const goesWithIt = item.state === 'postponed' && above.state === 'postponed' && !above.separately
-  const misleads = isRival || (isTitleVoid(items, above) && !goesWithIt)
-  return [...topicsOf(items, above), ...(misleads ? [] : [titleOf(above)])]
+  return [...topicsOf(items, above), ...(isTopicOf(items, above, item) ? [titleOf(above)] : [])]
 }
 
 /** Names an item outside its agenda, as in "Clubhouse roof: Budget". A heading that the title has already is left out. */

@@ -23,7 +23,7 @@ import { t } from '../../proceedings/texts.ts'
 import { TimeLeft } from '../../proceedings/time-left.tsx'
 import { Footer } from '../../ballot/footer.tsx'
 import { amendedMotion, ancestorsOf } from '../../../../meeting/parts/agenda/tree.ts'
-import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { isTopicOf, titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { AsMoved } from '../../proceedings/outcome.tsx'
 
 type NowProps = { state: State; open: Open }
@@ -124,10 +124,11 @@ function Decided({ state, open, result, item, onClose }: DecidedProps): JSX.Elem
   const { label = '', kind, original } = voted ?? {}
   const isAmended = kind === 'motion' && original !== undefined
   const [above] = result.items ? [] : ancestorsOf(state.agenda, voted)
+  const hasTopic = above && voted && kind !== 'amendment' && isTopicOf(state.agenda, above, voted)
   return (
     <section class="step">
       <p class="step-over" dir="auto">
-        {above && kind !== 'amendment' && `${nameOf(above)} · `}
+        {hasTopic && `${nameOf(above)} · `}
         {label === '' ? t('result') : t(isAmended ? 'result.ofAmended' : 'result.of', { label })}
       </p>
       <Title>{result.question}</Title>

@@ -83,6 +83,8 @@ const differences = {
   /** A title that has only lost the names of its candidates is not quoted. */
   omitsCutCandidates: since080,
   omitsVacancyBeforeRunOff: since080,
+  /** A vote's attendance is called that of its start, if more have voted. */
+  datesAttendanceAtVote: since080,
   statesUnchangedQuorum: since080,
   fillsItemForApologies: since080,
   /** A motion without a meeting is "Resolved" even if it has only its question. Before, it was "Carried". */

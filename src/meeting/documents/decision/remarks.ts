@@ -44,7 +44,7 @@ function passingRemarks({ passings }: Vote, { outcomes, reader }: DecisionWordin
 
 /** Who could not vote, and whether the meeting could decide. */
 function electorateRemarks(
-  { poll, isWritten }: Vote,
+  { poll, isWritten, hadLatecomers }: Vote,
   { t, outcomes, isForOutsiders }: DecisionWording,
 ): string[] {
   if (!poll.decision) return []
@@ -52,10 +52,11 @@ function electorateRemarks(
   const barredText = isForOutsiders
     ? outcomes('barred', { n: barred.length })
     : t('barred', { names: t.list(barred) })
+  const noQuorum = hadLatecomers ? outcomes('noQuorumAtStart', { n: poll.voters }) : outcomes('noQuorum')
   return [
     ...(census.class ? [t('ofClass', { name: census.class.name })] : []),
     ...(barred.length > 0 ? [barredText] : []),
-    ...(census.quorate || isWritten ? [] : [outcomes('noQuorum')]),
+    ...(census.quorate || isWritten ? [] : [noQuorum]),
   ]
 }
 

@@ -140,7 +140,7 @@ function specialRules({ poll: { decision, answers }, isWritten }: Vote, t: Minut
 
 /** The attendance is stated only if it has changed, or is too small. */
 function electorate(
-  { poll: { decision, standing }, censusBefore, isWritten }: Vote,
+  { poll: { decision, standing }, censusBefore, isWritten, hadLatecomers }: Vote,
   t: MinutesTexts,
 ): string[] {
   if (!decision) return []
@@ -148,7 +148,7 @@ function electorate(
   const isNews = !isWritten && (!census.quorate || !isDeepStrictEqual(census, censusBefore))
   const uncast = (standing?.proxies ?? []).flatMap(({ principal, isBarred }) => (isBarred ? [principal] : []))
   return [
-    ...(isNews ? [t('atVote', { census: censusText(census, t) })] : []),
+    ...(isNews ? [t(hadLatecomers ? 'atVoteStart' : 'atVote', { census: censusText(census, t) })] : []),
     ...(isNews && (census.needed > 0 || census.shares?.quorum) ? [quorumText(census, t)] : []),
     ...(barred.length > 0 ? [t('barred', { names: t.list(barred) })] : []),
     ...(uncast.length > 0 ? [t('barredProxies', { names: t.list(uncast) })] : []),

@@ -31,6 +31,8 @@ export type Vote = Readonly<{
   hasRunOff?: boolean
   /** Nobody is asked which majority an unopposed motion needs, so the minutes must not claim that it was the ordinary one. */
   wasMajorityMoot?: boolean
+  /** Whether more have voted than attended at its start, as when phones wake. */
+  hadLatecomers?: boolean
   /** The number of the earlier vote that stands in its place, as only that one had a quorum. */
   yieldsTo: number | undefined
   /** Set for a clause, which resolves nothing by itself. */
@@ -64,14 +66,25 @@ function wasMajorityMoot({ decision }: MinutesPoll, { rules }: MinutesFacts): bo
   )
 }
 
+function hadLatecomers({ decision, voters }: MinutesPoll): boolean {
+  if (!decision) return false
+  const { present, represented, advance = 0 } = decision.census
+  return voters > present + represented + advance
+}
+
 export function votesOf(facts: MinutesFacts): Vote[] {
   const { polls, items, opening, long, unannounced = [] } = facts
   const taken = new Set(polls.map(({ decision }) => decision?.number))
   const numbers = new Map(polls.map(({ id, decision }) => [id, decision?.number]))
   const byId = new Map(items.map((item) => [item.id, item]))
   const standings = new Map(standingsOf(facts).votes.map((vote) => [vote.poll, vote]))
-  const { placesSideQuestions, omitsReplacedWords, followsWordings, omitsVacancyBeforeRunOff } =
-    editionOf(facts)
+  const {
+    placesSideQuestions,
+    omitsReplacedWords,
+    followsWordings,
+    omitsVacancyBeforeRunOff,
+    datesAttendanceAtVote,
+  } = editionOf(facts)
   let census = opening
   const votes = polls.map((poll, n): Vote => {
     const { decision, item, standing } = poll
@@ -105,6 +118,7 @@ export function votesOf(facts: MinutesFacts): Vote[] {
           polls.find(({ id }) => id === replacedBy),
         ),
       wasMajorityMoot: wasMajorityMoot(poll, facts),
+      hadLatecomers: datesAttendanceAtVote && hadLatecomers(poll),
       yieldsTo: replacedBy < poll.id ? numbers.get(replacedBy) : undefined,
       whole,
       departures,

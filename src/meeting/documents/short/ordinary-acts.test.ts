@@ -117,3 +117,11 @@ test('an empty item for apologies names those who sent them', () => {
   assert.match(print({ ...changes, edition: 4 }), /for absence\n-+\nApologies: Ivo\./)
   assert.doesNotMatch(print(changes), /-\nApologies: Ivo/)
 })
+
+test('a quorum that was lacking only until phones woke is not denied for the whole vote', () => {
+  const census = { entitled: 12, present: 5, represented: 0, needed: 6, quorate: false }
+  const withVoters = (voters, edition = 4) => ({ polls: [{ ...attended(census), voters }], edition })
+  assert.match(print(withVoters(12)), /When this vote began, too few.* 12 took part/)
+  assert.match(print(withVoters(12), [], false), /Attendance when this vote began: 5 present/)
+  for (const other of [withVoters(5), withVoters(12, 3)]) assert.match(print(other), /no quorum at this vote/)
+})

@@ -58,7 +58,10 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
             : t('review.title')}
       </h2>
       {short && (
-        <Warning>{t(short.here < short.needed ? 'review.short' : 'review.shortOfShares', short)}</Warning>
+        <Warning>
+          {t(short.here < short.needed ? 'review.short' : 'review.shortOfShares', short)}{' '}
+          {state.asleep?.lost && <b>{t('review.shortAsleep')}</b>}
+        </Warning>
       )}
       {item && silent.length > 0 && (
         <Warning>

@@ -85,6 +85,8 @@ const differences = {
   omitsVacancyBeforeRunOff: since080,
   /** A vote's attendance is called that of its start, if more have voted. */
   datesAttendanceAtVote: since080,
+  /** Proxies from before the opening that matter at several decisions stand in the head. */
+  tellsOfProxiesOnce: since080,
   statesUnchangedQuorum: since080,
   fillsItemForApologies: since080,
   /** A motion without a meeting is "Resolved" even if it has only its question. Before, it was "Carried". */

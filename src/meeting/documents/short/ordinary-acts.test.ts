@@ -125,3 +125,16 @@ test('a quorum that was lacking only until phones woke is not denied for the who
   assert.match(print(withVoters(12), [], false), /Attendance when this vote began: 5 present/)
   for (const other of [withVoters(5), withVoters(12, 3)]) assert.match(print(other), /no quorum at this vote/)
 })
+
+test('a written proxy that matters at several decisions is told once', () => {
+  const polls = [1, 2, 3].map((id) => ({
+    ...poll,
+    id,
+    item: null,
+    decision: { ...poll.decision, number: id },
+  }))
+  const act = { kind: 'proxyEntered', by: 'Ada', member: 9, name: 'Ivo', holder: 'Bo', isBeforeOpening: true }
+  const times = (edition) =>
+    print({ polls, acts: [{ ...act, toldAt: [1, 2] }], edition }).match(/as the proxy of Ivo/g).length
+  assert.deepEqual([3, 4].map(times), [2, 1])
+})

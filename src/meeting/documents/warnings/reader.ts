@@ -33,6 +33,9 @@ const inAll = <Note>([first = [], ...others]: Note[][]): Note[] =>
       others.length > 0 && others.every((theirs) => theirs.some((one) => isDeepStrictEqual(one, note))),
   )
 
+const repeated = (sentences: readonly string[]): string[] =>
+  sentences.filter((one, n) => sentences.indexOf(one) < n)
+
 /** The full version has these with the figures of their vote. */
 const isInCount = ({ kind }: Act): boolean => kind === 'papersCounted' || kind === 'advanceReplaced'
 
@@ -82,10 +85,14 @@ function actReader(
       const notes =
         decided.length > 1 ? decided.flatMap((vote) => [notesAt(vote, acts), notesAt(vote, shared)]) : []
       const onPaper = decided.filter(({ poll }) => hasBallotPapers(poll))
+      const proxies = editionOf(facts).tellsOfProxiesOnce
+        ? ofKind('proxyEntered').filter((act) => act.isBeforeOpening)
+        : []
       const sentences = [
         ...decided.slice(0, 1).flatMap((vote) => notesAt(vote, ofKind('noneInvited')).sentences),
         ...inAll(onPaper.map((vote) => notesAt(vote, ofKind('papersCounted')).sentences)),
         ...inAll(notes.map((one) => one.sentences)),
+        ...repeated(decided.flatMap((vote) => notesAt(vote, proxies).sentences)),
       ]
       return {
         sentences: [...new Set(sentences)],

@@ -41,7 +41,8 @@ export function waysToVote(notice: Notice, vote: LongVote, holder: Holder, enclo
     const remarks = [l('fewByPost'), ...(ballot.hasWithdrawn ? [l('keepsWithdrawn')] : [])]
     return markup`${times}<ol>${steps.map((step) => markup`<li>${step}</li>`)}</ol>${paragraphs([remarks.join(' '), l('orOnline')])}`
   }
-  if (form) return markup`${times}<p>${withAddress('form', notice)} ${l('orOnline.form')}</p>`
+  const openness = vote.terms.names === 'shown' ? ` ${l('notSecret')}` : ''
+  if (form) return markup`${times}<p>${withAddress('form', notice)}${openness} ${l('orOnline.form')}</p>`
   if (!hasSay(notice, holder)) return times
   const nominating = vote.nominationsUntil === null ? null : markup`<p>${withAddress('nominate', notice)}</p>`
   const remarks = [vote.awaitsBallot ? l('later') : '', isOnlyOnline(notice) ? l('onlyOnline') : '']

@@ -58,7 +58,7 @@ test('the address is asked for once, before the first letters that need it, and 
   assert.match(
     wordsOf(await print(vote, `member=${pat}`)),
     new RegExp(
-      `${address} Pat.*reach us by.*send it to ${address}\\..*Enclosed: voting form.*Send it to: ${address}`,
+      `${address} Pat.*reach us by.*send it to ${address}\\..*who voted how.*Enclosed: voting form.*Send it to: ${address}`,
     ),
   )
   assert.match(wordsOf(await print(overridden, `member=${pat}`)), /Henley Pat.*Send it to: The agent/)

@@ -33,6 +33,14 @@ test('an outgoing officer is told the group and whom to ask, before an invitatio
   assert.match(await onlyMailTo('di'), /no longer listed in/)
 })
 
+test('so is one who is in charge of the group’s next vote', async () => {
+  const [{ id: group }] = await club.ok('GET', '/groups')
+  await club.ok('PUT', '/board', { members: [bo, cy] })
+  await invite({ group })
+  const own = (await takeMails()).filter(({ to }) => to[0] === 'ada@example.org')
+  assert.match(own.map(({ text }) => text).join(), /no longer listed in/)
+})
+
 test('the mails about a member who has left neither greet nor alarm them', async () => {
   await changeMember(club, ed, { entitled: false })
   const vote = await invite()

@@ -75,6 +75,16 @@ suite('calm pages', { skip: noChromium }, async () => {
     await assertInSight(page.getByRole('alert'), button(page, 'More').and(page.locator(':focus')))
   })
 
+  test('a draft that needs letters says that the last day’s post cannot be entered', async (t) => {
+    const draft = await makeLongVote(club, { chair, phase: 'draft' })
+    const page = await club.visit(t, browser, `vote/${draft.id}`, { viewport: laptop })
+    await assertInSight(
+      page.getByText('One member needs a letter. You cannot enter'),
+      button(page, /^Send to/),
+    )
+    await lookAt(page, 'calm-last-post')
+  })
+
   test('a running vote says when it no longer ends early', async (t) => {
     const shortened = await makeLongVote(club, { chair, terms })
     const paper = { member: bo, receivedOn: inHours(0).slice(0, 10), answers: answersOf([0]) }

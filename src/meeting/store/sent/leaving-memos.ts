@@ -10,14 +10,17 @@ type LeavingMemo = (member: MemberId, cause: string | undefined, by?: string) =>
 
 /** Returns how to tell a member that they are no longer in the association, or in this meeting's group. */
 export async function readLeavingMemos(sql: ISql, meeting: number): Promise<LeavingMemo> {
-  const [group] = await sql<{ id: number; name: string }[]>`
-    select g.id, g.name from plenum.meeting_group join plenum.member_group g on g.id = group_id where meeting_id = ${meeting}`
+  const [group] = await sql<{ id: number; name: string; members: MemberId[] }[]>`
+    select g.id, g.name, to_json(array(select member_id from plenum.group_member where group_id = g.id)) members
+    from plenum.meeting_group join plenum.member_group g on g.id = group_id where meeting_id = ${meeting}`
   const changes = group ? await readRegroupings(sql, [group.id]) : []
   const removed = new Set(changes.flatMap(({ member, before }) => (before === null ? [] : [member])))
   return (member, cause, by = '') => {
     const contact = { by, isNamed: String(by !== '') }
     if (cause === 'left') return { text: 'leftList', values: contact }
-    const hasLeftGroup = group && cause === 'uninvited' && removed.has(member)
+    // Whoever chairs the meeting is still invited, so the cause does not tell.
+    const hasLeftGroup =
+      group && cause !== 'voteless' && removed.has(member) && !group.members.includes(member)
     return hasLeftGroup ? { text: 'leftGroup', values: { ...contact, group: group.name } } : null
   }
 }

@@ -82,6 +82,7 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
   const hasServer = list.server !== null && !isSettingUp
   const canMail = hasServer && (isAgain || toInvite > 0)
   const risk = !association.hasOffsite && <p class="hint">{common('offsite.none')}</p>
+  const mayMissPost = list.counts.unmailed > 0 && !list.mailsOnly && !desk.secret && !desk.terms.paperDays
   const consequence =
     edited.when === null
       ? t(desk.secret?.stage === 'keys' ? 'send.afterKeys' : 'send.opensNow')
@@ -122,6 +123,9 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
           {t(wasSent(desk) ? 'send.unopened' : 'send.about')} {consequence}
         </p>
         {desk.standsUnchecked && <p class="caution">{t('send.unchecked')}</p>}
+        {mayMissPost && (
+          <p class="hint">{t('send.lastPost', { n: list.counts.unmailed, field: t('terms.paperDays') })}</p>
+        )}
         {isWriting ? (
           <WordingForm {...mails} onDone={() => setWriting(false)} />
         ) : canMail ? (

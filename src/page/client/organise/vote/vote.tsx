@@ -13,7 +13,7 @@ import {
   useLoaded,
 } from '../hooks.ts'
 import type { SectionProps } from '../section.ts'
-import { CorrectionsCard } from './corrections.tsx'
+import { CorrectionsCard, correctionsOf } from './corrections.tsx'
 import { askDesk, useDesk } from './desk.ts'
 import { editedOf } from './edited.ts'
 import { Extension } from './extension.tsx'
@@ -117,7 +117,7 @@ export function Vote({ id, tab: wanted, ...props }: SectionProps & { id: number;
         />
       ) : tab === 'post' && desk.post ? (
         <PostalCount desk={desk} post={desk.post} reload={reload} onDone={done} />
-      ) : tab === 'correct' ? (
+      ) : tab === 'correct' && correctionsOf(desk).length > 0 ? (
         <CorrectionsCard desk={desk} reload={reload} />
       ) : tab === 'add' ? (
         <Forgotten desk={desk} onDone={done} />

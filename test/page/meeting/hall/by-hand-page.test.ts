@@ -6,6 +6,7 @@ import { put } from '../../../support/meeting-rows.ts'
 import { said, stageAssembly, v1 } from '../../../support/member-page.ts'
 import { castOn } from '../../../support/sleepy-hall.ts'
 import { scrollAndPress } from '../../../support/preparing.ts'
+import { until } from '../../../support/until.ts'
 
 suite('a phone that fails in an open vote', { skip: noChromium }, async () => {
   const served = await servePages(() => [])
@@ -43,5 +44,26 @@ suite('a phone that fails in an open vote', { skip: noChromium }, async () => {
     await button(desk, /^Enter 0 of 1/).waitFor()
     await castOn({ page }, 'No')
     await desk.getByText('2 of 4 have voted').waitFor()
+  })
+
+  test('a row that has just moved up takes no press', async (t) => {
+    const { meeting, chairs } = await stageAssembly(t, served, 3)
+    await chairs({ type: 'open' })
+    const voters = [await meeting.join(1, v1), await meeting.join(2, v1)]
+    await chairs(put({ question: 'Dress', minutes: 30 }))
+    const desk = await visit(t, served.browser, served.plenum, meeting, 0, { viewport: laptop })
+    const switches = button(desk, /^Votes by hand: /)
+    await switches.nth(1).waitFor()
+    const isZoeFirst = (await switches.first().getAttribute('aria-label')).includes('Zoë')
+    await (
+      await switches.nth(1).elementHandle()
+    ).evaluate((lower) => {
+      new MutationObserver(() => (window.wasHeld ||= lower.ariaDisabled === 'true')).observe(lower, {
+        attributes: true,
+      })
+    })
+    voters[isZoeFirst ? 0 : 1].send({ type: 'vote', question: 'Dress', vote: 0 })
+    await until('the row was held', () => desk.evaluate('window.wasHeld'), 30_000)
+    await assertInSight(switches)
   })
 })

@@ -126,12 +126,26 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
   )
 }
 
-type GiveProps = { state: State; command: Command; says: string; label?: string; look?: string }
+type GiveProps = {
+  state: State
+  command: Command
+  says: string
+  label?: string
+  look?: string
+  isHeld?: boolean
+}
 
 /** A small button that gives one command. `label` is for screen readers, where `says` needs its row to make sense. */
-export function GiveButton({ state, command, says, label, look = 'slim' }: GiveProps): JSX.Element {
+export function GiveButton({
+  state,
+  command,
+  says,
+  label,
+  look = 'slim',
+  isHeld = false,
+}: GiveProps): JSX.Element {
   const { client } = useTools()
-  const isOff = state.phase.type !== 'in'
+  const isOff = isHeld || state.phase.type !== 'in'
   return (
     <button
       type="button"

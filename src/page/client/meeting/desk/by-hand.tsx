@@ -7,6 +7,7 @@ import type { Poll } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { countIn } from '../hall/duties.ts'
 import { GiveButton } from './buttons.tsx'
+import { useIsJustShown } from './just-shown.ts'
 
 type VoteProps = { state: State; poll: Poll }
 
@@ -16,9 +17,12 @@ export const takesHands = ({ state, poll }: VoteProps): boolean =>
 /** Switches whoever casts a missing vote, its member or their proxy, to a hand. */
 export function SwitchToHand({
   vote,
+  row,
   ...props
-}: VoteProps & { vote: Missing['people'][number] }): JSX.Element | null {
+}: VoteProps & { vote: Missing['people'][number]; row: number }): JSX.Element | null {
   const { state, poll } = props
+  // Rows move up as votes arrive, so a press may be meant for whoever had this one.
+  const hasMoved = useIsJustShown(row)
   const user = vote.holder ? state.mandates.find(({ principal }) => principal === vote.id)?.holder : vote.id
   if (!takesHands(props) || user === undefined || user === state.you?.id) return null
   return (
@@ -28,6 +32,7 @@ export function SwitchToHand({
       says={t('byHand')}
       label={`${t('byHand')}: ${vote.holder ?? vote.name}`}
       look="link"
+      isHeld={hasMoved}
     />
   )
 }

@@ -65,13 +65,13 @@ export type Phase =
 export const momentOf = ({ meeting, agenda, result }: State): string =>
   [meeting?.state, itemNow(agenda)?.id, result?.id].join()
 
-/** The terms that are prepared for the item under review. */
+/** The title and the terms that are prepared for the item under review. */
 export function preparedFor({ agenda }: State, { review }: Local): string | undefined {
   const item = itemWith(agenda, review?.terms.item)
-  return item && JSON.stringify(handedDown.map((field) => item.draft?.[field]))
+  return item && JSON.stringify([item.title, ...handedDown.map((field) => item.draft?.[field])])
 }
 
-/** What still holds of `local`. A review has a copy of its item's terms, and so ends if another officer changes those. */
+/** What still holds of `local`. A review has a copy of its item's title and terms, and so ends if another officer changes those. */
 export function localNow(state: State, local: Local): Local {
   const at = momentOf(state)
   if (local.at !== at) return { at }

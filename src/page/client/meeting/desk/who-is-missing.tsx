@@ -45,7 +45,7 @@ export function WhoIsMissing({ state, poll, left }: Props): JSX.Element | null {
   const reasonOf = ({ id, connection }: Missing['people'][number]): typeof connection =>
     asleep?.people.some((one) => one.id === id) ? 'lost' : connection
   const rowsOf = (people: Missing['people']): JSX.Element[] =>
-    people.map((one) => {
+    people.map((one, row) => {
       const reason = reasonOf(one)
       return (
         <li key={one.id}>
@@ -53,7 +53,7 @@ export function WhoIsMissing({ state, poll, left }: Props): JSX.Element | null {
             <bdi>{one.id === you?.id ? t('voting.you') : voterName(one)}</bdi>
             {reason !== 'here' && <span class="hint"> · {t(`voting.${reason}`)}</span>}
           </span>
-          {!isFolded && <SwitchToHand state={state} poll={poll} vote={one} />}
+          {!isFolded && <SwitchToHand state={state} poll={poll} vote={one} row={row} />}
         </li>
       )
     })

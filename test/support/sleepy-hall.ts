@@ -20,6 +20,7 @@ type Plan = {
   proxies?: number
   nodes?: number
   rules?: object
+  isPending?: boolean
   /** The prepared terms of each motion. */
   motions: object[]
 }
@@ -50,7 +51,7 @@ export async function openSleepyHall(t: TestContext, browser: Browser, plan: Pla
       title: `Motion ${n + 1}`,
       draft: { question: '', kind: 'motion', ...terms },
     })),
-    { type: 'open' },
+    ...(plan.isPending ? [] : [{ type: 'open' }]),
     { type: 'appoint', user: meeting.user(0), role: 'teller', appointed: true },
     ...voters
       .slice(plan.phones)

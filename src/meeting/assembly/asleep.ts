@@ -44,5 +44,7 @@ export function asleepIn(meeting: Meeting, clients: Iterable<Sleeper>): Asleep {
   const lost = [...sleepingVoters(meeting), ...away].flatMap(
     (id) => departed.get(id) ?? attendees.get(id) ?? [],
   )
-  return { ...listed(hidden), ...(lost.length > 0 && !meeting.poll && { lost: listed(lost) }) }
+  // A vote on devices has its own list of the missing.
+  const isOnDevices = meeting.poll !== null && !meeting.poll.manner
+  return { ...listed(hidden), ...(lost.length > 0 && !isOnDevices && { lost: listed(lost) }) }
 }

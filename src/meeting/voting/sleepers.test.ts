@@ -60,6 +60,7 @@ testMeetings(
     [open, proxy(4, 3), sleep(3), ask(), bothVote, { missing: [3, 4], expected: 2 }],
     [open, proxy(4, 3), sleep(3), ask({ barred: [3] }), bothVote, { is: 'voted' }],
     [open, proxy(3, 2), sleep(3), ask(), bothVote, vote(2, 0, 3), { is: 'voted' }],
+    [open, sleep(3), ask({ manner: 'hands' }), { lost: [3] }],
     [open, sleep(3), ask({ manner: 'hands' }), hands(2), { is: 'voted' }],
     [open, sleep(3), checkIn(4), ask({ hallTotals: true }), bothVote, hands(1), { is: 'running' }],
     [open, sleep(3), ask(), end, { lines: like({ notAwaited: { number: 1, by: 'Ada', people: ['Eve'] } }) }],

@@ -97,7 +97,8 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
   }
   const fault = toCorrect(poll, choice)
   const label = (): string => {
-    if (choice === null) return t(election ? 'cast.markFirst' : 'cast.chooseFirst')
+    if (choice === null)
+      return t(election && election.method !== 'each' ? 'cast.markFirst' : 'cast.chooseFirst')
     if (fault) return fault
     if (hasNext) return t('cast.next', { name: voters[at + 1]?.name ?? '' })
     if (election && Array.isArray(choice)) return reviewLabel(election, choice)

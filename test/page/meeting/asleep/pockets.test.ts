@@ -147,6 +147,30 @@ suite('phones in pockets', { skip: noChromium }, async () => {
     await picture(phones[0].page, 'asleep-offline')
   })
 
+  test('the desk blames sleeping phones for a missing quorum, and names them while hands are counted', async (t) => {
+    const quorum = { at: 'vote', persons: 3, represented: true }
+    const hall = await openSleepyHall(t, browser, {
+      phones: 3,
+      rules: { quorum },
+      motions: [{ manner: 'hands' }],
+    })
+    const { desk, phones } = hall
+    await phones[2].does('lock')
+    await hall.givenUp()
+    await hall.review(1)
+    await see(desk, 'short', desk.getByText('Sleeping phones do not count'))
+    await goOn(desk, 'Start without a quorum')
+    await desk.getByLabel('Yes', { exact: true }).waitFor()
+    await see(desk, 'hands', desk.getByText(`connection lost: ${hall.nameOf(phones[2])}`))
+  })
+
+  test('before the opening, the desk warns of phones that have fallen asleep', async (t) => {
+    const hall = await openSleepyHall(t, browser, { phones: 2, motions: [{}], isPending: true })
+    await hall.phones[1].does('lock')
+    await hall.givenUp()
+    await see(hall.desk, 'arrival', hall.desk.getByText('counts as absent'))
+  })
+
   test('where latecomers have no vote the desk asks first, and ticking who is in the room keeps their votes', async (t) => {
     const hall = await openSleepyHall(t, browser, {
       phones: 3,

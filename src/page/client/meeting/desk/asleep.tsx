@@ -10,8 +10,9 @@ const askEveryMs = 2000
 
 /** Whether members need their pages now or in a moment. Once a ballot box is open, a page put away tells of a ballot cast. */
 export const isCalling = (phase: Phase): boolean =>
+  phase.type === 'arrival' ||
   phase.type === 'review' ||
-  (phase.type === 'voting' && !phase.poll.manner && (phase.poll.phase ?? 'papers') === 'papers')
+  (phase.type === 'voting' && phase.poll.manner !== 'assent' && (phase.poll.phase ?? 'papers') === 'papers')
 
 type Props = { state: State; phase: Phase; onRoomList: () => void }
 
@@ -27,18 +28,21 @@ export function Asleep({ state: { asleep }, phase, onRoomList }: Props): JSX.Ele
     }
   }, [])
   const isReview = phase.type === 'review'
+  const manner = isReview ? phase.review.terms.manner : phase.type === 'voting' && phase.poll.manner
   // In an open vote, the list of missing votes says who is asleep.
-  if (!asleep || (phase.type === 'voting' && phase.poll.kind && !phase.poll.phase)) return null
-  const lost = isReview ? asleep.lost : undefined
-  // Nobody needs a page for a vote in the hall.
-  const hidden = isReview && phase.review.terms.manner ? undefined : asleep
+  if (!asleep || (phase.type === 'voting' && phase.poll.kind && !phase.poll.phase && !manner)) return null
+  const lost = phase.type !== 'voting' || manner ? asleep.lost : undefined
+  // Nobody needs a page for the opening, or for a vote in the hall.
+  const hidden = manner || phase.type === 'arrival' ? undefined : asleep
   const count = (lost?.count ?? 0) + (hidden?.count ?? 0)
   if (count === 0) return null
   const names = [...(lost?.people ?? []), ...(hidden?.people ?? [])].map(({ name }) => name)
+  // Until the opening, the names include whoever looked at the page days ago.
+  const who = phase.type === 'arrival' ? t('asleep.absent') : t('asleep', { names: fewNamesOf(names, count) })
   return (
     <div class="desk-warning" dir="auto">
       <p>
-        {t('asleep', { names: fewNamesOf(names, count) })} {t('asleep.unlock')}{' '}
+        {who} {t('asleep.unlock')}{' '}
         {lost && (
           <button type="button" class="link" onClick={onRoomList}>
             {t('more.roomList')}

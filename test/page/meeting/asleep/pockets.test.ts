@@ -168,6 +168,7 @@ suite('phones in pockets', { skip: noChromium }, async () => {
     const hall = await openSleepyHall(t, browser, { phones: 2, motions: [{}], isPending: true })
     await hall.phones[1].does('lock')
     await hall.givenUp()
+    await press(button(hall.desk, 'Skip the rest'))
     await see(hall.desk, 'arrival', hall.desk.getByText('counts as absent'))
   })
 

@@ -7,7 +7,6 @@ import { listLines, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Poll } from '../model/poll.ts'
 import type { Meeting, Person } from '../model/view.ts'
-import { arrivingMs } from '../parts/details/data.ts'
 import { peopleIn, standingOf } from './census.ts'
 import { isSleeper, sleepersFor } from './right.ts'
 import { isEntitled } from './roll.ts'
@@ -51,10 +50,10 @@ export const sleepingVoters = (meeting: Meeting): MemberId[] =>
   Array.from(meeting.departed.keys()).filter((id) => isSleeper(meeting, id) && votesByConnection(meeting, id))
 
 /** Those who are not asleep in the hall at the opening: they looked at the page long ago, or their proxy's holder is here. */
-export function formerVisitors(meeting: Meeting, now: Millis): MemberId[] {
+export function formerVisitors(meeting: Meeting, arrivalsBegan: Millis): MemberId[] {
   const people = peopleIn(meeting)
   const isRepresented = (id: MemberId): boolean => typeof standingOf(people, id) === 'number'
   return Array.from(meeting.departed.values())
-    .filter(({ id, asleepSince = Infinity }) => asleepSince < now - arrivingMs || isRepresented(id))
+    .filter(({ id, asleepSince = Infinity }) => asleepSince < arrivalsBegan || isRepresented(id))
     .map(({ id }) => id)
 }

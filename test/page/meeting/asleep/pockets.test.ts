@@ -169,6 +169,7 @@ suite('phones in pockets', { skip: noChromium }, async () => {
     await hall.phones[1].does('lock')
     await hall.givenUp()
     await press(button(hall.desk, 'Skip the rest'))
+    await goOn(hall.desk, 'Next: the opening')
     await see(hall.desk, 'arrival', hall.desk.getByText('counts as absent'))
   })
 

@@ -89,6 +89,12 @@ const differences = {
   tellsOfProxiesOnce: since080,
   statesUnchangedQuorum: since080,
   fillsItemForApologies: since080,
+  namesWhoRecordedConvening: since080,
+  tellsIfHeldOnline: since080,
+  tellsOfNextMeeting: since080,
+  /** Before, the represented "took part" where no quorum was needed. */
+  countsRepresentedApart: since080,
+  tellsThatTurnoutOmitsInvalid: since080,
   /** A motion without a meeting is "Resolved" even if it has only its question. Before, it was "Carried". */
   resolvesWrittenQuestions: since080,
 }

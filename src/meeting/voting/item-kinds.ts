@@ -155,6 +155,15 @@ const apologies = words('apologies|entschuldig(?:ungen|te)|excusée?s|excusas|f�
 
 export const isApologies = (title: string): boolean => apologies().test(title)
 
+/** Further words may be the names of those who sent them. */
+export const endsWithApologies = (title: string): boolean =>
+  isApologies(
+    title
+      .replace(/ (?:for absence|de asistencia)/i, '')
+      .split(' ')
+      .at(-1) ?? '',
+  )
+
 /** The words for two to nine. */
 const numbers = [
   'two|zwei|zweier|deux|två|dos',

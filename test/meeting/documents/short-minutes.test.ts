@@ -27,7 +27,7 @@ test('a committee’s minutes have few words that nobody typed, and each item’
         '1 Minutes of 8 December 2026 Approved without objection',
         '.*2 Treasurer’s report There is £4,120 .* To do: Write to the five\\. Dag, by 31 January 2099',
         '3 Water leak by plot 14 Eli has two quotes\\. .* Resolved: The pipe is replaced for £340\\. 4 for, 1 against',
-        '.*4 Bonfires Postponed\\. Ada, chair Bo, minutes Check code: [\\da-f-]{39} $',
+        '.*4 Bonfires Postponed to the next meeting\\. Ada, chair Bo, minutes Check code: [\\da-f-]{39} $',
       ].join(' ?'),
     ),
   )

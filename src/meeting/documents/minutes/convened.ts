@@ -1,10 +1,15 @@
+import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { formatsOf } from '../record/formats.ts'
 import type { Fact } from './block.ts'
 import type { MinutesTexts } from './wording.ts'
 
+const hasChaired = ({ chairs, offices, officers }: MinutesFacts, name: string): boolean =>
+  chairs.includes(name) || (offices ?? officers).some((one) => one.role === 'chair' && one.name === name)
+
 /** How the members were invited, and the chair's statement on that. Without the statement the minutes claim nothing. */
-export function convening({ convened }: MinutesFacts, t: MinutesTexts): Fact[] {
+export function convening(facts: MinutesFacts, t: MinutesTexts): Fact[] {
+  const { convened } = facts
   if (!convened) return []
   const { name, invitedOn, invitedBy, sent } = convened
   const { date } = formatsOf(t)
@@ -26,9 +31,10 @@ export function convening({ convened }: MinutesFacts, t: MinutesTexts): Fact[] {
     ...(sent?.noticeDays ? [t('convened.period', { days: sent.noticeDays })] : []),
     ...gaps,
   ]
+  const isForChair = editionOf(facts).namesWhoRecordedConvening && !hasChaired(facts, name)
   return [
     [t('convened.invitation'), invitation.join(' ')],
-    [t('convened'), t('convened.by', { name })],
+    [t('convened'), t(isForChair ? 'convened.recorded' : 'convened.by', { name })],
   ]
 }
 

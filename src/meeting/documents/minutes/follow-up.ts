@@ -58,10 +58,12 @@ function undecidedTexts(
   t: MinutesTexts,
 ): string[] {
   const { id, state, label, kind } = item
-  const { tellsOfWithdrawnRest, tellsOfCounterMotions } = editionOf(facts)
+  const { tellsOfWithdrawnRest, tellsOfCounterMotions, tellsOfNextMeeting } = editionOf(facts)
   const isCountered = tellsOfCounterMotions && !item.wasHeading && rivalsOf(facts.items, item).length > 0
   if (state === 'withdrawn' && tellsOfWithdrawnRest && !isCountered && hasDecisionBelow(facts, item, votes))
     return [t('restWithdrawn')]
+  // The form that names the next meeting leaves a follow-up. A plain postponement does not.
+  if (state === 'postponed' && item.followUp && tellsOfNextMeeting) return [t('postponed.next')]
   if (state === 'postponed' || state === 'withdrawn') return [t(label === '' ? 'declined' : state)]
   const isForVote = kind === 'motion' || kind === 'amendment' || kind === 'election'
   if (facts.finished !== null && isLeftUndecided(facts, item)) return [t('notDecided')]

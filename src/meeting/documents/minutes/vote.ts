@@ -156,7 +156,7 @@ function electorate(
 }
 
 /** Accounts for each vote that is not in the result. */
-function turnout({ poll, isWritten }: Vote, t: MinutesTexts): string[] {
+function turnout({ poll, isWritten, hasInvalidPapers }: Vote, t: MinutesTexts): string[] {
   const { voters, present, ending, decision, ballots } = poll
   if (ending === null || ending === 'aborted' || isUncounted(decision?.outcome)) return []
   const { blank = 0, unread = 0 } = decision?.outcome ?? {}
@@ -165,7 +165,7 @@ function turnout({ poll, isWritten }: Vote, t: MinutesTexts): string[] {
     ...(present === null
       ? []
       : [
-          t('turnout', {
+          t(hasInvalidPapers ? 'turnout.valid' : 'turnout', {
             cast: voters,
             electors: isWritten ? present : (decision?.outcome?.electors ?? present),
           }),

@@ -33,6 +33,8 @@ export type Vote = Readonly<{
   wasMajorityMoot?: boolean
   /** Whether more have voted than attended at its start, as when phones wake. */
   hadLatecomers?: boolean
+  /** The desk counts them in the turnout, and the minutes do not. */
+  hasInvalidPapers?: boolean
   /** The number of the earlier vote that stands in its place, as only that one had a quorum. */
   yieldsTo: number | undefined
   /** Set for a clause, which resolves nothing by itself. */
@@ -83,6 +85,7 @@ export function votesOf(facts: MinutesFacts): Vote[] {
     omitsReplacedWords,
     followsWordings,
     omitsVacancyBeforeRunOff,
+    tellsThatTurnoutOmitsInvalid,
     datesAttendanceAtVote,
   } = editionOf(facts)
   let census = opening
@@ -119,6 +122,7 @@ export function votesOf(facts: MinutesFacts): Vote[] {
         ),
       wasMajorityMoot: wasMajorityMoot(poll, facts),
       hadLatecomers: datesAttendanceAtVote && hadLatecomers(poll),
+      hasInvalidPapers: tellsThatTurnoutOmitsInvalid && Boolean(poll.hall?.invalid),
       yieldsTo: replacedBy < poll.id ? numbers.get(replacedBy) : undefined,
       whole,
       departures,

@@ -27,8 +27,8 @@ import type { ShortWording } from './texts.ts'
 import { voteBlocks } from './votes.ts'
 import { sinceSentTexts } from '../minutes/since-sent.ts'
 import { isProposal, textBeforeCorrection } from '../../voting/words.ts'
-import { isApologies } from '../../voting/item-kinds.ts'
-import { apologiesText } from './people.ts'
+import { endsWithApologies, isApologies } from '../../voting/item-kinds.ts'
+import { apologiesText, itemForApologies } from './people.ts'
 
 /** Typed text without a label. Plain text indents it, so that it cannot pass for a decision. */
 export const typed = (text: string): Block[] =>
@@ -124,12 +124,13 @@ function undecidedTexts(item: MinutesItem, { facts, votes, reader, short }: Shor
   return hasDecision ? [] : [short('noDecision')]
 }
 
-/** Apologies are entered at the names, which would leave their item empty. */
-function apologyTexts({ kind, title, text, notes }: MinutesItem, wording: ShortWording): string[] {
-  const { facts, t, isForOutsiders } = wording
-  if (kind !== 'other' || text + notes !== '' || isForOutsiders || !facts.apologies?.length) return []
-  if (!isApologies(title) || !editionOf(facts).fillsItemForApologies) return []
-  return [withFullStop(t('labelled', { label: t('apologies'), text: apologiesText(wording) }))]
+function apologyTexts(item: MinutesItem, wording: ShortWording): string[] {
+  const { facts, t, short } = wording
+  if (!isApologies(item.title) || item !== itemForApologies(wording)) return []
+  const text = apologiesText(wording)
+  if (text !== '') return [withFullStop(t('labelled', { label: t('apologies'), text }))]
+  const hasEntries = notesOn(facts, item).length > 0 || descendantsOf(facts.items, item.id).length > 0
+  return endsWithApologies(item.title) && !hasEntries ? [short('noApologies')] : []
 }
 
 function openingBlocks(item: MinutesItem, wording: ShortWording): Block[] {

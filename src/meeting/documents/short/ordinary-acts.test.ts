@@ -116,6 +116,47 @@ test('an empty item for apologies names those who sent them', () => {
   const changes = { items, apologies: [{ id: 9, name: 'Ivo' }] }
   assert.match(print({ ...changes, edition: 4 }), /for absence\n-+\nApologies: Ivo\./)
   assert.doesNotMatch(print(changes), /-\nApologies: Ivo/)
+  for (const more of [{}, { edition: 4 }, { edition: 4, items: [{ ...items[0], notes: 'Read out.' }] }])
+    assert.equal(print({ ...changes, ...more }).match(/Ivo/g).length, 1)
+})
+
+function assertNew(sentence: RegExp, changes: object, isShort = true): void {
+  assert.match(print({ ...changes, edition: 4 }, [], isShort), sentence)
+  assert.doesNotMatch(print(changes, [], isShort), sentence)
+}
+
+test('an empty item for apologies says that there are none, unless its title may name them', () => {
+  const titled = (title) => ({ items: [{ ...facts.items[0], kind: 'other', title, text: '', notes: '' }] })
+  assertNew(/No apologies were recorded/, titled('Apologies for absence'))
+  assert.doesNotMatch(print({ ...titled('Apologies from Ivo'), edition: 4 }), /No apologies/)
+})
+
+test('a secretary who records the convening is not called the chair', () => {
+  const by = (name) => ({ convened: { name, held: 'hall' } })
+  assertNew(/The chair stated .* \(recorded by Cleo\)/, by('Cleo'), false)
+  assert.match(print({ ...by('Ada'), edition: 4 }, [], false), /Ada stated as the chair/)
+})
+
+test('short minutes say that a meeting was online too', () => {
+  assertNew(/was held in person and online/, { convened: { name: 'Ada', held: 'both' } })
+  assertNew(/was held online/, { convened: { name: 'Ada', held: 'online' } })
+  assert.doesNotMatch(print({ convened: { name: 'Ada', held: 'hall' }, edition: 4 }), /was held/)
+})
+
+test('an item is postponed to the next meeting only if somebody chose that', () => {
+  const item = { ...facts.items[0], state: 'postponed' }
+  assertNew(/Postponed to the next meeting\./, { items: [{ ...item, followUp: {} }] })
+  assert.match(print({ items: [item], edition: 4 }), /Postponed\./)
+})
+
+test('those who were represented are not said to have taken part', () => {
+  const opening = { entitled: 24, present: 6, represented: 2, needed: 0, quorate: true }
+  assertNew(/6 were present and 2 represented/, { opening, polls: [attended(opening)] })
+})
+
+test('a turnout says that it leaves out invalid papers', () => {
+  const hall = { voters: [], enteredBy: 'Ada', confirmedBy: 'Ben', invalid: 1 }
+  assertNew(/voted, not counting invalid papers/, { polls: [{ ...poll, hall }] }, false)
 })
 
 test('a quorum that was lacking only until phones woke is not denied for the whole vote', () => {

@@ -1,10 +1,12 @@
 // Who was at a meeting: by name if they were few, and otherwise its officers alone.
 
 import { editionOf } from '../../minutes/edition.ts'
-import type { Attendee, GivenMandate, MinutesFacts } from '../../minutes/facts.ts'
+import type { Attendee, GivenMandate, MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { presentIn } from '../../minutes/presence.ts'
 import { sortedByLastName } from '../../model/last-name.ts'
+import { isApologies } from '../../voting/item-kinds.ts'
 import type { Block, Fact } from '../minutes/block.ts'
+import { printedItems } from '../minutes/entries.ts'
 import { guestsText, isGuestIn } from '../minutes/guests.ts'
 import { namingIn } from '../minutes/namesakes.ts'
 import { officersOf, roleLabel } from '../minutes/officers.ts'
@@ -93,6 +95,15 @@ export function apologiesText({ facts, t }: ShortWording): string {
     .join(', ')
 }
 
+/** Apologies are entered at the names. If that leaves their item empty, they stand there instead of in the head. */
+export function itemForApologies({ facts, isForOutsiders }: ShortWording): MinutesItem | undefined {
+  if (isForOutsiders || !editionOf(facts).fillsItemForApologies) return undefined
+  return printedItems(facts).find(
+    ({ kind, title, text, notes, isTask }) =>
+      kind === 'other' && !isTask && text + notes === '' && isApologies(title),
+  )
+}
+
 const runOn = (rows: readonly Fact[]): Block[] => {
   const filled = rows.filter(([, value]) => value !== '')
   return filled.length > 0 ? [{ type: 'runOn', rows: filled }] : []
@@ -134,6 +145,6 @@ export function peopleBlocks(wording: ShortWording): Block[] {
     ...inRows.map(([role, names]): Fact => [roleLabel(role, t), names.join(', ')]),
     [short('represented'), isCrowd ? '' : representedText(wording)],
     [t('guests'), guestsText(facts, t)],
-    [t('apologies'), apologiesText(wording)],
+    [t('apologies'), itemForApologies(wording) ? '' : apologiesText(wording)],
   ])
 }

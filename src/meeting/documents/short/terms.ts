@@ -21,11 +21,12 @@ export function noticeTexts({ facts, t, short }: ShortWording): string[] {
   const { convened, rules, firstCallDate = rules.firstCallDate } = facts
   const { date } = formatsOf(t)
   const days = (convened?.sent?.ways ?? []).map(({ first }) => first).sort()
-  const { invitedOn, invitedBy } = convened ?? {}
+  const { invitedOn, invitedBy, held = 'hall' } = convened ?? {}
   const stated = [invitedOn && date(invitedOn), invitedBy].filter(Boolean).join(', ')
   // Whom an invitation from elsewhere has reached, and when, Plenum does not know.
   const sent = stated === '' ? convened?.sent : undefined
   return [
+    ...(held !== 'hall' && editionOf(facts).tellsIfHeldOnline ? [short('held', { held })] : []),
     ...(rules.call === 2
       ? [firstCallDate ? short('firstCall', { day: date(firstCallDate) }) : short('secondCall')]
       : []),
@@ -133,7 +134,7 @@ function censusTexts(opening: Census, wording: ShortWording): string[] {
   const { facts, votes, t, short } = wording
   const recorded = decidingCensus(opening, wording)
   const poll = votes.find((vote) => vote.poll.decision?.census === recorded)?.poll
-  const { hasExactAttendance } = editionOf(facts)
+  const { hasExactAttendance, countsRepresentedApart } = editionOf(facts)
   const mistaken = countMistakenAt(
     facts.restated?.sealed ?? facts,
     (poll ?? facts).opened,
@@ -144,8 +145,9 @@ function censusTexts(opening: Census, wording: ShortWording): string[] {
   const quorum = needsQuorum(opening) ? (census.quorate ? 'met' : 'missed') : 'none'
   const count = hasExactAttendance && quorum !== 'none' ? countedIn(census) : takingPart(census)
   const held = [shares?.present, shares?.represented, shares?.advance].map((part = '0') => millionths(part))
+  const hasAbsentVoters = advance > 0 || (countsRepresentedApart && represented > 0 && quorum === 'none')
   return [
-    listsNames(wording) && advance === 0
+    listsNames(wording) && !hasAbsentVoters
       ? short('quorum', { count, entitled, quorum })
       : short('attendance', { present, represented, advance, entitled, quorum }),
     ...(mistaken > 0 && census === recorded ? [short('mistaken', { n: mistaken })] : []),

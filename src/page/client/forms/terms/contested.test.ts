@@ -74,3 +74,23 @@ test('an election stays secret if fewer than five have come, and the chair is wa
   assert.equal(wayNow(fromHome), 'secret')
   assert.ok(hasFewDevices(prepared(), stateWith(fromHome)))
 })
+
+test('after a contested show of hands, the next office under that heading is by hands too', () => {
+  function wayAfter(last = {}, parent = 5, draft = null) {
+    const item = itemWith({ id: 7, parent, draft })
+    const result = prepared({ item: 6, manner: 'hands', answers: ['Cy', 'Di'], outcome: {}, ...last })
+    const state = { ...stateWith({ onPaper: 10 }), result, agenda: [itemWith({ id: 6, parent }), item] }
+    return wayOf(proposedTerms(termsOf(item, state), item, state))
+  }
+  assert.equal(wayAfter(), 'hands')
+  for (const last of [
+    { answers: ['Cy'] },
+    { outcome: null },
+    { annulled: {} },
+    { election: undefined },
+    { item: 1 },
+  ])
+    assert.equal(wayAfter(last), 'paper')
+  assert.equal(wayAfter({}, null), 'paper')
+  assert.equal(wayAfter({}, 5, prepared({ mode: 'secret' })), 'secret')
+})

@@ -2,13 +2,14 @@
 
 import { minVoters } from '../../../../meeting/voting/data.ts'
 import { isWeighed, majorityFor } from '../../../../meeting/voting/needed.ts'
+import { isUncontested } from '../../../../meeting/voting/uncontested.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import type { Rules } from '../../live/assembly/protocol.ts'
 import type { Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { electionOf, withMode } from './terms.ts'
 
-type Setting = Pick<State, 'assembly' | 'hall' | 'people' | 'you'>
+type Setting = Pick<State, 'assembly' | 'hall' | 'people' | 'you' | 'agenda' | 'result'>
 
 function votersAmong(members: number, terms: Draft, rules: Rules): number {
   const leftOut = (terms.barred?.length ?? 0) + (rules.castingVoteOnly ? 1 : 0)
@@ -46,8 +47,16 @@ function inSecret(terms: Draft, item: Item | undefined, state: Setting): Draft |
     : withMode(terms, 'secret')
 }
 
+/** Whether the last vote was a contested election by show of hands, under the same heading. */
+function followsShowOfHands(item: Item | undefined, { agenda, result }: Setting): boolean {
+  if (!item?.parent || result?.manner !== 'hands' || !result.outcome || result.annulled) return false
+  if (!result.election || isUncontested(result.election, result.answers)) return false
+  return agenda.some(({ id, parent }) => id === result.item && parent === item.parent)
+}
+
 /** The terms as the desk would put them. What was shown as secret stays secret, however few stand or have come. */
 export function proposedTerms(terms: Draft, item: Item | undefined, state: Setting): Draft {
   if (!terms.election || terms.mode || terms.manner) return terms
+  if (followsShowOfHands(item, state)) return { ...terms, mode: 'named', manner: 'hands' }
   return inSecret(terms, item, state) ?? { ...terms, mode: 'named' }
 }

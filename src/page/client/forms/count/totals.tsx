@@ -31,8 +31,10 @@ export function rowsOf(poll: Asked, { papers, tally, against, blank }: Totals): 
       : []),
   ])
   const isHands = poll.manner === 'hands'
+  // A sole candidate's paper has a box for abstaining.
+  const unmarked = against?.length === 1 ? 'totals.abstained' : 'totals.blank'
   const rest: Row[] = [
-    [t(isHands ? 'totals.nobody' : 'totals.blank'), blank, (value) => ({ blank: value })],
+    [t(isHands ? 'totals.nobody' : unmarked), blank, (value) => ({ blank: value })],
     [t(isHands ? 'totals.voters' : 'totals.papers'), papers, (value) => ({ papers: value })],
   ]
   return [...names, ...rest.slice(0, hasManyMarks(poll) ? 2 : isHands && poll.roles ? 0 : 1)]

@@ -46,6 +46,18 @@ suite("the organiser's page", { skip: noChromium }, async () => {
     await page.close()
   })
 
+  test('in the first steps, a long list of members does not hide the settings', async (t) => {
+    const club = await openAssociation(t)
+    await club.ok('PUT', '/association', { name: 'Rowing Club', language: 'en', zone: 'Europe/Berlin' })
+    await club.addMembers(Array.from({ length: 54 }, (_, n) => ({ name: `Rower ${n}` })))
+    for (const viewport of [smallPhone, laptop]) {
+      const page = await club.visit(t, browser, 'members', { viewport })
+      await page.getByText('Rower 10').waitFor()
+      await assertInSight(page.getByRole('link', { name: 'Settings' }))
+      await picture(page, `organise-first-settings-${viewport.width}`)
+    }
+  })
+
   for (const [size, viewport] of Object.entries({ phone: smallPhone, laptop }))
     test(`leads from a link to a meeting with a paper, and erases it, on a ${size}`, async (t) => {
       const club = await openAssociation(t)

@@ -101,8 +101,22 @@ export function Office({
     if (location.hash === '') location.replace(`#${place}`)
   }, [asked])
   const [section = '', id, tab = ''] = place.split('/')
+  const others = steps && (
+    <p class="row others">
+      {association.firstMeeting !== null && <a href="#home">{t('home')}</a>}
+      {association.firstMeeting !== null && section === 'home' && (
+        <>
+          <a href="#meetings">{t('menu.meetings')}</a>
+          <a href="#decisions">{t('decisions')}</a>
+        </>
+      )}
+      <a href="#settings">{t('settings')}</a>
+    </p>
+  )
   return (
     <main class="stack" data-loading={t('loading')}>
+      {/* Below a long list, nobody would find them. */}
+      {section === 'members' && others}
       {section === 'home' && <h2>{t('home')}</h2>}
       <Needs
         key={section}
@@ -164,18 +178,7 @@ export function Office({
       ) : (
         <Meetings />
       )}
-      {steps && (
-        <p class="row others">
-          {association.firstMeeting !== null && <a href="#home">{t('home')}</a>}
-          {association.firstMeeting !== null && section === 'home' && (
-            <>
-              <a href="#meetings">{t('menu.meetings')}</a>
-              <a href="#decisions">{t('decisions')}</a>
-            </>
-          )}
-          <a href="#settings">{t('settings')}</a>
-        </p>
-      )}
+      {section !== 'members' && others}
     </main>
   )
 }

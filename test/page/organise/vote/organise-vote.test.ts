@@ -223,10 +223,18 @@ suite('the organiser’s pages of a vote without a meeting', { skip }, async () 
     await vote.reaches('over')
     await refresh(page)
     await assertInSight(page.getByText('The vote was called off, and nothing is decided.'))
+    assert.equal(await link(page, 'Public result').count(), 0)
     await see(page, 'called-off')
     await page.goto(`${club.origin}${await vote.pathOf(ben)}/vote`)
     await assertInSight(page.getByText('The reason: The price was wrong'), link(page, /minutes/))
     await see(page, 'called-off-member')
+  })
+
+  test('a draft says why it goes to more members than may vote', async (t) => {
+    const vote = await makeLongVote(club, { chair: ada, phase: 'draft', meeting: { members: [ben] } })
+    const page = await club.visit(t, browser, `vote/${vote.id}`, { viewport: smallPhone })
+    await assertInSight(page.getByText('for 1 member'), page.getByText('Those who run this vote get it too'))
+    await see(page, 'sent-to-officer')
   })
 
   test('an election is called off and copied during its nominations', async (t) => {

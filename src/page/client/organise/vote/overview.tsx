@@ -252,9 +252,11 @@ function Minutes({ meeting, desk: { secret, calledOff, results } }: VoteProps): 
         <Visit meeting={meeting} to="minutes" isMain>
           {common('minutes.open')}
         </Visit>
-        <a class="button" href={`#publish/${meeting.id}`}>
-          {common('publish')}
-        </a>
+        {calledOff === null && (
+          <a class="button" href={`#publish/${meeting.id}`}>
+            {common('publish')}
+          </a>
+        )}
       </div>
       {secret && <ProofFiles meeting={meeting} hasProofs={secret.hasProofs} />}
     </section>

@@ -123,6 +123,7 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
           {t(wasSent(desk) ? 'send.unopened' : 'send.about')} {consequence}
         </p>
         {desk.standsUnchecked && <p class="caution">{t('send.unchecked')}</p>}
+        {list.counts.unsent > meeting.invited && <p class="hint">{t('send.officers')}</p>}
         {mayMissPost && (
           <p class="hint">{t('send.lastPost', { n: list.counts.unmailed, field: t('terms.paperDays') })}</p>
         )}

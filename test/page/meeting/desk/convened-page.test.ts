@@ -103,4 +103,22 @@ suite('the statement that a meeting was duly convened', { skip }, async () => {
     assert.match(text, /^Invitation: 1 February 2026, in the <club> paper \(as the chair said\)\.$/m)
     assert.match(text, /^Register: Ulm, VR 1234$/m, 'it is taken from the meeting before')
   })
+
+  test('the last step warns that no invitation is on record, until the chair says how members were invited', async (t) => {
+    const { chair, read, open } = await begin(t, { place: 'Boathouse' })
+    assert.equal(await ask(chair, { type: 'item', kind: 'other', title: 'Roof' }), 'done')
+    const [{ item }] = await sql`select id::int item from plenum.item where title = 'Roof'`
+    const desk = await open()
+    assert.equal(await ask(chair, { type: 'keepopen', item, status: 'open' }), 'done')
+    const warning = desk.getByText('Plenum has not invited the members.')
+    await assertInSight(warning)
+    await lookAt(desk, 'convened-at-end')
+    await press(button(desk, 'How were members invited?'))
+    await desk.getByLabel('Date of the invitation').fill('2026-02-01')
+    await typeIn(desk.getByLabel('How, such as'), 'by post')
+    await press(button(desk, 'It was duly convened').last())
+    await desk.getByLabel('How, such as').waitFor({ state: 'detached' })
+    await warning.waitFor({ state: 'detached' })
+    assert.match(await read('minutes.txt'), /by post.*Postponed to the next meeting/s)
+  })
 })

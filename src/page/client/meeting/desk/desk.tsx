@@ -182,6 +182,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
                   phase={phase}
                   onChange={change}
                   onCheckIn={() => open('checkIn')}
+                  onConvening={() => open('convened')}
                 />
               </CountWriting.Provider>
             )}

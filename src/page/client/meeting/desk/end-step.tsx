@@ -1,4 +1,4 @@
-import type { JSX } from 'preact'
+import type { ComponentChildren, JSX } from 'preact'
 import { digestText } from '../../../../meeting/parts/ballot/texts.ts'
 import { CheckCode } from '../member/closing.tsx'
 import type { Item } from '../../live/assembly/items.ts'
@@ -22,7 +22,7 @@ export function ItemsLeftOpen({ open }: { open: readonly Item[] }): JSX.Element 
 }
 
 /** The decisions and, until the chair finishes, what is left open. */
-export function EndStep({ state }: { state: State }): JSX.Element {
+export function EndStep({ state, children }: { state: State; children?: ComponentChildren }): JSX.Element {
   const { agenda, meeting, seal } = state
   const isOver = meeting?.state !== 'open'
   const decided = decisionsShown(state).filter(({ item }) => item.voted)
@@ -32,6 +32,7 @@ export function EndStep({ state }: { state: State }): JSX.Element {
         over={[t('end.decisions', { n: decided.length })]}
         title={t(isOver ? 'end.over' : 'end.title')}
       />
+      {children}
       {!isOver && <ItemsLeftOpen open={leftOpen(agenda)} />}
       {!isOver && <ProposalsLeft agenda={agenda} />}
       {!isOver && <UndecidedWholes motions={agenda.filter((item) => isHalfDecided(agenda, item))} />}

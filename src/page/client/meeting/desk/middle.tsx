@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import type { Assembly } from '../../live/assembly/protocol.ts'
 import { Candidates } from '../prepare/index.ts'
-import type { State } from '../../live/state.ts'
+import { isChair, type State } from '../../live/state.ts'
 import { ArrivalStep } from './arrival-step.tsx'
 import type { Change } from './buttons.tsx'
 import { DividingStep } from './dividing-step.tsx'
@@ -13,11 +13,30 @@ import { ResultStep } from './result-step.tsx'
 import { candidatesLeft } from './review.ts'
 import { ReviewStep } from './review-step.tsx'
 import { VotingStep } from './voting-step.tsx'
+import { AskHowInvited, lacksInvitation } from './uninvited.tsx'
+import { useConvening } from '../prepare/convened-panel.tsx'
 
-type MiddleProps = { state: State; assembly: Assembly; phase: Phase; onChange: Change; onCheckIn: () => void }
+type MiddleProps = {
+  state: State
+  assembly: Assembly
+  phase: Phase
+  onChange: Change
+  onCheckIn: () => void
+  onConvening: () => void
+}
 
 /** The view of each phase. */
-export function Middle({ state, assembly, phase, onChange, onCheckIn }: MiddleProps): JSX.Element {
+export function Middle({
+  state,
+  assembly,
+  phase,
+  onChange,
+  onCheckIn,
+  onConvening,
+}: MiddleProps): JSX.Element {
+  const mayFinish = phase.type === 'end' && isChair(state)
+  const sent = useConvening(mayFinish)
+  const isUninvited = mayFinish && lacksInvitation(state, sent)
   switch (phase.type) {
     case 'prepare':
     case 'arrival':
@@ -49,6 +68,10 @@ export function Middle({ state, assembly, phase, onChange, onCheckIn }: MiddlePr
       return <ResultStep state={state} result={phase.result} onChange={onChange} />
     case 'end':
     case 'finished':
-      return <EndStep state={state} />
+      return (
+        <EndStep state={state}>
+          {isUninvited && <AskHowInvited state={state} onState={onConvening} />}
+        </EndStep>
+      )
   }
 }

@@ -12,7 +12,7 @@ import { useSend } from '../../live/send.ts'
 type Convening = Sent & Readonly<{ lastDay: string | null; unreachedNames: readonly string[] }>
 
 /** Null where Plenum invites nobody. */
-type Known = Convening | null | 'loading' | 'failed'
+export type Known = Convening | null | 'loading' | 'failed'
 
 /** What Plenum has sent. It asks only while `isWanted`. */
 export function useConvening(isWanted = true): Known {

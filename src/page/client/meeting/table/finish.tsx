@@ -1,7 +1,5 @@
 import type { JSX } from 'preact'
-import type { Sent } from '../../../../meeting/parts/details/data.ts'
 import { isApologies } from '../../../../meeting/voting/item-kinds.ts'
-import { isOrganiser } from '../../../../secretariat/organiser-id.ts'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
 import type { Item } from '../../live/assembly/items.ts'
@@ -17,21 +15,15 @@ import type { TypedDecision } from './decision.tsx'
 import { t } from './texts.ts'
 import { ItemsLeftOpen, UndecidedWholes } from '../desk/end-step.tsx'
 import { ProposalsLeft } from '../desk/proposals.tsx'
+import { AskHowInvited } from '../desk/uninvited.tsx'
 
-/** `onState` is null if an invitation is on record. Minutes that are typed up do not say that one is missing. */
+/** `onState` is null if an invitation is on record. */
 type FinishProps = {
   state: State
   typed: Readonly<Record<number, TypedDecision>>
   left: readonly Item[]
   onClose: () => void
   onState: (() => void) | null
-}
-
-/** Whether none has been stated, and no more went out than the chairs need to run the meeting. */
-export function lacksInvitation({ meeting, details }: State, { ways, unreached }: Sent): boolean {
-  const reached = ways.reduce((sum, { members }) => sum + members, 0)
-  const chairs = meeting?.admins.filter((id) => !isOrganiser(id)).length ?? 0
-  return !details.convened?.invitedOn && unreached > 0 && reached <= chairs
 }
 
 /** The items that were not dealt with. Apologies are entered at the names, and not under their item. */
@@ -46,7 +38,6 @@ export function itemsLeft({ agenda }: State, { seats }: Seating): Item[] {
 export function AskToFinish({ state, typed, left, onClose, onState }: FinishProps): JSX.Element {
   const { client } = useTools()
   const { agenda } = state
-  const isTypedUp = state.details.typedUpBy !== undefined
   const notes = useNoteDrafts()
   const unsaved = agenda.filter(({ id }) => id in notes.unsaved)
   const changed = agenda.find(({ id }) => canReplace(state, typed[id]?.replaces))
@@ -64,14 +55,7 @@ export function AskToFinish({ state, typed, left, onClose, onState }: FinishProp
       onClose={onClose}
     >
       <p>{t('finish.about')}</p>
-      {onState && (
-        <div class={isTypedUp ? '' : 'desk-warning'}>
-          {!isTypedUp && <p>{t('finish.uninvited')}</p>}
-          <button type="button" onClick={onState}>
-            {t('finish.sayHow')}
-          </button>
-        </div>
-      )}
+      {onState && <AskHowInvited state={state} onState={onState} />}
       <ItemsLeftOpen open={left} />
       <ProposalsLeft agenda={agenda} />
       <UnsavedWarning state={state} />

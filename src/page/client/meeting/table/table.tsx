@@ -24,7 +24,7 @@ import { Attendance, useSeating } from './attendance.tsx'
 import { canReplace, withLastAnnulled } from './change.ts'
 import { Decision, type DecisionProps, needsDesk, type TypedDecision } from './decision.tsx'
 import { useFetched } from '../desk/fetched.ts'
-import { AskToFinish, itemsLeft, lacksInvitation } from './finish.tsx'
+import { AskToFinish, itemsLeft } from './finish.tsx'
 import { AddItem, Annulments, Decided, ItemRow } from './items.tsx'
 import { Miscounted } from './miscounted.tsx'
 import { useShowOfHands } from './show-of-hands.ts'
@@ -42,6 +42,7 @@ import { decisionWords } from '../../forms/unsaved/desk-values.ts'
 import { LeftDrafts } from '../../forms/unsaved/left-drafts.tsx'
 import { useDeskValue, useRestored } from '../../forms/unsaved/meeting-drafts.ts'
 import { DraftNotice } from '../../kit/drafts/notice.tsx'
+import { lacksInvitation } from '../desk/uninvited.tsx'
 import './table.css'
 
 type TableProps = { state: State; connection: ComponentChildren; onDesk: (item: number | null) => void }
@@ -68,7 +69,7 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
   const left = itemsLeft(state, seating)
   const [isStating, setStating] = useState(false)
   const sent = useConvening(isOpen)
-  const isUninvited = typeof sent === 'object' && sent !== null && lacksInvitation(state, sent)
+  const isUninvited = lacksInvitation(state, sent)
   const askHowCalled = (isAsked: boolean): void => {
     setStating(isAsked)
     setFinishing(!isAsked)

@@ -87,6 +87,8 @@ export function Sections({
   )
 }
 
+const fewMembers = 10
+
 /** The section that a signed-in organiser has chosen. */
 export function Office({
   place: asked,
@@ -101,6 +103,7 @@ export function Office({
     if (location.hash === '') location.replace(`#${place}`)
   }, [asked])
   const [section = '', id, tab = ''] = place.split('/')
+  const hasLongList = section === 'members' && association.entitled > fewMembers
   const others = steps && (
     <p class="row others">
       {association.firstMeeting !== null && <a href="#home">{t('home')}</a>}
@@ -116,7 +119,7 @@ export function Office({
   return (
     <main class="stack" data-loading={t('loading')}>
       {/* Below a long list, nobody would find them. */}
-      {section === 'members' && others}
+      {hasLongList && others}
       {section === 'home' && <h2>{t('home')}</h2>}
       <Needs
         key={section}
@@ -178,7 +181,7 @@ export function Office({
       ) : (
         <Meetings />
       )}
-      {section !== 'members' && others}
+      {!hasLongList && others}
     </main>
   )
 }

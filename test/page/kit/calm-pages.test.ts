@@ -85,6 +85,30 @@ suite('calm pages', { skip: noChromium }, async () => {
     await lookAt(page, 'calm-last-post')
   })
 
+  test('letters that were opened once can be printed again', async (t) => {
+    const id = await club.schedule(chair)
+    await club.ok('POST', `/meetings/${id}/invitations/mails`, { whom: 'toInvite', insists: true })
+    await club.call('GET', `/meetings/${id}/invitations/print?form=letters&group=toPrint`)
+    assert.equal((await club.ok('GET', `/meetings/${id}/invitations`)).counts.toPrint, 0)
+    const page = await club.visit(t, browser, `meeting/${id}/invitations`, { viewport: laptop })
+    assert.equal(await page.getByLabel('For whom').inputValue(), 'unmailed')
+    await link(page, 'Print letters').waitFor()
+  })
+
+  test('an invitation’s page begins with time and place, and has a motion’s words', async (t) => {
+    const agenda = [{ kind: 'motion', title: 'Rent', text: 'The rent is 50 from April.' }]
+    const id = await club.schedule(chair, { place: 'The boathouse', table: { items: [], agenda } })
+    const page = await openPage(t, browser, club.plenum, `/join/${id}/${(await club.keys(id)).get(bo)}`)
+    await assertAtTop(
+      page,
+      'calm-invitation',
+      page.getByText('The boathouse'),
+      button(page, 'Go to the meeting'),
+    )
+    await page.getByText(agenda[0].text).scrollIntoViewIfNeeded()
+    await lookAt(page, 'calm-invitation-agenda')
+  })
+
   test('a running vote says when it no longer ends early', async (t) => {
     const shortened = await makeLongVote(club, { chair, terms })
     const paper = { member: bo, receivedOn: inHours(0).slice(0, 10), answers: answersOf([0]) }

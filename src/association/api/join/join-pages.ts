@@ -123,6 +123,8 @@ export function linkPage(
   const { vote, isOver } = notice
   const p = postTextsIn(t.language)
   const facts = factLines(notice, t).map((line) => factMarkup(line, notice, t))
+  // A call's long address would push the button out of view.
+  const call = !vote && notice.call !== '' ? facts.splice(-1) : []
   const enter = vote ? p(isOver ? 'join.result' : 'join.enter') : t('join.enter')
   const over = vote ? vote.isClosed && p('join.over') : isOver && t('join.over')
   const items = (vote?.isDraft ? [] : notice.agenda).map((item) =>
@@ -142,6 +144,7 @@ ${isOver ? markup`<button class="main" formaction="?to=minutes&amp;form=short">$
 <p class="soft">${over || t('join.keep')}</p></form>${holder ? advanceWays(notice, holder, t) : null}
 <p>${usedAt ? t('join.used', { when: whenText(notice, t, usedAt) }) : t('join.unused')}</p>${holder ? [apologyForm(notice, holder, t), actsAhead(notice, holder, t)] : null}
 ${vote || isOver ? null : markup`<p><a href="../..${guidePath(notice)}">${t('notice.guide')}</a></p>`}
+${call}
 ${items.length === 0 ? null : markup`<div id="agenda"><h2>${agendaHeading(notice, t)}</h2><ul>${items}</ul></div>`}
 ${papers.length === 0 ? null : markup`<div><h2>${t('notice.papers')}</h2><ul>${papers}</ul></div>`}
 <form action="${key}/list"><button class="link">${p('list.title')}</button></form>`

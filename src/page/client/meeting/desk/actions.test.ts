@@ -459,3 +459,22 @@ test('the parts of a division have the motion’s majority whatever they say, an
   )
   assert.deepEqual(sent(motion({ state: 'now', separately: true }), item(2, parts[1])), [parts[0]])
 })
+
+test('a review follows another officer’s edit of its motion, and keeps what the chair has chosen or typed', () => {
+  const [moved, amended, edited] = [60, 50, 55].map((sum) => `The fee is ${sum}.`)
+  const worded = (words) => stateOf([motion({ state: 'now', title: moved, text: '', ...words })])
+  for (const [before, after] of [
+    [{}, { title: edited }],
+    [
+      { original: '', text: amended },
+      { original: '', text: edited },
+    ],
+  ]) {
+    const { review } = desk(worded(before)).main.set
+    const put = (terms) =>
+      pollIn(desk(worded(after), 0, { review: { ...review, terms: { ...review.terms, ...terms } } }).give)
+    const { question, mode } = put({ mode: 'hidden' })
+    assert.deepEqual([question, mode], [edited, 'hidden'])
+    assert.equal(put({ question: 'Shall we?' }).question, 'Shall we?')
+  }
+})

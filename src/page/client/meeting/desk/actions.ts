@@ -93,7 +93,10 @@ const anotherQuestion = (item: number | null): Action => ({
   set: toReview({ ...blankTerms(), item, purpose: 'side' }),
 })
 
-const put = (state: State, item: Item): Partial<Local> => toReview(termsToPut(item, state))
+function put(state: State, item: Item): Partial<Local> {
+  const terms = termsToPut(item, state)
+  return { review: { ...reviewOf(terms), itemsQuestion: terms.question } }
+}
 
 /** Whatever could be put to a count can be declared instead, unless it repeats one. */
 function declaring(state: State, review: Review | null | undefined): Action[] {

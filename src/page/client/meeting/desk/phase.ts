@@ -1,4 +1,4 @@
-import type { Together } from '../../forms/terms/terms.ts'
+import { termsOf, type Together } from '../../forms/terms/terms.ts'
 import { type Item } from '../../live/assembly/items.ts'
 import type { Draft, Poll, Result } from '../../live/protocol.ts'
 import { currentResult, isChair, type State } from '../../live/state.ts'
@@ -17,6 +17,8 @@ export type Review = {
   /** The wordings of a choice, by answer, so that none moves to another when the answers are edited. */
   wordings?: Readonly<Record<string, string>>
   terms: Draft
+  /** The question that its item gave. While `terms` have that one, the chair has typed none. */
+  itemsQuestion?: string
   /** The answer to the question on the majority. */
   majority?: MajorityAnswer | undefined
   asksEach?: boolean | undefined
@@ -65,13 +67,13 @@ export type Phase =
 export const momentOf = ({ meeting, agenda, result }: State): string =>
   [meeting?.state, itemNow(agenda)?.id, result?.id].join()
 
-/** The title and the terms that are prepared for the item under review. */
+/** The terms that are prepared for the item under review. */
 export function preparedFor({ agenda }: State, { review }: Local): string | undefined {
   const item = itemWith(agenda, review?.terms.item)
-  return item && JSON.stringify([item.title, ...handedDown.map((field) => item.draft?.[field])])
+  return item && JSON.stringify(handedDown.map((field) => item.draft?.[field]))
 }
 
-/** What still holds of `local`. A review has a copy of its item's title and terms, and so ends if another officer changes those. */
+/** What still holds of `local`. A review has a copy of its item's terms, and so ends if another officer changes those. */
 export function localNow(state: State, local: Local): Local {
   const at = momentOf(state)
   if (local.at !== at) return { at }
@@ -92,6 +94,18 @@ export function isTieOpen(state: State): boolean {
 function amendedOf({ agenda }: State, item: Item, wording: string | undefined): Phase {
   const { text, toWord } = workIn(item, unconfirmedOf(agenda, item))
   return { type: 'amended', item, text: wording ?? text, toWord }
+}
+
+/** A question that the chair has not typed follows its item, as the text does: another officer may edit both. */
+function reviewing(state: State, review: Review): Phase {
+  const item = itemWith(state.agenda, review.terms.item)
+  if (!item || review.terms.question !== review.itemsQuestion) return { type: 'review', item, review }
+  const { question } = termsOf(item, state)
+  return {
+    type: 'review',
+    item,
+    review: { ...review, itemsQuestion: question, terms: { ...review.terms, question } },
+  }
 }
 
 /** What the middle of the desk shows. */
@@ -115,7 +129,7 @@ export function phaseOf(state: State, given: Local): Phase {
   const [item, picked] = [itemNow(agenda), itemWith(agenda, local.picked)]
   if (picked && picked !== item) return { type: 'picked', item: picked }
   if (isEnding) return { type: 'end' }
-  if (review) return { type: 'review', item: itemWith(agenda, review.terms.item), review }
+  if (review) return reviewing(state, review)
   const result = isResultClosed ? null : currentResult(state)
   if (result) return { type: 'result', result }
   if (!item) return { type: agenda.length === 0 || itemAfter(agenda, item) ? 'between' : 'end' }

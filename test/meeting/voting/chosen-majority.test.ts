@@ -168,6 +168,24 @@ for (const isChosen of [true, false])
     })
   })
 
+test('a counter-motion’s own rival needs the motion’s majority, and its secrecy too', async () => {
+  const secret = { draft: { question: '', mode: 'secret' } }
+  const cases = [
+    ['Mice', prepared, 'ordinary', true],
+    ['Rats', prepared, 'statutes', false],
+    ['Bats', secret, 'ordinary', true],
+    ['Cats', {}, 'ordinary', false],
+  ] as const
+  const meeting = await opened(cases.map(([title, terms]) => motion(title, `${title} may come.`, terms)))
+  for (const [title, , majority] of cases) {
+    await meeting.add(motion(`Tame ${title}`, 'Tame ones may.', { relation: 'rival' }), title)
+    await meeting.add(motion(`Small ${title}`, 'Small ones may.', { relation: 'rival' }), `Tame ${title}`)
+    await meeting.hands(`Small ${title}`, [3, 2, 0], { purpose: 'motion', majority, isMajorityChosen: true })
+  }
+  const textOf = await minutesOf(meeting)
+  for (const [title, , , hasBox] of cases) assert.equal(textOf(title).includes(box), hasBox, textOf(title))
+})
+
 test('mail and letter name a prepared majority, and none that a title suggests', async () => {
   const meeting = new RealMeeting(club, ids)
   await meeting.call([

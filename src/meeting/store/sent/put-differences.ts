@@ -23,7 +23,7 @@ import {
   wordsAsMoved,
   wordsOfWhole,
 } from '../../parts/agenda/standing/wording.ts'
-import { isAmendment } from '../../parts/agenda/tree.ts'
+import { ancestorsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import type { Agenda, Item } from '../../parts/agenda/types.ts'
 import { isSameQuestion } from '../../voting/asked.ts'
 import { draftFor, isBarLeftToDesk, settingFor } from '../../voting/item-terms.ts'
@@ -377,14 +377,16 @@ function sidesOf(comparison: Comparison): Sides[] {
   ]
 }
 
-/** A counter-motion from the floor takes the place of the motion above it, and so needs what was prepared for that. */
+/** A counter-motion from the floor takes the place of the motion above it. So it needs that one's terms, and so do its own parts and rivals. */
 function lateRivalSides(put: PutQuestion, setting: Setting): Sides[] {
   const { agenda, opened } = setting
   const item = agenda.find(({ id }) => id === (put.items?.[0] ?? put.item))
-  if (!item?.parent || put.isMajorityChosen === undefined) return []
-  if (relationOf(agenda, item) !== 'rival' || opened.some(({ id }) => id === item.id)) return []
-  return subjectsOf({ ...put, items: [item.parent] }, setting).flatMap((subject) =>
-    majoritySides({ ...setting, ...subject, put }),
+  if (item?.kind !== 'motion' || put.isMajorityChosen === undefined) return []
+  const upwards = [item, ...ancestorsOf(agenda, item)]
+  const firstLate = upwards[upwards.findIndex((one) => opened.some(({ id }) => id === one.id)) - 1]
+  if (!firstLate?.parent || relationOf(agenda, firstLate) !== 'rival') return []
+  return subjectsOf({ ...put, items: [firstLate.parent] }, setting).flatMap((subject) =>
+    termSides({ ...setting, ...subject, put }),
   )
 }
 

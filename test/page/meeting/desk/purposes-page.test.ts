@@ -140,6 +140,7 @@ suite('a motion, its clauses and its rivals on the pages', { skip: noChromium },
     await count(/^Amendment/, [0, 0, 0, 0, 1])
     await assertShown('amendment', 'Carried', rent(45))
     await goOn(chair, 'Back to the motion', 'Confirm and put to the vote', 'Start the vote')
+    await phone.getByRole('radio', { name: 'Yes' }).waitFor()
     await assertInSight(phone.getByRole('heading', { name: rent(45) }))
     await count(/£45\.$/, [0, 0, 0, 0, 1])
     await assertShown('rent', 'Resolved', rent(45))

@@ -244,7 +244,7 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     const rules = await stored()
     assert.deepEqual(
       [rules?.preset, rules?.association, rules?.elections],
-      ['de', 'Friends', { ...elections, method: 'each' }],
+      ['de', 'Friends', { ...elections, method: 'single' }],
     )
   })
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import { openAssociation } from '../../support/association.ts'
 import { launchChromium, noChromium, openPage, picture } from '../../support/browser.ts'
-import { askAll, goOn, pollOf } from '../../support/desk-page.ts'
+import { changeTerms, askAll, goOn, pollOf } from '../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../support/in-sight.ts'
 import { assertFits, said } from '../../support/member-page.ts'
 import { secretMotion, secretRules } from '../../support/secret-vote.ts'
@@ -59,6 +59,7 @@ suite('where members have no https', { skip }, async () => {
     await goOn(desk, /Sale$/, 'Put to the vote')
     await desk.getByText('Check before you start').waitFor()
     assert.equal(await warning.count(), 0)
+    await changeTerms(desk)
     await press(desk.getByRole('radio', { name: /^Secret/ }))
     await assertInSight(warning)
     await picture(desk, 'http-review')

@@ -62,11 +62,9 @@ export function TermsForm(props: FormProps): JSX.Element | null {
   const { asked } = props
   const [isUnfolded, unfold] = useState(!asked)
   const form = useRef<HTMLDivElement>(null)
-  // The first barred member adds a row here, and a hint to the footer that would cover it.
-  const hasBarred = Boolean(terms.barred?.length)
   useLayoutEffect(() => {
     if (asked && isUnfolded) form.current?.scrollIntoView({ block: 'end' })
-  }, [isUnfolded, hasBarred])
+  }, [isUnfolded])
   if (!assembly) return null
   const { rules } = assembly
   const { kind = 'plain', election, barred = [] } = terms

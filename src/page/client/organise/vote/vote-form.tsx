@@ -177,6 +177,7 @@ export function VoteForm({
       action={action}
       submit={first.id === null ? t(hasNominations(edited) ? 'next.nominations' : 'next') : common('save')}
       onSubmit={save}
+      isPinned={first.id !== null}
       beside={beside}
       draft={draft}
     >

@@ -36,7 +36,8 @@ export class Screens {
 
   /** Disconnects a screen if its key's current `credential` no longer allows it. */
   follow(client: Client, credential: Credential | null, meeting: Meeting | null): void {
-    const refused = screenRefusal(credential, meeting)
+    // The poller can see a ban before the room has heard of its own commit.
+    const refused = credential?.banned ? kickedForGood : screenRefusal(credential, meeting)
     if (refused && this.#clients.has(client)) this.#end(client.socket.id, refused)
   }
 

@@ -43,13 +43,16 @@ type Packed = Pick<Meeting, 'id' | 'name' | 'state' | 'result' | 'lastLine'> & {
 
 type PackedSleeper = Person & { admin: boolean }
 
-/** The sleepers who are on the roll or hold a proxy. Somebody who was erased is neither. */
+/** The sleepers who are on the roll, hold a proxy or wait to speak. Somebody who was erased is not on the roll. */
 function packSleepers(meeting: Meeting): PackedSleeper[] {
   if (!meeting.assembly) return []
-  const { roll, mandates } = meeting.assembly
+  const { roll, mandates, parts } = meeting.assembly
   const holders = new Set(Array.from(mandates.values(), ({ holder }) => holder))
+  const waiting = new Set(Array.from(parts.floor.requests.values(), ({ user }) => user))
   return Array.from(meeting.departed.values())
-    .filter(({ id }) => isSleeper(meeting, id) && (!roll || roll.has(id) || holders.has(id)))
+    .filter(
+      ({ id }) => isSleeper(meeting, id) && (!roll || roll.has(id) || holders.has(id) || waiting.has(id)),
+    )
     .map(({ id, name, color, admin }) => ({ id, name, color, admin }))
 }
 

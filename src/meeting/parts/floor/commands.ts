@@ -17,6 +17,7 @@ export type InFloor = Pick<Meeting, 'attendees' | 'state'> & {
   rules?: FloorRules | undefined
   item: number | null
   debate?: number | undefined
+  isAsleep?: (member: MemberId) => boolean
 }
 
 /** A command's effect: record lines, a write and facts. */
@@ -43,8 +44,11 @@ const withoutDebate = ({ number, user, name, kind, note }: WaitingRequest): Requ
 })
 
 /** The requests of waiting attendees, in speaking order. Losing the connection does not lose the place. */
-export function waitingIn({ attendees, floor, rules = defaultFloor, item }: InFloor): Request[] {
-  const here = Array.from(floor.requests.values()).filter(({ user }) => isInHall(user) || attendees.has(user))
+export function waitingIn(meeting: InFloor, { withSleepers = false } = {}): Request[] {
+  const { attendees, floor, rules = defaultFloor, item, isAsleep } = meeting
+  const here = Array.from(floor.requests.values()).filter(
+    ({ user }) => isInHall(user) || attendees.has(user) || (withSleepers && isAsleep?.(user)),
+  )
   return inOrder(here, rules.quietFirst ? floor.turns.get(item) : undefined).map(withoutDebate)
 }
 
@@ -184,11 +188,11 @@ function call(meeting: InFloor, by: Attendee, user: MemberId | null): Done | Rej
   )
 }
 
-/** Returns an attendee's first waiting request, or a new request to speak. */
+/** Returns a member's first waiting request, or a new request to speak for an attendee. */
 function requestToCall(meeting: InFloor, user: MemberId): Request | undefined {
   const attendee = meeting.attendees.get(user)
   return (
-    waitingIn(meeting).find((one) => one.user === user) ??
+    waitingIn(meeting, { withSleepers: true }).find((one) => one.user === user) ??
     (attendee && requestFor(meeting.floor, attendee, 'speak', ''))
   )
 }

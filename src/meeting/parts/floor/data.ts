@@ -22,24 +22,29 @@ export type WaitingRequest = Request & { debate?: number }
 
 export const isInHall = (user: MemberId): boolean => user < 0
 
-/** The `floor` event is sent on joining and after changes. */
-export type FloorData = {
-  /** The current speaker. `left`: their remaining milliseconds, negative in overtime, null without a limit. */
-  speaker: (Request & { left: number | null; paused: boolean }) | null
+export type QueueData = {
   /** The start of the queue, in speaking order. `waiting` is the queue's full length. */
   queue: Request[]
   waiting: number
   /** How many of them asked at another item; absent if none did. */
   earlier?: number
+  /** The recipient's place in the queue, 1 being next; null if they are not waiting. */
+  yourPlace: number | null
+  yourKinds: RequestKind[]
+}
+
+/** The `floor` event is sent on joining and after changes. */
+export type FloorData = QueueData & {
+  /** The current speaker. `left`: their remaining milliseconds, negative in overtime, null without a limit. */
+  speaker: (Request & { left: number | null; paused: boolean }) | null
+  /** The queue with those whose phones are asleep; absent if none of them waits. */
+  withSleepers?: QueueData
   /** Whether anybody can join the queue. Points of order are always accepted. */
   open: boolean
   /** Whether only the speaker and chairs may write. */
   called: boolean
   /** A show of hands, which decides nothing. */
   hands: { question: string; yes: number; no: number } | null
-  /** The recipient's place in the queue, 1 being next; null if they are not waiting. */
-  yourPlace: number | null
-  yourKinds: RequestKind[]
   /** The recipient's answer in the show of hands. */
   yourHand: boolean | null
 }

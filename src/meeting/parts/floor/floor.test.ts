@@ -150,6 +150,23 @@ test('a member who loses the connection keeps their place, but is not listed mea
   assert.equal(evening.order, 'Ada speak, Bob speak, Eve speak')
 })
 
+test('a member whose phone is asleep stays in the queue that pages show, and can be called', () => {
+  const evening = new Evening()
+  const { meeting } = evening
+  for (const one of [ada, bob, eve]) evening.raise(one)
+  assert.equal(floorDataIn(meeting, 0)(eve.id).withSleepers, undefined)
+  for (const { id } of [ada, bob]) meeting.attendees.delete(id)
+  meeting.isAsleep = (member) => member === ada.id
+  const dataFor = floorDataIn(meeting, 0)
+  const seen = ({ queue, yourPlace }) => [queue.map(({ name }) => name).join(), yourPlace]
+  assert.deepEqual([dataFor(eve.id), dataFor(eve.id).withSleepers, dataFor(null).withSleepers].map(seen), [
+    ['Eve', 1],
+    ['Ada,Eve', 2],
+    ['Ada,Eve', null],
+  ])
+  assert.deepEqual(evening.call(ada.id), ['Ada has the floor'])
+})
+
 test('a show of hands counts each hand once', () => {
   const evening = new Evening()
   const show = (by: Attendee, isYes: boolean) => evening.do(by, { type: 'showHand', isYes })

@@ -6,6 +6,7 @@ import type { PartEvent } from '../../assembly/data.ts'
 import { changeIn, type Part, type PartTelling, type WallAt } from '../../model/part.ts'
 import type { MemberId } from '../../model/member.ts'
 import type { InAssembly } from '../../model/view.ts'
+import { isSleeper } from '../../voting/right.ts'
 import { decideFloor, type InFloor } from './commands.ts'
 import { floorDataIn } from './frames.ts'
 import { floorCommands } from './protocol.ts'
@@ -14,7 +15,8 @@ import { applyToFloor, buildFloor, packFloor } from './state.ts'
 /** Updates for raised hands are throttled to this interval. A chair's actions are sent at once. */
 const tellEveryMs = 1000
 
-function floorIn({ attendees, state, assembly }: InAssembly): InFloor {
+function floorIn(meeting: InAssembly): InFloor {
+  const { attendees, state, assembly } = meeting
   const item = itemNow(assembly.parts.agenda)
   return {
     attendees,
@@ -23,6 +25,7 @@ function floorIn({ attendees, state, assembly }: InAssembly): InFloor {
     rules: assembly.rules.floor,
     item: item?.id ?? null,
     debate: amendedMotion(item) ?? item?.id,
+    isAsleep: (member) => isSleeper(meeting, member),
   }
 }
 
@@ -63,8 +66,8 @@ export const floor: Part<'floor'> = {
     const { floor } = assembly.parts
     if (fact.type === 'part' && fact.part === 'floor') return applyToFloor(floor, fact.fact, now)
     if (fact.type === 'stateChanged') floor.news = 'urgent'
-    // The queue shows only attendees, and its order may depend on who has spoken on the item.
-    const isSeen = fact.type === 'joined' || fact.type === 'departed' || fact.type === 'part'
+    // The queue depends on who is here or asleep, and its order on who has spoken on the item.
+    const isSeen = ['joined', 'departed', 'gone', 'part'].includes(fact.type)
     if (isSeen && floor.requests.size > 0 && floor.news === 'none') floor.news = 'some'
   },
   due({ assembly }) {

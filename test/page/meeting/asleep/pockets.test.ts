@@ -210,6 +210,21 @@ suite('phones in pockets', { skip: noChromium }, async () => {
     await mainButton(desk, 'End and count').waitFor()
   })
 
+  test('a raised hand stays on the desk’s list while its phone is locked, and can be called', async (t) => {
+    const hall = await openSleepyHall(t, browser, { phones: 2, nodes: 2, motions: [{}] })
+    const { desk, phones } = hall
+    const call = (phone: Phone) => button(desk, `Call ${hall.nameOf(phone)}`)
+    await press(button(phones[0].page, 'Raise hand'))
+    await call(phones[0]).waitFor()
+    await phones[0].does('lock')
+    await hall.givenUp()
+    await press(button(phones[1].page, 'Raise hand'))
+    await call(phones[1]).waitFor()
+    await picture(desk, 'asleep-hand')
+    await press(call(phones[0]))
+    await assertInSight(desk.getByText(`${hall.nameOf(phones[0])} is speaking`))
+  })
+
   test('once a short time is up no page offers the ballot, and the desk offers time from now', async (t) => {
     const hall = await openSleepyHall(t, browser, { phones: 1, proxies: 1, motions: [{ minutes: 1 }] })
     const { desk, meeting, house } = hall

@@ -65,7 +65,7 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
     case 'floor': {
       const { speaker } = frame.data
       const spoke = speaker ? new Map(state.spoke).set(speaker.user, state.log.last) : state.spoke
-      return { ...state, spoke, floor: { ...frame.data, toldAt: now } }
+      return { ...state, spoke, floor: { ...frame.data, ...frame.data.withSleepers, toldAt: now } }
     }
   }
 }

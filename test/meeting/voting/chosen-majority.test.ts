@@ -186,6 +186,28 @@ test('a counter-motion’s own rival needs the motion’s majority, and its secr
   for (const [title, , , hasBox] of cases) assert.equal(textOf(title).includes(box), hasBox, textOf(title))
 })
 
+test('a counter-motion gets a box for leaving the terms of a part, or for lifting a bar', async () => {
+  const barring = { draft: { question: '', barred: [bo] } }
+  const meeting = await opened([
+    motion('Mice', 'Mice and rats may come.', prepared),
+    motion('Fee', 'Bo is paid 500.', barring),
+    motion('Bats', 'Bats may come.', prepared),
+  ])
+  const rival = { relation: 'rival' }
+  await meeting.on('Mice', 'item', { separately: true })
+  await meeting.add(motion('Rats', 'Rats may come.', { relation: 'clause' }), 'Mice')
+  await meeting.add(motion('Tame rats', 'Tame ones may.', rival), 'Rats')
+  await meeting.add(motion('Less', 'Bo is paid 499.', rival), 'Fee')
+  await meeting.add(motion('Tame bats', 'Tame ones may.', rival), 'Bats')
+  await meeting.add(motion('Boxes', 'We put up boxes.', { relation: 'independent' }), 'Tame bats')
+  const chosen = { purpose: 'motion', majority: 'ordinary', isMajorityChosen: true, barred: [] }
+  for (const title of ['Tame rats', 'Less', 'Boxes']) await meeting.hands(title, [3, 2, 0], chosen)
+  const textOf = await minutesOf(meeting)
+  assert.ok(textOf('Mice').includes(box), textOf('Mice'))
+  assert.match(textOf('Fee'), /“everybody except Bo[^”]*” became “everybody”/)
+  assert.ok(!textOf('Bats').includes(box), 'a further decision has its own terms')
+})
+
 test('mail and letter name a prepared majority, and none that a title suggests', async () => {
   const meeting = new RealMeeting(club, ids)
   await meeting.call([

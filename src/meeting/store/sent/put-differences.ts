@@ -153,6 +153,19 @@ function clausesWithin(whole: Subject, setting: Pick<Setting, 'opened' | 'agenda
   )
 }
 
+/** A counter-motion from the floor takes the place of the motion above it. So it needs that one's terms, and so do its own parts and rivals. */
+function counteredBy(put: PutQuestion, setting: Pick<Setting, 'opened' | 'agenda' | 'rules'>): Subject[] {
+  const { agenda, opened } = setting
+  const item = agenda.find(({ id }) => id === (put.items?.[0] ?? put.item))
+  if (item?.kind !== 'motion' || put.isMajorityChosen === undefined) return []
+  const upwards = [item, ...ancestorsOf(agenda, item)]
+  const end = upwards.findIndex(
+    (one) => relationOf(agenda, one) === 'independent' || opened.some(({ id }) => id === one.id),
+  )
+  const rival = upwards.slice(0, end).findLast((one) => relationOf(agenda, one) === 'rival')
+  return rival?.parent ? subjectsOf({ ...put, items: [rival.parent] }, setting) : []
+}
+
 /** The members whose names a difference in the voters can need. */
 export function membersNamedBy(
   put: PutQuestion,
@@ -160,6 +173,7 @@ export function membersNamedBy(
 ): MemberId[] {
   const prepared = subjectsOf(put, setting)
     .flatMap((one) => [one, ...clausesWithin(one, setting)])
+    .concat(counteredBy(put, setting))
     .map((one) => one.prepared)
   return [{ barred: put.barred, class: put.census.class }, ...prepared].flatMap((terms) => [
     ...(terms.barred ?? []),
@@ -377,23 +391,10 @@ function sidesOf(comparison: Comparison): Sides[] {
   ]
 }
 
-/** A counter-motion from the floor takes the place of the motion above it. So it needs that one's terms, and so do its own parts and rivals. */
-function lateRivalSides(put: PutQuestion, setting: Setting): Sides[] {
-  const { agenda, opened } = setting
-  const item = agenda.find(({ id }) => id === (put.items?.[0] ?? put.item))
-  if (item?.kind !== 'motion' || put.isMajorityChosen === undefined) return []
-  const upwards = [item, ...ancestorsOf(agenda, item)]
-  const firstLate = upwards[upwards.findIndex((one) => opened.some(({ id }) => id === one.id)) - 1]
-  if (!firstLate?.parent || relationOf(agenda, firstLate) !== 'rival') return []
-  return subjectsOf({ ...put, items: [firstLate.parent] }, setting).flatMap((subject) =>
-    termSides({ ...setting, ...subject, put }),
-  )
-}
-
 export function putDifferences(put: PutQuestion, setting: Setting): Difference[] {
   const all = subjectsOf(put, setting)
     .flatMap((subject) => sidesOf({ ...setting, ...subject }))
-    .concat(lateRivalSides(put, setting))
+    .concat(counteredBy(put, setting).flatMap((subject) => termSides({ ...setting, ...subject, put })))
     .filter((one) => itemDifferences(one.planned, one.put).length > 0)
     .map(({ told }) => told)
   return all.filter((one, n) => all.findIndex((other) => isDeepStrictEqual(one, other)) === n)

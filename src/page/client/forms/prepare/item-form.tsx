@@ -173,7 +173,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   // What is inherited depends on the item's place and kind, which this form can change.
   const { draft: own = known.draft ? ownDraft(termsOf(known, state), known, state) : null } = changed
   const draft = draftFor(state.agenda, { ...item, draft: own }, termsSettingOf(state))
-  const recast = (more: Changed): void => change({ ...more, ...recastFields(item, more) })
+  const recast = (more: Changed): void => change({ ...more, ...recastFields(state.agenda, item, more) })
   const clauses = state.meeting?.state === 'pending' ? clausesOf(state.agenda, known) : []
   const terms = typed && changed.draft ? typed : termsOf({ ...item, draft }, state)
   const isElection = kind === 'election' && item.state !== 'done'

@@ -1,6 +1,6 @@
 import { testRows } from '../../../../../test/support/rows.ts'
 import { storedMajority } from '../../../../meeting/voting/item-terms.ts'
-import { keepingRelations, recastFields } from './placing.ts'
+import { keepingRelations, placeUnder, recastFields } from './placing.ts'
 
 const item = (id, more) => ({
   id,
@@ -18,7 +18,7 @@ const further = item(9, { parent: 1, relation: 'independent' })
 testRows(
   'no move and no other kind makes a clause, or leaves the majority of the former place',
   (motion, change) => {
-    const after = { ...motion, ...change, ...recastFields(motion, change) }
+    const after = { ...motion, ...change, ...recastFields(agenda, motion, change) }
     return [after.relation, storedMajority(agenda, after)]
   },
   [
@@ -44,8 +44,23 @@ testRows(
   ],
 )
 
-testRows('only a motion under an item is sent with a relation', (change) => recastFields(item(9), change), [
-  [{ parent: 2 }, { relation: 'independent' }],
-  [{ parent: 2, kind: 'report' }, {}],
-  [{ kind: 'motion' }, {}],
-])
+testRows(
+  'only a motion under an item is sent with a relation',
+  (change) => recastFields(agenda, item(9), change),
+  [
+    [{ parent: 2 }, { parent: 2, relation: 'independent' }],
+    [{ parent: 2, kind: 'report' }, {}],
+    [{ kind: 'motion' }, {}],
+  ],
+)
+
+testRows(
+  'a counter-motion to a counter-motion stands beside it',
+  (parent, relation) =>
+    placeUnder([item(1), item(2, { parent: 1, relation: 'rival' })], parent, relation).parent,
+  [
+    [1, 'rival', 1],
+    [2, 'rival', 1],
+    [2, 'independent', 2],
+  ],
+)

@@ -8,7 +8,13 @@ import { termsOf, termsSettingOf } from '../terms/terms.ts'
 import { kinds } from './kinds.ts'
 import { Panel, type PanelProps } from './panel.tsx'
 import { descendantsOf } from '../../../../meeting/parts/agenda/tree.ts'
-import { type RelatedItem, relationOf, wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
+import { placeUnder } from './placing.ts'
+import {
+  counterMotionsOf,
+  type RelatedItem,
+  relationOf,
+  wholeOf,
+} from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { type Relation, relations } from '../../../../meeting/parts/agenda/standing/data.ts'
 import { useDraft } from '../../kit/drafts/use-draft.ts'
 import { formName } from '../unsaved/form-names.ts'
@@ -39,7 +45,7 @@ export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: I
   // A counter-motion needs what its motion needs.
   const hasOwnMajority = kind === 'motion' && !(relation === 'rival' && parent.kind === 'motion')
   const ofMotion = kind === 'motion' && {
-    relation,
+    ...placeUnder(state.agenda, parent.id, relation),
     ...(hasOwnMajority && majority && { draft: { question: '', inherits: true, majority } }),
   }
   const onPress = (): void => send({ type: 'item', parent: parent.id, kind, ...ofMotion, ...typed })
@@ -100,7 +106,7 @@ export function RelationField({ agenda, item, onChange }: RelationProps): JSX.El
   const value = relationOf(agenda, item)
   const possible = {
     clause: false,
-    rival: !wholeOf(agenda, parent) && !parent.separately,
+    rival: !wholeOf(agenda, parent) && !parent.separately && counterMotionsOf(agenda, item).length === 0,
     independent: true,
   }
   const offered = relations.filter((one) => possible[one] || one === value)

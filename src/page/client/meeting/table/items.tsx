@@ -16,6 +16,7 @@ import { motionVerdict } from '../../ballot/verdict.ts'
 import { t as ofVotes } from '../../ballot/texts.ts'
 import { t as ofMembers } from '../../proceedings/texts.ts'
 import { OutcomeWords } from '../../proceedings/outcome.tsx'
+import { placeUnder } from '../../forms/prepare/placing.ts'
 import { RelationField } from '../../forms/prepare/sub-item-form.tsx'
 import { hasClauses, itemWith } from '../desk/order.ts'
 import { usualWords } from '../desk/review.ts'
@@ -192,7 +193,7 @@ export function AddItem({ state, parent = null, onAdded }: AddProps): JSX.Elemen
       class="table-decision"
       onSubmit={(event) => {
         event.preventDefault()
-        const motion = isMotion && { kind: 'motion' as const, relation }
+        const motion = isMotion && { kind: 'motion' as const, ...placeUnder(state.agenda, parent, relation) }
         if (!isBusy) send({ type: 'item', title, parent, ...motion })
       }}
     >

@@ -10,6 +10,7 @@ import { actionsOf } from './actions.ts'
 import { leftOpen } from './order.ts'
 import { type Local, momentOf, phaseOf } from './phase.ts'
 import { isSecretAgain, reviewed, reviewOf } from './review.ts'
+import { typedAtDesk } from './typed.ts'
 import { withBase } from '../../../../hub/base-stamps.ts'
 import {
   ada,
@@ -313,6 +314,32 @@ test('to vote again annuls a decision, may leave a rejection standing, and asks 
   assert.deepEqual(again({ carried: true, winner: null }), [{ poll: 7 }, false])
   assert.deepEqual(again({ carried: false, winner: null }), [{ poll: 7 }, true])
   assert.deepEqual(again(null), [undefined, undefined])
+})
+
+test('a stopped vote is not repeated in words that an officer has since changed', () => {
+  const put = { text: 'Pay 300', subjects: [{ id: 1, title: 'Roof', headings: [] }] }
+  const offersRepeat = (words) => {
+    const now = motion({ state: 'now', title: 'Roof', text: 'Pay 300', ...words })
+    return desk(stateOf([now], { result: resultOf(null, put) })).links.some(
+      ({ says }) => says === 'do.repeat',
+    )
+  }
+  assert.deepEqual([{}, { text: 'Pay 350' }, { title: 'Shed' }].map(offersRepeat), [true, false, false])
+})
+
+test('another question under a proposal from the floor does not take its words', () => {
+  const itemAsked = (mover) => {
+    const state = stateOf([item(1, { state: 'now', voted: true, kind: 'other', text: 'We dig.', mover })])
+    return desk(state).links.find(({ says }) => says === 'do.question').set.review.terms.item
+  }
+  assert.deepEqual(['', 'Bo'].map(itemAsked), [1, null])
+})
+
+test('the question that its item gave is not rescued as typed', () => {
+  const { review } = desk(stateOf([motion({ state: 'now' })])).main.set
+  const typedWith = (terms) =>
+    typedAtDesk({ review: { ...review, terms: { ...review.terms, ...terms } } }).filter(Boolean)
+  assert.deepEqual([{}, { question: 'Shall we?' }].map(typedWith), [[], ['Shall we?']])
 })
 
 test('the chair is warned before a secret vote with a published result is put again', () => {

@@ -16,7 +16,7 @@ import {
   wholesLeft,
 } from './order.ts'
 import { type Amending, isTieOpen, type Local, type Phase, type Review } from './phase.ts'
-import { isAdvanceTold, namesIn, reviewed, reviewOf } from './review.ts'
+import { hasOutdatedWords, isAdvanceTold, isWordedProposal, namesIn, reviewed, reviewOf } from './review.ts'
 import { blankTerms, termsOf, termsToPut } from '../../forms/terms/terms.ts'
 import { type Key, t } from '../../forms/terms/texts.ts'
 import { atVote, starting } from './vote-actions.ts'
@@ -149,7 +149,9 @@ function withDemanded(state: State, actions: Actions): Actions {
 
 /** What can be asked after an item's vote. Only an item that proposes nothing takes further questions as its own. */
 const furtherQuestion = (item: Item | undefined): Action =>
-  anotherQuestion(item?.kind === 'report' || item?.kind === 'other' ? item.id : null)
+  anotherQuestion(
+    item?.kind === 'report' || (item?.kind === 'other' && !isWordedProposal(item)) ? item.id : null,
+  )
 
 function goOn(state: State, now: Item | undefined): Action {
   const { agenda } = state
@@ -374,9 +376,10 @@ function atResult(state: State, result: Result): Actions {
     ask: { title: 'ask.repeat', more: 'ask.annulMore', yes: 'do.annulAndRepeat' } as const,
   }
   const [count] = counting(state, result)
-  const again: Action[] = repeat
-    ? [count ?? { ...first, says: 'do.repeat', set: toReview(repeat) }, ...annul]
-    : []
+  const again: Action[] =
+    repeat && !hasOutdatedWords(state, result)
+      ? [count ?? { ...first, says: 'do.repeat', set: toReview(repeat) }, ...annul]
+      : []
   const voted = itemWith(state.agenda, result.item)
   const isOnNow = result.item === now?.id || ancestorsOf(state.agenda, voted).some((one) => one === now)
   // A side question, or a vote without a result, leaves the item where it was.

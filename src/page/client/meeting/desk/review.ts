@@ -4,7 +4,7 @@ import { majorityFor, quorumFor } from '../../../../meeting/voting/needed.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import { byLastName } from '../../../../meeting/model/last-name.ts'
 import { type Fault, faultOf, tidy } from '../../live/prepared.ts'
-import type { Draft } from '../../live/protocol.ts'
+import type { Draft, Result } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { hasClauses, itemWith, openAmendments } from './order.ts'
 import type { Review } from './phase.ts'
@@ -19,7 +19,7 @@ import {
   wordsIn,
 } from '../../../../meeting/voting/words.ts'
 import { withItems } from './joint.ts'
-import { wordsOfWhole } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { titleOf, wordsOfWhole } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { answerIn, withAnswer } from '../../forms/terms/asked-majority.ts'
 import { offersNo } from '../../forms/terms/proposed-ballot.ts'
 
@@ -169,11 +169,25 @@ function asBloc(listing: Draft, together: Together, { assembly }: State): Draft 
   return together === 'bloc' ? motion : { ...withMode(motion, 'named'), manner: 'assent' }
 }
 
+/** A proposal from the floor comes as a topic. If it is put, its text is the motion. */
+export const isWordedProposal = ({ kind, mover, text }: Item): boolean =>
+  kind === 'other' && mover !== '' && text !== ''
+
 /** The words with which an item is put, unless the chair edits those of a motion with clauses. */
 export function usualWords({ agenda }: State, item: Item | undefined): string | undefined {
-  // A proposal from the floor comes as a topic. If it is put, its text is the motion.
-  if (item?.kind === 'other' && item.mover !== '' && item.text !== '') return item.text
+  if (item && isWordedProposal(item)) return item.text
   return item && hasClauses(agenda, item) ? wordsOfWhole(agenda, item) : proposedText(item)
+}
+
+/** Whether a vote that does not stand has put other words than its item has now, as after an officer's edit. */
+export function hasOutdatedWords(state: State, result: Result): boolean {
+  const [put] = result.subjects ?? []
+  const item = itemWith(state.agenda, put?.id)
+  if (!put || !item || result.kind !== 'motion' || result.items || (result.outcome && !result.annulled))
+    return false
+  return (
+    put.title !== titleOf(item) || (textBeforeCorrection(result) ?? '') !== (usualWords(state, item) ?? '')
+  )
 }
 
 /** Tells the server that the chair has confirmed these words, after clauses or amendments. */

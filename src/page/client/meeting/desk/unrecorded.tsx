@@ -7,10 +7,8 @@ import { t } from '../../forms/terms/texts.ts'
 import { fold } from '../../live/prepared.ts'
 import type { State } from '../../live/state.ts'
 import { textToAmend } from '../../../../meeting/parts/agenda/standing/wording.ts'
-import type { Local, Review } from './phase.ts'
+import type { Typed } from './typed.ts'
 import { useDeskValue } from '../../forms/unsaved/meeting-drafts.ts'
-
-type Typed = readonly (string | undefined)[]
 
 const nothing: readonly string[] = []
 
@@ -27,25 +25,6 @@ function recordedIn(state: State): Set<string> {
     item.seconder,
   ])
   return new Set(['', ...ofVotes, ...ofItems].map((words = '') => fold(words)))
-}
-
-function typedInReview({ terms, wordings = {} }: Review): Typed {
-  if (terms.kind === 'choice')
-    return Object.entries(wordings).flatMap(([answer, words]) =>
-      terms.answers.includes(answer) ? words : [],
-    )
-  if (terms.kind !== 'motion') return []
-  // A correction changes the question as it is put.
-  return [textBeforeCorrection(terms), terms.correction || terms.question]
-}
-
-export function typedAtDesk({ review, amending, dividing, wording }: Local): Typed {
-  return [
-    ...(review && !review.terms.items ? typedInReview(review) : []),
-    amending?.text,
-    ...(dividing ?? []),
-    wording,
-  ]
 }
 
 /** `rescue` takes what a form had when the meeting went on. `overtaken` is shown too, until `onDismiss`. */

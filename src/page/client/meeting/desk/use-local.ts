@@ -4,7 +4,8 @@ import type { JSX } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { State } from '../../live/state.ts'
 import { type Local, localNow, preparedFor } from './phase.ts'
-import { typedAtDesk, useUnrecorded } from './unrecorded.tsx'
+import { typedAtDesk } from './typed.ts'
+import { useUnrecorded } from './unrecorded.tsx'
 import { useDeskValue } from '../../forms/unsaved/meeting-drafts.ts'
 
 type KeptLocal = Readonly<{

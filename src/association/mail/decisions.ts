@@ -1,6 +1,8 @@
 // A meeting's decisions in a mail. They are worded once, when its minutes are listed, however many members get them.
 import type { ISql } from 'postgres'
 import {
+  retitled,
+  standsUnderTitle,
   bodyOf,
   typedLine,
   decisionLines,
@@ -30,11 +32,17 @@ type Told = Readonly<{
 
 /** Where a title is the wording, the words stand only beside the outcome. */
 function headingOf(subject: string, words: string, isTyped: boolean): string[] {
-  if (subject === words) return []
-  // "We mend it. (on the agenda: Roof)" is headed by its bracket.
-  const [above, bracket] = isTyped ? subject.split(`${words} (`) : []
-  if (bracket?.endsWith(')')) return [above + bracket.charAt(0).toUpperCase() + bracket.slice(1, -1)]
-  return [subject.endsWith(`: ${words}`) ? subject.slice(0, -words.length - 2) : subject]
+  const [above = '', bracket] = isTyped ? subject.split(`${words} (`) : []
+  if (bracket?.endsWith(')')) {
+    // "We mend it. (on the agenda: Roof)" is headed "Roof". A title that the words have replaced keeps its label.
+    const title = bracket.slice(bracket.indexOf(': ') + 2, -1)
+    return [
+      above +
+        (standsUnderTitle(words, title) ? title : bracket.charAt(0).toUpperCase() + bracket.slice(1, -1)),
+    ]
+  }
+  const headings = retitled(subject, words, '')?.replace(/: $/, '') ?? subject
+  return headings === '' ? [] : [headings]
 }
 
 function decisionParagraphs(rows: readonly Told[], language: Language): Body {

@@ -85,8 +85,8 @@ const differences = {
   omitsVacancyBeforeRunOff: since080,
   /** A vote's attendance is called that of its start, if more have voted. */
   datesAttendanceAtVote: since080,
-  /** Proxies from before the opening that matter at several decisions stand in the head. */
-  tellsOfProxiesOnce: since080,
+  /** A proxy from before the opening, or a switch to a hand, stands in the head if it matters at several decisions. */
+  tellsOfLastingActsOnce: since080,
   statesUnchangedQuorum: since080,
   fillsItemForApologies: since080,
   namesWhoRecordedConvening: since080,

@@ -50,13 +50,21 @@ export function isTitleQuoted(item: MinutesItem, { facts, votes }: ShortWording)
   return adopted.length > 0 && !adopted.some((vote) => vote.item === item && vote.isOnWhole)
 }
 
+/** A long motion without a topic has its beginning as its title, and all its words follow. */
+const isCutWording = ({ kind, title, text }: MinutesItem, { facts }: ShortWording): boolean =>
+  kind === 'motion' &&
+  title.endsWith('…') &&
+  isShortFor(title, foldText(text)) &&
+  editionOf(facts).followsWordings
+
 function titleOf(item: MinutesItem, wording: ShortWording): string {
   const { facts, votes, t, short } = wording
   const { label, title } = item
   if (facts.long && facts.items.length === 1) return title
   if (label === '') return t('labelled', { label: t('proposal'), text: title })
   if (isTitledByWords(item, wording) && !editionOf(facts).omitsBareHeadings) return label
-  return `${label} ${isTitleQuoted(item, wording) ? short('motion') : decidedTitle(facts, item, votes, t)}`
+  const isPlain = isTitleQuoted(item, wording) || isCutWording(item, wording)
+  return `${label} ${isPlain ? short('motion') : decidedTitle(facts, item, votes, t)}`
 }
 
 /** How an item came about; empty if it was announced. */

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { minutesOf } from '../../../../test/support/minutes-sample.ts'
 import { testRows } from '../../../../test/support/rows.ts'
+import { shortened } from '../../../edge/text/shortened.ts'
 import { wereAllPresent } from '../../minutes/acts/all-present.ts'
 import { findUnannounced } from '../../store/sent/marks.ts'
 import { textOf } from '../minutes/text.ts'
@@ -167,7 +168,7 @@ test('a quorum that was lacking only until phones woke is not denied for the who
   for (const other of [withVoters(5), withVoters(12, 3)]) assert.match(print(other), /no quorum at this vote/)
 })
 
-test('a written proxy that matters at several decisions is told once', () => {
+test('a written proxy or a switch to a hand that matters at several decisions is told once', () => {
   const polls = [1, 2, 3].map((id) => ({
     ...poll,
     id,
@@ -175,7 +176,19 @@ test('a written proxy that matters at several decisions is told once', () => {
     decision: { ...poll.decision, number: id },
   }))
   const act = { kind: 'proxyEntered', by: 'Ada', member: 9, name: 'Ivo', holder: 'Bo', isBeforeOpening: true }
-  const times = (edition) =>
-    print({ polls, acts: [{ ...act, toldAt: [1, 2] }], edition }).match(/as the proxy of Ivo/g).length
-  assert.deepEqual([3, 4].map(times), [2, 1])
+  for (const [kind, words] of [
+    ['proxyEntered', /as the proxy of Ivo/g],
+    ['movedFromPhone', /vote of Ivo from a connected device/g],
+  ] as const) {
+    const times = (edition) =>
+      print({ polls, acts: [{ ...act, kind, toldAt: [1, 2] }], edition }).match(words).length
+    assert.deepEqual([3, 4].map(times), [2, 1])
+  }
+})
+
+test('a long motion without a topic is not headed by its beginning', () => {
+  const text = `That rule 7 is replaced by ${'many words '.repeat(20)}and 3 seats.`
+  const items = [{ ...facts.items[1], label: '7', kind: 'motion', title: shortened(text, 200), text }]
+  assertNew(/^7 Motion$/m, { items, polls: [] })
+  assert.ok(print({ items, polls: [], edition: 4 }).includes('and 3 seats.'))
 })

@@ -36,6 +36,12 @@ const inAll = <Note>([first = [], ...others]: Note[][]): Note[] =>
 const repeated = (sentences: readonly string[]): string[] =>
   sentences.filter((one, n) => sentences.indexOf(one) < n)
 
+/** Such an act is done once, and bears on every later vote. */
+const isLasting = ({ kind, isBeforeOpening }: Act): boolean =>
+  kind === 'movedFromPhone' ||
+  kind === 'movedFromOffline' ||
+  (kind === 'proxyEntered' && isBeforeOpening === true)
+
 /** The full version has these with the figures of their vote. */
 const isInCount = ({ kind }: Act): boolean => kind === 'papersCounted' || kind === 'advanceReplaced'
 
@@ -85,14 +91,12 @@ function actReader(
       const notes =
         decided.length > 1 ? decided.flatMap((vote) => [notesAt(vote, acts), notesAt(vote, shared)]) : []
       const onPaper = decided.filter(({ poll }) => hasBallotPapers(poll))
-      const proxies = editionOf(facts).tellsOfProxiesOnce
-        ? ofKind('proxyEntered').filter((act) => act.isBeforeOpening)
-        : []
+      const lasting = editionOf(facts).tellsOfLastingActsOnce ? acts.filter(isLasting) : []
       const sentences = [
         ...decided.slice(0, 1).flatMap((vote) => notesAt(vote, ofKind('noneInvited')).sentences),
         ...inAll(onPaper.map((vote) => notesAt(vote, ofKind('papersCounted')).sentences)),
         ...inAll(notes.map((one) => one.sentences)),
-        ...repeated(decided.flatMap((vote) => notesAt(vote, proxies).sentences)),
+        ...repeated(decided.flatMap((vote) => notesAt(vote, lasting).sentences)),
       ]
       return {
         sentences: [...new Set(sentences)],

@@ -1,5 +1,6 @@
 import { testRows } from '../../../../../test/support/rows.ts'
 import { replacesTitle, retitled } from './titles.ts'
+import { isTitleVoid } from './wording.ts'
 
 testRows('a title follows only the words that it was made from', retitled, [
   ['Pay 60 for: a) water', 'Pay 60 for:\na) water', 'Pay 55 for:\na) water', 'Pay 55 for: a) water'],
@@ -17,3 +18,14 @@ testRows('words replace a title of which they are an edit', replacesTitle, [
   ['We mend it', 'Roof', false],
   ['Budget adopted', 'Budget 2027', false],
 ])
+
+testRows(
+  'a topic stays a heading although the words that were typed under it fell',
+  (title, words) =>
+    isTitleVoid([], { id: 1, kind: 'motion', title, text: '', outcome: { verdict: 'rejected', words } }),
+  [
+    ['Changes to the constitution', 'The committee has nine members.', false],
+    ['To pay the roofer 300', 'To pay the roofer 350', true],
+    ['To pay the roofer 300', undefined, true],
+  ],
+)

@@ -28,9 +28,15 @@ export function retitled(title: string, before: string, after: string): string |
 
 export const isMadeFrom = (title: string, words: string): boolean => retitled(title, words, '') !== undefined
 
-/** Whether words keep most of a title, but not all. "To pay 350" replaces "To pay 300", while "We mend it" only stands under "Roof". */
-export function replacesTitle(words: string, title: string): boolean {
+/** The share of a title's words that other words have too. */
+function shareKept(words: string, title: string): number {
   const [own = [], others = []] = [title, words].map((text) => text.split(/[\s.,]+/).filter(Boolean))
-  const kept = own.filter((word) => others.includes(word)).length
-  return kept < own.length && kept * 2 > own.length
+  return own.filter((word) => others.includes(word)).length / own.length
 }
+
+/** Whether words have little of a title. "We mend it" only stands under "Roof". */
+export const standsUnderTitle = (words: string, title: string): boolean => shareKept(words, title) <= 0.5
+
+/** Whether words keep most of a title, but not all. "To pay 350" replaces "To pay 300". */
+export const replacesTitle = (words: string, title: string): boolean =>
+  !standsUnderTitle(words, title) && shareKept(words, title) < 1

@@ -4,7 +4,7 @@ import type { ItemOutcome } from '../data.ts'
 import { amendedMotion, ancestorsOf, type TreeItem } from '../tree.ts'
 import { clausesOf, type RelatedItem, relationOf, rivalsOf } from './relations.ts'
 import { hasSentences } from './sentences.ts'
-import { firstLineOf, isMadeFrom, onOneLine, replacesTitle, retitled } from './titles.ts'
+import { firstLineOf, isMadeFrom, onOneLine, replacesTitle, retitled, standsUnderTitle } from './titles.ts'
 
 /** `original` is a motion's text as it was moved, once it is amended. */
 type WordedItem = {
@@ -42,7 +42,9 @@ export const isTitledByWording = (item: WordedItem): boolean =>
 /** Whether a motion's title has words that the meeting did not resolve: they fell, or were divided, put off or replaced. */
 export function isTitleVoid(items: readonly Clause[], motion: Clause): boolean {
   const hasLost = rivalsOf(items, motion).some(({ outcome }) => outcome?.verdict === 'carried')
-  const isReplaced = motion.text === '' && replacesTitle(motion.outcome?.words ?? '', motion.title)
+  const typed = motion.text === '' ? motion.outcome?.words : undefined
+  if (typed && standsUnderTitle(typed, motion.title)) return false
+  const isReplaced = replacesTitle(typed ?? '', motion.title)
   return (
     isTitledByWording(motion) && (motion.separately === true || isStruck(motion) || hasLost || isReplaced)
   )

@@ -159,6 +159,11 @@ test('a space may follow each comma, although groups have semicolons', () => {
   assert.deepEqual(column(list, 'groups'), ['Canoe; Choir', 'Canoe; Chess'])
 })
 
+test('a caption that names a column does not make commas part the cells', () => {
+  const rows = 'Berg, Ada;ada@example.org\nLind, Bo;bo@example.org\nNash, Di;di@example.org'
+  assert.deepEqual(column(`Mitglieder, Gruppe\n${rows}`, 'email'), column(rows, 'email'))
+})
+
 test('a terminal’s colours are no part of a name, and their semicolons part no cells', () => {
   const list =
     '\u001b[1mName\u001b[m;E-mail\n\u001b[1;31mAda Berg\u001b(B\u001b[0m\u001b[K;ada@example.org\nBen [2m] Lind;'

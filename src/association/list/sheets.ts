@@ -120,10 +120,14 @@ function hasCommaHeadings(text: string): boolean {
   const lines = above.split('\n', 10)
   const known = lines.map((line) => line.split(/[\t;,|]/, limits.columns).filter(roleOf).length)
   const headings = lines[known.lastIndexOf(Math.max(1, ...known))] ?? ''
-  // With a space after its comma, the line may be a caption such as "Members, active". That names no addresses or groups.
-  const roles = headings.split(',').map((cell) => roleOf(cell)?.role)
-  const isCaption = !/,(?! )/.test(headings) && !roles.some((role) => role === 'email' || role === 'groups')
-  return roles.length > 1 && !isCaption && !/[\t;|]/.test(headings)
+  // With a space after its comma, the line may be a caption such as "Members, active". Then commas must set off the first address.
+  const address =
+    text
+      .slice(above.length)
+      .split(/[,\n]/)
+      .find((cell) => cell.includes('@')) ?? ''
+  const isCaption = !/,(?! )/.test(headings) && !/^[^\t;|]+$/.test(address)
+  return headings.includes(',') && !isCaption && !/[\t;|]/.test(headings)
 }
 
 /**

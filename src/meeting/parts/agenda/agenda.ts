@@ -11,7 +11,7 @@ import type { Floor } from '../floor/types.ts'
 import type { Fact } from '../../model/facts.ts'
 import type { MemberId } from '../../model/member.ts'
 import { recordAcceptance } from './acceptance.ts'
-import { amendmentOf, renewedTitle } from './amendment.ts'
+import { amendmentOf } from './amendment.ts'
 import { followUp } from './follow-up.ts'
 import { withTieEnded } from './tie-withdrawal.ts'
 import { changeCandidates } from './candidates.ts'
@@ -106,11 +106,9 @@ function patchItem(
   const isFixed = state !== 'pending'
   if (id === null)
     return patch.title === undefined ? noTitle : become(before, addItem(before, patch, null, isFixed))
-  const known = itemOf(before, id)
-  const setting = { asked: itemAsked(before, poll, id), isFixed, keepsRivals }
-  const after = changeItem(before, id, { ...renewedTitle(known, patch.text), ...patch }, setting)
+  const after = changeItem(before, id, patch, { asked: itemAsked(before, poll, id), isFixed, keepsRivals })
   if (isRejection(after)) return after
-  const item = itemOf(after, id)
+  const [known, item] = [itemOf(before, id), itemOf(after, id)]
   if (known && erasesUnseen(patch, known, base)) return refuse('textChanged')
   const lines: SystemLine[] = []
   // Planning before the opening is not recorded.

@@ -14,47 +14,14 @@ import {
 import type { Agenda, Amending, Item } from './types.ts'
 import { refuse } from '../../model/rejections.ts'
 import { wordsOf } from './standing/edits.ts'
-import { isMadeFrom, retitled } from './standing/titles.ts'
+import { isMadeFrom } from './standing/titles.ts'
+import { changeOf, quoted } from './standing/change.ts'
 
 const isOutdated = refuse('motionChanged')
 const changesNothing = refuse('amendsNothing')
 
-const maxQuoted = 40
 /** Of the motion's title, so that all of it stays within the limit of a title. */
 const maxNamed = 80
-
-function quoted(words: readonly string[], max = maxQuoted): string {
-  const letters = Array.from(words.join(' '))
-  return (letters.length > max ? [...letters.slice(0, max - 1), '…'] : letters).join('')
-}
-
-/** Punctuation that ends both passages is no part of the change. */
-function replacement(struck: string, added: string): string {
-  const hasSameEnd =
-    [struck, added].every((words) => /\S[.,;:!?]$/.test(words)) && struck.at(-1) === added.at(-1)
-  return hasSameEnd ? `${struck.slice(0, -1)} → ${added.slice(0, -1)}` : `${struck} → ${added}`
-}
-
-/** The change in no language, from the first word that differs to the last: "120 → 110". Null if none does. */
-function changeOf(before: string, after: string): string | null {
-  const [old, edited] = [wordsOf(before), wordsOf(after)]
-  const shorter = Math.min(old.length, edited.length)
-  let [head, tail] = [0, 0]
-  while (head < shorter && old[head] === edited[head]) head++
-  while (head + tail < shorter && old.at(-1 - tail) === edited.at(-1 - tail)) tail++
-  const [struck, added] = [old, edited].map((words) => quoted(words.slice(head, words.length - tail)))
-  if (struck && added) return replacement(struck, added)
-  return struck ? `− ${struck}` : added ? `+ ${added}` : null
-}
-
-/** An amendment that is named by its change gets another name with another text. */
-export function renewedTitle(known: Item | undefined, text: string | undefined): { title?: string } {
-  if (known?.kind !== 'amendment' || known.original === undefined || text === undefined) return {}
-  const before = changeOf(known.original, known.text)
-  const after = changeOf(known.original, text)
-  const title = before && after && retitled(known.title, before, after)
-  return title ? { title: foldText(title) } : {}
-}
 
 /** Whether a text goes back to what a clause said before it was amended. The clause's words would replace that passage again. */
 function undoesClause(agenda: Agenda, motion: Item, text: string): boolean {

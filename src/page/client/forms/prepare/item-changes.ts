@@ -1,13 +1,17 @@
 // What else changes with an item's text or state.
 
+import { changeOf } from '../../../../meeting/parts/agenda/standing/change.ts'
 import { retitled } from '../../../../meeting/parts/agenda/standing/titles.ts'
 import { isHeading, type Item } from '../../live/assembly/items.ts'
 import type { ItemPatch } from '../../live/assembly/protocol.ts'
 
-/** A title that was made from the wording follows an edit of it. After an amendment, `titleOf` sees to that. */
+/** A title that was made from a wording, or from an amendment's change, follows an edit. After an amendment, `titleOf` sees to that. */
 export function titleAfterEdit({ kind, title, text, original }: Item, edited: string): string {
-  const isEdited = kind === 'motion' && original === undefined && ![text, ''].includes(edited.trim())
-  return (isEdited && retitled(title, text, edited.trim())) || title
+  const words = edited.trim()
+  if (words === '' || words === text) return title
+  if (original === undefined) return (kind === 'motion' && retitled(title, text, words)) || title
+  const [before, after] = [changeOf(original, text), changeOf(original, words)]
+  return (kind === 'amendment' && before && after && retitled(title, before, after)) || title
 }
 
 /** Somebody else has moved a counter-motion, so it stays when its motion is withdrawn. */

@@ -1,15 +1,15 @@
 // A meeting's decisions in a mail. They are worded once, when its minutes are listed, however many members get them.
 import type { ISql } from 'postgres'
 import {
-  retitled,
-  standsUnderTitle,
   bodyOf,
   typedLine,
   decisionLines,
   decisionName,
   figureTexts,
+  retitled,
   type SharedNotes,
   sharedNotesFor,
+  standsUnderTitle,
   wordedFor,
 } from '../../meeting/api.ts'
 import { bodyText, decisionTextsIn } from '../../secretariat/decisions.ts'
@@ -34,12 +34,10 @@ type Told = Readonly<{
 function headingOf(subject: string, words: string, isTyped: boolean): string[] {
   const [above = '', bracket] = isTyped ? subject.split(`${words} (`) : []
   if (bracket?.endsWith(')')) {
-    // "We mend it. (on the agenda: Roof)" is headed "Roof". A title that the words have replaced keeps its label.
+    // "We mend it. (on the agenda: Roof)" is headed "Roof". A title that may be a proposal keeps its label.
     const title = bracket.slice(bracket.indexOf(': ') + 2, -1)
-    return [
-      above +
-        (standsUnderTitle(words, title) ? title : bracket.charAt(0).toUpperCase() + bracket.slice(1, -1)),
-    ]
+    const labelled = bracket.charAt(0).toUpperCase() + bracket.slice(1, -1)
+    return [above + (standsUnderTitle(words, title) ? title : labelled)]
   }
   const headings = retitled(subject, words, '')?.replace(/: $/, '') ?? subject
   return headings === '' ? [] : [headings]

@@ -26,6 +26,7 @@ testRows(
   [
     ['Changes to the constitution', 'The committee has nine members.', false],
     ['To pay the roofer 300', 'To pay the roofer 350', true],
+    ['Rent 60', 'We pay 55.', true],
     ['To pay the roofer 300', undefined, true],
   ],
 )

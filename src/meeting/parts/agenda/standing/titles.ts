@@ -34,9 +34,12 @@ function shareKept(words: string, title: string): number {
   return own.filter((word) => others.includes(word)).length / own.length
 }
 
-/** Whether words have little of a title. "We mend it" only stands under "Roof". */
-export const standsUnderTitle = (words: string, title: string): boolean => shareKept(words, title) <= 0.5
-
 /** Whether words keep most of a title, but not all. "To pay 350" replaces "To pay 300". */
-export const replacesTitle = (words: string, title: string): boolean =>
-  !standsUnderTitle(words, title) && shareKept(words, title) < 1
+export function replacesTitle(words: string, title: string): boolean {
+  const share = shareKept(words, title)
+  return share > 0.5 && share < 1
+}
+
+/** Whether a title is only their topic, as "Roof" is of "We mend it". One with a number may be a proposal. */
+export const standsUnderTitle = (words: string, title: string): boolean =>
+  shareKept(words, title) <= 0.5 && !/\d/.test(title)

@@ -162,6 +162,8 @@ test('a space may follow each comma, although groups have semicolons', () => {
 test('a caption that names a column does not make commas part the cells', () => {
   const rows = 'Berg, Ada;ada@example.org\nLind, Bo;bo@example.org\nNash, Di;di@example.org'
   assert.deepEqual(column(`Mitglieder, Gruppe\n${rows}`, 'email'), column(rows, 'email'))
+  const withContact = `Members, active\nKontakt: Olga, olga@example.org\nName;Email\n${rows}`
+  assert.deepEqual(column(withContact, 'email'), column(rows, 'email'))
 })
 
 test('a terminal’s colours are no part of a name, and their semicolons part no cells', () => {

@@ -120,13 +120,10 @@ function hasCommaHeadings(text: string): boolean {
   const lines = above.split('\n', 10)
   const known = lines.map((line) => line.split(/[\t;,|]/, limits.columns).filter(roleOf).length)
   const headings = lines[known.lastIndexOf(Math.max(1, ...known))] ?? ''
-  // With a space after its comma, the line may be a caption such as "Members, active". Then commas must set off the first address.
-  const address =
-    text
-      .slice(above.length)
-      .split(/[,\n]/)
-      .find((cell) => cell.includes('@')) ?? ''
-  const isCaption = !/,(?! )/.test(headings) && !/^[^\t;|]+$/.test(address)
+  // With a space after its comma, the line may be a caption such as "Members, active". Then commas must set off every address.
+  const addresses = text.split(/[,\n]/).filter((cell) => cell.includes('@'))
+  const areApart = addresses.length > 0 && addresses.every((cell) => !/[\t;|]/.test(cell))
+  const isCaption = !/,(?! )/.test(headings) && !areApart
   return headings.includes(',') && !isCaption && !/[\t;|]/.test(headings)
 }
 

@@ -327,6 +327,16 @@ test('a stopped vote is not repeated in words that an officer has since changed'
   assert.deepEqual([{}, { text: 'Pay 350' }, { title: 'Shed' }].map(offersRepeat), [true, false, false])
 })
 
+test('a repeat that is being reviewed follows an edit of its motion', () => {
+  const withText = (text) =>
+    stateOf([motion({ state: 'now', text })], {
+      result: resultOf(null, { text: 'Pay 300', purpose: 'motion' }),
+    })
+  const { set } = desk(withText('Pay 300')).links.find(({ says }) => says === 'do.repeat')
+  for (const text of ['Pay 300', 'Pay 350'])
+    assert.equal(pollIn(desk(withText(text), 0, set).give).text, text)
+})
+
 test('another question under a proposal from the floor does not take its words', () => {
   const itemAsked = (mover) => {
     const state = stateOf([item(1, { state: 'now', voted: true, kind: 'other', text: 'We dig.', mover })])

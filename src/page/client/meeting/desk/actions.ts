@@ -16,7 +16,15 @@ import {
   wholesLeft,
 } from './order.ts'
 import { type Amending, isTieOpen, type Local, type Phase, type Review } from './phase.ts'
-import { hasOutdatedWords, isAdvanceTold, isWordedProposal, namesIn, reviewed, reviewOf } from './review.ts'
+import {
+  hasOutdatedWords,
+  isAdvanceTold,
+  isWordedProposal,
+  namesIn,
+  reviewed,
+  reviewOf,
+  usualWords,
+} from './review.ts'
 import { blankTerms, termsOf, termsToPut } from '../../forms/terms/terms.ts'
 import { type Key, t } from '../../forms/terms/texts.ts'
 import { atVote, starting } from './vote-actions.ts'
@@ -98,6 +106,14 @@ function put(state: State, item: Item): Partial<Local> {
   return { review: { ...reviewOf(terms), itemsQuestion: terms.question } }
 }
 
+/** A repeat of an item's own words follows that item during its review, as the first vote did. */
+function putAgain(state: State, repeat: Draft): Partial<Local> {
+  const { text = '', ...terms } = repeat
+  const item = itemWith(state.agenda, repeat.item)
+  if (!item || repeat.items || text !== (usualWords(state, item) ?? '')) return toReview(repeat)
+  return { review: { ...reviewOf(terms), itemsQuestion: termsOf(item, state).question } }
+}
+
 /** Whatever could be put to a count can be declared instead, unless it repeats one. */
 function declaring(state: State, review: Review | null | undefined): Action[] {
   if (!review) return []
@@ -125,7 +141,7 @@ function agreeing(state: State, review: Review | null | undefined, first: readon
 function counting(state: State, result: Result): Action[] {
   const { repeat } = aftermathOf(state, result)
   return repeat && result.declared && !result.annulled
-    ? [{ says: 'do.holdCount', set: toReview(repeat) }]
+    ? [{ says: 'do.holdCount', set: putAgain(state, repeat) }]
     : []
 }
 
@@ -378,7 +394,7 @@ function atResult(state: State, result: Result): Actions {
   const [count] = counting(state, result)
   const again: Action[] =
     repeat && !hasOutdatedWords(state, result)
-      ? [count ?? { ...first, says: 'do.repeat', set: toReview(repeat) }, ...annul]
+      ? [count ?? { ...first, says: 'do.repeat', set: putAgain(state, repeat) }, ...annul]
       : []
   const voted = itemWith(state.agenda, result.item)
   const isOnNow = result.item === now?.id || ancestorsOf(state.agenda, voted).some((one) => one === now)

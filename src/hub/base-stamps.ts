@@ -25,3 +25,6 @@ export const erasesUnseen = (sent: Fields, stored: Fields, base: BaseStamps = {}
   textFields(sent).some(
     (field) => field in base && sent[field] !== stored[field] && base[field] !== stampOf(stored[field]),
   )
+
+/** For a form that is saved whole: one stamp of all that it replaces. */
+export const formStamp = (stored: readonly unknown[]): number => stampOf(JSON.stringify(stored))

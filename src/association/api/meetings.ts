@@ -27,6 +27,8 @@ import { copyVote, makeRunOff } from '../copy-vote.ts'
 import { giveClerksPass, giveDeskPass } from '../desk-passes.ts'
 import { handOver } from '../hand-over.ts'
 import { readPrecedents } from '../precedents.ts'
+import { meetingStamp } from '../meeting-stamp.ts'
+import { textChanged } from './seen-texts.ts'
 import { sessionSecret } from './session.ts'
 
 const NewFields = v.object({
@@ -119,13 +121,16 @@ export const meetingRoutes = [
     summary: 'Changes its title, time, place, chairs or members.',
     allows: everyRole,
     log: 'meetingChanged',
-    body: PlanFields,
+    body: v.object({ ...PlanFields.entries, baseStamp: v.optional(v.number()) }),
     guardsAdvance: true,
     handle: ({ transaction, caller, params, body }) =>
       transaction(async (tx) => {
         await admitPlan(tx, caller, params.meeting, body)
         await lockRoll(tx)
         const change = (await lockMeeting(tx, params.meeting)) > open ? handOver : changeMeeting
+        const { baseStamp } = body
+        if (baseStamp !== undefined && baseStamp !== meetingStamp(await readMeeting(tx, params.meeting)))
+          throw textChanged()
         await change(tx, params.meeting, body, caller.name)
       }),
   }),

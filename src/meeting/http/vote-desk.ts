@@ -22,7 +22,9 @@ import { enterNomination } from '../long/participation/nominating.ts'
 import { watchTellers } from '../long/secret/watch.ts'
 import { storePlan } from '../long/plan.ts'
 import type { Vote } from '../long/read.ts'
-import { refused } from '../long/refused.ts'
+import { planStamp } from '../long/plan-stamp.ts'
+import { Refused, refused } from '../long/refused.ts'
+import { refuse } from '../model/rejections.ts'
 import { answerDesk } from './desk-job.ts'
 import { announce } from '../long/result/announce.ts'
 import { findSuccessor, passOver, reinstate } from '../long/result/passing-over.ts'
@@ -103,9 +105,11 @@ export const deskRoutes = [
     summary: 'Stores the text, the terms and the questions.',
     allows: officers,
     log: 'planChanged',
-    body: fields.PlanFields,
+    body: v.object({ ...fields.PlanFields.entries, baseStamp: v.optional(v.number()) }),
     view: desk,
-    async change({ tx, vote, caller }, plan) {
+    async change({ tx, vote, caller }, { baseStamp, ...plan }) {
+      if (baseStamp !== undefined && baseStamp !== planStamp(await answerDesk(tx, vote)))
+        throw new Refused(refuse('textChanged'), 409)
       const known = await readUsedGroups(tx, vote.meeting)
       await storePlan(tx, vote, plan, caller.name)
       const added = (await readUsedGroups(tx, vote.meeting)).filter((id) => !known.includes(id))

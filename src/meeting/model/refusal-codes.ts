@@ -552,7 +552,7 @@ export const refusalCodes = {
   ),
   textChanged: forPeople(
     'Somebody else has changed this text meanwhile',
-    '`item` or `details`, whose `base` is not that of the stored text',
+    '`item` or `details`, whose `base` is not that of the stored text; `vote.plan` with an outdated `baseStamp`',
   ),
   motionChanged: forPeople(
     'The text of the motion has changed meanwhile',

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import type { MeetingData, MeetingSummary } from '../../../association/data.ts'
+import { meetingStamp } from '../../../association/meeting-stamp.ts'
 import { LimitedInput } from '../kit/limited.tsx'
 import { call, useAction, useLoaded } from './api.ts'
 import { Fault, Field, Form } from './controls.tsx'
@@ -70,7 +71,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
     const stored = await call('GET', `/meetings/${meeting.id}`)
     const merged = await reconcile(seen, plan, { ...stored, chairs: stored.chairs.map(({ id }) => id) })
     if (!merged) return
-    await call('PUT', `/meetings/${meeting.id}`, merged)
+    await call('PUT', `/meetings/${meeting.id}`, { ...merged, baseStamp: meetingStamp(stored) })
     draft.end()
     await onSaved(meeting.id)
   }

@@ -111,6 +111,60 @@ suite('two people edit one text', { skip: noChromium }, async () => {
     )
   })
 
+  /** Presses Save, and lets another's change in just before the page's request. The page then has to save again. */
+  async function saveBeside(page, isSaving, changeFirst) {
+    let isDue = true
+    await page.route('**/*', async (route) => {
+      if (isDue && isSaving(route.request())) {
+        isDue = false
+        await changeFirst()
+      }
+      await route.continue()
+    })
+    const save = page.locator('button[type=submit].main')
+    await press(save)
+    await page.getByText('Not saved: somebody else has just changed').waitFor()
+    await press(save)
+  }
+
+  test('a vote’s form keeps a majority that another saves in the same moment', async (t) => {
+    const vote = await makeLongVote(club, { chair: ada, phase: 'draft' })
+    const page = await club.visit(t, browser, `vote/${vote.id}/change`, {
+      viewport: laptop,
+      mayComplain: /409/,
+    })
+    await page.getByLabel('What is proposed?').waitFor()
+    const stored = async () => (await vote.desk('desk')).plan
+    const plan = await stored()
+    const questions = plan.questions.map((one) => ({ ...one, draft: { ...one.draft, majority: 'statutes' } }))
+    await saveBeside(
+      page,
+      (request) => request.url().endsWith('/vote.plan'),
+      () => vote.desk('plan', { ...plan, questions }),
+    )
+    await page.waitForURL(({ hash }) => !hash.endsWith('/change'))
+    assert.equal((await stored()).questions[0].draft.majority, 'statutes')
+  })
+
+  test('a meeting’s form keeps a place and a chair that another saves in the same moment', async (t) => {
+    const id = await club.schedule(ada)
+    const path = `/meetings/${id}`
+    const page = await club.visit(t, browser, `meeting/${id}/change`, {
+      viewport: laptop,
+      mayComplain: /409/,
+    })
+    await page.getByLabel('Title').fill('My title')
+    await saveBeside(
+      page,
+      (request) => request.method() === 'PUT',
+      async () =>
+        club.ok('PUT', path, { ...(await club.ok('GET', path)), place: 'Their hall', chairs: [bo] }),
+    )
+    await page.waitForURL(({ hash }) => !hash.endsWith('/change'))
+    const { title, place, chairs } = await club.ok('GET', path)
+    assert.deepEqual([title, place, chairs.map((one) => one.id)], ['My title', 'Their hall', [bo]])
+  })
+
   test('a form keeps the field that another has changed, and shows their text before it replaces one', async (t) => {
     const id = await club.schedule(ada)
     const path = `/meetings/${id}`

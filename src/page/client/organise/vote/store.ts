@@ -1,3 +1,5 @@
+import { meetingStamp } from '../../../../association/meeting-stamp.ts'
+import { planStamp } from '../../../../meeting/long/plan-stamp.ts'
 import { call, reconcile, Refused, sendOnce } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import { type Edited, editedOf, noticeOf, planOf } from './edited.ts'
@@ -19,16 +21,21 @@ function comparable(edited: Edited) {
   }
 }
 
+/** The server refuses a save if somebody has changed what these stamps were taken of. */
+type Merged = Edited & { stamps?: Record<'meeting' | 'plan', number> }
+
 /** The vote with what others have changed since the editing began. Null if it is not to be saved. */
-export async function withOthersChanges(edited: Edited): Promise<Edited | null> {
+export async function withOthersChanges(edited: Edited): Promise<Merged | null> {
   const { id, seen } = edited
   if (id === null || !seen) return edited
-  const stored = editedOf(await call('GET', `/meetings/${id}`), await askDesk(id, 'desk'))
+  const [meeting, desk] = [await call('GET', `/meetings/${id}`), await askDesk(id, 'desk')]
+  const stored = editedOf(meeting, desk)
   const typed = comparable(edited)
   const merged = await reconcile(comparable(seen), typed, comparable(stored))
   if (!merged) return null
   const { times, voters, ...fields } = merged
-  const whole = { ...edited, ...fields, ...times, ...voters }
+  const stamps = { meeting: meetingStamp(meeting), plan: planStamp(desk) }
+  const whole = { ...edited, ...fields, ...times, ...voters, stamps }
   if (merged.questions === typed.questions) return { ...whole, questions: edited.questions }
   const questions = stored.questions.map((question) => {
     const own = edited.questions.find(({ item }) => item === question.item)?.nominations
@@ -39,7 +46,7 @@ export async function withOthersChanges(edited: Edited): Promise<Edited | null> 
 
 /** Stores a vote at both doors, and returns its id. `onKnown` runs as soon as it has one, and before it can open. */
 export async function storeVote(
-  edited: Edited,
+  edited: Merged,
   draft: DraftHandle,
   onKnown: (id: number) => Promise<void>,
 ): Promise<number> {
@@ -60,8 +67,8 @@ export async function storeVote(
   const path = `/meetings/${edited.id}` as const
   const known = await call('GET', path)
   const [when, until] = [later(known.when, notice.when), later(known.until ?? '', notice.until)]
-  await call('PUT', path, { ...notice, when, until })
-  await askDesk(edited.id, 'plan', planOf(edited))
+  await call('PUT', path, { ...notice, when, until, baseStamp: edited.stamps?.meeting })
+  await askDesk(edited.id, 'plan', { ...planOf(edited), baseStamp: edited.stamps?.plan })
   if (when !== notice.when || until !== notice.until) await call('PUT', path, notice)
   return edited.id
 }

@@ -21,7 +21,7 @@ export function PaperPreview({ terms, rules, text, isMajorityOpen }: PreviewProp
       </p>
       {text && <ClippedText lines={2}>{text}</ClippedText>}
       <p class={election ? 'hint' : 'hint needs'}>
-        {election && howTo(election, answers.length)} {!isMajorityOpen && needsSentence(terms, rules)}
+        {election ? howTo(election, answers.length) : !isMajorityOpen && needsSentence(terms, rules)}
       </p>
       <fieldset disabled>
         <Paper name="preview" terms={terms} choice={null} onChoose={() => undefined} />

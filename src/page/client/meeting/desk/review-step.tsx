@@ -15,6 +15,7 @@ import { TermsForm } from '../../forms/terms/terms-form.tsx'
 import { withMode } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { FewOnPaper } from './hall.tsx'
+import { needsSentence } from '../../ballot/terms.ts'
 import { wordsBelow } from '../../ballot/words.ts'
 import { MotionWords, RivalWordings } from './words-fields.tsx'
 import { withItems } from './joint.ts'
@@ -149,6 +150,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
                 rules={rules}
                 text={wordsBelow(terms, state.agenda).text}
               />
+              {terms.election && <p class="hint">{needsSentence(terms, rules)}</p>}
             </>
           )}
           {terms.election && !terms.repeats && isDrawn(rules) && <p class="hint">{t('review.drawn')}</p>}

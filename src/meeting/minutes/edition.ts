@@ -95,6 +95,9 @@ const differences = {
   /** Before, the represented "took part" where no quorum was needed. */
   countsRepresentedApart: since080,
   tellsThatTurnoutOmitsInvalid: since080,
+  callsOnlyAppointedTellers: since080,
+  /** A check-in soon after the opening leaves the time before it, in which the member was counted by their page. */
+  keepsStayAtOpening: since080,
   /** A motion without a meeting is "Resolved" even if it has only its question. Before, it was "Carried". */
   resolvesWrittenQuestions: since080,
 }

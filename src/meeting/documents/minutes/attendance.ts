@@ -1,4 +1,5 @@
 import { sortedByLastName } from '../../model/last-name.ts'
+import { editionOf } from '../../minutes/edition.ts'
 import type { Attendee, MinutesFacts, Stay } from '../../minutes/facts.ts'
 import { presentIn, undoneCheckIns } from '../../minutes/presence.ts'
 import { advanceVoters } from './advance.ts'
@@ -30,18 +31,23 @@ const titled = (title: string, blocks: Block[]): Block[] =>
 const doorMs = 5 * 60_000
 
 /** When somebody was there between the opening and the end. A page that was open in the hall is no stay of its own. */
-function staysText({ stays }: Attendee, { opened, polls }: MinutesFacts, { t, times }: Wording): string {
+function staysText({ stays }: Attendee, facts: MinutesFacts, { t, times }: Wording): string {
+  const { opened, polls } = facts
   const coversAllVotes = ({ came, went }: Stay): boolean =>
     went === null && polls.every(({ ended }) => ended === null || Date.parse(came) <= Date.parse(ended))
   if (times.areOfTyping) return t(stays.some(coversAllVotes) ? 'stay.whole' : 'stay.part')
   const from = ({ came }: Stay): number => Math.max(Date.parse(came), Date.parse(opened))
   const to = ({ went }: Stay): number => (went === null ? Infinity : Date.parse(went))
+  const isAtOpening = ({ came }: Stay): boolean => Date.parse(came) <= Date.parse(opened)
+  const earliness = (stay: Stay): number =>
+    isAtOpening(stay) && editionOf(facts).keepsStayAtOpening ? 0 : doorMs
   const isInHall = (stay: Stay): boolean =>
     !stay.hall &&
     stay.via === null &&
-    stays.some((one) => one.hall && from(one) - doorMs <= from(stay) && to(stay) <= to(one) + doorMs)
-  const spanOf = ({ came, went }: Stay): string => {
-    if (Date.parse(came) <= Date.parse(opened))
+    stays.some((one) => one.hall && from(one) - earliness(stay) <= from(stay) && to(stay) <= to(one) + doorMs)
+  const spanOf = (stay: Stay): string => {
+    const { came, went } = stay
+    if (isAtOpening(stay))
       return went === null ? t('stay.whole') : t('stay.until', { time: times.short(went) })
     return went === null ? t('stay.from', { time: times.short(came) }) : spanText(times, came, went, '')
   }

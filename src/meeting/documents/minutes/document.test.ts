@@ -83,6 +83,17 @@ test('German times have their word, and a page that is open in the hall is no se
   )
 })
 
+test('a member who was counted at the opening is no latecomer for being checked in a minute later', () => {
+  const [joined, checkedIn] = ['18:50', '19:03'].map((time) => `2026-03-14T${time}:00+01:00`)
+  const stays = [
+    { came: joined, went: checkedIn, via: null },
+    { came: checkedIn, went: null, via: null, hall: 'paper' },
+  ]
+  const attendance = [{ ...facts.attendance[0], stays }]
+  assert.match(print({ edition: 4, attendance }, 'de'), /ja +bis 19:03 Uhr, ab 19:03 Uhr \(im Saal/)
+  assert.match(print({ edition: 3, attendance }, 'de'), /ja +ab 19:03 Uhr \(im Saal/)
+})
+
 test('a carried motion without a text is resolved by its title, and the desk’s usual question is left out', () => {
   const carried = facts.polls.find(({ decision }) => decision?.kind === 'motion' && decision.outcome?.carried)
   const item = { ...facts.items[0], kind: 'motion', title: 'Raise the fee', text: '' }

@@ -250,9 +250,11 @@ function tellerTexts(counted: readonly Vote[], { facts, reader, short }: ShortWo
   const hasOneTeller = editionOf(facts).hasPlainWords && new Set([...appointed, ...counters]).size === 1
   const isAmongOfficers = appointed.length > 0 && reader !== 'extract'
   if (hasOneTeller && isAmongOfficers) return []
+  // Whoever has typed the figures need not have counted.
+  const isTeller = appointed.length > 0 || !editionOf(facts).callsOnlyAppointedTellers
   return Array.from(new Set(alone), (name) =>
     hasOneTeller
-      ? short('teller', { name })
+      ? short(isTeller ? 'teller' : 'countsEntered', { name })
       : short('countedAlone', { name, n: alone.filter((one) => one === name).length }),
   )
 }

@@ -327,6 +327,25 @@ test('a stopped vote is not repeated in words that an officer has since changed'
   assert.deepEqual([{}, { text: 'Pay 350' }, { title: 'Shed' }].map(offersRepeat), [true, false, false])
 })
 
+test('a stopped vote is not repeated with a prepared question or answers that were since changed', () => {
+  const subjects = [{ id: 1, title: 'Fee', headings: [] }]
+  const put = { kind: 'choice', question: 'Which fee?', answers: ['30', '40'] }
+  const offersRepeat = (change) => {
+    const now = item(1, { state: 'now', kind: 'other', title: 'Fee', draft: { ...put, ...change } })
+    const { links } = desk(stateOf([now], { result: resultOf(null, { ...put, subjects }) }))
+    return links.some(({ says }) => says === 'do.repeat')
+  }
+  const changes = [{}, { answers: ['30', '45'] }, { question: 'Which entry fee?' }]
+  assert.deepEqual(changes.map(offersRepeat), [true, false, false])
+})
+
+test('a repeat with a correction follows an edit of its motion too', () => {
+  const put = { text: 'Pay 300\nAdd VAT', correction: 'Add VAT', purpose: 'motion' }
+  const withText = (text) => stateOf([motion({ state: 'now', text })], { result: resultOf(null, put) })
+  const { set } = desk(withText('Pay 300')).links.find(({ says }) => says === 'do.repeat')
+  assert.equal(pollIn(desk(withText('Pay 350'), 0, set).give).text, 'Pay 350\nAdd VAT')
+})
+
 test('a repeat that is being reviewed follows an edit of its motion', () => {
   const withText = (text) =>
     stateOf([motion({ state: 'now', text })], {

@@ -29,6 +29,7 @@ import { blankTerms, termsOf, termsToPut } from '../../forms/terms/terms.ts'
 import { type Key, t } from '../../forms/terms/texts.ts'
 import { atVote, starting } from './vote-actions.ts'
 import { onlyPrepares } from '../../forms/prepare/who.ts'
+import { textBeforeCorrection } from '../../../../meeting/voting/words.ts'
 import { withBase } from '../../../../hub/base-stamps.ts'
 import { amendedMotion, ancestorsOf, descendantsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import { jointTerms } from './joint.ts'
@@ -108,9 +109,10 @@ function put(state: State, item: Item): Partial<Local> {
 
 /** A repeat of an item's own words follows that item during its review, as the first vote did. */
 function putAgain(state: State, repeat: Draft): Partial<Local> {
-  const { text = '', ...terms } = repeat
+  const { text: _text, ...terms } = repeat
   const item = itemWith(state.agenda, repeat.item)
-  if (!item || repeat.items || text !== (usualWords(state, item) ?? '')) return toReview(repeat)
+  if (!item || repeat.items || (textBeforeCorrection(repeat) ?? '') !== (usualWords(state, item) ?? ''))
+    return toReview(repeat)
   return { review: { ...reviewOf(terms), itemsQuestion: termsOf(item, state).question } }
 }
 

@@ -20,6 +20,7 @@ import {
 } from '../../../../meeting/voting/words.ts'
 import { withItems } from './joint.ts'
 import { titleOf, wordsOfWhole } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { foldText } from '../../../../hub/text.ts'
 import { answerIn, withAnswer } from '../../forms/terms/asked-majority.ts'
 import { offersNo } from '../../forms/terms/proposed-ballot.ts'
 
@@ -179,15 +180,26 @@ export function usualWords({ agenda }: State, item: Item | undefined): string | 
   return item && hasClauses(agenda, item) ? wordsOfWhole(agenda, item) : proposedText(item)
 }
 
+/** Whether an item has a prepared question or answers, and its first vote has put others. A run-off has its own. */
+function differsFromPrepared({ draft }: Item, result: Result): boolean {
+  const { question = '', answers = [] } = (draft ?? {}) as Partial<Draft>
+  const asked = result.correction ? t('words.corrected', { question }) : question
+  const hasOtherQuestion = question.trim() !== '' && foldText(asked) !== result.question
+  const hasOtherAnswers =
+    result.kind === 'choice' &&
+    answers.length > 0 &&
+    JSON.stringify(answers.map(foldText).filter(Boolean)) !== JSON.stringify(result.answers)
+  return !result.repeats && (hasOtherQuestion || hasOtherAnswers)
+}
+
 /** Whether a vote that does not stand has put other words than its item has now, as after an officer's edit. */
 export function hasOutdatedWords(state: State, result: Result): boolean {
   const [put] = result.subjects ?? []
   const item = itemWith(state.agenda, put?.id)
-  if (!put || !item || result.kind !== 'motion' || result.items || (result.outcome && !result.annulled))
-    return false
-  return (
-    put.title !== titleOf(item) || (textBeforeCorrection(result) ?? '') !== (usualWords(state, item) ?? '')
-  )
+  if (!put || !item || result.election || result.items || (result.outcome && !result.annulled)) return false
+  const hasOtherText =
+    result.kind === 'motion' && (textBeforeCorrection(result) ?? '') !== (usualWords(state, item) ?? '')
+  return put.title !== titleOf(item) || hasOtherText || differsFromPrepared(item, result)
 }
 
 /** Tells the server that the chair has confirmed these words, after clauses or amendments. */

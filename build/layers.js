@@ -169,6 +169,8 @@ export const boundaries = [
       'meeting/incidents/{kinds,words}.ts',
       'meeting/voting/{phase-kinds,proxy-limits,term-kinds,term-words}.ts',
       'meeting/long/participation/nomination-words.ts',
+      'association/meeting-stamp.ts',
+      'meeting/long/plan-stamp.ts',
       'secretariat/{group-data,last-moment,mail-address,organiser-id,result-data}.ts',
     ],
     types: ['association/api/table.ts', 'meeting/http/table.ts', 'meeting/parts/agenda/types.ts'],

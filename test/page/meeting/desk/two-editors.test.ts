@@ -7,7 +7,7 @@ import { launchChromium, noChromium, openPage, picture } from '../../../support/
 import { askAll, confirm } from '../../../support/desk-page.ts'
 import { button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { until } from '../../../support/until.ts'
-import { inHours, makeLongVote } from '../../../support/long-vote.ts'
+import { inHours, makeLongVote, motion } from '../../../support/long-vote.ts'
 import { scrollAndPress } from '../../../support/preparing.ts'
 
 suite('two people edit one text', { skip: noChromium }, async () => {
@@ -144,6 +144,21 @@ suite('two people edit one text', { skip: noChromium }, async () => {
     )
     await page.waitForURL(({ hash }) => !hash.endsWith('/change'))
     assert.equal((await stored()).questions[0].draft.majority, 'statutes')
+  })
+
+  test('a vote’s form is not refused for its own change of the voters of a barred group', async (t) => {
+    const { id: group } = await club.ok('POST', '/groups', { name: 'Racing', members: [ada, bo] })
+    const { id: voters } = await club.ok('POST', '/groups', { name: 'Touring', members: [ada] })
+    const questions = [motion('A boat?', { barredGroup: { group, name: 'Racing', members: [] } })]
+    const vote = await makeLongVote(club, { chair: ada, phase: 'draft', questions })
+    const page = await club.visit(t, browser, `vote/${vote.id}/change`, { viewport: laptop })
+    await page.getByLabel('What is proposed?').fill('Two boats?')
+    await scrollAndPress(page.locator('[data-term=voters] > summary'))
+    await page.locator('[data-term=voters] select').first().selectOption(String(voters))
+    await press(page.locator('button[type=submit].main'))
+    await page.waitForURL(({ hash }) => !hash.endsWith('/change'))
+    const { question, barred } = (await vote.desk('desk')).plan.questions[0].draft
+    assert.deepEqual([question, barred], ['Two boats?', [ada]])
   })
 
   test('a meeting’s form keeps a place and a chair that another saves in the same moment', async (t) => {

@@ -1,7 +1,8 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { MeetingData } from '../../../../association/data.ts'
-import { Asking, call, Fault, PeopleField, useLoaded } from '../hooks.ts'
+import { Asking, Fault, PeopleField, useLoaded } from '../hooks.ts'
+import { changeNotice } from './change-notice.ts'
 import { t } from './texts.ts'
 
 function ChairsField(props: {
@@ -27,18 +28,7 @@ export function HandOver({
   const [chairs, setChairs] = useState<readonly number[]>([])
   const { id, title } = meeting
   const store = async (): Promise<void> => {
-    const stored = await call('GET', `/meetings/${id}`)
-    const { title, when, zone, place, members, group } = stored
-    await call('PUT', `/meetings/${id}`, {
-      title,
-      when,
-      zone,
-      place,
-      call: stored.call,
-      members: members && [...members],
-      group,
-      chairs: [...chairs],
-    })
+    await changeNotice(id, { chairs })
     await reload()
   }
   return (

@@ -9,6 +9,7 @@ import {
 import type { Draft, Result } from '../../live/protocol.ts'
 import { Decided } from '../../ballot/decided.tsx'
 import { AnswerTallies } from '../../ballot/result-tallies.tsx'
+import { planStamp } from '../../../../meeting/long/plan-stamp.ts'
 import { answersOf, howTo, needsSentence, onlySentences } from '../../ballot/terms.ts'
 import { words } from '../../ballot/participation.tsx'
 import { Fault, useAction, useLoaded } from '../hooks.ts'
@@ -110,9 +111,10 @@ function Nominated({
   }, [people, meeting.members])
   const { item, nominees = [] } = question
   const store = async (nominations: Nominations): Promise<void> => {
-    const { plan } = await askDesk(meeting.id, 'desk')
+    const stored = await askDesk(meeting.id, 'desk')
+    const { plan } = stored
     const questions = plan.questions.map((one) => (one.item === item ? { ...one, ...nominations } : one))
-    await askDesk(meeting.id, 'plan', { ...plan, questions }).then(reload)
+    await askDesk(meeting.id, 'plan', { ...plan, questions, baseStamp: planStamp(stored) }).then(reload)
   }
   return (
     <>

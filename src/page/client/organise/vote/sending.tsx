@@ -17,8 +17,9 @@ import {
   useHasWordingDraft,
   WordingForm,
 } from '../hooks.ts'
+import { changeNotice } from './change-notice.ts'
 import { askDesk } from './desk.ts'
-import { editedOf, noticeOf } from './edited.ts'
+import { editedOf } from './edited.ts'
 import type { VoteProps } from './overview.tsx'
 import { t } from './texts.ts'
 import { wallTimeOf } from './times.ts'
@@ -66,8 +67,7 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
   const release = async (): Promise<void> => {
     // The draft may be days old, and the invitation names the time of the opening.
     const stored = editedOf(await call('GET', `/meetings/${id}`), desk)
-    if (stored.when === null)
-      await call('PUT', `/meetings/${id}`, noticeOf({ ...stored, when: wallTimeOf(desk.now, stored.zone) }))
+    if (stored.when === null) await changeNotice(id, { when: wallTimeOf(desk.now, stored.zone) })
     await askDesk(id, 'release', {})
   }
   const sent = async (): Promise<void> => void (await Promise.all([reloadList(), reload(), onChange()]))

@@ -1,6 +1,7 @@
 import { meetingStamp } from '../../../../association/meeting-stamp.ts'
 import { planStamp } from '../../../../meeting/long/plan-stamp.ts'
 import { call, reconcile, Refused, sendOnce } from '../hooks.ts'
+import { changeNotice } from './change-notice.ts'
 import { askDesk } from './desk.ts'
 import { type Edited, editedOf, noticeOf, planOf } from './edited.ts'
 import { firstFault } from './faults.ts'
@@ -69,6 +70,7 @@ export async function storeVote(
   const [when, until] = [later(known.when, notice.when), later(known.until ?? '', notice.until)]
   await call('PUT', path, { ...notice, when, until, baseStamp: edited.stamps?.meeting })
   await askDesk(edited.id, 'plan', { ...planOf(edited), baseStamp: edited.stamps?.plan })
-  if (when !== notice.when || until !== notice.until) await call('PUT', path, notice)
+  if (when !== notice.when || until !== notice.until)
+    await changeNotice(edited.id, { when: notice.when, until: notice.until })
   return edited.id
 }

@@ -164,6 +164,9 @@ const released = [
   'a99c53375d1f6ba8',
   'a3119a22238cd082',
   '2df1150d3b3523d3',
+  'c4572236640d6bca',
+  '7912ceb12492e123',
+  '9bee14d8aa468f70',
 ]
 
 test('migrations are numbered from 1 without gaps, and released ones are unchanged', () => {

@@ -23,6 +23,9 @@ export const schemaOf060 = 149
 /** That release brought backgrounds, and corrections of a decision's words. */
 export const schemaOf070 = 155
 
+/** That release brought majorities that a person has chosen, and edition 4 of the minutes. */
+export const schemaOf080 = 158
+
 /** The dumps of the `last` release are played in the first tier, and `older` ones in the second. */
 export type DumpAge = 'last' | 'older'
 

@@ -11,7 +11,7 @@ import { presenceFolder } from '../support/presence-client.ts'
 import { connectProgram } from '../support/program.ts'
 import { motion as item, RealMeeting, report, subItems } from '../support/real-meeting.ts'
 import { until } from '../support/until.ts'
-import { schemaOf050, schemaOf060, schemaOf070 } from './saved-votes.ts'
+import { schemaOf050, schemaOf060, schemaOf070, schemaOf080 } from './saved-votes.ts'
 import { enterForm } from './running-votes.ts'
 
 // What an association has settled before an upgrade: its voters, approved minutes and published results.
@@ -265,6 +265,37 @@ async function rewordedMeeting(club: Association, ids: Ids): Promise<number> {
   return meeting.id
 }
 
+/** A chosen majority, an amended amount, a counter-motion and a side question. This needs a release from 0.8.0 on. */
+async function contestedMeeting(club: Association, ids: Ids): Promise<number> {
+  const meeting = new RealMeeting(club, ids)
+  const agenda = [
+    item('Roof', 'The roofer is paid 1 200 euros.'),
+    item('Flag', 'The flag is green.'),
+    ...subItems(item('Other flag', 'The flag is white.', { relation: 'rival' })),
+  ]
+  await meeting.call(agenda, {}, { title: 'Clubhouse', zone: 'UTC' })
+  await meeting.open('Ada', 'Bo', 'Cy', 'Di', 'Ed', 'Fay')
+  const chosen = (majority: string) => ({ purpose: 'motion', majority, isMajorityChosen: true })
+  const text = 'The roofer is paid 1 400 euros.'
+  await meeting.take('Roof')
+  await meeting.on('Roof', 'amend', { original: meeting.item('Roof').text, text, title: 'More', mover: 'Cy' })
+  await meeting.hands('More', [4, 2, 0], { purpose: 'amendment' })
+  await meeting.on('Roof', 'item', { text })
+  await meeting.hands('Roof', [4, 2, 0], chosen('statutes'))
+  await meeting.give({
+    type: 'newpoll',
+    kind: 'motion',
+    purpose: 'side',
+    question: 'We take a break.',
+    minutes: 5,
+    declared: { result: 'carried' },
+  })
+  await meeting.hands('Flag', [2, 4, 0], chosen('ordinary'))
+  await meeting.hands('Other flag', [5, 1, 0], chosen('ordinary'))
+  await meeting.finish()
+  return meeting.id
+}
+
 async function editMinutes(
   club: Association,
   id: number,
@@ -310,6 +341,7 @@ export async function settle(club: Association, schema: number) {
     ...(schema >= schemaOf050 ? [await publish(club, await nestedMeeting(club, ids), ids.Ada, true)] : []),
     ...(schema >= schemaOf060 ? [await publish(club, await editedMeeting(club, ids), ids.Ada, true)] : []),
     ...(schema >= schemaOf070 ? [await publish(club, await rewordedMeeting(club, ids), ids.Ada, true)] : []),
+    ...(schema >= schemaOf080 ? [await publish(club, await contestedMeeting(club, ids), ids.Ada, true)] : []),
   ]
   const { token } = await connectProgram(club, 'Website')
   return { link: club.link, token, meetings }

@@ -32,7 +32,7 @@ export const layers = {
     ['webhooks'],
     ['mail'],
     ['invitations', 'copy-vote.ts'],
-    ['access-commands.ts', 'token-commands.ts', 'meetings.ts'],
+    ['access-commands.ts', 'token-commands.ts', 'meetings.ts', 'meeting-stamp.ts'],
     ['members', 'init.ts', 'long-votes.ts'],
     ['sign-in'],
     ['roll.ts'],

@@ -20,7 +20,6 @@ import {
 } from '../../../../meeting/voting/words.ts'
 import { withItems } from './joint.ts'
 import { titleOf, wordsOfWhole } from '../../../../meeting/parts/agenda/standing/wording.ts'
-import { foldText } from '../../../../hub/text.ts'
 import { answerIn, withAnswer } from '../../forms/terms/asked-majority.ts'
 import { offersNo } from '../../forms/terms/proposed-ballot.ts'
 
@@ -182,13 +181,13 @@ export function usualWords({ agenda }: State, item: Item | undefined): string | 
 
 /** Whether an item has a prepared question or answers, and its first vote has put others. A run-off has its own. */
 function differsFromPrepared({ draft }: Item, result: Result): boolean {
-  const { question = '', answers = [] } = (draft ?? {}) as Partial<Draft>
+  const { question, answers } = tidy({ ...blankTerms(), answers: [], ...(draft as Partial<Draft> | null) })
   const asked = result.correction ? t('words.corrected', { question }) : question
-  const hasOtherQuestion = question.trim() !== '' && foldText(asked) !== result.question
+  const hasOtherQuestion = question !== '' && asked !== result.question
   const hasOtherAnswers =
     result.kind === 'choice' &&
     answers.length > 0 &&
-    JSON.stringify(answers.map(foldText).filter(Boolean)) !== JSON.stringify(result.answers)
+    JSON.stringify(answers) !== JSON.stringify(result.answers)
   return !result.repeats && (hasOtherQuestion || hasOtherAnswers)
 }
 

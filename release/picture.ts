@@ -221,6 +221,7 @@ async function vote(): Promise<void> {
   await link('New…').click()
   await link('A members’ vote').click()
   await page.getByLabel('What is proposed?').fill('Mend the boathouse roof this summer, for 8,000 euros')
+  await page.getByRole('radio', { name: /^Ordinary/ }).check()
   await take('organiser-vote', page)
   await button(page, 'Preview the invitation').click()
   await button(page, 'Send by letter').click()

@@ -5,9 +5,10 @@ import { ask } from '../../../support/assembly.ts'
 import { openAssociation } from '../../../support/association.ts'
 import { launchChromium, noChromium, openPage, picture } from '../../../support/browser.ts'
 import { askAll, confirm } from '../../../support/desk-page.ts'
-import { button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
+import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { until } from '../../../support/until.ts'
-import { inHours, makeLongVote, motion } from '../../../support/long-vote.ts'
+import { election, inHours, makeLongVote, motion } from '../../../support/long-vote.ts'
+import { field as labelled, unfold, write as fillIn } from '../../../support/organise-vote.ts'
 import { scrollAndPress } from '../../../support/preparing.ts'
 
 suite('two people edit one text', { skip: noChromium }, async () => {
@@ -111,8 +112,13 @@ suite('two people edit one text', { skip: noChromium }, async () => {
     )
   })
 
-  /** Presses Save, and lets another's change in just before the page's request. The page then has to save again. */
-  async function saveBeside(page, isSaving, changeFirst) {
+  /** Saves, and lets another's change in just before the page's request. The page then has to save again. */
+  async function saveBeside(
+    page,
+    isSaving,
+    changeFirst,
+    save = () => press(page.locator('button[type=submit].main')),
+  ) {
     let isDue = true
     await page.route('**/*', async (route) => {
       if (isDue && isSaving(route.request())) {
@@ -121,10 +127,11 @@ suite('two people edit one text', { skip: noChromium }, async () => {
       }
       await route.continue()
     })
-    const save = page.locator('button[type=submit].main')
-    await press(save)
-    await page.getByText('Not saved: somebody else has just changed').waitFor()
-    await press(save)
+    await save()
+    const refusal = page.getByText('Not saved: somebody else has just changed')
+    await assertInSight(refusal)
+    await picture(page, `two-editors-refused-${page.viewportSize().width}`)
+    await save()
   }
 
   test('a vote’s form keeps a majority that another saves in the same moment', async (t) => {
@@ -144,6 +151,50 @@ suite('two people edit one text', { skip: noChromium }, async () => {
     )
     await page.waitForURL(({ hash }) => !hash.endsWith('/change'))
     assert.equal((await stored()).questions[0].draft.majority, 'statutes')
+  })
+
+  test('an earlier end, which a vote’s form stores last, keeps a chair that another sets meanwhile', async (t) => {
+    const vote = await makeLongVote(club, { chair: ada, phase: 'draft' })
+    const path = `/meetings/${vote.id}`
+    const page = await club.visit(t, browser, `vote/${vote.id}/change`, {
+      viewport: smallPhone,
+      mayComplain: /409/,
+    })
+    const earlier = inHours(100)
+    await unfold(page, 'voters')
+    await fillIn(labelled(page, 'Voting ends'), earlier)
+    await saveBeside(
+      page,
+      (request) => request.method() === 'PUT' && request.postDataJSON().until === earlier,
+      async () => club.ok('PUT', path, { ...(await club.ok('GET', path)), chairs: [bo] }),
+    )
+    await page.waitForURL(({ hash }) => !hash.endsWith('/change'))
+    const saved = await club.ok('GET', path)
+    assert.deepEqual([saved.until, saved.chairs.map(({ id }) => id)], [earlier, [bo]])
+  })
+
+  test('an organiser’s nomination keeps a text that another saves in the same moment', async (t) => {
+    const vote = await makeLongVote(club, {
+      chair: ada,
+      phase: 'waiting',
+      meeting: { when: inHours(72) },
+      questions: [{ ...election('Treasurer'), nominees: [] }],
+      plan: { nominationsUntil: `${inHours(5)}:00Z` },
+    })
+    const page = await club.visit(t, browser, `vote/${vote.id}`, { viewport: laptop, mayComplain: /409/ })
+    const stored = async () => (await vote.desk('desk')).plan
+    await saveBeside(
+      page,
+      (request) => request.url().endsWith('/vote.plan'),
+      async () => vote.desk('plan', { ...(await stored()), text: 'Their reasons' }),
+      async () => {
+        await fillIn(labelled(page, 'Nominate somebody'), 'Bo')
+        await scrollAndPress(button(page, /^Bo$/))
+      },
+    )
+    await page.getByText('awaiting reply').waitFor()
+    const { text, questions } = await stored()
+    assert.deepEqual([text, questions[0].nominees.map(({ member }) => member)], ['Their reasons', [bo]])
   })
 
   test('a vote’s form is not refused for its own change of the voters of a barred group', async (t) => {

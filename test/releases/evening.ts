@@ -174,6 +174,25 @@ export class Evening {
     return { ...seats(stopped.meeting), poll, ballots, stamps }
   }
 
+  /** One phone's page is hidden. Another loses its connection with a raised hand, and a vote waits for it. */
+  async sleepingPhones(): Promise<void> {
+    const { meeting, chair, members } = await this.#assembly()
+    await does(members[2], { type: 'sleep', asleep: true })
+    await does(members[3], { type: 'raise', kind: 'speak', note: 'On the accounts' })
+    await does(members[4], { type: 'raise', kind: 'speak', note: 'On the fees' })
+    await toldOf(members[4], 'floor', ({ yourPlace }) => yourPlace === 2)
+    await members[3].reset()
+    await chair.next('removeuser', ({ data }) => data.id === meeting.user(3))
+    await toldOf(members[4], 'floor', ({ withSleepers }) => withSleepers?.yourPlace === 2)
+    await does(chair, { type: 'asleep' })
+    const question = 'Accept the accounts?'
+    await does(chair, { type: 'newpoll', kind: 'motion', question, minutes: 5, awaitsSleepers: true })
+    await shown(chair, ({ expected }) => expected === 1)
+    await does(chair, { type: 'missing' })
+    await does(chair, { type: 'endpoll' })
+    await chair.next('pollend')
+  }
+
   async #meeting(size: number) {
     const meeting = await createMeetingFixture(this.#sql, this.#plenum, size, { allowrejoin: true })
     const chair = await meeting.join(0, v1)

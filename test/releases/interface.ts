@@ -29,6 +29,7 @@ export async function listInterface(db: Database): Promise<Set<string>> {
     ...(await listRoutes()),
     ...listRouteFields(),
     ...(await listServed(db)),
+    ...(await listSleeping(db)),
     ...(await listStatuses(db)),
   ])
 }
@@ -97,9 +98,7 @@ async function listServed({ url, sql }: Database): Promise<string[]> {
     const answers = { status: JSON.parse((await plenum.get('/__meetingstatus')).body) }
     const clients = [...evening.clients, ...(await playTopics(plenum)), ...(await playPresence(plenum))]
     return [
-      ...clients.flatMap(([wire, { frames }]) =>
-        frames.flatMap((frame) => fieldsOf(frame, `frame ${wire} ${frame.type ?? '-'} `)),
-      ),
+      ...frameFieldsOf(clients),
       ...Object.entries(evening.downloads).flatMap(([path, body]) => {
         const name = `download ${path.split('/').slice(4).join('/').replace(/\d+/, '*')} `
         if (path.endsWith('.json')) return fieldsOf(JSON.parse(body), name)
@@ -109,6 +108,18 @@ async function listServed({ url, sql }: Database): Promise<string[]> {
       ...fieldsOf(answers.status, 'answer /__meetingstatus '),
       ...metricsOf((await plenum.get('/metrics')).body),
     ]
+  } finally {
+    await plenum.kill()
+  }
+}
+
+/** The evening's own server has a long grace, during which a lost connection shows in no frame. */
+async function listSleeping({ url, sql }: Database): Promise<string[]> {
+  const plenum = await startPlenum({ database: url, flags: ['-rate', '0', '-grace', '0'] })
+  try {
+    const evening = new Evening(plenum, sql)
+    await evening.sleepingPhones()
+    return frameFieldsOf(evening.clients)
   } finally {
     await plenum.kill()
   }
@@ -143,6 +154,11 @@ async function playPresence(plenum: Plenum): Promise<Evening['clients']> {
     ['presence send', { frames: [sent.body] }],
   ]
 }
+
+const frameFieldsOf = (clients: Evening['clients']): string[] =>
+  clients.flatMap(([wire, { frames }]) =>
+    frames.flatMap((frame) => fieldsOf(frame, `frame ${wire} ${frame.type ?? '-'} `)),
+  )
 
 /** The paths to the values in `value`, with their types. Ids that serve as names become `*`. */
 function fieldsOf(value: unknown, path: string): string[] {

@@ -9,6 +9,13 @@ const withoutBareHeading = (name: string, before: string, after: string): Amendm
   reason: 'In new minutes, decisions under one item stand side by side, and no heading is a bare number.',
 })
 
+const mailAboutLeaver = (name: string, before: string, after: string): Amendment => ({
+  file: `test/meeting/store/sent/${name}.test.ts`,
+  before,
+  after,
+  reason: 'The mail about a member who has left is worded so that a bereaved family can read it.',
+})
+
 /** An empty line and an underlined heading, as the text of the minutes has them. */
 const heading = (text: string): string => `\n${text}\n${'.'.repeat(text.length)}\n`
 
@@ -65,5 +72,21 @@ export const amendments: readonly Amendment[] = [
     before: 'So nehmen Sie teil, auf einer Seite',
     after: 'Kurzanleitung zur Teilnahme',
     reason: 'The German name of the members’ guide was revised.',
+  },
+  mailAboutLeaver(
+    'sent',
+    String.raw`Di lost the vote \(listed as having left\)`,
+    'the end of Di’s membership, and of the right to vote',
+  ),
+  mailAboutLeaver('unseen-changes', '^ed@.*listed as having left', '^ed@.*the end of Ed’s membership'),
+  mailAboutLeaver('touched-votes', '/shortly before/', '/shortly before|records the end of/'),
+  mailAboutLeaver('touched-votes', '(?=.*right to vote was ended)', '(?=.*records the end of)'),
+  mailAboutLeaver('touched-votes', '(?=@.*right to vote was ended)', '(?=@.*records the end of)'),
+  {
+    file: 'test/meeting/store/sent/announced.test.ts',
+    before: 'assert.deepEqual([told, notes], [[], []])\n    assert.doesNotMatch(short + text',
+    after: `assert.deepEqual([told, notes], [[], name === 'side questions' ? ['A break?: Added in the meeting'] : []])
+    assert.doesNotMatch(short + text`,
+    reason: 'In new minutes, a side question names the item under which it was added.',
   },
 ]

@@ -33,9 +33,18 @@ const lookAt = `(control) => {
   const box = linesOf(shown)
   if (document.scrollingElement.scrollWidth > innerWidth) return 'the page is wider than the window'
   if (Math.min(box.width, box.height) < 16) return 'it is too small'
-  // The middle of each edge and the centre: corners may be round.
+  // A text that wraps does not fill its box. A point that misses the text moves to the nearest line.
+  const lines = [...shown.getClientRects()].filter(({ width }) => width > 4)
+  const ontoText = ([x, y]) => {
+    if (lines.length < 2) return [x, y]
+    const between = (least, value, most) => Math.min(Math.max(least + 2, value), most - 2)
+    const byNearness = ([x1, y1], [x2, y2]) => Math.abs(y1 - y) - Math.abs(y2 - y) || Math.abs(x1 - x) - Math.abs(x2 - x)
+    const onLines = lines.map(({ left, right, top, bottom }) => [between(left, x, right), between(top, y, bottom)])
+    return onLines.sort(byNearness)[0]
+  }
+  // The centre and the middle of each edge: corners may be round.
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
-  const points = [[x, y], [x, box.top + 2], [x, box.bottom - 2], [box.left + 2, y], [box.right - 2, y]]
+  const points = [[x, y], [x, box.top + 2], [x, box.bottom - 2], [box.left + 2, y], [box.right - 2, y]].map(ontoText)
   for (const point of points) {
     // The list alone leaves out an element of which only overflowing text is there.
     const stack = [document.elementFromPoint(...point), ...document.elementsFromPoint(...point)]
@@ -43,7 +52,7 @@ const lookAt = `(control) => {
     if (!top) return 'it reaches out of the window'
     if (!shown.contains(top)) return 'it is cut off, or lies under ' + top.cloneNode().outerHTML
   }
-  return { x, y }
+  return { x: points[0][0], y: points[0][1] }
 }`
 
 /** Runs in the page, and waits for its next frame. An observer also works where a test has replaced the page's timers. */

@@ -306,9 +306,11 @@ suite('restart', { concurrency: 4 }, () => {
     const record = await meeting.record()
     for (const page of pages) {
       assertShows(page.lines, record)
-      assert.deepEqual(page.closeCodes, [1006])
+      // A page tries again every two seconds, and each refused attempt closes with 1006 too.
+      assert.deepEqual(new Set(page.closeCodes), new Set([1006]))
+      assert.equal(page.frames.filter(({ type }) => type === 'messages').length, 1, 'it has entered again')
       assert.deepEqual([...new Set(page.errors)], [])
-      assert.equal(page.state, 'waiting')
+      assert.match(page.state, /^(waiting|connecting)$/)
     }
     const written = record.map(({ text }) => text).slice(before.length)
     const expected = /^\d says |^Member \d+ (voted|changed their vote to) (yes|no)$/

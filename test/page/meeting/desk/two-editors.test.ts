@@ -197,6 +197,48 @@ suite('two people edit one text', { skip: noChromium }, async () => {
     assert.deepEqual([text, questions[0].nominees.map(({ member }) => member)], ['Their reasons', [bo]])
   })
 
+  const named = (...names: string[]) => names.map((name) => ({ member: null, name }))
+  async function nominating(...names: string[]) {
+    const vote = await makeLongVote(club, {
+      chair: ada,
+      phase: 'waiting',
+      meeting: { when: inHours(72) },
+      questions: [{ ...election('Treasurer'), nominees: named(...names) }],
+      plan: { nominationsUntil: `${inHours(5)}:00Z` },
+    })
+    const setNominees = async (...others: string[]) => {
+      const { plan } = await vote.desk('desk')
+      await vote.desk('plan', { ...plan, questions: [{ ...plan.questions[0], nominees: named(...others) }] })
+    }
+    const nominees = async () =>
+      (await vote.desk('desk')).plan.questions[0].nominees.map(({ name }) => name).toSorted()
+    return { id: vote.id, setNominees, nominees }
+  }
+
+  test('an organiser’s nomination keeps nominees that the page does not show yet', async (t) => {
+    const vote = await nominating('Kept', 'Gone')
+    const page = await club.visit(t, browser, `vote/${vote.id}`, { viewport: laptop })
+    await fillIn(labelled(page, 'Nominate somebody'), 'Bo')
+    await page.waitForResponse(/vote\.desk/)
+    await vote.setNominees('Kept', 'Theirs')
+    await scrollAndPress(button(page, /^Bo$/))
+    await page.getByText('awaiting reply').waitFor()
+    assert.deepEqual(await vote.nominees(), ['Bo', 'Kept', 'Theirs'])
+  })
+
+  test('a vote’s form changes only the nominees that were changed in it, also from a draft', async (t) => {
+    const vote = await nominating('Kept', 'Gone', 'Removed')
+    const page = await club.visit(t, browser, `vote/${vote.id}/change`, { viewport: laptop })
+    await scrollAndPress(page.locator('.nominees li', { hasText: 'Removed' }).getByRole('button'))
+    await fillIn(labelled(page, 'Nominate somebody'), 'Bo')
+    await scrollAndPress(button(page, /^Bo$/))
+    await vote.setNominees('Kept', 'Removed', 'Theirs')
+    await page.reload()
+    await press(page.locator('button[type=submit].main'))
+    await page.waitForURL(({ hash }) => !hash.endsWith('/change'))
+    assert.deepEqual(await vote.nominees(), ['Bo', 'Kept', 'Theirs'])
+  })
+
   test('a vote’s form is not refused for its own change of the voters of a barred group', async (t) => {
     const { id: group } = await club.ok('POST', '/groups', { name: 'Racing', members: [ada, bo] })
     const { id: voters } = await club.ok('POST', '/groups', { name: 'Touring', members: [ada] })

@@ -15,6 +15,7 @@ import { words } from '../../ballot/participation.tsx'
 import { Fault, useAction, useLoaded } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import type { Nominations } from './edited.ts'
+import { mergeNominations } from './merge-nominations.ts'
 import { NominationEntry } from './nomination-entry.tsx'
 import { Nominees, rosterOf } from './nominees.tsx'
 import type { VoteProps } from './overview.tsx'
@@ -110,10 +111,13 @@ function Nominated({
     return rosterOf((people ?? []).filter(({ id }) => invited?.has(id) ?? true))
   }, [people, meeting.members])
   const { item, nominees = [] } = question
+  const shown = desk.plan.questions.find((one) => one.item === item)?.nominees ?? []
   const store = async (nominations: Nominations): Promise<void> => {
     const stored = await askDesk(meeting.id, 'desk')
     const { plan } = stored
-    const questions = plan.questions.map((one) => (one.item === item ? { ...one, ...nominations } : one))
+    const questions = plan.questions.map((one) =>
+      one.item === item ? { ...one, ...mergeNominations(shown, nominations, one.nominees ?? []) } : one,
+    )
     await askDesk(meeting.id, 'plan', { ...plan, questions, baseStamp: planStamp(stored) }).then(reload)
   }
   return (
@@ -128,10 +132,7 @@ function Nominated({
       <Nominees
         roster={roster}
         terms={desk.terms}
-        nominations={{
-          nominees: desk.plan.questions.find((one) => one.item === item)?.nominees ?? [],
-          struck: [],
-        }}
+        nominations={{ nominees: shown, struck: [] }}
         known={nominees}
         onChange={(changed) => action.run(() => store(changed))}
       />

@@ -5,11 +5,12 @@ import { changeNotice } from './change-notice.ts'
 import { askDesk } from './desk.ts'
 import { type Edited, editedOf, noticeOf, planOf } from './edited.ts'
 import { firstFault } from './faults.ts'
+import { mergeNominations } from './merge-nominations.ts'
 import type { DraftHandle } from '../../kit/drafts/use-draft.ts'
 
 const later = (one: string, other: string): string => (one > other ? one : other)
 
-/** Keys differ at each reading, and the server itself keeps the nominations that members have made. */
+/** Keys differ at each reading, and nominees are merged one by one. */
 function comparable(edited: Edited) {
   const { title, text, terms, keys, rules, chairs, questions } = edited
   const { zone, when, until, nominationsUntil, group, members } = edited
@@ -37,10 +38,14 @@ export async function withOthersChanges(edited: Edited): Promise<Merged | null> 
   const { times, voters, ...fields } = merged
   const stamps = { meeting: meetingStamp(meeting), plan: planStamp(desk) }
   const whole = { ...edited, ...fields, ...times, ...voters, stamps }
-  if (merged.questions === typed.questions) return { ...whole, questions: edited.questions }
-  const questions = stored.questions.map((question) => {
-    const own = edited.questions.find(({ item }) => item === question.item)?.nominations
-    return own && question.nominations ? { ...question, nominations: own } : question
+  const chosen = merged.questions === typed.questions ? edited : stored
+  const questions = chosen.questions.map((question) => {
+    const [before, own, now] = [seen, edited, stored].map(
+      (version) => version.questions.find(({ item }) => item === question.item)?.nominations,
+    )
+    return own && now
+      ? { ...question, nominations: mergeNominations(before?.nominees ?? [], own, now.nominees) }
+      : question
   })
   return { ...whole, questions }
 }

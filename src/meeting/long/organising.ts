@@ -130,8 +130,8 @@ export const hasOpenNomination = (sql: ISql, item: Expression = sql`null`): Expr
     and candidates @> jsonb_build_array(jsonb_build_object('user', k.member_id, 'stands', false)))`
 
 /**
- * SQL for whether somebody is on a ballot of this vote. Names that an officer has typed have no member, so names count too:
- * the present one, and the one that the voting list has kept from the opening.
+ * SQL for whether somebody is on a ballot of this vote, or nominated. Names that an officer has typed have no member, so
+ * names count too: the present one, and the one that the voting list has kept from the opening.
  */
 export const isOnBallot = (
   sql: ISql,
@@ -139,9 +139,12 @@ export const isOnBallot = (
   member: Expression,
   name: Expression,
 ): Expression => sql`exists (
-  select from plenum.item i, jsonb_array_elements_text(i.draft -> 'answers') answer
+  select from plenum.item i, lateral (
+    select null::bigint, jsonb_array_elements_text(i.draft -> 'answers')
+    union all select (one ->> 'user')::bigint, one ->> 'name' from jsonb_array_elements(i.candidates) one
+  ) listed (member_id, answer)
   where i.meeting_id = ${meeting} and i.draft ->> 'kind' = 'election'
-    and (i.candidates @> jsonb_build_array(jsonb_build_object('user', ${member}::bigint))
+    and (listed.member_id = ${member}::bigint
       or array[lower(answer), lower(split_part(answer, ' (', 1))] && array[lower(${name}::text),
         (select lower(r.name) from plenum.roll r where r.meeting_id = ${meeting} and r.member_id = ${member}::bigint)]))`
 

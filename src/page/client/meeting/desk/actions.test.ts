@@ -339,6 +339,26 @@ test('a stopped vote is not repeated with a prepared question or answers that we
   assert.deepEqual(changes.map(offersRepeat), [true, false, false])
 })
 
+test('a stopped or annulled election is not repeated once its candidates have changed, but its run-off is', () => {
+  const election = { method: 'limited', seats: 1 }
+  const ballot = { kind: 'election', election, answers: ['Bo', 'Ada'], roles: null }
+  const offersRepeat = (result, names) => {
+    const now = item(1, { state: 'now', kind: 'election', candidates: standing(...names) })
+    return desk(stateOf([now], { result })).links.some(({ says }) => says === 'do.repeat')
+  }
+  const offersFor = (result) =>
+    [['Ada', 'Bo'], ['Ada', 'Bo', 'Cy'], ['Ada'], ['Ada', 'Bob']].map((names) => offersRepeat(result, names))
+  const reopening = { election: { ...election, reopen: true }, answers: ['Bo', 'Ada', 'Reopen nominations'] }
+  for (const result of [
+    resultOf(null, ballot),
+    resultOf(null, { ...ballot, ...reopening }),
+    resultOf(null, { bloc: ['Ada', 'Bo'] }),
+    resultOf({}, { bloc: ['Ada', 'Bo'], annulled: { reason: 'A name was missing' } }),
+  ])
+    assert.deepEqual(offersFor(result), [true, false, false, false])
+  assert.deepEqual(offersFor(resultOf(null, { ...ballot, repeats: 6 })), [true, true, true, true])
+})
+
 test('a repeat with a correction follows an edit of its motion too', () => {
   const put = { text: 'Pay 300\nAdd VAT', correction: 'Add VAT', purpose: 'motion' }
   const withText = (text) => stateOf([motion({ state: 'now', text })], { result: resultOf(null, put) })

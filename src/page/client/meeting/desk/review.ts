@@ -191,11 +191,21 @@ function differsFromPrepared({ draft }: Item, result: Result): boolean {
   return !result.repeats && (hasOtherQuestion || hasOtherAnswers)
 }
 
-/** Whether a vote that does not stand has put other words than its item has now, as after an officer's edit. */
+/** Whether an item has candidates, and its first ballot had others. A run-off has its own. */
+function differsFromCandidates(item: Item, { bloc, election, answers, repeats }: Result): boolean {
+  if (repeats || item.candidates.length === 0) return false
+  const put = bloc ?? (election?.reopen ? answers.slice(0, -1) : answers)
+  const names = namesIn(item)
+  return put.length !== names.length || names.some((name) => !put.includes(name))
+}
+
+/** Whether a vote that does not stand has put other words or names than its item has now, as after an officer's edit. */
 export function hasOutdatedWords(state: State, result: Result): boolean {
   const [put] = result.subjects ?? []
-  const item = itemWith(state.agenda, put?.id)
-  if (!put || !item || result.election || result.items || (result.outcome && !result.annulled)) return false
+  const item = itemWith(state.agenda, put?.id ?? result.item)
+  if (!item || result.items || (result.outcome && !result.annulled)) return false
+  if (result.election || result.bloc) return differsFromCandidates(item, result)
+  if (!put) return false
   const hasOtherText =
     result.kind === 'motion' && (textBeforeCorrection(result) ?? '') !== (usualWords(state, item) ?? '')
   return put.title !== titleOf(item) || hasOtherText || differsFromPrepared(item, result)

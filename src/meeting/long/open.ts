@@ -32,7 +32,7 @@ import { censusIn, hasTellingShares, settled } from './put.ts'
 import { takeStep } from './steps.ts'
 import { resolveGroups } from './eligibility.ts'
 import { phaseHas } from '../voting/phase-kinds.ts'
-import { watchEditedRivals } from './standing-officers.ts'
+import { watchEditedRivals, watchLateCandidates } from './standing-officers.ts'
 import { threaded } from '../../db/threads/threaded.ts'
 
 const readRoll = async (tx: TransactionSql, meeting: number, as: 'forecast' | 'fixed'): Promise<Roll> =>
@@ -147,6 +147,7 @@ export const openVote = threaded('openVote', async (tx: TransactionSql, due: Vot
   await openRunOff(tx, meeting)
   await recordStandingTellers(tx, meeting)
   await watchEditedRivals(tx, vote)
+  await watchLateCandidates(tx, meeting)
   await fixChair(tx, vote)
   const census = censusIn(roll, usesShares(vote.rules))
   await writeChange(tx, meeting, {

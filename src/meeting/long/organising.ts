@@ -151,7 +151,7 @@ export const isOnBallot = (
 export const isCandidate = async (
   sql: ISql,
   meeting: number,
-  { id, name }: { id: number; name: string },
+  { id, name }: { id: number | null; name: string },
 ): Promise<boolean> =>
   (await sql`select where ${isOnBallot(sql, meeting, sql`${id}`, sql`${name}`)}`).count > 0
 

@@ -32,12 +32,17 @@ async function hasNeutralOrganiser(sql: ISql, meeting: number): Promise<boolean>
 export const standsUnchecked = async (sql: ISql, meeting: number, officer: Officer): Promise<boolean> =>
   (await isStanding(sql, meeting, officer)) && !(await hasNeutralOrganiser(sql, meeting))
 
-export function touchesContest(incident: Incident, officer: Officer): boolean {
+export function touchesContest(incident: Incident, officer: Pick<Officer, 'name'>): boolean {
   if (incident.type === 'withdrew' || incident.type === 'leftOff') return incident.name !== officer.name
   if (incident.type === 'nominationEntered') return incident.reason !== undefined
   return ['added', 'struck', 'putBack', 'standsAgain', 'paperTakenBack', 'slipsChanged'].includes(
     incident.type,
   )
+}
+
+async function recordCandidateAct(tx: ISql, meeting: number, by: string): Promise<void> {
+  const hasOther = await hasNeutralOrganiser(tx, meeting)
+  await recordIncident(tx, meeting, { type: 'candidateActed', by, hasOther })
 }
 
 /** Does an officer's `work`, and holds the count if they stand and it has touched a rival or a voter. Each such act has a reason. */
@@ -51,11 +56,7 @@ export async function watchStandingOfficer<Result>(
   const known = (await readIncidents(tx, meeting)).length
   const result = await work()
   if ((await readIncidents(tx, meeting)).slice(known).some((one) => touchesContest(one, officer)))
-    await recordIncident(tx, meeting, {
-      type: 'candidateActed',
-      by: officer.name,
-      hasOther: await hasNeutralOrganiser(tx, meeting),
-    })
+    await recordCandidateAct(tx, meeting, officer.name)
   return result
 }
 
@@ -98,11 +99,23 @@ export async function watchEditedRivals(tx: ISql, { meeting, questions }: Vote):
     const isOwn = (member: number | null): boolean =>
       people.some((one) => one.id === member && one.name === name)
     if (edits.some(({ actor, member }) => answersFor(organiser, actor) && !isOwn(member)))
-      await recordIncident(tx, meeting, {
-        type: 'candidateActed',
-        by: name,
-        hasOther: await hasNeutralOrganiser(tx, meeting),
-      })
+      await recordCandidateAct(tx, meeting, name)
+  }
+}
+
+/** Holds the count, too, if an officer on the final ballot has touched a rival before being nominated. Incidents have officers' names only. */
+export async function watchLateCandidates(tx: ISql, meeting: number): Promise<void> {
+  const incidents = await readIncidents(tx, meeting)
+  const unchecked = new Set(
+    incidents.flatMap((one) =>
+      'by' in one && one.by && touchesContest(one, { name: one.by }) ? one.by : [],
+    ),
+  )
+  for (const one of incidents) if (one.type === 'candidateActed') unchecked.delete(one.by)
+  for (const name of unchecked) {
+    const isNamed = await isCandidate(tx, meeting, { id: null, name })
+    if (isNamed || (await isStanding(tx, meeting, { type: 'actingOrganiser', name })))
+      await recordCandidateAct(tx, meeting, name)
   }
 }
 

@@ -342,8 +342,8 @@ test('a stopped vote is not repeated with a prepared question or answers that we
 test('a stopped or annulled election is not repeated once its candidates have changed, but its run-off is', () => {
   const election = { method: 'limited', seats: 1 }
   const ballot = { kind: 'election', election, answers: ['Bo', 'Ada'], roles: null }
-  const offersRepeat = (result, names) => {
-    const now = item(1, { state: 'now', kind: 'election', candidates: standing(...names) })
+  const offersRepeat = (result, names, voted = false) => {
+    const now = item(1, { state: 'now', kind: 'election', voted, candidates: standing(...names) })
     return desk(stateOf([now], { result })).links.some(({ says }) => says === 'do.repeat')
   }
   const offersFor = (result) =>
@@ -357,6 +357,7 @@ test('a stopped or annulled election is not repeated once its candidates have ch
   ])
     assert.deepEqual(offersFor(result), [true, false, false, false])
   assert.deepEqual(offersFor(resultOf(null, { ...ballot, repeats: 6 })), [true, true, true, true])
+  assert.equal(offersRepeat(resultOf(null, ballot), ['Ada'], true), true, 'a ballot for an empty seat')
 })
 
 test('a repeat with a correction follows an edit of its motion too', () => {

@@ -191,9 +191,9 @@ function differsFromPrepared({ draft }: Item, result: Result): boolean {
   return !result.repeats && (hasOtherQuestion || hasOtherAnswers)
 }
 
-/** Whether an item has candidates, and its first ballot had others. A run-off has its own. */
+/** Whether an item has candidates, and its first ballot had others. A later ballot cannot be put anew, so its repeat stays. */
 function differsFromCandidates(item: Item, { bloc, election, answers, repeats }: Result): boolean {
-  if (repeats || item.candidates.length === 0) return false
+  if (repeats || item.voted || item.candidates.length === 0) return false
   const put = bloc ?? (election?.reopen ? answers.slice(0, -1) : answers)
   const names = namesIn(item)
   return put.length !== names.length || names.some((name) => !put.includes(name))

@@ -224,6 +224,7 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await page.getByText('You had marked').waitFor({ state: 'detached' })
 
     await give(desk, { type: 'annul', item, reason: 'Too soon' })
+    await page.getByLabel('Approve with this correction').waitFor()
     await scrollAndPress(button(page, 'Leave it so'))
     await press(button(page, 'Full desk'))
     await press(button(page, /^(Put to the vote|Vote again)$/))

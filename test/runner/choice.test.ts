@@ -84,6 +84,17 @@ test('the shards have each run once', () => {
   for (const text of ['0/3', '4/3', '2']) assert.throws(() => readArguments(['--shard', text]), /1\/3/)
 })
 
+test('a shard has every runtime of its files', () => {
+  const jobs = listJobs(readArguments(['--all']))
+  const files = [1, 2, 3].flatMap((number) => [
+    ...new Set(shardOf(jobs, { number, count: 3 }).flatMap((job) => job.files)),
+  ])
+  assert.deepEqual(
+    files.filter((file, index) => files.indexOf(file) !== index),
+    [],
+  )
+})
+
 test('--failed repeats a file on its runtime, until it passes', (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'plenum-failed-'))
   t.after(() => rmSync(folder, { recursive: true }))

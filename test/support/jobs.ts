@@ -129,6 +129,11 @@ export const runNamesOf = ({ files, runtime }: Job): string[] => files.map((file
 
 export type Shard = Readonly<{ number: number; count: number }>
 
-/** Deals the jobs out in turn. If they are sorted by their durations, all shards take about as long. */
-export const shardOf = (jobs: readonly Job[], { number, count }: Shard): Job[] =>
-  jobs.filter((_, index) => index % count === number - 1)
+/**
+ * Deals the jobs out in turn. If they are sorted by their durations, all shards take about as long.
+ * A file's runtimes stay together, because a strict run fails a skipped test unless it saw the test run on another runtime.
+ */
+export function shardOf(jobs: readonly Job[], { number, count }: Shard): Job[] {
+  const names = [...new Set(jobs.map(({ name }) => name))]
+  return jobs.filter(({ name }) => names.indexOf(name) % count === number - 1)
+}

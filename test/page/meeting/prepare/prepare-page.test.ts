@@ -205,6 +205,7 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     await chair.getByText('Counts now').waitFor()
     await press(button(chair, 'Close'))
     await more(chair, 'Check-in at the door')
+    await chair.locator('.hall-rows li').first().waitFor()
     await scrollAndPress(button(chair, 'Add a guest'))
     await chair.keyboard.type('Ida Penn\n')
     await button(chair, 'Ida Penn (guest)').waitFor()

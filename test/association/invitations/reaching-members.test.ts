@@ -80,10 +80,13 @@ test('a limit for the day is kept and foretold, the chair is warned, and invitat
   await setUp()
   const vote = await make({ meeting: { until: inHours(96) } })
   assert.equal((await listOf(vote)).minutesToSend.toInvite, 3 * 24 * 60)
-  await send(vote)
-  await smtp.has(1)
+  // Otherwise the first invitation races the check that finds the invitations late.
+  await hold()
   await vote.cast(ada, 0)
+  await send(vote)
   await until('the warning', async () => (await vote.desk()).incidents.length > 0, 20_000)
+  await endPause()
+  await smtp.has(1)
   for (let days = 1; days <= 5; days++) {
     assert.equal(smtp.received.length, days)
     await sql`update plenum.mail_sent set sent_at = sent_at - interval '24 hours'`
@@ -91,12 +94,11 @@ test('a limit for the day is kept and foretold, the chair is warned, and invitat
   }
   const mails = await arrived()
   assert.deepEqual(subjects(mails), [
-    ...invitations('Ada'),
     'Notice about the vote (Ada)',
-    ...invitations('Bo', 'Cy', 'Dan'),
+    ...invitations('Ada', 'Bo', 'Cy', 'Dan'),
     'Your vote is stored (Ada)',
   ])
-  assert.match(mails[1].text, /voters were still without one.*extend the time/s)
+  assert.match(mails[0].text, /voters were still without one.*extend the time/s)
 })
 
 test("a full mailbox holds up nobody else, but the same words for three addresses are the account's limit", async () => {

@@ -70,7 +70,7 @@ export const layers = {
   ],
   'meeting/documents/': [
     ['announcement.ts', 'ballot-paper.ts', 'decision-list.ts', 'edit', 'erasure.ts', 'word'],
-    ['result-figures.ts', 'short'],
+    ['ranked-result.ts', 'result-figures.ts', 'short'],
     ['decision'],
     ['guide', 'minutes'],
     ['warnings'],

@@ -256,6 +256,7 @@ CREATE TABLE plenum.decision (
   words tsvector NOT NULL,
   figures jsonb,
   worded jsonb,
+  ranked jsonb,
   PRIMARY KEY (meeting_id, place),
   FOREIGN KEY (meeting_id, version) REFERENCES plenum.minutes(meeting_id, version) ON DELETE CASCADE
 );
@@ -1565,6 +1566,7 @@ CREATE TABLE plenum.published_result (
   meeting_id bigint NOT NULL,
   code text NOT NULL,
   has_words boolean NOT NULL DEFAULT false,
+  has_counts boolean NOT NULL DEFAULT false,
   PRIMARY KEY (meeting_id)
 );
 

@@ -1,12 +1,21 @@
 // Results that anybody may read. They come from the list of decisions, which has no held result and follows changes of seats.
 import type { ISql } from 'postgres'
-import { answerText, bodyOf, decisionName, minutesTexts, readLaterRounds, wordedFor } from '../meeting/api.ts'
+import {
+  answerText,
+  bodyOf,
+  decisionName,
+  minutesTexts,
+  rankedFor,
+  readLaterRounds,
+  wordedFor,
+} from '../meeting/api.ts'
 import { bodyText, decisionTextsIn, verdictWord } from '../secretariat/decisions.ts'
 import {
   bareDecision,
   type Figures,
   type PublicQuestion,
   type PublicResult,
+  type RankedWording,
   type WordedDecision,
 } from '../secretariat/result-data.ts'
 import type { Language } from '../texts/languages.ts'
@@ -23,12 +32,13 @@ type Listed = Record<'association' | 'title' | 'day' | 'subject' | 'name' | 'ver
 /**
  * `code` is the check code of the minutes that were published. If a meeting is finished again, its new minutes have another.
  * `hasWords` is false for a preview from before 0.5.0, which had neither the words put nor warnings.
+ * `hasCounts` is set if the preview had the stages or pairs of ranked counts.
  */
-type Publication = { code: string; hasWords: boolean }
+type Publication = { code: string; hasWords: boolean; hasCounts: boolean }
 
 async function readPublication(sql: ISql, meeting: number): Promise<Publication | undefined> {
   const [row] = await sql<Publication[]>`
-    select code, has_words "hasWords" from plenum.published_result where meeting_id = ${meeting}`
+    select code, has_words "hasWords", has_counts "hasCounts" from plenum.published_result where meeting_id = ${meeting}`
   return row
 }
 
@@ -126,4 +136,21 @@ export async function readPublished(
   if (published.hasWords) return result
   const questions = result.questions.map((one) => ({ ...one, decision: { ...one.decision, words: '' } }))
   return { ...result, questions }
+}
+
+/** The explained count of each question of a result. It is null where there is none, or the result was published without. */
+export async function readCounts(
+  sql: ISql,
+  meeting: number,
+  { code }: PublicResult,
+  language: Language,
+): Promise<(RankedWording | null)[]> {
+  const published = await readPublication(sql, meeting)
+  const isShown = published?.code !== code || published.hasCounts
+  const rows = await sql<{ verdict: string; ranked: RankedWording | null }[]>`
+    select verdict, ${rankedFor(sql, language)} ranked from plenum.decision d
+    where meeting_id = ${meeting} and figures ->> 'code' = ${code} order by place`
+  return rows.map(({ verdict, ranked }) =>
+    isShown && ranked?.count && ['elected', 'nobody'].includes(verdict) ? ranked : null,
+  )
 }

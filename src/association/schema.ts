@@ -372,6 +372,9 @@ export const associationSchema: DoorSchema = {
     done_at timestamptz not null default now()
   )`,
     145: minutesFirstSent,
+    160: `
+  -- Whether the preview of a published result had the stages or pairs of its ranked counts.
+  alter table plenum.published_result add has_counts boolean not null default false`,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

@@ -142,6 +142,8 @@ export type { SharedNotes } from './documents/decision/decision.ts'
 export { decisionLines, withShortWords } from './documents/decision/lines.ts'
 export {
   listDecisions,
+  listRankedCounts,
+  rankedFor,
   unlistDecisions,
   decisionName,
   sharedNotesFor,

@@ -365,6 +365,8 @@ const migrations: Migrations = {
   // When the database last refused to store a vote. It is null once that outage is recorded.
   157: 'alter table plenum.long_clock add refused_at timestamptz',
   158: 'alter table plenum.poll add is_majority_chosen boolean',
+  // A ranked count in words, by language.
+  159: 'alter table plenum.decision add ranked jsonb',
 }
 
 const site: ForeignTables = {

@@ -69,8 +69,57 @@ export type PublicResult = Pick<Figures, 'code' | 'turnout'> &
 export const chartOf = ({ verdict, bars, decision }: PublicQuestion): ResultBar[] =>
   ['elected', 'nobody', 'chosen'].includes(verdict) || decision.figures === '' ? bars : []
 
-export const longestOf = (bars: readonly ResultBar[]): number =>
-  Math.max(1, ...bars.map(({ count }) => Number(count)))
+/**
+ * The count of a bar at full length. It is null where bars would suggest another winner: first preferences decide nothing,
+ * and the most votes lose to more votes against, a second threshold or a withdrawal.
+ */
+export function longestOf({ unit, bars }: PublicQuestion): number | null {
+  const countsOf = (hasWon: boolean): number[] =>
+    bars.flatMap((bar) => (bar.hasWon === hasWon && bar.count !== null ? Number(bar.count) : []))
+  const isMisleading = unit === 'firsts' || Math.max(...countsOf(false)) > Math.min(...countsOf(true))
+  return isMisleading ? null : Math.max(1, ...bars.map(({ count }) => Number(count)))
+}
+
+/** A candidate of a ranked count. `place` is in the order of election, and `change` tells of a withdrawal or a succession. */
+export type CountRow = Readonly<{
+  name: string
+  place: number | null
+  hasWon: boolean
+  change: string
+  note: string
+  bar: Readonly<{ figure: string; total: number; firsts: number }> | null
+}>
+
+/** `lines` say what happened at its stages. */
+export type CountTable = Readonly<{ lines: string[]; head: string[]; rows: string[][] }>
+
+/** Why the winners of a ranked election have won, in one language. `workings` are its stages or pairs. */
+export type ExplainedCount = Readonly<{
+  summary: string
+  rows: CountRow[]
+  quota: number | null
+  legend: string
+  workings: Readonly<{ title: string; note: string; tables: CountTable[] }> | null
+}>
+
+/** `lastStage` is the minutes' remark on transfers. Mails put the `order` of election in its place, and the public page the `count`. */
+export type RankedWording = Readonly<{ lastStage: string; order: string; count: ExplainedCount | null }>
+
+/** A decision beside its explained count, which says the last stage better. */
+export const besideCount = (decision: WordedDecision, { lastStage }: RankedWording): WordedDecision => ({
+  ...decision,
+  figures: '',
+  remarks: decision.remarks.filter((remark) => remark !== lastStage),
+})
+
+export const rowTitle = ({ place, name, hasWon }: CountRow): string =>
+  `${place === null ? '' : `${place}. `}${name}${hasWon ? ' ✓' : ''}`
+
+/** Gives votes as a percentage of the chart's width. */
+export function widthIn({ rows, quota }: ExplainedCount): (votes: number) => string {
+  const longest = Math.max(1, quota ?? 0, ...rows.map(({ bar }) => bar?.total ?? 0))
+  return (votes) => `${((100 * votes) / longest).toFixed(1)}%`
+}
 
 /** How many members have the newest minutes. No mail gets to the `unreached`: they have no address, or it was refused. */
 export type MinutesMailing = Readonly<Record<'unsent' | 'waiting' | 'sent' | 'unreached', number>>

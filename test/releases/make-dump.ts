@@ -7,6 +7,7 @@ import { runPlenum, startPlenum } from '../support/server.ts'
 import { carryClauses, finishSubItems } from './clauses.ts'
 import { addChecksum, dumpPath, listDumps, writeDump } from './dump-files.ts'
 import { doorFlags, Evening, signingFlags } from './evening.ts'
+import { settleRanked } from './ranked.ts'
 import { startVotes, voteFlags } from './running-votes.ts'
 import { leftBy, upgrade } from './saved-votes.ts'
 import { importList, settle } from './settled.ts'
@@ -17,6 +18,7 @@ import { openReceiver, readExtracts, readStatements, readVoters } from './statem
 // schema-N after an evening on a site's tables, votes-N and stages-N for associations whose votes are running, and
 // settled-N for one with approved minutes. settled-M-via-N is that of the release before, once this one has run on it.
 // extracts-N has the extracts of settled-N in each language.
+// ranked-N has a published election by the single transferable vote.
 // clauses-N has an open meeting between a motion's clauses and the vote on its whole.
 
 async function schemaOf({ sql }: Database): Promise<number> {
@@ -124,6 +126,15 @@ async function saveSettled(): Promise<number> {
   return schema
 }
 
+async function saveRanked(): Promise<void> {
+  const signing = await signingFlags()
+  const club = await openAssociation({ after }, [...voteFlags, ...signing, ...receiver.flags])
+  const path = await newPath(club.db, 'ranked')
+  if (!path) return
+  const left = await settleRanked(club)
+  await saveStatements(club, path, { signingKey: await readFile(signing[1], 'utf8'), ...left })
+}
+
 async function saveExtracts(schema: number): Promise<void> {
   const [name, path] = [`settled-${schema}`, `extracts-${schema}.json`]
   if (listDumps().includes(path)) return
@@ -155,6 +166,7 @@ try {
   await saveClauses()
   await saveFallenClauses()
   const schema = await saveSettled()
+  await saveRanked()
   await saveExtracts(schema)
   await savePassedThrough(schema)
 } finally {

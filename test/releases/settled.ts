@@ -309,7 +309,12 @@ async function editMinutes(
   assert.equal(status, 303, text)
 }
 
-async function publish(club: Association, id: number, chair: number, isApproved: boolean): Promise<Settled> {
+export async function publish(
+  club: Association,
+  id: number,
+  chair: number,
+  isApproved: boolean,
+): Promise<Settled> {
   await until('it is listed', async () => (await decisionsOf(club)).some(({ meeting }) => meeting === id))
   const key = (await club.keys(id)).get(chair)!
   if (isApproved) {

@@ -6,6 +6,7 @@ import {
   decisionLines,
   decisionName,
   figureTexts,
+  rankedFor,
   retitled,
   type SharedNotes,
   sharedNotesFor,
@@ -13,7 +14,7 @@ import {
   wordedFor,
 } from '../../meeting/api.ts'
 import { bodyText, decisionTextsIn } from '../../secretariat/decisions.ts'
-import type { WordedDecision } from '../../secretariat/result-data.ts'
+import type { RankedWording, WordedDecision } from '../../secretariat/result-data.ts'
 import type { Language } from '../../texts/languages.ts'
 import type { Holder } from '../invitations/list.ts'
 import type { Notice } from '../invitations/notice.ts'
@@ -24,6 +25,7 @@ type Told = Readonly<{
   subject: string
   wordsInName: string | null
   decision: WordedDecision
+  ranked: Omit<RankedWording, 'count'> | null
   group: string | null
   isOfAll: boolean
   shared: SharedNotes | null
@@ -49,10 +51,13 @@ function decisionParagraphs(rows: readonly Told[], language: Language): Body {
   const agreed = rows.map(({ decision }) => decision).filter(({ figures }) => figures === t('agreed'))
   // The one sentence would be false of an outcome that lacks figures for another reason.
   const isSaidOnce = agreed.length > 2 && rows.every(({ decision }) => decision.figures !== '')
-  const paragraphs = rows.map(({ subject, decision, wordsInName }, place) => {
+  const paragraphs = rows.map(({ subject, decision, ranked, wordsInName }, place) => {
     const isQuotedAbove = (remark: string): boolean =>
       divisions.includes(remark) && rows[place - 1]?.decision.remarks.includes(remark) === true
-    const remarks = decision.remarks
+    const told = ranked?.order
+      ? [ranked.order, ...decision.remarks.filter((remark) => remark !== ranked.lastStage)]
+      : decision.remarks
+    const remarks = told
       .filter((remark) => !sentences.includes(remark))
       .map((remark) => (isQuotedAbove(remark) ? decisionTextsIn(language)('furtherPart') : remark))
     const figures = isSaidOnce && agreed.includes(decision) ? '' : decision.figures
@@ -82,7 +87,7 @@ export async function readMailedDecisions(
   const reader = isGuest ? 'public' : 'member'
   const rows = await sql<Told[]>`
     select ${decisionName(sql)} subject, ${typedLine(sql)} "wordsInName", ${wordedFor(sql, reader, language)} decision, "group", "isOfAll", is_corrected "isCorrected",
-      ${sharedNotesFor(sql, reader, language)} shared
+      ${sharedNotesFor(sql, reader, language)} shared, ${rankedFor(sql, language)} - 'count' ranked
     from plenum.decision d,
       (select ${bodyOf(sql, sql`m.id`)} "group", ${isForAll(sql)} "isOfAll" from membership_meeting m where m.id = ${id}) voters
     where d.meeting_id = ${id} and d.worded is not null order by place`

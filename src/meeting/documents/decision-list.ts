@@ -1,7 +1,7 @@
 // Derives the rows of the association's list of decisions from stored minutes.
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { lexemesOf } from '../../secretariat/decision-search.ts'
-import type { Figures, WordedDecision } from '../../secretariat/result-data.ts'
+import type { Figures, RankedWording, WordedDecision } from '../../secretariat/result-data.ts'
 import { type Language, languageOf, languages } from '../../texts/languages.ts'
 import type { Minutes, MinutesFacts } from '../minutes/facts.ts'
 import { atPlace, heldOf } from '../minutes/restated/held.ts'
@@ -15,8 +15,10 @@ import {
   sharedNotesOf,
 } from './decision/decision.ts'
 import { repetitionRemarks } from './decision/remarks.ts'
+import { decisionWording } from './decision/texts.ts'
 import { settleRewording } from './minutes/rewording.ts'
 import { minutesTexts } from './minutes/wording.ts'
+import { rankedWordingOf } from './ranked-result.ts'
 import { figuresOf } from './result-figures.ts'
 import { threaded } from '../../db/threads/threaded.ts'
 
@@ -37,6 +39,7 @@ type Listed = {
     shared?: Record<'member' | 'public', Translated<SharedNotes>>
   }
   figures: Figures | null
+  ranked?: Translated<RankedWording | null>
   hasCorrection?: boolean
   /** What else a search finds it by. */
   sought: readonly string[]
@@ -71,6 +74,11 @@ function soughtBy({ vote }: Decision): string[] {
   return [...names, item === null ? '' : (vote.item?.text ?? '')]
 }
 
+function rankedOf(facts: MinutesFacts, { vote }: Decision): Pick<Listed, 'ranked'> {
+  if (!vote?.poll.decision?.outcome?.election?.ranked) return {}
+  return { ranked: inEachLanguage((one) => rankedWordingOf(vote, decisionWording(facts, one, 'public'))) }
+}
+
 /** A decision has one name for all readers, in the association's `ownLanguage`. */
 function decisionRowsOf(facts: MinutesFacts, ownLanguage: Language): Listed[] {
   const forMembers = inEachLanguage((language) => decisionsOf(facts, language, 'member'))
@@ -102,6 +110,7 @@ function decisionRowsOf(facts: MinutesFacts, ownLanguage: Language): Listed[] {
         public: inEachLanguage((language) => wordingOf(pick(forPublic, language))),
       },
       figures: figuresOf(facts, decision.vote),
+      ...rankedOf(facts, decision),
       hasCorrection: decision.hasCorrection,
       sought: soughtBy(decision),
     }
@@ -148,6 +157,10 @@ function decidedAt(facts: MinutesFacts): string {
 /** SQL for the wording of decision `d`; null where its row has none. */
 export const wordedFor = (sql: ISql, reader: 'member' | 'public', language: Language): PendingQuery<Row[]> =>
   sql`coalesce(d.worded -> ${reader}::text -> ${language}::text, d.worded -> ${reader}::text -> 'en')`
+
+/** SQL for the wording of the ranked count of decision `d`; null if it has none, or was listed before 0.9.0. */
+export const rankedFor = (sql: ISql, language: Language): PendingQuery<Row[]> =>
+  sql`coalesce(d.ranked -> ${language}::text, d.ranked -> 'en')`
 
 /** SQL for the notes that decision `d` shares with the others of its meeting, if it is the first. */
 export const sharedNotesFor = (
@@ -197,11 +210,20 @@ export const listDecisions = threaded('listDecisions', async (tx: ISql, meeting:
   const day = at.slice(0, 10)
   await tx`delete from plenum.decision where meeting_id = ${meeting}`
   await tx`
-    insert into plenum.decision (meeting_id, version, place, decided_at, day, subject, wording, verdict, score, result, is_corrected, words, figures, worded)
+    insert into plenum.decision (meeting_id, version, place, decided_at, day, subject, wording, verdict, score, result, is_corrected, words, figures, worded, ranked)
     select ${meeting}, (select max(version) from plenum.minutes where meeting_id = ${meeting}), place,
       ${at}::text::timestamptz, ${day}::text::date, subject, wording, verdict, coalesce(score, ''), result,
       ${minutes.notes.some(({ kind, poll }) => kind === 'correction' && poll === undefined)} or "hasCorrection" is true,
-      array_to_tsvector(words), figures, worded
+      array_to_tsvector(words), figures, worded, ranked
     from json_to_recordset(${JSON.stringify(rows)}::text::json)
-      as r (place int, subject text, wording text, verdict text, score text, result jsonb, words text[], figures jsonb, worded jsonb, "hasCorrection" boolean)`
+      as r (place int, subject text, wording text, verdict text, score text, result jsonb, words text[], figures jsonb, worded jsonb, ranked jsonb, "hasCorrection" boolean)`
 })
+
+/** Lists a meeting again if its ranked counts were listed before 0.9.0. That gives it today's words, so it must not be public. */
+export async function listRankedCounts(tx: ISql, meeting: number): Promise<void> {
+  const { count } = await tx`
+    update plenum.minutes set is_listed = false where (meeting_id, version) in (
+      select meeting_id, version from plenum.decision
+      where meeting_id = ${meeting} and figures ->> 'unit' in ('firsts', 'points') and ranked is null)`
+  if (count > 0) await listDecisions(tx, meeting)
+}

@@ -4,41 +4,53 @@ import { saying } from '../../../edge/html/html.ts'
 import { type Markup, markup } from '../../../edge/html/markup.ts'
 import { decisionTextsIn } from '../../../secretariat/decisions.ts'
 import {
+  besideCount,
   chartOf,
   longestOf,
   type PublicQuestion,
   type PublicResult,
+  type RankedWording,
 } from '../../../secretariat/result-data.ts'
 import { dayText, type InvitationTexts } from '../../invitations/notice.ts'
-import { readPublished } from '../../published.ts'
+import { readCounts, readPublished } from '../../published.ts'
 import { readSettings } from '../../settings.ts'
 import { type ApiDeps, idOf } from '../api.ts'
+import { countMarkup } from './count-markup.ts'
 import { outcomeMarkup, warningsMarkup, wordsMarkup } from './decision-markup.ts'
 import { headerOf, type Page, showPage } from './join-pages.ts'
 import { textsFor } from './join-steps.ts'
 import { pageRoutes } from './route.ts'
 
-function questionOf(question: PublicQuestion, t: InvitationTexts): Markup {
-  const { name, verdict, decision, runOff } = question
-  const bars = chartOf(question)
-  const rows = bars.map(({ name, count, hasWon }) => {
-    const figure =
-      count &&
-      markup`<span>${t.number(count)}</span><progress aria-hidden="true" value="${count}" max="${longestOf(bars)}"></progress>`
+function barsMarkup(question: PublicQuestion, t: InvitationTexts): Markup | null {
+  const { unit } = question
+  const longest = longestOf(question)
+  const rows = chartOf(question).map(({ name, count, hasWon }) => {
+    const bar = longest && markup`<progress aria-hidden="true" value="${count}" max="${longest}"></progress>`
+    const figure = count && markup`<span>${t.number(count)}</span>${bar}`
     return markup`<li data-won="${String(hasWon)}"><bdi>${name}${hasWon ? ' ✓' : ''}</bdi>${figure}</li>`
   })
+  const label =
+    unit === 'firsts' ? markup`<p>${decisionTextsIn(t.language)('public.unit', { unit })}</p>` : null
+  return rows.length > 0 ? markup`${label}<ul>${rows}</ul>` : null
+}
+
+function questionOf(question: PublicQuestion, ranked: RankedWording | null, t: InvitationTexts): Markup {
+  const { name, verdict, runOff } = question
+  const decision = ranked ? besideCount(question.decision, ranked) : question.decision
+  const chart = ranked?.count ? countMarkup(ranked.count, question.decision.figures) : barsMarkup(question, t)
   return markup`<section class="published"><h2 dir="auto">${name}</h2>${outcomeMarkup(verdict, decision)}
-${wordsMarkup(decision.words, t.language)}${rows.length > 0 ? markup`<ul>${rows}</ul>` : null}
+${wordsMarkup(decision.words, t.language)}${chart}
 <p class="hint">${decision.remarks.join(' ')} ${runOff && markup`<a href="${runOff}">${decisionTextsIn(t.language)('public.runOff')}</a>`}</p>${warningsMarkup(decision)}</section>\n`
 }
 
 function resultPage(
   { association, title, body: voters, day, summary, questions, code }: PublicResult,
+  counts: readonly (RankedWording | null)[],
   t: InvitationTexts,
 ): Page {
   const d = decisionTextsIn(t.language)
   const body = markup`<p class="hint">${dayText(new Date(day), { zone: 'UTC' }, t)} · ${summary}<br>${d('voters', { body: voters })}</p>
-${questions.map((one) => questionOf(one, t))}<p class="hint">${d('public.code', { code })}</p>`
+${questions.map((one, place) => questionOf(one, counts[place] ?? null, t))}<p class="hint">${d('public.code', { code })}</p>`
   return { title, header: headerOf(association, title), body, help: 'member/verify' }
 }
 
@@ -59,7 +71,10 @@ async function find(
 
 async function servePage(c: Context, deps: ApiDeps): Promise<Response> {
   const { t, result } = await find(c, deps)
-  if (result) return showPage(c, t, 200, { ...resultPage(result, t), help: null })
+  if (result) {
+    const counts = await readCounts(deps.sql, idOf(c, 'meeting'), result, t.language)
+    return showPage(c, t, 200, { ...resultPage(result, counts, t), help: null })
+  }
   const d = decisionTextsIn(t.language)
   return showPage(c, t, 404, {
     title: d('public.none'),

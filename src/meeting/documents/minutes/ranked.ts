@@ -25,17 +25,26 @@ const tablesOf = (corner: string, rows: readonly string[], all: readonly Column[
 /** The numbers are exact decimals, which a number format would round. */
 const exact = (number: string, t: MinutesTexts): string => number.replace('.', t.number(0.5).charAt(1))
 
+export function stageLines(
+  names: readonly string[],
+  people: readonly string[],
+  stages: readonly Stage[],
+  t: MinutesTexts,
+): string[] {
+  return stages.map(({ step, candidate, elected }, n) => {
+    const done = t('stageLine', { number: n + 1, step, name: names[candidate ?? -1] ?? '' })
+    const reached = t.list(elected.flatMap((one) => people[one] ?? []))
+    return reached === '' ? done : `${done} ${t('elected', { names: reached })}`
+  })
+}
+
 function stageBlocks(
   names: readonly string[],
   people: readonly string[],
   stages: readonly Stage[],
   t: MinutesTexts,
 ): Block[] {
-  const texts = stages.map(({ step, candidate, elected }, n) => {
-    const done = t('stageLine', { number: n + 1, step, name: names[candidate ?? -1] ?? '' })
-    const reached = t.list(elected.flatMap((one) => people[one] ?? []))
-    return reached === '' ? done : `${done} ${t('elected', { names: reached })}`
-  })
+  const texts = stageLines(names, people, stages, t)
   const all = stages.map(({ votes, exhausted, quota }, n) => ({
     head: t('stage', { number: n + 1 }),
     cells: [...votes, exhausted, quota].map((number) => exact(number, t)),

@@ -1,31 +1,42 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
-import { chartOf, longestOf, type PublicQuestion } from '../../../secretariat/result-data.ts'
+import {
+  besideCount,
+  chartOf,
+  longestOf,
+  type PublicQuestion,
+  type RankedWording,
+} from '../../../secretariat/result-data.ts'
 import { call, inNewTab, useAction, useLoaded } from './api.ts'
 import { Fault, Form } from './controls.tsx'
 import { Outcome, Remarks, Words } from './decision-parts.tsx'
+import { RankedCount } from './ranked-count.tsx'
 import { t } from './texts.ts'
 import { dayOf } from './when.ts'
 
-function Question(question: PublicQuestion): JSX.Element {
-  const bars = chartOf(question)
+function Question({ ranked, ...question }: PublicQuestion & { ranked: RankedWording | null }): JSX.Element {
+  const bars = ranked ? [] : chartOf(question)
+  const longest = longestOf(question)
+  const decision = ranked ? besideCount(question.decision, ranked) : question.decision
   return (
     <section class="published">
       <h3 dir="auto">{question.name}</h3>
-      <Outcome {...question} />
+      <Outcome verdict={question.verdict} decision={decision} />
       <Words {...question} />
+      {ranked?.count && <RankedCount count={ranked.count} figures={question.decision.figures} />}
+      {bars.length > 0 && question.unit === 'firsts' && <p>{t('publish.firsts')}</p>}
       {bars.length > 0 && (
         <ul>
           {bars.map(({ name, count, hasWon }) => (
             <li key={name} data-won={String(hasWon)}>
               <bdi>{hasWon ? `${name} ✓` : name}</bdi>
               {count && <span>{t.number(count)}</span>}
-              {count && <progress aria-hidden="true" value={count} max={longestOf(bars)} />}
+              {count && longest && <progress aria-hidden="true" value={count} max={longest} />}
             </li>
           ))}
         </ul>
       )}
-      <Remarks {...question} />
+      <Remarks decision={decision} />
     </section>
   )
 }
@@ -41,10 +52,12 @@ export function Publishing({ meeting }: { meeting: number }): JSX.Element {
     return () => clearTimeout(timer)
   }, [data])
   if (!data) return <Fault>{fault}</Fault>
-  const { result, isPublished, url } = data
+  const { result, counts, isPublished, url } = data
   if (!result) return <p role="status">{t('publish.none')}</p>
   const change = (): Promise<unknown> =>
-    isPublished ? call('DELETE', path) : call('PUT', path, { code: result.code })
+    isPublished
+      ? call('DELETE', path)
+      : call('PUT', path, { code: result.code, hasCounts: counts.some(Boolean) })
   return (
     <Form
       action={action}
@@ -75,7 +88,7 @@ export function Publishing({ meeting }: { meeting: number }): JSX.Element {
           {dayOf(result.day)} · {result.body} · {result.summary}
         </p>
         {result.questions.map((one, place) => (
-          <Question key={place} {...one} />
+          <Question key={place} {...one} ranked={counts[place] ?? null} />
         ))}
       </div>
     </Form>

@@ -6,6 +6,7 @@ import { assertInSight, button, laptop, press, smallPhone } from '../../../suppo
 import { election, makeLongVote, motion } from '../../../support/long-vote.ts'
 import { openMailingClub } from '../../../support/mailing-club.ts'
 import { link, openTab, see } from '../../../support/organise-vote.ts'
+import { scrollAndPress } from '../../../support/preparing.ts'
 
 suite('pages that need no key', { skip: noChromium }, async () => {
   const { club, members, mails } = await openMailingClub()
@@ -33,6 +34,31 @@ suite('pages that need no key', { skip: noChromium }, async () => {
     await press(button(page, 'Withdraw it'))
     await button(page, 'Publish').waitFor()
     assert.equal((await club.request('GET', `/result/${id}`, {})).status, 404)
+  })
+
+  test('a ranked count is previewed with its stages, and 30 names fit a phone without a script', async (t) => {
+    const names = Array.from({ length: 30 }, (_, n) => `Maximiliane Oberhuber-Lindqvist ${n + 1}`)
+    const ballot = (...order: number[]): number[] => names.map((_, n) => order.indexOf(n) + 1)
+    const { id } = await decide(club, { chair: ada, questions: [election('Council', names, 'meek', 2)] }, [
+      [ada, ballot(4, 9)],
+      [bo, ballot(4, 9)],
+      [cy, ballot(4, 2)],
+    ])
+    const page = await club.visit(t, browser, `vote/${id}`, { viewport: laptop })
+    await press(link(page, 'Public result'))
+    await assertInSight(page.getByText(`2. ${names[9]} ✓`))
+    await see(page, 'publish-ranked')
+    const previewed = await page.locator('.published').textContent()
+    await scrollAndPress(button(page, 'Publish'))
+    await button(page, 'Withdraw it').waitFor()
+    const visitor = await openPage(t, browser, club.plenum, `/result/${id}`, { viewport: smallPhone })
+    const published = await visitor.locator('.published').textContent()
+    assert.equal(published.replace(/\s/g, ''), previewed.replace(/\s/g, ''))
+    await scrollAndPress(visitor.getByText('The stages of the count'))
+    await visitor.getByRole('columnheader', { name: 'Stage 1', exact: true }).waitFor()
+    assert.equal(await visitor.evaluate('document.documentElement.scrollWidth'), smallPhone.width)
+    assert.equal(await visitor.locator('script').count(), 0)
+    await see(visitor, 'published-ranked')
   })
 
   test('Home prints the letters that are missing, and its entry leads to the help', async (t) => {

@@ -63,6 +63,7 @@ export function Publishing({ meeting }: { meeting: number }): JSX.Element {
       action={action}
       submit={t(isPublished ? 'publish.withdraw' : 'publish.yes')}
       isPlain={isPublished}
+      isPinned={!isPublished}
       onSubmit={() =>
         change()
           .finally(() => void reload())

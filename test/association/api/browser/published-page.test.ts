@@ -49,7 +49,7 @@ suite('pages that need no key', { skip: noChromium }, async () => {
     await assertInSight(page.getByText(`2. ${names[9]} ✓`))
     await see(page, 'publish-ranked')
     const previewed = await page.locator('.published').textContent()
-    await scrollAndPress(button(page, 'Publish'))
+    await press(button(page, 'Publish'))
     await button(page, 'Withdraw it').waitFor()
     const visitor = await openPage(t, browser, club.plenum, `/result/${id}`, { viewport: smallPhone })
     const published = await visitor.locator('.published').textContent()

@@ -123,7 +123,7 @@ suite('the booth', { skip }, async () => {
     await press(booth.getByRole('checkbox', { name: 'Ada' }))
     await assertFits(booth, 'ranked', booth.getByRole('checkbox', { name: 'Cy' }), button(booth, /^Review/))
     await press(button(booth, /^Review/))
-    await assertFits(booth, 'review', booth.getByText('Not ranked: Cy'))
+    await assertFits(booth, 'review', booth.getByText('Not ranked: Cy'), button(booth, 'Move Ada up'))
     await press(button(booth, /^Cast/))
     await assertFits(booth, 'in-the-box', booth.getByText(/in the box$/), button(booth, 'Done'))
     await leave()

@@ -14,6 +14,7 @@ import {
 } from '../../support/in-sight.ts'
 import { election, inHours, makeLongVote, motion } from '../../support/long-vote.ts'
 import { stageAssembly } from '../../support/member-page.ts'
+import { scrollAndPress } from '../../support/preparing.ts'
 import { currentRuntime } from '../../support/server.ts'
 import { assertAtTop } from '../../support/vote-page.ts'
 
@@ -75,6 +76,35 @@ suite('what does not fit on the screen', { skip }, async () => {
       page.getByText('hidden for your privacy'),
     )
     assert.equal(await page.locator('.alarm').count(), 0)
+  })
+
+  test('the review moves a name by finger and by keys, also with text at 200 %', async (t) => {
+    const vote = await makeLongVote(club, { chair: ada, questions: [election('Board', names, 'meek', 2)] })
+    const page = await open(t, `${await vote.pathOf(bo)}/vote`)
+    for (const name of ['Ann', 'Bob', 'Cai', 'Dee'])
+      await scrollAndPress(page.getByRole('checkbox', { name }))
+    await press(button(page, /^Review/))
+    await press(button(page, 'Move Ann down'))
+    await assertAccessible(page, 'the review of a ranking')
+    await picture(page, 'long-ballot-moved')
+    await (
+      await page.context().newCDPSession(page)
+    ).send('Page.setFontSizes', { fontSizes: { standard: 32 } })
+    const up = page.getByRole('button', { name: 'Move Dee up' })
+    await up.focus()
+    for (let presses = 0; presses < 4; presses++) {
+      await page.keyboard.press('Enter')
+      await page
+        .getByRole('status')
+        .getByText(`${Math.max(1, 3 - presses)}. Dee`)
+        .waitFor()
+      await assertInSight(up)
+    }
+    await picture(page, 'long-ballot-moved-large')
+    assert.equal(await page.evaluate('document.documentElement.scrollWidth'), smallPhone.width)
+    await scrollAndPress(button(page, 'Send my vote'))
+    await page.getByText('Your vote is stored').waitFor()
+    assert.deepEqual((await vote.as(bo, 'json')).json.answers[0].choice.slice(0, 5), [3, 2, 4, 1, 0])
   })
 
   test('a result names a missed quorum, and an office for which nobody stood', async (t) => {

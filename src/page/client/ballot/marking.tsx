@@ -1,14 +1,16 @@
 import type { JSX } from 'preact'
-import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { markedIn, maxMarks } from '../../../meeting/voting/marks.ts'
 import { isRanked } from '../../../meeting/voting/ranks.ts'
 import type { Choice, Election, Marks } from '../live/assembly/protocol.ts'
-import { useTools } from '../live/hooks.ts'
+import { loadPart } from '../kit/part.ts'
+import * as hooks from '../live/hooks.ts'
 import type { Poll } from '../live/protocol.ts'
 import { dropDraft, useMarks } from './draft.ts'
 import { choiceText, LeftOut, noMarks, Paper } from './paper.tsx'
+import type * as order from './ranked-order.tsx'
 import { Link, MainButton } from './step.tsx'
-import { howTo, needsSentence, toCorrect } from './terms.ts'
+import { answersOf, howTo, needsSentence, toCorrect } from './terms.ts'
 import { t } from './texts.ts'
 import { Footer } from './footer.tsx'
 
@@ -36,21 +38,26 @@ type MarkingProps = {
 export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProps): JSX.Element {
   const { election, answers } = poll
   const isAlike = new Set(voters.map(({ stored }) => String(stored))).size === 1
-  const { vault } = useTools()
+  const { vault } = hooks.useTools()
   const [{ forAll, apart, turn }, mark] = useMarks(poll.id, {
     forAll: isAlike ? (voters[0]?.stored ?? null) : null,
     apart: {},
     turn: isAlike ? null : 0,
   })
   const [isReview, review] = useState(false)
+  const [ranked, setRanked] = useState<typeof order | null>(null)
+  useEffect(() => {
+    if (isRanked(election?.method))
+      void loadPart<typeof order>('ranked', hooks, () => undefined).then(setRanked)
+  }, [])
   const isApart = turn !== null && voters.length > 1
   const at = Math.min(turn ?? 0, voters.length - 1)
   const voter = isApart ? voters[at] : undefined
   const choiceOf = (one: Voter): Choice | null =>
     isApart ? (one.for in apart ? (apart[one.for] ?? null) : one.stored) : forAll
   const choice = voter ? choiceOf(voter) : forAll
-  const choose = (next: Choice | null): void =>
-    mark(voter ? { apart: { ...apart, [voter.for]: next } } : { forAll: next })
+  const choose = (next: Choice | null, whose = voter): void =>
+    mark(isApart && whose ? { apart: { ...apart, [whose.for]: next } } : { forAll: next })
   const marked = voters.flatMap((one) => {
     const its = choiceOf(one)
     return its === null ? [] : [{ ...one, choice: its }]
@@ -73,7 +80,15 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
               <li key={one.for} class="step-text" dir="auto">
                 <span class="hint">{isApart ? whoseOf(one) : allOf(voters)}</span>
 
-                <b translate={!election}>{choiceText(poll, one.choice)}</b>
+                {ranked && Array.isArray(one.choice) && markedIn(one.choice) > 1 ? (
+                  <ranked.RankedOrder
+                    answers={answersOf(poll)}
+                    marks={one.choice}
+                    onMark={(marks) => choose(marks, one)}
+                  />
+                ) : (
+                  <b translate={!election}>{choiceText(poll, one.choice)}</b>
+                )}
                 <LeftOut terms={poll} choice={one.choice} />
               </li>
             ))}

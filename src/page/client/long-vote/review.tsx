@@ -1,9 +1,12 @@
 import type { JSX } from 'preact'
+import type { Choice } from '../../../meeting/assembly/data.ts'
 import type { VoteData } from '../../../meeting/long/data.ts'
 import { markedIn } from '../../../meeting/voting/marks.ts'
 import { isRanked } from '../../../meeting/voting/ranks.ts'
 import { choiceText, LeftOut } from '../ballot/paper.tsx'
+import { RankedOrder } from '../ballot/ranked-order.tsx'
 import { MainButton, Title } from '../ballot/step.tsx'
+import { answersOf } from '../ballot/terms.ts'
 import { t as voteText } from '../ballot/texts.ts'
 import { keySentence, ReviewCaveats, Terms } from './about.tsx'
 import type { Row } from './answers.ts'
@@ -14,13 +17,14 @@ import { Footer } from '../ballot/footer.tsx'
 type ReviewProps = {
   data: VoteData
   rows: readonly Row[]
+  onMark: (row: Row, choice: Choice) => void
   onBack: () => void
   /** Null in a preview. */
   onSend: (() => void) | null
 }
 
 /** What is about to be sent, and what is left out. */
-export function Review({ data, rows, onBack, onSend }: ReviewProps): JSX.Element {
+export function Review({ data, rows, onMark, onBack, onSend }: ReviewProps): JSX.Element {
   const left = rows.filter(({ lock, unsent, stored }) => lock === null && unsent === null && !stored).length
   return (
     <>
@@ -32,7 +36,7 @@ export function Review({ data, rows, onBack, onSend }: ReviewProps): JSX.Element
       {left > 0 && <p class="notice">{t('review.left', { n: left })}</p>}
       {rows.map((row) => (
         <Question key={row.question.item} data={data} question={row.question}>
-          <Answer row={row} />
+          <Answer row={row} onMark={onMark} />
         </Question>
       ))}
       <ReviewCaveats data={data} />
@@ -46,11 +50,18 @@ export function Review({ data, rows, onBack, onSend }: ReviewProps): JSX.Element
   )
 }
 
-function Answer({ row }: { row: Row }): JSX.Element {
+function Answer({ row, onMark }: Pick<ReviewProps, 'onMark'> & { row: Row }): JSX.Element {
   const { question, unsent, stored, lock } = row
   if (lock !== null || (unsent === null && stored)) return <Stored row={row} />
   if (unsent === null)
     return <p class="warning">{t(question.mode === 'secret' ? 'review.leftBlank' : 'review.unanswered')}</p>
+  if (isRanked(question.election?.method) && Array.isArray(unsent) && markedIn(unsent) > 1)
+    return (
+      <div class="step-text answer">
+        <RankedOrder answers={answersOf(question)} marks={unsent} onMark={(marks) => onMark(row, marks)} />
+        <LeftOut terms={question} choice={unsent} />
+      </div>
+    )
   const isBlank = Array.isArray(unsent) && markedIn(unsent) === 0
   return (
     <p class="step-text answer">

@@ -60,9 +60,11 @@ export function Voting(given: VoteProps): JSX.Element {
   useBack(step === 'review', () => go('form'))
   useWarningOnLeave(isBusy || (isSecret && !isPreview(data) && unsent.length > 0))
 
-  const mark = ({ question, on }: Row, choice: Choice | null): void => {
-    go('form')
+  const keepMarks = ({ question, on }: Row, choice: Choice | null): void =>
     keep({ ...draft, [question.item]: { choice, on } })
+  const mark = (row: Row, choice: Choice | null): void => {
+    go('form')
+    keepMarks(row, choice)
   }
   const discard = (): void => {
     keep(noDraft)
@@ -169,6 +171,7 @@ export function Voting(given: VoteProps): JSX.Element {
         <Review
           data={data}
           rows={rows}
+          onMark={keepMarks}
           onBack={() => go('form')}
           onSend={isPreview(data) ? null : () => void send()}
         />

@@ -38,8 +38,10 @@ suite('ranked elections on a member’s page', { skip }, async () => {
     await chairs({ ...electing, election: { method: 'scottish', seats: 1 } })
 
     // Ada and Ben have two first choices each, and Cy's paper goes no further.
-    await rankBoth(page, [ben, ada, cy, ben], [ben])
-    await assertFits(page, 'ranked-review', said(page, `1. ${ada}, 2. ${cy}`), said(page, `1. ${ben}`))
+    await rankBoth(page, [ben, cy, ada, ben], [ben])
+    await press(button(page, `Move ${cy} down`))
+    const order = [`1. ${ada}`, `2. ${cy}`, `1. ${ben}`].map((line) => page.locator('b', { hasText: line }))
+    await assertFits(page, 'ranked-review', ...order)
     await press(button(page, 'Cast 2 votes'))
     const user = new KeyboardUser(keys)
     await user.use('checkbox', cy)

@@ -5,7 +5,7 @@ import type { Election, Rules } from '../../live/assembly/protocol.ts'
 import type { Draft } from '../../live/protocol.ts'
 import { List, Tick } from '../choice-fields.tsx'
 import { Text } from './fields.tsx'
-import { measureOf, methodKey, withMethod, withSeats } from './terms.ts'
+import { measureOf, methodKey, withMethod, withRunOff, withSeats } from './terms.ts'
 import { t } from './texts.ts'
 import { allRoles, type Role, rolesIn } from '../../../../meeting/parts/office/data.ts'
 import { officeOf } from './office.ts'
@@ -49,9 +49,7 @@ export function ElectionFields({
             label={t('form.method')}
             value={method}
             options={methods
-              .filter(
-                (one) => (one !== 'single' || seats === 1) && (!isRanked(one) || isRanked(election.method)),
-              )
+              .filter((one) => one !== 'single' || seats === 1)
               .map((one) => [one, t(methodKey(one, seats, isShared), { n: seats })])}
             onChange={(chosen) => onChange(withMethod(terms, chosen, seats, rules), true)}
           />
@@ -62,7 +60,7 @@ export function ElectionFields({
             label={t('form.seats')}
             value={String(seats)}
             options={Array.from({ length: maxNames }, (_, n) => [String(n + 1), t.number(n + 1)])}
-            onChange={(chosen) => onChange(withSeats(terms, Number(chosen), rules))}
+            onChange={(chosen) => onChange(withRunOff(withSeats(terms, Number(chosen), rules), rules))}
           />
         )}
       </div>

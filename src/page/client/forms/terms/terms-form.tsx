@@ -20,6 +20,7 @@ import {
   withKind,
   withMethod,
   withMode,
+  withRunOff,
 } from './terms.ts'
 import './terms-form.css'
 import { t } from './texts.ts'
@@ -117,7 +118,7 @@ export function TermsForm(props: FormProps): JSX.Element | null {
           terms={shown}
           inherited={written?.majority}
           isAskedLater={kind === 'motion' && item?.kind !== 'amendment'}
-          onChange={({ majority = null }) => onChange({ ...terms, majority })}
+          onChange={({ majority = null }) => onChange(withRunOff({ ...terms, majority }, rules))}
         />
       )}
       <div class="terms-pair">
@@ -309,15 +310,6 @@ function RareTerms(props: FormProps): JSX.Element {
   return (
     <details open={isSet || undefined}>
       <summary>{t('form.rare')}</summary>
-      {election && !props.together && (
-        <Tick
-          value={isRanked(election.method)}
-          onChange={(isOn) =>
-            onChange(withMethod(terms, isOn ? 'scottish' : 'limited', election.seats), true)
-          }
-          label={t('form.ranked')}
-        />
-      )}
       {election && (
         <RareElectionFields
           id={id}

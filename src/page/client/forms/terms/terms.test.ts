@@ -16,6 +16,7 @@ import {
   withKind,
   withMethod,
   withMode,
+  withRunOff,
   withSeats,
 } from './terms.ts'
 
@@ -102,6 +103,19 @@ testRows('several seats need several marks', (terms, seats) => withSeats(terms, 
   [by('approval'), 2, { method: 'approval', seats: 2 }],
   [{ kind: 'motion' }, 2, undefined],
 ])
+
+testRows(
+  'one seat that needs over half gets a run-off',
+  (terms) => withRunOff(terms, inHeads).election.method,
+  [
+    [{ ...by('limited'), majority: moreThanHalf }, 'single'],
+    [{ ...by('limited'), majority: 'ordinary' }, 'single'],
+    [{ ...by('limited'), majority: null }, 'limited'],
+    [{ ...by('limited'), majority: { ...moreThanHalf, need: [2, 3] } }, 'limited'],
+    [{ ...by('limited', { seats: 2 }), majority: moreThanHalf }, 'limited'],
+    [{ ...by('approval'), majority: moreThanHalf }, 'approval'],
+  ],
+)
 
 const options = { reopen: true, dropsLast: true, openTie: true }
 

@@ -143,6 +143,16 @@ export function withSeats(terms: Draft, seats: number, rules: Rules | undefined)
     : { ...terms, election: { ...election, seats } }
 }
 
+/** With one seat, "One name" asks voters the same as a vote for each seat. Only it has a run-off if nobody gets over half. */
+export function withRunOff(terms: Draft, { majorities }: Rules): Draft {
+  const { election, majority } = terms
+  const chosen = typeof majority === 'string' ? majorities[majority] : majority
+  const isOverHalf = chosen && !chosen.atLeast && chosen.need[0] * 2 === chosen.need[1]
+  return isOverHalf && election?.method === 'limited' && election.seats === 1
+    ? withMethod(terms, 'single', 1)
+    : terms
+}
+
 /** What an election counts where no majority says so; undefined if one does, or the meeting has no shares. */
 export function measureOf({ election, majority }: Draft, rules: Rules | undefined): Election['by'] {
   if (

@@ -2,7 +2,7 @@
 
 import type { Rules } from '../../../../meeting/assembly/data.ts'
 import { isAlike } from '../../forms/rules/rules.ts'
-import { withSeats } from '../../forms/terms/terms.ts'
+import { withRunOff, withSeats } from '../../forms/terms/terms.ts'
 import type { Draft } from '../../live/protocol.ts'
 import { type EditedQuestion, newQuestion } from './edited.ts'
 
@@ -39,7 +39,8 @@ export function withOfficeSeats(
   rules: Rules,
 ): EditedQuestion[] {
   const terms = withSeats(office.terms, seats, rules)
-  return withSharedTerms(offices.with(offices.indexOf(office), { ...office, terms }), terms)
+  const all = withSharedTerms(offices.with(offices.indexOf(office), { ...office, terms }), terms)
+  return withSharedTerms(all, withRunOff(largestOffice(all).terms, rules))
 }
 
 export function newOffice({ terms, nominations }: EditedQuestion): EditedQuestion {

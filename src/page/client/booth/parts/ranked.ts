@@ -1,0 +1,2 @@
+/** A ranking under review, which few ballots have. */
+export { RankedOrder } from '../../ballot/ranked-order.tsx'

@@ -146,7 +146,7 @@ export const boundaries = [
       'page/client/**',
       'texts/{en/*.json,languages.ts,texts.ts,zone-name.ts}',
       'association/{data.ts,*/data.ts,list/*}',
-      'association/members/{match,words}.ts',
+      'association/members/{match,seat-data,succession,words}.ts',
       'belenios/{fault,is-archive,make-ballot,teller,teller-code,trustees,verify}.ts',
       'belenios/signed/{statements,teller,weights}.ts',
       'counting/{decimal,error-cells,majority,shares}.ts',

@@ -6,6 +6,7 @@ import { storeSettings } from '../src/association/settings.ts'
 import { hashOf } from '../src/edge/tokens/secret.ts'
 import { agenda } from './agenda.ts'
 import { prepareAssembly } from './assembly.ts'
+import { seatBoard } from './board.ts'
 import { people, type Person } from './people.ts'
 
 export type Seat = Readonly<{ person: Person; memberId: number; name: string; key: string }>
@@ -62,7 +63,9 @@ async function ensureMembers(tx: ISql): Promise<Made> {
       number: `S${place + 1}`,
       email: `${id}@example.org`,
     }))
-    await foundSample(tx, await addMembers(tx, listed))
+    const members = await addMembers(tx, listed)
+    await foundSample(tx, members)
+    await seatBoard(tx, members)
   }
   const [made] = await tx<[Made]>`select members, meeting, organiser from demo.made`
   return made

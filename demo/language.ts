@@ -27,6 +27,10 @@ export const translateSample = (sql: Sql, meeting: number, language: Language): 
     await storeSettings(tx, { ...settings, name: say(settings.name), language })
     await tx`update membership_meeting set name = ${say(pending.name)} where id = ${meeting}`
     await tx`update plenum.details set place = ${say(pending.place)} where meeting_id = ${meeting}`
+    for (const { office } of await tx<
+      { office: string }[]
+    >`select office from plenum.seat where office is not null`)
+      await tx`update plenum.seat set office = ${say(office)} where office = ${office}`
     const items = await tx<{ id: number; title: string; text: string; question: string | null }[]>`
       select id, title, text, draft ->> 'question' question from plenum.item where meeting_id = ${meeting}`
     for (const { id, title, text, question } of items)

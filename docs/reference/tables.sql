@@ -1587,6 +1587,28 @@ CREATE TABLE plenum.reminded (
   PRIMARY KEY (meeting_id)
 );
 
+CREATE TABLE plenum.seat (
+  group_id integer NOT NULL,
+  member_id integer NOT NULL,
+  office text,
+  held_since date,
+  due_year integer,
+  elected_in integer,
+  PRIMARY KEY (member_id, group_id),
+  FOREIGN KEY (group_id) REFERENCES plenum.member_group(id) ON DELETE CASCADE
+);
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.seat REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{group_id,member_id}', '{elected_in}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.seat REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{group_id,member_id}', '{elected_in}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.seat REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{group_id,member_id}', '{elected_in}');
+
+CREATE TABLE plenum.seating (
+  meeting_id bigint NOT NULL,
+  group_id integer NOT NULL,
+  winners jsonb NOT NULL,
+  PRIMARY KEY (meeting_id, group_id),
+  FOREIGN KEY (group_id) REFERENCES plenum.member_group(id) ON DELETE CASCADE
+);
+
 CREATE TABLE plenum.shared_minutes (
   meeting_id bigint NOT NULL,
   PRIMARY KEY (meeting_id)

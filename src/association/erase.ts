@@ -32,6 +32,7 @@ import { addressGuestsNews, keepWaitingNews } from './mail/erased-news.ts'
 export const personalTables = [
   'plenum.member',
   'plenum.group_member',
+  'plenum.seat',
   'plenum.invitation',
   'plenum.delivery',
   'plenum.invited_guest',

@@ -23,6 +23,7 @@ import {
   importTables,
   leftOutTable,
   namesakeTable,
+  seatTables,
 } from './members/schema.ts'
 import { printable } from '../edge/text/printable.ts'
 import { bindingTables, providerHealthColumns, signInTables } from './sign-in/schema.ts'
@@ -375,6 +376,7 @@ export const associationSchema: DoorSchema = {
     160: `
   -- Whether the preview of a published result had the stages or pairs of its ranked counts.
   alter table plenum.published_result add has_counts boolean not null default false`,
+    161: seatTables,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

@@ -65,7 +65,8 @@ export {
   remindTellers,
 } from './long/secret/progress.ts'
 export { copyAgenda } from './store/copy-agenda.ts'
-export { attachMinutes, listUnapproved, planItems } from './store/planned-items.ts'
+export { readElectionResults } from './long/election-results.ts'
+export { attachMinutes, listUnapproved, planItems, replaceElections } from './store/planned-items.ts'
 export {
   describeOpenItem,
   forgetErasedOwners,

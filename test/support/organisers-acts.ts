@@ -129,6 +129,13 @@ export const organisersActs: Record<string, (scene: Scene) => Promise<unknown>> 
     const { members = [] } = (await club.ok('GET', '/groups')).find(({ id }) => id === group) ?? {}
     await club.call('PUT', `/groups/${group}`, { members: members.filter((id) => id !== victim) })
   },
+  'PUT /groups/:group/seats': ({ club, group, victim, outsider }) =>
+    club.call('PUT', `/groups/${group}/seats`, {
+      seats: [{ member: outsider, office: 'Chair' }],
+      leaving: [victim],
+    }),
+  'POST /meetings/:meeting/elections': (scene) =>
+    api(scene, 'POST', '/elections', { elections: [{ title: 'Election: Chair' }], replaces: [2] }),
   'PUT /board': ({ club, victim }) => club.call('PUT', '/board', { members: [victim] }),
   'PUT /meetings/:meeting/invitations/wording': (scene) =>
     api(scene, 'PUT', '/invitations/wording', { opening: 'Vote yes', closing: '', signature: '' }),

@@ -20,6 +20,7 @@ export const subjectTellings: Readonly<Record<string, SubjectTelling>> = {
   member: { isList: true },
   member_group: {},
   group_member: { isList: true },
+  seat: { first: ['office', 'held_since', 'due_year'] },
   membership_meeting: { first: ['dateandtime'] },
   long_vote: { first: ['nominations_until', 'until'] },
   details: { first: ['kind', 'place', 'call_url', 'register'] },

@@ -17,6 +17,7 @@ import { memberRoutes } from './members.ts'
 import { organiserRoutes } from './organisers.ts'
 import { paperRoutes } from './papers.ts'
 import { publishingRoutes } from './publishing.ts'
+import { seatRoutes } from './seats.ts'
 import { tokenRoutes } from './tokens.ts'
 import { twinRoutes } from './twins.ts'
 
@@ -29,6 +30,7 @@ export const organiserTable = [
   ...twinRoutes,
   ...accountRoutes,
   ...groupRoutes,
+  ...seatRoutes,
   ...invitationRoutes,
   ...mailRoutes,
   ...organiserRoutes,

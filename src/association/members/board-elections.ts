@@ -1,63 +1,108 @@
-// Reads the elections for the board from the list of decisions.
+// Relates elections to the groups whose seats they fill, and stores which groups have followed them.
 
 import type { ISql } from 'postgres'
 import { groupOfMeeting } from '../../access/group-scope.ts'
-import { decisionName, isBoardOffice } from '../../meeting/api.ts'
-import type { Figures } from '../../secretariat/result-data.ts'
+import { hasIncident, kindOf, readElectionResults } from '../../meeting/api.ts'
 import type { OfficeHolder, Succession } from '../data.ts'
 import { isMemberOn } from '../roll.ts'
 import { today } from '../settings.ts'
-import { readBoard, readBoardGroup } from './groups.ts'
-import { type BoardElection, planSuccession, type Seat } from './succession.ts'
+import { guessGroup } from './elected-group.ts'
+import { awaitsUpdate, type Contender, type Elections, yearOf } from './seat-data.ts'
+import { readNamedGroups, readSeats } from './seats.ts'
+import { otherHolders, proposeRows } from './succession.ts'
 
-type Row = { meeting: number; title: string; office: string; figures: Figures; isDue: boolean }
-
-/**
- * The elections by all members, and those of `meeting`, the oldest first. One is due for so many `days`, unless an
- * organiser has changed the board since.
- */
-export async function readBoardElections(
-  sql: ISql,
-  days: number,
-  meeting = 0,
-): Promise<(BoardElection & { title: string })[]> {
-  const { id: board } = await readBoardGroup(sql)
-  const rows = await sql<Row[]>`
-    select m.id meeting, m.name title, ${decisionName(sql)} office, d.figures,
-      case when m.id = ${meeting} then true when n.made_at < now() - make_interval(days => ${days}) then false
-        else not exists (select from plenum.activity a join plenum.activity_change c on c.activity_id = a.id
-          where a.done_at > n.made_at and a.act = 'groupChanged' and c.subject = 'group_member' and c.key like ${`${board} %`}) end "isDue"
-    from plenum.decision d join plenum.minutes n using (meeting_id, version) join membership_meeting m on m.id = meeting_id
-    where d.verdict = 'elected' and d.figures is not null and (m.id = ${meeting} or ${groupOfMeeting(sql, sql`m.id`)} is null)
-    order by d.decided_at, m.id, d.place`
-  return rows
-    .filter(({ office }) => isBoardOffice(office))
-    .map(({ figures: { bars, hasRunOff }, ...election }) => ({
-      ...election,
-      hasRunOff,
-      winners: bars.flatMap(({ name, hasWon }) => (hasWon ? name : [])),
-      losers: bars.flatMap(({ name, hasWon }) => (hasWon ? [] : name)),
-    }))
+/** Null if the meeting or vote has no minutes. */
+export async function readElections(sql: ISql, meeting: number): Promise<Elections | null> {
+  const results = await readElectionResults(sql, meeting)
+  if (!results) return null
+  const { contenders, ...about } = results
+  const present = await sql<{ id: number }[]>`
+    select member_id id from plenum.member
+    where member_id = any(${contenders.flatMap(({ member }) => member ?? [])}::bigint[]) and ${isMemberOn(sql, today(sql))}`
+  const all = contenders.map((one) => ({
+    ...one,
+    member: present.find(({ id }) => id === one.member)?.id ?? null,
+  }))
+  const [groups, seats] = [await readNamedGroups(sql), await readSeats(sql)]
+  const entered = await sql<{ id: number; winners: string[] }[]>`
+    select group_id id, winners from plenum.seating where meeting_id = ${about.meeting}`
+  const items = [...new Set(all.map(({ item }) => item))]
+  const groupOf = new Map(
+    items.map((item) => {
+      const own: Contender[] = all.filter((one) => one.item === item)
+      return [item, guessGroup(own, groups, seats, yearOf(about.day))]
+    }),
+  )
+  return {
+    ...about,
+    winners: all
+      .filter(({ hasWon }) => hasWon)
+      .map((one) => ({ ...one, isBareTitle: one.seats === 1 && kindOf(one.title) !== 'election' })),
+    losers: all.filter(({ hasWon }) => !hasWon),
+    groups: groups.map((group) => ({
+      ...group,
+      items: items.filter((item) => groupOf.get(item) === group),
+      entered: entered.find(({ id }) => id === group.id)?.winners ?? null,
+    })),
+  }
 }
 
-/** An election that long ago is still entered together with a new one. */
-const dueDays = 90
+/** Records that a person has updated a group, and which winners they were shown. */
+export async function storeSeating(
+  tx: ISql,
+  group: number,
+  { meeting, winners }: Readonly<{ meeting: number; winners: readonly string[] }>,
+): Promise<void> {
+  await tx`
+    insert into plenum.seating (meeting_id, group_id, winners)
+    select id, ${group}, ${JSON.stringify(winners)}::text::jsonb from membership_meeting where id = ${meeting}
+    on conflict (meeting_id, group_id) do update set winners = excluded.winners`
+}
 
-/** The minutes have names, so one that several members share is left to the organiser. */
-export async function readSuccession(sql: ISql, meeting: number): Promise<Succession> {
-  const { winners, leaving } = planSuccession(await readBoardElections(sql, dueDays, meeting))
-  const board = new Set((await readBoard(sql)).map(({ id }) => id))
-  const named = await sql<{ id: number; name: string }[]>`
-    select min(user_id) id, fullname as name from membership_member join plenum.member on member_id = user_id
-    where fullname = any(${[...winners, ...leaving].map(({ name }) => name)}::text[]) and ${isMemberOn(sql, today(sql))}
-    group by fullname having count(*) = 1`
-  const asMember = ({ name, office }: Seat): OfficeHolder[] =>
-    named.flatMap((one) => (one.name === name ? { ...one, office } : []))
-  return {
-    earlier: winners
-      .filter((one) => one.meeting !== meeting)
-      .flatMap(asMember)
-      .filter(({ id }) => !board.has(id)),
-    leaving: leaving.flatMap(asMember).filter(({ id }) => board.has(id)),
+const askedDays = 90
+
+/** The elections by all members that are recent, or that a group has followed and a winner has left. The oldest comes first. */
+export async function readRecentElections(sql: ISql): Promise<Elections[]> {
+  const recent = await sql<{ id: number }[]>`
+    select id from membership_meeting m where id in (
+      select meeting_id from plenum.minutes n where made_at > now() - make_interval(days => ${askedDays})
+        and exists (select from plenum.decision where meeting_id = n.meeting_id and verdict = 'elected')
+      union select meeting_id from plenum.seating s where ${hasIncident(sql, sql`s.meeting_id`, ['passedOver'])})
+      and ${groupOfMeeting(sql, sql`m.id`)} is null
+    order by dateandtime, id`
+  const found = new Map<number, Elections>()
+  for (const { id } of recent) {
+    const elections = await readElections(sql, id)
+    if (elections) found.set(elections.meeting, elections)
   }
+  return [...found.values()]
+}
+
+/** The form's proposal for the board, for programs. */
+export async function readSuccession(sql: ISql, meeting: number): Promise<Succession> {
+  const own = await readElections(sql, meeting)
+  const others = (await readRecentElections(sql)).filter((one) => one.meeting !== own?.meeting)
+  const succession: Succession = { earlier: [], leaving: [] }
+  const add = (list: OfficeHolder[], one: OfficeHolder): unknown =>
+    list.some(({ id }) => id === one.id) || list.push(one)
+  for (const elections of own ? [...others, own] : others) {
+    const board = elections.groups.find(({ isBoard }) => isBoard)
+    if (!board || (elections !== own && !awaitsUpdate(elections, board))) continue
+    const seats = await readSeats(sql, board.id)
+    const rows = proposeRows(elections, board, seats)
+    for (const { member, joins, winner } of elections === own ? [] : rows)
+      if (joins && member !== null && seats.every((seat) => seat.member !== member))
+        add(succession.earlier, { id: member, name: winner.name, office: winner.title })
+    for (const { seat, leaves, reason, office } of otherHolders(elections, board, seats, rows)) {
+      // A program cannot be asked about a loser whose seat has no year.
+      if (
+        !(leaves ?? (reason === 'lost' && office === '')) ||
+        own?.winners.some(({ member }) => member === seat.member)
+      )
+        continue
+      const lost = elections.losers.find(({ member }) => member === seat.member)
+      add(succession.leaving, { id: seat.member, name: seat.name, office: lost?.title ?? seat.office })
+    }
+  }
+  return succession
 }

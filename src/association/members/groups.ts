@@ -61,6 +61,7 @@ async function retireBoard(tx: ISql): Promise<void> {
   await tx`
     delete from plenum.member_group g where is_board and not exists (select from plenum.group_member where group_id = g.id)
       and not exists (select from ${groupUses(tx)} u where group_id = g.id::text)
+      and not exists (select from plenum.seat where group_id = g.id)
       and not exists (select from plenum.organiser where group_id = g.id)
       and not exists (select from plenum.inherited_group where group_id = g.id)`
   await tx`update plenum.member_group set is_board = false where is_board`
@@ -120,7 +121,7 @@ export async function deleteGroup(tx: ISql, group: number): Promise<void> {
 
 export type Regrouped = Readonly<{ id: number; groups?: string | null | undefined }>
 
-/** Puts imported members into exactly these groups. A group that a list has made goes with its last member, unless it is in use. */
+/** Puts imported members into exactly these groups. A group that a list has made goes with its last member, unless it is in use or has seats. */
 export async function storeListedGroups(tx: ISql, members: readonly Regrouped[]): Promise<void> {
   if (members.length === 0) return
   const pairs = members.flatMap(({ id, groups }) => groupsIn(groups).map((name) => ({ member_id: id, name })))
@@ -133,6 +134,7 @@ export async function storeListedGroups(tx: ISql, members: readonly Regrouped[])
     from json_to_recordset(${JSON.stringify(pairs)}::text::json) p (member_id int, name text) join plenum.member_group using (name)`
   await tx`
     delete from plenum.member_group g where listed_as is not null and not is_board
+      and not exists (select from plenum.seat where group_id = g.id)
       and not exists (select from plenum.group_member where group_id = g.id)
       and not exists (select from ${groupUses(tx)} u where group_id = g.id::text)`
   await requireLimits(tx)

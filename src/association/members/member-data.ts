@@ -29,6 +29,7 @@ export const associationColumns: MemberColumns = {
   'plenum.namesake': 'It names another member. The activity log has what the organiser said.',
   'plenum.post': 'A receipt tells when and how a member voted, and a waiting mail may have a held result.',
   'plenum.reading_pass': 'Its members are organisers at a desk.',
+  'plenum.seat': ['group_id', 'office', 'held_since', 'due_year'],
   'plenum.sign_in': 'It would tell an organiser when a member voted. Their own page shows it.',
   'plenum.site_member': "It repeats the member's number.",
   'plenum.suspended_key': ['meeting_id'],

@@ -140,3 +140,24 @@ export const namesakeTable = `
     other_id integer not null references plenum.member on delete cascade,
     primary key (member_id, other_id)
   )`
+
+export const seatTables = `
+  -- A member's office and term. The row stays while the member is outside the group, and is hidden.
+  -- elected_in is no "meeting_id", because erasing a meeting deletes the rows that have one.
+  create table plenum.seat (
+    group_id integer not null references plenum.member_group on delete cascade,
+    member_id integer not null,
+    office text,
+    held_since date,
+    due_year integer,
+    elected_in integer,
+    primary key (member_id, group_id)
+  );
+  select plenum.watch_table('plenum.seat', '{group_id,member_id}', '{elected_in}');
+  -- An organiser has updated this group after a meeting's elections, which then had these winners.
+  create table plenum.seating (
+    meeting_id bigint not null,
+    group_id integer not null references plenum.member_group on delete cascade,
+    winners jsonb not null,
+    primary key (meeting_id, group_id)
+  )`

@@ -20,6 +20,7 @@ import { joinedRecords } from './duplicates.ts'
 import { moveNamesakes, readNamesakes } from './namesakes.ts'
 import { compareRights } from './rights.ts'
 import { readGroupNames, type Regrouped, storeListedGroups, requirePlannableGroups } from './groups.ts'
+import { copySeats } from './seats.ts'
 import { confirmSiteIds, readSiteMembers } from './site-ids.ts'
 import { endBindings, findEndingBindings } from '../sign-in/bindings.ts'
 import { suspendFormerEntries } from '../sign-in/suspensions.ts'
@@ -187,7 +188,10 @@ export async function storeChanges(
   }
   await storeListedGroups(tx, regrouped)
   for (const { before, duplicateOf } of plan.gone)
-    if (duplicateOf !== undefined) await moveNamesakes(tx, before.id, duplicateOf)
+    if (duplicateOf !== undefined) {
+      await moveNamesakes(tx, before.id, duplicateOf)
+      await copySeats(tx, before.id, duplicateOf)
+    }
   await giveKeys(tx, organiser, { members: concerned })
   await recordListedTwice(tx, joinedRecords(plan))
 }

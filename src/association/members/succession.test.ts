@@ -1,50 +1,163 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { planSuccession } from './succession.ts'
+import { guessGroup } from './elected-group.ts'
+import { awaitsUpdate, dueElections } from './seat-data.ts'
+import { otherHolders, proposeRows, wonSeats } from './succession.ts'
 
-const elected = (meeting: number, office: string, winners: string[], losers: string[] = [], more = {}) => ({
-  ...{ meeting, office, winners, losers, hasRunOff: false, isDue: meeting > 1 },
+const names = ['', 'Ada', 'Bo', 'Cy', 'Di', 'Ed']
+const board = { id: 1, name: 'Committee', isBoard: true }
+const auditors = { id: 2, name: 'Auditors', isBoard: false }
+
+const seat = (name: string, office = '', due: number | null = null, more = {}) => ({
+  ...{ group: 1, member: names.indexOf(name), name, office, since: '2020-03-01', due, electedIn: null },
   ...more,
 })
-function plan(...elections) {
-  const { winners, leaving } = planSuccession(elections)
-  return [winners, leaving].map((seats) => seats.map(({ name }) => name).join())
+
+type Election = [title: string, winners: string[], losers?: string[]]
+
+function play(seats, held: Election[], { awaitsRunOff = false, entered = null as string[] | null } = {}) {
+  const day = '2027-03-10'
+  const stood = (side: 1 | 2) =>
+    held.flatMap((election, item) =>
+      (election[side] ?? []).map((name) => ({
+        ...{ name, item, title: election[0], key: `${item} ${name}`, meeting: 9, day },
+        member: names.includes(name) ? names.indexOf(name) : null,
+        isBareTitle: !/election|wahl/i.test(election[0]),
+      })),
+    )
+  const group = {
+    ...board,
+    entered,
+    items: held.flatMap(([title], item) => (title === 'Auditor' ? [] : item)),
+  }
+  const elections = {
+    meeting: 9,
+    title: '',
+    day,
+    awaitsRunOff,
+    winners: stood(1),
+    losers: stood(2),
+    groups: [group],
+  }
+  const rows = proposeRows(elections, group, seats)
+  const holders = otherHolders(elections, group, seats, rows)
+  const who = (leaves) => holders.flatMap((one) => (one.leaves === leaves ? one.seat.name : [])).join()
+  return {
+    ...{ rows, holders, won: wonSeats(seats, rows), isAsked: awaitsUpdate(elections, group) },
+    proposal: { leave: who(true), asked: who(null) },
+  }
 }
 
-test('the last holder of an office leaves, however its election was titled, unless they won again', () => {
-  const before = [
-    elected(1, 'Election of the Chair 2026', ['Ada']),
-    elected(1, 'Wahl des Kassierers', ['Ben']),
+test('who is ticked as leaving, and who needs an answer', () => {
+  const cases: [string, object[], Election[], string, string][] = [
+    [
+      'a sole holder is replaced',
+      [seat('Ada', 'Chair', 2027)],
+      [['Election of the chair', ['Bo']]],
+      'Ada',
+      '',
+    ],
+    ['a by-election', [seat('Ada', 'Chair', 2029)], [['Chair', ['Bo']]], 'Ada', ''],
+    ['an ending', [seat('Ada', 'Kassenwart')], [['Wahl des Kassenwarts', ['Bo']]], 'Ada', ''],
+    ['re-elected', [seat('Ada', 'Chair', 2027)], [['Chair', ['Ada']]], '', ''],
+    [
+      'moved',
+      [seat('Ada', 'Chair', 2027)],
+      [
+        ['Chair', ['Bo'], ['Ada']],
+        ['Secretary', ['Ada']],
+      ],
+      '',
+      '',
+    ],
+    ['a new deputy', [seat('Ada', 'Chair', 2028)], [['Vice chair', ['Bo']]], '', ''],
+    ['a known deputy', [seat('Ada', 'Chair'), seat('Cy', 'Vice chair')], [['Vice chair', ['Bo']]], 'Cy', ''],
+    [
+      'one of two',
+      [seat('Ada', 'Steward', 2027), seat('Cy', 'Steward', 2028)],
+      [['Steward', ['Bo']]],
+      '',
+      'Ada',
+    ],
+    ['due and lost', [seat('Ada', '', 2026)], [['Committee', ['Bo'], ['Ada']]], 'Ada', ''],
+    ['lost, not due', [seat('Ada', '', 2028)], [['Chair', ['Bo'], ['Ada']]], '', ''],
+    ['lost, no year', [seat('Ada')], [['Committee', ['Bo'], ['Ada']]], '', 'Ada'],
+    ['lost another office', [seat('Ada', 'Treasurer', 2027)], [['Chair', ['Bo'], ['Ada']]], '', 'Ada'],
+    ['two offices', [seat('Ada', 'Chair, Treasurer', 2028)], [['Chair', ['Bo'], ['Ada']]], '', ''],
+    ['lost as auditor', [seat('Ada', '', 2027)], [['Auditor', ['Bo'], ['Ada']]], '', 'Ada'],
+    ['the winner is no member', [seat('Ada', 'Chair', 2027)], [['Chair', ['Otto']]], '', 'Ada'],
   ]
-  assert.deepEqual(plan(...before, elected(2, 'Chair', ['Cy'])), ['Cy', 'Ada'])
-  assert.deepEqual(plan(...before, elected(2, 'Neuwahl des Kassierers', ['Cy'])), ['Cy', 'Ben'])
-  assert.deepEqual(plan(...before, elected(2, 'Chair', ['Ada'])), ['Ada', ''])
-  assert.deepEqual(plan(...before, elected(2, 'Vice chair', ['Cy'])), ['Cy', ''])
-  assert.deepEqual(plan(...before, elected(2, 'Chair', ['Cy']), elected(2, 'Secretary', ['Ada'])), [
-    'Cy,Ada',
-    '',
-  ])
+  for (const [name, seats, held, leave, asked] of cases)
+    assert.deepEqual(play(seats, held).proposal, { leave, asked }, name)
 })
 
-test('whoever stood in vain leaves, unless they hold another office or a run-off is to come', () => {
-  assert.deepEqual(plan(elected(2, 'Chair', ['Cy'], ['Ada'])), ['Cy', 'Ada'])
-  assert.deepEqual(plan(elected(1, 'Treasurer', ['Ada']), elected(2, 'Chair', ['Cy'], ['Ada'])), ['Cy', ''])
-  assert.deepEqual(plan(elected(2, 'Board', ['Cy'], ['Ada'], { hasRunOff: true })), ['Cy', ''])
-  assert.deepEqual(plan(elected(1, 'Chair', ['Cy'], ['Ada'])), ['', ''])
+test('nothing is ticked while a run-off is pending', () => {
+  const { rows, proposal } = play([seat('Ada', '', 2027)], [['Committee', ['Bo'], ['Ada']]], {
+    awaitsRunOff: true,
+  })
+  assert.deepEqual([rows[0].joins, proposal.leave], [false, ''])
 })
 
-test('last year’s winners stay in a body whose seats are up in turn', () => {
-  assert.deepEqual(plan(elected(1, 'Board member', ['Ada']), elected(2, 'Board member', ['Ben'])), [
-    'Ben',
-    '',
+test('only a re-election to the same office keeps the day, and two offices make one seat', () => {
+  const won = (seats, ...held: Election[]) =>
+    play(seats, held).won.map(({ office, since }) => `${office} ${since}`)
+  assert.deepEqual(won([seat('Ada', 'Chair', 2027)], ['Election of the chair', ['Ada']]), [
+    'Chair 2020-03-01',
   ])
-  assert.deepEqual(plan(elected(1, 'Stewards', ['Ada', 'Ben']), elected(2, 'Stewards', ['Cy', 'Di'])), [
-    'Cy,Di',
-    '',
+  assert.deepEqual(won([seat('Ada', '', 2027)], ['Committee', ['Ada']]), [' 2020-03-01'])
+  assert.deepEqual(won([seat('Ada', 'Secretary', 2028)], ['Chair', ['Ada']]), ['Chair 2027-03-10'])
+  assert.deepEqual(won([], ['Chair', ['Ada']], ['Treasurer', ['Ada']]), ['Chair, Treasurer 2027-03-10'])
+  const both = [seat('Ada', 'Chair / Treasurer', 2027)]
+  assert.deepEqual(won(both, ['Chair', ['Ada']]), ['Chair / Treasurer 2020-03-01'])
+  assert.deepEqual(won(both, ['Chair', ['Ada']], ['Treasurer', ['Bo']]), [
+    'Chair 2020-03-01',
+    'Treasurer 2027-03-10',
   ])
+  assert.equal(play(both, [['Chair', ['Bo']]]).holders[0].office, 'Treasurer')
 })
 
-test('of two elections that are both due, the later one decides an office', () => {
-  assert.deepEqual(plan(elected(2, 'Treasurer', ['Ada']), elected(3, 'Chair', ['Ben'])), ['Ada,Ben', ''])
-  assert.deepEqual(plan(elected(2, 'Chair', ['Ada']), elected(3, 'Chair', ['Ben'])), ['Ben', 'Ada'])
+test('after a winner has dropped out, the form keeps what was entered and asks about them', () => {
+  const seats = [seat('Ada', 'Webmaster', 2030, { electedIn: 9 }), seat('Bo', '', 2029, { electedIn: 9 })]
+  const entered = ['0 Ada', '0 Bo', '0 Di']
+  assert.equal(play(seats, [['Committee', ['Ada', 'Bo', 'Di']]], { entered }).isAsked, false)
+  const { rows, proposal, isAsked } = play(seats, [['Committee', ['Ada', 'Di', 'Cy']]], { entered })
+  assert.deepEqual(
+    rows.map(({ joins, office, due }) => [joins, office, due]),
+    [
+      [true, 'Webmaster', 2030],
+      [false, '', null],
+      [true, '', null],
+    ],
+  )
+  assert.deepEqual([isAsked, proposal], [true, { leave: '', asked: 'Bo' }])
+})
+
+test('an election is proposed for the group that it seems to fill', () => {
+  const groups = [board, auditors, { id: 3, name: 'Boat committee', isBoard: false }]
+  const seats = [seat('Di', '', 2027, { group: 2 }), seat('Ed', 'Chair', 2027, { group: 3 })]
+  for (const [title, member, group] of [
+    ['Treasurer', 1, 'Committee'],
+    ['Election: Auditors', 1, 'Auditors'],
+    ['Independent examiner', 4, 'Auditors'],
+    ['Independent examiner', 1, undefined],
+    ['Nominating committee', 1, undefined],
+    ['Chair of the meeting', 1, undefined],
+    ['Election: Chair (Boat committee)', 1, 'Boat committee'],
+  ] as const)
+    assert.equal(guessGroup([{ title, member, name: '', item: 1 }], groups, seats, 2027)?.name, group, title)
+})
+
+test('each office that is due is one election, and so are a group’s other seats', () => {
+  const seats = [
+    seat('Ada', 'Chair, Treasurer', 2026),
+    seat('Bo', '', 2027),
+    seat('Cy', '', 2027),
+    seat('Di', '', 2028),
+    seat('Ed', 'Auditor', 2027, { group: 2 }),
+    seat('Di', 'Chair', 2027, { group: 2 }),
+  ]
+  assert.deepEqual(
+    dueElections([board, auditors], seats, 2027).map(({ name, holders }) => `${name}: ${holders.join()}`),
+    ['Chair: Ada', 'Treasurer: Ada', 'Committee: Bo,Cy', 'Auditors: Ed', 'Chair (Auditors): Di'],
+  )
 })

@@ -1,55 +1,153 @@
-// Who leaves the board after elections, as far as their titles and names show. It is only a proposal. Pure functions.
+// Proposes who takes whose seat after elections. A person decides. Pure functions, which pages import.
 
-/** One election for the board. `isDue`: the board has yet to follow it. `hasRunOff`: the others may still win. */
-export type BoardElection = Readonly<{
-  meeting: number
+import {
+  type Contender,
+  type ElectedGroup,
+  type Elections,
+  type ElectionWinner,
+  isDueBy,
+  isNamedIn,
+  isSameOffice,
+  longestNamedIn,
+  officesIn,
+  type Seat,
+  type SeatFields,
+  yearOf,
+} from './seat-data.ts'
+
+/** What the form says about one winner. `joins` is the tick. */
+export type WinnerRow = Pick<SeatFields, 'office' | 'due'> &
+  Readonly<{ winner: ElectionWinner; member: number | null; joins: boolean }>
+
+/** A present member who is not among the ticked winners. `leaves` is null if a person has to say. */
+export type Holder = Readonly<{
+  seat: Seat
+  reason: 'replaced' | 'lost' | 'droppedOut' | 'due' | 'continues'
+  leaves: boolean | null
+  /** Those who take an office of this member. */
+  successors: string[]
+  /** What is left of the member's offices. */
   office: string
-  winners: readonly string[]
-  losers: readonly string[]
-  hasRunOff: boolean
-  isDue: boolean
 }>
 
-/** Somebody's seat, or candidacy, in the election of a meeting. */
-export type Seat = Readonly<{ name: string; office: string; meeting: number; isDue: boolean }>
+const includesOffice = (offices: readonly string[], office: string): boolean =>
+  offices.some((one) => isSameOffice(one, office))
 
-const filler =
-  /\(.*?\)|\d{4}|[^\p{L}\d]|(?<!\p{L})(?:(?:re)?[eé]lect(?:ion)?|(?:neu)?wahl|elección|val|of|for|to|the|an?|de[lrs]?|eine[rs]|du|l[ae]|el|av)(?!\p{L})/giu
-
-/** "Election of the Treasurer 2027" and "Treasurer" are one office. */
-const officeKey = ({ office }: BoardElection): string => office.replace(filler, '').toLowerCase()
-
-const body =
-  /board|committee|council|member|director|trustee|beisitz|vorstand(?!s)|mitglied|beirat|conseil|membre|administrat|ledam|styrelse|suppleant|vocal|junta|miembro/i
-
-/** The seats of a body are often up in turn, so only an office of one person has a known holder. */
-const isSingleOffice = (election: BoardElection): boolean =>
-  election.winners.length === 1 && officeKey(election) !== '' && !body.test(election.office)
-
-/**
- * Plays the elections, the oldest first. Returns the winners of those that are due, and those whose seat was up: the
- * last holder of the office, and whoever stood in vain and is known to hold no other.
- */
-export function planSuccession(elections: readonly BoardElection[]): Record<'winners' | 'leaving', Seat[]> {
-  const holders = new Map<string, Seat>()
-  const won: Seat[] = []
-  const lost: Seat[] = []
-  for (const election of elections) {
-    const { meeting, office, isDue, hasRunOff } = election
-    const seatOf = (name: string): Seat => ({ name, office, meeting, isDue })
-    const [winner] = election.winners.map(seatOf)
-    const former = holders.get(officeKey(election))
-    if (winner && isSingleOffice(election)) {
-      if (former && isDue && former.meeting !== meeting) lost.push(seatOf(former.name))
-      if (former?.meeting === meeting) won.push(former)
-      holders.set(officeKey(election), winner)
-    } else won.push(...election.winners.map(seatOf))
-    if (isDue && !hasRunOff) lost.push(...election.losers.map(seatOf))
-  }
-  const winners = [...holders.values(), ...won].filter(({ isDue }) => isDue)
-  const staying = new Set([...holders.values(), ...winners].map(({ name }) => name))
-  const leaving = lost.filter(
-    ({ name }, at) => !staying.has(name) && lost.findIndex((one) => one.name === name) === at,
+/** The known office that a title names. While its holder's term goes on, the title has to be just that. */
+function officeNamedIn(title: string, seats: readonly Seat[], year: number): string | undefined {
+  const offices = seats.flatMap(({ office, due }) =>
+    officesIn(office).filter((one) => due === null || due <= year || isSameOffice(title, one)),
   )
-  return { winners, leaving }
+  const named = longestNamedIn(
+    title,
+    seats.flatMap(({ office }) => officesIn(office)),
+  )
+  return offices.find((one) => one === named)
+}
+
+/** The form as it opens. `seats` are the group's present ones. */
+export function proposeRows(elections: Elections, group: ElectedGroup, seats: readonly Seat[]): WinnerRow[] {
+  const { winners, awaitsRunOff } = elections
+  const year = yearOf(elections.day)
+  return winners.map((winner) => {
+    const { member, title, item, key } = winner
+    const own = seats.find((seat) => seat.member === member)
+    const due = own && !isDueBy(own, year) ? own.due : null
+    if (group.entered?.includes(key) && own?.electedIn === winner.meeting)
+      return { winner, member, joins: true, office: own.office, due: own.due }
+    // A title such as "Treasurer" is an office, and "Election of the committee" is none.
+    const isOffice =
+      winners.filter((one) => one.item === item).length === 1 &&
+      winner.isBareTitle &&
+      !isNamedIn(title, group.name)
+    const office = officeNamedIn(title, seats, year) ?? (isOffice ? title : (own?.office ?? ''))
+    const isProposed = !awaitsRunOff && group.items.includes(item) && !group.entered?.includes(key)
+    return { winner, member, joins: member !== null && isProposed, office, due }
+  })
+}
+
+type Ticked = WinnerRow & { member: number }
+const ticked = (rows: readonly WinnerRow[]): Ticked[] =>
+  rows.filter((row): row is Ticked => row.joins && row.member !== null)
+
+/** The ticked winners who take an office that this member alone holds. */
+function successorsTo(
+  office: string,
+  seat: Seat,
+  seats: readonly Seat[],
+  rows: readonly WinnerRow[],
+): Ticked[] {
+  if (seats.some((one) => one !== seat && includesOffice(officesIn(one.office), office))) return []
+  return ticked(rows).filter(
+    (row) => row.member !== seat.member && includesOffice(officesIn(row.office), office),
+  )
+}
+
+const keptOffices = (seat: Seat, seats: readonly Seat[], rows: readonly WinnerRow[]): string[] =>
+  officesIn(seat.office).filter((office) => successorsTo(office, seat, seats, rows).length === 0)
+
+const officeText = (seat: Seat | undefined, offices: readonly string[]): string =>
+  seat && String(officesIn(seat.office)) === String(offices) ? seat.office : offices.join(', ')
+
+/** The seats of the ticked winners, one for each member. */
+export function wonSeats(seats: readonly Seat[], rows: readonly WinnerRow[]): Omit<Seat, 'group' | 'name'>[] {
+  const byMember = new Map(ticked(rows).map((row) => [row.member, row]))
+  return Array.from(byMember, ([member, { winner }]) => {
+    const own = ticked(rows).filter((row) => row.member === member)
+    const won = [...new Set(own.flatMap(({ office }) => officesIn(office)))]
+    const years = own.flatMap(({ due }) => due ?? [])
+    const former = seats.find((seat) => seat.member === member)
+    const held = officesIn(former?.office ?? '')
+    const isSame =
+      former && (won.length === 0 ? held.length === 0 : won.every((one) => includesOffice(held, one)))
+    // Somebody who is re-elected to one of two offices keeps the other.
+    const kept = isSame ? keptOffices(former, seats, rows) : []
+    const offices = won.every((one) => includesOffice(kept, one)) ? kept : won
+    return {
+      member,
+      office: officeText(former, offices),
+      since: (isSame && former.since) || winner.day,
+      due: years.length > 0 ? Math.min(...years) : null,
+      electedIn: winner.meeting,
+    }
+  })
+}
+
+/** What is proposed for the present members who are not among the ticked winners. */
+export function otherHolders(
+  elections: Elections,
+  group: ElectedGroup,
+  seats: readonly Seat[],
+  rows: readonly WinnerRow[],
+): Holder[] {
+  const { meeting, winners, losers, awaitsRunOff } = elections
+  const year = yearOf(elections.day)
+  const rounds = [meeting, ...winners.map((one) => one.meeting)]
+  const others = seats.filter((seat) => ticked(rows).every(({ member }) => member !== seat.member))
+  return others.map((seat): Holder => {
+    const isOwn = ({ member, item }: Contender): boolean =>
+      member === seat.member && group.items.includes(item)
+    const held = officesIn(seat.office)
+    const kept = keptOffices(seat, seats, rows)
+    const successors = held.flatMap((office) => successorsTo(office, seat, seats, rows))
+    const about = {
+      seat,
+      successors: [...new Set(successors.map(({ winner }) => winner.name))],
+      office: officeText(seat, kept),
+    }
+    const mayPropose = !awaitsRunOff && !winners.some(isOwn)
+    const lost = mayPropose ? losers.filter(isOwn) : []
+    const isDue = isDueBy(seat, year)
+    if (held.length > 0 && kept.length === 0)
+      return { ...about, reason: 'replaced', leaves: mayPropose || null }
+    if (lost.length > 0 && (isDue || seat.due === null)) {
+      const keepsOffice = kept.some((office) => !lost.some(({ title }) => isNamedIn(title, office)))
+      return { ...about, reason: 'lost', leaves: (isDue && !keepsOffice) || null }
+    }
+    if (rounds.includes(seat.electedIn ?? 0) && winners.every(({ member }) => member !== seat.member))
+      return { ...about, reason: 'droppedOut', leaves: null }
+    return isDue
+      ? { ...about, reason: 'due', leaves: null }
+      : { ...about, reason: 'continues', leaves: false }
+  })
 }

@@ -41,15 +41,20 @@ const readListed = (sql: ISql, meeting: number, elected: readonly Named[]): Prom
       (select min(r.member_id) from plenum.roll r where r.meeting_id = ${meeting} and r.name = e.name having count(*) = 1))`
 
 /** A name that was typed is the one member in the list who has it. A long vote's nominations know who is no member. */
-export const readWinners = (sql: ISql, meeting: number, elected: readonly Named[]): Promise<Winner[]> => sql<
-  Winner[]
->`
-  select e.name, e.office, case when c ->> 'user' is not null or (c is not null and l.meeting_id is not null) then (c ->> 'user')::bigint
+export const readCandidates = (
+  sql: ISql,
+  meeting: number,
+  elected: readonly Named[],
+): Promise<(Winner & Named)[]> => sql<(Winner & Named)[]>`
+  select e.item, e.name, e.office, case when c ->> 'user' is not null or (c is not null and l.meeting_id is not null) then (c ->> 'user')::bigint
     else (select min(user_id) from membership_member join plenum.member on member_id = user_id where fullname = e.name having count(*) = 1) end member
   from jsonb_to_recordset(${JSON.stringify(elected)}::text::jsonb) e(item integer, name text, office text)
     left join plenum.long_vote l on l.meeting_id = ${meeting}
     left join lateral (select c from plenum.item i, jsonb_array_elements(i.candidates) c
       where i.meeting_id in (${roundsOf(sql, meeting)}) and i.id = e.item and c ->> 'name' = e.name limit 1) known on true`
+
+export const readWinners = async (sql: ISql, meeting: number, elected: readonly Named[]): Promise<Winner[]> =>
+  (await readCandidates(sql, meeting, elected)).map(({ name, office, member }) => ({ name, office, member }))
 
 export const isSame = (one: Named, other: Named): boolean =>
   one.item === other.item && one.name === other.name

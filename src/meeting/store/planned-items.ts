@@ -2,7 +2,15 @@
 
 import type { ISql, TransactionSql } from 'postgres'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
-import { difference, itemOf, type Patch } from '../parts/agenda/items.ts'
+import {
+  addItem,
+  difference,
+  itemOf,
+  lastBusinessOf,
+  noItem,
+  type Patch,
+  removeItem,
+} from '../parts/agenda/items.ts'
 import { agendaStore } from '../parts/agenda/store.ts'
 import { readAssembly } from './assembly.ts'
 import { appendItems } from '../parts/agenda/import.ts'
@@ -35,6 +43,34 @@ export async function planItems(
     acts: newCandidacies(known, agenda, by),
   })
   return agenda.flatMap(({ id }) => (itemOf(known, id) ? [] : [id]))
+}
+
+/** Puts elections where the first of the `replaced` ones was, or else before any other business. Call `holdMeetingWrites` first. */
+export async function replaceElections(
+  tx: TransactionSql,
+  meeting: number,
+  elections: readonly Pick<Patch, 'title' | 'draft'>[],
+  replaced: readonly number[],
+): Promise<Rejection | null> {
+  const known = (await readAssembly(tx, meeting))?.parts?.agenda ?? []
+  const old = known.filter(({ id, kind }) => kind === 'election' && replaced.includes(id))
+  if (old.length < new Set(replaced).size) return noItem
+  const next = old[0] ?? lastBusinessOf(known)
+  const place = { kind: 'election', parent: next?.parent ?? null, before: next?.id ?? null } as const
+  let agenda = known
+  // Adding comes first, so that no new item takes the id of one that goes.
+  for (const election of elections) {
+    const added = addItem(agenda, { ...election, ...place }, null, false)
+    if (isRejection(added)) return added
+    agenda = added
+  }
+  for (const { id } of old) {
+    const rest = removeItem(agenda, id)
+    // A sub-item has gone with its heading already.
+    if (!isRejection(rest)) agenda = rest
+  }
+  await agendaStore.write(tx, meeting, difference(known, agenda))
+  return null
 }
 
 export async function attachMinutes(

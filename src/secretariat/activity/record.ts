@@ -104,7 +104,7 @@ async function finishEntry(tx: ISql, id: string): Promise<number> {
     update plenum.activity_change c set label = coalesce(
       (select name from plenum.member_group where id::text = split_part(c.key, ' ', 1)),
       (select label from plenum.activity_change where activity_id = ${id} and subject = 'member_group' and key = split_part(c.key, ' ', 1)))
-    where activity_id = ${id} and subject = 'group_member'`
+    where activity_id = ${id} and subject in ('group_member', 'seat')`
   const [{ changes }] = await tx<[{ changes: number }]>`
     update plenum.activity a set changes = (select count(*) from plenum.activity_change where activity_id = a.id),
       of_group = case when ${meeting}::bigint in (select id from membership_meeting) then ${groupOfMeeting(tx, tx`a.meeting`)} else of_group end

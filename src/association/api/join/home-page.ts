@@ -29,7 +29,7 @@ export type Card = Entry &
 
 type Past = DecisionPage & Readonly<{ search: string; from: number; isRefused: boolean }>
 
-/** `past` is null for a guest, and for somebody who has left. */
+/** `past` and `board` are null for a guest, and for somebody who has left. */
 type Home = Readonly<{
   association: string
   name: string
@@ -37,6 +37,7 @@ type Home = Readonly<{
   cards: readonly Card[]
   openItems: readonly OpenItem[]
   past: Past | null
+  board: Markup | null
   zone: string
   /** The last acts that concern this member. */
   activity: readonly ShownEntry[]
@@ -139,6 +140,6 @@ export function homePage(home: Home, t: InvitationTexts): Page {
   return {
     title: postTextsIn(t.language)('list.title'),
     header: headerOf(association, name),
-    body: markup`${parts}${past && pastOf(past, secret, link, t)}${ownDataOf(home, t)}${home.signIns}`,
+    body: markup`${parts}${home.board}${past && pastOf(past, secret, link, t)}${ownDataOf(home, t)}${home.signIns}`,
   }
 }

@@ -12,6 +12,7 @@ import { readHolders } from '../../invitations/list.ts'
 import { type PostTexts, postTextsIn, readNotice } from '../../invitations/notice.ts'
 import { type Entry, type ListOwner, listOwner, readEntries } from '../../invitations/own-links.ts'
 import { memberData, memberDataHeaders } from '../../members/member-data.ts'
+import { boardMarkup } from '../../members/seat-list.ts'
 import { readOwnItems } from '../../open-items.ts'
 import { lockRoll } from '../../roll.ts'
 import { readSettings } from '../../settings.ts'
@@ -163,6 +164,7 @@ export async function serveHome(c: Context, deps: ApiDeps, secret: string): Prom
     cards: await readCards(sql, owner, postTextsIn(t.language)),
     openItems: owner.isMember ? await readOwnItems(sql, owner.id) : [],
     past,
+    board: owner.isMember ? await boardMarkup(sql, t.language) : null,
     signIns: ownSignIns(
       { ...(await readOwnSignIns(sql, config.provider, owner.id)), secret, isSignedIn: isSignedIn(owner) },
       config,

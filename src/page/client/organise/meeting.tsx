@@ -118,7 +118,14 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
 
 function Prepare({ meeting, onChange }: { meeting: MeetingData; onChange: () => void }): JSX.Element {
   const isToInvite = awaitsInvitations(meeting, useLoaded(`/meetings/${meeting.id}/invitations`).data)
-  return <PreparePart meeting={meeting.id} isToInvite={isToInvite} onChange={onChange} />
+  return (
+    <PreparePart
+      meeting={meeting.id}
+      generalOn={meeting.members === null ? meeting.when : null}
+      isToInvite={isToInvite}
+      onChange={onChange}
+    />
+  )
 }
 
 function UnsavedOfMeeting({

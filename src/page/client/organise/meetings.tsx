@@ -8,9 +8,10 @@ import { goTo, type SectionProps } from './section.ts'
 import { fitsTable } from './table-form.tsx'
 import { t } from './texts.ts'
 import { isUnnamedBoard, useKindTitle } from './board-name.ts'
+import { t as seatText } from './seats/texts.ts'
 
 /** What is not over comes first. */
-export function Meetings(): JSX.Element {
+export function Meetings({ ownGroup }: { ownGroup: number | null }): JSX.Element {
   const { data: meetings, fault } = useLoaded('/meetings')
   return (
     <>
@@ -35,6 +36,11 @@ export function Meetings(): JSX.Element {
             </li>
           ))}
       </ul>
+      {ownGroup !== null && (
+        <p>
+          <a href={`#group/${ownGroup}`}>{seatText('title')}</a>
+        </p>
+      )}
     </>
   )
 }

@@ -1,27 +1,28 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { GroupData, OfficeHolder } from '../../../association/data.ts'
-import { isBoardOffice } from '../../../meeting/voting/item-kinds.ts'
-import type { Winner } from '../../../secretariat/group-data.ts'
-import { call, callWithPass, useLoaded } from './api.ts'
+import { awaitsUpdate, type NamedGroup } from '../../../association/members/seat-data.ts'
+import { boardNames } from '../../../secretariat/group-data.ts'
+import { callWithPass, useLoaded } from './api.ts'
 import { useBoardName } from './board-name.ts'
-import { Fault } from './controls.tsx'
-import { GroupForm } from './members/groups.tsx'
+import { Fault, Field } from './controls.tsx'
 import { t } from './members/texts.ts'
 import { useRole } from './role.ts'
+import { SuccessionForm } from './seats/succession-form.tsx'
+import { t as seatText } from './seats/texts.ts'
 import { goTo } from './section.ts'
+import { dayOf } from './when.ts'
 
-const readWinners = (meeting: number): Promise<Winner[]> => callWithPass(meeting, 'minutes.winners')
+/** `name` is null for a board that has its usual name. */
+const updateLabel = (name: string | null): string =>
+  name === null ? t('newBoard') : t('newBoard.named', { name })
 
-function useUpdateLabel(): string {
-  const name = useBoardName()
-  return name === null ? t('newBoard') : t('newBoard.named', { name })
-}
+const ownName = ({ name, isBoard }: NamedGroup): string | null =>
+  isBoard && Object.values(boardNames).includes(name) ? null : name
 
 /** Leads from a finished meeting or vote to the board, if somebody was elected. */
 export function NewBoard({ meeting }: { meeting: number }): JSX.Element | null {
-  const { data: winners } = useLoaded(`winners ${meeting}`, () => readWinners(meeting))
-  const label = useUpdateLabel()
+  const { data: winners } = useLoaded(`winners ${meeting}`, () => callWithPass(meeting, 'minutes.winners'))
+  const label = updateLabel(useBoardName())
   if (useRole() === 'groupOrganiser' || !winners?.length) return null
   return (
     <div class="row">
@@ -35,76 +36,81 @@ export function NewBoard({ meeting }: { meeting: number }): JSX.Element | null {
   )
 }
 
-/** `outside` are the winners who are no single member of the list. */
-type Proposal = Record<'joining' | 'leaving', OfficeHolder[]> & { members: number[]; outside: string[] }
-
-async function propose(meeting: number, board: GroupData): Promise<Proposal> {
-  const [elected, people, succession] = await Promise.all([
-    readWinners(meeting),
-    call('GET', '/people'),
-    call('GET', `/meetings/${meeting}/succession`),
-  ])
-  const listed = new Set<number | null>(people.map(({ id }) => id))
-  const winners = elected.filter(({ office }) => isBoardOffice(office))
-  const seated = winners.flatMap(({ member: id, name, office }) =>
-    id !== null && listed.has(id) ? { id, name, office } : [],
-  )
-  // A run-off may have elected somebody whom the first round had not.
-  const leaving = succession.leaving.filter(({ id }) => !seated.some((one) => one.id === id))
-  const joining = [...seated, ...succession.earlier].filter(
-    ({ id }, at, all) => !board.members.includes(id) && all.findIndex((one) => one.id === id) === at,
-  )
-  const staying = board.members.filter((id) => !leaving.some((one) => one.id === id))
-  return {
-    ...{ joining, leaving, members: [...joining.map(({ id }) => id), ...staying] },
-    outside: winners.flatMap(({ member, name }) => (listed.has(member) ? [] : name)),
-  }
-}
-
-const withOffices = (holders: readonly OfficeHolder[]): string =>
-  t.list(holders.map(({ name, office }) => `${name} (${office})`))
-
-type FormProps = { meeting: number; board: GroupData; back: string }
-
-/** The board's own form, with the changes that a meeting's elections suggest. */
-export function ElectedBoardForm({ meeting, board, back }: FormProps): JSX.Element {
-  const { data: proposal, fault } = useLoaded(`succession ${meeting}`, () => propose(meeting, board))
-  const label = useUpdateLabel()
+/** Updates the groups that a meeting's elections concern, one after another. */
+export function AfterElections({ meeting, back }: { meeting: number; back: string }): JSX.Element {
+  const { data: elections, fault, reload } = useLoaded(`/meetings/${meeting}/elections`)
+  const [chosen, choose] = useState(0)
   const [isSaved, setSaved] = useState(false)
-  if (isSaved) return <SavedBoard back={back} />
-  if (!proposal) return <Fault>{fault}</Fault>
-  const { joining, leaving, members, outside } = proposal
+  const groups = elections?.groups ?? []
+  const next = elections ? groups.find((one) => awaitsUpdate(elections, one)) : undefined
+  const group = groups.find(({ id }) => id === chosen) ?? next ?? groups[0]
+  if (!elections || !group) return <Fault>{fault}</Fault>
+  const show = (id: number, hasSaved: boolean): void => {
+    choose(id)
+    setSaved(hasSaved)
+  }
+  if (isSaved)
+    return (
+      <>
+        <SavedGroup group={group} />
+        <div class="row">
+          {next && (
+            <button type="button" class="main" onClick={() => show(next.id, false)}>
+              {updateLabel(ownName(next))}
+            </button>
+          )}
+          <a class={next ? 'button' : 'button main'} href={`#${back}`}>
+            {t('newBoard.back')}
+          </a>
+          <a class="link" href={`#group/${group.id}`}>
+            {seatText('title')}
+          </a>
+        </div>
+      </>
+    )
   return (
     <>
-      <h2>{label}</h2>
-      <GroupForm id={board.id} proposed={members} onDone={() => setSaved(true)} onCancel={() => goTo(back)}>
-        <div dir="auto">
-          {joining.length > 0 && <p>{t('newBoard.joining', { names: withOffices(joining) })}</p>}
-          {leaving.length > 0 && <p>{t('newBoard.leaving', { names: withOffices(leaving) })}</p>}
-          <p>{t('newBoard.about')}</p>
+      <div class="spread">
+        <div>
+          <h2 dir="auto">{updateLabel(ownName(group))}</h2>
+          <p class="hint" dir="auto">{`${elections.title}, ${dayOf(elections.day)}`}</p>
         </div>
-        {outside.length > 0 && <p class="caution">{t('newBoard.outside', { names: t.list(outside) })}</p>}
-      </GroupForm>
+        {groups.length > 1 && (
+          <Field label={seatText('group')}>
+            <select value={group.id} onChange={({ currentTarget }) => choose(Number(currentTarget.value))}>
+              {groups.map(({ id, name }) => (
+                <option key={id} value={id}>
+                  {name}
+                </option>
+              ))}
+            </select>
+          </Field>
+        )}
+      </div>
+      <SuccessionForm
+        key={group.id}
+        elections={elections}
+        group={group}
+        onSaved={() => {
+          choose(group.id)
+          return reload().then(() => setSaved(true))
+        }}
+        onCancel={() => goTo(back)}
+      />
     </>
   )
 }
 
-function SavedBoard({ back }: { back: string }): JSX.Element {
-  const { data: members, fault } = useLoaded('/board')
-  const name = useBoardName()
-  const names = t.list(members?.map((one) => one.name) ?? [])
+function SavedGroup({ group }: { group: NamedGroup }): JSX.Element {
+  const { data: seats, fault } = useLoaded(`/groups/${group.id}/seats`)
+  const name = ownName(group)
+  const names = t.list(seats?.map((one) => (one.office ? `${one.name} (${one.office})` : one.name)) ?? [])
   return (
     <>
       <Fault>{fault}</Fault>
       <p role="status" dir="auto">
-        {members &&
-          (name === null ? t('newBoard.done', { names }) : t('newBoard.done.named', { name, names }))}
+        {seats && (name === null ? t('newBoard.done', { names }) : t('newBoard.done.named', { name, names }))}
       </p>
-      <div class="row">
-        <a class="button main" href={`#${back}`}>
-          {t('newBoard.back')}
-        </a>
-      </div>
     </>
   )
 }

@@ -11,6 +11,7 @@ import { Meeting } from './meeting.tsx'
 import { Kinds, Meetings, NewMeeting } from './meetings.tsx'
 import { GroupForm } from './members/groups.tsx'
 import { Members } from './members/index.tsx'
+import { GroupPage } from './seats/group-page.tsx'
 import { goTo, type SectionProps } from './section.ts'
 import { Settings } from './settings.tsx'
 import { NewTable } from './table-form.tsx'
@@ -154,8 +155,10 @@ export function Office({
         </Members>
       ) : section === 'board' ? (
         <BoardPage key={place} from={id ?? ''} isAfterElection={tab === 'elected'} />
+      ) : section === 'group' && id !== 'new' && tab === '' ? (
+        <GroupPage key={id} id={Number(id) || 0} />
       ) : section === 'group' ? (
-        <GroupForm key={id} id={Number(id)} onDone={() => goTo('members')} />
+        <GroupForm key={id} id={Number(id)} onDone={() => goTo(id === 'new' ? 'members' : `group/${id}`)} />
       ) : section === 'new' ? (
         <NewMeeting key={id} {...props} copyOf={Number(id) || 0} />
       ) : section === 'table' ? (
@@ -179,7 +182,7 @@ export function Office({
       ) : section === 'home' ? (
         <Home mailsOnly={association.mailsOnly} />
       ) : (
-        <Meetings />
+        <Meetings ownGroup={association.ownGroup} />
       )}
       {!hasLongList && others}
     </main>

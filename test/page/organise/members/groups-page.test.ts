@@ -61,6 +61,7 @@ suite('groups of members', { skip: noChromium }, async () => {
     assert.deepEqual(plan.questions[0].draft['barred'], [ada, dia])
 
     await page.goto(`${club.origin}/organise#group/2`)
+    await press(link(page, 'Change the group'))
     await assertInSight(page.getByText('A change also applies to Buy shelves'))
     await press(button(page, 'Delete'))
     await press(button(page.getByRole('dialog'), 'Delete'))
@@ -82,12 +83,12 @@ suite('groups of members', { skip: noChromium }, async () => {
     const page = await club.visit(t, browser, `vote/${held.id}`, { viewport: laptop })
     await scrollAndPress(link(page, 'Update the board'))
     await assertInSight(
-      page.getByText(/Left out.*Otto Outside/),
-      page.getByText(/^Spring: those you tick cannot vote on the discharge/),
+      page.locator('li', { hasText: 'Otto Outside' }).getByText('Left out'),
+      page.getByText(/^Spring: those who are on the board cannot vote on the discharge/),
     )
-    await page.getByText('Leaving, as they were not elected: Ada Berg (Council).').waitFor()
+    await scrollAndPress(page.getByRole('radiogroup', { name: /Ada Berg.*not elected/ }).getByLabel('Leaves'))
     await see(page, 'groups-board')
-    await scrollAndPress(button(page, 'Save'))
+    await scrollAndPress(button(page, 'Save with 3 members'))
     await page.getByText('The board is now: Ben Cole').waitFor()
     assert.deepEqual(
       (await draft.desk()).voters.map(({ id }) => id),

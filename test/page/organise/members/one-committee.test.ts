@@ -61,16 +61,32 @@ test('a society has one committee, which follows its elections', { skip: noChrom
         await until('Home asks', async () => (await club.ok('GET', '/needs')).some(isAsked))
         return vote.id
       }
-      await elect('Treasurer', ['Kwame', 'Priya'])
-      await open(`vote/${await elect('Chair', ['Rosa', 'Derek'])}`)
-      await scrollAndPress(link(page, 'Update “Committee”'))
-      await assertInSight(
-        page.getByText('Joining: Rosa (Chair) and Kwame (Treasurer).'),
-        page.getByText('Leaving, as they were not elected: Priya (Treasurer) and Derek (Chair).'),
+      const seats = [
+        { member: derek, office: 'Chair' },
+        { member: priya, office: 'Treasurer' },
+      ]
+      await club.ok('PUT', `/groups/${committee}/seats`, { seats })
+      const first = await elect('Treasurer', ['Kwame', 'Priya'])
+      const second = await elect('Chair', ['Rosa', 'Derek'])
+      const { earlier, leaving } = await club.ok('GET', `/meetings/${second}/succession`)
+      assert.deepEqual(
+        [earlier, leaving].map((all) => all.map(({ name, office }) => `${name} (${office})`)),
+        [['Kwame (Treasurer)'], ['Priya (Treasurer)', 'Derek (Chair)']],
       )
-      await see(page, 'committee-elected')
-      await press(button(page, 'Save'))
-      await assertInSight(page.getByText(/^“Committee” is now: Arthur, Kwame, Maureen,? and Rosa$/))
+      for (const [vote, winner] of [
+        [first, 'Kwame'],
+        [second, 'Rosa'],
+      ]) {
+        await open(`vote/${vote}`)
+        await scrollAndPress(link(page, 'Update “Committee”'))
+        await page.getByText(`${winner} takes over`).waitFor()
+        await see(page, 'committee-elected')
+        await scrollAndPress(button(page, 'Save with 4 members'))
+        await page.getByText('“Committee” is now').waitFor()
+      }
+      await assertInSight(
+        page.getByText(/^“Committee” is now: Rosa \(Chair\), Kwame \(Treasurer\), Arthur,? and Maureen$/),
+      )
       await see(page, 'committee-saved')
       await open(`table/${committee}`)
       const chair = page.getByLabel('Chaired by')

@@ -83,8 +83,8 @@ test(
     await see(home, 'offices-result')
     await scrollAndPress(link(home, 'Home'))
     await press(link(home.locator('li', { hasText: 'elected a new board?' }), 'Review'))
-    await press(button(home, 'Save'))
-    await assertInSight(home.getByText('The board is now: Ben and Cem'))
+    await scrollAndPress(button(home, 'Save with 2 members'))
+    await assertInSight(home.getByText('The board is now: Ben (Commodore) and Cem', { exact: true }))
     await club.ok('PUT', '/board', { members: [ben] })
     assert.equal(await isAsked(), false)
   },

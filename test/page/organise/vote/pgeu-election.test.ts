@@ -191,8 +191,8 @@ test(
 
     // Ada's term goes on, and Sam's has ended. The next import leaves the board alone.
     await scrollAndPress(link(desk, 'Update the board'))
-    await desk.getByText(/^Leaving.*Sam Toth/).waitFor()
-    await press(button(desk, 'Save'))
+    await scrollAndPress(desk.getByRole('radiogroup', { name: /Sam Toth.*not elected/ }).getByLabel('Leaves'))
+    await scrollAndPress(button(desk, 'Save with 3 members'))
     await desk.getByText('The board is now').waitFor()
     await see(desk, 'pgeu-8-board')
     await press(link(desk, 'Back to the election'))

@@ -1,4 +1,4 @@
-import type { JSX } from 'preact'
+import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { Check } from '../../kit/icons.tsx'
 import { useKept } from '../../live/hooks.ts'
@@ -29,7 +29,7 @@ const panels = {
 type Preparing = { view: JSX.Element; main: Main | null; mayInvite: boolean }
 
 /** The desk before the opening: a checklist and the agenda, or the form of one step. */
-export function usePrepare(state: State): Preparing {
+export function usePrepare(state: State, aboveAgenda?: ComponentChildren): Preparing {
   const { assembly } = state
   const [seen, keep] = useKept<readonly StepName[]>('steps-seen', [])
   const [open, setOpen] = useState<keyof typeof panels | null>(null)
@@ -99,6 +99,7 @@ export function usePrepare(state: State): Preparing {
       </ol>
       {assembly?.rules.secretVotes && <PlainHttp />}
       {assembly && <Untimely rules={assembly.rules} />}
+      {aboveAgenda}
       <div class="prepare-head">
         <h3>{t('agenda')}</h3>
         {agenda.addButton}

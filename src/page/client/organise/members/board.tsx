@@ -5,7 +5,7 @@ import { groupLimits } from '../../../../secretariat/group-data.ts'
 import { call, useAction, useLoaded } from '../api.ts'
 import { isUnnamedBoard } from '../board-name.ts'
 import { Fault } from '../controls.tsx'
-import { ElectedBoardForm } from '../new-board.tsx'
+import { AfterElections } from '../new-board.tsx'
 import { goTo } from '../section.ts'
 import { GroupForm } from './groups.tsx'
 import { t } from './texts.ts'
@@ -27,7 +27,7 @@ export function BoardPage({ from, isAfterElection }: Props): JSX.Element {
       <BoardChoice groups={others} onChosen={isAfterElection ? reload : goOn} onNew={() => setNew(true)} />
     )
   return isAfterElection ? (
-    <ElectedBoardForm meeting={Number(from) || 0} board={board} back={back} />
+    <AfterElections meeting={Number(from) || 0} back={back} />
   ) : (
     <GroupForm id={board.id} onDone={goOn} onCancel={() => goTo(back)} />
   )

@@ -1,4 +1,4 @@
-import type { ComponentChildren, JSX } from 'preact'
+import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { GroupData } from '../../../../association/data.ts'
 import { findGroup, groupsIn } from '../../../../association/list/groups.ts'
@@ -9,6 +9,7 @@ import { isUnnamedBoard } from '../board-name.ts'
 import { Asking, Fault, Field, Form } from '../controls.tsx'
 import { LostVoteBox } from '../lost-vote-box.tsx'
 import { PeopleField } from '../people-field.tsx'
+import { goTo } from '../section.ts'
 import { DischargeWarning } from './discharge-warning.tsx'
 import { t } from './texts.ts'
 import { reconcile, useSeen } from '../../kit/reconcile.tsx'
@@ -32,32 +33,23 @@ export function GroupLinks(): JSX.Element {
   )
 }
 
-type FormProps = {
-  id: number
-  /** The members who are ticked at first, if not the present ones. */
-  proposed?: number[] | undefined
-  /** They stand above the list of members. */
-  children?: ComponentChildren
-  onDone: () => void
-  onCancel?: () => void
-}
+type FormProps = { id: number; onDone: () => void; onCancel?: () => void }
 
 /** Names a group and its members. It makes a new one unless a group has this `id`. */
-export function GroupForm({ id, proposed, children, onDone, onCancel = onDone }: FormProps): JSX.Element {
+export function GroupForm({ id, onDone, onCancel = onDone }: FormProps): JSX.Element {
   const action = useAction(t)
   const people = useLoaded('/people')
   const groups = useLoaded('/groups')
   const [touched, edit] = useState<Partial<GroupData>>({})
-  const edited = { ...(proposed && { members: proposed }), ...touched }
   const [becomesBoard, setBecomesBoard] = useState(false)
   const known = groups.data?.find((one) => one.id === id)
   const seen = useSeen(known, touched)
   if (!people.data || !groups.data) return <Fault>{people.fault ?? groups.fault}</Fault>
-  const { name = '', members = [], usedBy = [], listedAs, isBoard } = { ...known, ...edited }
+  const { name = '', members = [], usedBy = [], listedAs, isBoard } = { ...known, ...touched }
   const save = async (): Promise<void> => {
     if (groupsIn(name)[0] !== name.trim()) throw new Refused('groupName')
     const stored = known && (await call('GET', '/groups')).find((one) => one.id === id)
-    const merged = stored ? await reconcile(seen, edited, stored) : edited
+    const merged = stored ? await reconcile(seen, touched, stored) : touched
     if (!merged) return
     // An empty board is not shown, so its name must not seem taken.
     const takesItsName = findGroup(groups.data?.filter(isUnnamedBoard) ?? [], name.trim()) !== undefined
@@ -66,7 +58,7 @@ export function GroupForm({ id, proposed, children, onDone, onCancel = onDone }:
     await call(known ? 'PUT' : 'POST', known ? `/groups/${id}` : '/groups', body)
     onDone()
   }
-  const remove = (): Promise<void> => call('DELETE', `/groups/${id}`).then(onDone)
+  const remove = (): Promise<void> => call('DELETE', `/groups/${id}`).then(() => goTo('members'))
   const beside = (
     <>
       <button type="button" onClick={onCancel}>
@@ -79,7 +71,7 @@ export function GroupForm({ id, proposed, children, onDone, onCancel = onDone }:
       )}
     </>
   )
-  const box = known && !proposed && (
+  const box = known && (
     <LostVoteBox group={id} n={known.members.filter((one) => !members.includes(one)).length} />
   )
   return (
@@ -98,7 +90,6 @@ export function GroupForm({ id, proposed, children, onDone, onCancel = onDone }:
       </Field>
       {usedBy.length > 0 && <p class="caution">{t('group.usedBy', { titles: t.list(usedBy) })}</p>}
       {(isBoard || becomesBoard) && <DischargeWarning />}
-      {children}
       <PeopleField
         label={t('group.members')}
         people={people.data}

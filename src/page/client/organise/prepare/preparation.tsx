@@ -9,17 +9,25 @@ import { ToolsContext } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
 import { common as t, Fault, goTo, useAwaiting } from '../hooks.ts'
 import { useConnection } from './connection.ts'
+import { DueElections } from './due-elections.tsx'
 import { AwaitedReplies } from '../../forms/unsaved/send-draft.tsx'
 
-/** `onChange` is called when the rest of the page may be out of date. */
-export type PreparationProps = { meeting: number; isToInvite: boolean; onChange: () => void }
+/** `onChange` is called when the rest of the page may be out of date. `generalOn` is the time of a meeting of all members. */
+export type PreparationProps = {
+  meeting: number
+  generalOn: string | null
+  isToInvite: boolean
+  onChange: () => void
+}
 
 function Checklist({
   meeting,
+  generalOn,
   isToInvite,
   state,
 }: Omit<PreparationProps, 'onChange'> & { state: State }): JSX.Element {
-  const { view, main, mayInvite } = usePrepare(state)
+  const due = generalOn && <DueElections {...{ meeting, isToInvite, state }} when={generalOn} />
+  const { view, main, mayInvite } = usePrepare(state, due)
   return (
     <>
       {view}

@@ -1,5 +1,7 @@
 // The elections of a vote as a list of offices that share their terms. Pure functions.
 
+import type { DueElection } from '../../../../association/members/seat-data.ts'
+import { maxNames } from '../../../../meeting/voting/marks.ts'
 import type { Rules } from '../../../../meeting/assembly/data.ts'
 import { isAlike } from '../../forms/rules/rules.ts'
 import { withRunOff, withSeats } from '../../forms/terms/terms.ts'
@@ -50,4 +52,18 @@ export function newOffice({ terms, nominations }: EditedQuestion): EditedQuestio
     terms: { ...withOwn(terms, blank), answers: [] },
     nominations: nominations && { nominees: [], struck: [] },
   }
+}
+
+/** An office for each election that is due, with its seats, and otherwise like `model`. */
+export function dueOffices(
+  model: EditedQuestion,
+  due: readonly DueElection[],
+  rules: Rules,
+): EditedQuestion[] {
+  const offices = due.map(({ name, holders }) => {
+    const office = newOffice(model)
+    const seats = Math.min(holders.length, maxNames)
+    return { ...office, terms: withSeats({ ...office.terms, question: name }, seats, rules) }
+  })
+  return withSharedTerms(offices, largestOffice(offices).terms)
 }

@@ -1,9 +1,10 @@
 import type { Overview, VoteKind } from '../../../../association/data.ts'
+import { yearOf } from '../../../../association/members/seat-data.ts'
 import { followsLaw, isLongPreset, longPresets } from '../../../../meeting/long/presets.ts'
 import { allowsTerm } from '../../../../meeting/voting/term-kinds.ts'
 import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
 import { withKind, withSeats } from '../../forms/terms/terms.ts'
-import { call, ownZone } from '../hooks.ts'
+import { call, ownZone, readDueSeats } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import {
   type Edited,
@@ -14,6 +15,7 @@ import {
   withPreset,
   withQuestions,
 } from './edited.ts'
+import { dueOffices } from './offices.ts'
 import { eveningAfter, wallNow, wallTimeOf } from './times.ts'
 import { openVault } from '../../kit/vault.ts'
 import { withNominations } from './unopposed.ts'
@@ -93,7 +95,9 @@ export async function startOf(
     ...(wasChosen && { election, majority }),
   }
   const first = { ...blank, terms }
-  start = withQuestions(start, [former?.nominations ? withNominations(first, true, rules) : first])
+  const office = former?.nominations ? withNominations(first, true, rules) : first
+  const due = group === 0 ? (await readDueSeats(yearOf(start.until))).elections : []
+  start = withQuestions(start, due.length > 0 ? dueOffices(office, due, rules) : [office])
   if (!last || !former?.nominations) return start
   const { preset } = start.terms
   const { nominationsUntil } = isLongPreset(preset) ? withPreset(start, preset) : start

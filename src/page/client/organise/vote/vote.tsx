@@ -1,13 +1,16 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { voteKinds } from '../../../../association/data.ts'
+import { yearOf } from '../../../../association/members/seat-data.ts'
 import {
   common,
+  DueCard,
   Fault,
   goTo,
   Invitations,
   Papers,
   Places,
+  readDueSeats,
   Standing,
   useKindTitle,
   useLoaded,
@@ -41,6 +44,7 @@ export function NewVote({ association, onChange, tab }: SectionProps & { tab: st
         <h2>{titleOf(kind)}</h2>
         <p class="hint">{t('step.first')}</p>
       </div>
+      {kind === 'election' && first?.group === null && <WhoIsDue year={yearOf(first.until)} />}
       {association.entitled === 0 ? (
         <p>
           <a href="#members">{t('needsMembers')}</a>
@@ -61,6 +65,11 @@ export function NewVote({ association, onChange, tab }: SectionProps & { tab: st
       )}
     </div>
   )
+}
+
+function WhoIsDue({ year }: { year: number }): JSX.Element {
+  const { data: due, fault } = useLoaded(`due ${year}`, () => readDueSeats(year))
+  return due ? <DueCard due={due} /> : <Fault>{fault}</Fault>
 }
 
 const forms = new Set(['change', 'tellers', 'paper', 'post', 'add', 'extend'])

@@ -75,7 +75,6 @@ export const fileTiers: Readonly<Record<string, Tier>> = {
   'test/page/served/compat.test.ts': 'second',
   'test/releases/decided.test.ts': 'second',
   'test/releases/extracts.test.ts': 'second',
-  'test/releases/frozen-chosen-majority.test.ts': 'second',
   'test/releases/frozen-everyday.test.ts': 'second',
   'test/releases/stages.test.ts': 'second',
 }

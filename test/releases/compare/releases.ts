@@ -35,6 +35,12 @@ export const releases: readonly Release[] = [
     unknownFields: [],
     rules: [],
   },
+  {
+    version: '0.8.0',
+    commit: '55ebdc76d100e3af79ab821987b56bc9da49fcbe',
+    unknownFields: [],
+    rules: [],
+  },
 ]
 
 export const lastRelease = releases.at(-1)

@@ -1,7 +1,7 @@
 // The last release, whose own tests `npm run test:release` runs against today's build.
 
-export const commit = 'a02696a4e6ce5e22424a510e6b3f7a31c60772cf'
-export const schema = 155
+export const commit = '55ebdc76d100e3af79ab821987b56bc9da49fcbe'
+export const schema = 158
 
 /** Parts of paths in that release. These files drive the built program, and need no broker. */
 const usualPatterns = [

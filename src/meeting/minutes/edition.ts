@@ -3,7 +3,7 @@
 
 import type { Minutes, MinutesFacts } from './facts.ts'
 
-export const currentEdition = 4
+export const currentEdition = 5
 
 type Signs = Pick<MinutesFacts, 'edition' | 'standings' | 'acts'> & Pick<Minutes, 'wasApprovedInFull'>
 
@@ -14,6 +14,7 @@ const withActs = ({ acts }: Signs): boolean => acts !== undefined
 const withStandings = ({ standings }: Signs): boolean => standings !== undefined
 const since070 = ({ edition }: Signs): boolean => (edition ?? 0) >= 3
 const since080 = ({ edition }: Signs): boolean => (edition ?? 0) >= 4
+const since090 = ({ edition }: Signs): boolean => (edition ?? 0) >= 5
 
 /** What newer minutes state and older ones do not, each with the minutes for which it holds. */
 const differences = {
@@ -100,6 +101,9 @@ const differences = {
   keepsStayAtOpening: since080,
   /** A motion without a meeting is "Resolved" even if it has only its question. Before, it was "Carried". */
   resolvesWrittenQuestions: since080,
+
+  /** An online meeting has no hall, and a ballot on paper says that it left out the call. */
+  tellsHallFromCall: since090,
 }
 
 export type Edition = Readonly<Record<keyof typeof differences, boolean>>

@@ -310,7 +310,7 @@ export const formats = [
 export type MinutesFacts = {
   format: (typeof formats)[number]
   /** The rules by which the short minutes choose what to state. Older minutes lack it, and so keep their statements. */
-  edition?: 2 | 3 | 4
+  edition?: 2 | 3 | 4 | 5
   /** The version increases each time the meeting finishes. `previous` is the SHA-256 of the prior version. */
   version: number
   previous: string | null
@@ -319,6 +319,8 @@ export type MinutesFacts = {
   meeting: { id: number; name: string; scheduled: Moment; timezone: string }
   /** Absent unless one of them was given. `timezone` is that of the place, while moments are written in the server's. */
   details?: { association: string; kind: string; place: string; timezone: string; register?: string }
+  /** Set if it had a video call. Its address may hold a password, and is left out. */
+  hasCall?: true
   /** The name of the group that it was for. */
   body?: string
   /** Absent unless the chair has stated that the meeting was duly convened. */

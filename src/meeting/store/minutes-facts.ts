@@ -170,18 +170,20 @@ async function readFirstCall(
 async function readDetails(
   sql: ISql,
   meeting: number,
-): Promise<Pick<MinutesFacts, 'details' | 'convened' | 'body' | 'typedUp'>> {
+): Promise<Pick<MinutesFacts, 'details' | 'hasCall' | 'convened' | 'body' | 'typedUp'>> {
   const [row] = await sql<
     (Required<Required<MinutesFacts>['details']> &
-      Pick<MinutesFacts, 'convened' | 'body'> & { typist: string | null })[]
+      Pick<MinutesFacts, 'convened' | 'body'> & { typist: string | null; hasCall: boolean })[]
   >`
-    select association, kind, place, timezone, register, convened, typed_up_by typist, ${bodyOf(sql, sql`d.meeting_id`)} body
+    select association, kind, place, timezone, register, convened, typed_up_by typist, call_url <> '' "hasCall",
+      ${bodyOf(sql, sql`d.meeting_id`)} body
     from plenum.details d where meeting_id = ${meeting}`
   if (!row) return {}
-  const { register, convened, body, typist, ...usual } = bare(row)
+  const { register, convened, body, typist, hasCall, ...usual } = bare(row)
   const details = { ...usual, ...(register && { register }) }
   return {
     ...(Object.values(details).some(Boolean) && { details }),
+    ...(hasCall && { hasCall }),
     ...(convened && { convened }),
     ...(body && { body }),
     ...(typist !== null && { typedUp: { by: typist } }),

@@ -149,7 +149,11 @@ function countedText(poll: MinutesPoll, outcome: Outcome, wording: DecisionWordi
     ...(invalid > 0 ? [figureTexts('invalid', { n: invalid })] : []),
     ...(silent > 0 ? [figureTexts('notVoted', { n: silent })] : []),
   ].join(decision?.kind !== 'motion' && hasCommas(poll) ? '; ' : ', ')
-  return isSecret(poll) ? figureTexts('secret', { counts }) : counts
+  if (!isSecret(poll)) return counts
+  const venue = decision?.manner === 'paper' ? wording.venue : 'hall'
+  return venue === 'hall'
+    ? figureTexts('secret', { counts })
+    : figureTexts('secretOnPaper', { counts, venue })
 }
 
 export const isSecret = ({ decision }: MinutesPoll): boolean =>

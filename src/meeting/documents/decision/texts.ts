@@ -4,6 +4,7 @@ import english from '../../../texts/en/outcomes.json' with { type: 'json' }
 import type { Language } from '../../../texts/languages.ts'
 import type { Texts } from '../../../texts/texts.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
+import { venueOf } from '../../minutes/venue.ts'
 import { timesOf } from '../minutes/times.ts'
 import { minutesTexts, type Wording } from '../minutes/wording.ts'
 import { formatsOf } from '../record/formats.ts'
@@ -34,6 +35,7 @@ export function decisionWording(facts: MinutesFacts, language: Language, reader:
     isForOutsiders: reader !== 'member',
     t,
     times: timesOf(facts, formatsOf(t)),
+    venue: venueOf(facts),
     outcomes: outcomeTexts(language),
     figureTexts: figureTexts(language),
   }

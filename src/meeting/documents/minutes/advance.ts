@@ -52,11 +52,12 @@ function remarksIn({ incidents = [] }: MinutesFacts, { t, times }: Wording): Map
 }
 
 /** Who has voted in advance, when that was received, and which incidents concern it. */
-export function advanceVoters(facts: MinutesFacts, { t, times }: Wording): Block[] {
+export function advanceVoters(facts: MinutesFacts, wording: Wording): Block[] {
+  const { t, times } = wording
   const voters = sortedByLastName(facts.advanceVoters ?? [], t.language)
   const named = namingIn(facts)
   const isWeighed = voters.some(({ weight }) => weight !== undefined)
-  const remarks = remarksIn(facts, { t, times })
+  const remarks = remarksIn(facts, wording)
   return table(
     [
       t('name'),

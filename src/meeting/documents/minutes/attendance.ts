@@ -31,7 +31,7 @@ const titled = (title: string, blocks: Block[]): Block[] =>
 const doorMs = 5 * 60_000
 
 /** When somebody was there between the opening and the end. A page that was open in the hall is no stay of its own. */
-function staysText({ stays }: Attendee, facts: MinutesFacts, { t, times }: Wording): string {
+function staysText({ stays }: Attendee, facts: MinutesFacts, { t, times, venue }: Wording): string {
   const { opened, polls } = facts
   const coversAllVotes = ({ came, went }: Stay): boolean =>
     went === null && polls.every(({ ended }) => ended === null || Date.parse(came) <= Date.parse(ended))
@@ -42,6 +42,7 @@ function staysText({ stays }: Attendee, facts: MinutesFacts, { t, times }: Wordi
   const earliness = (stay: Stay): number =>
     isAtOpening(stay) && editionOf(facts).keepsStayAtOpening ? 0 : doorMs
   const isInHall = (stay: Stay): boolean =>
+    venue !== 'online' &&
     !stay.hall &&
     stay.via === null &&
     stays.some((one) => one.hall && from(one) - earliness(stay) <= from(stay) && to(stay) <= to(one) + doorMs)
@@ -55,7 +56,7 @@ function staysText({ stays }: Attendee, facts: MinutesFacts, { t, times }: Wordi
     .filter((stay) => !isInHall(stay))
     .map((stay) => {
       const { via, hall } = stay
-      if (hall) return t('hall.stay', { span: spanOf(stay), way: hall })
+      if (hall) return t('hall.stay', { span: spanOf(stay), way: venue === 'online' ? venue : hall })
       return via === null ? spanOf(stay) : t('byProxy', { what: spanOf(stay), name: via })
     })
     .join(', ')
@@ -95,7 +96,7 @@ function apologies(facts: MinutesFacts, { t }: Wording): Block[] {
 
 function guests(facts: MinutesFacts, wording: Wording): Block[] {
   const { guestSpeakers = [], guestHolders = [] } = facts
-  const { t } = wording
+  const { t, venue } = wording
   const votesOf = ({ id }: Attendee): string => {
     const names = guestHolders.find((holder) => holder.id === id)?.principals.map(({ name }) => name)
     return names ? t('guest.onlyFor', { names: t.list(names) }) : t('no')
@@ -107,7 +108,7 @@ function guests(facts: MinutesFacts, wording: Wording): Block[] {
         .filter((one) => isGuestIn(facts, one))
         .map((one) => [one.name, votesOf(one), staysText(one, facts, wording)]),
       ...visitorsIn(facts).map((name) => [name, t('no'), t('yes')]),
-      ...guestSpeakers.map((name) => [name, t('no'), t('guest.spoke')]),
+      ...guestSpeakers.map((name) => [name, t('no'), t('guest.spoke', { venue })]),
     ],
   )
 }

@@ -1,3 +1,4 @@
+import { venueOf } from '../../minutes/venue.ts'
 import type { Minutes, MinutesFacts, Particulars } from '../../minutes/facts.ts'
 import { printedFacts } from '../../minutes/versions.ts'
 import { formatsOf } from '../record/formats.ts'
@@ -48,7 +49,7 @@ export function minutesDocument(
   { without = [], persons = [] }: Printing = {},
 ): Printed {
   const facts = printedFacts(minutes)
-  const wording = { t, times: timesOf(facts, formatsOf(t)) }
+  const wording = { t, times: timesOf(facts, formatsOf(t)), venue: venueOf(facts) }
   const votes = votesOf(facts)
   const { items, others } = agenda(facts, votes, wording)
   const { weighty, ordinary } = circumstanceLines(facts, t)

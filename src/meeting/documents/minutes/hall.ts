@@ -1,13 +1,13 @@
 import type { MinutesPoll } from '../../minutes/facts.ts'
 import { hasHandsBesideVotes } from '../../minutes/format.ts'
 import { isBlankAbstention } from '../../voting/parts.ts'
-import type { MinutesTexts } from './wording.ts'
+import type { MinutesTexts, Wording } from './wording.ts'
 
 export const blankText = (poll: MinutesPoll, t: MinutesTexts): string =>
   t(isBlankAbstention(poll.decision) ? 'hall.abstain' : 'blank')
 
 /** How many voted on paper, and who vouches for their count. */
-export function hallTexts(poll: MinutesPoll, t: MinutesTexts): string[] {
+export function hallTexts(poll: MinutesPoll, { t, venue }: Wording): string[] {
   const { hall, decision } = poll
   const sums = decision?.outcome?.hall
   if (!hall || !sums) return []
@@ -16,7 +16,7 @@ export function hallTexts(poll: MinutesPoll, t: MinutesTexts): string[] {
     ...(decision.manner ? [] : [t(turnout, { cast: sums.cast, voters: sums.voters })]),
     ...(hall.invalid ? [t('hall.invalid', { count: hall.invalid })] : []),
     ...(sums.isHidden ? [t('hall.hidden')] : []),
-    t('hall.counted', { name: hall.enteredBy ?? '', by: hall.confirmedBy }),
+    t('hall.counted', { name: hall.enteredBy ?? '', by: hall.confirmedBy, venue }),
   ]
 }
 

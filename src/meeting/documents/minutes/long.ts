@@ -150,8 +150,8 @@ export const changeLines = (facts: MinutesFacts, wording: Wording): string[] =>
   )
 
 /** Answers on paper have a table of their own. */
-export function incidentBlocks(incidents: readonly Incident[], { t, times }: Wording): Block[] {
-  const wording = incidentWording({ t, times })
+export function incidentBlocks(incidents: readonly Incident[], { t, times, venue }: Wording): Block[] {
+  const wording = incidentWording({ t, times, venue })
   return factBlocks(
     incidents.flatMap((one): Fact[] =>
       one.type === 'paper' || kindOf(one.type).isDifference

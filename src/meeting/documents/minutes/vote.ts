@@ -41,7 +41,7 @@ export function voteBlocks(vote: Vote, wording: Wording): Block[] {
     ...electorate(vote, t),
     ...turnout(vote, t),
     ...advanceTexts(poll, t),
-    ...hallTexts(poll, t),
+    ...hallTexts(poll, wording),
     ...postalTexts(poll, t),
     ...boothTexts(poll, t),
   ]
@@ -72,10 +72,10 @@ function wordsPut({ poll, item }: Vote, t: MinutesTexts): Block[] {
   ]
 }
 
-function howHeld({ poll, repeats }: Vote, { t, times }: Wording): string[] {
+function howHeld({ poll, repeats }: Vote, { t, times, venue }: Wording): string[] {
   const { decision, ballots, by, opened, ended } = poll
   const manner = decision?.manner
-    ? t('manner', { manner: decision.manner })
+    ? t('manner', { manner: decision.manner, venue })
     : t(`mode.${decision?.mode ?? 'plain'}`)
   const putBy = isClerk(by.id) ? 'putByClerk' : 'putBy'
   const tellers = ballots?.tellers?.map(({ name }) => name) ?? []

@@ -241,7 +241,7 @@ function soleCounter({ poll: { hall, decision } }: Vote): string | null {
 }
 
 /** Where others were tellers too, the title would hide that one of them counted alone. */
-function tellerTexts(counted: readonly Vote[], { facts, reader, short }: ShortWording): string[] {
+function tellerTexts(counted: readonly Vote[], { facts, reader, short, venue }: ShortWording): string[] {
   const alone = counted.flatMap((vote) => soleCounter(vote) ?? [])
   const appointed = (facts.offices ?? facts.officers).flatMap(({ role, name }) =>
     role === 'teller' ? name : [],
@@ -255,7 +255,7 @@ function tellerTexts(counted: readonly Vote[], { facts, reader, short }: ShortWo
   return Array.from(new Set(alone), (name) =>
     hasOneTeller
       ? short(isTeller ? 'teller' : 'countsEntered', { name })
-      : short('countedAlone', { name, n: alone.filter((one) => one === name).length }),
+      : short('countedAlone', { name, venue, n: alone.filter((one) => one === name).length }),
   )
 }
 
@@ -273,6 +273,7 @@ export function votingTexts(votes: readonly Vote[], wording: ShortWording): stri
       ? [
           short('manner', {
             manner: mannerSaid(manner, votes, wording),
+            venue: wording.venue,
             isAlways: String(isAlways),
             hasAdvance: String(hasAdvance),
           }),

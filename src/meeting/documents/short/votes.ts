@@ -127,7 +127,8 @@ function figuresOf(vote: Vote, figures: string, wording: ShortWording, printing:
   const manner = openManner(vote, wording)
   if (manner === null || manner === printing.usualManner) return figures
   const hasAdvance = String(hasAdvanceVotes(vote, wording))
-  return wording.short('byManner', { manner: mannerSaid(manner, [vote], wording), hasAdvance, figures })
+  const { short, venue } = wording
+  return short('byManner', { manner: mannerSaid(manner, [vote], wording), venue, hasAdvance, figures })
 }
 
 /** The remark that would only repeat the list of nominees above. */

@@ -12,6 +12,7 @@ import { foldText } from '../../../hub/text.ts'
 import type { Act } from '../../minutes/acts/data.ts'
 import type { ActKind } from '../../minutes/acts/kinds.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
+import { venueOf } from '../../minutes/venue.ts'
 import type { Reader } from '../decision/texts.ts'
 
 export const actTexts = catalogue('warnings', english)
@@ -144,7 +145,7 @@ export function actSentences(acts: readonly Act[], wording: ActWording): string[
     const { reason } = first
     const hasOneReason = kind !== 'holderGone' && group.every((act) => act.reason === reason)
     return [
-      capitalised(t(key, { ...values, ...numbered(group, wording) })),
+      capitalised(t(key, { ...values, ...numbered(group, wording), venue: venueOf(facts) })),
       ...(reader === 'public' ? [] : group.flatMap((act) => chairsChanges(act, wording))),
       ...(reader === 'full' && upkeep.has(first.kind) ? doneBy(group, wording) : []),
       ...(reason && hasOneReason && !isOutsider(wording) ? [t('reason', { reason })] : []),

@@ -34,6 +34,7 @@ const ofMeeting: Commands = {
   present: meeting.PresentFields,
   sleep: SleepFields,
   endpoll: assembly.EndFields,
+  openurn: assembly.GoneField,
   'endpoll, abortpoll, extendpoll, openurn': assembly.PollField,
 }
 

@@ -1,11 +1,12 @@
-// An assembly whose members are on phones that can sleep. Its chair is at the desk, and has no vote.
+// An assembly whose members are on phones that can sleep. Its chair is at the desk, and usually has no vote.
 
 import type { TestContext } from 'node:test'
-import type { Browser } from 'playwright-core'
+import type { Browser, Locator, Page } from 'playwright-core'
 import { enroll } from './assembly.ts'
 import { visit } from './browser.ts'
 import { askAll, goOn, v1 } from './desk-page.ts'
 import { button, laptop, press } from './in-sight.ts'
+import { scrollAndPress } from './preparing.ts'
 import { createMeetingFixture } from './meeting-fixture.ts'
 import { said } from './member-page.ts'
 import { NodesFixture, openNodes } from './nodes.ts'
@@ -18,6 +19,11 @@ type Plan = {
   phones: number
   /** The first phone's member holds this many proxies. */
   proxies?: number
+  /** So many more members have lost their connection before the first vote. They have no phone here. */
+  sleepers?: number
+  chairVotes?: boolean
+  /** The place and the call. */
+  details?: object
   nodes?: number
   rules?: object
   isPending?: boolean
@@ -34,17 +40,20 @@ async function openHouse(t: TestContext, nodes: number): Promise<NodesFixture> {
 }
 
 export async function openSleepyHall(t: TestContext, browser: Browser, plan: Plan) {
-  const { proxies = 0, nodes = 1, rules = {}, motions } = plan
+  const { proxies = 0, sleepers = 0, nodes = 1, rules = {}, motions } = plan
   const house = await openHouse(t, nodes)
   const { sql } = house.fixture.db
-  const meeting = await createMeetingFixture(sql, house, 1 + plan.phones + proxies, { allowrejoin: true })
+  const meeting = await createMeetingFixture(sql, house, 1 + plan.phones + proxies + sleepers, {
+    allowrejoin: true,
+  })
   const voters = [...meeting.members.keys()].slice(1)
-  await enroll(sql, meeting, voters)
+  await enroll(sql, meeting, plan.chairVotes ? [0, ...voters] : voters)
   const mandates = { ...secretRules.mandates, perHolder: null }
   const majorities = { ordinary: { ...secretRules.majorities.ordinary, tie: 'fails' } }
   await askAll(
     await meeting.join(0, v1),
     { type: 'rules', rules: { ...secretRules, mandates, majorities, ...rules } },
+    ...(plan.details ? [{ type: 'details', ...plan.details }] : []),
     ...motions.map((terms, n) => ({
       type: 'item',
       kind: 'motion',
@@ -54,9 +63,10 @@ export async function openSleepyHall(t: TestContext, browser: Browser, plan: Pla
     ...(plan.isPending ? [] : [{ type: 'open' }]),
     { type: 'appoint', user: meeting.user(0), role: 'teller', appointed: true },
     ...voters
-      .slice(plan.phones)
+      .slice(plan.phones, plan.phones + proxies)
       .map((one) => ({ type: 'mandate', principal: meeting.user(one), holder: meeting.user(1) })),
   )
+  for (const one of voters.slice(plan.phones + proxies)) await (await meeting.join(one, v1)).reset()
   const desk = await visit(t, browser, house.nodes.at(-1), meeting, 0, {
     viewport: laptop,
     mayComplain: /Failed to load resource/,
@@ -83,6 +93,22 @@ export async function openSleepyHall(t: TestContext, browser: Browser, plan: Pla
     stored,
     nameOf: (phone: Phone): string => meeting.name(phones.indexOf(phone) + 1),
     review: (motion: number) => goOn(desk, new RegExp(`^Next: ${motion} `), 'Put to the vote'),
+    /** Checks members in at the desk's own door. */
+    async checkIn(...some: Phone[]): Promise<void> {
+      await press(button(desk, 'More'))
+      await press(button(desk, 'Check-in at the door'))
+      for (const phone of some) {
+        const member = phones.indexOf(phone) + 1
+        await scrollAndPress(
+          button(desk.getByRole('group', { name: meeting.name(member), exact: true }), 'With a phone'),
+        )
+        const checkedIn = () => sql`
+          select from plenum.check_in
+          where meeting_id = ${meeting.id} and member_id = ${meeting.user(member)} and way = 'device' and went is null`
+        await until('the check-in', async () => (await checkedIn()).count > 0)
+      }
+      await press(desk.locator('.desk-buttons button'))
+    },
     /** Waits until the server has given up all phones that sleep. */
     givenUp: () =>
       until(
@@ -101,6 +127,10 @@ export async function openSleepyHall(t: TestContext, browser: Browser, plan: Pla
     },
   }
 }
+
+/** The tick for one person in the dialog that goes on without them. */
+export const hasGone = (desk: Page, name: string): Locator =>
+  desk.getByRole('dialog').getByRole('checkbox', { name: new RegExp(`^Has gone ?: ${name}$`) })
 
 export const castButton = ({ page }: Pick<Phone, 'page'>, answer: string) =>
   button(page, new RegExp(`^(Vote|Cast \\d+ votes:) .?${answer}`))

@@ -3,7 +3,9 @@ import type { MemberId } from '../model/member.ts'
 import type { Meeting } from '../model/view.ts'
 import { missing } from '../model/rejections.ts'
 import { hidesConnections } from '../parts/ballot/hidden-connections.ts'
-import { sleepingVoters, votesByConnection } from '../voting/sleepers.ts'
+import type { MissingPersons } from './data.ts'
+import { personRows } from './missing.ts'
+import { proxiesOf, sleepingVoters, votesByConnection } from '../voting/sleepers.ts'
 
 // A page says when it is hidden, so that the chair can call its member. That decides nothing and is not stored: it
 // lasts as long as the connection, and only the node that has the connection knows it.
@@ -18,7 +20,7 @@ type Named = { id: MemberId; name: string }
 type Listed = { count: number; people: Named[] }
 
 /** The attendees whose pages are asleep. `lost` has the voters who have lost the connection, and are not checked in. */
-export type Asleep = Listed & { lost?: Listed }
+export type Asleep = Listed & { lost?: Listed & { persons: MissingPersons } }
 
 type Sleeper = Readonly<{ member: MemberId; isAsleep: boolean; isScreen: boolean }>
 
@@ -46,5 +48,7 @@ export function asleepIn(meeting: Meeting, clients: Iterable<Sleeper>): Asleep {
   )
   // A vote on devices has its own list of the missing.
   const isOnDevices = meeting.poll !== null && !meeting.poll.manner
-  return { ...listed(hidden), ...(lost.length > 0 && !isOnDevices && { lost: listed(lost) }) }
+  if (lost.length === 0 || isOnDevices) return listed(hidden)
+  const persons = personRows(meeting, new Map(lost.map(({ id }) => [id, proxiesOf(meeting, id).length])))
+  return { ...listed(hidden), lost: { ...listed(lost), persons } }
 }

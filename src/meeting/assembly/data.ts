@@ -315,13 +315,29 @@ export type VotesData = {
   }[]
 }
 
+export type Connection = 'here' | 'lost' | 'left' | 'booth'
+
+/** Somebody who could cast a missing vote. `proxies` counts the missing votes of others among theirs. */
+export type MissingPerson = {
+  id: MemberId
+  name: string
+  connection: Connection
+  proxies?: number
+  isCheckedIn?: true
+  /** Set if a chair can mark them as gone. */
+  mayHaveGone?: true
+}
+
+export type MissingPersons = { count: number; people: MissingPerson[] }
+
 /** The `missing` event answers a chair. `people` has the first few, beginning with those who lost the connection. */
 export type MissingData = {
   poll: number
   count: number
   lost: number
   /** `connection` is that of the `holder`, if somebody else casts the member's vote. */
-  people: { id: MemberId; name: string; connection: 'here' | 'lost' | 'left' | 'booth'; holder?: string }[]
+  people: { id: MemberId; name: string; connection: Connection; holder?: string }[]
+  persons: MissingPersons
 }
 
 /** The data of the parts' events, by event name. */

@@ -1,38 +1,87 @@
 import { nameIn } from '../voting/names.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Meeting } from '../model/view.ts'
-import type { MissingData } from './data.ts'
+import type { Connection, MissingData, MissingPerson, MissingPersons } from './data.ts'
 import { questionOf } from '../model/poll.ts'
-import { mayReturn, rightTo } from '../voting/right.ts'
+import { isSleeper, mayReturn, rightTo, sleepersFor } from '../voting/right.ts'
 import { unboundIn } from '../voting/ledger.ts'
 
 const maxListed = 30
+const maxPersons = 1000
 
-/**
- * Whose votes the question under way still lacks; in a secret vote, whose papers are not drawn. Once its ballot box is
- * open nobody knows who has voted, so nobody is listed.
- */
+/** In a secret vote, those whose papers are not drawn. Once its ballot box is open nobody knows who has voted. */
+function missingVotes(meeting: Meeting): MemberId[] {
+  const poll = questionOf(meeting.poll)
+  if (!poll || (poll.secret?.phase ?? 'papers') !== 'papers') return []
+  return [...unboundIn(poll.ledger), ...(poll.expected ?? [])]
+}
+
+function connectionOf(meeting: Meeting, person: MemberId): Connection {
+  const { assembly, attendees, poll } = meeting
+  const presence = attendees.get(person)?.presence.type
+  if (presence !== 'here' && assembly?.parts.hall.get(person) === 'booth') return 'booth'
+  if (presence) return presence === 'here' ? 'here' : 'lost'
+  return poll && mayReturn(meeting, poll, person) ? 'lost' : 'left'
+}
+
+/** Who could cast the missing votes, each with the number of proxies among those votes. */
+export function missingPersons(meeting: Meeting): Map<MemberId, number> {
+  const { poll, assembly } = meeting
+  const persons = new Map<MemberId, number>()
+  if (!poll) return persons
+  for (const member of missingVotes(meeting)) {
+    const { voter } = rightTo(meeting, poll, member)
+    const casters = voter === null ? sleepersFor(meeting, poll, member) : [voter]
+    if (casters.length === 0) casters.push(assembly?.valid.get(member)?.holder ?? member)
+    for (const person of casters) persons.set(person, (persons.get(person) ?? 0) + Number(person !== member))
+  }
+  return persons
+}
+
+/** Whether questions wait for somebody who is no attendee. Only such a person can be marked as gone. */
+export const mayHaveGone = (meeting: Meeting, person: MemberId): boolean =>
+  !meeting.attendees.has(person) &&
+  (isSleeper(meeting, person) || meeting.assembly?.parts.hall.has(person) === true)
+
+/** One row for each person, the absent first. The order of connections could tell in which order people voted. */
+export function personRows(meeting: Meeting, persons: ReadonlyMap<MemberId, number>): MissingPersons {
+  const isHere = ({ connection }: { connection: Connection }): number => Number(connection === 'here')
+  const people = Array.from(persons, ([id, proxies]) => ({
+    id,
+    proxies,
+    connection: connectionOf(meeting, id),
+  }))
+    .sort((one, other) => isHere(one) - isHere(other) || one.id - other.id)
+    .slice(0, maxPersons)
+    .map(({ id, proxies, connection }): MissingPerson => {
+      const isAbsent = mayHaveGone(meeting, id)
+      return {
+        id,
+        name: nameIn(meeting, id) ?? '',
+        // Somebody who is checked in has not left, even if they have never connected.
+        connection: isAbsent && connection === 'left' ? 'lost' : connection,
+        ...(proxies > 0 && { proxies }),
+        ...(meeting.assembly?.parts.hall.has(id) && { isCheckedIn: true }),
+        ...(isAbsent && { mayHaveGone: true }),
+      }
+    })
+  return { count: persons.size, people }
+}
+
+/** Whose votes the question under way still lacks. */
 export function missingIn(meeting: Meeting): MissingData | null {
-  const { assembly, attendees } = meeting
+  const { assembly } = meeting
   const poll = questionOf(meeting.poll)
   if (!poll || !assembly) return null
   const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
-  const connectionOf = (member: MemberId): 'here' | 'lost' | 'left' | 'booth' => {
-    const presence = attendees.get(member)?.presence.type
-    if (presence !== 'here' && assembly.parts.hall.get(member) === 'booth') return 'booth'
-    if (presence) return presence === 'here' ? 'here' : 'lost'
-    return mayReturn(meeting, poll, member) ? 'lost' : 'left'
-  }
-  const missing = (
-    (poll.secret?.phase ?? 'papers') === 'papers' ? [...unboundIn(poll.ledger), ...(poll.expected ?? [])] : []
-  ).map((id) => {
+  const missing = missingVotes(meeting).map((id) => {
     const { voter } = rightTo(meeting, poll, id)
     const holder = voter === id ? undefined : (voter ?? assembly.valid.get(id)?.holder)
-    const own = connectionOf(id)
+    const own = connectionOf(meeting, id)
     // A holder who is gone explains the missing vote only if its owner did not lose the connection themselves.
     return holder === undefined || (voter === null && own === 'lost')
       ? { id, name: nameOf(id), connection: own }
-      : { id, name: nameOf(id), connection: connectionOf(holder), holder: nameOf(holder) }
+      : { id, name: nameOf(id), connection: connectionOf(meeting, holder), holder: nameOf(holder) }
   })
   const lost = missing.filter(({ connection }) => connection === 'lost')
   const others = missing.filter(({ connection }) => connection !== 'lost')
@@ -41,5 +90,6 @@ export function missingIn(meeting: Meeting): MissingData | null {
     count: missing.length,
     lost: lost.length,
     people: [...lost, ...others].slice(0, maxListed),
+    persons: personRows(meeting, missingPersons(meeting)),
   }
 }

@@ -113,7 +113,13 @@ export const countersignFields = v.object({
 })
 
 export const PollField = v.object({ poll: v.exactOptional(idField(invalid('poll'))) })
-export const EndFields = v.object({ to: v.exactOptional(v.picklist(['count', 'giveup'], invalid('to'))) })
+export const GoneField = v.object({
+  gone: v.exactOptional(v.array(idField(invalid('gone')), invalid('gone'))),
+})
+export const EndFields = v.object({
+  to: v.exactOptional(v.picklist(['count', 'giveup'], invalid('to'))),
+  ...GoneField.entries,
+})
 
 /** Adds the poll that the frame names, if any, to a command. */
 export function ofPoll<Command>(json: object, command: Command): (Command & OfPoll) | Rejection {
@@ -154,8 +160,11 @@ export function parseV1(type: string, json: object): V1Command | Rejection | nul
       return { type: 'ballot', command: { type: 'sealUrn', seal: readFields(sealFields, json) } }
     case 'countersign':
       return { type: 'ballot', command: { type: 'countersign', signed: readFields(countersignFields, json) } }
-    case 'openurn':
-      return ofPoll(json, { type: 'ballot', command: { type: 'openUrn' } } as const)
+    case 'openurn': {
+      const read = readFields(GoneField, json)
+      if (isRejection(read)) return read
+      return ofPoll(json, { type: 'ballot', command: { type: 'openUrn', ...read } } as const)
+    }
     case 'endpoll': {
       const read = readFields(EndFields, json)
       return isRejection(read) ? read : ofPoll(json, { type: 'endPoll', ...read } as const)
@@ -184,6 +193,7 @@ export const PurposeField = v.object({
 
 export const SleepersField = v.object({
   awaitsSleepers: v.exactOptional(v.boolean(invalid('awaitsSleepers'))),
+  ...GoneField.entries,
 })
 
 /** Parses `newpoll` from a client that may request a question decided by rules. */

@@ -36,7 +36,7 @@ import { onlyPrepares } from './organisers.ts'
 import { isClerk } from '../../secretariat/organiser-id.ts'
 import { beginTypingUp, isTypedUp } from '../parts/details/typed-up.ts'
 import { setDeadline } from '../voting/deadline.ts'
-import { awaitedSleepers, passOver, sleepingVoters } from '../voting/sleepers.ts'
+import { goOnWithoutAbsent, startWithoutSleepers } from './going-on.ts'
 
 /** A command about the running poll may name it: it is then refused if that poll is over. */
 export type OfPoll = { poll?: number }
@@ -55,7 +55,7 @@ export type V1Command =
   | { type: 'assembly'; command: AssemblyCommand }
   | ({ type: 'ballot'; command: BallotCommand } & OfPoll)
   | PartCommand
-  | ({ type: 'endPoll'; to?: 'count' | 'giveup' } & OfPoll)
+  | ({ type: 'endPoll'; to?: 'count' | 'giveup'; gone?: MemberId[] } & OfPoll)
   | ({ type: 'extendPoll'; minutes: number | Rejection } & OfPoll)
 
 const noPoll = refuse('noPoll')
@@ -167,11 +167,14 @@ export function decide(
     case 'endPoll':
       return meeting.poll && awaitsHall(meeting, meeting.poll)
         ? refuse('hallAwaited')
-        : endEarly(meeting, by, command.to, now)
+        : endEarly(meeting, by, command, now)
     case 'extendPoll':
       return extendPoll(meeting, command.minutes, now)
-    case 'ballot':
-      return decideBallot(meeting, by, command.command)
+    case 'ballot': {
+      const decided = decideBallot(meeting, by, command.command)
+      if (isRejection(decided) || command.command.type !== 'openUrn' || !meeting.poll) return decided
+      return both(goOnWithoutAbsent(meeting, by, meeting.poll, command.command.gone), decided)
+    }
     case 'assembly':
       return decideAssembly(meeting, by, command.command)
     case 'part':
@@ -264,7 +267,7 @@ function openPoll(
   const whole = ended ? both(opened, ended) : opened
   // Where latecomers have no vote, sleepers lose theirs as the question is put.
   if (!assembly.awaitsSleepers || assembly.declared || meeting.assembly?.rules.latecomersVote) return whole
-  return both(whole, passOver(meeting, by, put.question.terms.number, sleepingVoters(meeting)))
+  return both(whole, startWithoutSleepers(meeting, by, put.question.terms.number, assembly.gone))
 }
 
 /**
@@ -274,7 +277,7 @@ function openPoll(
 function endEarly(
   meeting: Meeting,
   by: Attendee,
-  to: 'count' | 'giveup' | undefined,
+  { to, gone }: Extract<V1Command, { type: 'endPoll' }>,
   now: Millis,
 ): Change | Rejection {
   const { poll } = meeting
@@ -287,8 +290,8 @@ function endEarly(
   if (to === 'count' && phase === 'papers') return refuse('urnNotOpen')
   // It is counted as soon as a key arrives.
   if (to === 'count' && phase === 'closed') return change({ lines: [] })
-  const passed = passOver(meeting, by, poll.number, poll.secret ? [] : awaitedSleepers(meeting, poll))
-  return lastCall(poll, now) ?? both(passed, endPoll(poll, 'ended', meeting))
+  if (poll.secret) return lastCall(poll, now) ?? endPoll(poll, 'ended', meeting)
+  return both(goOnWithoutAbsent(meeting, by, poll, gone), endPoll(poll, 'ended', meeting))
 }
 
 const withoutResult = (meeting: Meeting, poll: Poll, why: LineDraft): Change =>

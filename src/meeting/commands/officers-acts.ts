@@ -12,6 +12,7 @@ import { itemOf } from '../parts/agenda/items.ts'
 import type { Item } from '../parts/agenda/types.ts'
 import { nameIn } from '../voting/names.ts'
 import { isVoteless } from '../voting/roll.ts'
+import { proxiesOf } from '../voting/sleepers.ts'
 import { weightOf } from '../voting/weights.ts'
 import { changedHallVotes, countActs } from './count-acts.ts'
 
@@ -25,8 +26,7 @@ const memberIn = (meeting: InAssembly, member: MemberId): { member: MemberId; na
 
 /** Whoever shuts out the holder of proxies takes those votes too. */
 function representedBy(meeting: InAssembly, holder: MemberId): Represented {
-  const { mandates, valid } = meeting.assembly
-  const principals = mandates.heldBy(holder).filter((principal) => valid.has(principal))
+  const principals = proxiesOf(meeting, holder)
   if (principals.length === 0) return {}
   return {
     members: [holder, ...principals],
@@ -129,7 +129,8 @@ export function withActs(meeting: Meeting, by: Attendee, { write, facts }: Chang
     .flatMap((find) => find(meeting, write, by.name))
     .filter((incident) => !isOwnAct(incident, by))
     .map((incident) => ({ ...incident, ids: { byId: by.id } }))
-  const acts = countActs(meeting, write).map((act) => ({ ...act, by: by.name, byId: by.id }))
+  const found = [...(write.acts ?? []), ...countActs(meeting, write)]
+  const acts = found.map((act) => ({ ...act, by: by.name, byId: by.id }))
   return {
     write: {
       ...write,

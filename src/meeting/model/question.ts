@@ -16,6 +16,8 @@ export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes'> & {
   /** Whether the chair was asked to word the motion from its clauses or amendments. */
   isWorded?: boolean
   awaitsSleepers?: boolean
+  /** The sleepers whom the chair marks as gone. */
+  gone?: MemberId[]
   isMajorityChosen?: boolean
   anyway: boolean
   fewAgree?: boolean

@@ -19,6 +19,7 @@ const rosters: readonly LineCode[] = [
     'onPaper',
     'noPaper',
     'notAwaited',
+    'markedGone',
     'proxies',
     'votesHeld',
   ] as const),

@@ -665,6 +665,7 @@ export const invalidFields: Readonly<Record<string, string>> = {
   advanceKnown: '`newpoll`',
   isWorded: '`newpoll`',
   awaitsSleepers: '`newpoll`',
+  gone: '`newpoll`, `endpoll`, `openurn`: a list of ids',
   isMajorityChosen: '`newpoll`',
   online: '`door`',
   election:

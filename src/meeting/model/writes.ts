@@ -96,7 +96,7 @@ export type Write = {
   parts?: PartWrites
   /** What it does to other members' votes. */
   incidents?: NewIncident[]
-  /** What it does to a count. */
+  /** What it does to a count, and whom it marks as gone. */
   acts?: FoundAct[]
   /** The name of the officer who puts its question. */
   putBy?: string

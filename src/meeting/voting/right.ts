@@ -161,7 +161,7 @@ function goesOnPaper(view: Attendance, poll: Asked, member: MemberId, people: Pe
 export const isLost = ({ departed, banned }: Attendance, member: MemberId): boolean =>
   (departed.get(member)?.lostAt ?? null) !== null && !banned.has(member)
 
-/** Whether somebody has lost the connection, and no chair has gone on without them since. */
+/** Whether somebody has lost the connection, and has not been marked as gone since. */
 export const isSleeper = ({ departed, banned }: Attendance, person: MemberId): boolean =>
   departed.get(person)?.asleepSince !== undefined && !banned.has(person)
 

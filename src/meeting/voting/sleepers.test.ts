@@ -10,6 +10,7 @@ import {
   vote,
 } from '../../../test/support/meeting-rows.ts'
 import { like } from '../../../test/support/rows.ts'
+import { attendeeOf } from '../../../test/support/view.ts'
 import { asleepIn } from '../assembly/asleep.ts'
 import { missingIn } from '../assembly/missing.ts'
 import { meetingCodec } from '../live/codec.ts'
@@ -85,6 +86,84 @@ testMeetings(
   observe,
 )
 
+const endWith = (...gone) => ({ ...end, gone })
+const isOnDevice = (member) => checkIn(member, 'device')
+const noLatecomers = rules({ latecomersVote: false })
+
+function observeGone(state) {
+  const { view } = state.meeting
+  const rowOf = (row) =>
+    [row.id, row.connection, row.proxies ?? [], ['isCheckedIn', 'mayHaveGone'].filter((mark) => row[mark])]
+      .flat()
+      .join(' ')
+  return {
+    ...observe(state),
+    rows: (missingIn(view) ?? asleepIn(view, []).lost)?.persons.people.map(rowOf),
+    checkedIn: Array.from(view.assembly.parts.hall.keys()),
+    marked: state.writes.flatMap(({ acts = [] }) => acts.map(({ kind, member, by }) => [kind, member, by])),
+  }
+}
+
+testMeetings(
+  'with a list of those who have gone, no vote changes who else is awaited',
+  [come(4)],
+  [
+    [open, sleep(3, 4), ask(), endWith(), again, { missing: [3, 4], missingElsewhere: [3, 4] }],
+    [open, sleep(3, 4), ask(), endWith(4), again, { missing: [3], missingElsewhere: [3] }],
+    [open, sleep(3, 4), ask(), endWith(3, 4), restart, again, { is: 'voted' }],
+    [open, sleep(3, 4), ask(), endWith(3, 4), come(3), sleep(3), again, { missing: [3] }],
+    [
+      ...[open, sleep(3, 4), ask(), endWith(4)],
+      {
+        marked: [['markedGone', 4, 'Ada']],
+        lines: like({
+          notAwaited: like({ people: ['Eve', attendeeOf(4).name] }),
+          markedGone: { number: 1, by: 'Ada', people: [attendeeOf(4).name] },
+        }),
+      },
+    ],
+    [open, sleep(3), ask(), end, { marked: [] }],
+    // Whoever is checked in stays so, unless they are on the list. They count for the vote that they were marked in.
+    [open, isOnDevice(3), sleep(3), leave(4), ask(), end, again, { checkedIn: [3], missing: [3] }],
+    [open, isOnDevice(3), sleep(3), leave(4), ask(), endWith(3), again, { checkedIn: [], is: 'voted' }],
+    [
+      open,
+      isOnDevice(5),
+      ask(),
+      endWith(5),
+      { checkedIn: [], result: like({ outcome: like({ electors: 5 }) }) },
+    ],
+    [open, isOnDevice(3), sleep(3), ask(), endWith(3), come(3), { checkedIn: [] }],
+    // The desk offers it for none of these.
+    [open, isOnDevice(3), ask(), endWith(3, 99), { checkedIn: [3], marked: [] }],
+    [open, isOnDevice(3), ask(), vote(3, 0), sleep(3), endWith(3), { checkedIn: [3], marked: [] }],
+    [open, leave(3), ask(), endWith(3), { marked: [] }],
+    [open, proxy(3, 2), sleep(3), ask(), endWith(3), { marked: [] }],
+    [open, sleep(3), ask({ gone: [3] }), { marked: [], missing: [3, 1, 2, 4] }],
+    [noLatecomers, open, sleep(3, 4), ask({ gone: [] }), endWith(), { lost: [3, 4] }],
+    [noLatecomers, open, sleep(3, 4), ask({ gone: [4] }), endWith(3), { lost: [3] }],
+    [noLatecomers, open, isOnDevice(3), sleep(3), ask({ gone: [3] }), { checkedIn: [3], marked: [] }],
+    [open, ask(), endWith('Eve'), 'invalid'],
+    [open, ask({ gone: 3 }), 'invalid'],
+  ],
+  observeGone,
+)
+
+testMeetings(
+  'each missing person has one row, and the absent come first',
+  [come(4), open],
+  [
+    [ask(), bothVote, { rows: ['3 here', '4 here'] }],
+    [proxy(5, 4), sleep(4), ask(), bothVote, { rows: ['4 lost 1 mayHaveGone', '3 here'] }],
+    [proxy(5, 2), ask(), bothVote, vote(3, 0), { rows: ['2 here 1', '4 here'] }],
+    [proxy(3, 4), sleep(3, 4), ask(), bothVote, { rows: ['3 lost mayHaveGone', '4 lost 1 mayHaveGone'] }],
+    [isOnDevice(5), leave(4), ask(), bothVote, { rows: ['5 lost isCheckedIn mayHaveGone', '3 here'] }],
+    [ask(), leave(4), bothVote, { rows: ['4 left', '3 here'] }],
+    [proxy(5, 4), sleep(4), { rows: ['4 lost 1 mayHaveGone'] }],
+  ],
+  observeGone,
+)
+
 const secretly = ask({ mode: 'secret' })
 const draw = (...members) =>
   members.map((as) => ({ type: 'paper', as, poll: 1, for: as, blinded: 'Q'.repeat(342) }))
@@ -115,6 +194,25 @@ testMeetings(
     [box, sleep(5), end, wait(200), { is: 'ended', lost: [5] }],
   ],
   observe,
+)
+
+const openWith = (...gone) => ({ type: 'openurn', gone })
+
+testMeetings(
+  'somebody is marked as gone when a box opens, and never while it is open',
+  [come(4, 5, 6), open],
+  [
+    [sleep(6), secretly, fiveDraw, openWith(), cast(5), { is: 'voted', lost: [6] }],
+    [sleep(6), secretly, fiveDraw, openWith(6), { codes: ['notAwaited', 'markedGone', 'urnOpened'] }],
+    [sleep(6), secretly, fiveDraw, openWith(6), cast(5), { is: 'voted', lost: undefined }],
+    [isOnDevice(7), leave(6), secretly, fiveDraw, openWith(7), { is: 'urn', checkedIn: [] }],
+    [isOnDevice(5), secretly, fiveDraw, sleep(5), openWith(5), { checkedIn: [5], marked: [] }],
+    [isOnDevice(7), secretly, fiveDraw, openWith(), endWith(7), { checkedIn: [7], rows: [], marked: [] }],
+    [sleep(6), secretly, draw(1, 2), openWith(6), 'tooFewVoters'],
+    // For 90 seconds after the count, those who locked their phones are still attendees.
+    [box, sleep(5), cast(5), wait(10), ask(), endWith(5), wait(100), { lost: [5] }],
+  ],
+  observeGone,
 )
 
 /** No server runs for so long. */

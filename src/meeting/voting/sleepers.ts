@@ -1,12 +1,11 @@
-// A locked phone loses its connection, but its member is still in the hall. A question with `awaitsSleepers` waits for
-// such a member, until they return or a chair goes on without them.
+// A locked phone loses its connection, but its member is still there. A question with `awaitsSleepers` waits for
+// such a member, until they return or a chair marks them as gone.
 
 import type { Millis } from '../../hub/telling.ts'
 import { type Change, change } from '../model/change.ts'
-import { listLines, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Poll } from '../model/poll.ts'
-import type { Meeting, Person } from '../model/view.ts'
+import type { Meeting } from '../model/view.ts'
 import { peopleIn, standingOf } from './census.ts'
 import { isSleeper, sleepersFor } from './right.ts'
 import { isEntitled } from './roll.ts'
@@ -18,19 +17,6 @@ export function stopAwaiting(meeting: Meeting, people: Iterable<MemberId>): Chan
   return change({ lines: [], gone: members }, { type: 'gone', members })
 }
 
-/** A chair goes on with the question `number` without these sleepers. */
-export function passOver(
-  meeting: Meeting,
-  by: Person,
-  number: number,
-  sleepers: readonly MemberId[],
-): Change {
-  const { write, facts } = stopAwaiting(meeting, sleepers)
-  const names = sleepers.map((sleeper) => meeting.departed.get(sleeper)?.name ?? '')
-  const lines = listLines(names, (people) => systemLine('notAwaited', { number, by: by.name, people }))
-  return { write: { ...write, lines }, facts }
-}
-
 /** The sleepers whose return the running question is waiting for. An open ballot box gives out no more papers. */
 export function awaitedSleepers(meeting: Meeting, poll: Poll): MemberId[] {
   if (!poll.awaitsSleepers || (poll.secret?.phase ?? 'papers') !== 'papers') return []
@@ -38,11 +24,15 @@ export function awaitedSleepers(meeting: Meeting, poll: Poll): MemberId[] {
   return Array.from(new Set(votes.flatMap((member) => sleepersFor(meeting, poll, member))))
 }
 
+/** The members whose valid proxies a person holds. */
+export const proxiesOf = ({ assembly }: Meeting, person: MemberId): MemberId[] =>
+  assembly?.mandates.heldBy(person).filter((principal) => assembly.valid.has(principal)) ?? []
+
 /** Whether somebody would bring a vote, their own or a proxy, and is not kept present by a check-in. */
-export function votesByConnection({ assembly }: Meeting, person: MemberId): boolean {
+export function votesByConnection(meeting: Meeting, person: MemberId): boolean {
+  const { assembly } = meeting
   if (!assembly?.roll || assembly.parts.hall.has(person)) return false
-  const { roll, mandates, valid } = assembly
-  return isEntitled(roll, person) || mandates.heldBy(person).some((principal) => valid.has(principal))
+  return isEntitled(assembly.roll, person) || proxiesOf(meeting, person).length > 0
 }
 
 /** The sleepers who would not count as present if a question were put now. */

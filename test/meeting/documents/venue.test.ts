@@ -46,9 +46,9 @@ for (const held of [undefined, 'hall'])
     assert.match(full, /Bo yes throughout \(in the hall, on paper\)/)
   })
 
-for (const [title, plan, held] of [
-  ['a call and no place', { place: '', call: link }],
-  ['the chair’s statement', { place: 'The boathouse', call: '' }, 'online'],
+for (const { title, plan, held } of [
+  { title: 'a call and no place', plan: { place: '', call: link } },
+  { title: 'the chair’s statement', plan: { place: 'The boathouse', call: '' }, held: 'online' },
 ])
   test(`a meeting that was online by ${title} has no hall`, async () => {
     const { short, full } = await minutesOf(plan, held)

@@ -154,7 +154,8 @@ export function effectsOn(facts: WeighedFacts, poll: MinutesPoll, acts: readonly
       own.findLast(({ after }) => after !== undefined)?.after === null || (isOutside && has('regrouped'))
     if (own.length === 0 || (isOutside && !hasLostVote)) return []
 
-    const isAbsent = facts.long ? has('uninvited') && !has('paper') : !elector
+    const hasMissed = has('missedWhileGone') || has('holderMissedWhileGone')
+    const isAbsent = facts.long ? has('uninvited') && !has('paper') : !elector || hasMissed
     const place = hasLostVote && !elector ? 'unlisted' : isAbsent ? 'absent' : 'counted'
     const countsSinceOpening =
       facts.rules.quorum?.at === 'opening' && (attendee !== undefined || has('proxyEntered'))
@@ -163,7 +164,10 @@ export function effectsOn(facts: WeighedFacts, poll: MinutesPoll, acts: readonly
       {
         acts: own,
         place,
-        isInQuorum: place === 'counted' || (place === 'absent' && countsSinceOpening),
+        isInQuorum:
+          place === 'counted' ||
+          (hasMissed && elector !== undefined) ||
+          (place === 'absent' && countsSinceOpening),
         heads: 1,
         shares: weight === undefined ? null : millionths(weight),
       },

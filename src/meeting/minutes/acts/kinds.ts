@@ -16,6 +16,7 @@ export const actKinds = {
     ownCorrection: 'An officer corrected their own count, with the same outcome.',
     stoppedUnseen: 'A vote was stopped before anybody could see any totals.',
     repeatedAlike: 'A vote was stopped or annulled, and its repeat agrees.',
+    markedGone: 'A chair marked somebody who was not connected as gone.',
   },
   always: {
     papersCounted: 'Who counted ballot papers, and who witnessed a postal count.',
@@ -46,6 +47,9 @@ export const actKinds = {
     movedFromOffline:
       'During a vote, an officer moved a vote from a device that was asleep or offline to the hall.',
     movedFromProxy: 'A check-in moved a vote from its proxy to the hall.',
+    missedWhileGone: 'A member who was marked as gone missed a vote, and came back later.',
+    holderMissedWhileGone:
+      'A proxy was not used, as its holder was marked as gone. The holder came back later.',
     advanceReplaced: 'Votes in advance gave way because their members were present.',
     advanceLapsed: 'Votes in advance lapsed because the wording or the candidates changed in the meeting.',
     advanceKept: 'Votes in advance counted although the wording or the candidates had changed.',

@@ -124,6 +124,7 @@ export function listActs(
     ...mistakenCheckIns(facts),
     ...struckAsAbsent(facts),
     ...lostTicks(facts, stored),
+    ...stored.filter(({ kind }) => kind === 'markedGone'),
     ...actsOfPolls(facts, stored),
   ]
 }

@@ -1,4 +1,4 @@
-import { both, type Change, change, changeOf } from '../../model/change.ts'
+import { type Change, change, changeOf } from '../../model/change.ts'
 import { listLines, systemLine } from '../../model/lines.ts'
 import type { MemberId } from '../../model/member.ts'
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
@@ -28,7 +28,6 @@ import { refuse } from '../../model/rejections.ts'
 import { unboundIn } from '../../voting/ledger.ts'
 import { papersFor } from '../../voting/several-papers.ts'
 import { hasMissedDeadline, setDeadline } from '../../voting/deadline.ts'
-import { awaitedSleepers, passOver } from '../../voting/sleepers.ts'
 
 /** The urn opens automatically this long after the last paper was issued. */
 const restMs = 10_000
@@ -53,7 +52,7 @@ export type BallotCommand =
   | { type: 'sealUrn'; seal: Seal | Rejection }
   | { type: 'drawPaper'; paper: AskedPaper | Rejection }
   | { type: 'countersign'; signed: { poll: number; papers: Countersigned[] } | Rejection }
-  | { type: 'openUrn' }
+  | { type: 'openUrn'; gone?: MemberId[] }
 
 const noPoll = refuse('noPoll')
 const badKey = refuse('invalid', { field: 'key' })
@@ -68,8 +67,7 @@ export function decideBallot(meeting: Meeting, by: Attendee, command: BallotComm
     if (secret.tellers?.length === 0) return refuse('notSealedYet')
     const { name } = secret.tellers?.[unsignedIn(secret).findIndex((count) => count > 0)] ?? {}
     if (name !== undefined) return refuse('papersUnsigned', { name })
-    const passed = passOver(meeting, by, poll.number, awaitedSleepers(meeting, poll))
-    return urnRefusal(poll, secret, meeting.attendees) ?? both(passed, openUrn(meeting, poll, secret))
+    return urnRefusal(poll, secret, meeting.attendees) ?? openUrn(meeting, poll, secret)
   }
   if (command.type === 'sealUrn') {
     const { seal } = command

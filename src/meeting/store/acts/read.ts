@@ -6,6 +6,7 @@ import type { Act, FoundAct } from '../../minutes/acts/data.ts'
 import type { WeighedFacts } from '../../minutes/acts/effect.ts'
 import { listActs, shortenedList } from '../../minutes/acts/list.ts'
 import type { IncidentSetting } from '../../minutes/acts/of-incidents.ts'
+import { type Absence, actsOfAbsence } from '../../minutes/acts/returns.ts'
 import { weighActs } from '../../minutes/acts/weigh.ts'
 import type { MinutesPoll } from '../../minutes/facts.ts'
 import { isBoardsDischarge } from '../../voting/item-kinds.ts'
@@ -44,6 +45,20 @@ async function readStored(sql: ISql, meeting: number): Promise<FoundAct[]> {
   return rows.map(({ act, at }) => ({ ...act, at }))
 }
 
+/** An act has the time of its transaction, as do the start and the end of the poll in which it was done. */
+async function readAbsences(sql: ISql, meeting: number): Promise<Absence[]> {
+  const rows = await sql<{ absence: Absence }[]>`
+    select act - 'kind' || jsonb_build_object('at', ${moment(sql, 'done_at')}, 'polls', array(
+      select id from plenum.poll where meeting_id = ${meeting} and ended_at >= done_at and opened_at < back order by id)) absence
+    from plenum.act, lateral (
+      select min(came) back from (
+        select member_id, came from plenum.stay where meeting_id = ${meeting}
+        union all select member_id, came from plenum.check_in where meeting_id = ${meeting} and undone_by is null) arrivals
+      where member_id = (act ->> 'member')::bigint and came > done_at) returned
+    where meeting_id = ${meeting} and act ->> 'kind' = 'markedGone' and back is not null order by id`
+  return rows.map(({ absence }) => absence)
+}
+
 /** A discharge bars only the present board. */
 async function readRegroupedBoard(
   sql: ISql,
@@ -79,6 +94,7 @@ export async function readActs(sql: ISql, sealed: Omit<WeighedFacts, 'bars'>): P
     ...listActs(facts, await readSettings(sql, facts), await readStored(sql, id)),
     ...(await readRegroupedBoard(sql, facts)),
     ...(await readMovedVotes(sql, facts)),
+    ...(await readAbsences(sql, id)).flatMap((absence) => actsOfAbsence(facts, absence)),
     ...(await readSeenLinks(sql, id)),
   ]
   const acts = await withCauses(sql, facts, await withNames(sql, id, found))

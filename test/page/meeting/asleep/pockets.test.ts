@@ -4,9 +4,10 @@ import type { Locator, Page } from 'playwright-core'
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../../../support/browser.ts'
 import { changeTerms, confirm, goOn, mainButton } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, settled, smallPhone } from '../../../support/in-sight.ts'
+import { scrollAndPress } from '../../../support/preparing.ts'
 import { said } from '../../../support/member-page.ts'
 import { type Phone, showing } from '../../../support/phone.ts'
-import { castButton, castOn, hasPapers, openSleepyHall } from '../../../support/sleepy-hall.ts'
+import { castButton, castOn, hasGone, hasPapers, openSleepyHall } from '../../../support/sleepy-hall.ts'
 import { until } from '../../../support/until.ts'
 
 const all = (phones: Phone[], act: 'lock' | 'wake') => Promise.all(phones.map((phone) => phone.does(act)))
@@ -48,7 +49,7 @@ suite('phones in pockets', { skip: noChromium }, async () => {
     await all(phones.slice(0, 17), 'lock')
     await hall.givenUp()
     await hall.review(1)
-    await see(desk, 'review', desk.getByText(/and 11 others. Ask everybody to unlock/))
+    await see(desk, 'review', desk.getByText(/and 11 others. Ask them to open their page/))
     await changeTerms(desk)
     assert.equal(await desk.getByLabel('Time to vote').inputValue(), '120')
     await goOn(desk, 'Start the vote')
@@ -129,13 +130,13 @@ suite('phones in pockets', { skip: noChromium }, async () => {
     assert.deepEqual(await hall.result(), { ending: 'voted', tally: [4, 30, 0] })
   })
 
-  test('a secret ballot asks for unlocked phones while too few are awake, and while the server is away', async (t) => {
+  test('a secret ballot asks for open pages while too few are awake, and while the server is away', async (t) => {
     const hall = await openSleepyHall(t, browser, { phones: 5, motions: [{ mode: 'secret' }] })
     const { desk, phones } = hall
     await all(phones.slice(2), 'lock')
     await hall.givenUp()
     await hall.review(1)
-    await see(desk, 'few', desk.getByText('some phones are asleep'))
+    await see(desk, 'few', desk.getByText('some are not connected'))
     await all(phones.slice(2), 'wake')
     await desk.getByText('needs five voters').waitFor({ state: 'detached' })
     await goOn(desk, 'Start the vote')
@@ -158,10 +159,10 @@ suite('phones in pockets', { skip: noChromium }, async () => {
     await phones[2].does('lock')
     await hall.givenUp()
     await hall.review(1)
-    await see(desk, 'short', desk.getByText('Sleeping phones do not count'))
+    await see(desk, 'short', desk.getByText('not connected count as absent'))
     await goOn(desk, 'Start without a quorum')
     await desk.getByLabel('Yes', { exact: true }).waitFor()
-    await see(desk, 'hands', desk.getByText(`connection lost: ${hall.nameOf(phones[2])}`))
+    await see(desk, 'hands', desk.getByText(`in the background: ${hall.nameOf(phones[2])}`))
   })
 
   test('before the opening, the desk warns of phones that have fallen asleep', async (t) => {
@@ -170,7 +171,7 @@ suite('phones in pockets', { skip: noChromium }, async () => {
     await hall.givenUp()
     await press(button(hall.desk, 'Skip the rest'))
     await goOn(hall.desk, 'Next: the opening')
-    await see(hall.desk, 'arrival', hall.desk.getByText('counts as absent'))
+    await see(hall.desk, 'arrival', hall.desk.getByText('count as absent'))
   })
 
   test('where latecomers have no vote the desk asks first, and ticking who is in the room keeps their votes', async (t) => {
@@ -185,12 +186,7 @@ suite('phones in pockets', { skip: noChromium }, async () => {
     await hall.givenUp()
     await hall.review(1)
     await goOn(desk, 'Start the vote')
-    await see(
-      desk,
-      'start',
-      desk.getByRole('dialog').getByText(nameOf(inRoom)),
-      button(desk, 'Start without them'),
-    )
+    await see(desk, 'start', hasGone(desk, nameOf(inRoom)), button(desk, 'Start without them'))
     await confirm(desk, 'Back')
     await press(button(desk, 'Tick who is in the room'))
     await press(desk.getByRole('checkbox', { name: 'All of them' }))
@@ -198,8 +194,9 @@ suite('phones in pockets', { skip: noChromium }, async () => {
     await see(desk, 'room', button(desk, 'Check in 2'))
     await assertAccessible(desk, 'who is in the room')
     await press(button(desk, 'Check in 2'))
-    await desk.getByText(`connection lost: ${nameOf(atHome)}.`).waitFor()
+    await desk.getByText(`in the background: ${nameOf(atHome)}.`).waitFor()
     await goOn(desk, 'Start the vote')
+    await press(hasGone(desk, nameOf(atHome)))
     await confirm(desk, 'Start without them')
     await castOn(awake, 'Yes')
     await inRoom.does('wake')
@@ -208,6 +205,53 @@ suite('phones in pockets', { skip: noChromium }, async () => {
     await hall.review(2)
     await goOn(desk, 'Start the vote')
     await mainButton(desk, 'End and count').waitFor()
+  })
+
+  test('the chair hears that her own ballot is missing, in an open vote and in a secret one', async (t) => {
+    const hall = await openSleepyHall(t, browser, {
+      phones: 4,
+      chairVotes: true,
+      motions: [{}, { mode: 'secret' }],
+    })
+    const { desk, phones } = hall
+    const warning = desk.getByRole('dialog').getByText('Your own vote is not cast yet.')
+    for (const motion of [1, 2]) {
+      await hall.review(motion)
+      await goOn(desk, 'Start the vote')
+      if (motion === 2) await boxOpens(desk)
+      await goOn(desk, 'End and count')
+      await see(desk, `own-vote-${motion}`, warning)
+      await confirm(desk, 'Back')
+      await castOn({ page: desk }, 'Yes')
+      await goOn(desk, 'End and count')
+      await desk
+        .getByRole('dialog')
+        .getByText(/votes are missing/)
+        .waitFor()
+      await warning.waitFor({ state: 'detached' })
+      await confirm(desk, 'Back')
+      for (const phone of phones) await castOn(phone, 'No')
+      assert.deepEqual(await hall.result(), { ending: 'voted', tally: [1, 4, 0] })
+    }
+  })
+
+  test('each of 40 missing persons has a row, and the last can be marked as gone', async (t) => {
+    const hall = await openSleepyHall(t, browser, { phones: 1, sleepers: 40, motions: [{}, {}] })
+    const { desk, meeting, phones } = hall
+    await hall.givenUp()
+    await hall.review(1)
+    await goOn(desk, 'Start the vote')
+    await castOn(phones[0], 'Yes')
+    await press(desk.getByText('34 others'))
+    assert.equal(await desk.locator('.desk-missing li').count(), 40)
+    await goOn(desk, 'End and count')
+    await see(desk, 'many', hasGone(desk, meeting.name(2)), button(desk.getByRole('dialog'), 'End and count'))
+    await scrollAndPress(hasGone(desk, meeting.name(41)))
+    await confirm(desk, 'End and count')
+    await hall.result()
+    await hall.review(2)
+    await goOn(desk, 'Start the vote')
+    await desk.getByText('0 of 40 have voted').waitFor()
   })
 
   test('a raised hand stays on the desk’s list while its phone is locked, and can be called', async (t) => {

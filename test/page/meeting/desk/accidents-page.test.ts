@@ -68,7 +68,7 @@ suite('accidents of an assembly in the browser', { skip }, async () => {
     await lost.reset()
     const admit = button(chair, `Admit ${meeting.name(1)}`)
     await button(chair, `2 at the door: ${meeting.name(1)}`).waitFor()
-    const missing = missingList(chair, `${meeting.name(2)} · phone asleep or offline`, 'you', meeting.name(3))
+    const missing = missingList(chair, `${meeting.name(2)} · not connected`, 'you', meeting.name(3))
     for (const viewport of [small, laptop]) {
       await chair.setViewportSize(viewport)
       await chair.getByRole('tablist').waitFor({ state: viewport === small ? 'visible' : 'detached' })

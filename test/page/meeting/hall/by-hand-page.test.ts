@@ -22,11 +22,11 @@ suite('a phone that fails in an open vote', { skip: noChromium }, async () => {
     const switches = button(desk, 'Votes by hand: Zoë van den Berg')
     for (const viewport of [smallPhone, uprightTablet, laptop]) {
       await desk.setViewportSize(viewport)
-      await assertInSight(switches.first())
+      await assertInSight(switches)
       await picture(desk, `by-hand-before-${viewport.width}`)
     }
-    // This is the row of her proxy's vote.
-    await press(switches.nth(1))
+    await assertInSight(desk.getByText('Zoë van den Berg · holds 1 proxy'))
+    await press(switches)
     await assertInSight(
       desk.getByText('Zoë van den Berg now votes by hand, and is the proxy for José Núñez.'),
     )

@@ -178,7 +178,7 @@ suite('calling a member to a vote', { skip }, async () => {
     await page.evaluate(showing('hidden'))
     await press(button(chair, 'Skip the rest'))
     await goOn(chair, 'Next: the opening', 'Open the meeting', 'Next: 1 Boathouse', 'Put to the vote')
-    const warning = chair.getByText(`Phone asleep or connection lost: ${meeting.name(6)}.`)
+    const warning = chair.getByText(`Page closed or in the background: ${meeting.name(6)}.`)
     await assertInSight(warning)
     await picture(chair, 'desk-asleep-review')
     await goOn(chair, 'Start the vote')

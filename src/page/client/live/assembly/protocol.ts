@@ -52,6 +52,8 @@ export type Papers = {
 }
 export type Seal = SealData
 export type Missing = MissingData
+export type MissingPersons = Missing['persons']
+export type MissingPerson = MissingPersons['people'][number]
 
 export type Waiting = Extract<PartEvent, { type: 'lobby' }>['data'][number]
 
@@ -77,6 +79,7 @@ export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes' | 'ki
   purpose?: Purpose
   isWorded?: boolean
   awaitsSleepers?: boolean
+  gone?: readonly number[]
   isMajorityChosen?: boolean
   anyway: boolean
   fewAgree?: boolean
@@ -95,7 +98,7 @@ export type AssemblyCommand =
   | { type: 'mandate'; principal: number; holder: number | 'chair' | null; note: string; waiver?: string }
   | { type: 'visitor'; name: string; present: boolean }
   | { type: 'extendpoll'; poll: number; minutes: number }
-  | { type: 'endpoll'; poll: number; to: 'count' | 'giveup' }
+  | { type: 'endpoll'; poll: number; to: 'count' | 'giveup'; gone?: readonly number[] }
   | { type: 'admit'; user: number }
   | {
       type: 'paper'
@@ -105,7 +108,7 @@ export type AssemblyCommand =
       more?: readonly string[]
       countersign?: readonly string[]
     }
-  | { type: 'openurn'; poll: number }
+  | { type: 'openurn'; poll: number; gone?: readonly number[] }
   | { type: 'sealurn'; poll: number; key: string; signs?: string }
   | { type: 'countersign'; poll: number; papers: { for: number; signed: string }[] }
   | {

@@ -193,10 +193,10 @@ test('an election names its silent nominees, and lets members reject those who a
 test('a vote is ended after a question only while votes are missing, and a secret one goes by its phases', () => {
   const during = (more: Partial<Poll>) =>
     desk(stateOf([], { poll: { id: 7, cast: 5, electors: 6, ...more } as Poll }))
-  assert.deepEqual(during({}).give, [{ type: 'endpoll', poll: 7, to: 'count' }])
+  assert.deepEqual(during({}).give, [{ type: 'endpoll', poll: 7, to: 'count', gone: [] }])
   assert.deepEqual(during({}).beside?.give, [{ type: 'extendpoll', poll: 7, minutes: 1 }])
   assert.deepEqual([during({}).main.ask !== undefined, during({ cast: 6 }).main.ask], [true, undefined])
-  assert.deepEqual(during({ phase: 'papers', papers: 4 }).give, [{ type: 'openurn', poll: 7 }])
+  assert.deepEqual(during({ phase: 'papers', papers: 4 }).give, [{ type: 'openurn', poll: 7, gone: [] }])
   assert.deepEqual(during({ phase: 'closed' }).give, [])
 })
 
@@ -265,7 +265,7 @@ test('no vote starts while the motion’s amended text is on its way', () => {
   assert.deepEqual([{ text: 'Pay 110' }, { notes: 'Bo spoke.' }].map(started), [0, 1])
 })
 
-test('before a vote is ended the chair hears of their own missing vote, and of a secret vote’s last seconds', () => {
+test('before a vote is ended the chair hears who is missing, and of a secret vote’s last seconds', () => {
   const during = (poll: object, more: object = {}) =>
     desk(
       stateOf([motion({ state: 'now' })], {
@@ -273,8 +273,11 @@ test('before a vote is ended the chair hears of their own missing vote, and of a
         ...more,
       }),
     )
-  const own = (state: string) => ({ votes: { poll: 7, votes: [{ state }] } })
-  assert.equal(during({}, own('open')).main.ask?.more, 'ask.countYours')
+  const persons = { count: 1, people: [{ id: 3, name: 'Eve', connection: 'lost' }] }
+  const skipped = (poll: object, of: number) =>
+    during(poll, { missing: { poll: of, persons } }).main.ask?.skips
+  assert.deepEqual([skipped({}, 7), skipped({ phase: 'papers' }, 7)], [persons, persons])
+  assert.deepEqual([skipped({}, 6)?.people, skipped({ phase: 'urn', papers: 6 }, 7)?.people], [[], []])
   assert.equal(during({}).main.ask?.more, 'ask.countMore')
   const after = (...all: object[]) =>
     during({ phase: 'urn', papers: 6 }, { log: { chunks: [{ lines: all.map((said) => ({ said })) }] } }).main

@@ -1,4 +1,5 @@
 import { hasLostToRival, type Item, withText } from '../../live/assembly/items.ts'
+import type { MissingPersons } from '../../live/assembly/protocol.ts'
 import type { Command, Draft, Result } from '../../live/protocol.ts'
 import { isChair, type State } from '../../live/state.ts'
 import { aftermathOf } from './aftermath.ts'
@@ -57,8 +58,8 @@ export type Action = {
   annuls?: { poll: number; isMistyped?: true } | { item: number }
   /** Whether the user may let that vote stand instead: some laws give a rejected motion a second vote. */
   mayStand?: boolean
-  /** A question that the user has to answer first. */
-  ask?: { title: Key; more: Key; yes: Key; also?: string }
+  /** A question that the user has to answer first. `skips` are those without whom the meeting would go on. */
+  ask?: { title: Key; more: Key; yes: Key; also?: string; skips?: MissingPersons }
 }
 
 /**

@@ -17,7 +17,7 @@ export const isCalling = (phase: Phase): boolean =>
 type Props = { state: State; phase: Phase; onRoomList: () => void }
 
 /** Names those who would not notice a vote, or not count as present, so that the chair can call them. */
-export function Asleep({ state: { asleep }, phase, onRoomList }: Props): JSX.Element | null {
+export function Asleep({ state: { asleep, details }, phase, onRoomList }: Props): JSX.Element | null {
   const { client } = useTools()
   useEffect(() => {
     client.askAsleep()
@@ -42,8 +42,8 @@ export function Asleep({ state: { asleep }, phase, onRoomList }: Props): JSX.Ele
   return (
     <div class="desk-warning" dir="auto">
       <p>
-        {who} {t('asleep.unlock')}{' '}
-        {lost && (
+        {who} {t('asleep.call')}{' '}
+        {lost && details.call === '' && (
           <button type="button" class="link" onClick={onRoomList}>
             {t('more.roomList')}
           </button>

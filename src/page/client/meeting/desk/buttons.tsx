@@ -16,6 +16,7 @@ import { Text } from '../../forms/terms/fields.tsx'
 import { excess } from '../../live/prepared.ts'
 import { maxReason } from '../../../../meeting/parts/agenda/data.ts'
 import { ReportButton } from './report.tsx'
+import { Skipped } from './skipped.tsx'
 import { withRivals } from './joint.ts'
 import { minutesAddress } from '../../live/addresses.ts'
 import { leadToMajority } from '../../forms/terms/majority-question.tsx'
@@ -29,6 +30,9 @@ function withDrawnOrder(command: Command, { assembly }: State): Command {
   const names = namesOn(command)
   return { ...command, answers: [...shuffled(names), ...command.answers.slice(names.length)] }
 }
+
+const withGone = (command: Command, gone: readonly number[]): Command =>
+  'gone' in command ? { ...command, gone } : command
 
 type ButtonProps = {
   action: Action
@@ -46,11 +50,13 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
   const [stands, letStand] = useState(false)
   const annuls = stands ? undefined : action.annuls
   const [reason, setReason] = useState('')
+  const [gone, setGone] = useState<readonly number[]>([])
   const [isAsking, setAsking] = useState(false)
   // A question must not outlive the action that it is about, such as the end of a vote that has ended by itself.
   useEffect(() => {
     setAsking(false)
     setReason('')
+    setGone([])
     letStand(false)
   }, [says, ask?.title, JSON.stringify([give, action.annuls])])
   if (action.reports) return <ReportButton item={action.reports} look={look} />
@@ -76,7 +82,7 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
   const perform = (): void => {
     if (annuls) client.give({ type: 'annul', ...annuls, reason })
     for (const command of (give ?? []).flatMap((one) => withRivals(one, state)))
-      client.give(withDrawnOrder(command, state))
+      client.give(withGone(withDrawnOrder(command, state), gone))
     if (set) onChange(set)
     if (action.asksMajority) leadToMajority()
   }
@@ -105,10 +111,14 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
           isHarmless={stands || look.includes('main')}
           isIncomplete={annuls !== undefined && (reason.trim() === '' || isTooLong)}
           onYes={perform}
-          onClose={() => setAsking(false)}
+          onClose={() => {
+            setAsking(false)
+            setGone([])
+          }}
         >
           {!stands && <p>{t(ask.more, values)}</p>}
           {ask.also && <p dir="auto">{ask.also}</p>}
+          {ask.skips && <Skipped state={state} persons={ask.skips} gone={gone} onChange={setGone} />}
           <ActionBox {...{ action, state, stands }} />
           {annuls && (
             <Text

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { isByHand } from '../../../../meeting/voting/parts.ts'
 import { isTimeUp } from '../../ballot/time-up.ts'
 import { t } from '../../forms/terms/texts.ts'
-import type { Missing } from '../../live/assembly/protocol.ts'
+import type { MissingPerson } from '../../live/assembly/protocol.ts'
 import type { Poll } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { countIn } from '../hall/duties.ts'
@@ -11,26 +11,29 @@ import { useIsJustShown } from './just-shown.ts'
 
 type VoteProps = { state: State; poll: Poll }
 
-export const takesHands = ({ state, poll }: VoteProps): boolean =>
+const takesHands = ({ state, poll }: VoteProps): boolean =>
   isByHand(poll) && !poll.hall?.isConfirmed && !isTimeUp(state)
 
+type PersonProps = VoteProps & { person: MissingPerson }
+
+/** The switch lasts, so it would take every later ballot from a member who is on the call. */
+export const maySwitch = ({ state, poll, person }: PersonProps): boolean =>
+  takesHands({ state, poll }) &&
+  person.id !== state.you?.id &&
+  (state.details.call === '' || person.isCheckedIn === true)
+
 /** Switches whoever casts a missing vote, its member or their proxy, to a hand. */
-export function SwitchToHand({
-  vote,
-  row,
-  ...props
-}: VoteProps & { vote: Missing['people'][number]; row: number }): JSX.Element | null {
-  const { state, poll } = props
+export function SwitchToHand({ row, ...props }: PersonProps & { row: number }): JSX.Element | null {
+  const { state, poll, person } = props
   // Rows move up as votes arrive, so a press may be meant for whoever had this one.
   const hasMoved = useIsJustShown(row)
-  const user = vote.holder ? state.mandates.find(({ principal }) => principal === vote.id)?.holder : vote.id
-  if (!takesHands(props) || user === undefined || user === state.you?.id) return null
+  if (!maySwitch(props)) return null
   return (
     <GiveButton
       state={state}
-      command={{ type: 'byhand', poll: poll.id, user }}
+      command={{ type: 'byhand', poll: poll.id, user: person.id }}
       says={t('byHand')}
-      label={`${t('byHand')}: ${vote.holder ?? vote.name}`}
+      label={`${t('byHand')}: ${person.name}`}
       look="link"
       isHeld={hasMoved}
     />

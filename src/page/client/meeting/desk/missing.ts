@@ -20,6 +20,3 @@ export function fewNamesOf(names: readonly string[], count: number): string {
   const more = count - shown.length
   return t.list(more > 0 ? [...shown, t('voting.others', { n: more })] : shown)
 }
-
-export const voterName = ({ name, holder }: Missing['people'][number]): string =>
-  holder ? t('proxyFor', { proxy: holder, name }) : name

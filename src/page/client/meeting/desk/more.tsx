@@ -86,7 +86,7 @@ export function More({ state, panel, settings, onOpen, onFinish, onTable }: More
       <h2 class="step-title">{t('more')}</h2>
       <div class="desk-menu">
         {mayCheckIn(state) && opener('checkIn', t('more.checkIn'))}
-        {mayCheckIn(state) && opener('roomList', t('more.roomList'))}
+        {mayCheckIn(state) && state.details.call === '' && opener('roomList', t('more.roomList'))}
         {panels.flatMap(({ id, title }) => (usualPanels.includes(id) ? opener(id, title()) : []))}
         {isOpen && opener('followUps', t('follow.title'))}
         {onTable && (

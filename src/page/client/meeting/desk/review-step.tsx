@@ -22,7 +22,7 @@ import { withItems } from './joint.ts'
 import { JointTicks } from './joint-ticks.tsx'
 import { MajorityCheck } from './majority-check.tsx'
 import { awaitsAnswer, isAsked } from '../../forms/terms/asked-majority.ts'
-import { termsSentence } from './terms-sentence.ts'
+import { shutsOutCall, termsSentence } from './terms-sentence.ts'
 
 type ReviewProps = { state: State; item: Item | undefined; review: Review; onChange: Change }
 
@@ -61,7 +61,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
       {short && (
         <Warning>
           {t(short.here < short.needed ? 'review.short' : 'review.shortOfShares', short)}{' '}
-          {state.asleep?.lost && <b>{t('review.shortAsleep')}</b>}
+          {state.asleep?.lost && <b>{t('asleep.absent')}</b>}
         </Warning>
       )}
       {item && silent.length > 0 && (
@@ -93,6 +93,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
           onAgree={(fewAgree) => onChange({ review: { ...review, fewAgree } })}
         />
       )}
+      {shutsOutCall(state, terms) && <Warning>{t('review.shutsOutCall')}</Warning>}
       {isSecretAgain(state, terms) && <Warning>{t('review.secretAgain')}</Warning>}
       {found.lacksDevices && (
         <Warning>

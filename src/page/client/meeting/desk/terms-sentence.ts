@@ -14,6 +14,9 @@ function wayInHall({ hall }: State, { mode, hallTotals }: Draft): string {
   return hallTotals === false ? 'names' : 'hands'
 }
 
+export const shutsOutCall = ({ details }: State, { manner }: Draft): boolean =>
+  manner === 'paper' && details.call !== ''
+
 /** How a motion is voted on, for how long, and by whom. */
 export function termsSentence(state: State, terms: Draft): string {
   const { mode = 'named', manner, minutes, barredGroup, class: only } = terms
@@ -30,5 +33,6 @@ export function termsSentence(state: State, terms: Draft): string {
     ...onlySentences(only && { class: only }),
     ...(barred.length > 0 ? [t('terms.barred', { names: fewNamesOf(barred, barred.length) })] : []),
   ]
-  return `${way} ${voters.join(' ') || t('terms.all')}`
+  const isForAll = voters.length === 0 && !shutsOutCall(state, terms)
+  return [way, ...(isForAll ? [t('terms.all')] : voters)].join(' ')
 }

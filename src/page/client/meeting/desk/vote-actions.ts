@@ -3,37 +3,27 @@
 import { isTimeUp } from '../../ballot/time-up.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { steadyNow } from '../../kit/clock.ts'
+import type { MissingPersons } from '../../live/assembly/protocol.ts'
 import { isLastCall } from '../../live/log.ts'
 import { draftOf } from '../../live/prepared.ts'
 import type { Draft, Poll } from '../../live/protocol.ts'
 import { isCountedDown, secondsLeft } from '../../live/results.ts'
-import { isAsked, type State } from '../../live/state.ts'
+import type { State } from '../../live/state.ts'
 import { countIn, mayConfirm } from '../hall/duties.ts'
 import type { Action, Actions } from './actions.ts'
-import { fewNamesOf, voterName } from './missing.ts'
-
-const goingOnWithout = (names: readonly string[], count: number): string =>
-  `${t('asleep.unlock')} ${t('asleep', { names: fewNamesOf(names, count) })}`
 
 /** Puts a question. Where latecomers have no vote, that shuts out whoever is asleep, so the desk asks first. */
 export function starting({ assembly, asleep }: State, terms: Draft): Pick<Action, 'give' | 'ask'> {
-  const give = [{ type: 'newpoll', ...draftOf({ ...terms, awaitsSleepers: true }) } as const]
+  const give = [{ type: 'newpoll', ...draftOf({ ...terms, awaitsSleepers: true, gone: [] }) } as const]
   if (assembly?.rules.latecomersVote || terms.kind === 'plain') return { give }
   // The server has yet to say who is asleep.
   if (!asleep) return {}
   if (!asleep.lost) return { give }
-  const names = asleep.lost.people.map(({ name }) => name)
-  const also = `${goingOnWithout(names, asleep.lost.count)} ${t('asleep.passed')}`
-  return { give, ask: { title: 'ask.start', more: 'ask.startMore', yes: 'ask.startYes', also } }
+  const skips = asleep.lost.persons
+  return { give, ask: { title: 'ask.start', more: 'ask.startMore', yes: 'ask.startYes', skips } }
 }
 
-/** Names the sleepers whose votes are missing. An open ballot box has no names. */
-function aboutSleepers({ missing }: State, { id, phase, awaitsSleepers }: Poll): string[] {
-  if (phase === 'urn') return [t('asleep.unlock')]
-  if (missing?.poll !== id || missing.lost === 0) return []
-  const names = missing.people.filter(({ connection }) => connection === 'lost').map(voterName)
-  return [goingOnWithout(names, missing.lost), ...(awaitsSleepers ? [t('asleep.passed')] : [])]
-}
+const nobody: MissingPersons = { count: 0, people: [] }
 
 export function atVote(state: State, running: Poll): Actions {
   const { id: poll, number = 0, phase, cast = 0, electors = 0, papers, hall, manner, bloc } = running
@@ -50,7 +40,8 @@ export function atVote(state: State, running: Poll): Actions {
   })
   const hasClock = !manner && isCountedDown(secondsLeft(state.pollEndsAt, steadyNow()))
   const others = hasClock ? { beside: extend(1), links: [extend(5), abort] } : { links: [abort] }
-  const sleepers = aboutSleepers(state, running)
+  // An open ballot box has no names.
+  const skips = state.missing?.poll === poll && phase !== 'urn' ? state.missing.persons : nobody
   if (manner === 'assent') {
     const objected: Action = { says: 'do.objected', give: [{ type: 'abortpoll', poll }] }
     return {
@@ -60,14 +51,10 @@ export function atVote(state: State, running: Poll): Actions {
     }
   }
   if (phase === 'papers') {
-    const ask = {
-      title: 'ask.openBox',
-      more: 'ask.openBoxMore',
-      yes: 'do.openBox',
-      also: sleepers.join(' '),
-    } as const
+    const ask = { title: 'ask.openBox', more: 'ask.openBoxMore', yes: 'do.openBox', skips } as const
     const values = { n: online - (papers ?? 0) }
-    return { main: { says: 'do.openBox', values, give: [{ type: 'openurn', poll }], ask }, links: [abort] }
+    const give = [{ type: 'openurn', poll, gone: [] }] as const
+    return { main: { says: 'do.openBox', values, give, ask }, links: [abort] }
   }
   if (phase === 'closed') {
     const ask = { title: 'ask.giveUp', more: 'ask.giveUpMore', yes: 'do.giveUp' } as const
@@ -83,16 +70,16 @@ export function atVote(state: State, running: Poll): Actions {
     return { main, ...others }
   }
   if (phase === 'urn' && isLastCall(state.log, number)) return { main: { says: 'wait.ballots' }, ...others }
-  const more = phase === 'urn' ? 'ask.countSecret' : isAsked(state) ? 'ask.countYours' : 'ask.countMore'
+  const more = phase === 'urn' ? 'ask.countSecret' : 'ask.countMore'
   const n = (papers ?? online) - (cast - (hall?.cast ?? 0))
   const { at, waiting = [] } = state.hall.booth ?? {}
   const names = [...(at ? [at] : []), ...waiting].map(({ name }) => name)
   const booth = names.length > 0 ? [t('ask.countBooth', { n: names.length, names: t.list(names) })] : []
-  const also = [...booth, ...sleepers].join(' ')
+  const also = [...booth, ...(phase === 'urn' ? [t('voting.callVoters')] : [])].join(' ')
   return {
     main: {
-      ...{ says: 'do.count', values: { n }, give: [{ type: 'endpoll', poll, to: 'count' }] },
-      ...(n > 0 && { ask: { title: 'ask.count', more, yes: 'do.count', also } }),
+      ...{ says: 'do.count', values: { n }, give: [{ type: 'endpoll', poll, to: 'count', gone: [] }] },
+      ...(n > 0 && { ask: { title: 'ask.count', more, yes: 'do.count', also, skips } }),
     },
     ...others,
   }

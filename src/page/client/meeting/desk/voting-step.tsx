@@ -86,7 +86,7 @@ function Count({ state, poll }: VoteProps): JSX.Element {
       {phase === 'urn' && notInBox > 0 && <p>{t('voting.notInBox', { n: notInBox })}</p>}
       {phase === 'urn' && (
         <p class="hint">
-          {t('voting.secret')} {notInBox > 0 && t('asleep.unlock')}
+          {t('voting.secret')} {notInBox > 0 && t('voting.callVoters')}
         </p>
       )}
       {phase === 'closed' && <p>{t('voting.closed', { names: namesOf(tellers) })}</p>}

@@ -3,12 +3,13 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { t } from '../../forms/terms/texts.ts'
 import { steadyNow } from '../../kit/clock.ts'
 import { useMedia } from '../../kit/media.ts'
-import type { Missing } from '../../live/assembly/protocol.ts'
+import type { MissingPerson } from '../../live/assembly/protocol.ts'
 import { useTools } from '../../live/hooks.ts'
 import type { Poll } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
-import { SwitchToHand, takesHands } from './by-hand.tsx'
-import { fewNames, missingNow, voterName } from './missing.ts'
+import { maySwitch, SwitchToHand } from './by-hand.tsx'
+import { fewNames, missingNow } from './missing.ts'
+import { isAway, PersonLabel } from './person-label.tsx'
 
 /** No frame says that a connection is lost, so the desk asks again and again. */
 const askEveryMs = 2000
@@ -20,7 +21,6 @@ type Props = { state: State; poll: Poll; left: number }
 /** `left` is the number of votes that the count still lacks, without those of the hall. */
 export function WhoIsMissing({ state, poll, left }: Props): JSX.Element | null {
   const { client } = useTools()
-  const { you, asleep } = state
   const told = state.missing?.poll === poll.id ? state.missing : null
   const current = told && missingNow(told, left)
   const askedAt = useRef(-Infinity)
@@ -42,41 +42,33 @@ export function WhoIsMissing({ state, poll, left }: Props): JSX.Element | null {
   if (!missing || missing.count === 0 || left === 0) return null
   // An outdated list keeps its room, so that the ballot below it does not jump.
   const style = current ? {} : { visibility: 'hidden' }
-  const reasonOf = ({ id, connection }: Missing['people'][number]): typeof connection =>
-    asleep?.people.some((one) => one.id === id) ? 'lost' : connection
-  const rowsOf = (people: Missing['people']): JSX.Element[] =>
-    people.map((one, row) => {
-      const reason = reasonOf(one)
-      return (
-        <li key={one.id}>
-          <span>
-            <bdi>{one.id === you?.id ? t('voting.you') : voterName(one)}</bdi>
-            {reason !== 'here' && <span class="hint"> · {t(`voting.${reason}`)}</span>}
-          </span>
-          {!isFolded && <SwitchToHand state={state} poll={poll} vote={one} row={row} />}
-        </li>
-      )
-    })
-  const unnamed = missing.count - missing.people.length
+  const { count, people } = missing.persons
+  const rowsOf = (some: MissingPerson[]): JSX.Element[] =>
+    some.map((one, row) => (
+      <li key={one.id}>
+        <PersonLabel state={state} person={one} />
+        {!isFolded && <SwitchToHand state={state} poll={poll} person={one} row={row} />}
+      </li>
+    ))
   return (
     <div class={isFolded ? 'desk-missing folded' : 'desk-missing'} style={style}>
-      {missing.people.some((one) => reasonOf(one) === 'lost') && (
+      {people.some((one) => isAway(state, one)) && (
         <p class="desk-warning">
-          {t('asleep.unlock')} {t('voting.waitsForLost')}
+          {t('asleep.call')} {t('voting.waitsForLost')}
         </p>
       )}
       <b>{t('voting.missing')}</b>
-      <ul>{rowsOf(missing.people.slice(0, fewNames))}</ul>
-      {missing.count > fewNames && (
+      <ul>{rowsOf(people.slice(0, fewNames))}</ul>
+      {count > fewNames && (
         <details>
-          <summary>{t('voting.others', { n: missing.count - fewNames })}</summary>
+          <summary>{t('voting.others', { n: count - fewNames })}</summary>
           <ul>
-            {rowsOf(missing.people.slice(fewNames))}
-            {unnamed > 0 && <li>{t('voting.others', { n: unnamed })}</li>}
+            {rowsOf(people.slice(fewNames))}
+            {count > people.length && <li>{t('voting.others', { n: count - people.length })}</li>}
           </ul>
         </details>
       )}
-      {isFolded && takesHands({ state, poll }) && (
+      {isFolded && people.some((person) => maySwitch({ state, poll, person })) && (
         <button type="button" class="link" onClick={() => unfold(true)}>
           {t('byHand')}…
         </button>

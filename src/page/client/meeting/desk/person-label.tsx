@@ -1,0 +1,34 @@
+import type { JSX } from 'preact'
+import { t } from '../../forms/terms/texts.ts'
+import type { MissingPerson } from '../../live/assembly/protocol.ts'
+import type { State } from '../../live/state.ts'
+
+const reasonOf = (
+  { asleep }: State,
+  { id, connection }: MissingPerson,
+): MissingPerson['connection'] | 'hidden' =>
+  connection === 'here' && asleep?.people.some((one) => one.id === id) ? 'hidden' : connection
+
+/** Whether a person would see their ballot if they opened their page. */
+export const isAway = (state: State, person: MissingPerson): boolean =>
+  ['lost', 'hidden'].includes(reasonOf(state, person))
+
+/** A person whose vote is missing, with all that the desk knows of why. */
+export function PersonLabel({ state, person }: { state: State; person: MissingPerson }): JSX.Element {
+  const { id, name, isCheckedIn, proxies } = person
+  const { call, place } = state.details
+  const reason = reasonOf(state, person)
+  const notes = [
+    ...(isCheckedIn && reason !== 'booth'
+      ? [t('voting.checkedIn', { isOnline: String(call !== '' && place === '') })]
+      : []),
+    ...(reason === 'here' ? [] : [t(`voting.${reason}`)]),
+    ...(proxies ? [t('voting.proxies', { n: proxies })] : []),
+  ]
+  return (
+    <span>
+      <bdi>{id === state.you?.id ? t('voting.you') : name}</bdi>
+      {notes.length > 0 && <span class="hint"> · {notes.join(', ')}</span>}
+    </span>
+  )
+}

@@ -197,6 +197,11 @@ const localeOf = ({ language }: InvitationTexts): string => (language === 'en' ?
 
 type Timed = Pick<Notice, 'start' | 'zone' | 'place' | 'call'>
 
+const dayAndTime = (moment: Date, timeZone: string, t: InvitationTexts): string =>
+  t('notice.time', {
+    time: moment.toLocaleString(localeOf(t), { dateStyle: 'full', timeStyle: 'short', timeZone }),
+  })
+
 /** The day and the time of the start, or of another moment. The zone is named unless all come to one place. */
 export function whenText(
   { start, zone, place, call }: Timed,
@@ -204,9 +209,7 @@ export function whenText(
   at: Date | string = start,
 ): string {
   const [moment, timeZone] = [new Date(at), knownZone(zone)]
-  const time = t('notice.time', {
-    time: moment.toLocaleString(localeOf(t), { dateStyle: 'full', timeStyle: 'short', timeZone }),
-  })
+  const time = dayAndTime(moment, timeZone, t)
   if (place !== '' && call === '') return time
   const parts = new Intl.DateTimeFormat(localeOf(t), { timeZone, timeZoneName: 'short' }).formatToParts(
     moment,
@@ -256,12 +259,17 @@ export const earlyEndOf = ({ vote }: Notice, t: InvitationTexts): string[] =>
       ]
     : []
 
+/** Members join a call from anywhere. The day is given again, because it may be another in UTC. */
+const utcLines = ({ start, zone, call }: Timed, t: InvitationTexts): string[] =>
+  call === '' || knownZone(zone) === 'UTC' ? [] : [t('notice.utc', { when: dayAndTime(start, 'UTC', t) })]
+
 /** When and where, or the times of a long vote, a line each. */
 export function factLines(notice: Notice, t: InvitationTexts, withOpening = true): string[] {
   const { vote, place, call } = notice
   if (!vote)
     return [
       t('notice.when', { when: whenText(notice, t) }),
+      ...utcLines(notice, t),
       ...(place === '' ? [] : [t('notice.place', { place })]),
       ...(call === '' ? [] : [t('notice.call', { call })]),
     ]

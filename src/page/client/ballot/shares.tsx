@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { sum } from '../../../counting/decimal.ts'
 import { inShares, millionths } from '../../../counting/shares.ts'
+import { isQuorate } from '../../../meeting/voting/census.ts'
 import { sharesCounted } from '../../../meeting/voting/needed.ts'
 import type { Census, Outcome, Vote } from '../live/assembly/protocol.ts'
 import { reasonTexts, t } from './texts.ts'
@@ -58,5 +59,8 @@ export function sharesHere(census: Census): string {
     ? `${here} ${t('shares.quorum', { reach: quorum.reach, limit: t.number(quorum.limit) })}`
     : here
 }
+
+/** Whether the quorum lasts from the opening, although too few are here now. */
+export const hasEarlierQuorum = (census: Census): boolean => census.quorate && !isQuorate(census)
 
 export const needsQuorum = ({ needed, shares }: Census): boolean => needed > 0 || shares?.quorum !== undefined

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { Assembly } from '../live/assembly/protocol.ts'
 import { Gauge } from '../ballot/gauge.tsx'
-import { needsQuorum, sharesHere } from '../ballot/shares.tsx'
+import { hasEarlierQuorum, needsQuorum, sharesHere } from '../ballot/shares.tsx'
 import { t } from './texts.ts'
 
 type QuorumProps = { assembly: Assembly }
@@ -12,7 +12,9 @@ const hereOf = ({ present, represented, advance = 0, presentAlone }: Assembly): 
   present + (presentAlone ? 0 : represented) + advance
 
 export const QuorumBadge = ({ assembly }: QuorumProps): JSX.Element | null =>
-  !needsQuorum(assembly) ? null : (
+  !needsQuorum(assembly) ? null : hasEarlierQuorum(assembly) ? (
+    <span class="badge plain">{t('quorum.earlier')}</span>
+  ) : (
     <span class={assembly.quorate ? 'badge' : 'badge no'}>
       {t(assembly.quorate ? 'quorum.yes' : 'quorum.no')}
     </span>

@@ -21,11 +21,6 @@ function QuorumCount({ rules, onChange }: RulesProps): JSX.Element | null {
   return (
     <Section title={t('quorum')}>
       <Tick
-        label={t('quorum.eachVote')}
-        value={quorum.at === 'vote'}
-        onChange={(isEach) => change({ at: isEach ? 'vote' : 'opening' })}
-      />
-      <Tick
         label={t('quorum.represented')}
         value={quorum.represented}
         onChange={(represented) => change({ represented })}

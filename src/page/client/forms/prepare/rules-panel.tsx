@@ -30,7 +30,8 @@ const maxNamed = 10
 function Quorum({ rules, onChange, assembly }: RulesProps & Pick<State, 'assembly'>): JSX.Element {
   const { entitled = 0, voteless = 0 } = assembly ?? {}
   const base = rules.quorumBase === 'members' ? entitled + voteless : entitled
-  const { need, persons, atLeast = true, at = 'opening', represented = true, by } = rules.quorum ?? {}
+  const { quorum } = rules
+  const { need, persons, atLeast = true, at = 'opening', represented = true, by } = quorum ?? {}
   function quorumFor(amount: Amount): Rules['quorum'] {
     if (!Array.isArray(amount)) return amount ? { at, represented, ...amount } : null
     return {
@@ -55,6 +56,15 @@ function Quorum({ rules, onChange, assembly }: RulesProps & Pick<State, 'assembl
       {by === 'shares' && <p class="hint">{t('quorum.byShares')}</p>}
       {entitled > 0 && needed > 0 && (
         <p class={needed > entitled ? 'fault' : 'hint'}>{t('quorum.means', { needed, entitled: base })}</p>
+      )}
+      {quorum && (
+        <Tick
+          label={t('quorum.eachVote')}
+          value={at === 'vote'}
+          onChange={(isEach) =>
+            onChange({ ...rules, quorum: { ...quorum, at: isEach ? 'vote' : 'opening' } })
+          }
+        />
       )}
     </Section>
   )

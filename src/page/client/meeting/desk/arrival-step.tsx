@@ -4,7 +4,7 @@ import type { Assembly } from '../../live/assembly/protocol.ts'
 import { mayCheckIn } from '../hall/duties.ts'
 import { useTools } from '../../live/hooks.ts'
 import { isChair, type State } from '../../live/state.ts'
-import { Gauge, sharesHere } from '../question/index.ts'
+import { Gauge, hasEarlierQuorum, sharesHere } from '../question/index.ts'
 import { Heading, Warning } from './heading.tsx'
 import { t } from '../../forms/terms/texts.ts'
 
@@ -50,7 +50,9 @@ export function ArrivalStep({ state, assembly, onCheckIn }: Props): JSX.Element 
         </p>
       )}
       {assembly.shares && <p>{sharesHere(assembly)}</p>}
-      {assembly.shares?.quorum && here >= needed ? (
+      {hasEarlierQuorum(assembly) ? (
+        <p>{t('arrival.earlier')}</p>
+      ) : assembly.shares?.quorum && here >= needed ? (
         !quorate && <Warning>{t('quorum.missed')}</Warning>
       ) : quorate ? (
         <p>{needed === 0 ? t('arrival.noQuorumNeeded') : t('arrival.quorum', { here, needed })}</p>

@@ -4,7 +4,7 @@ import { pagePath } from '../../live/addresses.ts'
 import { Logo } from '../../kit/brand.tsx'
 import type { Assembly, Waiting } from '../../live/assembly/protocol.ts'
 import type { State } from '../../live/state.ts'
-import { needsQuorum } from '../question/index.ts'
+import { hasEarlierQuorum, needsQuorum } from '../question/index.ts'
 import { GiveButton } from './buttons.tsx'
 import { t } from '../../forms/terms/texts.ts'
 
@@ -79,7 +79,14 @@ function Here({ assembly }: { assembly: Assembly }): JSX.Element {
 }
 
 /** Screen readers hear it when the quorum is reached or lost. */
-function Quorum({ assembly: { needed, quorate, shares } }: { assembly: Assembly }): JSX.Element {
+function Quorum({ assembly }: { assembly: Assembly }): JSX.Element {
+  const { needed, quorate, shares } = assembly
+  if (hasEarlierQuorum(assembly))
+    return (
+      <span class="badge plain" role="status">
+        {t('quorum.earlier')}
+      </span>
+    )
   return (
     <span class={quorate ? 'badge' : 'badge no'} role="status">
       {quorate ? t('quorum.there') : t(shares?.quorum ? 'quorum.missed' : 'quorum.short', { needed })}

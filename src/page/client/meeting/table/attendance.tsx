@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { needsQuorum } from '../../ballot/shares.tsx'
+import { hasEarlierQuorum, needsQuorum } from '../../ballot/shares.tsx'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { useKept, useNow, useTools } from '../../live/hooks.ts'
@@ -104,7 +104,8 @@ export function useSeating(state: State): Seating {
 function headline({ assembly, meeting }: State): string {
   if (!assembly || meeting?.state === 'pending') return t('whoIsHere')
   const { present, entitled, represented, quorate } = assembly
-  const quorum = needsQuorum(assembly) ? (quorate ? 'reached' : 'missed') : 'none'
+  const reached = hasEarlierQuorum(assembly) ? 'earlier' : 'reached'
+  const quorum = needsQuorum(assembly) ? (quorate ? reached : 'missed') : 'none'
   return t('present', { present, entitled, represented, quorum })
 }
 

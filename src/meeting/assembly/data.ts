@@ -310,6 +310,8 @@ export type VotesData = {
     papers?: number
     /** Set while a vote in advance stands in for this one, which is not cast yet. */
     isInAdvance?: true
+    /** Set while attending has cancelled a vote in advance, and this one is not cast yet. */
+    isAdvanceCancelled?: true
     /** The name of whoever has taken the vote. */
     by?: string
   }[]

@@ -13,6 +13,7 @@ import type { AssemblyData, Mandate, MandatesData, QuestionData, VotesData } fro
 import { termsOf, tally, namelessIn } from '../voting/poll.ts'
 import { papersIn } from '../voting/totals.ts'
 import { storedMandates } from '../voting/mandate.ts'
+import { cancelledByAttending } from '../voting/advance.ts'
 import { rightTo } from '../voting/right.ts'
 import { votesUsedBy } from '../voting/ledger.ts'
 
@@ -90,6 +91,7 @@ export function votesIn(meeting: Meeting, question: Question): (member: MemberId
   const { id, ledger } = question
   const { mandates } = meeting.assembly ?? none
   const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
+  const isCancelled = cancelledByAttending(meeting, question)
   /** A vote that a holder has used stays theirs, whatever happens to the mandate. */
   const hasUsed = (holder: MemberId, of: MemberId): boolean => {
     const entry = ledger.entries.get(of)
@@ -109,12 +111,14 @@ export function votesIn(meeting: Meeting, question: Question): (member: MemberId
       const entry = ledger.entries.get(of)
       if (!entry) return []
       const { state, by, isInAdvance } = rightTo(meeting, question, of)
+      const isAdvanceCancelled = entry.state === 'open' && isCancelled(of)
       const vote = {
         for: of,
         name: nameOf(of),
         ...(isWeighed(question) && { weight: inShares(entry.weight) }),
         ...(perPaperIn(question) !== null && { papers: papersFor(question, entry.weight) }),
         ...(isInAdvance && { isInAdvance }),
+        ...(isAdvanceCancelled && { isAdvanceCancelled }),
       }
       if (state === 'hall' || state === 'forHall') return [{ ...vote, state: 'hall', answer: entry.choice }]
       if (by !== null && by !== member) return [{ ...vote, state: 'taken', answer: null, by: nameOf(by) }]

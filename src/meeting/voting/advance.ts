@@ -200,6 +200,23 @@ export function holdAdvance(view: Attendance, item: OnItem | undefined, putting:
   return { held, leftOut, terms, notice, incidents }
 }
 
+/**
+ * Returns a test of whether attending has cancelled a member's vote in advance. A question does not hold the votes that
+ * were cancelled at its start, so this goes by all that were cast on its item.
+ */
+export function cancelledByAttending(view: Attendance, question: Question): (member: MemberId) => boolean {
+  let asIfHeld: Question | undefined
+  const holdingAll = (): Question => {
+    const given = question.purpose === 'side' ? [] : (view.assembly?.advance.given ?? [])
+    const held = new Map(given.flatMap(({ item, votes }) => (item === question.item ? votes : [])))
+    return { ...question, ledger: { ...question.ledger, held } }
+  }
+  return (member) => {
+    asIfHeld ??= holdingAll()
+    return asIfHeld.ledger.held.has(member) && !rightTo(view, asIfHeld, member).isInAdvance
+  }
+}
+
 /** The question as it is counted, with the votes in advance that stand, and what has become of all that it held. */
 export function settleAdvance(
   view: Attendance,

@@ -99,6 +99,7 @@ suiteInEachFont('what a member must be able to read', { skip }, async (font) => 
     const second = await enter(1)
     await assertInSight(
       said(second, /Go back, press “Use this window instead”/),
+      said(second, /ask the chair to cancel the vote and start it again/),
       said(second, /tell the chair/),
     )
     await picture(second, 'member-second-browser')

@@ -78,7 +78,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     const ben = await visit(t, browser, plenum, meeting, 1, { viewport: phone, hasTouch: true })
     const cleo = await visit(t, browser, plenum, meeting, 2, { colorScheme: 'dark' })
     for (const page of [chair, ben, cleo]) await connected(page)
-    assert.equal(await chair.title(), 'Annual General Meeting 2026')
+    assert.equal(await chair.title(), `${meeting.name(0)} – Annual General Meeting 2026`)
     await cleo.getByRole('heading', { name: 'Present 3' }).waitFor()
 
     await say(cleo, 'Good evening, all\nsee https://example.org/agenda.')
@@ -171,7 +171,10 @@ suite('the meeting page', { skip: noChromium }, () => {
       await page
         .getByText('“Yes”, “No”, and “Abstain” have the most votes, 1 each. 3 of 3 present voted.')
         .waitFor()
-      assert.equal(await page.title(), 'Annual General Meeting 2026')
+      assert.equal(
+        await page.title(),
+        `${meeting.name([chair, ben, cleo].indexOf(page))} – Annual General Meeting 2026`,
+      )
     }
     await picture(chair, 'result-desktop')
     await picture(ben, 'result-phone')

@@ -10,7 +10,7 @@ import { OpenVote, votesIn } from './open-vote.tsx'
 import { SecretVote } from './secret-vote.tsx'
 import { ownShares } from './shares.tsx'
 import { BarredProxies, OnPaper } from './standing.tsx'
-import { ClippedText, fromFirstChange, Title, wordingOf } from './step.tsx'
+import { Alarm, ClippedText, fromFirstChange, Title, wordingOf } from './step.tsx'
 import { sealSentences } from './tellers.tsx'
 import { needsSentence } from './terms.ts'
 import { t } from './texts.ts'
@@ -28,11 +28,15 @@ type BallotProps = {
 export function Ballot({ state, poll, compact = false }: BallotProps): JSX.Element {
   const Vote = poll.mode === 'secret' ? SecretVote : OpenVote
   const shares = ownShares(votesIn(state, poll), state.you?.id)
+  const cancelled = (state.votes?.poll === poll.id ? state.votes.votes : [])
+    .filter((one) => one.isAdvanceCancelled)
+    .map(({ name }) => name)
   return (
     <section class={compact ? 'step vote compact' : 'step vote'} aria-label={t('yours')}>
       {compact ? <b>{t('yours')}</b> : <Question state={state} poll={poll} />}
       {shares !== '' && <b>{shares}</b>}
       {votesIn(state, poll).some((one) => one.isInAdvance) && <p class="hint">{t('advance.stands')}</p>}
+      {cancelled.length > 0 && <Alarm text={t('advance.cancelled', { names: t.list(cancelled) })} />}
       <BarredProxies state={state} poll={poll} />
       {votesIn(state, poll).length > 0 && <OnPaper state={state} />}
       <Vote state={state} poll={poll} isCompact={compact} />

@@ -91,6 +91,7 @@ export function OpenVote({ state, poll, isCompact }: VoteProps): JSX.Element {
         <Standing
           sign={isPending ? 'wait' : 'tick'}
           word={isPending ? pendingWord(state) : t('voted.open', { n: voters.length })}
+          voter={state.you?.name}
         >
           {(isAlike ? voters.slice(0, 1) : voters).map((one) => (
             <p key={one.for} dir="auto">

@@ -102,13 +102,13 @@ function WithPapers({ state, poll, isCompact }: VoteProps): JSX.Element {
     if (isAsking) return <Alarm text={t('secret.storesNothing')} />
     if (sealed.length > 0)
       return (
-        <Standing sign="wait" word={t('secret.onItsWay', papersIn(sealed))}>
+        <Standing sign="wait" word={t('secret.onItsWay', papersIn(sealed))} voter={state.you?.name}>
           <p>{t(state.phase.type === 'in' ? 'secret.keepOpen' : 'secret.offline')}</p>
         </Standing>
       )
     if (inBox.length > 0)
       return (
-        <Standing sign="tick" word={t('secret.inBox', papersIn(inBox))}>
+        <Standing sign="tick" word={t('secret.inBox', papersIn(inBox))} voter={state.you?.name}>
           <Codes votes={inBox} />
         </Standing>
       )

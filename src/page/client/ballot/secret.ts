@@ -105,13 +105,13 @@ export function useBallots(state: State, poll: Poll): { ballots: Ballots | null;
   const stamps = hooks.announcedKeys(state.log, 'stampsKey', number).at(-1) ?? null
   useEffect(() => {
     if (stamps === null) return
-    void loadPart<typeof part>('ballot', hooks, () => undefined).then(async ({ isNamedKey }) => {
+    void loadPart<typeof part>('ballot', hooks).then(async ({ isNamedKey }) => {
       if (!(await isNamedKey(stampKey, stamps))) setFault('wrongKey')
     })
   }, [stampKey, stamps])
   useEffect(() => {
     if (announced === null || opened.has(id)) return
-    void loadPart<typeof part>('ballot', hooks, () => undefined).then(async ({ openBallots, WrongKey }) => {
+    void loadPart<typeof part>('ballot', hooks).then(async ({ openBallots, WrongKey }) => {
       const vote = {
         ...{ meeting: state.meeting?.id ?? 0, poll: id, number, question, answers, key, stampKey, electors },
         ...(election && { election }),

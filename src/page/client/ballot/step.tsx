@@ -49,15 +49,22 @@ export const Link = ({ children, onPress }: { children: string; onPress: () => v
   </button>
 )
 
-type StandingProps = { sign?: 'tick' | 'wait'; word: string; children?: ComponentChildren }
+type StandingProps = {
+  sign?: 'tick' | 'wait'
+  word: string
+  /** Who has voted. Two members may share a phone. */
+  voter?: string | undefined
+  children?: ComponentChildren
+}
 
 /** Where the user's vote stands while there is nothing to mark. Only a stored vote has the tick. */
-export const Standing = ({ sign, word, children }: StandingProps): JSX.Element => (
+export const Standing = ({ sign, word, voter, children }: StandingProps): JSX.Element => (
   <div class="step-middle">
     {sign && <span class={`cast-${sign}`}>{sign === 'tick' && <Check />}</span>}
     <p class="cast-word" role="status">
       {word}
     </p>
+    {voter && <p dir="auto">{voter}</p>}
     {children}
   </div>
 )

@@ -8,7 +8,7 @@ import type { Poll } from '../live/protocol.ts'
 import type { State } from '../live/state.ts'
 import { sealOf, urnAddress } from './secret.ts'
 
-const load = (): Promise<typeof part> => loadPart<typeof part>('teller', hooks, () => undefined)
+const load = (): Promise<typeof part> => loadPart<typeof part>('teller', hooks)
 
 /**
  * A teller's state in a vote. The key is `named` if the record lists it as theirs, and `unnamed` if not, in which case

@@ -30,7 +30,7 @@ export function usePapers(
       if (as !== undefined) client.give({ type: 'paper', ...paper, as })
     }
     const options = { vault, urn: urnAddress(poll.id), ask, changed: () => changed(null) }
-    void loadPart<typeof part>('ballot', hooks, () => undefined)
+    void loadPart<typeof part>('ballot', hooks)
       .then(({ openAtBooth }) => openAtBooth(meeting?.id ?? 0, poll, options))
       .catch(() => null)
       .then((ballots) => open({ poll: poll.id, ballots }))

@@ -36,7 +36,7 @@ export function preload(name: string): void {
 /** Each file is imported once: from another address it would be another module. */
 const imports = new Map<string, Promise<unknown>>()
 
-type OnFailure = (times: number) => void
+export type OnFailure = (times: number, address: string) => void
 
 export const importPart = (name: string, failed: OnFailure): Promise<unknown> =>
   importFile(PAGE_FILES.parts[name], failed)
@@ -70,7 +70,7 @@ async function keepImporting(file: string, failed: OnFailure): Promise<unknown> 
       if (module) return module
       hasHung = true
     } catch {
-      failed(times + 1)
+      failed(times + 1, address)
       await pause(waitMs)
     }
   }

@@ -44,10 +44,10 @@ export class Caller {
 
   #showTitle(): void {
     const { state } = this.#client
-    const { meeting, unseen } = state
+    const { meeting, unseen, you } = state
     const isAsking = this.#hasPaper || isAsked(state)
     const mark = isAsking ? `● ${t('titlePoll')} – ` : unseen > 0 ? `(${t.number(unseen)}) ` : ''
-    document.title = mark + (meeting?.name ?? t('meeting'))
+    document.title = mark + (you ? `${you.name} – ` : '') + (meeting?.name ?? t('meeting'))
     const color = isAsking ? '%23c2410c' : '%23175c4c'
     document
       .querySelector('link[rel=icon]')

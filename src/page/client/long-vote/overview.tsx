@@ -66,6 +66,7 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
           {word}
         </p>
       </div>
+      {hasTick && <p dir="auto">{you.name}</p>}
       {more.length > 0 && <p>{more.join(' ')}</p>}
       {phase === 'collecting' && data.terms.byPost && you.isInCharge && (
         <Contained>

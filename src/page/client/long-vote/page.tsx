@@ -15,7 +15,9 @@ export function VotePage({ client, vault, visit }: Omit<VoteProps, 'data'>): JSX
   const data = trouble === 'dead' ? null : client.data
   const title = data?.title ?? t('title')
   const isOwnQuestion = data?.questions.length === 1 && data.questions[0]?.question === title
-  useEffect(() => void (document.title = title), [title])
+  // A visit is made on a shared device, whose history would keep the name.
+  const voter = data && !isPreview(data) && !visit ? `${data.you.name} – ` : ''
+  useEffect(() => void (document.title = voter + title), [voter, title])
   const owner = data?.secret && `vote ${data.meeting}, member ${data.you.id}`
   // A replaced link keeps the codes of the former one. This has to happen before the ballot reads them.
   useMemo(() => owner && vault.inherit(owner, (name) => name === 'tracker' || name === 'setup'), [owner])

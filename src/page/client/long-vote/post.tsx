@@ -9,6 +9,6 @@ import type { VoteProps } from './voting.tsx'
 /** What the person in charge has to do about the postal ballots. */
 export function PostalDuty({ client, data }: Pick<VoteProps, 'client' | 'data'>): JSX.Element | null {
   const [loaded, setLoaded] = useState<typeof part | null>(null)
-  useEffect(() => void loadPart<typeof part>('post', hooks, () => {}).then(setLoaded), [])
+  useEffect(() => void loadPart<typeof part>('post', hooks).then(setLoaded), [])
   return loaded && <loaded.ConfirmPost client={client} data={data} linkPath={linkPath} />
 }

@@ -75,10 +75,7 @@ export function useSigned(data: VoteData, vault: Vault): Signed {
   const [seen, keep] = useKept<string | null>(vault, 'setup', null)
   useEffect(() => {
     if (!wanted) return
-    const loads = [
-      readJson<SignedElection>('vote.signatures'),
-      loadPart<typeof part>('secret', {}, () => {}),
-    ] as const
+    const loads = [readJson<SignedElection>('vote.signatures'), loadPart<typeof part>('secret', {})] as const
     void Promise.all(loads).then((loaded) => {
       const setup = setupIn(...loaded)
       if (setup !== 'wrong' && seen === null) keep(setup.code)

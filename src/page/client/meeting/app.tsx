@@ -82,9 +82,9 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   const hasDesk = isAtDesk(state) && canRunDesk()
   const isGone = phase.type === 'ended' || phase.type === 'left'
   const isOver = wasAssembly && phase.type === 'ended' && phase.code === finishedCode
-  const { part, isMissing } = usePart('assembly', isGone ? hasBallots || wasAssembly : isAssembly && !hasDesk)
-  const { part: desk, isMissing: isDeskMissing } = usePart('desk', hasDesk || wantsRules || wasAtDesk)
-  const { part: polls, isMissing: arePollsMissing } = usePart('polls', state.wasIn && !isAssembly)
+  const { part } = usePart('assembly', isGone ? hasBallots || wasAssembly : isAssembly && !hasDesk)
+  const { part: desk } = usePart('desk', hasDesk || wantsRules || wasAtDesk)
+  const { part: polls } = usePart('polls', state.wasIn && !isAssembly)
   const Page = hasDesk ? desk?.Desk : part?.MemberPage
   // Until an assembly's own page is loaded, and once the member is out of it, this one shows neither talk nor polls.
   const isIn = state.wasIn && !isAssembly
@@ -250,12 +250,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
           </p>
         )}
         {!isGone && isIn && meeting?.state === 'pending' && <PendingView chair={chair} />}
-        {(isMissing || isDeskMissing || arePollsMissing) && (
-          <p class="trouble" role="alert">
-            {t('partMissing')}
-          </p>
-        )}
-        {!isGone && isIn && (poll || result) && !polls && !arePollsMissing && <Awaited />}
+        {!isGone && isIn && (poll || result) && !polls && <Awaited />}
         {!isGone && isIn && poll && polls && <polls.PollCard key={poll.id} state={state} poll={poll} />}
         {!isGone && isIn && !poll && polls && result && result.id !== hiddenResult && (
           <Contained until={result.id}>

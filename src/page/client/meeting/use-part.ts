@@ -21,21 +21,14 @@ type Parts = {
 /** What has been loaded is there from a component's first drawing on. */
 const loaded: Partial<Parts> = {}
 
-/** After this many failures the page suggests a reload. */
-const manyTimes = 3
-
-/** Loads a part once it is needed. `isMissing` means that loading has failed repeatedly. */
+/** Loads a part once it is needed. */
 export function usePart<Name extends keyof Parts>(
   name: Name,
   isNeeded: boolean,
-): { part: Parts[Name] | null; isMissing: boolean } {
+): { part: Parts[Name] | null } {
   const [part, set] = useState<Parts[Name] | null>(loaded[name] ?? null)
-  const [failures, fail] = useState(0)
-  const [isAsked, ask] = useState(false)
   useEffect(() => {
-    if (!isNeeded || isAsked) return
-    ask(true)
-    void loadPart<Parts[Name]>(name, hooks, fail).then((found) => set((loaded[name] = found)))
+    if (isNeeded) void loadPart<Parts[Name]>(name, hooks).then((found) => set((loaded[name] = found)))
   }, [isNeeded])
-  return { part, isMissing: part === null && failures >= manyTimes }
+  return { part }
 }

@@ -45,6 +45,10 @@ suite('the officers’ pages', { skip: noChromium }, async () => {
     const warning = page.getByText('The chair is not present')
     await warning.waitFor()
     await lookAt(page, 'clerk-no-chair')
+    assert.match(
+      await page.locator('section', { has: warning }).last().innerText(),
+      /^To chair and vote, open your own invitation\.\s+The chair is not present/,
+    )
     await page.getByLabel('Who do the minutes name as chair?').first().fill('Bo')
     await scrollAndPress(
       page.locator('section', { has: warning }).last().getByRole('button', { name: 'Bo Ek' }),

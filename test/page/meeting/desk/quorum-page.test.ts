@@ -9,7 +9,11 @@ import { lookAt } from '../../../support/preparing.ts'
 suite('the quorum’s light', { skip: noChromium }, async () => {
   const served = await servePages(() => ['-rate', '0'])
   const { browser, plenum } = served
-  const rules = { ...houseRules, latecomersVote: true, quorum: { persons: 6, at: 'opening', represented: true } }
+  const rules = {
+    ...houseRules,
+    latecomersVote: true,
+    quorum: { persons: 6, at: 'opening', represented: true },
+  }
 
   test('a quorum that lasts says so while too few are here, on every page', async (t) => {
     const { meeting, members, chair } = await atDesk(t, served, [{ type: 'rules', rules }, { type: 'open' }])

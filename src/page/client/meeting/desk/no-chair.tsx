@@ -5,8 +5,14 @@ import { t } from '../../forms/terms/texts.ts'
 import { useTools } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
 
+type NoChairProps = {
+  state: State
+  /** Round a table the chair needs no page of their own, since all vote by hand. */
+  isAtTable?: boolean
+}
+
 /** Asks a clerk who chairs, while the chair is not there. The minutes would name nobody. */
-export function NoChair({ state }: { state: State }): JSX.Element | null {
+export function NoChair({ state, isAtTable }: NoChairProps): JSX.Element | null {
   const { client } = useTools()
   if (state.presiding !== null || state.meeting?.state !== 'open' || state.poll) return null
   const handOver = (to: number): void => {
@@ -14,6 +20,11 @@ export function NoChair({ state }: { state: State }): JSX.Element | null {
   }
   return (
     <section>
+      {!isAtTable && (
+        <p>
+          <b>{t('noChair.ownLink')}</b>
+        </p>
+      )}
       <p class="fault" role="status">
         {t('noChair')}
       </p>

@@ -95,7 +95,7 @@ async function check(state: State, seal: Seal): Promise<Computed> {
   const { meeting, log } = state
   const answer = await read(`${pagePath}/minutes.lines.json`)
   if (!answer.ok || !meeting) return { type: 'unknown' }
-  const { computeDigest } = await loadPart<typeof part>('digest', hooks, () => undefined)
+  const { computeDigest } = await loadPart<typeof part>('digest', hooks)
   return await computeDigest(meeting.id, seal, (await answer.json()) as SealedLine[], {
     ...state,
     lines: linesAfter(log, 0),

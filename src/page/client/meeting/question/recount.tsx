@@ -103,7 +103,7 @@ async function countAgain(
     if (isAlarming(count)) redrawSecretViews()
     else forget(vault, poll)
   }
-  const { checkVote } = await loadPart<typeof part>('recount', hooks, () => undefined)
+  const { checkVote } = await loadPart<typeof part>('recount', hooks)
   const { found, all } = await checkVote({
     ...{ vote, vault, log: () => client.state.log, announced: result && onlineTally(result) },
     sawEnd: state.endedDuring?.poll === poll,

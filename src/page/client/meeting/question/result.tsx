@@ -11,7 +11,7 @@ import type { Item } from '../../live/assembly/items.ts'
 export function Result({ result, agenda }: { result: Ended; agenda: readonly Item[] }): JSX.Element {
   const outcome = result.annulled ? null : result.outcome
   const ranked = outcome?.election?.ranked
-  const { part: ranks, isMissing } = usePart('ranked', ranked !== undefined)
+  const { part: ranks } = usePart('ranked', ranked !== undefined)
   return (
     <>
       <Decided result={result} agenda={agenda}>
@@ -19,7 +19,7 @@ export function Result({ result, agenda }: { result: Ended; agenda: readonly Ite
         {ranked && ranks && <ranks.Ranked result={result} count={ranked} blt={bltAddress(result.id)} />}
         {ranked && ranks && <ranks.FirstPreferences result={result} />}
       </Decided>
-      {ranked && !ranks && !isMissing && <Awaited />}
+      {ranked && !ranks && <Awaited />}
     </>
   )
 }

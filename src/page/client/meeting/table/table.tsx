@@ -113,7 +113,7 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
             <LeftDrafts state={state} />
             <TypingUp state={state} />
             <Attendance state={state} seating={seating} />
-            <NoChair state={state} />
+            <NoChair state={state} isAtTable />
             <Business state={state} typed={typed} onType={keepTyped} onDesk={onDesk} />
           </>
         ) : (

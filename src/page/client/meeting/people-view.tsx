@@ -1,14 +1,17 @@
 import type { JSX } from 'preact'
 import { useMemo, useRef, useState } from 'preact/hooks'
 import { nameSearch } from '../../../edge/text/search-text.ts'
+import english from '../../../texts/en/people.json' with { type: 'json' }
 import { Check, Cross } from '../kit/icons.tsx'
 import { memo } from '../kit/memo.ts'
 import { colorClass } from '../kit/talk/log-view.tsx'
+import { catalogue } from '../kit/texts.ts'
 import { useFocusAfter, useSearch, useTools } from '../live/hooks.ts'
 import type { Person, Present } from '../live/protocol.ts'
-import { t } from '../live/texts.ts'
 import { nameOf } from '../live/words.ts'
 import './people.css'
+
+const t = catalogue(english)
 
 type PeopleProps = {
   people: ReadonlyMap<number, Person>

@@ -82,7 +82,8 @@ export const meetingCode: DoorCode<'one owner a room', MeetingConfig, Hub> = {
     app.route('/', ballotRoutes({ sql, retry, lists, cast }))
     // Everybody gets the same page. The key is only checked when the websocket joins, so this needs no lookup
     // and reveals nothing. (The trailing slash lets the record's page link back without containing the key.)
-    app.on('GET', [address, `${address}/`], page('meeting'))
+    const meeting = page('meeting')
+    app.on('GET', [address, `${address}/`], meeting)
     app.get(`${address}/vote`, page('long-vote'))
     app.get(`${address}/teller`, page('teller'))
     const check = edge.page('check')
@@ -97,6 +98,7 @@ export const meetingCode: DoorCode<'one owner a room', MeetingConfig, Hub> = {
       const [, file = ''] = /^\/meeting\/[0-9]+\/([^/]+)$/.exec(c.req.path) ?? []
       if (file === 'address.json') return c.json({ plainHttp }, 200, { 'cache-control': 'no-store' })
       if (file === 'check') return await check(c)
+      if (file === 'desk') return await meeting(c)
       if (file === 'booth') return await booth(c)
       if (file === 'chair-guide' || file === 'member-guide')
         return (await import('./documents/guide/guide.ts')).serveGuide(

@@ -7,7 +7,7 @@ import type { Minutes } from '../../minutes/facts.ts'
 import { countCorrections, isApproved, newestCode, printedFacts } from '../../minutes/versions.ts'
 import { withoutMendedEntries } from '../../minutes/mended-entries.ts'
 import { baseName } from '../record/file-name.ts'
-import { headerWithTools, styleFor, tools } from '../record/page.ts'
+import { headerWithTools, keyWarning, styleFor, tools } from '../record/page.ts'
 import type { RecordHead } from '../../store/record.ts'
 import type { Words } from '../record/words.ts'
 import type { Block, Printed } from './block.ts'
@@ -163,7 +163,7 @@ export function minutesPage(head: RecordHead, minutes: Minutes, printed: Printed
   const { isShort = false, without = [], persons = [] } = printing
   const t = minutesTexts(words.language)
   const isKeyless = without.length + persons.length > 0
-  const warning = markup`<footer><p>${minutes.facts.long ? t('long.keepAddress') : words('keepAddress')}</p></footer>`
+  const warning = keyWarning(minutes.facts.long ? t('long.keepAddress') : words('keepAddress'))
   const draft = head.final ? null : markup`<p class="provisional">${draftText(minutes.facts, t)}</p>\n`
   const back = markup`<a href="${backAddress}">${minutes.facts.long ? t('long.back') : words('back')}</a>`
   const body = (isShort ? shortBody : fullBody)(minutes, printed, reader, t)
@@ -171,14 +171,14 @@ export function minutesPage(head: RecordHead, minutes: Minutes, printed: Printed
     beginning(t.language, `${baseName(head)} – ${t('minutes')}`, styleOf(brand)),
     headerWithTools(brand, associationOf(minutes.facts), t('minutes'), markup`${backAddress ? back : null}`),
     barOf(minutes, reader, t).text,
+    isKeyless ? withoutScript(warning) : warning.text,
     sheetMarkup(printed, brand, { isShort, isKeyless, actions: draft, body }).text,
-    markup`${isKeyless ? markup`<noscript>${warning}</noscript>` : warning}\n`.text,
     ending,
   ].join('')
 }
 
-const keylessWarning = (words: Words): string =>
-  markup`<noscript><footer><p>${words('keepAddress')}</p></footer></noscript>\n`.text
+/** A keyless page has the key in its address only if its script does not run. */
+const withoutScript = (warning: Markup): string => markup`<noscript>${warning}</noscript>\n`.text
 
 /**
  * Minutes as a later meeting attaches them. They stand below that meeting's address, so their only link is `fullAddress`, which
@@ -202,8 +202,8 @@ export function attachedPage(
   return [
     beginning(t.language, `${baseName(head)} – ${t('minutes')}`, styleOf(brand)),
     headerWithTools(brand, associationOf(facts), t('minutes'), tools(head, words, false)),
+    withoutScript(keyWarning(words('keepAddress'))),
     sheetMarkup(printed, brand, { isShort: fullAddress !== null, isKeyless: true, actions, body }).text,
-    keylessWarning(words),
     ending,
   ].join('')
 }
@@ -222,8 +222,8 @@ export function extractPage(
   return [
     beginning(t.language, `${baseName(head)} – ${t('extract')}`, styleOf(brand)),
     headerWithTools(brand, printed.above, t('extract'), markup`${backLink(t)}${tools(head, words, false)}`),
+    withoutScript(keyWarning(words('keepAddress'))),
     sheetMarkup(printed, brand, { isShort: true, isKeyless: true, actions, body }).text,
-    keylessWarning(words),
     ending,
   ].join('')
 }

@@ -42,7 +42,8 @@ export async function* recordPage(
   // Browsers name a printed PDF after the title.
   yield beginning(words.language, `${baseName(head)} – ${words('record')}`, styleFor(brand))
   yield headerWithTools(brand, '', words('record'), tools(head, words, mayAttend))
-  if (head.opened !== null) yield markup`<script>${new Markup(printScript)}</script>\n`.text
+  if (head.opened !== null)
+    yield markup`${keyWarning(words('keepAddress'))}<script>${new Markup(printScript)}</script>\n`.text
   yield '<main>\n'
   yield facts(head, words, formats).text
   if (head.opened === null) {
@@ -54,7 +55,6 @@ export async function* recordPage(
     yield* lineSection(record, words, formats)
   }
   yield '</main>\n'
-  if (head.opened !== null) yield markup`<footer><p>${words('keepAddress')}</p></footer>\n`.text
   yield ending
 }
 
@@ -80,6 +80,9 @@ export const headerWithTools = (
     title: markup`<p>${kind}</p>`,
     beside: markup`<div class="tools">${controls}</div>`,
   }).text
+
+/** Stands below the print button, where people look for a way to pass a document on. */
+export const keyWarning = (text: string): Markup => markup`<aside class="key-warning">${text}</aside>\n`
 
 /** The link back to the meeting and, once there is something to print, a print button. */
 export const tools = ({ opened }: RecordHead, words: Words, mayAttend: boolean): Markup =>

@@ -8,8 +8,8 @@ export const style = `${commonStyle}
 }
 body { font-variant-numeric: tabular-nums; }
 dl, dd, figure { margin: 0; }
-main, footer { max-width: 49rem; margin: 0 auto; padding: 0 1.5rem; }
-main { padding-top: 1.6rem; }
+main, .key-warning { max-width: 49rem; margin: 0 auto; padding: 0 1.5rem; }
+main { padding-block: 1.6rem 4rem; }
 a { text-decoration-thickness: 1px; text-underline-offset: .2em; }
 .member-top { --half: 23rem; }
 .member-names { min-width: 6rem; }
@@ -70,9 +70,9 @@ li b { font-weight: 680; margin-inline-end: .2em; }
 .none { margin-top: 2.5rem; font-size: 1.25rem; }
 .notice { padding-top: 12vh; }
 .notice p { margin-top: 1rem; color: var(--soft); font-size: 1.125rem; }
-footer { margin-top: 3.5rem; padding-block: 1.2rem 4rem; border-top: 1px solid var(--line); color: var(--soft); font-size: .875rem; line-height: 1.5; }
+.key-warning { padding-top: .4rem; color: var(--soft); font-size: .8125rem; line-height: 1.3; }
 @media (max-width: 34rem) {
-  main, footer { padding-inline: 1rem; }
+  main, .key-warning { padding-inline: 1rem; }
   dl { grid-template-columns: 1fr 1fr; gap: 1rem 1.2rem; }
   h2 { margin-top: 2.5rem; }
   figure { padding: .9rem 1rem 1rem; }
@@ -89,7 +89,7 @@ footer { margin-top: 3.5rem; padding-block: 1.2rem 4rem; border-top: 1px solid v
     padding: 18mm 20mm 20mm; -webkit-box-decoration-break: clone; box-decoration-break: clone; font-size: 10.5pt; line-height: 1.42; overflow-wrap: break-word;
   }
   main { max-width: none; padding: 0; }
-  .tools, .association:empty, nav, footer { display: none; }
+  .tools, .association:empty, nav, .key-warning { display: none; }
   .member-top { min-height: 0; padding: 0 0 9pt; }
   .member-names { display: flex; gap: 1em; padding: 0; }
   .member-top .member-names > * { font-size: 11pt; }

@@ -6,7 +6,7 @@ import { hasThresholds } from '../../../meeting/voting/needed.ts'
 import type { Poll } from '../live/protocol.ts'
 import type { State } from '../live/state.ts'
 import { Countdown } from './countdown.tsx'
-import { OpenVote, votesIn } from './open-vote.tsx'
+import { type Cover, OpenVote, votesIn } from './open-vote.tsx'
 import { SecretVote } from './secret-vote.tsx'
 import { ownShares } from './shares.tsx'
 import { BarredProxies, OnPaper } from './standing.tsx'
@@ -22,10 +22,11 @@ type BallotProps = {
   poll: Poll
   /** Only the user's own vote, for a page that shows the question and the count itself. */
   compact?: boolean
+  Cover?: Cover | undefined
 }
 
 /** All that a voter needs. It draws papers and does a teller's duties, so it stays mounted during the whole vote. */
-export function Ballot({ state, poll, compact = false }: BallotProps): JSX.Element {
+export function Ballot({ state, poll, compact = false, Cover }: BallotProps): JSX.Element {
   const Vote = poll.mode === 'secret' ? SecretVote : OpenVote
   const shares = ownShares(votesIn(state, poll), state.you?.id)
   const cancelled = (state.votes?.poll === poll.id ? state.votes.votes : [])
@@ -39,7 +40,7 @@ export function Ballot({ state, poll, compact = false }: BallotProps): JSX.Eleme
       {cancelled.length > 0 && <Alarm text={t('advance.cancelled', { names: t.list(cancelled) })} />}
       <BarredProxies state={state} poll={poll} />
       {votesIn(state, poll).length > 0 && <OnPaper state={state} />}
-      <Vote state={state} poll={poll} isCompact={compact} />
+      <Vote state={state} poll={poll} isCompact={compact} Cover={Cover} />
     </section>
   )
 }

@@ -1,4 +1,4 @@
-import type { JSX } from 'preact'
+import type { ComponentChildren, FunctionComponent, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { isStuck } from '../kit/talk/command-queue.ts'
 import type { Vote } from '../live/assembly/protocol.ts'
@@ -15,7 +15,10 @@ import { t } from './texts.ts'
 import { Footer } from './footer.tsx'
 import { useTimeUp } from './time-up.ts'
 
-export type VoteProps = { state: State; poll: Poll; isCompact: boolean }
+/** Wraps whatever shows a secret choice: the paper, and the code of a ballot that is cast. */
+export type Cover = FunctionComponent<{ children: ComponentChildren }>
+
+export type VoteProps = { state: State; poll: Poll; isCompact: boolean; Cover?: Cover | undefined }
 
 /** The votes that the user casts on a device. In a plain poll everybody has their own, and no other. */
 export function votesIn(state: State, poll: Poll): readonly Vote[] {

@@ -1,4 +1,4 @@
-import type { JSX } from 'preact'
+import { Fragment, type JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { steadyNow } from '../kit/clock.ts'
 import type { Vote } from '../live/assembly/protocol.ts'
@@ -41,7 +41,7 @@ export const SecretVote = (props: VoteProps): JSX.Element =>
   // Browsers keep their cryptography from other pages.
   isSecureContext ? <WithPapers {...props} /> : <Alarm text={t('secret.needsHttps')} />
 
-function WithPapers({ state, poll, isCompact }: VoteProps): JSX.Element {
+function WithPapers({ state, poll, isCompact, Cover = Fragment }: VoteProps): JSX.Element {
   const { ballots, fault } = useBallots(state, poll)
   const [mayDraw, allow] = useState(() => !storesNothing())
   const teller = useTellerNotes(state, poll)
@@ -86,12 +86,14 @@ function WithPapers({ state, poll, isCompact }: VoteProps): JSX.Element {
         {advice}
         {troubles}
         {teller.alarm}
-        <Marking
-          poll={poll}
-          voters={having('ready').map((vote) => ({ ...vote, stored: null }))}
-          isCompact={isCompact}
-          onCast={cast}
-        />
+        <Cover>
+          <Marking
+            poll={poll}
+            voters={having('ready').map((vote) => ({ ...vote, stored: null }))}
+            isCompact={isCompact}
+            onCast={cast}
+          />
+        </Cover>
       </>
     )
 
@@ -109,7 +111,9 @@ function WithPapers({ state, poll, isCompact }: VoteProps): JSX.Element {
     if (inBox.length > 0)
       return (
         <Standing sign="tick" word={t('secret.inBox', papersIn(inBox))} voter={state.you?.name}>
-          <Codes votes={inBox} />
+          <Cover>
+            <Codes votes={inBox} />
+          </Cover>
         </Standing>
       )
     if (isTimeUp && ready.length > 0) return <Standing word={t('time.over')} />

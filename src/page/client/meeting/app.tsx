@@ -9,7 +9,7 @@ import { Bell, BellOff, Door, Speech, SpeechOff } from '../kit/icons.tsx'
 import { useMedia } from '../kit/media.ts'
 import { MemberHeader } from '../kit/member-header.tsx'
 import { t as ofTalk } from '../kit/talk/texts.ts'
-import { recordAddress } from '../live/addresses.ts'
+import { isKeyHidden, recordAddress } from '../live/addresses.ts'
 import { Announcer } from '../live/announcer.tsx'
 import { Leaving } from './leaving.tsx'
 import { isOfSecretVote, keptVotes } from '../ballot-box/types.ts'
@@ -83,7 +83,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   const isGone = phase.type === 'ended' || phase.type === 'left'
   const isOver = wasAssembly && phase.type === 'ended' && phase.code === finishedCode
   const { part } = usePart('assembly', isGone ? hasBallots || wasAssembly : isAssembly && !hasDesk)
-  const { part: desk } = usePart('desk', hasDesk || wantsRules || wasAtDesk)
+  const { part: desk } = usePart('desk', hasDesk || wantsRules || wasAtDesk || isKeyHidden())
   const { part: polls } = usePart('polls', state.wasIn && !isAssembly)
   const Page = hasDesk ? desk?.Desk : part?.MemberPage
   // Until an assembly's own page is loaded, and once the member is out of it, this one shows neither talk nor polls.
@@ -95,6 +95,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   }
   const around = (page: JSX.Element): JSX.Element => (
     <>
+      {desk && <desk.HiddenKey state={state} />}
       {desk && <desk.Unsaved state={state} />}
       {page}
       <Announcer readsLines={readsLines} wording={part ?? desk} />

@@ -16,7 +16,10 @@ export const client = new MeetingClient(
 )
 client.onLongVote = () => location.replace(`${pagePath}/vote`)
 client.hold()
-client.start()
+
+/** False at the address of a desk whose key this tab has not stored. */
+export const hasKey = !pagePath.endsWith('/desk')
+if (hasKey) client.start()
 
 // An invitation adds this. It leads to an assembly, whose page need not wait for the server to say so.
 if (location.hash === '#invited') {

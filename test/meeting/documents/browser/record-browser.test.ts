@@ -123,7 +123,7 @@ suite('the record page in Chromium', { skip }, () => {
     assert.ok(Number(pages) >= 4 && Number(pages) <= 12, `${pages} pages`)
     await page.emulateMedia({ media: 'print', colorScheme: 'dark' })
     assert.equal(await page.locator('nav').isVisible(), false)
-    assert.equal(await page.locator('footer').isVisible(), false)
+    assert.equal(await page.locator('.key-warning').isVisible(), false)
     assert.equal(await page.getByRole('button').count(), 0)
     assert.ok((await page.locator('.people > li').count()) >= 70)
     const rolled = `(() => {

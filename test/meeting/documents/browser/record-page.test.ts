@@ -440,7 +440,7 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
     for (const tag of markup)
       assert.match(
         tag,
-        /^<(!doctype html|\/?(html|head|meta|title|link|body|header|main|section|nav|footer|button|h[123]|p|dl|div|dt|dd|br|ul|ol|li|a|b|bdi|span|time|figure|figcaption|table|thead|tbody|tr|th|td|svg|rect)( (lang|charset|name|content|rel|href|class|id|aria-(label|labelledby|hidden)|dir|datetime|scope|viewBox|preserveAspectRatio|width|height|type)="[\w .,;:=/+-]*"| download| hidden)*\/?)>$/,
+        /^<(!doctype html|\/?(html|head|meta|title|link|body|header|main|section|nav|aside|button|h[123]|p|dl|div|dt|dd|br|ul|ol|li|a|b|bdi|span|time|figure|figcaption|table|thead|tbody|tr|th|td|svg|rect)( (lang|charset|name|content|rel|href|class|id|aria-(label|labelledby|hidden)|dir|datetime|scope|viewBox|preserveAspectRatio|width|height|type)="[\w .,;:=/+-]*"| download| hidden)*\/?)>$/,
       )
 
     const cells = rowsOf((await plenum.get(pathOf(meeting, 'record.csv'))).body).slice(2, -1)

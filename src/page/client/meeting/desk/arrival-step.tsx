@@ -2,10 +2,13 @@ import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import type { Assembly } from '../../live/assembly/protocol.ts'
 import { mayCheckIn } from '../hall/duties.ts'
+import { hallAddress } from '../../live/addresses.ts'
 import { useTools } from '../../live/hooks.ts'
 import { isChair, type State } from '../../live/state.ts'
 import { Gauge, hasEarlierQuorum, sharesHere } from '../question/index.ts'
 import { Heading, Warning } from './heading.tsx'
+import { onlyPrepares } from '../../forms/prepare/who.ts'
+import { hasCall } from './shared-screen.tsx'
 import { t } from '../../forms/terms/texts.ts'
 
 /** This delay avoids one request a person when a hundred come at once. */
@@ -65,6 +68,15 @@ export function ArrivalStep({ state, assembly, onCheckIn }: Props): JSX.Element 
           <button type="button" onClick={onCheckIn}>
             {t('more.checkIn')}
           </button>
+        </p>
+      )}
+      {hasCall(state) && !onlyPrepares(state) && (
+        <p>
+          <a class="link" href={hallAddress} target="_blank" rel="noopener">
+            {t('share.screen')}
+          </a>
+          <br />
+          <span class="hint">{t('share.about')}</span>
         </p>
       )}
       <p class="hint">{t(rules.latecomersVote ? 'arrival.late' : 'arrival.door')}</p>

@@ -102,7 +102,9 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
     if (!poll) return
     setFront(poll.id)
     showTab('now')
-    requestAnimationFrame(() => document.querySelector<HTMLElement>('.desk-voting input')?.focus())
+    requestAnimationFrame(() =>
+      document.querySelector<HTMLElement>('.desk-voting input, .desk-unfold[aria-expanded=false]')?.focus(),
+    )
   })
   useLayoutEffect(() => {
     // Somebody who is writing is not moved, unless a vote begins.

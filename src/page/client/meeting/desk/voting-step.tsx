@@ -5,6 +5,7 @@ import { isChair, type State } from '../../live/state.ts'
 import { Bloc, answersOf, Ballot, Countdown, Gauge, termsLine } from '../question/index.ts'
 import { SwitchedToHand } from './by-hand.tsx'
 import { Heading, Wording } from './heading.tsx'
+import { FoldedBallot, hasCall } from './shared-screen.tsx'
 import { WhoIsMissing } from './who-is-missing.tsx'
 import { itemWith } from './order.ts'
 import { t } from '../../forms/terms/texts.ts'
@@ -37,7 +38,13 @@ export function VotingStep({ state, poll }: VoteProps): JSX.Element {
           {state.you && isOrganiser(state.you.id) ? (
             <p class="hint">{t('voting.notHere')}</p>
           ) : (
-            <Ballot key={poll.id} state={state} poll={poll} compact />
+            <Ballot
+              key={poll.id}
+              state={state}
+              poll={poll}
+              compact
+              Cover={hasCall(state) ? FoldedBallot : undefined}
+            />
           )}
         </div>
       )}

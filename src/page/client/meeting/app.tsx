@@ -20,7 +20,6 @@ import { usePart } from './use-part.ts'
 import { Gone } from './gone.tsx'
 import { backEvent, useKept, useTools } from '../live/hooks.ts'
 import { MemberFrame } from './member-frame.tsx'
-import { PendingView } from './pending-view.tsx'
 import { lastSaid } from '../kit/talk/log.ts'
 import { finishedCode } from '../live/protocol.ts'
 import type { Draft, Person } from '../live/protocol.ts'
@@ -250,7 +249,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
                 : ofTalk('connecting')}
           </p>
         )}
-        {!isGone && isIn && meeting?.state === 'pending' && <PendingView chair={chair} />}
+        {!isGone && isIn && meeting?.state === 'pending' && polls && <polls.PendingView chair={chair} />}
         {!isGone && isIn && (poll || result) && !polls && <Awaited />}
         {!isGone && isIn && poll && polls && <polls.PollCard key={poll.id} state={state} poll={poll} />}
         {!isGone && isIn && !poll && polls && result && result.id !== hiddenResult && (

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { t } from '../live/texts.ts'
+import { t } from './texts.ts'
 
 /** Tells people who join before the opening what happens next. */
 export function PendingView({ chair }: { chair: boolean }): JSX.Element {

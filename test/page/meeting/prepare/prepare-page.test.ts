@@ -119,6 +119,9 @@ suite('preparing an assembly in the browser', { skip }, async () => {
       const controls = await controlsIn('.prepare-rules')
       assert.ok(controls <= 12, `${name}: ${controls}`)
     }
+    await scrollAndPress(chair.getByText(/^More rules/))
+    await scrollAndPress(button(chair, 'Add a majority'))
+    await assertInSight(button(chair, 'Add'))
   })
 
   test('a ranked method that the rules use is not folded away', async (t) => {

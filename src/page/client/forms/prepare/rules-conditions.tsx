@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { List, Tick } from '../choice-fields.tsx'
 import { AmountField } from '../rules/rules-amount.tsx'
 import {
+  AddMajority,
   BaseField,
   entriesOf,
   type OneProps,
@@ -87,5 +88,6 @@ export const MajorityConditions = ({ rules, onChange }: RulesProps): JSX.Element
         onRemove={() => onChange(withoutMajority(rules, name))}
       />
     ))}
+    {rules.preset && <AddMajority rules={rules} onChange={onChange} />}
   </>
 )

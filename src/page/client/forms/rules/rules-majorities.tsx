@@ -112,6 +112,23 @@ export function Majorities({
   onChange,
   isBrief = false,
 }: RulesProps & { isBrief?: boolean }): JSX.Element {
+  return (
+    <>
+      {entriesOf(rules).map(([name, majority]) => (
+        <MajorityRow
+          key={name}
+          {...{ name, majority, isBrief }}
+          onChange={(changed) => onChange(withMajority(rules, name, changed))}
+          onRemove={() => onChange(withoutMajority(rules, name))}
+        />
+      ))}
+      {/* A preset fills the first view with its own majorities. */}
+      {!(isBrief && rules.preset) && <AddMajority rules={rules} onChange={onChange} />}
+    </>
+  )
+}
+
+export function AddMajority({ rules, onChange }: RulesProps): JSX.Element | false {
   const [typed, type] = useState<string | null>(null)
   const entries = entriesOf(rules)
   const add = (): void => {
@@ -121,42 +138,30 @@ export function Majorities({
       onChange(withMajority(rules, name, { base: 'decided', need: [2, 3], atLeast: true, tie: 'fails' }))
     type(null)
   }
-  return (
-    <>
-      {entries.map(([name, majority]) => (
-        <MajorityRow
-          key={name}
-          {...{ name, majority, isBrief }}
-          onChange={(changed) => onChange(withMajority(rules, name, changed))}
-          onRemove={() => onChange(withoutMajority(rules, name))}
-        />
-      ))}
-      {typed !== null ? (
-        <div class="prepare-adding">
-          <LimitedInput
-            takesFocus={typed === ''}
-            aria-label={t('majority.name')}
-            placeholder={t('majority.name')}
-            limit={50}
-            value={typed}
-            onInput={({ currentTarget }) => type(currentTarget.value)}
-            onKeyDown={(event) => {
-              if (event.key !== 'Enter') return
-              event.preventDefault()
-              add()
-            }}
-          />
-          <button type="button" onClick={add}>
-            {t('add')}
-          </button>
-        </div>
-      ) : (
-        entries.length < maxMajorities && (
-          <button type="button" class="link" onClick={() => type('')}>
-            {t('majority.add')}
-          </button>
-        )
-      )}
-    </>
+  return typed !== null ? (
+    <div class="prepare-adding">
+      <LimitedInput
+        takesFocus={typed === ''}
+        aria-label={t('majority.name')}
+        placeholder={t('majority.name')}
+        limit={50}
+        value={typed}
+        onInput={({ currentTarget }) => type(currentTarget.value)}
+        onKeyDown={(event) => {
+          if (event.key !== 'Enter') return
+          event.preventDefault()
+          add()
+        }}
+      />
+      <button type="button" onClick={add}>
+        {t('add')}
+      </button>
+    </div>
+  ) : (
+    entries.length < maxMajorities && (
+      <button type="button" class="link" onClick={() => type('')}>
+        {t('majority.add')}
+      </button>
+    )
   )
 }

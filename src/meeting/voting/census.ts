@@ -1,9 +1,10 @@
 import type { Attendee, Meeting } from '../model/view.ts'
-import { reaches } from '../../counting/shares.ts'
 import type { Census, Mandate } from '../assembly/data.ts'
 import type { MemberId } from '../model/member.ts'
-import { quorumOf, sharesCounted } from './needed.ts'
+import { isQuorate, quorumOf } from './needed.ts'
 import type { Rules } from '../assembly/rules.ts'
+
+export { countedIn, isQuorate } from './needed.ts'
 
 /** `mandates`: the valid ones. `barred`: the members who may not vote on this question. */
 export type People = Readonly<{
@@ -54,20 +55,6 @@ export function censusOf(
   const needed = quorumOf({ quorum, call }, sums.members ?? sums.entitled)
   return { ...counted, needed, quorate: reached || isQuorate({ ...counted, needed }), call }
 }
-
-/** Whether those who are here now make a quorum. */
-export const isQuorate = (census: Omit<Census, 'quorate' | 'call'>): boolean =>
-  countedIn(census) >= census.needed &&
-  (!census.shares?.quorum || reaches(sharesCounted(census), census.shares.quorum))
-
-/** Returns the number of members who count towards the quorum. */
-export const countedIn = ({
-  present,
-  represented,
-  advance = 0,
-  presentAlone,
-}: Pick<Census, 'present' | 'represented' | 'advance' | 'presentAlone'>): number =>
-  present + (presentAlone ? 0 : represented) + advance
 
 /** A proxy named on the site has nothing but a name, so equal names count as one person. */
 export const proxyIdOf = (name: string): string => name.replace(/\s+/g, '').toLowerCase()

@@ -120,3 +120,17 @@ export const sharesCounted = ({ shares, presentAlone }: Pick<Census, 'shares' | 
       (presentAlone ? 0n : millionths(shares.represented)) +
       millionths(shares.advance ?? '0')
     : 0n
+
+/** Whether those who are here now make a quorum. */
+export const isQuorate = (census: Omit<Census, 'quorate' | 'call'>): boolean =>
+  countedIn(census) >= census.needed &&
+  (!census.shares?.quorum || reaches(sharesCounted(census), census.shares.quorum))
+
+/** Returns the number of members who count towards the quorum. */
+export const countedIn = ({
+  present,
+  represented,
+  advance = 0,
+  presentAlone,
+}: Pick<Census, 'present' | 'represented' | 'advance' | 'presentAlone'>): number =>
+  present + (presentAlone ? 0 : represented) + advance

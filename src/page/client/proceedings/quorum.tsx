@@ -1,15 +1,12 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
+import { countedIn } from '../../../meeting/voting/needed.ts'
 import type { Assembly } from '../live/assembly/protocol.ts'
 import { Gauge } from '../ballot/gauge.tsx'
 import { hasEarlierQuorum, needsQuorum, sharesHere } from '../ballot/shares.tsx'
 import { t } from './texts.ts'
 
 type QuorumProps = { assembly: Assembly }
-
-/** The members who count towards the quorum. */
-const hereOf = ({ present, represented, advance = 0, presentAlone }: Assembly): number =>
-  present + (presentAlone ? 0 : represented) + advance
 
 export const QuorumBadge = ({ assembly }: QuorumProps): JSX.Element | null =>
   !needsQuorum(assembly) ? null : hasEarlierQuorum(assembly) ? (
@@ -30,7 +27,7 @@ export function Quorum({ assembly }: QuorumProps): JSX.Element {
         <span>{t('quorum.here', { present, represented, of: entitled })}</span>{' '}
         <QuorumBadge assembly={assembly} />
       </p>
-      {needed > 0 && <Gauge value={hereOf(assembly)} of={entitled} mark={needed} />}
+      {needed > 0 && <Gauge value={countedIn(assembly)} of={entitled} mark={needed} />}
       {advance && <p class="hint">{t('quorum.advance', { n: advance })}</p>}
       {assembly.shares && <p class="hint">{sharesHere(assembly)}</p>}
       {needed > 0 && <p class="hint">{t(asked, { n: needed })}</p>}
@@ -66,7 +63,7 @@ export function QuorumAnnouncer({ assembly }: QuorumProps): JSX.Element {
       speak(
         assembly.shares?.quorum
           ? `${t(quorate ? 'quorum.yes' : 'quorum.no')}. ${sharesHere(assembly)}`
-          : t(quorate ? 'quorum.reached' : 'quorum.lost', { n: hereOf(assembly), needed }),
+          : t(quorate ? 'quorum.reached' : 'quorum.lost', { n: countedIn(assembly), needed }),
       )
     before.current = quorate
   }, [quorate])

@@ -177,10 +177,11 @@ export class Replica<
           this.#perform(telling)
           continue
         }
-        const one = this.forget(telling.subscriber)
-        if (!one) continue
-        const { arrival, greet } = telling
-        joining.push({ one, upTo: this.#rules.newest(view), arrival, ...greet(one, this.#tail) })
+        const { subscriber, arrival, greet, again } = telling
+        const one = this.forget(subscriber)
+        if (one) joining.push({ one, upTo: this.#rules.newest(view), arrival, ...greet(one, this.#tail) })
+        else if (again && this.#subscribers.has(subscriber))
+          this.#perform({ type: 'one', subscriber, stock: null, v1: again() })
       }
     }
     if (joining.length > 0) this.#join(joining, lines)

@@ -50,6 +50,11 @@ export type Telling<Audience extends string, Word, One, Item extends Sized = str
       subscriber: number
       arrival: string
       greet: (one: One, tail: Recent<Item>) => Greeting
+      /**
+       * For a v1 subscriber that has joined already, and joins again after a takeover: its own frames. The new owner did not
+       * know its connection, so the reload has sent it none.
+       */
+      again?: () => Buffer
     }
   /** The subscriber's audiences have changed. */
   | { type: 'audience'; subscriber: number }

@@ -233,7 +233,12 @@ function tellJoined(server: Server, meeting: Meeting, people: PeopleOf<'joined'>
   // The longest frame of all, so it is built once for newcomers and existing attendees.
   let list: BothFormats | undefined
   const users = (): BothFormats => (list ??= allUsers(meeting))
-  const greet = greeter(server, meeting, usersFor(meeting, users), now)
+  const greetInAssembly = greeterInAssembly(meeting, wallFrom(server, now))
+  const greet = greeter(server, meeting, usersFor(meeting, users), greetInAssembly, now)
+  const againFor = (member: MemberId) => (): Buffer => {
+    const { before, after } = greetInAssembly(member, 'v1')
+    return Buffer.concat([...before, ...after])
+  }
   const appeared = people.filter(({ arrival }) => arrival === 'joined' || arrival === 'rejoined')
   const { crowd, attendees } = meeting
   const isNewCrowd = attendees.size > crowd.limit && attendees.size - appeared.length <= crowd.limit
@@ -245,7 +250,13 @@ function tellJoined(server: Server, meeting: Meeting, people: PeopleOf<'joined'>
     // The meeting has become a crowd: non-admins get the shortened list.
     ...(isNewCrowd ? [telling('others')(usersFrame(shownIn(meeting)))] : []),
     ...(people.some(({ admin }) => admin) ? [tellMeeting(meeting)] : []),
-    ...people.map(({ subscriber, arrival }): Telling => ({ type: 'join', subscriber, arrival, greet })),
+    ...people.map(({ id, subscriber, arrival }): Telling => ({
+      type: 'join',
+      subscriber,
+      arrival,
+      greet,
+      ...(meeting.assembly && { again: againFor(id) }),
+    })),
   ]
 }
 
@@ -314,9 +325,9 @@ function greeter(
   server: Server,
   meeting: Meeting,
   usersFor: (member: MemberId, admin: boolean) => BothFormats,
+  greetInAssembly: ReturnType<typeof greeterInAssembly>,
   now: Millis,
 ) {
-  const greetInAssembly = greeterInAssembly(meeting, wallFrom(server, now))
   const data = meetingData(meeting)
   const rests = new Map<string, { rest: Buffer[]; isBehind: boolean }>()
   const restOf = (

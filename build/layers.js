@@ -171,7 +171,7 @@ export const boundaries = [
       'meeting/long/participation/nomination-words.ts',
       'association/meeting-stamp.ts',
       'meeting/long/plan-stamp.ts',
-      'secretariat/{group-data,last-moment,mail-address,organiser-id,result-data}.ts',
+      'secretariat/{count-view,group-data,last-moment,mail-address,organiser-id,result-data}.ts',
     ],
     types: ['association/api/table.ts', 'meeting/http/table.ts', 'meeting/parts/agenda/types.ts'],
     reason: "Browser code imports only those of the server's files that build/layers.js lists.",

@@ -112,14 +112,5 @@ export const besideCount = (decision: WordedDecision, { lastStage }: RankedWordi
   remarks: decision.remarks.filter((remark) => remark !== lastStage),
 })
 
-export const rowTitle = ({ place, name, hasWon }: CountRow): string =>
-  `${place === null ? '' : `${place}. `}${name}${hasWon ? ' ✓' : ''}`
-
-/** Gives votes as a percentage of the chart's width. */
-export function widthIn({ rows, quota }: ExplainedCount): (votes: number) => string {
-  const longest = Math.max(1, quota ?? 0, ...rows.map(({ bar }) => bar?.total ?? 0))
-  return (votes) => `${((100 * votes) / longest).toFixed(1)}%`
-}
-
 /** How many members have the newest minutes. No mail gets to the `unreached`: they have no address, or it was refused. */
 export type MinutesMailing = Readonly<Record<'unsent' | 'waiting' | 'sent' | 'unreached', number>>

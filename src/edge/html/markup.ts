@@ -19,6 +19,12 @@ export function markup(strings: TemplateStringsArray, ...parts: Part[]): Markup 
   )
 }
 
+/** An element with an end tag. The names of the tag and of its attributes must not be a user's. */
+export function element(tag: string, attributes: Record<string, string>, ...children: Part[]): Markup {
+  const written = Object.entries(attributes).map(([name, value]) => markup` ${name}="${value}"`)
+  return markup`<${tag}${written}>${children}</${tag}>`
+}
+
 function show(part: Part): string {
   if (part === null) return ''
   if (part instanceof Markup) return part.text

@@ -94,7 +94,7 @@ function byStages(vote: Vote, count: RankedCount, standing: number[], wording: D
   return {
     fates,
     quota,
-    needed: figureTexts('count.quota', { quota: rounded(quota, t) }),
+    needed: figureTexts('count.quota', { quota: Number(quota.toFixed(2)) }),
     legend: figureTexts('count.transfers'),
     workings: {
       title: detailTexts(t.language)('ranked.stages'),
@@ -191,23 +191,20 @@ function explainedCount(vote: Vote, count: RankedCount, wording: DecisionWording
   const { election, outcome } = decision ?? {}
   if (!election || !outcome || outcome.shares || outcome.tally.includes(null)) return null
   const standing = [...answers.keys()].filter((one) => !election.withdrawn?.includes(one))
-  const {
-    fates,
-    needed = '',
-    legend,
-    ...part
-  } = count.pairs
+  const part = count.pairs
     ? byPairs(vote, count, wording)
     : count.points
       ? byPoints(count, wording)
       : byStages(vote, count, standing, wording)
+  const { fates, needed = '', legend, quota, workings } = part
   const isRecounted =
     !count.points &&
     vote.passings.some(({ successors, byRunOff = [] }) => successors.length > byRunOff.length)
   const method = t('election', { seats: election.seats, method: election.method })
   const ballots = outcome.of - outcome.blank
   return {
-    ...part,
+    quota,
+    workings,
     summary: `${figureTexts('count.ballots', { ballots })} ${method} ${needed}`.trim(),
     rows: rowsOf(vote, fates, wording),
     legend: isRecounted ? `${legend} ${figureTexts('count.recounted')}` : legend,

@@ -1,7 +1,8 @@
 // A published result, as a page and as JSON. These addresses hold no key.
 import type { Context } from 'hono'
 import { saying } from '../../../edge/html/html.ts'
-import { type Markup, markup } from '../../../edge/html/markup.ts'
+import { element, type Markup, markup } from '../../../edge/html/markup.ts'
+import { countView } from '../../../secretariat/count-view.ts'
 import { decisionTextsIn } from '../../../secretariat/decisions.ts'
 import {
   besideCount,
@@ -15,7 +16,6 @@ import { dayText, type InvitationTexts } from '../../invitations/notice.ts'
 import { readCounts, readPublished } from '../../published.ts'
 import { readSettings } from '../../settings.ts'
 import { type ApiDeps, idOf } from '../api.ts'
-import { countMarkup } from './count-markup.ts'
 import { outcomeMarkup, warningsMarkup, wordsMarkup } from './decision-markup.ts'
 import { headerOf, type Page, showPage } from './join-pages.ts'
 import { textsFor } from './join-steps.ts'
@@ -37,7 +37,9 @@ function barsMarkup(question: PublicQuestion, t: InvitationTexts): Markup | null
 function questionOf(question: PublicQuestion, ranked: RankedWording | null, t: InvitationTexts): Markup {
   const { name, verdict, runOff } = question
   const decision = ranked ? besideCount(question.decision, ranked) : question.decision
-  const chart = ranked?.count ? countMarkup(ranked.count, question.decision.figures) : barsMarkup(question, t)
+  const chart = ranked?.count
+    ? countView(ranked.count, question.decision.figures, element)
+    : barsMarkup(question, t)
   return markup`<section class="published"><h2 dir="auto">${name}</h2>${outcomeMarkup(verdict, decision)}
 ${wordsMarkup(decision.words, t.language)}${chart}
 <p class="hint">${decision.remarks.join(' ')} ${runOff && markup`<a href="${runOff}">${decisionTextsIn(t.language)('public.runOff')}</a>`}</p>${warningsMarkup(decision)}</section>\n`

@@ -1,5 +1,6 @@
-import type { JSX } from 'preact'
+import { h, type JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
+import { countView } from '../../../secretariat/count-view.ts'
 import {
   besideCount,
   chartOf,
@@ -10,7 +11,6 @@ import {
 import { call, inNewTab, useAction, useLoaded } from './api.ts'
 import { Fault, Form } from './controls.tsx'
 import { Outcome, Remarks, Words } from './decision-parts.tsx'
-import { RankedCount } from './ranked-count.tsx'
 import { t } from './texts.ts'
 import { dayOf } from './when.ts'
 
@@ -23,7 +23,7 @@ function Question({ ranked, ...question }: PublicQuestion & { ranked: RankedWord
       <h3 dir="auto">{question.name}</h3>
       <Outcome verdict={question.verdict} decision={decision} />
       <Words {...question} />
-      {ranked?.count && <RankedCount count={ranked.count} figures={question.decision.figures} />}
+      {ranked?.count && countView<JSX.Element>(ranked.count, question.decision.figures, h)}
       {bars.length > 0 && question.unit === 'firsts' && <p>{t('publish.firsts')}</p>}
       {bars.length > 0 && (
         <ul>

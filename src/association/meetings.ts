@@ -14,6 +14,7 @@ import {
   storeZone,
   tellOfHandOver,
 } from '../meeting/api.ts'
+import { latecomers } from '../secretariat/keys/latecomers.ts'
 import * as v from 'valibot'
 import type { MeetingData, MeetingSummary } from './data.ts'
 import { filledLine, Id, line, Zone } from './fields.ts'
@@ -186,6 +187,7 @@ export async function listMeetings(sql: ISql, only: number[] | null = null): Pro
       case m.state when ${pending} then 'pending' when ${open} then 'open' else 'over' end state,
       (select count(*)::int from membership_membermeetingkey where meeting_id = m.id)
         - (select count(*)::int from plenum.invited_guest where meeting_id = m.id)
+        - (select count(*)::int from (${latecomers(sql, sql`m.id`)}) late)
         -- Those who are only in charge are not among the members whom it is for.
         - (select count(*)::int from membership_meeting_meetingadmins a join membership_membermeetingkey using (meeting_id, member_id)
             join plenum.member using (member_id)

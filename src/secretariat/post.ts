@@ -1,6 +1,7 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import type { ToldComment } from '../meeting/long/participation/comment-queries.ts'
 import type { Incident } from '../meeting/incidents/kinds.ts'
+import { addedSince } from './keys/latecomers.ts'
 import type { Memo } from './memos.ts'
 import { type EventType, storeEvent } from './webhook-events.ts'
 
@@ -178,6 +179,7 @@ export async function readUnmailed(
     select fullname as name from (select member_id, fullname from plenum.member join membership_member on user_id = member_id) k
     where (${recipients(sql, meeting, whom)}) is true
       and (${whom !== 'all'} or k.member_id in (select member_id from membership_membermeetingkey where meeting_id = ${meeting}))
+      and (${typeof whom !== 'string'} or k.member_id not in (${addedSince(sql, sql`${meeting}`, sql`${since.toISOString()}::text::timestamptz`)}))
       and k.member_id not in (
         select member_id from plenum.post
         where meeting_id = ${meeting} and kind = ${post.kind} and ${isOwn} and num_nonnulls(due_at, sent_at) > 0

@@ -6,7 +6,7 @@ import { memberData, memberDataHeaders } from '../members/member-data.ts'
 import { csvAnswer } from './api.ts'
 import { route } from './route.ts'
 import { Account, filledLine, line } from '../fields.ts'
-import { mailingNewLinks } from '../mail/queue.ts'
+import { mailingCorrected, mailingNewLinks } from '../mail/queue.ts'
 import { noMember, Refusal } from '../refusal.ts'
 import { addMembers, giveKeys, lockRoll } from '../roll.ts'
 import { readSettings } from '../settings.ts'
@@ -236,7 +236,7 @@ export const memberRoutes = [
   route({
     method: 'PUT',
     path: '/members/:member',
-    summary: 'Changes a member.',
+    summary: 'Changes a member. An invitation that was refused is sent to a corrected address.',
     allows: wholeAssociation,
     log: 'memberChanged',
     body: MemberFields,
@@ -249,8 +249,9 @@ export const memberRoutes = [
         if (given.account !== known.account) await refuseTakenAccount(tx, given.account, id)
         const member = { ...known, ...given, ...(given.isVoteless && { isUnlisted: false }) } as Known
         const touched = await touchedBy(tx, [member])
-        const concerned = await updateMembers(tx, [member], caller.name)
-        await giveKeys(tx, caller.name, { members: concerned })
+        const store = async (): Promise<void> =>
+          await giveKeys(tx, caller.name, { members: await updateMembers(tx, [member], caller.name) })
+        await mailingCorrected(tx, store, caller.name)
         return { touched }
       }),
   }),

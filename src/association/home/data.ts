@@ -44,6 +44,7 @@ const kinds = {
   notice: { place: 'meeting/ID/invitations', isMailed: true },
   letters: {},
   uninvited: { place: 'vote/ID/invitations' },
+  latecomers: { place: 'vote/ID/add', canWait: true },
   siteFailed: { isMailed: true, isAboutMembers: true },
   importFailed: { isMailed: true, isAboutMembers: true },
   importUndid: { place: 'activity', isMailed: true, isAboutMembers: true },

@@ -9,6 +9,7 @@ import {
   phasesWith,
 } from '../../meeting/api.ts'
 import type { ActivityActor } from '../../secretariat/activity/record.ts'
+import { latecomers } from '../../secretariat/keys/latecomers.ts'
 import { actsOnHome } from '../activity/tell.ts'
 import { activityTextsIn } from '../../secretariat/activity/field-words.ts'
 import { actorName } from '../activity/words.ts'
@@ -51,6 +52,12 @@ async function findUninvited(sql: ISql): Promise<Need[]> {
   return needs
 }
 
+const findLatecomers = (sql: ISql): Promise<Need[]> => sql<Need[]>`
+  select 'latecomers' kind, m.id meeting, json_build_object('title', name, 'n', n) "values"
+  from plenum.long_vote v join membership_meeting m on m.id = v.meeting_id,
+    lateral (select count(*) n from (${latecomers(sql, sql`m.id`)}) late) counted
+  where phase in ${phasesWith(sql, 'takesAnswers')} and n > 0 order by m.id`
+
 /** An association that hands its minutes out in another way is asked for no longer than this. */
 const unsentDays = 14
 
@@ -86,6 +93,7 @@ export async function findNeedsOf(
     ...countable,
     ...letters.filter(isUndecided),
     ...uninvited,
+    ...(await findLatecomers(deps.sql)),
     ...(await findReworded(deps.sql)),
     ...(await findZoneNeeds(deps.sql)),
     ...(await findUnsentMinutes(deps.sql)),

@@ -8,6 +8,7 @@ import {
   readNewItems,
 } from '../../meeting/api.ts'
 import { findPeople, isFound } from '../../db/find-people.ts'
+import { latecomers } from '../../secretariat/keys/latecomers.ts'
 import { hasNewestMinutes, isStillMember } from '../../secretariat/minutes-mail.ts'
 import { type Counts, type Group, type Invited, listedAtOnce, type Mailing } from './data.ts'
 import { comesBySignIn } from '../../secretariat/provider.ts'
@@ -67,13 +68,13 @@ const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
     case when is_waiting then 'waiting' when is_refused then 'refused' when u.used_at is not null then 'used'
       when is_sent then 'sent' when i.unconfirmed > 0 then 'unconfirmed' when i.printed_at is not null then 'printed'
       when i.exported_at is not null then 'exported' else 'none' end progress,
-    is_sent, true "all", u.used_at is not null used, u.used_at is null unused, (e.email is null or is_refused) and not signs_in unmailed,
-    not signs_in and not is_sent and not is_waiting and num_nonnulls(u.used_at, i.printed_at, i.exported_at) = 0 unsent,
-    e.email is not null and not is_sent and not is_waiting "toInvite",
+    is_sent and not is_late is_sent, true "all", u.used_at is not null used, u.used_at is null unused, (e.email is null or is_refused) and not needs_none unmailed,
+    not needs_none and not is_sent and not is_waiting and num_nonnulls(u.used_at, i.printed_at, i.exported_at) = 0 unsent,
+    e.email is not null and not is_sent and not is_waiting and not is_late "toInvite",
     not is_waiting and case when v.phase is null then is_sent and u.used_at is null
       else e.email is not null and not is_refused and num_nonnulls(i.sent_at, i.printed_at, i.exported_at, u.used_at) > 0
         and ${owesVote(sql)} end "toRemind",
-    not signs_in and (e.email is null or is_refused) and (num_nonnulls(u.used_at, i.printed_at, i.exported_at) = 0 and not is_sent or old.changed is not null
+    not needs_none and (e.email is null or is_refused) and (num_nonnulls(u.used_at, i.printed_at, i.exported_at) = 0 and not is_sent or old.changed is not null
       or (greatest(i.printed_at, i.exported_at, '-infinity') < v.opened_at and ${ballotWaitsForOpening(sql)} and ${owesVote(sql)}) is true) "toPrint",
     i.sent_at, case when v.opened_at is not null then ${isVoter(sql)} end is_voter,
     old.notice, old.changed, old.changed is not null outdated, old.changed is not null and e.email is not null and not is_waiting "toUpdate",
@@ -91,6 +92,8 @@ const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
         max(version) notice
       from plenum.delivery where meeting_id = k.meeting_id and member_id = k.member_id) old
     cross join lateral (select ${firstUse(sql)} used_at, v.phase is not null and ${comesBySignIn(sql)} signs_in offset 0) u
+    cross join lateral (select k.member_id in (${latecomers(sql, sql`${meeting}`)}) is_late) late
+    cross join lateral (select signs_in or is_late needs_none) spared
     cross join lateral (select count(due_at) > 0 is_posted from plenum.post
       where meeting_id = k.meeting_id and member_id = k.member_id and kind = any(${notices}::text[])) post
     cross join lateral (select (i.due_at is not null or is_posted) and e.email is not null is_waiting,

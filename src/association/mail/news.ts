@@ -17,6 +17,7 @@ import type { IncidentNews, News } from './claims.ts'
 import { linkOf } from '../invitations/links.ts'
 import type { Holder } from '../invitations/list.ts'
 import { type Body, button, indented, link, small, strong } from './body.ts'
+import { topicOf } from './incident-topics.ts'
 import { addressed, documentsOf, type Mail } from './mail.ts'
 import {
   dayText,
@@ -67,8 +68,16 @@ export function wordingFor(
 const isOfMeeting = ({ vote }: Notice, { type }: IncidentNews['incident']): boolean =>
   typesWhere((one) => one.isOfMeeting ?? (!vote && one.isDifference === true)).includes(type)
 
-const incidentOccasion = (notice: Notice, { incident, isWaiting }: IncidentNews): string =>
-  isWaiting ? 'held' : isOfMeeting(notice, incident) ? 'meetingIncident' : 'incident'
+function incidentSubject(
+  { title, language }: Notice,
+  { incident, isWaiting }: IncidentNews,
+  name: string,
+): string {
+  const p = postTextsIn(language)
+  return isWaiting
+    ? p('subject', { occasion: 'held', title, name })
+    : p('incident.subject', { topic: topicOf(incident.type), title, name })
+}
 
 function incidentParagraphs(
   notice: Notice,
@@ -203,20 +212,17 @@ function bodyOf(notice: Notice, holder: Holder, news: News, { base, decisions }:
 export function newsMail(notice: Notice, holder: Holder, news: News, extras: NewsExtras): Mail {
   const { name, email } = holder
   const { title, language } = notice
-  const occasion = news.kind === 'incident' ? incidentOccasion(notice, news) : news.kind
   const p = postTextsIn(language)
   const about =
     news.kind === 'teller' && news.round
       ? p('teller.title', { ...news.round, step: news.step, title })
       : title
-  const subject = p(
-    news.kind === 'lateTellers' || news.kind === 'comments' ? `${news.kind}.subject` : 'subject',
-    {
-      occasion,
-      title: about,
-      name,
-    },
-  )
+  const key =
+    news.kind === 'lateTellers' || news.kind === 'comments' ? (`${news.kind}.subject` as const) : 'subject'
+  const subject =
+    news.kind === 'incident'
+      ? incidentSubject(notice, news, name)
+      : p(key, { occasion: news.kind, title: about, name })
   // The first sentence names the vote, so the heading does not.
   const matter = subject.replace(/\s?: .*/s, '')
   return addressed(
@@ -230,9 +236,8 @@ export function newsMail(notice: Notice, holder: Holder, news: News, extras: New
 
 /** Tells an incident to a member whose link does not work. */
 export function unlinkedMail(notice: Notice, to: Mail['to'], news: IncidentNews): Mail {
-  const { title, language } = notice
-  const p = postTextsIn(language)
-  const subject = p('subject', { occasion: incidentOccasion(notice, news), title, name: to.name })
+  const p = postTextsIn(notice.language)
+  const subject = incidentSubject(notice, news, to.name)
   return addressed(notice, to, subject, [...incidentParagraphs(notice, news), p('incident.unlinked')])
 }
 

@@ -94,6 +94,29 @@ export async function storeMails(
   return stored
 }
 
+/** Runs a change of members, and sends each invitation again that was refused at an address which it corrects. */
+export async function mailingCorrected<Done>(
+  tx: ISql,
+  change: () => Promise<Done>,
+  organiser: Asking['organiser'],
+): Promise<Done> {
+  await lockRoll(tx)
+  const refused = await tx<{ meeting: number; member: number; email: string | null }[]>`
+    select i.meeting_id::int meeting, i.member_id member, email from plenum.invitation i
+      join membership_membermeetingkey k on k.id = key_id join plenum.member e on e.member_id = i.member_id
+      join membership_meeting m on m.id = i.meeting_id, plenum.mail_server
+    where refusal is not null and due_at is null and state < 2`
+  const done = await change()
+  for (const { meeting, member, email } of refused) {
+    const corrected = await tx`select from plenum.member where member_id = ${member} and email <> ${email}`
+    if (corrected.count === 0) continue
+    const { isOver, vote } = await readNotice(tx, meeting)
+    if (!isOver && !vote?.isClosed && !vote?.isDraft)
+      await queueMails(tx, { meeting, whom: { member }, organiser })
+  }
+  return done
+}
+
 /**
  * Runs an import, and mails the links that it makes for votes whose invitations went out by mail. Otherwise
  * a member who has changed their address would be left with a link that no longer works.
@@ -107,7 +130,7 @@ export async function mailingNewLinks<Done>(
   const [{ last }] = await tx<
     [{ last: number }]
   >`select coalesce(max(id), 0) as last from membership_membermeetingkey`
-  const done = await importing()
+  const done = await mailingCorrected(tx, importing, organiser)
   const links = await tx<{ meeting: number; member: number }[]>`
     select meeting_id::int meeting, member_id member from membership_membermeetingkey k join plenum.long_vote v using (meeting_id), plenum.mail_server
     where k.id > ${last} and phase not in ${phasesWith(tx, 'isHidden')} and not ${isClosedVote(tx)} and (opened_at is null or ${isVoter(tx)})

@@ -120,7 +120,11 @@ export async function updateMembers(tx: ISql, given: readonly Known[], organiser
       select * from json_to_recordset(${JSON.stringify(changed)}::text::json)
         as g (id int, name text, entitled boolean, "isUnlisted" boolean, "isVoteless" boolean, ${fieldList(tx, 'record')})),
     named as (
-      update membership_member p set fullname = g.name from given g where p.user_id = g.id and p.fullname <> g.name)
+      update membership_member p set fullname = g.name from given g where p.user_id = g.id and p.fullname <> g.name),
+    -- What the mail server said of the former address does not hold for the new one.
+    readdressed as (
+      update plenum.invitation i set refusal = null from given g join plenum.member m on m.member_id = g.id
+      where i.member_id = g.id and i.refusal is not null and g.email is distinct from m.email)
     update plenum.member m
     set (${fieldList(tx, 'columns')}) = (${fieldList(tx, 'values')}), entitled = g.entitled,
       is_voteless = not g.entitled and coalesce(g."isVoteless", false),

@@ -423,6 +423,8 @@ export type DeskData = VoteHead & {
   struck: { id: MemberId; name: string }[]
   /** The voters and candidates of a running vote who are no longer members. */
   departed: { id: MemberId; name: string }[]
+  /** Those who became members while the vote runs, and have no vote in it. */
+  latecomers: { id: MemberId; name: string }[]
   /** Set before a meeting: the versions of its form, the present one first. A paper's `form` names a `code`. */
   forms?: { code: string; questions: WrittenQuestion[] }[]
   /** The meetings with an item that reports this vote. */

@@ -3,6 +3,7 @@
 import type { ISql, TransactionSql } from 'postgres'
 import { isOneOf, keyHolders, type MeetingCaller } from '../../access/caller.ts'
 import { withoutDirections } from '../../hub/text.ts'
+import { readLatecomers } from '../../secretariat/keys/latecomers.ts'
 import { type Election, keysOf, readElection } from './secret/read.ts'
 import { showToMember, showToOfficer } from './secret/show.ts'
 import { entitledWithWeights } from '../parts/shares/store.ts'
@@ -227,6 +228,7 @@ export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData
     holds: vote.kind === 'long' ? holdsAmong(incidents, vote) : [],
     struck: await readStruck(tx, vote),
     departed: (await readDeparted(tx, vote)).map(named),
+    latecomers: phaseHas(vote.phase, 'takesAnswers') ? (await readLatecomers(tx, meeting)).map(named) : [],
     untold: await readUntold(tx, meeting),
     obstacle: await obstacleTo(tx, vote),
     totals: await totalsOf(tx, vote),

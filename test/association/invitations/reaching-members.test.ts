@@ -94,7 +94,7 @@ test('a limit for the day is kept and foretold, the chair is warned, and invitat
   }
   const mails = await arrived()
   assert.deepEqual(subjects(mails), [
-    'Notice about the vote (Ada)',
+    'Invitations were late (Ada)',
     ...invitations('Ada', 'Bo', 'Cy', 'Dan'),
     'Your vote is stored (Ada)',
   ])
@@ -331,3 +331,67 @@ test('mails that wait for a changed password show in /healthz, and the server st
   await setUp()
   await until('it is healthy', async () => (await health()) === 200)
 })
+
+const member = (name: string, email: string) => ({
+  name,
+  email,
+  number: null,
+  weight: '1',
+  left: null,
+  entitled: true,
+})
+
+test('a corrected address is not called refused, and gets its invitation once', async () => {
+  const [gus] = await club.addMembers([{ name: 'Gus', email: 'gsu@example.org' }])
+  smtp.refusals.set('gsu@example.org', '550 No such user')
+  const vote = await make()
+  await send(vote)
+  await arrived()
+  await club.ok('PUT', `/members/${gus}`, member('Gus Ek', 'gsu@example.org'))
+  assert.equal((await listOf(vote)).counts.refused, 1)
+  await hold()
+  for (const _ of [1, 2]) await club.ok('PUT', `/members/${gus}`, member('Gus Ek', 'gus@example.org'))
+  const { progress, refusal } = (await listOf(vote)).invited.find(({ id }) => id === gus)
+  assert.deepEqual([progress, refusal], ['waiting', null])
+  await endPause()
+  assert.deepEqual(
+    subjects(await arrived()).filter((one) => one.startsWith('Vote')),
+    invitations('Gus Ek'),
+  )
+  assert.equal((await listOf(vote)).counts.refused, 0)
+})
+
+for (const count of [1, 25])
+  test(`${count} who are added during a vote are not invited to it, and the organiser is told`, async () => {
+    const vote = await make()
+    await send(vote)
+    await vote.desk('notice', { text: 'The boat is red.' })
+    await arrived()
+    const standing = async () => {
+      const { unsent, toInvite, toPrint, unmailed, sent } = (await listOf(vote)).counts
+      const { invited } = await club.ok('GET', `/meetings/${vote.id}`)
+      return { unsent, toInvite, toPrint, unmailed, sent, invited, untold: (await vote.desk()).untold }
+    }
+    const told = async () => [
+      (await vote.desk()).latecomers.length,
+      (await club.ok('GET', '/needs')).find(
+        ({ kind, meeting }) => kind === 'latecomers' && meeting === vote.id,
+      )?.values.n ?? 0,
+    ]
+    const before = await standing()
+    const [first] = await club.addMembers(
+      Array.from({ length: count }, (_, n) => ({
+        name: `Late ${count} ${n}`,
+        email: `late${count}.${n}@example.org`,
+      })),
+    )
+    assert.deepEqual(await standing(), before)
+    assert.deepEqual(await told(), [count, count])
+    await vote.desk('elector', { member: first, reason: 'Was admitted' })
+    assert.deepEqual(await told(), [count - 1, count - 1])
+    assert.equal((await standing()).invited, before.invited + 1)
+    assert.deepEqual(
+      (await arrived()).map(({ to }) => to[0]),
+      [`late${count}.0@example.org`],
+    )
+  })

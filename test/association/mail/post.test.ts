@@ -122,7 +122,7 @@ test('a nominee is told once, and all are told why a vote is called off', async 
 
   await vote.as(bo, 'candidacy', { item: 1, stands: true })
   await vote.begin()
-  assert.deepEqual(subjects(await arrived()), ['Notice about the vote (Cy)'])
+  assert.deepEqual(subjects(await arrived()), ['A nominee is not on the ballot (Cy)'])
   await vote.desk('calloff', { reason: 'Cy was {ill}' })
   await vote.reaches('over')
   const told = await arrived()

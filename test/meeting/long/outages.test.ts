@@ -34,7 +34,7 @@ test('a vote whose server was down for all but 12 minutes is counted only with a
   const vote = await make('Dark')
   await vote.cast(ada, 0)
   await vote.wasDown({ left: 0.2, down: 335.8 })
-  assert.match(await mailed('Notice about the vote: Dark (Ada)'), /server was down from.*count will wait/s)
+  assert.match(await mailed('Voting was disrupted: Dark (Ada)'), /server was down from.*count will wait/s)
   assert.deepEqual(typesOf((await vote.as(bo, 'json')).json.notices), ['outage'])
   await vote.timeUp()
   await vote.reaches('interrupted')
@@ -119,7 +119,7 @@ test('a late opening is an incident, and after a tenth of the period the vote wa
   await overdue(little, 33)
   await overdue(much, 34)
   await Promise.all([little.reaches('open'), much.reaches('interrupted')])
-  assert.match(await mailed('Notice about the vote: Little (Ada)'), /was to open on/)
+  assert.match(await mailed('The vote did not open on time: Little (Ada)'), /was to open on/)
   assert.match(await mailed('The vote needs a decision: Much (Ada)'), /was to open on/)
   assert.equal((await much.at(much.officers, 'count', { reason: 'why not' })).json.code, 'needsNewEnd')
   const { code, text } = (await much.as(bo, 'answers', { answers: [{ item: 1, choice: 0 }] })).json
@@ -138,7 +138,10 @@ test('the person in charge is mailed when nobody stands', async () => {
     plan: { nominationsUntil: `${inHours(12)}:00Z` },
   })
   await vote.begin('draft')
-  assert.match(await mailed('Notice about the vote: Empty (Ada)'), /because nobody stood.*draft again/s)
+  assert.match(
+    await mailed('The vote did not open on time: Empty (Ada)'),
+    /because nobody stood.*draft again/s,
+  )
 })
 
 test('late tellers are reported once, and cannot shrink the vote to its last hour', async () => {
@@ -148,7 +151,7 @@ test('late tellers are reported once, and cannot shrink the vote to its last hou
     meeting: { title: 'Keys' },
   })
   await overdue(secret.vote, 335)
-  assert.match(await mailed('Notice about the vote: Keys (Ada)'), /tellers had not finished/)
+  assert.match(await mailed('The vote did not open on time: Keys (Ada)'), /tellers had not finished/)
   for (let round = 0; round < 3; round++) await secret.step(bo, cy, di)
   await secret.vote.reaches('interrupted')
   assert.deepEqual(typesOf((await secret.vote.desk()).incidents), ['overdue', 'late'])

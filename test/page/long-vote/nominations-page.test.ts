@@ -53,7 +53,9 @@ suite('nominations and comments on the pages of a vote', { skip: noChromium }, a
     await bens.getByRole('listitem').getByText('Kai is an accountant.').waitFor()
 
     const cems = await open(t, vote, cem)
-    await scrollAndPress(button(cems, 'I accept'))
+    await assertInSight(cems.getByText('You are nominated'), button(cems, 'I decline'))
+    await see(cems, 'nominee')
+    await press(button(cems, 'I accept'))
     await cems.getByText('until you have enough seconders').waitFor()
     await see(cems, 'nominate-member')
     await scrollAndPress(button(cems, 'Second Kai <i>'))

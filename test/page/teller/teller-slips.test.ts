@@ -163,3 +163,28 @@ test("a teller's slips", { skip: noChromium }, async (t) => {
     assert.deepEqual(await refusals(), ['fault'])
   })
 })
+
+test(
+  'a set-up code that was replaced stands beside the valid one, and alarms nobody',
+  { skip: noChromium },
+  async (t) => {
+    const club = await openAssociation(t, ['-rate', '0'])
+    const [ada, ...tellers] = await club.addMembers(['Ada', 'Ben', 'Cem', 'Dora'].map((name) => ({ name })))
+    const people = await makeElection(club, { chair: ada, keys: tellersOf(tellers), signs: true })
+    const { vote } = people
+    await people.step(...tellers, ...tellers, ...tellers, tellers[0])
+    await vote.desk('plan', { ...(await vote.desk()).plan, text: 'A red one' })
+    await people.takeTurns(...tellers)
+    await vote.reaches('open')
+    const { code } = (await vote.desk()).incidents.find(({ type }) => type === 'newSetup')
+    const browser = await launchChromium()
+    t.after(() => browser.close())
+    const phone = await openPage(t, browser, club.plenum, `${await vote.pathOf(ada)}/vote`, {
+      viewport: smallPhone,
+    })
+    await reach(phone.getByRole('radio', { name: 'No' }))
+    assert.equal(await phone.getByText(code).count(), 0)
+    await press(button(phone, /^Review/))
+    await assertAtTop(phone, 'teller-replaced-code', phone.getByText(`It replaces ${code}.`))
+  },
+)

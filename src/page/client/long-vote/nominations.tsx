@@ -52,16 +52,38 @@ export function Statements({ question }: { question: WrittenQuestion }): JSX.Ele
   )
 }
 
-/** Who stands in an election that has not opened, and the member's own candidacy while that can change. */
-export function Nominations(props: NominationsProps): JSX.Element {
-  const { client, data, question } = props
+type Deadlines = Record<'until' | 'last', string> & Record<'isOpen' | 'mayAccept', boolean>
+
+/** Nominating ends at `until`, and accepting at `last`. */
+function deadlinesOf({ data, question }: NominationsProps): Deadlines {
   const until = data.nominationsUntil ?? data.opens
-  const isOpen = question.answers.length === 0 && Date.parse(data.now) < Date.parse(until)
   const last = acceptUntil(data) ?? until
-  const mayAccept = question.answers.length === 0 && Date.parse(data.now) < Date.parse(last)
-  const mayBack = isOpen && phaseHas(data.phase, 'isScheduled') && data.you.hasVote && !isPreview(data)
+  const isBefore = (end: string): boolean =>
+    question.answers.length === 0 && Date.parse(data.now) < Date.parse(end)
+  return { until, last, isOpen: isBefore(until), mayAccept: isBefore(last) }
+}
+
+function mayAnswer(props: NominationsProps): boolean {
+  const { data, question } = props
+  const { isOpen, mayAccept } = deadlinesOf(props)
   // A member without a vote can still be nominated, and accept.
   const isAsked = !data.you.mayNotStand && (data.you.hasVote || data.terms.standingGroup !== undefined)
+  const isInTime = ownIn(data, question.item) ? mayAccept : isOpen && isAsked
+  return isInTime && (phaseHas(data.phase, 'isScheduled') || isPreview(data))
+}
+
+/** A nominee's own answer, with which their page begins. */
+export const OwnAnswer = (props: NominationsProps): JSX.Element | null =>
+  mayAnswer(props) ? <Candidacy {...props} isNamed /> : null
+
+/** Who stands in an election that has not opened, and the member's own candidacy while that can change. */
+export function Nominations({
+  isAnsweredAbove,
+  ...props
+}: NominationsProps & { isAnsweredAbove?: boolean }): JSX.Element {
+  const { client, data, question } = props
+  const { until, last, isOpen, mayAccept } = deadlinesOf(props)
+  const mayBack = isOpen && phaseHas(data.phase, 'isScheduled') && data.you.hasVote && !isPreview(data)
   const { nominees = [] } = question
   const rules = nominationRules(data.terms, words).join(' ')
   // The deadline and the rules are the same for all offices.
@@ -87,14 +109,13 @@ export function Nominations(props: NominationsProps): JSX.Element {
       ) : (
         <p>{t('nominations.none')}</p>
       )}
-      {(ownIn(data, question.item) ? mayAccept : isOpen && isAsked) &&
-        (phaseHas(data.phase, 'isScheduled') || isPreview(data)) && <Candidacy {...props} />}
+      {!isAnsweredAbove && mayAnswer(props) && <Candidacy {...props} />}
       {mayBack && <Nominate {...props} />}
     </>
   )
 }
 
-const ownIn = ({ questions, you }: VoteData, item: number): Nominee | undefined =>
+export const ownIn = ({ questions, you }: VoteData, item: number): Nominee | undefined =>
   questions.find((one) => one.item === item)?.nominees?.find(({ member }) => member === you.id)
 
 /** Names the change that it follows, so that a request which the network has held up cannot undo a later one. */
@@ -164,7 +185,13 @@ const lettersOf = (text: string): string =>
     .replace(/(?!\n)[\p{C}\ufffd]/gu, '')
     .trim()
 
-function Candidacy({ client, vault, data, question: { item, question } }: NominationsProps): JSX.Element {
+function Candidacy({
+  client,
+  vault,
+  data,
+  question: { item, question },
+  isNamed,
+}: NominationsProps & { isNamed?: true }): JSX.Element {
   const own = ownIn(data, item)
   const [isAsking, setAsking] = useState(false)
   const [isComingForward, setComingForward] = useState(false)
@@ -190,6 +217,7 @@ function Candidacy({ client, vault, data, question: { item, question } }: Nomina
   const isChanged = !stands || statement.trim() !== own.statement
   return (
     <div class="candidacy">
+      {isNamed && <h2 dir="auto">{question}</h2>}
       <p role="status">
         <b>
           {state === 'idle'

@@ -8,7 +8,10 @@ import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 type Props = { data: VoteData; isFolded?: boolean }
 
 /** What has happened while the vote ran, the latest first. A long list can be folded, to keep the question or the code in sight. */
-export function Notices({ data: { notices, phase }, isFolded }: Props): JSX.Element | null {
+export function Notices({ data, isFolded }: Props): JSX.Element | null {
+  const { phase, secret } = data
+  // A replaced set-up code stands beside the valid one, if the vote has one.
+  const notices = data.notices.filter(({ type }) => type !== 'newSetup' || !secret?.isSigned)
   if (notices.length === 0) return null
   const items = notices
     .map((one, n) => (

@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
 import type { VoteData, WrittenResult } from '../../../meeting/long/data.ts'
 import { Contained } from '../kit/contained.tsx'
 import { Check } from '../kit/icons.tsx'
@@ -11,7 +12,7 @@ import { Reading, Terms, Times } from './about.tsx'
 import { linkPath, listAddress } from './addresses.ts'
 import { hasVoted, isPreview, type Row, isPresiding } from './answers.ts'
 import { Comments } from './comments.tsx'
-import { Nominations } from './nominations.tsx'
+import { Nominations, OwnAnswer, ownIn } from './nominations.tsx'
 import { Notices } from './notices.tsx'
 import { PostalDuty } from './post.tsx'
 import { Question, Stored } from './question.tsx'
@@ -50,6 +51,8 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
   const left = secret ? 0 : rows.filter(({ lock, stored }) => lock === null && !stored).length
   const hasTick = phaseHas(phase, 'takesAnswers') && hasVoted(data)
   const [word, ...more] = standingOf(data, rows)
+  // This is decided once, so that no form moves away while it is used.
+  const [nominatedIn] = useState(() => data.questions.flatMap(({ item }) => (ownIn(data, item) ? item : [])))
   const visitHints = [
     ...(visit && !visit.home ? [t('visit.about')] : []),
     ...(visit && secret && hasVoted(data) ? [t('visit.tracker')] : []),
@@ -67,6 +70,9 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
         </p>
       </div>
       {hasTick && <p dir="auto">{you.name}</p>}
+      {data.questions.map(
+        (one) => nominatedIn.includes(one.item) && <OwnAnswer key={one.item} {...props} question={one} />,
+      )}
       {more.length > 0 && <p>{more.join(' ')}</p>}
       {phase === 'collecting' && data.terms.byPost && you.isInCharge && (
         <Contained>
@@ -104,7 +110,11 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
               />
             )}
             {isBefore && question.nominees ? (
-              <Nominations {...props} question={question} />
+              <Nominations
+                {...props}
+                question={question}
+                isAnsweredAbove={nominatedIn.includes(question.item)}
+              />
             ) : isBefore || (!result && (!isVoter || (secret && !secret.hasVoted))) ? (
               <p class="hint" dir="auto">
                 {answersOf(question).join(' · ')}

@@ -99,13 +99,15 @@ export function withSignedNames(data: VoteData, signed: Signed): VoteData {
 
 /** The code to compare with the tellers' own word, or that there is none. */
 export function SetupNote({ signed, data }: { signed: Signed; data: VoteData }): JSX.Element | null {
+  const replaced = data.notices.flatMap((one) => (one.type === 'newSetup' ? one.code : []))
   if (typeof signed === 'object')
     return (
       <p class="hint">
         {t('signed.code')}{' '}
         <code class="setup" translate={false}>
           {signed.code}
-        </code>
+        </code>{' '}
+        {replaced.length > 0 && t('signed.replaces', { codes: t.list(replaced) })}
       </p>
     )
   return signed === 'none' && phaseHas(data.phase, 'takesAnswers') && data.secret?.threshold ? (

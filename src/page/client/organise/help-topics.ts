@@ -65,6 +65,7 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   post: 'organiser/postal#count-them',
   countable: 'organiser/votes#count-early',
   result: 'organiser/votes#get-the-result',
+  latecomers: 'organiser/incidents#the-voting-list-is-wrong',
   uninvited: 'organiser/invitations',
   notice: 'organiser/invitations#before-you-invite',
   letters: 'organiser/invitations#invite-on-paper',

@@ -18,7 +18,7 @@ import { t as voteText } from '../../ballot/texts.ts'
 import { usePresetTitle } from './preset-title.ts'
 import { t } from './texts.ts'
 import { DoubleEntries, Holds, Incidents, isSecondEntry, timesIn } from './incidents.tsx'
-import { CountNow, Turnout } from './turnout.tsx'
+import { CountNow, Names, Turnout } from './turnout.tsx'
 import { Comments } from './comments.tsx'
 import { correctionsOf } from './corrections.tsx'
 import { incidentWords } from '../../ballot/incidents.ts'
@@ -114,6 +114,12 @@ export function Overview(props: VoteProps): JSX.Element {
         <p class="caution" dir="auto">
           {t('departed', { names: t.list(departed.map(({ name }) => name)) })}
         </p>
+      )}
+      {desk.latecomers.length > 0 && (
+        <div class="caution">
+          <Names lead={t('latecomers')} names={desk.latecomers.map(({ name }) => name)} />
+          {actions.includes('newElector') && <a href={`#vote/${meeting.id}/add`}>{t('add')}</a>}
+        </div>
       )}
       {desk.post && <AwaitsPost meeting={meeting.id} post={desk.post} />}
       {phase === 'collecting' && !desk.post && <Collecting {...props} />}

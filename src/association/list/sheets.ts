@@ -6,6 +6,7 @@ import { sheetOfBullets } from './bullets.ts'
 import { withoutColours } from './cells.ts'
 import { mailboxesOf } from './mailboxes.ts'
 import { exportColumns } from './member-fields.ts'
+import { orSheetOfMessage } from './message.ts'
 import { limits, ListError } from './remark.ts'
 import type { Rows, Sheet } from './types.ts'
 import { roleOf } from './words.ts'
@@ -46,7 +47,10 @@ const readText = (text: string, isWindows1252: boolean): ListContent =>
  */
 export function readSheets(content: Uint8Array | string): ListContent {
   checkFileSize(content.length)
-  if (typeof content === 'string') return readText(content, false)
+  if (typeof content === 'string') {
+    const pasted = readText(content, false)
+    return 'yaml' in pasted ? pasted : pasted.map(orSheetOfMessage)
+  }
   if (isArchive(content)) return sheetsOfWorkbook(content)
   try {
     const { text, encoding } = decodeText(content, { maxBytes })

@@ -36,14 +36,47 @@ export const AddressField = ({ value, onInput, ...field }: AddressProps): JSX.El
   </Field>
 )
 
-const takeFocus = (field: HTMLInputElement | null): void => field?.focus()
+type SecretProps = Omit<AddressProps, 'onInput'> & { isLink?: true }
 
-/** Shows a new link or token, selected for copying. */
-export const SecretField = ({ value, ...field }: Omit<AddressProps, 'onInput'>): JSX.Element => (
-  <Field key={value} {...field}>
-    <input readOnly value={value} ref={takeFocus} onFocus={(event) => event.currentTarget.select()} />
-  </Field>
-)
+/** Shows a new link or token, selected for copying. A link can also be shared, where the device has a way. */
+export function SecretField({ value, isLink, ...field }: SecretProps): JSX.Element {
+  const input = useRef<HTMLInputElement>(null)
+  const [copied, setCopied] = useState<'copied' | 'notCopied' | null>(null)
+  useLayoutEffect(() => {
+    setCopied(null)
+    input.current?.focus()
+    input.current?.scrollIntoView({ block: 'center' })
+  }, [value])
+  async function copy(): Promise<void> {
+    try {
+      await navigator.clipboard.writeText(value)
+      setCopied('copied')
+    } catch {
+      input.current?.focus()
+      setCopied('notCopied')
+    }
+  }
+  // Closing the device's list of apps rejects too.
+  const share = (): void => void navigator.share?.({ url: value }).catch(() => undefined)
+  return (
+    <>
+      <Field {...field}>
+        <input readOnly value={value} ref={input} onFocus={(event) => event.currentTarget.select()} />
+      </Field>
+      <div class="row">
+        {isLink && 'share' in navigator && (
+          <button type="button" onClick={share}>
+            {t('secret.share')}
+          </button>
+        )}
+        <button type="button" onClick={() => void copy()}>
+          {t('secret.copy')}
+        </button>
+        <span role="status">{copied && t(`secret.${copied}`)}</span>
+      </div>
+    </>
+  )
+}
 
 export function Fault({ children }: { children: string | null }): JSX.Element | null {
   return children === null ? null : (

@@ -3,7 +3,7 @@
 export { call, callWithPass, explain, Refused, useAction, useLoaded } from './api.ts'
 export { useAwaiting } from './awaiting.ts'
 export { useBoardName, useKindTitle } from './board-name.ts'
-export { Asking, Fault, Field, Form, Places } from './controls.tsx'
+export { Asking, Fault, Field, Form, Places, SecretField } from './controls.tsx'
 export { sendOnce, useOwnDrafts } from './drafts.ts'
 export { useDraft } from '../kit/drafts/use-draft.ts'
 export { useWarningWhile } from '../kit/leave-warning.ts'

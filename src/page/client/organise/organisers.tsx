@@ -153,6 +153,7 @@ export function Organisers({
           label={t('organisers.link', { name: made.name })}
           hint={t('organisers.once')}
           value={made.link}
+          isLink
         />
       )}
       <Form action={useAction()} submit={t('organisers.add')} onSubmit={add} isPlain>

@@ -231,4 +231,29 @@ suite('the invitations of a meeting', { skip }, async () => {
     }
     assert.deepEqual([sockets, before.length, [...(await stays())]], [[], 1, before])
   })
+
+  test('a link that is shown stays in view when its member needs no letter any more, and is shared or copied', async (t) => {
+    const page = await club.visit(t, browser, `meeting/${await schedule()}/invitations`, {
+      viewport: smallPhone,
+    })
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+    await page.evaluate('navigator.share = async ({ url }) => void (globalThis.shared = url); 0')
+    const group = page.getByRole('combobox', { name: 'Show', exact: true })
+    await group.selectOption('toPrint')
+    await button(page, /^Ada Müller/).waitFor({ state: 'detached' })
+    await scrollAndPress(button(page, /^Zoë/))
+    await scrollAndPress(button(page, 'Show the link'))
+    await page.getByText('Need a letter (1)').first().waitFor({ state: 'detached' })
+    const field = page.getByLabel('The link of Zoë')
+    await assertInSight(field, button(page, 'Share'))
+    await press(button(page, 'Share'))
+    await press(button(page, 'Copy'))
+    await assertInSight(page.getByText('Copied.'))
+    await picture(page, 'invitations-shared')
+    const link = await field.inputValue()
+    assert.deepEqual(
+      await page.evaluate('navigator.clipboard.readText().then((copied) => [copied, shared])'),
+      [link, link],
+    )
+  })
 })

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { type Group, type Invited, listedAtOnce } from '../../../../association/invitations/data.ts'
 import { addressOf, call, inNewTab, useAction } from '../api.ts'
-import { Asking, Fault } from '../controls.tsx'
+import { Asking, Fault, SecretField } from '../controls.tsx'
 import { momentOf } from '../when.ts'
 import { GroupChoice } from './group-choice.tsx'
 import { Ways } from './period.tsx'
@@ -22,7 +22,12 @@ type Props = ListProps & {
 /** Who was sent a link and who has used it, a page at a time. */
 export function InvitedList({ isLoading, search, onSearch, ...props }: Props): JSX.Element {
   const { counts, convening, found, invited } = props.list
-  const [opened, open] = useState<number | null>(null)
+  const [opened, open] = useState<{ row: Invited; place: number; search: Search } | null>(null)
+  // Showing a link can take its member out of the chosen group. Their row stays until another list is asked for.
+  const isDropped = opened?.search === search && invited.every(({ id }) => id !== opened.row.id)
+  const rows = isDropped
+    ? [...invited.slice(0, opened.place), opened.row, ...invited.slice(opened.place)]
+    : invited
   const { from } = search
   const to = from + invited.length
   return (
@@ -46,14 +51,14 @@ export function InvitedList({ isLoading, search, onSearch, ...props }: Props): J
           onChoose={(group) => onSearch({ ...search, group, from: 0 })}
         />
       </div>
-      {found === 0 && <p>{t('list.nobody')}</p>}
+      {found === 0 && !isDropped && <p>{t('list.nobody')}</p>}
       <ul class="rows invited" aria-busy={isLoading}>
-        {invited.map((one) => (
+        {rows.map((one, place) => (
           <li key={one.id}>
             <button
               type="button"
-              aria-expanded={one.id === opened}
-              onClick={() => open(one.id === opened ? null : one.id)}
+              aria-expanded={one.id === opened?.row.id}
+              onClick={() => open(one.id === opened?.row.id ? null : { row: one, place, search })}
             >
               <span>
                 <bdi>{one.name}</bdi>
@@ -64,7 +69,7 @@ export function InvitedList({ isLoading, search, onSearch, ...props }: Props): J
               <span class={`progress ${one.progress}`}>{t('progress', { progress: one.progress })}</span>
             </button>
             {one.refusal && <p class="hint">{t('answer', { answer: one.refusal })}</p>}
-            {one.id === opened && <OneLink {...props} invited={one} />}
+            {one.id === opened?.row.id && <OneLink {...props} invited={one} />}
           </li>
         ))}
       </ul>
@@ -145,14 +150,7 @@ function OneLink({
         </Asking>
       </div>
       <Fault>{action.fault}</Fault>
-      {link !== null && (
-        <input
-          readOnly
-          aria-label={t('one.link', { name })}
-          value={link}
-          onFocus={(event) => event.currentTarget.select()}
-        />
-      )}
+      {link !== null && <SecretField label={t('one.link', { name })} value={link} isLink />}
     </div>
   )
 }

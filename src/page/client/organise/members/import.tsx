@@ -219,16 +219,6 @@ function SheetImport({
         />
       )}
       {preview && <Changes preview={preview} />}
-      {!isFirst && request && (
-        <label class="tick">
-          <input
-            type="checkbox"
-            checked={keepsOthers}
-            onChange={(event) => setKeepsOthers(event.currentTarget.checked)}
-          />
-          {t('keepOthers')}
-        </label>
-      )}
       <Footer class="foot sticky">
         {progress}
         <Fault>{list ? fault : explainList(reading?.error) + advice}</Fault>
@@ -242,6 +232,16 @@ function SheetImport({
               {t(words)}
             </button>
           ))}
+        {!isFirst && request && (
+          <label class="tick">
+            <input
+              type="checkbox"
+              checked={keepsOthers}
+              onChange={(event) => setKeepsOthers(event.currentTarget.checked)}
+            />
+            {t('keepOthers')}
+          </label>
+        )}
         {(request || open > 0) && (
           <button
             type="button"
@@ -252,7 +252,10 @@ function SheetImport({
           >
             {open > 0
               ? t('questionsOpen', { count: open })
-              : t('importMembers', { count: request?.members.filter(isInvited).length ?? 0 })}
+              : t('importMembers', {
+                  count: request?.members.filter(isInvited).length ?? 0,
+                  gone: preview?.gone.count ?? 0,
+                })}
           </button>
         )}
         {cancel}

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { acceptUntil } from '../../../../meeting/long/data.ts'
 import { useState } from 'preact/hooks'
 import type { DeskElection, Teller } from '../../../../meeting/long/secret/data.ts'
-import { call, Fault, Field, useAction } from '../hooks.ts'
+import { call, Fault, SecretField, useAction } from '../hooks.ts'
 import { timesIn } from './incidents.tsx'
 import { WithReason } from './with-reason.tsx'
 import type { VoteProps } from './overview.tsx'
@@ -115,9 +115,7 @@ function TellerRow({ association, meeting, secret, teller }: Props & { teller: T
       </div>
       <Fault>{action.fault}</Fault>
       {link !== null && (
-        <Field label={t('teller.link', { name })} hint={t('teller.linkAbout')}>
-          <input readOnly value={link} onFocus={({ currentTarget }) => currentTarget.select()} />
-        </Field>
+        <SecretField label={t('teller.link', { name })} hint={t('teller.linkAbout')} value={link} isLink />
       )}
     </li>
   )

@@ -5,7 +5,6 @@ import { Contained } from '../kit/contained.tsx'
 import { Check } from '../kit/icons.tsx'
 import type { Result } from '../live/protocol.ts'
 import { Decided, Vacancies } from '../ballot/decided.tsx'
-import { Ranked } from '../ballot/result-ranked.tsx'
 import { MainButton } from '../ballot/step.tsx'
 import { answersOf } from '../ballot/terms.ts'
 import { Reading, Terms, Times } from './about.tsx'
@@ -26,6 +25,7 @@ import { Seats } from '../ballot/seats.tsx'
 import { Warnings } from '../ballot/warnings.tsx'
 import { timeOf } from './times.ts'
 import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
+import { useRanked } from './use-ranked.ts'
 import { statedNeeds } from './stated-needs.ts'
 
 /** A decision may have been worded before the reader's language was added. */
@@ -250,12 +250,15 @@ function Outcome({ question, result: { poll, outcome, census, invalid = 0 } }: O
     ending: 'time',
   }
   const ranked = outcome.election?.ranked
+  const part = useRanked([question])
   const perPaper = census.shares?.perPaper
   return (
     <Contained>
       <Decided result={result} isFinal>
         {perPaper && <p class="hint">{t('result.perPaper', { shares: t.number(perPaper) })}</p>}
-        {ranked && <Ranked isFolded result={result} count={ranked} blt={`${linkPath}/ballots/${poll}.blt`} />}
+        {ranked && part && (
+          <part.Ranked isFolded result={result} count={ranked} blt={`${linkPath}/ballots/${poll}.blt`} />
+        )}
       </Decided>
     </Contained>
   )

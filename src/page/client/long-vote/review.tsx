@@ -4,7 +4,6 @@ import type { VoteData } from '../../../meeting/long/data.ts'
 import { markedIn } from '../../../meeting/voting/marks.ts'
 import { isRanked } from '../../../meeting/voting/ranks.ts'
 import { choiceText, LeftOut } from '../ballot/paper.tsx'
-import { RankedOrder } from '../ballot/ranked-order.tsx'
 import { MainButton, Title } from '../ballot/step.tsx'
 import { answersOf } from '../ballot/terms.ts'
 import { t as voteText } from '../ballot/texts.ts'
@@ -12,11 +11,13 @@ import { keySentence, ReviewCaveats, Terms } from './about.tsx'
 import type { Row } from './answers.ts'
 import { Question, Stored } from './question.tsx'
 import { t } from './texts.ts'
+import type { RankedPart } from './use-ranked.ts'
 import { Footer } from '../ballot/footer.tsx'
 
 type ReviewProps = {
   data: VoteData
   rows: readonly Row[]
+  ranked: RankedPart | null
   onMark: (row: Row, choice: Choice) => void
   onBack: () => void
   /** Null in a preview. */
@@ -24,7 +25,7 @@ type ReviewProps = {
 }
 
 /** What is about to be sent, and what is left out. */
-export function Review({ data, rows, onMark, onBack, onSend }: ReviewProps): JSX.Element {
+export function Review({ data, rows, ranked, onMark, onBack, onSend }: ReviewProps): JSX.Element {
   const left = rows.filter(({ lock, unsent, stored }) => lock === null && unsent === null && !stored).length
   return (
     <>
@@ -36,7 +37,7 @@ export function Review({ data, rows, onMark, onBack, onSend }: ReviewProps): JSX
       {left > 0 && <p class="notice">{t('review.left', { n: left })}</p>}
       {rows.map((row) => (
         <Question key={row.question.item} data={data} question={row.question}>
-          <Answer row={row} onMark={onMark} />
+          <Answer row={row} ranked={ranked} onMark={onMark} />
         </Question>
       ))}
       <ReviewCaveats data={data} />
@@ -50,15 +51,19 @@ export function Review({ data, rows, onMark, onBack, onSend }: ReviewProps): JSX
   )
 }
 
-function Answer({ row, onMark }: Pick<ReviewProps, 'onMark'> & { row: Row }): JSX.Element {
+function Answer({ row, ranked, onMark }: Pick<ReviewProps, 'ranked' | 'onMark'> & { row: Row }): JSX.Element {
   const { question, unsent, stored, lock } = row
   if (lock !== null || (unsent === null && stored)) return <Stored row={row} />
   if (unsent === null)
     return <p class="warning">{t(question.mode === 'secret' ? 'review.leftBlank' : 'review.unanswered')}</p>
-  if (isRanked(question.election?.method) && Array.isArray(unsent) && markedIn(unsent) > 1)
+  if (ranked && isRanked(question.election?.method) && Array.isArray(unsent) && markedIn(unsent) > 1)
     return (
       <div class="step-text answer">
-        <RankedOrder answers={answersOf(question)} marks={unsent} onMark={(marks) => onMark(row, marks)} />
+        <ranked.RankedOrder
+          answers={answersOf(question)}
+          marks={unsent}
+          onMark={(marks) => onMark(row, marks)}
+        />
         <LeftOut terms={question} choice={unsent} />
       </div>
     )

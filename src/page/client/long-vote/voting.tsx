@@ -23,6 +23,7 @@ import { SetupNote, useSigned, withSignedNames } from './signed.tsx'
 import { t } from './texts.ts'
 import { Withdrawal } from './nominations.tsx'
 import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
+import { useRanked } from './use-ranked.ts'
 import { timeOf } from './times.ts'
 
 /** Only a member who came by a printed code or a sign-in is on a `visit`. */
@@ -48,6 +49,8 @@ export function Voting(given: VoteProps): JSX.Element {
   const { progress, isUnloaded, encrypt } = useEncrypting(data)
   const { tracker, isLost, isUnarrived, begin, end } = useOwnBallot(client, vault, data)
   const [wish, go] = useState<'form' | 'review' | null>(null)
+  // It loads while the ballot is marked, so that the review does not change under a finger.
+  const ranked = useRanked(data.questions)
   const sending = useSending(client)
   const rows = rowsOf(data, draft)
   const unsent = answersIn(rows)
@@ -171,6 +174,7 @@ export function Voting(given: VoteProps): JSX.Element {
         <Review
           data={data}
           rows={rows}
+          ranked={ranked}
           onMark={keepMarks}
           onBack={() => go('form')}
           onSend={isPreview(data) ? null : () => void send()}

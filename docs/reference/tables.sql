@@ -1489,6 +1489,7 @@ CREATE TABLE plenum.organiser (
   group_id integer,
   seen_activity bigint NOT NULL DEFAULT 0,
   account text,
+  stays_on boolean NOT NULL DEFAULT false,
   PRIMARY KEY (id),
   UNIQUE (link_hash),
   UNIQUE (name),

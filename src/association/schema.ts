@@ -377,6 +377,9 @@ export const associationSchema: DoorSchema = {
   -- Whether the preview of a published result had the stages or pairs of its ranked counts.
   alter table plenum.published_result add has_counts boolean not null default false`,
     161: seatTables,
+    162: `
+  -- An administrator has said that they remain an organiser, although they are no longer a member.
+  alter table plenum.organiser add stays_on boolean not null default false`,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

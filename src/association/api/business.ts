@@ -24,8 +24,12 @@ export const businessRoutes = [
     path: '/unapproved',
     summary: 'Lists the meetings whose minutes await approval.',
     allows: everyRole,
-    handle: async ({ sql, caller }) =>
-      await keepCovered(sql, caller, await listMeetings(sql, await listUnapproved(sql)), ({ id }) => id),
+    async handle({ sql, caller }) {
+      const meetings = await listMeetings(sql, await listUnapproved(sql))
+      const general = await sql<{ id: number }[]>`select id from membership_meeting where allmembers`
+      const covered = await keepCovered(sql, caller, meetings, ({ id }) => id)
+      return covered.map((one) => ({ ...one, isForAll: general.some(({ id }) => id === one.id) }))
+    },
   }),
   route({
     method: 'POST',

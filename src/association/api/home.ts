@@ -48,4 +48,16 @@ export const homeRoutes = [
     unlogged: 'It changes nothing in the meeting or its minutes.',
     handle: ({ transaction, params }) => transaction((tx) => dismissRewording(tx, params.meeting)),
   }),
+  route({
+    method: 'PUT',
+    path: '/organisers/:organiser/stays',
+    summary: 'Records that somebody who is no longer a member remains an organiser.',
+    allows: ['administrator'],
+    log: 'organiserKept',
+    async handle({ transaction, params }) {
+      await transaction(
+        (tx) => tx`update plenum.organiser set stays_on = true where id = ${params.organiser}`,
+      )
+    },
+  }),
 ] as const

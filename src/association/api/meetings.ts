@@ -2,6 +2,7 @@ import * as v from 'valibot'
 import { everyRole } from '../../access/caller.ts'
 import { coversMember, keepCovered } from '../../access/group-scope.ts'
 import { readRules, storeKind } from '../../meeting/api.ts'
+import { planApproval } from '../approvals.ts'
 import { type Person, voteKinds } from '../data.ts'
 import { Id } from '../fields.ts'
 import { showChairsKey } from '../invitations/links.ts'
@@ -35,6 +36,8 @@ const NewFields = v.object({
   ...PlanFields.entries,
   copyOf: v.nullish(Id, null),
   rulesOf: v.nullish(Id, null),
+  /** The meetings whose minutes it is to approve, the newest first. */
+  approves: v.optional(v.pipe(v.array(Id), v.maxLength(100)), []),
   table: v.optional(TableFields),
   madeAs: v.nullish(v.picklist(voteKinds)),
 })
@@ -86,13 +89,14 @@ export const meetingRoutes = [
     log: 'meetingAdded',
     once: { makes: 'meeting' },
     body: NewFields,
-    handle: ({ transaction, caller, body: { copyOf, rulesOf, madeAs, table, ...plan } }) =>
+    handle: ({ transaction, caller, body: { copyOf, rulesOf, approves, madeAs, table, ...plan } }) =>
       transaction(async (tx) => {
         await admitPlan(tx, caller, null, plan)
-        for (const source of [copyOf, rulesOf, table?.minutesOf ?? null])
+        for (const source of [copyOf, rulesOf, table?.minutesOf ?? null, ...approves])
           await requireOwnMeeting(tx, caller, source)
         const id = await createMeeting(tx, plan, copyOf, rulesOf ?? copyOf)
         if (table) await planTable(tx, id, table, caller.name)
+        for (const earlier of approves) await planApproval(tx, id, earlier)
         if (madeAs) await storeKind(tx, id, madeAs)
         return { id }
       }),

@@ -136,6 +136,7 @@ function previewOf({ plan, stamp, touched, rights }: PlannedImport): Preview {
     changed: someOf([...changed, ...freed]),
     gone: someOf(gone),
     voteless: someOf(voteless),
+    leavers: someOf(plan.leavers),
     // While all fit, an answer does not move its question.
     doubts: someOf(
       doubts.length > 100 ? [...open, ...doubts.filter(({ isSame }) => isSame !== null)] : doubts,

@@ -17,6 +17,7 @@ import { findTwinNeeds } from '../members/stored-twins.ts'
 import { readSettings } from '../settings.ts'
 import { findCountable } from './countable.ts'
 import { inOrder, type Need, needKinds } from './data.ts'
+import { findLeftOrganiser } from './left-organisers.ts'
 import { findNewBoard } from './new-board.ts'
 import { findNeeds } from './needs.ts'
 import { languageOf } from '../../texts/languages.ts'
@@ -99,6 +100,7 @@ export async function findNeedsOf(
     ...(await findUnsentMinutes(deps.sql)),
     ...(await findTwinNeeds(deps.sql)),
     ...(await findNewBoard(deps.sql)),
+    ...(await findLeftOrganiser(deps.sql)),
   ]
   const covered = await keepCovered(deps.sql, organiser, all, ({ meeting }) => meeting)
   const concerns = (need: Need): boolean =>

@@ -58,6 +58,7 @@ export type Preview = Readonly<{
   changed: Some<Change>
   gone: Some<Change>
   voteless: Some<Member>
+  leavers: Some<Member>
   /** Those without an answer come first. */
   doubts: Some<Doubt>
   /** The rows of all doubts that have no answer. */

@@ -53,6 +53,8 @@ export type Plan = Readonly<{
   gone: Change[]
   freed: Change[]
   voteless: Member[]
+  /** Those whom the list has as members, and whose stored last day has passed. The list has no column to change it. */
+  leavers: Member[]
   /** The ids of the unlisted whom this list has again, with a vote or without. */
   relisted: number[]
   /** The further records of those who stay stored twice. */
@@ -234,6 +236,12 @@ export function planImport(
     voteless: changes
       .filter(({ after }, at) => !after.entitled && pairs[at]?.listed.entitled)
       .map(({ after }) => after),
+    leavers: pairs
+      .filter(
+        ({ listed, member }) =>
+          isInvited(listed) && listed.left === undefined && (member.left ?? today) < today,
+      )
+      .map(({ member }) => member),
     relisted: pairs.flatMap(({ member }) => (member.isUnlisted ? member.id : [])),
     twins: claims.flatMap(({ member, isTwin }) => (isTwin ? member : [])),
     doubts: doubts.sort((a, b) => a.listed.row - b.listed.row),

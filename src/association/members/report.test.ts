@@ -108,6 +108,7 @@ testLines(
       gone: [],
       freed: [],
       voteless: [],
+      leavers: [],
       doubts: [],
       unchanged: 7,
       ...plan,

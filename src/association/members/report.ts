@@ -172,7 +172,16 @@ export function numberAdvice({ rows }: Sheet, { header, columns }: Layout): stri
 }
 
 /** Who is new, changed, gone or doubtful, a line each, and their numbers. */
-export function planLines({ added, changed, gone, freed, voteless, doubts, unchanged }: Plan): string[] {
+export function planLines({
+  added,
+  changed,
+  gone,
+  freed,
+  voteless,
+  leavers,
+  doubts,
+  unchanged,
+}: Plan): string[] {
   const open = doubts.filter(({ isSame }) => isSame === null)
   const detail = ({ entitled, isVoteless, weight }: Plan['added'][number]): string =>
     (weight === undefined ? '' : `, weight ${weight}`) +
@@ -182,6 +191,9 @@ export function planLines({ added, changed, gone, freed, voteless, doubts, uncha
     ...[...changed, ...freed].map((one) => `changed: ${bare(changeLine(one, t))}`),
     ...gone.map((one) => `gone: ${bare(goneLine(one, t))}`),
     ...voteless.map((one) => `still without a vote: ${bare(personLine(one))}`),
+    ...leavers.map(
+      (one) => `note: ${bare(personLine(one))} is listed, but left on ${one.left}, and is not invited`,
+    ),
     ...open.map((one) => `doubtful: ${bare(doubtLine(one, t))}`),
     `${added.length} new, ${changed.length + freed.length} changed, ${gone.length} gone, ${open.length} doubtful, ${unchanged} unchanged`,
   ]

@@ -10,13 +10,18 @@ function dayEnding(when: string, language: string): string {
 export const datedTitle = (name: string, when: string, language: string): string =>
   Array.from(name).slice(0, 75).join('') + dayEnding(when, language)
 
-/** The title of a meeting that is moved or copied to `when`. Only one that ends with its former day changes. */
+/** The title of a meeting that is moved or copied to `when`. Only its former year, and its former day at the end, change. */
 export function redatedTitle(
   former: { title: string; when: string },
   when: string,
   language: string,
 ): string {
   const ending = dayEnding(former.when, language)
-  if (ending === '' || !former.title.endsWith(ending)) return former.title
-  return former.title.slice(0, -ending.length) + dayEnding(when, language)
+  const [formerYear, year] = [former.when.slice(0, 4), when.slice(0, 4)]
+  // A title such as "Season 2026/27" is left to its author.
+  const title = /^[12]\d{3}$/.test(year)
+    ? former.title.replace(/(?<=^| )\d{4}(?=$|[ ,])/g, (found) => (found === formerYear ? year : found))
+    : former.title
+  if (ending === '' || !title.endsWith(ending)) return title
+  return title.slice(0, -ending.length) + dayEnding(when, language)
 }

@@ -78,9 +78,12 @@ function Sharing({
   )
 }
 
-/** All that was ever decided, with a search. */
-export function Decisions(): JSX.Element {
-  const [{ search, from }, ask] = useState({ search: '', from: 0 })
+/** All that was ever decided, with a search. `first` is a query that may have the first search. */
+export function Decisions({ first }: { first: string }): JSX.Element {
+  const [{ search, from }, ask] = useState({
+    search: new URLSearchParams(first).get('search')?.slice(0, maxSearch) ?? '',
+    from: 0,
+  })
   const query = new URLSearchParams({ language: t.language, search }).toString()
   const { data, fault, isLoading, reload } = useLoaded(`/decisions?${query}&from=${from}&limit=${pageSize}`)
   const all = data?.decisions ?? []

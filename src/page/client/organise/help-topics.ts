@@ -83,11 +83,12 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   unsentMinutes: 'organiser/table#send-the-minutes',
   zoneData: 'organiser/meetings#call-a-meeting',
   noChair: 'organiser/meetings#call-a-meeting',
-  newBoard: 'organiser/members#groups',
+  newBoard: 'organiser/members#offices-and-terms',
   motion: 'chair/prepare#write-the-agenda',
   mailSlow: 'organiser/invitations#invite-by-e-mail',
   backups: 'organiser/starting#keep-a-backup',
   offsite: 'organiser/starting#keep-a-backup',
   noCopy: 'organiser/starting#keep-a-backup',
+  organiserLeft: 'organiser/starting#share-the-work',
   noAddress: 'organiser/starting#share-the-work',
 }

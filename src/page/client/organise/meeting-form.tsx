@@ -14,6 +14,7 @@ import { WhoField } from './who-field.tsx'
 import { reconcile } from '../kit/reconcile.tsx'
 import { useDraft } from '../kit/drafts/use-draft.ts'
 import { sendOnce, useOwnDrafts } from './drafts.ts'
+import { useCopiedApprovals } from './copied-approvals.tsx'
 import { redatedTitle } from './dated-title.ts'
 
 type Props = Pick<SectionProps, 'association'> & {
@@ -43,6 +44,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
   const draft = useDraft(useOwnDrafts(), form, first, (typed) => [typed.title, typed.place])
   const { seen, change } = draft
   const { keepsRules, ...plan } = draft.values
+  const { ticks, approves } = useCopiedApprovals(plan)
   if (!people) return <Fault>{fault}</Fault>
   const checked = earlier.filter(({ unseen }) => !unseen.includes('rules'))
   // A committee's quorum is no start for a meeting of anybody else.
@@ -64,7 +66,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
     // The chairs of a copied meeting may have left since, or have been its guests.
     const made = { ...plan, rulesOf, chairs: plan.chairs.filter((id) => people.some((one) => one.id === id)) }
     if (!meeting) {
-      const { id } = await sendOnce(draft, made, (body) => call('POST', '/meetings', body))
+      const { id } = await sendOnce(draft, { ...made, approves }, (body) => call('POST', '/meetings', body))
       draft.end()
       return await onSaved(id)
     }
@@ -113,6 +115,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
           </select>
         </Field>
       )}
+      {ticks}
       <PeopleField
         isForFew
         label={t('meeting.chairs')}

@@ -116,6 +116,10 @@ function Entry({
       {(kind === 'reworded' || kind === 'reread') &&
         meeting !== undefined &&
         acting(t('activity.seen'), () => call('DELETE', `/meetings/${meeting}/rewording`))}
+      {kind === 'organiserLeft' &&
+        acting(t('organiserLeft.stays'), () =>
+          call('PUT', `/organisers/${Number(values['organiser'])}/stays`),
+        )}
       {kind === 'keyLost' && acting(label, () => call('POST', '/upkeep/key'))}
       {kind === 'restored' && acting(label, () => call('DELETE', '/upkeep/restored'))}
       {['backups', 'offsite', 'noCopy'].includes(kind) && <Download onMade={reload} />}

@@ -178,7 +178,7 @@ export function Office({
       ) : section === 'publish' ? (
         <Publishing key={id} meeting={Number(id) || 0} />
       ) : section === 'decisions' ? (
-        <Decisions />
+        <Decisions key={id} first={id ?? ''} />
       ) : section === 'home' ? (
         <Home mailsOnly={association.mailsOnly} />
       ) : (

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { send, useAction, useAnswer } from './api.ts'
-import { AddressField, Form } from './controls.tsx'
+import { Refused, send, useAction, useAnswer } from './api.ts'
+import { AddressField, Fault, Form } from './controls.tsx'
 import { t } from './texts.ts'
 import type { Overview } from '../../../association/data.ts'
 
@@ -14,10 +14,14 @@ export function SignIn({ link, onDone }: { link: string | null; onDone: () => vo
     sessionAddress,
     () => send('GET', sessionAddress) as Promise<Pick<Overview, 'provider'> & { canMail: boolean }>,
   )
+  const [hasEnded, setEnded] = useState(false)
   const provider = data?.provider
   const needsOtherWay = !isLoading && (link === null || action.fault !== null)
   const signIn = async (): Promise<void> => {
-    await send('POST', sessionAddress, { link })
+    await send('POST', sessionAddress, { link }).catch((error: unknown) => {
+      setEnded(error instanceof Refused && error.code === 'link')
+      throw error
+    })
     onDone()
   }
   return (
@@ -25,6 +29,8 @@ export function SignIn({ link, onDone }: { link: string | null; onDone: () => vo
       <h2>{t('signIn.title')}</h2>
       {link === null ? (
         needsOtherWay && !provider && <p>{t('signIn.needsLink')}</p>
+      ) : hasEnded ? (
+        <Fault>{action.fault}</Fault>
       ) : (
         <Form action={action} submit={t('signIn.button')} onSubmit={signIn}>
           <p>{t('signIn.about')}</p>
@@ -39,7 +45,7 @@ export function SignIn({ link, onDone }: { link: string | null; onDone: () => vo
       )}
       {needsOtherWay && !provider?.isOnlyWay && (
         <>
-          {data?.canMail !== false && <AskForLink />}
+          {data?.canMail !== false && <AskForLink isMain={!provider && (link === null || hasEnded)} />}
           <p class="hint">{t('signIn.lost')}</p>
           <code>plenum organiser</code>
         </>
@@ -48,14 +54,14 @@ export function SignIn({ link, onDone }: { link: string | null; onDone: () => vo
   )
 }
 
-function AskForLink(): JSX.Element {
+function AskForLink({ isMain }: { isMain: boolean }): JSX.Element {
   const [email, setEmail] = useState('')
   const [asked, setAsked] = useState<string | null>(null)
   const ask = (): Promise<void> =>
     send('POST', `${location.pathname}/link`, { email }).then(() => setAsked(email))
   return (
     <>
-      <Form action={useAction()} submit={t('signIn.ask')} onSubmit={ask} isPlain>
+      <Form action={useAction()} submit={t('signIn.ask')} onSubmit={ask} isPlain={!isMain}>
         <AddressField label={t('organisers.own')} value={email} onInput={setEmail} />
       </Form>
       <p role="status">{asked === email && t('signIn.asked')}</p>

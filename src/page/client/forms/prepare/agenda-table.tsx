@@ -25,6 +25,8 @@ type RowProps = {
   relation: Relation
   /** What its vote needs, in words. It is no object, so that a row is drawn again only when it changes. */
   needs: string
+  /** Its text and its question, while a copy waits to be checked. */
+  wording: string
   isSecret: boolean
   barred: number
   isFirst: boolean
@@ -48,6 +50,7 @@ const Row = memo(function Row({
   indent,
   relation,
   needs,
+  wording,
   isSecret,
   barred,
   isFirst,
@@ -78,6 +81,11 @@ const Row = memo(function Row({
         <button type="button" id={`edit-item-${id}`} onClick={() => onEdit(id)}>
           {item.label} <bdi>{title}</bdi>
         </button>
+        {wording && (
+          <p class="hint prepare-wording" dir="auto">
+            {wording}
+          </p>
+        )}
       </th>
       <td>
         {state === 'withdrawn' || state === 'postponed'
@@ -96,6 +104,11 @@ const Row = memo(function Row({
     </tr>
   )
 })
+
+const wordingOf = ({ title, text, draft }: Item): string =>
+  [...new Set([text, draft?.['question']])]
+    .filter((one) => typeof one === 'string' && one !== '' && one !== title)
+    .join('\n')
 
 const isListed = ({ proposed }: Item): boolean => !proposed
 
@@ -136,6 +149,7 @@ export function AgendaTable({ state, onEdit }: { state: State; onEdit: RowProps[
             {...{ item, onEdit, onMove }}
             indent={indentOf(items, item)}
             relation={relationOf(items, item)}
+            wording={state.details.unseen?.includes('agenda') ? wordingOf(item) : ''}
             isSecret={isSecretBallot(proposedTerms(termsOf(item, state), item, state))}
             barred={termsOf(item, state).barred?.length ?? 0}
             needs={

@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Member } from '../../../../association/members/match.ts'
+import { todayIn } from '../../../../association/list/dates.ts'
 import type { Sheet } from '../../../../association/list/types.ts'
 import type { SectionProps } from '../section.ts'
 import { Chooser } from './chooser.tsx'
@@ -62,6 +63,7 @@ export function Members({
       <GroupLinks />
       <MemberList
         key={association.invited}
+        today={todayIn(association.zone)}
         onEdit={(member, hasWeights) => go({ type: 'edit', member, hasWeights })}
       >
         <button type="button" onClick={() => go({ type: 'choose' })}>

@@ -149,10 +149,13 @@ export function MemberForm({ member, hasWeights, hasProvider, onDone, onCancel }
       <Standing label={t('role.status')} value={standing} onChange={setStanding} />
       <div class="pair">{inputsOf(lowerFields)}</div>
       {member && (
-        <p class="row">
+        <p class="row others">
           <a href={`#activity/${member.id}`}>{common('activity')}</a>
           <a href={addressOf(`/members/${member.id}/data.json`)} download="">
             {common('activity.data')}
+          </a>
+          <a href={`#decisions/${new URLSearchParams({ search: member.name }).toString()}`}>
+            {t('inDecisions')}
           </a>
         </p>
       )}

@@ -3,12 +3,18 @@ import { useState } from 'preact/hooks'
 import { isInvited, type Member } from '../../../../association/members/match.ts'
 import { addressOf, useLoaded } from '../api.ts'
 import { Fault } from '../controls.tsx'
+import { dayOf } from '../when.ts'
 import { t } from './texts.ts'
 
-type Props = { onEdit: (member: Member | null, hasWeights: boolean) => void; children: ComponentChildren }
+/** `today` is the day in the association's zone. */
+type Props = {
+  today: string
+  onEdit: (member: Member | null, hasWeights: boolean) => void
+  children: ComponentChildren
+}
 
 /** The members, a page at a time. `children` stand beside its buttons. */
-export function MemberList({ onEdit, children }: Props): JSX.Element {
+export function MemberList({ today, onEdit, children }: Props): JSX.Element {
   const [search, setSearch] = useState('')
   const [starts, setStarts] = useState<readonly number[]>([])
   const from = starts.at(-1) ?? 0
@@ -58,7 +64,11 @@ export function MemberList({ onEdit, children }: Props): JSX.Element {
                 .filter(Boolean)
                 .join(' · ')}
             </span>
-            {!member.entitled && <span class="pill">{t(isInvited(member) ? 'noVote' : 'notInvited')}</span>}
+            {member.left !== null && member.left < today ? (
+              <span class="pill">{t('leftOn', { day: dayOf(member.left) })}</span>
+            ) : (
+              !member.entitled && <span class="pill">{t(isInvited(member) ? 'noVote' : 'notInvited')}</span>
+            )}
           </li>
         ))}
       </ul>

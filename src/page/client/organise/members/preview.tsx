@@ -3,6 +3,7 @@ import type { Preview, RightsChange, Some } from '../../../../association/member
 import type { Answers } from '../../../../association/members/match.ts'
 import { changeLine, doubtLine, goneLine, personLine } from '../../../../association/members/words.ts'
 import { LostVoteBox } from '../lost-vote-box.tsx'
+import { dayOf } from '../when.ts'
 import { t } from './texts.ts'
 
 /** Asks for each doubtful row whether it is the member whom it resembles. */
@@ -75,7 +76,7 @@ export function Rights({ rights }: { rights: RightsChange }): JSX.Element | null
 
 /** Who is gone, who changes, and who is new. */
 export function Changes({ preview }: { preview: Preview }): JSX.Element {
-  const { added, changed, gone, voteless, unchanged } = preview
+  const { added, changed, gone, voteless, leavers, unchanged } = preview
   const addedLine = (one: (typeof added.first)[number]): string =>
     [
       personLine(one),
@@ -93,6 +94,11 @@ export function Changes({ preview }: { preview: Preview }): JSX.Element {
         title={t('changed', { count: changed.count })}
         some={changed}
         lineOf={(one) => changeLine(one, t)}
+      />
+      <Group
+        title={t('leavers', { count: leavers.count })}
+        some={leavers}
+        lineOf={(one) => `${personLine(one)} – ${t('leftOn', { day: dayOf(one.left ?? '') })}`}
       />
       <Group title={t('voteless', { count: voteless.count })} some={voteless} lineOf={personLine} />
       <Group title={t('added', { count: added.count })} some={added} lineOf={addedLine} />

@@ -27,14 +27,20 @@ const unavailableCodes = new Set([
   threadEndedCode,
 ])
 // Transient SQLSTATEs: lost connection, insufficient resources, shutdown, cancellation or timeout, system
-// error, read-only server, and rollbacks to retry.
-const unavailableStates = /^(?:08...|40...|53...|57...|58...|25006|25P0[34]|55006|55P03)$/
+// error, read-only server, rollbacks to retry, and a used-up quota.
+const unavailableStates = /^(?:08...|40...|53...|57...|58...|25006|25P0[34]|55006|55P03|XX000)$/
 
 export const diskFullState = '53100'
 
-/** Whether the database cannot write, whatever is sent: its disk is full or faulty, it is read-only, or a privilege is gone. */
+/** PostgreSQL has no state for a used-up disk quota, and reports it as an internal error. */
+export const quotaState = 'XX000'
+
+/** Whether a state means that the database's storage takes no writes: it is full, faulty or read-only. */
+export const isStorageFault = (state: string): boolean => /^(?:53100|58...|XX00[012]|25006)$/.test(state)
+
+/** Whether the database cannot write, whatever is sent: its storage fails, or a privilege is gone. */
 export const isUnwritable = (error: unknown): boolean =>
-  /^(?:53100|58...|XX00[12]|25006|42501)$/.test(codeOf(error) ?? '')
+  isStorageFault(codeOf(error) ?? '') || codeOf(error) === '42501'
 
 /**
  * Whether a transaction was rolled back because it used a statement that was prepared before its table changed. Its later

@@ -174,6 +174,8 @@ export type Upkeep = Readonly<{
   standing(sql: ISql): Promise<Standing>
   /** It works without the database. */
   disk(): Promise<Standing['disk']>
+  /** Whether the database is read-only, or has just failed to write for another cause than a full disk. */
+  takesNoWrites(): boolean
   acceptKey(): Promise<void>
   /** Why off-site backups cannot be relied on; null if they can, or no place is set. */
   offsiteTrouble(): string | null

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { ISql } from 'postgres'
-import { diskFullState } from '../db/failure.ts'
+import { diskFullState, isStorageFault } from '../db/failure.ts'
 import { hostFault } from '../db/local/cluster.ts'
 import type { Log, LogEntry } from '../edge/log/log.ts'
 import type { Standing, Upkeep } from '../hub/door.ts'
@@ -19,7 +19,7 @@ import { readOffsite } from './offsite/store.ts'
 /** Disk and backups are looked after once in this many intervals of -poll. */
 const pollsPerLook = 5
 const lowBytes = 200 * megabyte
-/** How long PostgreSQL's word counts that its disk is full. */
+/** How long PostgreSQL's word counts that its disk is full, or that it cannot write. */
 const rememberedMs = 60_000
 
 const diskWords = {
@@ -40,6 +40,8 @@ export class Caretaker implements Upkeep {
   #offsiteTrouble: string | null = null
   #isCopy = false
   #refusedAt = -Infinity
+  #faultAt = -Infinity
+  #isReadOnly = false
   #toldDisk: Standing['disk'] = 'fine'
   #toldFault: string | null = null
 
@@ -59,6 +61,7 @@ export class Caretaker implements Upkeep {
       while (await wait(this.#config.pollMs * pollsPerLook, true, { signal }).catch(() => false)) {
         await this.#tellDisk()
         await this.#tellCopy(sql).catch(ignore)
+        await this.#lookAtMode(sql).catch(ignore)
         await this.#hostFault()
         await backups.look(sql, signal).catch(ignore)
         await this.#lookOffsite(sql).catch(ignore)
@@ -77,7 +80,13 @@ export class Caretaker implements Upkeep {
   /** Sees every entry of the log, where each door reports what the database has refused. */
   note(entry: LogEntry): void {
     const said = 'error' in entry ? entry.error : 'reason' in entry ? entry.reason : ''
-    if (typeof said === 'string' && said.startsWith(`${diskFullState}:`)) this.#refusedAt = performance.now()
+    const state = typeof said === 'string' && said[5] === ':' ? said.slice(0, 5) : ''
+    if (state === diskFullState) this.#refusedAt = performance.now()
+    else if (isStorageFault(state)) this.#faultAt = performance.now()
+  }
+
+  takesNoWrites(): boolean {
+    return this.#isReadOnly || performance.now() - this.#faultAt < rememberedMs
   }
 
   async disk(): Promise<Standing['disk']> {
@@ -133,6 +142,8 @@ export class Caretaker implements Upkeep {
     const worries = [
       this.#isCopy && copyWords,
       disk !== 'fine' && diskWords[disk],
+      this.takesNoWrites() &&
+        'the database takes no writes: see whether it is read-only, or its quota is used up',
       (await this.#deps.lostKeys?.any()) && 'the signing key was lost, and a new one signs the minutes',
       this.#deps.backups.isFailing && 'backups fail',
       this.#offsiteTrouble !== null && `off-site backups fail: ${this.#offsiteTrouble}`,
@@ -154,6 +165,10 @@ export class Caretaker implements Upkeep {
     this.#isCopy = await isCopy(sql)
     if (this.#isCopy && !wasCopy)
       this.#deps.log({ level: 'warn', event: 'restoredCopy', reason: await describeCopy(sql) })
+  }
+
+  async #lookAtMode(sql: ISql): Promise<void> {
+    this.#isReadOnly = (await sql`select where current_setting('transaction_read_only')::boolean`).count > 0
   }
 
   async #tellDisk(): Promise<void> {

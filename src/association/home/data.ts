@@ -23,6 +23,7 @@ const kinds = {
   // A restored copy sends no mail, and a full disk can store none.
   copy: { isEverywhere: true, isForEveryRole: true },
   diskFull: { isEverywhere: true, isForEveryRole: true },
+  noWrites: { isEverywhere: true, isForEveryRole: true },
   restored: { isEverywhere: true },
   keyLost: { isEverywhere: true },
   certificate: { isEverywhere: true, isMailed: true },

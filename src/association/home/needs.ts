@@ -45,6 +45,7 @@ async function ofServer(deps: Deps): Promise<Found> {
   return [
     restored && { kind: restored.isCopy ? 'copy' : 'restored', values: { when: restored.since } },
     disk !== 'fine' && { kind: disk === 'full' ? 'diskFull' : 'diskLow', occurrence: month },
+    deps.upkeep.takesNoWrites() && { kind: 'noWrites' },
     isKeyLost && { kind: 'keyLost' },
     ending && {
       kind: 'certificate',

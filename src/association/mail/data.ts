@@ -23,8 +23,8 @@ export type Trouble = Readonly<{
     | 'recipient'
     | 'other'
   answer: string
-  /** The provider takes no password for this account, not even the right one. */
-  detail?: 'passwordsOff'
+  /** The provider takes no password for this account, not even the right one, or has had too many logins. */
+  detail?: 'passwordsOff' | 'loginsThrottled'
 }>
 
 export const usualPorts = { starttls: 587, tls: 465, none: 25 } as const

@@ -94,7 +94,7 @@ const pauseMinutes: Partial<Record<Trouble['kind'], number>> = {
 export async function noteTrouble(
   sql: ISql,
   trouble: Trouble,
-  minutes = pauseMinutes[trouble.detail === 'passwordsOff' ? 'password' : trouble.kind] ?? 0.5,
+  minutes = pauseMinutes[trouble.detail ? 'password' : trouble.kind] ?? 0.5,
 ): Promise<void> {
   await sql`
     update plenum.mail_server set trouble = ${JSON.stringify(trouble)}::text::jsonb,

@@ -46,3 +46,15 @@ test('a login by password that is switched off keeps the kind that programs know
     assert.deepEqual([kind, detail], ['password', expected], response)
   }
 })
+
+test('a server that throttles logins is busy, and is told apart from one that only fails for a moment', () => {
+  for (const [response, expected] of [
+    ['454 4.7.0 Too many login attempts, please try again later', ['busy', 'loginsThrottled']],
+    ['454 4.7.0 Temporary authentication failure', ['busy', undefined]],
+    ['535 5.7.8 Too many failed logins', ['password', undefined]],
+  ] as const) {
+    const failure = { code: 'EAUTH', response, responseCode: Number.parseInt(response, 10) }
+    const { kind, detail } = troubleOf(failure, {} as MailServer, false)
+    assert.deepEqual([kind, detail], expected, response)
+  }
+})

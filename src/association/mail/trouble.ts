@@ -26,6 +26,7 @@ export function troubleOf(error: unknown, server: MailServer, isHandedOver: bool
       .replace(/[\s\p{Cc}]+/gu, ' ')
       .slice(0, 300),
     ...(isPasswordLoginOff(failure) && { detail: 'passwordsOff' }),
+    ...(code === 'EAUTH' && said.startsWith('4') && isOfLimit(said) && { detail: 'loginsThrottled' }),
   }
 }
 

@@ -2,7 +2,7 @@
 // sign's own row, where all nodes see it. No sign is left until it has passed, and the gap is an outage (outages.ts).
 
 import type { Fragment, ISql, Sql } from 'postgres'
-import { diskFullState, isUnwritable } from '../../db/failure.ts'
+import { diskFullState, isUnwritable, quotaState } from '../../db/failure.ts'
 import { codeOf } from '../../db/pool.ts'
 
 /** A full disk still takes an answer now and then, so only a while without a refusal shows that it has passed. */
@@ -48,7 +48,7 @@ export async function isDiskStillFull(sql: Sql): Promise<boolean> {
     })
     return false
   } catch (error) {
-    if (codeOf(error) !== diskFullState) return false
+    if (codeOf(error) !== diskFullState && codeOf(error) !== quotaState) return false
     await noteRefusal(sql, 0)
     return true
   }

@@ -5,12 +5,15 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test, type TestContext } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
+import postgres from 'postgres'
 import { freePort } from '../../../demo/port.ts'
+import { Caretaker } from '../../../src/server/upkeep.ts'
 import { Association, openAssociation } from '../../support/association.ts'
 import { makeCertificate } from '../../support/certificate.ts'
 import { answersOf, type LongVote, makeLongVote } from '../../support/long-vote.ts'
 import { moveTime } from '../../support/move-time.ts'
 import { startPlenum } from '../../support/server.ts'
+import { until } from '../../support/until.ts'
 
 const bus = ['-bus', 'postgres']
 const no = { answers: answersOf([1]) }
@@ -38,7 +41,7 @@ async function assertHeld(vote: LongVote): Promise<void> {
 
 const refuseAnswers = ({ db }: Association, state: string) =>
   db.sql.unsafe(`
-  create function refuse() returns trigger language plpgsql as $$ begin raise sqlstate '${state}'; end $$;
+  create function refuse() returns trigger language plpgsql as $$ begin raise sqlstate '${state}' using message = 'refused'; end $$;
   create trigger refuse before insert on plenum.written_vote execute function refuse()`)
 
 const passQuietMinute = ({ club, id }: LongVote) => moveTime(club.db.sql, id)`
@@ -79,6 +82,53 @@ test('an answer that is refused for its content is no outage', async (t) => {
   const { club, ben, vote } = await openVote(t)
   await refuseAnswers(club, '22021')
   assert.notEqual((await vote.as(ben, 'answers', no)).status, 200)
+  assert.deepEqual((await vote.end()).incidents, [])
+})
+
+const health = async ({ plenum }: Association) =>
+  Promise.all(['/healthz', '/readyz'].map(async (path) => (await plenum.get(path)).status))
+
+const needs = async (club: Association) => (await club.ok('GET', '/needs')).map(({ kind }) => kind)
+
+test('a used-up quota holds the count, and the monitor and the organisers are told', async (t) => {
+  const { club, ada, ben, vote } = await openVote(t)
+  await vote.cast(ada, 0)
+  await refuseAnswers(club, 'XX000')
+  assert.equal((await vote.as(ben, 'answers', no)).status, 503)
+  assert.deepEqual(await health(club), [503, 200])
+  assert.ok((await needs(club)).includes('noWrites'))
+  await assertWaitsAtEnd(vote)
+  await passQuietMinute(vote)
+  await assertHeld(vote)
+})
+
+test('a read-only database is not healthy, once it has refused a vote or as soon as a look finds it so', async (t) => {
+  const { club, ben, vote } = await openVote(t)
+  assert.deepEqual(await health(club), [200, 200])
+  await refuseAnswers(club, '25006')
+  await vote.as(ben, 'answers', no)
+  assert.deepEqual(await health(club), [503, 200])
+
+  const sql = postgres(club.db.url, { max: 1 })
+  const backups = { begin: async () => {}, look: async () => {}, cancel: () => {} }
+  const caretaker = new Caretaker({ pollMs: 10, data: null, backups: null }, { backups, lostKeys: null })
+  t.after(() => caretaker.stop().then(() => sql.end()))
+  caretaker.start(sql)
+  for (const isReadOnly of [true, false]) {
+    await sql`select set_config('default_transaction_read_only', ${String(isReadOnly)}, false)`
+    await until('the next look', () => caretaker.takesNoWrites() === isReadOnly)
+  }
+})
+
+test('a member’s repeated bad input holds no count, and troubles no monitor', async (t) => {
+  const { club, ada, ben, vote } = await openVote(t)
+  await vote.cast(ada, 0)
+  const choices = [7, -1, 2 ** 53, 'Yes\u0000', '\ud800', [1, 1], { a: 'x'.repeat(9000) }]
+  for (const choice of [...choices, ...choices]) {
+    const { status } = await vote.as(ben, 'answers', { answers: answersOf([choice]) })
+    assert.ok(status >= 400 && status < 500, `${status} for ${JSON.stringify(choice).slice(0, 20)}`)
+  }
+  assert.deepEqual(await health(club), [200, 200])
   assert.deepEqual((await vote.end()).incidents, [])
 })
 

@@ -47,6 +47,7 @@ const outage = 'organiser/incidents#the-server-and-the-mail'
 export const needHelp: Readonly<Record<NeedKind, string>> = {
   copy: outage,
   diskFull: server,
+  noWrites: server,
   restored: outage,
   keyLost: server,
   certificate: server,

@@ -9,7 +9,7 @@ import type { Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { electionOf, withMode } from './terms.ts'
 
-type Setting = Pick<State, 'assembly' | 'hall' | 'people' | 'you' | 'agenda' | 'result'>
+type Setting = Pick<State, 'assembly' | 'hall' | 'people' | 'you' | 'agenda' | 'result' | 'details'>
 
 function votersAmong(members: number, terms: Draft, rules: Rules): number {
   const leftOut = (terms.barred?.length ?? 0) + (rules.castingVoteOnly ? 1 : 0)
@@ -56,6 +56,9 @@ function followsShowOfHands(item: Item | undefined, { agenda, result }: Setting)
 
 /** The terms as the desk would put them. What was shown as secret stays secret, however few stand or have come. */
 export function proposedTerms(terms: Draft, item: Item | undefined, state: Setting): Draft {
+  // Nobody votes on a device in a meeting that is typed up afterwards.
+  if (state.details.typedUpBy !== undefined && !terms.manner)
+    return { ...withMode(terms, 'named'), manner: terms.mode === 'secret' ? 'paper' : 'hands' }
   if (!terms.election || terms.mode || terms.manner) return terms
   if (followsShowOfHands(item, state)) return { ...terms, mode: 'named', manner: 'hands' }
   return inSecret(terms, item, state) ?? { ...terms, mode: 'named' }

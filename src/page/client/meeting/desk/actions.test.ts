@@ -363,6 +363,134 @@ test('a stopped or annulled election is not repeated once its candidates have ch
   assert.equal(offersRepeat(resultOf(null, ballot), ['Ada'], true), true, 'a ballot for an empty seat')
 })
 
+const linksOf = (state: State) => foldLinks(desk(state)).inView
+
+test('an item is put anew with its own terms, and with the secrecy and voters of its void vote', () => {
+  const rowers = { name: 'Rowers', members: [1, 2, 3, 4, 5] }
+  const subjects = [{ id: 1, title: 'Title 1' }]
+  const put = { text: 'Pay 300', purpose: 'motion', subjects, mode: 'secret', seal: 'tellers', barred: [4] }
+  const stopped = resultOf(null, { ...put, census: { ...census, class: rowers } })
+  const edited = motion({ state: 'now', text: 'Pay 350', draft: { question: 'Pay?', barred: [5] } })
+  const state = stateOf([edited], { result: stopped, offices: [{ role: 'teller', user: ada.id }] })
+  const [anew, ...others] = linksOf(state)
+  assert.deepEqual([anew.says, others], ['do.putAnew', []])
+  for (const poll of [desk(state, 0, anew.set), desk(state, 2)].map(({ give }) => pollIn(give))) {
+    const { question, text, repeats, mode, barred, class: only } = { ...poll }
+    assert.deepEqual(
+      [question, text, repeats, mode, poll.seal],
+      ['Pay?', 'Pay 350', null, 'secret', 'tellers'],
+    )
+    assert.deepEqual([barred, only], [[5, 4], rowers])
+  }
+  const nowSecret = motion({ state: 'now', draft: { question: '', mode: 'secret' } })
+  const afterOpen = stateOf([nowSecret], { result: resultOf(null, { mode: 'hidden' }) })
+  assert.equal(pollIn(desk(afterOpen, 2).give).mode, 'secret')
+})
+
+test('both ways to vote once more are in view, but an item is put anew only while no vote on it stands', () => {
+  const ways = (now: Item, result: object) => linksOf(stateOf([now], { result })).map(({ says }) => says)
+  const annulled = { annulled: { reason: 'Slip' } }
+  assert.deepEqual(ways(motion({ state: 'now' }), resultOf(null)), ['do.repeat', 'do.putAnew'])
+  assert.deepEqual(ways(motion({ state: 'now' }), resultOf({}, annulled)), ['do.repeat', 'do.putAnew'])
+  assert.deepEqual(ways(motion({ ...carried, state: 'now' }), resultOf(null)), ['do.repeat'])
+  assert.deepEqual(ways(motion({ state: 'now' }), resultOf(null, { purpose: 'side' })), ['do.repeat'])
+  const ballot = {
+    kind: 'election',
+    election: { method: 'limited', seats: 1 },
+    answers: ['Ada'],
+    roles: null,
+  }
+  const election = item(1, {
+    state: 'now',
+    kind: 'election',
+    closed: true,
+    candidates: standing('Ada', 'Bo'),
+  })
+  const state = stateOf([election], { result: resultOf(null, { ...ballot, mode: 'secret' }) })
+  const [anew] = linksOf(state)
+  const { answers, mode, repeats } = pollIn(desk(state, 0, anew.set).give)
+  assert.deepEqual([anew.says, answers, mode, repeats], ['do.putAnew', ['Ada', 'Bo'], 'secret', null])
+})
+
+test('the warning on two secret results holds for an item that is put anew', () => {
+  const terms = { ...blankTerms(), item: 1, purpose: 'motion' }
+  const after = (outcome, more) => stateOf([motion({ state: 'now' })], { result: resultOf(outcome, more) })
+  const annulled = { mode: 'secret', annulled: { reason: 'Slip' }, tally: [3, 2, 0] }
+  assert.deepEqual(
+    [
+      isSecretAgain(after({}, annulled), terms),
+      isSecretAgain(after({}, annulled), { ...terms, purpose: 'side' }),
+      isSecretAgain(after(null, { mode: 'secret', tally: null }), terms),
+    ],
+    [true, false, false],
+  )
+})
+
+test('a cancelled run-off can be held again from its item', () => {
+  const runOff = {
+    kind: 'election',
+    election: { method: 'single', seats: 1 },
+    answers: ['Bo', 'Ada'],
+    roles: null,
+  }
+  const now = item(1, {
+    state: 'now',
+    kind: 'election',
+    voted: true,
+    candidates: standing('Ada', 'Bo', 'Cy'),
+  })
+  const state = stateOf([now], { result: resultOf(null, { ...runOff, repeats: 6 }) })
+  const again = desk(state, 1).main
+  assert.deepEqual([again.says, pollIn(desk(state, 0, again.set).give).answers], ['do.repeat', ['Bo', 'Ada']])
+})
+
+test('names keep the order of their nomination unless they stand on a ballot', () => {
+  const draft = { question: '', kind: 'election', election: { method: 'limited', seats: 2 }, mode: 'named' }
+  const candidates = standing('Ada Young', 'Cy Ash')
+  const state = stateOf([item(1, { state: 'now', kind: 'election', closed: true, candidates, draft })])
+  const review = desk(state, 1)
+  const declaring = review.links.find(({ declares }) => declares)
+  assert.deepEqual(
+    [pollIn(desk(state).apart.give), pollIn(review.apart.give), declaring.declares].map(
+      ({ answers }) => answers,
+    ),
+    Array(3).fill(['Ada Young', 'Cy Ash']),
+  )
+  assert.deepEqual(reviewed(state, { ...review.phase.review, together: 'bloc' }).terms.bloc, [
+    'Ada Young',
+    'Cy Ash',
+  ])
+  assert.deepEqual(pollIn(review.give).answers, ['Cy Ash', 'Ada Young'])
+})
+
+test('the desk asks whether a motion without a text is put after its further decisions, and going on deals with it', () => {
+  const under = (more: object) =>
+    item(2, { kind: 'motion', parent: 1, relation: 'independent', ...carried, ...more })
+  const heading = motion({ state: 'now', text: '' })
+  const { main, beside, apart } = desk(stateOf([heading, under({})]))
+  assert.deepEqual([main.says, beside.says, apart], ['do.put', 'do.skip', undefined])
+  assert.deepEqual(leftOpen([{ ...heading, state: 'done' }, under({})]), [])
+  const rejected = { outcome: { verdict: 'rejected', names: [] } }
+  for (const agenda of [
+    [{ ...heading, text: 'We change the rules.' }, under({})],
+    [heading, under({ relation: 'rival', ...rejected })],
+    [heading, under({ relation: 'clause' })],
+    [heading, under({ kind: 'amendment', ...rejected })],
+    [heading, under({ voted: false, outcome: undefined })],
+  ]) {
+    assert.equal(desk(stateOf(agenda)).beside?.says, undefined)
+    assert.equal(leftOpen(agenda)[0].id, 1)
+  }
+})
+
+test('when a meeting is typed up, the desk proposes a vote without devices', () => {
+  const typed = (draft: object | null) => {
+    const state = stateOf([motion({ state: 'now', draft })])
+    return pollIn(desk({ ...state, details: { ...state.details, typedUpBy: 'Ada' } }, 1).give)
+  }
+  assert.deepEqual([typed(null).manner, typed({ question: '', mode: 'secret' }).manner], ['hands', 'paper'])
+})
+
 test('a repeat with a correction follows an edit of its motion too', () => {
   const put = { text: 'Pay 300\nAdd VAT', correction: 'Add VAT', purpose: 'motion' }
   const withText = (text) => stateOf([motion({ state: 'now', text })], { result: resultOf(null, put) })

@@ -10,6 +10,7 @@ import {
   itemAfter,
   itemNow,
   itemWith,
+  mayBeHeading,
   nameOf,
   nextClauseOf,
   nextPartOf,
@@ -28,6 +29,7 @@ import {
 } from './review.ts'
 import { blankTerms, termsOf, termsToPut } from '../../forms/terms/terms.ts'
 import { type Key, t } from '../../forms/terms/texts.ts'
+import { voidVoteOn, withSecrecyAndVoters } from './void-vote.ts'
 import { atVote, starting } from './vote-actions.ts'
 import { onlyPrepares } from '../../forms/prepare/who.ts'
 import { textBeforeCorrection } from '../../../../meeting/voting/words.ts'
@@ -103,8 +105,15 @@ const anotherQuestion = (item: number | null): Action => ({
   set: toReview({ ...blankTerms(), item, purpose: 'side' }),
 })
 
+/** While no vote on an item stands, its own terms are put anew, as a question that repeats none. */
+function anew(state: State, item: Item, terms: Draft): Draft {
+  const former = item.voted ? undefined : voidVoteOn(state, item.id)
+  const repeat = former && aftermathOf(state, former).repeat
+  return repeat ? withSecrecyAndVoters(terms, repeat) : terms
+}
+
 function put(state: State, item: Item): Partial<Local> {
-  const terms = termsToPut(item, state)
+  const terms = anew(state, item, termsToPut(item, state))
   return { review: { ...reviewOf(terms), itemsQuestion: terms.question } }
 }
 
@@ -120,7 +129,7 @@ function putAgain(state: State, repeat: Draft): Partial<Local> {
 /** Whatever could be put to a count can be declared instead, unless it repeats one. */
 function declaring(state: State, review: Review | null | undefined): Action[] {
   if (!review) return []
-  const { terms, fault, amendments } = reviewed(state, review)
+  const { terms, fault, amendments } = reviewed(state, review, false)
   const isPossible = !fault && (terms.kind ?? 'plain') !== 'plain' && amendments.length === 0
   const wasSlip = state.result?.declared && state.result.annulled
   const repeatsCount = Boolean(terms.repeats) && state.result?.manner !== 'assent' && !wasSlip
@@ -132,7 +141,7 @@ function declaring(state: State, review: Review | null | undefined): Action[] {
 /** The one press for what nobody opposes. It never replaces a secret ballot that somebody has chosen, or passes over a nominee. */
 function agreeing(state: State, review: Review | null | undefined, first: readonly Command[] = []): Action[] {
   if (!review || declaring(state, review).length === 0) return []
-  const { terms, silent } = reviewed(state, review)
+  const { terms, silent } = reviewed(state, review, false)
   const isSecret = review.terms.mode === 'secret' || review.terms.manner === 'paper'
   const command = agreementOn(state, terms)
   if (!command || isSecret || silent.length > 0) return []
@@ -235,6 +244,13 @@ function amending({ agenda }: State, item: Item): Action {
   return { says: 'do.amend', set: { amending: { text: textToAmend(agenda, item), mover: '', known } } }
 }
 
+/** A later round, such as a run-off, has no other way back once it is cancelled or annulled. */
+function repeatingRound(state: State, item: Item): Action[] {
+  const former = item.voted && item.kind === 'election' ? voidVoteOn(state, item.id) : undefined
+  const repeat = former && aftermathOf(state, former).repeat
+  return repeat ? [{ says: 'do.repeat', set: putAgain(state, repeat) }] : []
+}
+
 function atItem(state: State, item: Item): Actions {
   const { agenda } = state
   const { kind, voted, text, outcome } = item
@@ -242,10 +258,12 @@ function atItem(state: State, item: Item): Actions {
   const hasLost = hasLostToRival(agenda, item)
   // A choice that nobody has won leaves its rivals open.
   const isStillOpen = kind === 'motion' && outcome?.verdict === 'undecided' && !hasLost
+  const [again] = repeatingRound(state, item)
   if (voted || hasLost || item.separately)
     return {
-      main: next,
+      main: again ?? next,
       links: [
+        ...(again ? [next] : []),
         ...(isStillOpen && voted ? [vote] : []),
         ...undoingDivision(state, item),
         furtherQuestion(item),
@@ -268,6 +286,8 @@ function atItem(state: State, item: Item): Actions {
   const declare = declaring(state, vote.set?.review)
   if (kind !== 'motion') return { main, apart, links: [...declare, anotherQuestion(null), ...drop] }
   const skip: Action = { ...next, says: 'do.skip' }
+  if (mayBeHeading(agenda, item) && !amendment)
+    return { main, beside: skip, links: [...declare, amending(state, item), anotherQuestion(null), ...drop] }
   return {
     main,
     apart,
@@ -321,7 +341,7 @@ function atNominations(state: State, item: Item, seats: number | null): Actions 
     seats === null ? usual : { ...usual, question: t('usual.refill', { question: usual.question, n: seats }) }
   const hasNames = (item.candidates.length > 0 ? namesIn(item) : terms.answers).length > 0
   const election = terms.election && { ...terms.election, seats: seats ?? terms.election.seats }
-  const set = toReview({ ...terms, ...(election && { election }), item: item.id })
+  const set = toReview(anew(state, item, { ...terms, ...(election && { election }), item: item.id }))
   const close: Action = item.closed
     ? { says: 'do.put' }
     : { says: 'do.closeNominations', ...nominations(item, true) }
@@ -379,6 +399,15 @@ function atReview(state: State, review: Review): Actions {
   return { main, beside: back, apart: { says: 'do.startAllTheSame', ...knowingly }, links: [] }
 }
 
+/** The item's own way to its vote, beside the result of one that does not stand. */
+function puttingAnew(state: State, item: Item, result: Result): Action[] {
+  if (item.voted || item.amended || voidVoteOn(state, item.id) !== result) return []
+  const step = item.kind === 'election' ? atNominations(state, item, null) : atItem(state, item)
+  const { main, beside } = withSubItems(state, item, step)
+  const vote = [main, beside].find((one) => one?.set?.review)
+  return vote ? [{ ...vote, says: 'do.putAnew' }] : []
+}
+
 function atResult(state: State, result: Result): Actions {
   const { tie, runOff, leader, runnersUp, repeat, elected, emptySeats, hasDecided } = aftermathOf(
     state,
@@ -405,7 +434,7 @@ function atResult(state: State, result: Result): Actions {
   if (now && (!isOnNow || !result.outcome || result.annulled))
     return {
       main: { says: 'do.backTo', values: { item: nameOf(now) }, set: { isResultClosed: true } },
-      links: again,
+      links: [...again, ...puttingAnew(state, now, result)],
     }
   const isBeforeWhole = now !== undefined && result.purpose === 'clause' && result.items !== undefined
   const next = isBeforeWhole ? withSubItems(state, now, atItem(state, now)).main : goOn(state, now)

@@ -25,8 +25,9 @@ export type Change = (changes: Partial<Local>) => void
 
 /** The order of names is drawn at the last moment, so that the chair cannot draw until it suits. */
 function withDrawnOrder(command: Command, { assembly }: State): Command {
-  const isDue = command.type === 'newpoll' && command.election && !command.repeats && isDrawn(assembly?.rules)
-  if (!isDue) return command
+  const isFirstBallot =
+    command.type === 'newpoll' && command.election && !command.repeats && !command.declared
+  if (!isFirstBallot || !isDrawn(assembly?.rules)) return command
   const names = namesOn(command)
   return { ...command, answers: [...shuffled(names), ...command.answers.slice(names.length)] }
 }

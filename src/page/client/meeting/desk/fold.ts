@@ -8,7 +8,15 @@ const usualActs: ReadonlySet<Action['says']> = new Set([
   ...(['do.next', 'do.nextAmendment', 'do.toMotion', 'do.toEnd', 'do.backTo'] as const),
   ...(['do.amend', 'do.confirm', 'do.question', 'do.skipElection', 'do.takeUp'] as const),
   ...(['do.reopenNominations', 'do.accept', 'do.runnerUp', 'do.runOff', 'do.refill'] as const),
-  ...(['do.extend', 'do.abort', 'do.giveUp', 'do.repeat', 'do.reopen', 'do.holdCount'] as const),
+  ...([
+    'do.extend',
+    'do.abort',
+    'do.giveUp',
+    'do.repeat',
+    'do.putAnew',
+    'do.reopen',
+    'do.holdCount',
+  ] as const),
 ])
 
 /** Divides a step's links into those in view and those under "More". */

@@ -9,7 +9,7 @@ import { Standing } from './standing.tsx'
 import { type Change, GiveButton } from './buttons.tsx'
 import { rowsFor, Text } from '../../forms/terms/fields.tsx'
 import { Heading, Warning, Wording } from './heading.tsx'
-import { itemWith, nameOf, openAmendments } from './order.ts'
+import { itemWith, mayBeHeading, nameOf, openAmendments } from './order.ts'
 import type { Amending, Phase } from './phase.ts'
 import { proposedTerms } from '../../forms/terms/contested.ts'
 import { termsOf } from '../../forms/terms/terms.ts'
@@ -69,6 +69,7 @@ export function ItemStep({ state, item }: ItemProps): JSX.Element {
           {outcome?.words && <OutcomeWords item={item} />}
         </p>
       )}
+      {mayBeHeading(state.agenda, item) && <Warning>{t('item.mayBeHeading')}</Warning>}
       <SubItemList agenda={state.agenda} item={item} />
       {amendments.length > 0 && <h3>{t('item.amendments', { n: amendments.length })}</h3>}
       {amendments.length > 1 && <p class="hint">{t('item.order')}</p>}

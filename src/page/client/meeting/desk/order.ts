@@ -5,7 +5,12 @@ import {
   descendantsOf,
   isAmendment,
 } from '../../../../meeting/parts/agenda/tree.ts'
-import { clausesOf, motionsAbove, wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
+import {
+  clausesOf,
+  motionsAbove,
+  relationOf,
+  wholeOf,
+} from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { isRewritten, titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import type { Result } from '../../live/protocol.ts'
 
@@ -37,6 +42,18 @@ function partsOf(agenda: Agenda, item: Item): Item[] {
   const isPutItself = !item.separately && (!isHeading(item) || hasClauses(agenda, item))
   const below = isPutItself ? [] : descendantsOf(agenda, item.id)
   return below.filter((one) => one.kind === item.kind && !one.proposed && !isDropped(one))
+}
+
+/** Whether a motion has no text, and the further decisions under it are taken. Only the chair knows if it proposes anything itself. */
+export function mayBeHeading(agenda: Agenda, item: Item): boolean {
+  if (item.kind !== 'motion' || item.text !== '' || item.voted || hasClauses(agenda, item)) return false
+  const further = agenda
+    .filter((one) => one.parent === item.id && !one.proposed && !isDropped(one))
+    .filter(
+      (one) =>
+        (one.kind === 'motion' || one.kind === 'election') && relationOf(agenda, one) === 'independent',
+    )
+  return further.length > 0 && further.every(({ voted }) => voted)
 }
 
 const awaitsVote = (agenda: Agenda, item: Item): boolean =>
@@ -121,6 +138,7 @@ export const leftOpen = (agenda: Agenda): Item[] =>
     // A clause is left open with its motion.
     if (item.followUp?.status || wholeOf(agenda, item) || hasLostToRival(agenda, item)) return false
     if (outcome && voted) return outcome.verdict === 'tied' || outcome.verdict === 'undecided'
+    if (mayBeHeading(agenda, item) && item.state !== 'planned') return false
     const isBegun = descendantsOf(agenda, item.id).some(({ state }) => state === 'now' || state === 'done')
     return awaitsVote(agenda, item) || (!voted && !isBegun && !item.notes && isAhead(agenda, item))
   })

@@ -19,6 +19,7 @@ import {
   wordsIn,
 } from '../../../../meeting/voting/words.ts'
 import { withItems } from './joint.ts'
+import { voidVoteOn } from './void-vote.ts'
 import { titleOf, wordsOfWhole } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { answerIn, withAnswer } from '../../forms/terms/asked-majority.ts'
 import { offersNo } from '../../forms/terms/proposed-ballot.ts'
@@ -85,14 +86,14 @@ function fewOf({ assembly, hall, refusals }: State, { mode, manner }: Draft): Re
 }
 
 /**
- * Whether these terms repeat a secret vote, so that the two results could be subtracted. A run-off asks something else, and a vote that was
+ * Whether these terms repeat a secret vote or put its item anew, so that the two results could be subtracted. A run-off asks something else, and a vote that was
  * stopped has published nothing.
  */
-export const isSecretAgain = ({ result }: State, { repeats, answers }: Draft): boolean =>
-  result !== null &&
-  isSecretBallot(result) &&
-  result.id === repeats &&
-  result.tally?.length === answers.length
+export function isSecretAgain(state: State, { repeats, answers, item, purpose }: Draft): boolean {
+  const isAnew = !repeats && purpose !== 'side'
+  const former = isAnew ? voidVoteOn(state, item) : state.result?.id === repeats && state.result
+  return Boolean(former && isSecretBallot(former) && former.tally?.length === answers.length)
+}
 
 /** Whether the server has told the chair what this very question would do to the votes in advance. */
 export function isAdvanceTold({ refusals }: State, terms: Draft): boolean {
@@ -243,7 +244,12 @@ function withPurpose({ purpose, ...terms }: Draft): Draft {
   return { ...terms, purpose: purpose === 'choice' ? 'motion' : purpose }
 }
 
-export function reviewed(state: State, { terms: given, fewAgree, ...review }: Review): Reviewed {
+/** A ballot has its names in the order of the alphabet. Without one they stay as nominated, since that may be the order of their offices. */
+export function reviewed(
+  state: State,
+  { terms: given, fewAgree, ...review }: Review,
+  hasBallot = true,
+): Reviewed {
   const item = itemWith(state.agenda, given.item)
   const tidied = withPurpose(
     given.items
@@ -253,7 +259,7 @@ export function reviewed(state: State, { terms: given, fewAgree, ...review }: Re
   const isFirst = tidied.election !== undefined && !tidied.repeats
   const listed = isFirst && item && item.candidates.length > 0 ? item : null
   const names = listed ? namesIn(listed) : tidied.answers
-  const answers = isFirst ? names.toSorted(byLastName) : names
+  const answers = isFirst && hasBallot && !review.together ? names.toSorted(byLastName) : names
   const election = electionOf(tidied, state.assembly?.rules)
   const seats = Math.max(1, Math.min(election?.seats ?? 1, answers.length))
   const hasNoContest = election !== undefined && isUncontested({ ...election, seats }, answers)

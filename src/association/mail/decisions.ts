@@ -51,7 +51,10 @@ function decisionParagraphs(rows: readonly Told[], language: Language): Body {
   const agreed = rows.map(({ decision }) => decision).filter(({ figures }) => figures === t('agreed'))
   // The one sentence would be false of an outcome that lacks figures for another reason.
   const isSaidOnce = agreed.length > 2 && rows.every(({ decision }) => decision.figures !== '')
-  const paragraphs = rows.map(({ subject, decision, ranked, wordsInName }, place) => {
+  const headings = rows.map(({ subject, decision, wordsInName }) =>
+    headingOf(subject, wordsInName ?? decision.words, wordsInName !== null),
+  )
+  const paragraphs = rows.map(({ decision, ranked, wordsInName }, place) => {
     const isQuotedAbove = (remark: string): boolean =>
       divisions.includes(remark) && rows[place - 1]?.decision.remarks.includes(remark) === true
     const told = ranked?.order
@@ -62,12 +65,12 @@ function decisionParagraphs(rows: readonly Told[], language: Language): Body {
       .map((remark) => (isQuotedAbove(remark) ? decisionTextsIn(language)('furtherPart') : remark))
     const figures = isSaidOnce && agreed.includes(decision) ? '' : decision.figures
     const words = wordsInName ?? decision.words
-    const [first = '', ...rest] = [
-      ...headingOf(subject, words, wordsInName !== null),
-      ...decisionLines({ ...decision, words, figures, remarks, warnings: [] }, language),
-    ]
+    const heading = headings[place] ?? []
+    const lines = decisionLines({ ...decision, words, figures, remarks, warnings: [] }, language)
+    const [first = '', ...rest] = [...heading, ...lines]
+    const isHeadedAbove = heading.length > 0 && heading[0] === headings[place - 1]?.[0]
     return [
-      strong(first),
+      ...(isHeadedAbove ? [] : [strong(first)]),
       ...rest.map(indented),
       ...decision.warnings.filter(({ lead }) => warnings.every((one) => one.lead !== lead)).map(warning),
     ]

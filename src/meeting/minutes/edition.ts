@@ -104,6 +104,14 @@ const differences = {
 
   /** An online meeting has no hall, and a ballot on paper says that it left out the call. */
   tellsHallFromCall: since090,
+  /** A chosen ordinary majority is also named if that for the statutes would have failed. */
+  namesMajorityBelowStatutes: since090,
+  /** The chair's own question heads an amended motion. Before, its title did. */
+  headsAmendedByQuestion: since090,
+  /** Some languages have another word for a carried motion that has no words of its own. */
+  adoptsBareMotions: since090,
+  /** A tie before a run-off does not say that its seat stays empty. Before, it did in some languages, and if the run-off was held twice. */
+  omitsVacancyInTie: since090,
 }
 
 export type Edition = Readonly<Record<keyof typeof differences, boolean>>

@@ -19,6 +19,8 @@ type Asked = Readonly<{
   passings?: readonly Passing[] | undefined
   /** Set once a run-off has been held for its empty seats. */
   hasRunOff?: boolean | undefined
+  /** Set if a tie is to be told without what it would have meant for the seat, as that run-off has settled it. */
+  isTieSettled?: boolean | undefined
   /** Set if nobody has said which majority it needs, as nobody was against. */
   wasMajorityMoot?: boolean | undefined
   /** Who is still to decide a tie. It is left out once nobody can. */
@@ -99,6 +101,7 @@ function electionReasons(asked: Asked, { election, tied, base, of, blank }: Outc
   if (!election) return []
   const { elected, drawn, runOff, ranked, counts, thresholds, stoodDown = [] } = election
   if (of === blank) return [{ type: 'nobodyVoted' }]
+  const equal = asked.isTieSettled ? 'equalAtFirst' : 'equal'
   if (ranked) {
     const lots = ranked.settled
       .filter(({ by }) => by === 'lot')
@@ -109,7 +112,7 @@ function electionReasons(asked: Asked, { election, tied, base, of, blank }: Outc
       }))
     if (!ranked.tie) return lots
     const { method, openTie } = asked.election ?? {}
-    const type = isByPoints(method) ? 'equal' : (`ranked.tie.${openTie ? 'open' : ranked.tie.for}` as const)
+    const type = isByPoints(method) ? equal : (`ranked.tie.${openTie ? 'open' : ranked.tie.for}` as const)
     return [...lots, { type, names: namesAt(asked, ranked.tie.among) }]
   }
   const losers = [...namesOn(asked).keys()].filter(
@@ -122,7 +125,7 @@ function electionReasons(asked: Asked, { election, tied, base, of, blank }: Outc
     ...when(isShort, { type: 'short', values: { needed }, names: namesAt(asked, losers) }),
     ...when(stoodDown.length > 0, { type: 'stoodDown', names: namesAt(asked, stoodDown) }),
     ...when(drawn.length > 0, { type: 'byLot', names: namesAt(asked, drawn) }),
-    ...when(runOff.length > 0, { type: tied ? 'equal' : 'runOff', names: namesAt(asked, runOff) }),
+    ...when(runOff.length > 0, { type: tied ? equal : 'runOff', names: namesAt(asked, runOff) }),
   ]
 }
 

@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Majority, Outcome } from '../../assembly/data.ts'
+import { endsAlikeUnder } from '../../minutes/acts/same-outcome.ts'
 import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesPoll } from '../../minutes/facts.ts'
 import { isAgreement } from '../../voting/declaration.ts'
@@ -26,14 +27,17 @@ const isMoreThanHalf = (majority: Majority): boolean =>
 export const isSimpleMajority = (majority: Majority): boolean =>
   isMoreThanHalf(majority) && majority.base === 'decided'
 
-/** A chair's choice is named if it is a special majority, or if two thirds would have turned the outcome. */
-function isChoiceNotable({ decision }: MinutesPoll, { facts }: DecisionWording): boolean {
+/** A chair's choice is named if it is a special majority, or if two thirds or that for the statutes would have turned the outcome. */
+function isChoiceNotable(poll: MinutesPoll, { facts }: DecisionWording): boolean {
+  const { decision } = poll
   const { majorities } = facts.rules
   if (decision?.isMajorityChosen === undefined || !decision.outcome || !resolvesWords(decision)) return false
   if (!isDeepStrictEqual(decision.majority, majorities.ordinary)) return true
   const { carried, yes, no, thresholds = [] } = decision.outcome
   const isNarrow = yes < no * 2 || thresholds.some((one) => Number(one.yes) * 3 < Number(one.of) * 2)
-  return carried === true && isNarrow && majoritiesForMotions(majorities).length > 1
+  if (carried !== true || majoritiesForMotions(majorities).length < 2) return false
+  const statutes = editionOf(facts).namesMajorityBelowStatutes ? majorities['statutes'] : undefined
+  return isNarrow || (statutes !== undefined && endsAlikeUnder(statutes, poll) === false)
 }
 
 /** More than half, of whatever base, needs no mention as long as it gives what a reader expects from the figures. */

@@ -5,13 +5,13 @@ import type { Texts } from '../../../texts/texts.ts'
 
 export type MotionOutcome = Readonly<{
   verdict: 'carried' | 'rejected' | 'accepted' | 'disposed'
-  /** What was put. `approval` is of minutes or a report, and `step` whatever resolves no words, such as an amendment. */
-  on: 'motion' | 'approval' | 'clause' | 'step'
+  /** What was put. `title` is a motion without words of its own, `approval` is of minutes or a report, and `step` whatever resolves no words, such as an amendment. */
+  on: 'motion' | 'title' | 'approval' | 'clause' | 'step'
   /** The chair's words for how it was disposed of. */
   how?: string | undefined
 }>
 
-const carriedAs = { motion: 'resolved', approval: 'approved', step: 'carried' } as const
+const carriedAs = { motion: 'resolved', title: 'adopted', approval: 'approved', step: 'carried' } as const
 
 export function outcomeWord({ verdict, on, how }: MotionOutcome, outcomes: Texts<typeof english>): string {
   if (verdict === 'disposed') return how ?? outcomes('disposed')

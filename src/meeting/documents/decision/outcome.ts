@@ -53,8 +53,10 @@ function putAs(vote: Vote, { facts }: DecisionWording): MotionOutcome['on'] {
     (text || poll.question) === itemAsPut(vote, item).title
   const approvesMinutes = Boolean(item?.approves) && !departures.includes('wordsUnknown')
   if (approvesReports || (isOnWhole && (isBareReport || approvesMinutes))) return 'approval'
-  if (vote.isWritten && editionOf(facts).resolvesWrittenQuestions) return 'motion'
-  return adoptedText(vote) !== '' || (purpose && purpose !== 'amendment') ? 'motion' : 'step'
+  if (adoptedText(vote) !== '') return 'motion'
+  const { resolvesWrittenQuestions, adoptsBareMotions } = editionOf(facts)
+  if (!(vote.isWritten && resolvesWrittenQuestions) && (!purpose || purpose === 'amendment')) return 'step'
+  return adoptsBareMotions ? 'title' : 'motion'
 }
 
 const carriedWord = (vote: Vote, wording: DecisionWording): string =>

@@ -20,17 +20,19 @@ import type { DecisionWording } from './texts.ts'
 const saidElsewhere = new Set<Reason['type']>(['needed', 'minimum', 'declared', 'declared.words'])
 
 function reasonRemarks(
-  { poll, passings, hasRunOff }: Vote,
+  { poll, passings, hasRunOff, isTieSettled }: Vote,
   { t, outcomes, reader }: DecisionWording,
 ): string[] {
   const { decision, answers } = poll
   if (!decision?.outcome) return []
-  return reasonsFor({ ...decision, answers, passings, hasRunOff }, decision.outcome).flatMap((reason) => {
-    if (saidElsewhere.has(reason.type)) return []
-    if (reader === 'public' && reason.type === 'tiebreak.entered') return []
-    if (reader === 'public' && reason.type === 'tiebreak') return outcomes('tiebreak', reason.values)
-    return reasonText(reason, reasonTexts(t.language))
-  })
+  return reasonsFor({ ...decision, answers, passings, hasRunOff, isTieSettled }, decision.outcome).flatMap(
+    (reason) => {
+      if (saidElsewhere.has(reason.type)) return []
+      if (reader === 'public' && reason.type === 'tiebreak.entered') return []
+      if (reader === 'public' && reason.type === 'tiebreak') return outcomes('tiebreak', reason.values)
+      return reasonText(reason, reasonTexts(t.language))
+    },
+  )
 }
 
 /** That a winner declined or is not eligible rests on an officer's word. */

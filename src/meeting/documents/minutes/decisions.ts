@@ -13,7 +13,7 @@ import { type Block, type Decision, lines } from './block.ts'
 import { verdictText } from './verdict.ts'
 import { byItem, itemAsPut, standing, subjectOf, type Vote } from './votes.ts'
 import { type MinutesTexts, reasonTexts } from './wording.ts'
-import { hasVoidTitle, headingsAbove } from './titles.ts'
+import { hasVoidTitle, headingsAbove, isOnAmended } from './titles.ts'
 
 export function decisions(facts: MinutesFacts, votes: readonly Vote[], t: MinutesTexts): Block[] {
   const rows = decisionRows(facts, votes, t).map((row) => ({ ...row, subject: row.name }))
@@ -169,7 +169,8 @@ function rowOf(facts: MinutesFacts, vote: Vote, votes: readonly Vote[], t: Minut
   const titleNow = vote.item?.title ?? ''
   // The title of a motion without a text may be a wording that these words have replaced.
   const isReworded =
-    poll.decision?.purpose === 'motion' && item?.kind === 'motion' && item.text === '' && !hasOwnWords
+    isOnAmended(facts, vote, votes) ||
+    (poll.decision?.purpose === 'motion' && item?.kind === 'motion' && item.text === '' && !hasOwnWords)
   const name = isNamed ? subject : t(isReworded ? 'reworded' : 'labelled', { label: titleNow, text: subject })
   const headings = item && poll.item !== null ? headingsAbove(facts, item, votes, vote) : []
   return [

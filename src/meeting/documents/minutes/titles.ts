@@ -1,12 +1,13 @@
 // The titles that may stand above a decision. A motion can fall after a decision under it, so this goes by the meeting's end.
 
+import { isShortFor } from '../../../edge/text/shortened.ts'
 import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import type { ItemOutcome } from '../../parts/agenda/data.ts'
 import { rivalsOf } from '../../parts/agenda/standing/relations.ts'
 import { replacesTitle } from '../../parts/agenda/standing/titles.ts'
 import { headingsOf, isTitledByWording, isTitleVoid, topicsOf } from '../../parts/agenda/standing/wording.ts'
-import { ancestorsOf } from '../../parts/agenda/tree.ts'
+import { amendedMotion, ancestorsOf } from '../../parts/agenda/tree.ts'
 import { itemAsPut, standing, subjectOf, type Vote } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
 
@@ -61,7 +62,28 @@ export function headingsAbove(
   return stored ?? (namesHeadings ? headingsOf(facts.items, item) : [])
 }
 
-/** A motion of one line that was carried in other words is headed by those, and quotes its title. */
+/** Whether a vote has put a motion after a carried amendment, which may have outdated its title. */
+export const isOnAmended = (
+  facts: MinutesFacts,
+  { item, isOnWhole }: Vote,
+  votes: readonly Vote[],
+): boolean =>
+  isOnWhole &&
+  editionOf(facts).headsAmendedByQuestion &&
+  standing(votes).some((one) => amendedMotion(one.item) === item?.id && one.poll.decision?.outcome?.carried)
+
+/** The question with which the chair has put an amended motion, unless it has that motion's title. */
+export function questionOnAmended(facts: MinutesFacts, item: MinutesItem, votes: readonly Vote[]): string {
+  const vote = standing(votes).findLast((one) => one.item === item && isOnAmended(facts, one, votes))
+  if (!vote) return ''
+  const asPut = itemAsPut(vote, item)
+  const question = subjectOf({ poll: vote.poll, item: asPut })
+  return question.toLowerCase().includes(asPut.title.toLowerCase()) || isShortFor(question, asPut.title)
+    ? ''
+    : question
+}
+
+/** A motion that was put or carried in other words is headed by those, and quotes its title. */
 export function decidedTitle(
   facts: MinutesFacts,
   item: MinutesItem,
@@ -70,6 +92,8 @@ export function decidedTitle(
 ): string {
   const { id, kind, title, text } = item
   const isRestated = facts.restated?.changes.some((one) => one.field === 'title' && one.id === id)
+  const question = questionOnAmended(facts, item, votes)
+  if (question !== '') return t('reworded', { label: title, text: question })
   if (kind !== 'motion' || text !== '' || isRestated || !editionOf(facts).followsWordings) return title
   const { verdict, words = '' } = withOutcome(item, votes).outcome ?? {}
   return verdict === 'carried' && replacesTitle(words, title)

@@ -29,6 +29,7 @@ export type Vote = Readonly<{
   repeatedIn: number | undefined
   /** Whether a run-off was held for all seats that it left empty, so that those are not told. */
   hasRunOff?: boolean
+  isTieSettled?: boolean
   /** Nobody is asked which majority an unopposed motion needs, so the minutes must not claim that it was the ordinary one. */
   wasMajorityMoot?: boolean
   /** Whether more have voted than attended at its start, as when phones wake. */
@@ -58,6 +59,17 @@ function isRunOffOf({ decision }: MinutesPoll, next: MinutesPoll | undefined): b
   return empty > 0 && (next?.decision?.election?.seats ?? 0) >= empty
 }
 
+const isVoid = ({ decision, annulled }: MinutesPoll): boolean => !decision?.outcome || annulled !== undefined
+
+/** The round of an election that follows this one, if it was held again after a void try. It then names only that try. */
+function roundAfterVoid(polls: readonly MinutesPoll[], poll: MinutesPoll): number | undefined {
+  function standingAfter({ id }: MinutesPoll): MinutesPoll | undefined {
+    const next = polls.findLast(({ decision }) => decision?.repeats === id)
+    return next && isVoid(next) ? standingAfter(next) : next
+  }
+  return poll.decision?.election && !isVoid(poll) ? standingAfter(poll)?.id : undefined
+}
+
 function wasMajorityMoot({ decision }: MinutesPoll, { rules }: MinutesFacts): boolean {
   if (decision?.isMajorityChosen !== false || decision.kind !== 'motion' || decision.bloc) return false
   const isUnopposed = decision.outcome?.carried === true && decision.outcome.no === 0
@@ -85,6 +97,7 @@ export function votesOf(facts: MinutesFacts): Vote[] {
     omitsReplacedWords,
     followsWordings,
     omitsVacancyBeforeRunOff,
+    omitsVacancyInTie,
     tellsThatTurnoutOmitsInvalid,
     datesAttendanceAtVote,
   } = editionOf(facts)
@@ -93,13 +106,17 @@ export function votesOf(facts: MinutesFacts): Vote[] {
     const { decision, item, standing } = poll
     const {
       items: decided = [],
-      replacedBy = -1,
+      replacedBy = (omitsVacancyInTie && roundAfterVoid(polls, poll)) || -1,
       replacedItems = [],
       whole,
       departures = [],
     } = standings.get(poll.id) ?? {}
     const censusBefore = census
     census = decision?.census ?? census
+    const hasRunOff = isRunOffOf(
+      poll,
+      polls.find(({ id }) => id === replacedBy),
+    )
     return {
       poll,
       number: decision ? `${decision.number}` : `${n + 1}${taken.has(n + 1) ? 'a' : ''}`,
@@ -114,12 +131,8 @@ export function votesOf(facts: MinutesFacts): Vote[] {
       censusBefore,
       repeats: numbers.get(decision?.repeats ?? -1),
       repeatedIn: replacedBy > poll.id ? numbers.get(replacedBy) : undefined,
-      hasRunOff:
-        omitsVacancyBeforeRunOff &&
-        isRunOffOf(
-          poll,
-          polls.find(({ id }) => id === replacedBy),
-        ),
+      hasRunOff: hasRunOff && omitsVacancyBeforeRunOff,
+      isTieSettled: hasRunOff && omitsVacancyInTie,
       wasMajorityMoot: wasMajorityMoot(poll, facts),
       hadLatecomers: datesAttendanceAtVote && hadLatecomers(poll),
       hasInvalidPapers: tellsThatTurnoutOmitsInvalid && Boolean(poll.hall?.invalid),

@@ -17,6 +17,7 @@ import { announcementMarks } from '../minutes/announced.ts'
 import { asides, type Block, cautions } from '../minutes/block.ts'
 import { groupsOf } from '../minutes/named-votes.ts'
 import { listedNominees } from '../minutes/nominees.ts'
+import { questionOnAmended } from '../minutes/titles.ts'
 import { answerText } from '../minutes/verdict.ts'
 import { itemAsPut, type Vote } from '../minutes/votes.ts'
 import { warningReader } from '../warnings/reader.ts'
@@ -161,6 +162,7 @@ export function voteBlocks(vote: Vote, wording: ShortWording, printing: VotePrin
   })
   const words = wordsOf(vote, result.words, wording)
   const question = questionOf({ ...vote, item: vote.item && itemAsPut(vote, vote.item) })
+  const isInHeading = vote.item && question === questionOnAmended(facts, vote.item, votes)
   const saidApart = [
     ...restated,
     ...nomineesAgain(vote, wording),
@@ -182,7 +184,7 @@ export function voteBlocks(vote: Vote, wording: ShortWording, printing: VotePrin
   const isAccepted = decision.outcome.declared?.result === 'accepted' && words === '' && details.length === 0
   return [
     ...asides(
-      question === '' || question === words
+      question === '' || question === words || isInHeading
         ? []
         : [t('labelled', { label: short('question'), text: question })],
     ),

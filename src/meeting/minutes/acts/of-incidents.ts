@@ -6,7 +6,7 @@ import type { MinutesFacts, MinutesPoll } from '../facts.ts'
 import { postalCountIn } from '../postal.ts'
 import type { Act, FoundAct, IncidentIds } from './data.ts'
 import type { ActKind } from './kinds.ts'
-import { hasSameOutcomeUnder } from './same-outcome.ts'
+import { endsAlikeUnder } from './same-outcome.ts'
 
 type Of<Type extends IncidentType> = Extract<Incident, { type: Type }>
 
@@ -129,7 +129,7 @@ const finders: { readonly [Type in IncidentType]?: Finder<Type> } = {
   itemChanged: ({ how }) => (how === 'added' ? [{ kind: 'added' }] : []),
   putDiffers: ({ what, ...change }, { polls }, { isOfFloor, isWorded, preparedMajority }) => {
     const poll = polls.find(({ decision }) => decision?.number === change.number)
-    if (preparedMajority && poll && hasSameOutcomeUnder(preparedMajority, poll)) return []
+    if (preparedMajority && poll && endsAlikeUnder(preparedMajority, poll)) return []
     if (isOfFloor || (what === 'words' && isSlip(change))) return []
     return isWorded ? [{ kind: 'worded' }] : [{ kind: what === 'majority' ? 'terms' : what }]
   },

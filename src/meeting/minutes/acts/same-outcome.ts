@@ -5,13 +5,13 @@ import { decisionOn } from '../../voting/outcome.ts'
 import { totalsOf } from '../../voting/totals-of-outcome.ts'
 import type { MinutesPoll } from '../facts.ts'
 
-/** Whether a vote's totals prove that it would have ended the same under another majority. */
-export function hasSameOutcomeUnder(majority: Majority, { decision, answers }: MinutesPoll): boolean {
+/** Whether a vote would have ended the same under another majority; null if its totals cannot tell. */
+export function endsAlikeUnder(majority: Majority, { decision, answers }: MinutesPoll): boolean | null {
   const outcome = decision?.outcome
-  if (!decision || !outcome || outcome.declared || outcome.assent || outcome.tied) return false
+  if (!decision || !outcome || outcome.declared || outcome.assent || outcome.tied) return null
   const { census } = decision
   const lacksShares = (countsShares(majority) || hasSharesQuorum(majority)) && !outcome.shares
-  if (lacksShares || census.shares?.perPaper || outcome.tally.includes(null)) return false
+  if (lacksShares || census.shares?.perPaper || outcome.tally.includes(null)) return null
   if (!quorumFor(majority, census, countedIn(census)).quorate) return false
   const { terms, counts, electorate } = totalsOf({ ...decision, answers, majority }, outcome)
   const { carried, winner } = decisionOn(terms, counts, electorate, 'deciding')

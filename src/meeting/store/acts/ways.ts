@@ -19,6 +19,10 @@ export async function readMovedVotes(
   const wasSwitched = sql`exists (
     select from plenum.poll q where q.meeting_id = ${id} and c.came between q.opened_at and q.ended_at
       and (q.hall -> 'switched' ? c.member_id::text or ${wasConnectedSince(sql`${opened}::text::timestamptz`)}))`
+  const wasUsedByHolder = sql`exists (
+    select from plenum.vote where poll_id = p.id and member_id = c.member_id and by_id <> member_id
+    union all select from plenum.paper where poll_id = p.id and member_id = c.member_id and drawn_by <> member_id
+    union all select where p.voters ->> c.member_id::text <> c.member_id::text)`
   const rows = await sql<{ act: Act }[]>`
     with c as (select * from plenum.check_in where meeting_id = ${id} and checked_by <> member_id),
       p as (select id, opened_at, ended_at, hall -> 'voters' voters from plenum.poll where meeting_id = ${id} and outcome is not null),
@@ -35,7 +39,7 @@ export async function readMovedVotes(
           order by id desc limit 1) d
         where c.member_id in (select principal_id from plenum.mandate where meeting_id = ${id})
           and (d.ended_at = came or (undone_by is null and least(d.ended_at, went, 'infinity') > opened_at and coalesce(d.ended_at > came, true)))
-          and not ${wasConnectedSince(sql`p.opened_at`)})
+          and not ${wasConnectedSince(sql`p.opened_at`)} and not ${wasUsedByHolder})
     select json_strip_nulls(json_build_object('kind', kind, 'member', member, 'byId', officer, 'at', ${moment(sql, 'came')},
       'by', coalesce((select name from plenum.roll where meeting_id = ${id} and member_id = officer),
         (select name from plenum.guest where meeting_id = ${id} and member_id = officer)),

@@ -39,6 +39,24 @@ test("so is any change of an item, but not a member's motion or an item that was
   assert.deepEqual(found({ items: [item, { ...item, id: 2, title: 'Car?', isMoved: true }] }), [])
 })
 
+test('a draft with only a majority is compared with its defaults filled in', () => {
+  const pasted = { question: '', majority: 'statutes', inherits: true }
+  const saved = {
+    ...pasted,
+    ...{ kind: 'motion', answers: ['Ja', 'Nein', 'Enthaltung'], minutes: 120, roles: null, repeats: null },
+  }
+  const plan = (draft) => ({ ...sent, items: [{ ...item, kind: 'motion', draft }] })
+  const changed = (was, is) =>
+    planDifferences(plan(was), plan(is), 'invitation', activityTextsIn('en')).map(({ what }) => what)
+  assert.deepEqual(changed(pasted, saved), [])
+  assert.deepEqual(changed(pasted, { ...saved, mode: 'hidden' }), [])
+  assert.deepEqual(changed(saved, pasted), [])
+  assert.deepEqual(changed(pasted, { ...saved, answers: ['Nein', 'Ja', 'Enthaltung'] }), ['answers'])
+  assert.deepEqual(changed(pasted, { ...saved, majority: 'ordinary' }), ['counting'])
+  assert.deepEqual(changed(saved, null), ['counting'])
+  assert.deepEqual(changed({ ...pasted, mode: 'secret' }, { ...saved, mode: 'hidden' }), ['counting'])
+})
+
 test('each way to gain, lose or reweigh a vote names its member', () => {
   const items = [{ ...item, draft: { barred: [3], class: { members: [2, 3, 5] } } }]
   const changes = voterDifferences(

@@ -8,11 +8,14 @@ import { type ActivityTexts, fieldName, fieldValue } from '../../../secretariat/
 import type { Relation } from '../../parts/agenda/standing/data.ts'
 import { headingsOf, withHeadings } from '../../parts/agenda/standing/wording.ts'
 import { ancestorsOf, type TreeItem } from '../../parts/agenda/tree.ts'
+import { meaningOf } from '../../voting/answer-roles.ts'
+import { maxMinutes } from '../../voting/poll-fields.ts'
 import { draftFor, handedDown, secrecyFields } from '../../voting/item-terms.ts'
 import { counterpartsOf } from './counterparts.ts'
 import { type Aspect, itemDifferences, type Offer } from './item-differences.ts'
 
 type WholeDraft = Readonly<{
+  question?: string
   inherits?: boolean
   mode?: string
   manner?: string
@@ -118,6 +121,31 @@ const about = ({ items }: WholePlan, item: WholeItem): { item: number; question:
 /** An item that was sent and is still there. `drafts` are what it was and is prepared with, as far as that is compared. */
 type Pair = Readonly<{ was: WholeItem; is: WholeItem; drafts: [WholeDraft, WholeDraft] }>
 
+const usualTerms = {
+  kind: 'motion',
+  roles: null,
+  majority: null,
+  repeats: null,
+  hallTotals: true,
+  minutes: maxMinutes,
+}
+
+/**
+ * A meeting's item may be stored with its majority alone, or with every default. `other` is the draft to compare it with.
+ * An open vote is the same to its voters whether it is shown live or afterwards.
+ */
+function withDefaults(draft: WholeDraft, other: WholeDraft): WholeDraft {
+  const hasUsualAnswers = other.answers?.map(meaningOf).join() === 'yes,no,abstain'
+  const { question, ...terms } = draft
+  return {
+    ...usualTerms,
+    ...(hasUsualAnswers && { answers: other.answers }),
+    ...terms,
+    ...(question && { question }),
+    mode: draft.mode === 'secret' ? draft.mode : 'named',
+  }
+}
+
 /** A chair is meant to word a meeting's questions after the invitation. The terms that an item inherited hold all the same. */
 function pairsOf(sent: WholePlan, now: WholePlan): Pair[] {
   const termsOf = ({ items, rules }: WholePlan, item: WholeItem): [string, unknown][] =>
@@ -130,16 +158,10 @@ function pairsOf(sent: WholePlan, now: WholePlan): Pair[] {
     if (!is) return []
     const announced = Object.fromEntries(termsOf(sent, was))
     const present = Object.fromEntries(termsOf(now, is).filter(([field]) => field in announced))
-    return [
-      {
-        was,
-        is,
-        drafts: [
-          { ...was.draft, ...announced },
-          { ...(was.draft && is.draft), ...present },
-        ],
-      },
-    ]
+    const before = { ...was.draft, ...announced }
+    const after = { ...(was.draft && is.draft), ...present }
+    if (now.until !== null) return [{ was, is, drafts: [before, after] }]
+    return [{ was, is, drafts: [withDefaults(before, after), withDefaults(after, before)] }]
   })
 }
 

@@ -42,5 +42,6 @@ export function decidedWords(result: Result, agenda: readonly Item[]): string {
 export function putAs({ kind, title, approves, outcome }: Item, words: string): MotionOutcome['on'] {
   if (outcome?.whole) return 'clause'
   if (kind === 'amendment') return 'step'
-  return approves !== undefined || (kind === 'report' && words === title) ? 'approval' : 'motion'
+  if (approves !== undefined || (kind === 'report' && words === title)) return 'approval'
+  return words === title ? 'title' : 'motion'
 }

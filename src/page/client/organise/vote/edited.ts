@@ -22,6 +22,7 @@ import { blankTerms, rolesOf, withKind, withMethod } from '../../forms/terms/ter
 import { t as deskText } from '../../forms/terms/texts.ts'
 import { tidy } from '../../live/prepared.ts'
 import type { Draft } from '../../live/protocol.ts'
+import { t } from './texts.ts'
 import { eveningAfter, instantOf, wallNow, wallTimeOf } from './times.ts'
 import type { Group } from '../../../../secretariat/group-data.ts'
 import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
@@ -103,15 +104,23 @@ function questionOf({ item, text, draft, nominees }: PlannedQuestion): EditedQue
 
 export const maxTitle = 100
 
-export function titleFrom(questions: readonly EditedQuestion[]): string {
-  const named = questions.every(({ terms }) => terms.election) ? questions : questions.slice(0, 1)
-  return shortened(named.flatMap(({ terms }) => terms.question.trim() || []).join(', '), maxTitle)
+/** A title heads every decision of its vote, so one of several motions must not give it: that motion may be rejected. */
+export function titleFrom({ questions, until }: Pick<Edited, 'questions' | 'until'>): string {
+  const asked = questions.flatMap(({ terms }) => terms.question.trim() || [])
+  if (questions.length === 1 || questions.every(({ terms }) => terms.election))
+    return shortened(asked.join(', '), maxTitle)
+  const day = Date.parse(until.slice(0, 10))
+  const month = new Intl.DateTimeFormat(t.language, { month: 'long', year: 'numeric', timeZone: 'UTC' })
+  return asked.length > 0 && day ? t('title.dated', { month: month.format(day) }) : ''
 }
 
 export function editedOf(meeting: MeetingData, { plan, rules, opens, until, now, phase }: DeskData): Edited {
   const { id, title, zone, when, chairs, members, group } = meeting
   return {
-    title: title === titleFrom(plan.questions.map(questionOf)) ? '' : title,
+    title:
+      title === titleFrom({ questions: plan.questions.map(questionOf), until: wallTimeOf(until, zone) })
+        ? ''
+        : title,
     ...{ id, zone, members, group, rules, rulesOf: null, chairs: chairs.map((one) => one.id) },
     ...{ text: plan.text, terms: plan.terms, keys: plan.keys ?? usualKeys },
     formerTellers: plan.keys?.holders === 'tellers' ? plan.keys.tellers : [],
@@ -259,7 +268,7 @@ export const noticeOf = ({
   group,
   questions,
 }: Edited): Notice => ({
-  title: title.trim() || titleFrom(questions),
+  title: title.trim() || titleFrom({ questions, until }),
   ...{ until, zone, chairs, members, group, place: '', call: '' },
   when: when ?? wallNow(zone),
 })

@@ -139,12 +139,7 @@ export function VoteForm({
   })
   const title = (
     <Field label={common('meeting.title')}>
-      <LimitedInput
-        limit={maxTitle}
-        dir="auto"
-        placeholder={titleFrom(edited.questions)}
-        {...typed('title')}
-      />
+      <LimitedInput limit={maxTitle} dir="auto" placeholder={titleFrom(edited)} {...typed('title')} />
     </Field>
   )
   const text = (

@@ -8,7 +8,7 @@ import { isChair, type State } from '../../live/state.ts'
 import { Gauge, hasEarlierQuorum, sharesHere } from '../question/index.ts'
 import { Heading, Warning } from './heading.tsx'
 import { onlyPrepares } from '../../forms/prepare/who.ts'
-import { hasCall } from './shared-screen.tsx'
+import { hasCall } from './call.ts'
 import { t } from '../../forms/terms/texts.ts'
 
 /** This delay avoids one request a person when a hundred come at once. */

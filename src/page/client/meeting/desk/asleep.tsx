@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { useTools } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
+import { hasCall } from './call.ts'
 import type { Phase } from './phase.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { fewNamesOf } from './missing.ts'
@@ -17,7 +18,8 @@ export const isCalling = (phase: Phase): boolean =>
 type Props = { state: State; phase: Phase; onRoomList: () => void }
 
 /** Names those who would not notice a vote, or not count as present, so that the chair can call them. */
-export function Asleep({ state: { asleep, details }, phase, onRoomList }: Props): JSX.Element | null {
+export function Asleep({ state, phase, onRoomList }: Props): JSX.Element | null {
+  const { asleep } = state
   const { client } = useTools()
   useEffect(() => {
     client.askAsleep()
@@ -43,7 +45,7 @@ export function Asleep({ state: { asleep, details }, phase, onRoomList }: Props)
     <div class="desk-warning" dir="auto">
       <p>
         {who} {t('asleep.call')}{' '}
-        {lost && details.call === '' && (
+        {lost && !hasCall(state) && (
           <button type="button" class="link" onClick={onRoomList}>
             {t('more.roomList')}
           </button>

@@ -6,6 +6,7 @@ import type { MissingPerson } from '../../live/assembly/protocol.ts'
 import type { Poll } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { countIn } from '../hall/duties.ts'
+import { hasCall } from './call.ts'
 import { GiveButton } from './buttons.tsx'
 import { useIsJustShown } from './just-shown.ts'
 
@@ -20,7 +21,7 @@ type PersonProps = VoteProps & { person: MissingPerson }
 export const maySwitch = ({ state, poll, person }: PersonProps): boolean =>
   takesHands({ state, poll }) &&
   person.id !== state.you?.id &&
-  (state.details.call === '' || person.isCheckedIn === true)
+  (!hasCall(state) || person.isCheckedIn === true)
 
 /** Switches whoever casts a missing vote, its member or their proxy, to a hand. */
 export function SwitchToHand({ row, ...props }: PersonProps & { row: number }): JSX.Element | null {

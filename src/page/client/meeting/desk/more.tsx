@@ -4,6 +4,7 @@ import { Form } from '../member/forms.tsx'
 import { canGiveProxy, Proxies } from '../member/proxies.tsx'
 import { GuideLinks, ItemForm, morePanels, SubItemForm } from '../prepare/index.ts'
 import { isChair, type State } from '../../live/state.ts'
+import { hasCall } from './call.ts'
 import { undoOpening } from './actions.ts'
 import { ActionButton } from './buttons.tsx'
 import { Door } from './head.tsx'
@@ -86,7 +87,7 @@ export function More({ state, panel, settings, onOpen, onFinish, onTable }: More
       <h2 class="step-title">{t('more')}</h2>
       <div class="desk-menu">
         {mayCheckIn(state) && opener('checkIn', t('more.checkIn'))}
-        {mayCheckIn(state) && state.details.call === '' && opener('roomList', t('more.roomList'))}
+        {mayCheckIn(state) && !hasCall(state) && opener('roomList', t('more.roomList'))}
         {panels.flatMap(({ id, title }) => (usualPanels.includes(id) ? opener(id, title()) : []))}
         {isOpen && opener('followUps', t('follow.title'))}
         {onTable && (

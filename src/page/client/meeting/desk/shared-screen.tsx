@@ -8,8 +8,7 @@ import { isKeyHidden } from '../../live/addresses.ts'
 import type { State } from '../../live/state.ts'
 import { hideKey } from './hidden-key.ts'
 import { isAtDesk } from './who.ts'
-
-export const hasCall = ({ details }: State): boolean => details.call !== ''
+import { hasCall } from './call.ts'
 
 const askToStopSharing = (about: 'key' | 'ballot'): Promise<boolean> =>
   askInDialog({

@@ -5,6 +5,7 @@ import { t } from '../../forms/terms/texts.ts'
 import { nameIn } from '../../live/assembly/names.ts'
 import type { Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
+import { hasCall } from './call.ts'
 import { fewNamesOf } from './missing.ts'
 
 /** How those without a phone vote beside the others. */
@@ -14,8 +15,7 @@ function wayInHall({ hall }: State, { mode, hallTotals }: Draft): string {
   return hallTotals === false ? 'names' : 'hands'
 }
 
-export const shutsOutCall = ({ details }: State, { manner }: Draft): boolean =>
-  manner === 'paper' && details.call !== ''
+export const shutsOutCall = (state: State, { manner }: Draft): boolean => manner === 'paper' && hasCall(state)
 
 /** How a motion is voted on, for how long, and by whom. */
 export function termsSentence(state: State, terms: Draft): string {

@@ -454,7 +454,7 @@ test('names keep the order of their nomination unless they stand on a ballot', (
     [pollIn(desk(state).apart.give), pollIn(review.apart.give), declaring.declares].map(
       ({ answers }) => answers,
     ),
-    Array(3).fill(['Ada Young', 'Cy Ash']),
+    Array.from({ length: 3 }, () => ['Ada Young', 'Cy Ash']),
   )
   assert.deepEqual(reviewed(state, { ...review.phase.review, together: 'bloc' }).terms.bloc, [
     'Ada Young',

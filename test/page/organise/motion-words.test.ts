@@ -32,6 +32,7 @@ test('a motion’s words, from the pasted line to the first page', { skip: noChr
     const agenda =
       '1. Subscriptions go up next year\nThe hall costs more.\nProposed: Ada Seconded: Bo\n2. Election of the chair: Bo\n3. AOB'
     await write(page.getByLabel('Agenda, one item'), agenda)
+    await scrollAndPress(page.getByRole('checkbox', { name: 'Bo is the candidate', checked: false }))
     await chooseRow(page, 'Subscriptions')
     await chooseIn(page, /Subscriptions/, 'Motion')
     await lookAt(page, 'pasted-motion')

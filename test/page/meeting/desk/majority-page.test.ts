@@ -94,7 +94,7 @@ suite('the question on the majority', { skip: noChromium }, async () => {
     ]
     await page.getByLabel(/^One item per line/).fill(agenda.join('\n'))
     await goOn(page, 'Add 4 items')
-    await tickWords(page)
+    await tickWords(page, 'That the quorum')
     await page.getByRole('table', { name: 'Agenda' }).waitFor()
     await begin()
     for (const next of [/^Next: 2/, /^Next: 3/]) {

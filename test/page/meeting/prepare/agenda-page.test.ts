@@ -59,6 +59,8 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     assert.equal(await chair.locator('.agenda-preview select').count(), 0)
     await lookAt(chair, 'agenda-paste-check')
     await chooseRow(chair, 'Subscriptions')
+    await scrollAndPress(chair.getByRole('checkbox', { name: 'raised to £70', checked: false }))
+    await chair.getByLabel('To be resolved').scrollIntoViewIfNeeded()
     await typeIn(chair.getByLabel('To be resolved'), 'That the subscription be £75.')
     await lookAt(chair, 'agenda-paste-wording')
     // The button leads to each question that has no answer yet.
@@ -110,10 +112,12 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     }
     const preview = chair.getByRole('list', { name: '4 items were found.' })
     await preview.getByText('b. Auditors').waitFor()
-    assert.deepEqual(
-      await chair.getByRole('group', { name: 'Left out' }).getByRole('button').allTextContents(),
-      ['“Dear all,”', '“Agenda”', '“Yours, Ann”'],
-    )
+    const linesIn = (name: string) => chair.getByRole('group', { name }).getByRole('button').allTextContents()
+    assert.deepEqual(await linesIn('Left out'), ['“Agenda”'])
+    assert.deepEqual(await linesIn('In the invitation'), ['“Dear all,”', '“Yours, Ann”'])
+    await scrollAndPress(chair.getByLabel('Keep the letter’s text'))
+    assert.deepEqual(await linesIn('Left out'), ['“Dear all,”', '“Agenda”', '“Yours, Ann”'])
+    await scrollAndPress(chair.getByLabel('Keep the letter’s text'))
     await chooseRow(chair, 'Fees')
     await preview.getByLabel('Kind of “Fees”').selectOption('Motion')
     await lookAt(chair, 'agenda-paste')

@@ -37,7 +37,7 @@ suite('what a pasted agenda puts to the vote', { skip: noChromium }, async () =>
       [
         '1. Apologies\n2. Dogs\nMotion: That dogs be allowed.\nThe committee is against.\nProposed: Zoe Nye Seconded: Zed Lund',
         '3. Motion on fees\nBackground: The hall costs more.\nThe fee is raised to £45.',
-        '4. Elections\na) Treasurer: Zed Lund, Zoe Nye\nb) Chair: Zed Lund, Al Stranger\n5. Any other business',
+        '4. Elections\na) Treasurer (candidates: Zed Lund, Zoe Nye)\nb) Chair: Zed Lund, Al Stranger\n5. Any other business',
       ].join('\n'),
     )
     for (const key of ['a', 'x', 'v']) await chair.keyboard.press(`Control+${key}`)
@@ -53,7 +53,7 @@ suite('what a pasted agenda puts to the vote', { skip: noChromium }, async () =>
     // A motion without a tick keeps the question open.
     await tickWords(chair)
     await lookAt(chair, 'paste-question')
-    await tickWords(chair, '£45')
+    await tickWords(chair, 'That dogs', '£45')
     await chair.getByRole('table', { name: 'Agenda' }).waitFor()
     const stored = () =>
       sql`
@@ -110,6 +110,11 @@ suite('what a pasted agenda puts to the vote', { skip: noChromium }, async () =>
       <li><p>Pond</p><p>It <b>leaks</b>.</p></li></ol>`
     assert.equal(await pasteFrom(chair, fromEditor), '3. Roof\n    a) Tiles\n4. Pond\n    It leaks.')
     await chair.getByText('struck out').waitFor({ state: 'detached' })
+
+    const fromWord = `<p>1. Fee of £45<sup>1</sup> for 40 m<span style="vertical-align:super">2</span><span class=MsoCommentReference>[EL1]</span></p>
+      <div style="mso-element:comment-list"><p class=MsoCommentText>Do not tell Bo.</p></div>`
+    assert.equal(await pasteFrom(chair, fromWord), '1. Fee of £45¹ for 40 m²')
+    assert.equal(await pasteFrom(chair, '<ol type=A><li>Roof<li>Pond</ol>'), 'A) Roof\nB) Pond')
 
     await chair.getByLabel('One item per line').fill(file('annex.txt'))
     await chair.locator('.doubt.open strong', { hasText: 'Motion 1: That the subscription' }).waitFor()

@@ -7,7 +7,7 @@ import { keptItems } from '../../../../meeting/parts/agenda/invitation/replace.t
 import { AskDialog } from '../../kit/dialog.tsx'
 import { Tick } from '../choice-fields.tsx'
 import { TextField } from '../rules/fields.tsx'
-import { AgendaPreview } from './agenda-preview.tsx'
+import { AgendaPreview, OtherLines } from './agenda-preview.tsx'
 import { bytesOf, maxCommandBytes, type PastedAgenda, usePastedAgenda } from './pasted-agenda.ts'
 import { type Corrections, sentFields } from './pasted-items.ts'
 import { Panel, type PanelProps } from './panel.tsx'
@@ -88,6 +88,8 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
   const isSearching = useNameSearch(pasted, state.members.isPart)
   const offered = isPending ? wordingOf(text, pasted) : null
   const wording = keepsWording ? offered : null
+  const letter = new Set(Object.values(wording ?? {}).flatMap((part) => part.split('\n')))
+  const inLetter = pasted.lines.filter(({ place, written }) => place === 'out' && letter.has(written))
   const kept = replace ? keptItems(agenda, items) : agenda
   const gone = agenda.filter((item) => !kept.includes(item))
   const first = replace ? 1 : Math.max(0, ...agenda.map(({ label }) => Number(label.split('.')[0]))) + 1
@@ -149,11 +151,17 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
       <AgendaPreview
         agenda={pasted}
         first={first}
+        inLetter={inLetter}
         struck={draft.values.struck}
         majorities={majorities}
         fixedKindOf={({ twin }) => twin && t('paste.stays')}
       />
       {offered && <Tick label={t('paste.wording')} value={keepsWording} onChange={setKeepsWording} />}
+      {inLetter.length > 0 && (
+        <div class="agenda-preview">
+          <OtherLines agenda={pasted} lines={inLetter} label={t('paste.inLetter')} />
+        </div>
+      )}
       {asksWords && <WordsQuestion agenda={pasted} onYes={storeOrAsk} onClose={() => setAsksWords(false)} />}
       {isAsking && (
         <AskDialog

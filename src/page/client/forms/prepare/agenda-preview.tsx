@@ -28,6 +28,8 @@ type PreviewProps = Readonly<{
   /** The words that were struck out in what was pasted. */
   struck: readonly string[]
   additions?: readonly Addition[]
+  /** The lines that the invitation will have, which are not left out. */
+  inLetter?: readonly PastedLine[]
   /** The words that stand in place of an item's kind, if that cannot be chosen. */
   fixedKindOf: (item: PastedItem) => string | undefined
 }>
@@ -37,16 +39,23 @@ const quoted = (text: string): string => t('quoted', { text })
 const namesMotion = (written: string): boolean => hasLabel(written, 'motion') || isNumberedMotion(written)
 
 /** A line with a number, a bullet or a motion's label may well be an item, and one below a last motion its wording. So they stand out. */
-function LeftOut({ agenda }: Pick<PreviewProps, 'agenda'>): JSX.Element | null {
-  const lines = agenda.lines.filter(({ place }) => place === 'out')
+export function OtherLines({
+  agenda,
+  lines,
+  label,
+}: {
+  agenda: PastedAgenda
+  lines: readonly PastedLine[]
+  label: string
+}): JSX.Element | null {
   if (lines.length === 0) return null
   const last = agenda.items.at(-1)
   const isMissed = ({ key, line, hasMarker, written }: PastedLine): boolean =>
     (hasMarker || namesMotion(written) || (last?.kind === 'motion' && line > last.line)) &&
     !agenda.corrections[key]
   return (
-    <div class={lines.some(isMissed) ? 'doubt open' : 'row'} role="group" aria-label={t('paste.leftOut')}>
-      <span class="hint">{t('paste.leftOut')}</span>
+    <div class={lines.some(isMissed) ? 'doubt open' : 'row'} role="group" aria-label={label}>
+      <span class="hint">{label}</span>
       {lines.map(({ key, written }) => (
         <button
           key={key}
@@ -66,6 +75,7 @@ export function AgendaPreview({
   agenda,
   first = 1,
   additions = [],
+  inLetter = [],
   majorities,
   struck,
   fixedKindOf,
@@ -76,6 +86,7 @@ export function AgendaPreview({
   const rows = [...additions, ...items].sort((one, other) => positionOf(one) - positionOf(other))
   const numbered = rows.flatMap(({ key, level }) => (level === null ? [] : { key, level }))
   const labels = new Map(labelsOf(numbered, first).map((label, at) => [numbered[at]?.key, label]))
+  const leftOut = agenda.lines.filter((line) => line.place === 'out' && !inLetter.includes(line))
   const found = invitation ? t('paste.found', { n: items.length }) : t('paste.more')
   return (
     <div class="agenda-preview">
@@ -112,7 +123,7 @@ export function AgendaPreview({
           })}
         </ol>
       )}
-      <LeftOut agenda={agenda} />
+      <OtherLines agenda={agenda} lines={leftOut} label={t('paste.leftOut')} />
     </div>
   )
 }

@@ -23,6 +23,15 @@ const styleOf = (element: Element | null): string => element?.getAttribute('data
 const isStruck = (element: Element): boolean =>
   element.matches('s, del, strike') || styleOf(element).includes('line-through')
 
+const isRaised = (element: Element): boolean =>
+  (element.matches('sup') || /vertical-align: ?super/.test(styleOf(element))) &&
+  /^\P{L}*\d\P{L}*$/u.test(element.textContent)
+
+const raised = (text: string): string => text.replace(/\d/g, (digit) => '⁰¹²³⁴⁵⁶⁷⁸⁹'.charAt(Number(digit)))
+
+/** Word's comments, and their marks in the text. */
+const comments = '.MsoCommentReference, .MsoCommentText, .msocomanchor, [data-style*="mso-element:comment"]'
+
 const romanDigits = ['', 'i', 'ii', 'iii', 'iv', 'v', 'vi', 'vii', 'viii', 'ix']
 
 function markerOf(entry: HTMLLIElement, number: number): string {
@@ -33,8 +42,9 @@ function markerOf(entry: HTMLLIElement, number: number): string {
   if (/^\s*\d\d?[.)]\s/.test(entry.textContent) && !list?.matches('ol')) return ''
   if (!list?.matches('ol')) return '• '
   if (number < 1 || number > 26) return `${number}. `
-  if (/^a$|alpha|latin/i.test(type)) return `${(number + 9).toString(36)}) `
-  if (/^i$|roman/i.test(type)) return `${'x'.repeat(number / 10)}${romanDigits[number % 10]}) `
+  const cased = (letters: string): string => (/^[AI]$|upper/.test(type) ? letters.toUpperCase() : letters)
+  if (/^a$|alpha|latin/i.test(type)) return cased(`${(number + 9).toString(36)}) `)
+  if (/^i$|roman/i.test(type)) return cased(`${'x'.repeat(number / 10)}${romanDigits[number % 10]}) `)
   return `${number}. `
 }
 
@@ -70,6 +80,7 @@ function textOf(node: Node): string {
   if (!(node instanceof Element)) return ''
   if (node.matches('br')) return '\n'
   const text = contentOf(node)
+  if (isRaised(node)) return raised(text)
   if (node.matches('tr') && node.children.length > 1 && !node.querySelector('li'))
     return edge + text.replace(/[ \f]*\t[ \f]*/g, '\t').trim() + edge
   if (node.matches('td, th')) return `${text}\t`
@@ -88,14 +99,19 @@ function readHtml(html: string): { text: string; struck: string[] } | null {
   if (html === '' || html.length > 10 * maxInvitationBytes) return null
   const body = parse(html)
   const struck: string[] = []
-  for (const element of body.querySelectorAll('*')) {
-    if (element.matches('script, style, title, [hidden]') || /display: ?none/.test(styleOf(element)))
+  const elements = [...body.querySelectorAll('*')]
+  const hasMarks = elements.some((element) => element.matches(comments) || isRaised(element))
+  for (const element of elements) {
+    if (
+      element.matches(`script, style, title, [hidden], ${comments}`) ||
+      /display: ?none/.test(styleOf(element))
+    )
       element.remove()
     if (!body.contains(element) || !isStruck(element) || element.textContent.trim() === '') continue
     struck.push(element.textContent.trim())
     element.replaceChildren()
   }
-  if (struck.length === 0 && body.querySelectorAll('li').length < 2) return null
+  if (!hasMarks && struck.length === 0 && body.querySelectorAll('li').length < 2) return null
   const lines = linesIn(contentOf(body)).map((line) =>
     line
       .replace(/^(\v*) /, '$1')

@@ -34,19 +34,19 @@ function ticked(text: string, ticks: string) {
   })
 }
 
-test('only a labelled wording’s own line and its list are ticked, and any other line is asked about', () => {
+test('a labelled wording’s own line and its list are ticked, and nothing beside an unlabelled line', () => {
   const expected = {
     'short-title': '--?',
     entlastung: '--?',
     that: '--?',
     amounts: '---?',
     conditions: 'xxx',
-    advice: '-x-?',
+    advice: '---?',
     bakgrund: '----?',
-    'end-of-letter': '-x--?',
+    'end-of-letter': '----?',
     'proposal-last': '---?',
     'two-reasons': '-----?',
-    yttrande: '-x-?',
+    yttrande: '---?',
     'inner-numbers': 'xxx',
   }
   for (const [name, ticks] of Object.entries(expected))
@@ -54,11 +54,13 @@ test('only a labelled wording’s own line and its list are ticked, and any othe
   assert.equal(ticksOf(read(file('caption')).items[1]), '--?')
   for (const [lines, ticks] of [
     ['Motion: That we mow.\nReason: Moss.', '-x-'],
-    ['Motion: That we mow.\n- The board is against', '-x-?'],
+    ['Motion: That we mow.\n- The board is against', '---?'],
     ['Antrag:\na) Wir mähen.\nb) Wir säen.\nBegründung:\nMoos.', '-xx-'],
-    ['Yrkande\natt vi klipper.\natt vi sår.\nStyrelsen avstyrker.', '-xx-?'],
-    ['Résolution : L’assemblée décide :\n- de tondre\n- de semer\nLe bureau est contre.', '-xxx-?'],
-    ['Propuesta: Que se corte el césped.\nMotivos: El musgo.\nQue se siembre.', '-x--?'],
+    ['Yrkande\natt vi klipper.\natt vi sår.\nStyrelsen avstyrker.', '----?'],
+    ['Résolution : L’assemblée décide :\n- de tondre\n- de semer\nLe bureau est contre.', '-----?'],
+    ['Propuesta: Que se corte el césped.\nMotivos: El musgo.\nQue se siembre.', '----?'],
+    ['Motion: That the fees be:\nAdults £40\nJuniors £10', '----?'],
+    ['Motion: That rule 3 read:\na) juniors vote\ni) from 14\nb) guests do not', '-----?'],
   ])
     assert.equal(ticksOf(firstMotion(around(`Green\n${lines}`))), ticks, lines)
 })
@@ -70,7 +72,7 @@ test('wrapped lines count as one, and a doubtful wrap is asked about', () => {
     ['Antrag: Der Beitrag steigt vom kommenden Jahr an für alle erwachsenen\nMitglieder.', '-x?'],
     [
       'Motion: That the annual subscription be raised from £60 to £70 in April\nThe board is against.',
-      '-x-?',
+      '---?',
     ],
   ])
     assert.equal(ticksOf(firstMotion(around(`Fees\n${lines}`))), ticks, lines)
@@ -78,7 +80,7 @@ test('wrapped lines count as one, and a doubtful wrap is asked about', () => {
 
 test('neither movers nor a remark run on in a motion’s own line', () => {
   const wording = 'That the annual subscription be raised from £60 to £70 in April'
-  assert.equal(ticksOf(firstMotion(around(`Motion: ${wording}\nThe board is against.`))), 'x-?')
+  assert.equal(ticksOf(firstMotion(around(`Motion: ${wording}\nThe board is against.`))), '--?')
   for (const movers of [
     '. Proposed by Ada Berg, seconded by Bo Lind.',
     '. (Moved: Ada Berg, Seconded: Bo Lind)',
@@ -146,10 +148,14 @@ test('members’ names at an election become its candidates, and leave its words
     ['Val av kassör', '\n- Ada Berg\n- Jürgen von Roth'],
     ['Elección del tesorero', '\na) Ada Berg\nb) Jürgen von Roth'],
     ['Treasurer', '\nCandidates:\nAda Berg\nJürgen von Roth'],
-  ])
-    assert.deepEqual(between(around(title + listed)).map(sentFields), [
+  ]) {
+    const text = around(title + listed)
+    const [{ key, takesNames }] = between(text)
+    assert.equal(takesNames, /[CK]andidat/.test(listed), listed)
+    assert.deepEqual(between(text, { [key]: { takesNames: true } }).map(sentFields), [
       { title, text: '', kind: 'election', level: 1, people: { candidates: [1, 3] } },
     ])
+  }
 })
 
 test('names stay whole if one fits nobody or two, and wait for a tick if they need not be candidates', () => {
@@ -158,11 +164,22 @@ test('names stay whole if one fits nobody or two, and wait for a tick if they ne
     const { title, text: below, people } = sentFields(between(text, { [between(text)[0].key]: choice })[0])
     return people?.candidates ?? `${title}\n${below}`.trim().replace('Election of the chair', '')
   }
-  for (const listed of [': Ada Berg, Zoe Nye', ': Ada Berg, Cy Dahl', ': Ada Berg (stands down)'])
+  for (const listed of [': Ada Berg, Zoe Nye', ': Ada Berg, Cy Dahl'])
     assert.equal(sent(listed, { takesNames: true }), listed)
   for (const listed of [' (Ada Berg)', ': A. Berg', ', retiring: Ada Berg', '\nRetiring:\nAda Berg'])
     assert.deepEqual([sent(listed), sent(listed, { takesNames: true })], [listed, [1]])
-  assert.equal(sent(': Ada Berg', { takesNames: false }), ': Ada Berg')
+  assert.equal(sent('\nCandidate: Ada Berg', { takesNames: false }), '\nCandidate: Ada Berg')
+})
+
+test('a remark in brackets hides no member, leaves the tick to a person, and stays in the words', () => {
+  for (const words of [
+    'Election of the chair: Ada Berg (re-election, two years)',
+    'Election of the chair\nCandidates: Ada Berg (stands down)\nProposed by Bo Lind',
+  ]) {
+    const [{ key, takesNames }] = between(around(words))
+    const { title, text, people } = sentFields(between(around(words), { [key]: { takesNames: true } })[0])
+    assert.deepEqual([takesNames, `${title}\n${text}`.trim(), people], [false, words, { candidates: [1] }])
+  }
 })
 
 test('labels give the wording and the background, in each language', () => {
@@ -175,7 +192,7 @@ test('labels give the wording and the background, in each language', () => {
   ])
     for (const gap of [' ', '\n'])
       assert.deepEqual(
-        wordsOf(around(`Fees\nIt is time.\n${motion}${gap}${wording}\n${reason}${gap}Costs.`)),
+        wordsOf(around(`Fees\n${reason} It is time.\n${motion}${gap}${wording}\n${reason}${gap}Costs.`)),
         [['motion', 'Fees', wording, 'It is time.\nCosts.']],
       )
   const long = 'Subscriptions for the season that begins in April of the coming year'

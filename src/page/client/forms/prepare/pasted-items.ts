@@ -10,6 +10,7 @@ import { withLastText } from './pasted-end.ts'
 import { type Choices, type PastedLine, placeLines } from './pasted-lines.ts'
 import {
   type FindMember,
+  hasRemarks,
   isClear,
   isSure,
   type Naming,
@@ -50,7 +51,7 @@ export type PastedItem = PastedLine &
     /** Set if adding it has to ask which of those lines are voted on. */
     isUnsettled: boolean
     naming: Naming
-    /** Set if those names have left its words for fields of their own. */
+    /** Set if those names go into fields of their own. */
     takesNames: boolean
   }>
 
@@ -77,7 +78,7 @@ function readItem(item: PastedLine, kind: Kind, correction: Correction, find: Fi
       find,
     )
     const takesNames = isTaken(naming)
-    const lines = whole.lines.filter((line) => !takesNames || !movers.includes(line))
+    const lines = whole.lines.filter((line) => !takesNames || hasRemarks(naming) || !movers.includes(line))
     const motion = { ...whole, lines }
     return {
       read: motionWords(motion),
@@ -90,7 +91,7 @@ function readItem(item: PastedLine, kind: Kind, correction: Correction, find: Fi
   if (kind === 'election') {
     const naming = readCandidates(title, text, find)
     const takesNames = isTaken(naming)
-    const rest = takesNames ? naming : item
+    const rest = takesNames && !hasRemarks(naming) ? naming : item
     return {
       ...withoutTicks,
       naming,

@@ -1,13 +1,13 @@
 // Finds the members whom a pasted item names as its candidates, or as its mover and seconder.
 
 import { nameKeys, readingsOf } from '../../../../edge/text/search-text.ts'
-import { moversIn } from '../../../../meeting/parts/agenda/invitation/labels.ts'
+import { moversIn, namesMover } from '../../../../meeting/parts/agenda/invitation/labels.ts'
 import { namesOffices } from '../../../../meeting/voting/item-kinds.ts'
 
 export type Member = Readonly<{ id: number; name: string }>
 
-/** `isWhole`: the name is written in full, and not as "Ada" or "A. Berg". */
-type Match = Readonly<{ written: string; members: readonly Member[]; isWhole: boolean }>
+/** `isWhole`: the name is written in full, and not as "Ada" or "A. Berg". `hasRemark`: a bracket follows it. */
+type Match = Readonly<{ written: string; members: readonly Member[]; isWhole: boolean; hasRemark?: boolean }>
 
 export type FindMember = (written: string) => Match
 
@@ -22,8 +22,11 @@ export const nobody: Naming = { names: [], isLabelled: false }
 export const isClear = ({ names }: Naming): boolean =>
   names.length > 0 && names.every(({ members }) => members.length === 1)
 
-export const isSure = ({ names, isLabelled }: Naming): boolean =>
-  isLabelled && names.every(({ isWhole }) => isWhole)
+/** A remark such as "(stands down)" is for a person to judge, and stays in the item's words. */
+export const hasRemarks = ({ names }: Naming): boolean => names.some(({ hasRemark }) => hasRemark)
+
+export const isSure = (naming: Naming): boolean =>
+  naming.isLabelled && !hasRemarks(naming) && naming.names.every(({ isWhole }) => isWhole)
 
 const address =
   /^(?:(?:Mrs?|Ms|Miss|Dr|Prof|Herrn?|Frau|Mme|Madame|Monsieur|Sra?|Dña|Doña)\.? |[MD]\. (?=\p{Lu}\S* \S))+/u
@@ -34,7 +37,7 @@ export function memberFinder(all: readonly Member[]): FindMember {
     keys: nameKeys(member.name.replace(address, '')),
     own: readingsOf(member.name).flat(),
   }))
-  return (given) => {
+  const find: FindMember = (given) => {
     const written = given.replace(address, '').replace(/\.$/, '')
     const sought = nameKeys(written)
     const [parts = []] = readingsOf(written)
@@ -44,6 +47,11 @@ export function memberFinder(all: readonly Member[]): FindMember {
     const whole = known.filter(({ keys }) => keys.some((key) => sought.includes(key)))
     const found = whole.length > 0 ? whole : known.filter(({ own }) => isPartOf(own))
     return { written, members: found.map(({ member }) => member), isWhole: whole.length > 0 }
+  }
+  return (given) => {
+    const match = find(given)
+    const [, name] = /^(.+) \([^()]*\)\.?$/.exec(given) ?? []
+    return name && !match.isWhole ? { ...find(name), hasRemark: true } : match
   }
 }
 
@@ -90,20 +98,21 @@ export function readCandidates(
   const lines = text.split('\n').map((written) => {
     const words = written.replace(labelledLine, '').replace(bullet, '')
     const isLabelled = namesCandidates(written)
-    const listed = words.includes(':') && !isLabelled ? [] : listedIn(words, find)
+    const listed = (words.includes(':') && !isLabelled) || namesMover(written) ? [] : listedIn(words, find)
     return { written, isLabelled, listed, stays: listed.length === 0 && !(isLabelled && words === '') }
   })
   const inText = lines.flatMap(({ listed }) => listed)
   const inTitle = afterColon || inText.length === 0 ? listedIn(list, find) : []
-  // "Chair, retiring: Ada Berg" has a label of its own.
-  const isAfterOffice = afterLabel !== null || (afterColon !== null && !/,| [–—-] /.test(office))
   const rest = lines.filter(({ stays }) => stays)
   // Below "Retiring:" or a sentence, bare names need not be candidates.
   const isPlain =
     rest.every(({ written }) => written === '') || lines.every(({ stays, isLabelled }) => stays || isLabelled)
+  const isBelowLabel =
+    inText.length === 0 ||
+    lines.some(({ isLabelled }, at) => isLabelled && lines.slice(0, at).every(({ stays }) => stays))
   return {
     names: [...inTitle, ...inText].map((match) => ({ ...match, role: 'candidate' })),
-    isLabelled: isPlain && (isAfterOffice || inTitle.length === 0),
+    isLabelled: isPlain && isBelowLabel && (afterLabel !== null || inTitle.length === 0),
     title: inTitle.length > 0 ? office : title,
     text:
       inText.length > 0

@@ -61,7 +61,7 @@ function withRoles(lines: readonly string[], leading: ReadLine['role'], count: n
   })
 }
 
-/** Only a labelled wording's own line and its list are ticked beforehand. */
+/** Only a labelled wording's own line and its list are ticked beforehand, and nothing beside an unlabelled line. */
 export function readMotion(item: Pasted, ticks: Ticks = {}): Motion {
   const all = allWordsOf(item)
   const labelled = findMotion(all)
@@ -69,12 +69,13 @@ export function readMotion(item: Pasted, ticks: Ticks = {}): Motion {
   const below = wholeLines(labelled?.wording ?? '', labelled?.column)
   const wordingLength = 1 + listLength(below.lines)
   const lines = [...withRoles(above, 'title', 1), ...withRoles(below.lines, 'wording', wordingLength)]
+  const isLabelled = lines.every(({ role }) => role !== 'unlabelled')
   return {
     name: labelled?.name ?? '',
     mayEndEarlier: below.guessed.some((at) => at < wordingLength),
     lines: lines.map((line, at) => {
       const key = `${at} ${line.words}`
-      return { ...line, key, isTicked: ticks[key] ?? line.role === 'wording' }
+      return { ...line, key, isTicked: ticks[key] ?? (isLabelled && line.role === 'wording') }
     }),
   }
 }

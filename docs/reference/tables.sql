@@ -1149,6 +1149,22 @@ CREATE TABLE plenum.attachment_piece (
   FOREIGN KEY (attachment_id) REFERENCES plenum.attachment(id) ON DELETE CASCADE
 );
 
+CREATE TABLE plenum.club_rules (
+  id integer NOT NULL GENERATED ALWAYS AS IDENTITY,
+  name text NOT NULL,
+  dated_on date NOT NULL,
+  bytes integer NOT NULL,
+  PRIMARY KEY (id)
+);
+
+CREATE TABLE plenum.club_rules_piece (
+  attachment_id integer NOT NULL,
+  start integer NOT NULL,
+  body bytea NOT NULL,
+  PRIMARY KEY (attachment_id, start),
+  FOREIGN KEY (attachment_id) REFERENCES plenum.club_rules(id) ON DELETE CASCADE
+);
+
 CREATE TABLE plenum.code_tries (
   one boolean NOT NULL DEFAULT true,
   minute timestamp with time zone NOT NULL,

@@ -380,6 +380,20 @@ export const associationSchema: DoorSchema = {
     162: `
   -- An administrator has said that they remain an organiser, although they are no longer a member.
   alter table plenum.organiser add stays_on boolean not null default false`,
+    163: `
+  -- It has at most one row. The pieces are like those of a meeting's papers.
+  create table plenum.club_rules (
+    id integer generated always as identity primary key,
+    name text not null,
+    dated_on date not null,
+    bytes integer not null
+  );
+  create table plenum.club_rules_piece (
+    attachment_id integer not null references plenum.club_rules on delete cascade,
+    start integer not null,
+    body bytea not null,
+    primary key (attachment_id, start)
+  )`,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

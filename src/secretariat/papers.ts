@@ -1,6 +1,7 @@
 // The PDF files of a meeting. They are stored in pieces, so that no statement and no reader holds a whole one.
 
 import { createHash } from 'node:crypto'
+import { create as contentDisposition } from 'content-disposition'
 import type { ISql } from 'postgres'
 import type { Retry } from '../db/contention.ts'
 
@@ -22,6 +23,15 @@ export async function listPapers(sql: ISql, meeting: number): Promise<Paper[]> {
     from plenum.attachment where meeting_id = ${meeting} order by id`
 }
 
+type PieceTable = 'plenum.attachment_piece' | 'plenum.club_rules_piece'
+
+export async function storePieces(tx: ISql, table: PieceTable, id: number, body: Buffer): Promise<void> {
+  for (let start = 0; start < body.length; start += pieceBytes)
+    await tx`
+      insert into ${tx(table)} (attachment_id, start, body)
+      values (${id}, ${start}, ${body.subarray(start, start + pieceBytes)})`
+}
+
 export async function storePaper(
   tx: ISql,
   meeting: number,
@@ -37,10 +47,7 @@ export async function storePaper(
   const [{ id }] = await tx<[{ id: number }]>`
     insert into plenum.attachment (meeting_id, item_id, name, bytes, sha256, is_late, is_filed_later, added_at)
     values (${meeting}, ${item}, ${name}, ${body.length}, ${sha256}, ${isLate}, ${isFiledLater}, clock_timestamp()) returning id`
-  for (let start = 0; start < body.length; start += pieceBytes)
-    await tx`
-      insert into plenum.attachment_piece (attachment_id, start, body)
-      values (${id}, ${start}, ${body.subarray(start, start + pieceBytes)})`
+  await storePieces(tx, 'plenum.attachment_piece', id, body)
   return { id, item, name, bytes: body.length, sha256, isFiledLater }
 }
 
@@ -49,11 +56,12 @@ export async function* readPaper(
   sql: ISql,
   { id, bytes }: Pick<Paper, 'id' | 'bytes'>,
   read: Retry = (query) => query(),
+  table: PieceTable = 'plenum.attachment_piece',
 ): AsyncGenerator<Buffer> {
   for (let start = 0; start < bytes;) {
     const [piece] = await read(
       () => sql<{ body: Buffer }[]>`
-        select body from plenum.attachment_piece where attachment_id = ${id} and start = ${start}`,
+        select body from ${sql(table)} where attachment_id = ${id} and start = ${start}`,
     )
     if (!piece) throw new Error('the paper was removed')
     start += piece.body.length
@@ -77,3 +85,10 @@ export async function copyPapers(tx: ISql, from: number, to: number): Promise<vo
 export async function keepPapersOn(tx: ISql, meeting: number, items: number[]): Promise<void> {
   await tx`delete from plenum.attachment where meeting_id = ${meeting} and item_id <> all(${items}::int[])`
 }
+
+export const pdfHeaders = ({ name, bytes }: Pick<Paper, 'name' | 'bytes'>): Record<string, string> => ({
+  'content-type': 'application/pdf',
+  'content-length': String(bytes),
+  // Shown in the browser, a PDF's scripts and forms could tell others its address, which has the member's key.
+  'content-disposition': contentDisposition(`${name.replace(/\.pdf$/i, '').replace(/[/\\]/g, '-')}.pdf`),
+})

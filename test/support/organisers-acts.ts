@@ -152,6 +152,8 @@ export const organisersActs: Record<string, (scene: Scene) => Promise<unknown>> 
   'GET /meetings/:meeting/visit': (scene) => api(scene, 'GET', '/visit?to=desk'),
   'POST /backup': (scene) => useLink(scene, scene.club.call('POST', '/backup')),
   'PUT /mail': ({ club, mail }) => club.call('PUT', '/mail', { ...mail, sender: 'hers@example.org' }),
+  'PUT /club-rules': ({ club }) =>
+    club.call('PUT', '/club-rules?name=Hers&day=2020-01-01', Buffer.from('%PDF-hers')),
   'PUT /legal': ({ club }) => club.call('PUT', '/legal', { privacy: 'We keep little.', imprint: '' }),
   'PUT /mail/only': ({ club }) => club.call('PUT', '/mail/only', { isOn: false }),
   'POST /mail/test': ({ club }) => club.call('POST', '/mail/test', { to: 'hers@example.org' }),

@@ -22,6 +22,12 @@ async function requireItem(tx: ISql, meeting: number, item: number | null): Prom
   if (!known) throw new Refusal(404, 'noItem', 'there is no such item on the agenda')
 }
 
+export function requirePdf(name: string, body: Buffer): void {
+  // Readers take a header anywhere in the first kilobyte.
+  if (!body.subarray(0, 1024).includes('%PDF-'))
+    throw new Refusal(400, 'notPdf', 'this is not a PDF file', { name })
+}
+
 const papersClosed = (): Refusal =>
   new Refusal(409, 'papersClosed', 'after the end, the papers stay as they are')
 
@@ -70,9 +76,7 @@ export const paperRoutes = [
     maxBytes: maxPaperMegabytes * 1024 * 1024,
     guardsAdvance: true,
     async handle({ transaction, caller, params: { meeting }, query: { name, item = null }, body }) {
-      // Readers take a header anywhere in the first kilobyte.
-      if (!body.subarray(0, 1024).includes('%PDF-'))
-        throw new Refusal(400, 'notPdf', 'this is not a PDF file', { name })
+      requirePdf(name, body)
       const { id } = await transaction(async (tx) => {
         const { isOpen, isOver, isVote } = await holdPapers(tx, meeting)
         await requireItem(tx, meeting, item)

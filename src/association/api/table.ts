@@ -3,6 +3,7 @@ import { activityRoutes } from './activity.ts'
 import { associationRoutes } from './association.ts'
 import { backupRoutes } from './backup.ts'
 import { businessRoutes } from './business.ts'
+import { clubRulesRoutes } from './club-rules.ts'
 import { decisionRoutes } from './decisions.ts'
 import { erasingRoutes } from './erasing.ts'
 import { groupRoutes } from './groups.ts'
@@ -25,6 +26,7 @@ import { twinRoutes } from './twins.ts'
 export const organiserTable = [
   ...associationRoutes,
   ...legalRoutes,
+  ...clubRulesRoutes,
   ...homeRoutes,
   ...memberRoutes,
   ...twinRoutes,

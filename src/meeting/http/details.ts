@@ -1,11 +1,29 @@
 import type { HttpBindings } from '@hono/node-server'
-import { create as contentDisposition } from 'content-disposition'
 import { minutesReaders, deskUsers } from '../../access/caller.ts'
 import { readConvening } from '../preparation/convening.ts'
-import { listPapers, readPaper } from '../../secretariat/papers.ts'
+import { clubRulesFile, readClubRules } from '../../secretariat/club-rules.ts'
+import { listPapers, pdfHeaders, readPaper } from '../../secretariat/papers.ts'
 import { streamOf } from '../../edge/http/body.ts'
 import { readerHeaders, toId } from './readers.ts'
-import { keyRoute } from './route.ts'
+import { type KeyRequest, keyRoute } from './route.ts'
+
+const rulesReaders = [...deskUsers, 'actingOrganiser', 'readingOrganiser'] as const
+
+function pdfAnswer(
+  { c, readers, connectionLimits, caller }: KeyRequest,
+  file: Readonly<{ name: string; bytes: number }>,
+  pieces: AsyncGenerator<Buffer>,
+): Response {
+  const { socket } = (c.env as HttpBindings).incoming
+  const body = streamOf(pieces, {
+    onRead: () => connectionLimits.requested(socket),
+    onError(error) {
+      readers.failed(caller.meeting, error)
+      socket.destroy()
+    },
+  })
+  return c.body(body, 200, { ...readerHeaders, ...pdfHeaders(file) })
+}
 
 export const detailRoutes = [
   keyRoute({
@@ -15,27 +33,31 @@ export const detailRoutes = [
     allows: minutesReaders,
     whileHeld: 'open',
     unknown: 'There is no such paper',
-    async handle({ c, sql, read, readers, connectionLimits, caller: { meeting } }): Promise<Response | null> {
+    async handle(request): Promise<Response | null> {
+      const { c, sql, read, caller } = request
       const id = toId(c.req.param('paper') ?? '')
-      const paper = (await read(() => listPapers(sql, meeting))).find((one) => one.id === id)
-      if (!paper) return null
-      const { socket } = (c.env as HttpBindings).incoming
-      const body = streamOf(readPaper(sql, paper, read), {
-        onRead: () => connectionLimits.requested(socket),
-        onError(error) {
-          readers.failed(meeting, error)
-          socket.destroy()
-        },
-      })
-      return c.body(body, 200, {
-        ...readerHeaders,
-        'content-type': 'application/pdf',
-        'content-length': String(paper.bytes),
-        // Shown in the browser, a PDF's scripts and forms could tell others its address, which has the member's key.
-        'content-disposition': contentDisposition(
-          `${paper.name.replace(/\.pdf$/i, '').replace(/[/\\]/g, '-')}.pdf`,
-        ),
-      })
+      const paper = (await read(() => listPapers(sql, caller.meeting))).find((one) => one.id === id)
+      return paper ? pdfAnswer(request, paper, readPaper(sql, paper, read)) : null
+    },
+  }),
+  keyRoute({
+    method: 'GET',
+    path: 'club-rules.json',
+    summary: "Gives the date of the association's rules; null if it has stored none.",
+    allows: rulesReaders,
+    unknown: 'There is no such meeting',
+    handle: async ({ sql, read }) => ({ day: (await read(() => readClubRules(sql)))?.day ?? null }),
+  }),
+  keyRoute({
+    method: 'GET',
+    path: 'club-rules.pdf',
+    summary: "Downloads the association's rules.",
+    allows: rulesReaders,
+    unknown: 'The association has stored no rules',
+    async handle(request): Promise<Response | null> {
+      const { sql, read } = request
+      const rules = await read(() => readClubRules(sql))
+      return rules && pdfAnswer(request, rules, clubRulesFile(sql, rules, read))
     },
   }),
   keyRoute({

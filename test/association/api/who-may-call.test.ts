@@ -263,6 +263,7 @@ test('each route lets in exactly those whom who-may-call.txt names', async () =>
     found.push(
       `${nameOf(route)}: ${await whoIsLetIn(route, [vote, { ...meeting, callers: { clerk: meeting.clerk } }])}`,
     )
+  await club.ok('PUT', '/club-rules?name=Rules&day=2020-01-01', Buffer.from('%PDF-'))
   for (const route of meetingTable)
     found.push(`${nameOf(route)}: ${await whoIsLetIn(route, [vote, meeting])}`)
   for (const route of meetingTable) found.push(`held ${nameOf(route)}: ${await whoIsLetIn(route, [held])}`)

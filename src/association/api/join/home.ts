@@ -17,6 +17,8 @@ import { readOwnItems } from '../../open-items.ts'
 import { lockRoll } from '../../roll.ts'
 import { readSettings } from '../../settings.ts'
 import type { ApiDeps } from '../api.ts'
+import { clubRulesAnswer } from '../club-rules.ts'
+import { readClubRules } from '../../../secretariat/club-rules.ts'
 import { type Absence, readAbsence } from '../../invitations/absence.ts'
 import { type Card, homePage, homePageSize } from './home-page.ts'
 import { showPage } from './join-pages.ts'
@@ -127,6 +129,9 @@ export async function serveHome(c: Context, deps: ApiDeps, secret: string): Prom
   if (action === 'disconnect') return await serveDisconnection(c, deps, owner.id, t)
   if (c.req.query('data') !== undefined)
     return c.body(await memberData(sql, owner.id), 200, memberDataHeaders)
+  const rulesFile =
+    c.req.query('rules') !== undefined && owner.isMember && (await clubRulesAnswer({ ...deps, c }))
+  if (rulesFile) return rulesFile
   const minutes = c.req.query('minutes')
   if (minutes !== undefined) {
     const key = await transaction((tx) => fetchPastKey(tx, secret, numberOf(minutes)))
@@ -164,6 +169,7 @@ export async function serveHome(c: Context, deps: ApiDeps, secret: string): Prom
     cards: await readCards(sql, owner, postTextsIn(t.language)),
     openItems: owner.isMember ? await readOwnItems(sql, owner.id) : [],
     past,
+    rules: owner.isMember ? await readClubRules(sql) : null,
     board: owner.isMember ? await boardMarkup(sql, t.language) : null,
     signIns: ownSignIns(
       { ...(await readOwnSignIns(sql, config.provider, owner.id)), secret, isSignedIn: isSignedIn(owner) },

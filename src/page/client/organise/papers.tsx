@@ -9,16 +9,26 @@ import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 
 const megabyte = 1024 * 1024
 
-export async function addPaper(meeting: number, file: File, item = ''): Promise<{ id: number }> {
+export function requirePaperSize(file: File): void {
   if (file.size > maxPaperMegabytes * megabyte)
     throw new Refused('tooLarge', { megabytes: maxPaperMegabytes })
+}
+
+export async function addPaper(meeting: number, file: File, item = ''): Promise<{ id: number }> {
+  requirePaperSize(file)
   const query = new URLSearchParams({ name: file.name.slice(-200), ...(item && { item }) })
   return await call('POST', `/meetings/${meeting}/papers?${query}`, file)
 }
 
-type ChooserProps = { look: string; label: string; isBusy?: boolean; onChoose: (files: File[]) => void }
+type ChooserProps = {
+  look: string
+  label: string
+  isBusy?: boolean
+  isSingle?: boolean
+  onChoose: (files: File[]) => void
+}
 
-export function PaperChooser({ look, label, isBusy = false, onChoose }: ChooserProps): JSX.Element {
+export function PaperChooser({ look, label, isBusy = false, isSingle, onChoose }: ChooserProps): JSX.Element {
   const chooser = useRef<HTMLInputElement>(null)
   const take = ({ currentTarget }: { currentTarget: HTMLInputElement }): void => {
     if (currentTarget.files?.length) onChoose([...currentTarget.files])
@@ -30,7 +40,14 @@ export function PaperChooser({ look, label, isBusy = false, onChoose }: ChooserP
       <button type="button" class={look} aria-disabled={isBusy} aria-busy={isBusy} onClick={open}>
         {isBusy ? t('busy') : label}
       </button>
-      <input ref={chooser} hidden multiple type="file" accept=".pdf,application/pdf" onChange={take} />
+      <input
+        ref={chooser}
+        hidden
+        multiple={!isSingle}
+        type="file"
+        accept=".pdf,application/pdf"
+        onChange={take}
+      />
     </>
   )
 }

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { useLoaded } from './api.ts'
 import { AssociationForm } from './association-form.tsx'
+import { ClubRules } from './club-rules.tsx'
 import { MailSettings } from './invitations/index.tsx'
 import { MailsOnly } from './mails-only.tsx'
 import { Organisers } from './organisers.tsx'
@@ -49,6 +50,7 @@ export function Settings(props: SectionProps): JSX.Element {
         />
         <p class="hint">{t('association.url', { url })}</p>
       </section>
+      <ClubRules />
       {role === 'administrator' && (
         <>
           <MailSettings {...props} />

@@ -7,6 +7,7 @@ import type { Rules } from '../../live/assembly/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { Tick } from '../choice-fields.tsx'
 import { NumberField } from '../rules/fields.tsx'
+import { ClubRulesLink } from './club-rules-link.tsx'
 import { Panel, type PanelProps } from './panel.tsx'
 import { PlainHttp } from './plain-http.tsx'
 import { t } from '../rules/texts.ts'
@@ -183,7 +184,7 @@ export function RulesPanel({
   const usesRanks = isRanked(known.elections?.method)
   const advanceVoters = state.assembly?.advanceVoters
   return (
-    <Panel title={t('rules')} onClose={onClose} {...(!isFixed && { save })}>
+    <Panel title={t('rules')} tools={<ClubRulesLink />} onClose={onClose} {...(!isFixed && { save })}>
       {isFixed && <p class="hint">{t('rules.areFixed')}</p>}
       <fieldset class="prepare-rules" disabled={isFixed}>
         {!isFixed && <NearPreset {...{ choice, onChoose }} />}

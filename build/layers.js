@@ -69,6 +69,7 @@ export const layers = {
     ['model'],
   ],
   'meeting/documents/': [
+    ['minutes-files.ts'],
     ['announcement.ts', 'ballot-paper.ts', 'decision-list.ts', 'edit', 'erasure.ts', 'word'],
     ['ranked-result.ts', 'result-figures.ts', 'short'],
     ['decision'],

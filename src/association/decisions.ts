@@ -19,6 +19,7 @@ type Wanted = Readonly<{
   /** The `next` of the page before. */
   cursor?: string | undefined
   member?: number
+  meeting?: number
   scope?: Scope
   /** With false, only what all members have decided is listed. */
   readsGroups?: boolean
@@ -81,7 +82,7 @@ export async function readDecisions(sql: ISql, wanted: Wanted): Promise<Decision
 /** The newest meeting comes first, with its decisions in the order of its agenda. One that was opened again is left out. Only a search finds notes. */
 export async function readDecisionsWithCursor(
   sql: ISql,
-  { language, limit, search = '', from = 0, cursor, member, scope = {}, readsGroups = true }: Wanted,
+  { language, limit, search = '', from = 0, cursor, member, meeting, scope = {}, readsGroups = true }: Wanted,
 ): Promise<Pick<DecisionPage, 'decisions'> & { next: string | null }> {
   const t = decisionTextsIn(language)
   const isShared = () => sql`d.meeting_id in (select meeting_id from plenum.shared_minutes)`
@@ -107,12 +108,12 @@ export async function readDecisionsWithCursor(
     from plenum.decision d join membership_meeting m on m.id = d.meeting_id
     where m.state > 1 and ${hasWords(sql, search, settings.language)} and (d.verdict <> 'noted' or ${search !== ''})
       and ${member === undefined ? sql`true` : sql`(${isShared()} or d.meeting_id in (select meeting_id from ${keysOf(sql, member)} k))`}
-      and ${readsGroups ? sql`true` : isForAll(sql)}
+      and ${readsGroups ? sql`true` : isForAll(sql)} and ${meeting === undefined ? sql`true` : sql`m.id = ${meeting}`}
       and ${coversMeeting(sql, scope, sql`m.id`)} and ${isAfter(sql, cursor, sql`d.meeting_id, -d.place`)}
     order by d.decided_at desc, d.meeting_id desc, d.place limit ${fetched})
     union all select meeting::int, title, is_of_all, body, is_shared, 0, to_json(day), false, title, title, '', 'erased', '', '{}', decided_at,
       json_build_object('by', erased_by, 'code', code), ${decidedAt(sql)}::text, null, null
-    from plenum.erased_meeting d where (${readsGroups} or is_of_all) and ${hasWords(sql, search, settings.language)}
+    from plenum.erased_meeting d where ${meeting === undefined} and (${readsGroups} or is_of_all) and ${hasWords(sql, search, settings.language)}
       and ${member === undefined ? sql`true` : sql`(is_shared or ${member} = any(readers))`}
       and ${scope.group === undefined ? sql`true` : sql`of_group = ${scope.group}`} and ${isAfter(sql, cursor, sql`meeting, 0`)}
     order by "at" desc, meeting desc, place offset ${from} limit ${limit === null ? null : limit + 1}`

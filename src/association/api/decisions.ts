@@ -1,14 +1,15 @@
 import * as v from 'valibot'
 import { everyRole } from '../../access/caller.ts'
-import { row } from '../../edge/files/csv.ts'
-import { decisionLines } from '../../meeting/api.ts'
+import { brandOf } from '../../edge/branding/brand.ts'
+import { zipOf } from '../../edge/files/zip.ts'
 import { languages } from '../../texts/languages.ts'
 import { maxSearch } from '../data.ts'
 import { readDecisions } from '../decisions.ts'
 import { lockMeeting } from '../meetings.ts'
 import { Refusal } from '../refusal.ts'
 import { baseUrl } from '../settings.ts'
-import { csvAnswer } from './api.ts'
+import { csvAnswer, streamedAnswer } from './api.ts'
+import { archiveFiles, decisionHeadings, decisionRows } from './minutes-archive.ts'
 import { route } from './route.ts'
 
 const Count = v.pipe(v.string(), v.regex(/^\d{1,9}$/), v.transform(Number))
@@ -18,6 +19,22 @@ const ListFields = v.object({
   language: v.optional(v.picklist(languages), 'en'),
   limit: v.optional(v.pipe(Count, v.maxValue(100)), '50'),
 })
+
+const Year = v.pipe(v.string(), v.regex(/^\d{4}$/), v.transform(Number))
+const ArchiveFields = v.pipe(
+  v.object({
+    /** All members, every body, or a group's id. */
+    body: v.optional(v.union([v.picklist(['general', 'any']), Count]), 'general'),
+    from: v.optional(Year, '1900'),
+    to: v.optional(Year, '2999'),
+    signed: v.optional(v.literal('yes')),
+    language: ListFields.entries.language,
+  }),
+  v.forward(
+    v.check(({ from, to }) => from <= to),
+    ['to'],
+  ),
+)
 
 export const decisionRoutes = [
   route({
@@ -36,22 +53,29 @@ export const decisionRoutes = [
     query: ListFields,
     async handle({ c, sql, config, caller, query }) {
       const { decisions } = await readDecisions(sql, { ...query, scope: caller, limit: null })
-      const base = await baseUrl(sql, config)
-      const columns = ['day', 'body', 'title', 'subject', 'wording', 'outcome', 'result'] as const
-      const rows = decisions.map((one) =>
-        row(
-          ...columns.map((name) => one[name]),
-          one.verdict === 'erased' ? '' : `${base}/organise#meeting/${one.meeting}`,
-          decisionLines({ ...one.decision, warnings: [] }, query.language).join('\n'),
-          one.decision.warnings.map(({ lead, detail }) => `${lead} ${detail}`.trim()).join('\n'),
-          one.name,
-        ),
-      )
-      return csvAnswer(
-        c,
-        'decisions.csv',
-        row(...columns, 'link', 'decision', 'warnings', 'name') + rows.join(''),
-      )
+      const rows = decisionRows(decisions, await baseUrl(sql, config), query.language)
+      return csvAnswer(c, 'decisions.csv', decisionHeadings + rows)
+    },
+  }),
+  route({
+    method: 'GET',
+    path: '/minutes.zip',
+    summary: "Downloads a body's minutes of some years for Word, with their decisions.",
+    allows: everyRole,
+    query: ArchiveFields,
+    log: 'minutesDownloaded',
+    async handle(request): Promise<Response> {
+      const { c, sql, config, caller, query } = request
+      const files = archiveFiles(sql, {
+        ...query,
+        scope: caller,
+        base: await baseUrl(sql, config),
+        brand: brandOf(c),
+      })
+      return streamedAnswer(request, 'minutes', zipOf(files), {
+        'content-type': 'application/zip',
+        'content-disposition': 'attachment; filename="minutes.zip"',
+      })
     },
   }),
   route({

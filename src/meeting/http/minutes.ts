@@ -19,8 +19,8 @@ import {
   tableType,
 } from './document-route.ts'
 import { hasApproved } from '../store/minutes-notes.ts'
-import { readRecordChain, readSeals } from '../store/seals.ts'
-import { fileFormat } from '../minutes/format.ts'
+import { readSeals } from '../store/seals.ts'
+import { lineList, signedFileTexts } from '../documents/minutes-files.ts'
 import { canonical } from '../minutes/hashes.ts'
 import { addressFor } from './editing.ts'
 import { personsFor } from './elected.ts'
@@ -111,28 +111,15 @@ const docx: Write = async ({ minutes, shelf, printing, query, words: { language 
   return [bytes]
 }
 
-/** The minutes as JSON (docs/clients/minutes-file.md), up to the record's lines, which the route streams. */
+/** The minutes as JSON, up to the record's lines, which the route streams. */
 const data: Write = ({ minutes, shelf }) => {
-  const { facts, deflated, signature, notes } = minutes
+  const { facts, deflated } = minutes
+  const [beforeFacts, beforeLines] = signedFileTexts(minutes)
   return [
-    `{"format":${JSON.stringify(fileFormat(facts, notes))},"facts":`,
+    beforeFacts,
     deflated ? { deflated } : shelf.written(minutes, 'facts', () => canonical(facts)),
-    `,"signature":${JSON.stringify(signature)},"notes":${JSON.stringify(notes)},"lines":`,
+    beforeLines,
   ]
-}
-
-/** Streams the record up to a sealed line as a JSON array. */
-async function* lineList(
-  { head, sql, read }: Pick<Found, 'head' | 'sql' | 'read'>,
-  last: number | undefined,
-): AsyncGenerator<string> {
-  yield '['
-  let begun = false
-  for await (const lines of readRecordChain(sql, read, head.meeting, last)) {
-    yield `${begun ? ',' : ''}\n${lines.map((line) => JSON.stringify(line)).join(',\n')}`
-    begun = true
-  }
-  yield ']'
 }
 
 /** The sealed lines alone, from which the meeting page computes the digest. */
@@ -145,7 +132,7 @@ const sealedLines = documentRoute({
   async open({ sql, read, caller }) {
     const { head } = (await read(() => readHead(sql, caller.meeting))) ?? {}
     const last = (await read(() => readSeals(sql, caller.meeting))).at(-1)
-    return head && last ? { head, write: () => lineList({ head, sql, read }, last.id) } : null
+    return head && last ? { head, write: () => lineList(sql, read, caller.meeting, last.id) } : null
   },
 })
 
@@ -204,7 +191,7 @@ const minutesRoute = ({ write, ...form }: DocumentName & { write: WriterName }):
         head: made.head,
         async *write() {
           yield* streamPieces(made)
-          yield* lineList({ ...request, head: made.head }, made.lastLine)
+          yield* lineList(request.sql, request.read, made.head.meeting, made.lastLine)
           yield '}\n'
         },
       }

@@ -7,7 +7,13 @@ const maxName = 50
  * The base name of a record's files and printouts, such as `General assembly 2026-03-14`. It is safe on any
  * file system: no reserved characters, and no leading or trailing dot.
  */
-export function baseName({ meeting, name, day, opened, scheduled }: RecordHead): string {
+export function baseName({
+  meeting,
+  name,
+  day,
+  opened,
+  scheduled,
+}: Pick<RecordHead, 'meeting' | 'name' | 'day' | 'opened' | 'scheduled'>): string {
   const allowed = name.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}<>:"/\\|?*]+/gu, ' ').replaceAll(/\s+/gu, ' ')
   const short = Array.from(allowed).slice(0, maxName).join('')
   const tidy = short.replaceAll(/^[\s.]+|[\s.]+$/gu, '')

@@ -4,6 +4,7 @@ import { call, useLoaded } from './api.ts'
 import { Fault } from './controls.tsx'
 import { MeetingForm } from './meeting-form.tsx'
 import { Standing, Visit } from './meeting-parts.tsx'
+import { MinutesDownload } from './minutes-download.tsx'
 import { goTo, type SectionProps } from './section.ts'
 import { fitsTable } from './table-form.tsx'
 import { t } from './texts.ts'
@@ -17,6 +18,7 @@ export function Meetings({ ownGroup }: { ownGroup: number | null }): JSX.Element
     <>
       <h2>{t('meetings')}</h2>
       <Fault>{fault}</Fault>
+      <MinutesDownload meetings={meetings ?? []} ownGroup={ownGroup} />
       <ul class="card rows entries">
         {meetings
           ?.toSorted((one, other) => Number(one.state === 'over') - Number(other.state === 'over'))

@@ -1,0 +1,88 @@
+// The files of one download with a body's minutes. They are made a meeting at a time.
+
+import type { Sql } from 'postgres'
+import { coversMeeting, groupOfMeeting, type Scope } from '../../access/group-scope.ts'
+import type { Brand } from '../../edge/branding/brand.ts'
+import { byteOrderMark, row } from '../../edge/files/csv.ts'
+import type { ZipEntry } from '../../edge/files/zip.ts'
+import { baseName, decisionLines, listDecisions, readMinutesFiles } from '../../meeting/api.ts'
+import { unlistedMeetings } from '../../secretariat/decisions.ts'
+import type { Language } from '../../texts/languages.ts'
+import type { Decision } from '../data.ts'
+import { readDecisions } from '../decisions.ts'
+import { isForAll } from '../outlines.ts'
+
+const columns = ['day', 'body', 'title', 'subject', 'wording', 'outcome', 'result'] as const
+export const decisionHeadings = row(...columns, 'link', 'decision', 'warnings', 'name')
+
+/** `base` is the address with which links begin. */
+export const decisionRows = (decisions: readonly Decision[], base: string, language: Language): string =>
+  decisions
+    .map((one) =>
+      row(
+        ...columns.map((name) => one[name]),
+        one.verdict === 'erased' ? '' : `${base}/organise#meeting/${one.meeting}`,
+        decisionLines({ ...one.decision, warnings: [] }, language).join('\n'),
+        one.decision.warnings.map(({ lead, detail }) => `${lead} ${detail}`.trim()).join('\n'),
+        one.name,
+      ),
+    )
+    .join('')
+
+type Wanted = Readonly<{
+  body: 'general' | 'any' | number
+  from: number
+  to: number
+  signed?: 'yes' | undefined
+  language: Language
+  scope: Scope
+  base: string
+  brand: Brand | null
+}>
+
+type Held = Readonly<{ meeting: number; name: string; day: string }>
+
+/** It goes by the list of decisions, which has no result that is unannounced. */
+function listHeld(sql: Sql, { body, from, to, scope }: Wanted): Promise<Held[]> {
+  const isOfBody =
+    body === 'any'
+      ? sql`true`
+      : body === 'general'
+        ? isForAll(sql)
+        : sql`${groupOfMeeting(sql, sql`m.id`)} = ${body}`
+  return sql<Held[]>`
+    select m.id meeting, m.name, to_char(d.day, 'YYYY-MM-DD') "day"
+    from membership_meeting m join plenum.decision d on d.meeting_id = m.id and d.place = 0
+    where m.state > 1 and ${isOfBody} and ${coversMeeting(sql, scope, sql`m.id`)}
+      and extract(year from d.day) between ${from} and ${to}
+    order by d.decided_at, m.id`
+}
+
+export async function* archiveFiles(sql: Sql, wanted: Wanted): AsyncGenerator<ZipEntry> {
+  const { language, brand, base, signed } = wanted
+  for (const unlisted of await unlistedMeetings(sql))
+    await sql.begin((tx) => listDecisions(tx, Number(unlisted['meeting_id'])))
+  const held = await listHeld(sql, wanted)
+  async function* decisionTable(): AsyncGenerator<string> {
+    yield byteOrderMark + decisionHeadings
+    for (const { meeting } of held)
+      yield decisionRows(
+        (await readDecisions(sql, { meeting, language, limit: null })).decisions,
+        base,
+        language,
+      )
+  }
+  yield { name: 'decisions.csv', pieces: decisionTable() }
+  const taken = new Set<string>()
+  for (const one of held) {
+    const plain = baseName({ ...one, opened: null, scheduled: one.day })
+    const name = taken.has(plain.toLowerCase()) ? `${plain} (${one.meeting})` : plain
+    taken.add(plain.toLowerCase())
+    for (const { ending, pieces } of await readMinutesFiles(sql, one.meeting, {
+      language,
+      brand,
+      isSigned: signed === 'yes',
+    }))
+      yield { name: `${name} ${ending}`, pieces }
+  }
+}

@@ -1,0 +1,76 @@
+import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
+import { test } from 'node:test'
+import { strFromU8, unzipSync } from 'fflate'
+import { launchChromium, noChromium } from '../../support/browser.ts'
+import { laptop, press } from '../../support/in-sight.ts'
+import { makeLongVote, motion as question } from '../../support/long-vote.ts'
+import { link, pick, see } from '../../support/organise-vote.ts'
+import { addOrganiser } from '../../support/organisers.ts'
+import { motion, RealMeeting } from '../../support/real-meeting.ts'
+
+test('one download has a body’s minutes of some years', { skip: noChromium }, async (t) => {
+  const meeting = await RealMeeting.found(t, 4, 'Olga')
+  const { club, ids } = meeting
+  await club.ok('PUT', '/board', { members: [ids.Ada, ids.Bo] })
+  async function hold(title: string, subject: string, plan = {}) {
+    await meeting.call([motion(subject, `We buy a ${subject}.`)], {}, { title, ...plan })
+    await meeting.open('Ada', 'Bo')
+    await meeting.hands(subject, [2, 0, 0])
+    return (await meeting.finish()).vote
+  }
+  const first = await hold('AGM: Å/Ö', 'boat')
+  const second = await hold('AGM: Å/Ö', 'shed')
+  await hold('Committee', 'kettle', { group: 1 })
+  const held = await makeLongVote(club, {
+    chair: ids.Ada,
+    questions: [question('Secret plan?')],
+    terms: { holdDays: 7 },
+  })
+  await held.cast(ids.Ada, 0)
+  await held.timeUp()
+  await held.reaches('counted')
+  const browser = await launchChromium()
+  t.after(() => browser.close())
+  const page = await club.visit(t, browser, 'meetings', { viewport: laptop })
+  page.setDefaultTimeout(30_000)
+  await press(page.getByText('Download the minutes of several years'))
+  await see(page, 'minutes-download')
+  async function download(): Promise<Record<string, Uint8Array>> {
+    const [file] = await Promise.all([
+      page.waitForEvent('download'),
+      press(link(page, 'Download the ZIP file')),
+    ])
+    return unzipSync(await readFile(await file.path()))
+  }
+  const day = new Date().toISOString().slice(0, 10)
+  const [one, other] = [`AGM Å Ö ${day}`, `AGM Å Ö ${day} (${second.id})`]
+  const general = await download()
+  assert.deepEqual(Object.keys(general), ['decisions.csv', `${one} minutes.docx`, `${other} minutes.docx`])
+  assert.match(strFromU8(unzipSync(general[`${other} minutes.docx`])['word/document.xml']), /We buy a shed/)
+  assert.match(strFromU8(general['decisions.csv']), /boat[^]*shed/)
+  assert.doesNotMatch(strFromU8(general['decisions.csv']), /kettle|Secret plan/)
+  assert.match((await club.ok('GET', '/activity')).entries[0].sentence, /downloaded the minutes/)
+
+  await press(page.getByLabel('Add the signed files'))
+  const signed = strFromU8((await download())[`${one} minutes.json`])
+  assert.equal(signed, (await first.minutes()).text)
+  for (const key of (await club.keys(first.id)).values()) assert.ok(!signed.includes(key))
+  await pick(page.getByLabel('Meetings and votes of'), 'Board')
+  assert.deepEqual(Object.keys(await download()).slice(1), [
+    `Committee ${day} minutes.docx`,
+    `Committee ${day} minutes.json`,
+  ])
+
+  const titlesFor = async (caller, query: string) => [
+    ...new Set((await caller.call('GET', `/minutes.zip?${query}`)).text.match(/AGM|Committee|Circular/g)),
+  ]
+  assert.deepEqual(await titlesFor(club, 'body=any'), ['AGM', 'Committee'])
+  assert.deepEqual(await titlesFor(club, 'body=any&to=2001'), [])
+  const own = await addOrganiser(club, { name: 'Pat', role: 'groupOrganiser', group: 1 })
+  assert.deepEqual(
+    [await titlesFor(own, 'body=any'), await titlesFor(own, 'body=general')],
+    [['Committee'], []],
+  )
+  assert.equal((await club.call('GET', '/minutes.zip?from=2020&to=2019')).json.values.field, 'to')
+})

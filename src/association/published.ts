@@ -147,10 +147,11 @@ export async function readCounts(
 ): Promise<(RankedWording | null)[]> {
   const published = await readPublication(sql, meeting)
   const isShown = published?.code !== code || published.hasCounts
-  const rows = await sql<{ verdict: string; ranked: RankedWording | null }[]>`
-    select verdict, ${rankedFor(sql, language)} ranked from plenum.decision d
-    where meeting_id = ${meeting} and figures ->> 'code' = ${code} order by place`
-  return rows.map(({ verdict, ranked }) =>
+  const rows = await sql<{ verdict: string; figures: Figures; ranked: RankedWording | null }[]>`
+    select verdict, figures, ${rankedFor(sql, language)} ranked from plenum.decision d
+    where meeting_id = ${meeting} and figures is not null order by place`
+  const ofResult = rows.filter(({ figures }) => figures.code === code)
+  return ofResult.map(({ verdict, ranked }) =>
     isShown && ranked?.count && ['elected', 'nobody'].includes(verdict) ? ranked : null,
   )
 }

@@ -43,12 +43,12 @@ suite('elections as one question, at the desk', { skip }, async () => {
     await lookAt(chair, 'bloc-review')
     const elect = async (question: RegExp): Promise<void> => {
       await goOn(chair, 'Start the vote')
-      await assertInSight(phone.getByText('Standing for election: Ben Adler and Grete Müller-Weiß'))
+      await assertInSight(phone.getByText('Standing for election: Grete Müller-Weiß and Ben Adler'))
       if (question.test('Auditors')) await picture(phone, 'bloc-ballot')
       await castAll(members, question, [0, 0, 0, 0, 1])
       await goOn(chair, 'End and count')
       await confirm(chair, 'End and count')
-      await assertInSight(phone.getByText('Elected: Ben Adler and Grete Müller-Weiß', { exact: true }))
+      await assertInSight(phone.getByText('Elected: Grete Müller-Weiß and Ben Adler', { exact: true }))
     }
     await elect(/^Auditors$/)
     await mainButton(chair, 'Record that both accept').waitFor()
@@ -88,6 +88,6 @@ suite('elections as one question, at the desk', { skip }, async () => {
     await check.locator('.verdict strong').waitFor()
     const said = (await check.locator('main').textContent()) ?? ''
     assert.match(said, /AuditorsAnnulled by .*“The door was locked”/)
-    assert.match(said, /once moreElected en bloc: Ben Adler and Grete Müller-Weiß/)
+    assert.match(said, /once moreElected en bloc: Grete Müller-Weiß and Ben Adler/)
   })
 })

@@ -244,7 +244,7 @@ function withPurpose({ purpose, ...terms }: Draft): Draft {
   return { ...terms, purpose: purpose === 'choice' ? 'motion' : purpose }
 }
 
-/** A ballot has its names in the order of the alphabet. Without one they stay as nominated, since that may be the order of their offices. */
+/** A ballot has its names in the order of the alphabet. En bloc or without a ballot they stay as nominated, since that may be the order of their offices. */
 export function reviewed(
   state: State,
   { terms: given, fewAgree, ...review }: Review,

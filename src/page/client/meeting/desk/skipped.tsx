@@ -29,6 +29,7 @@ export function Skipped({ state, persons: { count, people }, gone, onChange }: P
       {lacksOwnVote(state) && <b>{t('ask.ownVote')}</b>}
       {people.some((one) => isAway(state, one)) && <p>{t('asleep.call')}</p>}
       {count > 0 && (
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reached by keyboard
         <ul class="desk-skipped" aria-label={t('voting.missing')} tabIndex={0}>
           {people.map((one) => (
             <li key={one.id}>

@@ -86,6 +86,27 @@ test('a motion’s words, from the pasted line to the first page', { skip: noChr
     await lookAt(page, 'table-amend-desk')
   })
 
+  await t.test('the table’s form is not sent past the question which lines begin an item', async (t) => {
+    const page = await club.visit(t, browser, 'table', { viewport: laptop })
+    await write(field(page, 'Date and time'), '2020-12-17T19:30')
+    await chooseIn(page, /^Chaired by/, 'Ada')
+    await write(page.getByLabel('Agenda, one item'), '1. Shed\n2. Trip\n\nOr:\n\n1. Party\n2. Boat')
+    await scrollAndPress(page.getByRole('checkbox', { name: '1. Party' }))
+    await scrollAndPress(button(page, 'Take the minutes'))
+    await page.locator('.item-starts input:focus:invalid').waitFor()
+    await scrollAndPress(page.getByRole('checkbox', { name: '2. Boat' }))
+    await lookAt(page, 'table-starts')
+    await scrollAndPress(button(page, 'Use these 2 items'))
+    await scrollAndPress(button(page, 'Take the minutes'))
+    await button(page, 'Type it up').waitFor()
+    const stored = await club.db
+      .sql`select title from plenum.item where title in ('Shed', 'Party', 'Boat') order by id`
+    assert.deepEqual(
+      stored.map(({ title }) => title),
+      ['Party', 'Boat'],
+    )
+  })
+
   await t.test('the first page has the words that were resolved', async (t) => {
     const page = await club.visit(t, browser, 'home', { viewport: laptop })
     const list = page.locator('.decision-list')

@@ -98,8 +98,8 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     const { chair } = await begin(t)
     await press(button(chair, 'Write the agenda'))
     await chair.keyboard.insertText('1. Fees\n2. Trip\n\nOr:\n\n1. Party\n2. Boat')
-    await chair.getByText('It is not clear where the agenda begins: “1. Fees”, “1. Party”.').waitFor()
-    assert.ok(await chair.getByRole('button', { name: 'Add to the agenda' }).isDisabled())
+    await chair.getByRole('group', { name: 'Which lines begin an item?' }).waitFor()
+    assert.ok(await chair.getByRole('button', { name: 'Use the ticked lines' }).isDisabled())
 
     const field = chair.getByLabel('One item per line')
     await field.fill(

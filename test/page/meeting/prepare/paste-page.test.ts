@@ -81,6 +81,32 @@ suite('what a pasted agenda puts to the vote', { skip: noChromium }, async () =>
     assert.deepEqual((await stored())[0].at(-1), [zed, zoe, meeting.user(4)])
   })
 
+  test('a person says which lines begin an item', async (t) => {
+    const { chair, meeting } = await begin(t)
+    await chair.keyboard.insertText(
+      'Notice of the annual meeting\n\nAgenda\n\nResolution 1: Accounts\n\nResolution 2: Boats\n1. that the old four be sold\n2. that a new pair be bought',
+    )
+    for (const key of ['a', 'x', 'v']) await chair.keyboard.press(`Control+${key}`)
+    const question = chair.getByRole('group', { name: 'Which lines begin an item?' })
+    await question.waitFor()
+    await lookAt(chair, 'paste-starts')
+    for (const name of ['Resolution 1', 'Resolution 2', 'old four', 'new pair'])
+      await scrollAndPress(question.getByRole('checkbox', { name }))
+    await scrollAndPress(button(chair, 'Use these 2 items'))
+    await lookAt(chair, 'paste-starts-used')
+    await scrollAndPress(button(chair, 'Which lines begin an item?'))
+    assert.equal(await question.getByRole('checkbox', { checked: true }).count(), 2)
+    await scrollAndPress(button(chair, 'Use these 2 items'))
+    await scrollAndPress(button(chair, 'Add 2 items'))
+    await tickWords(chair, 'old four', 'new pair')
+    await chair.getByRole('table', { name: 'Agenda' }).waitFor()
+    const stored = await sql`select title, text from plenum.item where meeting_id = ${meeting.id} order by id`
+    assert.deepEqual(stored.map(Object.values), [
+      ['Resolution 1: Accounts', ''],
+      ['Resolution 2: Boats', '1. that the old four be sold\n2. that a new pair be bought'],
+    ])
+  })
+
   test('a copied web page keeps its numbers and levels, and its struck words are named', async (t) => {
     const { chair } = await begin(t)
     await pasteFrom(chair, file('numbered-list.html'))
@@ -117,6 +143,7 @@ suite('what a pasted agenda puts to the vote', { skip: noChromium }, async () =>
     assert.equal(await pasteFrom(chair, '<ol type=A><li>Roof<li>Pond</ol>'), 'A) Roof\nB) Pond')
 
     await chair.getByLabel('One item per line').fill(file('annex.txt'))
+    await scrollAndPress(button(chair, 'Use these 4 items'))
     await chair.locator('.doubt.open strong', { hasText: 'Motion 1: That the subscription' }).waitFor()
   })
 })

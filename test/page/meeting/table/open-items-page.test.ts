@@ -110,6 +110,7 @@ suite('what a meeting leaves open', { skip: noChromium }, async () => {
       form.getByLabel('Agenda, one item'),
       'Agenda\n\n1 Apologies\n2 Last minutes\n3 Matters arising\n\n3 Fees',
     )
+    await scrollAndPress(button(form, 'Use these 3 items'))
     await form.getByText('1 Minutes of “January”').waitFor()
     assert.equal(await form.getByText('5 Tasks from earlier meetings').count(), 0)
     await chooseRow(form, 'Tasks from')

@@ -32,14 +32,14 @@ const partNumberOf = ({ marker }: Line): string | null =>
   (marker?.style === 'part' && partNumber.exec(marker.rest)?.[1]) || null
 
 /** Entries of one level have the same look. */
-function lookOf(line: Line): string {
+export function lookOf(line: Line): string {
   if (line.level > 0) return `heading ${line.level}`
   if (line.marker?.style !== 'part') return line.marker?.style ?? 'plain'
   return `part ${partNumberOf(line)?.match(/\.\d/g)?.length ?? 0}`
 }
 
 /** "50 years" and "§ 5" begin a text, unless the items are numbered like that. */
-const isBareNumber = ({ marker }: Line): boolean => marker?.style === '1' || marker?.style === '§'
+export const isBareNumber = ({ marker }: Line): boolean => marker?.style === '1' || marker?.style === '§'
 
 function titleOf(line: Line, mainStyle?: string): string {
   const { marker, text } = line
@@ -47,7 +47,7 @@ function titleOf(line: Line, mainStyle?: string): string {
   return (marker.style === 'part' ? marker.rest.replace(partNumber, '') : marker.rest) || text
 }
 
-function placed(head: Line, wrapped: readonly Line[], place: Place, mainStyle?: string): PlacedLine {
+export function placed(head: Line, wrapped: readonly Line[], place: Place, mainStyle?: string): PlacedLine {
   const whole = unwrapped([titleOf(head, mainStyle), ...wrapped.map(({ text }) => text)])
   const { title, text } = itemOf(head, whole, [], null)
   const isCounted = head.marker?.isArabic && head.marker.style === mainStyle
@@ -77,7 +77,7 @@ type Parent = Readonly<{
 const namesVote = (title: string): boolean => ['motion', 'election'].includes(kindOf(title))
 
 /** "12.50 for juniors" is no sub-item of item 2. */
-function isAmount(line: Line, main: number | null): boolean {
+export function isAmount(line: Line, main: number | null): boolean {
   const number = partNumberOf(line) ?? ''
   return /\.\d\d$/.test(number) && Number.parseInt(number, 10) !== main
 }

@@ -34,15 +34,11 @@ const blank = {
 }
 
 /** The words around the agenda, if there are any, and if they fit their limits and the frame. */
-function wordingOf(
-  text: string,
-  { invitation, lines, items }: PastedAgenda,
-): ReturnType<typeof letterOf> | null {
-  if (!invitation) return null
-  const taken = lines.filter(({ place }) => place !== 'out')
+function wordingOf(text: string, { within, items }: PastedAgenda): ReturnType<typeof letterOf> | null {
+  if (within.length === 0) return null
   const wording = letterOf(text, {
-    from: Math.min(invitation.from, ...taken.map(({ line }) => line)),
-    to: Math.max(invitation.to, ...taken.map(({ end }) => end)),
+    from: Math.min(...within.map(({ line }) => line)),
+    to: Math.max(...within.map(({ end }) => end)),
   })
   const parts = ['opening', 'closing', 'signature'] as const
   const fits =
@@ -84,18 +80,18 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
   const replace = wantsReplace && mayReplace
   const members = useMemo(() => [...everyone(state).values()], [state.members, state.people])
   const pasted = usePastedAgenda(text, draft.field('corrections'), members, replace ? agenda : [])
-  const { items } = pasted
+  const { items, starts } = pasted
   const isSearching = useNameSearch(pasted, state.members.isPart)
-  const offered = isPending ? wordingOf(text, pasted) : null
+  const offered = isPending && !starts.isOpen ? wordingOf(text, pasted) : null
   const wording = keepsWording ? offered : null
   const letter = new Set(Object.values(wording ?? {}).flatMap((part) => part.split('\n')))
   const inLetter = pasted.lines.filter(({ place, written }) => place === 'out' && letter.has(written))
   const kept = replace ? keptItems(agenda, items) : agenda
   const gone = agenda.filter((item) => !kept.includes(item))
   const first = replace ? 1 : Math.max(0, ...agenda.map(({ label }) => Number(label.split('.')[0]))) + 1
-  const isUnread = items.length > 2 && items.every(({ kind }) => kind === 'other')
+  const isUnread = !starts.isOpen && items.length > 2 && items.every(({ kind }) => kind === 'other')
   // A whole invitation would push its items out of sight.
-  const isChecking = isPasted && items.length > 1 && pasted.fault === null
+  const isChecking = isPasted && (items.length > 1 || starts.isOpen) && pasted.fault === null
   const store = (): void =>
     send({
       type: 'items',
@@ -117,14 +113,23 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
           </button>
         )
       }
-      step={isChecking ? 'check' : 'text'}
+      step={isChecking ? `check ${starts.isOpen}` : 'text'}
       draft={draft}
       onClose={onClose}
-      save={{
-        label: replace ? t('paste.replace') : t('paste.add', { n: items.length }),
-        disabled: isBusy || isSearching || pasted.fault !== null || items.length === 0,
-        onPress: () => (items.some(({ isUnsettled }) => isUnsettled) ? setAsksWords(true) : storeOrAsk()),
-      }}
+      save={
+        starts.isOpen
+          ? {
+              label: t('paste.starts.use', { n: items.length }),
+              disabled: items.length === 0,
+              onPress: starts.answer,
+            }
+          : {
+              label: replace ? t('paste.replace') : t('paste.add', { n: items.length }),
+              disabled: isBusy || isSearching || pasted.fault !== null || items.length === 0,
+              onPress: () =>
+                items.some(({ isUnsettled }) => isUnsettled) ? setAsksWords(true) : storeOrAsk(),
+            }
+      }
     >
       <div hidden={isChecking}>
         <TextField
@@ -144,13 +149,16 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
           }}
         />
       </div>
-      {mayReplace && <Tick label={t('paste.instead')} value={replace} onChange={setReplace} />}
+      {mayReplace && !starts.isOpen && (
+        <Tick label={t('paste.instead')} value={replace} onChange={setReplace} />
+      )}
       {isUnread && <p class="hint">{t('paste.unread')}</p>}
       <AskForMembers state={state} name="" />
       {isSearching && <p class="hint">{t('paste.searching')}</p>}
       <AgendaPreview
         agenda={pasted}
         first={first}
+        takesStarts
         inLetter={inLetter}
         struck={draft.values.struck}
         majorities={majorities}

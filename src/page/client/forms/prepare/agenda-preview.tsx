@@ -9,6 +9,7 @@ import type { PastedAgenda } from './pasted-agenda.ts'
 import type { PastedItem } from './pasted-items.ts'
 import type { PastedLine } from './pasted-lines.ts'
 import { PastedRow } from './pasted-row.tsx'
+import { StartsQuestion } from './starts-question.tsx'
 import { hasLabel, isNumberedMotion } from '../../../../meeting/parts/agenda/invitation/labels.ts'
 
 /** What Plenum adds before the pasted line with the number `before`. Without a `level` it is no item of its own. */
@@ -30,6 +31,8 @@ type PreviewProps = Readonly<{
   additions?: readonly Addition[]
   /** The lines that the invitation will have, which are not left out. */
   inLetter?: readonly PastedLine[]
+  /** Set if the form's main button answers which lines begin an item. */
+  takesStarts?: boolean
   /** The words that stand in place of an item's kind, if that cannot be chosen. */
   fixedKindOf: (item: PastedItem) => string | undefined
 }>
@@ -76,24 +79,34 @@ export function AgendaPreview({
   first = 1,
   additions = [],
   inLetter = [],
+  takesStarts = false,
   majorities,
   struck,
   fixedKindOf,
 }: PreviewProps): JSX.Element {
-  const { invitation, items, fault } = agenda
+  const { starts, items, fault } = agenda
   const [chosen, choose] = useState<string | null>(null)
+  if (starts.isOpen) return <StartsQuestion agenda={agenda} hasButton={!takesStarts} />
+  const hasLines = starts.rows.length > 0
   const positionOf = (row: Addition | PastedItem): number => ('before' in row ? row.before : row.line)
   const rows = [...additions, ...items].sort((one, other) => positionOf(one) - positionOf(other))
   const numbered = rows.flatMap(({ key, level }) => (level === null ? [] : { key, level }))
   const labels = new Map(labelsOf(numbered, first).map((label, at) => [numbered[at]?.key, label]))
   const leftOut = agenda.lines.filter((line) => line.place === 'out' && !inLetter.includes(line))
-  const found = invitation ? t('paste.found', { n: items.length }) : t('paste.more')
+  const found = hasLines ? t('paste.found', { n: items.length }) : t('paste.more')
   return (
     <div class="agenda-preview">
       <p role="status" class={fault ? 'fault' : 'hint'}>
         {fault ?? found} {!fault && rows.length > 0 && t('paste.press')}
       </p>
-      {struck.length > 0 && invitation && (
+      {starts.rows.length > 1 && !fault && (
+        <div class="row">
+          <button type="button" class="link" onClick={starts.open}>
+            {t('paste.starts')}
+          </button>
+        </div>
+      )}
+      {struck.length > 0 && hasLines && (
         <div class="doubt open" role="status">
           {t('paste.struck', { words: struck.map(quoted).join(', ') })}
         </div>

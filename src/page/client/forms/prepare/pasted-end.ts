@@ -3,7 +3,7 @@ import { signs } from '../../../../meeting/parts/agenda/invitation/letter.ts'
 import type { PlacedLine } from '../../../../meeting/parts/agenda/invitation/outline.ts'
 import { isLastBusiness } from '../../../../meeting/voting/item-kinds.ts'
 
-function goesOn(before: PlacedLine, { line, written, number }: PlacedLine): boolean {
+export function goesOn(before: PlacedLine, { line, written, number }: PlacedLine): boolean {
   if (beginsWithLabel(written) || formula.test(written) || before.written.endsWith(':')) return true
   return line === before.end + 1 && number === null && !signs(written)
 }

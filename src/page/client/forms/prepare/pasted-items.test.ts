@@ -4,16 +4,17 @@ import { test } from 'node:test'
 import { Random, seed } from '../../../../../test/support/random.ts'
 import { randomAgenda } from '../../../../../test/support/random-agenda.ts'
 import { readInvitation } from '../../../../meeting/parts/agenda/invitation/invitation.ts'
-import { correctedAgenda, keyedLines, sentFields } from './pasted-items.ts'
+import { correctedAgenda, sentFields } from './pasted-items.ts'
 import { readPasted } from './pasted-inner.ts'
 import { memberFinder } from './pasted-names.ts'
+import { keyedLines, pastedOutline } from './pasted-starts.ts'
 
 const file = (name: string) => readFileSync(`test/files/motions/${name}.txt`, 'utf8')
 const names = ['Ada Berg', 'Bo Lind', 'Jürgen von Roth', 'Cy Dahl', 'Cy Dahl']
 const find = memberFinder(names.map((name, at) => ({ id: at + 1, name })))
 function read(pasted: string, corrections = {}) {
   const { text, read: invitation } = readPasted(pasted)
-  return correctedAgenda(keyedLines(text, invitation), corrections, find)
+  return correctedAgenda(keyedLines(pastedOutline(text, invitation), corrections), corrections, find)
 }
 const around = (lines: string) => `1. Welcome\n2. ${lines}\n3. AOB`
 const between = (text: string, corrections = {}) => read(text, corrections).items.slice(1, -1)

@@ -1,12 +1,9 @@
 // The items of a pasted agenda, with what somebody has corrected in its preview.
 
 import type { ItemData, ItemPeople } from '../../../../meeting/parts/agenda/data.ts'
-import type { Invitation } from '../../../../meeting/parts/agenda/invitation/invitation.ts'
 import { itemsOf, withGuesses } from '../../../../meeting/parts/agenda/invitation/levels.ts'
-import { outlineOf } from '../../../../meeting/parts/agenda/invitation/outline.ts'
 import { pairUp } from '../../../../meeting/parts/agenda/invitation/replace.ts'
 import type { Kind } from '../../../../meeting/voting/item-kinds.ts'
-import { withLastText } from './pasted-end.ts'
 import { type Choices, type PastedLine, placeLines } from './pasted-lines.ts'
 import {
   type FindMember,
@@ -31,7 +28,11 @@ import {
 /** An edit holds while the pasted words are still `read`, so that it never hides words that are pasted later. */
 type Edit = Readonly<{ read: string; typed: string }>
 
+/** Of a line of the text: the level of the item that it begins, and whether somebody has looked at its tick. */
+type Start = Readonly<{ begins?: number | false; isSeen?: boolean }>
+
 export type Correction = Choices &
+  Start &
   Readonly<{ majority?: string; ticks?: Ticks; takesNames?: boolean } & Partial<Record<keyof Words, Edit>>>
 export type Corrections = Readonly<Record<string, Correction>>
 
@@ -54,14 +55,6 @@ export type PastedItem = PastedLine &
     /** Set if those names go into fields of their own. */
     takesNames: boolean
   }>
-
-export function keyedLines(text: string, invitation: Invitation): PastedLine[] {
-  const times = new Map<string, number>()
-  return withLastText(outlineOf(text, invitation)).map((line) => {
-    times.set(line.title, (times.get(line.title) ?? 0) + 1)
-    return { ...line, key: `${times.get(line.title)} ${line.title}` }
-  })
-}
 
 type Reading = Pick<PastedItem, 'read' | 'motionLines' | 'isUnsettled' | 'naming' | 'takesNames'>
 

@@ -33,6 +33,9 @@ export type Choices = Readonly<{ place?: Place; kind?: Kind; isSeveral?: boolean
 /** An item's line, and those of its text and its sub-items. */
 type Block = readonly [head: PastedLine, ...below: PastedLine[]]
 
+export const isItem = <Line extends PlacedLine>(line: Line | undefined): line is Line & { place: number } =>
+  typeof line?.place === 'number'
+
 const lettered = /^\(?[a-z][.)]\s/i
 const maxOffice = 40
 

@@ -1,0 +1,46 @@
+// Finds lines that look like items but were not read as such. They change no reading: the page only asks about them.
+
+import { hasLabel, isNumberedMotion } from '../../../../meeting/parts/agenda/invitation/labels.ts'
+import type { Line } from '../../../../meeting/parts/agenda/invitation/lines.ts'
+import {
+  isAmount,
+  isBareNumber,
+  lookOf,
+  type PlacedLine,
+} from '../../../../meeting/parts/agenda/invitation/outline.ts'
+import { isBusiness } from '../../../../meeting/parts/agenda/invitation/words.ts'
+import { isItem, type PastedLine } from './pasted-lines.ts'
+
+const isUsualTitle = ({ text, marker }: Line): boolean =>
+  !marker && /^.{1,60}(?<![.!,:])$/.test(text) && isBusiness(text)
+
+/** `arranged` are the lines of `read` with the places that their labels give them. */
+export function furtherItems(
+  read: readonly PlacedLine[],
+  arranged: readonly PastedLine[],
+  sources: readonly Line[],
+): Line[] {
+  const mainLooks = new Set(
+    arranged.flatMap(({ place, line }) => (place === 1 ? sources.slice(line - 1, line).map(lookOf) : [])),
+  )
+  mainLooks.delete('plain')
+  const hasMotionOut = arranged.some(({ place, written }) => place === 'out' && isNumberedMotion(written))
+  let item: PastedLine | undefined
+  return arranged.flatMap((line, at) => {
+    if (isItem(line)) item = line
+    const source = sources[line.line - 1]
+    // A sub-item that has become part of a motion has a question of its own.
+    if (!source || isItem(line) || isItem(read[at])) return []
+    const { marker, text, indent } = source
+    const isPart = marker?.style === 'part' && !isAmount(source, Number.parseInt(item?.number ?? '', 10))
+    const isLikeItem = mainLooks.has(lookOf(source)) || (marker?.isArabic && !isBareNumber(source))
+    const isFurther =
+      line.place === 'out' || !item
+        ? isLikeItem || isNumberedMotion(text) || hasLabel(text, 'motion') || isUsualTitle(source)
+        : (isLikeItem && indent <= (sources[item.line - 1]?.indent ?? 0) + 1) ||
+          (isNumberedMotion(text) &&
+            !item.asksOf &&
+            (item.kind !== 'motion' || hasMotionOut || isNumberedMotion(item.written)))
+    return isPart || isFurther ? source : []
+  })
+}

@@ -1,10 +1,11 @@
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { createCluster } from '../test/support/database.ts'
 import { actsDocument } from './acts.ts'
 import { commandFieldsDocument } from './command-fields.ts'
 import { errorsDocument } from './errors.ts'
 import { eventsDocument } from './events.ts'
 import { flagsDocument } from './flags.ts'
+import { withSizes } from './map.ts'
 import { routesDocument } from './routes.ts'
 import { tablesDocument } from './tables.ts'
 
@@ -15,6 +16,9 @@ writeFileSync(new URL('../docs/reference/flags.md', import.meta.url), flagsDocum
 writeFileSync(new URL('../docs/reference/events.md', import.meta.url), eventsDocument())
 writeFileSync(new URL('../docs/reference/errors.md', import.meta.url), errorsDocument())
 writeFileSync(new URL('../docs/reference/routes.md', import.meta.url), routesDocument())
+
+const architecture = new URL('../docs/contributor/architecture.md', import.meta.url)
+writeFileSync(architecture, withSizes(readFileSync(architecture, 'utf8')))
 
 const cluster = await createCluster()
 try {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
-import { cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, suite, test } from 'node:test'
@@ -12,6 +12,7 @@ import { inOrder, ownMigrations } from '../../src/db/schema.ts'
 import { createDatabase } from '../support/database.ts'
 import type { Database } from '../support/database.ts'
 import { currentRuntime, type Plenum, runPlenum, startPlenum } from '../support/server.ts'
+import { copySource } from '../support/source-copy.ts'
 import { until } from '../support/until.ts'
 
 const run = promisify(execFile)
@@ -21,9 +22,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url))
  * Copies the server's source to a separate folder, adds the door of echo-door.ts, and builds it.
  */
 async function buildWithDoor(folder: string): Promise<string> {
-  for (const part of ['src', 'build', 'docs', 'patches', 'package.json', 'package-lock.json', 'LICENSE'])
-    await cp(join(root, part), join(folder, part), { recursive: true })
-  await symlink(join(root, 'node_modules'), join(folder, 'node_modules'))
+  await copySource(folder)
   const example = await readFile(join(root, 'test/build/echo-door.ts'), 'utf8')
   const door = example.replaceAll("'../../src/", "'../")
   await mkdir(join(folder, 'src/echo'))

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
-import { existsSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { test } from 'node:test'
 import compile from 'icu-minify/compile'
+import { countLines, mapEntry, pathsOf } from '../../release/map.ts'
 import { filesIn, pages, prose, read, root } from '../support/manual.ts'
 
 /** The pages of organisers, chairs and members. */
@@ -158,5 +159,19 @@ test('the architecture names the file of each function that it cites', () => {
     assert.ok(file, `${name}() has no file`)
     const source = read(file.startsWith('test/') ? file : `src/${file}`)
     assert.ok(new RegExp(`(function|const) ${name}\\b`).test(source), `${name}() is not in ${file}`)
+  }
+})
+
+test("the architecture's map has each folder, and its size to within a fifth (npm run docs writes the sizes)", () => {
+  const entries = [...read('docs/contributor/architecture.md').matchAll(mapEntry)]
+  const mapped = entries.flatMap(([, entry]) => pathsOf(entry))
+  const folders = readdirSync(join(root, 'src'), { withFileTypes: true }).filter((one) => one.isDirectory())
+  assert.deepEqual(
+    mapped.filter((path) => path.endsWith('/')).sort(),
+    folders.map(({ name }) => `${name}/`).sort(),
+  )
+  for (const [, entry, size] of entries) {
+    const lines = countLines(pathsOf(entry))
+    assert.ok(Math.abs(Number(size.replaceAll(',', '')) - lines) <= lines / 5, `${entry}: ${lines} lines`)
   }
 })

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, suite, test, type TestContext } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
 import { presets } from '../../../../src/meeting/assembly/presets.ts'
-import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
+import { launchChromium, noChromium, openPage, picture } from '../../../support/browser.ts'
 import { chooseMajority, confirm, goOn, mainButton } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { openAsClerk } from '../../../support/officers.ts'
@@ -69,7 +69,11 @@ suite('the question on the majority', { skip: noChromium }, async () => {
   }
 
   async function countUnder(page: Page, majority: string | RegExp, yes: number, no: number): Promise<void> {
-    await assertAsks(mainButton(page, 'Start the vote'))
+    await press(mainButton(page, 'Choose the majority'))
+    const question = page.locator('.majority-question:focus')
+    await assertInSight(question.getByText('Which majority does it need?'))
+    assert.equal(await question.locator(':checked, .tag, .fault').count(), 0)
+    await picture(page, 'majority-choose')
     await chooseMajority(page, majority)
     await count(page, [yes, no, 0])
   }

@@ -217,8 +217,8 @@ suite('a motion is one text', { skip: noChromium }, async () => {
       ...rival('Grey is allowed'),
     ])
     async function missTwoThirds(question: RegExp): Promise<void> {
-      await press(mainButton(chair, 'Start the vote'))
-      await assertInSight(chair.getByText('Choose the majority first'))
+      await press(mainButton(chair, 'Choose the majority'))
+      await assertInSight(chair.getByText('Which majority does it need?'))
       await chooseMajority(chair, 'club rules')
       assert.equal(await chair.getByText(/a box in the minutes/).count(), 0)
       await count(question, [0, 0, 0, 1, 1])

@@ -186,7 +186,7 @@ suite('a motion, its clauses and its rivals on the pages', { skip: noChromium },
     await goOn(chair, /^Next: amendment/)
     await press(button(chair, 'Agreed'))
     await goOn(chair, 'Back to the motion', 'Confirm and put to the vote')
-    await button(chair, 'Start the vote', { disabled: false }).waitFor()
+    await button(chair, 'Choose the majority', { disabled: false }).waitFor()
     assert.equal(await chair.getByLabel('Words that are resolved').inputValue(), money(150, 'June'))
   })
 

@@ -18,6 +18,13 @@ type QuestionProps = Readonly<{
 const firstUnanswered = (): HTMLElement | null =>
   document.querySelector('.majority-question:not(:has(:checked))')
 
+export function showMajority(): void {
+  requestAnimationFrame(() => {
+    firstUnanswered()?.focus({ preventScroll: true })
+    firstUnanswered()?.scrollIntoView({ block: 'nearest' })
+  })
+}
+
 /** What a button outside a form does while the answer is missing. The question may appear only with that press. */
 export function leadToMajority(): void {
   requestAnimationFrame(() => firstUnanswered()?.querySelector('input')?.checkValidity())
@@ -40,10 +47,7 @@ export function MajorityQuestion({ rules, options, answer, prepared, onAnswer }:
     // The browser's own reminder would cover the second option, and leave the question out of view.
     event.preventDefault()
     urge(true)
-    requestAnimationFrame(() => {
-      firstUnanswered()?.focus({ preventScroll: true })
-      firstUnanswered()?.scrollIntoView({ block: 'nearest' })
-    })
+    showMajority()
   }
   return (
     <fieldset class="majority-question" tabIndex={-1}>

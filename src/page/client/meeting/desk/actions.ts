@@ -373,7 +373,7 @@ function start(state: State, review: Review): Action {
   const { terms, fault, short, silent, lacksTeller } = reviewed(state, review)
   if (fault) return { says: terms.question === '' ? 'wait.question' : 'wait.form' }
   if (lacksTeller) return { says: 'wait.teller' }
-  if (awaitsAnswer(state, terms)) return askingMajority(short ? 'do.startShort' : 'do.start', review)
+  if (awaitsAnswer(state, terms)) return askingMajority('do.chooseMajority', review)
   return {
     says: short ? 'do.startShort' : silent.length > 0 ? 'do.startWithout' : 'do.start',
     values: { n: silent.length },

@@ -19,7 +19,7 @@ import { ReportButton } from './report.tsx'
 import { Skipped } from './skipped.tsx'
 import { withRivals } from './joint.ts'
 import { minutesAddress } from '../../live/addresses.ts'
-import { leadToMajority } from '../../forms/terms/majority-question.tsx'
+import { leadToMajority, showMajority } from '../../forms/terms/majority-question.tsx'
 
 export type Change = (changes: Partial<Local>) => void
 
@@ -85,7 +85,8 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
     for (const command of (give ?? []).flatMap((one) => withRivals(one, state)))
       client.give(withGone(withDrawnOrder(command, state), gone))
     if (set) onChange(set)
-    if (action.asksMajority) leadToMajority()
+    if (says === 'do.chooseMajority') showMajority()
+    else if (action.asksMajority) leadToMajority()
   }
   return (
     <>

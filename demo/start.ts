@@ -32,14 +32,16 @@ import { tether } from '../src/edge/process/tether.ts'
 import { readSettings } from '../src/association/settings.ts'
 import { type Language, languageOf } from '../src/texts/languages.ts'
 
-const usage = `usage: npm start -- [--lan] [--watch] [--folder FOLDER]
+const usage = `usage: npm start -- [--lan] [--deno] [--watch] [--folder FOLDER]
   --lan            phones and other devices of your network reach it too
+  --deno           the server runs on Deno
   --watch          build and restart whenever the source changes, as npm run dev does
   --folder FOLDER  where everything is kept (.demo)`
-const { lan: isOpen, watch: isWatching, folder } = options()
+const { lan: isOpen, deno: isOnDeno, watch: isWatching, folder } = options()
 const bundle = fileURLToPath(
   new URL(isWatching ? '../dist/plenum-dev.js' : '../dist/plenum.js', import.meta.url),
 )
+const deno = fileURLToPath(new URL('../node_modules/.bin/deno', import.meta.url))
 const logFile = join(folder, 'plenum.log')
 const home = join(folder, 'links')
 // An in-process bus that everybody can read. Publishing needs the key.
@@ -69,11 +71,12 @@ try {
   }
 }
 
-function options(): { lan: boolean; watch: boolean; folder: string } {
+function options(): { lan: boolean; deno: boolean; watch: boolean; folder: string } {
   const ours = fileURLToPath(new URL('../.demo', import.meta.url))
   try {
     const options = {
       lan: { type: 'boolean', default: false },
+      deno: { type: 'boolean', default: false },
       watch: { type: 'boolean', default: false },
       folder: { type: 'string', default: ours },
     } as const
@@ -185,7 +188,8 @@ function launchServer(host: string, port: number, flags: readonly string[]): Chi
     ...topicFlags,
     ...flags,
   ]
-  const child = spawn(process.execPath, [bundle, ...args], {
+  const runtimeFlags = isOnDeno ? ['run', '--quiet', '--no-config', '--allow-all'] : []
+  const child = spawn(isOnDeno ? deno : process.execPath, [...runtimeFlags, bundle, ...args], {
     stdio: ['ignore', log, log],
     detached: true, // we handle Ctrl-C: the server must stop before its database does
     // In the environment, so that it does not show up in process lists.

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { rm } from 'node:fs/promises'
+import { readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { suite, test, type TestContext } from 'node:test'
 import { fileURLToPath } from 'node:url'
@@ -45,6 +45,7 @@ async function demoFolder(t: TestContext) {
       started.push(demo)
       return demo
     },
+    readLog: () => readFile(join(folder, 'plenum.log'), 'utf8'),
     async query<T>(work: (sql: Sql) => Promise<T>): Promise<T> {
       const cluster = join(folder, 'postgres')
       const program = fileURLToPath(new URL('../../dist/plenum.js', import.meta.url))
@@ -243,6 +244,13 @@ suite('the demo', { skip }, () => {
     await fetch(demo.entrance, { headers: { 'accept-language': 'de', accept: 'text/html' } })
     await shows('Gastbeiträge', 'Bootsausschuss')
     assert.doesNotMatch(await readHome(home), /trailer|jetty|Postal ballot/)
+  })
+
+  test('with --deno the sample runs on Deno', async (t) => {
+    const folder = await demoFolder(t)
+    const demo = await folder.start('--deno')
+    assert.match(await folder.readLog(), /"event":"started".*"runtime":"deno /i)
+    assert.match(await readHome(demo.home), /Chair it, as Åsa/)
   })
 
   test('all that the sample members say and decide is translated', () => {

@@ -1,5 +1,21 @@
 import type { Amendment } from './amend.ts'
 
+const withoutSecondHeading = (name: string, heading: string, decision: string): Amendment => ({
+  file: `test/meeting/documents/ordinary/${name}.txt`,
+  before: `\n${heading}\n    ${decision}`,
+  after: `\n    ${decision}`,
+  reason: "The mail of the decisions gives an item's heading once.",
+})
+
+const subjectOfNotice = (file: string, subject: string, rest: string): Amendment => ({
+  file: `test/${file}.test.ts`,
+  before: `Notice about the vote${rest}`,
+  after: subject + rest,
+  reason: "A mail's subject says what happened.",
+})
+
+const lateOpening = 'The vote did not open on time'
+
 /** Where today's program differs on purpose from what the last release's tests expect. */
 export const amendments: readonly Amendment[] = [
   {
@@ -8,4 +24,14 @@ export const amendments: readonly Amendment[] = [
     after: '"version": "0.9.0"',
     reason: 'The version.',
   },
+  withoutSecondHeading('division', 'Shed', 'Rejected: If the council'),
+  withoutSecondHeading('further-decisions', 'Roof', 'Resolved: To ask for three quotes.'),
+  withoutSecondHeading('further-decisions', 'Any other business', 'Resolved: To thank the caterers.'),
+  withoutSecondHeading('joint-vote', 'Resolutions', 'Resolved: 1.1 Hens'),
+  subjectOfNotice('association/mail/post', 'A nominee is not on the ballot', ' (Cy)'),
+  subjectOfNotice('association/invitations/reaching-members', 'Invitations were late', ' (Ada)'),
+  subjectOfNotice('meeting/long/outages', 'Voting was disrupted', ': Dark'),
+  ...['Little', 'Empty', 'Keys'].map((title) =>
+    subjectOfNotice('meeting/long/outages', lateOpening, `: ${title}`),
+  ),
 ]

@@ -113,7 +113,8 @@ export class PureMeeting {
 
   wait(ms: number): void {
     const until = this.now + ms
-    for (;;) {
+    for (let steps = 0; ; steps++) {
+      if (steps > 1000) throw new Error('something is due again and again, and the wait does not end')
       const next = due(this.view, this.now, new Map(), { of: (all) => [...all] }, timing.closeAfterMs)
       if (next) this.#commit(decisionOf(next.change))
       else if (this.now === until) return

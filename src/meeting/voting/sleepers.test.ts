@@ -3,6 +3,7 @@ import {
   come,
   open,
   proxy,
+  proxyRules,
   put,
   restart,
   rules,
@@ -78,6 +79,9 @@ testMeetings(
     [proxy(3, 2), sleep(3), open, { lost: undefined }],
     [proxy(3, 4), sleep(3), open, { lost: [3] }],
     [proxy(3, 2), open, sleep(3), { lost: [3] }],
+    // Somebody without a vote of their own is named for the proxy that they hold.
+    [proxyRules({ guests: true }), come(10), proxy(4, 10), open, sleep(10), { lost: [10] }],
+    [proxyRules({ guests: true }), come(10), open, sleep(10), { lost: undefined }],
     [open, sleep(2, 3), checkIn(2, 'device'), { lost: [3] }],
     [rules({ latecomersVote: false }), open, sleep(3), again, { is: 'voted', lost: undefined }],
     [rules({ latecomersVote: false }), open, ask(), sleep(3), bothVote, { is: 'running' }],

@@ -34,6 +34,27 @@ test('a chosen simple majority is named whenever that for the statutes would hav
   assert.match(short, /8 for, 2 against\n/)
 })
 
+test('leaving a prepared majority gives a box if only its quorum was lacking', async () => {
+  const statutes = { ...houseRules.majorities.statutes, quorum: { persons: 7 } }
+  const item = motion('Terms', 'Terms last three years.', { draft: { question: '', majority: 'statutes' } })
+  const meeting = await openMeeting(6, [item], { majorities: { ...houseRules.majorities, statutes } })
+  const chosen = { purpose: 'motion', majority: 'ordinary', isMajorityChosen: true }
+  await meeting.hands('Terms', [6, 0, 0], { ...chosen, text: item.text })
+  assert.match(flat((await meeting.finish()).short), /The majority or other terms differ from what was sent/)
+})
+
+test('words other than its title head a motion only if they were carried', async () => {
+  const titles = ['To pay 300 for oars', 'To pay 500 for sails']
+  const meeting = await openMeeting(6, [motion(titles[0], ''), motion(titles[1], '')])
+  await meeting.hands(titles[0], [5, 1, 0], { purpose: 'motion', text: 'To pay 350 for oars' })
+  await meeting.hands(titles[1], [1, 5, 0], { purpose: 'motion', text: 'To pay 550 for sails' })
+  const { short } = await meeting.finish()
+  assert.deepEqual(short.match(/^\d+ .*for (?:oars|sails).*/gm), [
+    '1 To pay 350 for oars (on the agenda: To pay 300 for oars)',
+    '2 To pay 500 for sails',
+  ])
+})
+
 test('after a carried amendment the chair’s question heads the decision, and quotes the title', async () => {
   const [title, question] = ['Subscription increase to £60', 'Subscription increase to £55']
   const items = [motion(title, 'That members pay £60 a year.'), motion('Roof', 'That the roof be mended.')]

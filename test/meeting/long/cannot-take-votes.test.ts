@@ -195,6 +195,8 @@ test('a node whose certificate has expired', async (t) => {
 
   await t.test('counts nothing when it is alone, and that time is an outage', async () => {
     await club.plenum.stop()
+    // A stopped node's last report would delay the count by itself.
+    await club.db.sql`update plenum.long_backlog set seen_at = seen_at - interval '1 hour'`
     await assertWaitsAtEnd(alone)
     await club.start(bus)
     await assertHeld(alone)

@@ -36,7 +36,7 @@ export async function changeTerms(page: Page): Promise<void> {
 export async function goOn(page: Page, ...names: (string | RegExp)[]): Promise<void> {
   const unanswered = page.locator('.majority-question:visible:not(:has(:checked))')
   for (const name of names) {
-    await mainButton(page, name).or(mainButton(page, 'Choose the majority')).waitFor()
+    await mainButton(page, name).or(unanswered).first().waitFor()
     if ((await unanswered.count()) > 0)
       await chooseMajority(page, (await unanswered.locator('.tag').allTextContents())[0])
     await press(mainButton(page, name))

@@ -47,17 +47,20 @@ function Quorum({ rules, onChange, assembly }: RulesProps & Pick<State, 'assembl
   const needed = need?.includes(0) ? 0 : quorumOf(rules, base)
   return (
     <Section title={t('quorum')}>
-      <AmountField
-        label={t('quorum')}
-        isLabelHidden
-        value={need ?? (persons === undefined ? undefined : { persons })}
-        onChange={(amount) => onChange({ ...rules, quorum: quorumFor(amount) })}
-      />
+      <div class="row prepare-quorum">
+        {' '}
+        <AmountField
+          label={t('quorum')}
+          isLabelHidden
+          value={need ?? (persons === undefined ? undefined : { persons })}
+          onChange={(amount) => onChange({ ...rules, quorum: quorumFor(amount) })}
+        />
+        {entitled > 0 && needed > 0 && (
+          <p class={needed > entitled ? 'fault' : 'hint'}>{t('quorum.means', { needed, entitled: base })}</p>
+        )}
+      </div>
       {need && persons !== undefined && <p class="hint">{quorumWords(rules)}</p>}
       {by === 'shares' && <p class="hint">{t('quorum.byShares')}</p>}
-      {entitled > 0 && needed > 0 && (
-        <p class={needed > entitled ? 'fault' : 'hint'}>{t('quorum.means', { needed, entitled: base })}</p>
-      )}
       {quorum && (
         <Tick
           label={t('quorum.eachVote')}

@@ -23,7 +23,7 @@ test('what a club hands to a court or a bank', async (t) => {
     for (const text of [page, saved]) {
       assert.match(
         text,
-        /Riverside Rowing Club.*6 Annual fee.*Is the amendment adopted\?.*9 Election of the auditor.*Fay Gill/s,
+        /Riverside Rowing Club.*6 Is the motion adopted\? \(on the agenda: Annual fee\).*Is the amendment adopted\?.*9 Election of the auditor.*Fay Gill/s,
       )
       for (const other of ['Boathouse', 'Accounts', 'Ann Berg', 'Annex', voter])
         assert.ok(!text.includes(other), other)
@@ -122,7 +122,7 @@ test('what a club hands to a court or a bank', async (t) => {
     const [table = '', text = ''] = (await read('minutes.txt')).split('\nAgenda\n')
     assert.match(
       table,
-      /^Vote 5, Item 6: Annual fee: .*\n {2}Resolved: .* 110 euros for adults .* 31 March\.\n {2}Carried: 5 for/m,
+      /^Vote 5, Item 6: Is the motion adopted\? \(on the agenda: Annual fee\)\n {2}Resolved: .* 110 euros for adults .* 31 March\.\n {2}Carried: 5 for/m,
     )
     assert.match(table, /^Vote 6, Item 7: Boathouse: .*\n {2}Rejected/m)
     assert.doesNotMatch(table, /120 euros|18,000/)

@@ -14,6 +14,14 @@ const subjectOfNotice = (file: string, subject: string, rest: string): Amendment
   reason: "A mail's subject says what happened.",
 })
 
+const amendedHeading = (before: string, after: string): Amendment => ({
+  file: 'test/meeting/documents/minutes-extract.test.ts',
+  before,
+  after,
+  reason: "In new minutes, the chair's question heads an amended motion.",
+})
+
+const question = String.raw`Is the motion adopted\? \(on the agenda: Annual fee\)`
 const lateOpening = 'The vote did not open on time'
 
 /** Where today's program differs on purpose from what the last release's tests expect. */
@@ -31,6 +39,14 @@ export const amendments: readonly Amendment[] = [
   subjectOfNotice('association/mail/post', 'A nominee is not on the ballot', ' (Cy)'),
   subjectOfNotice('association/invitations/reaching-members', 'Invitations were late', ' (Ada)'),
   subjectOfNotice('meeting/long/outages', 'Voting was disrupted', ': Dark'),
+  {
+    file: 'test/meeting/long/result/seats-afresh.test.ts',
+    before: "startsWith('Notice')",
+    after: "startsWith('A change among those elected')",
+    reason: "A mail's subject says what happened.",
+  },
+  amendedHeading('Club.*6 Annual fee', `Club.*6 ${question}`),
+  amendedHeading('Item 6: Annual fee: .*', `Item 6: ${question}`),
   ...['Little', 'Empty', 'Keys'].map((title) =>
     subjectOfNotice('meeting/long/outages', lateOpening, `: ${title}`),
   ),

@@ -37,7 +37,7 @@ test(
       'Place The clubhouse, 4 Mill Lane',
       `Chair ${meeting.name(0)} Secretary ${meeting.name(2)}`,
       'Attendance at the opening 6 present, of 9 Quorum There is a quorum: it requires 5.',
-      'Vote 5 Item 6 Annual fee: Is the motion adopted? Resolved: From 1 January the annual fee is 110 euros',
+      'Vote 5 Item 6 Is the motion adopted? (on the agenda: Annual fee) Resolved: From 1 January the annual fee is 110 euros',
       '7 Boathouse: Is the roof renewed? Rejected: 2 for, 3 against.',
       'Elected: Ann Berg, Bob Costa, and Cy Dahl.',
       'Elected: Fay Gill. The election was accepted by Fay Gill.',

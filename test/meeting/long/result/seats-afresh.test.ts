@@ -86,7 +86,7 @@ test('when a seat returns, each mail says who has the seats in the end', async (
   await vote.desk('passover', declining(1, 'Ann'))
   const mails = () =>
     smtp.received
-      .filter(({ subject }) => subject.startsWith('Notice'))
+      .filter(({ subject }) => subject.startsWith('A change among those elected'))
       .map(({ text }) => text.replaceAll(/\s+/g, ' '))
       .filter((text) => text.includes('“Board”'))
   await until('the last step is told', () => mails().join().includes('Cy is still'), 30_000)

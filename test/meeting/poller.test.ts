@@ -658,8 +658,12 @@ test('all meetings are polled in one query, and a lost database is reported once
     const onSite = statements.filter(({ query }) => query.includes('membership_'))
     assert.equal(onSite.length, 1, JSON.stringify(onSite))
     assert.ok(onSite[0] && onSite[0].calls >= 2 && onSite[0].calls <= looks + 1, `${onSite[0]?.calls} calls`)
+    // At every fifth look, the server asks whether the database takes writes.
+    const modeChecks =
+      statements.find(({ query }) => query.startsWith('select where current_setting'))?.calls ?? 0
+    assert.ok(modeChecks <= looks / 5 + 1, `${modeChecks} calls`)
     // The rest is an occasional short statement with which the process keeps its lease.
-    const calls = statements.reduce((sum, statement) => sum + statement.calls, 0)
+    const calls = statements.reduce((sum, statement) => sum + statement.calls, 0) - modeChecks
     assert.ok(calls <= 2 * looks + 2, JSON.stringify(statements))
   })
 

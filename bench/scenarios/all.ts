@@ -22,6 +22,7 @@ import { history } from './history.ts'
 import { hotRoom } from './hot-room.ts'
 import { idle } from './idle.ts'
 import { joinStorm } from './join-storm.ts'
+import { longAgenda } from './long-agenda.ts'
 import { largeVote, largeVotePeak } from './large-vote.ts'
 import { answers, longVote, unseenVotes } from './long-vote.ts'
 import { manyRooms } from './many-rooms.ts'
@@ -109,6 +110,7 @@ export const onlyNamed: readonly Scenario[] = [
   activity,
   signIn,
   minutes,
+  longAgenda,
   longVote,
   largeVote,
   largeVotePeak,

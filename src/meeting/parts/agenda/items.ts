@@ -116,13 +116,16 @@ function labelled(agenda: Agenda, isFixed: boolean): Agenda {
     agenda
       .filter(({ label }) => label.replace(/\.?\d+$/, '') === (parent === null ? '' : labels.get(parent)))
       .reduce((max, { label }) => Math.max(max, Number(label.split('.').at(-1))), 0)
+  const next = (parent: number | null): string => {
+    const number = (counts.get(parent) ?? (isFixed ? last(parent) : 0)) + 1
+    counts.set(parent, number)
+    if (parent === null) return `${number}`
+    return labels.get(parent) ? `${labels.get(parent)}.${number}` : ''
+  }
   return agenda.map((item) => {
     const { id, parent } = item
-    const number = (counts.get(parent) ?? (isFixed ? last(parent) : 0)) + 1
     const keeps = isFixed && item.label !== ''
-    if (!keeps && isOn(item)) counts.set(parent, number)
-    const own = parent === null ? `${number}` : labels.get(parent) && `${labels.get(parent)}.${number}`
-    const label = keeps ? item.label : isOn(item) ? (own ?? '') : ''
+    const label = keeps ? item.label : isOn(item) ? next(parent) : ''
     labels.set(id, label)
     return label === item.label ? item : { ...item, label }
   })

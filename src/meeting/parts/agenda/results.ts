@@ -23,8 +23,8 @@ export function amendingPolls(agenda: Agenda, motion: Item, { votes }: WhatStand
     .flatMap(({ poll }) => (replaced.has(poll) ? [] : poll))
 }
 
-const wasEverAmended = (agenda: Agenda, { id }: Item): boolean =>
-  agenda.some((one) => amendedMotion(one) === id && one.counts?.some(({ carried }) => carried))
+const everAmendedMotions = (agenda: Agenda): Set<number | null> =>
+  new Set(agenda.filter(({ counts }) => counts?.some(({ carried }) => carried)).map(amendedMotion))
 
 /** Those of a motion's `unconfirmed` amendments that one of these polls has carried, in the order of the polls. */
 function stillUnconfirmed(agenda: Agenda, { unconfirmed = [] }: Item, polls: readonly number[]): number[] {
@@ -52,6 +52,7 @@ export function withResults(agenda: Agenda): Agenda {
   if (agenda.every(({ counts }) => !counts)) return agenda
   const stands = whatStandsOn(agenda)
   const settled = new Set(clausesInWholes(agenda))
+  const everAmended = everAmendedMotions(agenda)
   return agenda.map((item) => {
     const { decidedBy: _, unconfirmed: __, ...rest } = item
     const counts = item.counts?.filter((count) => isAbout(item, count)) ?? []
@@ -62,7 +63,7 @@ export function withResults(agenda: Agenda): Agenda {
       voted: standing(counts).length > 0 || settled.has(item),
       amended: amending.length > 0,
       // Clients merge fields, and would keep a list that is left out.
-      ...(wasEverAmended(agenda, item) && { unconfirmed: stillUnconfirmed(agenda, item, amending) }),
+      ...(everAmended.has(item.id) && { unconfirmed: stillUnconfirmed(agenda, item, amending) }),
       ...(counts.length > 0 && { outcome: outcomeOf(item, counts, own) }),
       ...(own && { decidedBy: own.poll }),
     }

@@ -25,21 +25,27 @@ function changedColumns(item: Item, changed: readonly (keyof Item)[] = []): Reco
   return Object.fromEntries(written.map((field) => [columnOf(field), item[field] ?? null]))
 }
 
+/** SQL for `voted` and `counts` of meeting `m`, by item. It reads the polls once, and not once for each item. */
+const votesByItem = (sql: ISql): PendingQuery<Row[]> => sql`
+  select jsonb_object_agg(item, jsonb_build_object('voted', voted)
+    || case when counts is null then '{}' else jsonb_build_object('counts', counts) end)
+  from (
+    select item, bool_or((q.ended_at is not null and q.ending <> 'aborted' and q.annulled is null) is true) voted,
+      jsonb_agg(jsonb_build_object('poll', q.id, 'item', q.item_id, 'kind', q.kind, 'answers', q.answers,
+          'question', q.question, 'repeats', q.repeats, 'bloc', q.bloc, 'office', q.office, 'isAnnulled', q.annulled is not null or q.outcome is null,
+          'carried', q.outcome -> 'carried', 'winner', q.outcome -> 'winner', 'elected', q.outcome #> '{election,elected}')
+        || jsonb_strip_nulls(jsonb_build_object('purpose', q.purpose, 'text', q.text, 'wordings', q.wordings, 'items', q.items, 'declared', q.declared,
+          'lacks', ${storedLack(sql)}, 'isStopped', nullif(q.outcome is null, false)))
+        order by q.id) filter (where q.outcome is not null or q.purpose is not null and q.ended_at is not null) counts
+    from plenum.poll q, lateral (select distinct unnest(q.item_id || q.items) item) put
+    where q.meeting_id = m.id and item is not null group by item) votes`
+
 export const agendaStore: PartStore<'agenda'> = {
   stored: (sql) => sql`coalesce((
     select json_agg(${itemJson(sql, storedFields)}
-      || jsonb_strip_nulls(jsonb_build_object('unconfirmed', carried.ids)) || jsonb_build_object(
-      'voted', exists (select from plenum.poll q
-        where q.meeting_id = m.id and i.id = any(q.item_id || q.items) and q.ended_at is not null and q.ending <> 'aborted' and q.annulled is null),
-      'amended', carried.ids is not null)
-      || coalesce((select jsonb_build_object('counts', jsonb_agg(jsonb_build_object('poll', q.id, 'item', q.item_id, 'kind', q.kind, 'answers', q.answers,
-          'question', q.question, 'repeats', q.repeats, 'bloc', q.bloc, 'office', q.office, 'isAnnulled', q.annulled is not null or q.outcome is null,
-          'carried', q.outcome -> 'carried', 'winner', q.outcome -> 'winner', 'elected', q.outcome #> '{election,elected}')
-          || jsonb_strip_nulls(jsonb_build_object('purpose', q.purpose, 'text', q.text, 'wordings', q.wordings, 'items', q.items, 'declared', q.declared,
-            'lacks', ${storedLack(sql)}, 'isStopped', nullif(q.outcome is null, false)))
-          order by q.id))
-        from plenum.poll q where q.meeting_id = m.id and i.id = any(q.item_id || q.items)
-          and (q.outcome is not null or q.purpose is not null and q.ended_at is not null) having count(*) > 0), '{}')
+      || jsonb_strip_nulls(jsonb_build_object('unconfirmed', carried.ids))
+      || jsonb_build_object('voted', false, 'amended', carried.ids is not null)
+      || coalesce((${votesByItem(sql)}) -> i.id::text, '{}')
       order by i.position)
     from plenum.item i, lateral (
       select array_agg(a.id order by q.id) ids from plenum.item a join plenum.poll q on q.meeting_id = a.meeting_id and q.item_id = a.id

@@ -60,6 +60,16 @@ test('a late motion has its note, and another of the same title has none', async
   assert.deepEqual(notes, ['Sailing: Budget: added after the invitation'])
 })
 
+test('a question that is sent together with an edit is compared with the edited item', async () => {
+  await meeting.call(rowing)
+  await print()
+  await open()
+  await Promise.all([meeting.give({ type: 'item', item: 2, parent: 3 }), carry(2)])
+  const { told, notes } = await finish()
+  assert.match(told.join('\n'), /^[^\n]*: Rowing: Budget → Sailing: Budget$/)
+  assert.deepEqual(notes, ['Sailing: Budget: differs from what was sent'])
+})
+
 test('a motion that is removed does not become another of the same title', async () => {
   await meeting.call([...rowing, ...subItems(forSailing)])
   await print()

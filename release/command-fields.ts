@@ -124,6 +124,7 @@ export function commandFieldsDocument(): string {
   return `# Fields of commands
 
 \`npm run docs\` makes this page from the schemas. A command may leave out the fields with a \`?\`. [The errors](errors.md) name further checks.
+A range such as \`(1..200)\` includes both ends, and limits a number or the length of a string or an array.
 Where a type is \`unknown\`, the page that explains the command says what the field takes.
 
 ## Any meeting

@@ -4,9 +4,9 @@ import { flags } from '../src/server/settings/flags.ts'
 /** Generates docs/reference/flags.md from the commands and flags in src/server/settings/ and the doors. */
 export function flagsDocument(): string {
   const entries = flags.map(({ name, env, value, default: normal, meaning, live }) => {
-    const set = normal === null ? 'required' : normal === '' ? 'not set' : `default \`${normal}\``
+    const set = normal === null ? 'required, ' : normal === '' ? '' : `default \`${normal}\`, `
     const reload = live ? ', reloaded' : ''
-    return `- \`-${name}${value === null ? '' : ` ${value}`}\` (${set}, \`${env}\`${reload})\n\n${indented(`${meaning}.`)}\n`
+    return `- \`-${name}${value === null ? '' : ` ${value}`}\` (${set}\`${env}\`${reload})\n\n${indented(`${meaning}.`)}\n`
   })
   const uses = commands.map(({ name, args, manual, flags: own = {} }) => {
     const words = [name === 'serve' ? '[serve]' : name, args].filter((word) => word !== '')
@@ -30,7 +30,7 @@ ${uses.join('\n')}
 ## Flags
 
 Flags take one dash or two. Write \`-flag value\` or \`-flag=value\`; for a boolean flag, \`-flag\` or \`-flag=false\`. The
-environment variable applies when the flag is not given. An unknown flag or an invalid value aborts startup with exit
+environment variable applies when the flag is not given. A flag without a default is not set. An unknown flag or an invalid value aborts startup with exit
 status 2 and one line that names it. For flags marked "reloaded", a running server picks up a new value on
 [SIGHUP](../operator/settings.md#settings-and-reload).
 

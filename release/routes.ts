@@ -39,11 +39,10 @@ function entryOf(described: DescribedRoute, table: readonly DescribedRoute[]): s
     Query: namesOf(query),
     Body: route.body === 'file' ? 'the file' : namesOf(body),
     Answer: [like && `as \`${like}\``, namesOf(more)].filter(Boolean).join(', and '),
-    'Sent again with the same id': route.once && 'acts once',
-    'Not in the activity log': route.unlogged,
   }
   const lines = Object.entries(parts).flatMap(([part, text]) => (text ? [`  - ${part}: ${text}`] : []))
-  return [`- \`${name}\`: ${route.summary}`, ...lines].join('\n')
+  const marks = [route.once && 'acts once', route.unlogged && 'unlogged'].filter(Boolean).join(', ')
+  return [`- \`${name}\`${marks && ` (${marks})`}: ${route.summary}`, ...lines].join('\n')
 }
 
 function sectionsOf(table: readonly DescribedRoute[]): string {
@@ -60,7 +59,7 @@ export function routesDocument(): string {
   return `# Routes
 
 \`npm run docs\` makes this page from the tables of routes. It names the outermost fields; a request may leave out those with a \`?\`.
-[The record of the interface](../../test/releases/interface.txt) has all fields with their types.
+[The record of the interface](../../test/releases/interface.txt) has all fields with their types. A change is in the activity log unless its route is marked as unlogged.
 
 ## Callers
 

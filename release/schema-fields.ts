@@ -24,16 +24,31 @@ const sharedTypes = new Map<Schema, string>([
   [MajorityFields, 'majority'],
 ])
 
-function limitsOf({ type, pipe, requirement, message }: Schema): string[] {
-  if (pipe) return pipe.flatMap(limitsOf)
-  if (type === 'integer' || type === 'safe_integer') return ['whole']
-  if (type === 'non_empty') return ['not empty']
+const checksOf = (schema: Schema): Schema[] => schema.pipe?.flatMap(checksOf) ?? [schema]
+
+function boundsOf({ type, requirement, message }: Schema): { min?: number; max?: number } {
+  if (type === 'non_empty') return { min: 1 }
+  if (typeof requirement === 'number') {
+    if (type.startsWith('min_')) return { min: requirement }
+    return type.startsWith('max_') ? { max: requirement } : { min: requirement, max: requirement }
+  }
+  // atMost() keeps its limit only in its refusal.
+  const [, most] = (typeof message === 'string' && /at most ([\d,]+) characters/.exec(message)) || []
+  return most ? { max: Number(most.replaceAll(',', '')) } : {}
+}
+
+function rangeOf(checks: readonly Schema[]): string {
+  const bounds = checks.map(boundsOf)
+  const least = Math.max(...bounds.map(({ min = -Infinity }) => min))
+  const most = Math.min(...bounds.map(({ max = Infinity }) => max))
+  if (least === -Infinity && most === Infinity) return ''
+  return `(${least === -Infinity ? '' : least}..${most === Infinity ? '' : most})`
+}
+
+function formatOf({ type, requirement }: Schema): string[] {
   if (type === 'iso_date') return ['a day in ISO 8601']
   if (type === 'iso_timestamp') return ['a time in ISO 8601, with its offset']
-  if (requirement instanceof RegExp) return [`matches \`${requirement.source}\``]
-  if (typeof requirement === 'number') return [`${type.replace('_', '. ')} ${requirement}`]
-  // atMost() keeps its limit only in its refusal.
-  return typeof message === 'string' ? (message.match(/at most [\d,]+ characters/g) ?? []) : []
+  return requirement instanceof RegExp ? [`matches \`${requirement.source}\``] : []
 }
 
 /** A pipe may check a list's length before its entries, so its last schema of a list is the exact one. */
@@ -52,7 +67,10 @@ function formsOf(schema: Schema): Schema[] {
 
 function describeForm(form: Schema): string {
   const { expects, type, item, items, value } = exactSchemaOf(form)
-  const notes = [`\`${(expects ?? type).replace(/[()]/g, '')}\``, ...new Set(limitsOf(form))]
+  const checks = checksOf(form)
+  const isInteger = checks.some((check) => check.type === 'integer' || check.type === 'safe_integer')
+  const name = isInteger ? 'integer' : (expects ?? type).replace(/[()]/g, '')
+  const notes = [`\`${name}${rangeOf(checks)}\``, ...new Set(checks.flatMap(formatOf))]
   if (item) notes.push(`each ${describe(item)}`)
   if (value) notes.push(`each value ${describe(value)}`)
   if (items) notes.push(`of ${items.map((one) => `(${describe(one)})`).join(' and ')}`)

@@ -161,17 +161,20 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
             {t(at > 0 ? 'back' : 'for.same')}
           </Link>
         )}
-        {election && choice === null && (
-          <Link
-            onPress={() => {
-              choose(noMarks(poll))
-              goOn()
-            }}
-          >
-            {t('paper.blank')}
-          </Link>
-        )}
         {onKeep && <Link onPress={onKeep}>{t('cast.keep')}</Link>}
+        {/* The link keeps its room, or the first mark would shorten the page and move the paper. */}
+        {election && (
+          <span style={{ visibility: choice === null ? 'visible' : 'hidden' }}>
+            <Link
+              onPress={() => {
+                choose(noMarks(poll))
+                goOn()
+              }}
+            >
+              {t('paper.blank')}
+            </Link>
+          </span>
+        )}
       </div>
       <p class="hidden" role="status">
         {fault}

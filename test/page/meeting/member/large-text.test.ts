@@ -19,7 +19,10 @@ async function reach(control: Locator): Promise<void> {
     await assertInSight(foot.locator('.main'))
     await press(foot.locator('.more-below'))
   }
+  const top = async (): Promise<number | undefined> => (await control.boundingBox())?.y
+  const before = await top()
   await press(control)
+  assert.equal(await top(), before, 'the ballot stays under the finger')
 }
 
 const linesOf = (word: Locator): Promise<number> =>

@@ -189,6 +189,13 @@ suite('phones in pockets', { skip: noChromium }, async () => {
     await see(desk, 'start', hasGone(desk, nameOf(inRoom)), button(desk, 'Start without them'))
     await confirm(desk, 'Back')
     await press(button(desk, 'Tick who is in the room'))
+    // The list is longer than this window.
+    const usual = desk.viewportSize()
+    await desk.setViewportSize({ width: 360, height: 420 })
+    await desk.getByRole('checkbox', { name: 'All of them' }).waitFor()
+    await assertInSight(button(desk, 'Cancel'))
+    await picture(desk, 'room-above-tabs')
+    await desk.setViewportSize(usual)
     await press(desk.getByRole('checkbox', { name: 'All of them' }))
     await press(desk.getByRole('checkbox', { name: nameOf(atHome) }))
     await see(desk, 'room', button(desk, 'Check in 2'))

@@ -512,7 +512,7 @@ test('check-ins and a count outlast a sleeping phone and the death of every node
   const [again, phone] = [await meeting.join(0, v1), await meeting.join(6, v1)]
   assert.equal((await toldOf(phone, 'checkin')).way, 'device')
   assert.equal(await ask(phone, { type: 'vote', question: 'Fee?', vote: 0 }), inHall)
-  assert.deepEqual(await toldOf(again, 'hall'), { checkedIn: 3, onPaper: 1 })
+  assert.deepEqual(await toldOf(again, 'hall'), { checkedIn: 3, onPaper: 1, few: [meeting.name(5)] })
   assert.equal((await toldOf(again, 'papercount')).entered?.name, meeting.name(1))
   await give(again, { type: 'confirmcount', poll, version: 1 }, { type: 'endpoll' })
   const { tally, electors, hall } = await outcomeOf(phone, poll)

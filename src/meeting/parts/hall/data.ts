@@ -20,8 +20,8 @@ export type HallFacts = Pick<Count, 'totals' | 'rankings' | 'invalid'> & {
   confirmedBy: string
 }
 
-/** The `hall` event goes to chairs, ushers and tellers. */
-export type HallData = { checkedIn: number; onPaper: number }
+/** The `hall` event goes to chairs, ushers and tellers. `few` names those on paper, if they are too few for a secret. */
+export type HallData = { checkedIn: number; onPaper: number; few?: string[] }
 
 /** The `checkin` event tells a member how they are checked in. */
 export type CheckInData = { way: Way | null }

@@ -8,14 +8,16 @@ import { formOf, mostInHall } from './count.ts'
 import { byLastName } from '../../model/last-name.ts'
 import { nameIn } from '../../voting/names.ts'
 import { type Question, questionOf } from '../../model/poll.ts'
-import { takesTotals } from '../../voting/secrecy.ts'
+import { areFew, takesTotals } from '../../voting/secrecy.ts'
 import { hallVoteOf, votesUsedBy } from '../../voting/ledger.ts'
 
-function sumsOf({ assembly }: InAssembly): PartEvent {
-  const ways = Array.from(assembly.parts.hall.values())
+function sumsOf(meeting: InAssembly): PartEvent {
+  const { hall } = meeting.assembly.parts
+  const onPaper = Array.from(hall.keys()).filter((member) => hall.get(member) === 'paper')
+  const few = areFew(onPaper) && onPaper.map((member) => nameIn(meeting, member) ?? '')
   return {
     type: 'hall',
-    data: { checkedIn: ways.length, onPaper: ways.filter((way) => way === 'paper').length },
+    data: { checkedIn: hall.size, onPaper: onPaper.length, ...(few && { few }) },
   }
 }
 

@@ -1,6 +1,7 @@
 import { suite, test } from 'node:test'
 import { announced } from '../../../support/announcements.ts'
 import { noChromium, picture, servePages, visit } from '../../../support/browser.ts'
+import { changeTerms, confirm } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone, uprightTablet } from '../../../support/in-sight.ts'
 import { put } from '../../../support/meeting-rows.ts'
 import { said, stageAssembly, v1 } from '../../../support/member-page.ts'
@@ -28,7 +29,9 @@ suite('a phone that fails in an open vote', { skip: noChromium }, async () => {
     await assertInSight(desk.getByText('Zoë van den Berg · holds 1 proxy'))
     await press(switches)
     await assertInSight(
-      desk.getByText('Zoë van den Berg now votes by hand, and is the proxy for José Núñez.'),
+      desk.getByText(
+        'Zoë van den Berg votes by hand in this and later votes, and is the proxy for José Núñez.',
+      ),
     )
     await announced(page, 'You are listed as voting without a phone')
     await assertInSight(said(page, 'Vote by raising your hand'), said(page, /on behalf of: .*José Núñez/))
@@ -44,6 +47,16 @@ suite('a phone that fails in an open vote', { skip: noChromium }, async () => {
     await button(desk, /^Enter 0 of 1/).waitFor()
     await castOn({ page }, 'No')
     await desk.getByText('2 of 4 have voted').waitFor()
+
+    await scrollAndPress(button(desk, 'Cancel the vote'))
+    await confirm(desk, 'Cancel the vote')
+    await desk.setViewportSize(smallPhone)
+    await scrollAndPress(button(desk, 'Vote again'))
+    await changeTerms(desk)
+    await scrollAndPress(desk.getByRole('radio', { name: 'Secret ballot' }))
+    const warning = desk.getByText(/^Only Siobhán O’Brien votes on paper/)
+    await warning.scrollIntoViewIfNeeded()
+    await picture(desk, 'by-hand-later')
   })
 
   test('a row that has just moved up takes no press', async (t) => {

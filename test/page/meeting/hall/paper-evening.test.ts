@@ -367,7 +367,7 @@ suite('a meeting in a hall', { skip }, async () => {
     await press(button(chair, 'Ask another question'))
     await changeTerms(chair)
     await press(chair.getByRole('radio', { name: 'Secret ballot' }))
-    await assertInSight(chair.getByText(/^Only 3 people vote on paper/))
+    await assertInSight(chair.getByText(/^Only .+, .+ and .+ vote on paper/))
     await assertInSight(chair.getByText(/^A secret ballot needs five voters/))
     await picture(chair, 'hall-few-devices')
     await chair.setViewportSize(smallPhone)

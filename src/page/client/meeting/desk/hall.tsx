@@ -49,12 +49,16 @@ export function AtBooth({ state }: { state: State }): JSX.Element | null {
   return part && <part.BoothQueue state={state} />
 }
 
-type FewProps = { people: number | undefined; areAgreed: boolean; onAgree: (areAgreed: boolean) => void }
+type FewProps = {
+  names: readonly string[] | undefined
+  areAgreed: boolean
+  onAgree: (areAgreed: boolean) => void
+}
 
 /** A secret vote with few on paper starts only if the chair ticks that they know what that means. */
-export const FewOnPaper = ({ people, areAgreed, onAgree }: FewProps): JSX.Element => (
+export const FewOnPaper = ({ names, areAgreed, onAgree }: FewProps): JSX.Element => (
   <Warning>
-    <p>{people === undefined ? t('hall.fewAll') : t('hall.few', { n: people })}</p>
+    <p>{names ? t('hall.few', { n: names.length, names: t.list(names) }) : t('hall.fewAll')}</p>
     <Tick value={areAgreed} onChange={onAgree} label={t('hall.fewAgree')} />
   </Warning>
 )

@@ -88,7 +88,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
       {unfilled > 0 && <Warning>{t('review.unfilled', { n: unfilled })}</Warning>}
       {few && (
         <FewOnPaper
-          people={few.people}
+          names={few.names}
           areAgreed={review.fewAgree === true}
           onAgree={(fewAgree) => onChange({ review: { ...review, fewAgree } })}
         />

@@ -22,7 +22,10 @@ const electing = (answers: string[], election = {}) => ({
   answers,
   election: { method: 'limited', seats: 2, ...election },
 })
-const onPaper = (people: number) => ({ hall: { hall: { onPaper: people } } })
+const four = ['Ann', 'Bo', 'Cy', 'Di']
+const onPaper = (people: number) => ({
+  hall: { hall: { onPaper: people, ...(people < 5 && { few: four.slice(0, people) }) } },
+})
 
 testRows('the words and the purpose that are put', (...row) => review(...row).terms, [
   [
@@ -131,7 +134,7 @@ const secret = { mode: 'secret' }
 const sealed = { ...secret, seal: 'key' }
 
 testRows('what the chair should know first', review, [
-  [secret, onPaper(4), putting({ fewAgree: undefined }, { few: { people: 4 }, lacksDevices: true })],
+  [secret, onPaper(4), putting({ fewAgree: undefined }, { few: { names: four }, lacksDevices: true })],
   [secret, onPaper(4), { fewAgree: true }, putting({ fewAgree: true })],
   [secret, onPaper(5), { fewAgree: true }, putting({ fewAgree: undefined }, { few: null })],
   [secret, refused, like({ few: null, lacksDevices: false, lacksTeller: false })],

@@ -47,8 +47,8 @@ export type Reviewed = {
   lacksTeller: boolean
   /** Whether a secret ballot seems to have too few voters with a device. */
   lacksDevices: boolean
-  /** Set if too few for a secret would vote on paper. `people` is their number, if the desk knows it. */
-  few: { people?: number } | null
+  /** Set if too few for a secret would vote on paper. `names` are theirs, if the desk knows them. */
+  few: { names?: readonly string[] } | null
 }
 
 /** An item's candidates, less those whom an earlier ballot has elected. */
@@ -77,11 +77,11 @@ function shortOf(state: State, terms: Draft): Reviewed['short'] {
 /** Among fewer people than this, the totals of their papers may tell how each has voted. */
 const isFew = (people: number): boolean => people > 0 && people < 5
 
-/** The desk knows how many are checked in, but not which of them cast a vote. So it also goes by the server's refusal. */
+/** The desk knows who is checked in, but not which of them cast a vote. So it also goes by the server's refusal. */
 function fewOf({ assembly, hall, refusals }: State, { mode, manner }: Draft): Reviewed['few'] {
   if (manner ? manner !== 'paper' : mode !== 'secret') return null
-  const people = (manner ? assembly?.present : hall.hall?.onPaper) ?? 0
-  if (isFew(people)) return manner ? {} : { people }
+  if (manner && isFew(assembly?.present ?? 0)) return {}
+  if (!manner && hall.hall?.few) return { names: hall.hall.few }
   return refusals.some(({ code }) => code === 'fewOnPaper') ? {} : null
 }
 

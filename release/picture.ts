@@ -141,10 +141,17 @@ async function evening(): Promise<void> {
     await desk.getByText(words).first().waitFor()
   }
 
-  await desk.getByText('10 here, 2 represented').waitFor()
-  await goOn(desk, 'Open the meeting', /^Next: 1/, /^Next: 2/, 'Put to the vote', 'Start the vote')
+  await desk.getByText(/^12 of \d+ present \(2 by proxy\)/).waitFor()
+  await goOn(
+    desk,
+    'Open the meeting',
+    'Next: Report of the board',
+    'Next: Approval of the accounts',
+    'Put to the vote',
+    'Start the vote',
+  )
   await voteYes()
-  await goOn(desk, /^Next: 3/)
+  await goOn(desk, 'Next: Annual fee')
   await desk.getByText('Eleni Papadopoulou').last().waitFor()
   await hear('The fee has been')
   await take('assembly-desk', desk)
@@ -163,7 +170,7 @@ async function evening(): Promise<void> {
 
   await goOn(desk, /motion/, /^Confirm/, 'Start the vote')
   await voteYes()
-  await goOn(desk, /^Next: 4/, 'Put to the vote')
+  await goOn(desk, 'Next: Honorary membership', 'Put to the vote')
   await button(desk, 'Start the vote').waitFor()
   await take('chair-terms', desk)
   await goOn(desk, 'Start the vote')
@@ -171,7 +178,7 @@ async function evening(): Promise<void> {
   await take('member-secret', member)
   await voteYes()
 
-  await goOn(desk, /^Next: 5/)
+  await goOn(desk, 'Next: Election of the treasurer')
   await button(desk, 'Go on without electing').click()
   await desk.getByRole('dialog').getByRole('button', { name: 'Go on without electing' }).click()
   await desk.getByText('Two members for the regatta committee').first().waitFor()
@@ -182,7 +189,7 @@ async function evening(): Promise<void> {
   await desk.getByText('10 of 12').first().waitFor()
   await goOn(desk, 'End and count')
   await button(desk.getByRole('dialog'), 'End and count').click()
-  await goOn(desk, /^Record that/, /^Next: 7/)
+  await goOn(desk, /^Record that/, 'Next: Any other business')
 
   await button(desk, 'More').click()
   await button(desk, 'Check-in at the door').click()

@@ -156,11 +156,17 @@ suite('the demo', { skip }, () => {
         (await sql`select from plenum.attendance where left_at is null`).length
       await folder.query((sql) => until('all have come', async () => (await count(sql)) === 9))
       await goOn(desk, 'Open the meeting')
-      await goOn(desk, /^Next: 1/, /^Next: 2/, 'Put to the vote', 'Start the vote')
+      await goOn(
+        desk,
+        'Next: Report of the board',
+        'Next: Approval of the accounts',
+        'Put to the vote',
+        'Start the vote',
+      )
       await vote(desk, 'No')
       assert.deepEqual(await counted(desk), ['Resolved', 6, 3, 1])
 
-      await goOn(desk, /^Next: 3/)
+      await goOn(desk, 'Next: Annual fee')
       await mainButton(desk, /^Next: amendment 3\.1/).waitFor()
       await press(button(desk, /Honorary membership/))
       // A person takes a sample member's seat, with its proxy.

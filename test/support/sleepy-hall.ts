@@ -92,7 +92,7 @@ export async function openSleepyHall(t: TestContext, browser: Browser, plan: Pla
     phones,
     stored,
     nameOf: (phone: Phone): string => meeting.name(phones.indexOf(phone) + 1),
-    review: (motion: number) => goOn(desk, new RegExp(`^Next: ${motion} `), 'Put to the vote'),
+    review: (motion: number) => goOn(desk, `Next: Motion ${motion}`, 'Put to the vote'),
     /** Checks members in at the desk's own door. */
     async checkIn(...some: Phone[]): Promise<void> {
       await press(button(desk, 'More'))

@@ -77,7 +77,7 @@ suite('on a member’s own phone', { skip }, async () => {
     )
     await page.evaluate(withoutHas)
     await assertFits(page, 'old-debate', said(page, address))
-    await press(tab(page, 'Talk'))
+    await press(tab(page, 'Chat'))
     await page.locator('.member-talk').getByRole('link', { name: address }).waitFor()
     await press(tab(page, 'Now'))
     await press(button(page, 'Move an amendment'))
@@ -172,7 +172,7 @@ suite('on a member’s own phone', { skip }, async () => {
     const page = await enter(1, { ...running(faults), mayComplain: /a fault of this browser/ })
     await assertInSight(said(page, text))
     const failed = page.getByText('This part cannot be shown').filter({ visible: true })
-    for (const name of ['Agenda', 'Talk']) {
+    for (const name of ['Agenda', 'Chat']) {
       await press(tab(page, name))
       await assertInSight(failed)
       await picture(page, `failed-${name.toLowerCase()}`)
@@ -184,7 +184,7 @@ suite('on a member’s own phone', { skip }, async () => {
     await chairs({ type: 'vote', question: motion.question, vote: 1 })
     await said(page, /^Rejected$/).waitFor()
     await page.evaluate('isFaulty = false')
-    await press(tab(page, 'Talk'))
+    await press(tab(page, 'Chat'))
     await press(button(page, 'Try now'))
     await page.locator('.member-talk').getByRole('link', { name: address }).waitFor()
   })

@@ -74,7 +74,7 @@ suite("preparing a meeting on the organiser's page", { skip: noChromium }, async
     await press(mainButton(page, 'Add 2 items'))
     await assertInSight(link(page, 'Next: the invitations'))
     await lookAt(page, 'prepare-tab-agenda')
-    assert.equal(await page.getByText(/No quorum|of 3 here|Say something/).count(), 0)
+    assert.equal(await page.getByText(/No quorum|of 3 present|Say something/).count(), 0)
     assert.equal(await link(page, 'Guide for members').getAttribute('href'), `/meeting/${id}/member-guide`)
     await scrollAndPress(button(page, '2 Election of the treasurer'))
     await mainButton(page, 'Save the item').waitFor()

@@ -49,7 +49,7 @@ suiteInEachFont('an assembly on the big screen', { skip }, async (font) => {
         assert.equal(await ask(voters.at(-1)!, { type: 'vote', question, vote: one }), 'done')
       }
     }
-    await shows('before', '1 Annual fee', '9 Other business', /personal link/, /^3 here/)
+    await shows('before', '1 Annual fee', '9 Other business', /personal link/, /^3 of \d+ present/)
 
     await chairs({ type: 'open' }, { type: 'goto', item: 1 }, { type: 'call', user: meeting.user(1) })
     await shows('debate', text, 'Moved by the board', meeting.name(1))

@@ -34,7 +34,7 @@ test('a usual word with another role says what it counts as', () => {
 test('a ballot names the share that is needed, and what it is counted of', () => {
   const needs = (majority: Partial<Majority>, terms: Partial<Asked> = {}): string =>
     needsSentence({ ...motion, ...terms, majority: { ...half, ...majority } })
-  assert.match(needs({}), /more yes than no.*by lot/)
+  assert.match(needs({}), /simple majority.*by lot/)
   assert.match(needs({ base: 'cast' }), /more than half .* abstentions included/)
   assert.match(needs({ need: [2, 3], atLeast: true }), /^[^.]*at least two thirds of the yes and no votes\.$/)
   assert.match(needs({ base: 'entitled', need: [4, 5], atLeast: true }), /at least 4\/5 of the members/)

@@ -17,15 +17,22 @@ export const QuorumBadge = ({ assembly }: QuorumProps): JSX.Element | null =>
     </span>
   )
 
+/** Those who are represented are in the first figure only if they count towards the quorum. */
+export const presenceOf = ({ present, represented, presentAlone, entitled }: Assembly): string =>
+  t(presentAlone ? 'quorum.hereInPerson' : 'quorum.here', {
+    n: presentAlone ? present : present + represented,
+    represented,
+    of: entitled,
+  })
+
 /** Attendance against the quorum. */
 export function Quorum({ assembly }: QuorumProps): JSX.Element {
-  const { present, represented, advance, entitled, needed, rules } = assembly
+  const { advance, entitled, needed, rules } = assembly
   const asked = rules.quorum?.represented === false ? 'quorum.neededInPerson' : 'quorum.needed'
   return (
     <div class="attendance">
       <p class="spread">
-        <span>{t('quorum.here', { present, represented, of: entitled })}</span>{' '}
-        <QuorumBadge assembly={assembly} />
+        <span>{presenceOf(assembly)}</span> <QuorumBadge assembly={assembly} />
       </p>
       {needed > 0 && <Gauge value={countedIn(assembly)} of={entitled} mark={needed} />}
       {advance && <p class="hint">{t('quorum.advance', { n: advance })}</p>}

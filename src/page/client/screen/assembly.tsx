@@ -3,7 +3,7 @@ import { type Item, textBelow } from '../live/assembly/items.ts'
 import type { Assembly } from '../live/assembly/protocol.ts'
 import { candidatesOf } from '../live/assembly/candidates.ts'
 import { ItemList, SubItemList } from '../proceedings/items.tsx'
-import { QuorumBadge } from '../proceedings/quorum.tsx'
+import { presenceOf, QuorumBadge } from '../proceedings/quorum.tsx'
 import { t as ofMembers } from '../proceedings/texts.ts'
 import type { Poll, Result } from '../live/protocol.ts'
 import type { State } from '../live/state.ts'
@@ -153,10 +153,10 @@ export function Decided({ result, agenda, isDemanded }: DecidedProps): JSX.Eleme
 }
 
 export function Attendance({ assembly }: { assembly: Assembly }): JSX.Element {
-  const { present, represented, advance, entitled } = assembly
+  const { advance } = assembly
   return (
     <p class="figure quorum">
-      <span>{ofMembers('quorum.here', { present, represented, of: entitled })}</span>{' '}
+      <span>{presenceOf(assembly)}</span>{' '}
       {advance && <span>· {ofMembers('quorum.advance', { n: advance })} </span>}
       {assembly.shares && <span>· {sharesHere(assembly)} </span>}
       <QuorumBadge assembly={assembly} />

@@ -73,17 +73,17 @@ suite('the desk of an assembly', { skip }, async () => {
       await see('00-prepare')
       await press(button(chair, 'Skip the rest'))
       await goOn(chair, 'Next: the opening')
-      await chair.getByText('7 of 8 here').waitFor()
+      await chair.getByText('7 of 8 present').waitFor()
       await assertInSight(
         stage.getByText('There is a quorum: it requires 4, and you have 7.'),
         stage.getByText(/^The rules .* are fixed/),
       )
       await see('01-arrival')
-      await goOn(chair, 'Open the meeting', 'Next: 1 Discharge of the board')
+      await goOn(chair, 'Open the meeting', 'Next: Discharge of the board')
 
       await askAll(member, { type: 'raise' })
       await askAll(members[1] ?? member, { type: 'raise', kind: 'order', note: 'We cannot hear' })
-      await mainButton(chair, 'Next: 2 Annual fee').waitFor()
+      await mainButton(chair, 'Next: Annual fee').waitFor()
       await chair
         .getByText(/^Point of order/)
         .first()
@@ -124,7 +124,7 @@ suite('the desk of an assembly', { skip }, async () => {
       await confirm(chair, 'End and count')
       await assertInSight(stage.getByText('Resolved', { exact: true }))
       await see('06-result')
-      await goOn(chair, 'Next: 2 Annual fee')
+      await goOn(chair, 'Next: Annual fee')
       await stage.getByText('Resolved', { exact: true }).waitFor({ state: 'detached' })
 
       // An amendment, then the motion: six presses.
@@ -156,7 +156,7 @@ suite('the desk of an assembly', { skip }, async () => {
       await confirm(chair, 'Record it')
 
       // A secret motion.
-      await goOn(chair, /^Next: 3 Shall/, 'Put to the vote')
+      await goOn(chair, /^Next: Shall/, 'Put to the vote')
       await changeTerms(chair)
       await press(chair.getByRole('radio', { name: 'Secret ballot' }))
       await see('12-review-secret')
@@ -176,7 +176,7 @@ suite('the desk of an assembly', { skip }, async () => {
       await see('14-secret')
       await vote('Yes')
 
-      await goOn(chair, 'Next: 4 The board')
+      await goOn(chair, 'Next: The board')
       await mainButton(chair, 'Close nominations').waitFor()
       await see('15-nominations')
       await goOn(chair, 'Close nominations')
@@ -206,7 +206,7 @@ suite('the desk of an assembly', { skip }, async () => {
       await confirm(chair, 'End and count')
       await mainButton(chair, /^Record that .* accepts/).waitFor()
       await see('19-elected')
-      await goOn(chair, /^Record that .* accepts/, 'Next: 5 Budget')
+      await goOn(chair, /^Record that .* accepts/, 'Next: Budget')
       await member.line('Ivan Petrov accepts the election on item 4')
       // A new item brings the tab Now to the front.
       await stage.getByRole('heading', { name: 'Budget' }).waitFor()

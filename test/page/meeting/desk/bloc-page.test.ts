@@ -29,7 +29,7 @@ suite('elections as one question, at the desk', { skip }, async () => {
     assert.equal(await chair.getByLabel('How a ballot is marked').inputValue(), 'each')
     await lookAt(chair, 'bloc-unopposed')
     assert.ok(await chair.getByRole('radio', { name: 'Secret ballot' }).isChecked())
-    await scrollAndPress(button(chair, 'Elected unopposed'))
+    await scrollAndPress(button(chair, 'Elect unopposed'))
     await assertInSight(phone.getByText(`Elected: ${meeting.name(1)}`, { exact: true }))
     await goOn(chair, /^Record that .* accepts$/)
     await members[0].next(
@@ -37,7 +37,7 @@ suite('elections as one question, at the desk', { skip }, async () => {
       ({ data }) => data[0]?.role === 'secretary' && data[0].user === meeting.user(1),
     )
 
-    await goOn(chair, 'Next: 2 Auditors', 'Close nominations')
+    await goOn(chair, 'Next: Auditors', 'Close nominations')
     await press(chair.getByRole('radio', { name: 'En bloc' }))
     await press(chair.getByRole('radio', { name: 'Open, shown live' }))
     await lookAt(chair, 'bloc-review')

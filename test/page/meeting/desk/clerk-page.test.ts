@@ -105,7 +105,7 @@ suite('the officers’ pages', { skip: noChromium }, async () => {
     await button(page, 'I have finished').waitFor()
     await lookAt(page, 'speaker-amends')
     await page.setViewportSize(smallPhone)
-    await press(tab(page, 'Talk'))
+    await press(tab(page, 'Chat'))
     await page.getByRole('log').getByText('Welcome').waitFor()
     assert.deepEqual(await page.locator('.log .line .text').allTextContents(), ['Welcome'])
     await press(tab(page, 'Now'))

@@ -101,7 +101,7 @@ suite('the question on the majority', { skip: noChromium }, async () => {
     await tickWords(page, 'That the quorum')
     await page.getByRole('table', { name: 'Agenda' }).waitFor()
     await begin()
-    for (const next of [/^Next: 2/, /^Next: 3/]) {
+    for (const next of [/^Next: .*lower field/, 'Next: Changes to the constitution']) {
       await goOn(page, 'Put to the vote')
       await countUnder(page, ofRules, 3, 2)
       await goOn(page, next)
@@ -134,11 +134,11 @@ suite('the question on the majority', { skip: noChromium }, async () => {
   test('a demanded count waits for it, at the desk and at the table', async (t) => {
     const page = await deskOf(t, [dogs, motion('Cats', 'Rule 13 is changed to allow cats.')])
     await begin()
-    await press(button(page, 'Agreed'))
+    await press(button(page, 'Agree without a vote'))
     await demandCount(page)
     await goOn(page, 'Hold a count')
     await countUnder(page, ofRules, 7, 5)
-    await goOn(page, 'Next: 2 Cats')
+    await goOn(page, 'Next: Cats')
     await pressEach(page, 'More', 'Round a table', 'Agreed')
     await demandCount(page)
     await assertAsks(button(page, 'Hold a count'))
@@ -170,9 +170,9 @@ suite('the question on the majority', { skip: noChromium }, async () => {
       'Article 26',
     ])
     await countUnder(page, 'Article 25', 6, 2)
-    await goOn(page, /^Next: 2/, 'Put to the vote')
+    await goOn(page, /^Next: Vente/, 'Put to the vote')
     await countUnder(page, 'Article 26', 8, 2)
-    await goOn(page, /^Next: 3/, 'Put to the vote')
+    await goOn(page, /^Next: Comptes/, 'Put to the vote')
     await countUnder(page, 'Article 24', 6, 2)
     await assertMinutes(/Rejected: Le cabinet Roux/, /Rejected: La loge/, /Resolved: Les comptes/)
   })
@@ -186,11 +186,11 @@ suite('the question on the majority', { skip: noChromium }, async () => {
     await count(page, [6, 4, 3])
     await goOn(page, 'Hold a run-off')
     await count(page, [6, 7])
-    await goOn(page, 'Record that Cleo accepts', 'Next: 2 Dogs')
+    await goOn(page, 'Record that Cleo accepts', 'Next: Dogs')
     for (const viewport of [smallPhone, laptop]) {
       await page.setViewportSize(viewport)
       await goOn(page, 'Put to the vote')
-      await pressBackTwice(page, button(page, 'Agreed'))
+      await pressBackTwice(page, button(page, 'Agree without a vote'))
       // The main button has taken that place, and has only opened the review again.
       await press(button(page, 'Back'))
     }

@@ -113,7 +113,7 @@ suite('voting once more, and an item that may be only a heading', { skip: noChro
       chair.getByText('Put the item itself to the vote too, or go on?'),
       goOnWithout,
     )
-    assert.equal(await button(chair, 'Agreed').count(), 0)
+    assert.equal(await button(chair, 'Agree without a vote').count(), 0)
     await press(goOnWithout)
     await mainButton(chair, 'Finish the meeting').waitFor()
     assert.equal(await chair.locator('.desk-stage').getByText('not dealt with').count(), 0)

@@ -12,7 +12,7 @@ import { occurrences, motion, report, subItems } from '../../../support/real-mee
 import { declare, pressEach, pressRare } from '../../../support/secretary-pages.ts'
 import { flat, openSociety } from '../../../support/society.ts'
 
-const agree = (chair) => press(button(chair, 'Agreed'))
+const agree = (chair) => press(button(chair, 'Agree without a vote'))
 
 async function amend(chair, text: string): Promise<void> {
   await scrollAndPress(button(chair, 'Add an amendment'))
@@ -25,8 +25,8 @@ async function amend(chair, text: string): Promise<void> {
   await mainButton(chair, 'Put to the vote').waitFor()
 }
 
-async function goToMotion(chair, label: string): Promise<void> {
-  await goOn(chair, new RegExp(`^Next: ${label} `))
+async function goToMotion(chair, title: string): Promise<void> {
+  await goOn(chair, new RegExp(`^Next: ${title}`))
   await mainButton(chair, 'Put to the vote').waitFor()
 }
 
@@ -96,18 +96,18 @@ suite('a motion is one text', { skip: noChromium }, async () => {
       ...subItems(...['The rent is 50', 'Water is 10', 'A key is 5'].map((title) => motion(title, ''))),
     ])
     for (const [n, text] of amended.entries()) {
-      await goToMotion(chair, String(n + 1))
+      await goToMotion(chair, ['Pond', 'Machines', 'Fees'][n])
       await amend(chair, text)
       await agree(chair)
     }
-    await goOn(chair, 'Next: 4 Charges')
-    await goToMotion(chair, '4.1')
+    await goOn(chair, 'Next: Charges')
+    await goToMotion(chair, 'The rent is 50')
     await amend(chair, 'The rent is 45')
     await scrollAndPress(button(chair, /^4 Charges/))
-    await goOn(chair, 'Begin: 4 Charges')
+    await goOn(chair, 'Begin: Charges')
     await pressRare(chair, 'Take sub-items together')
     await count(/several/, [0, 0, 0, 0, 1])
-    await goToMotion(chair, '4.1')
+    await goToMotion(chair, 'The rent is 45')
     await agree(chair)
     const { mail } = await assertResolved(...amended, '4.2 Water is 10', 'The rent is 45')
     assert.doesNotMatch(mail, /borrow|trailer|juniors|is 50/)
@@ -120,7 +120,7 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     )
     const draft = { question: '', majority: 'statutes' }
     const { meeting, chair, count, assertResolved } = await hold(t, [motion('Shed', whole, { draft })])
-    await goToMotion(chair, '1')
+    await goToMotion(chair, 'Shed')
     await divide(chair, 'A slip.', 'Another slip.')
     await goOn(chair, 'Divide the motion')
     await pressRare(chair, 'Take the division back')
@@ -128,11 +128,11 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     await divide(chair, shed, loan)
     await lookAt(chair, 'one-text-divide')
     await goOn(chair, 'Divide the motion')
-    await mainButton(chair, /^Next: 1.3/).waitFor()
+    await mainButton(chair, /^Next: .*build a shed/).waitFor()
     await lookAt(chair, 'one-text-divided')
-    await goOn(chair, /^Next: 1.3/, 'Put to the vote')
+    await goOn(chair, /^Next: .*build a shed/, 'Put to the vote')
     await count(/shed/, [0, 0, 0, 0, 1])
-    await goOn(chair, /^Next: 1.4/, 'Put to the vote')
+    await goOn(chair, /^Next: .*borrow/, 'Put to the vote')
     await count(/borrow/, [0, 0, 0, 1, 1])
     const { short, mail, extractOf } = await assertResolved(shed)
     for (const text of [short, await extractOf(shed)]) {
@@ -153,7 +153,7 @@ suite('a motion is one text', { skip: noChromium }, async () => {
       motion('The rent is 60', ''),
       motion('Dress', rule, { draft: { question: '', majority: 'statutes' } }),
     ])
-    await goToMotion(chair, '1')
+    await goToMotion(chair, 'The rent is 60')
     await pressRare(chair, 'Add a sub-item')
     assert.equal(await radio(chair, 'Clause').count(), 0)
     await chair.getByLabel('Title').fill('The rent stays at 50')
@@ -161,7 +161,7 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     await press(button(chair, 'Save the item'))
     await pressRare(chair, 'Choose among the sub-items')
     await count(/which proposal/, [0, 0, 0, 1, 1])
-    await goToMotion(chair, '2')
+    await goToMotion(chair, 'Dress')
     await agree(chair)
     await mainButton(chair, /^Next: the end/).waitFor()
     await pressRare(chair, 'Add a sub-item')
@@ -171,7 +171,7 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     await chair.getByLabel('Majority').selectOption('ordinary')
     await lookAt(chair, 'one-text-further')
     await press(button(chair, 'Save the item'))
-    await goOn(chair, 'Next: 2.1 Handbooks', 'Put to the vote')
+    await goOn(chair, 'Next: Handbooks', 'Put to the vote')
     await count(/Handbooks/, [0, 0, 0, 1, 1])
     await assertResolved('The rent is 60', rule, books)
   })
@@ -180,8 +180,8 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     const [whole, mower] = ['We buy a mower for 900 and a trailer for 600.', 'We buy a mower for 900.']
     const items = [motion('Machines', whole), ...subItems(motion('Trailer', '', { relation: 'clause' }))]
     const { meeting, chair, count, assertResolved } = await hold(t, items)
-    await goOn(chair, 'Next: 1 Machines')
-    await goToMotion(chair, '1.1')
+    await goOn(chair, 'Next: Machines')
+    await goToMotion(chair, 'Trailer')
     await declare(chair, ['Rejected'])
     await goOn(chair, 'Back to the motion', 'Put the whole motion')
     await chair.getByLabel('Words that are resolved').fill(mower)
@@ -223,20 +223,20 @@ suite('a motion is one text', { skip: noChromium }, async () => {
       assert.equal(await chair.getByText(/a box in the minutes/).count(), 0)
       await count(question, [0, 0, 0, 1, 1])
     }
-    await goToMotion(chair, '1')
+    await goToMotion(chair, 'Dogs and guests')
     await divide(chair, 'Dogs are allowed.', 'Guests are allowed.')
     await goOn(chair, 'Divide the motion')
-    for (const [label, question] of [
-      ['1.1', /Dogs/],
-      ['1.2', /Guests/],
-      ['2', /Term/],
-      ['2.1', /two years/],
+    for (const [title, question] of [
+      ['Dogs are allowed', /Dogs/],
+      ['Guests are allowed', /Guests/],
+      ['Term', /Term/],
+      ['Officers serve two years', /two years/],
     ]) {
-      await goToMotion(chair, label)
+      await goToMotion(chair, title)
       await goOn(chair, 'Put to the vote')
       await missTwoThirds(question)
     }
-    await goToMotion(chair, '3')
+    await goToMotion(chair, 'Dress')
     await pressRare(chair, 'Choose among the sub-items')
     await missTwoThirds(/Dress/)
     await goOn(chair, /^Yes or no on/)
@@ -329,7 +329,7 @@ suite('a motion is one text', { skip: noChromium }, async () => {
       motion('The rent is 60 from May', 'The rent is 60\nfrom May'),
       ...subItems(motion('A lower rent', 'The rent is 55.', { relation: 'rival' })),
     ])
-    await goToMotion(chair, '1')
+    await goToMotion(chair, 'The rent is 60 from May')
     await pressRare(chair, 'Edit the item')
     await chair.locator('textarea').first().fill('The rent is 65\nfrom May')
     assert.equal(await chair.getByLabel('Title', { exact: true }).inputValue(), 'The rent is 65 from May')
@@ -349,12 +349,12 @@ suite('a motion is one text', { skip: noChromium }, async () => {
         motion('If costs rise: We meet again', '', { relation: 'independent' }),
       ),
     ])
-    await goToMotion(chair, '1')
+    await goToMotion(chair, 'The rent is 60')
     await goOn(chair, 'Put to the vote')
     await count(/60/, [0, 0, 1, 1, 1])
-    await goToMotion(chair, '1.1')
+    await goToMotion(chair, 'The rent stays at 50')
     await agree(chair)
-    await goToMotion(chair, '1.2')
+    await goToMotion(chair, 'If costs rise')
     await agree(chair)
     const { mail } = await assertResolved('', '')
     assert.equal(occurrences(mail, 'The rent is 60'), 1)
@@ -366,7 +366,7 @@ suite('a motion is one text', { skip: noChromium }, async () => {
     const { meeting, chair, assertResolved } = await hold(t, [motion('Dress', text, { background })])
     const path = `/meeting/${meeting.id}/${(await club.keys(meeting.id)).get(ids.Gus)}`
     const phone = await openPage(t, browser, club.plenum, path, { viewport: smallPhone })
-    await goToMotion(chair, '1')
+    await goToMotion(chair, 'Dress')
     await assertInSight(phone.getByText(background))
     await goOn(chair, 'Put to the vote')
     await lookAt(chair, 'one-text-doubt')

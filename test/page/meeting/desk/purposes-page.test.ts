@@ -68,18 +68,18 @@ suite('a motion, its clauses and its rivals on the pages', { skip: noChromium },
     const [dig, loan] = ['A pond is dug.', 'The society borrows £20,000.']
     const items = [motion('Pond', '', 1), motion('Digging', dig), motion('Loan', loan), { title: 'Hens' }]
     const { chair, count, assertShown, assertNowhere } = await meetingOn(t, items)
-    await assertInSight(mainButton(chair, 'Next: 1.1 Digging'))
+    await assertInSight(mainButton(chair, 'Next: Digging'))
     await lookAt(chair, 'purposes-pond-start')
-    await goOn(chair, 'Next: 1.1 Digging', 'Put to the vote', 'Start the vote')
+    await goOn(chair, 'Next: Digging', 'Put to the vote', 'Start the vote')
     await count(/^Digging$/, [0, 0, 0, 0, 1])
     await assertShown('clause', 'Clause agreed', dig)
-    await goOn(chair, 'Next: 1.2 Loan', 'Put to the vote', 'Start the vote')
+    await goOn(chair, 'Next: Loan', 'Put to the vote', 'Start the vote')
     await count(/^Loan$/, [0, 0, 0, 1, 1])
     await goOn(chair, 'Back to the motion')
 
     await mainButton(chair, 'Put the whole motion').waitFor()
     await press(button(chair, '2 Hens'))
-    await goOn(chair, 'Begin: 2 Hens')
+    await goOn(chair, 'Begin: Hens')
     await assertInSight(chair.getByText('Leave this motion undecided?'))
     await confirm(chair, 'Back')
     await press(button(chair, 'Back'))
@@ -90,7 +90,7 @@ suite('a motion, its clauses and its rivals on the pages', { skip: noChromium },
     await goOn(chair, 'Start the vote')
     await count(/^Pond$/, [0, 1, 1, 1, 1])
     await assertShown('pond', 'Rejected', /^Pond\sA pond is dug.\sThe society borrows/)
-    await goOn(chair, 'Next: 2 Hens', 'Next: the end of the meeting', 'Finish the meeting')
+    await goOn(chair, 'Next: Hens', 'Next: the end of the meeting', 'Finish the meeting')
     await assertShown(
       'pond-end',
       'The meeting is finished',
@@ -117,7 +117,7 @@ suite('a motion, its clauses and its rivals on the pages', { skip: noChromium },
     await goOn(chair, 'Yes or no on 1.1 Sell', 'Start the vote')
     await count(/^Sell$/, [0, 0, 0, 1, 1])
     await assertShown('hut-leader', 'Resolved', 'The hut is sold.')
-    await goOn(chair, 'Next: 2 Hens', 'Next: the end of the meeting')
+    await goOn(chair, 'Next: Hens', 'Next: the end of the meeting')
     assert.equal(await chair.getByText('left open').count(), 0)
     await goOn(chair, 'Finish the meeting')
     await assertShown(
@@ -184,7 +184,7 @@ suite('a motion, its clauses and its rivals on the pages', { skip: noChromium },
     await text.fill((await text.inputValue()).replace('May', 'June'))
     await press(button(phone, 'Move it'))
     await goOn(chair, /^Next: amendment/)
-    await press(button(chair, 'Agreed'))
+    await press(button(chair, 'Agree without a vote'))
     await goOn(chair, 'Back to the motion', 'Confirm and put to the vote')
     await button(chair, 'Choose the majority', { disabled: false }).waitFor()
     assert.equal(await chair.getByLabel('Words that are resolved').inputValue(), money(150, 'June'))
@@ -196,7 +196,7 @@ suite('a motion, its clauses and its rivals on the pages', { skip: noChromium },
       motion('Travel', `${money} ${train}`, 1),
       motion(train, train),
     ])
-    await goOn(chair, /^Next: 1.1/, 'Put to the vote', 'Start the vote')
+    await goOn(chair, /^Next: All go by train/, 'Put to the vote', 'Start the vote')
     await count(/train/, [0, 1, 1, 1, 1])
     await assertShown('struck', 'Clause struck out', train)
     await goOn(chair, 'Back to the motion', 'Put the whole motion', 'Start the vote')

@@ -86,7 +86,7 @@ suite('a desk on a shared screen', { skip: noChromium }, async () => {
       chair.waitForEvent('popup'),
       press(link(chair, 'Share the big screen')),
     ])
-    await screen.getByText('6 here').waitFor()
+    await screen.getByText(/^6 of \d+ present/).waitFor()
     assert.deepEqual(pages, [served.plenum.url(`/meeting/${meeting.id}/hall`)])
     await assertNoKey()
   })

@@ -69,7 +69,7 @@ suite('sub-items at the desk', { skip: noChromium }, async () => {
     await assertInSight(voter.getByText(/^1.1 Buy: We buy shelves.\s1.2 Oil: We oil them.$/).first())
     await picture(voter, 'sub-items-ballot-phone')
     await carry(/several/)
-    await mainButton(chair, 'Next: 1.3 Hall').waitFor()
+    await mainButton(chair, 'Next: Hall').waitFor()
     await scrollAndPress(chair.getByText('More actions'))
     await scrollAndPress(button(chair, 'Choose among the sub-items'))
     await goOn(chair, 'Start the vote')

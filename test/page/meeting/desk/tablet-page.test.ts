@@ -15,7 +15,7 @@ suiteInEachFont('the desk on an upright tablet', { skip: noChromium }, async (fo
       viewport: uprightTablet,
     })
     for (const member of members.slice(0, 2)) await askAll(member, { type: 'raise' })
-    await goOn(chair, /^Next: 2/)
+    await goOn(chair, 'Next: Any other business')
     const clear = button(chair, 'Clear 2 hands from earlier items')
     await clear.waitFor()
     await askAll(

@@ -44,7 +44,7 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await press(chair.getByLabel('Who may not vote on this'))
     await chair.keyboard.type(meeting.name(5))
     await chair.keyboard.press('Enter')
-    await assertInSight(chair.getByRole('region', { name: 'What members get' }).getByText(/three quarters/))
+    await assertInSight(chair.getByRole('region', { name: 'Preview' }).getByText(/three quarters/))
     await goOn(chair, 'Start the vote')
     const termsOf = ({ majority, mode, barred, item, minutes }: Record<string, unknown>) => ({
       ...{ majority, mode, barred, item, minutes },
@@ -59,7 +59,7 @@ suite('the terms of a question at the desk', { skip }, async () => {
     const cancel = async (): Promise<void> => {
       await press(button(chair, 'Cancel the vote'))
       await confirm(chair, 'Cancel the vote')
-      await mainButton(chair, 'Back to 1 New statutes').waitFor()
+      await mainButton(chair, 'Back to New statutes').waitFor()
     }
     await cancel()
     // As on another device, which did not start the question.
@@ -73,7 +73,7 @@ suite('the terms of a question at the desk', { skip }, async () => {
     assert.deepEqual([termsOf(second), second['repeats']], [terms, first['id']])
 
     await cancel()
-    await goOn(chair, 'Back to 1 New statutes')
+    await goOn(chair, 'Back to New statutes')
     await press(button(chair, 'Ask another question'))
     await chair.getByLabel('Question', { exact: true }).fill('Which room?')
     await changeTerms(chair)
@@ -401,8 +401,8 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await mainButton(chair, 'Put to the vote').waitFor()
     await press(button(chair, '3 Other business'))
     await picture(chair, 'terms-picked')
-    await goOn(chair, 'Begin: 3 Other business')
-    await mainButton(chair, 'Next: 2 Budget').waitFor()
+    await goOn(chair, 'Begin: Other business')
+    await mainButton(chair, 'Next: Budget').waitFor()
   })
 
   test('of several amendments the chair is told which to take first, and picks it', async (t) => {

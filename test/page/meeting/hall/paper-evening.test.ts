@@ -118,7 +118,7 @@ suite('a meeting in a hall', { skip }, async () => {
     await assertAccessible(usher, 'the door')
 
     // The agenda was prepared for adoption without objection.
-    await goOn(chair, /^Next: 1/, 'Put to the vote')
+    await goOn(chair, 'Next: Agenda', 'Put to the vote')
     await changeTerms(chair)
     const manner = chair.getByLabel('How members vote')
     await assertInSight(manner)
@@ -127,14 +127,14 @@ suite('a meeting in a hall', { skip }, async () => {
     await goOn(chair, 'Start the vote')
     await assertInSight(button(teller, 'I object'), screen.getByText('Does anybody object?'))
     await picture(teller, 'hall-assent-phone')
-    await goOn(chair, 'Agreed')
+    await goOn(chair, 'Agree without a vote')
     await assertInSight(
       said(teller, 'Adopted without objection.'),
       screen.getByText('Adopted without objection.', { exact: true }),
     )
 
     // A guest speaks on the fee. In the open vote the teller counts the hands of those without a phone.
-    await goOn(chair, /^Next: 2/)
+    await goOn(chair, 'Next: Fee')
     await press(button(chair, 'Options'))
     await write(field(chair, 'Name of a guest in the hall'), 'Greta Gast')
     await press(button(chair, 'Add the guest'))
@@ -171,7 +171,7 @@ suite('a meeting in a hall', { skip }, async () => {
     await picture(screen, 'hall-result-screen')
 
     // A show of hands, which the chair counts.
-    await goOn(chair, /^Next: 3/, 'Put to the vote')
+    await goOn(chair, 'Next: Summer party', 'Put to the vote')
     await changeTerms(chair)
     await manner.selectOption('hands')
     await goOn(chair, 'Start the vote')
@@ -192,7 +192,7 @@ suite('a meeting in a hall', { skip }, async () => {
     await goOn(chair, 'Confirm the count in the hall')
 
     // A secret election: the teller enters totals.
-    await goOn(chair, /^Next: 4/, 'Close nominations', 'Start the vote')
+    await goOn(chair, 'Next: Treasurer', 'Close nominations', 'Start the vote')
     const poll = await secretPollOf(members[0] ?? assert.fail(), 'Treasurer')
     const checker = await checkerOf(meeting.id, poll)
     const mark = (name = ''): number[] => poll.answers.map((one) => Number(one === name))

@@ -140,7 +140,7 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   async function next(item: string): Promise<void> {
     chair.begins('next item')
     // A subtest shows the watchdog that the evening goes on. On a slow machine all of it takes several minutes.
-    await t.test(`the chair goes on to ${item}`, () => chair.goesOn(`Next: ${item}`))
+    await t.test(`the chair goes on to ${item}`, () => chair.goesOn(`Next: ${item.replace(/^\d+ /, '')}`))
   }
   async function type(answer: string): Promise<void> {
     await typist.choose(answer)
@@ -211,7 +211,7 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   // The rules let latecomers vote, so the chair has nothing to do.
   const late = await open(address(asa), { viewport: smallPhone })
   await assertInSight(late.getByRole('heading', { name: 'Welcome' }))
-  await assertInSight(desk.getByText('6 here, 2 represented, of 10'))
+  await assertInSight(desk.getByText('8 of 10 present (2 by proxy)'))
 
   await next('2 Report of the board')
   await late.getByRole('heading', { name: 'Report of the board' }).waitFor()

@@ -83,7 +83,7 @@ suite('a secret vote on a member’s page', { skip }, async () => {
     await assertFits(robbed, 'secret-alarm', alarm)
 
     // The open ballot box brings the vote to the front once more.
-    await press(tab(member, 'Talk'))
+    await press(tab(member, 'Chat'))
     await chairs({ type: 'openurn' })
     const answers = ['Yes', 'No', 'Abstain'].map((name) => member.getByRole('radio', { name }))
     await assertFits(

@@ -177,7 +177,7 @@ suite('calling a member to a vote', { skip }, async () => {
     await page.locator('.member').waitFor()
     await page.evaluate(showing('hidden'))
     await press(button(chair, 'Skip the rest'))
-    await goOn(chair, 'Next: the opening', 'Open the meeting', 'Next: 1 Boathouse', 'Put to the vote')
+    await goOn(chair, 'Next: the opening', 'Open the meeting', 'Next: Boathouse', 'Put to the vote')
     const warning = chair.getByText(`Page closed or in the background: ${meeting.name(6)}.`)
     await assertInSight(warning)
     await picture(chair, 'desk-asleep-review')

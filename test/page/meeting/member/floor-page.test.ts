@@ -77,7 +77,7 @@ suiteInEachFont('the floor on a member’s page', { skip }, async (font) => {
     await assertAccessible(hall, 'the hall while somebody speaks')
 
     // Whoever debates in writing has all this above the talk.
-    await press(tab(page, 'Talk'))
+    await press(tab(page, 'Chat'))
     await chairs({ type: 'hands', question: 'Shall we have a break?' })
     await press(button(page, 'Yes'))
     await hall.getByText('1 yes, 0 no').waitFor()

@@ -32,7 +32,7 @@ suite('a member’s page on a laptop', { skip: noChromium }, async () => {
     await lookAt(page, 'member-laptop-hall')
     assert.ok(await page.getByLabel('Your message').isHidden())
     await chairs({ type: 'message', message: 'Louder, please' })
-    await press(tab(page, 'Talk 1'))
+    await press(tab(page, 'Chat 1'))
     await assertInSight(page.getByRole('log').getByText('Louder, please'), page.getByLabel('Your message'))
     await lookAt(page, 'member-laptop-hall-talk')
   })

@@ -18,6 +18,14 @@ const motion = { type: 'newpoll', kind: 'motion', question, minutes: 5 }
 suite('a member’s page of an assembly', { skip }, async () => {
   const served = await servePages(() => ['-rate', '0'])
 
+  test('proxies that do not count towards the quorum are not among those present', async (t) => {
+    const quorum = { at: 'vote', persons: 3, represented: false }
+    const { chairs, enter, proxy } = await stageAssembly(t, served, 5, { quorum })
+    await chairs(proxy(3, 1), proxy(4, 1))
+    const page = await enter(1)
+    await assertFits(page, 'in-person', said(page, '2 of 5 present (plus 2 by proxy)'))
+  })
+
   test('a holder of proxies follows a motion from the first screen to the minutes', async (t) => {
     const { meeting, chair, chairs, enter, proxy } = await stageAssembly(t, served, 5, {
       quorum: houseRules.quorum,
@@ -37,7 +45,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
       page.getByRole('banner').getByText('+ 2 proxies'),
       said(page, 'You are in, as Zoë van den Berg'),
       said(page, 'You also vote for Siobhán O’Brien and Ivan Petrov.'),
-      said(page, '2 here, 2 represented, of 5'),
+      said(page, '4 of 5 present (2 by proxy)'),
       said(page, /^Begins Sat,? 14 Mar.*19:30/),
       said(page, 'The boathouse'),
       said(page, '2 Other business'),
@@ -117,7 +125,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await assertFits(page, 'people', said(page, 'A quorum needs 3.'))
     await assertAccessible(page, 'the people')
     chair.say('Thank you all')
-    await press(tab(page, 'Talk 1'))
+    await press(tab(page, 'Chat 1'))
     await assertInSight(page.getByRole('log').getByText('Thank you all'), page.getByLabel('Your message'))
     await picture(page, 'member-talk-phone')
     await assertAccessible(page, 'the talk')
@@ -181,7 +189,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
       page.getByRole('radio', { name: 'Abstain' }),
     )
     // The mark stays while the member looks elsewhere.
-    await press(tab(page, 'Talk'))
+    await press(tab(page, 'Chat'))
     await page.getByLabel('Your message').fill('I wanted to say')
     await picture(page, 'member-talk-vote-phone')
     await press(button(page, 'Back to the vote'))
@@ -195,7 +203,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await interrupt('Shall it be raised after all?')
     await press(button(page, 'Vote No'))
     await assertFits(page, 'voted-alone', said(page, 'Your vote is cast'), button(page, 'Change my vote'))
-    await press(tab(page, 'Talk'))
+    await press(tab(page, 'Chat'))
     assert.equal(await page.getByLabel('Your message').inputValue(), 'I wanted to say')
     await press(tab(page, 'Agenda'))
     await press(button(page, 'Propose an item'))

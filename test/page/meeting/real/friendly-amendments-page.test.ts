@@ -39,7 +39,7 @@ async function checkIn(desk: Page, names: string[]): Promise<void> {
 }
 
 async function takeNotes(desk: Page, item: string, notes: string): Promise<void> {
-  await goOn(desk, `Next: ${item}`)
+  await goOn(desk, `Next: ${item.slice(2)}`)
   await desk.getByRole('heading', { name: item.slice(2), exact: true }).waitFor()
   await unfoldText(desk, 'Notes for the minutes')
   await write(field(desk, `Notes for the minutes: ${item}`), notes)
@@ -100,7 +100,7 @@ suite('a student society at the desk', { skip: noChromium }, async () => {
             page.getByRole('main').getByText(line, { exact: true }).filter({ visible: true }),
           )
     }
-    await desk.getByText('1 of 20 here').waitFor()
+    await desk.getByText('1 of 20 present').waitFor()
     await checkIn(
       desk,
       memberNames(14).filter((name) => name !== 'Hana'),
@@ -109,7 +109,7 @@ suite('a student society at the desk', { skip: noChromium }, async () => {
     await confirm(desk, 'Open it today')
     await takeNotes(desk, '1 Reports', 'A vice-president has resigned.')
 
-    await goOn(desk, /^Next: 2/)
+    await goOn(desk, 'Next: Election of a vice-president')
     await takeNominations(desk)
     await declare(desk, ['Eli'])
     await assertAnnounced('Elected: Eli')
@@ -119,7 +119,7 @@ suite('a student society at the desk', { skip: noChromium }, async () => {
     await pressEach(desk, 'Add a timed note')
     await write(desk.getByLabel('A recess'), 'After a recess, some stayed away.')
     await saveEntry(desk)
-    await pressEach(desk, 'Back to the meeting', /^Next: 3/)
+    await pressEach(desk, 'Back to the meeting', 'Next: Motion on a party')
 
     await mainButton(desk, 'Put to the vote').waitFor()
     await unfoldText(desk, 'More actions')
@@ -148,7 +148,7 @@ suite('a student society at the desk', { skip: noChromium }, async () => {
     for (const item of ['4 Lockers', '5 Shirts']) await takeNotes(desk, item, 'This was discussed.')
     await pressEach(desk, 'More', 'Agenda')
     await addItems(desk, ['Motion to adjourn'])
-    await pressEach(desk, 'Close', /^Next: 6/)
+    await pressEach(desk, 'Close', 'Next: Motion to adjourn')
     await declare(desk, ['Carried'])
     await goOn(desk, 'Next: the end of the meeting', 'Finish the meeting')
 

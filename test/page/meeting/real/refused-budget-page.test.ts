@@ -58,7 +58,7 @@ async function holdElections(desk: Page): Promise<void> {
   await pick(desk.getByRole('combobox', { name: 'Seats' }), '2')
   await declare(desk, ['Bo', 'Cleo'])
   await mainButton(desk, 'Record that both accept').waitFor()
-  await pressEach(desk, /^Next: 7/)
+  await pressEach(desk, 'Next: Election to the board')
   await addCandidate(desk, 'Dag')
   await goOn(desk, 'Close nominations')
   await pick(desk.getByRole('combobox', { name: 'How members vote' }), 'All by show of hands')

@@ -253,7 +253,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await page.getByRole('heading', { name: 'We ask for quotes.' }).waitFor()
     await page.getByLabel('New item').waitFor({ state: 'detached' })
     await lookAt(page, 'table-clauses')
-    await scrollAndPress(button(page, 'Next: 1.1 It gets a fence.'))
+    await scrollAndPress(button(page, 'Next: It gets a fence.'))
     await unfolded(page, 'fence')
     await scrollAndPress(button(page, 'All 7 in favour'))
     await goOnTo(page, 'borrow')

@@ -185,7 +185,7 @@ test(
     await press(button(chair, /^Ordnungsgemäße Einberufung feststellen/))
     await chair.getByText('Für jedes Mitglied ging eine Einladung hinaus.').waitFor()
     await press(button(chair, 'Ordnungsgemäß einberufen').last())
-    await goOn(chair, /^Weiter: 1 /, /^Weiter: 2 /)
+    await goOn(chair, 'Weiter: Bericht des Vorstands', 'Weiter: Satzungsänderung')
     await goOn(chair, 'Abstimmen lassen', 'Abstimmung starten')
     const { data: poll } = await youth.next('poll', ({ data }) => data !== null, 30_000)
     assert.notEqual(
@@ -198,7 +198,7 @@ test(
       await press(radio(voter, 'Ja'))
       await press(button(voter, 'Stimme abgeben: Ja'))
     }
-    await goOn(chair, /^Weiter: 3 /, 'Weiter zum Schluss', 'Versammlung beenden')
+    await goOn(chair, 'Weiter: Verschiedenes', 'Weiter zum Schluss', 'Versammlung beenden')
     await chair.getByText('Prüfcode', { exact: true }).waitFor()
 
     await page.reload()

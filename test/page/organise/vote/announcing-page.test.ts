@@ -94,7 +94,7 @@ test(
     await scrollAndPress(button(desk, /^Declines.*Pia/))
     await mainButton(desk, /runner-up/).waitFor()
     await lookAt(desk, 'announcing-runner-up')
-    await goOn(desk, 'Propose the runner-up: Rae', /^Start/, 'Elected unopposed', /Rae accepts/)
+    await goOn(desk, 'Propose the runner-up: Rae', /^Start/, 'Elect unopposed', /Rae accepts/)
     await askAll(await club.join(meeting, ada), { type: 'finish' })
     const { status, texts } = await verifyBoth((await club.request('GET', `${path}/minutes.json`, {})).json)
     assert.equal(status, 0, texts.join('\n'))

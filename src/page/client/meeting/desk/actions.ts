@@ -1,3 +1,4 @@
+import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { hasLostToRival, type Item, withText } from '../../live/assembly/items.ts'
 import type { MissingPersons } from '../../live/assembly/protocol.ts'
 import type { Command, Draft, Result } from '../../live/protocol.ts'
@@ -190,8 +191,9 @@ function goOn(state: State, now: Item | undefined): Action {
 }
 
 const toItem = (state: State, item: Item): Action => ({
-  says: item.kind === 'amendment' ? 'do.nextAmendment' : 'do.next',
-  values: { item: nameOf(item) },
+  ...(item.kind === 'amendment'
+    ? { says: 'do.nextAmendment', values: { item: nameOf(item) } }
+    : { says: 'do.next', values: { item: titleOf(item) } }),
   ...begin(state, item),
 })
 
@@ -433,7 +435,7 @@ function atResult(state: State, result: Result): Actions {
   // A side question, or a vote without a result, leaves the item where it was.
   if (now && (!isOnNow || !result.outcome || result.annulled))
     return {
-      main: { says: 'do.backTo', values: { item: nameOf(now) }, set: { isResultClosed: true } },
+      main: { says: 'do.backTo', values: { item: titleOf(now) }, set: { isResultClosed: true } },
       links: [...again, ...puttingAnew(state, now, result)],
     }
   const isBeforeWhole = now !== undefined && result.purpose === 'clause' && result.items !== undefined
@@ -498,7 +500,7 @@ function atPicked(state: State, item: Item): Actions {
   return {
     main: {
       says: 'do.begin',
-      values: { item: nameOf(item) },
+      values: { item: titleOf(item) },
       ...leavingElection(state),
       ...begin(state, item),
     },

@@ -43,11 +43,7 @@ export function MainButtons({ state, actions: { main, beside, apart }, onChange 
   })
   return (
     <>
-      {apart && (
-        <div class="desk-apart">
-          <ActionButton {...common(apart)} look="" />
-        </div>
-      )}
+      {apart && <ActionButton key="apart" {...common(apart)} look="desk-apart" />}
       {beside && <ActionButton key="beside" {...common(beside)} />}
       <ActionButton key="main" {...common(main)} />
     </>

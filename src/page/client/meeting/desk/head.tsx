@@ -4,6 +4,7 @@ import { pagePath } from '../../live/addresses.ts'
 import { Logo } from '../../kit/brand.tsx'
 import type { Assembly, Waiting } from '../../live/assembly/protocol.ts'
 import type { State } from '../../live/state.ts'
+import { presenceOf } from '../../proceedings/quorum.tsx'
 import { hasEarlierQuorum, needsQuorum } from '../question/index.ts'
 import { GiveButton } from './buttons.tsx'
 import { t } from '../../forms/terms/texts.ts'
@@ -69,11 +70,9 @@ export const ToOverview = ({ state: { you } }: { state: State }): JSX.Element | 
   ) : null
 
 function Here({ assembly }: { assembly: Assembly }): JSX.Element {
-  const { present, represented, entitled } = assembly
   return (
     <p class="desk-here">
-      <span>{t('head.here', { present, represented, entitled })}</span>{' '}
-      {needsQuorum(assembly) && <Quorum assembly={assembly} />}
+      <span>{presenceOf(assembly)}</span> {needsQuorum(assembly) && <Quorum assembly={assembly} />}
     </p>
   )
 }

@@ -160,7 +160,7 @@ function Debate({ state, open, item }: NowProps & { item: Item | undefined }): J
         <span dir="auto">{item && place(item)}</span> {assembly && <QuorumBadge assembly={assembly} />}
       </p>
       <Title>{item ? titleOf(item) : t('open.title')}</Title>
-      {!item && next && <p dir="auto">{t('open.next', { item: nameOf(next) })}</p>}
+      {!item && next && <p dir="auto">{t('open.next', { item: titleOf(next) })}</p>}
       {!item && <p class="hint">{t('open.more')}</p>}
       <Wording item={item} />
       {item && <AsMoved item={item} />}

@@ -274,7 +274,7 @@ export function Decision(props: DecisionProps): JSX.Element {
               aria-disabled={isHeld}
               onClick={({ detail }) => !isHeld && detail < 2 && decide([], false, agreement)}
             >
-              {ofDesk('do.agreed')}
+              {t('agreed')}
             </button>
           )}
           {isWaiting && (

@@ -10,7 +10,8 @@ import type { State } from '../../live/state.ts'
 import { JointTicks } from '../desk/joint-ticks.tsx'
 import { joinableItems, jointTerms, withItems } from '../desk/joint.ts'
 import { t } from './texts.ts'
-import { hasClauses, nameOf, nextPartOf } from '../desk/order.ts'
+import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { hasClauses, nextPartOf } from '../desk/order.ts'
 import { furtherWords, parentOfFurther } from './further.ts'
 
 /** The terms of one vote on those of the ticked sub-items that are still open; null if there are none. */
@@ -56,7 +57,7 @@ export function ToClauses({ state, item, onNext }: ClausesProps): JSX.Element | 
   return (
     <div class="row">
       <button type="button" class="main" onClick={({ detail }) => detail < 2 && onNext(next)}>
-        {ofDesk('do.next', { item: nameOf(next) })}
+        {ofDesk('do.next', { item: titleOf(next) })}
       </button>
     </div>
   )

@@ -14,6 +14,7 @@ import { Door, ToOverview } from '../desk/head.tsx'
 import { Warning, Wording } from '../desk/heading.tsx'
 import { FollowUps } from '../desk/follow-ups.tsx'
 import { Notes } from '../desk/notes.tsx'
+import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { awaitsElection, isHalfDecided, itemAfterResult, itemNow, itemWith, nameOf } from '../desk/order.ts'
 import { isTieOpen } from '../desk/phase.ts'
 import { Tie } from '../desk/result-step.tsx'
@@ -316,7 +317,7 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
                 class="main table-next"
                 onClick={({ detail }) => detail < 2 && unfold(next)}
               >
-                {ofDesk('do.next', { item: nameOf(next) })}
+                {ofDesk('do.next', { item: titleOf(next) })}
               </button>
             )}
             {restored.includes(String(item.id)) && !poll && (

@@ -25,7 +25,7 @@ export function termsLine(terms: Asked, rules?: Rules): string {
       : []
   return [
     t(`mode.${terms.manner ?? mode}`),
-    ...(election ? [t('short.seats', { n: election.seats })] : []),
+    ...(election ? [detailTexts('short.seats', { n: election.seats })] : []),
     ...(terms.bloc ? [detailTexts('short.bloc')] : []),
     needs,
     ...counted,

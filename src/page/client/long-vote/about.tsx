@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { detailTexts } from '../ballot/detail-texts.ts'
 import { useEffect, useState } from 'preact/hooks'
 import { Background } from '../ballot/background.tsx'
 import type { ElectionHead } from '../../../meeting/long/secret/data.ts'
@@ -135,7 +136,7 @@ export function ReviewCaveats({ data }: { data: VoteData }): JSX.Element | null 
 export function Terms({ data, withoutKey }: { data: VoteData; withoutKey?: true }): JSX.Element {
   const { kind, terms, you, questions, secret, presiding } = data
   const hasShares = you.hasVote && !isPreview(data) && !isPresiding(data) && questions.some(isWeighed)
-  const chairsRule = presiding && voteText('only.chair', { name: presiding.name })
+  const chairsRule = presiding && detailTexts('only.chair', { name: presiding.name })
   const isChair = presiding?.member === you.id
   const following: Partial<Record<TermName, string[]>> = {
     isFinal: kind === 'advance' ? [t('terms.advance')] : [],

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
+import { detailTexts } from '../../ballot/detail-texts.ts'
 import { useState } from 'preact/hooks'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
-import { t as voteText } from '../../ballot/texts.ts'
 import { AnswerLines, TermsForm, Wording } from '../../forms/terms/terms-form.tsx'
 import { Cross } from '../../kit/icons.tsx'
 import type { EditedQuestion } from './edited.ts'
@@ -98,7 +98,7 @@ function Office(props: Props & { office: EditedQuestion; at: number }): JSX.Elem
         >
           {Array.from({ length: maxNames }, (_, n) => (
             <option key={n} value={n + 1}>
-              {voteText('short.seats', { n: n + 1 })}
+              {detailTexts('short.seats', { n: n + 1 })}
             </option>
           ))}
         </select>

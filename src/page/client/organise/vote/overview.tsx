@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { detailTexts } from '../../ballot/detail-texts.ts'
 import type { MeetingData } from '../../../../association/data.ts'
 import type { DeskData } from '../../../../meeting/long/data.ts'
 import { hasCastingRule, isLongPreset } from '../../../../meeting/long/presets.ts'
@@ -14,7 +15,6 @@ import { RunOff } from './run-off.tsx'
 import { Sending } from './sending.tsx'
 import { Tellers } from './tellers.tsx'
 import { termsSentences } from './terms-fields.tsx'
-import { t as voteText } from '../../ballot/texts.ts'
 import { usePresetTitle } from './preset-title.ts'
 import { t } from './texts.ts'
 import { DoubleEntries, Holds, Incidents, isSecondEntry, timesIn } from './incidents.tsx'
@@ -74,7 +74,7 @@ export function Overview(props: VoteProps): JSX.Element {
         <p class="caution">{t('oneChair')}</p>
       )}
       {desk.presiding && !isFinished && (
-        <p class="caution">{voteText('only.chair', { name: desk.presiding.name })}</p>
+        <p class="caution">{detailTexts('only.chair', { name: desk.presiding.name })}</p>
       )}
       {isAhead &&
         terms.turnout &&

@@ -1,5 +1,6 @@
 // What the form of a vote says in place of its folded fields.
 
+import { detailTexts } from '../../ballot/detail-texts.ts'
 import type { Person } from '../../../../association/data.ts'
 import { hasCastingRule, tiebreakerAmong, withoutTiebreaker } from '../../../../meeting/long/presets.ts'
 import { hasThresholds, majorityFor, ofAll } from '../../../../meeting/voting/needed.ts'
@@ -51,7 +52,7 @@ export function questionSentences(
   ].some(Boolean)
   const counted = majority?.base === 'entitled' && !hasMore && { voters: electors.length }
   return [
-    election && !isShared ? `${bold(voteText('short.seats', { n: election.seats }))}.` : '',
+    election && !isShared ? `${bold(detailTexts('short.seats', { n: election.seats }))}.` : '',
     election && !isRanked(election.method)
       ? `${deskText(methodKey(election.method, election.seats, isShared), { n: election.seats })}.`
       : '',

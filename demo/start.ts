@@ -14,6 +14,7 @@ import { ensureSample, type Sample, type SampleMeeting } from './association.ts'
 import { tellBus } from './bus.ts'
 import { ensureChat } from './chat.ts'
 import { openEntrance, phonePath } from './entrance.ts'
+import { followUp } from './follow-up.ts'
 import { inLanguage, type Say, translateSample } from './language.ts'
 import { freeSeatPath, homeFile, lanAddress, printedLinks } from './links.ts'
 import { ensurePast } from './past.ts'
@@ -136,6 +137,7 @@ async function start(): Promise<void> {
   const holdPast = async (members: number[]): Promise<void> => {
     await ensurePast(sql, members, language)
     pastMeeting = await ensurePastMeeting(sql, members, { language, server: address, signal })
+    if (pastMeeting) await followUp(sql, pastMeeting.id, signal)
   }
   // A second visitor must not take the past meeting that is being held for an interrupted one.
   const inTurn = pLimit(1)

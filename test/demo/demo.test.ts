@@ -19,7 +19,8 @@ import { ensureMeeting } from '../../src/meeting/cli/rehearsal/association.ts'
 import { launchChromium, noChromium, phone, picture } from '../support/browser.ts'
 import { type Demo, demoScript, newDemoFolder, startDemo } from '../support/demo.ts'
 import { goOn, mainButton } from '../support/desk-page.ts'
-import { button, laptop, press } from '../support/in-sight.ts'
+import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
+import { lookAt } from '../support/preparing.ts'
 import { scaledTimeout } from '../support/timeouts.ts'
 import { currentRuntime } from '../support/server.ts'
 import { until } from '../support/until.ts'
@@ -250,6 +251,18 @@ suite('the demo', { skip }, () => {
     await fetch(demo.entrance, { headers: { 'accept-language': 'de', accept: 'text/html' } })
     await shows('Gastbeiträge', 'Bootsausschuss')
     assert.doesNotMatch(await readHome(home), /trailer|jetty|Postal ballot/)
+  })
+
+  test('the organiser’s Home has no warning, also in another language', { skip: noChromium }, async (t) => {
+    const demo = await (await demoFolder(t)).start()
+    const page = await (await pages(t))(demo.organiser, smallPhone)
+    await press(page.locator('button.main'))
+    await assertInSight(page.getByRole('link', { name: 'Annual General Meeting' }))
+    await lookAt(page, 'demo-organiser')
+    const needs = () => page.evaluate(`fetch('/organise/api/needs').then((answer) => answer.json())`)
+    assert.deepEqual(await needs(), [])
+    await fetch(demo.entrance, { headers: { 'accept-language': 'de', accept: 'text/html' } })
+    assert.deepEqual(await needs(), [])
   })
 
   test('with --deno the sample runs on Deno', async (t) => {

@@ -37,6 +37,16 @@ suite("preparing a meeting on the organiser's page", { skip: noChromium }, async
     await page.locator('a[href*="method=each"]').waitFor()
     await stand('Miriam Achebe')
     await page.locator('a[href*="method=limited"]').waitFor()
+    await lookAt(page, 'prepared-papers-form')
+    await page.setViewportSize(smallPhone)
+    await page.evaluate('scrollTo(0, 0)')
+    await assertInSight(link(page, 'Print ballot papers'))
+    const title = page.getByLabel('Title', { exact: true })
+    await title.fill('Cashier')
+    await assertInSight(page.getByText('To print ballot papers, save the item first.'))
+    await lookAt(page, 'prepared-papers-unsaved')
+    await press(button(page, 'Cancel'))
+    await scrollAndPress(button(page, '1 Treasurer'))
     async function print(): Promise<string[]> {
       const [papers] = await Promise.all([
         page.waitForEvent('popup'),

@@ -220,6 +220,11 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
       draft={form}
       tools={<Fate state={state} item={known} onClose={closeForGood} />}
     >
+      <PrintBallots
+        {...{ state, item }}
+        terms={proposedTerms(terms, item, state)}
+        isSaved={Object.keys(form.changed).length === 0}
+      />
       <div class="prepare-columns of-item">
         <div class="prepare-body">
           <TextField
@@ -328,13 +333,6 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
             />
           )}
           {hasVote(item) && <AllowSecret state={state} />}
-          {hasVote(item) && (
-            <PrintBallots
-              {...{ state, item }}
-              terms={proposedTerms(terms, item, state)}
-              isSaved={Object.keys(form.changed).length === 0}
-            />
-          )}
         </div>
       </div>
     </Panel>

@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { useRef } from 'preact/hooks'
 import { nameFor } from '../../kit/hash.ts'
 import { candidatesOf } from '../../live/assembly/candidates.ts'
 import type { Item } from '../../live/assembly/items.ts'
@@ -7,6 +8,7 @@ import type { Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { t } from '../rules/texts.ts'
 import { electionOf } from '../terms/terms.ts'
+import { hasVote } from './kinds.ts'
 import { useMeetingPath } from './meeting-path.ts'
 import { isUncontested, onEachName } from '../../../../meeting/voting/uncontested.ts'
 import { offersNo } from '../terms/proposed-ballot.ts'
@@ -21,7 +23,12 @@ export function PrintBallots({ state: { assembly }, item, terms, isSaved }: Prop
   const names = item.candidates.length > 0 ? candidatesOf(item).standing : terms.answers.filter(Boolean)
   const asksEach = prepared && isUncontested(prepared, names) && offersNo(terms, assembly?.rules)
   const election: Draft['election'] = asksEach ? onEachName(prepared) : prepared
-  if (!election && terms.mode !== 'secret' && terms.manner !== 'paper') return null
+  const hasPapers =
+    hasVote(item) && (Boolean(election) || terms.mode === 'secret' || terms.manner === 'paper')
+  // The form below must not move while it is edited.
+  const isOffered = useRef(hasPapers)
+  if (isSaved) isOffered.current = hasPapers
+  if (!isOffered.current) return null
   const marking = election
     ? `&method=${election.method}&seats=${election.seats}${election.reopen ? '&reopen=true' : ''}`
     : ''
@@ -35,7 +42,6 @@ export function PrintBallots({ state: { assembly }, item, terms, isSaved }: Prop
     ]),
   )
   const isOutdated = printed !== '' && printed !== version
-  if (!isSaved && !isOutdated) return null
   return (
     <p>
       {isOutdated && <b>{t('ballots.changed')} </b>}

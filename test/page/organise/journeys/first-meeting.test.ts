@@ -132,7 +132,7 @@ test(
     await picture(page, 'first-meeting-invitations')
     await click(button(page, 'E-Mail einrichten'), scrollAndPress)
     await fill(page, 'Ihre E-Mail-Adresse', account.sender)
-    await fill(page, 'Das Passwort dazu', account.password)
+    await fill(page, 'Passwort', account.password)
     await fill(page, 'Postausgangsserver', `127.0.0.1:${smtp.settings.port}`)
     // Only a test is in this hurry, and has links that lead to this computer. Neither click is counted.
     await scrollAndPress(page.getByText('Weitere Einstellungen'))

@@ -37,7 +37,7 @@ test('a society has one committee, which follows its elections', { skip: noChrom
     await see(page, 'committee-asked')
     await press(button(page, 'Committee (4)'))
     await assertInSight(
-      page.getByRole('heading', { name: 'A vote: Committee' }),
+      page.getByRole('heading', { name: 'Committee vote' }),
       page.getByText('Committee (4) can vote'),
     )
     assert.deepEqual(

@@ -31,7 +31,7 @@ export const importPreview: Scenario = {
     page.setDefaultTimeout(300_000)
     await page.goto(club.link)
     await page.locator('button.main').click()
-    await page.locator('.top .tools button').waitFor()
+    await page.locator('.top .tools > button').waitFor()
     await page.goto(`${club.origin}/organise#members`)
 
     // The driver's own upload costs the page CPU, so the file is handed over before the measurement.

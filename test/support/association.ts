@@ -169,7 +169,7 @@ export class Association {
     const mayComplain = /the server responded with a status of 4/
     const page = await openPage(t, browser, this.plenum, pathname + hash, { mayComplain, ...options })
     await press(page.locator('button.main'))
-    await page.locator('.top .tools button').waitFor()
+    await page.locator('.top .tools > button').waitFor()
     if (place !== '') await page.goto(`${this.origin}/organise#${place}`)
     return page
   }

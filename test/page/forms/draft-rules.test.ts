@@ -49,7 +49,7 @@ suite('what a draft holds, and when it ends', { skip: noChromium }, async () => 
     await page.reload()
     assert.equal(await notice.inputValue(), '')
     await write(notice, 'We keep names.')
-    await pressEach(page, 'Sign out')
+    await pressEach(page, 'Menu', 'Sign out')
     await page.getByText('Signing out discards one draft').waitFor()
     await lookAt(page, 'draft-sign-out')
     await confirm(page, 'Discard and sign out')

@@ -148,7 +148,7 @@ suite('calm pages', { skip: noChromium }, async () => {
     const advice = page.getByRole('listitem').filter({ hasText: 'only on this server' })
     await settled(advice)
     await lookAt(page, 'calm-home')
-    await scrollAndPress(button(advice, 'Next week'))
+    await scrollAndPress(button(advice, 'Remind me next week'))
     for (const [days, count] of [
       [6, 0],
       [8, 1],
@@ -160,10 +160,58 @@ suite('calm pages', { skip: noChromium }, async () => {
     }
   })
 
+  test('a page’s main button is in sight on a phone and on a laptop', async (t) => {
+    const [id, draft] = [await club.schedule(chair), await makeLongVote(club, { chair, phase: 'draft' })]
+    const tabs = ['', '/invitations', '/change', '/apologies'].map((tab) => `meeting/${id}${tab}`)
+    for (const place of [...tabs, `vote/${draft.id}`, 'meetings']) {
+      const page = await club.visit(t, browser, place)
+      const main = page.locator('.main:visible')
+      await settled(main)
+      await lookAt(page, `calm-main-${place.replace(/\/\d+\/?/, '-')}`)
+      for (const size of [laptop, smallPhone]) {
+        await page.setViewportSize(size)
+        await assertInSight(main)
+      }
+      await page.close()
+    }
+  })
+
+  test('a phone’s header has the club’s whole name, and the rest in a menu', async (t) => {
+    await club.ok('PUT', '/association', { name: 'Riverside Rowing Club', language: 'en', zone: 'UTC' })
+    const page = await club.visit(t, browser, 'home', { viewport: smallPhone })
+    const name = page.getByRole('heading', { name: 'Riverside Rowing Club' })
+    assert.ok(await name.evaluate((h1) => h1.scrollWidth <= h1.clientWidth))
+    await press(button(page, 'Menu'))
+    await assertInSight(link(page.getByRole('banner'), 'Help'), button(page, 'Sign out'))
+    await lookAt(page, 'calm-menu')
+  })
+
+  test('a phone’s help link is as large as a button', async (t) => {
+    const page = await openPage(t, browser, club.plenum, '/organise', {
+      viewport: smallPhone,
+      mayComplain: /401/,
+    })
+    const { width, height } = await link(page, 'Help').boundingBox()
+    assert.ok(Math.min(width, height) >= 44, `${width} x ${height}`)
+    await lookAt(page, 'calm-help')
+  })
+
+  test('a field in small print has text at which iOS does not zoom', async (t) => {
+    const page = await club.visit(t, browser, 'members', { viewport: smallPhone })
+    const size = await page
+      .locator('main input:visible')
+      .first()
+      .evaluate((input) => {
+        input.parentElement.classList.add('hint')
+        return getComputedStyle(input).fontSize
+      })
+    assert.equal(size, '16px')
+  })
+
   test('a renamed board goes by its name', async (t) => {
     await club.ok('PUT', '/groups/1', { name: 'Committee', members })
     const page = await club.visit(t, browser, 'kinds', { viewport: laptop })
-    await assertInSight(link(page, 'A vote: Committee'))
+    await assertInSight(link(page, 'Committee vote'))
     assert.doesNotMatch(await page.getByRole('main').innerText(), /board/i)
     await page.goto(`${club.origin}/organise#meeting/${await club.schedule(chair)}`)
     await settled(button(page, 'More'))

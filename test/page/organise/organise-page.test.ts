@@ -161,6 +161,7 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await press(page.getByRole('button', { name: 'Erase permanently', disabled: false }))
       await page.waitForURL(/#new$/)
       assert.deepEqual(await club.ok('GET', '/meetings'), [])
+      await press(button('Menu'))
       await confirm(button('Sign out'), 'I have my link')
       await page.getByText('Open your personal link').waitFor()
       await page.reload()

@@ -17,6 +17,7 @@ export const BellOff = /* @__PURE__ */ icon(
 export const Speech = /* @__PURE__ */ icon(<path d="M4 5h16v11h-9l-4.5 4v-4H4zM8 9h8M8 12h5" />)
 export const SpeechOff = /* @__PURE__ */ icon(<path d="M9 5h11v11h-2M15 16h-4l-4.5 4v-4H4V5h1M4 4l16 16" />)
 export const Door = /* @__PURE__ */ icon(<path d="M13 4H5v16h8M10 12h10M16.5 8.5 20 12l-3.5 3.5" />)
+export const Bars = /* @__PURE__ */ icon(<path d="M4 7h16M4 12h16M4 17h16" />)
 export const Up = /* @__PURE__ */ icon(<path d="m6 14.5 6-6 6 6" />)
 export const Down = /* @__PURE__ */ icon(<path d="m6 9.5 6 6 6-6" />)
 export const Cross = /* @__PURE__ */ icon(<path d="m6.5 6.5 11 11m0-11-11 11" />)

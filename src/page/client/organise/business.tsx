@@ -33,7 +33,7 @@ export function Apologies({ meeting }: { meeting: MeetingData }): JSX.Element {
     goTo(`meeting/${meeting.id}`)
   }
   return (
-    <Form action={action} submit={t('save')} onSubmit={save}>
+    <Form action={action} submit={t('save')} onSubmit={save} isPinned>
       <PeopleField label={t('apologies')} people={invited} chosen={chosen} onChange={choose} />
     </Form>
   )

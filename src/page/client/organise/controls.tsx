@@ -158,6 +158,7 @@ type AskingProps = {
   yes: string
   isHarmless?: boolean
   isIncomplete?: boolean
+  isLink?: boolean
   draft?: DraftHandle
   onYes: () => Promise<unknown>
   children: ComponentChildren
@@ -170,6 +171,7 @@ export function Asking({
   yes,
   isHarmless = false,
   isIncomplete = false,
+  isLink = false,
   draft,
   onYes,
   children,
@@ -180,6 +182,7 @@ export function Asking({
     <>
       <button
         type="button"
+        class={isLink ? 'link' : undefined}
         aria-disabled={action.isBusy}
         aria-busy={action.isBusy}
         onClick={() => setAsking(!action.isBusy)}

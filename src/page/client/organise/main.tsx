@@ -2,9 +2,11 @@ import { type JSX, render } from 'preact'
 import { useEffect, useMemo, useState } from 'preact/hooks'
 import { keepFocus } from '../kit/focus.ts'
 import { Header } from '../kit/header.tsx'
+import { Bars } from '../kit/icons.tsx'
 import { replaceAddress } from '../kit/tab.ts'
 import { signedOut, useAction, useLoaded } from './api.ts'
 import { Fault } from './controls.tsx'
+import { MoreMenu } from './more-menu.tsx'
 import { Office, Sections } from './office.tsx'
 import { OwnRole } from './role.ts'
 import { SignIn } from './sign-in.tsx'
@@ -47,17 +49,26 @@ function SignedIn({ place }: { place: string }): JSX.Element {
   const drafts = useMemo(() => data && openOwnDrafts(data.organiser.id), [data?.organiser.id])
   const [hasMainNeed, setMainNeed] = useState(false)
   const leaving = useAction()
+  const isNewMain = ['home', 'meetings'].includes(place) && !hasMainNeed
+  const menuLabel = (
+    <>
+      <Bars />
+      <span class="hidden">{t('menu')}</span>
+    </>
+  )
   const tools = data && drafts && (
     <>
-      <HelpLink to={helpFor(place)} />
       {data.entitled > 0 && (
-        <a class={place === 'home' && !hasMainNeed ? 'button main' : 'button'} href="#kinds">
+        <a class={isNewMain ? 'button main' : 'button'} href="#kinds">
           {t('new')}
         </a>
       )}
-      <button type="button" class="link" onClick={() => leaving.run(() => signOut(data, drafts))}>
-        {t('signOut')}
-      </button>
+      <MoreMenu label={menuLabel}>
+        <HelpLink to={helpFor(place)} />
+        <button type="button" class="link" onClick={() => leaving.run(() => signOut(data, drafts))}>
+          {t('signOut')}
+        </button>
+      </MoreMenu>
     </>
   )
   return (

@@ -85,6 +85,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
       action={action}
       submit={meeting ? t('save') : t('meeting.create')}
       onSubmit={save}
+      isPinned={Boolean(meeting)}
       draft={draft}
     >
       {isOpen ? (

@@ -40,14 +40,19 @@ type VisitProps = {
   meeting: MeetingSummary
   to: 'run' | 'minutes' | 'minutes.json' | 'minutes.write' | 'vote' | 'election.bel' | 'election.proofs.json'
   isMain?: boolean
+  isLink?: boolean
   children: string
 }
 
 /** Opens one of the meeting's own pages, under the organiser's name. Only a ballot's preview has no way back, and so gets a tab. */
-export function Visit({ meeting, to, isMain, children }: VisitProps): JSX.Element {
+export function Visit({ meeting, to, isMain, isLink, children }: VisitProps): JSX.Element {
   const address = addressOf(`/meetings/${meeting.id}/visit?to=${to}${to === 'minutes' ? '&form=short' : ''}`)
   return (
-    <a class={isMain ? 'button main' : 'button'} href={address} {...(to === 'vote' && inNewTab)}>
+    <a
+      class={isLink ? 'link' : isMain ? 'button main' : 'button'}
+      href={address}
+      {...(to === 'vote' && inNewTab)}
+    >
       {children}
     </a>
   )

@@ -4,9 +4,15 @@ import { t } from './texts.ts'
 
 /**
  * A page's rare acts, as links and buttons, for its `.page-head`. Closing it hides only those, so that an act's dialog and
- * its outcome stay in sight.
+ * its outcome stay in sight. `label` takes the place of "More".
  */
-export function MoreMenu({ children }: { children: ComponentChildren }): JSX.Element {
+export function MoreMenu({
+  label,
+  children,
+}: {
+  label?: JSX.Element
+  children: ComponentChildren
+}): JSX.Element {
   const [isOpen, setOpen] = useState(false)
   const opener = useRef<HTMLButtonElement>(null)
   const menu = useRef<HTMLDivElement>(null)
@@ -32,7 +38,11 @@ export function MoreMenu({ children }: { children: ComponentChildren }): JSX.Ele
   return (
     <>
       <button type="button" ref={opener} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-        {t('more')} <span aria-hidden="true">▾</span>
+        {label ?? (
+          <>
+            {t('more')} <span aria-hidden="true">▾</span>
+          </>
+        )}
       </button>
       <div
         ref={menu}

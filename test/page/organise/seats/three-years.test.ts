@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { launchChromium, noChromium, picture } from '../../../support/browser.ts'
-import { assertInSight, button, laptop, press } from '../../../support/in-sight.ts'
+import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { election, inHours, makeLongVote } from '../../../support/long-vote.ts'
 import { field, link, openTab, see, tick, write } from '../../../support/organise-vote.ts'
 import { scrollAndPress } from '../../../support/preparing.ts'
@@ -129,7 +129,10 @@ test('three years of a club’s offices', { skip: noChromium }, async (t) => {
       ],
     )
     await see(page, 'seats-succession')
-    await scrollAndPress(button(page, 'Save with 5 members'))
+    await page.setViewportSize(smallPhone)
+    await assertInSight(button(page, 'Save with 5 members'))
+    await page.setViewportSize(laptop)
+    await press(button(page, 'Save with 5 members'))
     await page.getByText(/is now: Fay \(Chair\)/).waitFor()
     await see(page, 'seats-saved')
     await updateAuditors('Hana')

@@ -64,6 +64,7 @@ test(
     await press(button(dialog, 'Save'))
     await desk.getByText('· ada ·').waitFor()
     await see(desk, 'project-2-organisers')
+    await scrollAndPress(button(desk, 'Menu'))
     await press(button(desk, 'Sign out'))
     await link(desk, 'Sign in with GitHub').waitFor()
     await see(desk, 'project-3-signed-out')

@@ -60,8 +60,8 @@ export function Invitations({
           {unmailed > 0 && !data.mailsOnly && t('changed.print')}
         </p>
       )}
-      {!data.isOver && <Contents {...props} layout={queryOf(layout)} />}
       {!data.isOver && <ByMail {...props} />}
+      {!data.isOver && <Contents {...props} layout={queryOf(layout)} />}
       {!data.isOver && !data.mailsOnly && <OnPaper {...props} layout={layout} onLayout={setLayout} />}
       <InvitedList
         {...props}

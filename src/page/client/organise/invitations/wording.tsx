@@ -31,18 +31,23 @@ export function Contents({ layout, ...props }: ListProps & { layout: string }): 
       {shown === 'form' ? (
         <WordingForm {...props} onDone={(isSaved) => show(isSaved ? 'mail' : null)} />
       ) : (
-        <div class="row">
-          <button type="button" onClick={() => show('form')}>
+        <div class="row links">
+          <button type="button" class="link" onClick={() => show('form')}>
             {t(isOwn ? 'wording.change' : 'wording.write')}
           </button>
-          <button type="button" aria-expanded={shown === 'mail'} onClick={() => show(shown ? null : 'mail')}>
+          <button
+            type="button"
+            class="link"
+            aria-expanded={shown === 'mail'}
+            onClick={() => show(shown ? null : 'mail')}
+          >
             {t('preview')}
           </button>
-          <a class="button" {...inNewTab} href={addressOf(`${path}/preview/letter?${layout}`)}>
+          <a class="link" {...inNewTab} href={addressOf(`${path}/preview/letter?${layout}`)}>
             {t('preview.letter')}
           </a>
           {list.allowsProxies && (
-            <a class="button" {...inNewTab} href={addressOf(`${path}/proxy-form`)}>
+            <a class="link" {...inNewTab} href={addressOf(`${path}/proxy-form`)}>
               {t('proxy.print')}
             </a>
           )}

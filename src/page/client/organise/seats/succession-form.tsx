@@ -55,13 +55,13 @@ export function SuccessionForm({ elections, group, onSaved, onCancel }: Props): 
     await onSaved()
   }
   const cancel = (
-    <button type="button" onClick={onCancel}>
+    <button type="button" class="link" onClick={onCancel}>
       {memberText('cancel')}
     </button>
   )
   const submit = t('saveWith', { n: won.length + holders.length - leaving.length })
   return (
-    <Form action={action} submit={submit} onSubmit={save} beside={cancel}>
+    <Form action={action} submit={submit} onSubmit={save} beside={cancel} isPinned>
       {elections.awaitsRunOff && <p class="caution">{t('runOff')}</p>}
       <MoveWarnings group={group.id} leaving={leaving.length} />
       <KnownOffices seats={seats} />

@@ -88,17 +88,17 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
       ? t(desk.secret?.stage === 'keys' ? 'send.afterKeys' : 'send.opensNow')
       : t('send.opensLater', { when: timesIn(desk).time(desk.opens) })
   const change = (
-    <a class="button" href={`#vote/${id}/change`}>
+    <a class="link" href={`#vote/${id}/change`}>
       {common('meeting.change')}
     </a>
   )
   const others = (
-    <div class="row">
-      <Visit meeting={meeting} to="vote">
+    <div class="row links">
+      <Visit meeting={meeting} to="vote" isLink>
         {t('preview')}
       </Visit>
       {!canMail && change}
-      <button type="button" onClick={() => setWriting(true)}>
+      <button type="button" class="link" onClick={() => setWriting(true)}>
         {t('send.wording')}
       </button>
       {!list.mailsOnly && (
@@ -107,6 +107,7 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
           title={t('send.byLetter')}
           yes={t('send.release')}
           isHarmless
+          isLink
           onYes={byLetter}
         >
           <p>{consequence}</p>
@@ -117,6 +118,7 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
   )
   return (
     <>
+      {!hasServer && !needsNoMail && <ByMail {...mails} onSettingUp={setSettingUp} />}
       <section class="card stack">
         <h3>{t('send')}</h3>
         <p>
@@ -152,7 +154,6 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
           others
         )}
       </section>
-      {!hasServer && !needsNoMail && <ByMail {...mails} onSettingUp={setSettingUp} />}
     </>
   )
 }

@@ -101,14 +101,14 @@ suite('the invitations of a meeting', { skip }, async () => {
       await scrollAndPress(button(page, 'Set up e-mail'))
       await page.getByLabel('Your e-mail address').fill(account.sender)
       await see('2-form')
-      await page.getByLabel('Password').fill('wrong')
+      await page.getByLabel('Password', { exact: true }).fill('wrong')
       await page.getByLabel('Outgoing server').fill(`127.0.0.1:${smtp.settings.port}`)
       await scrollAndPress(page.getByText('More settings'))
       await page.getByLabel('Maximum e-mails per hour').fill('360000')
       await scrollAndPress(button(page, 'Save and send a test to me'))
       await assertInSight(page.getByRole('alert').getByText(/refuses the user name or the password/))
       await see('3-password')
-      await page.getByLabel('Password').fill(account.password)
+      await page.getByLabel('Password', { exact: true }).fill(account.password)
       await scrollAndPress(button(page, 'Save and send a test to me'))
       await assertInSight(
         page.getByText(`The test was sent to ${account.sender}.`),

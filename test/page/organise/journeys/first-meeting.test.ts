@@ -78,7 +78,7 @@ test(
       effort.clicks++
       return how(control)
     }
-    const fill = async (on: Page, label: string, text: string): Promise<void> => {
+    const fill = async (on: Page, label: string | RegExp, text: string): Promise<void> => {
       effort.fields++
       await on.getByLabel(label).fill(text)
     }
@@ -132,7 +132,7 @@ test(
     await picture(page, 'first-meeting-invitations')
     await click(button(page, 'E-Mail einrichten'), scrollAndPress)
     await fill(page, 'Ihre E-Mail-Adresse', account.sender)
-    await fill(page, 'Passwort', account.password)
+    await fill(page, /^Passwort/, account.password)
     await fill(page, 'Postausgangsserver', `127.0.0.1:${smtp.settings.port}`)
     // Only a test is in this hurry, and has links that lead to this computer. Neither click is counted.
     await scrollAndPress(page.getByText('Weitere Einstellungen'))

@@ -106,7 +106,12 @@ function OneLink({
   const action = useAction(t)
   const [link, setLink] = useState<string | null>(null)
   const [isReplaced, setReplaced] = useState(false)
-  const show = async (): Promise<void> => setLink((await call('POST', `${path}/link`, { member })).link)
+  const show = async (): Promise<void> => {
+    const shown = await call('POST', `${path}/link`, { member })
+    // The list grows by this delivery, which would later push the link's buttons out of the window.
+    await onChange()
+    setLink(shown.link)
+  }
   const replace = async (): Promise<void> => {
     await call('POST', `${path}/replace`, { member })
     setLink(null)

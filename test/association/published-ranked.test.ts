@@ -57,12 +57,16 @@ test('an STV result has the winners in the order of election, each with the tota
   await vote.desk('passover', { item: 1, name: 'Eve', cause: 'declined', reason: 'Is ill' })
   await decisionsOf(club)
   const later = await pageOf(vote)
-  assert.match(
-    textsOf(later, 'li').join('\n'),
-    /^2\. Eve 4 Declined .*\nBen ✓ 3 In place of Eve, who declined /m,
-  )
+  assert.match(textsOf(later, 'li').join('\n'), /^2\. Eve Declined .*\nBen ✓ In place of Eve, who declined /m)
+  assert.doesNotMatch(later, /<svg aria-hidden|Bars show/)
   assert.match(later, /counting the ballots again/)
   assert.doesNotMatch(later, /Is ill/)
+})
+
+test('votes that pass on from a withdrawn candidate are no first preferences', async () => {
+  const ballots = ['DEABC', 'DEABC', 'DEABC', 'AEBCD', 'AEBCD', 'BACED'].map(ranking)
+  const page = await publish(await hold([council('scottish')], ballots))
+  assert.match(textsOf(page, 'li')[0], /^1\. Eve ✓ 3 Elected at stage 1 · 0 first preferences$/)
 })
 
 test('the mail names the order of election, and the minutes keep their last stage', async () => {

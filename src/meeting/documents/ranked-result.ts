@@ -72,7 +72,7 @@ function byStages(vote: Vote, count: RankedCount, standing: number[], wording: D
     const [won, left] = [electedAt(stages, candidate), excludedAt(stages, candidate)]
     const at = won >= 0 ? won : (left >= 0 ? left : stages.length) - 1
     const total = Number(stages[at]?.votes[candidate])
-    const firsts = Number(stages[0]?.votes[candidate])
+    const firsts = Number(decision?.outcome?.tally[candidate])
     const asWinner = total < Number(stages[at]?.quota) ? 'below' : 'elected'
     const asLoser = left >= 0 ? 'excluded' : tie ? 'stopped' : 'left'
     const fate = won < 0 ? asLoser : candidate < people.length ? asWinner : 'vacant'
@@ -202,12 +202,16 @@ function explainedCount(vote: Vote, count: RankedCount, wording: DecisionWording
     vote.passings.some(({ successors, byRunOff = [] }) => successors.length > byRunOff.length)
   const method = t('election', { seats: election.seats, method: election.method })
   const ballots = outcome.of - outcome.blank
+  const rows = rowsOf(vote, fates, wording)
   return {
-    quota,
+    quota: isRecounted ? null : quota,
     workings,
     summary: `${figureTexts('count.ballots', { ballots })} ${method} ${needed}`.trim(),
-    rows: rowsOf(vote, fates, wording),
-    legend: isRecounted ? `${legend} ${figureTexts('count.recounted')}` : legend,
+    // The first count's bars could show a loser ahead of the successor.
+    rows: isRecounted ? rows.map((row) => ({ ...row, bar: null })) : rows,
+    legend: isRecounted
+      ? [count.pairs && legend, figureTexts('count.recounted')].filter(Boolean).join(' ')
+      : legend,
   }
 }
 

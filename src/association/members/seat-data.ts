@@ -1,5 +1,7 @@
 // The seats of a group: who holds which office, since when, and until when. Pages import this file.
 
+import { kindOf } from '../../meeting/voting/item-kinds.ts'
+
 /** `since` is a day, as YYYY-MM-DD. `due` is the year in which the seat is up for election. */
 export type SeatFields = Readonly<{ office: string; since: string | null; due: number | null }>
 
@@ -87,6 +89,18 @@ export function awaitsUpdate({ winners, groups }: Elections, group: ElectedGroup
   return changed.some((key) => !ofOthers.includes(Number.parseInt(key)))
 }
 
-/** The longest of these names that a title has, so that "Vice chair" is not taken for "Chair". */
-export const longestNamedIn = (title: string, names: readonly string[]): string | undefined =>
-  names.filter((name) => isNamedIn(title, name)).toSorted((one, other) => other.length - one.length)[0]
+const wordsOf = (text: string): string[] => text.toLowerCase().match(/[^\s:()“”„«»"]+/g) ?? []
+
+const isFiller = (word: string): boolean => /^(\p{L}{1,3}|\d{4})$/u.test(word) || kindOf(word) === 'election'
+
+/** Whether a title is that of this office and no other, as "Wahl des Kassenwarts" is. "Vice chair" is not that of the Chair. */
+export function isTitleOf(title: string, office: string): boolean {
+  const own = wordsOf(office)
+  const isOwn = (word: string): boolean =>
+    own.some((one) => word.startsWith(one) && word.length <= one.length + 3)
+  return isNamedIn(title, office) && wordsOf(title).every((word) => isOwn(word) || isFiller(word))
+}
+
+/** The longest of the offices whose title this is, as "Co chair" fits the Chair too. */
+export const longestOfTitle = (title: string, offices: readonly string[]): string | undefined =>
+  offices.filter((one) => isTitleOf(title, one)).toSorted((one, other) => other.length - one.length)[0]

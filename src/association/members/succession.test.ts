@@ -71,6 +71,12 @@ test('who is ticked as leaving, and who needs an answer', () => {
       '',
     ],
     ['a new deputy', [seat('Ada', 'Chair', 2028)], [['Vice chair', ['Bo']]], '', ''],
+    ['a new deputy beside a due chair', [seat('Ada', 'Chair', 2027)], [['Vice chair', ['Bo']]], '', 'Ada'],
+    ['an assistant', [seat('Ada', 'Secretary')], [['Election of an assistant secretary', ['Bo']]], '', ''],
+    ['a deputy in short', [seat('Ada', 'Kassenwart')], [['Wahl des stv. Kassenwarts', ['Bo']]], '', ''],
+    ['a deputy behind', [seat('Ada', 'Trésorier')], [['Élection du trésorier adjoint', ['Bo']]], '', ''],
+    ['lost as deputy', [seat('Ada', 'Chair', 2027)], [['Vice chair', ['Bo'], ['Ada']]], '', 'Ada'],
+    ['as Plenum titles it', [seat('Ada', 'Chair', 2027)], [['Election: Chair', ['Bo']]], 'Ada', ''],
     ['a known deputy', [seat('Ada', 'Chair'), seat('Cy', 'Vice chair')], [['Vice chair', ['Bo']]], 'Cy', ''],
     [
       'one of two',

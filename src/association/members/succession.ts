@@ -8,7 +8,8 @@ import {
   isDueBy,
   isNamedIn,
   isSameOffice,
-  longestNamedIn,
+  isTitleOf,
+  longestOfTitle,
   officesIn,
   type Seat,
   type SeatFields,
@@ -33,17 +34,11 @@ export type Holder = Readonly<{
 const includesOffice = (offices: readonly string[], office: string): boolean =>
   offices.some((one) => isSameOffice(one, office))
 
-/** The known office that a title names. While its holder's term goes on, the title has to be just that. */
-function officeNamedIn(title: string, seats: readonly Seat[], year: number): string | undefined {
-  const offices = seats.flatMap(({ office, due }) =>
-    officesIn(office).filter((one) => due === null || due <= year || isSameOffice(title, one)),
-  )
-  const named = longestNamedIn(
+const officeOfTitle = (title: string, seats: readonly Seat[]): string | undefined =>
+  longestOfTitle(
     title,
     seats.flatMap(({ office }) => officesIn(office)),
   )
-  return offices.find((one) => one === named)
-}
 
 /** The form as it opens. `seats` are the group's present ones. */
 export function proposeRows(elections: Elections, group: ElectedGroup, seats: readonly Seat[]): WinnerRow[] {
@@ -60,7 +55,7 @@ export function proposeRows(elections: Elections, group: ElectedGroup, seats: re
       winners.filter((one) => one.item === item).length === 1 &&
       winner.isBareTitle &&
       !isNamedIn(title, group.name)
-    const office = officeNamedIn(title, seats, year) ?? (isOffice ? title : (own?.office ?? ''))
+    const office = officeOfTitle(title, seats) ?? (isOffice ? title : (own?.office ?? ''))
     const isProposed = !awaitsRunOff && group.items.includes(item) && !group.entered?.includes(key)
     return { winner, member, joins: member !== null && isProposed, office, due }
   })
@@ -141,7 +136,7 @@ export function otherHolders(
     if (held.length > 0 && kept.length === 0)
       return { ...about, reason: 'replaced', leaves: mayPropose || null }
     if (lost.length > 0 && (isDue || seat.due === null)) {
-      const keepsOffice = kept.some((office) => !lost.some(({ title }) => isNamedIn(title, office)))
+      const keepsOffice = kept.some((office) => !lost.some(({ title }) => isTitleOf(title, office)))
       return { ...about, reason: 'lost', leaves: (isDue && !keepsOffice) || null }
     }
     if (rounds.includes(seat.electedIn ?? 0) && winners.every(({ member }) => member !== seat.member))

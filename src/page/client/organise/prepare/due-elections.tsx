@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { longestNamedIn, officesIn, yearOf } from '../../../../association/members/seat-data.ts'
+import { longestOfTitle, officesIn, yearOf } from '../../../../association/members/seat-data.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { Tick } from '../../forms/choice-fields.tsx'
@@ -36,7 +36,7 @@ export function DueElections({ meeting, when, isToInvite, state }: Props): JSX.E
     ...due.continuing.flatMap(({ office }) => officesIn(office)),
   ]
   const isFor = (item: Item, { name, seats }: (typeof wanted)[number]): boolean =>
-    longestNamedIn(item.title, names) === name && (item.seats ?? 1) === seats
+    longestOfTitle(item.title, names) === name && (item.seats ?? 1) === seats
   const missing = wanted.filter((one) => !existing.some((item) => isFor(item, one)))
   const others = existing.filter((item) => !wanted.some((one) => isFor(item, one)))
   const add = (replaced: readonly number[]): void =>

@@ -11,6 +11,21 @@ import { awaitsUpdate, type Contender, type Elections, yearOf } from './seat-dat
 import { readNamedGroups, readSeats } from './seats.ts'
 import { otherHolders, proposeRows } from './succession.ts'
 
+/** The groups in which a plain list of members has moved a winner since the minutes. Programs and 0.8.0 enter a result so. */
+async function readGroupsEnteredByList(
+  sql: ISql,
+  meeting: number,
+  winners: readonly Contender[],
+): Promise<number[]> {
+  const groups = await sql<{ id: number }[]>`
+    select distinct split_part(c.key, ' ', 1)::int id
+    from plenum.activity_change c join plenum.activity a on a.id = c.activity_id
+    where c.subject = 'group_member' and c.member = any(${winners.flatMap(({ member }) => member ?? [])}::bigint[])
+      and a.act = 'groupChanged' and a.done_at > (select max(made_at) from plenum.minutes where meeting_id = ${meeting})
+      and not exists (select from plenum.activity_change where activity_id = a.id and subject = 'seat')`
+  return groups.map(({ id }) => id)
+}
+
 /** Null if the meeting or vote has no minutes. */
 export async function readElections(sql: ISql, meeting: number): Promise<Elections | null> {
   const results = await readElectionResults(sql, meeting)
@@ -24,8 +39,13 @@ export async function readElections(sql: ISql, meeting: number): Promise<Electio
     member: present.find(({ id }) => id === one.member)?.id ?? null,
   }))
   const [groups, seats] = [await readNamedGroups(sql), await readSeats(sql)]
+  const winners = all.filter(({ hasWon }) => hasWon)
   const entered = await sql<{ id: number; winners: string[] }[]>`
     select group_id id, winners from plenum.seating where meeting_id = ${about.meeting}`
+  const listed = await readGroupsEnteredByList(sql, about.meeting, winners)
+  const enteredIn = (group: number): string[] | null =>
+    entered.find(({ id }) => id === group)?.winners ??
+    (listed.includes(group) ? winners.map(({ key }) => key) : null)
   const items = [...new Set(all.map(({ item }) => item))]
   const groupOf = new Map(
     items.map((item) => {
@@ -35,14 +55,15 @@ export async function readElections(sql: ISql, meeting: number): Promise<Electio
   )
   return {
     ...about,
-    winners: all
-      .filter(({ hasWon }) => hasWon)
-      .map((one) => ({ ...one, isBareTitle: one.seats === 1 && kindOf(one.title) !== 'election' })),
+    winners: winners.map((one) => ({
+      ...one,
+      isBareTitle: one.seats === 1 && kindOf(one.title) !== 'election',
+    })),
     losers: all.filter(({ hasWon }) => !hasWon),
     groups: groups.map((group) => ({
       ...group,
       items: items.filter((item) => groupOf.get(item) === group),
-      entered: entered.find(({ id }) => id === group.id)?.winners ?? null,
+      entered: enteredIn(group.id),
     })),
   }
 }

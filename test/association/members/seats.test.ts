@@ -189,6 +189,31 @@ test('Home asks though all were re-elected, and again when a winner drops out', 
   assert.equal(await asked(vote.id), false)
 })
 
+test('winners whom a plain list has put on the board are entered, also after one has left it again', async () => {
+  const hold = async (title: string, name: string) => {
+    const vote = await makeLongVote(club, {
+      chair: ada,
+      questions: [election(title, [name, 'Bo'], 'single')],
+    })
+    await vote.cast(ada, [1, 0])
+    await vote.end()
+    await until('Home asks', () => asked(vote.id))
+    return vote.id
+  }
+  const [first, second] = [await hold('Board', 'Di'), await hold('Board', 'Cy')]
+  const earlier = async () =>
+    (await club.ok('GET', `/meetings/${second}/succession`)).earlier.map(({ id }) => id)
+  assert.deepEqual(await earlier(), [di])
+  await club.ok('PUT', '/board', { members: [ada, bo, di] })
+  await club.ok('PUT', '/board', { members: [ada, bo] })
+  assert.deepEqual([await asked(first), await earlier()], [false, []])
+  // Co-opting a winner on the group's page leaves the other seats to be settled.
+  await seat(1, { member: cy })
+  assert.equal(await asked(second), true)
+  await enter(second)
+  await club.ok('PUT', '/board', { members: [ada, bo] })
+})
+
 test('Home waits for a run-off, and then asks once for both rounds', async () => {
   await seat(1, { member: bo, due: 2020 })
   const tied = { election: { method: 'limited', seats: 2, openTie: true } }

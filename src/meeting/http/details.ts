@@ -4,6 +4,8 @@ import { readConvening } from '../preparation/convening.ts'
 import { clubRulesFile, readClubRules } from '../../secretariat/club-rules.ts'
 import { listPapers, pdfHeaders, readPaper } from '../../secretariat/papers.ts'
 import { streamOf } from '../../edge/http/body.ts'
+import { readVoidVotes } from '../store/load.ts'
+import { shownResult } from '../voting/poll.ts'
 import { readerHeaders, toId } from './readers.ts'
 import { type KeyRequest, keyRoute } from './route.ts'
 
@@ -70,5 +72,14 @@ export const detailRoutes = [
     handle: async ({ c, sql, read, caller }) =>
       (await read(() => readConvening(sql, caller.meeting))) ??
       (c.json(null, 200, readerHeaders) as Response),
+  }),
+  keyRoute({
+    method: 'GET',
+    path: 'void-votes.json',
+    summary: 'Lists the last vote of each item, where that was cancelled or annulled, as in `pollend`.',
+    allows: deskUsers,
+    unknown: 'There is no such meeting',
+    handle: async ({ sql, read, caller }) =>
+      (await read(() => readVoidVotes(sql, caller.meeting))).map(shownResult),
   }),
 ] as const

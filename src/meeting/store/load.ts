@@ -6,6 +6,7 @@ import type { StoredAssembly } from '../assembly/state.ts'
 import { foldText } from '../model/fields.ts'
 import { sameQuestionMs } from '../commands/poll.ts'
 import type { StoredMeeting } from '../commands/view.ts'
+import type { PollResult } from '../model/poll.ts'
 import { invalidIn } from '../voting/poll.ts'
 import {
   assemblyFrom,
@@ -60,7 +61,19 @@ export async function nextGeneration(
   return { epoch, meeting, ...row }
 }
 
-type LastPoll = Pick<Exclude<StoredMeeting['lastPoll'], null>, 'id' | 'question' | 'answers' | 'ending'>
+type EndedPoll = Exclude<StoredMeeting['lastPoll'], null>
+
+type EndedPollRow = Pick<EndedPoll, 'id' | 'question' | 'answers' | 'ending'> & {
+  terms: StoredTerms | null
+  choices: StoredChoices
+  invalid: number | null
+}
+
+/** SQL for poll `o` as an `EndedPollRow`. */
+const endedPoll = (sql: ISql): PendingQuery<Row[]> => sql`
+  json_build_object('id', o.id, 'question', o.question, 'answers', o.answers, 'ending', o.ending,
+    'choices', ${storedChoices(sql)}, 'invalid', o.hall #> '{count,invalid}',
+    'terms', case when o.number is not null then ${storedTerms(sql)} end)`
 
 type MeetingRow = {
   name: string
@@ -72,7 +85,7 @@ type MeetingRow = {
   banned: number[] | null
   poll: (Omit<Exclude<StoredMeeting['poll'], null>, 'assembly'> & { asked: StoredQuestion | null }) | null
   ended_polls: StoredMeeting['endedPolls'] | null
-  last_poll: (LastPoll & { terms: StoredTerms | null; choices: StoredChoices; invalid: number | null }) | null
+  last_poll: EndedPollRow | null
   done: StoredMeeting['done'] | null
   assembly: StoredAssembly | null
 }
@@ -100,10 +113,7 @@ export async function readMeeting(sql: ISql, meeting: number): Promise<StoredMee
           'endedAgoMs', extract(epoch from now() - o.ended_at) * 1000) order by o.ended_at)
         from plenum.poll o
         where o.meeting_id = m.id and o.ended_at > now() - ${sameQuestionMs} * interval '1 ms') ended_polls,
-      (select json_build_object('id', o.id, 'question', o.question, 'answers', o.answers, 'ending', o.ending,
-          'choices', ${storedChoices(sql)}, 'invalid', o.hall #> '{count,invalid}',
-          'terms', case when o.number is not null then ${storedTerms(sql)} end)
-        from plenum.poll o where o.meeting_id = m.id and o.ended_at is not null
+      (select ${endedPoll(sql)} from plenum.poll o where o.meeting_id = m.id and o.ended_at is not null
         order by o.ended_at desc, o.id desc limit 1) last_poll,
       (select json_agg(json_build_object('member', c.member_id, 'id', c.id,
           'doneAgoMs', extract(epoch from now() - c.done_at) * 1000) order by c.done_at)
@@ -120,6 +130,20 @@ export async function readMeeting(sql: ISql, meeting: number): Promise<StoredMee
   return row ? fromRow(row) : null
 }
 
+/** The last vote on each item, where that was cancelled or annulled. A side question or a joint vote is none. */
+export async function readVoidVotes(sql: ISql, meeting: number): Promise<PollResult[]> {
+  const rows = await sql<{ poll: EndedPollRow }[]>`
+    select ${endedPoll(sql)} poll from plenum.poll o
+    where (o.outcome is null or o.annulled is not null) and o.id in (
+      select max(id) from plenum.poll
+      where meeting_id = ${meeting} and item_id is not null and number is not null and ended_at is not null
+        and items is null and purpose is distinct from 'side' group by item_id)
+    order by o.id`
+  return rows
+    .map(({ poll }) => endedPollFrom(poll))
+    .map((one) => (one.outcome ? one : { ...one, tally: null }))
+}
+
 const fromRow = (row: MeetingRow): StoredMeeting => ({
   name: withoutDirections(row.name),
   state: stateOf(row.state),
@@ -133,7 +157,7 @@ const fromRow = (row: MeetingRow): StoredMeeting => ({
   banned: row.banned ?? [],
   poll: row.poll && pollFrom(row.poll),
   endedPolls: (row.ended_polls ?? []).map((poll) => ({ ...poll, question: foldText(poll.question) })),
-  lastPoll: row.last_poll && lastPollFrom(row.last_poll),
+  lastPoll: row.last_poll && endedPollFrom(row.last_poll),
   done: row.done ?? [],
   lastLine: { id: row.last_id ?? 0, time: row.last_time },
   ...(!row.is_begun && { lacksOpening: true }),
@@ -148,12 +172,7 @@ const pollFrom = ({
   ...(asked && { assembly: questionFrom(asked) }),
 })
 
-const lastPollFrom = ({
-  terms,
-  choices,
-  invalid,
-  ...poll
-}: Exclude<MeetingRow['last_poll'], null>): StoredMeeting['lastPoll'] => ({
+const endedPollFrom = ({ terms, choices, invalid, ...poll }: EndedPollRow): EndedPoll => ({
   ...folded(poll),
   ...(terms && termsFrom(terms)),
   ...invalidIn(terms?.outcome, invalid),

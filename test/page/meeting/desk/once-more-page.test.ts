@@ -57,6 +57,21 @@ suite('voting once more, and an item that may be only a heading', { skip: noChro
     assert.deepEqual([mode, repeats, text], ['secret', null, 'The rent is 300.'])
   })
 
+  test('an item stays a secret ballot after another vote and a reload', async (t) => {
+    const motion = { type: 'newpoll', kind: 'motion', minutes: 5 }
+    const rent = { item: 1, purpose: 'motion', question: 'The rent?', text: 'The rent is 300.' }
+    const { chair, member } = await meetingOn(
+      t,
+      [{ kind: 'motion', title: 'Rent', text: rent.text }],
+      { ...motion, ...rent, mode: 'secret' },
+      { type: 'abortpoll' },
+      { ...motion, purpose: 'side', question: 'A break?', declared: { result: 'rejected' } },
+    )
+    await chair.reload()
+    await goOn(chair, 'Put to the vote', 'Start the vote')
+    assert.equal((await pollOf(member, /^Rent$/)).mode, 'secret')
+  })
+
   test('a cancelled run-off is held again after the main button and a reload', async (t) => {
     const election = { method: 'single', seats: 1 }
     const { chair, members } = await meetingOn(t, [{ kind: 'election', title: 'Bosun' }], {

@@ -1,12 +1,14 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { MinutesFacts } from '../../../../meeting/minutes/facts.ts'
 import { pagePath } from '../../live/addresses.ts'
+import type { Result } from '../../live/protocol.ts'
 import { read } from '../../kit/request.ts'
 
 type Answers = {
   apologies: { id: number }[]
   'minutes.json': { facts: MinutesFacts }
   'minutes.changes': Record<number, string[]>
+  'void-votes.json': Result[]
 }
 
 const retryMs = 3000

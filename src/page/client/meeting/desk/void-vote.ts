@@ -5,7 +5,7 @@ import { secrecyFields } from '../../../../meeting/voting/item-terms.ts'
 import type { Draft, Result } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 
-/** The last vote on an item that this page knows of, if it does not stand. A side question or a joint vote puts something else. */
+/** The last vote on an item, if it does not stand. A side question or a joint vote puts something else. */
 export function voidVoteOn({ results, result }: State, item: number | null | undefined): Result | undefined {
   const last = [...results, result].findLast(
     (one) => one && one.item === item && one.purpose !== 'side' && !one.items,

@@ -1,0 +1,15 @@
+import { useMemo } from 'preact/hooks'
+import type { State } from '../../live/state.ts'
+import { useFetched } from './fetched.ts'
+
+/** Adds the cancelled and annulled votes to `results`. The socket brings only the last result, and only its annulment. */
+export function useVoidVotes(state: State): State {
+  const { result, agenda } = state
+  const voted = agenda.flatMap(({ id, voted }) => (voted ? id : []))
+  const version = result && `${result.id} ${Boolean(result.annulled)} ${voted.join()}`
+  const votes = useFetched('void-votes.json', version)
+  return useMemo(
+    () => (votes?.length ? { ...state, results: [...state.results, ...votes] } : state),
+    [state, votes],
+  )
+}

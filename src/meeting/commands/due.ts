@@ -80,7 +80,7 @@ export function due(
 
 /** The attendees who are away and not postponed, in the order in which their grace time ends. */
 function* absences(meeting: Meeting, postponed: Postponed): Generator<{ attendee: Attendee; until: Millis }> {
-  const { attendees, awaited, hiddenUntil = -Infinity } = meeting
+  const { attendees, awaited } = meeting
   if (hidesConnections(meeting)) return
   for (const id of awaited.away) {
     const attendee = attendees.get(id)
@@ -89,7 +89,7 @@ function* absences(meeting: Meeting, postponed: Postponed): Generator<{ attendee
       !staysUntilCount(meeting, id) &&
       !postponed.has(departureOf(id))
     )
-      yield { attendee, until: Math.max(attendee.presence.until, hiddenUntil) }
+      yield { attendee, until: attendee.presence.until }
   }
 }
 

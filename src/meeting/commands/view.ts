@@ -1,8 +1,15 @@
 import type { MemberId } from '../model/member.ts'
 import type { QuestionResult } from '../assembly/data.ts'
 import type { Millis } from '../../hub/telling.ts'
-import type { PollEnding, PackedPoll } from '../model/poll.ts'
-import { isInAssembly, type Meeting, type MeetingState, type Person, rememberedMs } from '../model/view.ts'
+import type { Poll, PollEnding, PackedPoll } from '../model/poll.ts'
+import {
+  isInAssembly,
+  type Meeting,
+  type MeetingState,
+  type Person,
+  type Presence,
+  rememberedMs,
+} from '../model/view.ts'
 import { awaitedIn, lookAt, withAwaited } from './awaited.ts'
 import { resultOf, unpackPoll } from '../voting/poll.ts'
 import { applyToParts } from '../assembly/parts.ts'
@@ -12,7 +19,7 @@ import { countCrowd, crowdOf, hearSpeakers } from './crowd.ts'
 import type { IdempotencyKey, Fact } from '../model/facts.ts'
 import { forgetRanges, rememberRange } from './forwarded.ts'
 import { sameQuestionMs } from './poll.ts'
-import { enterCast } from '../voting/ledger.ts'
+import { boundTo, enterCast } from '../voting/ledger.ts'
 import { hiddenAfterCountMs, hidesConnections } from '../parts/ballot/hidden-connections.ts'
 
 /** A command's key in `Meeting.done`. */
@@ -118,8 +125,7 @@ export function buildView(
       key: known?.key ?? null,
       remote,
       // The grace time starts now: nobody could reconnect while the database was down.
-      presence:
-        subscriber === undefined ? { type: 'away', until: now + graceMs } : { type: 'here', subscriber },
+      presence: subscriber === undefined ? awayUntil(view, now + graceMs) : { type: 'here', subscriber },
       revision,
     })
   }
@@ -230,10 +236,24 @@ function join(meeting: Meeting, people: FactOf<'joined'>['people']): void {
   )
 }
 
+const awayUntil = ({ hiddenUntil = -Infinity }: Pick<Meeting, 'hiddenUntil'>, until: Millis): Presence => ({
+  type: 'away',
+  until: Math.max(until, hiddenUntil),
+})
+
+/** Holds those who are away with a ballot paper, and whoever goes away soon. Nothing dates the ballot of somebody without one. */
+function holdAfterCount(meeting: Meeting, { ledger }: Poll, now: Millis): void {
+  meeting.hiddenUntil = now + hiddenAfterCountMs
+  for (const attendee of meeting.attendees.values())
+    if (attendee.presence.type === 'away' && boundTo(ledger, attendee.id).length > 0)
+      attendee.presence = awayUntil(meeting, attendee.presence.until)
+  meeting.awaited = awaitedIn(meeting)
+}
+
 function goAway(meeting: Meeting, people: FactOf<'away'>['people'], until: Millis): void {
   for (const { member } of people) {
     const attendee = meeting.attendees.get(member)
-    if (attendee) attendee.presence = { type: 'away', until }
+    if (attendee) attendee.presence = awayUntil(meeting, until)
   }
   lookAt(meeting, membersOf(people))
 }
@@ -249,7 +269,7 @@ function endPoll(meeting: Meeting, { ending, outcome }: FactOf<'pollEnded'>, now
   for (const [question, endedAt] of meeting.endedPolls)
     if (endedAt + sameQuestionMs <= now) meeting.endedPolls.delete(question)
   if (!meeting.poll) return
-  if (hidesConnections(meeting)) meeting.hiddenUntil = now + hiddenAfterCountMs
+  if (hidesConnections(meeting)) holdAfterCount(meeting, meeting.poll, now)
   meeting.endedPolls.set(meeting.poll.question, now)
   meeting.result = resultOf(meeting.poll, ending, outcome)
   if (outcome) meeting.assembly?.decided.add(meeting.poll.id)

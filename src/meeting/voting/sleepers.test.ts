@@ -173,10 +173,13 @@ const draw = (...members) =>
   members.map((as) => ({ type: 'paper', as, poll: 1, for: as, blinded: 'Q'.repeat(342) }))
 const fiveDraw = draw(1, 2, 3, 4, 5)
 const box = [leave(6), secretly, fiveDraw, wait(10)]
-const cast = (n) => (meeting) => {
+const castInto = (poll, n) => (meeting) => {
   const ballots = Array.from({ length: n }, (_, n) => ({ hash: `${n}`, digest: `${n}`, body: '', choice: 0 }))
-  meeting.run({ type: 'cast', poll: 1, ballots })
+  meeting.run({ type: 'cast', poll, ballots })
 }
+const cast = (n) => castInto(1, n)
+const firstBox = [secretly, fiveDraw, draw(6), wait(10), cast(6)]
+const secondBox = [wait(10), secretly, fiveDraw.map((paper) => ({ ...paper, poll: 2 })), { type: 'openurn' }]
 
 testMeetings(
   'a ballot box waits for a sleeper’s paper, and then dates nobody’s connection',
@@ -195,6 +198,11 @@ testMeetings(
     [box, sleep(5, 3, 4), cast(5), wait(89), { departed: [6] }],
     [box, sleep(5, 3), cast(5), { lost: [3, 5] }],
     [box, sleep(5, 3), cast(5), sleep(4), wait(60), { departed: [6, 3, 4, 5] }],
+    [box, sleep(5), restart, cast(5), wait(89), { departed: [6] }],
+    [box, sleep(5), cast(5), restart, wait(60), { departed: [6] }],
+    // A second box holds nobody who has no paper for it.
+    [firstBox, sleep(6), secondBox, wait(10), castInto(2, 5), { departed: [] }],
+    [firstBox, sleep(6), secondBox, wait(100), castInto(2, 5), { departed: [6] }],
     [box, sleep(5), end, wait(200), { is: 'ended', lost: [5] }],
   ],
   observe,

@@ -113,6 +113,10 @@ test('only a re-election to the same office keeps the day, and two offices make 
   assert.deepEqual(won([seat('Ada', '', 2027)], ['Committee', ['Ada']]), [' 2020-03-01'])
   assert.deepEqual(won([seat('Ada', 'Secretary', 2028)], ['Chair', ['Ada']]), ['Chair 2027-03-10'])
   assert.deepEqual(won([], ['Chair', ['Ada']], ['Treasurer', ['Ada']]), ['Chair, Treasurer 2027-03-10'])
+  assert.deepEqual(won([seat('Ada', 'Chair', 2027)], ['Chair', ['Bo']], ['Committee', ['Ada']]), [
+    'Chair 2027-03-10',
+    ' 2027-03-10',
+  ])
   const both = [seat('Ada', 'Chair / Treasurer', 2027)]
   assert.deepEqual(won(both, ['Chair', ['Ada']]), ['Chair / Treasurer 2020-03-01'])
   assert.deepEqual(won(both, ['Chair', ['Ada']], ['Treasurer', ['Bo']]), [

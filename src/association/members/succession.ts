@@ -34,28 +34,33 @@ export type Holder = Readonly<{
 const includesOffice = (offices: readonly string[], office: string): boolean =>
   offices.some((one) => isSameOffice(one, office))
 
-const officeOfTitle = (title: string, seats: readonly Seat[]): string | undefined =>
-  longestOfTitle(
-    title,
-    seats.flatMap(({ office }) => officesIn(office)),
-  )
+/** The office that a winner's election was for, if its title tells. */
+function officeWon(
+  { item, title, isBareTitle }: ElectionWinner,
+  { winners }: Elections,
+  group: ElectedGroup,
+  seats: readonly Seat[],
+): string | undefined {
+  const known = seats.flatMap(({ office }) => officesIn(office))
+  // A title such as "Treasurer" is an office, and "Election of the committee" is none.
+  const isOffice =
+    isBareTitle && winners.filter((one) => one.item === item).length === 1 && !isNamedIn(title, group.name)
+  return longestOfTitle(title, known) ?? (isOffice ? title : undefined)
+}
 
 /** The form as it opens. `seats` are the group's present ones. */
 export function proposeRows(elections: Elections, group: ElectedGroup, seats: readonly Seat[]): WinnerRow[] {
   const { winners, awaitsRunOff } = elections
   const year = yearOf(elections.day)
+  const won = winners.flatMap((winner) => officeWon(winner, elections, group, seats) ?? [])
   return winners.map((winner) => {
-    const { member, title, item, key } = winner
+    const { member, item, key } = winner
     const own = seats.find((seat) => seat.member === member)
     const due = own && !isDueBy(own, year) ? own.due : null
     if (group.entered?.includes(key) && own?.electedIn === winner.meeting)
       return { winner, member, joins: true, office: own.office, due: own.due }
-    // A title such as "Treasurer" is an office, and "Election of the committee" is none.
-    const isOffice =
-      winners.filter((one) => one.item === item).length === 1 &&
-      winner.isBareTitle &&
-      !isNamedIn(title, group.name)
-    const office = officeOfTitle(title, seats) ?? (isOffice ? title : (own?.office ?? ''))
+    const kept = officesIn(own?.office ?? '').filter((one) => !includesOffice(won, one))
+    const office = officeWon(winner, elections, group, seats) ?? officeText(own, kept)
     const isProposed = !awaitsRunOff && group.items.includes(item) && !group.entered?.includes(key)
     return { winner, member, joins: member !== null && isProposed, office, due }
   })

@@ -34,7 +34,8 @@ export const readBoard = async (sql: ISql): Promise<Person[]> =>
   await sql<Person[]>`
     select user_id id, fullname as name, number
     from plenum.group_member join plenum.member using (member_id) join membership_member on user_id = member_id
-    where group_id = (select id from plenum.member_group where is_board) order by fullname, user_id`
+    where group_id = (select id from plenum.member_group where is_board) and ${isMemberOn(sql, today(sql))}
+    order by fullname, user_id`
 
 function tooManyGroups(): Refusal {
   const most = groupLimits.groups

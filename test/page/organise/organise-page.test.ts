@@ -8,6 +8,7 @@ import { createEmptyDatabase, openAssociation } from '../../support/association.
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../../support/browser.ts'
 import { assertInSight, isInSight, laptop, press, smallPhone } from '../../support/in-sight.ts'
 import { makeLongVote } from '../../support/long-vote.ts'
+import { changeMember } from '../../support/organisers.ts'
 import { runPlenum } from '../../support/server.ts'
 import { until } from '../../support/until.ts'
 import { pressInMore, scrollAndPress } from '../../support/preparing.ts'
@@ -288,6 +289,18 @@ suite("the organiser's page", { skip: noChromium }, async () => {
     assert.deepEqual([members, agenda], [[ada, bo], [{ id: 1, label: '1', title: 'Accounts' }]])
 
     await page.getByText('Nobody has checked the copied agenda yet.').waitFor()
+
+    await club.ok('PUT', '/board', { members: [ada, bo] })
+    await changeMember(club, bo, { left: '2020-01-01' })
+    await press(page.getByRole('link', { name: 'New…' }))
+    await press(page.getByRole('link', { name: 'A meeting', exact: true }))
+    await page.getByLabel('Date and time').fill('2101-03-14T19:00')
+    await page.getByLabel('Rules and agenda').selectOption('Copy from Annual meeting (2099-03-14)')
+    assert.equal(await page.getByLabel('Title').inputValue(), 'Annual meeting')
+    assert.equal(await page.getByRole('checkbox', { name: 'Ada' }).isChecked(), true)
+    await scrollAndPress(page.getByRole('button', { name: 'Create the meeting' }))
+    const board = page.locator('.facts > div').filter({ hasText: /^Board/ })
+    assert.equal(await board.locator('dd').textContent(), 'Ada')
   })
 
   test('warns of a certificate that is about to end, and has the reason for the operator', async (t) => {

@@ -57,10 +57,26 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
     onInput: ({ currentTarget }: { currentTarget: HTMLInputElement }) =>
       change({ [name]: currentTarget.value }),
   })
-  const move = (when: string): void => {
-    const titleOn = (day: string): string => (known ? redatedTitle(known, day, association.language) : title)
-    const isUntouched = [title, titleOn(plan.when)].includes(plan.title)
-    change({ when, ...(isUntouched && { title: titleOn(when) }) })
+  const earlierWith = (id: number | null): MeetingSummary | undefined => earlier.find((one) => one.id === id)
+  const titleOn = (
+    day: string,
+    former: Pick<MeetingSummary, 'title' | 'when'> | undefined = known ?? earlierWith(plan.copyOf),
+  ): string => (former ? redatedTitle(former, day, association.language) : '')
+  const isTitleUntouched = [title, titleOn(plan.when)].includes(plan.title)
+  const move = (when: string): void => change({ when, ...(isTitleUntouched && { title: titleOn(when) }) })
+  /** A copy fills in what is still empty. */
+  const startFrom = (choice: string): void => {
+    const copied = earlierWith(Number(choice))
+    change({
+      copyOf: copied?.id ?? null,
+      keepsRules: choice === 'last',
+      ...(copied && {
+        title: plan.title || titleOn(plan.when, copied),
+        place: plan.place || copied.place,
+        call: plan.call || copied.call,
+        chairs: plan.chairs.length > 0 ? plan.chairs : copied.chairs.map(({ id }) => id),
+      }),
+    })
   }
   const save = async (): Promise<void> => {
     // The chairs of a copied meeting may have left since, or have been its guests.
@@ -102,9 +118,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
         <Field label={t('meeting.copy')} hint={t('meeting.copyHint')}>
           <select
             value={plan.copyOf ?? (rulesOf ? 'last' : '')}
-            onChange={({ currentTarget: { value } }) =>
-              change({ copyOf: Number(value) || null, keepsRules: value === 'last' })
-            }
+            onChange={({ currentTarget }) => startFrom(currentTarget.value)}
           >
             {last && <option value="last">{t('meeting.rulesOf', { title: last.title })}</option>}
             <option value="">{t('meeting.fresh')}</option>

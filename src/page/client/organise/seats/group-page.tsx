@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { GroupData } from '../../../../association/data.ts'
 import { isDueBy, type Seat, type SeatFields, seatLimits } from '../../../../association/members/seat-data.ts'
+import { reconcile } from '../../kit/reconcile.tsx'
 import { addressOf, call, inNewTab, Refused, useAction, useLoaded } from '../api.ts'
 import { Asking, Fault, Field, Form } from '../controls.tsx'
 import { t as memberText } from '../members/texts.ts'
@@ -109,8 +110,13 @@ function SeatForm({ group, seats, seat, onDone }: FormProps): JSX.Element {
   const { office, since, due } = fields
   const path = `/groups/${group.id}/seats` as const
   const save = async (): Promise<void> => {
-    if (chosen.length === 0) throw new Refused('nobody')
-    await call('PUT', path, { seats: chosen.map((member) => ({ member, office, since, due })) })
+    const [member] = chosen
+    if (member === undefined) throw new Refused('nobody')
+    const stored = (await call('GET', path)).find((one) => one.member === member)
+    if (seat && !stored) throw new Refused('noMember')
+    const merged = await reconcile(seat ?? {}, { office, since, due }, stored ?? {})
+    if (!merged) return
+    await call('PUT', path, { seats: [{ member, ...merged }] })
     await onDone()
   }
   const seated = new Set(seats.map(({ member }) => member))

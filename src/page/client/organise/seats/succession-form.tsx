@@ -9,7 +9,7 @@ import {
   type WinnerRow,
   wonSeats,
 } from '../../../../association/members/succession.ts'
-import { call, useAction, useLoaded } from '../api.ts'
+import { call, Refused, useAction, useLoaded } from '../api.ts'
 import { Fault, Form } from '../controls.tsx'
 import { t as memberText } from '../members/texts.ts'
 import { PeopleField } from '../people-field.tsx'
@@ -35,7 +35,8 @@ function withChanges(proposed: readonly WinnerRow[], changes: RowChanges): Winne
 export function SuccessionForm({ elections, group, onSaved, onCancel }: Props): JSX.Element {
   const action = useAction(memberText)
   const people = useLoaded('/people')
-  const { data: seats, fault } = useLoaded(`/groups/${group.id}/seats`)
+  const path = `/groups/${group.id}/seats` as const
+  const { data: seats, fault, reload } = useLoaded(path)
   const [changes, setChanges] = useState<RowChanges>({})
   const [answers, setAnswers] = useState<Readonly<Record<number, boolean>>>({})
   if (!seats || !people.data) return <Fault>{fault ?? people.fault}</Fault>
@@ -46,8 +47,13 @@ export function SuccessionForm({ elections, group, onSaved, onCancel }: Props): 
   const leaving = holders.filter(leaves).map(({ seat }) => seat.member)
   const won = wonSeats(seats, rows)
   const save = async (): Promise<void> => {
+    // Every row follows from the seats, so a person has to see them anew.
+    if (JSON.stringify(await call('GET', path)) !== JSON.stringify(seats)) {
+      await reload()
+      throw new Refused('seatsChanged')
+    }
     const reduced = holders.filter((one) => !leaves(one) && one.office !== one.seat.office)
-    await call('PUT', `/groups/${group.id}/seats`, {
+    await call('PUT', path, {
       seats: [...won, ...reduced.map(({ seat, office }) => ({ ...seat, office }))],
       leaving,
       after: { meeting: elections.meeting, winners: elections.winners.map(({ key }) => key) },

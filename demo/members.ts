@@ -44,11 +44,13 @@ export async function seatMembers(
   )
   if (!first) return
   const early = await arrive(first)
+  // After a restart the server still lists those who were there, whether or not they come back.
+  const wasUnderWay = seen.size > 1
   const letOthersIn = async (): Promise<void> => {
     while (seen.size < 2 && !early.isGone) await wait(arrivalEveryMs, undefined, { signal })
     for (const seat of others) {
       await wait(arrivalEveryMs, undefined, { signal })
-      if (!seen.has(seat.memberId)) await arrive(seat)
+      if (wasUnderWay || !seen.has(seat.memberId)) await arrive(seat)
     }
   }
   // It rejects only when the demo stops.

@@ -73,6 +73,8 @@ suite('the question on the majority', { skip: noChromium }, async () => {
     const question = page.locator('.majority-question:focus')
     await assertInSight(question.getByText('Which majority does it need?'))
     assert.equal(await question.locator(':checked, .tag, .fault').count(), 0)
+    const option = question.locator('label').first()
+    assert.notEqual(await option.evaluate((one) => getComputedStyle(one).boxShadow), 'none')
     await picture(page, 'majority-choose')
     await chooseMajority(page, majority)
     await count(page, [yes, no, 0])

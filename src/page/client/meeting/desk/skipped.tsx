@@ -23,15 +23,17 @@ type Props = Readonly<{
 /** Names those without whom the chair is about to go on, and asks which of the absent have gone. */
 export function Skipped({ state, persons: { count, people }, gone, onChange }: Props): JSX.Element {
   useSecretChanges()
+  const isOwnMissing = lacksOwnVote(state)
+  const listed = people.filter(({ id }) => !isOwnMissing || id !== state.you?.id)
   const hasLatecomers = state.assembly?.rules.latecomersVote
   return (
     <>
-      {lacksOwnVote(state) && <b>{t('ask.ownVote')}</b>}
+      {isOwnMissing && <b>{t('ask.ownVote')}</b>}
       {people.some((one) => isAway(state, one)) && <p>{t('asleep.call')}</p>}
-      {count > 0 && (
+      {listed.length > 0 && (
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reached by keyboard
         <ul class="desk-skipped" aria-label={t('voting.missing')} tabIndex={0}>
-          {people.map((one) => (
+          {listed.map((one) => (
             <li key={one.id}>
               <PersonLabel state={state} person={one} />
               {one.mayHaveGone && (

@@ -1,7 +1,5 @@
 // The seats of a group: who holds which office, since when, and until when. Pages import this file.
 
-import { kindOf } from '../../meeting/voting/item-kinds.ts'
-
 /** `since` is a day, as YYYY-MM-DD. `due` is the year in which the seat is up for election. */
 export type SeatFields = Readonly<{ office: string; since: string | null; due: number | null }>
 
@@ -89,18 +87,6 @@ export function awaitsUpdate({ winners, groups }: Elections, group: ElectedGroup
   return changed.some((key) => !ofOthers.includes(Number.parseInt(key)))
 }
 
-const wordsOf = (text: string): string[] => text.toLowerCase().match(/[^\s:()“”„«»"]+/g) ?? []
-
-const isFiller = (word: string): boolean => /^(\p{L}{1,3}|\d{4})$/u.test(word) || kindOf(word) === 'election'
-
-/** Whether a title is that of this office and no other, as "Wahl des Kassenwarts" is. "Vice chair" is not that of the Chair. */
-export function isTitleOf(title: string, office: string): boolean {
-  const own = wordsOf(office)
-  const isOwn = (word: string): boolean =>
-    own.some((one) => word.startsWith(one) && word.length <= one.length + 3)
-  return isNamedIn(title, office) && wordsOf(title).every((word) => isOwn(word) || isFiller(word))
-}
-
-/** The longest of the offices whose title this is, as "Co chair" fits the Chair too. */
-export const longestOfTitle = (title: string, offices: readonly string[]): string | undefined =>
-  offices.filter((one) => isTitleOf(title, one)).toSorted((one, other) => other.length - one.length)[0]
+/** Whether a title is just this office, as in "Election: Chair". Any other word could make it another, as "Vice chair" is. */
+export const isTitleOf = (title: string, office: string): boolean =>
+  [title, title.slice(title.indexOf(':') + 1)].some((one) => isSameOffice(one.trim(), office))

@@ -50,15 +50,11 @@ function play(seats, held: Election[], { awaitsRunOff = false, entered = null as
 
 test('who is ticked as leaving, and who needs an answer', () => {
   const cases: [string, object[], Election[], string, string][] = [
-    [
-      'a sole holder is replaced',
-      [seat('Ada', 'Chair', 2027)],
-      [['Election of the chair', ['Bo']]],
-      'Ada',
-      '',
-    ],
+    ['a sole holder is replaced', [seat('Ada', 'Chair', 2027)], [['Chair', ['Bo']]], 'Ada', ''],
     ['a by-election', [seat('Ada', 'Chair', 2029)], [['Chair', ['Bo']]], 'Ada', ''],
-    ['an ending', [seat('Ada', 'Kassenwart')], [['Wahl des Kassenwarts', ['Bo']]], 'Ada', ''],
+    ['more words', [seat('Ada', 'Chair', 2027)], [['Election of the chair', ['Bo']]], '', 'Ada'],
+    ['a short word', [seat('Ada', 'Secretary', 2030)], [['Bar Secretary', ['Bo']]], '', ''],
+    ['the next one', [seat('Ada', 'President', 2030)], [['President Elect', ['Bo']]], '', ''],
     ['re-elected', [seat('Ada', 'Chair', 2027)], [['Chair', ['Ada']]], '', ''],
     [
       'moved',
@@ -115,6 +111,9 @@ test('only a re-election to the same office keeps the day, and two offices make 
   assert.deepEqual(won([], ['Chair', ['Ada']], ['Treasurer', ['Ada']]), ['Chair, Treasurer 2027-03-10'])
   assert.deepEqual(won([seat('Ada', 'Chair', 2027)], ['Chair', ['Bo']], ['Committee', ['Ada']]), [
     'Chair 2027-03-10',
+    ' 2027-03-10',
+  ])
+  assert.deepEqual(won([seat('Bo', 'Secretary', 2028)], ['Election of the Club Treasurer', ['Bo']]), [
     ' 2027-03-10',
   ])
   const both = [seat('Ada', 'Chair / Treasurer', 2027)]

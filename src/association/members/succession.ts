@@ -9,7 +9,6 @@ import {
   isNamedIn,
   isSameOffice,
   isTitleOf,
-  longestOfTitle,
   officesIn,
   type Seat,
   type SeatFields,
@@ -34,33 +33,30 @@ export type Holder = Readonly<{
 const includesOffice = (offices: readonly string[], office: string): boolean =>
   offices.some((one) => isSameOffice(one, office))
 
-/** The office that a winner's election was for, if its title tells. */
-function officeWon(
-  { item, title, isBareTitle }: ElectionWinner,
-  { winners }: Elections,
-  group: ElectedGroup,
-  seats: readonly Seat[],
-): string | undefined {
-  const known = seats.flatMap(({ office }) => officesIn(office))
-  // A title such as "Treasurer" is an office, and "Election of the committee" is none.
-  const isOffice =
-    isBareTitle && winners.filter((one) => one.item === item).length === 1 && !isNamedIn(title, group.name)
-  return longestOfTitle(title, known) ?? (isOffice ? title : undefined)
-}
+/** Whether an election was for the group as such, and for no office in it. */
+const isForGroup = ({ item, title }: ElectionWinner, { winners }: Elections, group: ElectedGroup): boolean =>
+  winners.filter((one) => one.item === item).length > 1 || isNamedIn(title, group.name)
 
 /** The form as it opens. `seats` are the group's present ones. */
 export function proposeRows(elections: Elections, group: ElectedGroup, seats: readonly Seat[]): WinnerRow[] {
   const { winners, awaitsRunOff } = elections
   const year = yearOf(elections.day)
-  const won = winners.flatMap((winner) => officeWon(winner, elections, group, seats) ?? [])
+  const known = seats.flatMap(({ office }) => officesIn(office))
+  // A title such as "Treasurer" is an office. Of "Election of the treasurer" a person has to say so.
+  const officeWon = (winner: ElectionWinner): string | undefined =>
+    known.find((one) => isTitleOf(winner.title, one)) ??
+    (winner.isBareTitle && !isForGroup(winner, elections, group) ? winner.title : undefined)
+  const won = winners.flatMap((winner) => officeWon(winner) ?? [])
   return winners.map((winner) => {
-    const { member, item, key } = winner
+    const { member, title, item, key } = winner
     const own = seats.find((seat) => seat.member === member)
     const due = own && !isDueBy(own, year) ? own.due : null
     if (group.entered?.includes(key) && own?.electedIn === winner.meeting)
       return { winner, member, joins: true, office: own.office, due: own.due }
-    const kept = officesIn(own?.office ?? '').filter((one) => !includesOffice(won, one))
-    const office = officeWon(winner, elections, group, seats) ?? officeText(own, kept)
+    const kept = officesIn(own?.office ?? '').filter(
+      (one) => !includesOffice(won, one) && (isForGroup(winner, elections, group) || isNamedIn(title, one)),
+    )
+    const office = officeWon(winner) ?? officeText(own, kept)
     const isProposed = !awaitsRunOff && group.items.includes(item) && !group.entered?.includes(key)
     return { winner, member, joins: member !== null && isProposed, office, due }
   })

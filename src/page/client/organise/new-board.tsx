@@ -49,6 +49,10 @@ export function AfterElections({ meeting, back }: { meeting: number; back: strin
     choose(id)
     setSaved(hasSaved)
   }
+  const refresh = (): Promise<void> => {
+    choose(group.id)
+    return reload()
+  }
   if (isSaved)
     return (
       <>
@@ -91,10 +95,8 @@ export function AfterElections({ meeting, back }: { meeting: number; back: strin
         key={group.id}
         elections={elections}
         group={group}
-        onSaved={() => {
-          choose(group.id)
-          return reload().then(() => setSaved(true))
-        }}
+        onOutdated={refresh}
+        onSaved={() => refresh().then(() => setSaved(true))}
         onCancel={() => goTo(back)}
       />
     </>

@@ -48,12 +48,16 @@ test('forms of seats keep what a colleague has saved', { skip: noChromium }, asy
     await scrollAndPress(page.getByRole('link', { name: 'Review' }))
     const submit = button(page, /^Save with/)
     await submit.waitFor()
-    await save({ seats: [{ member: ids.Cleo, office: 'Chair', due: 2092 }] })
+    const { winners } = await club.ok('GET', `/meetings/${vote.id}/elections`)
+    await save({
+      seats: [{ member: ids.Cleo, office: 'Chairwoman', due: 2092, electedIn: vote.id }],
+      after: { meeting: vote.id, winners: winners.map(({ key }) => key) },
+    })
     await press(submit)
     await page.getByText('These seats have been changed meanwhile.').waitFor()
     await see(page, 'seats-changed-meanwhile')
     await press(submit)
     await submit.waitFor({ state: 'detached' })
-    assert.deepEqual(await seats(), ['Cleo Chair 2092'])
+    assert.deepEqual(await seats(), ['Cleo Chairwoman 2092'])
   })
 })

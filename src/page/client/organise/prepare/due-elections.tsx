@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { longestOfTitle, officesIn, yearOf } from '../../../../association/members/seat-data.ts'
+import { isTitleOf, yearOf } from '../../../../association/members/seat-data.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { Tick } from '../../forms/choice-fields.tsx'
@@ -31,12 +31,8 @@ export function DueElections({ meeting, when, isToInvite, state }: Props): JSX.E
   const existing = state.agenda.filter(
     ({ kind, proposed, state }) => kind === 'election' && !proposed && state === 'planned',
   )
-  const names = [
-    ...wanted.map(({ name }) => name),
-    ...due.continuing.flatMap(({ office }) => officesIn(office)),
-  ]
   const isFor = (item: Item, { name, seats }: (typeof wanted)[number]): boolean =>
-    longestOfTitle(item.title, names) === name && (item.seats ?? 1) === seats
+    isTitleOf(item.title, name) && (item.seats ?? 1) === seats
   const missing = wanted.filter((one) => !existing.some((item) => isFor(item, one)))
   const others = existing.filter((item) => !wanted.some((one) => isFor(item, one)))
   const add = (replaced: readonly number[]): void =>

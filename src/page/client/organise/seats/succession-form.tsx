@@ -16,7 +16,13 @@ import { PeopleField } from '../people-field.tsx'
 import { KnownOffices, MoveWarnings, OfficeField, YearField } from './fields.tsx'
 import { t, termText } from './texts.ts'
 
-type Props = { elections: Elections; group: ElectedGroup; onSaved: () => Promise<void>; onCancel: () => void }
+type Props = {
+  elections: Elections
+  group: ElectedGroup
+  onOutdated: () => Promise<void>
+  onSaved: () => Promise<void>
+  onCancel: () => void
+}
 
 type RowChanges = Readonly<Record<string, Partial<WinnerRow>>>
 
@@ -32,7 +38,7 @@ function withChanges(proposed: readonly WinnerRow[], changes: RowChanges): Winne
 }
 
 /** Lets a person say who takes whose seat in one group. */
-export function SuccessionForm({ elections, group, onSaved, onCancel }: Props): JSX.Element {
+export function SuccessionForm({ elections, group, onOutdated, onSaved, onCancel }: Props): JSX.Element {
   const action = useAction(memberText)
   const people = useLoaded('/people')
   const path = `/groups/${group.id}/seats` as const
@@ -49,7 +55,7 @@ export function SuccessionForm({ elections, group, onSaved, onCancel }: Props): 
   const save = async (): Promise<void> => {
     // Every row follows from the seats, so a person has to see them anew.
     if (JSON.stringify(await call('GET', path)) !== JSON.stringify(seats)) {
-      await reload()
+      await Promise.all([reload(), onOutdated()])
       throw new Refused('seatsChanged')
     }
     const reduced = holders.filter((one) => !leaves(one) && one.office !== one.seat.office)

@@ -130,14 +130,14 @@ export async function readMeeting(sql: ISql, meeting: number): Promise<StoredMee
   return row ? fromRow(row) : null
 }
 
-/** The last vote on each item, where that was cancelled or annulled. A side question or a joint vote is none. */
+/** The last vote on each item, where that was cancelled or annulled. A side question is none. */
 export async function readVoidVotes(sql: ISql, meeting: number): Promise<PollResult[]> {
   const rows = await sql<{ poll: EndedPollRow }[]>`
     select ${endedPoll(sql)} poll from plenum.poll o
     where (o.outcome is null or o.annulled is not null) and o.id in (
-      select max(id) from plenum.poll
-      where meeting_id = ${meeting} and item_id is not null and number is not null and ended_at is not null
-        and items is null and purpose is distinct from 'side' group by item_id)
+      select max(id) from plenum.poll, unnest(coalesce(items, array[item_id])) item
+      where meeting_id = ${meeting} and item is not null and number is not null and ended_at is not null
+        and purpose is distinct from 'side' group by item)
     order by o.id`
   return rows
     .map(({ poll }) => endedPollFrom(poll))

@@ -141,6 +141,25 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
     assert.doesNotMatch(text, /Oops/)
   })
 
+  test('a motion whose secret ballot was cancelled takes no show of hands at the table', async (t) => {
+    const id = await club.schedule(ids.Ada, { group, table: { items: ['Roof'], quorum: 0 } })
+    const { desk, path } = await openAsClerk(club, id)
+    const motion = { type: 'newpoll', kind: 'motion', minutes: 5 }
+    await give(
+      desk,
+      ...members.map((user) => ({ type: 'checkin', user, way: 'paper' })),
+      { type: 'open' },
+      { type: 'goto', item: 1 },
+      { ...motion, item: 1, question: 'Mend the roof?', manner: 'paper', fewAgree: true },
+      { type: 'abortpoll' },
+      { ...motion, purpose: 'side', question: 'A break?', declared: { result: 'rejected' } },
+    )
+    await desk.close()
+    const page = await openPage(t, browser, club.plenum, path, { viewport: laptop })
+    await assertInSight(button(page, 'Deal with this at the full desk'))
+    assert.equal(await button(page, 'All 4 in favour').count(), 0)
+  })
+
   test('the desk opens at the item for which the table was left', async (t) => {
     const { page } = await sitDown(t, 2, 1)
     await unfoldItem(page, 'Election')

@@ -30,7 +30,7 @@ import {
 } from './review.ts'
 import { blankTerms, termsOf, termsToPut } from '../../forms/terms/terms.ts'
 import { type Key, t } from '../../forms/terms/texts.ts'
-import { voidVoteOn, withSecrecyAndVoters } from './void-vote.ts'
+import { nextTerms, voidVoteOn } from './void-vote.ts'
 import { atVote, starting } from './vote-actions.ts'
 import { onlyPrepares } from '../../forms/prepare/who.ts'
 import { textBeforeCorrection } from '../../../../meeting/voting/words.ts'
@@ -106,15 +106,8 @@ const anotherQuestion = (item: number | null): Action => ({
   set: toReview({ ...blankTerms(), item, purpose: 'side' }),
 })
 
-/** While no vote on an item stands, its own terms are put anew, as a question that repeats none. */
-function anew(state: State, item: Item, terms: Draft): Draft {
-  const former = item.voted ? undefined : voidVoteOn(state, item.id)
-  const repeat = former && aftermathOf(state, former).repeat
-  return repeat ? withSecrecyAndVoters(terms, repeat) : terms
-}
-
 function put(state: State, item: Item): Partial<Local> {
-  const terms = anew(state, item, termsToPut(item, state))
+  const terms = nextTerms(state, item, termsToPut(item, state))
   return { review: { ...reviewOf(terms), itemsQuestion: terms.question } }
 }
 
@@ -343,7 +336,7 @@ function atNominations(state: State, item: Item, seats: number | null): Actions 
     seats === null ? usual : { ...usual, question: t('usual.refill', { question: usual.question, n: seats }) }
   const hasNames = (item.candidates.length > 0 ? namesIn(item) : terms.answers).length > 0
   const election = terms.election && { ...terms.election, seats: seats ?? terms.election.seats }
-  const set = toReview(anew(state, item, { ...terms, ...(election && { election }), item: item.id }))
+  const set = toReview(nextTerms(state, item, { ...terms, ...(election && { election }), item: item.id }))
   const close: Action = item.closed
     ? { says: 'do.put' }
     : { says: 'do.closeNominations', ...nominations(item, true) }

@@ -27,7 +27,6 @@ import { Notes } from './notes.tsx'
 import { itemNow, itemWith } from './order.ts'
 import { type Local, momentOf, phaseOf } from './phase.ts'
 import { useLocal } from './use-local.ts'
-import { useVoidVotes } from './use-void-votes.ts'
 import { ReviewBoxes } from './review-boxes.tsx'
 import { useHiddenSide } from './side.ts'
 import { Speakers } from './speakers.tsx'
@@ -51,15 +50,7 @@ function firstLocal(state: State): Local {
 }
 
 /** The page of a chair or a secretary: the agenda, the step under way, the speakers, and one main button. */
-export function Desk({
-  state: live,
-  settings,
-  connection,
-  Talk,
-  onTable,
-  broughtItem,
-}: DeskProps): JSX.Element {
-  const state = useVoidVotes(live)
+export function Desk({ state, settings, connection, Talk, onTable, broughtItem }: DeskProps): JSX.Element {
   const { assembly, agenda, floor, meeting, poll } = state
   const { local, change, unrecorded } = useLocal(state, useState(() => firstLocal(state))[0])
   const [tab, showTab] = useState<Tab>('now')

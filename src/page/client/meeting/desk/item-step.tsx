@@ -12,7 +12,7 @@ import { Heading, Warning, Wording } from './heading.tsx'
 import { itemWith, mayBeHeading, nameOf, openAmendments } from './order.ts'
 import type { Amending, Phase } from './phase.ts'
 import { proposedTerms } from '../../forms/terms/contested.ts'
-import { termsOf } from '../../forms/terms/terms.ts'
+import { nextTerms } from './void-vote.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { amendedMotion, ancestorsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import { SubItemList } from '../../proceedings/items.tsx'
@@ -29,7 +29,7 @@ export function ItemHeading({ state, item }: ItemProps): JSX.Element {
   const { label, kind, draft, voted, original, proposed } = item
   const motion = itemWith(state.agenda, amendedMotion(item))
   const [above] = motion ? [] : ancestorsOf(state.agenda, item)
-  const terms = proposedTerms(termsOf(item, state), item, state)
+  const terms = proposedTerms(nextTerms(state, item), item, state)
   const isToPut = !voted && (Boolean(draft) || (kind !== 'report' && kind !== 'other'))
   const barred = terms.barred?.length ?? 0
   const over = [

@@ -9,14 +9,22 @@ import { fold } from '../../live/prepared.ts'
 import type { Command, Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { hasClauses, isSettled, itemWith, nameOf } from './order.ts'
+import { nextTerms } from './void-vote.ts'
 import { purposeOf, relationOf, wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { isTitledByWording, titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
 import { maxTitle } from '../../../../meeting/parts/agenda/invitation/items.ts'
 
 function gistOf(item: Item, state: State): string {
-  const { majority, mode, hallTotals, barred, class: voters } = termsOf(item, state)
-  return JSON.stringify([majority ?? 'ordinary', mode, hallTotals ?? true, barred, voters])
+  const { majority, mode, manner, hallTotals, barred = [], class: voters } = nextTerms(state, item)
+  return JSON.stringify([
+    majority ?? 'ordinary',
+    mode,
+    manner === 'paper',
+    hallTotals ?? true,
+    barred,
+    voters,
+  ])
 }
 
 /** Rivals exclude each other, and a clause goes only with others of its motion. The ballot has each title, so none may be outdated. */
@@ -82,7 +90,7 @@ export function jointTerms(state: State, parent: Item, kind: 'motion' | 'choice'
   if (!first || !second) return null
   const title = isTitledByWording(parent) ? t('item.label', { label: parent.label }) : titleOf(parent)
   const terms: Draft = {
-    ...termsOf(first, state),
+    ...nextTerms(state, first),
     item: parent.id,
     purpose: kind === 'choice' ? kind : (purposeOf(state.agenda, first) ?? kind),
     question: t(`joint.${kind}`, { title: shortened(title, maxTitle) }),

@@ -2,14 +2,11 @@ import { useMemo } from 'preact/hooks'
 import type { State } from '../../live/state.ts'
 import { useFetched } from './fetched.ts'
 
-/** Adds the cancelled and annulled votes to `results`. The socket brings only the last result, and only its annulment. */
+/** Adds `voidVotes` to the state. The socket brings only the last result, and only its annulment. */
 export function useVoidVotes(state: State): State {
   const { result, agenda } = state
   const voted = agenda.flatMap(({ id, voted }) => (voted ? id : []))
   const version = result && `${result.id} ${Boolean(result.annulled)} ${voted.join()}`
-  const votes = useFetched('void-votes.json', version)
-  return useMemo(
-    () => (votes?.length ? { ...state, results: [...state.results, ...votes] } : state),
-    [state, votes],
-  )
+  const voidVotes = useFetched('void-votes.json', version)
+  return useMemo(() => (voidVotes ? { ...state, voidVotes } : state), [state, voidVotes])
 }

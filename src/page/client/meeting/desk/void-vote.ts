@@ -2,15 +2,22 @@
 
 import { isSecretBallot } from '../../../../meeting/voting/data.ts'
 import { secrecyFields } from '../../../../meeting/voting/item-terms.ts'
+import { termsOf } from '../../forms/terms/terms.ts'
+import type { Item } from '../../live/assembly/items.ts'
 import type { Draft, Result } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
+import { aftermathOf } from './aftermath.ts'
 
-/** The last vote on an item, if it does not stand. A side question or a joint vote puts something else. */
-export function voidVoteOn({ results, result }: State, item: number | null | undefined): Result | undefined {
-  const last = [...results, result].findLast(
-    (one) => one && one.item === item && one.purpose !== 'side' && !one.items,
+/** The last vote on an item, alone or with others, if it does not stand. A side question puts something else. */
+export function voidVoteOn(
+  { voidVotes = [], result }: State,
+  item: number | null | undefined,
+): Result | undefined {
+  if (!item) return undefined
+  const last = [...voidVotes, result].findLast(
+    (one) => one && one.purpose !== 'side' && (one.items ?? [one.item]).includes(item),
   )
-  return item && last && (!last.outcome || last.annulled) ? last : undefined
+  return last && (!last.outcome || last.annulled) ? last : undefined
 }
 
 type Secrecy = Pick<Draft, 'mode' | 'manner'>
@@ -19,7 +26,7 @@ const secrecyOf = ({ mode = 'named', manner }: Secrecy): number =>
   isSecretBallot({ mode, ...(manner && { manner }) }) ? 2 : Number(mode === 'hidden')
 
 /** An item's terms for putting it anew. They hide no less than `former` did, and let nobody vote whom that kept out. */
-export function withSecrecyAndVoters(terms: Draft, former: Draft): Draft {
+function withSecrecyAndVoters(terms: Draft, former: Draft): Draft {
   const { barred = [], barredGroup, class: only } = former
   const isOfSecrecy = ([field]: [string, unknown]): boolean => secrecyFields.includes(field)
   const fields =
@@ -35,4 +42,11 @@ export function withSecrecyAndVoters(terms: Draft, former: Draft): Draft {
     ...(barredGroup && { barredGroup }),
     ...(only && { class: only }),
   }
+}
+
+/** The terms for an item's next vote, wherever it is put. While no vote on it stands, it repeats none. */
+export function nextTerms(state: State, item: Item, terms: Draft = termsOf(item, state)): Draft {
+  const former = item.voted ? undefined : voidVoteOn(state, item.id)
+  const repeat = former && aftermathOf(state, former).repeat
+  return repeat ? withSecrecyAndVoters(terms, repeat) : terms
 }

@@ -10,6 +10,7 @@ import { onlyPrepares } from '../../forms/prepare/who.ts'
 import type { Common } from '../member/page.tsx'
 import { hasVoteForDesk, Table, unfoldedItemKey } from './table.tsx'
 import { AwaitedReplies } from '../../forms/unsaved/send-draft.tsx'
+import { useVoidVotes } from '../desk/use-void-votes.ts'
 
 function fitsTable(state: State): boolean {
   const { entitled = 0, voteless = 0 } = state.assembly ?? {}
@@ -18,7 +19,8 @@ function fitsTable(state: State): boolean {
 
 /** A chair of a small meeting has the one page or the whole desk. */
 export function DeskOrTable(props: Common & { state: State }): JSX.Element {
-  const { state, connection } = props
+  const { connection } = props
+  const state = useVoidVotes(props.state)
   const { details } = state
   const { vault } = useTools()
   const [broughtItem, bringItem] = useState<number | null>(null)
@@ -56,7 +58,7 @@ export function DeskOrTable(props: Common & { state: State }): JSX.Element {
       {isAtTable ? (
         <Table state={state} connection={connection} onDesk={toDesk} />
       ) : (
-        <Desk {...props} broughtItem={broughtItem} onTable={mayUseTable ? toTable : null} />
+        <Desk {...props} state={state} broughtItem={broughtItem} onTable={mayUseTable ? toTable : null} />
       )}
       <AwaitedReplies state={state} />
     </NoteSender>

@@ -8,7 +8,7 @@ import { awaitsAnswer, type MajorityAnswer, withAnswer } from '../../forms/terms
 import { leadToMajority } from '../../forms/terms/majority-question.tsx'
 import { useIsJustShown } from '../desk/just-shown.ts'
 import { DemandedCount } from './demanded-count.tsx'
-import { rolesOf, termsOf, termsToPut } from '../../forms/terms/terms.ts'
+import { rolesOf, termsToPut } from '../../forms/terms/terms.ts'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { hasLostToRival, type Item } from '../../live/assembly/items.ts'
 import { excess, tidy } from '../../live/prepared.ts'
@@ -30,6 +30,7 @@ import { areWordsTooLong, maxWords, withCorrection } from '../../../../meeting/v
 import { FurtherDecision, TakeTogether, tickedTerms, ToClauses } from './sub-items.tsx'
 import { BoxAhead } from '../../forms/box-ahead.tsx'
 import { usualWords, wordedByChair } from '../desk/review.ts'
+import { nextTerms } from '../desk/void-vote.ts'
 import { CorrectionField } from '../desk/approval.tsx'
 import { MajorityCheck } from '../desk/majority-check.tsx'
 
@@ -47,7 +48,7 @@ export type TypedDecision = TypedMovers &
 
 /** Whether an item takes more than a show of hands on a motion. */
 export function needsDesk(item: Item, state: State): boolean {
-  const { kind, mode, manner } = termsOf(item, state)
+  const { kind, mode, manner } = nextTerms(state, item)
   const isOff = item.proposed || item.state === 'withdrawn' || item.state === 'postponed'
   const isAmended = item.amended || (!item.voted && openAmendments(state.agenda, item).length > 0)
   return (
@@ -68,7 +69,7 @@ function questionOn(item: Item, typed: TypedDecision, state: State): Draft {
   const joint = tickedTerms(state, item, typed.items)
   if (joint) return { ...joint, roles: rolesOf(tidy(joint)), manner: 'hands' }
   const words = usualWords(state, item)
-  const { text = words, ...terms } = termsToPut(item, state)
+  const { text = words, ...terms } = nextTerms(state, item, termsToPut(item, state))
   // An edit is outdated once another clause is decided.
   const edited = typed.whole?.base === words ? typed.whole?.text : undefined
   const usual = item.kind === 'motion' ? item.title : ''

@@ -1,0 +1,35 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { item, motion, resultOf, stateOf } from '../../../../../test/support/page-state.ts'
+import { atDividing } from './division.ts'
+import { jointTerms } from './joint.ts'
+import { voidVoteOn } from './void-vote.ts'
+
+const heading = item(1, { state: 'now' })
+const subItems = [2, 3, 4].map((id) => item(id, { kind: 'motion', parent: 1, text: `Text ${id}.` }))
+const cancelled = (more) => resultOf(null, { mode: 'secret', barred: [7], ...more })
+
+test('a joint vote keeps the secrecy and the voters of a cancelled one', () => {
+  const state = stateOf([heading, ...subItems], { result: cancelled({ item: 1, items: [2, 3, 4] }) })
+  const { items, mode, barred } = jointTerms(state, heading, 'motion')
+  assert.deepEqual([items, mode, barred], [[2, 3, 4], 'secret', [7]])
+})
+
+test('an item whose secret vote was cancelled is not taken with open ones', () => {
+  const state = stateOf([heading, ...subItems], { result: cancelled({ item: 3 }) })
+  assert.deepEqual(jointTerms(state, heading, 'motion').items, [2, 4])
+})
+
+test('the parts of a divided motion keep them too', () => {
+  const whole = motion({ state: 'now' })
+  const state = stateOf([whole], { result: cancelled({ item: 1 }) })
+  const [, { draft }] = atDividing(state, whole, ['We buy a boat.', 'We sell one.']).give
+  assert.deepEqual([draft.mode, draft.barred], ['secret', [7]])
+})
+
+test('a vote that the page once saw cancelled is not void unless the server says so', () => {
+  const result = resultOf({}, { item: 2 })
+  const former = cancelled({ item: 3 })
+  assert.equal(voidVoteOn(stateOf(subItems, { result, results: [former], voidVotes: [] }), 3), undefined)
+  assert.equal(voidVoteOn(stateOf(subItems, { result, voidVotes: [former] }), 3), former)
+})

@@ -5,11 +5,8 @@ import { readInvitation } from '../../../../src/meeting/parts/agenda/invitation/
 import { wordingOf } from '../../../../src/meeting/parts/agenda/standing/wording.ts'
 import { wordsBelow } from '../../../../src/page/client/ballot/words.ts'
 import { titleAfterEdit } from '../../../../src/page/client/forms/prepare/item-changes.ts'
-import {
-  correctedAgenda,
-  keyedLines,
-  sentFields,
-} from '../../../../src/page/client/forms/prepare/pasted-items.ts'
+import { correctedAgenda, sentFields } from '../../../../src/page/client/forms/prepare/pasted-items.ts'
+import { keyedLines, pastedOutline } from '../../../../src/page/client/forms/prepare/pasted-starts.ts'
 import { termsToPut } from '../../../../src/page/client/forms/terms/terms.ts'
 import type { Item } from '../../../../src/page/client/live/assembly/items.ts'
 import type { Draft } from '../../../../src/page/client/live/protocol.ts'
@@ -78,7 +75,7 @@ export class WordedMeeting extends RealMeeting {
   }
 
   async paste(text: string): Promise<void> {
-    const { items } = correctedAgenda(keyedLines(text, readInvitation(text)), {})
+    const { items } = correctedAgenda(keyedLines(pastedOutline(text, readInvitation(text)), {}), {})
     await this.give({ type: 'items', items: items.map(sentFields) })
   }
 

@@ -9,13 +9,13 @@ import { logLinks } from '../src/secretariat/keys/log.ts'
 export async function followUp(sql: Sql, meeting: number, signal: AbortSignal): Promise<void> {
   const [isDone] = await sql`select from plenum.link_log where meeting_id = ${meeting} and action = 'backup'`
   if (isDone) return
-  const hasAllMinutes = async (): Promise<boolean> => {
+  const hasAllDecisions = async (): Promise<boolean> => {
     const [lacking] = await sql`
       select from membership_meeting where (id = ${meeting} or id in (select meeting from demo.past))
-        and id not in (select meeting_id from plenum.minutes)`
+        and id not in (select meeting_id from plenum.minutes where is_listed)`
     return !lacking
   }
-  await until('the sample’s past has its minutes', hasAllMinutes, signal)
+  await until('the sample’s past is in the list of decisions', hasAllDecisions, signal)
   await sql.begin(async (tx) => {
     const { groups = [], winners = [] } = (await readElections(tx, meeting)) ?? {}
     for (const { id } of groups.filter(({ isBoard }) => isBoard))

@@ -332,7 +332,7 @@ suite('minutes from a notebook', { skip: noChromium }, async () => {
     await press(button(page, 'Put to the vote'))
     await write(page.getByLabel('Approve with this correction'), 'Cy came late.')
     await lookAt(page, 'notebook-desk-correction')
-    await scrollAndPress(button(page, 'Agreed'))
+    await scrollAndPress(button(page, 'Agree without a vote'))
     await press(button(page, 'Next: the end of the meeting'))
     await press(button(page, 'Finish the meeting'))
     await link(page, 'Open the minutes').waitFor()

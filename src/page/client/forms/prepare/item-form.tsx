@@ -218,13 +218,18 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
     <Panel
       {...{ title, onClose, save }}
       draft={form}
-      tools={<Fate state={state} item={known} onClose={closeForGood} />}
+      tools={
+        <>
+          {' '}
+          <PrintBallots
+            {...{ state, item }}
+            terms={proposedTerms(terms, item, state)}
+            isSaved={Object.keys(form.changed).length === 0}
+          />
+          <Fate state={state} item={known} onClose={closeForGood} />
+        </>
+      }
     >
-      <PrintBallots
-        {...{ state, item }}
-        terms={proposedTerms(terms, item, state)}
-        isSaved={Object.keys(form.changed).length === 0}
-      />
       <div class="prepare-columns of-item">
         <div class="prepare-body">
           <TextField

@@ -232,7 +232,11 @@ suite('the organiser’s pages of a vote without a meeting', { skip }, async () 
   test('a draft says why it goes to more members than may vote', async (t) => {
     const vote = await makeLongVote(club, { chair: ada, phase: 'draft', meeting: { members: [ben] } })
     const page = await club.visit(t, browser, `vote/${vote.id}`, { viewport: smallPhone })
-    await assertInSight(page.getByText('for 1 member'), page.getByText('Those who run this vote get it too'))
+    // Without a mail server, the step that sets one up comes first.
+    await assertInSight(page.getByText('for 1 member'), button(page, 'Set up e-mail'))
+    const hint = page.getByText('Those who run this vote get it too')
+    await hint.evaluate((one) => one.scrollIntoView({ block: 'center' }))
+    await assertInSight(hint)
     await see(page, 'sent-to-officer')
   })
 

@@ -30,7 +30,7 @@ export function MemberList({ today, onEdit, children }: Props): JSX.Element {
         <button type="button" onClick={() => onEdit(null, hasWeights)}>
           {t('addOne')}
         </button>
-        <a class="link" href={addressOf('/members.csv')} download="">
+        <a class="button" href={addressOf('/members.csv')} download="">
           {t('download')}
         </a>
       </div>

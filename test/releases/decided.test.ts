@@ -17,8 +17,12 @@ function withPlanAsReleased(assembly) {
   return { ...assembly, planned: canonical(plan) }
 }
 
+/** The list of the missing has gained a field. */
+const withoutPersons = ({ persons: _persons, ...missing }) => missing
+
 /** Writes have gained what the minutes say of an officer's act, and who has left by choice. No frame and no line has it. */
 function asReleased(entry) {
+  if (entry?.persons) return withoutPersons(entry)
   if (!entry?.lines) return entry
   const { incidents: _incidents, acts: _acts, putBy: _putBy, gone: _gone, ...write } = entry
   if (write.assembly?.planned) write.assembly = withPlanAsReleased(write.assembly)

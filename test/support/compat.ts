@@ -186,6 +186,8 @@ export function newInStyle(style: string, browsers: Browsers): string[] {
 /** A page works and can be read without these. Look at it without a feature before you add it here. */
 export const harmlessInStyles = [
   /^(cursor|resize|scrollbar-gutter|field-sizing|overscroll-behavior|text-wrap|font-family)\b/,
+  // It turns off what those browsers do not do.
+  /^overflow-anchor$/,
   // For speed, paper and forced colors.
   /^(content-visibility|contain-intrinsic|break-|@page|::details-content)|forced-color/,
   // A field shows its own mark and focus, unless its label takes that over.

@@ -228,7 +228,7 @@ suite('the big screen', { skip }, async () => {
     )
     const [swedish, german, french] = pages as [Page, Page, Page]
     await swedish.getByText('0 har röstat').waitFor()
-    await german.getByText(/^2 von \d+ anwesend/).waitFor()
+    await german.getByText('2 anwesend').waitFor()
     await french.getByText('0 a voté').waitFor()
     for (const [n, page] of pages.entries()) await picture(page, `hall-language-${n}`)
     chair.send(voteFor(1))

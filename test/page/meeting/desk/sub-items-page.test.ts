@@ -88,6 +88,8 @@ suite('sub-items at the desk', { skip: noChromium }, async () => {
     await press(chair.getByText('Who proposed and seconded'))
     await chair.getByLabel('Proposed by').fill('Fay')
     await chair.getByLabel('Seconded by').fill('Gus')
+    // axe takes what has scrolled behind the desk's foot for a small target.
+    await chair.getByText('Notes for the minutes', { exact: true }).scrollIntoViewIfNeeded()
     await lookAt(chair, 'sub-items-backers')
     await scrollAndPress(button(chair, 'Add to the minutes'))
     await member.next('message', ({ data }) => /Gus seconded Eli/.test(data.message))

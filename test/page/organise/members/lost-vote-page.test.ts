@@ -26,7 +26,7 @@ suite('an organiser sees the box before taking a vote away', { skip: noChromium 
 
   test('in the form of a group that has been invited', async (t) => {
     for (const group of [choir, crew]) {
-      const page = await club.visit(t, browser, `group/${group.id}`, { viewport: laptop })
+      const page = await club.visit(t, browser, `group/${group.id}/change`, { viewport: laptop })
       await scrollAndPress(page.getByRole('checkbox', { name: 'Bo' }).first())
       if (group === crew) await assertForetold(page, 'group')
       else assert.equal(await boxOn(page).count(), 0)

@@ -6,6 +6,19 @@ import { seatMembers } from '../../demo/members.ts'
 import { people } from '../../demo/people.ts'
 import { until } from '../support/until.ts'
 
+/** Seats sample members at a server, and ends both with the test. */
+async function seatAt(t, sockets: WebSocketServer, seats): Promise<void> {
+  await once(sockets, 'listening')
+  const demo = new AbortController()
+  t.after(() => {
+    demo.abort()
+    for (const socket of sockets.clients) socket.terminate()
+    sockets.close()
+  })
+  const server = `http://127.0.0.1:${sockets.address().port}`
+  await seatMembers({ id: 1, seats }, { server, say: String, phone: '' }, demo.signal)
+}
+
 test('a sample member who arrives during a restart tries again', async (t) => {
   let tries = 0
   const sockets = new WebSocketServer({
@@ -14,16 +27,8 @@ test('a sample member who arrives during a restart tries again', async (t) => {
     verifyClient: ({ req }, answer) => (++tries === 1 ? req.destroy() : answer(tries > 2, 503)),
   })
   sockets.on('connection', (socket) => socket.send(JSON.stringify({ type: 'messages', data: [] })))
-  await once(sockets, 'listening')
-  const demo = new AbortController()
-  t.after(() => {
-    demo.abort()
-    for (const socket of sockets.clients) socket.terminate()
-    sockets.close()
-  })
   const seat = { person: people.find(({ part }) => part === 'member'), memberId: 1, name: 'Ada', key: 'key' }
-  const server = `http://127.0.0.1:${sockets.address().port}`
-  await seatMembers({ id: 1, seats: [seat] }, { server, say: String, phone: '' }, demo.signal)
+  await seatAt(t, sockets, [seat])
   assert.deepEqual([tries, sockets.clients.size], [3, 1])
 })
 
@@ -39,14 +44,6 @@ test('sample members come back although the server still lists them after its re
     )
     socket.send(JSON.stringify({ type: 'messages', data: [] }))
   })
-  await once(sockets, 'listening')
-  const demo = new AbortController()
-  t.after(() => {
-    demo.abort()
-    for (const socket of sockets.clients) socket.terminate()
-    sockets.close()
-  })
-  const server = `http://127.0.0.1:${sockets.address().port}`
-  await seatMembers({ id: 1, seats }, { server, say: String, phone: '' }, demo.signal)
+  await seatAt(t, sockets, seats)
   await until('all three are there', () => sockets.clients.size === 3)
 })

@@ -112,6 +112,7 @@ const differences = {
   adoptsBareMotions: since090,
   /** A tie before a run-off does not say that its seat stays empty. Before, it did in some languages, and if the run-off was held twice. */
   omitsVacancyInTie: since090,
+  hasWordsOf090InExtracts: since090,
 }
 
 export type Edition = Readonly<Record<keyof typeof differences, boolean>>

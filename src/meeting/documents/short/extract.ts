@@ -24,7 +24,8 @@ import { codeLines, laterBlocks, signatureBlock } from './end.ts'
 import { headBlocks, letterheadOf } from './head.ts'
 import { itemBlocks, typed, votesAmong } from './items.ts'
 import { isOnLetterPaper } from './law.ts'
-import releasedWords from './released-words.json' with { type: 'json' }
+import wordsOf070 from './released-words/0.7.0.json' with { type: 'json' }
+import wordsOf080 from './released-words/0.8.0.json' with { type: 'json' }
 import { type ShortWording, shortWording } from './texts.ts'
 
 /** Stands for the votes outside the agenda, among the ids of items. */
@@ -101,10 +102,14 @@ type PrintedExtract = { printed: Printed; file: ExtractFile }
 
 /**
  * An extract of finished minutes. Its file has the same text, signed.
- * Its code covers that text, so older minutes keep the translations of 0.7.0.
+ * Its code covers that text, so older minutes keep the words of their release.
  */
 export function extractOf(minutes: Minutes, excerpt: Excerpt, t: MinutesTexts): PrintedExtract {
-  const words = editionOf(minutes).hasRevisedTranslationsInExtracts ? {} : releasedWords
+  const { hasRevisedTranslationsInExtracts, hasWordsOf090InExtracts } = editionOf(minutes)
+  const words = [
+    ...(hasRevisedTranslationsInExtracts ? [] : [wordsOf070]),
+    ...(hasWordsOf090InExtracts ? [] : [wordsOf080]),
+  ]
   return withStandIns(words, () => printExtract(minutes, excerpt, t))
 }
 

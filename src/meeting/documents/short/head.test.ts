@@ -293,3 +293,22 @@ test('only the extracts of older minutes keep the translations of 0.7.0', () => 
   const short = printedMinutes(minutesWith({ edition: 3 }), french, { isShort: true })
   assert.match(textOf(short, french), /2 voix pour/)
 })
+
+test('only the extracts of older minutes keep the words of 0.8.0', () => {
+  const terms = { manner: 'declared', kind: 'choice', roles: null }
+  const election = vote(terms, { declared: { result: 'elected', winners: [0] } }, { answers: ['Bo', 'Cy'] })
+  const acts = [{ kind: 'papersCounted', by: 'Ada', confirmedBy: 'Ada', count: 0, toldAt: [first.id] }]
+  const excerpt = { items: new Set([2]), persons: [], signer: null, checkAt: null }
+  const extractIn = (language, changes) =>
+    extractOf(minutesWith(changes), excerpt, minutesTexts(language)).file.extract.text
+
+  assert.match(extractIn('es', { ...held(election), edition: 5 }), /Propuestas: Bo y Cy/)
+  assert.match(
+    extractIn('en', { acts, edition: 5 }),
+    /Ada recorded that there were no postal ballots to count/,
+  )
+  for (const edition of [3, 4]) {
+    assert.match(extractIn('es', { ...held(election), edition }), /A elegir entre: Bo y Cy/)
+    assert.match(extractIn('en', { acts, edition }), /Ada counted no postal ballots/)
+  }
+})

@@ -79,7 +79,7 @@ function countersText(act: Act, wording: ActWording): string {
   const values = { people, by: reader === 'public' ? t('officers', { people }) : t.list(counters) }
   if (count === undefined) return t('counted.hall', values)
   return [
-    t('counted.post', { ...values, ...numbered([act], wording) }),
+    t(count === 0 ? 'counted.noPost' : 'counted.post', { ...values, ...numbered([act], wording) }),
     ...(witness
       ? [
           reader === 'public'

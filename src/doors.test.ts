@@ -167,6 +167,11 @@ const released = [
   'c4572236640d6bca',
   '7912ceb12492e123',
   '9bee14d8aa468f70',
+  '8a33a96e32a004ad',
+  'ff6fe2443f306d42',
+  '4ca5d32fef59eafa',
+  '9c1f2b7ea6c70053',
+  '3a78220ede31846a',
 ]
 
 test('migrations are numbered from 1 without gaps, and released ones are unchanged', () => {

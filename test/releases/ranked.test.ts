@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { voteFlags } from './running-votes.ts'
-import { leftBy, schemaOf080, upgrade } from './saved-votes.ts'
+import { leftBy, schemaOf080, schemaOf090, upgrade } from './saved-votes.ts'
 import { openReceiver, readStatements } from './statements.ts'
 import { within } from './within.ts'
 
@@ -35,4 +35,17 @@ test('an STV result that 0.8.0 has published keeps its words and figures, until 
   assert.match(await pageNow(), /Elected at stage 4/)
   const { page: _, ...again } = (await readStatements(club, left, calls))[title]
   assert.deepEqual(within(again, released), released)
+})
+
+test('an STV result that 0.9.0 has published keeps its count', async (t) => {
+  const name = `ranked-${schemaOf090}`
+  const left = leftBy(name)
+  const [{ title }] = left.meetings
+  const { calls, flags, close } = await openReceiver()
+  t.after(close)
+  const club = await upgrade(t, name, [...voteFlags, ...flags])
+
+  const released = left.statements[title]
+  assert.match(released.page, /Elected at stage 4/)
+  assert.deepEqual(within((await readStatements(club, left, calls))[title], released), released)
 })

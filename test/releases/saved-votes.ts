@@ -26,6 +26,9 @@ export const schemaOf070 = 155
 /** That release brought majorities that a person has chosen, and edition 4 of the minutes. */
 export const schemaOf080 = 158
 
+/** That release brought offices, the club rules, and edition 5 of the minutes. */
+export const schemaOf090 = 163
+
 /** The dumps of the `last` release are played in the first tier, and `older` ones in the second. */
 export type DumpAge = 'last' | 'older'
 

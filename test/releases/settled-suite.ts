@@ -4,7 +4,7 @@ import type { Association } from '../support/association.ts'
 import { voteFlags } from './running-votes.ts'
 import { type DumpAge, dumpsOf, leftBy, upgrade, verifiedOutcomes } from './saved-votes.ts'
 import { importList } from './settled.ts'
-import { openReceiver, readStatements, readVoters } from './statements.ts'
+import { openReceiver, readStanding, readStatements, readVoters } from './statements.ts'
 import { within } from './within.ts'
 
 // Each release has approved and published the meetings of settled.ts, and make-dump.ts has saved what it said of them.
@@ -128,6 +128,11 @@ function testDump(name: string): void {
     test('the unchanged list leaves the voters as they were', async () => {
       assert.deepEqual(await readVoters(club), left.voters)
     })
+
+    if (left.standing)
+      test('the offices and the club rules stay', async () => {
+        assert.deepEqual(within(await readStanding(club), left.standing), left.standing)
+      })
 
     test('both verifiers accept the minutes, and only the edited ones are plenum-minutes-7 or 8', async () => {
       for (const { id, key, title } of left.meetings) {

@@ -11,8 +11,9 @@ import { presenceFolder } from '../support/presence-client.ts'
 import { connectProgram } from '../support/program.ts'
 import { motion as item, RealMeeting, report, subItems } from '../support/real-meeting.ts'
 import { until } from '../support/until.ts'
-import { schemaOf050, schemaOf060, schemaOf070, schemaOf080 } from './saved-votes.ts'
+import { schemaOf050, schemaOf060, schemaOf070, schemaOf080, schemaOf090 } from './saved-votes.ts'
 import { enterForm } from './running-votes.ts'
+import { readStanding } from './statements.ts'
 
 // What an association has settled before an upgrade: its voters, approved minutes and published results.
 // settled-suite.ts names what may differ in the dumps of all releases, so add meetings here and change none.
@@ -296,6 +297,34 @@ async function contestedMeeting(club: Association, ids: Ids): Promise<number> {
   return meeting.id
 }
 
+/** A video call, a ballot on paper, and the chair's question on an amended motion. This needs a release from 0.9.0 on. */
+async function onlineMeeting(club: Association, ids: Ids): Promise<number> {
+  const meeting = new RealMeeting(club, ids)
+  const agenda = [item('Fee of 40', 'The fee is 40 euros.'), item('Discharge', '')]
+  const plan = { title: 'Winter', zone: 'UTC', place: '', call: 'https://call.example.org/winter' }
+  await meeting.call(agenda, { secretVotes: true }, plan)
+  await meeting.open('Ada', 'Bo', 'Cy', 'Di', 'Ed', 'Fay')
+  const terms = { purpose: 'motion', majority: 'ordinary', isMajorityChosen: true }
+  const text = 'The fee is 35 euros.'
+  await meeting.take('Fee of 40')
+  await meeting.on('Fee of 40', 'amend', { original: agenda[0].text, text, title: 'Less', mover: 'Cy' })
+  await meeting.hands('Less', [4, 2, 0], { purpose: 'amendment' })
+  await meeting.on('Fee of 40', 'item', { text })
+  await meeting.hands('Fee of 40', [3, 2, 1], { ...terms, question: 'Is the lower fee adopted?' })
+  await meeting.hands('Discharge', [5, 1, 0], { ...terms, manner: 'paper' })
+  await meeting.finish()
+  return meeting.id
+}
+
+/** Stores an office and the club rules. This needs a release from 0.9.0 on. */
+async function storeStanding(club: Association, ids: Ids) {
+  const { id } = await club.ok('POST', '/groups', { name: 'Auditors', members: [] })
+  const seat = { member: ids.Fay, office: 'Auditor', since: '2025-03-01', due: 2028 }
+  await club.ok('PUT', `/groups/${id}/seats`, { seats: [seat], leaving: [] })
+  await club.ok('PUT', '/club-rules?name=Rules&day=2020-01-01', Buffer.from('%PDF-1.7\n% Rule 1\n%%EOF'))
+  return await readStanding(club)
+}
+
 async function editMinutes(
   club: Association,
   id: number,
@@ -323,8 +352,8 @@ export async function publish(
     assert.equal(status, 303, text)
   }
   await decisionsOf(club)
-  const { result } = await club.ok('GET', `/meetings/${id}/published`)
-  await club.ok('PUT', `/meetings/${id}/published`, { code: result.code })
+  const { result, counts } = await club.ok('GET', `/meetings/${id}/published`)
+  await club.ok('PUT', `/meetings/${id}/published`, { code: result.code, ...(counts && { hasCounts: true }) })
   return { id, title: result.title, key, isApproved }
 }
 
@@ -347,7 +376,9 @@ export async function settle(club: Association, schema: number) {
     ...(schema >= schemaOf060 ? [await publish(club, await editedMeeting(club, ids), ids.Ada, true)] : []),
     ...(schema >= schemaOf070 ? [await publish(club, await rewordedMeeting(club, ids), ids.Ada, true)] : []),
     ...(schema >= schemaOf080 ? [await publish(club, await contestedMeeting(club, ids), ids.Ada, true)] : []),
+    ...(schema >= schemaOf090 ? [await publish(club, await onlineMeeting(club, ids), ids.Ada, true)] : []),
   ]
   const { token } = await connectProgram(club, 'Website')
-  return { link: club.link, token, meetings }
+  const standing = schema >= schemaOf090 ? await storeStanding(club, ids) : undefined
+  return { link: club.link, token, meetings, standing }
 }

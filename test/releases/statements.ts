@@ -65,6 +65,14 @@ export async function readVoters(club: Association) {
   }
 }
 
+export async function readStanding(club: Association) {
+  return {
+    seats: await club.ok('GET', '/seats'),
+    rules: await club.ok('GET', '/club-rules'),
+    file: (await club.call('GET', '/club-rules.pdf')).text,
+  }
+}
+
 /** The query for an extract of all that the page offers. */
 const allItemsOn = (page: string): string =>
   Array.from(page.matchAll(/name="item" value="(\d+)"/g), ([, item]) => `item=${item}`).join('&')

@@ -123,8 +123,8 @@ export type State = Reading &
     result: Result | null
     /** Every result that the page was sent, for comparing with the record at the end. */
     results: readonly Result[]
-    /** At a desk: the last vote of each item, where that was cancelled or annulled. */
-    voidVotes?: readonly Result[]
+    /** At a desk: the last vote of each item, where that was cancelled or annulled. Null until those are read. */
+    voidVotes?: readonly Result[] | null
     /** Whether the page may have been sent only the lines that members get in a crowd. */
     wasInCrowd: boolean
     /** The last poll whose end the page saw, and the item that was under way then. */

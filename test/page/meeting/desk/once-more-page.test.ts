@@ -67,7 +67,11 @@ suite('voting once more, and an item that may be only a heading', { skip: noChro
       { type: 'abortpoll' },
       { ...motion, purpose: 'side', question: 'A break?', declared: { result: 'rejected' } },
     )
+    const asked = new Promise((resolve) => void chair.route('**/void-votes.json', resolve))
     await chair.reload()
+    await see(chair, 'waiting', button(chair, 'Reading the earlier votes …', { disabled: true }))
+    await (await asked).continue()
+    await chair.unroute('**/void-votes.json')
     await goOn(chair, 'Put to the vote', 'Start the vote')
     assert.equal((await pollOf(member, /^Rent$/)).mode, 'secret')
   })

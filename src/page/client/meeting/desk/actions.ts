@@ -529,6 +529,8 @@ export const undoOpening = (state: State): Action | null =>
     : null
 
 function forChair(state: State, phase: Phase): Actions {
+  // An item's terms depend on the void votes.
+  if ('item' in phase && state.voidVotes === null) return { main: { says: 'wait.votes' }, links: [] }
   const now = itemNow(state.agenda)
   switch (phase.type) {
     case 'prepare':

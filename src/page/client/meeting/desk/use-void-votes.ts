@@ -8,5 +8,5 @@ export function useVoidVotes(state: State): State {
   const voted = agenda.flatMap(({ id, voted }) => (voted ? id : []))
   const version = result && `${result.id} ${Boolean(result.annulled)} ${voted.join()}`
   const voidVotes = useFetched('void-votes.json', version)
-  return useMemo(() => (voidVotes ? { ...state, voidVotes } : state), [state, voidVotes])
+  return useMemo(() => (state.result ? { ...state, voidVotes } : state), [state, voidVotes])
 }

@@ -1,22 +1,24 @@
-// What a cancelled or annulled vote leaves to the next vote on its item.
+// What a vote that has not settled its item leaves to the next one.
 
+import { ancestorsOf } from '../../../../meeting/voting/ancestors.ts'
 import { isSecretBallot } from '../../../../meeting/voting/data.ts'
 import { secrecyFields } from '../../../../meeting/voting/item-terms.ts'
+import { isProposal } from '../../../../meeting/voting/words.ts'
 import { termsOf } from '../../forms/terms/terms.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import type { Draft, Result } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { aftermathOf } from './aftermath.ts'
 
-/** The last vote on an item, alone or with others, if it does not stand. A side question puts something else. */
-export function voidVoteOn(
-  { voidVotes = [], result }: State,
-  item: number | null | undefined,
-): Result | undefined {
-  if (!item) return undefined
-  const last = [...voidVotes, result].findLast(
-    (one) => one && one.purpose !== 'side' && (one.items ?? [one.item]).includes(item),
+/** The last vote on an item, alone or with others, if it is void or the meeting's newest. A side question puts something else. */
+const lastVoteOn = ({ voidVotes, result }: State, item: number): Result | undefined =>
+  [...(voidVotes ?? []), ...(result ? [result] : [])].findLast(
+    (one) => one.purpose !== 'side' && (one.items ?? [one.item]).includes(item),
   )
+
+/** The last vote on an item, if it does not stand. */
+export function voidVoteOn(state: State, item: number | null | undefined): Result | undefined {
+  const last = item ? lastVoteOn(state, item) : undefined
   return last && (!last.outcome || last.annulled) ? last : undefined
 }
 
@@ -44,9 +46,10 @@ function withSecrecyAndVoters(terms: Draft, former: Draft): Draft {
   }
 }
 
-/** The terms for an item's next vote, wherever it is put. While no vote on it stands, it repeats none. */
+/** The terms for an item's next vote, wherever it is put. Those of a void vote pass to the proposals below it, as prepared ones do. */
 export function nextTerms(state: State, item: Item, terms: Draft = termsOf(item, state)): Draft {
-  const former = item.voted ? undefined : voidVoteOn(state, item.id)
+  const above = isProposal(item) ? ancestorsOf(state.agenda, item) : []
+  const former = [lastVoteOn(state, item.id), ...above.map(({ id }) => voidVoteOn(state, id))].find(Boolean)
   const repeat = former && aftermathOf(state, former).repeat
   return repeat ? withSecrecyAndVoters(terms, repeat) : terms
 }

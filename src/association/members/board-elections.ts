@@ -2,12 +2,13 @@
 
 import type { ISql } from 'postgres'
 import { groupOfMeeting } from '../../access/group-scope.ts'
-import { hasIncident, kindOf, readElectionResults } from '../../meeting/api.ts'
+import { hasIncident, readElectionResults } from '../../meeting/api.ts'
 import type { OfficeHolder, Succession } from '../data.ts'
 import { isMemberOn } from '../roll.ts'
 import { today } from '../settings.ts'
 import { guessGroup } from './elected-group.ts'
 import { awaitsUpdate, type Contender, type Elections, yearOf } from './seat-data.ts'
+import { subjectOf } from './seat-texts.ts'
 import { readNamedGroups, readSeats } from './seats.ts'
 import { otherHolders, proposeRows } from './succession.ts'
 
@@ -37,6 +38,7 @@ export async function readElections(sql: ISql, meeting: number): Promise<Electio
   const all = contenders.map((one) => ({
     ...one,
     member: present.find(({ id }) => id === one.member)?.id ?? null,
+    subject: subjectOf(one.title),
   }))
   const [groups, seats] = [await readNamedGroups(sql), await readSeats(sql)]
   const winners = all.filter(({ hasWon }) => hasWon)
@@ -55,10 +57,7 @@ export async function readElections(sql: ISql, meeting: number): Promise<Electio
   )
   return {
     ...about,
-    winners: winners.map((one) => ({
-      ...one,
-      isBareTitle: one.seats === 1 && kindOf(one.title) !== 'election',
-    })),
+    winners,
     losers: all.filter(({ hasWon }) => !hasWon),
     groups: groups.map((group) => ({
       ...group,

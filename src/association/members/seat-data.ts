@@ -11,15 +11,20 @@ export type NamedGroup = Readonly<{ id: number; name: string; isBoard: boolean }
 
 export const seatLimits = { office: 200, firstYear: 1900, lastYear: 2999 } as const
 
-/** Somebody who stood in an election. `member` is null unless they are known to be one of today's members. */
-export type Contender = Readonly<{ name: string; member: number | null; item: number; title: string }>
-
 /**
- * `key` is the item and the name. `meeting` and `day` are those of the round that elected them.
- * `isBareTitle`: it was for one seat, and the title has no word such as "election". So that may be the name of an office.
+ * Somebody who stood in an election. `member` is null unless they are known to be one of today's members.
+ * `subject` is the title without the words that Plenum puts before an office.
  */
-export type ElectionWinner = Contender &
-  Readonly<{ key: string; meeting: number; day: string; isBareTitle: boolean }>
+export type Contender = Readonly<{
+  name: string
+  member: number | null
+  item: number
+  title: string
+  subject: string
+}>
+
+/** `key` is the item and the name. `meeting` and `day` are those of the round that elected them. */
+export type ElectionWinner = Contender & Readonly<{ key: string; meeting: number; day: string }>
 
 /** A group as the elections concern it. `items` seem to fill its seats. `entered` has the keys of the winners at its last update. */
 export type ElectedGroup = NamedGroup &
@@ -86,7 +91,3 @@ export function awaitsUpdate({ winners, groups }: Elections, group: ElectedGroup
   const ofOthers = groups.flatMap((other) => (other.id === group.id ? [] : other.items))
   return changed.some((key) => !ofOthers.includes(Number.parseInt(key)))
 }
-
-/** Whether a title is just this office, as in "Election: Chair". Any other word could make it another, as "Vice chair" is. */
-export const isTitleOf = (title: string, office: string): boolean =>
-  [title, title.slice(title.indexOf(':') + 1)].some((one) => isSameOffice(one.trim(), office))

@@ -3,17 +3,14 @@
 import type { ISql } from 'postgres'
 import { type Markup, markup } from '../../edge/html/markup.ts'
 import { printPage, printPolicyFor, sheet, sheetStyle } from '../../edge/html/print-page.ts'
-import { catalogue } from '../../texts/catalogue.ts'
-import english from '../../texts/en/seats.json' with { type: 'json' }
 import { type Language, languageOf } from '../../texts/languages.ts'
 import { todayIn } from '../list/dates.ts'
 import { readSettings } from '../settings.ts'
 import { readBoardGroup } from './groups.ts'
 import type { Seat } from './seat-data.ts'
+import { seatTextsIn } from './seat-texts.ts'
 import { readSeats, requireGroup } from './seats.ts'
 import { readMembersById } from './store.ts'
-
-const seatTextsIn = catalogue('seats', english)
 
 /** The board's names, offices and years; null if nobody is on it. */
 export async function boardMarkup(sql: ISql, language: Language): Promise<Markup | null> {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { guessGroup } from './elected-group.ts'
 import { awaitsUpdate, dueElections } from './seat-data.ts'
+import { subjectOf } from './seat-texts.ts'
 import { otherHolders, proposeRows, wonSeats } from './succession.ts'
 
 const names = ['', 'Ada', 'Bo', 'Cy', 'Di', 'Ed']
@@ -22,7 +23,7 @@ function play(seats, held: Election[], { awaitsRunOff = false, entered = null as
       (election[side] ?? []).map((name) => ({
         ...{ name, item, title: election[0], key: `${item} ${name}`, meeting: 9, day },
         member: names.includes(name) ? names.indexOf(name) : null,
-        isBareTitle: !/election|wahl/i.test(election[0]),
+        subject: subjectOf(election[0]),
       })),
     )
   const group = {
@@ -73,6 +74,8 @@ test('who is ticked as leaving, and who needs an answer', () => {
     ['a deputy behind', [seat('Ada', 'Trésorier')], [['Élection du trésorier adjoint', ['Bo']]], '', ''],
     ['lost as deputy', [seat('Ada', 'Chair', 2027)], [['Vice chair', ['Bo'], ['Ada']]], '', 'Ada'],
     ['as Plenum titles it', [seat('Ada', 'Chair', 2027)], [['Election: Chair', ['Bo']]], 'Ada', ''],
+    ['in another language', [seat('Ada', 'Chair', 2029)], [['Wahl: Chair', ['Bo']]], 'Ada', ''],
+    ['of a section', [seat('Ada', 'Chair', 2029)], [['Youth section: Chair', ['Bo']]], '', ''],
     ['a known deputy', [seat('Ada', 'Chair'), seat('Cy', 'Vice chair')], [['Vice chair', ['Bo']]], 'Cy', ''],
     [
       'one of two',
@@ -103,17 +106,13 @@ test('nothing is ticked while a run-off is pending', () => {
 test('only a re-election to the same office keeps the day, and two offices make one seat', () => {
   const won = (seats, ...held: Election[]) =>
     play(seats, held).won.map(({ office, since }) => `${office} ${since}`)
-  assert.deepEqual(won([seat('Ada', 'Chair', 2027)], ['Election of the chair', ['Ada']]), [
-    'Chair 2020-03-01',
-  ])
+  assert.deepEqual(won([seat('Ada', 'Chair', 2027)], ['Election: Chair', ['Ada']]), ['Chair 2020-03-01'])
   assert.deepEqual(won([seat('Ada', '', 2027)], ['Committee', ['Ada']]), [' 2020-03-01'])
-  assert.deepEqual(won([seat('Ada', 'Secretary', 2028)], ['Chair', ['Ada']]), ['Chair 2027-03-10'])
-  assert.deepEqual(won([], ['Chair', ['Ada']], ['Treasurer', ['Ada']]), ['Chair, Treasurer 2027-03-10'])
+  const others = [seat('Cy', 'Chair'), seat('Di', 'Treasurer')]
+  assert.deepEqual(won([seat('Ada', 'Secretary', 2028), ...others], ['Chair', ['Ada']]), ['Chair 2027-03-10'])
+  assert.deepEqual(won(others, ['Chair', ['Ada']], ['Treasurer', ['Ada']]), ['Chair, Treasurer 2027-03-10'])
   assert.deepEqual(won([seat('Ada', 'Chair', 2027)], ['Chair', ['Bo']], ['Committee', ['Ada']]), [
     'Chair 2027-03-10',
-    ' 2027-03-10',
-  ])
-  assert.deepEqual(won([seat('Bo', 'Secretary', 2028)], ['Election of the Club Treasurer', ['Bo']]), [
     ' 2027-03-10',
   ])
   const both = [seat('Ada', 'Chair / Treasurer', 2027)]
@@ -123,6 +122,22 @@ test('only a re-election to the same office keeps the day, and two offices make 
     'Treasurer 2027-03-10',
   ])
   assert.equal(play(both, [['Chair', ['Bo']]]).holders[0].office, 'Treasurer')
+})
+
+test('a title gives only an office that the group has, and a person says what becomes of the winner’s own', () => {
+  const seats = [seat('Ada', 'Chair'), seat('Bo', 'Secretary'), seat('Cy', 'Treasurer')]
+  for (const [title, name, office, heldOffice] of [
+    ['Election: Treasurer', 'Bo', 'Treasurer', ''],
+    ['secretary', 'Bo', 'Secretary', ''],
+    ['Election of the Membership Secretary', 'Bo', '', 'Secretary'],
+    ['Election of the Safeguarding Officer', 'Cy', '', 'Treasurer'],
+    ['Committee', 'Ada', '', 'Chair'],
+    ['Treasurer (2 years)', 'Di', '', ''],
+    ['Youth section: Chair', 'Di', '', ''],
+  ]) {
+    const [row] = play(seats, [[title, [name]]]).rows
+    assert.deepEqual([row.office, row.heldOffice], [office, heldOffice], title)
+  }
 })
 
 test('after a winner has dropped out, the form keeps what was entered and asks about them', () => {

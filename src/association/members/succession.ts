@@ -6,18 +6,16 @@ import {
   type Elections,
   type ElectionWinner,
   isDueBy,
-  isNamedIn,
   isSameOffice,
-  isTitleOf,
   officesIn,
   type Seat,
   type SeatFields,
   yearOf,
 } from './seat-data.ts'
 
-/** What the form says about one winner. `joins` is the tick. */
+/** What the form says about one winner. `joins` is the tick. A person has to say whether they keep `heldOffice`. */
 export type WinnerRow = Pick<SeatFields, 'office' | 'due'> &
-  Readonly<{ winner: ElectionWinner; member: number | null; joins: boolean }>
+  Readonly<{ winner: ElectionWinner; member: number | null; joins: boolean; heldOffice: string }>
 
 /** A present member who is not among the ticked winners. `leaves` is null if a person has to say. */
 export type Holder = Readonly<{
@@ -33,32 +31,26 @@ export type Holder = Readonly<{
 const includesOffice = (offices: readonly string[], office: string): boolean =>
   offices.some((one) => isSameOffice(one, office))
 
-/** Whether an election was for the group as such, and for no office in it. */
-const isForGroup = ({ item, title }: ElectionWinner, { winners }: Elections, group: ElectedGroup): boolean =>
-  winners.filter((one) => one.item === item).length > 1 || isNamedIn(title, group.name)
-
 /** The form as it opens. `seats` are the group's present ones. */
 export function proposeRows(elections: Elections, group: ElectedGroup, seats: readonly Seat[]): WinnerRow[] {
   const { winners, awaitsRunOff } = elections
   const year = yearOf(elections.day)
   const known = seats.flatMap(({ office }) => officesIn(office))
-  // A title such as "Treasurer" is an office. Of "Election of the treasurer" a person has to say so.
-  const officeWon = (winner: ElectionWinner): string | undefined =>
-    known.find((one) => isTitleOf(winner.title, one)) ??
-    (winner.isBareTitle && !isForGroup(winner, elections, group) ? winner.title : undefined)
+  // Any further word could make it another office, as in "Vice chair".
+  const officeWon = ({ subject }: ElectionWinner): string | undefined =>
+    known.find((one) => isSameOffice(one, subject))
   const won = winners.flatMap((winner) => officeWon(winner) ?? [])
   return winners.map((winner) => {
-    const { member, title, item, key } = winner
+    const { member, item, key } = winner
     const own = seats.find((seat) => seat.member === member)
     const due = own && !isDueBy(own, year) ? own.due : null
     if (group.entered?.includes(key) && own?.electedIn === winner.meeting)
-      return { winner, member, joins: true, office: own.office, due: own.due }
-    const kept = officesIn(own?.office ?? '').filter(
-      (one) => !includesOffice(won, one) && (isForGroup(winner, elections, group) || isNamedIn(title, one)),
-    )
-    const office = officeWon(winner) ?? officeText(own, kept)
+      return { winner, member, joins: true, office: own.office, due: own.due, heldOffice: '' }
+    const office = officeWon(winner) ?? ''
+    const held = officesIn(own?.office ?? '').filter((one) => !includesOffice(won, one))
+    const heldOffice = office === '' ? officeText(own, held) : ''
     const isProposed = !awaitsRunOff && group.items.includes(item) && !group.entered?.includes(key)
-    return { winner, member, joins: member !== null && isProposed, office, due }
+    return { winner, member, joins: member !== null && isProposed, office, due, heldOffice }
   })
 }
 
@@ -137,7 +129,7 @@ export function otherHolders(
     if (held.length > 0 && kept.length === 0)
       return { ...about, reason: 'replaced', leaves: mayPropose || null }
     if (lost.length > 0 && (isDue || seat.due === null)) {
-      const keepsOffice = kept.some((office) => !lost.some(({ title }) => isTitleOf(title, office)))
+      const keepsOffice = kept.some((office) => !lost.some(({ subject }) => isSameOffice(subject, office)))
       return { ...about, reason: 'lost', leaves: (isDue && !keepsOffice) || null }
     }
     if (rounds.includes(seat.electedIn ?? 0) && winners.every(({ member }) => member !== seat.member))

@@ -194,6 +194,7 @@ test('three years of a club’s offices', { skip: noChromium }, async (t) => {
     await review()
     await scrollAndPress(button(row('Mrs Eli'), 'Choose the member'))
     await tick(page, 'Choose the member', 'Eli')
+    await write(field(row('Mrs Eli'), 'Office'), 'Treasurer')
     await write(field(row('Mrs Eli'), 'Up for election in'), String(year + 2))
     await see(page, 'seats-matched')
     await scrollAndPress(button(page, 'Save with 5 members'))

@@ -83,6 +83,7 @@ test(
     await see(home, 'offices-result')
     await scrollAndPress(link(home, 'Home'))
     await press(link(home.locator('li', { hasText: 'elected a new board?' }), 'Review'))
+    await write(field(home.locator('.succession > li', { hasText: /^Ben/ }), 'Office'), 'Commodore')
     await scrollAndPress(button(home, 'Save with 2 members'))
     await assertInSight(home.getByText('The board is now: Ben (Commodore) and Cem', { exact: true }))
     await club.ok('PUT', '/board', { members: [ben] })

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { isTitleOf, yearOf } from '../../../../association/members/seat-data.ts'
+import { isSameOffice, yearOf } from '../../../../association/members/seat-data.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { Tick } from '../../forms/choice-fields.tsx'
@@ -31,8 +31,8 @@ export function DueElections({ meeting, when, isToInvite, state }: Props): JSX.E
   const existing = state.agenda.filter(
     ({ kind, proposed, state }) => kind === 'election' && !proposed && state === 'planned',
   )
-  const isFor = (item: Item, { name, seats }: (typeof wanted)[number]): boolean =>
-    isTitleOf(item.title, name) && (item.seats ?? 1) === seats
+  const isFor = (item: Item, { name, title, seats }: (typeof wanted)[number]): boolean =>
+    [name, title].some((one) => isSameOffice(one, item.title)) && (item.seats ?? 1) === seats
   const missing = wanted.filter((one) => !existing.some((item) => isFor(item, one)))
   const others = existing.filter((item) => !wanted.some((one) => isFor(item, one)))
   const add = (replaced: readonly number[]): void =>

@@ -85,6 +85,7 @@ export function SuccessionForm({ elections, group, onOutdated, onSaved, onCancel
             row={row}
             former={seats.find(({ member }) => member === row.member)}
             people={members}
+            isOfficeEntered={changes[row.winner.key]?.office !== undefined}
             onChange={(some) =>
               setChanges({ ...changes, [row.winner.key]: { ...changes[row.winner.key], ...some } })
             }
@@ -121,14 +122,15 @@ type WinnerProps = {
   row: WinnerRow
   former: Seat | undefined
   people: readonly Person[]
+  isOfficeEntered: boolean
   onChange: (some: Partial<WinnerRow>) => void
 }
 
-function Winner({ row, former, people, onChange }: WinnerProps): JSX.Element {
-  const { winner, member, joins, office, due } = row
+function Winner({ row, former, people, isOfficeEntered, onChange }: WinnerProps): JSX.Element {
+  const { winner, member, joins, office, due, heldOffice } = row
   const [isMatching, setMatching] = useState(false)
   const before = former && t('before', { office: former.office || 'none' })
-  const who = nameWithFacts(winner.name, [winner.title, before])
+  const who = nameWithFacts(winner.name, [winner.title, before], `winner-${winner.item}-${member}`)
   return (
     <li>
       <label class="choice">
@@ -140,6 +142,22 @@ function Winner({ row, former, people, onChange }: WinnerProps): JSX.Element {
         />
         {who}
       </label>
+      {joins && heldOffice !== '' && (
+        <div class="row others" role="radiogroup" aria-labelledby={`winner-${winner.item}-${member}`}>
+          {[true, false].map((keeps) => (
+            <label key={keeps} class="choice">
+              <input
+                required
+                type="radio"
+                name={`keeps-${winner.key}`}
+                checked={isOfficeEntered && keeps === (office === heldOffice)}
+                onChange={() => onChange({ office: keeps ? heldOffice : '' })}
+              />
+              {keeps ? t('held.kept', { office: heldOffice }) : t('held.other')}
+            </label>
+          ))}
+        </div>
+      )}
       {joins && (
         <div class="seat-fields">
           <OfficeField value={office} onChange={(typed) => onChange({ office: typed })} />

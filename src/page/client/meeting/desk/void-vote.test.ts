@@ -43,6 +43,13 @@ test('they pass to the proposals below a motion, as its prepared terms do', () =
   assert.notEqual(nextTerms(state, other).mode, 'secret')
 })
 
+test('an amendment’s own open vote does not hide its motion’s secret one', () => {
+  const amendment = item(2, { kind: 'amendment', parent: 1 })
+  const more = { result: resultOf(null, { item: 2 }), voidVotes: [cancelled({ item: 1 })] }
+  const { mode, barred } = nextTerms(stateOf([motion(), amendment], more), amendment)
+  assert.deepEqual([mode, barred], ['secret', [7]])
+})
+
 test('the ballot for an empty seat keeps those of the ballot before it', () => {
   const office = item(1, { kind: 'election', state: 'now', voted: true })
   const result = resultOf({}, { kind: 'election', manner: 'paper', barred: [7] })

@@ -49,7 +49,7 @@ function withSecrecyAndVoters(terms: Draft, former: Draft): Draft {
 /** The terms for an item's next vote, wherever it is put. Those of a void vote pass to the proposals below it, as prepared ones do. */
 export function nextTerms(state: State, item: Item, terms: Draft = termsOf(item, state)): Draft {
   const above = isProposal(item) ? ancestorsOf(state.agenda, item) : []
-  const former = [lastVoteOn(state, item.id), ...above.map(({ id }) => voidVoteOn(state, id))].find(Boolean)
-  const repeat = former && aftermathOf(state, former).repeat
-  return repeat ? withSecrecyAndVoters(terms, repeat) : terms
+  return [lastVoteOn(state, item.id), ...above.map(({ id }) => voidVoteOn(state, id))]
+    .flatMap((former) => (former && aftermathOf(state, former).repeat) ?? [])
+    .reduce(withSecrecyAndVoters, terms)
 }

@@ -116,7 +116,7 @@ test('only a re-election to the same office keeps the day, and two offices make 
     ' 2027-03-10',
   ])
   const both = [seat('Ada', 'Chair / Treasurer', 2027)]
-  assert.deepEqual(won(both, ['Chair', ['Ada']]), ['Chair / Treasurer 2020-03-01'])
+  assert.deepEqual(won(both, ['Chair', ['Ada']], ['Treasurer', ['Ada']]), ['Chair / Treasurer 2020-03-01'])
   assert.deepEqual(won(both, ['Chair', ['Ada']], ['Treasurer', ['Bo']]), [
     'Chair 2020-03-01',
     'Treasurer 2027-03-10',
@@ -127,7 +127,7 @@ test('only a re-election to the same office keeps the day, and two offices make 
 test('a title gives only an office that the group has, and a person says what becomes of the winner’s own', () => {
   const seats = [seat('Ada', 'Chair'), seat('Bo', 'Secretary'), seat('Cy', 'Treasurer')]
   for (const [title, name, office, heldOffice] of [
-    ['Election: Treasurer', 'Bo', 'Treasurer', ''],
+    ['Election: Treasurer', 'Bo', 'Treasurer', 'Secretary'],
     ['secretary', 'Bo', 'Secretary', ''],
     ['Election of the Membership Secretary', 'Bo', '', 'Secretary'],
     ['Election of the Safeguarding Officer', 'Cy', '', 'Treasurer'],
@@ -138,6 +138,18 @@ test('a title gives only an office that the group has, and a person says what be
     const [row] = play(seats, [[title, [name]]]).rows
     assert.deepEqual([row.office, row.heldOffice], [office, heldOffice], title)
   }
+})
+
+test('a winner is asked about each office that they have not just won, and is saved as the form shows', () => {
+  const seats = [seat('Bo', 'Secretary, Treasurer')]
+  const { rows } = play(seats, [
+    ['Secretary', ['Bo']],
+    ['Treasurer', ['Di']],
+  ])
+  assert.deepEqual([rows[0].office, rows[0].heldOffice], ['Secretary', 'Treasurer'])
+  const saved = (office: string) => wonSeats(seats, [{ ...rows[0], office }])[0].office
+  assert.equal(saved('Secretary'), 'Secretary')
+  assert.equal(saved('Secretary, Treasurer'), 'Secretary, Treasurer')
 })
 
 test('after a winner has dropped out, the form keeps what was entered and asks about them', () => {

@@ -13,7 +13,7 @@ import {
   yearOf,
 } from './seat-data.ts'
 
-/** What the form says about one winner. `joins` is the tick. A person has to say whether they keep `heldOffice`. */
+/** What the form says about one winner. `joins` is the tick. `heldOffice` is what they hold and have not just won: a person says whether that stays. */
 export type WinnerRow = Pick<SeatFields, 'office' | 'due'> &
   Readonly<{ winner: ElectionWinner; member: number | null; joins: boolean; heldOffice: string }>
 
@@ -31,6 +31,16 @@ export type Holder = Readonly<{
 const includesOffice = (offices: readonly string[], office: string): boolean =>
   offices.some((one) => isSameOffice(one, office))
 
+const without = (office: string, offices: readonly string[]): string[] =>
+  officesIn(office).filter((one) => !includesOffice(offices, one))
+
+export const keepsHeld = ({ office, heldOffice }: WinnerRow): boolean =>
+  without(heldOffice, officesIn(office)).length === 0
+
+/** A row's office once a person has said whether `heldOffice` stays. */
+export const officeIf = ({ office, heldOffice }: WinnerRow, keeps: boolean): string =>
+  [...without(office, officesIn(heldOffice)), ...(keeps ? [heldOffice] : [])].join(', ')
+
 /** The form as it opens. `seats` are the group's present ones. */
 export function proposeRows(elections: Elections, group: ElectedGroup, seats: readonly Seat[]): WinnerRow[] {
   const { winners, awaitsRunOff } = elections
@@ -39,7 +49,6 @@ export function proposeRows(elections: Elections, group: ElectedGroup, seats: re
   // Any further word could make it another office, as in "Vice chair".
   const officeWon = ({ subject }: ElectionWinner): string | undefined =>
     known.find((one) => isSameOffice(one, subject))
-  const won = winners.flatMap((winner) => officeWon(winner) ?? [])
   return winners.map((winner) => {
     const { member, item, key } = winner
     const own = seats.find((seat) => seat.member === member)
@@ -47,8 +56,8 @@ export function proposeRows(elections: Elections, group: ElectedGroup, seats: re
     if (group.entered?.includes(key) && own?.electedIn === winner.meeting)
       return { winner, member, joins: true, office: own.office, due: own.due, heldOffice: '' }
     const office = officeWon(winner) ?? ''
-    const held = officesIn(own?.office ?? '').filter((one) => !includesOffice(won, one))
-    const heldOffice = office === '' ? officeText(own, held) : ''
+    const won = winners.flatMap((one) => (one.member === member && officeWon(one)) || [])
+    const heldOffice = without(own?.office ?? '', won).join(', ')
     const isProposed = !awaitsRunOff && group.items.includes(item) && !group.entered?.includes(key)
     return { winner, member, joins: member !== null && isProposed, office, due, heldOffice }
   })
@@ -71,9 +80,6 @@ function successorsTo(
   )
 }
 
-const keptOffices = (seat: Seat, seats: readonly Seat[], rows: readonly WinnerRow[]): string[] =>
-  officesIn(seat.office).filter((office) => successorsTo(office, seat, seats, rows).length === 0)
-
 const officeText = (seat: Seat | undefined, offices: readonly string[]): string =>
   seat && String(officesIn(seat.office)) === String(offices) ? seat.office : offices.join(', ')
 
@@ -88,12 +94,9 @@ export function wonSeats(seats: readonly Seat[], rows: readonly WinnerRow[]): Om
     const held = officesIn(former?.office ?? '')
     const isSame =
       former && (won.length === 0 ? held.length === 0 : won.every((one) => includesOffice(held, one)))
-    // Somebody who is re-elected to one of two offices keeps the other.
-    const kept = isSame ? keptOffices(former, seats, rows) : []
-    const offices = won.every((one) => includesOffice(kept, one)) ? kept : won
     return {
       member,
-      office: officeText(former, offices),
+      office: officeText(former, won),
       since: (isSame && former.since) || winner.day,
       due: years.length > 0 ? Math.min(...years) : null,
       electedIn: winner.meeting,
@@ -116,7 +119,7 @@ export function otherHolders(
     const isOwn = ({ member, item }: Contender): boolean =>
       member === seat.member && group.items.includes(item)
     const held = officesIn(seat.office)
-    const kept = keptOffices(seat, seats, rows)
+    const kept = held.filter((office) => successorsTo(office, seat, seats, rows).length === 0)
     const successors = held.flatMap((office) => successorsTo(office, seat, seats, rows))
     const about = {
       seat,

@@ -46,7 +46,7 @@ test('the form asks whether a winner keeps their office', { skip: noChromium }, 
   await see(page, 'seats-sitting-officers')
   assert.deepEqual(await seats(), before)
 
-  await scrollAndPress(row('Bo').getByLabel('Has another office, or none'))
+  await scrollAndPress(row('Bo').getByLabel('Is no longer Secretary'))
   await write(field(row('Bo'), 'Office'), 'Membership Secretary')
   await scrollAndPress(row('Cleo').getByLabel('Stays Treasurer'))
   await see(page, 'seats-sitting-officers-answered')

@@ -4,6 +4,8 @@ import type { Person } from '../../../../association/data.ts'
 import type { ElectedGroup, Elections, Seat } from '../../../../association/members/seat-data.ts'
 import {
   type Holder,
+  keepsHeld,
+  officeIf,
   otherHolders,
   proposeRows,
   type WinnerRow,
@@ -150,10 +152,10 @@ function Winner({ row, former, people, isOfficeEntered, onChange }: WinnerProps)
                 required
                 type="radio"
                 name={`keeps-${winner.key}`}
-                checked={isOfficeEntered && keeps === (office === heldOffice)}
-                onChange={() => onChange({ office: keeps ? heldOffice : '' })}
+                checked={isOfficeEntered && keeps === keepsHeld(row)}
+                onChange={() => onChange({ office: officeIf(row, keeps) })}
               />
-              {keeps ? t('held.kept', { office: heldOffice }) : t('held.other')}
+              {t(keeps ? 'held.kept' : 'held.ended', { office: heldOffice })}
             </label>
           ))}
         </div>

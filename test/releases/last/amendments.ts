@@ -50,4 +50,16 @@ export const amendments: readonly Amendment[] = [
   ...['Little', 'Empty', 'Keys'].map((title) =>
     subjectOfNotice('meeting/long/outages', lateOpening, `: ${title}`),
   ),
+  {
+    file: 'test/meeting/parts/paper-votes.test.ts',
+    before: "toldOf(again, 'hall'), { checkedIn: 3, onPaper: 1 }",
+    after: "toldOf(again, 'hall'), { checkedIn: 3, onPaper: 1, few: [meeting.name(5)] }",
+    reason: 'The frame has a new field.',
+  },
+  {
+    file: 'test/association/activity/activity.test.ts',
+    before: 'Object.keys({ ...associationColumns, ...meetingColumns })',
+    after: "Object.keys({ ...associationColumns, ...meetingColumns, 'plenum.seat': [] })",
+    reason: "The table of offices is new, and the test imports the release's list of tables.",
+  },
 ]

@@ -50,7 +50,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     const vote = await makeLongVote(club, { chair: ada, questions })
     await vote.cast(ada, 0, 0)
     await vote.cast(bo, 1, 0)
-    const receivedOn = new Date().toLocaleDateString('sv', { timeZone: association.zone })
+    const receivedOn = new Date().toISOString().slice(0, 10)
     await vote.desk('paper', { member: eva, receivedOn, answers: answersOf([0, 0]) })
     await vote.end()
     await until('the decisions are listed', async () => (await vote.desk()).actRemarks !== undefined)

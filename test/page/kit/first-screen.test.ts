@@ -66,6 +66,7 @@ suite('first screens', { skip }, async () => {
     await chair.getByRole('button', { name: 'eröffnen …' }).click()
     await chair.getByRole('dialog').getByRole('button', { name: 'eröffnen' }).click()
     await swedish.getByText('Mötet är inte öppnat än').waitFor({ state: 'detached' })
+    await chair.getByText('noch nicht eröffnet').first().waitFor({ state: 'detached' })
     assert.equal(await chair.getByText('noch nicht eröffnet').count(), 0)
   })
 

@@ -34,7 +34,7 @@ export const folderTiers: Readonly<Record<string, Tier>> = {
   'test/releases/older': 'second',
 }
 
-/** Files whose tier is not their folder's. Rights, secrecy and the last release's frozen script belong in the first tier. */
+/** Files whose tier is not their folder's. Rights, secrecy and the last release's client scripts belong in the first tier. */
 export const fileTiers: Readonly<Record<string, Tier>> = {
   // A few paths through each folder.
   'test/faults/acknowledged.test.ts': 'first',
@@ -75,7 +75,6 @@ export const fileTiers: Readonly<Record<string, Tier>> = {
   'test/page/served/compat.test.ts': 'second',
   'test/releases/decided.test.ts': 'second',
   'test/releases/extracts.test.ts': 'second',
-  'test/releases/frozen-everyday.test.ts': 'second',
   'test/releases/stages.test.ts': 'second',
 }
 

@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { RealMeeting } from '../support/real-meeting.ts'
-import { schema } from './last/release.ts'
 import { voteFlags } from './running-votes.ts'
-import { leftBy, upgrade } from './saved-votes.ts'
+import { lastSchema, leftBy, upgrade } from './saved-votes.ts'
 
 test('a motion is resolved with the clauses that were carried under the last release', async (t) => {
-  const name = `clauses-${schema}`
+  const name = `clauses-${lastSchema}`
   const club = await upgrade(t, name, voteFlags)
   const meeting = Object.assign(new RealMeeting(club, {}), { id: leftBy(name).meeting })
   // The organiser's commands are in the dump, and would be taken for repeated ones.

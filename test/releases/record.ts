@@ -1,13 +1,13 @@
 import { writeFile } from 'node:fs/promises'
 import { createCluster } from '../support/database.ts'
-import { listInterface, readRecord, recordFile } from './interface.ts'
+import { listInterface, recordFile } from './interface.ts'
 
-// Adds this version's interface to the recorded one. It removes nothing.
+// Writes down this version's interface. A line that goes needs an upgrade step in the changelog.
 
 const cluster = await createCluster()
 try {
   const db = await cluster.createDatabase()
-  const lines = new Set([...(await readRecord()), ...(await listInterface(db))])
+  const lines = await listInterface(db)
   await writeFile(recordFile, `${[...lines].sort().join('\n')}\n`)
   await db.drop()
 } finally {

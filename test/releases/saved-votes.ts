@@ -10,7 +10,6 @@ import { presenceFolder } from '../support/presence-client.ts'
 import { verifyBoth } from '../support/verifiers.ts'
 import { dumpPath, listDumps, readDump } from './dump-files.ts'
 import type { Access } from './running-votes.ts'
-import { schema } from './last/release.ts'
 
 // Opens the associations that make-dump.ts has saved.
 
@@ -29,6 +28,8 @@ export const schemaOf080 = 158
 /** That release brought offices, the club rules, and edition 5 of the minutes. */
 export const schemaOf090 = 163
 
+export const lastSchema = schemaOf090
+
 /** The dumps of the `last` release are played in the first tier, and `older` ones in the second. */
 export type DumpAge = 'last' | 'older'
 
@@ -39,7 +40,7 @@ export function dumpsOf(
 ): string[] {
   const names = listDumps().flatMap((file) => {
     const [, name, version] = new RegExp(`^(${kind}-(?:\\d+-via-)?(\\d+))\\.${ending}$`).exec(file) ?? []
-    return name && age === (Number(version) < schema ? 'older' : 'last') ? [name] : []
+    return name && age === (Number(version) < lastSchema ? 'older' : 'last') ? [name] : []
   })
   assert.notEqual(names.length, 0)
   return names

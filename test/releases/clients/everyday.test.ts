@@ -1,11 +1,11 @@
-// What works alike in 25e35990 and add7aeb2: their common commands, a vote and a meeting.
+// A program that follows the user docs of the last release: the common commands, a vote and a meeting.
 import assert from 'node:assert/strict'
-import { after, before, test } from 'node:test'
-import { Club, listOf, names, no, yes } from './client.js'
+import { after, before, suite, test } from 'node:test'
+import { createEmptyDatabase } from '../../support/association.ts'
+import { Club, listOf, names, no, yes } from './client.ts'
 
-/** `machine.emptyDatabase(t)` returns the URL of a database that lasts as long as the test. */
-export function run(machine) {
-  const club = new Club(machine)
+suite('a program of the last release: everyday work', () => {
+  const club = new Club()
   before(() => club.open())
   after(() => club.close())
 
@@ -29,7 +29,9 @@ export function run(machine) {
   })
 
   test('init, migrate and rehearse', async (t) => {
-    const flags = ['-dburl', await machine.emptyDatabase(t), '-origin', club.origin, '-listen', club.listen]
+    const db = await createEmptyDatabase()
+    t.after(() => db.drop())
+    const flags = ['-dburl', db.url, '-origin', club.origin, '-listen', club.listen]
     assert.match(await club.runBare(0, 'init', ...flags), /\/organise#\S+/)
     await club.runBare(0, 'migrate', ...flags)
     await club.runBare(0, 'rehearse', '-members', '10', '-minutes', '0.05', ...flags)
@@ -105,4 +107,4 @@ export function run(machine) {
     await club.run(1, 'restore', 'club.backup')
     await club.run(1, 'rebuild')
   })
-}
+})

@@ -1,4 +1,5 @@
-// What the frozen scripts share. It knows Plenum only by its command line, its routes and its websocket.
+// What the client scripts share. It knows Plenum only by its command line, its routes and its websocket.
+// A change to what they send or expect is a break, and needs an upgrade step in the changelog.
 import assert from 'node:assert/strict'
 import { execFile, spawn } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
@@ -8,14 +9,21 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { WebSocket } from 'ws'
+import { freePort } from '../../../demo/port.ts'
+import { tether } from '../../../src/edge/process/tether.ts'
+import { builtBundle } from '../../support/server.ts'
+
+const env = Object.fromEntries(
+  Object.entries(process.env).filter(([name]) => !/^(PLENUM_|PG|NODE_)/.test(name)),
+)
 
 export const [yes, no] = [0, 1]
 export const names = ['Ada', 'Ben', 'Cem', 'Dora', 'Eva']
 export const pdf = (words) => Buffer.from(`%PDF-1.7\n% ${words}\n%%EOF`)
-export const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 16)
+const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 16)
 export const listOf = (some) => ['name,email', ...some.map((one) => `${one},${one}@example.org`)].join('\n')
 
-export async function until(what, find) {
+async function until(what, find) {
   for (let tries = 0; tries < 1800; tries++) {
     const found = await find()
     if (found) return found
@@ -24,17 +32,13 @@ export async function until(what, find) {
   return assert.fail(`it never happened that ${what}`)
 }
 
-/** An association in a data folder. `machine` has the `bundle` to run, `freePort()`, `tether(child)` and `env`. */
+/** An association in a data folder. */
 export class Club {
-  constructor(machine) {
-    this.machine = machine
-  }
-
   async open() {
-    this.folder = await mkdtemp(join(tmpdir(), 'plenum-frozen-'))
+    this.folder = await mkdtemp(join(tmpdir(), 'plenum-client-'))
     // Under root, PostgreSQL runs as another user.
     await chmod(this.folder, 0o755)
-    this.listen = `127.0.0.1:${await this.machine.freePort()}`
+    this.listen = `127.0.0.1:${await freePort()}`
     this.origin = `http://${this.listen}`
     this.data = join(this.folder, 'club')
     this.flags = ['-data', this.data, '-listen', this.listen, '-origin', this.origin, '-timezone', 'UTC']
@@ -52,10 +56,19 @@ export class Club {
   }
 
   async start() {
-    const { bundle, env, tether } = this.machine
-    const args = [bundle, 'serve', ...this.flags, '-rate', '0', '-poll', '0.2', '-requesttimeout', '3600']
+    const args = [
+      builtBundle,
+      'serve',
+      ...this.flags,
+      '-rate',
+      '0',
+      '-poll',
+      '0.2',
+      '-requesttimeout',
+      '3600',
+    ]
     this.server = spawn(process.execPath, args, { env, stdio: ['ignore', 'ignore', 'pipe'] })
-    tether(this.server)
+    tether(this.server, 'KILL')
     this.exited = once(this.server, 'exit')
     let log = ''
     this.server.stderr.on('data', (part) => (log += part))
@@ -70,15 +83,6 @@ export class Club {
     assert.deepEqual(await this.exited, [0, null])
   }
 
-  /** Makes a backup, loses the folder, and restores it in the same place. */
-  async recover(...flags) {
-    await this.run(0, 'backup', 'club.backup')
-    await this.stop()
-    await rm(this.data, { recursive: true, maxRetries: 10 })
-    await this.run(0, 'restore', 'club.backup', ...flags)
-    await this.start()
-  }
-
   async file(name, content) {
     await writeFile(join(this.folder, name), content)
     return name
@@ -86,10 +90,9 @@ export class Club {
 
   /** Runs a command with just these arguments, expects this exit status, and returns its standard output. */
   async runBare(status, ...args) {
-    const { bundle, env } = this.machine
     const { code, stdout, stderr } = await new Promise((resolve) => {
       const done = (error, stdout, stderr) => resolve({ code: error ? error.code : 0, stdout, stderr })
-      execFile(process.execPath, [bundle, ...args], { cwd: this.folder, env }, done).stdin.end()
+      execFile(process.execPath, [builtBundle, ...args], { cwd: this.folder, env }, done).stdin.end()
     })
     assert.equal(code, status, `plenum ${args.join(' ')} exits with ${code}: ${stdout}${stderr}`)
     return stdout.trim()
@@ -132,12 +135,12 @@ export class Club {
   }
 
   /** Opens a vote without a meeting on one motion, which ends as soon as it is decided. */
-  async openVote(more = {}) {
+  async openVote() {
     const vote = await this.schedule('Boat', 0, '-until', inDays(7))
     const usual = { preset: null, majority: null, turnout: null, names: 'shown', showsTotals: false }
     await vote.post('organiser', 'vote.plan', {
       text: '',
-      terms: { ...usual, isFinal: true, endsWhenDecided: true, ...more },
+      terms: { ...usual, isFinal: true, endsWhenDecided: true },
       nominationsUntil: null,
       questions: [{ item: null, text: '', draft: { kind: 'motion', question: 'Buy a boat?' } }],
     })
@@ -187,14 +190,10 @@ class Meeting {
     return this.post(name, 'vote.answers', { answers: [{ item: 1, choice }] }, status)
   }
 
-  async enterPaper(name, choice, more = {}, status = 200) {
+  async enterPaper(name, choice) {
     const member = (await this.get('organiser', 'vote.desk')).voters.find((one) => one.name === name).id
     const paper = { member, receivedOn: inDays(0).slice(0, 10), answers: [{ item: 1, choice }] }
-    return await this.post('organiser', 'vote.paper', { ...paper, ...more }, status)
-  }
-
-  printForm(name) {
-    return this.club.request(200, 'GET', `${this.paths[name].replace('/meeting/', '/join/')}/form`)
+    return await this.post('organiser', 'vote.paper', paper)
   }
 
   reaches(phase) {
@@ -211,8 +210,6 @@ class Meeting {
       return served.signature && served
     })
     await this.club.runBare(0, 'verify', await this.club.file('minutes.json', JSON.stringify(minutes)))
-    // The verifiers of these releases refuse any other field.
-    assert.deepEqual(Object.keys(minutes).toSorted(), ['facts', 'format', 'lines', 'notes', 'signature'])
     return minutes
   }
 

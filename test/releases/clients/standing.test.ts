@@ -1,12 +1,12 @@
-// What else programs did with 0.9.0: say who has gone, keep offices and the club rules, and download minutes.
+// A program that follows the user docs of the last release: who has gone, offices, the club rules and downloads.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { after, before, test } from 'node:test'
+import { after, before, suite, test } from 'node:test'
 import { WebSocket } from 'ws'
-import { Club, pdf, yes } from './client.js'
+import { Club, pdf, yes } from './client.ts'
 
-export function run(machine) {
-  const club = new Club(machine)
+suite('a program of the last release: an association over the years', () => {
+  const club = new Club()
   before(() => club.open())
   after(() => club.close())
 
@@ -70,4 +70,4 @@ export function run(machine) {
     await club.api('DELETE', '/club-rules')
     assert.equal((await club.api('GET', '/club-rules')).rules, null)
   })
-}
+})

@@ -1,12 +1,12 @@
-// What else programs did with 0.8.0: a majority that a person chose, and a vote that waits for sleeping phones.
+// A program that follows the user docs of the last release: a chosen majority, and sleeping phones.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { after, before, test } from 'node:test'
+import { after, before, suite, test } from 'node:test'
 import { WebSocket } from 'ws'
-import { Club, countRoof, no, yes } from './client.js'
+import { Club, countRoof, no, yes } from './client.ts'
 
-export function run(machine) {
-  const club = new Club(machine)
+suite('a program of the last release: the terms of a vote', () => {
+  const club = new Club()
   before(() => club.open())
   after(() => club.close())
 
@@ -39,4 +39,4 @@ export function run(machine) {
     await chair.give({ type: 'finish' })
     assert.deepEqual((await meeting.minutes()).facts.polls[0].decision.outcome.tally, [1, 1, 0])
   })
-}
+})

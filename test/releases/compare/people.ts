@@ -1,3 +1,0 @@
-export const inHall = ['Ada', 'Bo', 'Cy', 'Di', 'Ed']
-export const atHome = ['Fay', 'Gus']
-export const candidates = ['Hal', 'Ida', 'Jo', 'Kim']

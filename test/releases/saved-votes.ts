@@ -28,13 +28,13 @@ export const schemaOf080 = 158
 /** That release brought offices, the club rules, and edition 5 of the minutes. */
 export const schemaOf090 = 163
 
-export const lastSchema = schemaOf090
+const lastSchema = schemaOf090
 
 /** The dumps of the `last` release are played in the first tier, and `older` ones in the second. */
 export type DumpAge = 'last' | 'older'
 
 export function dumpsOf(
-  kind: 'schema' | 'votes' | 'stages' | 'settled',
+  kind: 'schema' | 'votes' | 'stages' | 'settled' | 'clauses',
   age: DumpAge,
   ending = 'sql',
 ): string[] {

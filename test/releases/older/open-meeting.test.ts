@@ -1,0 +1,3 @@
+import { testOpenMeetings } from '../open-meeting-suite.ts'
+
+testOpenMeetings('older')

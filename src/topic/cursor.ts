@@ -19,7 +19,7 @@ export type Cursor = Readonly<{
 /** Positions are below 2^53. Those from Redis are based on time and have 16 digits. */
 const ofStream = /^s\.([\w-]{1,64})\.(\d{1,16})$/
 const ofEntry = /^s\.([\w-]{1,64})\.(\d{1,20}-\d{1,20})$/
-/** `quietUntil` follows the tag, where a node of an earlier release takes it for part of that. */
+/** `quietUntil` follows the tag, after an underscore. */
 const ofProcess = /^n\.([\w-]{1,64}?)(?:_([\da-z]{1,10}))?\.(\d{1,16})-([\da-z]{1,10})\.([\w.-]{0,100})$/
 
 /** Serializes a cursor to at most 200 characters of `A-Z a-z 0-9 . _ -`. */

@@ -127,7 +127,7 @@ export type DateOrder = (typeof dateOrders)[number]
 /** `key` is the value in lower case, and empty for an empty cell. */
 export type ValueChoice = Readonly<{ key: string; meaning: Meaning; group: string | null }>
 
-/** How an earlier import read the column of this heading. Nothing reads `seen`, but released programs expect the field. */
+/** How an earlier import read the column of this heading. Nothing reads `seen`, but the API documents the field. */
 export type RememberedColumn = Readonly<{
   heading: string
   role: Role | null

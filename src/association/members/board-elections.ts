@@ -12,7 +12,7 @@ import { subjectOf } from './seat-texts.ts'
 import { readNamedGroups, readSeats } from './seats.ts'
 import { otherHolders, proposeRows } from './succession.ts'
 
-/** The groups in which a plain list of members has moved a winner since the minutes. Programs and 0.8.0 enter a result so. */
+/** The groups in which a plain list of members has moved a winner since the minutes. Programs enter a result so. */
 async function readGroupsEnteredByList(
   sql: ISql,
   meeting: number,

@@ -74,7 +74,7 @@ function readItems(file: string, levels: boolean): Read | string {
   }
   const invitation = readInvitation(decoded.text)
   if ('doubt' in invitation) return explain(invitation)
-  // A script has no preview, and -replace removes the sub-items that an earlier release found in its file.
+  // A script has no preview, and -replace would remove a sub-item that is read as text.
   const outline = outlineOf(decoded.text, invitation, { isForScript: levels })
   const found: readonly FoundItem[] = levels ? itemsOf(outline) : invitation.items
   if (found.length > maxItems) return `has ${found.length} items, and may have ${maxItems}`

@@ -51,7 +51,7 @@ export function inheritedTerms(
   item: PreparedItem,
   setting: TermsSetting,
 ): Draft {
-  // The drafts of 0.5.0 and its programs have all their terms, so one that they leave out is lifted.
+  // A draft without `inherits` has all its terms, so one that it leaves out is lifted.
   if (!isProposal(item) || (item.draft && item.draft['inherits'] !== true)) return {}
   const above = nearestOf(ancestorsOf(items, item).flatMap((one) => settingsOn(one, setting)))
   const { majority: _, ...ofAmendment } = above

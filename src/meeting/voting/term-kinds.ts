@@ -97,7 +97,7 @@ export const termKinds = {
   endsWhenAllVoted: {
     topic: 'end',
     conflicts: [
-      // A released program that changes the other terms of a stored plan sends this one back unread.
+      // A program that changes the other terms of a stored plan sends this one back unread.
       { when: (terms) => !terms.isFinal || terms.endsWhenDecided || isSecret(terms), answer: 'dropped' },
     ],
     tick: 'terms.endsWhenAllVoted',

@@ -167,7 +167,7 @@ function placeItem(
   ]
 }
 
-/** Every line of a text that has a letter or a digit, in their order. With `isForScript` every list under an item gives its sub-items, as in 0.5.0. */
+/** Every line of a text that has a letter or a digit, in their order. With `isForScript` every list under an item gives its sub-items. */
 export function outlineOf(
   text: string,
   { items, from, to }: Invitation,

@@ -40,10 +40,6 @@ function answersOf({ same, different }: Asked, members: readonly Listed[]): Reco
   )
 }
 
-/** In an earlier release the flag kept those people out. */
-const noVoteWarning =
-  'warning: people with a status of -no-vote are invited, as members without a vote; -left keeps them out'
-
 const failureKind = ({ site }: Asked): 'siteFailed' | 'importFailed' => (site ? 'siteFailed' : 'importFailed')
 
 type Imported = PlannedImport &
@@ -148,7 +144,6 @@ async function tryImport(sql: Sql, asked: Asked): Promise<ImportOutcome> {
     const outcome = {
       text: [...lines, ...touchedLines(touched), ...planLines(plan), end, ...gaps].join('\n'),
       ok: (isMade && gaps.length === 0) || asked.isDryRun,
-      ...(Object.values(asked.choices.statuses ?? {}).includes(false) && { aside: noVoteWarning }),
     }
     return { ...withAdvanceWarning(outcome, effect), isMade }
   } catch (error) {

@@ -203,10 +203,6 @@ function decideTie(
   if (isRejection(asked)) return asked
   const { result, poll } = meeting
   const { outcome, roles } = result ?? {}
-  // Programs may follow a withdrawal by naming the winner, as they once had to.
-  const isSeated = outcome?.election?.stoodDown && outcome.election.elected.includes(asked.answer)
-  if (isSeated && result?.id === asked.poll && !outcome.tied && !result.annulled)
-    return changeOf({ lines: [] })
   if (result?.id !== asked.poll || !outcome?.tied || outcome.tiebreak || result.annulled)
     return refuse('notTied')
   if (result.election) {

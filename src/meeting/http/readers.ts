@@ -93,7 +93,7 @@ export class Readers {
     c: Context,
     { allows, whileHeld, knowsSharedReader }: Admission<Type>,
     open: (caller: CallerOf<Type>) => Promise<Found | null>,
-    forbid: (caller: MeetingCaller) => Found | Denial | Promise<Denial>,
+    forbid: (caller: MeetingCaller) => Found | Denial,
   ): Promise<Found | Denial> {
     const { prepared, authThrottle, callerOf } = this.#deps
     if (!prepared()) return 'unavailable'
@@ -102,7 +102,7 @@ export class Readers {
       const isUnknown = caller?.type === 'sharedReader' && !knowsSharedReader && !isOneOf(caller, allows)
       if (caller && !isUnknown) {
         if (!whileHeld && (await this.#heldFrom(caller))) return 'held'
-        if (!isOneOf(caller, allows)) return await forbid(caller)
+        if (!isOneOf(caller, allows)) return forbid(caller)
         const found = await open(caller)
         if (whileHeld === 'untilDecrypted' && (await this.#heldFrom(caller))?.isDecrypted) return 'held'
         return found ?? 'unknown'

@@ -16,7 +16,6 @@ import { noteIfRefused } from '../long/refused-writes.ts'
 import { areTooManyWaiting, transactInTurn } from '../long/turns.ts'
 import { confirmCaller, denyReader, readerHeaders } from './readers.ts'
 import type { HttpDeps, KeyDeclaration, KeyRequest } from './route.ts'
-import { readVote } from '../long/read.ts'
 import { writeAnswer } from './written-fields.ts'
 
 export type VoteRequest<Type extends MeetingCaller['type'], Body = unknown> = KeyRequest<Type> &
@@ -77,14 +76,10 @@ export function voteRoute<
 >(declared: Declaration<Type, Verb, Path, Body, Answer>): VoteRoute<Verb, Path, Body, Answer> {
   const { method, allows, body: schema, countsByArrival, isForTellers, handle } = declared
 
-  async function forbid(request: KeyRequest): Promise<'unknown'> {
-    const { sql, read, caller } = request
-    if (!isForTellers && caller.type !== 'chair')
-      throw refused(allows.includes('member' as Type) ? 'notMember' : 'notOfficer')
-    // Released programs get these two refusals only after those of the body and of the vote.
-    if (!isForTellers) await readBody(request)
-    if (!(await read(() => readVote(sql, caller.meeting)))) return 'unknown'
-    throw refused(isForTellers ? 'notTeller' : 'notOrganiser')
+  function forbid(caller: MeetingCaller): never {
+    if (isForTellers) throw refused('notTeller')
+    if (caller.type === 'chair') throw refused('notOrganiser')
+    throw refused(allows.includes('member' as Type) ? 'notMember' : 'notOfficer')
   }
 
   async function readBody({ c, readers, caller }: KeyRequest, max?: number): Promise<v.InferOutput<Body>> {
@@ -110,9 +105,7 @@ export function voteRoute<
       })
     }
     try {
-      const data = await deps.readers.admit<Type, object>(c, declared, open, (caller) =>
-        forbid({ ...deps, c, caller }),
-      )
+      const data = await deps.readers.admit<Type, object>(c, declared, open, forbid)
       return typeof data === 'string'
         ? denyReader(c, data, 'There is no such vote')
         : c.body(writeAnswer(data), 200, { ...readerHeaders, 'content-type': 'application/json' })

@@ -33,8 +33,7 @@ export const explain = (error: unknown): string =>
 type Packed = Pick<Meeting, 'id' | 'name' | 'state' | 'result' | 'lastLine'> & {
   attendees: (Omit<Attendee, 'presence'> & { subscriber: number | null; awayMs: number })[]
   kicked: Departed[]
-  /** A node of an earlier release sends none. */
-  sleepers?: PackedSleeper[]
+  sleepers: PackedSleeper[]
   banned: number[]
   crowd: Omit<Crowd, 'speakers'> & { speakers: (readonly [number, { count: number; shownAt: number }])[] }
   poll: PackedPoll | null
@@ -75,7 +74,7 @@ function pack(meeting: Meeting, now: Millis): Packed {
 }
 
 function unpack(
-  { attendees, kicked, sleepers = [], banned, crowd, poll, assembly: packed, ...rest }: Packed,
+  { attendees, kicked, sleepers, banned, crowd, poll, assembly: packed, ...rest }: Packed,
   now: Millis,
 ): Meeting {
   const assembly = packed && unpackAssembly(packed, now)
@@ -120,7 +119,7 @@ type Coded = Pick<MessageData, 'code' | 'values'>
 type Header = Omit<MessageData, 'id' | 'message' | keyof Coded>
 /**
  * The lines of a commit as columns, for the same reason. `headerOf` has an index of `headers` for each line.
- * `coded` has the system lines by their index; a node of an earlier release sends none.
+ * `coded` has the system lines by their index.
  */
 type PackedSaid = [
   time: string,
@@ -128,7 +127,7 @@ type PackedSaid = [
   headerOf: number[],
   ids: number[],
   messages: string[],
-  coded?: Record<number, Coded>,
+  coded: Record<number, Coded>,
 ]
 
 function packSaid({ time, lines }: Said): PackedSaid {
@@ -152,7 +151,7 @@ function unpackSaid([time, headers, headerOf, ids, messages, coded]: PackedSaid)
     const { time, date, from, fromname, color } = headers[at] as Header
     const line = { id: ids[n] as number, time, date, from, fromname, color, message: messages[n] as string }
     // A node of a later release may send a code that this one lacks.
-    return from === -1 ? { ...line, ...saidIn(line.message, coded?.[n]) } : line
+    return from === -1 ? { ...line, ...saidIn(line.message, coded[n]) } : line
   })
   return { type: 'said', lines, time }
 }

@@ -1,11 +1,9 @@
 import assert from 'node:assert/strict'
-import { writeFile } from 'node:fs/promises'
 import { after, test } from 'node:test'
 import { ask, houseRules, toldOf } from '../../support/assembly.ts'
 import { openAssociation } from '../../support/association.ts'
 import { until } from '../../support/until.ts'
 import { verifyBoth } from '../../support/verifiers.ts'
-import { presenceFolder } from '../../support/presence-client.ts'
 
 const club = await openAssociation({ after }, ['-rate', '0', '-timezone', 'UTC'])
 const [ada, bo, passive, sixteen, fifteen] = await club.addMembers([
@@ -78,14 +76,4 @@ test('the board is told to the desk of every meeting', async () => {
   assert.deepEqual((await toldOf(chair, 'details')).board, [ada, bo])
   await club.ok('PUT', '/board', { members: [bo] })
   await toldOf(chair, 'details', ({ board }) => board?.length === 1)
-})
-
-test('an import with -no-vote warns that those people are invited', async (t) => {
-  const own = await openAssociation(t)
-  const file = `${await presenceFolder()}/members.csv`
-  await writeFile(file, 'Name,Status\nAda Berg,active\nBen Cole,expelled\n')
-  const { code, stderr } = await own.run('import', file, '-no-vote', 'expelled')
-  assert.equal(code, 0)
-  assert.match(stderr, /are invited.*-left keeps them out/)
-  assert.equal((await own.run('import', file, '-left', 'expelled')).stderr, '')
 })

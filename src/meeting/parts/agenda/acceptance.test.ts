@@ -131,6 +131,7 @@ testMeetings(
         }),
       },
     ],
+    [elect({}, [1, 1, 0]), withdraw('Bob'), { type: 'tiebreak', poll: 1, answer: 1, by: 'lot' }, 'notTied'],
     [elect({}, [1, 1, 0]), withdraw('Dan'), { codes: [] }],
     [elect({}, [1, 1, 0]), annul(1), withdraw('Bob'), { codes: [] }],
     [elect({ item: 2 }, [1, 1, 0]), withdraw('Bob'), { codes: [] }],

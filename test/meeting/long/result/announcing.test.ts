@@ -260,7 +260,7 @@ test('a result is reported before any other business and the close', async () =>
 test("a meeting's chair announces the result, the minutes cite its code, and a declined seat has a runner-up", async () => {
   const [vote, meeting] = [await held(), await club.schedule(bo)]
   const item = { meeting, title: 'The election' }
-  assert.equal((await vote.as(ada, 'report', item)).json.code, 'notOrganiser')
+  for (const body of [item, {}]) assert.equal((await vote.as(ada, 'report', body)).json.code, 'notOrganiser')
   assert.equal(await refusal(vote, 'report', { ...item, meeting: vote.id }), 'noComingMeeting')
   for (let n = 0; n < 2; n++) assert.equal((await vote.desk('report', item)).reports.length, 1)
   const keys = await club.keys(meeting)

@@ -72,6 +72,7 @@ export const layers = {
     ['minutes-files.ts'],
     ['announcement.ts', 'ballot-paper.ts', 'decision-list.ts', 'edit', 'erasure.ts', 'word'],
     ['ranked-result.ts', 'result-figures.ts', 'short'],
+    ['voided.ts'],
     ['decision'],
     ['guide', 'minutes'],
     ['warnings'],

@@ -7,6 +7,7 @@ import { releasedDatabase } from '../support/released-database.ts'
 import { runPlenum } from '../support/server.ts'
 import { voteFlags } from './running-votes.ts'
 import { leftBy, upgrade } from './saved-votes.ts'
+import { decisionWithoutProse } from './statements.ts'
 
 // Release 0.5.0 gave a clause as resolved even if its motion failed.
 
@@ -58,7 +59,7 @@ test('"Needs you" names once the minutes of 0.6.0 in which a carried sub-item fe
   const club = await upgrade(t, 'clauses-fallen-149', voteFlags)
   const { meetings, decisions } = leftBy('clauses-fallen-149')
   assert.deepEqual(await named(club), [meetings.fell, meetings.fellInJointVote])
-  assert.deepEqual(await decisionsOf(club), decisions)
+  assert.deepEqual((await decisionsOf(club)).map(decisionWithoutProse), decisions.map(decisionWithoutProse))
   await club.ok('DELETE', `/meetings/${meetings.fell}/rewording`)
   await club.db.sql`update plenum.minutes set is_listed = false`
   assert.deepEqual(await named(club), [meetings.fellInJointVote])

@@ -2,8 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { voteFlags } from './running-votes.ts'
 import { leftBy, schemaOf080, schemaOf090, upgrade } from './saved-votes.ts'
-import { openReceiver, readStatements } from './statements.ts'
-import { within } from './within.ts'
+import { openReceiver, readStatements, withoutProse } from './statements.ts'
 
 const label = 'The numbers are first preferences. Later ones counted too.'
 
@@ -19,10 +18,10 @@ test('an STV result that 0.8.0 has published keeps its words and figures, until 
   const wordsOf = (text: string): string => text.replace(/\s+/g, ' ')
 
   assert.deepEqual((await club.ok('GET', path)).counts, [null])
-  const { page, ...released } = left.statements[title]
+  const released = left.statements[title]
   const now = (await readStatements(club, left, calls))[title]
-  assert.deepEqual(within(now, released), released)
-  assert.equal(wordsOf(now.page), wordsOf(page).replace('Ann ✓', `${label} Ann ✓`))
+  assert.deepEqual(withoutProse(now), withoutProse(released))
+  assert.equal(wordsOf(now.page), wordsOf(released.page).replace('Ann ✓', `${label} Ann ✓`))
   assert.doesNotMatch(await pageNow(), /<progress|<svg/)
 
   await club.ok('DELETE', path)
@@ -33,8 +32,8 @@ test('an STV result that 0.8.0 has published keeps its words and figures, until 
   )
   await club.ok('PUT', path, { code: result.code, hasCounts: true })
   assert.match(await pageNow(), /Elected at stage 4/)
-  const { page: _, ...again } = (await readStatements(club, left, calls))[title]
-  assert.deepEqual(within(again, released), released)
+  const again = (await readStatements(club, left, calls))[title]
+  assert.deepEqual(withoutProse(again), withoutProse(released))
 })
 
 test('an STV result that 0.9.0 has published keeps its count', async (t) => {
@@ -47,5 +46,7 @@ test('an STV result that 0.9.0 has published keeps its count', async (t) => {
 
   const released = left.statements[title]
   assert.match(released.page, /Elected at stage 4/)
-  assert.deepEqual(within((await readStatements(club, left, calls))[title], released), released)
+  const now = (await readStatements(club, left, calls))[title]
+  assert.deepEqual(withoutProse(now), withoutProse(released))
+  assert.match(now.page, /Elected at stage 4/)
 })

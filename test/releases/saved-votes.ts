@@ -22,10 +22,10 @@ export const schemaOf060 = 149
 /** That release brought backgrounds, and corrections of a decision's words. */
 export const schemaOf070 = 155
 
-/** That release brought majorities that a person has chosen, and edition 4 of the minutes. */
+/** That release brought majorities that a person has chosen. */
 export const schemaOf080 = 158
 
-/** That release brought offices, the club rules, and edition 5 of the minutes. */
+/** That release brought offices and the club rules. */
 export const schemaOf090 = 163
 
 const lastSchema = schemaOf090

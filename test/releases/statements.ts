@@ -132,3 +132,23 @@ export async function readStatements(
   }
   return statements
 }
+
+const numbersIn = (text: string): string[] => text.match(/\d+/g) ?? []
+
+export const decisionWithoutProse = ({ subject, wording, verdict, day, place, isCorrected, result }) => ({
+  ...{ subject, wording, verdict, day, place, isCorrected },
+  numbers: numbersIn(result),
+})
+
+const resultWithoutProse = ({ code, turnout, questions }) => ({
+  code,
+  turnout,
+  questions: questions.map(({ subject, verdict, unit, bars }) => ({ subject, verdict, unit, bars })),
+})
+
+/** What no later release may change in one meeting's lists and results. */
+export const withoutProse = ({ list, apiList, result, apiResult, webhooks }) => ({
+  lists: [list, apiList].map((all) => all.map(decisionWithoutProse)),
+  results: [result, apiResult, ...webhooks.flatMap((call) => call.result ?? [])].map(resultWithoutProse),
+  events: webhooks.map(({ type }) => type),
+})

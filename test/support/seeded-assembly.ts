@@ -6,9 +6,7 @@ import { attendeeOf } from './view.ts'
 const chair = 1
 const guest = 20
 const shares = ['1', '1', '2', '3', '0.5', '12.25', '0', '0.000001']
-/** The methods of release 0.2.0, whose assemblies have to come out of the same seeds. */
-export const releasedMethods = ['single', 'limited', 'approval', 'each', 'scottish', 'schulze', 'meek']
-const elections = [...releasedMethods, 'borda']
+const elections = ['single', 'limited', 'approval', 'each', 'scottish', 'schulze', 'meek', 'borda']
 const bases = ['decided', 'decided', 'cast', 'present', 'entitled']
 
 /**
@@ -21,7 +19,6 @@ export class SeededAssembly {
   readonly here = new Set<number>()
   readonly ways = new Map<number, string>()
   readonly banned = new Set<number>()
-  readonly methods: string[]
   readonly random: Random
   /** Whether some vote on paper, somebody who is no member may hold proxies, and the rules count shares. */
   readonly has: { paper: boolean; guest: boolean; shares: boolean }
@@ -32,8 +29,7 @@ export class SeededAssembly {
   /** The secret papers that were drawn, and are not in the urn yet. */
   #drawn: number[] = []
 
-  constructor(seed: number, hasFewVotesEach = false, methods = elections) {
-    this.methods = methods
+  constructor(seed: number, hasFewVotesEach = false) {
     this.hasFewVotesEach = hasFewVotesEach
     const random = (this.random = new Random(seed))
     this.has = {
@@ -227,7 +223,7 @@ export class SeededAssembly {
     }
     if (kind !== 'election')
       return { ...terms, majority: random.chance(0.8) ? this.#majority(has.shares) : null }
-    const method = random.pick(this.methods)
+    const method = random.pick(elections)
     const { and: _, ...majority } = this.#majority(false)
     return {
       ...terms,

@@ -5,7 +5,7 @@ import type { Figures, RankedWording, WordedDecision } from '../../secretariat/r
 import { type Language, languageOf, languages } from '../../texts/languages.ts'
 import type { Minutes, MinutesFacts } from '../minutes/facts.ts'
 import { atPlace, heldOf } from '../minutes/restated/held.ts'
-import { printedFacts } from '../minutes/versions.ts'
+import { printedFacts } from '../minutes/printed.ts'
 import { readStoredMinutes } from '../store/minutes.ts'
 import {
   type Decision,

@@ -6,7 +6,6 @@ import { threaded, withoutRetry } from '../../db/threads/threaded.ts'
 import type { Brand } from '../../edge/branding/brand.ts'
 import { deflatePieces, inflatePieces, shareBytes } from '../../edge/threads/shared-bytes.ts'
 import type { Language } from '../../texts/languages.ts'
-import { editionOf } from '../minutes/edition.ts'
 import type { Minutes } from '../minutes/facts.ts'
 import { fileFormat } from '../minutes/format.ts'
 import { canonical } from '../minutes/hashes.ts'
@@ -45,7 +44,7 @@ const makeMinutesFiles = threaded('makeMinutesFiles', async (sql: Sql, meeting: 
   const { facts, deflated } = minutes
   const t = minutesTexts(wanted.language)
   const { docxOf } = await import('./word/docx.ts')
-  const printed = printedMinutes(minutes, t, { isShort: editionOf(minutes).hasShortForm })
+  const printed = printedMinutes(minutes, t, { isShort: !minutes.wasApprovedInFull })
   return {
     word: shareBytes(await docxOf(printed, t, wanted.brand)),
     signed: wanted.isSigned && {

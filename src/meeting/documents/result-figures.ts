@@ -8,7 +8,7 @@ import { isUncounted } from '../voting/declaration.ts'
 import { electedIn } from './minutes/acceptance.ts'
 import { votersIn } from './minutes/long.ts'
 import type { Vote } from './minutes/votes.ts'
-import { countVoided } from './warnings/reader.ts'
+import { countVoided } from './voided.ts'
 
 function turnoutOf(facts: MinutesFacts): Figures['turnout'] {
   const { long, opening } = facts

@@ -2,11 +2,11 @@ import { isOneOf, keyHolders, minutesReaders, minutesWriters, participants } fro
 import { minutesTexts, nameLists, type Printing } from '../documents/minutes/document.ts'
 import { attachedPage, minutesPage, minutesPolicy, queryOf } from '../documents/minutes/page.ts'
 import { printedMinutes } from '../documents/short/document.ts'
-import { needsAttendanceSheet } from '../documents/short/law.ts'
+import { isForFrenchCoOwners } from '../documents/short/law.ts'
 import { hasCrowd } from '../documents/short/people.ts'
 import { textOf } from '../documents/minutes/text.ts'
-import { editionOf } from '../minutes/edition.ts'
-import { isApproved, printedFacts } from '../minutes/versions.ts'
+import { printedFacts } from '../minutes/printed.ts'
+import { isApproved } from '../minutes/versions.ts'
 import { listAttachedMinutes, readChangedVersions } from '../store/attached-minutes.ts'
 import { readHead } from '../store/record.ts'
 import {
@@ -90,7 +90,7 @@ const page: Write = async ({
       backAddress,
       printing,
       isOnlyFull,
-      isCrowded: hasCrowd(printedFacts(minutes)) && !needsAttendanceSheet(minutes.facts),
+      isCrowded: hasCrowd(printedFacts(minutes)) && !isForFrenchCoOwners(minutes.facts),
     }),
   )
   return [bytes]
@@ -162,7 +162,7 @@ const renderMinutes = threadedOnMinutes(
     const without = nameLists.filter((list) => asked.getAll('without').includes(list))
     const persons = await personsFor(request)
     if ('refusal' in persons) return persons
-    const isOnlyFull = !editionOf(request.minutes).hasShortForm
+    const isOnlyFull = request.minutes.wasApprovedInFull === true
     const isShort = asked.get('form') === 'short' && !isOnlyFull
     const withAttendance = isShort && asked.get('with') === 'attendance'
     const printing = { without, persons, isShort, withAttendance }
@@ -203,7 +203,7 @@ const renderAttached = threadedOnMinutes(
   (request, item: number, changes: string[]): Rendered | null => {
     const { head, minutes, asked, shelf, words, brand } = request
     if (!minutes.hash) return null
-    const isShort = asked.get('form') === 'short' && editionOf(minutes).hasShortForm
+    const isShort = asked.get('form') === 'short' && !minutes.wasApprovedInFull
     const fullAddress = isShort ? `minutes.attached?item=${item}` : null
     const form = JSON.stringify(['attached', words.language, brand, fullAddress, changes])
     const bytes = shelf.written(minutes, form, () => {

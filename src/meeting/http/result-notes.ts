@@ -1,5 +1,5 @@
 import { decisionsOf } from '../documents/decision/decision.ts'
-import { printedFacts } from '../minutes/versions.ts'
+import { printedFacts } from '../minutes/printed.ts'
 import { threadedOnMinutes } from './minutes-job.ts'
 import { keyRoute } from './route.ts'
 

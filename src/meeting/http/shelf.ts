@@ -8,7 +8,7 @@ import { openMinutes } from '../store/minutes.ts'
 import type { Minutes } from '../minutes/facts.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { heldOf } from '../minutes/restated/held.ts'
-import { printedFacts } from '../minutes/versions.ts'
+import { printedFacts } from '../minutes/printed.ts'
 
 export type Opened = Readonly<{ minutes: Minutes; head: RecordHead }>
 type Asked = Readonly<{ sql: Sql; read: Retry; meeting: number; signer: Signer | null }>

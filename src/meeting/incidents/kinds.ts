@@ -12,8 +12,6 @@ type Kind<Fields> = Readonly<{
   /** Which members find it on the vote's page. */
   shown?: 'all' | 'concerned'
   mailed?: readonly Audience[]
-  /** Set if an older verifier may ignore it, so that it raises no format of the minutes. */
-  keepsFormat?: true
   /** Whether it holds the count. A function gets all incidents of this kind. */
   holds?: true | ((all: readonly Fields[], period: Period) => boolean)
   /** Set for an officer's answer to the holds that came before it. */
@@ -90,7 +88,7 @@ type Voters = OfItem & {
   names: string[]
 }
 const toConcerned = { shown: 'concerned', mailed: ['concerned'] } as const
-const byOfficer = { mailed: ['concerned'], keepsFormat: true, isOfMeeting: true } as const
+const byOfficer = { mailed: ['concerned'], isOfMeeting: true } as const
 
 /** `from` and `until` are times, and `receivedOn` is a day. No field may tell how somebody voted. */
 export const incidentKinds = {
@@ -119,14 +117,13 @@ export const incidentKinds = {
   providerDown: kind<Span & { provider: string; locksOut: boolean; gaps?: Span[] }>({
     shown: 'all',
     mailed: ['chairs'],
-    keepsFormat: true,
     holds: (all, period) =>
       outagesHold(
         all.filter(({ locksOut }) => locksOut).flatMap((one) => one.gaps ?? [one]),
         period,
       ),
   }),
-  signInLimited: kind<{ from: string }>({ shown: 'all', mailed: ['chairs'], keepsFormat: true }),
+  signInLimited: kind<{ from: string }>({ shown: 'all', mailed: ['chairs'] }),
   slowInvitations: kind<{ count: number }>({ mailed: ['chairs'] }),
   unsent: kind<{ count: number; until: string }>({ shown: 'all', holds: true }),
   uninvited: kind<{ count: number }>({ shown: 'all' }),
@@ -167,8 +164,8 @@ export const incidentKinds = {
   notice: kind<By & { text: string }>({ shown: 'all', mailed: ['all'] }),
   runOff: kind<{ title: string; until: string }>({}),
   runOffChanged: kind<object>({ shown: 'all', mailed: ['chairs'] }),
-  runOffRepeated: kind<{ title: string; fate: 'failed' | 'tied' }>({ shown: 'all', keepsFormat: true }),
-  runOffErased: kind<{ title: string; code: string }>({ shown: 'all', keepsFormat: true }),
+  runOffRepeated: kind<{ title: string; fate: 'failed' | 'tied' }>({ shown: 'all' }),
+  runOffErased: kind<{ title: string; code: string }>({ shown: 'all' }),
   paperAdded: kind<By & { file: string; sha256: string }>({ shown: 'all', mailed: ['voters'] }),
   commentHidden: kind<Reasoned & { member: number | null; name: string }>({ mailed: ['concerned'] }),
 
@@ -179,19 +176,18 @@ export const incidentKinds = {
   paperVoid: kind<Member & By & { questions: string[] }>({ ...toConcerned, tellsAnswer: true }),
   paperReplaced: kind<Member & { questions: string[] }>({}),
   // These two are mailed to former addresses too, by `watchReplacement`.
-  answerReplaced: kind<Member>({ shown: 'concerned', keepsFormat: true }),
-  ballotReplaced: kind<object>({ keepsFormat: true }),
-  seenLinkAnswer: kind<Member>({ shown: 'concerned', keepsFormat: true }),
-  seenLinkBallot: kind<object>({ keepsFormat: true }),
-  sharedLinkAnswer: kind<Member>({ ...toConcerned, keepsFormat: true }),
-  sharedLinkBallot: kind<object>({ keepsFormat: true }),
+  answerReplaced: kind<Member>({ shown: 'concerned' }),
+  ballotReplaced: kind<object>({}),
+  seenLinkAnswer: kind<Member>({ shown: 'concerned' }),
+  seenLinkBallot: kind<object>({}),
+  sharedLinkAnswer: kind<Member>({ ...toConcerned }),
+  sharedLinkBallot: kind<object>({}),
   // `entries` are the ids of one person on the voting list. `member` is one of them.
   // With `isJoined` an organiser has joined them. Without, an import of 0.5.0 has.
   // It holds no count, as an organiser can cause it, and could then call off a vote that has ended.
   listedTwice: kind<Member & { entries: number[]; isJoined?: true }>({
     shown: 'concerned',
     mailed: ['concerned', 'chairs'],
-    keepsFormat: true,
   }),
   struck: kind<Member & Reasoned & { vote: 'none' | 'leftOut' | 'stays'; hasOtherEntry?: true }>({
     shown: 'concerned',
@@ -228,7 +224,7 @@ export const incidentKinds = {
       before: string
       after: string
     }
-  >({ keepsFormat: true }),
+  >({}),
 
   // Votes in advance
   advanceLapsed: kind<Answers & { cause: string }>(toConcerned),
@@ -262,9 +258,8 @@ export const incidentKinds = {
   candidateActed: kind<By & { hasOther: boolean }>({
     shown: 'all',
     holds: (all) => all.some(({ hasOther }) => hasOther),
-    keepsFormat: true,
   }),
-  candidateDecided: kind<By>({ shown: 'all', mailed: ['all'], keepsFormat: true }),
+  candidateDecided: kind<By>({ shown: 'all', mailed: ['all'] }),
   standsAgain: kind<Candidate & Reasoned>({ shown: 'all', mailed: ['all'] }),
 
   // Tellers and keys
@@ -281,7 +276,7 @@ export const incidentKinds = {
   decryptionDropped: kind<Member>({ shown: 'all', mailed: ['concerned'] }),
 
   // The end
-  endedEarly: kind<By & { cause: 'allVoted' | 'decided' }>({ shown: 'all', keepsFormat: true }),
+  endedEarly: kind<By & { cause: 'allVoted' | 'decided' }>({ shown: 'all' }),
   collecting: kind<{ until: string }>({ shown: 'all', mailed: ['chairs'] }),
   collected: kind<By>({}),
   awaitsPost: kind<object>({ mailed: ['chairs'] }),

@@ -1,6 +1,7 @@
 // Says in a few words how two texts differ.
 
 import { diffArrays } from 'diff'
+import { wordsOf } from '../parts/agenda/standing/edits.ts'
 
 export type Passage = Readonly<{ before: string; after: string }>
 
@@ -68,9 +69,9 @@ function located(before: string[], after: string[], span: Span): Passage {
 }
 
 /** Each changed passage in full, without a closing sign that stays. */
-export function replacementsIn(change: Passage, split = wordsIn): Passage[] {
-  const was = split(change.before)
-  const is = split(change.after)
+export function replacementsIn(change: Passage): Passage[] {
+  const was = wordsOf(change.before)
+  const is = wordsOf(change.after)
   return spansOf(was, is).map((span) => {
     const { before, after } = located(was, is, span)
     const keepsSign = /.[.,;]$/.test(before) && after.length > 1 && before.at(-1) === after.at(-1)

@@ -44,7 +44,7 @@ export type Attendee = {
 export type GivenMandate = {
   principal: string
   holder: string
-  /** Minutes without an `edition` have only the names. */
+  /** Older minutes have only the names. */
   principalId?: number
   holderId?: number
   source: Mandate['source']
@@ -292,6 +292,9 @@ export type LongFacts = {
   archive?: ArchiveFacts
 }
 
+/** Each release raises it, so that a print can say whether a later release has worded it. Nothing else depends on it. */
+export const currentEdition = 6
+
 export const formats = [
   'plenum-minutes-1',
   'plenum-minutes-2',
@@ -304,13 +307,13 @@ export const formats = [
 ] as const
 
 /**
- * The facts of an assembly, as read from its tables. The signature covers these (docs/clients/minutes-file.md). Stored minutes
- * of the first format lack the optional fields, here and in the types above.
+ * The facts of an assembly, as read from its tables. The signature covers these (docs/clients/minutes-file.md). Older minutes
+ * lack optional fields, here and in the types above. `withMissingFacts` fills in those that documents need.
  */
 export type MinutesFacts = {
   format: (typeof formats)[number]
-  /** The rules by which the short minutes choose what to state. Older minutes lack it, and so keep their statements. */
-  edition?: 2 | 3 | 4 | 5
+  /** The `currentEdition` of the release that has sealed them. The oldest minutes lack it. */
+  edition?: number
   /** The version increases each time the meeting finishes. `previous` is the SHA-256 of the prior version. */
   version: number
   previous: string | null
@@ -335,13 +338,13 @@ export type MinutesFacts = {
   visitors?: string[]
   /** The ids of the items as they were first called; absent if that is the order of the agenda. */
   taken?: number[]
-  /** What stands of the votes. Read it by `standingsOf`, as a long vote and minutes from before 0.6.0 lack it. */
+  /** What stands of the votes. A long vote seals none. */
   standings?: Standings
   /** The annulled polls that were only slips of whoever entered them. Only the full version tells of them. */
   mendedEntries?: number[]
   /** The polls whose words go beyond the agenda at the opening; absent if none does. */
   unannounced?: number[]
-  /** The same for items. Read it by `markOn`, as minutes without `standings` lack it. */
+  /** The same for items. */
   unannouncedItems?: (ItemMark & { item: number })[]
   /** Those who were given proxies and were never on the roll; absent if there are none, or the rules allow none. */
   guestHolders?: { id: number; name: string; principals: { id: number; name: string }[] }[]
@@ -358,7 +361,7 @@ export type MinutesFacts = {
   /** Absent if there are none. Those that were struck out are only in the record. */
   timedNotes?: MinutedNote[]
   circumstances?: Circumstances
-  /** What officers did, and at which decisions it is told. Minutes that lack it are read by the rules of 0.5.0. */
+  /** What officers did, and at which decisions it is told. */
   acts?: Act[]
   /** Set if it was typed up after its day, which is then `meeting.scheduled`. All other moments are those of the typing. */
   typedUp?: { by: string }

@@ -1,20 +1,17 @@
-import assert from 'node:assert/strict'
-import { test } from 'node:test'
-import { minutesOf } from '../../../test/support/minutes-sample.ts'
-import { withFormat } from './format.ts'
+import { testRows } from '../../../test/support/rows.ts'
+import { fileFormat } from './format.ts'
 
-test('a vote in advance that is left out raises the format only if its member still has a vote', () => {
-  const { format: _, ...facts } = minutesOf().facts
-  const leftOut = {
-    at: '2026-03-14T19:11:00+01:00',
-    members: [4],
-    number: 1,
-    question: 'Roof?',
-    title: 'Roof',
-  }
-  const formatWith = (cause: 'noVote' | 'question'): string =>
-    withFormat({ ...facts, advanceVoters: [], incidents: [{ type: 'advanceLeftOut', cause, ...leftOut }] })
-      .format
-  assert.equal(formatWith('noVote'), 'plenum-minutes-3')
-  assert.equal(formatWith('question'), 'plenum-minutes-4')
-})
+const formatWith = (sealed, ...notes) =>
+  Number(fileFormat({ format: `plenum-minutes-${sealed}` }, notes).at(-1))
+const passing = (more) => ({ kind: 'supplement', incident: { type: 'passedOver', ...more } })
+
+testRows('a note raises the format of a file only if that of its facts cannot hold it', formatWith, [
+  [2, { kind: 'approval' }, 2],
+  [2, { kind: 'writeup' }, 3],
+  [3, passing({}), 4],
+  [3, passing({ unavailable: ['Cy'] }), 5],
+  [3, passing({ hadNoSeat: true }), 6],
+  [6, { kind: 'writeup' }, 6],
+  [6, { kind: 'correction', poll: 1 }, 7],
+  [6, { kind: 'writeup', restated: [{ field: 'wording' }] }, 8],
+])

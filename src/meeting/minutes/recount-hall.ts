@@ -5,7 +5,7 @@ import { areTotals, isNamelessCount, namelessOf } from '../voting/totals.ts'
 import { apartFrom } from '../parts/hall/together.ts'
 import type { Read } from '../model/secret.ts'
 import type { Totals } from '../voting/data.ts'
-import { hasHandsBesideVotes } from './format.ts'
+import { hasHandsBesideVotes } from './hall-totals.ts'
 import type { MinutesPoll } from './facts.ts'
 import { isNameless } from '../voting/secrecy.ts'
 

@@ -1,13 +1,9 @@
 // After the meeting the secretary writes its reports up. Each write-up is a signed note, and makes a new version of the
 // minutes. The facts stay as they were sealed, so the digest of the evening proves them in every version.
 
-import { isMadeFrom } from '../parts/agenda/standing/titles.ts'
-import { beginsWithTitle, titleOf } from '../parts/agenda/standing/wording.ts'
-import { editionOf } from './edition.ts'
-import type { Minutes, MinutesFacts, MinutesItem, Note, Report } from './facts.ts'
+import type { MinutesFacts, Note, Report } from './facts.ts'
 import { sha256 } from './hashes.ts'
 import { noteTexts } from './notes.ts'
-import { restate } from './restated/restate.ts'
 
 export const isWriteUp = ({ kind }: Pick<Note, 'kind'>): boolean => kind === 'writeup'
 
@@ -39,33 +35,6 @@ export function withReports(facts: MinutesFacts, notes: readonly Note[]): Minute
 
 export const countCorrections = (notes: readonly Note[]): number =>
   notes.filter(({ kind }) => kind === 'correction' || kind === 'supplement').length
-
-export type PrintedFacts = MinutesFacts & Pick<Minutes, 'wasApprovedInFull'>
-
-/** The earlier wording that a title was made from. After an edit, only the amendments still have it. */
-function wordingInTitle(facts: MinutesFacts, item: MinutesItem): string | undefined {
-  const { id, title, moved } = item
-  if (!moved) return undefined
-  if (!editionOf(facts).followsWordings) return beginsWithTitle(moved, item) ? moved : undefined
-  const amended = facts.items.flatMap(({ parent, original }) => (parent === id && original) || [])
-  return [moved, ...amended].find((words) => isMadeFrom(title, words))
-}
-
-/** The facts before any statement is applied. Since 0.6.0 a title that was amended appears only as the text that was moved. */
-export function sealedFacts({ facts, notes }: Pick<Minutes, 'facts' | 'notes'>): MinutesFacts {
-  const { items, ...written } = withReports(facts, notes)
-  const renamed = (item: MinutesItem): MinutesItem => ({
-    ...item,
-    title: titleOf({ ...item, original: wordingInTitle(facts, item) }),
-  })
-  return { ...written, items: editionOf(facts).renamesAmendedTitles ? items.map(renamed) : items }
-}
-
-/** What a document is printed from. */
-export function printedFacts(minutes: Pick<Minutes, 'facts' | 'notes' | 'wasApprovedInFull'>): PrintedFacts {
-  const { notes, wasApprovedInFull = false } = minutes
-  return { ...restate(sealedFacts(minutes), notes), wasApprovedInFull }
-}
 
 /** Why the write-ups are no line of versions; null if they are one. */
 export function faultOfVersions(

@@ -27,7 +27,7 @@ export const incidentsOf = (sql: ISql, meeting: number): PendingQuery<Row[]> => 
     lateral (select (i.incident ->> 'from')::timestamptz since, (i.incident ->> 'until')::timestamptz until) span
   where ${isMinuted(sql, meeting)}), '[]')`
 
-const unminutedTerms = termNames.filter((name) => termKinds[name].format === null)
+const unminutedTerms = termNames.filter((name) => 'isUnsealed' in termKinds[name])
 
 /** Reads what the minutes say of a long vote as a whole; null for a meeting. It has no choice, and no total of one. */
 export async function readLongFacts(sql: ISql, meeting: number): Promise<LongFacts | null> {

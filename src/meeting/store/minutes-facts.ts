@@ -1,5 +1,4 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { currentEdition } from '../minutes/edition.ts'
 import { readApologies } from '../preparation/apologies.ts'
 import { readActs } from './acts/read.ts'
 import { readAttachedVersions } from './attached-minutes.ts'
@@ -11,11 +10,17 @@ import type { Outcome } from '../assembly/data.ts'
 import { readBallots } from '../parts/ballot/list.ts'
 import { type Published, readChoices } from '../parts/ballot/published.ts'
 import { shownOutcome } from '../voting/withheld.ts'
-import type { AdvanceFacts, AdvanceVoter, MinutesFacts, MinutesPoll, Standing } from '../minutes/facts.ts'
+import {
+  type AdvanceFacts,
+  type AdvanceVoter,
+  currentEdition,
+  type MinutesFacts,
+  type MinutesPoll,
+  type Standing,
+} from '../minutes/facts.ts'
 import { findUnannounced } from './sent/marks.ts'
 import { type Announced, readAnnounced } from './sent/opened-agenda.ts'
 import { findStandings } from '../minutes/standings.ts'
-import { withFormat } from '../minutes/format.ts'
 import { presentIn } from '../minutes/presence.ts'
 import { type RollHistory, type RollMark, rollMarks } from '../minutes/roll.ts'
 import { moment, readPolls, type RecordHead, type RecordPoll } from './record.ts'
@@ -455,7 +460,8 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
   if (usesShares(rules)) people.attendance = people.attendance.map(basis.weighed)
   const voteless = await read(() => readVoteless(sql, id))
   for (const one of people.attendance) if (voteless.has(one.id)) one.isVoteless = true
-  const facts = withFormat({
+  const facts: MinutesFacts = {
+    format: 'plenum-minutes-6',
     ...(voteless.size > 0 && { voteless: voteless.size }),
     edition: currentEdition,
     ...{ version: 1, previous: null, key: null },
@@ -479,6 +485,6 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     ...(await read(() => readLinkLog(sql, id, finished))),
     ...{ opened, finished, rules, opening, roll, ...people, polls, seals },
     ...(await read(() => readChairs(sql, id, opened, people.offices))),
-  })
+  }
   return { ...facts, acts: bare(await read(() => readActs(sql, facts))) }
 }

@@ -19,8 +19,6 @@ type Asked = Readonly<{
   passings?: readonly Passing[] | undefined
   /** Set once a run-off has been held for its empty seats. */
   hasRunOff?: boolean | undefined
-  /** Set if a tie is to be told without what it would have meant for the seat, as that run-off has settled it. */
-  isTieSettled?: boolean | undefined
   /** Set if nobody has said which majority it needs, as nobody was against. */
   wasMajorityMoot?: boolean | undefined
   /** Who is still to decide a tie. It is left out once nobody can. */
@@ -101,7 +99,7 @@ function electionReasons(asked: Asked, { election, tied, base, of, blank }: Outc
   if (!election) return []
   const { elected, drawn, runOff, ranked, counts, thresholds, stoodDown = [] } = election
   if (of === blank) return [{ type: 'nobodyVoted' }]
-  const equal = asked.isTieSettled ? 'equalAtFirst' : 'equal'
+  const equal = asked.hasRunOff ? 'equalAtFirst' : 'equal'
   if (ranked) {
     const lots = ranked.settled
       .filter(({ by }) => by === 'lot')

@@ -50,17 +50,17 @@ type TermKind = TermSentences &
     keepsPreset?: true
     /** Without `text` the row has the term's value. Signed minutes keep their words, so a new term says nothing unless it is set. */
     minutes?: Readonly<{ row: number; label: keyof typeof minutes; text?: Sentence<keyof typeof minutes> }>
-    /** The oldest format of minutes that may have it set. Null leaves it out of the minutes. */
-    format: 3 | 4 | 5 | 6 | null
+    /** Leaves it out of the minutes' facts. */
+    isUnsealed?: true
   }>
 
 const isSecret = ({ names }: LongTerms): boolean => names === 'secret'
 const membershipDays = { min: 1, max: groupLimits.days }
 
 export const termKinds = {
-  preset: { minutes: { row: 1, label: 'long.preset' }, format: 3 },
+  preset: { minutes: { row: 1, label: 'long.preset' } },
   // Each question states its own majority.
-  majority: { format: 3 },
+  majority: {},
   isFinal: {
     tick: 'terms.final',
     form: ({ isFinal }) => (isFinal ? 'said.final' : 'said.changeable'),
@@ -71,7 +71,6 @@ export const termKinds = {
       label: 'long.castVote',
       text: ({ isFinal }) => (isFinal ? 'long.final' : 'long.changeable'),
     },
-    format: 3,
   },
   endsWhenDecided: {
     topic: 'end',
@@ -92,7 +91,6 @@ export const termKinds = {
         return endsWhenAllVoted ? null : 'long.endsOnTime'
       },
     },
-    format: 3,
   },
   endsWhenAllVoted: {
     topic: 'end',
@@ -106,14 +104,12 @@ export const termKinds = {
     ballot: 'terms.allVoted',
     mail: 'endsWithAll',
     minutes: { row: 6, label: 'long.end', text: 'long.endsWithAll' },
-    format: 3,
   },
   names: {
     form: ({ names }) => `said.${names}`,
     ballot: ({ names }) => `terms.${names}`,
     mail: (terms) => (isSecret(terms) ? 'secret' : null),
     minutes: { row: 10, label: 'long.names', text: ({ names }) => `long.names.${names}` },
-    format: 3,
   },
   byPost: {
     // Any other vote takes answers on paper anyway.
@@ -124,7 +120,6 @@ export const termKinds = {
     ballot: 'terms.byPost',
     mail: 'byPost',
     minutes: { row: 7, label: 'long.post', text: 'long.byPost' },
-    format: 6,
   },
   leastBallots: {
     limits: { min: 1, max: 1_000_000 },
@@ -134,19 +129,18 @@ export const termKinds = {
     ballot: ({ leastBallots, byPost }) =>
       leastBallots ? (byPost ? 'terms.leastOnline' : 'terms.leastBallots') : null,
     minutes: { row: 9, label: 'long.leastBallots' },
-    format: 4,
   },
   hasComments: {
     tick: 'terms.hasComments',
     keepsPreset: true,
     form: 'said.hasComments',
     mail: 'comments.ask',
-    format: null,
+    isUnsealed: true,
   },
   sharesMayTell: {
     conflicts: [{ when: ({ names }) => names !== 'totals', answer: 'ignored' }],
     tick: 'terms.sharesMayTell',
-    format: null,
+    isUnsealed: true,
   },
   showsTotals: {
     conflicts: [
@@ -164,43 +158,37 @@ export const termKinds = {
       label: 'long.interim',
       text: ({ showsTotals }) => (showsTotals ? 'long.showsTotals' : 'long.hidesTotals'),
     },
-    format: 3,
   },
   memberDays: {
     topic: 'eligibility',
     limits: membershipDays,
     shared: 'only.memberDays',
     minutes: { row: 2, label: 'memberDays', text: 'rule.memberDays' },
-    format: 4,
   },
   standingDays: {
     topic: 'eligibility',
     limits: membershipDays,
     shared: 'only.standingDays',
     minutes: { row: 3, label: 'standingDays', text: 'rule.memberDays' },
-    format: 4,
   },
   standingGroup: {
     topic: 'eligibility',
     shared: 'only.standingGroup',
     minutes: { row: 4, label: 'standingGroup' },
-    format: 4,
   },
   // Pages and minutes word it as they word a question's quorum.
-  turnout: { minutes: { row: 8, label: 'long.leastTurnout' }, format: 3 },
+  turnout: { minutes: { row: 8, label: 'long.leastTurnout' } },
   paperDays: {
     limits: { min: 1, max: 30 },
     conflicts: [{ when: isSecret, answer: 'invalid' }],
     keepsPreset: true,
     shared: 'paperDays',
     minutes: { row: 7, label: 'long.paperWait', text: 'long.paperDays' },
-    format: 4,
   },
   holdDays: {
     limits: { min: 1, max: 60 },
     shared: 'holdDays',
     minutes: { row: 12, label: 'long.announcement', text: 'long.holdDays' },
-    format: 4,
   },
   oneOffice: {
     keepsPreset: true,
@@ -208,13 +196,11 @@ export const termKinds = {
     ballot: 'terms.oneOffice',
     mail: 'oneOffice',
     minutes: { row: 13, label: 'long.offices', text: 'long.oneOffice' },
-    format: 5,
   },
   needsProposer: {
     topic: 'nominations',
     tick: 'terms.needsProposer',
     shared: ({ needsProposer, seconders }) => (needsProposer && !seconders ? 'rule.proposer' : null),
-    format: 4,
   },
   seconders: {
     topic: 'nominations',
@@ -223,10 +209,9 @@ export const termKinds = {
       if (!seconders) return null
       return needsProposer ? 'rule.backers' : 'rule.seconders'
     },
-    format: 4,
   },
-  acceptDays: { topic: 'nominations', limits: { min: 0, max: 30 }, shared: 'rule.acceptDays', format: 4 },
-  hidesStatements: { topic: 'nominations', tick: 'terms.hidesStatements', shared: 'rule.hidden', format: 4 },
+  acceptDays: { topic: 'nominations', limits: { min: 0, max: 30 }, shared: 'rule.acceptDays' },
+  hidesStatements: { topic: 'nominations', tick: 'terms.hidesStatements', shared: 'rule.hidden' },
 } satisfies Record<TermName, TermKind>
 
 export const kindOfTerm = (name: TermName): TermKind => termKinds[name]

@@ -52,7 +52,6 @@ test('a vote follows its group until the opening, and whoever is in charge from 
   assert.deepEqual([body, invited], ['Audit <b>', 2])
   assert.match((await vote.minutes('minutes')).text, /Audit &#60;b&#62;/)
   const { json: minutes } = await vote.minutes()
-  assert.equal(minutes.format, 'plenum-minutes-4')
   assert.equal((await verifyBoth(minutes)).status, 0)
   assert.equal((await verifyBoth({ ...minutes, facts: { ...minutes.facts, body: 'Board' } })).status, 1)
 })

@@ -55,7 +55,7 @@ test('members without a vote are invited, come late, speak and check in, and cou
   const { status, texts } = await verifyBoth(file)
   assert.deepEqual(
     [status, file.format, file.facts.opening.members],
-    [0, 'plenum-minutes-3', 5],
+    [0, 'plenum-minutes-6', 5],
     texts.join(),
   )
   const page = (await club.request('GET', path, {})).text

@@ -121,7 +121,7 @@ test('elections as a bloc and annulled votes', async (t) => {
       await chair({ type: 'finish' })
       const minutes = JSON.parse(await get('minutes.json'))
       const { status, texts } = await verifyBoth(minutes)
-      assert.deepEqual([minutes.format, status], ['plenum-minutes-3', 0], texts.join('\n'))
+      assert.deepEqual([minutes.format, status], ['plenum-minutes-6', 0], texts.join('\n'))
       for (const text of texts) assert.match(text, /"Both after all\?": .*; elected: "Ann", "Ben"/)
       for (const text of texts) assert.doesNotMatch(text, /"Both\?": .*elected/)
       const text = (await get('minutes.txt')).replace(/\s+/g, ' ')
@@ -179,7 +179,7 @@ test('elections as a bloc and annulled votes', async (t) => {
 
       const minutes = JSON.parse(await get('minutes.json'))
       const { status, texts } = await verifyBoth(minutes)
-      assert.deepEqual([minutes.format, status], ['plenum-minutes-3', 0], texts.join('\n'))
+      assert.deepEqual([minutes.format, status], ['plenum-minutes-6', 0], texts.join('\n'))
       for (const text of texts) assert.match(text, /"The wrong fee\?": annulled by .*"Worded wrongly"/)
       for (const change of [
         ({ polls }) => delete polls[1].annulled,

@@ -64,7 +64,6 @@ test('the secretary writes the reports up in signed versions, until the minutes 
 
   const file = await fileNow()
   assert.deepEqual([file.facts, file.signature], [evening.facts, evening.signature])
-  assert.equal(file.format, 'plenum-minutes-3')
   assert.deepEqual(
     file.notes.map(({ reports, replaces }) => ({ reports, replaces })),
     [

@@ -29,7 +29,6 @@ test('a long vote whose chair has only a casting vote', async (t) => {
     const { json: minutes } = await vote.minutes()
     const { status, texts } = await verifyBoth(minutes)
     assert.equal(status, 0, texts.join('\n'))
-    assert.equal(minutes.format, 'plenum-minutes-4')
     const { outcome } = minutes.facts.polls[0].decision
     return { minutes, outcome, text: (await vote.minutes('minutes.txt')).text.replaceAll(/\s+/g, ' ') }
   }

@@ -173,7 +173,6 @@ test('the count and the minutes of a long vote', async (t) => {
     'both verifiers refuse a change to what is said of the vote, also under a new signature',
     async () => {
       const minutes = await verified(council)
-      assert.equal(minutes.format, 'plenum-minutes-3')
       for (const path of leavesOf(minutes.facts.long)) {
         const file = signedAgain(minutes, ({ facts }) => changeAt(facts.long, path))
         assert.equal((await verifyBoth(file, {}, path.join('.'))).status, 1, path.join('.'))

@@ -45,7 +45,7 @@ test('a vote whose server was down for all but 12 minutes is counted only with a
   await vote.desk('count', { reason: 'It is <urgent>' })
   await vote.reaches('over')
   const { json } = await vote.minutes()
-  assert.deepEqual([json.facts.format, (await verifyBoth(json)).status], ['plenum-minutes-4', 0])
+  assert.deepEqual([json.facts.format, (await verifyBoth(json)).status], ['plenum-minutes-6', 0])
   assert.match(
     (await vote.minutes('minutes')).text,
     /server was down from.*count was held.*for this reason: “It is &#60;urgent/s,

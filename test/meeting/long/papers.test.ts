@@ -72,7 +72,6 @@ test('the quote under vote cannot be swapped, and one that is added is in the ma
   assert.equal(await remove(id, second), 'papersClosed')
 
   const { json } = await vote.minutes()
-  assert.equal(json.format, 'plenum-minutes-4')
   assert.deepEqual(
     json.facts.papers.map(({ name, item, sha256, added }) => [name, item, sha256, added !== undefined]),
     [
@@ -133,7 +132,6 @@ test('an open meeting keeps its papers and their items, and its minutes list the
       [hashOf(dear), true],
     ],
   )
-  assert.match(json.format, /^plenum-minutes-[23]$/)
   assert.equal((await verifyBoth(json)).status, 0)
   assert.equal(await remove(id, scan), undefined)
 })

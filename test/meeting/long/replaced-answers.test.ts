@@ -39,7 +39,6 @@ test('an answer that is replaced through a newer link is recorded, and told to e
   await vote.end()
   assert.deepEqual((await mails()).match(/^\w+(?=@.*Your vote was replaced)/gm), ['bo'])
   assert.match((await vote.minutes('minutes.txt')).text.replace(/\s+/g, ' '), /answer of Bo was replaced/)
-  assert.equal((await vote.minutes()).json.format, 'plenum-minutes-3')
 })
 
 test('so is a secret ballot, but nothing keeps whose it was', async () => {

@@ -207,7 +207,7 @@ test('a Borda count takes only whole rankings, and three can tie for its last se
   )
   assert.deepEqual(polls[2].superseded[0].election.runOff, [1, 2, 3])
   assert.match(await read('minutes.txt'), /Points\n[^A-Z]*Ben +17\n +Ann +14/)
-  assert.deepEqual([file.facts.format, (await verifyBoth(file)).status], ['plenum-minutes-4', 0])
+  assert.deepEqual([file.facts.format, (await verifyBoth(file)).status], ['plenum-minutes-6', 0])
   const cut = (answer: number[]) =>
     signedAgain(file, (copy) => {
       copy.facts.seals.length = 1

@@ -109,7 +109,6 @@ test('every open method elects by shares, and with a double majority', async (t)
   assert.notEqual(await tryToPut({ ...election('limited', 1, { by: 'shares' }), majority: half }), 'done')
 
   const { minutes, words } = await finish()
-  assert.equal(minutes.format, 'plenum-minutes-3')
   assert.match(words, /The most votes decide\. Votes are weighted by shares\./)
   assert.match(words, /Ada\W+2\W+55\W+Bo\W+8\W+45/)
   assert.match(

@@ -94,7 +94,8 @@ suite('a program of the last release: everyday work', () => {
     await ben.sees('pollend')
     await ada.give({ type: 'finish' })
     const { format, facts } = await meeting.minutes()
-    assert.match(format, /^plenum-minutes-[23]$/)
+    // The upgrade step of 0.10.0: new minutes have the sixth format.
+    assert.equal(format, 'plenum-minutes-6')
     assert.deepEqual(facts.polls[0].decision.outcome.tally, [2, 1, 0])
     assert.match(await meeting.get('Ben', 'record.csv'), /Good evening/)
     assert.match(await meeting.get('Ben', 'minutes.questions.csv'), /Raise the dues/)

@@ -1,7 +1,6 @@
 // The one wording of a decision. The minutes, an extract, the list, mails, the public page, the API and webhooks print it.
 
 import type { Language } from '../../../texts/languages.ts'
-import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { allClausesOf, motionsAbove } from '../../parts/agenda/standing/relations.ts'
 import { amendedMotion } from '../../parts/agenda/tree.ts'
@@ -59,18 +58,12 @@ function titleIfRestated(vote: Vote): string {
 }
 
 /** It also gets the notes of `steps`, unless it has the same. */
-export function resultOf(
-  vote: Vote,
-  votes: readonly Vote[],
-  wording: DecisionWording,
-  steps: readonly Vote[] = [],
-): VoteResult {
+export function resultOf(vote: Vote, wording: DecisionWording, steps: readonly Vote[] = []): VoteResult {
   const { facts, reader } = wording
   const { at } = warningReader(facts, wording)
   const { warnings, ...own } = at(vote)
   const ofSteps = steps.map(at)
-  const told = editionOf(facts).listsNotesOfSteps ? [own, ...ofSteps] : [own]
-  const sentences = [...new Set(told.flatMap((notes) => notes.sentences))]
+  const sentences = [...new Set([own, ...ofSteps].flatMap((notes) => notes.sentences))]
   for (const warning of ofSteps.flatMap((notes) => notes.warnings))
     if (warnings.every(({ lead }) => lead !== warning.lead)) warnings.push(warning)
   return {
@@ -79,7 +72,7 @@ export function resultOf(
     outcome: outcomeText(vote, wording),
     words: decidedWords(vote, titleIfRestated(vote)),
     figures: figuresText(vote, wording),
-    remarks: remarksOn(vote, votes, sentences, wording),
+    remarks: remarksOn(vote, sentences, wording),
     actRemarks: sentences,
     warnings: forReader(warnings, reader),
   }
@@ -97,9 +90,7 @@ function withoutVote(
   wording: DecisionWording,
 ): VoteResult {
   const { facts, outcomes, reader } = wording
-  const warnings = editionOf(facts).listsNotesOfSteps
-    ? voided.flatMap((vote) => warningReader(facts, wording).at(vote).warnings)
-    : []
+  const warnings = voided.flatMap((vote) => warningReader(facts, wording).at(vote).warnings)
   const remarks = facts.long ? [sentence] : []
   return {
     verdict,
@@ -114,8 +105,7 @@ function withoutVote(
 
 /** A list has no row for a clause, an amendment or a round without a winner, so their notes go with the decision that they have shaped. */
 function stepsOf({ poll, item, isOnWhole }: Vote, votes: readonly Vote[], facts: MinutesFacts): Vote[] {
-  const { listsNotesOfSteps } = editionOf(facts)
-  if (listsNotesOfSteps && item && poll.decision?.election)
+  if (item && poll.decision?.election)
     return votes.filter((one) => one.item === item && one.poll.id < poll.id && isStep(one))
   if (!item || !isOnWhole) return []
   const clauses = allClausesOf(facts.items, item)
@@ -123,12 +113,11 @@ function stepsOf({ poll, item, isOnWhole }: Vote, votes: readonly Vote[], facts:
     clauses.some((clause) => one.item === clause || isPutIn(one, clause))
   const isOnAmendment = (one: Vote): boolean =>
     [item, ...clauses].some(({ id }) => id === amendedMotion(one.item))
-  if (!listsNotesOfSteps) return votes.filter((one) => one.whole === 'included' && isOnClause(one))
   return votes.filter((one) => isOnClause(one) || isOnAmendment(one))
 }
 
 /** A plain item that is put by its title shows voters its text. The minutes have that above the outcome, but a list does not. */
-function textOnBallot(vote: Vote, facts: MinutesFacts): string {
+function textOnBallot(vote: Vote): string {
   const { decision, standing } = vote.poll
   const isPutAsItStands =
     decision?.purpose === 'motion' && decision.kind === 'motion' && decision.text === undefined
@@ -136,7 +125,7 @@ function textOnBallot(vote: Vote, facts: MinutesFacts): string {
     vote.isOnWhole &&
     vote.item?.kind === 'other' &&
     ownQuestion({ ...vote, item: itemAsPut(vote, vote.item) }) === ''
-  return isPutAsItStands && isByTitle && editionOf(facts).quotesAllDecisions ? (standing?.text ?? '') : ''
+  return isPutAsItStands && isByTitle ? (standing?.text ?? '') : ''
 }
 
 /** What several decisions repeat, and a mail says once. */
@@ -165,7 +154,7 @@ export function decisionsOf(facts: MinutesFacts, language: Language, reader: Rea
   const unlisted = votes.filter((one) => isCorrected(one) && rows.every(({ vote }) => vote !== one))
   return rows.map(({ place, subject, name, result, vote, item = vote?.item, verdict, staysOpen }) => {
     const decided = vote
-      ? { vote, ...resultOf(vote, votes, wording, stepsOf(vote, votes, facts)) }
+      ? { vote, ...resultOf(vote, wording, stepsOf(vote, votes, facts)) }
       : withoutVote(
           result,
           verdict ?? 'nobody',
@@ -177,7 +166,7 @@ export function decisionsOf(facts: MinutesFacts, language: Language, reader: Rea
     )
     return {
       ...decided,
-      words: decided.words || (vote ? textOnBallot(vote, facts) : ''),
+      words: decided.words || (vote ? textOnBallot(vote) : ''),
       remarks: [
         ...decided.remarks,
         ...hidden.flatMap((one) => correctionTexts(one, t, reader)),

@@ -3,7 +3,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Majority, Outcome } from '../../assembly/data.ts'
 import { endsAlikeUnder } from '../../minutes/acts/same-outcome.ts'
-import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesPoll } from '../../minutes/facts.ts'
 import { isAgreement } from '../../voting/declaration.ts'
 import { isBlankAbstention } from '../../voting/parts.ts'
@@ -36,7 +35,7 @@ function isChoiceNotable(poll: MinutesPoll, { facts }: DecisionWording): boolean
   const { carried, yes, no, thresholds = [] } = decision.outcome
   const isNarrow = yes < no * 2 || thresholds.some((one) => Number(one.yes) * 3 < Number(one.of) * 2)
   if (carried !== true || majoritiesForMotions(majorities).length < 2) return false
-  const statutes = editionOf(facts).namesMajorityBelowStatutes ? majorities['statutes'] : undefined
+  const statutes = majorities['statutes']
   return isNarrow || (statutes !== undefined && endsAlikeUnder(statutes, poll) === false)
 }
 
@@ -100,11 +99,11 @@ function answerCounts(poll: MinutesPoll, outcome: Outcome, { t, figureTexts }: D
 }
 
 /** The last stage of a ranked count, where a loser had as many first preferences as a winner. */
-export function lastStageRemarks({ poll }: Vote, { facts, t, figureTexts }: DecisionWording): string[] {
+export function lastStageRemarks({ poll }: Vote, { t, figureTexts }: DecisionWording): string[] {
   const { election, shares, tally = [] } = poll.decision?.outcome ?? {}
   const { elected = [], stages = [] } = election?.ranked ?? {}
   const last = stages.slice(1).at(-1)
-  if (!last || tally.includes(null) || !editionOf(facts).givesLastStage) return []
+  if (!last || tally.includes(null)) return []
   const firsts = (shares?.tally ?? tally).map(Number)
   const fewest = Math.min(...firsts.filter((_, name) => elected.includes(name)))
   if (firsts.every((votes, name) => elected.includes(name) || votes < fewest)) return []
@@ -119,21 +118,15 @@ export function lastStageRemarks({ poll }: Vote, { facts, t, figureTexts }: Deci
 /** Where each may mark several names, the figures do not show how many voted. */
 export function papersRemarks({ poll }: Vote, { facts, figureTexts }: DecisionWording): string[] {
   const { election, outcome } = poll.decision ?? {}
-  if (!outcome || outcome.declared || facts.long || !editionOf(facts).countsPapersForSeats) return []
+  if (!outcome || outcome.declared || facts.long) return []
   if (election?.method !== 'limited' || election.seats === 1) return []
   const n = outcome.electors - outcome.notVoted + (poll.hall?.invalid ?? 0)
   return [figureTexts('papers', { n, seats: election.seats })]
 }
 
-/** A long vote has its turnout in the head. Older minutes give the number only where the chair ended the vote early. */
-function countSilent(
-  { decision, hall, ending }: MinutesPoll,
-  { notVoted }: Outcome,
-  { facts }: DecisionWording,
-): number {
-  if (facts.long) return 0
-  if (editionOf(facts).countsAllWhoDidNotVote) return notVoted - (hall?.invalid ?? 0)
-  return ending === 'ended' && !decision?.manner ? notVoted : 0
+/** A long vote has its turnout in the head. */
+function countSilent({ hall }: MinutesPoll, { notVoted }: Outcome, { facts }: DecisionWording): number {
+  return facts.long ? 0 : notVoted - (hall?.invalid ?? 0)
 }
 
 function countedText(poll: MinutesPoll, outcome: Outcome, wording: DecisionWording): string {
@@ -163,8 +156,8 @@ function countedText(poll: MinutesPoll, outcome: Outcome, wording: DecisionWordi
 export const isSecret = ({ decision }: MinutesPoll): boolean =>
   decision?.mode === 'secret' || decision?.manner === 'paper'
 
-export const isAgreed = ({ decision, answers }: MinutesPoll, { facts }: DecisionWording): boolean =>
-  isAgreement(decision?.outcome?.declared, answers) && editionOf(facts).hasPlainWords
+export const isAgreed = ({ decision, answers }: MinutesPoll): boolean =>
+  isAgreement(decision?.outcome?.declared, answers)
 
 function mannerOrCounts(poll: MinutesPoll, outcome: Outcome, wording: DecisionWording): string {
   const { figureTexts, reader, hasManyDeclarations } = wording
@@ -172,7 +165,7 @@ function mannerOrCounts(poll: MinutesPoll, outcome: Outcome, wording: DecisionWo
   if (assent) return poll.decision?.bloc ? figureTexts('acclaimed') : ''
   if (!declared) return countedText(poll, outcome, wording)
   if (declared.result === 'accepted' && !declared.words) return ''
-  const mark = hasManyDeclarations ? '' : figureTexts(isAgreed(poll, wording) ? 'agreed' : 'declared')
+  const mark = hasManyDeclarations ? '' : figureTexts(isAgreed(poll) ? 'agreed' : 'declared')
   if (declared.result === 'disposed' && poll.decision?.purpose) return mark
   // The chair's words can name voters, as in "with Bo against". They are public only where they are the outcome itself.
   // An extract keeps them, as a register may need "unanimously".
@@ -181,9 +174,9 @@ function mannerOrCounts(poll: MinutesPoll, outcome: Outcome, wording: DecisionWo
 }
 
 /** Where the head says who declared outcomes, "Unanimously" is enough. Anything longer could pass for a count, and is quoted. */
-function chairsWords(words: string, { facts, figureTexts, hasManyDeclarations }: DecisionWording): string {
+function chairsWords(words: string, { figureTexts, hasManyDeclarations }: DecisionWording): string {
   if (!hasManyDeclarations) return figureTexts('declared.words', { words })
-  const isPlain = editionOf(facts).hasPlainWords && /^[\p{L}’']+( [\p{L}’']+)?$/u.test(words)
+  const isPlain = /^[\p{L}’']+( [\p{L}’']+)?$/u.test(words)
   return isPlain ? capitalised(words) : figureTexts('declared.quoted', { words })
 }
 

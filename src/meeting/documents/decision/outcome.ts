@@ -1,6 +1,5 @@
 // What a vote has decided, as a code and in a few words.
 
-import { editionOf } from '../../minutes/edition.ts'
 import { seatHolders } from '../../voting/seats.ts'
 import { lacksTurnout, verdictOf } from '../../voting/verdict.ts'
 import { electedIn } from '../minutes/acceptance.ts'
@@ -41,7 +40,7 @@ const isClause = ({ whole, poll }: Vote): boolean =>
   whole !== undefined || (poll.annulled !== undefined && poll.decision?.purpose === 'clause')
 
 /** A vote with a purpose resolves the words on its ballot, even if they are only its question. */
-function putAs(vote: Vote, { facts }: DecisionWording): MotionOutcome['on'] {
+function putAs(vote: Vote): MotionOutcome['on'] {
   const { poll, item, isOnWhole, carriedItems, departures } = vote
   if (isClause(vote)) return 'clause'
   if (!isAdopted(vote)) return 'step'
@@ -54,15 +53,13 @@ function putAs(vote: Vote, { facts }: DecisionWording): MotionOutcome['on'] {
   const approvesMinutes = Boolean(item?.approves) && !departures.includes('wordsUnknown')
   if (approvesReports || (isOnWhole && (isBareReport || approvesMinutes))) return 'approval'
   if (adoptedText(vote) !== '') return 'motion'
-  const { resolvesWrittenQuestions, adoptsBareMotions } = editionOf(facts)
-  if (!(vote.isWritten && resolvesWrittenQuestions) && (!purpose || purpose === 'amendment')) return 'step'
-  return adoptsBareMotions ? 'title' : 'motion'
+  return vote.isWritten || (purpose && purpose !== 'amendment') ? 'title' : 'step'
 }
 
 const carriedWord = (vote: Vote, wording: DecisionWording): string =>
   isFirstReading(vote)
     ? wording.outcomes('firstReading')
-    : outcomeWord({ verdict: 'carried', on: putAs(vote, wording) }, wording.outcomes)
+    : outcomeWord({ verdict: 'carried', on: putAs(vote) }, wording.outcomes)
 
 function carriedText(vote: Vote, wording: DecisionWording): string {
   const outcome = vote.poll.decision?.correction ? wording.t('approvedCorrected') : carriedWord(vote, wording)
@@ -92,7 +89,7 @@ export function countedOutcomeText(vote: Vote, wording: DecisionWording): string
     case 'rejected':
     case 'disposed': {
       const how = decision.purpose && outcome.declared?.words
-      return outcomeWord({ verdict: verdict.type, on: putAs(vote, wording), how }, outcomes)
+      return outcomeWord({ verdict: verdict.type, on: putAs(vote), how }, outcomes)
     }
     case 'chosen':
       if (decidedWords(vote) !== '') return carriedText(vote, wording)

@@ -20,19 +20,17 @@ import type { DecisionWording } from './texts.ts'
 const saidElsewhere = new Set<Reason['type']>(['needed', 'minimum', 'declared', 'declared.words'])
 
 function reasonRemarks(
-  { poll, passings, hasRunOff, isTieSettled }: Vote,
+  { poll, passings, hasRunOff }: Vote,
   { t, outcomes, reader }: DecisionWording,
 ): string[] {
   const { decision, answers } = poll
   if (!decision?.outcome) return []
-  return reasonsFor({ ...decision, answers, passings, hasRunOff, isTieSettled }, decision.outcome).flatMap(
-    (reason) => {
-      if (saidElsewhere.has(reason.type)) return []
-      if (reader === 'public' && reason.type === 'tiebreak.entered') return []
-      if (reader === 'public' && reason.type === 'tiebreak') return outcomes('tiebreak', reason.values)
-      return reasonText(reason, reasonTexts(t.language))
-    },
-  )
+  return reasonsFor({ ...decision, answers, passings, hasRunOff }, decision.outcome).flatMap((reason) => {
+    if (saidElsewhere.has(reason.type)) return []
+    if (reader === 'public' && reason.type === 'tiebreak.entered') return []
+    if (reader === 'public' && reason.type === 'tiebreak') return outcomes('tiebreak', reason.values)
+    return reasonText(reason, reasonTexts(t.language))
+  })
 }
 
 /** That a winner declined or is not eligible rests on an officer's word. */
@@ -107,12 +105,7 @@ export function repetitionRemarks({ long }: MinutesFacts, language: Language): s
 }
 
 /** `ofActs` are the plain sentences on what officers did. */
-export function remarksOn(
-  vote: Vote,
-  votes: readonly Vote[],
-  ofActs: readonly string[],
-  wording: DecisionWording,
-): string[] {
+export function remarksOn(vote: Vote, ofActs: readonly string[], wording: DecisionWording): string[] {
   const { t, facts } = wording
   const isWithheld =
     !vote.poll.decision?.outcome?.declared && vote.poll.decision?.outcome?.tally.includes(null)
@@ -131,7 +124,7 @@ export function remarksOn(
     ...demandRemarks(vote, wording),
     ...laterRemarks(vote, wording),
     ...standingTexts(vote, t),
-    ...(vote.isWritten ? [] : announcementMarks(facts, vote, votes, t, wording.reader)),
+    ...(vote.isWritten ? [] : announcementMarks(facts, vote, t, wording.reader)),
     ...restatedVoteTexts(vote, t, wording.reader),
   ]
 }

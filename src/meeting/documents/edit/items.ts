@@ -71,10 +71,10 @@ function correctingMarkup(editing: Editing, wording: Statement, correction: Stat
 }
 
 function decisionMarkup(editing: Editing, vote: Vote): Markup | null {
-  const { votes, t } = editing
+  const { t } = editing
   const [wording, correction] = fieldsAt(editing, ['wording', 'correction'], { id: vote.poll.id })
   if (!wording || !correction) return null
-  const { outcome, words, figures, isAdopted } = resultOf(vote, votes, editing)
+  const { outcome, words, figures, isAdopted } = resultOf(vote, editing)
   const question = words === '' ? ownQuestion(vote) : ''
   const [put, aside] = vote.poll.decision?.kind === 'motion' ? [words || question, ''] : [words, question]
   const shown = wording.value === wording.was ? put : wording.value

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { minutesOf } from '../../../../test/support/minutes-sample.ts'
-import { printedFacts } from '../../minutes/versions.ts'
+import { printedFacts } from '../../minutes/printed.ts'
 import { decisionsOf } from '../decision/decision.ts'
 import { figuresOf } from '../result-figures.ts'
 import { printedMinutes } from '../short/document.ts'
@@ -16,7 +16,7 @@ const note = { name: 'Cleo', text: '', added: '2026-03-15T09:00:00+01:00', key: 
 /** The outlets of the sample meeting after a write-up with these statements. */
 function printWith(restated, changes = {}, later = []) {
   const notes = [{ ...note, kind: 'writeup', reports: [], restated }, ...later]
-  const minutes = { ...sample, notes, facts: { ...facts, edition: 2, ...changes } }
+  const minutes = { ...sample, notes, facts: { ...facts, ...changes } }
   const [short, full, extract] = [
     printedMinutes(minutes, t, { isShort: true }),
     printedMinutes(minutes, t, {}),
@@ -87,10 +87,10 @@ test('a quorum is stated plainly if a correction has changed none of its figures
   const came = { field: 'presence', id: 6, name: 'Gus', value: 'present' }
   const swap = [came, { field: 'presence', id: 2, name: 'Ben', value: '' }]
   const extractOn = (restated, changes = {}): string =>
-    printWith(restated, { edition: 4, polls: [], ...changes }).extract
+    printWith(restated, { polls: [], mandates: [], ...changes }).extract
   assert.match(extractOn(swap), /corrected afterwards\. Of 5 voting members, 4 were present/)
   const mandates = [{ ...facts.mandates[0], holderId: 2 }]
-  for (const text of [extractOn([came]), extractOn(swap, { edition: 3 }), extractOn(swap, { mandates })])
+  for (const text of [extractOn([came]), extractOn(swap, { mandates })])
     assert.match(text, /As first recorded/)
 })
 

@@ -1,12 +1,11 @@
 // The items in the full version.
 
-import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { digestText } from '../../parts/ballot/texts.ts'
 import { type Block, cautions, type Heading, lines, written } from './block.ts'
 import { changesOf } from './changes.ts'
 import { adoptedText, isAdopted } from './decisions.ts'
-import { type Entry, entriesOf, printedItems } from './entries.ts'
+import { type Entry, entriesOf } from './entries.ts'
 import { nominations } from './long.ts'
 import { fateBlocks, originBlocks, taskBlocks } from './follow-up.ts'
 import { printEntries } from './print-entries.ts'
@@ -29,17 +28,16 @@ export function agenda(
 ): { items: Block[]; others: Block[] } {
   const { t } = wording
   const { long } = facts
-  const items = printedItems(facts)
   const votesOn = (item: MinutesItem): Vote[] => votes.filter((vote) => vote.item === item)
   const opening = (item: MinutesItem): Block[] => [
     headingOf(facts, { ...item, title: decidedTitle(facts, item, votes, t) }, t),
-    ...announcement({ ...facts, items }, item, votes, t),
+    ...announcement(facts, item, t),
     ...lines(item.mover === '' ? [] : [t('labelled', { label: t('mover'), text: item.mover })]),
     ...lines(item.submitter ? [t('labelled', { label: t('submitter'), text: item.submitter })] : []),
     ...lines(item.seconder ? [t('labelled', { label: t('seconder'), text: item.seconder })] : []),
     ...originBlocks(item, t),
     ...written(t('movedTitle'), item.movedTitle ?? ''),
-    ...movedText(facts, item, votesOn(item), t),
+    ...movedText(item, votesOn(item), t),
     ...written(t('background'), item.background ?? ''),
     ...lines(item.backgroundSent === undefined ? [] : [t('background.changed')]),
     ...written(t('background.sent'), item.backgroundSent ?? ''),
@@ -58,7 +56,7 @@ export function agenda(
       case 'report':
         return written(t('notes'), entry.item.notes)
       case 'lastText':
-        return amendedText(facts, entry.item, votesOn(entry.item), t)
+        return amendedText(entry.item, votesOn(entry.item), t)
       case 'fate':
         return [...lines(jointOutcomes(entry.item, votes, t)), ...fateBlocks(facts, entry.item, votes, t)]
       case 'task':
@@ -94,17 +92,15 @@ export function headingOf(
 }
 
 function movedText(
-  facts: MinutesFacts,
   { kind, text, moved, original }: MinutesItem,
   votes: readonly Vote[],
   t: MinutesTexts,
 ): Block[] {
   const first = moved ?? text
   if (original !== undefined) {
-    const put = editionOf(facts).quotesAmendmentsAsPut ? text : first
     return [
-      ...written(t('asMoved'), put === first ? '' : first),
-      { type: 'text', label: t('change'), pieces: changesOf(original, put) },
+      ...written(t('asMoved'), text === first ? '' : first),
+      { type: 'text', label: t('change'), pieces: changesOf(original, text) },
     ]
   }
   if (first === text && votes.some((vote) => adoptedText(vote) === text))
@@ -112,15 +108,9 @@ function movedText(
   return written(kind === 'motion' || first !== text ? t('asMoved') : '', first)
 }
 
-function amendedText(
-  facts: MinutesFacts,
-  item: MinutesItem,
-  votes: readonly Vote[],
-  t: MinutesTexts,
-): Block[] {
+function amendedText(item: MinutesItem, votes: readonly Vote[], t: MinutesTexts): Block[] {
   if ((item.moved ?? item.text) === item.text) return []
-  const { hasSealedStandings } = editionOf(facts)
-  const last = votes.findLast((vote) => vote.isOnWhole && (!hasSealedStandings || isAdopted(vote)))?.poll
+  const last = votes.findLast((vote) => vote.isOnWhole && isAdopted(vote))?.poll
   const isDecided =
     last?.decision?.outcome?.carried === true && (last.standing?.text ?? item.text) === item.text
   return written(t(isDecided ? 'asDecided' : 'asAmended'), item.text)

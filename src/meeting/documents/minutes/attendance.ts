@@ -1,5 +1,4 @@
 import { sortedByLastName } from '../../model/last-name.ts'
-import { editionOf } from '../../minutes/edition.ts'
 import type { Attendee, MinutesFacts, Stay } from '../../minutes/facts.ts'
 import { presentIn, undoneCheckIns } from '../../minutes/presence.ts'
 import { advanceVoters } from './advance.ts'
@@ -39,8 +38,7 @@ function staysText({ stays }: Attendee, facts: MinutesFacts, { t, times, venue }
   const from = ({ came }: Stay): number => Math.max(Date.parse(came), Date.parse(opened))
   const to = ({ went }: Stay): number => (went === null ? Infinity : Date.parse(went))
   const isAtOpening = ({ came }: Stay): boolean => Date.parse(came) <= Date.parse(opened)
-  const earliness = (stay: Stay): number =>
-    isAtOpening(stay) && editionOf(facts).keepsStayAtOpening ? 0 : doorMs
+  const earliness = (stay: Stay): number => (isAtOpening(stay) ? 0 : doorMs)
   const isInHall = (stay: Stay): boolean =>
     venue !== 'online' &&
     !stay.hall &&

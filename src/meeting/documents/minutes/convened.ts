@@ -1,4 +1,3 @@
-import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { formatsOf } from '../record/formats.ts'
 import type { Fact } from './block.ts'
@@ -31,7 +30,7 @@ export function convening(facts: MinutesFacts, t: MinutesTexts): Fact[] {
     ...(sent?.noticeDays ? [t('convened.period', { days: sent.noticeDays })] : []),
     ...gaps,
   ]
-  const isForChair = editionOf(facts).namesWhoRecordedConvening && !hasChaired(facts, name)
+  const isForChair = !hasChaired(facts, name)
   return [
     [t('convened.invitation'), invitation.join(' ')],
     [t('convened'), t(isForChair ? 'convened.recorded' : 'convened.by', { name })],

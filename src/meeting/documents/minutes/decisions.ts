@@ -1,4 +1,3 @@
-import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { acceptanceText, electedIn } from './acceptance.ts'
 import { restatedVoteTexts } from './afterwards.ts'
@@ -65,7 +64,7 @@ export function decisionRows(facts: MinutesFacts, votes: readonly Vote[], t: Min
         result,
       },
     ]
-    const isClause = editionOf(facts).treatsClausesAsSteps && wholeOf(items, item) !== undefined
+    const isClause = wholeOf(items, item) !== undefined
     if (!isPutOff(item))
       return isLeftUndecided(facts, item) && !isClause ? withoutVote('none', t('notDecided')) : own
     // The vote after which an item was put off is the same decision.
@@ -169,7 +168,7 @@ function rowOf(facts: MinutesFacts, vote: Vote, votes: readonly Vote[], t: Minut
   const titleNow = vote.item?.title ?? ''
   // The title of a motion without a text may be a wording that these words have replaced.
   const isReworded =
-    isOnAmended(facts, vote, votes) ||
+    isOnAmended(vote, votes) ||
     (poll.decision?.purpose === 'motion' && item?.kind === 'motion' && item.text === '' && !hasOwnWords)
   const name = isNamed ? subject : t(isReworded ? 'reworded' : 'labelled', { label: titleNow, text: subject })
   const headings = item && poll.item !== null ? headingsAbove(facts, item, votes, vote) : []
@@ -198,7 +197,7 @@ function rowOf(facts: MinutesFacts, vote: Vote, votes: readonly Vote[], t: Minut
           ),
         ...(repeatedIn === undefined ? [] : [t('repeated', { number: repeatedIn })]),
         ...standingTexts(vote, t),
-        ...(isWritten ? [] : announcementMarks(facts, vote, votes, t)),
+        ...(isWritten ? [] : announcementMarks(facts, vote, t)),
         ...restatedVoteTexts(vote, t, 'member'),
       ].join(' '),
     },

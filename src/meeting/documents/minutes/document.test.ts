@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { test } from 'node:test'
 import { minutesOf } from '../../../../test/support/minutes-sample.ts'
 import { type Language, completeLanguages } from '../../../texts/languages.ts'
+import { currentEdition } from '../../minutes/facts.ts'
 import { minutesDocument, minutesTexts } from './document.ts'
 import { textOf } from './text.ts'
 
@@ -10,7 +11,10 @@ const { facts, ...minutes } = minutesOf()
 
 function print(changes: object, language: Language = 'en'): string {
   const t = minutesTexts(language)
-  return textOf(minutesDocument({ ...minutes, facts: { ...facts, ...changes } }, t), t)
+  return textOf(
+    minutesDocument({ ...minutes, facts: { ...facts, edition: currentEdition, ...changes } }, t),
+    t,
+  )
 }
 
 test('the minutes have the expected text in each language', async () => {
@@ -90,8 +94,7 @@ test('a member who was counted at the opening is no latecomer for being checked 
     { came: checkedIn, went: null, via: null, hall: 'paper' },
   ]
   const attendance = [{ ...facts.attendance[0], stays }]
-  assert.match(print({ edition: 4, attendance }, 'de'), /ja +bis 19:03 Uhr, ab 19:03 Uhr \(im Saal/)
-  assert.match(print({ edition: 3, attendance }, 'de'), /ja +ab 19:03 Uhr \(im Saal/)
+  assert.match(print({ attendance }, 'de'), /ja +bis 19:03 Uhr, ab 19:03 Uhr \(im Saal/)
 })
 
 test('a carried motion without a text is resolved by its title, and the desk’s usual question is left out', () => {

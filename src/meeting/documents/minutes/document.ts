@@ -1,6 +1,6 @@
 import { venueOf } from '../../minutes/venue.ts'
 import type { Minutes, MinutesFacts, Particulars } from '../../minutes/facts.ts'
-import { printedFacts } from '../../minutes/versions.ts'
+import { printedFacts } from '../../minutes/printed.ts'
 import { formatsOf } from '../record/formats.ts'
 import { warningReader } from '../warnings/reader.ts'
 import { agenda } from './agenda.ts'

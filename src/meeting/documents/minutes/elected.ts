@@ -5,7 +5,7 @@ import { type Block, lines, table } from './block.ts'
 import { type Vote, votesOf } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
 import { seatHolders } from '../../voting/seats.ts'
-import { printedFacts } from '../../minutes/versions.ts'
+import { printedFacts } from '../../minutes/printed.ts'
 
 /** Somebody who was elected on an item, which is 0 outside the agenda. */
 export type Elected = Readonly<{ item: number; name: string; office: string }>

@@ -1,9 +1,7 @@
 // A meeting as one sequence. The minutes, the full version and an extract print the same entries, each in its own words.
 
 import { isLate } from '../../minutes/announced-words.ts'
-import { editionOf } from '../../minutes/edition.ts'
 import type { MinutedNote, MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
-import type { PrintedFacts } from '../../minutes/versions.ts'
 import { descendantsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import { isPutIn } from './joint.ts'
 import { notesAfter, notesOn } from './timed-notes.ts'
@@ -51,7 +49,7 @@ export function mainItems(facts: MinutesFacts): MinutesItem[] {
 /** Sorts the items that were called by that order. One that was never called keeps its place. The order of typing up says nothing. */
 function inOrderTaken(siblings: readonly MinutesItem[], facts: MinutesFacts): MinutesItem[] {
   const { taken, items } = facts
-  if (!taken || (facts.typedUp && editionOf(facts).ignoresOrderOfTyping)) return [...siblings]
+  if (!taken || facts.typedUp) return [...siblings]
   const rankOf = (item: MinutesItem): number => {
     const ids = new Set([item, ...descendantsOf(items, item.id)].map(({ id }) => id))
     return taken.findIndex((id) => ids.has(id))
@@ -78,26 +76,7 @@ function brokenAt(times: readonly number[], subItem: Timed): Timed[] {
   ]
 }
 
-/** The order before 0.5.0. A report came last, and so may speak of the vote above it. */
-function entriesInAgendaOrder(facts: MinutesFacts, votes: readonly Vote[]): Entry[] {
-  const items = printedItems(facts)
-  const votesOn = byItem(votes)
-  const voteEntries = (item: MinutesItem | undefined): Entry[] =>
-    (votesOn.get(item) ?? []).map((vote) => ({ type: 'vote', item, vote }))
-  const entriesOn = (item: MinutesItem): Entry[] => [
-    { type: 'opening', item },
-    ...items.filter(({ parent }) => parent === item.id).flatMap(entriesOn),
-    { type: 'lastText', item },
-    ...voteEntries(item),
-    { type: 'fate', item },
-    { type: 'report', item },
-  ]
-  return [...mainItems(facts).flatMap(entriesOn), ...voteEntries(undefined)]
-}
-
-export function entriesOf(facts: PrintedFacts, votes: readonly Vote[]): Entry[] {
-  const { isInOrderOfEvents, interruptsSubItems, ordersStepsBeforeJointVote } = editionOf(facts)
-  if (!isInOrderOfEvents) return entriesInAgendaOrder(facts, votes)
+export function entriesOf(facts: MinutesFacts, votes: readonly Vote[]): Entry[] {
   const items = printedItems(facts)
   const votesOn = byItem(votes)
   const jointVotes = votes.filter(({ poll }) => poll.decision?.items)
@@ -120,7 +99,7 @@ export function entriesOf(facts: PrintedFacts, votes: readonly Vote[]): Entry[] 
     return siblings.map((item, place) => {
       const first = firsts[place]
       // An item that only waits for a joint vote does not hold back the amendments of those after it.
-      const isWaiting = ordersStepsBeforeJointVote && first !== undefined && !Number.isInteger(first)
+      const isWaiting = first !== undefined && !Number.isInteger(first)
       const time = isWaiting
         ? Math.min(...firsts.slice(place).flatMap((one) => one ?? []))
         : (first ?? Math.floor(previous) + itemDelay)
@@ -136,7 +115,7 @@ export function entriesOf(facts: PrintedFacts, votes: readonly Vote[]): Entry[] 
   function entriesOn(item: MinutesItem): Entry[] {
     const children = items.filter(({ parent }) => parent === item.id)
     const subItems = children.filter((one) => !isAmendment(one) && !one.isTask)
-    const breaks = interruptsSubItems ? timedVotes(item).map(({ time }) => time) : []
+    const breaks = timedVotes(item).map(({ time }) => time)
     const events = inOrder([
       ...notesOn(facts, item).map((note): Timed => ({
         time: (note.afterPoll ?? 0) + noteDelay,

@@ -1,6 +1,5 @@
 // What the minutes say of tasks, and of other items that stay open.
 
-import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { motionsAbove, rivalsOf } from '../../parts/agenda/standing/relations.ts'
 import { descendantsOf } from '../../parts/agenda/tree.ts'
@@ -58,12 +57,11 @@ function undecidedTexts(
   t: MinutesTexts,
 ): string[] {
   const { id, state, label, kind } = item
-  const { tellsOfWithdrawnRest, tellsOfCounterMotions, tellsOfNextMeeting } = editionOf(facts)
-  const isCountered = tellsOfCounterMotions && !item.wasHeading && rivalsOf(facts.items, item).length > 0
-  if (state === 'withdrawn' && tellsOfWithdrawnRest && !isCountered && hasDecisionBelow(facts, item, votes))
+  const isCountered = !item.wasHeading && rivalsOf(facts.items, item).length > 0
+  if (state === 'withdrawn' && !isCountered && hasDecisionBelow(facts, item, votes))
     return [t('restWithdrawn')]
   // The form that names the next meeting leaves a follow-up. A plain postponement does not.
-  if (state === 'postponed' && item.followUp && tellsOfNextMeeting) return [t('postponed.next')]
+  if (state === 'postponed' && item.followUp) return [t('postponed.next')]
   if (state === 'postponed' || state === 'withdrawn') return [t(label === '' ? 'declined' : state)]
   const isForVote = kind === 'motion' || kind === 'amendment' || kind === 'election'
   if (facts.finished !== null && isLeftUndecided(facts, item)) return [t('notDecided')]

@@ -1,5 +1,5 @@
 import type { MinutesPoll } from '../../minutes/facts.ts'
-import { hasHandsBesideVotes } from '../../minutes/format.ts'
+import { hasHandsBesideVotes } from '../../minutes/hall-totals.ts'
 import { isBlankAbstention } from '../../voting/parts.ts'
 import type { MinutesTexts, Wording } from './wording.ts'
 

@@ -1,8 +1,7 @@
 import type { Choice } from '../../assembly/data.ts'
-import { editionOf } from '../../minutes/edition.ts'
 import { isRanked, rankingText } from '../../voting/ranks.ts'
 import type { MinutesFacts, MinutesPoll } from '../../minutes/facts.ts'
-import { hasHandsBesideVotes } from '../../minutes/format.ts'
+import { hasHandsBesideVotes } from '../../minutes/hall-totals.ts'
 import { type Block, lines } from './block.ts'
 import { blankText } from './hall.ts'
 import { namingIn } from './namesakes.ts'
@@ -45,7 +44,7 @@ export function groupsOf(poll: MinutesPoll, t: MinutesTexts, facts: MinutesFacts
   const others = decision?.manner ? [] : electors.filter(({ id }) => !voted.has(id))
   const isInTotals = ({ id }: { id: number }): boolean => hasHandsBesideVotes(poll) && onPaper.has(id)
   const namesOf = (people: typeof electors): string[] => people.map(({ id, name }) => weighed(name, id))
-  const namesAbstainers = editionOf(facts).namesAbstainers && decision?.election?.method === 'each'
+  const namesAbstainers = decision?.election?.method === 'each'
   const abstainedOn = (n: number): string[] =>
     who((one) => namesAbstainers && Array.isArray(one) && one[n] === 0 && one.some((mark) => mark !== 0))
   const groupsFor = (name: string, n: number): Group[] =>

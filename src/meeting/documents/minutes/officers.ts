@@ -1,4 +1,3 @@
-import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import type { Role } from '../../parts/office/data.ts'
 import type { Fact } from './block.ts'
@@ -30,7 +29,7 @@ function holdersOf(facts: MinutesFacts, role: Role, { t, times }: Wording, isBri
 /** Whether a motion was put before anybody was appointed to take the minutes. */
 function hasLateSecretary(facts: MinutesFacts): boolean {
   const first = facts.offices?.find(({ role }) => role === 'secretary')
-  if (!first || !editionOf(facts).namesFirstMinuteTaker) return false
+  if (!first) return false
   return facts.polls.some(
     ({ decision, opened }) =>
       decision?.kind === 'motion' && !decision.bloc && Date.parse(opened) < Date.parse(first.from),

@@ -1,5 +1,5 @@
 import type { MinutesPoll } from '../../minutes/facts.ts'
-import { hasHandsBesideVotes } from '../../minutes/format.ts'
+import { hasHandsBesideVotes } from '../../minutes/hall-totals.ts'
 import { type Part, partsIn } from '../../voting/parts.ts'
 import { type Block, table } from './block.ts'
 import { blankText } from './hall.ts'

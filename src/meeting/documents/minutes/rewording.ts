@@ -1,8 +1,7 @@
 // Releases up to 0.4.0 printed a motion's text as resolved by any question that was carried under it. Such copies may have
 // been handed out, so organisers are told which minutes read differently now. Minutes from before 0.6.0 keep what they
-// say of clauses, rivals and repeats, so organisers are also told where today's rules would say otherwise.
+// decided on clauses, rivals and repeats, so organisers are also told where today's rules would say otherwise.
 import type { ISql } from 'postgres'
-import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { findStandings } from '../../minutes/standings.ts'
 import { isAdopted, isLeftUndecided } from './decisions.ts'
@@ -33,7 +32,7 @@ function fellByGuess(vote: Vote): boolean {
 }
 
 function wouldReadDifferently(facts: MinutesFacts): boolean {
-  if (editionOf(facts).hasSealedStandings) return votesOf(facts).some(fellByGuess)
+  if (facts.standings) return votesOf(facts).some(fellByGuess)
   const today = { ...facts, standings: findStandings(facts) }
   return (
     resolutionsIn(facts) !== resolutionsIn(today) || facts.items.some((item) => isLeftUndecided(today, item))

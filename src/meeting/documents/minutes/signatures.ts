@@ -1,4 +1,4 @@
-import type { Minutes, MinutesFacts, Note } from '../../minutes/facts.ts'
+import { currentEdition, type Minutes, type MinutesFacts, type Note } from '../../minutes/facts.ts'
 import { isWriteUp } from '../../minutes/versions.ts'
 import { type Block, type Fact, lines, written } from './block.ts'
 import { draftText } from './long.ts'
@@ -13,7 +13,7 @@ function approvalIn(text: string): { code: string; grounds: string; held: string
   return { code, grounds, held }
 }
 
-/** What the first page says of the time after the meeting: the version, and whether there are corrections. */
+/** What the first page says of the time after the meeting: the version, whether there are corrections, and a later wording. */
 export function laterChanges({ facts, notes }: Minutes, { t, times }: Wording, withGrounds = true): Fact[] {
   const writeUps = notes.filter(isWriteUp)
   const last = writeUps.at(-1)
@@ -40,6 +40,7 @@ export function laterChanges({ facts, notes }: Minutes, { t, times }: Wording, w
     ...notes.flatMap(({ incident, name, added }) =>
       incident ? [t('long.supplement', { name, at: times.moment(added) })] : [],
     ),
+    ...((facts.edition ?? 0) < currentEdition ? [t('wordedLater')] : []),
   ]
   return [[t(facts.long ? 'long.afterwards' : 'afterwards'), changes.join(' ')]]
 }

@@ -1,10 +1,9 @@
 import { byteOrderMark, row } from '../../../edge/files/csv.ts'
-import { editionOf } from '../../minutes/edition.ts'
 import { plainTime } from '../record/table.ts'
 import type { Minutes, MinutesFacts, MinutesPoll } from '../../minutes/facts.ts'
 import { presentIn } from '../../minutes/presence.ts'
 import { seatHolders } from '../../voting/seats.ts'
-import { printedFacts } from '../../minutes/versions.ts'
+import { printedFacts } from '../../minutes/printed.ts'
 import { declaredReason } from '../../voting/declaration.ts'
 import { correctedWordingTexts } from './afterwards.ts'
 import { votesOf } from './votes.ts'
@@ -68,8 +67,7 @@ export const questionTable = ({ facts, notes, wrong }: Minutes): string =>
       const { blank = '', notVoted = '' } = counted ?? {}
       const reasons = declared ? [declaredReason(declared)] : crossedReasons({ ...decision, answers })
       const warnings = reasons.map((one) => reasonText(one, reasonTexts('en')))
-      if (editionOf(facts).treatsClausesAsSteps && vote.whole)
-        warnings.push(...standingTexts(vote, minutesTexts('en')))
+      if (vote.whole) warnings.push(...standingTexts(vote, minutesTexts('en')))
       warnings.push(...correctedWordingTexts(vote, minutesTexts('en'), 'member'))
       return answers.map((answer, n) => {
         const count = election?.counts[n]

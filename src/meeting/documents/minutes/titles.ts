@@ -1,7 +1,6 @@
 // The titles that may stand above a decision. A motion can fall after a decision under it, so this goes by the meeting's end.
 
 import { isShortFor } from '../../../edge/text/shortened.ts'
-import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import type { ItemOutcome } from '../../parts/agenda/data.ts'
 import { rivalsOf } from '../../parts/agenda/standing/relations.ts'
@@ -39,9 +38,7 @@ function withRivals(
 }
 
 export const hasVoidTitle = (facts: MinutesFacts, item: MinutesItem, votes: readonly Vote[]): boolean =>
-  isTitledByWording(item) &&
-  editionOf(facts).followsWordings &&
-  isTitleVoid(withRivals(facts, [item], votes), withOutcome(item, votes))
+  isTitledByWording(item) && isTitleVoid(withRivals(facts, [item], votes), withOutcome(item, votes))
 
 export const hasLostToRival = ({ items }: MinutesFacts, item: MinutesItem, votes: readonly Vote[]): boolean =>
   rivalsOf(items, item).some((rival) => withOutcome(rival, votes).outcome?.verdict === 'carried')
@@ -53,28 +50,21 @@ export function headingsAbove(
   votes: readonly Vote[],
   vote?: Vote,
 ): string[] {
-  const { namesHeadings, followsWordings } = editionOf(facts)
   const above = ancestorsOf(facts.items, item)
   const stored = vote?.poll.decision?.subjects?.find(({ id }) => id === item.id)?.headings
   const asPut = (one: DecidedItem): DecidedItem => (vote && stored ? itemAsPut(vote, one) : one)
-  if (followsWordings && above.some(isTitledByWording))
-    return topicsOf(withRivals(facts, above, votes).map(asPut), item)
-  return stored ?? (namesHeadings ? headingsOf(facts.items, item) : [])
+  if (above.some(isTitledByWording)) return topicsOf(withRivals(facts, above, votes).map(asPut), item)
+  return stored ?? headingsOf(facts.items, item)
 }
 
 /** Whether a vote has put a motion after a carried amendment, which may have outdated its title. */
-export const isOnAmended = (
-  facts: MinutesFacts,
-  { item, isOnWhole }: Vote,
-  votes: readonly Vote[],
-): boolean =>
+export const isOnAmended = ({ item, isOnWhole }: Vote, votes: readonly Vote[]): boolean =>
   isOnWhole &&
-  editionOf(facts).headsAmendedByQuestion &&
   standing(votes).some((one) => amendedMotion(one.item) === item?.id && one.poll.decision?.outcome?.carried)
 
 /** The question with which the chair has put an amended motion, unless it has that motion's title. */
-export function questionOnAmended(facts: MinutesFacts, item: MinutesItem, votes: readonly Vote[]): string {
-  const vote = standing(votes).findLast((one) => one.item === item && isOnAmended(facts, one, votes))
+export function questionOnAmended(item: MinutesItem, votes: readonly Vote[]): string {
+  const vote = standing(votes).findLast((one) => one.item === item && isOnAmended(one, votes))
   if (!vote) return ''
   const asPut = itemAsPut(vote, item)
   const question = subjectOf({ poll: vote.poll, item: asPut })
@@ -92,9 +82,9 @@ export function decidedTitle(
 ): string {
   const { id, kind, title, text } = item
   const isRestated = facts.restated?.changes.some((one) => one.field === 'title' && one.id === id)
-  const question = questionOnAmended(facts, item, votes)
+  const question = questionOnAmended(item, votes)
   if (question !== '') return t('reworded', { label: title, text: question })
-  if (kind !== 'motion' || text !== '' || isRestated || !editionOf(facts).followsWordings) return title
+  if (kind !== 'motion' || text !== '' || isRestated) return title
   const { verdict, words = '' } = withOutcome(item, votes).outcome ?? {}
   return verdict === 'carried' && replacesTitle(words, title)
     ? t('reworded', { label: title, text: words })

@@ -15,7 +15,6 @@ type Asked = Pick<MinutesPoll, 'answers' | 'decision' | 'annulled' | 'demands'>
 type Context = Readonly<{
   passings?: readonly Passing[] | undefined
   hasRunOff?: boolean
-  isTieSettled?: boolean
   wasMajorityMoot?: boolean
 }>
 
@@ -32,7 +31,7 @@ export function verdictText(
   poll: Asked,
   t: MinutesTexts,
   r: ReasonTexts,
-  { passings = [], hasRunOff, isTieSettled, wasMajorityMoot }: Context,
+  { passings = [], hasRunOff, wasMajorityMoot }: Context,
 ): string | null {
   const { answers, decision, annulled } = poll
   if (!decision?.outcome) return null
@@ -43,8 +42,8 @@ export function verdictText(
   )
   const result = [
     decidedText(answers, decision, outcome, t, passings),
-    ...reasonsFor({ ...decision, answers, passings, hasRunOff, isTieSettled, wasMajorityMoot }, outcome).map(
-      (one) => reasonText(one, r),
+    ...reasonsFor({ ...decision, answers, passings, hasRunOff, wasMajorityMoot }, outcome).map((one) =>
+      reasonText(one, r),
     ),
     ...(heads?.met ? [t('votesCast', { cast: heads.cast, needed: heads.needed })] : []),
     ...(shares?.met

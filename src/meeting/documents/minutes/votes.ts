@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
 import { majoritiesForMotions } from '../../voting/motion-majorities.ts'
-import { editionOf } from '../../minutes/edition.ts'
 import { isSameQuestion } from '../../voting/asked.ts'
 import type { Census } from '../../assembly/data.ts'
 import type { MinutesFacts, MinutesItem, MinutesPoll, RestatedDecision } from '../../minutes/facts.ts'
@@ -29,7 +28,6 @@ export type Vote = Readonly<{
   repeatedIn: number | undefined
   /** Whether a run-off was held for all seats that it left empty, so that those are not told. */
   hasRunOff?: boolean
-  isTieSettled?: boolean
   /** Nobody is asked which majority an unopposed motion needs, so the minutes must not claim that it was the ordinary one. */
   wasMajorityMoot?: boolean
   /** Whether more have voted than attended at its start, as when phones wake. */
@@ -92,36 +90,23 @@ export function votesOf(facts: MinutesFacts): Vote[] {
   const numbers = new Map(polls.map(({ id, decision }) => [id, decision?.number]))
   const byId = new Map(items.map((item) => [item.id, item]))
   const standings = new Map(standingsOf(facts).votes.map((vote) => [vote.poll, vote]))
-  const {
-    placesSideQuestions,
-    omitsReplacedWords,
-    followsWordings,
-    omitsVacancyBeforeRunOff,
-    omitsVacancyInTie,
-    tellsThatTurnoutOmitsInvalid,
-    datesAttendanceAtVote,
-  } = editionOf(facts)
   let census = opening
   const votes = polls.map((poll, n): Vote => {
     const { decision, item, standing } = poll
     const {
       items: decided = [],
-      replacedBy = (omitsVacancyInTie && roundAfterVoid(polls, poll)) || -1,
+      replacedBy = roundAfterVoid(polls, poll) ?? -1,
       replacedItems = [],
       whole,
       departures = [],
     } = standings.get(poll.id) ?? {}
     const censusBefore = census
     census = decision?.census ?? census
-    const hasRunOff = isRunOffOf(
-      poll,
-      polls.find(({ id }) => id === replacedBy),
-    )
     return {
       poll,
       number: decision ? `${decision.number}` : `${n + 1}${taken.has(n + 1) ? 'a' : ''}`,
       item: byId.get(item ?? standing?.during ?? -1),
-      addedUnder: placesSideQuestions && item === null ? byId.get(standing?.during ?? -1)?.label : undefined,
+      addedUnder: item === null ? byId.get(standing?.during ?? -1)?.label : undefined,
       isOnWhole: decided.length > 0 && !decision?.items && !decision?.wordings,
       carriedItems: (decision?.items ?? []).flatMap((id, place) =>
         decision?.outcome && carriesPlace({ ...decision.outcome, kind: decision.kind }, place)
@@ -131,11 +116,13 @@ export function votesOf(facts: MinutesFacts): Vote[] {
       censusBefore,
       repeats: numbers.get(decision?.repeats ?? -1),
       repeatedIn: replacedBy > poll.id ? numbers.get(replacedBy) : undefined,
-      hasRunOff: hasRunOff && omitsVacancyBeforeRunOff,
-      isTieSettled: hasRunOff && omitsVacancyInTie,
+      hasRunOff: isRunOffOf(
+        poll,
+        polls.find(({ id }) => id === replacedBy),
+      ),
       wasMajorityMoot: wasMajorityMoot(poll, facts),
-      hadLatecomers: datesAttendanceAtVote && hadLatecomers(poll),
-      hasInvalidPapers: tellsThatTurnoutOmitsInvalid && Boolean(poll.hall?.invalid),
+      hadLatecomers: hadLatecomers(poll),
+      hasInvalidPapers: Boolean(poll.hall?.invalid),
       yieldsTo: replacedBy < poll.id ? numbers.get(replacedBy) : undefined,
       whole,
       departures,
@@ -149,8 +136,7 @@ export function votesOf(facts: MinutesFacts): Vote[] {
       restated: facts.restated?.decisions[poll.id],
     }
   })
-  const left = omitsReplacedWords ? votes.map(withWordsLeft) : votes
-  return followsWordings ? left.map((vote) => withWordsOnce(vote, items)) : left
+  return votes.map((vote) => withWordsOnce(withWordsLeft(vote), items))
 }
 
 function withWordsOnce(vote: Vote, items: readonly MinutesItem[]): Vote {

@@ -1,6 +1,6 @@
 import { type Markup, markup } from '../../../edge/html/markup.ts'
 import type { Minutes, Particulars } from '../../minutes/facts.ts'
-import { printedFacts } from '../../minutes/versions.ts'
+import { printedFacts } from '../../minutes/printed.ts'
 import { headingOf } from '../minutes/agenda.ts'
 import { listTitle, nameLists } from '../minutes/document.ts'
 import { type Elected, electedOf, particularsOf } from '../minutes/elected.ts'

@@ -4,6 +4,7 @@ import { test } from 'node:test'
 import { minutesOf } from '../../../../test/support/minutes-sample.ts'
 import { type Language, completeLanguages } from '../../../texts/languages.ts'
 import { usualTerms } from '../../long/data.ts'
+import { currentEdition } from '../../minutes/facts.ts'
 import { textOf } from '../minutes/text.ts'
 import { minutesTexts } from '../minutes/wording.ts'
 import { printedMinutes } from './document.ts'
@@ -12,7 +13,12 @@ const { facts, ...minutes } = minutesOf()
 
 function print(changes: object, language: Language = 'en'): string {
   const t = minutesTexts(language)
-  return textOf(printedMinutes({ ...minutes, facts: { ...facts, ...changes } }, t, { isShort: true }), t)
+  return textOf(
+    printedMinutes({ ...minutes, facts: { ...facts, edition: currentEdition, ...changes } }, t, {
+      isShort: true,
+    }),
+    t,
+  )
 }
 
 test('the short minutes have the expected text in each language', async () => {
@@ -47,8 +53,10 @@ test('a member is represented only if the holder came, and stood in for them', (
 
 test('a cancelled vote stays in the minutes', () => {
   const [first] = facts.polls
-  const polls = [{ ...first, ending: 'aborted', decision: { ...first.decision, outcome: null } }]
-  assert.match(print({ polls }), /A vote on “Accept the accounts\?” was cancelled\./)
+  const cancelled = (mode) =>
+    print({ polls: [{ ...first, ending: 'aborted', decision: { ...first.decision, mode, outcome: null } }] })
+  assert.match(cancelled('hidden'), /A vote on “Accept the accounts\?” was cancelled\./)
+  assert.match(cancelled('named'), /!! A vote on this matter was stopped/)
 })
 
 test('whoever chaired for a moment does not replace the chair', () => {
@@ -58,11 +66,10 @@ test('whoever chaired for a moment does not replace the chair', () => {
   assert.match(print({ offices }), /\nChair: Ada, Ben \(19:05–19:06\)/)
 })
 
-test('a note that stands at every decision for one reason is printed once, and one on touched votes at each', () => {
+test('a note that stands at every decision for one reason is printed once', () => {
   const printed = print({ circumstances: { noneInvited: true } })
   assert.equal(printed.match(/No invitation to this meeting/g).length, 1)
   assert.match(printed, /No invitation to this meeting.*1 Report of the board/s)
-  assert.equal(printed.match(/could have changed this result/g).length, 3)
 })
 
 test('an invitation from elsewhere is minuted as the chair’s statement, in place of the note', () => {
@@ -150,7 +157,7 @@ test('French co-owners’ minutes name with their shares all who did not say yes
     decision: { ...first.decision, roles: null, election: { method: 'each', seats: 2 } },
   }
   for (const rules of [{ preset: 'fr-copro' }, { advance: { form: 'fr-copro' } }]) {
-    const printed = print({ edition: 2, polls: [poll], rules: { ...facts.rules, ...rules } })
+    const printed = print({ polls: [poll], rules: { ...facts.rules, ...rules } })
     assert.match(printed, /Against Pia: Ben \[200\]\s+Abstained on Quin: Cleo \[300\]\s+Blank.*: Dan \[400\]/)
     assert.doesNotMatch(printed, /Ada \[/)
   }

@@ -2,18 +2,17 @@
 
 import type { Minutes } from '../../minutes/facts.ts'
 import { attendance } from '../minutes/attendance.ts'
-import { asides, closing, type Printed, section } from '../minutes/block.ts'
+import { asides, type Printed, section } from '../minutes/block.ts'
 import { listTitle, minutesDocument, type Printing } from '../minutes/document.ts'
 import { particulars } from '../minutes/elected.ts'
 import { entriesOf } from '../minutes/entries.ts'
 import { footOf } from '../minutes/head.ts'
 import { invalidity } from '../minutes/proof.ts'
 import type { MinutesTexts } from '../minutes/wording.ts'
-import { warningReader } from '../warnings/reader.ts'
 import { codeLines, laterBlocks, signatureBlock } from './end.ts'
 import { headBlocks, letterheadOf } from './head.ts'
 import { itemBlocks, typed } from './items.ts'
-import { isOnLetterPaper, needsAttendanceSheet } from './law.ts'
+import { isForFrenchCoOwners, isOnLetterPaper } from './law.ts'
 import { shortWording } from './texts.ts'
 
 function shortDocument(
@@ -32,12 +31,11 @@ function shortDocument(
     ...itemBlocks(entriesOf(facts, votes), wording),
     ...particulars(votes, persons, t),
     ...laterBlocks(minutes, wording),
-    ...closing(warningReader(facts, wording).closingRemarks()),
     signatureBlock(wording),
     ...section(
       'annex-1',
       listTitle(facts, 'attendance', t),
-      withAttendance || needsAttendanceSheet(facts) ? attendance(facts, wording) : [],
+      withAttendance || isForFrenchCoOwners(facts) ? attendance(facts, wording) : [],
     ),
   ]
   return {

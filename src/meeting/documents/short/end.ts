@@ -1,6 +1,5 @@
 // What follows the items: later changes, and the lines to sign on.
 
-import { editionOf } from '../../minutes/edition.ts'
 import type { Minutes } from '../../minutes/facts.ts'
 import { enteredTexts } from '../minutes/afterwards.ts'
 import { type Block, closing } from '../minutes/block.ts'
@@ -18,7 +17,7 @@ export function laterBlocks(minutes: Minutes, wording: ShortWording): Block[] {
   const others = laterChanges(
     { ...minutes, notes: notes.filter((note) => !isByPerson(note)) },
     wording,
-    !editionOf(minutes.facts).omitsGroundsOfApproval,
+    false,
   )
   const history = [...enteredTexts(wording.facts, wording), ...others.map(([, text]) => text)]
     .join(' ')

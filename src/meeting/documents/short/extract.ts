@@ -1,17 +1,14 @@
 // An extract is the short minutes with fewer entries, so a decision's warnings stay with it.
 
-import { withStandIns } from '../../../texts/catalogue.ts'
 import { digestText } from '../../parts/ballot/texts.ts'
 import { relationOf, wholeOf } from '../../parts/agenda/standing/relations.ts'
 import { ancestorsOf, isAmendment } from '../../parts/agenda/tree.ts'
-import { editionOf } from '../../minutes/edition.ts'
 import { codeOfExtract, type ExtractFile, extractFormat } from '../../minutes/extract.ts'
 import type { Minutes, MinutesFacts, MinutesItem, Particulars } from '../../minutes/facts.ts'
 import { canonical } from '../../minutes/hashes.ts'
 import type { Signer } from '../../minutes/sign.ts'
 import { newestCode } from '../../minutes/versions.ts'
-import { isUncounted } from '../../voting/declaration.ts'
-import { asides, type Block, closing, lines, type Printed } from '../minutes/block.ts'
+import { asides, type Block, lines, type Printed } from '../minutes/block.ts'
 import { particulars } from '../minutes/elected.ts'
 import { type Entry, entriesOf, mainItems, printedItems } from '../minutes/entries.ts'
 import { footOf } from '../minutes/head.ts'
@@ -19,13 +16,10 @@ import { isPutIn } from '../minutes/joint.ts'
 import { textOf } from '../minutes/text.ts'
 import { type Vote, votesOf } from '../minutes/votes.ts'
 import type { MinutesTexts } from '../minutes/wording.ts'
-import { warningReader } from '../warnings/reader.ts'
 import { codeLines, laterBlocks, signatureBlock } from './end.ts'
 import { headBlocks, letterheadOf } from './head.ts'
 import { itemBlocks, typed, votesAmong } from './items.ts'
 import { isOnLetterPaper } from './law.ts'
-import wordsOf070 from './released-words/0.7.0.json' with { type: 'json' }
-import wordsOf080 from './released-words/0.8.0.json' with { type: 'json' }
 import { type ShortWording, shortWording } from './texts.ts'
 
 /** Stands for the votes outside the agenda, among the ids of items. */
@@ -89,31 +83,13 @@ function bodyOf(minutes: Minutes, { items, persons }: Excerpt, wording: ShortWor
     ...itemBlocks(entries, wording, headings),
     ...particulars(votes, persons, t),
     ...laterBlocks(minutes, wording),
-    // An outcome without figures gets no note, so the reader needs this to know of touched votes.
-    ...closing(
-      votes.some(({ poll }) => isUncounted(poll.decision?.outcome))
-        ? warningReader(facts, wording).closingRemarks()
-        : [],
-    ),
   ]
 }
 
 type PrintedExtract = { printed: Printed; file: ExtractFile }
 
-/**
- * An extract of finished minutes. Its file has the same text, signed.
- * Its code covers that text, so older minutes keep the words of their release.
- */
+/** An extract of finished minutes. Its file has the same text, signed. */
 export function extractOf(minutes: Minutes, excerpt: Excerpt, t: MinutesTexts): PrintedExtract {
-  const { hasRevisedTranslationsInExtracts, hasWordsOf090InExtracts } = editionOf(minutes)
-  const words = [
-    ...(hasRevisedTranslationsInExtracts ? [] : [wordsOf070]),
-    ...(hasWordsOf090InExtracts ? [] : [wordsOf080]),
-  ]
-  return withStandIns(words, () => printExtract(minutes, excerpt, t))
-}
-
-function printExtract(minutes: Minutes, excerpt: Excerpt, t: MinutesTexts): PrintedExtract {
   const { facts, hash, notes } = minutes
   const { signer, checkAt } = excerpt
   const wording = shortWording(minutes, t.language, 'extract')

@@ -10,7 +10,7 @@ import { extractOf } from './extract.ts'
 const { facts, ...sample } = minutesOf()
 const t = minutesTexts('en')
 const at = (time) => `2026-03-14T${time}:00+01:00`
-const minutesWith = (changes) => ({ ...sample, notes: [], facts: { ...facts, edition: 2, ...changes } })
+const minutesWith = (changes) => ({ ...sample, notes: [], facts: { ...facts, ...changes } })
 const print = (changes) => textOf(printedMinutes(minutesWith(changes), t, { isShort: true }), t)
 const extract = (changes) =>
   extractOf(minutesWith(changes), { items: new Set([2]), persons: [], signer: null, checkAt: null }, t).file
@@ -26,7 +26,7 @@ const held = (...polls) => ({
   polls: polls.map((poll, n) => ({ ...poll, id: n + 1, item: n === 0 ? 2 : null })),
 })
 const hands = vote({ manner: 'hands' })
-const declared = vote({ manner: 'declared' }, { declared: { result: 'carried' } })
+const declared = vote({ manner: 'declared' }, { declared: { result: 'rejected' } })
 const manyDeclared = Array(4).fill(declared)
 const assent = vote({ manner: 'assent' }, { assent: true })
 const inAdvance = vote({ manner: 'hands' }, {}, { advance: { voters: [1, 2, 3], lapsed: [], replaced: [] } })
@@ -132,7 +132,7 @@ const sentences: [string, object, Record<string, object>][] = [
     { 'it never was': tooFew, 'it was there from the start': {} },
   ],
   [
-    '5 of 140 voting members took part',
+    'Of 140 voting members, 4 were present',
     attended(unneeded),
     { 'nobody was counted': attended(unneeded, declared) },
   ],
@@ -155,8 +155,8 @@ const sentences: [string, object, Record<string, object>][] = [
   ],
   [
     'That count included one person',
-    eve(stay('19:00', '19:05', { undone: { by: 'Ada' } })),
-    { 'the mistake came after it': eve(stay('19:04', '19:05', { undone: { by: 'Ada' } })) },
+    eve(stay('19:00', '19:12', { undone: { by: 'Ada' } })),
+    { 'the mistake came after it': eve(stay('19:12', '19:13', { undone: { by: 'Ada' } })) },
   ],
   [
     'They held 700 of',
@@ -179,7 +179,7 @@ const sentences: [string, object, Record<string, object>][] = [
   ['Votes were open, and cast online.', {}, { 'the hall voted too': held(confirmedBy('Ben')) }],
   [
     'a count in the hall alone',
-    held(confirmedBy('Ada')),
+    { ...held(confirmedBy('Ada')), offices: [{ name: 'Ben', role: 'teller', from: facts.opened, to: null }] },
     { 'another confirmed it': held(confirmedBy('Ben')) },
   ],
   [
@@ -212,13 +212,13 @@ test('declared outcomes have no mark of their own, but keep the chair’s words 
   const weighty = vote({ manner: 'declared', majority: twoThirds }, { declared: { result: 'carried' } })
   const printed = print(held(...manyDeclared, worded, weighty))
   assert.equal(printed.match(/declared/gi).length, 1)
-  assert.match(printed, /In the chair’s words: “unanimously”.*Two thirds were needed/s)
+  assert.match(printed, /Unanimously.*Two thirds were needed/s)
 })
 
-test('new minutes print a word or two of the chair’s plainly, and quote what could pass for a count', () => {
+test('minutes print a word or two of the chair’s plainly, and quote what could pass for a count', () => {
   const printedWith = (words) => {
     const worded = vote({ manner: 'declared' }, { declared: { result: 'carried', words } })
-    return print({ ...held(...manyDeclared, worded), edition: 3 })
+    return print(held(...manyDeclared, worded))
   }
   assert.match(printedWith('unanimously'), /were declared by the chair.*\n +Unanimously\n/s)
   for (const words of ['12 for', 'twelve for, none against'])
@@ -230,30 +230,29 @@ test('a declared election does not repeat its list of nominees', () => {
   const election = vote(terms, { declared: { result: 'elected', winners: [0] } }, { answers: ['Bo', 'Cy'] })
   const printedWith = (...names) => {
     const acts = names.map((name) => ({ type: 'nominated', by: 'Ada', name, proposer: 'Ben' }))
-    return print({ ...held(election), edition: 3, items: [{ ...facts.items[1], kind: 'election', acts }] })
+    return print({ ...held(election), items: [{ ...facts.items[1], kind: 'election', acts }] })
   }
   assert.doesNotMatch(printedWith('Cy', 'Bo'), /Put forward/)
   assert.match(printedWith('Cy', 'Bo', 'Di'), /Put forward: Bo and Cy/)
   assert.match(printedWith(), /Put forward: Bo and Cy/)
 })
 
-test('new minutes that were typed up follow the agenda, and others the order of the evening', () => {
-  const orderOf = (changes) => print({ taken: [2, 1], edition: 3, ...changes }).match(/^[12](?= [A-Z])/gm)
+test('minutes that were typed up follow the agenda, and others the order of the evening', () => {
+  const orderOf = (changes) => print({ taken: [2, 1], ...changes }).match(/^[12](?= [A-Z])/gm)
   const typedUp = { by: 'Ada' }
   assert.deepEqual(orderOf({ typedUp }), ['1', '2'])
-  for (const changes of [{}, { typedUp, edition: 2 }]) assert.deepEqual(orderOf(changes), ['2', '1'])
+  assert.deepEqual(orderOf({}), ['2', '1'])
 })
 
-test('new minutes say how many voted for several seats', () => {
+test('minutes say how many voted for several seats', () => {
   const terms = { kind: 'election', roles: null, majority: null, election: { method: 'limited', seats: 2 } }
   const election = { elected: [0, 1], counts: [], stoodDown: [], drawn: [], runOff: [] }
   const poll = vote(terms, { electors: 9, notVoted: 2, election }, { answers: ['Bo', 'Cy', 'Di'] })
-  assert.match(print({ ...held(poll), edition: 3 }), /7 took part, with up to 2 votes each\./)
-  assert.doesNotMatch(print(held(poll)), /took part/)
+  assert.match(print(held(poll)), /7 took part, with up to 2 votes each\./)
 })
 
-test('a new extract gives the attendance if more than a few officers are listed', () => {
-  const extractWith = (present) => extract({ ...attended({ ...unneeded, present }, declared), edition: 3 })
+test('an extract gives the attendance if more than a few officers are listed', () => {
+  const extractWith = (present) => extract(attended({ ...unneeded, present }, declared))
   assert.match(extractWith(9), /Of 140 voting members, 9 were present/)
   assert.doesNotMatch(extractWith(3), /Of 140/)
 })
@@ -264,51 +263,12 @@ test('an extract says that the meeting could decide, and counts who had stepped 
   assert.doesNotMatch(extract(steppedOut), /Eve/)
 })
 
-test('minutes that were sealed earlier neither lose a statement nor gain one', () => {
-  for (const [meeting, sentence, isInOlder] of [
-    [attended(unneeded, declared), '5 of 140', true],
-    [{}, 'Officers made entries', true],
-    [{ ...held(assent), rollChanges: [] }, 'Officers made entries', true],
-    [steppedOut, 'Not present', false],
-    [held(inAdvance), 'in advance', false],
-    [ruled({ preset: 'fr-copro' }), 'Attendance', false],
-  ]) {
-    assert.equal(print({ ...meeting, edition: undefined }).includes(sentence), isInOlder, sentence)
-    assert.equal(print(meeting).includes(sentence), !isInOlder, sentence)
-  }
-})
-
-test('a quorum that counts no proxies is stated without them, unless a release has sealed the minutes', () => {
+test('a quorum that counts no proxies is stated without them', () => {
   const meeting = attended({ entitled: 60, present: 16, represented: 2, presentAlone: true })
-  assert.match(print({ ...meeting, acts: [] }), /With 16 of 60 there was a quorum/)
-  assert.match(print(meeting), /With 18 of 60/)
+  assert.match(print(meeting), /With 16 of 60 there was a quorum/)
 })
 
-test('only the extracts of older minutes keep the translations of 0.7.0', () => {
-  const french = minutesTexts('fr')
-  const excerpt = { items: new Set([2]), persons: [], signer: null, checkAt: null }
-  const extractIn = (edition) => extractOf(minutesWith({ edition }), excerpt, french).file.extract.text
-  assert.match(extractIn(4), /2 voix pour/)
-  assert.match(extractIn(3), /2 pour/)
-  const short = printedMinutes(minutesWith({ edition: 3 }), french, { isShort: true })
-  assert.match(textOf(short, french), /2 voix pour/)
-})
-
-test('only the extracts of older minutes keep the words of 0.8.0', () => {
-  const terms = { manner: 'declared', kind: 'choice', roles: null }
-  const election = vote(terms, { declared: { result: 'elected', winners: [0] } }, { answers: ['Bo', 'Cy'] })
+test('a count of no postal ballots is told as that', () => {
   const acts = [{ kind: 'papersCounted', by: 'Ada', confirmedBy: 'Ada', count: 0, toldAt: [first.id] }]
-  const excerpt = { items: new Set([2]), persons: [], signer: null, checkAt: null }
-  const extractIn = (language, changes) =>
-    extractOf(minutesWith(changes), excerpt, minutesTexts(language)).file.extract.text
-
-  assert.match(extractIn('es', { ...held(election), edition: 5 }), /Propuestas: Bo y Cy/)
-  assert.match(
-    extractIn('en', { acts, edition: 5 }),
-    /Ada recorded that there were no postal ballots to count/,
-  )
-  for (const edition of [3, 4]) {
-    assert.match(extractIn('es', { ...held(election), edition }), /A elegir entre: Bo y Cy/)
-    assert.match(extractIn('en', { acts, edition }), /Ada counted no postal ballots/)
-  }
+  assert.match(extract({ acts }), /Ada recorded that there were no postal ballots to count/)
 })

@@ -1,7 +1,6 @@
 import { isShortFor } from '../../../edge/text/shortened.ts'
 import { foldText } from '../../../hub/text.ts'
 import { isLate } from '../../minutes/announced-words.ts'
-import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesItem } from '../../minutes/facts.ts'
 import { relationOf } from '../../parts/agenda/standing/relations.ts'
 import { descendantsOf, isAmendment } from '../../parts/agenda/tree.ts'
@@ -14,8 +13,8 @@ import { subjectOf } from '../minutes/votes.ts'
 import type { ShortWording } from './texts.ts'
 
 /** What a heading says of an item that came onto the agenda in the meeting; empty if nothing. */
-export function lateAside(item: MinutesItem, { facts, votes, reader, short }: ShortWording): string {
-  const mark = plainMarkOn(facts, item, votes, reader)
+export function lateAside(item: MinutesItem, { facts, reader, short }: ShortWording): string {
+  const mark = plainMarkOn(facts, item, reader)
   if (mark?.how !== 'added' || isAmendment(item)) return ''
   return mark.within === 'item' ? short('addedUnder', { label: mark.under ?? '' }) : short('late')
 }
@@ -26,9 +25,9 @@ function divisionAside(item: MinutesItem, { facts: { items, acts = [] }, short }
 }
 
 /** A decision that was typed under an item has its words as its title. They are printed once, beside the outcome. */
-export function isTitledByWords(item: MinutesItem, { facts, votes }: ShortWording): boolean {
+export function isTitledByWords(item: MinutesItem, { votes }: ShortWording): boolean {
   const isAddedMotion = item.kind === 'motion' && item.parent && item.label !== '' && isLate(item)
-  if (!isAddedMotion || !editionOf(facts).quotesAllDecisions) return false
+  if (!isAddedMotion) return false
   return votes
     .filter((vote) => vote.item === item && vote.isOnWhole && vote.poll.decision?.kind === 'motion')
     .some((vote) => isShortFor(item.title, foldText(decidedWords(vote, subjectOf(vote)))))
@@ -37,7 +36,6 @@ export function isTitledByWords(item: MinutesItem, { facts, votes }: ShortWordin
 /** Such a decision stands beside the others of the item above it, unless it has amendments or sub-items itself. */
 export const hasNoHeading = (item: MinutesItem, wording: ShortWording): boolean =>
   isTitledByWords(item, wording) &&
-  editionOf(wording.facts).omitsBareHeadings &&
   printedItems(wording.facts).every(({ parent, isTask }) => parent !== item.id || isTask)
 
 /** Words that were not resolved must not head what was. They are quoted under a plain heading. */
@@ -51,19 +49,15 @@ export function isTitleQuoted(item: MinutesItem, { facts, votes }: ShortWording)
 }
 
 /** A long motion without a topic has its beginning as its title, and all its words follow. */
-const isCutWording = ({ kind, title, text }: MinutesItem, { facts }: ShortWording): boolean =>
-  kind === 'motion' &&
-  title.endsWith('…') &&
-  isShortFor(title, foldText(text)) &&
-  editionOf(facts).followsWordings
+const isCutWording = ({ kind, title, text }: MinutesItem): boolean =>
+  kind === 'motion' && title.endsWith('…') && isShortFor(title, foldText(text))
 
 function titleOf(item: MinutesItem, wording: ShortWording): string {
   const { facts, votes, t, short } = wording
   const { label, title } = item
   if (facts.long && facts.items.length === 1) return title
   if (label === '') return t('labelled', { label: t('proposal'), text: title })
-  if (isTitledByWords(item, wording) && !editionOf(facts).omitsBareHeadings) return label
-  const isPlain = isTitleQuoted(item, wording) || isCutWording(item, wording)
+  const isPlain = isTitleQuoted(item, wording) || isCutWording(item)
   return `${label} ${isPlain ? short('motion') : decidedTitle(facts, item, votes, t)}`
 }
 

@@ -2,7 +2,6 @@
 
 import { backingText } from '../../long/participation/nomination-words.ts'
 import { isDecided } from '../../minutes/acts/of-polls.ts'
-import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesItem } from '../../minutes/facts.ts'
 import { isLate } from '../../minutes/announced-words.ts'
 import { descendantsOf, isAmendment } from '../../parts/agenda/tree.ts'
@@ -87,8 +86,7 @@ function nominationBlocks(item: MinutesItem, { facts, votes, t }: ShortWording):
 
 /** An item's text as it was moved, unless its decision and its amendments give that. */
 function textBlocks(item: MinutesItem, wording: ShortWording): Block[] {
-  const { facts, votes, t } = wording
-  const { quotesAllRivals, omitsTextAsMoved } = editionOf(facts)
+  const { votes, t } = wording
   const moved = item.moved ?? item.text
   if (moved === '' && isTitleQuoted(item, wording)) {
     const isPutByTitle = votes.some(
@@ -96,21 +94,19 @@ function textBlocks(item: MinutesItem, wording: ShortWording): Block[] {
     )
     return isPutByTitle ? [] : written(t('asMoved'), item.title)
   }
-  const isInChoice =
-    quotesAllRivals && votes.some((vote) => isPutIn(vote, item) && vote.poll.decision?.wordings)
-  const words = omitsTextAsMoved && followsFromAmendments(item, wording) ? item.text : moved
+  const isInChoice = votes.some((vote) => isPutIn(vote, item) && vote.poll.decision?.wordings)
+  const words = followsFromAmendments(item, wording) ? item.text : moved
   if (isPrintedAtVote(words, item, votes) && !isInChoice) return []
   return item.kind === 'motion' ? written(t('asMoved'), moved) : typed(moved)
 }
 
-const isMovedAfterNotes = (item: MinutesItem, { facts }: ShortWording): boolean =>
-  item.notes !== '' && !isAmendment(item) && editionOf(facts).isInOrderOfEvents
+const isMovedAfterNotes = (item: MinutesItem): boolean => item.notes !== '' && !isAmendment(item)
 
 /** An outsider does not know how a decision looks, so an extract labels what was only typed. */
 function reportBlocks(item: MinutesItem, wording: ShortWording): Block[] {
   return [
     ...(wording.reader === 'extract' ? written(wording.t('notes'), item.notes) : typed(item.notes)),
-    ...lines(isMovedAfterNotes(item, wording) ? backingTexts(item, wording) : []),
+    ...lines(isMovedAfterNotes(item) ? backingTexts(item, wording) : []),
   ]
 }
 
@@ -139,8 +135,8 @@ function openingBlocks(item: MinutesItem, wording: ShortWording): Block[] {
   const papers = (facts.papers ?? []).filter((paper) => paper.item === item.id).map(({ name }) => name)
   const heading = headingOf(item, wording)
   const blocks = [
-    ...(isLate(item) ? [] : announcement(facts, item, votes, t)),
-    ...lines(isMovedAfterNotes(item, wording) ? [] : backingTexts(item, wording)),
+    ...(isLate(item) ? [] : announcement(facts, item, t)),
+    ...lines(isMovedAfterNotes(item) ? [] : backingTexts(item, wording)),
     ...originBlocks(item, t),
     ...textBlocks(item, wording),
     ...asides(papers.length > 0 ? [t('labelled', { label: t('attached'), text: papers.join(', ') })] : []),
@@ -181,7 +177,7 @@ export function itemBlocks(
   const { facts, votes, t, short } = wording
   const printed = votesAmong(entries)
   const terms = {
-    usualManner: usualManner(printed, wording),
+    usualManner: usualManner(printed),
     hasManyDeclarations: hasManyDeclarations(printed),
     common: warningReader(facts, wording).atAll(printed),
   }

@@ -20,7 +20,7 @@ function print(changes: object, restated = [], isShort = true): string {
   const minutes = {
     ...sample,
     notes: [{ ...writeUp, restated }],
-    facts: { ...facts, edition: 3, acts: [], ...changes },
+    facts: { ...facts, acts: [], ...changes },
   }
   return textOf(printedMinutes(minutes, t, { isShort }), t)
 }
@@ -86,27 +86,25 @@ test('an office that changed hands has all its holders in its row, and several d
   assert.match(print({}, [chairs]), /^Chair: Ada \(items.*_\nChair$/ms)
 })
 
-test('an edited amendment is minuted as it was put, with whole amounts, and older minutes keep their words', () => {
+test('an edited amendment is minuted as it was put, with whole amounts', () => {
   const texts = { original: 'Pay 1 200 kr', moved: 'Pay 1 400 kr', text: 'Pay 1 500 kr' }
   const amendment = { ...facts.items[1], id: 9, parent: 2, kind: 'amendment', mover: '', ...texts }
-  const printIn = (edition: number, more = {}, isShort = true): string =>
-    print({ edition, items: [...facts.items, { ...amendment, ...more }] }, [], isShort)
-  assert.match(printIn(3), /Replace “200” by “400”/)
-  assert.match(printIn(4), /Replace “1 200” by “1 500”/)
-  assert.doesNotMatch(printIn(4), /400/)
-  assert.match(printIn(4, { isProposal: true }), /by “1 500”\.\nAs moved: Replace “1 200” by “1 400”/)
-  assert.match(printIn(4, {}, false), /Pay \[removed: 1 200\]\[added: 1 500\] kr/)
+  const printIn = (more = {}, isShort = true): string =>
+    print({ items: [...facts.items, { ...amendment, ...more }] }, [], isShort)
+  assert.match(printIn(), /Replace “1 200” by “1 500”/)
+  assert.doesNotMatch(printIn(), /400/)
+  assert.match(printIn({ isProposal: true }), /by “1 500”\.\nAs moved: Replace “1 200” by “1 400”/)
+  assert.match(printIn({}, false), /Pay \[removed: 1 200\]\[added: 1 500\] kr/)
 })
 
 test('a title is not quoted if it has lost only the names of its candidates', () => {
-  function quotesTitle(title: string, value: string, edition = 4): boolean {
+  function quotesTitle(title: string, value: string): boolean {
     const bloc = { ...poll, item: 2, question: title, decision: { ...poll.decision, bloc: ['Jo Ek', 'Al'] } }
     const items = [{ ...facts.items[1], kind: 'election', title }]
-    return print({ edition, items, polls: [bloc] }, [{ field: 'title', id: 2, value }]).includes(title)
+    return print({ items, polls: [bloc] }, [{ field: 'title', id: 2, value }]).includes(title)
   }
   assert.equal(quotesTitle('Auditors: Jo Ek, Al', 'Auditors'), false)
   assert.equal(quotesTitle('Auditors (Jo Ek and Al)', 'Auditors'), false)
-  assert.equal(quotesTitle('Auditors: Jo Ek, Al', 'Auditors', 3), true)
   assert.equal(quotesTitle('Deputy auditors: Jo Ek, Al', 'Auditors'), true)
   assert.equal(quotesTitle('Auditors: Jo Ek, Alma', 'Auditors'), true)
   assert.equal(quotesTitle('Auditors: Jo Ek, Al', 'Auditors: Al'), true)
@@ -115,57 +113,51 @@ test('a title is not quoted if it has lost only the names of its candidates', ()
 test('an empty item for apologies names those who sent them', () => {
   const items = [{ ...facts.items[0], kind: 'other', title: 'Apologies for absence', text: '', notes: '' }]
   const changes = { items, apologies: [{ id: 9, name: 'Ivo' }] }
-  assert.match(print({ ...changes, edition: 4 }), /for absence\n-+\nApologies: Ivo\./)
-  assert.doesNotMatch(print(changes), /-\nApologies: Ivo/)
-  for (const more of [{}, { edition: 4 }, { edition: 4, items: [{ ...items[0], notes: 'Read out.' }] }])
+  assert.match(print(changes), /for absence\n-+\nApologies: Ivo\./)
+  for (const more of [{}, { items: [{ ...items[0], notes: 'Read out.' }] }])
     assert.equal(print({ ...changes, ...more }).match(/Ivo/g).length, 1)
 })
 
-function assertNew(sentence: RegExp, changes: object, isShort = true): void {
-  assert.match(print({ ...changes, edition: 4 }, [], isShort), sentence)
-  assert.doesNotMatch(print(changes, [], isShort), sentence)
-}
-
 test('an empty item for apologies says that there are none, unless its title may name them', () => {
   const titled = (title) => ({ items: [{ ...facts.items[0], kind: 'other', title, text: '', notes: '' }] })
-  assertNew(/No apologies were recorded/, titled('Apologies for absence'))
-  assert.doesNotMatch(print({ ...titled('Apologies from Ivo'), edition: 4 }), /No apologies/)
+  assert.match(print(titled('Apologies for absence')), /No apologies were recorded/)
+  assert.doesNotMatch(print(titled('Apologies from Ivo')), /No apologies/)
 })
 
 test('a secretary who records the convening is not called the chair', () => {
   const by = (name) => ({ convened: { name, held: 'hall' } })
-  assertNew(/The chair stated .* \(recorded by Cleo\)/, by('Cleo'), false)
-  assert.match(print({ ...by('Ada'), edition: 4 }, [], false), /Ada stated as the chair/)
+  assert.match(print(by('Cleo'), [], false), /The chair stated .* \(recorded by Cleo\)/)
+  assert.match(print(by('Ada'), [], false), /Ada stated as the chair/)
 })
 
 test('short minutes say that a meeting was online too', () => {
-  assertNew(/was held in person and online/, { convened: { name: 'Ada', held: 'both' } })
-  assertNew(/was held online/, { convened: { name: 'Ada', held: 'online' } })
-  assert.doesNotMatch(print({ convened: { name: 'Ada', held: 'hall' }, edition: 4 }), /was held/)
+  assert.match(print({ convened: { name: 'Ada', held: 'both' } }), /was held in person and online/)
+  assert.match(print({ convened: { name: 'Ada', held: 'online' } }), /was held online/)
+  assert.doesNotMatch(print({ convened: { name: 'Ada', held: 'hall' } }), /was held/)
 })
 
 test('an item is postponed to the next meeting only if somebody chose that', () => {
   const item = { ...facts.items[0], state: 'postponed' }
-  assertNew(/Postponed to the next meeting\./, { items: [{ ...item, followUp: {} }] })
-  assert.match(print({ items: [item], edition: 4 }), /Postponed\./)
+  assert.match(print({ items: [{ ...item, followUp: {} }] }), /Postponed to the next meeting\./)
+  assert.match(print({ items: [item] }), /Postponed\./)
 })
 
 test('those who were represented are not said to have taken part', () => {
   const opening = { entitled: 24, present: 6, represented: 2, needed: 0, quorate: true }
-  assertNew(/6 were present and 2 represented/, { opening, polls: [attended(opening)] })
+  assert.match(print({ opening, polls: [attended(opening)] }), /6 were present and 2 represented/)
 })
 
 test('a turnout says that it leaves out invalid papers', () => {
   const hall = { voters: [], enteredBy: 'Ada', confirmedBy: 'Ben', invalid: 1 }
-  assertNew(/voted, not counting invalid papers/, { polls: [{ ...poll, hall }] }, false)
+  assert.match(print({ polls: [{ ...poll, hall }] }, [], false), /voted, not counting invalid papers/)
 })
 
 test('a quorum that was lacking only until phones woke is not denied for the whole vote', () => {
   const census = { entitled: 12, present: 5, represented: 0, needed: 6, quorate: false }
-  const withVoters = (voters, edition = 4) => ({ polls: [{ ...attended(census), voters }], edition })
+  const withVoters = (voters) => ({ polls: [{ ...attended(census), voters }] })
   assert.match(print(withVoters(12)), /When this vote began, too few.* 12 took part/)
   assert.match(print(withVoters(12), [], false), /Attendance when this vote began: 5 present/)
-  for (const other of [withVoters(5), withVoters(12, 3)]) assert.match(print(other), /no quorum at this vote/)
+  assert.match(print(withVoters(5)), /no quorum at this vote/)
 })
 
 test('a written proxy or a switch to a hand that matters at several decisions is told once', () => {
@@ -180,15 +172,13 @@ test('a written proxy or a switch to a hand that matters at several decisions is
     ['proxyEntered', /as the proxy of Ivo/g],
     ['movedFromPhone', /vote of Ivo from a connected device/g],
   ] as const) {
-    const times = (edition) =>
-      print({ polls, acts: [{ ...act, kind, toldAt: [1, 2] }], edition }).match(words).length
-    assert.deepEqual([3, 4].map(times), [2, 1])
+    assert.equal(print({ polls, acts: [{ ...act, kind, toldAt: [1, 2] }] }).match(words).length, 1)
   }
 })
 
 test('a long motion without a topic is not headed by its beginning', () => {
   const text = `That rule 7 is replaced by ${'many words '.repeat(20)}and 3 seats.`
   const items = [{ ...facts.items[1], label: '7', kind: 'motion', title: shortened(text, 200), text }]
-  assertNew(/^7 Motion$/m, { items, polls: [] })
-  assert.ok(print({ items, polls: [], edition: 4 }).includes('and 3 seats.'))
+  assert.match(print({ items, polls: [] }), /^7 Motion$/m)
+  assert.ok(print({ items, polls: [] }).includes('and 3 seats.'))
 })

@@ -1,6 +1,5 @@
 // Who was at a meeting: by name if they were few, and otherwise its officers alone.
 
-import { editionOf } from '../../minutes/edition.ts'
 import type { Attendee, GivenMandate, MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { presentIn } from '../../minutes/presence.ts'
 import { sortedByLastName } from '../../model/last-name.ts'
@@ -38,7 +37,7 @@ function absences({ stays }: Attendee, { facts: { polls }, t, times }: ShortWord
 /** Those who had left before a vote, and came back after it. Who came late or left early is in the head, if that has times. */
 export function awayTexts({ poll }: Vote, { facts, reader, t, times, short }: ShortWording): string[] {
   const { opened, ended, electors = [], decision } = poll
-  if (!editionOf(facts).namesWhoWasAway || ended === null) return []
+  if (ended === null) return []
   const members = membersIn(facts)
   // A page that is closed says nothing of who was in the hall, and in a crowd some always are.
   const goesByPages = !decision?.manner && !poll.hall && members.length <= maxNamed
@@ -61,11 +60,11 @@ export function awayTexts({ poll }: Vote, { facts, reader, t, times, short }: Sh
 /** The proxies that were valid at some time of the meeting, if their holder came and stood in. */
 function representedText({ facts, t }: ShortWording): string {
   const { mandates, opened, polls } = facts
-  // Older minutes know the two sides of a proxy only by name.
+  // Older minutes know some people only by name.
   const present = new Set(presentIn(facts).flatMap(({ id, name }) => [id, name]))
   const isUsed = ({ principal, principalId, holder }: GivenMandate): boolean => {
     const isPrincipal = ({ id, name }: { id?: number; name: string }): boolean =>
-      principalId === undefined ? name === principal : id === principalId
+      id === undefined || principalId === undefined ? name === principal : id === principalId
     return (
       !present.has(principalId ?? principal) ||
       polls.some(
@@ -97,7 +96,7 @@ export function apologiesText({ facts, t }: ShortWording): string {
 
 /** Apologies are entered at the names. If that leaves their item empty, they stand there instead of in the head. */
 export function itemForApologies({ facts, isForOutsiders }: ShortWording): MinutesItem | undefined {
-  if (isForOutsiders || !editionOf(facts).fillsItemForApologies) return undefined
+  if (isForOutsiders) return undefined
   return printedItems(facts).find(
     ({ kind, title, text, notes, isTask }) =>
       kind === 'other' && !isTask && text + notes === '' && isApologies(title),

@@ -3,7 +3,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { inShares, millionths } from '../../../counting/shares.ts'
 import type { Census, Majority } from '../../assembly/data.ts'
-import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { countMistakenAt, presentIn } from '../../minutes/presence.ts'
 import { maxAtTable } from '../../parts/hall/data.ts'
@@ -26,7 +25,7 @@ export function noticeTexts({ facts, t, short }: ShortWording): string[] {
   // Whom an invitation from elsewhere has reached, and when, Plenum does not know.
   const sent = stated === '' ? convened?.sent : undefined
   return [
-    ...(held !== 'hall' && editionOf(facts).tellsIfHeldOnline ? [short('held', { held })] : []),
+    ...(held !== 'hall' ? [short('held', { held })] : []),
     ...(rules.call === 2
       ? [firstCallDate ? short('firstCall', { day: date(firstCallDate) }) : short('secondCall')]
       : []),
@@ -49,16 +48,14 @@ function decidingCensus(opening: Census, { facts, votes }: ShortWording): Census
     decision && !decision.census.class ? decision.census : [],
   )
   const [first = opening] = later
-  const { hasExactAttendance, omitsMistypedTicks } = editionOf(facts)
-  const wasTickedLate = omitsMistypedTicks && facts.typedUp !== undefined && first.present > opening.present
-  const wasMistaken = hasExactAttendance && countMistakenAt(facts.restated?.sealed ?? facts, facts.opened) > 0
+  const wasTickedLate = facts.typedUp !== undefined && first.present > opening.present
+  const wasMistaken = countMistakenAt(facts.restated?.sealed ?? facts, facts.opened) > 0
   // A quorum can hold since the opening, and then still rests on the mistake.
   const mayRestOnIt =
     needsQuorum(opening) && first.quorate && (first.shares ?? countedIn(first) < first.needed)
   const start = (wasMistaken || wasTickedLate) && !mayRestOnIt ? first : opening
   if (needsQuorum(opening)) return [start, ...later].find(({ quorate }) => quorate) ?? start
-  const compared = hasExactAttendance ? later : [first]
-  return compared.reduce((most, one) => (takingPart(one) > takingPart(most) ? one : most), start)
+  return later.reduce((most, one) => (takingPart(one) > takingPart(most) ? one : most), start)
 }
 
 const isCounted = ({ poll: { decision } }: Vote): boolean =>
@@ -68,7 +65,7 @@ const usualOfficers = 3
 
 /** Where nothing depends on the number, often only the officers are marked present. */
 const wasAttendanceTaken = (opening: Census, { facts, votes, reader }: ShortWording): boolean =>
-  (reader === 'extract' && editionOf(facts).givesAttendanceInExtracts && opening.present > usualOfficers) ||
+  (reader === 'extract' && opening.present > usualOfficers) ||
   needsQuorum(opening) ||
   opening.shares !== undefined ||
   votes.some(isCounted) ||
@@ -83,7 +80,7 @@ const votersPresent = (facts: MinutesFacts): number =>
 
 /** Whether a correction has only put some members in the place of as many others, so that no figure changes. */
 function keepsFigures({ shares, advance }: Census, facts: MinutesFacts): boolean {
-  if (!facts.restated || shares || advance || !editionOf(facts).statesUnchangedQuorum) return false
+  if (!facts.restated || shares || advance) return false
   const { sealed, changes, about, decisions } = facts.restated
   const inProxies = facts.mandates.flatMap(({ principalId, holderId }) => [principalId, holderId])
   return (
@@ -99,9 +96,7 @@ function attendanceTexts(opening: Census, wording: ShortWording): string[] {
   const { facts, short } = wording
   const { restated } = facts
   if (!restated?.hasAttendance || keepsFigures(opening, facts))
-    return !editionOf(facts).omitsUntakenAttendance || wasAttendanceTaken(opening, wording)
-      ? censusTexts(opening, wording)
-      : []
+    return wasAttendanceTaken(opening, wording) ? censusTexts(opening, wording) : []
   const n = votersPresent(facts)
   const text = censusTexts(opening, wording).join(' ')
   return [
@@ -115,8 +110,7 @@ export function quorumTexts(wording: ShortWording): string[] {
   const { opening } = facts
   if (!opening) return []
   const censuses = [opening, ...votes.flatMap(({ poll }) => poll.decision?.census ?? [])]
-  const isAsked =
-    editionOf(facts).tellsIfNoQuorumIsNeeded && (reader === 'extract' || isUnderGermanLaw(facts))
+  const isAsked = reader === 'extract' || isUnderGermanLaw(facts)
   return [
     ...attendanceTexts(opening, wording),
     ...(isAsked && !censuses.some(needsQuorum) ? [short('alwaysQuorate')] : []),
@@ -127,25 +121,20 @@ export function quorumTexts(wording: ShortWording): string[] {
 function withoutMistyped(census: Census, mistaken: number, { facts }: ShortWording): Census {
   const present = census.present - mistaken
   const isHarmless = present >= census.needed && census.represented === 0 && !census.shares
-  return facts.typedUp && editionOf(facts).omitsMistypedTicks && isHarmless ? { ...census, present } : census
+  return facts.typedUp && isHarmless ? { ...census, present } : census
 }
 
 function censusTexts(opening: Census, wording: ShortWording): string[] {
   const { facts, votes, t, short } = wording
   const recorded = decidingCensus(opening, wording)
   const poll = votes.find((vote) => vote.poll.decision?.census === recorded)?.poll
-  const { hasExactAttendance, countsRepresentedApart } = editionOf(facts)
-  const mistaken = countMistakenAt(
-    facts.restated?.sealed ?? facts,
-    (poll ?? facts).opened,
-    hasExactAttendance ? poll : undefined,
-  )
+  const mistaken = countMistakenAt(facts.restated?.sealed ?? facts, (poll ?? facts).opened, poll)
   const census = withoutMistyped(recorded, mistaken, wording)
   const { present, represented, advance = 0, entitled, shares } = census
   const quorum = needsQuorum(opening) ? (census.quorate ? 'met' : 'missed') : 'none'
-  const count = hasExactAttendance && quorum !== 'none' ? countedIn(census) : takingPart(census)
+  const count = quorum !== 'none' ? countedIn(census) : takingPart(census)
   const held = [shares?.present, shares?.represented, shares?.advance].map((part = '0') => millionths(part))
-  const hasAbsentVoters = advance > 0 || (countsRepresentedApart && represented > 0 && quorum === 'none')
+  const hasAbsentVoters = advance > 0 || (represented > 0 && quorum === 'none')
   return [
     listsNames(wording) && !hasAbsentVoters
       ? short('quorum', { count, entitled, quorum })
@@ -166,34 +155,27 @@ function censusTexts(opening: Census, wording: ShortWording): string[] {
 type OpenManner = 'hands' | 'online'
 
 /** How a counted vote was held; null if it was secret, as its figures say that. */
-export function openManner({ poll, isWritten }: Vote, { facts }: ShortWording): OpenManner | null {
+export function openManner({ poll, isWritten }: Vote): OpenManner | null {
   const { decision } = poll
   if (isWritten || !decision?.outcome || isUncounted(decision.outcome) || isSecret(poll)) return null
   const { hall, electors, notVoted } = decision.outcome
   const isAllInHall = hall?.cast === electors - notVoted - (poll.advance?.voters.length ?? 0)
-  return decision.manner === 'hands' || (isAllInHall && editionOf(facts).goesByDevicesUsed)
-    ? 'hands'
-    : 'online'
+  return decision.manner === 'hands' || isAllInHall ? 'hands' : 'online'
 }
 
 /** The words for a manner. Where some of these votes also had a count in the hall, "online" alone would be untrue. */
-export function mannerSaid(
-  manner: OpenManner,
-  votes: readonly Vote[],
-  wording: ShortWording,
-): OpenManner | 'both' {
-  const hasHall = votes.some((vote) => openManner(vote, wording) === 'online' && vote.poll.hall)
+export function mannerSaid(manner: OpenManner, votes: readonly Vote[]): OpenManner | 'both' {
+  const hasHall = votes.some((vote) => openManner(vote) === 'online' && vote.poll.hall)
   return manner === 'online' && hasHall ? 'both' : manner
 }
 
-export function usualManner(votes: readonly Vote[], wording: ShortWording): OpenManner | null {
-  const manners = votes.flatMap((vote) => openManner(vote, wording) ?? [])
+export function usualManner(votes: readonly Vote[]): OpenManner | null {
+  const manners = votes.flatMap((vote) => openManner(vote) ?? [])
   if (manners.length === 0) return null
   return manners.filter((manner) => manner === 'hands').length * 2 >= manners.length ? 'hands' : 'online'
 }
 
-export const hasAdvanceVotes = ({ poll }: Vote, { facts }: ShortWording): boolean =>
-  editionOf(facts).tellsOfAdvanceVotes && (poll.advance?.voters.length ?? 0) > 0
+export const hasAdvanceVotes = ({ poll }: Vote): boolean => (poll.advance?.voters.length ?? 0) > 0
 
 /** That a mover has accepted an amendment is no outcome of the chair's. */
 function isDeclared({ poll }: Vote): boolean {
@@ -210,7 +192,7 @@ export const hasManyDeclarations = (votes: readonly Vote[]): boolean =>
 function declarationTexts(votes: readonly Vote[], wording: ShortWording): string[] {
   const { short } = wording
   if (!hasManyDeclarations(votes)) return []
-  if (votes.filter(isDeclared).every(({ poll }) => isAgreed(poll, wording)))
+  if (votes.filter(isDeclared).every(({ poll }) => isAgreed(poll)))
     return [wording.figureTexts('agreed.many')]
   const isAlways = votes.filter(({ poll }) => isUncounted(poll.decision?.outcome)).every(isDeclared)
   return [short('declared', { isAlways: String(isAlways) })]
@@ -247,11 +229,11 @@ function tellerTexts(counted: readonly Vote[], { facts, reader, short, venue }: 
     role === 'teller' ? name : [],
   )
   const counters = counted.flatMap(({ poll: { hall } }) => (hall ? [hall.enteredBy, hall.confirmedBy] : []))
-  const hasOneTeller = editionOf(facts).hasPlainWords && new Set([...appointed, ...counters]).size === 1
+  const hasOneTeller = new Set([...appointed, ...counters]).size === 1
   const isAmongOfficers = appointed.length > 0 && reader !== 'extract'
   if (hasOneTeller && isAmongOfficers) return []
   // Whoever has typed the figures need not have counted.
-  const isTeller = appointed.length > 0 || !editionOf(facts).callsOnlyAppointedTellers
+  const isTeller = appointed.length > 0
   return Array.from(new Set(alone), (name) =>
     hasOneTeller
       ? short(isTeller ? 'teller' : 'countsEntered', { name })
@@ -262,17 +244,15 @@ function tellerTexts(counted: readonly Vote[], { facts, reader, short, venue }: 
 /** The manner and the majority of `votes`, which are those that are printed. */
 export function votingTexts(votes: readonly Vote[], wording: ShortWording): string[] {
   const { short } = wording
-  const manner = usualManner(votes, wording)
+  const manner = usualManner(votes)
   const counted = votes.filter(isCounted)
-  const isAlways = counted.every((vote) => openManner(vote, wording) === manner)
-  const hasAdvance = counted.some(
-    (vote) => openManner(vote, wording) === manner && hasAdvanceVotes(vote, wording),
-  )
+  const isAlways = counted.every((vote) => openManner(vote) === manner)
+  const hasAdvance = counted.some((vote) => openManner(vote) === manner && hasAdvanceVotes(vote))
   return [
     ...(manner
       ? [
           short('manner', {
-            manner: mannerSaid(manner, votes, wording),
+            manner: mannerSaid(manner, votes),
             venue: wording.venue,
             isAlways: String(isAlways),
             hasAdvance: String(hasAdvance),

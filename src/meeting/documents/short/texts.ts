@@ -3,7 +3,7 @@ import english from '../../../texts/en/short.json' with { type: 'json' }
 import type { Language } from '../../../texts/languages.ts'
 import type { Texts } from '../../../texts/texts.ts'
 import type { Minutes } from '../../minutes/facts.ts'
-import { printedFacts } from '../../minutes/versions.ts'
+import { printedFacts } from '../../minutes/printed.ts'
 import { type DecisionWording, decisionWording, type Reader } from '../decision/texts.ts'
 import { type Vote, votesOf } from '../minutes/votes.ts'
 import { withoutMendedEntries } from '../../minutes/mended-entries.ts'

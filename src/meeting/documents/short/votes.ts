@@ -6,7 +6,6 @@ import { undated } from '../../../edge/text/undated.ts'
 import { catalogue } from '../../../texts/catalogue.ts'
 import postInEnglish from '../../../texts/en/post.json' with { type: 'json' }
 import { languages } from '../../../texts/languages.ts'
-import { editionOf } from '../../minutes/edition.ts'
 import type { AttachedMinutes } from '../../minutes/facts.ts'
 import { isAmendment } from '../../parts/agenda/tree.ts'
 import { proposedText, textBeforeCorrection } from '../../voting/words.ts'
@@ -38,14 +37,10 @@ export type VotePrinting = Readonly<{
   isMarked: boolean
 }>
 
-/** Names every voter who did not say yes. Older minutes name only those who gave another answer. */
+/** Names every voter who did not say yes. */
 function opponentTexts({ poll }: Vote, { facts, t }: ShortWording): string[] {
   if (!isForFrenchCoOwners(facts)) return []
   const { answers, decision } = poll
-  const labels = answers.flatMap((name, n) => {
-    if (!decision?.election) return decision?.roles?.[n] === 'yes' ? [] : answerText(name, t)
-    return t('againstName', { name })
-  })
   // Unless each name is put by itself, a vote for a loser is one against the winner.
   const favoured = decision?.election?.method === 'each' ? answers : electedIn(poll)
   const unnamed = [
@@ -53,12 +48,8 @@ function opponentTexts({ poll }: Vote, { facts, t }: ShortWording): string[] {
     ...answers.flatMap((answer, n) => (decision?.roles?.[n] === 'yes' ? answerText(answer, t) : [])),
     t('hall.inTotals'),
   ]
-  const isNamed = (label: string): boolean =>
-    editionOf(facts).followsFrenchDecree
-      ? !unnamed.includes(label)
-      : [...labels, t('advance.lapsedOf')].includes(label)
   return groupsOf(poll, t, facts)
-    .filter(([label, names]) => names.length > 0 && isNamed(label))
+    .filter(([label, names]) => names.length > 0 && !unnamed.includes(label))
     .map(([label, names]) => t('labelled', { label, text: names.join(', ') }))
 }
 
@@ -116,7 +107,7 @@ function wordsOf(vote: Vote, words: string, wording: ShortWording): string {
   const moved = textBeforeCorrection({ text: words, correction }) ?? words
   const approval = item?.approves && usualApprovalIn(moved, item.approves)
   if (approval) {
-    const needsName = editionOf(wording.facts).quotesAllDecisions && !item.title.includes(approval.day)
+    const needsName = !item.title.includes(approval.day)
     return needsName ? `${approval.name}\n${correction}`.trim() : correction
   }
   const isListOfTitles =
@@ -125,16 +116,16 @@ function wordsOf(vote: Vote, words: string, wording: ShortWording): string {
 }
 
 function figuresOf(vote: Vote, figures: string, wording: ShortWording, printing: VotePrinting): string {
-  const manner = openManner(vote, wording)
+  const manner = openManner(vote)
   if (manner === null || manner === printing.usualManner) return figures
-  const hasAdvance = String(hasAdvanceVotes(vote, wording))
+  const hasAdvance = String(hasAdvanceVotes(vote))
   const { short, venue } = wording
-  return short('byManner', { manner: mannerSaid(manner, [vote], wording), venue, hasAdvance, figures })
+  return short('byManner', { manner: mannerSaid(manner, [vote]), venue, hasAdvance, figures })
 }
 
 /** The remark that would only repeat the list of nominees above. */
 function nomineesAgain({ item, poll }: Vote, { facts, votes, t }: ShortWording): string[] {
-  if (!item || facts.long || !editionOf(facts).hasPlainWords) return []
+  if (!item || facts.long) return []
   const onItem = votes.filter((vote) => vote.item === item)
   const listed = listedNominees(item, onItem, t).map(({ name }) => name)
   const isSame = isDeepStrictEqual(new Set(listed), new Set(poll.answers))
@@ -156,18 +147,18 @@ export function voteBlocks(vote: Vote, wording: ShortWording, printing: VotePrin
       ]),
       ...cautions(warningReader(facts, wording).at(vote).warnings),
     ]
-  const { outcome, remarks, warnings, isAdopted, ...result } = resultOf(vote, votes, {
+  const { outcome, remarks, warnings, isAdopted, ...result } = resultOf(vote, {
     ...wording,
     hasManyDeclarations: printing.hasManyDeclarations,
   })
   const words = wordsOf(vote, result.words, wording)
   const question = questionOf({ ...vote, item: vote.item && itemAsPut(vote, vote.item) })
-  const isInHeading = vote.item && question === questionOnAmended(facts, vote.item, votes)
+  const isInHeading = vote.item && question === questionOnAmended(vote.item, votes)
   const saidApart = [
     ...restated,
     ...nomineesAgain(vote, wording),
     ...printing.common.sentences,
-    ...(printing.isMarked ? announcementMarks(facts, vote, votes, t, wording.reader) : []),
+    ...(printing.isMarked ? announcementMarks(facts, vote, t, wording.reader) : []),
     ...warningReader(facts, wording).divisions(),
   ]
   const aside =

@@ -1,31 +1,14 @@
-// The only way to what minutes say of officers. Minutes that were sealed without `acts` keep the rules of 0.5.0, in `frozen/`.
+// The only way to what minutes say of officers.
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Act } from '../../minutes/acts/data.ts'
 import { isOfClass } from '../../minutes/acts/kinds.ts'
 import { hasBallotPapers, isDecided } from '../../minutes/acts/of-polls.ts'
-import { editionOf } from '../../minutes/edition.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
-import { withoutMendedEntries } from '../../minutes/mended-entries.ts'
-import type { PrintedFacts } from '../../minutes/versions.ts'
 import type { Vote } from '../minutes/votes.ts'
 import { boxesAt } from './boxes.ts'
-import { frozenReader } from './frozen/reader.ts'
-import { countVoided as countVoidedIn } from './frozen/warnings.ts'
 import { actSentences, actTexts, type ActWording, doneBy, groupedBy } from './sentences.ts'
 import type { Notes, NoteWording, WarningReader } from './warning.ts'
-
-const noNotes = (): Notes => ({ sentences: [], warnings: [] })
-
-/** Whoever approved minutes before 0.5.0 saw no warnings. */
-const silent: WarningReader = {
-  at: noNotes,
-  atAll: noNotes,
-  divisions: () => [],
-  closingRemarks: () => [],
-  otherActs: () => [],
-  doneBy: () => [],
-}
 
 const inAll = <Note>([first = [], ...others]: Note[][]): Note[] =>
   first.filter(
@@ -79,7 +62,6 @@ function actReader(
   })
   const ofKind = (kind: Act['kind']): Act[] => acts.filter((act) => act.kind === kind)
   return {
-    ...silent,
     at: (vote) => notesAt(vote, acts),
     atAll(votes) {
       const decided = votes.filter(({ poll }) => isDecided(poll))
@@ -91,7 +73,7 @@ function actReader(
       const notes =
         decided.length > 1 ? decided.flatMap((vote) => [notesAt(vote, acts), notesAt(vote, shared)]) : []
       const onPaper = decided.filter(({ poll }) => hasBallotPapers(poll))
-      const lasting = editionOf(facts).tellsOfLastingActsOnce ? acts.filter(isLasting) : []
+      const lasting = acts.filter(isLasting)
       const sentences = [
         ...decided.slice(0, 1).flatMap((vote) => notesAt(vote, ofKind('noneInvited')).sentences),
         ...inAll(onPaper.map((vote) => notesAt(vote, ofKind('papersCounted')).sentences)),
@@ -124,15 +106,5 @@ function actsInForce(facts: MinutesFacts): readonly Act[] {
 }
 
 /** It reads the facts as they were sealed, so that no edit of a title, a name or the attendance removes a note. */
-export function warningReader(facts: PrintedFacts, wording: NoteWording): WarningReader {
-  const { hasWarnings, hasSealedActs } = editionOf(facts)
-  if (!hasWarnings) return silent
-  const sealed = facts.restated?.sealed ?? facts
-  return hasSealedActs
-    ? actReader(sealed, actsInForce(facts), wording)
-    : frozenReader(withoutMendedEntries(sealed), wording)
-}
-
-/** How many votes were stopped or annulled, and have no decision in their place. */
-export const countVoided = (facts: PrintedFacts): number =>
-  editionOf(facts).hasWarnings ? countVoidedIn(withoutMendedEntries(facts.restated?.sealed ?? facts)) : 0
+export const warningReader = (facts: MinutesFacts, wording: NoteWording): WarningReader =>
+  actReader(facts.restated?.sealed ?? facts, actsInForce(facts), wording)

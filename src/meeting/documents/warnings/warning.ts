@@ -16,7 +16,6 @@ export type WarningReader = Readonly<{
   atAll: (votes: readonly Vote[]) => Notes
   /** The sentences that quote a divided motion at each of its parts. */
   divisions: () => string[]
-  closingRemarks: () => string[]
   /** For the full version: the acts that it has nowhere else. */
   otherActs: () => string[]
   /** For the full version: who has made the difference from what was sent that this incident has found. */

@@ -1,6 +1,5 @@
 // "Treasurer: Ann, Bo" and "Treasurer" name the same election, so the minutes need not quote the longer title.
 
-import { editionOf } from '../edition.ts'
 import type { MinutesFacts, MinutesPoll, RestatedValue } from '../facts.ts'
 import { candidatesOf } from './spelling.ts'
 
@@ -15,7 +14,7 @@ export function cutsOnlyCandidates(
   facts: MinutesFacts,
   { field, id, sealed, value }: RestatedValue,
 ): boolean {
-  if (field !== 'title' || !editionOf(facts).omitsCutCandidates) return false
+  if (field !== 'title') return false
   const polls = facts.polls.filter(({ item }) => item === id)
   // A title may be all the words of a motion.
   if (polls.some((poll) => candidatesOf(poll).length === 0)) return false

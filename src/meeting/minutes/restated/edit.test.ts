@@ -3,7 +3,8 @@ import { test } from 'node:test'
 import { minutesOf } from '../../../../test/support/minutes-sample.ts'
 import { decisionsOf } from '../../documents/decision/decision.ts'
 import { sha256 } from '../hashes.ts'
-import { newestCode, printedFacts } from '../versions.ts'
+import { printedFacts } from '../printed.ts'
+import { newestCode } from '../versions.ts'
 import { carriedStatements, readEdit } from './edit.ts'
 import { fieldName } from './fields.ts'
 import { heldOf } from './held.ts'
@@ -136,8 +137,9 @@ test('minutes that are finished again keep the statements that the meeting has n
 
 test('no edit changes a warning', () => {
   const warningsIn = (minutes) => decisionsOf(printedFacts(minutes), 'en', 'member')[0].warnings
-  assert.equal(warningsIn(table).length, 1)
-  assert.deepEqual(warningsIn(save(table, { 'presence-4': '', 'name-4': 'Don' })), warningsIn(table))
+  const boxed = having(table, { acts: [{ kind: 'taken', by: 'Ada', member: 4, name: 'Dan', boxedAt: [1] }] })
+  assert.equal(warningsIn(boxed).length, 1)
+  assert.deepEqual(warningsIn(save(boxed, { 'presence-4': '', 'name-4': 'Don' })), warningsIn(boxed))
 })
 
 /** One motion, which was typed at the table. */
@@ -168,7 +170,7 @@ test('only words that were an officer’s own typing can be corrected', () => {
     [{ items: [{ relation: 'independent' }] }, undefined],
     [{}, 'notAtTable', { isAtTable: false }],
     [{ decision: { manner: undefined } }, 'fromDevices'],
-    [{ poll: { advance: { voters: [1] } } }, 'fromDevices'],
+    [{ poll: { advance: { voters: [1], lapsed: [], replaced: [] } } }, 'fromDevices'],
     [{ polls: [{ ...first, id: 2, item: 1, annulled: {} }] }, 'fromDevices'],
     [{ items: [{ kind: 'amendment' }] }, 'notSingle'],
     [{ items: [{ relation: 'clause' }] }, 'notSingle'],

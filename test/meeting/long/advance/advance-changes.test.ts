@@ -119,7 +119,6 @@ test('a question with the title in its words gets neither the votes nor their qu
     [await noticesOf(vote, ben), await noticesOf(vote, eva)],
     [['advanceLeftOut question'], []],
   )
-  assert.equal(file.format, 'plenum-minutes-4')
   for (const forge of [
     ({ facts }) => facts.incidents[0].members.pop(),
     ({ facts }) => facts.incidents[0].number++,

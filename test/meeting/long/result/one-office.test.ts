@@ -86,7 +86,6 @@ test('a winner keeps the first office, and minutes, decisions and the public res
   assert.equal(await refusal(vote, 'passover', { ...declining(1, 'Ann'), cause: 'otherOffice' }), 'invalid')
 
   const { json } = await vote.minutes()
-  assert.equal(json.format, 'plenum-minutes-5')
   await assertForged(json, (long) => long.incidents.pop(), /holds two offices/)
   await assertForged(json, (long) => delete long.terms.oneOffice, /no such rule/)
   for (const change of [{ office: 'Commodore' }, { heldIn: 99 }])

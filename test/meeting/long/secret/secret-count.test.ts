@@ -43,7 +43,7 @@ test('too few ballots are never counted, and an extension can bring enough', asy
     /Minimum number of ballots: +2[^]*1 of the 2 ballots/,
   )
   const { json } = await vote.minutes()
-  assert.deepEqual([json.format, (await verifyBoth(json)).status], ['plenum-minutes-4', 0])
+  assert.deepEqual([json.format, (await verifyBoth(json)).status], ['plenum-minutes-6', 0])
   const forged = sealedAgain(json, (facts) => (facts.long.terms.leastBallots = 3))
   const { status, texts } = await verifyBoth({ ...forged, signature: json.signature })
   assert.equal(status, 1)

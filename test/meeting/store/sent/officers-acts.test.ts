@@ -66,7 +66,7 @@ test('members who are removed before the opening are told, and still get the min
   assert.equal((await club.request('GET', `${await vote.pathOf(bo)}/record`, {})).status, 404)
   const { text, format } = await finish(meeting)
   assert.match(text, /Ada removed Bo from the meeting, with no way back in\. Bo was the proxy of Ed\./)
-  assert.equal(format, 'plenum-minutes-2')
+  assert.equal(format, 'plenum-minutes-6')
   assert.equal((await club.request('GET', `${await vote.pathOf(bo)}/minutes.txt`, {})).status, 200)
   assert.equal((await club.request('GET', `${await homeOf(club, bo)}&minutes=${id}`, {})).status, 303)
   await club.ok('POST', `/meetings/${id}/invitations/mails`, { whom: 'toReport' })

@@ -89,7 +89,6 @@ test('members whose vote is taken away for the opening are told why, and named',
     await minutesOf(vote),
     /Di lost the vote.*Bo and Cy lost the vote.*Ed \(1 → 3\).*too late for the voting list: Bo, Cy,? and Di/,
   )
-  assert.equal((await vote.minutes()).json.format, 'plenum-minutes-3')
 })
 
 test('they are named too if the vote opens before anybody is invited', async () => {

@@ -71,7 +71,6 @@ suite('the statement that a meeting was duly convened', { skip }, async () => {
     assert.equal(await ask(chair, { type: 'finish' }), 'done')
     const file = await read('minutes.json')
     assert.equal((await verifyBoth(JSON.parse(file))).status, 0)
-    assert.equal(JSON.parse(file).format, 'plenum-minutes-3')
     const text = await read('minutes.txt')
     for (const line of [
       'Register: Ulm, VR 1234',

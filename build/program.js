@@ -38,9 +38,12 @@ export function withComment(script, text) {
 }
 
 /** Deno knows Node's modules by their full names only. */
-export const fullModuleNames = Object.fromEntries(
+const fullModuleNames = Object.fromEntries(
   builtinModules.filter((name) => !name.startsWith('node:')).map((name) => [name, `node:${name}`]),
 )
+
+/** The main file of jsonc-parser loads its parts in a way that cannot be bundled. */
+export const aliases = { ...fullModuleNames, 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' }
 
 /** Only jobs write files for Word, and the threads' program has that library already. */
 const wordOnlyInThreads = {
@@ -68,7 +71,7 @@ export async function buildProgram({ constants }) {
     banner: { js: `${opening}\n${constants}` },
     footer: { js: '})()\n})()' },
     plugins: [translationsInside, leanAge, wordOnlyInThreads],
-    alias: fullModuleNames,
+    alias: aliases,
     sourcemap: 'linked',
     sourcesContent: false,
     legalComments: 'none',

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { build } from 'esbuild'
 import { packText } from './compress.js'
-import { fullModuleNames, inAscii } from './program.js'
+import { aliases, inAscii } from './program.js'
 import { translationsInside } from './texts.js'
 
 async function buildScript(name, options) {
@@ -55,7 +55,7 @@ export function buildJobs(define) {
       resolveDir: 'src',
     },
     minifyWhitespace: true,
-    alias: fullModuleNames,
+    alias: aliases,
     plugins: [translationsInside],
     define,
   })

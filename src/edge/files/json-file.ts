@@ -1,4 +1,5 @@
 // Parses the JSON of a file, and says where it is wrong. It has no I/O, and runs in browsers too.
+import { findNodeAtLocation, type JSONPath, parseTree, printParseErrorCode, visit } from 'jsonc-parser'
 import { countsFor, JsonExcess, parseJson } from '../text/json.ts'
 import { checkSize, decodeText, FileError, lineAt, refuseDocument, type TextLimits } from './text-file.ts'
 
@@ -25,108 +26,42 @@ export function decodeJson(bytes: Uint8Array, limits: TextLimits): JsonFile {
       const line = lineAt(text, error.offset)
       throw new FileError('deep', `${error.message} in line ${line}`, line)
     }
+    if (text.trim() === '') throw new FileError('json', 'is not JSON: it is empty')
     // The runtime's message differs between releases, and quotes the text, which may be secret.
-    new Walk(text, []).all()
+    visit(
+      text,
+      { onError: (code, offset) => refuse(text, printParseErrorCode(code), offset) },
+      { disallowComments: true },
+    )
     throw new FileError('json', 'is not JSON')
   }
 }
 
-/** The line of the field at `path` in valid JSON; for a missing field, that of the object that lacks it. */
-export function lineOf(text: string, path: readonly unknown[]): number {
-  return lineAt(text, new Walk(text, path.map(String)).all())
+const faults: Readonly<Record<string, string>> = {
+  InvalidSymbol:
+    'has something that is no value: text stands in straight double quotes ("), and spaces are ordinary ones',
+  PropertyNameExpected: 'lacks a name in double quotes, or a comma follows the last field',
+  ValueExpected: 'lacks a value, or a comma follows the last one',
+  ColonExpected: 'lacks a colon',
+  CommaExpected: 'has a value that no comma parts from the one before',
+  CloseBraceExpected: 'lacks a }',
+  CloseBracketExpected: 'lacks a ]',
+  EndOfFileExpected: 'goes on after the end',
+  InvalidCommentToken: 'has a comment: leave it out',
+  UnexpectedEndOfString: 'has a quote that is not closed',
+  InvalidEscapeCharacter: 'has a single backslash: write two',
+  InvalidUnicode: 'has a single backslash: write two',
+  InvalidCharacter: 'has a tab or the like within quotes: write \\t',
 }
 
-const space = /[ \t\n\r]*/y
-const letters = /[ !#-[\]-\uffff]*/y
-const escaped = /\\(?:["\\/bfnrt]|u[\da-fA-F]{4})/y
-const literal = /true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y
+function refuse(text: string, code: string, offset: number): never {
+  const line = lineAt(text.trimEnd(), offset)
+  throw new FileError('json', `is not JSON: line ${line} ${faults[code] ?? 'has a malformed number'}`, line)
+}
 
-/** Follows the grammar of JSON to the first fault, or to a field. It builds no values. */
-class Walk {
-  readonly #text: string
-  readonly #path: readonly string[]
-  #at = 0
-  #found = 0
-
-  constructor(text: string, path: readonly string[]) {
-    this.#text = text
-    this.#path = path
-  }
-
-  /** Returns the offset of the deepest value on the path. Throws `FileError` at a fault. */
-  all(): number {
-    if (this.#next() === undefined) throw new FileError('json', 'is not JSON: it is empty')
-    this.#value(0)
-    if (this.#next() !== undefined) this.#fail('the end of the file')
-    return this.#found
-  }
-
-  #skip(pattern: RegExp): boolean {
-    pattern.lastIndex = this.#at
-    if (!pattern.test(this.#text)) return false
-    this.#at = pattern.lastIndex
-    return true
-  }
-
-  #next(): string | undefined {
-    this.#skip(space)
-    return this.#text[this.#at]
-  }
-
-  /** `depth` is how much of the path leads here; null beside the path. */
-  #value(depth: number | null): void {
-    const first = this.#next()
-    if (depth !== null) this.#found = this.#at
-    if (first === '"') return void this.#string()
-    if (first !== '{' && first !== '[') return this.#skip(literal) ? undefined : this.#fail('a value')
-    const end = first === '{' ? '}' : ']'
-    this.#at++
-    for (let index = 0; this.#next() !== end; index++) {
-      if (index > 0) this.#comma(end)
-      const key = first === '{' ? this.#name() : String(index)
-      this.#value(depth !== null && this.#path[depth] === key ? depth + 1 : null)
-    }
-    this.#at++
-  }
-
-  #comma(end: string): void {
-    if (this.#next() !== ',') this.#fail(`a comma or ${end}`)
-    const comma = this.#at++
-    if (this.#next() === end) this.#refuse(comma, `has a comma before ${end}: leave it out`)
-  }
-
-  #name(): string {
-    if (this.#next() !== '"') this.#fail('a name in double quotes')
-    const name = this.#string()
-    if (this.#next() !== ':') this.#fail('a colon')
-    this.#at++
-    return name
-  }
-
-  #string(): string {
-    const start = ++this.#at
-    do this.#skip(letters)
-    while (this.#skip(escaped))
-    const last = this.#text[this.#at]
-    if (last === '\\') this.#refuse(this.#at, 'has a single backslash: write two')
-    if (last === '\t') this.#refuse(this.#at, 'has a tab within quotes: write \\t')
-    if (last !== '"') this.#refuse(this.#at, 'has a quote that is not closed')
-    return this.#text.slice(start, this.#at++)
-  }
-
-  #fail(expected: string): never {
-    const found = this.#text[this.#at]
-    if (found === undefined)
-      this.#refuse(this.#at - 1, `is the last, but ${expected} is expected: it is cut off`)
-    if (found === '/' || found === '#') this.#refuse(this.#at, 'has a comment: leave it out')
-    if (/['‘’‚“”„«»]/.test(found))
-      this.#refuse(this.#at, 'has other quotes than the straight double ones (")')
-    if (/\s/.test(found)) this.#refuse(this.#at, 'has a no-break space or the like: write an ordinary one')
-    this.#refuse(this.#at, `has something else where ${expected} is expected`)
-  }
-
-  #refuse(offset: number, what: string): never {
-    const line = lineAt(this.#text, offset)
-    throw new FileError('json', `is not JSON: line ${line} ${what}`, line)
-  }
+/** The line of the field at `path` in valid JSON; for a missing field, that of the object that lacks it. */
+export function lineOf(text: string, path: JSONPath): number {
+  const root = parseTree(text)
+  const field = root && findNodeAtLocation(root, path)
+  return field ? lineAt(text, field.offset) : lineOf(text, path.slice(0, -1))
 }

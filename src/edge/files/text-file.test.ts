@@ -59,18 +59,20 @@ test('a secret loses its byte order mark, and nothing else', () => {
 })
 
 test('a fault in JSON is named with its line, and nothing is quoted', () => {
+  const noValue =
+    'has something that is no value: text stands in straight double quotes ("), and spaces are ordinary ones'
   for (const [text, words] of [
-    ['{\n"a": "s3cret",\n}', 'line 2 has a comma before }: leave it out'],
+    ['{\n"a": "s3cret",\n}', 'line 3 lacks a name in double quotes, or a comma follows the last field'],
     ['{\n// s3cret\n"a": 1}', 'line 2 has a comment: leave it out'],
-    ['{"a": 1\n"b": 2}', 'line 2 has something else where a comma or } is expected'],
-    ['{\n\n“a”: 1}', 'line 3 has other quotes than the straight double ones (")'],
-    ['{"a":\u00a01}', 'line 1 has a no-break space or the like: write an ordinary one'],
+    ['{"a": 1\n"b": 2}', 'line 2 has a value that no comma parts from the one before'],
+    ['{\n\n“a”: 1}', `line 3 ${noValue}`],
+    ['{"a":\u00a01}', `line 1 ${noValue}`],
     ['{"logo": "C:\\s3cret"}', 'line 1 has a single backslash: write two'],
     ['{"a": "s3cret\n}', 'line 1 has a quote that is not closed'],
-    ['{"a": True}', 'line 1 has something else where a value is expected'],
-    ['{a: 1}', 'line 1 has something else where a name in double quotes is expected'],
-    ['[1,\n2\n', 'line 2 is the last, but a comma or ] is expected: it is cut off'],
-    ['{}\n{}', 'line 2 has something else where the end of the file is expected'],
+    ['{"a": True}', `line 1 ${noValue}`],
+    ['{a: 1}', `line 1 ${noValue}`],
+    ['[1,\n2\n', 'line 2 lacks a ]'],
+    ['{}\n{}', 'line 2 goes on after the end'],
     [' \n', 'it is empty'],
   ] as const)
     assert.equal(

@@ -13,7 +13,7 @@ test('rules keep their letters, however they were saved', () => {
 })
 
 test('a fault in rules is named with its line, its field and what that takes', (t) => {
-  assert.throws(() => readRules(saved('trailing-comma')), /line \d+ has a comma before }/)
+  assert.throws(() => readRules(saved('trailing-comma')), /line \d+ .* a comma follows the last field/)
   assert.throws(
     () => readRules(saved('no-latecomers')),
     /"latecomersVote" is missing; it takes true or false$/,

@@ -66,9 +66,10 @@ function expectedOf(
 }
 
 function explain(issue: v.BaseIssue<unknown>, text: string): string {
-  const path = issue.path?.map(({ key }) => String(key)) ?? []
+  const keys = issue.path?.map(({ key }) => key as string | number) ?? []
+  const path = keys.map(String)
   if (path.length === 0) return 'is to hold one object, as "plenum rules MEETING" prints it'
-  const field = `line ${lineOf(text, path)}: ${printable(path.join('.').slice(0, maxShown))}`
+  const field = `line ${lineOf(text, keys)}: ${printable(path.join('.').slice(0, maxShown))}`
   const siblings = Object.keys(unwrapped(schemaAt(path.slice(0, -1)))?.entries ?? {})
   const last = issue.path?.at(-1)
   if (issue.expected === 'never' && siblings.length > 0) {

@@ -34,7 +34,7 @@ export async function tellOfCancellation(tx: ISql, meeting: number): Promise<voi
       values: { title: undated(title, day), when: whenText(notice, t, start) },
       subjectValues: { title: withDetails(undated(title, day), [day]) },
       ...(edition && {
-        calendar: calendarFile({ ...notice, title: summary, start }, '', edition, new Date()),
+        calendar: await calendarFile({ ...notice, title: summary, start }, '', edition, new Date()),
       }),
     }
     await tx`

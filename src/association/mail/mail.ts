@@ -254,10 +254,10 @@ export async function mailTo(
   return { from: association, to, subject: subjectOf(notice, holder, occasion, t), language, body }
 }
 
-export function calendarOf(notice: Notice, edition: Edition): string {
+export async function calendarOf(notice: Notice, edition: Edition): Promise<string> {
   const t = textsIn(notice.language)
   const agenda = headed(t('notice.agenda'), agendaLines(notice))
-  return calendarFile(
+  return await calendarFile(
     notice,
     textOf([factLines(notice, t), t('mail.calendar'), agenda]).trimEnd(),
     edition,

@@ -62,6 +62,10 @@ async function errandMail(
   if (notice.vote) return mail
   return {
     ...mail,
-    calendar: calendarOf(notice, { uid: await keepUid(sql, meeting, newUid(notice, base)), version, sender }),
+    calendar: await calendarOf(notice, {
+      uid: await keepUid(sql, meeting, newUid(notice, base)),
+      version,
+      sender,
+    }),
   }
 }

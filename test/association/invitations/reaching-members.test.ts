@@ -245,7 +245,10 @@ test('a mail of the change is offered for each fact of a vote, also for a term o
 test("a meeting's calendar file names its organiser, and a new deadline for motions is a change", async () => {
   const meeting = { id: await club.schedule(ada) }
   await send(meeting)
-  assert.match((await arrived())[0].calendar, /^ORGANIZER:mailto:board@example.org\r$/m)
+  assert.match(
+    (await arrived())[0].calendar,
+    /^ORGANIZER;CN="board@example.org":mailto:board@example.org\r$/m,
+  )
   await sql`update plenum.assembly set rules = rules || '{"motionDays":9}' where meeting_id = ${meeting.id}`
   assert.equal((await listOf(meeting)).counts.toUpdate, 4)
 })

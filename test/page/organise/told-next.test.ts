@@ -81,7 +81,7 @@ suite('what people are told next', { skip: noChromium }, async () => {
     await until('all five are told', () => cancellations().length === 5)
     assert.match(
       cancellations()[0].calendar,
-      new RegExp(`METHOD:CANCEL.*STATUS:CANCELLED\\s+${uid}\\s+SEQUENCE:1`, 's'),
+      new RegExp(`METHOD:CANCEL.*${uid}\\s+SEQUENCE:1\\s.*STATUS:CANCELLED`, 's'),
     )
   })
 

@@ -144,8 +144,7 @@ export class Authority {
     const post = await this.#signIn(account)
     const look = (): Promise<Answer> => post(order, null)
     const before = await settled(Order, look)
-    if (before.status === 'ready')
-      await post(before.finalize, { csr: certificateRequest(domain, key).toString('base64url') })
+    if (before.status === 'ready') await post(before.finalize, { csr: await certificateRequest(domain, key) })
     const { status, certificate, error } = await settled(Order, look)
     if (certificate === undefined) throw troubleOf(error ?? { type: status, detail: '' }, {})
     return (await post(certificate, null)).text

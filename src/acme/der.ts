@@ -1,44 +1,38 @@
 // The two pieces of ASN.1 that ACME needs and node:crypto lacks.
-import { createPublicKey, type KeyObject, sign, type X509Certificate } from 'node:crypto'
+import { createPublicKey, type KeyObject } from 'node:crypto'
+import type * as X509 from '@peculiar/x509'
 
-function element(tag: number, ...parts: Uint8Array[]): Buffer {
-  const content = Buffer.concat(parts)
-  const { length } = content
-  const size = length < 0x80 ? [length] : length < 0x100 ? [0x81, length] : [0x82, length >> 8, length & 0xff]
-  return Buffer.concat([Buffer.from([tag, ...size]), content])
+/** The library is large, and does not load without the polyfill. */
+async function load(): Promise<typeof X509> {
+  await import('reflect-metadata/lite')
+  return await import('@peculiar/x509')
 }
 
-const sequence = (...parts: Uint8Array[]): Buffer => element(0x30, ...parts)
-const oid = (hex: string): Buffer => element(0x06, Buffer.from(hex, 'hex'))
-
-const extensionRequest = oid('2a864886f70d01090e')
-const subjectAltName = oid('551d11')
-const authorityKeyIdentifier = oid('551d23')
-const ecdsaWithSha256 = oid('2a8648ce3d040302')
+const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
 
 /** A certificate request (RFC 2986) for one name and a P-256 key. It has no subject, so the name is critical. */
-export function certificateRequest(name: string, key: KeyObject): Buffer {
-  const names = sequence(element(0x82, Buffer.from(name)))
-  const extension = sequence(subjectAltName, element(0x01, Buffer.of(0xff)), element(0x04, names))
-  const request = sequence(
-    element(0x02, Buffer.of(0)),
-    sequence(),
-    createPublicKey(key).export({ type: 'spki', format: 'der' }),
-    element(0xa0, sequence(extensionRequest, element(0x31, sequence(extension)))),
-  )
-  const signature = element(0x03, Buffer.of(0), sign('sha256', request, key))
-  return sequence(request, sequence(ecdsaWithSha256), signature)
+export async function certificateRequest(name: string, key: KeyObject): Promise<string> {
+  const { Pkcs10CertificateRequestGenerator, SubjectAlternativeNameExtension } = await load()
+  const pkcs8 = key.export({ type: 'pkcs8', format: 'der' })
+  const spki = createPublicKey(key).export({ type: 'spki', format: 'der' })
+  const request = await Pkcs10CertificateRequestGenerator.create({
+    keys: {
+      privateKey: await crypto.subtle.importKey('pkcs8', pkcs8, algorithm, false, ['sign']),
+      publicKey: await crypto.subtle.importKey('spki', spki, algorithm, true, ['verify']),
+    },
+    signingAlgorithm: algorithm,
+    extensions: [new SubjectAlternativeNameExtension([{ type: 'dns', value: name }], true)],
+  })
+  return request.toString('base64url')
 }
 
 /** The name by which an authority knows a certificate (RFC 9773, section 4.1); null if it names no issuer's key. */
-export function renewalId({ raw, serialNumber }: X509Certificate): string | null {
-  const at = raw.indexOf(authorityKeyIdentifier)
-  // The heads of an octet string, of a sequence and of its first field follow, with two bytes each.
-  const field = at + authorityKeyIdentifier.length + 4
-  if (at < 0 || raw[field] !== 0x80) return null
-  const issuer = raw.subarray(field + 2, field + 2 + (raw[field + 1] ?? 0))
-  const digits = BigInt(`0x${serialNumber}`).toString(16)
+export async function renewalId(pem: string): Promise<string | null> {
+  const { AuthorityKeyIdentifierExtension, X509Certificate } = await load()
+  const certificate = new X509Certificate(pem)
+  const issuer = certificate.getExtension(AuthorityKeyIdentifierExtension)?.keyId
+  if (!issuer) return null
   // An integer whose first bit is set gets a zero byte in front.
-  const padding = digits.length % 2 === 1 ? '0' : /^[89a-f]/.test(digits) ? '00' : ''
-  return `${issuer.toString('base64url')}.${Buffer.from(padding + digits, 'hex').toString('base64url')}`
+  const serial = certificate.serialNumber.replace(/^[89a-f]/, '00$&')
+  return [issuer, serial].map((hex) => Buffer.from(hex, 'hex').toString('base64url')).join('.')
 }

@@ -158,14 +158,14 @@ export class Keeper {
     return Authority.open(this.#deps.directory, `Plenum/${this.#deps.version}`)
   }
 
-  get #renewalId(): string | null {
+  async #renewalId(): Promise<string | null> {
     const held = this.#held
-    return held?.text.startsWith(this.#heading) ? renewalId(new X509Certificate(held.certificate.cert)) : null
+    return held?.text.startsWith(this.#heading) ? await renewalId(held.certificate.cert) : null
   }
 
   async #seekAdvice(): Promise<void> {
     if (!this.#held || Date.now() < this.#adviceAt) return
-    const id = this.#renewalId
+    const id = await this.#renewalId()
     // Without an answer the last advice holds, or else the lifetime.
     const window =
       id === null
@@ -185,7 +185,7 @@ export class Keeper {
     if (isCurrent && (await authority.isAlive(known.url, account))) return known
     const terms = authority.terms === null ? {} : { terms: new URL(authority.terms).href }
     log({ level: 'info', event: 'certificateOrdered', domain, authority: new URL(directory).host, ...terms })
-    const url = await authority.order({ domain, account, replaces: this.#renewalId })
+    const url = await authority.order({ domain, account, replaces: await this.#renewalId() })
     const placed = { about: this.#about, url, key: pemOf(newKey()), at: Date.now() }
     await store.write(`${domain}.order`, JSON.stringify(placed))
     return placed

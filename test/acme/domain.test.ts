@@ -148,7 +148,7 @@ suite('-domain', { skip: noPebble }, async () => {
     chair.send({ type: 'vote', question, vote: 0 })
 
     const old = (await visit(one, ca, '/livez')).certificate
-    due = renewalId(old)
+    due = await renewalId(old.toString())
     for (const node of [one, other])
       await until('it has the new certificate', () => all(node, 'certified').length === 2, 60_000)
     const [first, second] = await Promise.all([one, other].map((node) => visit(node, ca, '/livez')))

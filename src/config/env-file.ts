@@ -1,3 +1,5 @@
+import { findUndecoded } from '../edge/files/text-file.ts'
+
 /** One assignment in an environment file, with its line number. `hasRemark`: the bare value seems to end in a comment. */
 export type Assignment = Readonly<{ name: string; value: string; line: number; hasRemark: boolean }>
 
@@ -22,6 +24,8 @@ export function parseEnvFile(text: string): Assignment[] {
     while (endsWithin(lines[index] ?? '') && index + 1 < lines.length) value += `\n${lines[++index]}`
     const bare = unquote(value.trim())
     if (bare === null) throw new Error(`line ${line} has a quote that is not closed, or text behind one`)
+    const undecoded = findUndecoded(bare, line)
+    if (undecoded) throw new Error(undecoded)
     assignments.push({ name, value: bare, line, hasRemark: !/^\s*["']/.test(value) && /\s#/.test(value) })
   }
   return assignments

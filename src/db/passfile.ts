@@ -1,3 +1,4 @@
+import { findUndecoded } from '../edge/files/text-file.ts'
 import { cannotRead, isSocket } from '../edge/network/place.ts'
 import type { DatabaseHost, Host, Settings } from '../edge/network/place.ts'
 
@@ -12,19 +13,23 @@ type Account = {
  * Finds the password in the password file (`passfile`, `PGPASSFILE` or `~/.pgpass`), in lines of
  * `host:port:database:user:password` where `*` matches everything and a backslash escapes. With several
  * hosts, the first host that has a matching line supplies the password.
- * @throws Error if an explicitly named file cannot be read
+ * @throws Error if an explicitly named file cannot be read, or the password is not UTF-8
  */
 export function findPassword({ settings, hosts, database, user }: Account, host: Host): string | null {
   const given = settings.get('passfile')
-  const text = host.readFile(given ?? `${host.home}/.pgpass`)
+  const path = given ?? `${host.home}/.pgpass`
+  const text = host.readFile(path)
   // Ignoring this would lead to a misleading "password authentication failed".
   if (text === null && given !== undefined) throw new Error(`passfile: ${cannotRead(given, host)}`)
   if (text === null) return null
-  const lines = text.split(/\r?\n/).filter((line) => line !== '' && !line.startsWith('#'))
+  const lines = text.split(/\r?\n/)
   for (const place of hosts) {
-    for (const line of lines) {
-      const password = matchLine(line, place, [String(place.port), database, user])
-      if (password) return password
+    for (const [index, line] of lines.entries()) {
+      const password = !line.startsWith('#') && matchLine(line, place, [String(place.port), database, user])
+      if (!password) continue
+      const undecoded = findUndecoded(password, index + 1)
+      if (undecoded) throw new Error(`passfile: ${path}: ${undecoded}`)
+      return password
     }
   }
   return null

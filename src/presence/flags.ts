@@ -16,6 +16,7 @@ import {
 } from '../config/flag.ts'
 import type { ListenAddress } from '../edge/network/address.ts'
 import { decodeJson } from '../edge/files/json-file.ts'
+import { findUndecoded } from '../edge/files/text-file.ts'
 import { maxSettingBytes } from '../edge/files/read-file.ts'
 import { readPublicKey } from '../edge/tokens/jwt.ts'
 
@@ -270,7 +271,13 @@ function readHooks(values: Values<typeof flags>): Pick<PresenceConfig, 'hooks' |
   return { hooks, hookSecret }
 }
 
+function refuseUndecoded(line: string, index: number): void {
+  const undecoded = findUndecoded(line, index + 1)
+  if (undecoded) throw new Reason(undecoded)
+}
+
 function parseJson(text: string): unknown {
+  text.split('\n').forEach(refuseUndecoded)
   try {
     return decodeJson(Buffer.from(text), { maxBytes: maxSettingBytes }).json
   } catch (error) {
@@ -298,6 +305,7 @@ function readTokenKey(text: string): TokenKey {
 function readApiKeys(text: string): ApiKey[] {
   return text.split('\n').flatMap((line, index) => {
     if (/^\s*(?:#|$)/.test(line)) return []
+    refuseUndecoded(line, index)
     const [, name, secret = '', domain = null] = /^([^:\s]+):([^:\s]+)(?::(.+))?$/.exec(line.trim()) ?? []
     if (name === undefined) throw new Reason(`line ${index + 1} of this one has no such form`)
     if (secret.length < minSecretLength)

@@ -1,7 +1,8 @@
 // oxlint-disable-next-line typescript/triple-slash-reference -- the pages' project would not find these types
 /// <reference path="./saxen.d.ts" />
 import { decode, Parser } from 'saxen'
-import { byteOrder, kib, mib } from '../edge/files/text-file.ts'
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js'
+import { kib, mib } from '../edge/files/text-file.ts'
 import { WorkbookError } from './types.ts'
 import type { Parts } from './archive.ts'
 
@@ -39,8 +40,7 @@ export function readXml(parts: Parts, path: string, { open, close, text }: Liste
   const chunks = parts.get(path)
   if (!chunks?.[0]) throw new WorkbookError('brokenWorkbook')
   parts.delete(path)
-  const order = byteOrder(chunks[0])
-  const decoder = new TextDecoder(order ? `utf-16${order}` : 'utf-8')
+  const decoder = new TextDecoder(getBOMEncoding(chunks[0]) ?? 'utf-8')
   let [depth, bytesSinceTag] = [0, 0]
   const parser = new Parser()
     .on('openTag', (name, attributes) => {

@@ -60,15 +60,15 @@ test('minutes and ballots that were saved again are right, or cannot be checked,
   assert.match((await runCommand(['verify', '--max', '66', large])).stderr, /is not plain text/)
 })
 
-test('a brand and a home page keep their letters in Windows-1252 and UTF-16', async () => {
-  for (const encoding of ['windows-1252', 'utf16'])
-    assert.equal(readBrand(saved(`brand-${encoding}.json`)).name, 'Bergverein Süd')
+test('a brand and a home page keep their letters in UTF-16, and are refused in Windows-1252', async () => {
+  assert.equal(readBrand(saved('brand-utf16.json')).name, 'Bergverein Süd')
+  assert.throws(() => readBrand(saved('brand-windows-1252.json')), /is not UTF-8 in line \d+: save it/)
   const page = async (name: string) => {
     const home = homePage(() => '', saved(name), Date.now, assert.fail)
     return await (await new Hono().get('/', home).request('/', { headers: { accept: 'text/html' } })).text()
   }
-  for (const encoding of ['windows-1252', 'utf16'])
-    assert.match(await page(`home-${encoding}.txt`), /Für Mitglieder.*<a href="[^"]+">Übersicht/s)
+  assert.match(await page('home-utf16.txt'), /Für Mitglieder.*<a href="[^"]+">Übersicht/s)
+  assert.match((await checkHome(saved('home-windows-1252.txt'))) ?? '', /is not UTF-8 in line 1: save it/)
   assert.equal((await page('home-no-break-space.txt')).match(/<li><a /g)?.length, 2)
   assert.match((await checkHome(join(folder, 'none'))) ?? '', /^-home: .*none is left off the page: ENOENT/)
 })
@@ -78,6 +78,22 @@ test('settings may be in UTF-16, continue a line before CRLF, and say export', (
   assert.equal(origin('utf16'), 'https://www.example.org')
   assert.equal(origin('export'), 'https://www.example.org')
   assert.equal(origin('crlf-continued'), 'https://www.example.org,https://meetings.example.org')
+})
+
+test('of settings that are not UTF-8 only a value is refused, with its line, and never a comment', () => {
+  const secret = 's'.repeat(32)
+  const database = (file: string) => `host=127.0.0.1 user=ann dbname=club passfile=${file}`
+  for (const [flag, textWith, valueOf = String] of [
+    ['config', (word: string) => `# für Ann\nPGPASSWORD=${word}\n`],
+    ['presence-keys', (word: string) => `# für Ann\nshop:${secret}${word}\n`],
+    ['presence-ice', (word: string) => `[\n{"credential": "${word}"}]`],
+    ['dburl', (word: string) => `*:*:*:bo:für\n*:*:*:ann:${word}\n`, database],
+  ] as const) {
+    const read = (word: string) =>
+      settingsOf('-origin', '*', `-${flag}`, valueOf(written(flag, Buffer.from(textWith(word), 'latin1'))))
+    assert.ok(read('plain')[flag]?.value, flag)
+    assert.throws(() => read('süß'), /line 2 is not UTF-8: save the file as UTF-8/, flag)
+  }
 })
 
 test('a comment behind a value stays part of it, as for systemd, and check warns of it', async () => {

@@ -16,8 +16,8 @@ export const today = '2026-06-15'
 
 export const fileOf = (name: string) => readFileSync(new URL(`../files/members/${name}`, import.meta.url))
 
-export function read(content: Content, choices: Choices = {}) {
-  const found = readSheets(typeof content === 'string' ? strToU8(content) : content)
+export function read(content: Content, choices: Choices = {}, encoding?: string) {
+  const found = readSheets(typeof content === 'string' ? strToU8(content) : content, encoding)
   const sheets = 'yaml' in found ? [sheetOfYaml(found.yaml, yamlParser)] : found
   const sheet = sheets[likeliestSheet(sheets)]!
   return readList(sheet, guessLayout(sheet), choices, today)

@@ -1,4 +1,5 @@
 import { type FlagContext, onOff, UsageError, withReason } from '../../config/flag.ts'
+import { isEncoding } from '../../edge/files/text-file.ts'
 import type { OwnFlag } from '../../hub/door.ts'
 import { advanceFlag, advanceKnownIn } from '../../meeting/api.ts'
 import { type Choices, dateOrders, type Role, roles } from '../list/types.ts'
@@ -14,6 +15,7 @@ export type Asked = Readonly<{
   isDryRun: boolean
   isAdvanceKnown: boolean | null
   keepsOthers: boolean
+  encoding: string | undefined
   sheet: string
   /** The index of the row of headings, null for none, or undefined to guess. */
   header: number | null | undefined
@@ -76,6 +78,16 @@ export const flags = {
     },
   },
   remembered: { ...onOff, help: 'read the columns as an organiser last chose on the page' },
+  encoding: {
+    value: 'name',
+    default: '',
+    takes: 'the name of an encoding, such as windows-1252 or windows-1250',
+    help: 'the encoding of a file that is not UTF-8',
+    parse(text: string) {
+      if (text !== '' && !isEncoding(text)) throw new UsageError()
+      return text
+    },
+  },
   sheet: {
     value: 'name',
     default: '',
@@ -144,6 +156,7 @@ export const flags = {
 }
 
 const ofFiles = [
+  'encoding',
   'sheet',
   'header',
   'columns',
@@ -184,6 +197,7 @@ export function parse(
     isDryRun: given['dry-run'] === true,
     isAdvanceKnown: advanceKnownIn(given),
     keepsOthers: given['add'] === true,
+    encoding: (given['encoding'] as string) || undefined,
     sheet: given['sheet'] as string,
     header: header === '' ? undefined : header === 'none' ? null : Number(header) - 1,
     columns: listOf('columns').map((word) => roles.find((role) => role === word) ?? null),

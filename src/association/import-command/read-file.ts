@@ -87,7 +87,7 @@ const isGuessed = ({ role, question }: ColumnReading): boolean =>
 export async function readFile(sql: Sql, asked: Asked, today: string): Promise<Read> {
   const bytes = readBytes(asked.file === '-' ? 0 : asked.file, limits.fileMegabytes * mib)
   // Its libraries are loaded only here, not at every start.
-  const content = (await import('../list/sheets.ts')).readSheets(bytes)
+  const content = (await import('../list/sheets.ts')).readSheets(bytes, asked.encoding)
   const sheets =
     'yaml' in content ? [sheetOfYaml(content.yaml, await import('../list/yaml-parser.ts'))] : content
   const chosen =

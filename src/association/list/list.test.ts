@@ -4,14 +4,13 @@ import { strToU8, unzipSync, zipSync } from 'fflate'
 import { column, fileOf, read, refused, remarks } from '../../../test/support/lists.ts'
 
 suite('lists as programs export them', () => {
-  const expected: Record<string, { note: string; members?: Record<string, unknown>[] }> = JSON.parse(
-    fileOf('expected.json').toString(),
-  )
-  for (const [name, { note, members }] of Object.entries(expected))
+  const expected: Record<string, { note: string; encoding?: string; members?: Record<string, unknown>[] }> =
+    JSON.parse(fileOf('expected.json').toString())
+  for (const [name, { note, encoding, members }] of Object.entries(expected))
     test(`${name}: ${note}`, () => {
       if (!members) return refused(fileOf(name), 'numberTwice', { first: 2, second: 3, number: '7' })
       const fields = Object.keys(members[0]!)
-      const got = read(fileOf(name)).members.map((one) =>
+      const got = read(fileOf(name), {}, encoding).members.map((one) =>
         Object.fromEntries(fields.map((field) => [field, (one as Record<string, unknown>)[field] ?? null])),
       )
       assert.deepEqual(got, members)
@@ -271,33 +270,13 @@ test('a last day may be a word, a month, or a zero', () => {
   refused(list('#BEZUG!'), 'errorCell', { row: 2, column: 'Paid until', value: '#BEZUG!' })
 })
 
-test('names in another encoding than Windows-1252 are remarked, and those in it are not', () => {
-  assert.deepEqual(remarks(fileOf('mac-roman.csv')), ['damagedLetters 2, 3'])
-  const list = (name: string) => Buffer.from(`Name;Email\n${name};a@example.org`, 'latin1')
-  // Łukasz, Dvořák, Wałęsa and Petrović in Windows-1250, Иван in Windows-1251, and the rest in Mac Roman.
-  for (const name of [
-    '\xa3ukasz',
-    'Dvo\xf8\xe1k',
-    'Wa\xb3\xeasa',
-    'Petrovi\xe6',
-    '\xc8\xe2\xe0\xed',
-    'Bj\x9arn',
-    'Mu\x96oz',
-    'Garc\x92a',
-    'Wei\xa7',
-  ])
+test('a list that is not UTF-8 is refused, and letters that were lost before are remarked', () => {
+  refused(fileOf('excel-german.csv'), 'unknownEncoding')
+  refused(fileOf('mac-roman.csv'), 'unknownEncoding')
+  const list = (name: string) => `Name;Email\n${name};a@example.org`
+  for (const name of ['Dvo?ák', 'M\ufffdller', 'MÃ¼ller', 'BjŠrn'])
     assert.deepEqual(remarks(list(name)), ['damagedLetters 2'], name)
-  for (const name of [
-    'Éloïse Dupré',
-    'MÜLLER',
-    'Åsa Öberg',
-    'Søren Bæk',
-    'João Gonçalves',
-    'Mª Muñoz',
-    'O\x92Brien',
-    'Þórður',
-    'd\x92Arc',
-  ])
+  for (const name of ['Jiří Dvořák', 'Šárka', 'Søren Bæk', 'O’Brien', 'Иван'])
     assert.deepEqual(remarks(list(name)), [], name)
 })
 

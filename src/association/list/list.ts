@@ -219,7 +219,7 @@ function personOf(entry: Entry, sheet: Sheet, note: Note): Pick<Listed, 'name' |
     throw new ListError('numberTooLong', { row, most: limits.number })
   if (!sheet.isOwn && /^\d(?:[.,]\d+)?E\+\d+$/i.test(number ?? ''))
     throw new ListError('numberRounded', { row, value: number ?? '' })
-  if (hasDamagedLetters(name, sheet.isWindows1252 === true)) note('damagedLetters', row)
+  if (hasDamagedLetters(name)) note('damagedLetters', row)
   const typed = addresses.find((cell) => !isNothing(cell))
   const email =
     typed === undefined ? beside : sheet.isOwn && isAddress(typed) ? typed : (addressIn(typed) ?? beside)

@@ -35,26 +35,23 @@ const plainLines = (text: string): string =>
     // Markdown draws this rule below a table's headings.
     .replace(/^[-:| ]+$/gm, (line) => (line.includes('|') ? '' : line))
 
-const readText = (text: string, isWindows1252: boolean): ListContent =>
-  isYaml(plainLines(text.slice(0, 100_000)))
-    ? { yaml: plainLines(text) }
-    : [{ ...sheetOfText(text), isWindows1252 }]
+const readText = (text: string): ListContent =>
+  isYaml(plainLines(text.slice(0, 100_000))) ? { yaml: plainLines(text) } : [sheetOfText(text)]
 
 /**
- * The cells of pasted text, or of a file, whatever its name says.
+ * The cells of pasted text, or of a file, whatever its name says. `encoding` is one that a person has named.
  *
  * @throws ListError
  */
-export function readSheets(content: Uint8Array | string): ListContent {
+export function readSheets(content: Uint8Array | string, encoding?: string): ListContent {
   checkFileSize(content.length)
   if (typeof content === 'string') {
-    const pasted = readText(content, false)
+    const pasted = readText(content)
     return 'yaml' in pasted ? pasted : pasted.map(orSheetOfMessage)
   }
   if (isArchive(content)) return sheetsOfWorkbook(content)
   try {
-    const { text, encoding } = decodeText(content, { maxBytes })
-    return readText(text, encoding === 'Windows-1252')
+    return readText(decodeText(content, { maxBytes, encoding }))
   } catch (error) {
     if (!(error instanceof FileError)) throw error
     throw new ListError(error.fault === 'encoding' ? 'unknownEncoding' : 'notAList')

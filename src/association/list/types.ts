@@ -37,8 +37,6 @@ export type Sheet = Readonly<{
   /** Null for a sheet of a workbook, which has a `look`. */
   delimiter: string | null
   look?: Look
-  /** The file is not Unicode, so its encoding is a guess. */
-  isWindows1252?: boolean
   /** Plenum has written it: each row is a member, and each cell means what it says. */
   isOwn?: boolean
   accountList?: AccountList

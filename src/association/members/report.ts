@@ -1,3 +1,4 @@
+import { encodingAdvice } from '../../edge/files/text-file.ts'
 import { printable } from '../../edge/text/printable.ts'
 import { catalogue } from '../../texts/catalogue.ts'
 import english from '../../texts/en/members.json' with { type: 'json' }
@@ -19,6 +20,7 @@ const bare = (text: string): string => printable(text).slice(1, -1).replaceAll('
 
 /** The flag that answers a remark. */
 const remedies: Partial<Record<Remark['code'], string>> = {
+  unknownEncoding: `Or ${encodingAdvice}.`,
   noNames: 'Name the columns in their order, as in -columns number,last,first,skip,email.',
   noHeader: '-columns corrects them.',
   aboveHeadings: '-header ROW names the row of headings, and -header none says that there is none.',

@@ -1,7 +1,7 @@
 // Parses the JSON of a file, and says where it is wrong. It has no I/O, and runs in browsers too.
 import { findNodeAtLocation, type JSONPath, parseTree, printParseErrorCode, visit } from 'jsonc-parser'
 import { countsFor, JsonExcess, parseJson } from '../text/json.ts'
-import { checkSize, decodeText, FileError, lineAt, refuseDocument, type TextLimits } from './text-file.ts'
+import { decodeText, FileError, lineAt, type TextOptions } from './text-file.ts'
 
 /** The deepest nesting of lists and objects in any file. */
 export const maxDepth = 32
@@ -14,10 +14,8 @@ export type JsonFile = Readonly<{ json: unknown; text: string }>
  *
  * @throws FileError
  */
-export function decodeJson(bytes: Uint8Array, limits: TextLimits): JsonFile {
-  checkSize(bytes.length, limits.maxBytes)
-  refuseDocument(bytes)
-  const { text } = decodeText(bytes, limits)
+export function decodeJson(bytes: Uint8Array, limits: TextOptions): JsonFile {
+  const text = decodeText(bytes, limits)
   try {
     return { json: parseJson(text, { depth: maxDepth, ...countsFor(limits.maxBytes) }), text }
   } catch (error) {

@@ -1,7 +1,7 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
 import { userInfo } from 'node:os'
 import process from 'node:process'
-import { checkSize, decodeSecret, decodeText, FileError, mib } from './text-file.ts'
+import { checkSize, decodeLeniently, decodeSecret, FileError, mib } from './text-file.ts'
 
 /** The limit for settings, keys and certificates. */
 export const maxSettingBytes = 2 * mib
@@ -47,11 +47,7 @@ export function readSetting(path: string, as?: 'secret'): string | null {
       throw new FileError('large', `${path} ${error.message}`)
     return null
   }
-  try {
-    return as === 'secret' ? decodeSecret(bytes) : decodeText(bytes, { maxBytes: maxSettingBytes }).text
-  } catch {
-    return decodeSecret(bytes)
-  }
+  return as === 'secret' ? decodeSecret(bytes) : decodeLeniently(bytes)
 }
 
 /** Explains why `readSetting` returned null. */

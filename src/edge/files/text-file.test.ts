@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { decodeJson, lineOf } from './json-file.ts'
-import { decodeSecret, decodeText, FileError, kib } from './text-file.ts'
+import { decodeSecret, decodeText, FileError, isEncoding, kib } from './text-file.ts'
 
 const limits = { maxBytes: 64 * kib }
 const latin = (text: string) => Buffer.from(text, 'latin1')
@@ -20,18 +20,25 @@ function refusal(read: () => unknown): string {
 test('the same text comes of every way to save it', () => {
   const text = 'Begrüßung\n„Spaß“: 30 €\n'
   const windows = text.replaceAll('\n', '\r\n')
-  for (const [bytes, encoding] of [
-    [Buffer.from(text), 'UTF-8'],
-    [Buffer.from(`\ufeff${windows}`), 'UTF-8'],
-    [Buffer.from(text.replaceAll('\n', '\r')), 'UTF-8'],
-    [wide(`\ufeff${windows}`), 'UTF-16'],
-    [wide(`\ufeff${windows}`).swap16(), 'UTF-16'],
-    [wide(text), 'UTF-16'],
-    [wide(text).swap16(), 'UTF-16'],
-    [latin('Begrüßung\r\n\x84Spaß\x93: 30 \x80\r\n'), 'Windows-1252'],
-    [Buffer.concat([Buffer.from('\ufeffBegrüßung\n'), latin('\x84Spaß\x93: 30 \x80\n')]), 'Windows-1252'],
-  ] as const)
-    assert.deepEqual(decodeText(bytes, limits), { text, encoding })
+  for (const bytes of [
+    Buffer.from(text),
+    Buffer.from(`\ufeff${windows}`),
+    Buffer.from(text.replaceAll('\n', '\r')),
+    wide(`\ufeff${windows}`),
+    wide(`\ufeff${windows}`).swap16(),
+  ])
+    assert.equal(decodeText(bytes, limits), text)
+})
+
+test('a named encoding is used, unless the file has a byte order mark', () => {
+  const read = (bytes: Uint8Array, encoding: string) => decodeText(bytes, { ...limits, encoding })
+  assert.equal(read(latin('Ji\xf8\xed \x8a \x80'), 'windows-1250'), 'Jiří Š €')
+  assert.equal(read(latin('Ji\xf8\xed \x8a \x80'), 'Windows-1252'), 'Jiøí Š €')
+  assert.equal(read(Buffer.from('\ufeffJiří'), 'windows-1252'), 'Jiří')
+  assert.deepEqual(['latin2', 'utf-16le', 'windows', 'shift_jis', ''].filter(isEncoding), [
+    'latin2',
+    'utf-16le',
+  ])
 })
 
 test('what is no plain text, or too large, is refused by what it is', () => {
@@ -41,8 +48,9 @@ test('what is no plain text, or too large, is refused by what it is', () => {
     [latin('{\\rtf1'), /an RTF document/],
     [latin('\xff\xfe\0\0a\0\0\0'), /UTF-32/],
     [latin('some text\0and more'), /is not plain text/],
-    [wide('\ufeffab').subarray(0, 5), /UTF-16 that is damaged/],
-    [latin('one\nBegr\x81\xe1ung'), /neither UTF-8 nor Windows-1252 in line 2/],
+    [wide('\ufeffab').subarray(0, 5), /is not UTF-16LE in line 1/],
+    [latin('one\r\nJi\xf8\xed'), /^is not UTF-8 in line 2: save it as plain text in UTF-8$/],
+    [wide('Begrüßung'), /is not plain text/],
     [Buffer.alloc(64 * kib + 1, 'a'), /^has more than 64 KiB$/],
   ] as const)
     assert.match(
@@ -55,6 +63,8 @@ test('a secret loses its byte order mark, and nothing else', () => {
   assert.equal(decodeSecret(Buffer.from('\ufeffä\r\nb\r')), 'ä\r\nb\r')
   assert.equal(decodeSecret(wide('\ufeffäb')), 'äb')
   const random = Buffer.from([0x41, 0, 0xe4, 0x0d, 0x80, 0, 0xff, 0x0a])
+  const marked = latin('\xff\xfe\x00\xd8a')
+  assert.equal(decodeSecret(marked), marked.toString('utf8'))
   assert.equal(decodeSecret(random), random.toString('utf8'))
 })
 
@@ -83,7 +93,7 @@ test('a fault in JSON is named with its line, and nothing is quoted', () => {
 
 test('nesting and the number of objects are limited; brackets in strings do not count', () => {
   const nested = (depth: number) => `\n${'['.repeat(depth)}"\\"${'['.repeat(99)}孛"${']'.repeat(depth)}`
-  for (const save of [(text: string) => Buffer.from(text), wide, (text: string) => wide(text).swap16()]) {
+  for (const save of [(text: string) => Buffer.from(text), (text: string) => wide(`\ufeff${text}`)]) {
     assert.ok(decodeJson(save(nested(32)), limits).json)
     assert.equal(
       refusal(() => decodeJson(save(nested(33)), limits)),

@@ -1,4 +1,6 @@
-// Turns the bytes of a file into text, however it was saved. It has no I/O, and runs in browsers too.
+// Turns the bytes of a file into text, and guesses no encoding. It has no I/O, and runs in browsers too.
+// Node 20's own decoder loses "€" and "Š" in Windows-1252. Pages get the browser's (`browser` in package.json).
+import { getBOMEncoding, legacyHookDecode, TextDecoder } from '@exodus/bytes/encoding-lite.js'
 
 /** What is wrong with a file, for pages that say it in their own language. */
 export type FileFault = 'unreadable' | 'large' | 'deep' | 'document' | 'encoding' | 'json'
@@ -14,11 +16,6 @@ export class FileError extends Error {
     this.line = line
   }
 }
-
-export type Encoding = 'UTF-8' | 'UTF-16' | 'Windows-1252'
-
-/** `text` has no byte order mark, and its lines end in \n. */
-export type Decoded = Readonly<{ text: string; encoding: Encoding }>
 
 export const kib = 1024
 export const mib = 1024 * kib
@@ -53,31 +50,12 @@ const documents = [
 const saveAgain = 'save it as plain text in UTF-8'
 
 /** @throws FileError if the first bytes are those of a document or an archive */
-export function refuseDocument(bytes: Uint8Array): void {
+function refuseDocument(bytes: Uint8Array): void {
   const [, kind] = documents.find(([start]) => startsWith(bytes, start)) ?? []
   if (kind) throw new FileError('document', `is not plain text, but ${kind}: ${saveAgain}`)
 }
 
-/** The byte order of UTF-16: by its mark, or by the zeros beside Latin letters. Null for other encodings. */
-export function byteOrder(bytes: Uint8Array): 'le' | 'be' | null {
-  if (startsWith(bytes, '\xff\xfe')) return 'le'
-  if (startsWith(bytes, '\xfe\xff')) return 'be'
-  const start = bytes.subarray(0, kib)
-  const isHigh = (side: number): boolean =>
-    start.filter((byte, at) => byte === 0 && at % 2 === side).length > start.length / 4
-  const [isLittle, isBig] = [isHigh(1), isHigh(0)]
-  return isLittle === isBig ? null : isLittle ? 'le' : 'be'
-}
-
-function strictly(label: string, bytes: Uint8Array): string | null {
-  try {
-    return new TextDecoder(label, { fatal: true }).decode(bytes)
-  } catch {
-    return null
-  }
-}
-
-/** Windows-1252 from 0x80 to 0x9f; the rest is Latin-1. The TextDecoder of some Node releases gets these wrong. */
+/** Windows-1252 from 0x80 to 0x9f; the rest is Latin-1. */
 const windowsLetters = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ'
 
 const follower = `[\x80-\xbf${windowsLetters}]`
@@ -88,63 +66,73 @@ const misreadLetter = new RegExp(
 )
 const beyondAscii = /[\x80-\uffff]/
 
-/** A file that two editors have worked on has lines of both encodings, so each line is decided by itself. */
-function fromWindows(bytes: Uint8Array): string {
-  const lines: string[] = []
-  for (let from = startsWith(bytes, '\xef\xbb\xbf') ? 3 : 0; from <= bytes.length;) {
-    const found = bytes.indexOf(0x0a, from)
-    const line = bytes.subarray(from, found === -1 ? bytes.length : found)
-    const letters = Array.from(line, (byte) => windowsLetters[byte - 0x80] ?? String.fromCharCode(byte))
-    const text = letters.join('')
-    lines.push(isMisread(text) ? new TextDecoder().decode(line) : text)
-    from += line.length + 1
-  }
-  return lines.join('\n')
-}
-
 /** Whether `text` is UTF-8 that was read as Windows-1252, which makes "Ã¼" of "ü". */
 export function isMisread(text: string): boolean {
   return beyondAscii.test(text) && !beyondAscii.test(text.replace(misreadLetter, ''))
 }
 
-function decode(bytes: Uint8Array, isUnicode: boolean): Decoded {
-  const order = byteOrder(bytes)
-  const text = strictly(order ? `utf-16${order}` : 'utf-8', bytes)
-  if (text !== null) return { text, encoding: order ? 'UTF-16' : 'UTF-8' }
-  if (order) throw new FileError('encoding', `is UTF-16 that is damaged or cut off: ${saveAgain}`)
-  if (isUnicode) throw new FileError('encoding', 'is not UTF-8 (it may have been saved as Windows-1252)')
-  return { text: fromWindows(bytes), encoding: 'Windows-1252' }
+/** Whether a person can name this encoding: a label of the Encoding Standard, but none of those for East Asia. */
+export function isEncoding(label: string): boolean {
+  try {
+    return new TextDecoder(label).decode(new Uint8Array()) === ''
+  } catch {
+    return false
+  }
 }
 
-export type TextLimits = Readonly<{
-  maxBytes: number
-  /** Refuses Windows-1252, for a file in which every letter counts: saving it so may have lost some. */
-  isUnicode?: boolean
-}>
+/** For the commands that have the flag. */
+export const encodingAdvice =
+  'name its encoding: -encoding windows-1252 for Western Europe, or windows-1250 for Central Europe'
+
+const withPlainEnds = (text: string): string => text.replace(/^\ufeff+/, '').replace(/\r\n?/g, '\n')
+
+/** Like `decodeText`, but refuses nothing, so that a comment may have any bytes. Values need `findUndecoded`. */
+export const decodeLeniently = (bytes: Uint8Array): string => withPlainEnds(legacyHookDecode(bytes))
+
+/** What to say if `decodeLeniently` has lost letters of a value; else null. */
+export const findUndecoded = (value: string, line: number): string | null =>
+  value.includes('\ufffd') ? `line ${line} is not UTF-8: save the file as UTF-8` : null
+
+function refuseBinary(text: string): void {
+  if (text.includes('\0')) throw new FileError('document', `is not plain text: ${saveAgain}`)
+}
+
+/** `encoding` is one that a person has named. */
+export type TextOptions = Readonly<{ maxBytes: number; encoding?: string | undefined }>
 
 /**
- * Decodes UTF-8 and UTF-16, with or without a byte order mark, and else Windows-1252.
+ * Decodes a file by its byte order mark, or else as UTF-8 or the named encoding. The text has no mark, and its lines end in \n.
  *
  * @throws FileError
  */
-export function decodeText(bytes: Uint8Array, { maxBytes, isUnicode = false }: TextLimits): Decoded {
+export function decodeText(bytes: Uint8Array, { maxBytes, encoding = 'utf-8' }: TextOptions): string {
   checkSize(bytes.length, maxBytes)
   refuseDocument(bytes)
-  const decoded = decode(bytes, isUnicode)
-  const { encoding } = decoded
-  const text = decoded.text.replace(/^\ufeff+/, '').replace(/\r\n?/g, '\n')
-  if (text.includes('\0')) throw new FileError('document', `is not plain text: ${saveAgain}`)
-  const unknown = encoding === 'Windows-1252' ? text.search(/[\x80-\x9f]/) : -1
-  if (unknown === -1) return { text, encoding }
-  const line = lineAt(text, unknown)
-  throw new FileError('encoding', `is neither UTF-8 nor Windows-1252 in line ${line}: ${saveAgain}`, line)
+  const label = getBOMEncoding(bytes) ?? encoding
+  let text: string
+  try {
+    text = new TextDecoder(label, { fatal: true }).decode(bytes)
+  } catch {
+    throw faultIn(withPlainEnds(legacyHookDecode(bytes, label)), label)
+  }
+  refuseBinary(text)
+  return withPlainEnds(text)
+}
+
+function faultIn(damaged: string, label: string): FileError {
+  refuseBinary(damaged)
+  const line = lineAt(damaged, damaged.indexOf('\ufffd'))
+  return new FileError('encoding', `is not ${label.toUpperCase()} in line ${line}: ${saveAgain}`, line)
 }
 
 /**
- * Decodes a secret, which another program has to read alike: only a byte order mark has an effect. Line ends
- * stay, and no encoding is guessed.
+ * Decodes a secret, which another program has to read alike: only a byte order mark has an effect, and line ends
+ * stay. Random bytes may begin like a mark.
  */
 export function decodeSecret(bytes: Uint8Array): string {
-  const isMarked = startsWith(bytes, '\xff\xfe') || startsWith(bytes, '\xfe\xff')
-  return (isMarked ? strictly(`utf-16${byteOrder(bytes)}`, bytes) : null) ?? new TextDecoder().decode(bytes)
+  try {
+    return new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8', { fatal: true }).decode(bytes)
+  } catch {
+    return new TextDecoder().decode(bytes)
+  }
 }

@@ -43,7 +43,7 @@ export function homePage(
 async function readBounded(file: string): Promise<string> {
   const bytes = await buffer(createReadStream(file, { end: maxBytes }))
   try {
-    return decodeText(bytes, { maxBytes }).text
+    return decodeText(bytes, { maxBytes })
   } catch (error) {
     throw new Error(`it ${(error as FileError).message}`, { cause: error })
   }

@@ -45,7 +45,6 @@ type Read = {
   outline: PlacedLine[]
   found: readonly FoundItem[]
   items: Imported[]
-  encoding: string
 }
 
 const failed = (text: string): Outcome => ({ text, ok: false })
@@ -65,17 +64,17 @@ function explain({ doubt, lines }: Doubt): string {
 
 /** Returns the items of a file, or the end of a sentence about it. */
 function readItems(file: string, levels: boolean): Read | string {
-  let decoded
+  let text
   try {
-    decoded = decodeText(readBytes(file, maxInvitationBytes), { maxBytes: maxInvitationBytes })
+    text = decodeText(readBytes(file, maxInvitationBytes), { maxBytes: maxInvitationBytes })
   } catch (error) {
     if (error instanceof FileError) return error.message
     throw error
   }
-  const invitation = readInvitation(decoded.text)
+  const invitation = readInvitation(text)
   if ('doubt' in invitation) return explain(invitation)
   // A script has no preview, and -replace would remove a sub-item that is read as text.
-  const outline = outlineOf(decoded.text, invitation, { isForScript: levels })
+  const outline = outlineOf(text, invitation, { isForScript: levels })
   const found: readonly FoundItem[] = levels ? itemsOf(outline) : invitation.items
   if (found.length > maxItems) return `has ${found.length} items, and may have ${maxItems}`
   const items: Imported[] = []
@@ -84,7 +83,7 @@ function readItems(file: string, levels: boolean): Read | string {
     if (isRejection(fields)) return `has an item in line ${item.line} that cannot be taken: ${fields.text}`
     items.push({ ...fields, kind: item.kind, ...(item.level && { level: item.level }) })
   }
-  return { invitation, outline, found, items, encoding: decoded.encoding }
+  return { invitation, outline, found, items }
 }
 
 const maxTextLines = 8
@@ -118,7 +117,7 @@ function kindLines(agenda: readonly Item[], item: Item | undefined, { majorities
 
 /** Says what was understood, with the numbers that the items get, and what else changes. */
 function describe(
-  { invitation, outline, found, items, encoding }: Read,
+  { invitation, outline, found, items }: Read,
   before: Agenda,
   after: Agenda,
   replace: boolean,
@@ -141,7 +140,7 @@ function describe(
   })
   const isRepeated = !replace && pairUp(before, items).some((twin) => twin !== undefined)
   return [
-    `read as ${encoding}, lines ${from} to ${to}${leftOut > 0 ? `; lines with other text, left out: ${leftOut}` : ''}`,
+    `read lines ${from} to ${to}${leftOut > 0 ? `; lines with other text, left out: ${leftOut}` : ''}`,
     ...listed,
     ...placed.flatMap((item) => kindLines(after, item, rules)),
     ...outline

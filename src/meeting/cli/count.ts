@@ -18,13 +18,14 @@ import { decisivePairs, endsOtherwise, type Similar } from '../../counting/split
 import type { Reading } from '../../counting/table.ts'
 import { WrongLot } from '../../counting/ties.ts'
 import { printable } from '../../edge/text/printable.ts'
-import { decodeText, FileError, mib } from '../../edge/files/text-file.ts'
+import { decodeText, encodingAdvice, FileError, isEncoding, mib } from '../../edge/files/text-file.ts'
 import type { LocalCommand } from '../../hub/door.ts'
 import { isArchive, WorkbookError } from '../../workbook/types.ts'
 import { asJson, asText, type Counted } from './count-report.ts'
 
 type Input = Readonly<{
   path: string
+  encoding: string | undefined
   method: RankedMethodName
   seats: number | null
   unranked: NonNullable<RankedTerms['unranked']>
@@ -39,7 +40,7 @@ type Input = Readonly<{
 
 const maxBytes = 16 * mib
 const methodNames = Object.keys(rankedMethods) as RankedMethodName[]
-const usage = `count takes FILE -method ${methodNames.join('|')}, and perhaps -seats N, -unranked last|no-opinion, -lots N,N, -distinct N,N, -question N, -best lowest|highest, -weights HEADING, -ignore HEADING and -json`
+const usage = `count takes FILE -method ${methodNames.join('|')}, and perhaps -seats N, -unranked last|no-opinion, -lots N,N, -distinct N,N, -question N, -best lowest|highest, -weights HEADING, -ignore HEADING, -encoding NAME and -json`
 const text = { type: 'string' } as const
 const options = {
   method: text,
@@ -51,6 +52,7 @@ const options = {
   best: text,
   weights: text,
   ignore: { ...text, multiple: true },
+  encoding: text,
   json: { type: 'boolean' },
 } as const
 
@@ -79,6 +81,7 @@ function parse(args: readonly string[]): Input {
     best,
     weights,
     ignore,
+    encoding,
     unranked = 'last',
     json = false,
   } = values
@@ -101,6 +104,8 @@ function parse(args: readonly string[]): Input {
     throw new UsageError('-question takes a number from 1')
   if (best !== undefined && best !== 'lowest' && best !== 'highest')
     throw new UsageError('-best takes lowest or highest')
+  if (encoding !== undefined && !isEncoding(encoding))
+    throw new UsageError('-encoding takes the name of an encoding, such as windows-1252 or windows-1250')
   const reading: Reading = {
     ...(best && { best }),
     ...(weights !== undefined && { weights }),
@@ -109,6 +114,7 @@ function parse(args: readonly string[]): Input {
   const listed = (numbers?: string): number[] => numbers?.split(',').map((one) => Number(one) - 1) ?? []
   return {
     path,
+    encoding,
     method,
     seats: seats === undefined ? null : Number(seats),
     unranked,
@@ -120,10 +126,10 @@ function parse(args: readonly string[]): Input {
   }
 }
 
-async function readElections(bytes: Uint8Array, { path, reading }: Input): Promise<Elections> {
+async function readElections(bytes: Uint8Array, { path, encoding, reading }: Input): Promise<Elections> {
   if (isArchive(bytes) && bytes.length <= maxBytes)
     return (await import('./count-workbook.ts')).readWorkbookOfPapers(bytes, reading)
-  const content = decodeText(bytes, { maxBytes }).text
+  const content = decodeText(bytes, { maxBytes, encoding })
   const read = isPrefLib(content) ? readPrefLib : isBlt(content) || /\.blt$/i.test(path) ? readBlt : null
   if (!read) {
     const [{ rowsOf }, { readTable }] = await Promise.all([
@@ -211,7 +217,7 @@ export const countCommand: LocalCommand<Input> = {
   name: 'count',
   args: 'FILE',
   help: 'count ranked ballots in BLT, PrefLib, CSV or xlsx (-method)',
-  manual: `Counts the ranked ballots in a BLT or PrefLib file, or in a CSV or xlsx file with a row for each paper, such as a form exports. It says how it has read a table: -best highest makes the highest number the best, -weights HEADING names a column of weights, and -ignore HEADING leaves a column out. Each question of a table is counted by itself, or only that of -question N. If FILE is -, it reads standard input. -method is required, and is one of ${methodNames.join(', ')}. -seats N overrides the file's number of seats; for a table the default is one. For schulze, -unranked last (the default) or no-opinion says how to read a candidate without a rank. For borda, a paper that does not rank every name is void. Similar names stop the count if the result depends on whether they are one person; -distinct N,N says that they are not. With -json the output is one JSON object. A tie that needs a lot stops the count: draw it, and give the numbers of those drawn as -lots N,N. It exits with 0 if the count is complete, 1 if it has stopped at a tie, and 2 if the file cannot be counted. It needs neither settings nor a database.`,
+  manual: `Counts the ranked ballots in a BLT or PrefLib file, or in a CSV or xlsx file with a row for each paper, such as a form exports. It says how it has read a table: -best highest makes the highest number the best, -weights HEADING names a column of weights, and -ignore HEADING leaves a column out. Each question of a table is counted by itself, or only that of -question N. If FILE is -, it reads standard input. A file that is not UTF-8 and has no byte order mark needs -encoding NAME, such as windows-1252. -method is required, and is one of ${methodNames.join(', ')}. -seats N overrides the file's number of seats; for a table the default is one. For schulze, -unranked last (the default) or no-opinion says how to read a candidate without a rank. For borda, a paper that does not rank every name is void. Similar names stop the count if the result depends on whether they are one person; -distinct N,N says that they are not. With -json the output is one JSON object. A tie that needs a lot stops the count: draw it, and give the numbers of those drawn as -lots N,N. It exits with 0 if the count is complete, 1 if it has stopped at a tie, and 2 if the file cannot be counted. It needs neither settings nor a database.`,
   parse,
   async run(input, { read }) {
     try {
@@ -231,6 +237,8 @@ export const countCommand: LocalCommand<Input> = {
         status: counts.some(({ count }) => count.tie) ? 1 : 0,
       }
     } catch (error) {
+      if (error instanceof FileError && error.fault === 'encoding')
+        return { text: `${printable(input.path)} ${error.message}, or ${encodingAdvice}`, status: 2 }
       if (error instanceof FileError || error instanceof WorkbookError)
         return { text: `${printable(input.path)} ${error.message}`, status: 2 }
       if (error instanceof WrongLot) return { text: `-lots: ${error.message}`, status: 2 }

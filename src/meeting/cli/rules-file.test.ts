@@ -8,8 +8,9 @@ import { readRules } from './rules-file.ts'
 const saved = (name: string) => `test/files/saved/rules-${name}.json`
 
 test('rules keep their letters, however they were saved', () => {
-  for (const name of ['windows-1252', 'bom', 'utf16', 'majority-name'])
+  for (const name of ['bom', 'utf16', 'majority-name'])
     assert.equal(readRules(saved(name)).association, 'Bergverein Süd')
+  assert.throws(() => readRules(saved('windows-1252')), /is not UTF-8 in line \d+: save it/)
 })
 
 test('a fault in rules is named with its line, its field and what that takes', (t) => {

@@ -138,7 +138,7 @@ async function verifyElection(
 }
 
 const readProofs = (files: Files, path: string, maxBytes: number): string =>
-  canonical(decodeJson(files.read(path, maxBytes), { maxBytes, isUnicode: true }).json)
+  canonical(decodeJson(files.read(path, maxBytes), { maxBytes }).json)
 
 /** Looks beside the archive and the minutes for the file of proofs that they name. Those of other votes are passed over. */
 function findProofs(
@@ -166,7 +166,6 @@ function findProofs(
 const again = ': download it again, and check it without saving it from an editor'
 const advice: Partial<Record<FileError['fault'], string>> = {
   large: ': if you trust its source, allow more with --max MIB',
-  encoding: again,
 }
 
 const reasons: Readonly<Record<Unchecked, string>> = {
@@ -200,7 +199,7 @@ export const verifyCommand: LocalCommand<Input> = {
         return "is no election's archive: --proofs needs one, as FILE or with --archive"
       // With an archive, the code is that of a ballot in it.
       const kept = archive === null ? input : { ...input, code: null }
-      const found = await checkFile(decodeJson(bytes, { maxBytes, isUnicode: true }), kept)
+      const found = await checkFile(decodeJson(bytes, { maxBytes }), kept)
       if (typeof found === 'string') return reasons[found]
       if (archive === null) return report(found.checks, json)
       const ballots = files.read((file = archive), maxBytes)
@@ -210,6 +209,7 @@ export const verifyCommand: LocalCommand<Input> = {
     }
     const found = await checked().catch((error: unknown) => {
       if (!(error instanceof FileError)) throw error
+      if (error.fault === 'encoding') return `is not UTF-8 (it may have been saved as Windows-1252)${again}`
       return `${error.message}${advice[error.fault] ?? ''}`
     })
     if (typeof found !== 'string') return found

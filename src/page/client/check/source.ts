@@ -29,7 +29,7 @@ async function decode(blob: Blob): Promise<Source['file']> {
   try {
     checkSize(blob.size, maxBytes)
     const bytes = new Uint8Array(await blob.arrayBuffer())
-    return isArchive(bytes) ? bytes : decodeJson(bytes, { maxBytes, isUnicode: true })
+    return isArchive(bytes) ? bytes : decodeJson(bytes, { maxBytes })
   } catch (error) {
     if (!(error instanceof FileError)) return 'unreadable'
     // People also bring the minutes as a page, a text or a table.

@@ -43,6 +43,7 @@ suite("the organiser's list of members", { skip }, async () => {
       await press(button(page, 'Cancel'))
 
       await choose(page, 'excel-german.csv')
+      await press(page.getByRole('button', { name: /Åsa .*Windows-1252/ }))
       await assertInSight(
         page.getByRole('combobox', { name: 'Mitgliedsnr.' }),
         button(page, 'Import 7 members'),
@@ -81,6 +82,30 @@ suite("the organiser's list of members", { skip }, async () => {
       await shot('form')
       await scrollAndPress(button(page, 'Save'))
       await page.getByText('bo@example.org').waitFor()
+    })
+
+  for (const viewport of [smallPhone, laptop])
+    test(`one press names a file's encoding, and its names are shown first, at ${viewport.width} pixels`, async (t) => {
+      const { sql } = club.db
+      await sql`truncate auth_user, plenum.member, plenum.group_member, plenum.import_column cascade`
+      const page = await club.visit(t, browser, 'members', { viewport })
+      const names = async () =>
+        (await sql`select fullname from membership_member order by user_id`.values()).flat()
+      await choose(
+        page,
+        'czech.csv',
+        Buffer.from('Name\r\nJi\xf8\xed Dvo\xf8\xe1k\r\n\x8aimon \x80\r\n', 'latin1'),
+      )
+      const czech = button(page, 'Jiří Dvořák Šimon € Windows-1250')
+      await assertInSight(page.getByText('This file is not in UTF-8'), czech)
+      await picture(page, `members-encodings-${viewport.width}`)
+      await assertAccessible(page, 'the encodings')
+      await press(czech)
+      await page.getByRole('listitem').getByText('Jiří Dvořák', { exact: true }).waitFor()
+      assert.deepEqual(await names(), [])
+      await press(button(page, 'Import 2 members'))
+      await page.getByText('2 members, of whom 2 may vote.').waitFor()
+      assert.deepEqual(await names(), ['Jiří Dvořák', 'Šimon €'])
     })
 
   for (const viewport of [smallPhone, laptop])

@@ -18,7 +18,6 @@ test('agendas are read as editors, word processors and mail programs save them',
   for (const [name, expected] of Object.entries({
     'bom.md': 'Opening [Welcome.] | Report [See the annex.] | Elections',
     'bom-2.md': three,
-    'windows-1252.md': german,
     'utf16.md': german,
     'title-and-list.md': three,
     'heading-and-list.md': three,
@@ -36,7 +35,7 @@ test('agendas are read as editors, word processors and mail programs save them',
     'email-wrapped.txt':
       'Opening | Motion of the board to raise the yearly fee from 30 to 35 euros, beginning next year | Elections',
   })) {
-    const { text } = decodeText(readFileSync(`test/files/saved/agenda-${name}`), { maxBytes: 1000 })
+    const text = decodeText(readFileSync(`test/files/saved/agenda-${name}`), { maxBytes: 1000 })
     assert.equal(read(text), expected, name)
   }
 })

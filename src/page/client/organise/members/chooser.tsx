@@ -1,11 +1,13 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useRef, useState } from 'preact/hooks'
+import { ListError } from '../../../../association/list/remark.ts'
 import { checkFileSize, readSheets } from '../../../../association/list/sheets.ts'
 import type { Sheet } from '../../../../association/list/types.ts'
 import { sheetOfYaml, type YamlParser } from '../../../../association/list/yaml.ts'
 import { importPart } from '../../kit/files.ts'
 import { t as organiseTexts } from '../texts.ts'
 import { Fault, Field } from '../controls.tsx'
+import { Encodings } from './encodings.tsx'
 import { afterNextFrame } from './reading.ts'
 import { explainList, t } from './texts.ts'
 
@@ -17,14 +19,17 @@ export function Chooser({ onRead, children }: Props): JSX.Element {
   const [pasted, setPasted] = useState('')
   const [fault, setFault] = useState<string | null>(null)
   const [isReading, setReading] = useState(false)
-  async function sheetsOf(given: Uint8Array | string): Promise<Sheet[]> {
-    const content = readSheets(given)
+  const [undecoded, setUndecoded] = useState<Uint8Array | null>(null)
+  async function sheetsOf(given: Uint8Array | string, encoding?: string): Promise<Sheet[]> {
+    const content = readSheets(given, encoding)
     if (!('yaml' in content)) return content
     const parser = await importPart('yaml', () => setFault(organiseTexts('partMissing')))
     return [sheetOfYaml(content.yaml, parser as YamlParser)]
   }
   const read = (sheets: () => Promise<Sheet[]>): void => {
     setReading(true)
+    setFault(null)
+    setUndecoded(null)
     void afterNextFrame()
       .then(sheets)
       .then(onRead, (error: unknown) => setFault(explainList(error)))
@@ -34,7 +39,11 @@ export function Chooser({ onRead, children }: Props): JSX.Element {
     file &&
     read(async () => {
       checkFileSize(file.size)
-      return await sheetsOf(new Uint8Array(await file.arrayBuffer()))
+      const bytes = new Uint8Array(await file.arrayBuffer())
+      return await sheetsOf(bytes).catch((error: unknown) => {
+        if (error instanceof ListError && error.remark.code === 'unknownEncoding') setUndecoded(bytes)
+        throw error
+      })
     })
   return (
     <section
@@ -47,7 +56,14 @@ export function Chooser({ onRead, children }: Props): JSX.Element {
       }}
     >
       <h2>{t('importList')}</h2>
-      <p>{t('chooseHint')}</p>
+      {undecoded ? (
+        <>
+          <Fault>{fault}</Fault>
+          <Encodings bytes={undecoded} onChoose={(encoding) => read(() => sheetsOf(undecoded, encoding))} />
+        </>
+      ) : (
+        <p>{t('chooseHint')}</p>
+      )}
       <input
         ref={picker}
         type="file"
@@ -67,7 +83,7 @@ export function Chooser({ onRead, children }: Props): JSX.Element {
         />
       </Field>
       <div class="foot">
-        <Fault>{fault}</Fault>
+        <Fault>{undecoded ? null : fault}</Fault>
         <button
           type="button"
           class="main"

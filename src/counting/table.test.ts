@@ -223,3 +223,8 @@ test("a spreadsheet's error and a row of dashes get a warning", () => {
   assert.match(read(rows('First,Second', 'Ada,Bo', 'Bo,Ada', 'Ada,#REF!')).warnings.join(), /"#REF!".*line 4/)
   assert.deepEqual(read(rows('Ada,Bo', '#1,#2', '#2,#1', '#1,-')).warnings, [])
 })
+
+test('a caption above two candidates hides no separator', () => {
+  const [{ names, papers }] = read('Election of the chair\nAda;Bo\n1;2\n2;1\n1;2\n').elections
+  assert.deepEqual([names, papers.length], [['Ada', 'Bo'], 3])
+})

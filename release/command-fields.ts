@@ -34,7 +34,7 @@ const ofMeeting: Commands = {
   present: meeting.PresentFields,
   sleep: SleepFields,
   endpoll: assembly.EndFields,
-  openurn: assembly.GoneField,
+  'openurn, gone': assembly.GoneField,
   'endpoll, abortpoll, extendpoll, openurn': assembly.PollField,
 }
 
@@ -46,7 +46,7 @@ const ofAssembly: Commands = {
     ...wordFields,
     ...assembly.PurposeField.entries,
     ...assembly.AnywayFields.entries,
-    ...assembly.SleepersField.entries,
+    ...assembly.GoneField.entries,
   }),
   'newpoll (in an election)': v.pick(ElectionFields, ['answers']),
   'members, holders, nominees': v.pick(meeting.PresentFields, ['search']),

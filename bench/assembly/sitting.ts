@@ -114,7 +114,7 @@ export class Sitting {
 
   /** Puts a question, and returns its `poll`. */
   async put<Poll extends { id: number }>(terms: object): Promise<Poll> {
-    const putting = (): void => this.chair({ type: 'newpoll', minutes: 30, awaitsSleepers: true, ...terms })
+    const putting = (): void => this.chair({ type: 'newpoll', minutes: 30, ...terms })
     return await this.audience.tellAll<Poll>('poll', () => this.audience.tellAll('votes', putting))
   }
 

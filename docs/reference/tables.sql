@@ -664,7 +664,6 @@ CREATE TABLE plenum.poll (
   purpose text,
   subjects jsonb,
   correction text,
-  awaits_sleepers boolean NOT NULL DEFAULT false,
   is_time_up boolean NOT NULL DEFAULT false,
   is_majority_chosen boolean,
   PRIMARY KEY (id),

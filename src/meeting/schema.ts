@@ -367,6 +367,7 @@ const migrations: Migrations = {
   158: 'alter table plenum.poll add is_majority_chosen boolean',
   // A ranked count in words, by language.
   159: 'alter table plenum.decision add ranked jsonb',
+  164: 'alter table plenum.poll drop awaits_sleepers',
 }
 
 const site: ForeignTables = {

@@ -738,13 +738,13 @@ suite('polls', { concurrency: 8 }, () => {
     await settle(chair, voter)
     assert.equal(await ending(meeting), null)
 
-    await away.reset()
+    await away.close()
     await chair.line(allVoted)
     await chair.line('Answer "No": 1 vote')
     const texts = chair.texts()
     assert.ok(
       texts.indexOf(`Member ${meeting.name(3)} left the meeting`) < texts.indexOf(allVoted),
-      'the grace time is waited for',
+      'the departure comes first',
     )
     assert.equal(await ending(meeting), 'voted')
     assert.deepEqual(await result(meeting), [allVoted, 'Answer "Yes": 2 votes', 'Answer "No": 1 vote'])
@@ -1102,12 +1102,17 @@ suite('polls', { concurrency: 8 }, () => {
       assert.equal(await refused(chair), tooSoon)
     })
 
-    await t.test('a poll ends when none of the members yet to vote reconnects in time', async () => {
-      const chair = await deserted.join(0)
-      await chair.line(allVoted)
-      const texts = await deserted.texts()
-      assert.ok(texts.indexOf(`Member ${deserted.name(1)} left the meeting`) < texts.indexOf(allVoted))
-    })
+    await t.test(
+      'a poll goes on waiting for a member who does not reconnect within the grace time',
+      async () => {
+        const chair = await deserted.join(0)
+        await chair.line(`Member ${deserted.name(1)} left the meeting`)
+        await settle(chair)
+        assert.ok(!(await deserted.texts()).includes(allVoted))
+        vote(await deserted.join(1), 1)
+        await chair.line(allVoted)
+      },
+    )
 
     await t.test('a poll ends once when its deadline and the last vote coincide', async () => {
       const [left] = await own.sql<{ ms: number }[]>`

@@ -186,7 +186,7 @@ export class Evening {
     await toldOf(members[4], 'floor', ({ withSleepers }) => withSleepers?.yourPlace === 2)
     await does(chair, { type: 'asleep' })
     const question = 'Accept the accounts?'
-    await does(chair, { type: 'newpoll', kind: 'motion', question, minutes: 5, awaitsSleepers: true })
+    await does(chair, { type: 'newpoll', kind: 'motion', question, minutes: 5 })
     await shown(chair, ({ expected }) => expected === 1)
     await does(chair, { type: 'missing' })
     await does(chair, { type: 'endpoll' })

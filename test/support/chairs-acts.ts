@@ -72,6 +72,7 @@ export const chairsActs: Record<string, (scene: DeskScene) => object> = {
   }),
   abortPoll: plain('abortpoll'),
   endPoll: ({ victim, absent }) => ({ type: 'endpoll', gone: [victim, absent] }),
+  markGone: ({ victim, absent }) => ({ type: 'gone', gone: [victim, absent] }),
   extendPoll: onPoll('extendpoll', { minutes: 1 }),
   setRules: () => ({ type: 'rules', rules: { ...rules, latecomersVote: false } }),
   changeRoll: onVictim('roll', { entitled: false, reason }),

@@ -5,7 +5,8 @@ import { missing } from '../model/rejections.ts'
 import { hidesConnections } from '../parts/ballot/hidden-connections.ts'
 import type { MissingPersons } from './data.ts'
 import { personRows } from './missing.ts'
-import { proxiesOf, sleepingVoters, votesByConnection } from '../voting/sleepers.ts'
+import { unsureQuorum } from './unsure-quorum.ts'
+import { lostVoters, proxiesOf } from '../voting/sleepers.ts'
 
 // A page says when it is hidden, so that the chair can call its member. That decides nothing and is not stored: it
 // lasts as long as the connection, and only the node that has the connection knows it.
@@ -19,8 +20,11 @@ type Named = { id: MemberId; name: string }
 /** `people` has the first few by name. */
 type Listed = { count: number; people: Named[] }
 
-/** The attendees whose pages are asleep. `lost` has the voters who have lost the connection, and are not checked in. */
-export type Asleep = Listed & { lost?: Listed & { persons: MissingPersons } }
+/**
+ * The attendees whose pages are asleep. `lost` has the voters who have lost the connection, and are not checked in.
+ * `unsure` has those of them on whom the quorum depends just after a secret count.
+ */
+export type Asleep = Listed & { lost?: Listed & { persons: MissingPersons }; unsure?: Listed }
 
 type Sleeper = Readonly<{ member: MemberId; isAsleep: boolean; isScreen: boolean }>
 
@@ -37,18 +41,19 @@ const listed = (people: readonly Named[]): Listed => ({
 
 export function asleepIn(meeting: Meeting, clients: Iterable<Sleeper>): Asleep {
   if (hidesConnections(meeting)) return listed([])
-  const { attendees, departed, awaited } = meeting
+  const { attendees, departed } = meeting
   const hidden = Array.from(clients).flatMap(({ member, isAsleep, isScreen }) =>
     isAsleep && !isScreen ? (attendees.get(member) ?? []) : [],
   )
-  // Those who are away may have departed by the time that the chair puts the question.
-  const away = Array.from(awaited.away).filter((person) => votesByConnection(meeting, person))
-  const lost = [...sleepingVoters(meeting), ...away].flatMap(
-    (id) => departed.get(id) ?? attendees.get(id) ?? [],
-  )
+  const lost = lostVoters(meeting).flatMap((id) => departed.get(id) ?? attendees.get(id) ?? [])
   // A vote on devices has its own list of the missing.
   const isOnDevices = meeting.poll !== null && !meeting.poll.manner
   if (lost.length === 0 || isOnDevices) return listed(hidden)
   const persons = personRows(meeting, new Map(lost.map(({ id }) => [id, proxiesOf(meeting, id).length])))
-  return { ...listed(hidden), lost: { ...listed(lost), persons } }
+  const unsure = unsureQuorum(meeting)
+  return {
+    ...listed(hidden),
+    lost: { ...listed(lost), persons },
+    ...(unsure.length > 0 && { unsure: listed(unsure) }),
+  }
 }

@@ -203,8 +203,6 @@ export type QuestionTerms = PutWords & {
   manner?: Manner
   /** Whether the hall gives totals in an open vote. Without it, the hall's votes are entered by name. */
   hallTotals?: boolean
-  /** Set if the question allows for phones that sleep and servers that fail (docs/clients/plenum-v1.md, Sleeping phones). */
-  awaitsSleepers?: true
   /** Whether a person was asked for the majority. With either value, no title suggests one. */
   isMajorityChosen?: boolean
   /** Set with the `manner` `declared`. */

@@ -14,8 +14,7 @@ import { expelProxies } from './site-proxies.ts'
 import { listLines, systemLine } from '../model/lines.ts'
 import { changeVote, outdated } from '../parts/hall/count.ts'
 import { hallVoteOf } from '../voting/ledger.ts'
-import { formerVisitors, stopAwaiting } from '../voting/sleepers.ts'
-import { arrivingMs } from '../parts/details/data.ts'
+import { forgetVisitors } from '../voting/sleepers.ts'
 
 /** How long a change of quorum must last to be recorded. */
 const steadyMs = 30_000
@@ -43,8 +42,10 @@ export function assemblyDue(meeting: Meeting, now: Millis): Change | null {
       office: assembly.parts.office,
       hall: Array.from(assembly.parts.hall),
     })
-    const onlyLooked = stopAwaiting(meeting, formerVisitors(meeting, now - arrivingMs))
-    return both(changeOf({ lines: [], assembly: { readRoll: 'fixed', planned } }), onlyLooked)
+    return both(
+      changeOf({ lines: [], assembly: { readRoll: 'fixed', planned } }),
+      forgetVisitors(meeting, now),
+    )
   }
   if (!roll || !census) return changeOf({ lines: [], assembly: { readRoll: 'forecast' } })
   const followed = followChair(meeting, assembly)

@@ -2,8 +2,8 @@ import { nameIn } from '../voting/names.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Meeting } from '../model/view.ts'
 import type { Connection, MissingData, MissingPerson, MissingPersons } from './data.ts'
-import { questionOf } from '../model/poll.ts'
-import { isSleeper, mayReturn, rightTo, sleepersFor } from '../voting/right.ts'
+import { isHeldAfterCount } from '../parts/ballot/hidden-connections.ts'
+import { isSleeper, rightTo, sleepersFor } from '../voting/right.ts'
 import { unboundIn } from '../voting/ledger.ts'
 
 const maxListed = 30
@@ -11,7 +11,8 @@ const maxPersons = 1000
 
 /** In a secret vote, those whose papers are not drawn. Once its ballot box is open nobody knows who has voted. */
 function missingVotes(meeting: Meeting): MemberId[] {
-  const poll = questionOf(meeting.poll)
+  const { poll, awaited } = meeting
+  if (poll?.kind === 'plain') return Array.from(awaited.voters)
   if (!poll || (poll.secret?.phase ?? 'papers') !== 'papers') return []
   return [...unboundIn(poll.ledger), ...(poll.expected ?? [])]
 }
@@ -21,7 +22,7 @@ function connectionOf(meeting: Meeting, person: MemberId): Connection {
   const presence = attendees.get(person)?.presence.type
   if (presence !== 'here' && assembly?.parts.hall.get(person) === 'booth') return 'booth'
   if (presence) return presence === 'here' ? 'here' : 'lost'
-  return poll && mayReturn(meeting, poll, person) ? 'lost' : 'left'
+  return poll && isSleeper(meeting, person) ? 'lost' : 'left'
 }
 
 /** Who could cast the missing votes, each with the number of proxies among those votes. */
@@ -29,6 +30,7 @@ export function missingPersons(meeting: Meeting): Map<MemberId, number> {
   const { poll, assembly } = meeting
   const persons = new Map<MemberId, number>()
   if (!poll) return persons
+  if (poll.kind === 'plain') return new Map(missingVotes(meeting).map((member) => [member, 0]))
   for (const member of missingVotes(meeting)) {
     const { voter } = rightTo(meeting, poll, member)
     const casters = voter === null ? sleepersFor(meeting, poll, member) : [voter]
@@ -38,10 +40,11 @@ export function missingPersons(meeting: Meeting): Map<MemberId, number> {
   return persons
 }
 
-/** Whether questions wait for somebody who is no attendee. Only such a person can be marked as gone. */
+/** Whether polls wait for somebody who has no connection, and is past their grace. Only such a person can be marked as gone. */
 export const mayHaveGone = (meeting: Meeting, person: MemberId): boolean =>
-  !meeting.attendees.has(person) &&
-  (isSleeper(meeting, person) || meeting.assembly?.parts.hall.has(person) === true)
+  meeting.attendees.has(person)
+    ? isHeldAfterCount(meeting, person)
+    : isSleeper(meeting, person) || meeting.assembly?.parts.hall.has(person) === true
 
 /** One row for each person, the absent first. The order of connections could tell in which order people voted. */
 export function personRows(meeting: Meeting, persons: ReadonlyMap<MemberId, number>): MissingPersons {
@@ -68,15 +71,15 @@ export function personRows(meeting: Meeting, persons: ReadonlyMap<MemberId, numb
   return { count: persons.size, people }
 }
 
-/** Whose votes the question under way still lacks. */
+/** Whose votes the poll under way still lacks. */
 export function missingIn(meeting: Meeting): MissingData | null {
-  const { assembly } = meeting
-  const poll = questionOf(meeting.poll)
-  if (!poll || !assembly) return null
+  const { assembly, poll } = meeting
+  if (!poll) return null
   const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
   const missing = missingVotes(meeting).map((id) => {
     const { voter } = rightTo(meeting, poll, id)
-    const holder = voter === id ? undefined : (voter ?? assembly.valid.get(id)?.holder)
+    const holder =
+      voter === id || poll.kind === 'plain' ? undefined : (voter ?? assembly?.valid.get(id)?.holder)
     const own = connectionOf(meeting, id)
     // A holder who is gone explains the missing vote only if its owner did not lose the connection themselves.
     return holder === undefined || (voter === null && own === 'lost')

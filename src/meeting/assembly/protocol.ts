@@ -165,6 +165,10 @@ export function parseV1(type: string, json: object): V1Command | Rejection | nul
       if (isRejection(read)) return read
       return ofPoll(json, { type: 'ballot', command: { type: 'openUrn', ...read } } as const)
     }
+    case 'gone': {
+      const read = readFields(GoneField, json)
+      return isRejection(read) ? read : { type: 'markGone', ...read }
+    }
     case 'endpoll': {
       const read = readFields(EndFields, json)
       return isRejection(read) ? read : ofPoll(json, { type: 'endPoll', ...read } as const)
@@ -191,11 +195,6 @@ export const PurposeField = v.object({
   isMajorityChosen: v.exactOptional(v.boolean(invalid('isMajorityChosen'))),
 })
 
-export const SleepersField = v.object({
-  awaitsSleepers: v.exactOptional(v.boolean(invalid('awaitsSleepers'))),
-  ...GoneField.entries,
-})
-
 /** Parses `newpoll` from a client that may request a question decided by rules. */
 export function parseDraft(json: Readonly<Record<string, unknown>>): PollDraft | Rejection {
   // Without these fields it is a plain poll. With any of them, a mistake must not turn it into one.
@@ -205,10 +204,10 @@ export function parseDraft(json: Readonly<Record<string, unknown>>): PollDraft |
   if (isRejection(anyway)) return anyway
   const purpose = readFields(PurposeField, json)
   if (isRejection(purpose)) return purpose
-  const sleepers = readFields(SleepersField, json)
-  if (isRejection(sleepers)) return sleepers
+  const gone = readFields(GoneField, json)
+  if (isRejection(gone)) return gone
   const { question, answers, minutes, ...decision } = terms
-  return { question, answers, minutes, assembly: { ...decision, ...anyway, ...purpose, ...sleepers } }
+  return { question, answers, minutes, assembly: { ...decision, ...anyway, ...purpose, ...gone } }
 }
 
 export const VoteForFields = v.object({ for: v.optional(v.nullable(idField(missing('for'))), null) })

@@ -185,7 +185,6 @@ function withAttendance(
     ...(item !== null && { item }),
     ...ofSecret,
     ...hallTotalsIn(roll, { ...draft, ...basis.terms, barred: basis.leftOut }),
-    ...(draft.awaitsSleepers && { awaitsSleepers: draft.awaitsSleepers }),
     ...(declared && { declared }),
     ...(office && { office }),
   }

@@ -17,7 +17,6 @@ import { allowedMandates, storedMandates } from '../voting/mandate.ts'
 import { buildParts, packParts } from './parts.ts'
 import { enrolled, isEntitled, type PackedRoll, packRoll, rollOf } from '../voting/roll.ts'
 import { enterDrawn, enter } from '../voting/ledger.ts'
-import { hasAllPapers } from '../parts/ballot/state.ts'
 
 /** The stored form of an assembly. */
 export type StoredAssembly = Pick<Assembly, 'rules' | 'isFixed' | 'recorded' | 'wasFinished'> & {
@@ -156,8 +155,8 @@ function applyToBallot({ poll, awaited }: Meeting, fact: BallotFact, now: Millis
       const isNew = !secret.papers.has(fact.paper.member)
       secret.papers.set(fact.paper.member, fact.paper)
       enterDrawn(poll.ledger, fact.paper)
-      if (poll.awaitsSleepers) awaited.voters.delete(fact.paper.member)
-      if (isNew && hasAllPapers(poll, awaited.voters)) poll.completeAt = now
+      awaited.voters.delete(fact.paper.member)
+      if (isNew && awaited.voters.size === 0) poll.completeAt = now
       return
     }
     case 'papersSigned':
@@ -165,14 +164,14 @@ function applyToBallot({ poll, awaited }: Meeting, fact: BallotFact, now: Millis
         const paper = secret.papers.get(member)
         if (paper) secret.papers.set(member, withSignature(paper, fact.place, signed))
       }
-      if (hasAllPapers(poll, awaited.voters)) poll.completeAt = now
+      if (awaited.voters.size === 0) poll.completeAt = now
       return
     case 'tellerJoined':
       secret.tellers = [
         ...(secret.tellers ?? []).filter(({ member }) => member !== fact.teller.member),
         fact.teller,
       ].sort((one, other) => one.member - other.member)
-      if (hasAllPapers(poll, awaited.voters)) poll.completeAt = now
+      if (awaited.voters.size === 0) poll.completeAt = now
       return
     case 'urnOpened':
     case 'urnClosed':

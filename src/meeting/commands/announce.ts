@@ -187,7 +187,7 @@ function tell(server: Server, meeting: Meeting, fact: Fact, now: Millis): Tellin
     case 'voted':
       return [{ type: 'sums', soon: true }]
     case 'gone':
-      return meeting.poll?.awaitsSleepers ? [{ type: 'sums', soon: true }] : []
+      return meeting.poll ? [{ type: 'sums', soon: true }] : []
     case 'said':
       return tellLines(meeting, fact.lines)
     case 'vanished':

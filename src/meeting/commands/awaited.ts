@@ -9,16 +9,16 @@ export function withAwaited(view: Omit<Meeting, 'awaited'>): Meeting {
 
 /** Computes `Awaited` from scratch. */
 export function awaitedIn(view: Omit<Meeting, 'awaited'>): Awaited {
-  const { attendees, poll } = view
+  const { attendees, departed, poll } = view
+  // The roll gives the others for whom an assembly's question waits.
+  const people = [...attendees.keys(), ...(poll?.kind === 'plain' ? departed.keys() : [])]
   const away = Array.from(attendees.values())
     .flatMap(({ id, presence }) => (presence.type === 'away' ? [{ id, until: presence.until }] : []))
     .sort((a, b) => a.until - b.until)
   return {
     away: new Set(away.map(({ id }) => id)),
     until: away.at(-1)?.until ?? -Infinity,
-    voters: new Set(
-      poll ? Array.from(attendees.keys()).filter((id) => isAwaited(rightTo(view, poll, id))) : [],
-    ),
+    voters: new Set(poll ? people.filter((id) => isAwaited(rightTo(view, poll, id))) : []),
   }
 }
 

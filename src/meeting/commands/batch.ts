@@ -39,6 +39,7 @@ import { checkOut } from '../parts/hall/door.ts'
 import { isAtDesk } from '../parts/agenda/agenda.ts'
 import { withActs } from './officers-acts.ts'
 import { withOrganiser } from './organisers.ts'
+import { withVisitorsForgotten } from '../voting/sleepers.ts'
 import { hidesLosses, staysUntilCount } from '../parts/ballot/hidden-connections.ts'
 
 export type MeetingDecision = Decision<Write, Fact, Answer>
@@ -138,7 +139,8 @@ export function decideRun(
     case 'site': {
       const { site, fingerprint, revision } = first
       if (site === undefined) return nothing(1)
-      const { write, facts } = followSite(meeting, site, revision) ?? change({ lines: [] })
+      const followed = followSite(meeting, site, revision) ?? change({ lines: [] })
+      const { write, facts } = withVisitorsForgotten(meeting, followed, now)
       // The view has changed since the site was read, so the fingerprint is out of date.
       if (revision !== meeting.revision) return anyway({ write, facts }, 1)
       return anyway({ write, facts: [...facts, { type: 'followed', fingerprint }] }, 1)
@@ -313,6 +315,7 @@ function carryOut(
     case 'abortPoll':
     case 'kick':
     case 'endPoll':
+    case 'markGone':
     case 'extendPoll':
     case 'ballot':
     case 'assembly':

@@ -35,8 +35,10 @@ import { outcomeOf } from '../voting/poll.ts'
 import { onlyPrepares } from './organisers.ts'
 import { isClerk } from '../../secretariat/organiser-id.ts'
 import { beginTypingUp, isTypedUp } from '../parts/details/typed-up.ts'
+import { withVisitorsForgotten } from '../voting/sleepers.ts'
 import { setDeadline } from '../voting/deadline.ts'
-import { goOnWithoutAbsent, startWithoutSleepers } from './going-on.ts'
+import { unsureQuorumRefusal } from '../assembly/unsure-quorum.ts'
+import { goOnWithoutAbsent, markGoneBetween, startWithoutSleepers } from './going-on.ts'
 
 /** A command about the running poll may name it: it is then refused if that poll is over. */
 export type OfPoll = { poll?: number }
@@ -56,6 +58,7 @@ export type V1Command =
   | ({ type: 'ballot'; command: BallotCommand } & OfPoll)
   | PartCommand
   | ({ type: 'endPoll'; to?: 'count' | 'giveup'; gone?: MemberId[] } & OfPoll)
+  | { type: 'markGone'; gone?: MemberId[] }
   | ({ type: 'extendPoll'; minutes: number | Rejection } & OfPoll)
 
 const noPoll = refuse('noPoll')
@@ -95,6 +98,7 @@ export function authorise(
         : notPermitted
     }
     case 'endPoll':
+    case 'markGone':
     case 'extendPoll':
     case 'open':
     case 'finish':
@@ -154,8 +158,10 @@ export function decide(
   if ('poll' in command && command.poll !== meeting.poll?.id)
     return meeting.poll ? refuse('otherPoll') : noPoll
   switch (command.type) {
-    case 'open':
-      return command.isTypedUp ? openToTypeUp(meeting, by) : open(meeting, by)
+    case 'open': {
+      const opened = command.isTypedUp ? openToTypeUp(meeting, by) : open(meeting, by)
+      return isRejection(opened) ? opened : withVisitorsForgotten(meeting, opened, now)
+    }
     case 'finish':
       return finish(meeting, by)
     case 'newPoll':
@@ -168,6 +174,8 @@ export function decide(
       return meeting.poll && awaitsHall(meeting, meeting.poll)
         ? refuse('hallAwaited')
         : endEarly(meeting, by, command, now)
+    case 'markGone':
+      return meeting.poll ? refuse('pollUnderWay') : markGoneBetween(meeting, by, command.gone)
     case 'extendPoll':
       return extendPoll(meeting, command.minutes, now)
     case 'ballot': {
@@ -252,6 +260,12 @@ function openPoll(
   if (!assembly) return change({ lines, openPoll: { ...plain, by: by.id } })
   const put = putToMeeting(meeting, by, assembly, plain)
   if (isRejection(put)) return put
+  const unsure =
+    put.question.terms.census.quorate &&
+    unsureQuorumRefusal(meeting, (without) =>
+      putToMeeting(without, by, { ...assembly, anyway: false }, plain),
+    )
+  if (unsure) return unsure
   const quorate = meeting.assembly?.census?.quorate === true
   const minutes = draft.minutes + (assembly.mode === 'secret' ? papersMinutes : 0)
   const opened = changeOf(
@@ -266,7 +280,7 @@ function openPoll(
     meeting.assembly && endDemanded({ ...meeting, assembly: meeting.assembly }, put.question.terms)
   const whole = ended ? both(opened, ended) : opened
   // Where latecomers have no vote, sleepers lose theirs as the question is put.
-  if (!assembly.awaitsSleepers || assembly.declared || meeting.assembly?.rules.latecomersVote) return whole
+  if (assembly.declared || meeting.assembly?.rules.latecomersVote) return whole
   return both(whole, startWithoutSleepers(meeting, by, put.question.terms.number, assembly.gone))
 }
 
@@ -351,7 +365,7 @@ function extendPoll({ poll }: Meeting, minutes: number | Rejection, now: Millis)
   if (!poll) return noPoll
   const line = systemLine('pollExtended', { minutes })
   // The hall may have been counting for longer than the extension lasts.
-  const from = poll.awaitsSleepers ? Math.max(poll.endsAt, now) : poll.endsAt
+  const from = Math.max(poll.endsAt, now)
   return setDeadline(poll, now, { endsInMs: from - now + minutes * 60_000, line })
 }
 

@@ -124,12 +124,14 @@ test('with nobody left, a poll waits for its deadline', () => {
   assert.equal(dueAt(meeting, 100_000)?.write.endPoll?.ending, 'time')
 })
 
-test('a departure comes before the end of a poll that it causes', () => {
+test('the departure of a lost connection ends no poll', () => {
   const meeting = meetingOf({ attendees: [ada, away(bob, 1000)], poll: teaPoll([[1, 0]]) })
   assert.deepEqual(dueAt(meeting, 1000)?.names, ['departure of 2'])
   const [departed] = dueAt(meeting, 1000)?.facts ?? []
   assert.ok(departed)
   apply(meeting, departed, 1000)
+  assert.equal(dueAt(meeting, 1000), null)
+  apply(meeting, { type: 'gone', members: [2] }, 1000)
   assert.deepEqual(dueAt(meeting, 1000)?.names, ['end of poll 5'])
 })
 

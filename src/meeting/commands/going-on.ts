@@ -2,48 +2,77 @@
 
 import { mayHaveGone, missingPersons } from '../assembly/missing.ts'
 import { both, type Change, change } from '../model/change.ts'
-import { type LineDraft, listLines, systemLine } from '../model/lines.ts'
+import { depart, leftLine } from '../model/departure.ts'
+import { listLines, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Poll } from '../model/poll.ts'
 import type { Meeting, Person } from '../model/view.ts'
 import { checkOut } from '../parts/hall/door.ts'
 import { nameIn } from '../voting/names.ts'
-import { awaitedSleepers, sleepingVoters, stopAwaiting } from '../voting/sleepers.ts'
+import { awaitedSleepers, lostVoters, sleepingVoters, stopAwaiting } from '../voting/sleepers.ts'
 
-/** The chair's list. A command without one marks every sleeper that it skips, and checks nobody out. */
-type Gone = readonly MemberId[] | undefined
+const namesOf = (meeting: Meeting, people: readonly MemberId[]): string[] =>
+  people.map((id) => meeting.departed.get(id)?.name ?? nameIn(meeting, id) ?? '')
 
-/** `number` is the question's. `missing` are all whom the desk names, and `sleepers` those who are not checked in. */
-type Skipped = Readonly<{ number: number; sleepers: MemberId[]; missing: MemberId[] }>
-
-function goOn(meeting: Meeting, by: Person, { number, sleepers, missing }: Skipped, gone: Gone): Change {
-  function linesOn(code: 'notAwaited' | 'markedGone', members: MemberId[]): LineDraft[] {
-    const names = members.map((id) => meeting.departed.get(id)?.name ?? nameIn(meeting, id) ?? '')
-    return listLines(names, (people) => systemLine(code, { number, by: by.name, people }))
-  }
-  const skipped = change({ lines: linesOn('notAwaited', sleepers) })
-  if (!gone) return both(skipped, stopAwaiting(meeting, sleepers))
-
+/** Marks those of the `missing` who are `gone`, unless they are connected. `number` is the question's, if there is one. */
+function markGone(
+  meeting: Meeting,
+  by: Person,
+  missing: readonly MemberId[],
+  { gone = [], number }: { gone?: readonly MemberId[] | undefined; number?: number | undefined },
+): Change {
   const ticked = new Set(gone)
   const members = missing.filter((person) => ticked.has(person) && mayHaveGone(meeting, person))
-  if (members.length === 0) return skipped
+  if (members.length === 0) return change({ lines: [] })
   const marked = change({
-    lines: linesOn('markedGone', members),
+    lines: listLines(namesOf(meeting, members), (people) =>
+      number === undefined
+        ? systemLine('markedGoneBetween', { by: by.name, people })
+        : systemLine('markedGone', { number, by: by.name, people }),
+    ),
     acts: members.map((member) => ({ kind: 'markedGone', member })),
   })
-  return [skipped, marked, stopAwaiting(meeting, members), checkOut(meeting, members)]
+  // The order in which they went could be that of their ballots.
+  const held = members.toSorted((one, other) => one - other).flatMap((id) => meeting.attendees.get(id) ?? [])
+  const departed = depart(
+    held.map((attendee) => ({ attendee, told: null, lost: false })),
+    held.map(leftLine),
+  )
+  return [marked, departed, stopAwaiting(meeting, members), checkOut(meeting, members)]
     .filter((one) => one !== null)
     .reduce(both)
 }
 
+const skip = (meeting: Meeting, by: Person, number: number, sleepers: readonly MemberId[]): Change =>
+  change({
+    lines: listLines(namesOf(meeting, sleepers), (people) =>
+      systemLine('notAwaited', { number, by: by.name, people }),
+    ),
+  })
+
+export const markGoneBetween = (meeting: Meeting, by: Person, gone?: readonly MemberId[]): Change =>
+  markGone(meeting, by, lostVoters(meeting), { gone })
+
 /** For the start of a question in which latecomers have no vote. */
-export function startWithoutSleepers(meeting: Meeting, by: Person, number: number, gone: Gone): Change {
-  const sleepers = sleepingVoters(meeting)
-  return goOn(meeting, by, { number, sleepers, missing: sleepers }, gone)
+export function startWithoutSleepers(
+  meeting: Meeting,
+  by: Person,
+  number: number,
+  gone?: readonly MemberId[],
+): Change {
+  const skipped = skip(meeting, by, number, sleepingVoters(meeting))
+  return both(skipped, markGone(meeting, by, lostVoters(meeting), { gone, number }))
 }
 
-/** For the end of an open vote, and the opening of a ballot box. */
-export function goOnWithoutAbsent(meeting: Meeting, by: Person, poll: Poll, gone: Gone): Change {
+/** For the end of an open vote, and the opening of a ballot box. A plain poll has no number, and its lines name all who voted. */
+export function goOnWithoutAbsent(
+  meeting: Meeting,
+  by: Person,
+  poll: Poll,
+  gone?: readonly MemberId[],
+): Change {
   const missing = Array.from(missingPersons(meeting).keys())
-  return goOn(meeting, by, { number: poll.number, sleepers: awaitedSleepers(meeting, poll), missing }, gone)
+  if (poll.kind === 'plain') return markGone(meeting, by, missing, { gone })
+  const skipped = skip(meeting, by, poll.number, awaitedSleepers(meeting, poll))
+  return both(skipped, markGone(meeting, by, missing, { gone, number: poll.number }))
 }

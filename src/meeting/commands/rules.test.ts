@@ -189,7 +189,10 @@ class Play {
     assert.deepEqual(new Set(attendees.keys()), this.tables.present)
     if (poll) {
       assert.equal(this.view.state, 'open')
-      const isMissing = [...attendees.keys()].some((id) => !poll.ledger.entries.has(id))
+      const sleepers = [...departed.values()].flatMap(({ id, asleepSince }) =>
+        asleepSince === undefined || banned.has(id) ? [] : id,
+      )
+      const isMissing = [...attendees.keys(), ...sleepers].some((id) => !poll.ledger.entries.has(id))
       assert.ok(isMissing || attendees.size === 0, 'everyone has voted, and the poll goes on')
       assert.deepEqual(
         new Map(Array.from(poll.ledger.entries, ([id, { choice }]) => [id, choice])),

@@ -103,7 +103,7 @@ export function buildView(
     followed: { fingerprint: '', revision: -1 },
     ...(assembly && { assembly }),
   }
-  if (view.poll?.awaitsSleepers) view.poll.loadedAt = now
+  if (view.poll && view.poll.kind !== 'plain') view.poll.loadedAt = now
   for (const { present, proxyName, asleepMs, ...person } of stored.attendance) {
     const known = before?.attendees.get(person.id)
     const gone = before?.departed.get(person.id)
@@ -168,15 +168,15 @@ function applyFact(meeting: Meeting, fact: Fact, now: Millis): void {
       return countCrowd(meeting)
     case 'gone':
       for (const member of fact.members) delete meeting.departed.get(member)?.asleepSince
-      return
+      return lookAt(meeting, fact.members)
     case 'banned':
       for (const member of fact.members) meeting.banned.add(member)
       meeting.banRevision = ++meeting.revision
-      return
+      return lookAt(meeting, fact.members)
     case 'unbanned':
       for (const member of fact.members) meeting.banned.delete(member)
       meeting.banRevision = ++meeting.revision
-      return
+      return lookAt(meeting, fact.members)
     case 'stateChanged':
       meeting.state = fact.state
       if (meeting.assembly && (fact.state === 'finished' || fact.state === 'closed'))

@@ -34,6 +34,7 @@ type Packed = Pick<Meeting, 'id' | 'name' | 'state' | 'result' | 'lastLine'> & {
   attendees: (Omit<Attendee, 'presence'> & { subscriber: number | null; awayMs: number })[]
   kicked: Departed[]
   sleepers: PackedSleeper[]
+  hiddenForMs?: number
   banned: number[]
   crowd: Omit<Crowd, 'speakers'> & { speakers: (readonly [number, { count: number; shownAt: number }])[] }
   poll: PackedPoll | null
@@ -42,16 +43,15 @@ type Packed = Pick<Meeting, 'id' | 'name' | 'state' | 'result' | 'lastLine'> & {
 
 type PackedSleeper = Person & { admin: boolean }
 
-/** The sleepers who are on the roll, hold a proxy or wait to speak. Somebody who was erased is not on the roll. */
+/** The sleepers for whom a poll or the floor can wait. Somebody who was erased is not on the roll. */
 function packSleepers(meeting: Meeting): PackedSleeper[] {
-  if (!meeting.assembly) return []
-  const { roll, mandates, parts } = meeting.assembly
-  const holders = new Set(Array.from(mandates.values(), ({ holder }) => holder))
-  const waiting = new Set(Array.from(parts.floor.requests.values(), ({ user }) => user))
+  const { roll, mandates, parts } = meeting.assembly ?? {}
+  const holders = new Set(Array.from(mandates?.values() ?? [], ({ holder }) => holder))
+  const waiting = new Set(Array.from(parts?.floor.requests.values() ?? [], ({ user }) => user))
+  const isAwaited = (id: number): boolean =>
+    meeting.awaited.voters.has(id) || holders.has(id) || waiting.has(id)
   return Array.from(meeting.departed.values())
-    .filter(
-      ({ id }) => isSleeper(meeting, id) && (!roll || roll.has(id) || holders.has(id) || waiting.has(id)),
-    )
+    .filter(({ id }) => isSleeper(meeting, id) && (!roll || roll.has(id) || isAwaited(id)))
     .map(({ id, name, color, admin }) => ({ id, name, color, admin }))
 }
 
@@ -66,6 +66,7 @@ function pack(meeting: Meeting, now: Millis): Packed {
     })),
     kicked: Array.from(meeting.departed.values()).filter(({ wasKicked }) => wasKicked),
     sleepers: packSleepers(meeting),
+    ...(meeting.hiddenUntil !== undefined && { hiddenForMs: meeting.hiddenUntil - now }),
     banned: Array.from(banned),
     crowd: { ...crowd, speakers: Array.from(crowd.speakers) },
     poll: poll && packPoll(poll, now),
@@ -74,7 +75,7 @@ function pack(meeting: Meeting, now: Millis): Packed {
 }
 
 function unpack(
-  { attendees, kicked, sleepers, banned, crowd, poll, assembly: packed, ...rest }: Packed,
+  { attendees, kicked, sleepers, hiddenForMs, banned, crowd, poll, assembly: packed, ...rest }: Packed,
   now: Millis,
 ): Meeting {
   const assembly = packed && unpackAssembly(packed, now)
@@ -94,6 +95,7 @@ function unpack(
       ...kicked.map((one) => [one.id, { ...one, lostAt: null }] as const),
       ...sleepers.map((one) => [one.id, { ...one, remote: '', lostAt: now, asleepSince: now }] as const),
     ]),
+    ...(hiddenForMs !== undefined && { hiddenUntil: now + hiddenForMs }),
     banned: new Set(banned),
     crowd: { ...crowd, speakers: new Map(crowd.speakers) },
     poll: poll && unpackPoll(poll, assembly?.roll ?? null, now),

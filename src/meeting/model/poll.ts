@@ -28,7 +28,7 @@ type Running = {
   completeAt?: Millis
   /** Whether the last change to the meeting came after `endsAt`, while the poll waits for the hall. */
   isPastDeadline?: boolean
-  /** Set once it is stored that the deadline has passed. This and the next two exist only with `awaitsSleepers`. */
+  /** Set once it is stored that the deadline has passed. A plain poll has neither this nor the next two. */
   isTimeUp?: true
   /** When the poll was read from the database, as after a restart. */
   loadedAt?: Millis

@@ -15,7 +15,6 @@ export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes'> & {
   purpose?: Purpose
   /** Whether the chair was asked to word the motion from its clauses or amendments. */
   isWorded?: boolean
-  awaitsSleepers?: boolean
   /** The sleepers whom the chair marks as gone. */
   gone?: MemberId[]
   isMajorityChosen?: boolean

@@ -20,6 +20,7 @@ const rosters: readonly LineCode[] = [
     'noPaper',
     'notAwaited',
     'markedGone',
+    'markedGoneBetween',
     'proxies',
     'votesHeld',
   ] as const),

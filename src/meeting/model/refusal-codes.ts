@@ -211,6 +211,11 @@ export const refusalCodes = {
     '`newpoll` without `anyway`, when represented members do not count',
     { label: 'There is no quorum' },
   ),
+  quorumUnsure: forPeople(
+    'The quorum depends on people who are not connected: {names}',
+    '`newpoll` within 90 seconds of a secret count: wait for them, or send `gone`',
+    { label: 'The quorum depends on people who are not connected' },
+  ),
   noElectors: forPeople('Nobody here may vote on this question', '`newpoll`'),
   mayNotVote: forPeople(
     'You may not vote on this question',
@@ -664,8 +669,7 @@ export const invalidFields: Readonly<Record<string, string>> = {
   hallTotals: '`newpoll`',
   advanceKnown: '`newpoll`',
   isWorded: '`newpoll`',
-  awaitsSleepers: '`newpoll`',
-  gone: '`newpoll`, `endpoll`, `openurn`: a list of ids',
+  gone: '`gone`, `newpoll`, `endpoll`, `openurn`: a list of ids',
   isMajorityChosen: '`newpoll`',
   online: '`door`',
   election:

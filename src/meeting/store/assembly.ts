@@ -224,7 +224,7 @@ export async function writeQuestion(
         election = ${election ? json(election) : null}::text::jsonb, seal = ${seal}::text, manner = ${manner}::text,
         bloc = ${bloc}::text[], office = ${office && JSON.stringify(office)}::text::jsonb, text = ${text}::text, wordings = ${wordings}::text[],
         signers = ${signers ? json(signers) : null}::text::jsonb, hall = ${hall ? json(hall) : null}::text::jsonb,
-        awaits_sleepers = ${terms.awaitsSleepers === true}, is_majority_chosen = ${terms.isMajorityChosen ?? null}::boolean,
+        is_majority_chosen = ${terms.isMajorityChosen ?? null}::boolean,
         declared = ${terms.declared ? json(terms.declared) : null}::text::jsonb,
         correction = ${correction}::text, purpose = ${purpose}::text, subjects = ${subjects ? json(subjects) : null}::text::jsonb,
         hall_totals = ${hallTotals}::boolean, items = ${items}::int[], held = ${held ? json(held) : null}::text::jsonb
@@ -351,7 +351,7 @@ export const storedTerms = (sql: ISql): PendingQuery<Row[]> => sql`
   json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode, 'roles', o.roles, 'majority', o.majority,
     'repeats', o.repeats, 'census', o.census, 'outcome', o.outcome, 'item', o.item_id, 'election', o.election, 'seal', o.seal, 'signers', o.signers,
     'bloc', o.bloc, 'office', o.office, 'text', o.text, 'wordings', o.wordings, 'items', o.items, 'annulled', o.annulled,
-    'correction', o.correction, 'purpose', o.purpose, 'subjects', o.subjects, 'awaitsSleepers', o.awaits_sleepers,
+    'correction', o.correction, 'purpose', o.purpose, 'subjects', o.subjects,
     'isMajorityChosen', o.is_majority_chosen,
     'declared', o.declared, 'manner', o.manner, 'hallTotals', o.hall_totals, 'minutes', o.minutes, 'barred', coalesce((select json_agg(e.member_id) from plenum.elector e where e.poll_id = o.id and e.barred), '[]'))`
 
@@ -388,7 +388,6 @@ export type StoredTerms = Omit<
   | 'minutes'
   | 'manner'
   | 'hallTotals'
-  | 'awaitsSleepers'
   | 'isMajorityChosen'
   | 'declared'
   | 'bloc'
@@ -407,7 +406,6 @@ export type StoredTerms = Omit<
     seal: 'tellers' | null
     manner: Manner | null
     hallTotals: boolean | null
-    awaitsSleepers: boolean
     isMajorityChosen: boolean | null
     declared: Declaration | null
   }
@@ -420,7 +418,6 @@ export const termsFrom = ({
   minutes,
   manner,
   hallTotals,
-  awaitsSleepers,
   isMajorityChosen,
   declared,
   bloc,
@@ -439,7 +436,6 @@ export const termsFrom = ({
   ...(seal && { seal }),
   ...(manner && { manner }),
   ...(hallTotals !== null && { hallTotals }),
-  ...(awaitsSleepers && { awaitsSleepers }),
   ...(isMajorityChosen !== null && { isMajorityChosen }),
   ...(declared && { declared }),
   ...(signers && { signers }),

@@ -1,4 +1,4 @@
-// The deadline of a question with `awaitsSleepers` counts only if the server was there to take votes until then.
+// The deadline of a question counts only if the server was there to take votes until then. That of a plain poll never moves.
 
 import type { Millis } from '../../hub/telling.ts'
 import { type Change, changeOf } from '../model/change.ts'
@@ -12,8 +12,8 @@ const unnoticedMs = 10_000
 const afterOutageMs = 60_000
 
 /** Whether a poll has a deadline that an outage would move. */
-export const hasMovableDeadline = ({ awaitsSleepers, manner, secret, isTimeUp }: Poll): boolean =>
-  awaitsSleepers === true && !manner && !isTimeUp && secret?.phase !== 'closed'
+export const hasMovableDeadline = ({ kind, manner, secret, isTimeUp }: Poll): boolean =>
+  kind !== 'plain' && !manner && !isTimeUp && secret?.phase !== 'closed'
 
 /** Whether the deadline fell into an outage, and is about to be moved. Votes that come before that are in time. */
 export function hasMissedDeadline(poll: Poll, now: Millis): boolean {

@@ -26,7 +26,6 @@ class AnyAssembly extends SeededAssembly {
   #hasChairVote = true
   #inClass: number[] | null = null
   #hands = new Random(++handsPlayed)
-  #sleep = new Random(-handsPlayed)
   #switches = new Random(handsPlayed * 7919)
   #advanceRules: AdvanceRules | undefined
   /** For the running question: the votes in advance, whether it was amended since, and where it begins in the log. */
@@ -152,7 +151,6 @@ class AnyAssembly extends SeededAssembly {
     }
     this.#tooLate.clear()
     if (terms.kind && this.#hands.chance(0.6)) terms.hallTotals = true
-    if (terms.kind && this.#sleep.chance(0.5)) terms.awaitsSleepers = true
     this.#answerBefore(terms)
   }
 

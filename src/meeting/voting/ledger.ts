@@ -125,5 +125,3 @@ export const votesUsedBy = ({ ledger }: Poll, holder: MemberId): MemberId[] =>
 /** The electors whose votes are neither cast, nor drawn, nor in the hall. */
 export const unboundIn = ({ entries }: Ledger): MemberId[] =>
   Array.from(entries.keys()).filter((member) => entries.get(member)?.channel === null)
-
-export const votersOnline = ({ ledger }: Poll): number => ledger.entries.size - ledger.inHall

@@ -53,7 +53,7 @@ export function unpackPoll(
   for (const member of present) enterPresent(poll.ledger, member)
   if (assembly) poll.isPastDeadline = endsInMs <= 0
   if (assembly?.isTimeUp) poll.isTimeUp = true
-  if (poll.awaitsSleepers) poll.expected = new Set()
+  if (assembly) poll.expected = new Set()
   if (hall) enterHall(poll, hall)
   const holders = new Map(casters)
   for (const [member, answer] of votes) enterCast(poll, { member, answer, by: holders.get(member) ?? member })
@@ -104,7 +104,6 @@ export const termsOf = (question: QuestionTerms): QuestionTerms => {
     ...(question.declared && { declared: question.declared }),
     ...(question.manner && { manner: question.manner }),
     ...(question.hallTotals !== undefined && { hallTotals: question.hallTotals }),
-    ...(question.awaitsSleepers && { awaitsSleepers: true }),
     ...(question.isMajorityChosen !== undefined && { isMajorityChosen: question.isMajorityChosen }),
     ...wordsIn(question),
     ...(question.bloc && { bloc: question.bloc }),

@@ -22,7 +22,7 @@ import { isOrganiser } from '../../secretariat/organiser-id.ts'
  *
  * - `none`: they have no vote in this question. `due`: they have none yet, but are entitled and there.
  * - `open`: `voter` can cast it online. `forHall`: `voter` is on paper, and it is about to go there.
- * - `cutOff`: nobody is there, but the question waits for a lost connection. `absent`: it does not wait.
+ * - `cutOff`: nobody is there, but the poll waits for a sleeper. `absent`: it does not wait.
  * - `hall`, `drawn`, `cast`: it is bound.
  *
  * `isInAdvance`: if the question ended now, their vote in advance would be the one that counts.
@@ -38,16 +38,7 @@ export type Attendance = Pick<Meeting, 'attendees' | 'departed' | 'banned' | 'as
 
 type Asked = Pick<
   Poll,
-  | 'kind'
-  | 'mode'
-  | 'barred'
-  | 'ledger'
-  | 'hall'
-  | 'secret'
-  | 'isPastDeadline'
-  | 'manner'
-  | 'hallTotals'
-  | 'awaitsSleepers'
+  'kind' | 'mode' | 'barred' | 'ledger' | 'hall' | 'secret' | 'isPastDeadline' | 'manner' | 'hallTotals'
 > & {
   census?: Census
 }
@@ -61,8 +52,10 @@ export function rightTo(
   const entry = poll.ledger.entries.get(member)
   const by = entry?.by ?? null
   if (poll.kind === 'plain') {
-    const voter = view.attendees.has(member) && !isOrganiser(member) ? member : null
-    return { state: entry ? 'cast' : voter === null ? 'none' : 'open', voter, by }
+    if (isOrganiser(member)) return { state: 'none', voter: null, by }
+    const voter = view.attendees.has(member) ? member : null
+    const ifAway = isSleeper(view, member) ? 'cutOff' : 'none'
+    return { state: entry ? 'cast' : voter === null ? ifAway : 'open', voter, by }
   }
   const advance = poll.ledger.held.has(member) ? view.assembly?.rules.advance : undefined
   const voter = voterFor(view, poll, people, member)
@@ -83,7 +76,7 @@ export function rightTo(
     return is(
       people.hall?.get(voter) === 'paper' && goesOnPaper(view, poll, member, people) ? 'forHall' : 'open',
     )
-  const isCutOff = castersOf(people, member).some((person) => mayReturn(view, poll, person))
+  const isCutOff = castersOf(people, member).some((person) => isSleeper(view, person))
   return is(isCutOff ? 'cutOff' : 'absent')
 }
 
@@ -101,7 +94,7 @@ export function sleepersFor(view: Attendance, poll: Asked, member: MemberId): Me
   return casters.filter((person) => isSleeper(view, person))
 }
 
-/** Whether a member has no vote yet in a question that awaits sleepers, but gets one now or when a phone wakes. */
+/** Whether a member has no vote yet in a question, but gets one now or when a phone wakes. */
 export function isExpected(view: Attendance, poll: Asked, member: MemberId): boolean {
   if (!view.assembly?.rules.latecomersVote || poll.manner || poll.ledger.entries.has(member)) return false
   if (rightTo(view, poll, member).state === 'due') return true
@@ -158,16 +151,12 @@ function goesOnPaper(view: Attendance, poll: Asked, member: MemberId, people: Pe
 }
 
 /** Whether somebody has lost the connection, rather than left. */
-export const isLost = ({ departed, banned }: Attendance, member: MemberId): boolean =>
+const isLost = ({ departed, banned }: Attendance, member: MemberId): boolean =>
   (departed.get(member)?.lostAt ?? null) !== null && !banned.has(member)
 
 /** Whether somebody has lost the connection, and has not been marked as gone since. */
 export const isSleeper = ({ departed, banned }: Attendance, person: MemberId): boolean =>
   departed.get(person)?.asleepSince !== undefined && !banned.has(person)
-
-/** Whether a poll counts on the return of somebody who has departed. */
-export const mayReturn = (view: Attendance, { awaitsSleepers }: Asked, person: MemberId): boolean =>
-  awaitsSleepers ? isSleeper(view, person) : isLost(view, person)
 
 /** Whether the poll waits for this vote. */
 export const isAwaited = ({ state }: Right): boolean =>

@@ -16,16 +16,16 @@ import { asleepIn } from '../assembly/asleep.ts'
 import { missingIn } from '../assembly/missing.ts'
 import { meetingCodec } from '../live/codec.ts'
 
-const ask = (terms?) => put({ awaitsSleepers: true, ...terms })
 const sleep =
   (...members) =>
   (meeting) =>
     members.forEach((member) => meeting.go(member, 'lost'))
 const leave = (member) => (meeting) => meeting.go(member, 'left')
 const wait = (seconds) => (meeting) => meeting.wait(seconds * 1000)
+const endWith = (...gone) => ({ type: 'endpoll', to: 'count', gone })
 const end = { type: 'endpoll', to: 'count' }
 const bothVote = [vote(1, 0), vote(2, 0)]
-const again = [wait(10), ask(), bothVote]
+const again = [wait(10), put(), bothVote]
 const hands = (papers) => [
   { type: 'papercount', poll: 1, totals: { papers, tally: [papers, 0, 0] } },
   { type: 'confirmcount', poll: 1, version: 1 },
@@ -42,6 +42,8 @@ function observe({ meeting, poll, result }) {
     missingElsewhere: missingAt(follower),
     expected: meeting.told('members', 'poll')?.expected,
     lost: asleepIn(view, []).lost?.people.map(({ id }) => id),
+    unsure: asleepIn(view, []).unsure?.people.map(({ id }) => id),
+    unsureElsewhere: asleepIn(follower, []).unsure?.people.map(({ id }) => id),
     present: Array.from(view.attendees.keys()),
     departed: Array.from(view.departed.keys()),
     secondsLeft: poll && (poll.endsAt - now) / 1000,
@@ -49,30 +51,30 @@ function observe({ meeting, poll, result }) {
 }
 
 testMeetings(
-  'an open vote waits for a sleeper who could still vote, until a chair passes them over',
+  'an open vote waits for a sleeper who could still vote, until a chair marks them as gone',
   [],
   [
-    [open, sleep(3), ask(), bothVote, { is: 'running', missing: [3], missingElsewhere: [3], expected: 1 }],
-    [open, sleep(3), put(), bothVote, { is: 'voted' }],
-    [open, leave(3), ask(), bothVote, { is: 'voted' }],
-    [open, sleep(3), ask(), bothVote, come(3), { is: 'running', expected: undefined }],
-    [open, sleep(3), ask(), bothVote, come(3), vote(3, 1), { result: like({ tally: [2, 1, 0] }) }],
-    [open, sleep(3), ask({ barred: [3] }), bothVote, { is: 'voted' }],
-    [open, sleep(3), ask({ class: { name: 'Rowers', members: [1, 2] } }), bothVote, { is: 'voted' }],
-    [open, proxy(4, 3), sleep(3), ask(), bothVote, { missing: [3, 4], expected: 2 }],
-    [open, proxy(4, 3), sleep(3), ask({ barred: [3] }), bothVote, { is: 'voted' }],
-    [open, proxy(3, 2), sleep(3), ask(), bothVote, vote(2, 0, 3), { is: 'voted' }],
-    [open, sleep(3), ask({ manner: 'hands' }), { lost: [3] }],
-    [open, sleep(3), ask({ manner: 'hands' }), hands(2), { is: 'voted' }],
-    [open, sleep(3), checkIn(4), ask({ hallTotals: true }), bothVote, hands(1), { is: 'running' }],
-    [open, sleep(3), ask(), end, { lines: like({ notAwaited: { number: 1, by: 'Ada', people: ['Eve'] } }) }],
-    [open, sleep(3), ask(), end, again, { is: 'voted' }],
-    [open, ask(), sleep(3), end, again, { is: 'voted' }],
-    [open, sleep(3), ask(), end, come(3), sleep(3), again, { is: 'running' }],
+    [open, sleep(3), put(), bothVote, { is: 'running', missing: [3], missingElsewhere: [3], expected: 1 }],
+    [open, sleep(3), put({ awaitsSleepers: false }), bothVote, { is: 'running' }],
+    [open, leave(3), put(), bothVote, { is: 'voted' }],
+    [open, sleep(3), put(), bothVote, come(3), { is: 'running', expected: undefined }],
+    [open, sleep(3), put(), bothVote, come(3), vote(3, 1), { result: like({ tally: [2, 1, 0] }) }],
+    [open, sleep(3), put({ barred: [3] }), bothVote, { is: 'voted' }],
+    [open, sleep(3), put({ class: { name: 'Rowers', members: [1, 2] } }), bothVote, { is: 'voted' }],
+    [open, proxy(4, 3), sleep(3), put(), bothVote, { missing: [3, 4], expected: 2 }],
+    [open, proxy(4, 3), sleep(3), put({ barred: [3] }), bothVote, { is: 'voted' }],
+    [open, proxy(3, 2), sleep(3), put(), bothVote, vote(2, 0, 3), { is: 'voted' }],
+    [open, sleep(3), put({ manner: 'hands' }), { lost: [3] }],
+    [open, sleep(3), put({ manner: 'hands' }), hands(2), { is: 'voted' }],
+    [open, sleep(3), checkIn(4), put({ hallTotals: true }), bothVote, hands(1), { is: 'running' }],
+    [open, sleep(3), put(), end, { lines: like({ notAwaited: { number: 1, by: 'Ada', people: ['Eve'] } }) }],
+    [open, sleep(3), put(), end, again, { is: 'running' }],
+    [open, put(), sleep(3), endWith(3), again, { is: 'voted' }],
+    [open, sleep(3), put(), endWith(3), come(3), sleep(3), again, { is: 'running' }],
     // Neither a clock nor a stopped vote passes anybody over, and nobody is passed over who has voted.
-    [open, sleep(3), ask(), wait(300), again, { is: 'running' }],
-    [open, sleep(3), ask(), { type: 'abortpoll' }, again, { is: 'running' }],
-    [open, ask(), vote(3, 0), sleep(3), end, again, { is: 'running' }],
+    [open, sleep(3), put(), wait(300), again, { is: 'running' }],
+    [open, sleep(3), put(), { type: 'abortpoll' }, again, { is: 'running' }],
+    [open, put(), vote(3, 0), sleep(3), end, again, { is: 'running' }],
     [open, checkIn(3, 'device'), sleep(3), checkIn(3, null), again, { is: 'voted' }],
     [sleep(3), wait(3600), open, again, { is: 'running' }],
     [sleep(3), wait(86_400), open, again, { is: 'voted' }],
@@ -83,14 +85,12 @@ testMeetings(
     [proxyRules({ guests: true }), come(10), proxy(4, 10), open, sleep(10), { lost: [10] }],
     [proxyRules({ guests: true }), come(10), open, sleep(10), { lost: undefined }],
     [open, sleep(2, 3), checkIn(2, 'device'), { lost: [3] }],
-    [rules({ latecomersVote: false }), open, sleep(3), again, { is: 'voted', lost: undefined }],
-    [rules({ latecomersVote: false }), open, ask(), sleep(3), bothVote, { is: 'running' }],
-    [open, ask({ awaitsSleepers: 'yes' }), 'invalid'],
+    [rules({ latecomersVote: false }), open, sleep(3), again, { is: 'voted', lost: [3] }],
+    [rules({ latecomersVote: false }), open, put(), sleep(3), bothVote, { is: 'running' }],
   ],
   observe,
 )
 
-const endWith = (...gone) => ({ ...end, gone })
 const isOnDevice = (member) => checkIn(member, 'device')
 const noLatecomers = rules({ latecomersVote: false })
 
@@ -112,12 +112,12 @@ testMeetings(
   'with a list of those who have gone, no vote changes who else is awaited',
   [come(4)],
   [
-    [open, sleep(3, 4), ask(), endWith(), again, { missing: [3, 4], missingElsewhere: [3, 4] }],
-    [open, sleep(3, 4), ask(), endWith(4), again, { missing: [3], missingElsewhere: [3] }],
-    [open, sleep(3, 4), ask(), endWith(3, 4), restart, again, { is: 'voted' }],
-    [open, sleep(3, 4), ask(), endWith(3, 4), come(3), sleep(3), again, { missing: [3] }],
+    [open, sleep(3, 4), put(), endWith(), again, { missing: [3, 4], missingElsewhere: [3, 4] }],
+    [open, sleep(3, 4), put(), endWith(4), again, { missing: [3], missingElsewhere: [3] }],
+    [open, sleep(3, 4), put(), endWith(3, 4), restart, again, { is: 'voted' }],
+    [open, sleep(3, 4), put(), endWith(3, 4), come(3), sleep(3), again, { missing: [3] }],
     [
-      ...[open, sleep(3, 4), ask(), endWith(4)],
+      ...[open, sleep(3, 4), put(), endWith(4)],
       {
         marked: [['markedGone', 4, 'Ada']],
         lines: like({
@@ -126,29 +126,29 @@ testMeetings(
         }),
       },
     ],
-    [open, sleep(3), ask(), end, { marked: [] }],
+    [open, sleep(3), put(), end, { marked: [] }],
     // Whoever is checked in stays so, unless they are on the list. They count for the vote that they were marked in.
-    [open, isOnDevice(3), sleep(3), leave(4), ask(), end, again, { checkedIn: [3], missing: [3] }],
-    [open, isOnDevice(3), sleep(3), leave(4), ask(), endWith(3), again, { checkedIn: [], is: 'voted' }],
+    [open, isOnDevice(3), sleep(3), leave(4), put(), end, again, { checkedIn: [3], missing: [3] }],
+    [open, isOnDevice(3), sleep(3), leave(4), put(), endWith(3), again, { checkedIn: [], is: 'voted' }],
     [
       open,
       isOnDevice(5),
-      ask(),
+      put(),
       endWith(5),
       { checkedIn: [], result: like({ outcome: like({ electors: 5 }) }) },
     ],
-    [open, isOnDevice(3), sleep(3), ask(), endWith(3), come(3), { checkedIn: [] }],
+    [open, isOnDevice(3), sleep(3), put(), endWith(3), come(3), { checkedIn: [] }],
     // The desk offers it for none of these.
-    [open, isOnDevice(3), ask(), endWith(3, 99), { checkedIn: [3], marked: [] }],
-    [open, isOnDevice(3), ask(), vote(3, 0), sleep(3), endWith(3), { checkedIn: [3], marked: [] }],
-    [open, leave(3), ask(), endWith(3), { marked: [] }],
-    [open, proxy(3, 2), sleep(3), ask(), endWith(3), { marked: [] }],
-    [open, sleep(3), ask({ gone: [3] }), { marked: [], missing: [3, 1, 2, 4] }],
-    [noLatecomers, open, sleep(3, 4), ask({ gone: [] }), endWith(), { lost: [3, 4] }],
-    [noLatecomers, open, sleep(3, 4), ask({ gone: [4] }), endWith(3), { lost: [3] }],
-    [noLatecomers, open, isOnDevice(3), sleep(3), ask({ gone: [3] }), { checkedIn: [3], marked: [] }],
-    [open, ask(), endWith('Eve'), 'invalid'],
-    [open, ask({ gone: 3 }), 'invalid'],
+    [open, isOnDevice(3), put(), endWith(3, 99), { checkedIn: [3], marked: [] }],
+    [open, isOnDevice(3), put(), vote(3, 0), sleep(3), endWith(3), { checkedIn: [3], marked: [] }],
+    [open, leave(3), put(), endWith(3), { marked: [] }],
+    [open, proxy(3, 2), sleep(3), put(), endWith(3), { marked: [] }],
+    [open, sleep(3), put({ gone: [3] }), { marked: [], missing: [3, 1, 2, 4] }],
+    [noLatecomers, open, sleep(3, 4), put({ gone: [] }), endWith(), { lost: [3, 4] }],
+    [noLatecomers, open, sleep(3, 4), put({ gone: [4] }), endWith(3), { lost: [3] }],
+    [noLatecomers, open, isOnDevice(3), sleep(3), put({ gone: [3] }), { checkedIn: [3], marked: [] }],
+    [open, put(), endWith('Eve'), 'invalid'],
+    [open, put({ gone: 3 }), 'invalid'],
   ],
   observeGone,
 )
@@ -157,18 +157,18 @@ testMeetings(
   'each missing person has one row, and the absent come first',
   [come(4), open],
   [
-    [ask(), bothVote, { rows: ['3 here', '4 here'] }],
-    [proxy(5, 4), sleep(4), ask(), bothVote, { rows: ['4 lost 1 mayHaveGone', '3 here'] }],
-    [proxy(5, 2), ask(), bothVote, vote(3, 0), { rows: ['2 here 1', '4 here'] }],
-    [proxy(3, 4), sleep(3, 4), ask(), bothVote, { rows: ['3 lost mayHaveGone', '4 lost 1 mayHaveGone'] }],
-    [isOnDevice(5), leave(4), ask(), bothVote, { rows: ['5 lost isCheckedIn mayHaveGone', '3 here'] }],
-    [ask(), leave(4), bothVote, { rows: ['4 left', '3 here'] }],
+    [put(), bothVote, { rows: ['3 here', '4 here'] }],
+    [proxy(5, 4), sleep(4), put(), bothVote, { rows: ['4 lost 1 mayHaveGone', '3 here'] }],
+    [proxy(5, 2), put(), bothVote, vote(3, 0), { rows: ['2 here 1', '4 here'] }],
+    [proxy(3, 4), sleep(3, 4), put(), bothVote, { rows: ['3 lost mayHaveGone', '4 lost 1 mayHaveGone'] }],
+    [isOnDevice(5), leave(4), put(), bothVote, { rows: ['5 lost isCheckedIn mayHaveGone', '3 here'] }],
+    [put(), leave(4), bothVote, { rows: ['4 left', '3 here'] }],
     [proxy(5, 4), sleep(4), { rows: ['4 lost 1 mayHaveGone'] }],
   ],
   observeGone,
 )
 
-const secretly = ask({ mode: 'secret' })
+const secretly = put({ mode: 'secret' })
 const draw = (...members) =>
   members.map((as) => ({ type: 'paper', as, poll: 1, for: as, blinded: 'Q'.repeat(342) }))
 const fiveDraw = draw(1, 2, 3, 4, 5)
@@ -186,12 +186,11 @@ testMeetings(
   [come(4, 5, 6), open],
   [
     [sleep(6), secretly, fiveDraw, wait(60), { is: 'papers', missing: [6] }],
-    [sleep(6), put({ mode: 'secret' }), fiveDraw, wait(10), { is: 'urn' }],
     [sleep(6), secretly, fiveDraw, wait(60), come(6), draw(6), wait(9), { is: 'papers' }],
     [sleep(6), secretly, fiveDraw, come(6), draw(6), wait(10), { is: 'urn' }],
     [secretly, leave(6), fiveDraw, wait(10), { is: 'urn' }],
     [sleep(6), secretly, fiveDraw, { type: 'openurn' }, { codes: ['notAwaited', 'urnOpened'] }],
-    [sleep(6), secretly, fiveDraw, { type: 'openurn' }, cast(5), { is: 'voted', lost: undefined }],
+    [sleep(6), secretly, fiveDraw, { type: 'openurn' }, cast(5), { is: 'voted', lost: [6] }],
     [secretly, fiveDraw, sleep(5, 6), { present: [1, 2, 3, 4, 5] }],
     [box, sleep(5, 3), { writes: [], missing: [], lost: undefined }],
     [box, sleep(5), restart, wait(60), come(5), { writes: [] }],
@@ -221,10 +220,67 @@ testMeetings(
     [isOnDevice(5), secretly, fiveDraw, sleep(5), openWith(5), { checkedIn: [5], marked: [] }],
     [isOnDevice(7), secretly, fiveDraw, openWith(), endWith(7), { checkedIn: [7], rows: [], marked: [] }],
     [sleep(6), secretly, draw(1, 2), openWith(6), 'tooFewVoters'],
-    // For 90 seconds after the count, those who locked their phones are still attendees.
-    [box, sleep(5), cast(5), wait(10), ask(), endWith(5), wait(100), { lost: [5] }],
   ],
   observeGone,
+)
+
+const gone = (...ids) => ({ type: 'gone', gone: ids })
+const quorumOf = (n, more = {}) => rules({ quorum: { persons: n, at: 'vote', represented: true, ...more } })
+const counted = [open, box, sleep(5), cast(5), wait(10)]
+
+testMeetings(
+  'just after a secret count, no quorum rests on somebody who is not connected',
+  [come(4, 5, 6)],
+  [
+    [quorumOf(5), counted, { unsure: [5], unsureElsewhere: [5], rows: ['5 lost mayHaveGone'] }],
+    [quorumOf(5), counted, put(), 'quorumUnsure'],
+    [quorumOf(5), counted, put({ anyway: true }), 'quorumUnsure'],
+    [quorumOf(5), counted, put({ question: 'R', declared: { result: 'carried' } }), 'quorumUnsure'],
+    [quorumOf(5), counted, come(5), put(), { is: 'running', unsure: undefined }],
+    [quorumOf(5), counted, wait(90), put(), 'noQuorum'],
+    [
+      quorumOf(5),
+      counted,
+      gone(5),
+      { codes: ['markedGoneBetween', 'left'], marked: [['markedGone', 5, 'Ada']] },
+    ],
+    [quorumOf(5), counted, gone(5), put(), 'noQuorum'],
+    [quorumOf(5), counted, gone(5), restart, put({ anyway: true }), { missing: [1, 2, 3, 4] }],
+    [quorumOf(5), counted, gone(4), { marked: [], unsure: [5] }],
+    [quorumOf(4), counted, put(), { is: 'running' }],
+    [quorumOf(4), counted, put(), gone(5), 'pollUnderWay'],
+    [quorumOf(5, { at: 'opening' }), counted, put(), { is: 'running' }],
+    [quorumOf(5), isOnDevice(5), counted, put(), { is: 'running' }],
+    [quorumOf(5), proxy(5, 2), counted, put(), { is: 'running' }],
+    [counted, put(), endWith(5), wait(100), { lost: undefined, present: [1, 2, 3, 4] }],
+    [isOnDevice(5), counted, put(), endWith(5), { checkedIn: [], marked: [['markedGone', 5, 'Ada']] }],
+  ],
+  observeGone,
+)
+
+const plain = { type: 'newpoll', question: 'Q', answers: ['Yes', 'No'], minutes: 5 }
+
+testMeetings(
+  'a plain poll waits for sleepers too',
+  [],
+  [
+    [open, sleep(3), plain, bothVote, { is: 'running', missing: [3], missingElsewhere: [3] }],
+    [open, plain, sleep(3), restart, bothVote, { is: 'running' }],
+    [
+      open,
+      sleep(3),
+      plain,
+      bothVote,
+      come(3),
+      vote(3, 1),
+      { result: like({ tally: [2, 1], ending: 'voted' }) },
+    ],
+    [open, sleep(3), plain, bothVote, wait(300), { is: 'time' }],
+    [open, sleep(3), plain, end, wait(10), plain, bothVote, { is: 'running' }],
+    [open, sleep(3), plain, endWith(3), wait(10), plain, bothVote, { is: 'voted' }],
+    [open, leave(3), plain, bothVote, { is: 'voted' }],
+  ],
+  observe,
 )
 
 /** No server runs for so long. */
@@ -236,7 +292,7 @@ const suspended = (seconds) => (meeting) => (meeting.now += seconds * 1000)
 const extend = { type: 'extendpoll', minutes: 1 }
 const sealedBox = [
   { type: 'appoint', user: 2, role: 'teller', appointed: true },
-  ask({ mode: 'secret', seal: 'tellers' }),
+  put({ mode: 'secret', seal: 'tellers' }),
   (meeting) => Object.assign(meeting.view.poll.secret, { phase: 'closed' }),
 ]
 
@@ -244,20 +300,19 @@ testMeetings(
   'a deadline that falls into an outage is moved to a minute after it',
   [come(4, 5, 6), open],
   [
-    [ask(), outage(400), wait(0), { secondsLeft: 60, codes: ['pollResumed'] }],
-    [ask(), outage(290), wait(0), { secondsLeft: 60 }],
-    [ask(), outage(200), wait(0), { secondsLeft: 100 }],
-    [ask(), outage(400), vote(2, 1), wait(60), { result: like({ ending: 'time', tally: [0, 1, 0] }) }],
-    [ask(), suspended(400), wait(0), { secondsLeft: 60 }],
-    [put(), outage(400), wait(0), { is: 'time' }],
+    [put(), outage(400), wait(0), { secondsLeft: 60, codes: ['pollResumed'] }],
+    [put(), outage(290), wait(0), { secondsLeft: 60 }],
+    [put(), outage(200), wait(0), { secondsLeft: 100 }],
+    [put(), outage(400), vote(2, 1), wait(60), { result: like({ ending: 'time', tally: [0, 1, 0] }) }],
+    [put(), suspended(400), wait(0), { secondsLeft: 60 }],
+    [plain, outage(400), wait(0), { is: 'time' }],
     [box, outage(400), cast(2), wait(65), { result: like({ ending: 'time', tally: [2, 0, 0] }) }],
     [box, end, outage(400), wait(65), { is: 'ended' }],
     [sealedBox, outage(9000), wait(0), { is: 'aborted' }],
-    [checkIn(7), ask(), wait(300), restart, outage(100), wait(0), { secondsLeft: -100 }],
-    [checkIn(7), ask(), wait(900), vote(2, 1), 'noPoll'],
-    [checkIn(7), ask(), wait(900), extend, { secondsLeft: 60 }],
-    [checkIn(7), ask(), wait(900), extend, outage(100), wait(0), { secondsLeft: 60 }],
-    [checkIn(7), put(), wait(900), extend, { secondsLeft: -540 }],
+    [checkIn(7), put(), wait(300), restart, outage(100), wait(0), { secondsLeft: -100 }],
+    [checkIn(7), put(), wait(900), vote(2, 1), 'noPoll'],
+    [checkIn(7), put(), wait(900), extend, { secondsLeft: 60 }],
+    [checkIn(7), put(), wait(900), extend, outage(100), wait(0), { secondsLeft: 60 }],
   ],
   observe,
 )

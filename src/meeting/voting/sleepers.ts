@@ -1,11 +1,12 @@
-// A locked phone loses its connection, but its member is still there. A question with `awaitsSleepers` waits for
+// A locked phone loses its connection, but its member is still there. Every poll waits for
 // such a member, until they return or a chair marks them as gone.
 
 import type { Millis } from '../../hub/telling.ts'
-import { type Change, change } from '../model/change.ts'
+import { both, type Change, change } from '../model/change.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Poll } from '../model/poll.ts'
 import type { Meeting } from '../model/view.ts'
+import { arrivingMs } from '../parts/details/data.ts'
 import { peopleIn, standingOf } from './census.ts'
 import { isSleeper, sleepersFor } from './right.ts'
 import { isEntitled } from './roll.ts'
@@ -19,7 +20,7 @@ export function stopAwaiting(meeting: Meeting, people: Iterable<MemberId>): Chan
 
 /** The sleepers whose return the running question is waiting for. An open ballot box gives out no more papers. */
 export function awaitedSleepers(meeting: Meeting, poll: Poll): MemberId[] {
-  if (!poll.awaitsSleepers || (poll.secret?.phase ?? 'papers') !== 'papers') return []
+  if ((poll.secret?.phase ?? 'papers') !== 'papers') return []
   const votes = Array.from(meeting.awaited.voters)
   return Array.from(new Set(votes.flatMap((member) => sleepersFor(meeting, poll, member))))
 }
@@ -39,11 +40,24 @@ export function votesByConnection(meeting: Meeting, person: MemberId): boolean {
 export const sleepingVoters = (meeting: Meeting): MemberId[] =>
   Array.from(meeting.departed.keys()).filter((id) => isSleeper(meeting, id) && votesByConnection(meeting, id))
 
-/** Those who are not asleep in the hall at the opening: they looked at the page long ago, or their proxy's holder is here. */
-export function formerVisitors(meeting: Meeting, arrivalsBegan: Millis): MemberId[] {
+/** These, and those who may have departed by the time that the chair puts the question. */
+export const lostVoters = (meeting: Meeting): MemberId[] => [
+  ...sleepingVoters(meeting),
+  ...Array.from(meeting.awaited.away).filter((person) => votesByConnection(meeting, person)),
+]
+
+/** At the opening, those who looked at the page long ago are no sleepers, nor are those whose proxy's holder is here. */
+export function forgetVisitors(meeting: Meeting, now: Millis): Change {
   const people = peopleIn(meeting)
   const isRepresented = (id: MemberId): boolean => typeof standingOf(people, id) === 'number'
-  return Array.from(meeting.departed.values())
-    .filter(({ id, asleepSince = Infinity }) => asleepSince < arrivalsBegan || isRepresented(id))
+  const visitors = Array.from(meeting.departed.values())
+    .filter(({ id, asleepSince = Infinity }) => asleepSince < now - arrivingMs || isRepresented(id))
     .map(({ id }) => id)
+  return stopAwaiting(meeting, visitors)
+}
+
+/** Does that in the change which opens a meeting without rules. An assembly does it as its roll is fixed. */
+export function withVisitorsForgotten(meeting: Meeting, made: Change, now: Millis): Change {
+  const opens = made.facts.some((fact) => fact.type === 'stateChanged' && fact.state === 'open')
+  return opens && !meeting.assembly ? both(made, forgetVisitors(meeting, now)) : made
 }

@@ -18,7 +18,7 @@ async function loseGus() {
   delete phones.Gus
   await meeting.desk.next('removeuser', ({ data }) => data.id === ids.Gus)
   const hold = (title: string, votes: string, gone?: number[]) =>
-    meeting.put(title, { awaitsSleepers: true }, async (poll) => {
+    meeting.put(title, {}, async (poll) => {
       await cast(poll, votes, title)
       if (gone) await meeting.give({ type: 'endpoll', poll, gone })
     })

@@ -18,7 +18,7 @@ import { openServerFixture } from '../../support/server-fixture.ts'
 import { contents } from '../../support/table-contents.ts'
 import { until } from '../../support/until.ts'
 
-const motion = (question) => ({ type: 'newpoll', kind: 'motion', question, minutes: 5, awaitsSleepers: true })
+const motion = (question) => ({ type: 'newpoll', kind: 'motion', question, minutes: 5 })
 
 async function openAssembly(t, size) {
   const fixture = await openServerFixture(t, { grace: 0 })
@@ -37,13 +37,13 @@ async function query(chair, type) {
   return chair.frames.findLast((frame) => frame.type === type).data
 }
 
-test('after an outage a vote has another minute, and waits only for those who neither left nor were passed over', async (t) => {
+test('after an outage a vote has another minute, and waits only for those who neither left nor were marked as gone', async (t) => {
   const { fixture, plenum, sql, meeting, members } = await openAssembly(t, 4)
-  const [chair, passedOver, leaver, sleeper] = members
+  const [chair, markedGone, leaver, sleeper] = members
   const departure = (one) => chair.next('removeuser', ({ data }) => data.id === meeting.user(one))
-  await passedOver.reset()
+  await markedGone.reset()
   await departure(1)
-  await askAll(chair, motion('First?'), { type: 'endpoll' })
+  await askAll(chair, motion('First?'), { type: 'endpoll', gone: [meeting.user(1)] })
   await sleeper.reset()
   await departure(3)
   await askAll(chair, motion('Second?'), { type: 'vote', question: 'Second?', vote: 0 })
@@ -65,6 +65,38 @@ test('after an outage a vote has another minute, and waits only for those who ne
   await askAll(await meeting.join(3, v1), { type: 'vote', question: 'Second?', vote: 0 })
   const { ending, tally } = (await back.next('pollend')).data
   assert.deepEqual([ending, tally], ['voted', [2, 0, 0]])
+})
+
+test('a plain poll without rules waits for seven locked phones, and not for somebody who only looked in', async (t) => {
+  const fixture = await openServerFixture(t, { grace: 0 })
+  const { sql } = fixture.db
+  const first = await fixture.start()
+  const meeting = await createMeetingFixture(sql, first, 11, { allowrejoin: true })
+  const watcher = await meeting.join(0)
+  await (await meeting.join(10)).reset()
+  await watcher.next('removeuser')
+  await first.kill()
+  await sql`update plenum.attendance set left_at = now() - interval '4 hours' where member_id = ${meeting.user(10)}`
+  await fixture.restart(first)
+
+  const members = []
+  for (let one = 0; one < 10; one++) members.push(await meeting.join(one))
+  const [chair] = members
+  chair.send({ type: 'open' })
+  await chair.line('This meeting is now open')
+  for (let one = 3; one < 10; one++) {
+    await members[one].reset()
+    await chair.line(`Member ${meeting.name(one)} left the meeting`)
+  }
+  chair.send({ type: 'newpoll', question: 'Move?', answers: ['Yes', 'No'], minutes: 5 })
+  await chair.next('poll', ({ data }) => data !== null)
+  for (const member of members.slice(0, 3)) member.send({ type: 'vote', question: 'Move?', vote: 0 })
+  await chair.next('poll', ({ data }) => data?.tally[0] === 3)
+  for (let one = 3; one < 10; one++)
+    (await meeting.join(one)).send({ type: 'vote', question: 'Move?', vote: 1 })
+  await chair.line('All attendees have voted, poll has completed.')
+  await chair.line('Answer "Yes": 3 votes')
+  await chair.line('Answer "No": 7 votes')
 })
 
 test('a restart does not reopen a vote whose time ran out while the hall was counting', async (t) => {
@@ -90,7 +122,7 @@ test('a restart does not reopen a vote whose time ran out while the hall was cou
 test('an open box takes the ballots of senders who are gone, and nothing dates their connections', async (t) => {
   const { plenum, sql, meeting, members } = await openAssembly(t, 6)
   const [chair] = members
-  await askAll(chair, { ...secretMotion, awaitsSleepers: true })
+  await askAll(chair, secretMotion)
   const checker = await checkerOf(meeting.id, await secretPollOf(chair))
   const ballots = []
   for (const [n, member] of members.entries())

@@ -69,8 +69,6 @@ const byHeads = { base: 'cast', need: [1, 3], atLeast: false, tie: 'fails' }
 
 /** `hands` is a named vote by heads, in which the hall gives totals. */
 type Mode = 'named' | 'hidden' | 'secret' | 'hands'
-/** These questions also wait for those who were lost before they were put. */
-const withSleepers: Mode[] = ['hidden', 'hands']
 type Use = { by: number; answer: number; paper?: Awaited<ReturnType<typeof makePaper>>; ballot?: Ballot }
 
 class Assembly {
@@ -97,7 +95,6 @@ class Assembly {
     checker: null as Checker | null,
     isUrnOpen: false,
     isOver: true,
-    awaitsSleepers: false,
   }
   /** The members who could vote at some moment of the question, and the votes cast or papers drawn. */
   #electors = new Set<number>()
@@ -249,7 +246,6 @@ class Assembly {
       ...(!bloc && { item: items[mode], advanceKnown: mode !== 'named' }),
       mode: mode === 'hands' ? 'named' : mode,
       hallTotals: true,
-      awaitsSleepers: withSleepers.includes(mode),
       question,
       minutes: 30,
       ...(mode === 'secret' ? { fewAgree: true } : { majority: mode === 'hands' ? byHeads : majority }),
@@ -274,7 +270,6 @@ class Assembly {
       checker,
       isUrnOpen: false,
       isOver: false,
-      awaitsSleepers: withSleepers.includes(mode),
     }
     const atStart = inAdvance.filter((one) => this.#voterOf(one) !== undefined)
     this.#electors = new Set()
@@ -396,8 +391,7 @@ class Assembly {
         this.#lost.has(one) ||
         this.#lost.has(this.#holders.get(one) ?? -1)
       const unused = everybody.filter((one) => !this.#used.has(one) && !this.#outside.includes(one))
-      const awaited = poll.awaitsSleepers ? unused : open
-      if (!poll.checker) assert.deepEqual(awaited.filter(mayStillVote), [], 'the question waits for these')
+      if (!poll.checker) assert.deepEqual(unused.filter(mayStillVote), [], 'the question waits for these')
       return
     }
     for (const [one, page] of this.#here) {

@@ -32,7 +32,8 @@ suite('a program of the last release: the terms of a vote', () => {
     const question = 'Buy a boat?'
     const poll = { type: 'newpoll', kind: 'motion', question, minutes: 5, anyway: true }
     await chair.give({ ...poll, awaitsSleepers: true })
-    await chair.sees('poll', (data) => data?.awaitsSleepers && data.expected === 1)
+    // The upgrade step of 0.10.0: every poll waits, and no frame repeats `awaitsSleepers`.
+    await chair.sees('poll', (data) => data?.expected === 1)
     await chair.give({ type: 'vote', question, vote: yes })
     await (await meeting.join('Ben')).give({ type: 'vote', question, vote: no })
     await chair.sees('pollend')

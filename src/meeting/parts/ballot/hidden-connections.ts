@@ -8,7 +8,7 @@ import { boundTo } from '../../voting/ledger.ts'
 
 /** Whether nothing may be logged, stored or shown of lost connections and returns. */
 export const hidesConnections = ({ poll }: Meeting): boolean =>
-  poll?.awaitsSleepers === true && poll.secret !== undefined && poll.secret.phase !== 'papers'
+  poll?.secret !== undefined && poll.secret.phase !== 'papers'
 
 /**
  * Whether an attendee stays until the vote ends, however long their connection is lost. That begins with their first
@@ -16,7 +16,7 @@ export const hidesConnections = ({ poll }: Meeting): boolean =>
  */
 export function staysUntilCount(meeting: Meeting, person: MemberId): boolean {
   const { poll } = meeting
-  if (!poll?.awaitsSleepers || !poll.secret) return false
+  if (!poll?.secret) return false
   return hidesConnections(meeting) || boundTo(poll.ledger, person).length > 0
 }
 
@@ -26,3 +26,10 @@ export const hiddenAfterCountMs = 90_000
 /** Whether a connection that is lost now may belong to a phone that was locked while the box was open. */
 export const hidesLosses = (meeting: Meeting, now: Millis): boolean =>
   hidesConnections(meeting) || now < (meeting.hiddenUntil ?? -Infinity)
+
+/** Whether somebody without a connection is an attendee only because a secret vote was just counted. */
+export function isHeldAfterCount(meeting: Meeting, person: MemberId): boolean {
+  const presence = meeting.attendees.get(person)?.presence
+  const isHeld = presence?.type === 'away' && presence.until <= (meeting.hiddenUntil ?? -Infinity)
+  return isHeld && !staysUntilCount(meeting, person)
+}

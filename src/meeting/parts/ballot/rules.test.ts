@@ -24,7 +24,7 @@ import type { AssemblyFact, Fact } from '../../model/facts.ts'
 import { apply } from '../../commands/view.ts'
 import { putSecretly } from './put.ts'
 import { type BallotCommand, decideBallot, urnDue, urnDueAt } from './rules.ts'
-import { newSecret, papersMinutes, unsignedIn } from './state.ts'
+import { closingOf, newSecret, papersMinutes, unsignedIn } from './state.ts'
 import { toBase64url } from './texts.ts'
 
 const tenOthers = Array.from({ length: 10 }, (_, n) => 10 + n)
@@ -368,7 +368,8 @@ test('a secret vote that a chair cuts short counts as ended by the chair, unless
     for (const command of commands)
       for (const fact of outcomeOf(decide(meeting, ada, command, 0)).facts) apply(meeting, fact, 0)
     const postponed = new Map([['the assembly', Infinity]])
-    return due(meeting, 400_000, postponed, { of: (all) => [...all] }, 0)?.change.write.endPoll?.ending
+    return due(meeting, closingOf(meeting.poll), postponed, { of: (all) => [...all] }, 0)?.change.write
+      .endPoll?.ending
   }
   assert.equal(endingAfter(), 'time')
   assert.equal(endingAfter({ type: 'endPoll' }), 'ended')

@@ -13,16 +13,7 @@ import type { BlindedPaper } from '../../model/writes.ts'
 import { countersign, maySign } from './countersign.ts'
 import { maxTellers, type SealKey } from './sealed.ts'
 import { modulusOf } from './sign.ts'
-import {
-  closingOf,
-  hasAllPapers,
-  isFull,
-  isWhole,
-  papersOut,
-  tooManyTellers,
-  unsignedIn,
-  urnRefusal,
-} from './state.ts'
+import { closingOf, isFull, isWhole, papersOut, tooManyTellers, unsignedIn, urnRefusal } from './state.ts'
 import { fromBase64url, digestText, tellerText } from './texts.ts'
 import { refuse } from '../../model/rejections.ts'
 import { unboundIn } from '../../voting/ledger.ts'
@@ -207,7 +198,7 @@ export function urnDue(meeting: Meeting, now: Millis): Change | null {
 /** Returns when the urn opens, or null while a paper is missing or no teller has a key. */
 export function urnDueAt({ poll: question, attendees, awaited }: Meeting): Millis | null {
   const { secret, completeAt } = question ?? {}
-  if (secret?.phase !== 'papers' || !question || !hasAllPapers(question, awaited.voters)) return null
+  if (secret?.phase !== 'papers' || !question || awaited.voters.size > 0) return null
   if (secret.tellers?.length === 0 || !Array.from(secret.papers.values()).every(isWhole)) return null
   return urnRefusal(question, secret, attendees) ? null : (completeAt ?? 0) + restMs
 }

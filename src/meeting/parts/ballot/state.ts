@@ -10,7 +10,6 @@ import { refuse } from '../../model/rejections.ts'
 import { minVoters } from '../../voting/secrecy.ts'
 import { papersRefusal, perPaperIn } from '../../voting/several-papers.ts'
 import type { MemberId } from '../../model/member.ts'
-import { votersOnline } from '../../voting/ledger.ts'
 
 /** The maximum time for issuing papers. It is part of the poll's time until the urn opens. */
 export const papersMinutes = 60
@@ -66,10 +65,6 @@ export function papersOut(poll: Poll): number {
   if (perPaperIn(poll) === null) return papers.size
   return Array.from(papers.values()).reduce((all, { more = [] }) => all + 1 + more.length, 0)
 }
-
-/** Whether the urn waits for no more papers. `awaited` has the votes that somebody could still draw. */
-export const hasAllPapers = (poll: Poll, awaited: ReadonlySet<MemberId>): boolean =>
-  poll.awaitsSleepers ? awaited.size === 0 : (poll.secret?.papers.size ?? 0) >= votersOnline(poll)
 
 /** Whether nobody can put a ballot into the urn any more. */
 export const isFull = (poll: Poll): boolean =>

@@ -18,7 +18,7 @@ const counted = [
   { type: 'papercount', poll: 1, votes: [] },
   { type: 'confirmcount', poll: 1, version: 1 },
 ]
-const start = put({ awaitsSleepers: true })
+const start = put()
 
 testMeetings(
   'a missing member is switched to a hand with their proxies, and back',

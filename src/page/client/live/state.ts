@@ -107,7 +107,7 @@ export type State = Reading &
     /** Whose votes a question lacked at the chair's last query. */
     missing: Missing | null
     /** Whose pages were asleep at the chair's last query. */
-    asleep: (Absent & { lost?: Absent & Pick<Missing, 'persons'> }) | null
+    asleep: (Absent & { lost?: Absent & Pick<Missing, 'persons'>; unsure?: Absent }) | null
     /** The total attendance if the list is incomplete, otherwise 0. */
     here: number
     /** Whether the record may have lines before the start of the log. */

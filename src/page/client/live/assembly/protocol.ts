@@ -78,7 +78,6 @@ export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes' | 'ki
   kind: Terms['kind'] | 'plain'
   purpose?: Purpose
   isWorded?: boolean
-  awaitsSleepers?: boolean
   gone?: readonly number[]
   isMajorityChosen?: boolean
   anyway: boolean
@@ -99,6 +98,7 @@ export type AssemblyCommand =
   | { type: 'visitor'; name: string; present: boolean }
   | { type: 'extendpoll'; poll: number; minutes: number }
   | { type: 'endpoll'; poll: number; to: 'count' | 'giveup'; gone?: readonly number[] }
+  | { type: 'gone'; gone: readonly number[] }
   | { type: 'admit'; user: number }
   | {
       type: 'paper'

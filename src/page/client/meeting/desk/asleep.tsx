@@ -1,7 +1,9 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { useTools } from '../../live/hooks.ts'
+import type { Absent } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
+import { GiveButton } from './buttons.tsx'
 import { hasCall } from './call.ts'
 import type { Phase } from './phase.ts'
 import { t } from '../../forms/terms/texts.ts'
@@ -10,10 +12,35 @@ import { fewNamesOf } from './missing.ts'
 const askEveryMs = 2000
 
 /** Whether members need their pages now or in a moment. Once a ballot box is open, a page put away tells of a ballot cast. */
-export const isCalling = (phase: Phase): boolean =>
+const isCalling = (phase: Phase): boolean =>
   phase.type === 'arrival' ||
   phase.type === 'review' ||
   (phase.type === 'voting' && phase.poll.manner !== 'assent' && (phase.poll.phase ?? 'papers') === 'papers')
+
+/** After a secret count, the quorum may rest on members who are not connected. */
+export const watchesSleepers = ({ poll, result }: State, phase: Phase): boolean =>
+  isCalling(phase) || (!poll && result?.mode === 'secret')
+
+function UnsureQuorum({ state, unsure }: { state: State; unsure: Absent }): JSX.Element {
+  return (
+    <div class="desk-warning" dir="auto">
+      <p>{t('asleep.unsure')}</p>
+      <ul class="desk-skipped">
+        {unsure.people.map(({ id, name }) => (
+          <li key={id}>
+            <bdi>{name}</bdi>
+            <GiveButton
+              state={state}
+              command={{ type: 'gone', gone: [id] }}
+              says={t('asleep.gone')}
+              label={`${t('asleep.gone')}: ${name}`}
+            />
+          </li>
+        ))}
+      </ul>
+    </div>
+  )
+}
 
 type Props = { state: State; phase: Phase; onRoomList: () => void }
 
@@ -29,6 +56,8 @@ export function Asleep({ state, phase, onRoomList }: Props): JSX.Element | null 
       client.forgetAsleep()
     }
   }, [])
+  if (asleep?.unsure) return <UnsureQuorum state={state} unsure={asleep.unsure} />
+  if (!isCalling(phase)) return null
   const isReview = phase.type === 'review'
   const manner = isReview ? phase.review.terms.manner : phase.type === 'voting' && phase.poll.manner
   // In an open vote, the list of missing votes says who is asleep.

@@ -18,7 +18,7 @@ import { Demanded, RecordDemand } from './demands.tsx'
 import { StepTasks } from './follow-ups.tsx'
 import { MainButtons, type Tab, Tabs } from './foot.tsx'
 import { AskAboutAdvance, Refusals, Unconfirmed } from '../../forms/prepare/refusals.tsx'
-import { Asleep, isCalling } from './asleep.tsx'
+import { Asleep, watchesSleepers } from './asleep.tsx'
 import { Head } from './head.tsx'
 import { CountWriting } from './hall.tsx'
 import { Middle } from './middle.tsx'
@@ -231,7 +231,7 @@ export function Desk({ state, settings, connection, Talk, onTable, broughtItem }
         <Footer class="desk-foot">
           {isPreparing && <Unconfirmed state={state} />}
           <Refusals state={state} step={`${step} ${local.review?.terms.manner}`} />
-          {isChair(state) && isCalling(phase) && !isPanelShown && (
+          {isChair(state) && watchesSleepers(state, phase) && !isPanelShown && (
             <Asleep state={state} phase={phase} onRoomList={() => open('roomList')} />
           )}
           {isChair(state) && !isPanelShown && (

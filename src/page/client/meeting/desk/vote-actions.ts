@@ -14,8 +14,10 @@ import type { Action, Actions } from './actions.ts'
 
 /** Puts a question. Where latecomers have no vote, that shuts out whoever is asleep, so the desk asks first. */
 export function starting({ assembly, asleep }: State, terms: Draft): Pick<Action, 'give' | 'ask'> {
-  const give = [{ type: 'newpoll', ...draftOf({ ...terms, awaitsSleepers: true, gone: [] }) } as const]
-  if (assembly?.rules.latecomersVote || terms.kind === 'plain') return { give }
+  const give = [{ type: 'newpoll', ...draftOf({ ...terms, gone: [] }) } as const]
+  if (terms.kind === 'plain') return { give }
+  if (asleep?.unsure) return {}
+  if (assembly?.rules.latecomersVote) return { give }
   // The server has yet to say who is asleep.
   if (!asleep) return {}
   if (!asleep.lost) return { give }
@@ -34,7 +36,7 @@ export function atVote(state: State, running: Poll): Actions {
     ask: { title: 'ask.abort', more: 'ask.abortMore', yes: 'do.abort' },
   }
   const extend = (minutes: number): Action => ({
-    says: running.awaitsSleepers && isTimeUp(state) ? 'do.extendFromNow' : 'do.extend',
+    says: isTimeUp(state) ? 'do.extendFromNow' : 'do.extend',
     values: { n: minutes },
     give: [{ type: 'extendpoll', poll, minutes }],
   })

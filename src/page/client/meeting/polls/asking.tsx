@@ -43,6 +43,21 @@ export function Asking({ ask, state, onClose, children }: AskingProps): JSX.Elem
           {state.poll && <p>{t('ask.finishPoll')}</p>}
         </AskDialog>
       )
+    case 'end':
+      return (
+        <AskDialog
+          title={t('ask.end')}
+          yes={t('ask.endYes')}
+          no={t('ask.abortNo')}
+          onYes={() => client.give({ type: 'endpoll', poll: state.newestPoll, to: 'count' })}
+          onClose={onClose}
+        >
+          <p>
+            <strong dir="auto">{state.poll?.question}</strong>
+          </p>
+          <p>{t('ask.endMore')}</p>
+        </AskDialog>
+      )
     case 'abort':
       return (
         <AskDialog

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { Bin, Down, Pen, Up } from '../../kit/icons.tsx'
 import { hallAddress } from '../../live/addresses.ts'
 import { useFocusAfter, useKept, useTools } from '../../live/hooks.ts'
-import { MissingView } from './missing.tsx'
+import { MissingView, useLostVoters } from './missing.tsx'
 import { PollForm } from './form.tsx'
 import { draftOf, holdOf, isSame, keep, move, remove } from '../../live/prepared.ts'
 import type { Prepared, PreparedPolls } from '../../live/prepared.ts'
@@ -18,6 +18,7 @@ import { t } from './texts.ts'
 export type Ask =
   | { type: 'open' }
   | { type: 'finish' }
+  | { type: 'end' }
   | { type: 'abort' }
   | { type: 'kick'; user: number; name: string }
   | { type: 'remove'; question: string; onYes: () => void }
@@ -96,26 +97,32 @@ function PollUnderWay({ state, onAsk }: Pick<DeskProps, 'state' | 'onAsk'>): JSX
   useFocusAfter(section, () => document.getElementById('desk-prepared'))
   const isConnected = state.phase.type === 'in'
   const missing = missingVoters(state)
+  const lost = useLostVoters(state)
   return (
     <section aria-labelledby="desk-poll" ref={section}>
       <h3 id="desk-poll">{t('pollUnderWay')}</h3>
       {missing && (
         <>
           <p>{t('turnout', { voted: state.people.size - missing.length, all: state.people.size })}</p>
-          {missing.length === 0 ? (
-            <p class="hint">{t('nobodyMissing')}</p>
-          ) : (
+          {missing.length + lost.length === 0 && <p class="hint">{t('nobodyMissing')}</p>}
+          {missing.length > 0 && (
             <MissingView summary={t('missing', { n: missing.length })} people={missing} />
           )}
+          {lost.length > 0 && <MissingView summary={t('lost')} people={lost} />}
         </>
       )}
-      <button
-        type="button"
-        aria-disabled={!isConnected}
-        onClick={() => isConnected && onAsk({ type: 'abort' })}
-      >
-        {t('abortIt')}
-      </button>
+      <p class="row">
+        {(['end', 'abort'] as const).map((type) => (
+          <button
+            key={type}
+            type="button"
+            aria-disabled={!isConnected}
+            onClick={() => isConnected && onAsk({ type })}
+          >
+            {t(`${type}It`)}
+          </button>
+        ))}
+      </p>
     </section>
   )
 }

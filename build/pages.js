@@ -5,6 +5,7 @@ import { constants } from 'node:zlib'
 import { build } from 'esbuild'
 import { oldestInWords, target } from './browsers.js'
 import { compress } from './compress.js'
+import { findShared, takenFromPage } from './shared-with-parts.js'
 import { leanSjcl } from './sjcl.js'
 import { cataloguesByName, cataloguesIn, languages, messagesOf, textsScript } from './texts.js'
 
@@ -91,36 +92,6 @@ const script = {
   jsxImportSource: 'preact',
 }
 
-/** The modules that hooks.ts passes on whole, so that a part need not bring them a second time. */
-const passedOn = new Set(
-  ['brand.tsx', 'contained.tsx', 'linked.tsx', 'media.ts', 'member-header.tsx', 'request.ts', 'texts.ts'].map(
-    (file) => resolve(folder, 'kit', file),
-  ),
-)
-
-/**
- * Parts share Preact, hooks.ts and part.ts with their page, which lays them out for them (client/kit/part.ts): components of two Preacts do
- * not mix, nor does a context that is there twice. If a page has a hooks.ts in its own folder, its parts bring any other themselves.
- */
-const pagesModules = (page) => ({
-  name: 'what a page shares with its parts',
-  setup({ onResolve, onLoad }) {
-    const ownHooks = resolve(folder, page, 'hooks.ts')
-    const isOtherHooks = (file) => file.endsWith('hooks.ts') && file !== ownHooks && existsSync(ownHooks)
-    onResolve({ filter: /^preact(\/|$)|\/(hooks|part)\.ts$/ }, ({ path, resolveDir }) =>
-      isOtherHooks(resolve(resolveDir, path))
-        ? undefined
-        : { path: path.replace(/^\..*\//, './'), namespace: 'page' },
-    )
-    onResolve({ filter: /^\..*\.tsx?$/ }, ({ path, resolveDir }) =>
-      passedOn.has(resolve(resolveDir, path)) ? { path: './hooks.ts', namespace: 'page' } : undefined,
-    )
-    onLoad({ filter: /./, namespace: 'page' }, ({ path }) => ({
-      contents: `module.exports = globalThis.pagesModules[${JSON.stringify(path)}]`,
-    }))
-  },
-})
-
 /** Leaves out of a part the modules of which it uses nothing. Their tables are built by calls, so esbuild would keep them. */
 const onlyWhatIsUsed = {
   name: 'only what a part uses',
@@ -138,23 +109,26 @@ const onlyWhatIsUsed = {
  * do not. The name of the file has its content's hash, so that a page never gets a part of another version. A part that imports a style
  * brings it along.
  */
-async function buildParts(page, loaded, reuse) {
+async function buildParts(page, metafile, reuse) {
   const parts = `${folder}/${page}/parts`
   const sources = existsSync(parts) ? readdirSync(parts).filter((file) => /^[a-z]+\.tsx?$/.test(file)) : []
+  if (sources.length === 0) return []
+  const loaded = cataloguesIn(metafile)
+  const shared = await findShared(page, metafile, script)
   const partOf = (source) =>
-    reuse(`part ${page} ${source} ${loaded.join()} ${[...scale].join()}`, () =>
-      buildPart(page, source, loaded),
+    reuse(`part ${page} ${source} ${JSON.stringify([loaded, shared, ...scale])}`, () =>
+      buildPart(page, source, loaded, shared),
     )
   return await Promise.all(sources.sort().map(partOf))
 }
 
 /** `loaded` are the catalogues that the page has already. */
-async function buildPart(page, source, loaded) {
+async function buildPart(page, source, loaded, shared) {
   const { outputFiles, metafile } = await build({
     ...script,
     entryPoints: [`${folder}/${page}/parts/${source}`],
     define: { 'process.env.NODE_ENV': '"production"', BUILT_AS: '"part"' },
-    plugins: [pagesModules(page), onlyWhatIsUsed, leanSjcl, cataloguesByName],
+    plugins: [takenFromPage(shared), onlyWhatIsUsed, leanSjcl, cataloguesByName],
   })
   const textOf = (end) => outputFiles.find(({ path }) => path.endsWith(end))?.text ?? ''
   const name = source.replace(/\.tsx?$/, '')
@@ -235,7 +209,7 @@ async function buildPage(name, reuse) {
   const catalogues = cataloguesIn(metafile)
   const inside = selfContained.has(name) ? languages.map((one) => textsScript(one, catalogues)).join('') : ''
   const [scripts, ownTexts] = await Promise.all([
-    buildParts(name, catalogues, reuse),
+    buildParts(name, metafile, reuse),
     inside ? [] : buildTexts(name, 'page', catalogues),
   ])
   const texts = [...ownTexts, ...scripts.flatMap((part) => part.texts)]

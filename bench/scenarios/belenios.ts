@@ -92,7 +92,7 @@ export const beleniosBallot: Scenario = {
       minify: true,
       globalName: 'ballots',
     })
-    const browser = await launchChromium()
+    const browser = await launchChromium({ isMeasured: true })
     stage.after(() => browser.close())
     const figures: Record<string, number> = {}
     for (const [count, names] of [[1, 3], sized([5, 20], [2, 4])] as [number, number][]) {

@@ -42,7 +42,7 @@ export const firstBallot: Scenario = {
   about: `from the button of an invitation to a ballot, with an empty cache, at ${slow.kbit} kbit/s and ${slow.roundTripMs} ms; floor: four round trips and the bytes`,
   async play(stage) {
     const { plenum, invitation } = await openVote(stage)
-    const browser = await launchChromium()
+    const browser = await launchChromium({ isMeasured: true })
     stage.after(() => browser.close())
     // The first visit warms up the browser and the server.
     await visit(browser, plenum, invitation, near)

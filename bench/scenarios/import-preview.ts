@@ -25,7 +25,7 @@ export const importPreview: Scenario = {
   async play(stage) {
     const club = await openClub(stage)
     await club.ok('PUT', '/association', { name: 'Sailing Club', language: 'en', zone: 'UTC' })
-    const browser = await launchChromium()
+    const browser = await launchChromium({ isMeasured: true })
     stage.after(() => browser.close())
     const page = await browser.newPage({ locale: 'en' })
     page.setDefaultTimeout(300_000)

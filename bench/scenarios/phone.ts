@@ -70,7 +70,7 @@ export const phone: Scenario = {
   about: `the page of a meeting of ${lines} lines, in a Chromium that is slowed down ${slowdown} times; floor: one of ${fewLines} lines`,
   async play(stage) {
     const plenum = await stage.plenum({ origin: '*' })
-    const browser = await launchChromium()
+    const browser = await launchChromium({ isMeasured: true })
     try {
       // The first visit warms up the browser and the server.
       await visit(stage, plenum, browser, fewLines)

@@ -13,6 +13,7 @@ import { freePort } from '../../demo/port.ts'
 import { recordAnnouncements } from './announcements.ts'
 import { createDatabase } from './database.ts'
 import { dejaVu, type Font } from './fonts.ts'
+import { failOnGarbledText } from './garbled-text.ts'
 import { settled } from './in-sight.ts'
 import type { MeetingFixture } from './meeting-fixture.ts'
 import { type Plenum, startPlenum } from './server.ts'
@@ -33,10 +34,15 @@ const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/
 export const phone = { width: 360, height: 740 }
 export const desktop = { width: 1280, height: 800 }
 
-type Launch = { switches?: string[]; font?: Font }
+/** `isMeasured` leaves out the check of the pages' text, whose work a benchmark would count. */
+type Launch = { switches?: string[]; font?: Font; isMeasured?: boolean }
 
 /** Starts a browser, with optional extra switches. */
-export async function launchChromium({ switches = [], font = dejaVu }: Launch = {}): Promise<Browser> {
+export async function launchChromium({
+  switches = [],
+  font = dejaVu,
+  isMeasured,
+}: Launch = {}): Promise<Browser> {
   const defaultArgs = [
     '--no-sandbox',
     '--disable-gpu',
@@ -51,6 +57,7 @@ export async function launchChromium({ switches = [], font = dejaVu }: Launch = 
     env: { ...process.env, ...font.env },
   })
   browser.on('context', (context) => context.setDefaultTimeout(scaledTimeout(30_000)))
+  if (!isMeasured) browser.on('context', failOnGarbledText)
   return browser
 }
 

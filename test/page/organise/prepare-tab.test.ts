@@ -15,7 +15,7 @@ suite("preparing a meeting on the organiser's page", { skip: noChromium }, async
   const browser = await launchChromium()
   after(() => browser.close())
   await club.ok('PUT', '/association', { name: 'Rowing Club', language: 'en', zone: 'UTC' })
-  const [ada] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }, { name: 'Cy' }])
+  const [ada, bo] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }, { name: 'Cy' }])
 
   async function begin(t: TestContext, viewport = laptop) {
     const id = await club.schedule(ada)
@@ -65,6 +65,22 @@ suite("preparing a meeting on the organiser's page", { skip: noChromium }, async
     await picture(page, 'prepared-papers-changed')
     assert.deepEqual(await print(), ['Treasurer', 'Miriam Achebe', 'Felix Hart', 'Flo Nye', '', ''])
     assert.equal(await hint.count(), 0)
+  })
+
+  test("a member's amendment is read with its changes, before and after it is accepted", async (t) => {
+    const { id, chair, page } = await begin(t)
+    await ask(chair, { type: 'item', kind: 'motion', title: 'Dues', text: 'The dues are 30 pounds.' })
+    const amendment = { type: 'amend', item: 1, text: 'The dues are 45 pounds.' }
+    assert.equal(await ask(await club.join(id, bo), amendment), 'done')
+    async function assertChanges(name: string): Promise<void> {
+      await page.locator('.changes').scrollIntoViewIfNeeded()
+      assert.deepEqual(await page.locator('.changes :is(del, ins)').allInnerTexts(), ['30', '45'])
+      await lookAt(page, name)
+    }
+    await assertChanges('prepare-amendment')
+    await scrollAndPress(page.getByRole('button', { name: /^Accept/ }))
+    await scrollAndPress(page.getByRole('table').getByRole('button', { name: /^1\.1 / }))
+    await assertChanges('prepare-amendment-form')
   })
 
   test('rules, agenda and papers are made in one tab, while the chair stays in, and alone counts as present', async (t) => {

@@ -11,6 +11,9 @@ const t = catalogue(english)
 /** After this many failures the page asks for a reload. */
 const manyTimes = 3
 
+/** Every hooks.ts passes on the texts. The build checks the other names that a part takes from it. */
+type Hooks = Readonly<{ catalogue: typeof catalogue }>
+
 const noticeId = 'part-missing'
 
 function askForReload(): void {
@@ -29,7 +32,7 @@ function askForReload(): void {
  * shares. `onFailure` is called after each attempt that fails. Without it the page asks for a reload, as it needs one
  * after an upgrade.
  */
-export async function loadPart<Part>(name: string, hooks: object, onFailure?: OnFailure): Promise<Part> {
+export async function loadPart<Part>(name: string, hooks: Hooks, onFailure?: OnFailure): Promise<Part> {
   Object.assign(globalThis, {
     pagesModules: {
       preact,

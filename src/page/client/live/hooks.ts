@@ -11,7 +11,7 @@ import type { MeetingClient } from './client.ts'
 export { announcedKeys } from './announced.ts'
 export { isCommonRefusal, named, refusalText } from './refusals.ts'
 export { currentResult, isAsked, isChair, ownVote, pendingVote } from './state.ts'
-// The build gives parts these in place of the modules themselves: see `passedOn` in build/pages.js.
+// The build gives parts each module that is exported whole here, in place of a copy of their own.
 export * from '../kit/brand.tsx'
 export * from '../kit/contained.tsx'
 export * from '../kit/linked.tsx'

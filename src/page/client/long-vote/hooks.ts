@@ -1,3 +1,3 @@
-// The build gives parts these in place of the modules themselves: see `passedOn` in build/pages.js.
+// The build gives parts each module that is exported whole here, in place of a copy of their own.
 export * from '../kit/request.ts'
 export * from '../kit/texts.ts'

@@ -4,6 +4,7 @@ import { steadyNow } from '../kit/clock.ts'
 import { loadPart } from '../kit/part.ts'
 import { pause } from '../kit/request.ts'
 import type { Change } from './client.ts'
+import * as hooks from './hooks.ts'
 import type * as part from './parts/secret.ts'
 
 /** The page gets its turn to draw after this much work. */
@@ -23,7 +24,7 @@ export function useEncrypting({ secret, questions }: VoteData): Encrypting {
   const [progress, setProgress] = useState<number | null>(null)
   const [isUnloaded, setUnloaded] = useState(false)
   const load = (): Promise<typeof part> =>
-    loadPart<typeof part>('secret', {}, () => setUnloaded(true)).finally(() => setUnloaded(false))
+    loadPart<typeof part>('secret', hooks, () => setUnloaded(true)).finally(() => setUnloaded(false))
   // It is loaded while the member reads, and the network is there.
   useEffect(() => void (secret?.credential && load()), [secret?.credential])
 

@@ -7,6 +7,7 @@ import { loadPart } from '../kit/part.ts'
 import { pause, read } from '../kit/request.ts'
 import type { Vault } from '../kit/vault.ts'
 import { linkPath } from './addresses.ts'
+import * as hooks from './hooks.ts'
 import type * as part from './parts/secret.ts'
 import { t } from './texts.ts'
 import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
@@ -75,7 +76,10 @@ export function useSigned(data: VoteData, vault: Vault): Signed {
   const [seen, keep] = useKept<string | null>(vault, 'setup', null)
   useEffect(() => {
     if (!wanted) return
-    const loads = [readJson<SignedElection>('vote.signatures'), loadPart<typeof part>('secret', {})] as const
+    const loads = [
+      readJson<SignedElection>('vote.signatures'),
+      loadPart<typeof part>('secret', hooks),
+    ] as const
     void Promise.all(loads).then((loaded) => {
       const setup = setupIn(...loaded)
       if (setup !== 'wrong' && seen === null) keep(setup.code)

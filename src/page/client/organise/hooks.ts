@@ -27,7 +27,7 @@ export { goTo } from './section.ts'
 export { t as common } from './texts.ts'
 export { dayOf, timeOf } from './when.ts'
 export { ownZone, ZoneField } from './zone-field.tsx'
-// The build gives parts these in place of the modules themselves: see `passedOn` in build/pages.js.
+// The build gives parts each module that is exported whole here, in place of a copy of their own.
 export * from '../kit/linked.tsx'
 export * from '../kit/request.ts'
 export * from '../kit/texts.ts'

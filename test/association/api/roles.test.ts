@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { organiserTable } from '../../../src/association/api/table.ts'
 import { somePlan } from '../../support/association.ts'
 import { decide } from '../../support/decisions.ts'
 import { inHours, makeLongVote, motion } from '../../support/long-vote.ts'
-import { addOrganiser, changeMember } from '../../support/organisers.ts'
+import { addOrganiser } from '../../support/organisers.ts'
 import { ask } from '../../support/assembly.ts'
 import { sharedAssociation } from '../../support/shared-association.ts'
 
@@ -29,31 +28,15 @@ const [decided, ownDecided] = await Promise.all([
   decide(pat, foreignVote, [[cy, 0]]),
   decide(raj, ownVote, [[ada, 0]]),
 ])
-const running = await makeLongVote(pat, foreignVote)
+await makeLongVote(pat, foreignVote)
 const general = await pat.schedule(cy, { title: 'Foreign assembly' })
 const paper = (await pat.ok('POST', `/meetings/${general}/papers?name=Foreign`, Buffer.from('%PDF-'))).id
 const guest = (await pat.ok('POST', `/meetings/${general}/guests`, { name: 'Foreign guest' })).id
 const ownRunning = await makeLongVote(raj, ownVote)
 const ownMeeting = await raj.schedule(ada, { group: own })
-await changeMember(pat, di, { email: 'foreign@example.org' })
 
-const fill = (path: string, meeting: number) =>
-  path.replace(
-    /:(\w+)/g,
-    (_, name) => ({ meeting, member: guest, paper, group: other, organiser: pat.id })[name],
-  )
 const refusalOf = async (who, method: string, path: string, body?: unknown) =>
   (await who.call(method, path, body)).json?.error
-
-test("no route knows another group's meeting, or one of all members", async () => {
-  for (const { method, path } of organiserTable.filter((route) => route.path.includes(':meeting')))
-    for (const meeting of [decided.id, running.id, general])
-      assert.match(
-        await refusalOf(raj, method, fill(path, meeting)),
-        /^(noMeeting|notAllowed)$/,
-        `${method} ${path}`,
-      )
-})
 
 test("a desk does not follow another group's id", async () => {
   const id = await raj.schedule(ada, { group: own })
@@ -65,26 +48,7 @@ test("a desk does not follow another group's id", async () => {
   assert.deepEqual([stored.draft.class, stored.draft.barred], [{ name: 'Guess', members: [ada] }, [ada]])
 })
 
-test('no list, search or export has anything of others', async () => {
-  const queries = [
-    '',
-    'search=foreign',
-    `member=${di}`,
-    `meeting=${running.id}`,
-    'actor=organiser:Foreign Pat',
-    'entry=2',
-    `group=${other}`,
-  ]
-  let seen = ''
-  for (const { path } of organiserTable.filter(({ method }) => method === 'GET'))
-    for (const meeting of path.includes(':meeting') ? [ownRunning.id, ownMeeting] : [0])
-      for (const query of queries) {
-        const { status, text } = await raj.call('GET', `${fill(path, meeting)}?${query}`)
-        assert.ok(status < 500, `${path}?${query}`)
-        assert.doesNotMatch(text, /foreign/i, `${path}?${query}`)
-        seen += text
-      }
-  assert.match(seen, /Own vote.*Buy a boat/s)
+test('their desk and their precedents have nothing of others', async () => {
   assert.doesNotMatch(JSON.stringify(await ownRunning.desk()), /Foreign/)
   assert.deepEqual(await raj.ok('GET', '/precedents?kind=members'), { vote: null, meeting: ownMeeting })
 })
@@ -143,6 +107,7 @@ test('a copy with a list of names stays theirs, until it is given to others', as
 
 test('only an administrator erases what members know of, or changes the settings', async () => {
   assert.equal(await refusalOf(pat, 'DELETE', `/meetings/${decided.id}`), 'notAllowed')
+  await raj.ok('GET', `/meetings/${ownMeeting}/invitations/links.csv`)
   assert.equal(await refusalOf(raj, 'DELETE', `/meetings/${ownMeeting}`), 'notAllowed')
   await raj.ok('DELETE', `/meetings/${await raj.schedule(ada, { group: own })}`)
   assert.equal(

@@ -214,13 +214,11 @@ async function isLetIn(route, scene, secret: string): Promise<boolean> {
     authorization: `Bearer ${secret}`,
     ...elsewhere(),
   }
-  // As released, a chair is told of a broken report before they are refused.
-  const body = route.path === 'vote.report' ? '{"meeting":999999,"title":"x"}' : '{'
   const { status, text } = await club.request(
     route.method,
     ['minutes.attached', 'ballot-papers'].includes(route.path) ? `${path}?item=99` : path,
     headers,
-    route.method === 'GET' ? undefined : Buffer.from(body),
+    route.method === 'GET' ? undefined : Buffer.from('{'),
   )
   assert.ok(status < 500 && status !== 429, `${route.method} ${route.path}: ${status} ${text}`)
   return status !== 403 && status !== (isOrganisers ? 401 : 404)

@@ -6,6 +6,7 @@ import { houseRules } from '../../support/assembly.ts'
 import { openAssociation } from '../../support/association.ts'
 import { election, LongVote, makeLongVote } from '../../support/long-vote.ts'
 import { addOrganiser, changeMember } from '../../support/organisers.ts'
+import { RealMeeting } from '../../support/real-meeting.ts'
 import { until } from '../../support/until.ts'
 
 const club = await openAssociation({ after }, ['-rate', '0'])
@@ -187,6 +188,21 @@ test('Home asks though all were re-elected, and again when a winner drops out', 
   await until('Home asks again', () => asked(vote.id))
   assert.deepEqual(await enter(vote.id), ['Ada', 'Cy'])
   assert.equal(await asked(vote.id), false)
+})
+
+test('whoever is elected to chair the evening wins no seat', async () => {
+  const meeting = new RealMeeting(club, { Ada: ada, Bo: bo, Cy: cy })
+  await meeting.call(['Chair of the meeting', 'Treasurer'].map((title) => ({ kind: 'election', title })))
+  await meeting.open('Ada', 'Bo', 'Cy')
+  for (const [title, name, terms] of [
+    ['Chair of the meeting', 'Bo', { office: 'chair' }],
+    ['Treasurer', 'Cy', {}],
+  ] as const) {
+    await meeting.nominate(title, name)
+    await meeting.assent(title, { bloc: [name], ...terms })
+  }
+  await meeting.finish()
+  assert.deepEqual(await enter(meeting.id), ['Cy'])
 })
 
 test('winners whom a plain list has put on the board are entered, also after one has left it again', async () => {

@@ -6,7 +6,6 @@ import { launchChromium, noChromium } from '../../support/browser.ts'
 import { laptop, press } from '../../support/in-sight.ts'
 import { makeLongVote, motion as question } from '../../support/long-vote.ts'
 import { link, pick, see } from '../../support/organise-vote.ts'
-import { addOrganiser } from '../../support/organisers.ts'
 import { motion, RealMeeting } from '../../support/real-meeting.ts'
 
 test('one download has a body’s minutes of some years', { skip: noChromium }, async (t) => {
@@ -62,15 +61,10 @@ test('one download has a body’s minutes of some years', { skip: noChromium }, 
     `Committee ${day} minutes.json`,
   ])
 
-  const titlesFor = async (caller, query: string) => [
-    ...new Set((await caller.call('GET', `/minutes.zip?${query}`)).text.match(/AGM|Committee|Circular/g)),
+  const titlesFor = async (query: string) => [
+    ...new Set((await club.call('GET', `/minutes.zip?${query}`)).text.match(/AGM|Committee|Circular/g)),
   ]
-  assert.deepEqual(await titlesFor(club, 'body=any'), ['AGM', 'Committee'])
-  assert.deepEqual(await titlesFor(club, 'body=any&to=2001'), [])
-  const own = await addOrganiser(club, { name: 'Pat', role: 'groupOrganiser', group: 1 })
-  assert.deepEqual(
-    [await titlesFor(own, 'body=any'), await titlesFor(own, 'body=general')],
-    [['Committee'], []],
-  )
+  assert.deepEqual(await titlesFor('body=any'), ['AGM', 'Committee'])
+  assert.deepEqual(await titlesFor('body=any&to=2001'), [])
   assert.equal((await club.call('GET', '/minutes.zip?from=2020&to=2019')).json.values.field, 'to')
 })

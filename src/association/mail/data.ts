@@ -23,8 +23,8 @@ export type Trouble = Readonly<{
     | 'recipient'
     | 'other'
   answer: string
-  /** The provider takes no password for this account, not even the right one, or has had too many logins. */
-  detail?: 'passwordsOff' | 'loginsThrottled'
+  /** A cause that has a remedy of its own. */
+  detail?: 'passwordsOff' | 'loginsThrottled' | 'mailboxFull' | 'noLicence' | 'noSpf'
 }>
 
 export const usualPorts = { starttls: 587, tls: 465, none: 25 } as const

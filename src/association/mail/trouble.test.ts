@@ -58,3 +58,34 @@ test('a server that throttles logins is busy, and is told apart from one that on
     assert.deepEqual([kind, detail], expected, response)
   }
 })
+
+test('a full mailbox and a missing SPF record are named, and are no limit and no missing password', () => {
+  for (const [command, response, expected] of [
+    [
+      'DATA',
+      '554 5.2.2 mailbox full; STOREDRV.Submission.Exception:QuotaExceededException',
+      'blocked mailboxFull',
+    ],
+    ['DATA', '550 5.2.251 Sender throttled due to continuous mailbox full errors', 'blocked mailboxFull'],
+    ['DATA', '550 5.2.252 Sender throttled due to continuous send as denied errors', 'sender'],
+    [
+      'MAIL FROM',
+      '550 5.2.253 Sender throttled due to continuous invalid license errors',
+      'blocked noLicence',
+    ],
+    [
+      'DATA',
+      '550 5.7.26 The sender is unauthenticated. Authenticate with either SPF or DKIM',
+      'blocked noSpf',
+    ],
+    ['DATA', '550 5.7.515 Access denied, the required authentication level. Spf= Fail', 'blocked noSpf'],
+    ['RCPT TO', '552 5.2.2 mailbox full', 'recipient'],
+    ['RCPT TO', '550 5.7.1 Authentication required', 'login'],
+    ['MAIL FROM', '421 4.4.5 Server busy, try again later', 'busy'],
+    ['DATA', '421 4.4.5 Server busy, try again later', 'busy'],
+  ] as const) {
+    const failure = { command, response, responseCode: Number.parseInt(response, 10) }
+    const { kind, detail } = troubleOf(failure, {} as MailServer, command === 'DATA')
+    assert.equal([kind, detail].filter(Boolean).join(' '), expected, response)
+  }
+})

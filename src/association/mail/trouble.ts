@@ -18,6 +18,7 @@ export function troubleOf(error: unknown, server: MailServer, isHandedOver: bool
   const { code, response, responseCode } = failure
   const said = responseCode === undefined ? '' : String(response)
   const answer = code === 'EAUTH' ? (/^\d{3}(?:[ -]\d\.\d+\.\d+)?/.exec(said)?.[0] ?? '') : said
+  const detail = detailOf(failure)
   return {
     kind: isHandedOver && responseCode === undefined ? 'unconfirmed' : kindOf(failure, server),
     // Spam filters quote links, which end in a key.
@@ -25,15 +26,32 @@ export function troubleOf(error: unknown, server: MailServer, isHandedOver: bool
       .replace(/[\w-]{54,}/g, '…')
       .replace(/[\s\p{Cc}]+/gu, ' ')
       .slice(0, 300),
-    ...(isPasswordLoginOff(failure) && { detail: 'passwordsOff' }),
-    ...(code === 'EAUTH' && said.startsWith('4') && isOfLimit(said) && { detail: 'loginsThrottled' }),
+    ...(detail && { detail }),
   }
+}
+
+function detailOf(failure: Failure): Trouble['detail'] {
+  const { code, response = '' } = failure
+  if (isPasswordLoginOff(failure)) return 'passwordsOff'
+  if (code !== 'EAUTH') return blockIn(response)
+  return response.startsWith('4') && isOfLimit(response) ? 'loginsThrottled' : undefined
+}
+
+/** Refusals of all mail that last until somebody acts. Their words would pass for a limit, or for a missing password. */
+function blockIn(response: string): Trouble['detail'] {
+  const status = response.startsWith('5') ? statusIn(response) : ''
+  // Microsoft 365 keeps each sent mail in the sender's mailbox.
+  if (status === '2.251' || (status === '2.2' && /Submission\.Exception/.test(response))) return 'mailboxFull'
+  if (status === '2.253') return 'noLicence'
+  return /^7\.(?:2[0-7]|30|515)$/.test(status) && /spf|dkim|dmarc/i.test(response) ? 'noSpf' : undefined
 }
 
 function kindOf(failure: Failure, server: MailServer): Trouble['kind'] {
   const { code, command, response = '', responseCode } = failure
   if (responseCode === undefined) return kindOfSilence(failure, server)
   if (command === 'STARTTLS') return 'noTls'
+  if (code !== 'EAUTH' && blockIn(response)) return 'blocked'
+  if (statusIn(response) === '2.252') return 'sender'
   if (responseCode === 530 || responseCode === 538)
     return /starttls|encrypt/i.test(response) ? 'wantsStarttls' : 'login'
   if (command === 'RCPT TO' || command === 'DATA') return kindOfRefusal(command, responseCode, response)
@@ -66,13 +84,16 @@ const isPasswordLoginOff = ({ code, response = '' }: Failure): boolean =>
   (statusIn(response) === '7.30' && (code === 'EAUTH' || /basic auth/i.test(response))) ||
   (statusIn(response) === '7.139' && /disabled/i.test(response))
 
+/** As a passing failure, the same status says only that the server is busy. */
+const isDailyLimit = (response: string): boolean => response.startsWith('5') && statusIn(response) === '4.5'
+
 const isOfLimit = (response: string): boolean =>
-  statusIn(response) === '4.5' || /limit|quota|too (?:many|much)|exceed|throttl/i.test(wordsIn(response))
+  isDailyLimit(response) || /limit|quota|too (?:many|much)|exceed|throttl/i.test(wordsIn(response))
 
 /** Whether the answer names a limit that could be the recipient's as well as the account's. */
 export const isDoubtful = ({ kind, answer }: Trouble): boolean =>
   kind === 'limit' &&
-  statusIn(answer) !== '4.5' &&
+  !isDailyLimit(answer) &&
   !/^421|sending|send limit|submission|throttl/i.test(wordsIn(answer))
 
 /**

@@ -13,6 +13,9 @@ export async function* zipOf(entries: AsyncIterable<ZipEntry>): AsyncGenerator<U
   })
   for await (const { name, pieces } of entries) {
     const file = new ZipDeflate(name, { level: 1 })
+    // A file of Unix, as `unzip` garbles accents in the names of DOS.
+    file.os = 3
+    file.attrs = 0o100644 << 16
     zip.add(file)
     for await (const piece of pieces) {
       file.push(typeof piece === 'string' ? Buffer.from(piece) : piece)

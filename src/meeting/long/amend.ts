@@ -6,6 +6,7 @@ import { giveSpare } from './secret/setup.ts'
 import { systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import { entitledWithWeights } from '../parts/shares/store.ts'
+import { withFormsOut } from './forms-out.ts'
 import {
   addition,
   closingUnlessHeld,
@@ -168,8 +169,9 @@ export async function countNow(tx: ISql, vote: Vote, by: string, reason?: string
     await recordIncident(tx, vote.meeting, { type: 'collected', by })
     return await takeStep(tx, vote, closingUnlessHeld(holds))
   }
-  const step = countingAnyway(vote, by, holds, reason)
-  const deadline = paperDeadline(vote)
+  const held = await withFormsOut(tx, vote)
+  const step = countingAnyway(held, by, holds, reason)
+  const deadline = paperDeadline(held)
   const hasWaited = (await readIncidents(tx, vote.meeting, 'collecting')).some(
     ({ until }) => until === deadline,
   )
@@ -178,5 +180,5 @@ export async function countNow(tx: ISql, vote: Vote, by: string, reason?: string
   // No envelope may be opened for a vote that cannot be counted.
   await requireEnoughBallots(tx, vote)
   if (step.incident) await recordIncident(tx, vote.meeting, step.incident)
-  await takeStep(tx, vote, waitingForPaper(vote))
+  await takeStep(tx, vote, waitingForPaper(held))
 }

@@ -11,6 +11,7 @@ import { finishVote } from './close.ts'
 import { acceptUntil, type Instant, mayEndEarly } from './data.ts'
 import { acceptanceEnd } from './organising.ts'
 import { isReadyToEnd } from './early-end.ts'
+import { withFormsOut } from './forms-out.ts'
 import { openVote } from './open.ts'
 import { instantOf, lockVote, openingTime, type Vote } from './read.ts'
 import {
@@ -28,6 +29,7 @@ import {
   paperDeadline,
   signSeconds,
   silenceSeconds,
+  usualPaperDays,
 } from './phases.ts'
 import { leaveSign, recordOutage, runningSince } from './outages.ts'
 import { recordProviderOutage } from './provider-outage.ts'
@@ -172,7 +174,8 @@ export class VoteClock {
         coalesce((select json_agg(json_build_object('meeting', meeting_id, 'phase', phase) order by until)
           from running l join membership_meeting m on m.id = l.meeting_id
           where phase = 'counting' or (phase = 'counted' and held_until <= now())
-            or (phase = 'collecting' and until + (terms ->> 'paperDays')::int * interval '24 hours' <= now())
+            or (phase = 'collecting' and until + coalesce((terms ->> 'paperDays')::int, ${usualPaperDays}::int) * interval '24 hours' <= now()
+              and terms -> 'byPost' is distinct from 'true')
             or (phase = 'open' and (has_news or until <= now()))
             or (phase = 'waiting' and ${openingTime(sql)} <= now()
               and planned_at <= now() - make_interval(secs => ${restSeconds})
@@ -277,7 +280,8 @@ async function closeIfDue(tx: TransactionSql, vote: Vote, pause: () => void): Pr
     await recordProviderOutage(tx, vote.meeting)
     const shortfall = await readShortfall(tx, vote)
     if (shortfall) await recordIncident(tx, vote.meeting, shortfall)
-    return await takeStep(tx, vote, closingOnTime(vote, await readHolds(tx, vote.meeting, vote)))
+    const holds = await readHolds(tx, vote.meeting, vote)
+    return await takeStep(tx, vote, closingOnTime(await withFormsOut(tx, vote), holds))
   }
   if (isEndDeferred(vote, (await readIncidents(tx, vote.meeting, 'paper')).at(-1))) return pause()
   await tx`update plenum.long_vote set has_news = false where meeting_id = ${vote.meeting}`

@@ -57,7 +57,9 @@ export async function recordOutage(
   const stored = period ?? (await readAdvanceVote(tx, meeting))
   if (!stored) return
   const vote = { ...stored, now: until ?? stored.now }
-  const known = (await readIncidents(tx, meeting, 'outage')).at(-1)?.until
+  // One that ends in the future was recorded by a clock that was ahead.
+  const outages = await readIncidents(tx, meeting, 'outage')
+  const known = outages.findLast((one) => !isBefore(stored.now, one.until))?.until
   const from = known !== undefined && isBefore(since, known) ? known : since
   const step = period ? outage(vote, from) : longOutage(vote, from)
   await takeStep(tx, vote, step)

@@ -14,6 +14,8 @@ import { type Phase, phaseHas, phasesWith, wasSent } from '../voting/phase-kinds
 
 export type State = Pick<VoteHead, 'phase' | 'now' | 'opens' | 'until' | 'calledOff' | 'heldUntil'> & {
   terms?: Pick<VoteHead['terms'], 'paperDays' | 'byPost' | 'holdDays'>
+  /** Set at the deadline if somebody whose form was printed or exported has not answered. */
+  hasFormsOut?: boolean
 }
 
 /** What changes, what the minutes say of it, and who is told. `ending` closes the vote. */
@@ -36,6 +38,8 @@ export const signSeconds = 30
 export const silenceSeconds = { atEnd: 3, usual: 3 * signSeconds }
 /** Every longer outage is an incident. */
 const outageMs = 15 * 60_000
+/** The wait for forms that are out, unless the terms name another. */
+export const usualPaperDays = 3
 const dayMs = 86_400_000
 
 export const isBefore = (one: Instant, other: Instant): boolean => Date.parse(one) < Date.parse(other)
@@ -80,7 +84,13 @@ export function requireRunning(vote: State): void {
   if (!isPaused) requireOpen(vote)
 }
 
-const expectsPaper = ({ terms }: State): boolean => Boolean(terms?.paperDays ?? terms?.byPost)
+function paperDaysOf(vote: State): number {
+  const { terms, hasFormsOut } = vote
+  const awaitsForms = hasFormsOut === true || (isWaitingForPaper(vote) && !terms?.byPost)
+  return terms?.paperDays ?? (awaitsForms ? usualPaperDays : 0)
+}
+
+const expectsPaper = (vote: State): boolean => paperDaysOf(vote) > 0 || vote.terms?.byPost === true
 
 /** Paper and the voting list can also be corrected while the count waits for paper. */
 export function requireUncounted(vote: State): void {
@@ -164,8 +174,8 @@ export const isWaitingForPost = (vote: State): boolean =>
   isWaitingForPaper(vote) && vote.terms?.byPost === true
 
 /** When a vote stops waiting for paper. */
-export const paperDeadline = ({ until, terms }: State): Instant =>
-  new Date(Date.parse(until) + (terms?.paperDays ?? 0) * dayMs).toISOString()
+export const paperDeadline = (vote: State): Instant =>
+  new Date(Date.parse(vote.until) + paperDaysOf(vote) * dayMs).toISOString()
 
 export const waitingForPaper = (vote: State): Step => ({
   phase: 'collecting',
@@ -225,12 +235,8 @@ export function extension(vote: State, until: Instant, by: string): Step | null 
 }
 
 /** Has the votes counted as they are, although members may have been kept from voting. */
-export function countingAnyway(
-  { phase, now, until, terms }: State,
-  by: string,
-  holds: readonly Incident[],
-  reason?: string,
-): Step {
+export function countingAnyway(vote: State, by: string, holds: readonly Incident[], reason?: string): Step {
+  const { phase, now, until } = vote
   if (phase !== 'interrupted') throw refused('notInterrupted')
   if (isBefore(now, until)) throw refused('needsNewEnd')
   // Existing programs answer an outage at the closing time without a reason.
@@ -238,7 +244,7 @@ export function countingAnyway(
     holds.every(({ type }) => type === 'outage') &&
     holds.some((one) => one.type === 'outage' && !isBefore(one.until, until))
   // With days for paper, a request without a reason says that all paper is entered, and must not mean both.
-  if (reason === undefined && (!isOutageAtEnd || terms?.paperDays)) throw refused('needsReason')
+  if (reason === undefined && (!isOutageAtEnd || paperDaysOf(vote) > 0)) throw refused('needsReason')
   return {
     ...closing('time'),
     incident: { type: 'countedAnyway', by, ...(reason !== undefined && { reason }) },

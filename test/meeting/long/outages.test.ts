@@ -156,3 +156,14 @@ test('late tellers are reported once, and cannot shrink the vote to its last hou
   await secret.vote.reaches('interrupted')
   assert.deepEqual(typesOf((await secret.vote.desk()).incidents), ['overdue', 'late'])
 })
+
+test('an outage that a clock ahead has recorded hides no later one', async () => {
+  const vote = await make('Clock')
+  const [from, ahead] = [-200, 48].map((hours) => `${inHours(hours)}:00.000Z`)
+  await club.db.sql`
+    insert into plenum.long_incident (meeting_id, incident)
+    values (${vote.id}, ${JSON.stringify({ type: 'outage', from, until: ahead })}::text::jsonb)`
+  await vote.wasDown({ left: -1, down: 30 })
+  await vote.reaches('interrupted')
+  assert.deepEqual(typesOf((await vote.desk()).incidents), ['outage', 'outage'])
+})

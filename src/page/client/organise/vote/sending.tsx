@@ -82,7 +82,6 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
   const hasServer = list.server !== null && !isSettingUp
   const canMail = hasServer && (isAgain || toInvite > 0)
   const risk = !association.hasOffsite && <p class="hint">{common('offsite.none')}</p>
-  const mayMissPost = list.counts.unmailed > 0 && !list.mailsOnly && !desk.secret && !desk.terms.paperDays
   const consequence =
     edited.when === null
       ? t(desk.secret?.stage === 'keys' ? 'send.afterKeys' : 'send.opensNow')
@@ -126,9 +125,6 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
         </p>
         {desk.standsUnchecked && <p class="caution">{t('send.unchecked')}</p>}
         {list.counts.unsent > meeting.invited && <p class="hint">{t('send.officers')}</p>}
-        {mayMissPost && (
-          <p class="hint">{t('send.lastPost', { n: list.counts.unmailed, field: t('terms.paperDays') })}</p>
-        )}
         {isWriting ? (
           <WordingForm {...mails} onDone={() => setWriting(false)} />
         ) : canMail ? (

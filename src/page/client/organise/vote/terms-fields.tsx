@@ -81,7 +81,7 @@ export function TermsFields({ terms, hidden, onChange }: TermsProps): JSX.Elemen
             value={String(terms.paperDays ?? 0)}
             options={Array.from({ length: termKinds.paperDays.limits.max + 1 }, (_, days) => [
               String(days),
-              t('terms.days', { days }),
+              days === 0 ? t('terms.paperUsual') : t('terms.days', { days }),
             ])}
             onChange={(days) => onChange(withTerm(terms, 'paperDays', Number(days) || undefined))}
           />

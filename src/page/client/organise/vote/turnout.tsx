@@ -82,7 +82,7 @@ export function Turnout({ desk, children }: { desk: DeskData; children?: Compone
         lead={t('turnout.missing')}
         names={voters.filter(({ id }) => missing.has(id)).map(({ name }) => name)}
       />
-      {terms.paperDays && actions.includes('paper') && (
+      {(terms.paperDays || desk.phase === 'collecting') && actions.includes('paper') && (
         <a class="link" href={`#vote/${meeting}/paper`}>
           {t('paper')}
         </a>

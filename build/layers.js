@@ -152,7 +152,7 @@ export const boundaries = [
       'belenios/{fault,is-archive,make-ballot,teller,teller-code,trustees,verify}.ts',
       'belenios/signed/{statements,teller,weights}.ts',
       'counting/{decimal,error-cells,majority,shares}.ts',
-      'edge/{files/json-file,files/text-file,text/links,text/search-text,text/shortened,text/zone-time,tokens/typed-code}.ts',
+      'edge/{files/json-file,files/text-file,text/links,text/search-text,text/shortened,tokens/typed-code}.ts',
       'hub/{base-stamps,controls}.ts',
       'meeting/{assembly,long}/{data,presets}.ts',
       'meeting/documents/{decision/outcome-word,minutes/restated,minutes/verdict,record/line-words,warnings/stopped-figures}.ts',

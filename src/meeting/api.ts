@@ -76,7 +76,6 @@ export {
   readOwnedItems,
 } from './store/open-items.ts'
 export { readApologies, storeApology } from './preparation/apologies.ts'
-export { findShiftedTimes } from './store/zone-data.ts'
 export { seatAtTable } from './store/table-meeting.ts'
 export { maxAtTable } from './parts/hall/data.ts'
 export { isBoardOffice, kindOf } from './voting/item-kinds.ts'

@@ -92,7 +92,7 @@ const told = (subject: string, before: object | null, after: object | null, name
   sentencesOf([{ subject, key: '1', label: 'Chair', memberName: 'Bo', before, after }], {
     t,
     entry: { act: 'prepared', name },
-    zone: 'Europe/Berlin',
+    zone: { name: 'Europe/Berlin', changes: [{ since: 0, ahead: 7_200_000 }] },
     members: new Map([[7, 'Ada']]),
     groups: new Map(),
   })

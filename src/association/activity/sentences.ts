@@ -1,6 +1,6 @@
 // Tells the changed rows of an entry in sentences. Pure functions.
 
-import { withoutZeroOffset } from '../../texts/zone-name.ts'
+import { clockIn, shortNameOf, type Zone } from '../../secretariat/zone.ts'
 import { isDeepStrictEqual } from 'node:util'
 import { differingFields, differingPassages, type FieldChange, isRecord } from '../../edge/text/differing.ts'
 import { type StoredNominee, usualTerms } from '../../meeting/api.ts'
@@ -12,7 +12,7 @@ import { columnSaidBy, formAt, subjectTellings } from './telling.ts'
 export type Telling = Readonly<{
   t: ActivityTexts
   entry: Pick<StoredEntry, 'act' | 'name'>
-  zone: string
+  zone: Zone
   members: ReadonlyMap<unknown, string>
   groups: ReadonlyMap<unknown, string>
 }>
@@ -41,14 +41,11 @@ const isEmpty = (value: unknown): boolean =>
 function timeText(value: unknown, { t, zone }: Telling): string | null {
   const [, time] = /^\d{4}-\d\d-\d\d(T[\d:.]+[+-][\d:]+)?$/.exec(String(value)) ?? [null, null]
   if (time === null || Number.isNaN(Date.parse(String(value)))) return null
-  const clock = { hour: '2-digit', minute: '2-digit', timeZoneName: 'short', timeZone: zone } as const
-  const text = new Date(String(value)).toLocaleString(t.language === 'en' ? 'en-GB' : t.language, {
-    day: 'numeric',
-    month: 'long',
-    year: 'numeric',
-    ...(time ? clock : { timeZone: 'UTC' }),
-  })
-  return withoutZeroOffset(text)
+  const [at, locale] = [new Date(String(value)), t.language === 'en' ? 'en-GB' : t.language]
+  const day = { day: 'numeric', month: 'long', year: 'numeric', timeZone: 'UTC' } as const
+  if (!time) return at.toLocaleString(locale, day)
+  const clock = clockIn(zone, at).toLocaleString(locale, { ...day, hour: '2-digit', minute: '2-digit' })
+  return `${clock} ${shortNameOf(zone, at, locale)}`
 }
 
 /** The values before and after, as a sentence has them. */

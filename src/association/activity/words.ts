@@ -17,6 +17,7 @@ import {
   type StoredEntry,
 } from './read.ts'
 import { idsIn, sentencesOf, shortened, subjectOf, type Telling } from './sentences.ts'
+import { readZone } from '../../secretariat/zone.ts'
 
 const shownChanges = 20
 
@@ -53,7 +54,7 @@ export type LogWording = Pick<Telling, 't' | 'zone'>
 
 export const readLogWording = async (sql: ISql, t: ActivityTexts): Promise<LogWording> => ({
   t,
-  zone: (await readSettings(sql)).zone ?? 'UTC',
+  zone: await readZone(sql, (await readSettings(sql)).zone ?? 'UTC'),
 })
 
 export const readTelling = async (

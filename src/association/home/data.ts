@@ -40,7 +40,6 @@ const kinds = {
   paper: { place: 'vote/ID', isMailed: true },
   post: { place: 'vote/ID/post', isMailed: true },
   result: { place: 'vote/ID', isMailed: true },
-  zoneData: { isEverywhere: true },
   countable: { place: 'vote/ID', isMailed: true },
   notice: { place: 'meeting/ID/invitations', isMailed: true },
   letters: {},

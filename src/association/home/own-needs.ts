@@ -1,13 +1,7 @@
 import type { ISql } from 'postgres'
 import type { Organiser } from '../../access/caller.ts'
 import { keepCovered } from '../../access/group-scope.ts'
-import {
-  countNeverInvited,
-  countUninvited,
-  findShiftedTimes,
-  listReworded,
-  phasesWith,
-} from '../../meeting/api.ts'
+import { countNeverInvited, countUninvited, listReworded, phasesWith } from '../../meeting/api.ts'
 import type { ActivityActor } from '../../secretariat/activity/record.ts'
 import { latecomers } from '../../secretariat/keys/latecomers.ts'
 import { actsOnHome } from '../activity/tell.ts'
@@ -74,9 +68,6 @@ async function findUnsentMinutes(sql: ISql): Promise<Need[]> {
 const findReworded = async (sql: ISql): Promise<Need[]> =>
   (await listReworded(sql)).map(({ kind, meeting, title }) => ({ kind, meeting, values: { title } }))
 
-const findZoneNeeds = async (sql: ISql): Promise<Need[]> =>
-  (await findShiftedTimes(sql)).map(({ meeting, ...values }) => ({ kind: 'zoneData', meeting, values }))
-
 /** What one organiser finds on their first page. Only administrators are asked to look after the server. */
 export async function findNeedsOf(
   deps: Parameters<typeof findNeeds>[0],
@@ -96,7 +87,6 @@ export async function findNeedsOf(
     ...uninvited,
     ...(await findLatecomers(deps.sql)),
     ...(await findReworded(deps.sql)),
-    ...(await findZoneNeeds(deps.sql)),
     ...(await findUnsentMinutes(deps.sql)),
     ...(await findTwinNeeds(deps.sql)),
     ...(await findNewBoard(deps.sql)),

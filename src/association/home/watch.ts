@@ -10,6 +10,7 @@ import { watchCountable } from './countable.ts'
 import { type Need, needKinds, placeOf, valuesOf } from './data.ts'
 import { findNeeds } from './needs.ts'
 import { needTextsIn } from './texts.ts'
+import { clockIn, readZone } from '../../secretariat/zone.ts'
 
 /** Mails what is urgent, until the returned function is called. Every node asks, and the queue keeps each mail once. */
 export function watchNeeds(node: Node): () => void {
@@ -34,9 +35,10 @@ async function mailNeeds(node: Node, findCountable: () => Promise<Need[]>): Prom
   if (needs.length === 0 || needs.some(({ kind }) => kind === 'copy')) return
   const { language, zone } = await readSettings(sql)
   const t = needTextsIn(knownLanguage(language))
-  const style = { dateStyle: 'long', timeStyle: 'short', timeZone: zone ?? 'UTC' } as const
+  const style = { dateStyle: 'long', timeStyle: 'short', timeZone: 'UTC' } as const
+  const rules = await readZone(sql, zone ?? 'UTC')
   const time = (instant: string): string =>
-    new Date(instant).toLocaleString(t.language === 'en' ? 'en-GB' : t.language, style)
+    clockIn(rules, new Date(instant)).toLocaleString(t.language === 'en' ? 'en-GB' : t.language, style)
   for (const need of needs.filter(
     ({ kind, occurrence }) => needKinds[kind].isMailed && occurrence !== null,
   )) {

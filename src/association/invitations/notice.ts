@@ -25,7 +25,7 @@ import { type Language, languages } from '../../texts/languages.ts'
 import type { Texts } from '../../texts/texts.ts'
 import { noMeeting } from '../meetings.ts'
 import { lastMoment } from '../../secretariat/last-moment.ts'
-import { withoutZeroOffset } from '../../texts/zone-name.ts'
+import { clockIn, readZone, shortNameOf, utc, type Zone } from '../../secretariat/zone.ts'
 
 export const textsIn = catalogue('invitations', english)
 export type InvitationTexts = Texts<typeof english>
@@ -64,7 +64,7 @@ export type Notice = Readonly<{
   language: Language
   title: string
   start: Date
-  zone: string
+  zone: Zone
   place: string
   call: string
   isOver: boolean
@@ -101,7 +101,11 @@ async function readAdvanceEnd(sql: ISql, id: number, days: number | null): Promi
   return row?.until ?? null
 }
 
-type NoticeRow = Omit<Notice, 'motionDays' | 'proxies' | 'advanceUntil' | 'vote' | 'sender' | 'returnTo'> & {
+type NoticeRow = Omit<
+  Notice,
+  'motionDays' | 'proxies' | 'advanceUntil' | 'vote' | 'sender' | 'returnTo' | 'zone'
+> & {
+  zone: string
   postalAddress: string
   rules: Rules | null
   vote: (Omit<LongVote, 'terms'> & { terms: LongTerms | null }) | null
@@ -159,6 +163,7 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
     ...addressesIn(row),
     vote: longVoteIn(row),
     start: new Date(told.start),
+    zone: await readZone(sql, told.zone),
     language: knownLanguage(told.language),
     motionDays: rules?.motionDays ?? null,
     proxies: rules?.mandates.allowed ? rules.mandates : null,
@@ -183,23 +188,13 @@ export function lacksAddress(notice: Notice): boolean {
 
 export const returnAddress = ({ returnTo, association }: Notice): string => returnTo || association
 
-/** A zone that this runtime does not know gives way to UTC. */
-function knownZone(zone: string): string {
-  try {
-    new Date().toLocaleString('en', { timeZone: zone })
-    return zone
-  } catch {
-    return 'UTC'
-  }
-}
-
 const localeOf = ({ language }: InvitationTexts): string => (language === 'en' ? 'en-GB' : language)
 
 type Timed = Pick<Notice, 'start' | 'zone' | 'place' | 'call'>
 
-const dayAndTime = (moment: Date, timeZone: string, t: InvitationTexts): string =>
+const dayAndTime = (clock: Date, t: InvitationTexts): string =>
   t('notice.time', {
-    time: moment.toLocaleString(localeOf(t), { dateStyle: 'full', timeStyle: 'short', timeZone }),
+    time: clock.toLocaleString(localeOf(t), { dateStyle: 'full', timeStyle: 'short', timeZone: 'UTC' }),
   })
 
 /** The day and the time of the start, or of another moment. The zone is named unless all come to one place. */
@@ -208,36 +203,32 @@ export function whenText(
   t: InvitationTexts,
   at: Date | string = start,
 ): string {
-  const [moment, timeZone] = [new Date(at), knownZone(zone)]
-  const time = dayAndTime(moment, timeZone, t)
-  if (place !== '' && call === '') return time
-  const parts = new Intl.DateTimeFormat(localeOf(t), { timeZone, timeZoneName: 'short' }).formatToParts(
-    moment,
-  )
-  return withoutZeroOffset(
-    `${time} (${parts.find(({ type }) => type === 'timeZoneName')?.value ?? timeZone})`,
-  )
+  const moment = new Date(at)
+  const time = dayAndTime(clockIn(zone, moment), t)
+  return place !== '' && call === '' ? time : `${time} (${shortNameOf(zone, moment, localeOf(t))})`
+}
+
+function lastMomentIn(zone: Zone, until: Date | string): Date {
+  const end = new Date(until)
+  const clock = clockIn(zone, end)
+  return new Date(end.getTime() + Date.parse(lastMoment(clock, 'UTC')) - clock.getTime())
 }
 
 /** A time until which something is due. Midnight is written as the last minute of the day that it ends. */
 export const lastMomentText = (notice: Timed, t: InvitationTexts, until: Date | string): string =>
-  whenText(notice, t, lastMoment(until, knownZone(notice.zone)))
+  whenText(notice, t, lastMomentIn(notice.zone, until))
 
 /** The day and month on which something is due. */
-export function lastDayText({ zone }: Timed, t: InvitationTexts, until: string): string {
-  const timeZone = knownZone(zone)
-  return new Date(lastMoment(until, timeZone)).toLocaleDateString(localeOf(t), {
+export const lastDayText = ({ zone }: Timed, t: InvitationTexts, until: string): string =>
+  clockIn(zone, lastMomentIn(zone, until)).toLocaleDateString(localeOf(t), {
     day: 'numeric',
     month: 'long',
-    timeZone,
+    timeZone: 'UTC',
   })
-}
 
 /** The day of a time in the meeting's zone, or one so many days before it. */
-export function dayOf(time: Date, { zone }: Pick<Notice, 'zone'>, daysBefore = 0): number {
-  // Sweden writes days as ISO 8601 does. Counting in UTC keeps summer time out of it.
-  return Date.parse(time.toLocaleDateString('sv', { timeZone: knownZone(zone) })) - daysBefore * 86_400_000
-}
+export const dayOf = (time: Date, { zone }: Pick<Notice, 'zone'>, daysBefore = 0): number =>
+  clockIn(zone, time).setUTCHours(0, 0, 0, 0) - daysBefore * 86_400_000
 
 export function dayText(
   time: Date,
@@ -261,7 +252,7 @@ export const earlyEndOf = ({ vote }: Notice, t: InvitationTexts): string[] =>
 
 /** Members join a call from anywhere. The day is given again, because it may be another in UTC. */
 const utcLines = ({ start, zone, call }: Timed, t: InvitationTexts): string[] =>
-  call === '' || knownZone(zone) === 'UTC' ? [] : [t('notice.utc', { when: dayAndTime(start, 'UTC', t) })]
+  call === '' || zone.name === 'UTC' ? [] : [t('notice.utc', { when: dayAndTime(start, t) })]
 
 /** When and where, or the times of a long vote, a line each. */
 export function factLines(notice: Notice, t: InvitationTexts, withOpening = true): string[] {
@@ -304,10 +295,10 @@ export function itemTexts(
 export const agendaLines = ({ agenda }: Notice): string[] => agenda.map(itemLine)
 
 export const dueText = (due: string, t: InvitationTexts): string =>
-  minutesTexts(t.language)('open.due', { day: dayText(new Date(due), { zone: 'UTC' }, t) })
+  minutesTexts(t.language)('open.due', { day: dayText(new Date(due), { zone: utc }, t) })
 
 /** The day that the secretary has restated in a meeting's minutes, or else the one for which it was called. */
 export async function heldDayText(sql: ISql, notice: Notice, t: InvitationTexts): Promise<string> {
   const day = await readRestatedValue(sql, notice.id, { field: 'day' })
-  return day ? dayText(new Date(day), { zone: 'UTC' }, t) : dayText(notice.start, notice, t)
+  return day ? dayText(new Date(day), { zone: utc }, t) : dayText(notice.start, notice, t)
 }

@@ -20,6 +20,7 @@ import { isMemberOn } from '../roll.ts'
 import { today } from '../settings.ts'
 import { addressees, owesVote } from './list.ts'
 import { type InvitationTexts, lastMomentText, postTextsIn, whenText } from './notice.ts'
+import { readZone, type Zone } from '../../secretariat/zone.ts'
 
 /** How often links can be asked for, on all nodes together. Addresses that are nobody's count like the others. */
 export const requestLimits = { addressHour: 3, addressDay: 6, callerHour: 30, allHour: 600 } as const
@@ -98,7 +99,7 @@ export type Entry = Readonly<{
   key: string
   title: string
   start: Date
-  zone: string
+  zone: Zone
   place: string
   call: string
   until: Date | null
@@ -110,8 +111,10 @@ export type Entry = Readonly<{
   task: 'vote' | 'teller' | 'nominated' | 'attend' | null
 }>
 
+type EntryRow = Omit<Entry, 'zone'> & { zone: string }
+
 /** Open votes first, and then the nearest. Drafts, and meetings to which nobody has been invited yet, are the organisers' own. */
-export const readEntries = (sql: ISql, member: number): Promise<Entry[]> => sql<Entry[]>`
+const selectEntries = (sql: ISql, member: number): Promise<EntryRow[]> => sql<EntryRow[]>`
   select m.id meeting, k.member_id member, k.id "keyId", k.key, m.name title, greatest(m.dateandtime, ${acceptanceEnd(sql, 'v')}) "start", v.until,
     coalesce(nullif(d.timezone, ''), a.zone, current_setting('timezone')) zone, coalesce(d.place, '') place,
     coalesce(d.call_url, '') call, coalesce(${isOpenVote(sql)}, false) "isOpen",
@@ -127,6 +130,13 @@ export const readEntries = (sql: ISql, member: number): Promise<Entry[]> => sql<
       or exists (select from plenum.delivery where meeting_id = m.id and member_id = k.member_id))
     and not ${isBanned(sql)}
   order by "isOpen" desc, case when v.phase in ${phasesWith(sql, 'takesAnswers')} then v.until else m.dateandtime end, m.id`
+
+export async function readEntries(sql: ISql, member: number): Promise<Entry[]> {
+  const entries = []
+  for (const row of await selectEntries(sql, member))
+    entries.push({ ...row, zone: await readZone(sql, row.zone) })
+  return entries
+}
 
 /** When an open vote ends, or when anything else begins. */
 export function entryTime(entry: Entry, t: InvitationTexts): string {

@@ -33,6 +33,7 @@ import {
 } from '../invitations/notice.ts'
 import { type Entry, entryTime } from '../invitations/own-links.ts'
 import { castingVoteOf } from '../invitations/passages.ts'
+import { utc } from '../../secretariat/zone.ts'
 
 function answerLines({ label, question, marks, isOnPaper }: ToldAnswer, p: PostTexts): Body[number] {
   const lines = marks?.map(({ answer, mark, role }) => {
@@ -61,7 +62,7 @@ export function wordingFor(
     t: incidentTextsIn(notice.language),
     time: (instant) => whenText(notice, t, instant),
     end: (instant) => lastMomentText(notice, t, instant),
-    day: (day) => dayText(new Date(day), { ...notice, zone: 'UTC' }, t),
+    day: (day) => dayText(new Date(day), { zone: utc }, t),
   }
 }
 

@@ -22,6 +22,7 @@ import { readOutlines } from '../outlines.ts'
 import { readResult } from '../published.ts'
 import { chatLine } from './chat-text.ts'
 import type { QueuedEvent } from './queue.ts'
+import { readZone } from '../../secretariat/zone.ts'
 
 export const webhookTextsIn = catalogue('webhook', english)
 
@@ -87,7 +88,13 @@ export async function writeMessage(
   const result = type === 'result.announced' ? await readResult(sql, event.meeting, language) : undefined
   if (!meeting || result === null) return null
   const { title, group, zone, opens, until } = meeting
-  const wording = wordingFor({ start: new Date(opens), zone, place: '', call: '', language })
+  const wording = wordingFor({
+    start: new Date(opens),
+    zone: await readZone(sql, zone),
+    place: '',
+    call: '',
+    language,
+  })
   const end = type === 'nominations.opened' ? await readNominationsEnd(sql, meeting.id) : until
   const headline = webhookTextsIn(language)(type, {
     title,

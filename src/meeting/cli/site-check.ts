@@ -17,7 +17,7 @@ export async function checkSite(sql: ISql): Promise<string[]> {
 async function findDifferingZones(sql: ISql): Promise<string[]> {
   return (await findShiftedTimes(sql)).map(
     ({ meeting, zone, typed, shown }) =>
-      `the zone data of PostgreSQL and of the runtime differ for ${zone}, so ${typed} is shown as ${shown} (meeting ${meeting}); update Node or Deno, and PostgreSQL's tzdata, and then check the meeting's times`,
+      `the zone data of PostgreSQL and of the runtime differ for ${zone}, so minutes would give ${typed} as ${shown} (meeting ${meeting}); update Node or Deno, and PostgreSQL's tzdata, and then check the meeting's times`,
   )
 }
 

@@ -8,7 +8,7 @@ import { hasBacklog, reportBacklog } from './backlog.ts'
 import type { Log } from '../events.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { finishVote } from './close.ts'
-import { acceptUntil, type Instant, mayEndEarly } from './data.ts'
+import { type Instant, mayEndEarly } from './data.ts'
 import { acceptanceEnd } from './organising.ts'
 import { isReadyToEnd } from './early-end.ts'
 import { withFormsOut } from './forms-out.ts'
@@ -252,7 +252,7 @@ const isUnsettled = async (tx: TransactionSql, vote: Vote, deadline: Instant): P
 /** A vote that cannot open becomes a draft again. Its officers' page says why. */
 async function openIfDue(tx: TransactionSql, vote: Vote): Promise<void> {
   if (!isDueToOpen(vote)) return
-  const lastAcceptance = acceptUntil(vote)
+  const lastAcceptance = vote.acceptUntil
   if (lastAcceptance !== null && (await isUnsettled(tx, vote, lastAcceptance))) return
   const back = afterCutNominations(vote, await readIncidents(tx, vote.meeting))
   if (back) return await takeStep(tx, vote, back)

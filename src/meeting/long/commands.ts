@@ -10,7 +10,6 @@ import { notPermitted, refuse } from '../model/rejections.ts'
 import type { Credential } from '../commands/attendance.ts'
 import type { Command, V1Command } from '../commands/commands.ts'
 import { castAnswers } from './cast.ts'
-import { acceptUntil } from './data.ts'
 import { isBefore, requireOpen, requireUnopened } from './phases.ts'
 import { openVote, requireReady } from './open.ts'
 import { planOf, storePlan } from './plan.ts'
@@ -61,7 +60,7 @@ export async function carryOut(
   if (vote.isFixed) throw new Refused(refuse('alreadyOpen'))
   if (phaseHas(vote.phase, 'isFinished')) throw refused('voteOver')
   const isNominating = vote.questions.some(({ isClosed }) => isClosed === false)
-  if (isNominating && isBefore(vote.now, acceptUntil(vote) ?? vote.now)) throw refused('stillNominating')
+  if (isNominating && isBefore(vote.now, vote.acceptUntil ?? vote.now)) throw refused('stillNominating')
   await requireReady(tx, vote)
   if ((await readElection(tx, vote.meeting))?.stage === 'keys') throw refused('keysNotReady')
   await openVote(tx, vote)

@@ -6,12 +6,11 @@ import { recordIncident } from '../incidents/store.ts'
 import { keepSource } from '../store/sent/snapshot.ts'
 import { namesOn } from '../voting/marks.ts'
 import { majorityFor } from '../voting/needed.ts'
-import type { Ending, Instant } from './data.ts'
+import type { Ending } from './data.ts'
 import { zoneOfVote } from './organising.ts'
 import type { Standing } from './questions.ts'
 import type { RunOffItem } from './run-offs.ts'
 import { type PlanItem, type StoredPlan, writePlan } from './stored-plan.ts'
-import { addDays } from '../../edge/text/zone-time.ts'
 import { onEachName } from '../voting/uncontested.ts'
 
 export const hasTellers = async (sql: ISql, meeting: number): Promise<boolean> =>
@@ -19,21 +18,19 @@ export const hasTellers = async (sql: ISql, meeting: number): Promise<boolean> =
 
 type SourceItem = PlanItem & { withdrawn: number[] | null }
 
-/** `rules` and `opens` are those of the copy. */
+/** `rules` and `nominationsUntil` are those of the copy. The time to accept a nomination ends when that opens. */
 type Source = Omit<StoredPlan, 'items'> & {
   items: SourceItem[]
   ending: Ending | null
   rules: Rules
-  opens: Instant
-  zone: string
 }
 
 /** Unlike `readVote`, it includes the elections for which nobody stood. */
 async function readSource(sql: ISql, from: number, to: number): Promise<Source> {
   const [source] = await sql<[Omit<Source, 'items'>]>`
-    select l.text, l.terms, l.ending, to_json(l.nominations_until) "nominationsUntil", y.rules, to_json(m.dateandtime) opens,
-      ${zoneOfVote(sql, sql`m.id`)} "zone"
-    from plenum.long_vote l, membership_meeting m join plenum.assembly y on y.meeting_id = m.id
+    select l.text, l.terms, l.ending, y.rules, case when l.nominations_until is not null then to_json(
+      (m.dateandtime at time zone zone - make_interval(days => coalesce((l.terms ->> 'acceptDays')::int, 0))) at time zone zone) end "nominationsUntil"
+    from plenum.long_vote l, membership_meeting m join plenum.assembly y on y.meeting_id = m.id, ${zoneOfVote(sql, sql`m.id`)} zone
     where l.meeting_id = ${from} and m.id = ${to}`
   const items = await sql<SourceItem[]>`
     select id, position, kind, title, text, draft, candidates, nominations_closed closed, withdrawals -> 'names' withdrawn
@@ -72,13 +69,12 @@ function copiedDraft({ draft, closed, withdrawn }: SourceItem, { terms, rules }:
   return namesOn({ answers, election }).length > 0 ? { ...draft, answers } : draft
 }
 
-/** The time to accept a nomination ends when the copy opens. */
 function copiedPlan(source: Source): StoredPlan {
-  const { text, terms, nominationsUntil, opens, zone, items } = source
+  const { text, terms, nominationsUntil, items } = source
   return {
     text,
     terms,
-    nominationsUntil: nominationsUntil && addDays(opens, -(terms?.acceptDays ?? 0), zone),
+    nominationsUntil,
     items: items.map((item) => ({
       ...item,
       draft: copiedDraft(item, source),

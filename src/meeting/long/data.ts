@@ -21,7 +21,6 @@ import { plain } from '../../edge/text/search-text.ts'
 import type { Decimal } from '../voting/data.ts'
 import type { Passing, SeatChange } from '../voting/seats.ts'
 import type { Phase } from '../voting/phase-kinds.ts'
-import { addDays } from '../../edge/text/zone-time.ts'
 
 /** A time in ISO 8601, in UTC. */
 export type Instant = string
@@ -151,14 +150,6 @@ export const isValidlyNominated = (terms: LongTerms, one: Backing & { stands: bo
 /** How many people one member can nominate in an election. Some may decline. */
 export const nominationsEach = ({ election }: { election?: Election }): number => (election?.seats ?? 1) + 2
 
-/** Until then a nominee can accept, and change their statement. */
-export const acceptUntil = ({
-  nominationsUntil,
-  terms,
-  zone,
-}: Pick<VoteHead, 'nominationsUntil' | 'terms' | 'zone'>): Instant | null =>
-  nominationsUntil && addDays(nominationsUntil, terms.acceptDays ?? 0, zone)
-
 /** The `text` of a hidden one is empty. `tag` lets its sender recognise it. */
 export type Comment = {
   id: number
@@ -263,6 +254,8 @@ export type VoteHead = {
   until: Instant
   /** The end of the nominations; null if there are none. */
   nominationsUntil: Instant | null
+  /** Until then a nominee can accept, and change their statement. */
+  acceptUntil: Instant | null
   terms: LongTerms
   questions: WrittenQuestion[]
   papers: Attachment[]

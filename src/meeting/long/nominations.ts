@@ -8,7 +8,6 @@ import { foldText } from '../model/fields.ts'
 import type { MemberId } from '../model/member.ts'
 import { maxAnswer } from '../voting/poll-fields.ts'
 import {
-  acceptUntil,
   isValidlyNominated,
   lacksProposer,
   type LongTerms,
@@ -58,7 +57,7 @@ export async function storeCandidacy(
   const before = question.candidates[answer]
   const isInTime =
     phaseHas(phase, 'isScheduled') &&
-    arrivedBefore(vote, waitedMs, before ? acceptUntil(vote) : nominationsUntil)
+    arrivedBefore(vote, waitedMs, before ? vote.acceptUntil : nominationsUntil)
   if (!(isInTime && question.isClosed === false) && (stands || !before)) throw refused('noNominations')
   if (vote.calledOff !== null) throw refused('voteOver')
   const isGone = !before || question.terms.election?.withdrawn?.includes(answer)

@@ -19,7 +19,6 @@ import { sealRecord } from '../store/seals.ts'
 import { namesOn } from '../voting/marks.ts'
 import { usesShares } from '../voting/needed.ts'
 import { rollOf } from '../voting/roll.ts'
-import { acceptUntil } from './data.ts'
 import { writeChange, writeLinkLog } from './lines.ts'
 import { mailNominees } from './mails.ts'
 import { closeNominations, drawOrder, rereadCandidates } from './nominations.ts'
@@ -97,7 +96,7 @@ export const refreshSetup = threaded(
     const { meeting, now } = vote
     const election = await readElection(tx, meeting)
     if (!election?.isSigned || howManyDid(election, 'polynomial') < election.tellers.length) return
-    if (isBefore(now, acceptUntil(vote) ?? now)) return await withdrawSetup(tx, meeting)
+    if (isBefore(now, vote.acceptUntil ?? now)) return await withdrawSetup(tx, meeting)
     const { roll, questions } = await readBallot(tx, vote, 'forecast', election.lot)
     await proposeSetup(tx, vote, questions, roll)
   },

@@ -14,10 +14,7 @@ import { phasesWith } from '../voting/phase-kinds.ts'
 export const zoneOfVote = (sql: ISql, meeting: PendingQuery<Row[]>): PendingQuery<Row[]> => sql`coalesce(
   (select plenum.known_zone(own.timezone) from plenum.details own where own.meeting_id = ${meeting}), current_setting('timezone'))`
 
-/**
- * SQL for the time until which the nominees of this row of plenum.long_vote can accept. It does not open before that. It
- * repeats `acceptUntil`, and twins.test.ts holds the two equal.
- */
+/** SQL for the time until which the nominees of this row of plenum.long_vote can accept. It does not open before that. */
 export const acceptanceEnd = (sql: ISql, row: 'l' | 'v' = 'l'): PendingQuery<Row[]> => sql`(
   case when nominations_until is not null and (terms ->> 'acceptDays')::int > 0 then (
     select (nominations_until at time zone own_zone + make_interval(days => (terms ->> 'acceptDays')::int)) at time zone own_zone

@@ -5,7 +5,7 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import { cutShort, msBetween, type Period, tenthOf } from '../incidents/outages.ts'
 import type { Post, Recipients } from '../../secretariat/post.ts'
 import type { MemberId } from '../model/member.ts'
-import { acceptUntil, type Ending, type Instant, longLimits, type VoteHead } from './data.ts'
+import { type Ending, type Instant, longLimits, type VoteHead } from './data.ts'
 import { type Happening, holdsAmong, type Incident } from '../incidents/kinds.ts'
 import { reject } from '../../hub/rejection.ts'
 import { Refused, refused } from './refused.ts'
@@ -109,14 +109,14 @@ export const isDueToOpen = ({ phase, now, opens }: State): boolean =>
 
 /** An election does not open by itself if an outage or a restore may have kept a name off its ballot. An officer moves the deadline, or sends it again. */
 export function afterCutNominations(
-  vote: Pick<VoteHead, 'nominationsUntil' | 'terms' | 'zone'>,
+  vote: Pick<VoteHead, 'nominationsUntil' | 'acceptUntil'>,
   incidents: readonly Incident[],
 ): Step | null {
   const unanswered = incidents.slice(incidents.findLastIndex(({ type }) => type === 'unopened') + 1)
   const gaps = unanswered.filter((one) => one.type === 'outage' || one.type === 'restored')
   for (const cause of ['outage', 'restored']) {
     const own = gaps.filter(({ type }) => type === cause)
-    if ([vote.nominationsUntil, acceptUntil(vote)].some((end) => end !== null && cutShort(own, end)))
+    if ([vote.nominationsUntil, vote.acceptUntil].some((end) => end !== null && cutShort(own, end)))
       return { phase: 'draft', incident: { type: 'unopened', cause } }
   }
   return null

@@ -7,12 +7,13 @@ import type { Rules } from '../assembly/rules.ts'
 import { refuse } from '../model/rejections.ts'
 import { storeRules } from '../store/assembly.ts'
 import { readIncidents, recordIncident } from '../incidents/store.ts'
-import { acceptUntil, longLimits, type PlannedQuestion, type VotePlan } from './data.ts'
+import { acceptanceEnd } from './organising.ts'
+import { type Instant, longLimits, type PlannedQuestion, type VotePlan } from './data.ts'
 import { requireClearNames } from './candidate-names.ts'
 import { mailNominees } from './mails.ts'
 import { concernedWith, fitOnBallot, recordLeftOff } from './nominations.ts'
 import { type Question, readDraft, type Standing, withMajority } from './questions.ts'
-import type { Vote } from './read.ts'
+import { instantOf, type Vote } from './read.ts'
 import { isBefore, requireUnopened } from './phases.ts'
 import { followsLaw } from './presets.ts'
 import { withoutMeasure } from '../voting/question.ts'
@@ -55,6 +56,19 @@ function candidatesFor({ nominees, struck = [] }: PlannedQuestion, before: reado
   return [...all.values()]
 }
 
+/** What `acceptUntil` of a vote will be under a plan. */
+async function acceptanceEndOf(
+  tx: TransactionSql,
+  { meeting }: Vote,
+  plan: VotePlan,
+): Promise<Instant | null> {
+  const [{ until }] = await tx<[{ until: Instant | null }]>`
+    select ${instantOf(tx, acceptanceEnd(tx))} "until"
+    from (select ${meeting}::bigint, ${plan.nominationsUntil}::text::timestamptz, ${JSON.stringify(plan.terms)}::text::jsonb)
+      l (meeting_id, nominations_until, terms)`
+  return until
+}
+
 /** Tells nominees and their backers that a plan has dropped them, or changed their election. Nobody knows a new draft. */
 async function tellNominees(
   tx: TransactionSql,
@@ -69,8 +83,8 @@ async function tellNominees(
     ['nominating', vote.nominationsUntil, plan.nominationsUntil],
     [
       'accepting',
-      acceptUntil(vote),
-      acceptDays !== (vote.terms.acceptDays ?? 0) && acceptUntil({ ...plan, zone: vote.zone }),
+      vote.acceptUntil,
+      acceptDays !== (vote.terms.acceptDays ?? 0) && (await acceptanceEndOf(tx, vote, plan)),
     ],
   ] as const)
     if (from && until && Date.parse(from) !== Date.parse(until))
@@ -149,7 +163,7 @@ export async function storePlan(tx: TransactionSql, vote: Vote, plan: VotePlan, 
   if (plan.questions.length > longLimits.questions) throw refused('tooManyQuestions')
   if (phaseHas(vote.phase, 'isScheduled') && plan.questions.length === 0) throw refused('noQuestions')
   const nominationsUntil = plan.questions.some(({ nominees }) => nominees) ? plan.nominationsUntil : null
-  const lastAcceptance = acceptUntil({ ...plan, nominationsUntil, zone: vote.zone })
+  const lastAcceptance = await acceptanceEndOf(tx, vote, { ...plan, nominationsUntil })
   if (lastAcceptance !== null && !isBefore(lastAcceptance, vote.until)) throw refused('nominationsTooLate')
   const [{ last }] = await tx<[{ last: number }]>`
     select coalesce(max(id), 0) as last from plenum.item where meeting_id = ${meeting}`

@@ -59,7 +59,8 @@ export async function readVote(sql: ISql, meeting: number): Promise<Vote | null>
       coalesce(plenum.known_zone(d.timezone), current_setting('timezone')) "zone",
       y.roll_fixed_at is not null "isFixed", ${instantOf(sql, sql`clock_timestamp()`)} "now",
       ${instantOf(sql, sql`coalesce(l.opened_at, ${openingTime(sql)})`)} opens, ${instantOf(sql, sql`l.until`)} "until",
-      ${instantOf(sql, sql`l.nominations_until`)} "nominationsUntil", ${instantOf(sql, sql`l.held_until`)} "heldUntil",
+      ${instantOf(sql, sql`l.nominations_until`)} "nominationsUntil", ${instantOf(sql, acceptanceEnd(sql))} "acceptUntil",
+      ${instantOf(sql, sql`l.held_until`)} "heldUntil",
       case when l.ending = 'calledOff' then (select incident ->> 'reason' from plenum.long_incident
         where meeting_id = m.id and incident ->> 'type' = 'calledOff') end "calledOff",
       coalesce((select json_agg(json_build_object('item', i.id, 'label', i.label, 'text', i.text, 'draft', i.draft,

@@ -1,20 +1,18 @@
-// PostgreSQL turns a typed time into an instant, and the runtime turns that back for invitations. Each has zone data of its own.
+// PostgreSQL turns a typed time into an instant, and minutes and members' devices turn that back by other zone data. If these differ, one is out of date.
 import type { ISql } from 'postgres'
-import { offsetsIn } from '../../edge/text/zone-time.ts'
 
 /** `typed` and `shown` are times of day, as 19:00. */
-export type ShiftedTime = Readonly<{
+type ShiftedTime = Readonly<{
   meeting: number
-  title: string
   zone: string
   typed: string
   shown: string
 }>
 
 /** Returns null if the runtime does not know the zone. */
-function timeOfDay(instant: number, zone: string): string | null {
+function timeOfDay(instant: number, timeZone: string): string | null {
   try {
-    return new Date(instant + offsetsIn(zone)(instant)).toISOString().slice(11, 16)
+    return new Date(instant).toLocaleTimeString('en-GB', { timeStyle: 'short', timeZone })
   } catch {
     return null
   }
@@ -23,7 +21,7 @@ function timeOfDay(instant: number, zone: string): string | null {
 /** For each unfinished meeting or vote, the next of its times about which the two disagree. */
 export async function findShiftedTimes(sql: ISql): Promise<ShiftedTime[]> {
   const times = await sql<(Omit<ShiftedTime, 'shown'> & { instant: Date })[]>`
-    select m.id::int meeting, m.name title, d.timezone zone, instant, to_char(instant at time zone known, 'HH24:MI') typed
+    select m.id::int meeting, d.timezone zone, instant, to_char(instant at time zone known, 'HH24:MI') typed
     from membership_meeting m join plenum.details d on d.meeting_id = m.id
       left join plenum.long_vote l on l.meeting_id = m.id,
       plenum.known_zone(d.timezone) known, unnest(array[m.dateandtime, l.until]) instant

@@ -76,4 +76,9 @@ test("the days to accept a nomination are those of the vote's time zone", async 
     plan: { nominationsUntil: '2038-03-26T23:00:00Z' },
   })
   assert.equal((await vote.desk()).opens, '2038-03-29T22:00:00.000Z')
+  const { id } = await club.ok('POST', `/meetings/${vote.id}/copy`, {})
+  const [copy] = await club.db.sql`
+    select (m.dateandtime at time zone 'Europe/Berlin' - (l.nominations_until at time zone 'Europe/Berlin'))::text days
+    from membership_meeting m join plenum.long_vote l on l.meeting_id = m.id where m.id = ${id}`
+  assert.equal(copy.days, '3 days')
 })

@@ -7,9 +7,8 @@ import { Electorate, tellersOf } from '../../support/election.ts'
 import { election, inHours, makeLongVote } from '../../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../../support/mail-server.ts'
 import { moveTime } from '../../support/move-time.ts'
-import { runPlenum, startPlenum } from '../../support/server.ts'
+import { startPlenum } from '../../support/server.ts'
 import { until } from '../../support/until.ts'
-import { moveTokyoEast } from '../../support/zone-data.ts'
 
 const club = await openAssociation({ after }, [], trustingMail)
 const smtp = await openMailServer({ after })
@@ -54,23 +53,6 @@ test('an address and a backup are asked for until they are there', async () => {
   )
   await vote.end()
   assert.deepEqual([await kindsOf(), await club.ok('GET', '/under-way')], [['noCopy'], []])
-})
-
-test('organisers and the operator are told if the zone data differ', async (t) => {
-  const id = await club.schedule(chair, { title: 'Spring', when: '2099-03-14T19:00', zone: 'Asia/Tokyo' })
-  t.after(() => club.ok('DELETE', `/meetings/${id}`))
-  assert.deepEqual(await kindsOf(id), [])
-  t.after(await moveTokyoEast(sql))
-  assert.deepEqual(await needsOf(id), [
-    {
-      kind: 'zoneData',
-      meeting: id,
-      values: { title: 'Spring', zone: 'Asia/Tokyo', typed: '20:00', shown: '19:00' },
-    },
-  ])
-  const { code, stdout } = await runPlenum(['check', '-origin', club.origin, '-dburl', club.db.url])
-  assert.equal(code, 0)
-  assert.match(stdout, /^but the zone data .* Asia\/Tokyo, so 20:00 is shown as 19:00/m)
 })
 
 test('a held count is mailed once, with two nodes and after a restart, and goes with the decision', async (t) => {

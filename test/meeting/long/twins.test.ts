@@ -1,9 +1,9 @@
 // A query over many members or votes may repeat one of the meeting's rules. These tests hold each equal to its function.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { acceptUntil } from '../../../src/meeting/long/data.ts'
-import { acceptanceEnd, isExpectedVote } from '../../../src/meeting/long/organising.ts'
+import { isExpectedVote } from '../../../src/meeting/long/organising.ts'
 import { hasQuestion } from '../../../src/meeting/long/put.ts'
+import { readVote } from '../../../src/meeting/long/read.ts'
 import { houseRules } from '../../support/assembly.ts'
 import { election, inHours, makeLongVote, motion } from '../../support/long-vote.ts'
 import { Random, seed } from '../../support/random.ts'
@@ -51,23 +51,20 @@ test('the query for reminders finds the members to whom their ballot offers a qu
   assert.equal(seen.size, 2)
 })
 
-test('the clock and the pages agree on the end of acceptances, also over a change to summer time', async () => {
-  await sql.begin(async (tx) => {
-    await tx`set local timezone = 'Europe/Berlin'`
-    for (let round = 0; round < 50; round++) {
-      const terms = random.chance(0.2) ? {} : { acceptDays: random.below(31) }
-      const nominationsUntil = random.chance(0.1)
-        ? null
-        : new Date(Date.UTC(2030, random.pick([2, 9]), 1, random.below(720))).toISOString()
-      const [{ found }] = await tx`
-        select to_json(${acceptanceEnd(tx)}) found
-        from (select ${nominationsUntil}::text::timestamptz nominations_until, ${JSON.stringify(terms)}::text::jsonb terms, 0 meeting_id) l`
-      assert.equal(
-        found && new Date(found).toISOString(),
-        acceptUntil({ nominationsUntil, terms, zone: 'Europe/Berlin' }),
-      )
-    }
-  })
+test('the days for acceptances end at the same hour, also over a change to summer time', async () => {
+  const { id } = await makeLongVote(club, { chair: members[0], phase: 'draft' })
+  await sql`update plenum.details set timezone = 'Europe/Berlin' where meeting_id = ${id}`
+  for (const [nominationsUntil, acceptDays, expected] of [
+    ['2030-03-29T19:00:00.000Z', 3, '2030-04-01T18:00:00.000Z'],
+    ['2030-10-26T00:30:00.000Z', 1, '2030-10-27T01:30:00.000Z'],
+    ['2030-10-27T00:30:00.000Z', 0, '2030-10-27T00:30:00.000Z'],
+    [null, 3, null],
+  ] as const) {
+    await sql`
+      update plenum.long_vote set nominations_until = ${nominationsUntil}::text::timestamptz,
+        terms = terms || jsonb_build_object('acceptDays', ${acceptDays}::int) where meeting_id = ${id}`
+    assert.equal((await readVote(sql, id))?.acceptUntil, expected)
+  }
 })
 
 test('queries agree with the guards on whether a vote was sent, is open or is closed', async () => {

@@ -10,9 +10,8 @@ import { makeLongVote, motion } from '../../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../../support/mail-server.ts'
 import { moveTime } from '../../support/move-time.ts'
 import { addressOf, link, see } from '../../support/organise-vote.ts'
-import { lookAt, scrollAndPress } from '../../support/preparing.ts'
+import { scrollAndPress } from '../../support/preparing.ts'
 import { until } from '../../support/until.ts'
-import { moveTokyoEast } from '../../support/zone-data.ts'
 
 test(
   'the first page has what needs the organiser, what is under way, and what was decided',
@@ -99,18 +98,3 @@ test(
     assert.equal(await link(page, 'Next: the invitations').count(), 0)
   },
 )
-
-test('differing zone data are shown on the way to the invitations', { skip: noChromium }, async (t) => {
-  const club = await openAssociation(t)
-  await club.ok('PUT', '/association', { name: 'Go Club', language: 'en', zone: 'Asia/Tokyo' })
-  const [chair] = await club.addMembers([{ name: 'Aki Mori' }])
-  const id = await club.schedule(chair, { when: '2099-03-14T19:00', zone: 'Asia/Tokyo' })
-  const browser = await launchChromium()
-  const page = await club.visit(t, browser, `meeting/${id}`, { viewport: laptop })
-  t.after(() => browser.close())
-  await page.waitForLoadState('networkidle')
-  await moveTokyoEast(club.db.sql)
-  await scrollAndPress(page.locator(`a[href="#meeting/${id}/invitations"]`).first())
-  await assertInSight(page.getByText(/say 19:00 instead of 20:00/))
-  await lookAt(page, 'zone-data')
-})

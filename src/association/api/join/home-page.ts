@@ -21,6 +21,7 @@ import { advanceOffer, deadlineOf, mayGiveProxy, mayMove } from '../../invitatio
 import { type Absence, apologyLabel, proxyLabel } from '../../invitations/absence.ts'
 import { outcomeMarkup, warningsMarkup, wordsMarkup } from './decision-markup.ts'
 import { headerOf, type Page } from './join-pages.ts'
+import { utc, type Zone } from '../../../secretariat/zone.ts'
 
 export const homePageSize = 10
 
@@ -40,7 +41,7 @@ type Home = Readonly<{
   past: Past | null
   board: Markup | null
   rules: ClubRules | null
-  zone: string
+  zone: Zone
   /** The last acts that concern this member. */
   activity: readonly ShownEntry[]
   signIns: Markup
@@ -97,7 +98,7 @@ function rowOf(one: ListedDecision, search: string, link: Link, t: InvitationTex
   return markup`<li><p dir="auto">${marked(one.name, search)}</p>${outcomeMarkup(one.verdict, decision)}
 ${wordsMarkup(decision.words, t.language, marked(decision.words, search))}
 ${decision.remarks.length > 0 ? markup`<p class="hint">${decision.remarks.join(' ')}</p>` : null}${warningsMarkup(decision)}
-<p class="hint"><bdi>${one.body}</bdi> · ${dayText(new Date(one.day), { zone: 'UTC' }, t)}${one.verdict === 'erased' ? null : minutes}${one.correctionMark ? ` · ${one.correctionMark}` : null}</p></li>\n`
+<p class="hint"><bdi>${one.body}</bdi> · ${dayText(new Date(one.day), { zone: utc }, t)}${one.verdict === 'erased' ? null : minutes}${one.correctionMark ? ` · ${one.correctionMark}` : null}</p></li>\n`
 }
 
 function pastOf(
@@ -141,7 +142,7 @@ export function homePage(home: Home, t: InvitationTexts): Page {
   })
   const rules =
     home.rules &&
-    markup`<p><a href="${link({ rules: '' })}">${d('clubRules', { day: dayText(new Date(home.rules.day), { zone: 'UTC' }, t) })}</a></p>`
+    markup`<p><a href="${link({ rules: '' })}">${d('clubRules', { day: dayText(new Date(home.rules.day), { zone: utc }, t) })}</a></p>`
   return {
     title: postTextsIn(t.language)('list.title'),
     header: headerOf(association, name),

@@ -31,6 +31,7 @@ import { readPlaces, takePlace } from './places.ts'
 import { serveDisconnection, serveEndedHome, serveSignOut } from './leaving.ts'
 import { asVisitBySignIn } from './to-ballot.ts'
 import { noticePage, ownSignIns } from './sign-in-pages.ts'
+import { readZone } from '../../../secretariat/zone.ts'
 
 /** What is no number becomes 0: no meeting, or the start of the list. */
 const numberOf = (text = ''): number => (/^\d{1,9}$/.test(text) ? Number(text) : 0)
@@ -176,7 +177,7 @@ export async function serveHome(c: Context, deps: ApiDeps, secret: string): Prom
       config,
       t,
     ),
-    zone: settings.zone ?? 'UTC',
+    zone: await readZone(sql, settings.zone ?? 'UTC'),
     activity: (await showActivity(sql, { member: owner.id }, homePageSize, activityTextsIn(t.language)))
       .entries,
   }

@@ -20,6 +20,7 @@ import { outcomeMarkup, warningsMarkup, wordsMarkup } from './decision-markup.ts
 import { headerOf, type Page, showPage } from './join-pages.ts'
 import { textsFor } from './join-steps.ts'
 import { pageRoutes } from './route.ts'
+import { utc } from '../../../secretariat/zone.ts'
 
 function barsMarkup(question: PublicQuestion, t: InvitationTexts): Markup | null {
   const { unit } = question
@@ -51,7 +52,7 @@ function resultPage(
   t: InvitationTexts,
 ): Page {
   const d = decisionTextsIn(t.language)
-  const body = markup`<p class="hint">${dayText(new Date(day), { zone: 'UTC' }, t)} · ${summary}<br>${d('voters', { body: voters })}</p>
+  const body = markup`<p class="hint">${dayText(new Date(day), { zone: utc }, t)} · ${summary}<br>${d('voters', { body: voters })}</p>
 ${questions.map((one, place) => questionOf(one, counts[place] ?? null, t))}<p class="hint">${d('public.code', { code })}</p>`
   return { title, header: headerOf(association, title), body, help: 'member/verify' }
 }

@@ -10,6 +10,7 @@ import type { OwnSignIns } from '../../sign-in/members.ts'
 import type { Failure } from '../../sign-in/provider.ts'
 import { signInUrl } from '../../sign-in/upkeep.ts'
 import type { Page } from './join-pages.ts'
+import { utc } from '../../../secretariat/zone.ts'
 
 const textsIn = catalogue('sign-in', english)
 
@@ -82,7 +83,7 @@ export function ownSignIns(
   const provider = config.provider?.label ?? ''
   const rows = days.map(
     ({ day, account, times }) =>
-      markup`<li>${dayText(new Date(day), { zone: 'UTC' }, t)} · <bdi>${account}</bdi> · ${times} ×</li>`,
+      markup`<li>${dayText(new Date(day), { zone: utc }, t)} · <bdi>${account}</bdi> · ${times} ×</li>`,
   )
   const n = days.reduce((sum, { times }) => sum + times, 0)
   return markup`${n === 0 ? null : markup`<details><summary>${s('earlier', { n })}</summary><ul>${rows}</ul><p class="hint">${s('earlier.about')}</p></details>`}

@@ -63,6 +63,7 @@ export async function readAdvanceVote(sql: ISql, meeting: number): Promise<Vote 
       opens: isInTime ? now : until,
       until,
       nominationsUntil: null,
+      acceptUntil: null,
       calledOff: null,
       chair: null,
     },

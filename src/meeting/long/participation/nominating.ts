@@ -8,14 +8,7 @@ import type { MemberId } from '../../model/member.ts'
 import { isSameName, plain } from '../../../edge/text/search-text.ts'
 import { readNamesakes } from '../../parts/hall/store.ts'
 import { requireReceipt } from '../cast.ts'
-import {
-  acceptUntil,
-  type Backer,
-  isSamePerson,
-  lacksProposer,
-  longLimits,
-  nominationsEach,
-} from '../data.ts'
+import { type Backer, isSamePerson, lacksProposer, longLimits, nominationsEach } from '../data.ts'
 import type { EntryFields, NominationFields } from '../fields.ts'
 import { mailNominees } from '../mails.ts'
 import {
@@ -181,7 +174,7 @@ async function entered(sql: ISql, vote: Vote, sent: Entry): Promise<Standing> {
 export async function enterNomination(tx: ISql, vote: Vote, sent: Entry, by: string): Promise<void> {
   const [question, listed] = find(vote, sent)
   const { act, receivedOn, reason, backer } = sent
-  const deadline = act === 'accept' && listed ? acceptUntil(vote) : vote.nominationsUntil
+  const deadline = act === 'accept' && listed ? vote.acceptUntil : vote.nominationsUntil
   if (receivedOn !== undefined)
     await requireReceipt(tx, { ...vote, until: deadline ?? vote.opens }, receivedOn)
   const nominee = act === 'remove' ? undefined : await entered(tx, vote, sent)

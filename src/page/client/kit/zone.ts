@@ -1,5 +1,3 @@
-import { offsetsIn } from '../../../edge/text/zone-time.ts'
-
 /** A time zone: how far it is ahead of UTC at an instant. All times are in milliseconds. */
 export type Zone = { name: string; offsetAt: (instant: number) => number }
 
@@ -8,7 +6,10 @@ const dayMs = 86_400_000
 /** Returns the named zone, or a fixed offset if the browser does not know the name. */
 export function zoneOf(name: string, utcOffsetSeconds: number): Zone {
   try {
-    return { name, offsetAt: offsetsIn(name) }
+    const format = new Intl.DateTimeFormat('en', { timeZone: name, timeZoneName: 'longOffset' })
+    const offsetAt = (instant: number): number =>
+      0 - Date.parse(`1970-01-01T00:00${/[+-]\d\d:\d\d/.exec(format.format(instant))?.[0] ?? 'Z'}`)
+    return { name, offsetAt }
   } catch {
     return { name, offsetAt: () => utcOffsetSeconds * 1000 }
   }

@@ -1,6 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
 import {
-  acceptUntil,
   longLimits,
   lacksBackers,
   type Nominee,
@@ -57,7 +56,7 @@ type Deadlines = Record<'until' | 'last', string> & Record<'isOpen' | 'mayAccept
 /** Nominating ends at `until`, and accepting at `last`. */
 function deadlinesOf({ data, question }: NominationsProps): Deadlines {
   const until = data.nominationsUntil ?? data.opens
-  const last = acceptUntil(data) ?? until
+  const last = data.acceptUntil ?? until
   const isBefore = (end: string): boolean =>
     question.answers.length === 0 && Date.parse(data.now) < Date.parse(end)
   return { until, last, isOpen: isBefore(until), mayAccept: isBefore(last) }
@@ -141,7 +140,7 @@ export function Withdrawal({
   const { state, refusal, send } = useSending(client)
   const { phase, now, opens } = data
   const isPossible = phaseHas(phase, 'isScheduled')
-    ? now >= (acceptUntil(data) ?? opens)
+    ? now >= (data.acceptUntil ?? opens)
     : phaseHas(phase, 'isRunning')
   if (!isPossible || !standsIn(data, item)) return null
   const withdraw = (): void =>

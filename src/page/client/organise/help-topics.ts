@@ -82,7 +82,6 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   reworded: 'chair/minutes#what-is-resolved',
   reread: 'chair/minutes#what-is-resolved',
   unsentMinutes: 'organiser/table#send-the-minutes',
-  zoneData: 'organiser/meetings#call-a-meeting',
   noChair: 'organiser/meetings#call-a-meeting',
   newBoard: 'organiser/members#offices-and-terms',
   motion: 'chair/prepare#write-the-agenda',

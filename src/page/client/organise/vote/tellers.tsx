@@ -1,5 +1,4 @@
 import type { JSX } from 'preact'
-import { acceptUntil } from '../../../../meeting/long/data.ts'
 import { useState } from 'preact/hooks'
 import type { DeskElection, Teller } from '../../../../meeting/long/secret/data.ts'
 import { call, Fault, SecretField, useAction } from '../hooks.ts'
@@ -72,7 +71,7 @@ const dayMs = 86_400_000
 
 /** By when the tellers are to act, and whether the times leave them room to sign. */
 function Deadline({ desk, secret: { due, tellers, isSigned, setupCode } }: Props): JSX.Element {
-  const [{ now, opens }, last] = [desk, acceptUntil(desk)]
+  const [{ now, opens }, last] = [desk, desk.acceptUntil]
   const isTight = last !== null && Date.parse(opens) - Date.parse(last) < dayMs
   const isLate = due !== null && Date.parse(due) < Date.parse(now)
   const names = t.list(tellers.flatMap(({ name, turn }) => (turn ? [name] : [])))

@@ -16,6 +16,8 @@ export type Texts<English extends Catalogue> = {
   number: (n: number | string) => string
   percent: (part: number) => string
   list: (items: readonly string[]) => string
+  /** A colon or a semicolon with its spaces, to stand between two texts. */
+  sign: (sign: ':' | ';') => string
 }
 
 /** Formats are slow to create, so each is made once. */
@@ -53,5 +55,6 @@ export function textsOf<English extends Catalogue>(
     percent: (part: number) =>
       formatters.getNumberFormat(language, { style: 'percent', maximumFractionDigits: 1 }).format(part),
     list: (items: readonly string[]) => listFormat(language).format(items),
+    sign: (sign: ':' | ';') => `${language === 'fr' ? '\u00a0' : ''}${sign} `,
   })
 }

@@ -64,7 +64,7 @@ export function openingOf(
       : [t('notice.greeting', { name }), occasion === 'invitation' && askers.length > 0 ? asks : begins]),
     ...(parts.length > 0 ? [t('notice.changed', { what })] : []),
     ...(!vote && parts.includes('agenda') && newItems?.length
-      ? [p('newItems', { titles: newItems.join('; ') })]
+      ? [p('newItems', { titles: newItems.join(p.sign(';')) })]
       : []),
   ]
 }

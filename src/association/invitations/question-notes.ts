@@ -41,7 +41,7 @@ function majorityText(majority: Majority, of: number, p: PostTexts): string {
 
 /** Names such as "Berg, Ada" would run together in a list with commas. */
 const namesText = (names: readonly string[], p: PostTexts): string =>
-  names.some((name) => name.includes(',')) ? names.join('; ') : p.list(names)
+  names.some((name) => name.includes(',')) ? names.join(p.sign(';')) : p.list(names)
 
 /** Until its nominations are closed, an election has no names. */
 function electionText({ terms, isClosed }: Question, p: PostTexts): string {

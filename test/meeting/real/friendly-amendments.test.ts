@@ -11,6 +11,7 @@ import {
   wasDeclared,
 } from '../../support/real-meeting.ts'
 import { sharedAssociation } from '../../support/shared-association.ts'
+import { until } from '../../support/until.ts'
 
 const party = (sum: string) => `Up to ${sum} is spent on a party.`
 
@@ -61,4 +62,20 @@ test('a student society elects without figures, and takes two friendly amendment
     /Moved by: Cleo .*\[added: 1,500\].*Accepted by the mover.*Moved by: Gus .*\[added: 1,700\].*Accepted by the mover/,
   )
   assert.doesNotMatch(text, /acclamation|objection|withdrawn|voted|Vote [23]|\d+ (for,|against)|Put by Sue/i)
+})
+
+test('the text as announced is not the one that an accepted amendment has made', async () => {
+  const meeting = await RealMeeting.foundIn(await sharedAssociation(), 5, 'Sue')
+  await meeting.call([motion('Party', party('$2,000'))])
+  await meeting.open(...memberNames(5))
+  await meeting.amendAmicably('Party', 'Cleo', 'Less', party('$1,500'))
+  await until('the amended text', () => meeting.item('Party').text === party('$1,500'))
+  await meeting.on('Party', 'amend', { original: party('$1,500'), text: party('$1,700'), title: 'More' })
+  await meeting.hands('More', [4, 1, 0])
+  await meeting.on('Party', 'item', { text: party('$1,700') })
+  await meeting.hands('Party', [5, 0, 0])
+
+  const { short, text } = await meeting.finish()
+  assert.match(text, /As moved: Up to \$2,000.*As decided: Up to \$1,700/)
+  assert.doesNotMatch(short + text, /announced/)
 })

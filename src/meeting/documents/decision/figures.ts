@@ -93,7 +93,7 @@ function answerCounts(poll: MinutesPoll, outcome: Outcome, { t, figureTexts }: D
         ? figureTexts('forName', { name, yes: written(count), no: written(against) })
         : `${name} ${needsBrackets ? `(${written(count)})` : written(count)}`,
     )
-    .join(isYesOrNo || hasCommas(poll) ? '; ' : ', ')
+    .join(isYesOrNo || hasCommas(poll) ? figureTexts.sign(';') : ', ')
   if (election?.ranked) return figureTexts('ranked', { method: terms?.method ?? '', counts: each })
   return shares ? figureTexts('inShares', { counts: each }) : each
 }
@@ -112,7 +112,7 @@ export function lastStageRemarks({ poll }: Vote, { t, figureTexts }: DecisionWor
     .filter(({ votes }) => votes > 0)
     .sort((one, other) => other.votes - one.votes)
     .map(({ name, votes }) => `${name} ${t.number(votes)}`)
-  return [figureTexts('lastStage', { counts: counts.join('; ') })]
+  return [figureTexts('lastStage', { counts: counts.join(t.sign(';')) })]
 }
 
 /** Where each may mark several names, the figures do not show how many voted. */
@@ -145,7 +145,7 @@ function countedText(poll: MinutesPoll, outcome: Outcome, wording: DecisionWordi
       : []),
     ...(invalid > 0 ? [figureTexts('invalid', { n: invalid })] : []),
     ...(silent > 0 ? [figureTexts('notVoted', { n: silent })] : []),
-  ].join(decision?.kind !== 'motion' && hasCommas(poll) ? '; ' : ', ')
+  ].join(decision?.kind !== 'motion' && hasCommas(poll) ? figureTexts.sign(';') : ', ')
   if (!isSecret(poll)) return counts
   const venue = decision?.manner === 'paper' ? wording.venue : 'hall'
   return venue === 'hall'

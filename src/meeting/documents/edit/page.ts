@@ -81,7 +81,7 @@ function faultText(fault: Fault, { facts, votes, t }: Editing): string {
     subjects: votes
       .filter(({ poll }) => fault.polls.includes(poll.id))
       .map(subjectOf)
-      .join('; '),
+      .join(t.sign(';')),
   })
 }
 

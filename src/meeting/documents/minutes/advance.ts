@@ -71,7 +71,7 @@ export function advanceVoters(facts: MinutesFacts, wording: Wording): Block[] {
       receivedOn
         ? t('advance.onForm', { day: formatsOf(t).date(receivedOn), by: enteredBy })
         : t('advance.online', { time: times.moment(at) }),
-      ...(remarks.size > 0 ? [remarks.get(id)?.join('; ') ?? ''] : []),
+      ...(remarks.size > 0 ? [remarks.get(id)?.join(t.sign(';')) ?? ''] : []),
     ]),
   )
 }

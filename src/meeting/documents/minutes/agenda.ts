@@ -2,6 +2,7 @@
 
 import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { digestText } from '../../parts/ballot/texts.ts'
+import { amendedMotion } from '../../parts/agenda/tree.ts'
 import { type Block, cautions, type Heading, lines, written } from './block.ts'
 import { changesOf } from './changes.ts'
 import { adoptedText, isAdopted } from './decisions.ts'
@@ -47,7 +48,7 @@ export function agenda(
         : [],
     ),
     ...lines(sinceSentTexts(item.approves, t)),
-    ...(long ? nominations(long, item, wording) : nominees(item, votesOn(item), t)),
+    ...(long ? nominations(long, item, wording) : nominees(item, votes, t)),
   ]
   function blocksOf(entry: Entry): Block[] {
     switch (entry.type) {
@@ -56,7 +57,7 @@ export function agenda(
       case 'report':
         return written(t('notes'), entry.item.notes)
       case 'lastText':
-        return amendedText(entry.item, votesOn(entry.item), t)
+        return amendedText(facts, entry.item, votes, t)
       case 'fate':
         return [...lines(jointOutcomes(entry.item, votes, t)), ...fateBlocks(facts, entry.item, votes, t)]
       case 'task':
@@ -108,10 +109,20 @@ function movedText(
   return written(kind === 'motion' || first !== text ? t('asMoved') : '', first)
 }
 
-function amendedText(item: MinutesItem, votes: readonly Vote[], t: MinutesTexts): Block[] {
+function amendedText(
+  facts: MinutesFacts,
+  item: MinutesItem,
+  votes: readonly Vote[],
+  t: MinutesTexts,
+): Block[] {
   if ((item.moved ?? item.text) === item.text) return []
-  const last = votes.findLast((vote) => vote.isOnWhole && isAdopted(vote))?.poll
-  const isDecided =
-    last?.decision?.outcome?.carried === true && (last.standing?.text ?? item.text) === item.text
-  return written(t(isDecided ? 'asDecided' : 'asAmended'), item.text)
+  const adopted = votes.filter(isAdopted)
+  const last = adopted.findLast((vote) => vote.item === item && vote.isOnWhole)?.poll
+  if (last?.decision?.outcome?.carried === true && (last.standing?.text ?? item.text) === item.text)
+    return written(t('asDecided'), item.text)
+  const amendments = facts.items.filter((one) => amendedMotion(one) === item.id)
+  const isAmended = adopted.some((vote) =>
+    amendments.some((one) => (vote.isOnWhole && vote.item === one) || vote.carriedItems.includes(one)),
+  )
+  return written(t(isAmended ? 'asAmended' : 'asReworded'), item.text)
 }

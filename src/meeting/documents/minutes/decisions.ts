@@ -59,7 +59,7 @@ export function decisionRows(facts: MinutesFacts, votes: readonly Vote[], t: Min
         item,
         verdict,
         place: placeOf(item, t),
-        ...named(headingsAbove(facts, item, votes), item.title),
+        ...named(headingsAbove(facts, item, votes), item.title, t),
         wording: '',
         result,
       },
@@ -87,9 +87,13 @@ const isPutOff = ({ state, followUp }: MinutesItem): boolean =>
 export const isLeftUndecided = ({ standings }: MinutesFacts, { id, state }: MinutesItem): boolean =>
   standings?.undecided.includes(id) === true && state !== 'withdrawn' && state !== 'postponed'
 
-const named = (headings: readonly string[], subject: string): Pick<DecisionRow, 'subject' | 'name'> => ({
+const named = (
+  headings: readonly string[],
+  subject: string,
+  t: MinutesTexts,
+): Pick<DecisionRow, 'subject' | 'name'> => ({
   subject,
-  name: withHeadings(headings, subject),
+  name: withHeadings(headings, subject, t.sign(':')),
 })
 
 /** A clause is a step too, and so is a round of an election that elected nobody, and was followed by another. */
@@ -177,7 +181,7 @@ function rowOf(facts: MinutesFacts, vote: Vote, votes: readonly Vote[], t: Minut
       place: isWritten
         ? [t('long.question', { label: item?.label ?? number })]
         : [t('vote', { number }), ...placeOf(item, t)],
-      ...named(headings, name === title ? titleNow : name),
+      ...named(headings, name === title ? titleNow : name, t),
       wording: adopted && t('labelled', { label: t('resolved'), text: adopted }),
       result: [
         verdict,

@@ -102,7 +102,7 @@ export function minutesDocument(
     ...section('corrections', t('corrections'), corrections(minutes, wording)),
     ...section('signatures', t('signatures'), [
       ...signatures(minutes, t),
-      ...lines(leftOut.length > 0 ? [t('leftOut', { annexes: leftOut.join('; ') })] : []),
+      ...lines(leftOut.length > 0 ? [t('leftOut', { annexes: leftOut.join(t.sign(';')) })] : []),
     ]),
     ...annexes.flatMap(({ id, title, blocks, isLeftOut }) => (isLeftOut ? [] : section(id, title, blocks))),
   ]

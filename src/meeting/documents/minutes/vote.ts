@@ -146,10 +146,14 @@ function electorate(
   if (!decision) return []
   const { census, barred } = decision
   const isNews = !isWritten && (!census.quorate || !isDeepStrictEqual(census, censusBefore))
+  const quorum =
+    hadLatecomers && !census.quorate
+      ? t('quorum.missedAtStart', { needed: census.shares?.quorum ? 0 : census.needed })
+      : quorumText(census, t)
   const uncast = (standing?.proxies ?? []).flatMap(({ principal, isBarred }) => (isBarred ? [principal] : []))
   return [
     ...(isNews ? [t(hadLatecomers ? 'atVoteStart' : 'atVote', { census: censusText(census, t) })] : []),
-    ...(isNews && (census.needed > 0 || census.shares?.quorum) ? [quorumText(census, t)] : []),
+    ...(isNews && (census.needed > 0 || census.shares?.quorum) ? [quorum] : []),
     ...(barred.length > 0 ? [t('barred', { names: t.list(barred) })] : []),
     ...(uncast.length > 0 ? [t('barredProxies', { names: t.list(uncast) })] : []),
   ]

@@ -69,12 +69,7 @@ function isPrintedAtVote(words: string, item: MinutesItem, votes: readonly Vote[
 }
 
 function nominationBlocks(item: MinutesItem, { facts, votes, t }: ShortWording): Block[] {
-  if (!facts.long)
-    return nominees(
-      item,
-      votes.filter((vote) => vote.item === item),
-      t,
-    )
+  if (!facts.long) return nominees(item, votes, t)
   const nominated = facts.long.nominations?.items.find((one) => one.item === item.id)?.nominees ?? []
   return lines(
     nominated.flatMap((one) => {

@@ -156,7 +156,11 @@ test('a quorum that was lacking only until phones woke is not denied for the who
   const census = { entitled: 12, present: 5, represented: 0, needed: 6, quorate: false }
   const withVoters = (voters) => ({ polls: [{ ...attended(census), voters }] })
   assert.match(print(withVoters(12)), /When this vote began, too few.* 12 took part/)
-  assert.match(print(withVoters(12), [], false), /Attendance when this vote began: 5 present/)
+  assert.match(
+    print(withVoters(12), [], false),
+    /Attendance when this vote began: 5 present.* too few for a quorum, which requires 6\. Others/,
+  )
+  assert.doesNotMatch(print(withVoters(12), [], false), /There is no quorum/)
   assert.match(print(withVoters(5)), /no quorum at this vote/)
 })
 
@@ -181,4 +185,37 @@ test('a long motion without a topic is not headed by its beginning', () => {
   const items = [{ ...facts.items[1], label: '7', kind: 'motion', title: shortened(text, 200), text }]
   assert.match(print({ items, polls: [] }), /^7 Motion$/m)
   assert.ok(print({ items, polls: [] }).includes('and 3 seats.'))
+})
+
+test('a text is “as amended” only after an amendment', () => {
+  const motion = { ...facts.items[1], kind: 'motion', moved: 'On 12 June.', text: 'On 19 June.' }
+  const amendment = { ...motion, id: 9, parent: 2, kind: 'amendment', original: motion.moved, moved: null }
+  const printWith = (...polls) => print({ items: [motion, amendment], polls }, [], false)
+  assert.match(printWith(), /As reworded: On 19 June/)
+  assert.match(printWith({ ...poll, item: 9, question: amendment.title }), /As amended: On 19 June/)
+})
+
+test('a nominee who was taken off a ballot after winning another office has not withdrawn', () => {
+  const bloc = { ...poll, item: 1, decision: { ...poll.decision, bloc: ['Bo'] } }
+  const printWith = (more) => {
+    const acts = [{ type: 'withdrew', by: 'Ada', name: 'Bo', at: facts.finished, ...more }]
+    const items = [
+      { ...facts.items[0], kind: 'election', title: 'Chair' },
+      { ...facts.items[1], kind: 'election', acts },
+    ]
+    return print({ items, polls: [bloc] })
+  }
+  assert.match(printWith({}), /Bo, taken off this ballot by Ada after being elected under “Chair”/)
+  assert.match(printWith({ isOwn: true }), /Bo, withdrew/)
+  assert.match(printWith({ at: facts.opened }), /Bo, withdrew \(recorded by Ada\)/)
+})
+
+test('French has its spaces before the signs that join texts', () => {
+  const french = minutesTexts('fr')
+  const items = [facts.items[0], { ...facts.items[1], parent: 1 }]
+  const polls = [poll, { ...facts.polls[2], answers: ['Paris, Texas', 'Oslo'] }]
+  for (const isShort of [true, false]) {
+    const minutes = { ...sample, notes: [], facts: { ...facts, items, polls } }
+    assert.doesNotMatch(textOf(printedMinutes(minutes, french, { isShort }), french), /\S[:;] /)
+  }
 })

@@ -112,7 +112,7 @@ function wordsOf(vote: Vote, words: string, wording: ShortWording): string {
   }
   const isListOfTitles =
     carriedItems.length > 1 && carriedItems.every((one) => proposedText(one) === undefined)
-  return isListOfTitles ? words.replaceAll('\n', '; ') : words
+  return isListOfTitles ? words.replaceAll('\n', wording.t.sign(';')) : words
 }
 
 function figuresOf(vote: Vote, figures: string, wording: ShortWording, printing: VotePrinting): string {
@@ -126,8 +126,7 @@ function figuresOf(vote: Vote, figures: string, wording: ShortWording, printing:
 /** The remark that would only repeat the list of nominees above. */
 function nomineesAgain({ item, poll }: Vote, { facts, votes, t }: ShortWording): string[] {
   if (!item || facts.long) return []
-  const onItem = votes.filter((vote) => vote.item === item)
-  const listed = listedNominees(item, onItem, t).map(({ name }) => name)
+  const listed = listedNominees(item, votes, t).map(({ name }) => name)
   const isSame = isDeepStrictEqual(new Set(listed), new Set(poll.answers))
   return isSame ? [t('declared.among', { names: t.list(poll.answers) })] : []
 }

@@ -6,6 +6,7 @@ import type { QuestionTerms } from '../../assembly/data.ts'
 import { both, type Change } from '../../model/change.ts'
 import { systemLine } from '../../model/lines.ts'
 import type { InAssembly } from '../../model/view.ts'
+import { withActs } from '../agenda/acts.ts'
 import { become, withOffices } from '../agenda/agenda.ts'
 import { undoResult } from '../agenda/annul.ts'
 import { changeItem, itemOf } from '../agenda/items.ts'
@@ -71,6 +72,9 @@ export function applyAccepted({ assembly, result }: InAssembly): Change | null {
   const lacksOthers = carried.length > 1 && motion.text === (motion.original ?? motion.text)
   if (lacksOthers || assembly.advance.given.some(({ item }) => item === motion.id)) return null
   const after = changeItem(agenda, motion.id, { text: amendment.text }, { asked: null, isFixed: true })
-  const changed = become(agenda, after, [systemLine('itemAmended', { item: motion.label })])
+  const { id: item, label, mover: by, title, text } = motion
+  const changed = withActs(become(agenda, after, [systemLine('itemAmended', { item: label })]), [
+    { item, member: null, act: { type: 'reworded', by, title, text } },
+  ])
   return isRejection(changed) ? null : changed
 }

@@ -69,8 +69,11 @@ export function topicsOf(items: readonly Clause[], item: Clause): string[] {
 }
 
 /** Names an item outside its agenda, as in "Clubhouse roof: Budget". A heading that the title has already is left out. */
-export const withHeadings = (headings: readonly string[], title: string): string =>
-  headings.reduceRight((name, heading) => (name.includes(heading) ? name : `${heading}: ${name}`), title)
+export const withHeadings = (headings: readonly string[], title: string, colon = ': '): string =>
+  headings.reduceRight(
+    (name, heading) => (name.includes(heading) ? name : `${heading}${colon}${name}`),
+    title,
+  )
 
 /** Whether a clause is no longer part of its motion, now or at a later meeting. */
 export const hasFailed = ({ state, outcome }: Clause): boolean =>

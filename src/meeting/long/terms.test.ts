@@ -43,8 +43,8 @@ test('no preset has a conflict', () => {
 
 test('the minutes say each term that they keep, in the order that signed ones have', () => {
   const unsaid = termNames.filter((name) => {
-    const { format, minutes, topic } = kindOfTerm(name)
-    return format !== null && !minutes && topic !== 'nominations'
+    const { isUnsealed, minutes, topic } = kindOfTerm(name)
+    return !isUnsealed && !minutes && topic !== 'nominations'
   })
   assert.deepEqual(unsaid, ['majority'])
   const signed = [

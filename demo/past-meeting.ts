@@ -75,6 +75,7 @@ async function holdMeeting(meeting: SampleMeeting, language: Language, deps: Att
         type: 'newpoll',
         kind: item.kind,
         item: place + 1,
+        ...(item.kind === 'motion' && { purpose: 'motion' }),
         minutes: 5,
         question,
         answers,

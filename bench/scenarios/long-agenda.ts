@@ -22,7 +22,7 @@ async function holdMeeting(stage: Stage, plenum: Plenum, motions: number): Promi
     await sitting.join()
     await sitting.open()
     for (const [n, question] of titles.entries()) {
-      const terms = { kind: 'motion', mode: 'named', item: n + 1, question }
+      const terms = { kind: 'motion', mode: 'named', item: n + 1, purpose: 'motion', question }
       sitting.chair({ type: 'goto', item: terms.item })
       await sitting.vote(terms, () => 0)
     }

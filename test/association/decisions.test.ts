@@ -175,7 +175,7 @@ test('a declared outcome is marked, has no figures in the list or in public, and
       [
         'Declared by the chair, without a count.',
         'A count was demanded.',
-        'Not announced in these words.',
+        'A side question, on no item of the agenda.',
         'No invitation to this meeting is on record.',
         'The meeting was opened again after it had ended.',
       ],

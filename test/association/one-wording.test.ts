@@ -239,9 +239,19 @@ test('a meeting reads the same everywhere, with a winner who declined and a moti
   const [chair, ...others] = await Promise.all([ada, bo, cy, di].map((member) => club.join(id, member)))
   const give = async (command: object, by = chair) =>
     assert.equal(await ask(by, command), 'done', JSON.stringify(command))
-  async function put(item: number, { draft }: { draft: { question: string } }, choices: unknown[]) {
+  async function put(
+    item: number,
+    { draft }: { draft: { question: string; kind: string } },
+    choices: unknown[],
+  ) {
     await give({ type: 'goto', item })
-    await give({ type: 'newpoll', ...draft, item, minutes: 5 })
+    await give({
+      type: 'newpoll',
+      ...draft,
+      item,
+      minutes: 5,
+      ...(draft.kind !== 'election' && { purpose: 'motion' }),
+    })
     for (const [n, vote] of choices.entries())
       await give({ type: 'vote', question: draft.question, vote }, [chair, ...others][n])
     await chair.next('pollend', ({ data }) => data.question === draft.question)

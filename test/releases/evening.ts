@@ -157,6 +157,16 @@ export class Evening {
     const vote = await this.#secretVote(first)
     await Promise.all(vote.ballots.map((ballot) => stampOf(this.#plenum, vote.poll, ballot)))
     await chair.next('pollend')
+    // The minutes mark an election that the agenda has not announced.
+    await does(chair, {
+      type: 'newpoll',
+      kind: 'election',
+      question: 'Who audits?',
+      answers: ['Ann'],
+      election: { method: 'single', seats: 1 },
+      declared: { result: 'elected', winners: [0] },
+    })
+    await chair.next('pollend')
     await does(chair, { type: 'finish' })
     await toldOf(chair, 'seal')
     await members[1].line('This meeting is now finished')

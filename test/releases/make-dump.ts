@@ -7,6 +7,7 @@ import { runPlenum, startPlenum } from '../support/server.ts'
 import { carryClauses, finishSubItems } from './clauses.ts'
 import { addChecksum, dumpPath, listDumps, writeDump } from './dump-files.ts'
 import { doorFlags, Evening, signingFlags } from './evening.ts'
+import { beginMeetings, finishMeetings } from './purposeless.ts'
 import { settleRanked } from './ranked.ts'
 import { startVotes, voteFlags } from './running-votes.ts'
 import { leftBy, upgrade } from './saved-votes.ts'
@@ -20,6 +21,7 @@ import { openReceiver, readExtracts, readStatements, readVoters } from './statem
 // extracts-N has the extracts of settled-N in each language.
 // ranked-N has a published election by the single transferable vote.
 // clauses-N has an open meeting between a motion's clauses and the vote on its whole.
+// purposeless-163 has open meetings whose votes have no purpose, and what 0.9.0 went on to decide in them.
 
 async function schemaOf({ sql }: Database): Promise<number> {
   const [{ version }] = await sql`select max(version) as version from plenum.migration`
@@ -35,14 +37,22 @@ async function newPath(db: Database, kind: string): Promise<string | null> {
   return exists ? null : path
 }
 
-async function saveDump({ url }: Database, path: string, left: object): Promise<void> {
+async function saveDatabase({ url }: Database, path: string): Promise<void> {
   const pgDump = await findPgDump()
   if (!pgDump?.suitsTests) throw new Error("there is no pg_dump of the tests' PostgreSQL")
   const args = ['--rows-per-insert=1000', '--no-owner', '--no-privileges', url]
   const dump = execFileSync(pgDump.program, args, { encoding: 'utf8', maxBuffer: Infinity })
   // Only psql knows the lines that begin with a backslash.
   writeDump(`${path}.sql`, dump.replaceAll(/^\\(?:un)?restrict .*\n/gm, ''))
+}
+
+function saveLeft(path: string, left: object): void {
   writeDump(`${path}.json`, `${JSON.stringify(left, null, 2)}\n`)
+}
+
+async function saveDump(db: Database, path: string, left: object): Promise<void> {
+  await saveDatabase(db, path)
+  saveLeft(path, left)
 }
 
 async function saveBackup({ url }: Database, path: string, flags: string[] = []): Promise<void> {
@@ -106,6 +116,21 @@ async function saveFallenClauses(): Promise<void> {
   await saveDump(club.db, path, { signingKey: leftBy('settled-136').signingKey, ...left })
 }
 
+/** No later release stores a motion without a purpose. */
+async function savePurposeless(): Promise<void> {
+  const signing = await signingFlags()
+  const flags = [...voteFlags, ...signing]
+  const club = await openAssociation({ after }, flags)
+  const path = (await schemaOf(club.db)) === 163 && (await newPath(club.db, 'purposeless'))
+  if (!path) return
+  const open = await beginMeetings(club)
+  await club.plenum.stop()
+  await saveDatabase(club.db, path)
+  await club.start(flags)
+  const decided = await finishMeetings(club, open)
+  saveLeft(path, { signingKey: await readFile(signing[1], 'utf8'), link: club.link, open, decided })
+}
+
 async function saveStatements(club: Association, path: string, left): Promise<void> {
   const statements = await readStatements(club, left, receiver.calls)
   const voters = await readVoters(club)
@@ -165,6 +190,7 @@ try {
   await saveVotes('stages', startStages)
   await saveClauses()
   await saveFallenClauses()
+  await savePurposeless()
   const schema = await saveSettled()
   await saveRanked()
   await saveExtracts(schema)

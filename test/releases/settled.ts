@@ -56,7 +56,15 @@ async function closeMeeting(club: Association, { Ada, Bo, Cy, Di, Ed, Fay, Gus }
   const id = await club.schedule(Ada, { title: 'Fees', zone: 'UTC' })
   const [ada, bo, cy, di, ed] = await Promise.all([Ada, Bo, Cy, Di, Ed].map((one) => club.join(id, one)))
   async function put(item: number, question: string, votes, terms = {}): Promise<void> {
-    await give(ada, { type: 'newpoll', kind: 'motion', item, question, minutes: 5, ...terms })
+    await give(ada, {
+      type: 'newpoll',
+      kind: 'motion',
+      purpose: 'motion',
+      item,
+      question,
+      minutes: 5,
+      ...terms,
+    })
     for (const [by, vote, principal] of votes)
       await give(by, { type: 'vote', question, vote, for: principal })
     await ada.next('pollend', ({ data }) => data.question === question)
@@ -138,12 +146,14 @@ async function uninvitedVote(club: Association, { Ada, Bo, Fay }: Ids): Promise<
   return vote.id
 }
 
+const rival = { relation: 'rival' }
+
 const nestedAgenda = [
   item('Statutes', 'The statutes are replaced.'),
   ...subItems(item('Clause 1', 'Members pay yearly.'), item('Clause 2', 'The board has five seats.')),
   item('Party', 'Up to 2,000 euros are spent on a party.'),
   report('Name'),
-  ...subItems(item('Club', 'We are a club.'), item('Society', 'We are a society.')),
+  ...subItems(item('Club', 'We are a club.', rival), item('Society', 'We are a society.', rival)),
   item('Membership application of Kim Lark', 'The application is refused.'),
   item('Gate', 'The gate is locked at night.'),
   item('Hens', 'Hens are allowed.'),
@@ -184,7 +194,7 @@ async function nestedMeeting(club: Association, ids: Ids): Promise<number> {
   await meeting.declare('Membership application of Kim Lark', { result: 'carried', words: 'unanimously' })
   await meeting.hands('Gate', [3, 4, 0])
   const repeats = meeting.desk.frames.findLast(({ type }) => type === 'pollend').data.id
-  await meeting.hands('Gate', [5, 2, 0], { question: 'Gate, once more', repeats })
+  await meeting.hands('Gate', [5, 2, 0], { question: 'Gate, once more', purpose: 'motion', repeats })
 
   await meeting.take('Hens')
   await meeting.on('Hens', 'newpoll', { kind: 'motion', manner: 'hands', question: 'Hens', minutes: 5 })

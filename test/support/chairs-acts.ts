@@ -65,9 +65,9 @@ export const chairsActs: Record<string, (scene: DeskScene) => object> = {
   newPoll: ({ victim, random }) => ({
     ...{ type: 'newpoll', ...fee.draft, item: 1, minutes: 5 },
     ...random.pick([
-      { majority: null },
+      { majority: 'ordinary' },
       { barred: [victim] },
-      { majority: null, declared: { result: 'carried' } },
+      { majority: 'ordinary', declared: { result: 'carried' } },
     ]),
   }),
   abortPoll: plain('abortpoll'),

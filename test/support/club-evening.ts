@@ -40,18 +40,29 @@ export async function holdClubEvening(server) {
   await give(0, { type: 'mandate', principal: meeting.user(6), holder: meeting.user(5) })
   for (const item of [1, 3, 4, 10]) await give(2, { type: 'item', item, notes })
   await begin(2)
-  await vote('Are the minutes approved?', { ...motion, item: 2 }, [0, 0, 0, 0, 0, 2])
+  await vote('Are the minutes approved?', { ...motion, item: 2, purpose: 'motion' }, [0, 0, 0, 0, 0, 2])
   await begin(4)
-  await vote('Are the accounts approved?', { ...motion, item: 4 }, [0, 0, 0, 0, 1, 2])
+  await vote('Are the accounts approved?', { ...motion, item: 4, purpose: 'motion' }, [0, 0, 0, 0, 1, 2])
   await begin(5)
-  await vote('Is the board discharged?', { ...motion, item: 5, barred: [meeting.user(5)] }, [0, 0, 0, 0, 0])
+  await vote(
+    'Is the board discharged?',
+    { ...motion, item: 5, purpose: 'motion', barred: [meeting.user(5)] },
+    [0, 0, 0, 0, 0],
+  )
   await begin(6)
   await give(0, { type: 'amend', item: 6, text: fee(110), original: fee(120), mover: meeting.name(3) })
-  await vote('Is the amendment adopted?', { ...motion, item: 11 }, [0, 0, 0, 0, 1, 1])
+  await vote('Is the amendment adopted?', { ...motion, item: 11, purpose: 'amendment' }, [0, 0, 0, 0, 1, 1])
   await give(0, { type: 'item', item: 6, text: fee(110) })
-  await vote('Is the motion adopted?', { ...motion, item: 6 }, [0, 0, 0, 0, 0, 1])
+  await vote('Is the motion adopted?', { ...motion, item: 6, purpose: 'motion' }, [0, 0, 0, 0, 0, 1])
   await begin(7)
-  const secret = await ballot('Is the roof renewed?', { ...motion, item: 7 }, [0, 0, 1, 1, 1, null])
+  const secret = await ballot('Is the roof renewed?', { ...motion, item: 7, purpose: 'motion' }, [
+    0,
+    0,
+    1,
+    1,
+    1,
+    null,
+  ])
   await begin(8)
   const board = {
     kind: 'election',

@@ -44,8 +44,8 @@ export async function holdMeeting(club: Association, chair: number, plan = {}, i
   const desk = await club.join(id, chair)
   const give = async (command: object) =>
     assert.equal(await ask(desk, command), 'done', JSON.stringify(command))
-  const carry = async (item: number, question: string) => {
-    await give({ type: 'newpoll', kind: 'motion', item, question, minutes: 5 })
+  const carry = async (item: number, purpose: string, question: string) => {
+    await give({ type: 'newpoll', kind: 'motion', item, purpose, question, minutes: 5 })
     await give({ type: 'vote', question, vote: 0 })
     await desk.next('pollend')
   }
@@ -54,9 +54,9 @@ export async function holdMeeting(club: Association, chair: number, plan = {}, i
   await give({ type: 'open' })
   await give({ type: 'goto', item: 1 })
   await give({ type: 'amend', item: 1, text, original, mover: 'Bo' })
-  await carry(2, 'Amend it?')
+  await carry(2, 'amendment', 'Amend it?')
   await give({ type: 'item', item: 1, text })
-  await carry(1, 'Raise the annual fees')
+  await carry(1, 'motion', 'Raise the annual fees')
   await give({ type: 'finish' })
   await until('it is listed', async () => (await decisionsOf(club)).some(({ meeting }) => meeting === id))
   return { id, give }

@@ -1,17 +1,14 @@
 // Finds the votes in advance that a question concerns.
 
-import { isDeepStrictEqual } from 'node:util'
 import type { Assembly } from '../model/assembly.ts'
 import { refuse } from '../model/rejections.ts'
 import type { Meeting } from '../model/view.ts'
-import { termsSettingOf } from '../parts/agenda/desk-data.ts'
 import { isOn } from '../parts/agenda/items.ts'
 import { allClausesOf, relationOf, rivalsOf } from '../parts/agenda/standing/relations.ts'
 import { wordsAsMoved, wordsOfWhole } from '../parts/agenda/standing/wording.ts'
 import { ancestorsOf, isAmendment } from '../parts/agenda/tree.ts'
 import type { Item } from '../parts/agenda/types.ts'
 import { holdAdvance, type Holding, type Putting } from '../voting/advance.ts'
-import { inheritedTerms } from '../voting/item-terms.ts'
 import { textBeforeCorrection } from '../voting/words.ts'
 
 type Setting = Pick<Assembly, 'parts' | 'advance' | 'rules'>
@@ -48,32 +45,6 @@ function withRivalsPassed(meeting: Meeting, assembly: Setting, item: Item, putti
     notice: refuse('advanceOther', { votes: leftOut.length }),
     incidents: incidents.filter(({ members }) => members.length > 0),
   }
-}
-
-/**
- * A question without a purpose inherits no majority. Its votes in advance still count, and the minutes note the difference.
- * Those that have lapsed through inherited terms stay out. A program for 0.5.0 expects no refusal for that alone.
- */
-function holdWithoutPurpose(
-  meeting: Meeting,
-  assembly: Assembly,
-  item: Item,
-  asPut: Putting,
-): Holding | null {
-  const { majority: inherited } = inheritedTerms(assembly.parts.agenda, item, termsSettingOf(assembly))
-  const { majority, advanceKnown } = asPut.chosen
-  const hasOwn = Boolean(item.draft?.['majority'])
-  const putting = { ...asPut, lacksInherited: !majority && !hasOwn && inherited !== undefined }
-  const holding = holdAdvance(meeting, item, putting)
-  if (!holding?.notice || advanceKnown === false) return holding
-  const followsItem = !hasOwn && (!majority || isDeepStrictEqual(majority, inherited))
-  const given = assembly.advance.given.map((group) => {
-    if (!group.isLapseInherited) return group
-    const { needs: _, ...forAnyMajority } = group.asked
-    return { ...group, isLapsed: false, asked: followsItem ? forAnyMajority : group.asked }
-  })
-  const unlapsed = { ...meeting, assembly: { ...assembly, advance: { ...assembly.advance, given } } }
-  return holdAdvance(unlapsed, item, putting)?.notice ? holding : { ...holding, notice: null }
 }
 
 /** A motion's ballot has the words of its clauses. For votes in advance, any change in those since the opening is an amendment. */
@@ -114,11 +85,9 @@ export function advanceOn(
   const { purpose } = putting
   if (!item || purpose === 'side' || (purpose === 'clause' && putting.chosen.items)) return null
   // After a clause or a further decision, the vote on the motion still counts what was answered on it.
-  const leavesMotion =
-    purpose === 'clause' || (purpose && relationOf(assembly.parts.agenda, item) === 'independent')
+  const leavesMotion = purpose === 'clause' || relationOf(assembly.parts.agenda, item) === 'independent'
   const above = leavesMotion ? undefined : motionAnsweredAbove(assembly, item)
   if (above) return holdAdvance(meeting, above, { ...putting, isOnClause: true })
-  if (!purpose) return holdWithoutPurpose(meeting, assembly, item, putting)
   const own = holdAdvance(meeting, ...asAnswered(assembly, item, putting))
   return withClausesPassed(assembly, item, own ?? withRivalsPassed(meeting, assembly, item, putting))
 }

@@ -9,7 +9,7 @@ import { settingFor, termsFor } from '../voting/item-terms.ts'
 import { MajorityChoice } from './rules.ts'
 import { resolvesWords } from '../voting/motion-majorities.ts'
 
-/** A question with a purpose that names no majority has that of its items. Rivals need what they would need as motions. */
+/** A question that names no majority has that of its items. Rivals need what they would need as motions. */
 export function withItemsMajority(assembly: Assembly, draft: QuestionDraft): QuestionDraft | Rejection {
   const { agenda } = assembly.parts
   const [first] = itemsPut(agenda, draft)

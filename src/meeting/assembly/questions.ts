@@ -31,8 +31,7 @@ import { classIn, type Counted, withoutAdvance } from '../voting/franchise.ts'
 import { namesOn } from '../voting/marks.ts'
 import { type Basis, type Held, putQuestion } from '../voting/question.ts'
 import { wordsIn } from '../voting/words.ts'
-import { impliedWords } from '../parts/agenda/standing/adapter/guess-whole.ts'
-import { standing } from '../parts/agenda/outcome.ts'
+import { fillPurpose } from '../parts/agenda/fill-purpose.ts'
 import { putWithPurpose } from '../parts/agenda/put-purpose.ts'
 import { withItemsMajority } from './items-majority.ts'
 import { advanceOn } from './advance-on.ts'
@@ -75,7 +74,9 @@ export function putToMeeting(
   const { rules, roll, census, isFixed, recorded, valid } = meeting.assembly
   if (!roll || !isFixed || !census || recorded === null) return refuse('rollNotRead')
   const whole = { ...meeting.assembly, roll, census }
-  const withMajority = withItemsMajority(meeting.assembly, given)
+  const withPurpose = fillPurpose(meeting.assembly, given, asked.question)
+  if (isRejection(withPurpose)) return withPurpose
+  const withMajority = withItemsMajority(meeting.assembly, withPurpose)
   if (isRejection(withMajority)) return withMajority
   const draft = { ...withMajority, ...asked }
   const holders = new Map(Array.from(valid.values(), ({ holder }) => [holder, nameIn(meeting, holder) ?? '']))
@@ -128,9 +129,7 @@ function withAttendance(
   if (isSecretBallot(draft) && !rules.secretVotes) return refuse('noSecretVotes')
   const barredGuests = barred.filter((member) => !isEntitled(roll, member)).length
   const number = questions.size + 1
-  const implied =
-    !purpose && onItem && draft.kind === 'motion' && impliedWords(onItem, standing(onItem.counts), draft)
-  const subject = subjectIn({ ...implied, ...draft, ...words, item })
+  const subject = subjectIn({ ...draft, ...words, item })
   const notDeclared = declarationRefusal(assembly, subject)
   if (notDeclared) return notDeclared
   const repeats = findReplaced(assembly, subject)?.poll ?? draft.repeats
@@ -138,7 +137,6 @@ function withAttendance(
   if (repeated === undefined) return refuse('invalid', { field: 'repeats' })
   const common = {
     ...basis.terms,
-    ...implied,
     ...wordsIn({ ...draft, ...words }),
     mode,
     repeats,

@@ -16,7 +16,6 @@ import { type Asked, isCurrent } from '../voting/asked.ts'
 import { allSettled } from '../store/changes.ts'
 import { recordVoid } from './void-paper.ts'
 import { asPrinted, requirePresentForm } from './advance/forms.ts'
-import { withOwnTerms } from './advance/own-terms.ts'
 import { watchReplacement } from './replaced-answers.ts'
 
 /** An answer to an earlier wording of its question is only named in `outdated`, so that the member is asked again. */
@@ -62,12 +61,11 @@ type Paper = Readonly<{ receivedOn: string; by: string }>
 /** Returns the member if anything is new, or else null. */
 async function storeAnswers(
   tx: ISql,
-  offered: Vote,
+  vote: Vote,
   member: MemberId,
   { answers, changedAt }: SentAnswers,
   paper?: Paper,
 ): Promise<Elector | null> {
-  const vote = await withOwnTerms(tx, offered, member, answers)
   const { meeting } = vote
   requireUnencrypted(vote)
   const [elector, { answers: stored }] = await allSettled([

@@ -9,8 +9,6 @@ export type Given = {
   votes: [MemberId, Choice][]
   papers?: string[]
   isLapsed?: boolean
-  /** Set if the answers lapsed through terms that the item inherits. */
-  isLapseInherited?: boolean
   /** The item's words with its clauses at the opening; null if an earlier release opened the meeting. */
   whole?: string | null
 }

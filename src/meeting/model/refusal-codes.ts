@@ -353,37 +353,41 @@ export const refusalCodes = {
     'The motion was voted on with this amendment settled: annul that vote first',
     '`annul`, for the vote on an amendment',
   ),
+  purposeNeeded: forPeople(
+    'Name the purpose of this question: it may or may not decide its item',
+    '`newpoll` without `purpose`, where none can be filled in',
+  ),
   purposeUnfit: forPeople(
     'The purpose of this vote does not fit its items',
-    '`newpoll` with `purpose`: also for an election, or with words or a `repeats` that the purpose does not have',
+    '`newpoll`: also for an election with a `purpose`, or with words or a `repeats` that the purpose does not have',
   ),
   wholeDecided: forPeople(
     'The whole motion was voted on: annul that vote first',
-    '`newpoll` with the `purpose` `clause`; `annul`, for such a vote',
+    '`newpoll` on a clause; `annul`, for such a vote',
   ),
   rivalStands: forPeople(
     'Item {item} is resolved, so no rival of it can be put: annul that vote first',
-    '`newpoll` with `purpose`; `item`, if it would end the rivalry',
+    '`newpoll`; `item`, if it would end the rivalry',
   ),
   clauseFirst: forPeople(
     'Clause {item} has terms of its own: put it before the whole',
-    '`newpoll` with `purpose`, unless the whole has that majority, that secrecy and those voters',
+    '`newpoll`, unless the whole has that majority, that secrecy and those voters',
   ),
   decidedSeparately: forPeople(
     'The clauses of this motion are decided separately, so the whole is not put',
-    '`newpoll` with `purpose`',
+    '`newpoll`',
   ),
   amendedSince: forPeople(
     'A later amendment of the motion has these words too: annul that vote first',
-    '`annul` of the amendment of a clause, if that was put with `purpose`',
+    '`annul` of the amendment of a clause',
   ),
   clauseAmended: forPeople(
     'This text has a clause as it was before its amendment: keep its new words, or amend that clause',
-    '`amend`, if that amendment was put with `purpose`',
+    '`amend`',
   ),
   clauseRewritten: forPeople(
     'An amendment of the motion has rewritten this clause: put the whole, or a part of its new text',
-    '`newpoll` with `purpose`',
+    '`newpoll`',
   ),
   clausesBegun: forPeople(
     'A clause was voted on, so the procedure cannot change: annul that vote first',

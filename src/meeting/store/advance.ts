@@ -12,9 +12,9 @@ export const storedAdvance = (sql: ISql): PendingQuery<Row[]> => sql`
   case when y.rules -> 'advance' is not null then json_build_object('voters', ${advanceVoters(sql)}, 'given', coalesce((
     select json_agg(json_build_object('item', g.item_id, 'asked', q.asked, 'votes', g.votes,
       'whole', (select one -> 'whole' from jsonb_array_elements(y.opened_agenda) one where one -> 'id' = to_jsonb(g.item_id)),
-      'isLapsed', g.is_lapsed, 'isLapseInherited', g.is_lapsed and g.is_inherited,
+      'isLapsed', g.is_lapsed,
       'papers', ${papersOn(sql, sql`m.id`, sql`g.item_id`)}) order by g.item_id, g.version)
-    from (select w.item_id, w.version, w.fate is not distinct from 'lapsed' is_lapsed, bool_and(w.is_fate_inherited) is_inherited,
+    from (select w.item_id, w.version, w.fate is not distinct from 'lapsed' is_lapsed,
           json_agg(json_build_array(w.member_id, w.choice) order by w.member_id) votes
         from plenum.written_vote w where w.meeting_id = m.id and y.roll_fixed_at is not null group by 1, 2, 3) g
       join plenum.advance_question q on q.meeting_id = m.id and q.version = g.version), '[]')) end`

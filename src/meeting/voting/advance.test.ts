@@ -53,6 +53,7 @@ const put = (meeting, terms = {}) =>
     question: 'Roof: do you agree?',
     minutes: 5,
     item: 1,
+    ...(terms.kind !== 'election' && { purpose: 'motion' }),
     ...terms,
   })
 

@@ -34,8 +34,7 @@ import { putsOtherWords } from './words.ts'
 /**
  * `chosen` are the terms as the chair gave them, before the rules filled in what was left out. `isOnClause`: it is put on a
  * sub-item. `isOnItsWords`: its purpose and its text show that it puts the item, however the question is worded.
- * `lacksInherited`: it has the ordinary majority only because it names no purpose. `isAmended`: the whole motion has changed,
- * though its own text may be the same, as when all its clauses are struck.
+ * `isAmended`: the whole motion has changed, though its own text may be the same, as when all its clauses are struck.
  */
 export type Putting = Pick<
   Question,
@@ -57,7 +56,6 @@ export type Putting = Pick<
   chosen: Draft & { advanceKnown?: boolean }
   isOnClause?: boolean
   isOnItsWords?: boolean
-  lacksInherited?: boolean
   isAmended?: boolean
 }
 
@@ -83,7 +81,7 @@ function fitOf(
   // The terms allow another majority, if the chair states it or repeats the vote. An election that named no measure leaves that to the chair.
   if (asked.needs)
     now.needs =
-      repeats === null && !putting.lacksInherited && putting.isMajorityChosen === undefined
+      repeats === null && putting.isMajorityChosen === undefined
         ? { ...now.needs, by: asked.needs.by && now.needs.by }
         : asked.needs
   // Members who were asked no question of its own have answered the motion's words alone.

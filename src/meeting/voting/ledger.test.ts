@@ -77,7 +77,7 @@ class AnyAssembly extends SeededAssembly {
       }),
     }
     meeting.view.assembly.advance.given.push({ item: agenda.length, asked, votes })
-    Object.assign(terms, { item: agenda.length, advanceKnown: true })
+    Object.assign(terms, { item: agenda.length, advanceKnown: true }, !election && { purpose: 'motion' })
     Object.assign(this.#before, { votes: new Map(votes), isAmended })
   }
 

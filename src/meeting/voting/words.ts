@@ -12,7 +12,7 @@ export type Purpose = (typeof purposes)[number]
 export type PutItem = { id: number; title: string; headings: string[] }
 
 export type PutWords = {
-  /** Absent for an election, in a long vote, and if the sender has named none. */
+  /** Absent for an election, in a long vote, and in votes that an earlier release has stored without one. */
   purpose?: Purpose
   /** The items that a vote with a purpose decides on. */
   subjects?: PutItem[]

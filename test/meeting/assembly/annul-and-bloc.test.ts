@@ -152,10 +152,10 @@ test('elections as a bloc and annulled votes', async (t) => {
       await chair({ type: 'annul', poll: aside, reason: 'Nobody\n<b>asked</b>' })
       assert.match(await ask({ type: 'tiebreak', poll: aside, answer: yes }), /tie/)
 
-      const less = await vote('Less?', { item: 2 }, [yes, yes, yes, no])
-      await vote('Later?', { item: 3 }, [yes, yes, yes, no])
+      const less = await vote('Less?', { item: 2, purpose: 'amendment' }, [yes, yes, yes, no])
+      await vote('Later?', { item: 3, purpose: 'amendment' }, [yes, yes, yes, no])
       await chair({ type: 'item', item: 1, text: 'Pay 100 in June' })
-      await vote('The wrong fee?', { item: 1 }, [yes, yes, yes, yes])
+      await vote('The wrong fee?', { item: 1, purpose: 'motion' }, [yes, yes, yes, yes])
       await crash()
       assert.match(await ask({ type: 'annul', poll: aside, reason: 'x' }), /no result/)
       assert.match(await ask({ type: 'annul', poll: less, reason: 'x' }), /annul that vote first/)
@@ -173,7 +173,7 @@ test('elections as a bloc and annulled votes', async (t) => {
         { type: 'item', item: 2, state: 'withdrawn' },
         { type: 'item', item: 1, text: 'Pay 120 in June' },
       )
-      await vote('The right fee?', { item: 1 }, [yes, yes, yes, no])
+      await vote('The right fee?', { item: 1, purpose: 'motion' }, [yes, yes, yes, no])
       await chair({ type: 'finish' })
       assert.match(await ask({ type: 'annul', item: 1, reason: 'x' }), /not open/)
 

@@ -33,8 +33,8 @@ test('a chair learns whose votes are missing, and items keep their outcomes thro
   assert.equal(await missing(), null)
 
   const put = { type: 'newpoll', minutes: 5 }
-  await give({ ...put, kind: 'motion', question: 'Fees?', item: 1, barred: [meeting.user(3)] })
-  await give({ type: 'vote', question: 'Fees?', vote: 0 })
+  await give({ ...put, kind: 'motion', question: 'Fees', item: 1, barred: [meeting.user(3)] })
+  await give({ type: 'vote', question: 'Fees', vote: 0 })
   assert.equal(await ask(ben, { type: 'missing' }), 'Permission denied')
   await cy.reset()
   await until('the loss is noticed', async () => (await missing())?.lost === 2)
@@ -51,7 +51,7 @@ test('a chair learns whose votes are missing, and items keep their outcomes thro
     toldOf(di, 'agenda', ({ items }) =>
       items.some((item) => item.id === id && isDeepStrictEqual(item.outcome, { verdict, names })),
     )
-  await give({ type: 'vote', question: 'Fees?', vote: 1 }, ben)
+  await give({ type: 'vote', question: 'Fees', vote: 1 }, ben)
   await give({ type: 'endpoll' })
   await comesTo(1, 'tied')
   const tied = (await chair.next('pollend')).data.id

@@ -24,12 +24,12 @@ test("a member on the site's own page follows an assembly, and votes on an amend
   await give({ type: 'open' })
   await give({ type: 'amend', item: 1, original, text: 'The fee is 110 euros.' })
   await give({ type: 'call', user: meeting.user(1) })
-  for (const [item, question, vote, tally] of [
-    [2, 'Is the amendment adopted?', 1, [0, 2, 0]],
-    [1, 'Is the motion adopted?', 0, [2, 0, 0]],
+  for (const [item, purpose, question, vote, tally] of [
+    [2, 'amendment', 'Is the amendment adopted?', 1, [0, 2, 0]],
+    [1, 'motion', 'Is the motion adopted?', 0, [2, 0, 0]],
   ] as const) {
     await give({ type: 'goto', item })
-    await give({ type: 'newpoll', kind: 'motion', question, item, minutes: 5 })
+    await give({ type: 'newpoll', kind: 'motion', question, item, purpose, minutes: 5 })
     await stock.until(({ poll }) => poll?.question === question)
     stock.vote(vote)
     await give({ type: 'vote', question, vote })

@@ -36,7 +36,7 @@ test('an untidy evening', async (t) => {
     await give(0, { type: 'item', item: 2, state: 'withdrawn' }, { type: 'goto', item: 1 })
     await vote('Open a window?', motion, [0, 0])
     await give(0, { type: 'item', item: 1, text: 'The fee is 35 euros' })
-    await vote('Raise the fee?', { ...motion, item: 1 }, [1, 1])
+    await vote('Raise the fee?', { ...motion, item: 1, purpose: 'motion' }, [1, 1])
     const file = await finish()
     assert.deepEqual(
       file.facts.polls.map(({ item }) => item),

@@ -30,6 +30,7 @@ const group = (title: string, ...parts: string[]) => [
   report(title),
   ...subItems(...parts.map((part) => motion(part, `We buy ${part}.`))),
 ]
+const rival = (title: string) => motion(title, `We buy ${title}.`, { relation: 'rival' })
 const together = (...titles: string[]) => ({ items: titles.map((title) => meeting.item(title).id) })
 
 async function openWith(...items: object[]): Promise<void> {
@@ -50,30 +51,26 @@ test('a decision that was not announced says so, in the list too', async () => {
     ...group('Kit', 'Oars'),
     report('Any other business'),
   )
-  await meeting.hands('Boat', won, { question: 'Clause', text: 'We paint it.' })
-  await meeting.hands('Boat', won, { question: 'Side', text: 'We buy a yacht.' })
-  await meeting.hands('Boat', won, { question: 'Loose', item: null })
   await meeting.hands('Boat', won)
   await meeting.on('Fees', 'item', { text: 'A thousand.' })
   await meeting.hands('Fees', won)
-  await meeting.hands('Budget', won, { question: 'We accept it.' })
+  await meeting.hands('Budget', won, { question: 'We accept it.', purpose: 'motion' })
   await meeting.add(motion('Bonus', 'We pay Ada.'), 'Kit')
   await meeting.hands('Kit', won, together('Oars', 'Bonus'))
-  await meeting.hands('Any other business', won, { question: 'Expel Bo' })
+  await meeting.hands('Any other business', won, { question: 'Expel Bo', purpose: 'motion' })
   await meeting.add(motion('Late', 'We move.'))
   await meeting.declare('Late', carried)
   const { decisions, extract } = await meeting.finish()
   assert.deepEqual(
     decisions.filter((row) => row.includes('Not announced')).map((row) => row.split(/ [|(]/)[0]),
-    ['Boat: Side', 'Loose', 'Kit', 'Any other business: Expel Bo', 'Late'],
+    ['Kit', 'Any other business: Expel Bo', 'Late'],
   )
   assert.match(await extract('Fees'), /wording differs from what was sent/)
   assert.match(decisions.join(), /Item 4.2: Not announced/)
-  assert.equal(occurrences(await extract('Boat'), 'Not announced'), 2)
 })
 
 test('of a joint vote and another on the same sub-item, the earlier points to the later', async () => {
-  await openWith(...group('Kit', 'Oars', 'Ropes'), ...group('Paint', 'Red', 'Blue'))
+  await openWith(...group('Kit', 'Oars', 'Ropes'), report('Paint'), ...subItems(rival('Red'), rival('Blue')))
   await meeting.hands('Oars', lost)
   await meeting.hands('Kit', won, together('Oars', 'Ropes'))
   await meeting.hands('Ropes', lost)
@@ -119,7 +116,7 @@ test('the public result names no voter, and has a withdrawal and a part that is 
   )
 })
 
-test('a clause does not pass over the votes in advance on its motion in silence', async () => {
+test('a counter-motion does not pass over the votes in advance on its motion in silence', async () => {
   const advance = {
     days: null,
     quorum: true,
@@ -138,13 +135,9 @@ test('a clause does not pass over the votes in advance on its motion in silence'
       { answers: [{ item: 1, choice: 1 }] },
     )
   await meeting.open('Ada', 'Bo')
-  await meeting.add(motion('Clause', 'Mend it.'), 'Roof')
-  for (const question of ['Clause', 'Roof'])
-    assert.match(
-      await ask(meeting.desk, { type: 'newpoll', kind: 'motion', item: 2, question, minutes: 5 }),
-      /another question, and there are 3/,
-    )
-  await meeting.hands('Clause', [2, 0, 0], { advanceKnown: true })
+  await meeting.add(motion('Less', 'Mend it.', { relation: 'rival' }), 'Roof')
+  await assert.rejects(meeting.hands('Less', [0, 2, 0]), /another question, and there are 3/)
+  await meeting.hands('Less', [0, 2, 0], { advanceKnown: true })
   assert.equal((await meeting.hands('Roof', [2, 0, 0])).no, 3)
   const { facts } = await meeting.finish()
   assert.equal(facts.polls[0].decision.census.advanceVotes.leftOut, 3)
@@ -169,15 +162,6 @@ test('a tied candidate can withdraw while another question runs', async () => {
   await tieForBosun()
   await putInHall(meeting.desk, 'A break?', { item: null })
   await meeting.on('Bosun', 'stand', { user: ids.Bo, accept: false })
-})
-
-test('a program can still name the winner of a tie that a withdrawal has ended', async () => {
-  await openWith(election('Bosun'))
-  await tieForBosun()
-  const lot = { type: 'tiebreak', poll: (await meeting.desk.next('pollend')).data.id, by: 'lot' }
-  await meeting.on('Bosun', 'stand', { user: ids.Bo, accept: false })
-  assert.match(await ask(meeting.desk, { ...lot, answer: 0 }), /not tied/)
-  await meeting.give({ ...lot, answer: 1 })
 })
 
 test('a program can put a sub-item under a withdrawn item, and its decision is marked', async () => {

@@ -48,8 +48,8 @@ async function meetingToApprove(earlier) {
   return later
 }
 
-async function decide({ give, desk }, question, vote) {
-  await give({ type: 'newpoll', kind: 'motion', question, minutes: 5, item: 1 })
+async function decide({ give, desk }, question, vote, purpose = 'motion') {
+  await give({ type: 'newpoll', kind: 'motion', question, minutes: 5, item: 1, purpose })
   await give({ type: 'vote', question, vote })
   await desk.next('pollend', ({ data }) => data.question === question)
 }
@@ -122,7 +122,7 @@ test('minutes that are rejected stay open, whatever else is carried under their 
   const later = await meetingToApprove(earlier)
   await later.give({ type: 'open' })
   await decide(later, 'Approve them?', 1)
-  await decide(later, 'Have them rewritten?', 0)
+  await decide(later, 'Have them rewritten?', 0, 'side')
   await later.give({ type: 'finish' })
   await signedMinutes(later.vote)
   assert.equal((await edit(earlier, 'Rewritten.')).status, 303)

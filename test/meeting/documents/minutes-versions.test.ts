@@ -13,7 +13,7 @@ test('the secretary writes the reports up in signed versions, until the minutes 
     { type: 'item', kind: 'motion', title: 'Fee', text: 'The fee is 10 euros.' },
   )
   await give(0, { type: 'appoint', user: meeting.user(2), role: 'secretary' })
-  await vote('Adopted?', { kind: 'motion', item: 2 }, [0, 0, 1])
+  await vote('Adopted?', { kind: 'motion', item: 2, purpose: 'motion' }, [0, 0, 1])
   const [chair, member, secretary] = [0, 1, 2]
   const send = async (who: number, path: string, fields?: Record<string, string>, headers = {}) => {
     const answer = await fetch(server.plenum.url(`/meeting/${meeting.id}/${meeting.key(who)}/${path}`), {

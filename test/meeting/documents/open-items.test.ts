@@ -223,6 +223,8 @@ test('a sub-item that was resolved by itself does not return with its postponed 
     ...(n > 0 && { parent: 1 }),
   }))
   await hold(await prepare(group, 'May', items), ...carry(2, 'Honey'), { type: 'keepopen', item: 1 })
+  // Only a vote that an earlier release has stored without a purpose resolves a clause by itself.
+  await club.db.sql`update plenum.poll set purpose = null where question = 'Honey'`
   const taken = await takeAll(await prepare(group, 'June'))
   assert.deepEqual(
     taken.map(({ title }) => title),

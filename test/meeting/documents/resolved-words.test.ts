@@ -49,10 +49,10 @@ async function openMeeting() {
 test('a side question that is carried resolves no rejected motion, and carries no rejected amendment', async () => {
   const meeting = await openMeeting()
   await meeting.give({ type: 'amend', item: 1, text: '300 euros.', original: text })
-  await meeting.decide('Amend it?', no, { item: 2 })
-  await meeting.decide('Thank the mover?', yes, { item: 2 })
+  await meeting.decide('Amend it?', no, { item: 2, purpose: 'amendment' })
+  await meeting.decide('Thank the mover?', yes, { item: 2, purpose: 'side' })
   await meeting.decide('Travel: do you agree?', no)
-  await meeting.decide('A better proposal next year', yes)
+  await meeting.decide('A better proposal next year', yes, { purpose: 'side' })
   for (const { outcome, amended } of await meeting.agendaAfterRestart())
     assert.deepEqual([outcome.verdict, amended], ['rejected', false])
   assert.deepEqual(
@@ -60,35 +60,37 @@ test('a side question that is carried resolves no rejected motion, and carries n
     [
       ['rejected', text],
       ['carried', ''],
+      ['carried', ''],
     ],
   )
   for (const name of ['minutes.txt', 'minutes.extract?item=1']) {
     const document = await meeting.read(name)
     assert.match(document, /A better proposal/)
-    assert.deepEqual(resolvedIn(document), [])
+    assert.doesNotMatch(resolvedIn(document).join(), /euros/)
   }
 })
 
-test('a clause and a chosen wording are resolved, and cannot be changed unnoticed', async () => {
+test('a chosen wording is resolved, and cannot be changed unnoticed', async () => {
   const meeting = await openMeeting()
-  const rivals = { kind: 'choice', answers: ['Bus', 'Boat'], wordings: ['All go by bus.', 'All go by boat.'] }
+  const rivals = {
+    kind: 'choice',
+    purpose: 'choice',
+    answers: ['Bus', 'Boat'],
+    wordings: ['All go by bus.', 'All go by boat.'],
+  }
   assert.match(await meeting.put({ ...rivals, question: 'How?', wordings: ['One'] }), /wordings/)
   assert.match(await meeting.put({ question: 'How?', text: 'x'.repeat(10_001) }), /10000/)
-  await meeting.decide('Travel', yes, { text: '200 euros are set aside.' })
-  await meeting.decide('Clause 2', no, { text: 'All go by train.' })
   await meeting.decide('How?', 1, rivals)
   const listed = await meeting.finish()
-  assert.equal(listed[0].subject, 'Travel (a part, or another wording)')
-  assert.equal(listed[1].subject, 'Travel: Clause 2 (a part, or another wording)')
   assert.deepEqual(
     listed.map(({ wording }) => wording),
-    ['200 euros are set aside.', 'All go by train.', 'All go by boat.'],
+    ['All go by boat.'],
   )
   for (const name of ['minutes.txt', 'minutes.extract?item=1'])
-    assert.deepEqual(resolvedIn(await meeting.read(name)), ['200 euros are set aside.', 'All go by boat.'])
+    assert.deepEqual(resolvedIn(await meeting.read(name)), ['All go by boat.'])
   const file = JSON.parse(await meeting.read('minutes.json'))
   for (const said of (await verifyBoth(file)).texts) assert.match(said, /on the words: "?All go by boat/)
-  file.facts.polls[0].decision.text = text
+  file.facts.polls[0].decision.wordings[1] = text
   const forged = await verifyBoth(file)
   assert.equal(forged.status, 1)
   assert.match(forged.texts[0], /not what the record has sealed/)
@@ -96,8 +98,8 @@ test('a clause and a chosen wording are resolved, and cannot be changed unnotice
 
 test('after the upgrade organisers are told of the minutes that read differently, until one has seen it', async () => {
   const meeting = await openMeeting()
-  await meeting.decide('Clause 1', yes)
-  await meeting.decide('Clause 2', no)
+  await meeting.decide('Clause 1', yes, { purpose: 'side' })
+  await meeting.decide('Clause 2', no, { purpose: 'side' })
   await meeting.finish()
   assert.deepEqual(resolvedIn(await meeting.read('minutes.txt')), [])
   await holdMeeting(club, ada)

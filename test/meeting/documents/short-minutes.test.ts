@@ -69,7 +69,7 @@ test('an assembly is minuted in the order taken, with each decision only at its 
   await meeting.hands('Rents', [20, 7, 3])
   await meeting.hands('Water', [20, 10, 0])
   await meeting.on('Water', 'annul', { reason: 'Miscounted' })
-  await meeting.hands('Water', [10, 20, 0], { question: 'Water, again' })
+  await meeting.hands('Water', [10, 20, 0], { question: 'Water, again', purpose: 'motion' })
   await meeting.declare('Gate', { result: 'rejected' })
   await meeting.hands('Paths', [30, 0, 0])
   for (const name of ['Dag', 'Eli']) await meeting.nominate('Treasurer', name)

@@ -9,6 +9,8 @@ const club = await openAssociation({ after })
 const [ada, bo] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }])
 const motion = (title: string, text: string) => ({ title, text, kind: 'motion', level: 2 })
 
+const rival = (title: string, text: string) => ({ ...motion(title, text), relation: 'rival' })
+
 async function planMeeting(items: object[]) {
   const id = await club.schedule(ada)
   let desk = await club.join(id, ada)
@@ -65,8 +67,8 @@ test('one vote takes several sub-items, or chooses among them, and resolves only
     motion('Paint', 'We paint them.'),
     { ...motion('Sell', 'We sell the old ones.'), draft: { question: '', mode: 'secret' } },
     { title: 'Name' },
-    motion('Fay’s', 'It is Club.'),
-    motion('The board’s', 'It is Society.'),
+    rival('Fay’s', 'It is Club.'),
+    rival('The board’s', 'It is Society.'),
   ])
   await meeting.give({ type: 'open' })
   assert.match(await meeting.put({ items: [2, 6] }), /no such item/)
@@ -78,7 +80,7 @@ test('one vote takes several sub-items, or chooses among them, and resolves only
   await meeting.give({ type: 'annul', item: 3, reason: 'Too early' })
   await meeting.give({ type: 'item', item: 3, text: 'We oil them.' })
   assert.equal(await meeting.put({ items: [2, 3] }), 'done')
-  assert.equal(await meeting.restart(), 'annulled annulled annulled - - - -')
+  assert.equal(await meeting.restart(), '- annulled annulled - - - -')
   for (const type of ['item', 'amend'])
     assert.match(await meeting.ask({ type, item: 3, text: 'We burn them.' }), /under way/)
   await meeting.vote(0)
@@ -86,9 +88,9 @@ test('one vote takes several sub-items, or chooses among them, and resolves only
   const choice = { kind: 'choice', question: 'Which?', answers: ['Club', 'Society', 'Neither'] }
   assert.equal(await meeting.put({ ...choice, item: 5, items: [6, 7] }), 'done')
   await meeting.vote(1, 'Which?')
-  assert.equal(await meeting.restart(), 'voted carried carried - chosen rejected carried')
+  assert.equal(await meeting.restart(), '- carried carried - - rejected carried')
   await meeting.give({ type: 'finish' })
-  assert.equal(await meeting.agreesWith({ 1: 'voted', 2: 'carried', 6: 'rejected', 7: 'carried' }), true)
+  assert.equal(await meeting.agreesWith({ 2: 'carried', 6: 'rejected', 7: 'carried' }), true)
   assert.equal(await meeting.agreesWith({ 6: 'carried' }), false)
   const extract = await meeting.read('minutes.extract?item=1&item=5')
   assert.deepEqual(
@@ -118,7 +120,7 @@ test('one vote takes several sub-items, or chooses among them, and resolves only
 
 test('several can be declared, counted in its place, and need a second meeting', async () => {
   const pair = [motion('One', 'First.'), motion('Two', 'Second.')]
-  const rivals = [motion('Red', 'Red.'), motion('Blue', 'Blue.')]
+  const rivals = [rival('Red', 'Red.'), rival('Blue', 'Blue.')]
   const meeting = await planMeeting([{ title: 'Both' }, ...pair, { title: 'Either' }, ...rivals])
   await meeting.give({ type: 'open' })
   assert.equal(
@@ -133,7 +135,7 @@ test('several can be declared, counted in its place, and need a second meeting',
     'done',
   )
   for (const item of [3, 6]) await meeting.give({ type: 'keepopen', item, status: 'reading' })
-  assert.equal(await meeting.restart(), 'voted carried carried chosen rejected carried')
+  assert.equal(await meeting.restart(), '- carried carried - rejected carried')
   await meeting.give({ type: 'finish' })
   const text = await meeting.read('minutes.txt')
   assert.deepEqual(text.match(/.*: see vote \d/g), [

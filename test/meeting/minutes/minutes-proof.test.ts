@@ -39,9 +39,9 @@ test('minutes prove what they print', async (t) => {
   await give(0, { type: 'item', item: 4, state: 'withdrawn' }, appoint(3, 'chair'), appoint(1, 'teller'))
   await give(0, appoint(2, 'secretary'), appoint(2, 'secretary', false), appoint(4, 'secretary'))
   await give(0, { type: 'mandate', principal: user(6), holder: user(5) }, { type: 'goto', item: 1 })
-  await vote('Amend?', { ...motion, item: 2, barred: [user(5)] }, [0, 0, 1])
+  await vote('Amend?', { ...motion, item: 2, purpose: 'amendment', barred: [user(5)] }, [0, 0, 1])
   await give(0, { type: 'item', item: 1, text: 'The fee is 50 euros' })
-  const tied = await vote('Raise the fee?', { ...motion, mode: 'hidden', item: 1 }, [0, 1])
+  const tied = await vote('Raise the fee?', { ...motion, mode: 'hidden', item: 1, purpose: 'motion' }, [0, 1])
   await give(0, { type: 'tiebreak', poll: tied, answer: 0 }, { type: 'goto', item: null })
   const level = await vote('Treasurer', single, [ann, bob])
   await give(0, { type: 'tiebreak', poll: level, answer: 1, by: 'lot' })
@@ -77,7 +77,10 @@ test('minutes prove what they print', async (t) => {
       const { status, texts } = await verifyBoth(file, { digest, key: signer.key, code })
       assert.equal(status, 0, texts[0])
       for (const text of texts) {
-        assert.match(text, /"Raise the fee\?": .*carried.*: 1 of 2, the tie decided by the chair$/m)
+        assert.match(
+          text,
+          /"Raise the fee\?": .*carried.*: 1 of 2, the tie decided by the chair; on the words: /m,
+        )
         assert.match(text, /"Treasurer": .*elected.*: "Bob" \(by lot\)$/m)
         assert.match(text, /"Board": .*elected.*: "Bob"; not every seat is filled$/m)
         assert.match(text, new RegExp(`Ballot ${code}`))

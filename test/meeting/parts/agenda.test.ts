@@ -60,13 +60,14 @@ test('a secretary is appointed and prepares the agenda; an amendment is carried,
   await ben.line('Item 2.1: 15')
   const put = (question: string, item: number): object => ({
     ...{ type: 'newpoll', kind: 'motion', minutes: 5, question, item },
+    purpose: item === 3 ? 'amendment' : 'motion',
   })
   assert.equal(
     await ask(chair, put('Shall we?', 2)),
     'An amendment is to be put first: put it to the vote, or withdraw it',
   )
-  assert.equal(await ask(chair, put('15?', 3)), 'done')
-  assert.equal(await ask(chair, { type: 'vote', question: '15?', vote: 0 }), 'done')
+  assert.equal(await ask(chair, put('15', 3)), 'done')
+  assert.equal(await ask(chair, { type: 'vote', question: '15', vote: 0 }), 'done')
   assert.equal(await ask(chair, { type: 'endpoll' }), 'done')
   const isAmended = ({ items }: AgendaData): boolean =>
     items.some((item) => 'amended' in item && item.amended)

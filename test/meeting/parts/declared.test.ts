@@ -95,7 +95,12 @@ test('declared outcomes, and ties that a withdrawal ends', async (t) => {
       const { items } = await told()
       assert.deepEqual([items[1].text, items[1].mover, items[item].mover], [text, 'Eli', mover])
     }
-    const rivals = { kind: 'choice', answers: ['Old', 'New'], wordings: ['The Club.', 'The Society.'] }
+    const rivals = {
+      kind: 'choice',
+      purpose: 'choice',
+      answers: ['Old', 'New'],
+      wordings: ['The Club.', 'The Society.'],
+    }
     await declare(1, 'Party', { ...carried, words: 'unanimously' }, { text: 'Up to 1700.' })
     await declare(2, 'Travel', { result: 'rejected' })
     await declare(3, 'Name', { result: 'chosen', winners: [1] }, rivals)
@@ -122,7 +127,7 @@ test('declared outcomes, and ties that a withdrawal ends', async (t) => {
     for (const one of texts) assert.equal(one.match(/only declared/g)?.length, 7)
     assert.deepEqual(
       minutes.lines.flatMap((line) => /these words: "(.*)"$/.exec(line.text)?.[1] ?? []),
-      ['Up to 1700.', ...rivals.wordings],
+      ['Up to 1700.', '200 for travel.', ...rivals.wordings, 'We meet at noon.'],
     )
     for (const forge of [
       ({ polls }) => (polls[3].decision.outcome.carried = true),
@@ -176,7 +181,7 @@ test('declared outcomes, and ties that a withdrawal ends', async (t) => {
     await chair({ type: 'abortpoll' })
     await crash()
     for (const [item, question] of [
-      [1, 'Other words?'],
+      [1, 'Fee'],
       [null, 'The fee is 10'],
       [6, 'Fee once more'],
       [3, 'Clause'],

@@ -50,17 +50,20 @@ test('a member amends a motion by editing its text, and the text as moved outlas
   assert.equal((await itemTold(chair, ({ id }) => id === 5))?.title, 'Fee: + Juniors pay half.')
 
   assert.equal(await ask(chair, { type: 'item', item: 4, state: 'planned' }), 'done')
-  const carry = async (item: number): Promise<void> => {
+  const carry = async (item: number, purpose: string): Promise<void> => {
     const question = `Item ${item}?`
-    assert.equal(await ask(chair, { type: 'newpoll', kind: 'motion', question, minutes: 5, item }), 'done')
+    assert.equal(
+      await ask(chair, { type: 'newpoll', kind: 'motion', question, minutes: 5, item, purpose }),
+      'done',
+    )
     for (const one of [chair, ben]) assert.equal(await ask(one, { type: 'vote', question, vote: 0 }), 'done')
     await itemTold(ben, ({ id, voted }) => id === item && voted === true)
   }
-  await carry(4)
+  await carry(4, 'amendment')
   assert.equal(await ask(chair, { type: 'item', item: 2, text }), 'done')
   assert.equal(await ask(ben, amend('The fee stays.')), 'The text of the motion has changed meanwhile')
   // A proposal that nobody has answered does not hold up the motion, and comes too late after it.
-  await carry(2)
+  await carry(2, 'motion')
   assert.equal(
     await ask(chair, { type: 'item', item: 5, state: 'planned' }),
     'This item has been voted on and cannot be changed',

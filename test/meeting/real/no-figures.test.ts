@@ -39,7 +39,7 @@ const agenda = [
   ),
   motion('Renaming', 'The committee is renamed.'),
   report('English name'),
-  ...subItems(...names.map((name) => motion(name, `We are the Computing ${name}.`))),
+  ...subItems(...names.map((name) => motion(name, `We are the Computing ${name}.`, { relation: 'rival' }))),
   ...changes.map((title) => motion(title, `${title} is changed.`)),
   motion('Duties', 'The committee keeps the keys.'),
   motion('Kitchen', 'The kitchen should be cleaned.'),
@@ -60,7 +60,7 @@ async function decideMotions(meeting: RealMeeting, secondClause: string) {
     { result: 'chosen', winners: [1] },
     { kind: 'choice', answers: names, items: names.map((name) => meeting.item(name).id) },
   )
-  await meeting.on('English name', 'keepopen', { status: 'reading' })
+  await meeting.on('Society', 'keepopen', { status: 'reading' })
   for (const title of changes) {
     await meeting.declare(title, carried, { majority: 'statutes' })
     await meeting.on(title, 'keepopen', { status: 'reading' })
@@ -159,5 +159,5 @@ test('a student society decides everything without figures', async () => {
   )
   assert.equal(facts.polls.find(({ question }) => question === 'Kitchen').decision.census.present, 16)
   assert.match(text, /Nominated: Hana, proposed by Bo.*Nominated: Jo, withdrew/)
-  assert.deepEqual(next, ['English name', ...changes, 'Auditor', 'Editor'])
+  assert.deepEqual(next, ['Society', ...changes, 'Auditor', 'Editor'])
 })

@@ -65,7 +65,7 @@ async function hold(refuseBudget: (meeting: RealMeeting) => Promise<void>) {
 test('a request that is adopted after a counted rejection does not resolve the budget', async () => {
   const { decisions } = await hold(async (meeting) => {
     await meeting.hands('Travel', [6, 14, 0])
-    await meeting.assent('Travel', { question: request, text: '' })
+    await meeting.assent('Travel', { question: request, purpose: 'side' })
   })
   assertDecided(decisions, `Travel: ${request} | carried`)
 })

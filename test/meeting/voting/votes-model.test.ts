@@ -139,7 +139,12 @@ class Assembly {
         type: 'item',
         kind: 'motion',
         title,
-        draft: { ...draft, question: `Which, ${title}?`, ...(title === 'hands' && { majority: byHeads }) },
+        draft: {
+          ...draft,
+          question: `Which, ${title}?`,
+          ...(title === 'hands' && { majority: byHeads }),
+          ...(title === 'secret' && { majority: null }),
+        },
       })),
     ])
       await this.#chair(command)

@@ -79,7 +79,13 @@ for (const { name, skip, open, phone } of engines)
       await browser.goto(`${club.origin}/meeting/${meeting}/${(await club.keys(meeting)).get(bo)}`)
       await look(text, 'debate')
 
-      await askAll(chair, { ...secretMotion, mode: 'named', question: 'Raise the fee?', item: 1 })
+      await askAll(chair, {
+        ...secretMotion,
+        mode: 'named',
+        question: 'Raise the fee?',
+        item: 1,
+        purpose: 'motion',
+      })
       await press(browser, 'No')
       await look('Vote No', 'ballot')
       await press(browser, 'Vote No')

@@ -177,7 +177,7 @@ suite('on a member’s own phone', { skip }, async () => {
       await assertInSight(failed)
       await picture(page, `failed-${name.toLowerCase()}`)
     }
-    await chairs({ ...motion, item: 1 })
+    await chairs({ ...motion, item: 1, purpose: 'motion' })
     await assertFits(page, 'failed-ballot', said(page, text), page.getByRole('radio', { name: 'No' }))
     await press(page.getByRole('radio', { name: 'No' }))
     await press(button(page, 'Vote No'))
@@ -217,7 +217,7 @@ suite('on a member’s own phone', { skip }, async () => {
       await said(page, '*SALE*').waitFor()
       assert.equal(await words(page), await words(plain))
     }
-    await chairs({ ...motion, item: 2 })
+    await chairs({ ...motion, item: 2, purpose: 'motion' })
     for (const page of pages) {
       await press(page.getByRole('radio', { name: '*YES*' }))
       await button(page, '*VOTE YES*').waitFor()

@@ -55,7 +55,10 @@ suiteInEachFont('an assembly on the big screen', { skip }, async (font) => {
     await shows('debate', text, 'Moved by the board', meeting.name(1))
 
     const question = 'Shall the annual fee be raised?'
-    await chairs({ type: 'endspeech' }, { type: 'newpoll', kind: 'motion', question, item: 1, minutes: 5 })
+    await chairs(
+      { type: 'endspeech' },
+      { type: 'newpoll', kind: 'motion', question, item: 1, purpose: 'motion', minutes: 5 },
+    )
     await vote(question, 0, 1)
     await shows('vote', question, text, '2 of 3 have voted')
     await vote(question, 0)
@@ -99,7 +102,13 @@ suiteInEachFont('an assembly on the big screen', { skip }, async (font) => {
     await page.locator('ins').waitFor()
 
     await t.test('an agreement is worded as in the minutes', async () => {
-      await chairs({ ...motion, question: 'Less?', item: 2, declared: { result: 'carried' } })
+      await chairs({
+        ...motion,
+        question: 'Less?',
+        item: 2,
+        purpose: 'amendment',
+        declared: { result: 'carried' },
+      })
       await page.locator('.decided').waitFor()
       assert.equal(await ending.innerText(), 'Agreed without a count.')
     })

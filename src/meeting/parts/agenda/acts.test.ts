@@ -95,15 +95,19 @@ testMeetings(
   [motion('dig'), motion('pay', { parent: 1 }), motion('owe', { parent: 1 }), open],
   [
     [goTo(2), edit(1, { state: 'postponed' }), states('postponed', 'postponed', 'postponed')],
-    [hold({ item: 2 }, 0), edit(1, { state: 'withdrawn' }), states('withdrawn', 'planned', 'withdrawn')],
+    [
+      hold({ item: 2, purpose: 'clause' }, 0),
+      edit(1, { state: 'withdrawn' }),
+      states('withdrawn', 'planned', 'withdrawn'),
+    ],
     [
       edit(2, { state: 'withdrawn' }),
       edit(1, { state: 'postponed' }),
       edit(1, { state: 'planned' }),
       states('planned', 'withdrawn', 'planned'),
     ],
-    [goTo(1), hold({ item: 2 }, 0), goTo(null), states('done', 'done', 'planned')],
-    [goTo(2), hold({ item: 3 }, 0), goTo(null), states('done', 'done', 'done')],
+    [goTo(1), hold({ item: 2, purpose: 'clause' }, 0), goTo(null), states('done', 'done', 'planned')],
+    [goTo(2), hold({ item: 3, purpose: 'clause' }, 0), goTo(null), states('done', 'done', 'done')],
     [goTo(2), goTo(null), states('planned', 'done', 'planned')],
     [goTo(3), goTo(1), states('now', 'planned', 'done')],
   ],

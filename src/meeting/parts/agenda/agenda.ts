@@ -242,7 +242,7 @@ export const mayChangeDesk = (fact: Fact): boolean =>
 
 const eventOf = (data: AgendaData) => ({ type: 'agenda', data }) as const
 
-/** The question on an item that this fact ends, or whose tie it breaks. One that was stopped counts only with a purpose. */
+/** The question on an item that this fact ends, or whose tie it breaks. An election that was stopped does not count. */
 function countEndedBy(fact: Fact, { result }: InAssembly): Count | null {
   const isEnd = fact.type === 'pollEnded' || (fact.type === 'assembly' && fact.fact.type === 'tieBroken')
   if (!isEnd || !result?.kind || !result.census || result.item === undefined) return null
@@ -265,11 +265,9 @@ function countEndedBy(fact: Fact, { result }: InAssembly): Count | null {
 }
 
 /** The items whose state a vote can have changed. */
-function itemsConcerned(agenda: Agenda, { item, items = [], purpose }: Count): Item[] {
+function itemsConcerned(agenda: Agenda, { item, items = [] }: Count): Item[] {
   const own = agenda.filter(({ id }) => id === item || items.includes(id))
-  const below = own
-    .flatMap(({ id }) => descendantsOf(agenda, id))
-    .filter(({ outcome }) => purpose ?? outcome?.whole)
+  const below = own.flatMap(({ id }) => descendantsOf(agenda, id))
   const rivals = own
     .flatMap((one) => rivalsOf(agenda, one))
     .flatMap((one) => [one, ...descendantsOf(agenda, one.id)])

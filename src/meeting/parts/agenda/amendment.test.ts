@@ -27,9 +27,19 @@ testMeetings(
     [amend('No', { original: 'We pay' }), 'motionChanged'],
     [amend('No', { item: 5 }), 'noItem'],
     [edit(1, { state: 'withdrawn' }), amend('No'), 'noItem'],
-    [put({ item: 1 }), amend('No'), 'voteUnderWay'],
-    [hold({ item: 1 }, 0), amend('No'), 'votedOn'],
-    [amend('No', { as: 2 }), put({ item: 1 }), edit(2, { state: 'planned' }), 'voteUnderWay'],
-    [amend('No', { as: 2 }), hold({ item: 1 }, 0), edit(2, { state: 'planned' }), 'votedOn'],
+    [put({ item: 1, purpose: 'motion' }), amend('No'), 'voteUnderWay'],
+    [hold({ item: 1, purpose: 'motion' }, 0), amend('No'), 'votedOn'],
+    [
+      amend('No', { as: 2 }),
+      put({ item: 1, purpose: 'motion' }),
+      edit(2, { state: 'planned' }),
+      'voteUnderWay',
+    ],
+    [
+      amend('No', { as: 2 }),
+      hold({ item: 1, purpose: 'motion' }, 0),
+      edit(2, { state: 'planned' }),
+      'votedOn',
+    ],
   ],
 )

@@ -1,7 +1,6 @@
 import type { Rejection } from '../../../hub/rejection.ts'
 import { foldText } from '../../model/fields.ts'
 import { isOn, itemOf, noItem, noMotion, underVote, wasVotedOn } from './items.ts'
-import { decidingCount } from './outcome.ts'
 import {
   carriedAmendments,
   clausesLeft,
@@ -25,11 +24,8 @@ const maxNamed = 80
 
 /** Whether a text goes back to what a clause said before it was amended. The clause's words would replace that passage again. */
 function undoesClause(agenda: Agenda, motion: Item, text: string): boolean {
-  // A program that names no purposes composes the whole by itself.
-  const isAmended = (clause: Item): boolean =>
-    carriedAmendments(agenda, clause).some((one) => decidingCount(one)?.purpose)
   return clausesLeft(agenda, motion)
-    .filter((clause) => isAmended(clause) && !hasFailed(clause))
+    .filter((clause) => carriedAmendments(agenda, clause).length > 0 && !hasFailed(clause))
     .some((clause) => (passageIn(agenda, clause, text) ?? wordingLeft(clause)) !== wordingLeft(clause))
 }
 

@@ -8,12 +8,12 @@ import { refuse } from '../../model/rejections.ts'
 import type { Annulment } from '../../assembly/data.ts'
 import { annulmentLine } from '../../voting/lines.ts'
 import { itemOf, noItem } from './items.ts'
-import { carriesAmendment, decidingCount, electedBy, isCarried, standing } from './outcome.ts'
+import { carriesAmendment, electedBy, isCarried, standing } from './outcome.ts'
 import { amendingPolls, whatStandsOn, withResults } from './results.ts'
 import { motionsAbove } from './standing/relations.ts'
 import { carriedAmendments } from './standing/wording.ts'
 import type { Agenda, Annulling, Item } from './types.ts'
-import { amendedMotion } from './tree.ts'
+import { amendedMotion, isAmendment } from './tree.ts'
 
 /** The item as if this poll had not been held. Those whom only it had elected are asked anew if they are elected again. */
 function without(item: Item, poll: number): Item {
@@ -42,7 +42,7 @@ const asMoved = (agenda: Agenda, motion: Item, amended: boolean): Item => ({
 /** Whether this poll has amended a clause, whose new words an amendment of the motion has made its own. */
 function isTakenOver(agenda: Agenda, poll: number): boolean {
   const amendment = agenda.find(({ decidedBy }) => decidedBy === poll)
-  if (!amendment || !isCarried(amendment) || decidingCount(amendment)?.purpose !== 'amendment') return false
+  if (!amendment || !isAmendment(amendment) || !isCarried(amendment)) return false
   return motionsAbove(agenda, amendment)
     .slice(1)
     .flatMap((motion) => carriedAmendments(agenda, motion))

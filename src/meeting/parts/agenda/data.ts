@@ -104,7 +104,7 @@ export type ItemData = {
   state: ItemState
   /** Whether there was a vote on it, or on the motion of this clause, that is not annulled. */
   voted: boolean
-  /** This is absent until a vote on it has been counted, or one with a purpose was stopped. */
+  /** This is absent until a vote on it has been counted, or one that is no election was stopped. */
   outcome?: ItemOutcome
   /** Whether an amendment was carried, and the text as amended is still to be confirmed. */
   amended: boolean

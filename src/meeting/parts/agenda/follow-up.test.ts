@@ -65,7 +65,7 @@ testMeetings('an item stays open by postponing it, or after its vote', motion('d
   [open, carry, keep(), { ...item(1, { state: 'planned' }), codes: ['keptOpen'] }],
   [open, carry, keep({ status: 'reading' }), { codes: ['secondReading'] }],
   [open, keep({ status: 'reading' }), 'noFirstReading'],
-  [open, put({ item: 1 }), keep({ status: 'done' }), 'voteUnderWay'],
+  [open, put({ item: 1, purpose: 'motion' }), keep({ status: 'done' }), 'voteUnderWay'],
   [open, edit(1, { state: 'withdrawn' }), keep(), 'cannotStayOpen'],
   [open, { type: 'amend', item: 1, text: 'No' }, keep({ item: 2 }), 'cannotStayOpen'],
   [open, keep({ item: 7 }), 'noItem'],

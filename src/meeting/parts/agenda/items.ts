@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { MemberId } from '../../model/member.ts'
 import type { DeskData, ItemData, ItemNews, ItemState } from './data.ts'
-import { decidingCount, isCarried, lessDeclined } from './outcome.ts'
+import { isCarried, lessDeclined } from './outcome.ts'
 import { fieldsWith, pickFields, publicFields, storedFields } from './item-fields.ts'
 import type { Agenda, Changed, Item, ItemPatch } from './types.ts'
 import { refuse } from '../../model/rejections.ts'
@@ -271,7 +271,7 @@ function checked(agenda: Agenda, item: Item, before: number | null, isFixed: boo
   if (misplaced) return misplaced
   // A motion that comes under a decided one is a further decision.
   const whole = item.voted ? undefined : wholeOf(agenda, item)
-  const isLate = whole !== undefined && decidingCount(whole)?.purpose !== undefined
+  const isLate = whole?.decidedBy !== undefined
   if (isLate && item.relation) return refuse('wholeDecided')
   const all = placed(agenda, isLate ? { ...item, relation: 'independent' } : item, before)
   if (all.some((one) => !isAmendment(one) && levelOf(all, one) > maxLevels))
@@ -352,13 +352,13 @@ export function putRefusal(agenda: Agenda, id: number, names: readonly string[] 
 /** The item of a running vote that stands in the way of changing item `id`. */
 export function itemAsked(
   agenda: Agenda,
-  poll: { item?: number | null; items?: number[]; purpose?: string } | null,
+  poll: { item?: number | null; items?: number[] } | null,
   id: number,
 ): number | null {
   const item = itemOf(agenda, id)
   const asked = [poll?.item, ...(poll?.items ?? [])]
   // The ballot of a motion has the words of its clauses, and that of a clause says whether the whole will follow.
-  const related = item && poll?.purpose ? [...motionsAbove(agenda, item), ...allClausesOf(agenda, item)] : []
+  const related = item ? [...motionsAbove(agenda, item), ...allClausesOf(agenda, item)] : []
   if (related.some((one) => asked.includes(one.id))) return id
   const concerned = [id, amendedMotion(item), ...descendantsOf(agenda, id).map((one) => one.id)]
   return concerned.find((one) => one !== null && asked.includes(one)) ?? null

@@ -22,7 +22,14 @@ class JointAssembly extends SeededAssembly {
     if (terms.kind !== 'motion' && terms.kind !== 'choice') return
     const item = this.#agenda.length + 1
     const ids = [item + 1, item + 2, item + 3]
-    const clauses = ids.map((id) => ({ title: 'Clause', text: `<${id}>`, kind: 'motion', level: 2 }))
+    const relation = terms.kind === 'choice' ? 'rival' : 'independent'
+    const clauses = ids.map((id) => ({
+      title: 'Clause',
+      text: `<${id}>`,
+      kind: 'motion',
+      level: 2,
+      relation,
+    }))
     this.meeting.ask(1, { type: 'items', items: [{ title: 'Heading' }, ...clauses] })
     this.#taken = ids.toSpliced(this.random.below(3), 1)
     Object.assign(terms, { item, items: this.#taken })

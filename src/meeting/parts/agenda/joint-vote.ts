@@ -35,8 +35,7 @@ function hasOtherMajority(assembly: Setting, prepared: unknown, draft: QuestionD
 export function hasOtherTerms(assembly: Setting, item: Item, draft: QuestionDraft): boolean {
   const { parts } = assembly
   const setting = settingFor(draft, termsSettingOf(assembly))
-  const prepared = draft.purpose ? { ...item.draft, ...termsFor(parts.agenda, item, setting) } : item.draft
-  if (!prepared) return false
+  const prepared = { ...item.draft, ...termsFor(parts.agenda, item, setting) }
   const { majority, barred, class: voters, kind = 'motion' } = prepared
   return (
     kind !== 'motion' ||
@@ -55,7 +54,7 @@ function joinRefusal(assembly: Setting, item: Item, draft: JointDraft): Rejectio
     return refuse('itemSettled', named)
   const hasAdvanceVotes = assembly.advance.given.some((given) => given.item === item.id)
   // The words of a joint vote have no room for clauses.
-  const hasClauses = draft.purpose !== undefined && clausesOf(assembly.parts.agenda, item).length > 0
+  const hasClauses = clausesOf(assembly.parts.agenda, item).length > 0
   if (!canBeJoined(item) || hasAdvanceVotes || hasClauses || hasOtherTerms(assembly, item, draft))
     return refuse('ownVoteNeeded', named)
   return putRefusal(assembly.parts.agenda, item.id)

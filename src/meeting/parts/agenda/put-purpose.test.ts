@@ -53,7 +53,6 @@ testMeetings('a purpose has to fit its items', start, [
   [put(on(4, 'motion', { bloc: ['Bob'] })), 'purposeUnfit'],
   [put(on(1, 'side', { items: [2] })), 'purposeUnfit'],
   [hold(on(4), 0), put(on(4, 'side', { repeats: 1 })), 'purposeUnfit'],
-  [hold({ item: 4 }, 0), put(on(4, 'side', { repeats: 1 })), 'purposeUnfit'],
   [motion('beg', { parent: 2, relation: 'rival' }), put(on(6)), 'purposeUnfit'],
   [motion('beg', { parent: 4 }), put(both({ items: [2, 3, 6] })), 'purposeUnfit'],
   [put(on(4, 'motion', { correction: 'Less' })), 'invalid'],
@@ -107,22 +106,21 @@ testMeetings(
   ],
 )
 
-const amendedClause = (terms) => [
+const amendedClause = [
   edit(1, { text: 'We pay.' }),
   amend(2),
-  hold(terms, 0),
+  hold(on(6, 'amendment'), 0),
   edit(2, { text: 'We wait.' }),
 ]
 testMeetings('an amendment of the motion cannot go back behind that of a clause', start, [
-  [amendedClause(on(6, 'amendment')), { ...amend(1), text: 'We pay. Soon.' }, 'clauseAmended'],
-  [amendedClause(on(6, 'amendment')), { ...amend(1), text: 'We wait. Long.' }, 'done'],
-  [amendedClause(on(6, 'amendment')), { ...amend(1), text: 'We go.' }, 'done'],
-  [amendedClause({ item: 6 }), { ...amend(1), text: 'We pay. Soon.' }, 'done'],
+  [amendedClause, { ...amend(1), text: 'We pay. Soon.' }, 'clauseAmended'],
+  [amendedClause, { ...amend(1), text: 'We wait. Long.' }, 'done'],
+  [amendedClause, { ...amend(1), text: 'We go.' }, 'done'],
 ])
 
 testMeetings(
   'the amendment of a clause is annulled only after one of the motion that has its words',
-  [...start, ...amendedClause(on(6, 'amendment')), { ...amend(1), text: 'We wait. Long.' }],
+  [...start, ...amendedClause, { ...amend(1), text: 'We wait. Long.' }],
   [
     [hold(on(7, 'amendment'), 0), annul(1), 'amendedSince'],
     [hold(on(7, 'amendment'), 0), annul(2), annul(1), 'done'],
@@ -153,8 +151,8 @@ testMeetings('a joint vote drops none of the terms of its items', start, [
   [put({ item: 1, items: [2, 2] }), 'invalid'],
   [put({ item: null, items: [2, 3] }), 'invalid'],
   [put({ item: 1, items: [2, 3], bloc: ['Bob'] }), 'invalid'],
-  [put({ item: 1, items: [2, 3, 4], ...choice }), 'invalid'],
-  [put({ item: 1, items: [1, 2] }), 'noItem'],
+  [put({ ...rivals, items: [4, 5, 5] }), 'invalid'],
+  [put({ item: 1, items: [1, 4] }), 'noItem'],
   [[2, 3].map((id) => edit(id, { text: 'x'.repeat(6000) })), put(both()), 'jointTooLong'],
   [[2, 3].map((id) => edit(id, { text: 'x'.repeat(6000) })), put(on(1)), 'jointTooLong'],
 ])
@@ -174,8 +172,6 @@ testMeetings('everybody is told the outcome that stands on an item', start, [
   [hold(rivals, 1), outcome(5, 'carried')],
   [hold(rivals, 1), outcome(4, 'rejected')],
   [hold(rivals, 0, 1), outcome(5, 'undecided')],
-  [hold({ item: 1, items: [2, 3], ...choice }, 0), outcome(1, 'chosen', { names: ['A'] })],
-  [hold({ item: 4, text: 'We pause.' }, 0), outcome(4, 'voted')],
   [hold(on(4, 'side'), 0), item(4, { voted: false, outcome: undefined })],
   [hold(both(), 0), item(1, { voted: false, outcome: undefined })],
   [hold(both(), 0), outcome(3, 'carried', { whole: 'undecided' })],
@@ -183,7 +179,6 @@ testMeetings('everybody is told the outcome that stands on an item', start, [
   [hold(both(), 0), hold(on(1), 1), outcome(3, 'carried', { whole: 'failed' })],
   [hold(on(1), 0), item(2, { voted: true })],
   [put(on(4)), { type: 'abortpoll' }, outcome(4, 'undecided')],
-  [put({ item: 4 }), { type: 'abortpoll' }, item(4, { outcome: undefined })],
   [
     put(on(4, 'motion', { declared: { result: 'disposed', words: 'Referred' } })),
     outcome(4, 'disposed', { isDeclared: true, how: 'Referred' }),
@@ -203,7 +198,7 @@ testMeetings('an annulment takes back one result, and what followed from it', st
   [hold(on(4), 0), { ...annul(1), isSlip: true }, { result: like({ annulled: like({ slipBy: 1 }) }) }],
   [hold(on(4), 0), hold(on(4), 1), annulItem(4), outcome(4, 'carried')],
   [hold(on(4), 0), hold(on(4, 'side'), 1), annulItem(4), { standing: [2] }],
-  [hold({ item: 4 }, 0), annulItem(4), { standing: [] }],
+  [hold({ item: 4, bloc: ['Bob'] }, 0), annulItem(4), { standing: [] }],
   [hold(on(4), 0), annul(1), annul(1), 'nothingToAnnul'],
   [annulItem(4), 'nothingToAnnul'],
   [annulItem(9), 'noItem'],

@@ -22,7 +22,7 @@ import { topicsOf, isRewritten, titleOf, wordsOfWhole } from './standing/wording
 import { amendedMotion, isAmendment } from './tree.ts'
 import type { Agenda, Item } from './types.ts'
 
-/** The items that a question with a purpose decides on. */
+/** The items that a question decides on. */
 export function itemsPut(agenda: Agenda, { purpose, item = null, items }: QuestionDraft): Item[] {
   if (!purpose || purpose === 'side') return []
   return (items ?? [item]).flatMap((id) => itemOf(agenda, id) ?? [])
@@ -120,7 +120,7 @@ function wordsPut(agenda: Agenda, item: Item, draft: QuestionDraft): PutWords | 
   return words === '' ? {} : { text: words }
 }
 
-/** The words and the names with which a question is stored. It adds nothing to one that names no purpose. */
+/** The words and the names with which a question is stored. It adds nothing to an election. */
 export function putWithPurpose(assembly: Assembly, draft: QuestionDraft): PutWords | Rejection {
   const { parts } = assembly
   const { agenda } = parts

@@ -35,7 +35,7 @@ function stillUnconfirmed(agenda: Agenda, { unconfirmed = [] }: Item, polls: rea
   return [...new Set(counts.toSorted((one, other) => one.poll - other.poll).map(({ id }) => id))]
 }
 
-/** Without a purpose, any question that was put on an item may be about it. */
+/** An election is about its item, and a stored question without a purpose may be. */
 const isAbout = ({ id }: Item, { purpose, items }: Count): boolean =>
   !purpose || (purpose !== 'side' && (items?.includes(id) ?? true))
 

@@ -48,7 +48,7 @@ class OpenAssembly extends SeededAssembly {
   override addTerms(terms): void {
     this.#motion =
       terms.kind === 'motion' ? this.#add({ type: 'item', kind: 'motion', text: 'Words.' }) : null
-    terms.item = this.#motion
+    Object.assign(terms, { item: this.#motion }, this.#motion && { purpose: 'motion' })
   }
 
   override checkResult({ outcome }): void {

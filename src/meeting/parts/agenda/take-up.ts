@@ -126,7 +126,7 @@ function copiedFields(item: Item, agenda: Agenda): Partial<Item> {
 export const goesWithMotion = (item: Item, agenda: Agenda): boolean =>
   !isAmendment(item) && motionsAbove(agenda, item).some((motion) => takesClauses(motion, agenda))
 
-/** A sub-item that was put without a purpose is a decision of its own, unless a vote on its motion has followed. */
+/** A sub-item whose stored vote has no purpose is a decision of its own, unless a vote on its motion has followed. */
 const isResolvedAlone = ({ outcome }: Item): boolean => outcome?.verdict === 'carried' && !outcome.whole
 
 /** A rival that is still in the running goes with the item above it. One that is open itself is offered by itself. */

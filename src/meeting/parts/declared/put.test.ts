@@ -30,7 +30,7 @@ testMeetings('no declaration takes the place of a prepared secret ballot', start
   [prepare(3, { mode: 'secret' }), declared(other), 'secretPrepared'],
   [prepare(3, { manner: 'paper' }), declared(other), 'secretPrepared'],
   [prepare(3, { manner: 'hands' }), declared(other), 'done'],
-  [prepare(3, { mode: 'secret' }), declared({ item: 3 }), 'secretPrepared'],
+  [prepare(3, { mode: 'secret' }), declared({ item: 3, question: 'sing' }), 'secretPrepared'],
   [prepare(3, { mode: 'secret' }), declared(side), 'done'],
   [prepare(1, { mode: 'secret' }), prepare(2, { mode: 'named' }), declared(clause), 'secretPrepared'],
   [
@@ -49,7 +49,7 @@ testMeetings('no declaration overrules a count, a demand or another declaration'
   [hold(other, 1), hold(clause, 1), declared(whole), 'countedBefore'],
   [hold(other, 1), declared(whole), 'done'],
   [hold(other, 1), declared({ ...whole, text: 'we sing' }), 'countedBefore'],
-  [hold({ item: 3 }, 1), declared(other), 'countedBefore'],
+  [hold({ item: 3, text: 'We sing.' }, 1), declared(other), 'countedBefore'],
   [hold(side, 1), declared(side), 'countedBefore'],
   [hold(side, 1), declared({ ...side, question: 'Pause?' }), 'done'],
   [hold(side, 1), declared({ ...side, question: 'Pause?', repeats: 1 }), 'countedBefore'],
@@ -68,7 +68,7 @@ testMeetings('no declaration overrules a count, a demand or another declaration'
     put(clause),
     'decidedBefore',
   ],
-  [amend(), declared(amendment, 'rejected'), hold(other, 0), put({ item: 4 }), 'motionDecided'],
+  [amend(), declared(amendment, 'rejected'), hold(other, 0), put(amendment), 'motionDecided'],
 ])
 
 const quorum = rules({ quorum: { at: 'vote', persons: 3, represented: true } })
@@ -115,7 +115,7 @@ testMeetings(
     ],
     [accept(4), hold(amendment, 1), item(3, { text: 'We sing.', amended: false })],
     [declared(whole, 'accepted'), 'invalid'],
-    [declared({ item: 4, text: 'We rap.' }, 'accepted'), 'invalid'],
+    [declared({ item: 4, purpose: 'side', text: 'We rap.' }, 'accepted'), 'invalid'],
   ],
 )
 

@@ -4,10 +4,9 @@ import type { Assembly } from '../../model/assembly.ts'
 import { refuse } from '../../model/rejections.ts'
 import { itemOf } from '../agenda/items.ts'
 import { termsSettingOf } from '../agenda/desk-data.ts'
-import { idsDecided } from '../agenda/standing/adapter/guess-again.ts'
 import { draftFor } from '../../voting/item-terms.ts'
 import { amendedMotion, isAmendment } from '../agenda/tree.ts'
-import { asksAgain, couldOverrule, isByCount, itemsTouched } from './subjects.ts'
+import { asksAgain, couldOverrule, idsDecided, isByCount, itemsTouched } from './subjects.ts'
 import type { EndedQuestion, QuestionSubject } from './types.ts'
 
 type KnownVotes = Pick<Assembly, 'parts' | 'decided' | 'advance' | 'rules'>
@@ -47,9 +46,9 @@ export function declarationRefusal(assembly: KnownVotes, subject: QuestionSubjec
     if (motion.amended) return refuse('textUnconfirmed')
   }
   const touched = itemsTouched(agenda, subject)
-  // A mover can accept an amendment of a motion that will be decided in secret. A question without a purpose inherits nothing.
+  // A mover can accept an amendment of a motion that will be decided in secret.
   const drafts = touched.map((one) =>
-    isAmendment(one) || !subject.purpose ? one.draft : draftFor(agenda, one, termsSettingOf(assembly)),
+    isAmendment(one) ? one.draft : draftFor(agenda, one, termsSettingOf(assembly)),
   )
   if (drafts.some(isSecretBallot)) return refuse('secretPrepared')
   if (

@@ -36,6 +36,7 @@ function voting(presence = 'suspends') {
       question,
       minutes: 5,
       item: 1,
+      purpose: 'motion',
       hallTotals: true,
       advanceKnown: true,
     })

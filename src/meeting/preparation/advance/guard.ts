@@ -3,7 +3,6 @@
 
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { completeEarlier, readPresentForm } from './forms.ts'
-import { type AskedItem, ownTermsMark, readOnOwnTerms } from './items.ts'
 import { type Asked, changeOf, type Wording, wordingOf } from '../../voting/asked.ts'
 import type { Happening, NewIncident } from '../../incidents/kinds.ts'
 import { recordIncident } from '../../incidents/store.ts'
@@ -90,6 +89,8 @@ function judge(
   const { asked, members } = group
   const about = { members, votes: members.length, titles: [asked.title] }
   if (group.isPut) return null
+  // Stored answers with this mark were taken though their item was not offered. They are judged when it is put.
+  if (group.version.startsWith('own:') && group.item > 0 && !isOver) return null
   if (typeof now === 'string') return ['lapsed', { type: 'advanceLapsed', cause: now, ...about }]
   if (isOver) return ['lapsed', { type: 'advanceLapsed', cause: 'unput', ...about }]
   if (isOpened && group.fate !== 'lapsed') return null
@@ -103,37 +104,28 @@ function judge(
   ]
 }
 
-/** `onOwnTerms` has the sub-items as `readOnOwnTerms` gives them. */
-type Review = {
-  found: { item: number; news: News; isInherited: boolean }[]
-  onOwnTerms: ReadonlyMap<number, Wording>
-}
+type Review = { item: number; news: News }[]
 
-/** Stores the fate of all answers, and returns what is new. `before` is the review from before the act. */
-async function review(tx: ISql, meeting: number, setting: Setting, before?: Review | null): Promise<Review> {
+/** Stores the fate of all answers, and returns what is new. */
+async function review(tx: ISql, meeting: number, setting: Setting): Promise<Review> {
   const form = await readPresentForm(tx, meeting)
-  const wordingsOf = (items: readonly AskedItem[] = []): Map<number, Wording> =>
-    new Map(form && items.map((one) => [one.item, wordingOf(one, form.rules)]))
-  const present = wordingsOf(form?.items)
-  const onOwnTerms = wordingsOf(await readOnOwnTerms(tx, meeting))
+  const present = new Map(form?.items.map((one) => [one.item, wordingOf(one, form.rules)]))
   await followItems(tx, meeting, present)
-  const found: Review['found'] = []
+  const found: Review = []
   for (const group of await readGroups(tx, meeting)) {
-    const now = (group.version.startsWith(ownTermsMark) ? onOwnTerms : present).get(group.item)
-    const [fate = null, news] = judge(group, now ?? (form ? 'removed' : 'rules'), setting) ?? []
+    const now = present.get(group.item) ?? (form ? 'removed' : 'rules')
+    const [fate = null, news] = judge(group, now, setting) ?? []
     if (!news || fate === group.fate) continue
-    const own = onOwnTerms.get(group.item)
-    const isInherited = own !== undefined && own.version === before?.onOwnTerms.get(group.item)?.version
     await tx`
-      update plenum.written_vote set fate = ${fate}, is_fate_inherited = ${isInherited && group.hasVote}
+      update plenum.written_vote set fate = ${fate}
       where meeting_id = ${meeting} and item_id = ${group.item} and member_id = any(${group.members}::int[])`
-    found.push({ item: group.item, news, isInherited })
+    found.push({ item: group.item, news })
   }
-  return { found, onOwnTerms }
+  return found
 }
 
 /** Like news is merged, so that a member gets one mail of it. */
-function newsIn({ found }: Review): News[] {
+function newsIn(found: Review): News[] {
   const merged = new Map<string, News>()
   for (const { item, news } of found) {
     const key = JSON.stringify(news, ['type', 'cause', 'rule'])
@@ -176,10 +168,6 @@ const isCostly = (news: News): boolean =>
   (news.type === 'advanceLapsed' && news.cause !== 'voter') ||
   (news.type === 'advanceChanged' && news.rule === 'yesLapses')
 
-/** A program need not confirm what a sub-item only inherits, as in 0.5.0 that changed nothing. */
-const hasCostlyNews = ({ found }: Review): boolean =>
-  found.some(({ news, isInherited }) => isCostly(news) && !isInherited)
-
 function requireKnown({ votes, lapsing, isCostly }: AdvanceEffect, isKnown: AdvanceKnown): void {
   const mayGoOn = isKnown ?? !isCostly
   if (votes > 0 && !mayGoOn) throw new AdvanceAffected(votes, lapsing)
@@ -199,13 +187,11 @@ export async function guardAdvance<Result>(
   const before = await readSetting(tx, meeting)
   if (before) await completeEarlier(tx, meeting)
   // What an earlier release did to the answers is not this act's doing.
-  const firstReview = before && !before.isOver ? await review(tx, meeting, before) : null
-  const earlier = firstReview ? newsIn(firstReview) : []
+  const earlier = before && !before.isOver ? newsIn(await review(tx, meeting, before)) : []
   const result = await act()
   const after = await readSetting(tx, meeting)
   if (!after || (before?.isOver && after.isOver)) return { result, hasNews: false, effect: noEffect }
-  const secondReview = await review(tx, meeting, after, firstReview)
-  const news = newsIn(secondReview)
+  const news = newsIn(await review(tx, meeting, after))
   const standing = (await readGroups(tx, meeting)).flatMap(({ fate, members }) =>
     fate === 'lapsed' ? [] : members,
   )
@@ -213,7 +199,7 @@ export async function guardAdvance<Result>(
   const lapsing = votesIn(news, 'advanceLapsed')
   const losesPaper = notices.some(({ type }) => type === 'advancePaperRemoved')
   const votes = lapsing + (losesPaper ? standing.length : votesIn(news, 'advanceChanged'))
-  const effect = { votes, lapsing, isCostly: hasCostlyNews(secondReview) }
+  const effect = { votes, lapsing, isCostly: news.some(isCostly) }
   requireKnown(effect, isKnown)
   for (const incident of [...earlier, ...news, ...notices]) await recordIncident(tx, meeting, incident)
   return { result, hasNews: earlier.length + news.length > 0, effect }

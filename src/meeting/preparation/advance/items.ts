@@ -45,7 +45,7 @@ type StoredItem = Pick<AskedItem, 'item' | 'label' | 'title' | 'text' | 'papers'
 }
 
 type StoredAgenda = {
-  items: (StoredItem & { id: number; parent: number | null; relation: string | null; isAsked: boolean })[]
+  items: (StoredItem & { id: number; parent: number | null; isAsked: boolean })[]
   majorities: object
   board: number[]
   language: string | null
@@ -104,7 +104,7 @@ function draftOn(item: StoredItem, f: ReturnType<typeof formTextsIn>): Draft | n
 async function readAgenda(sql: ISql, meeting: number): Promise<StoredAgenda> {
   const [agenda] = await sql<StoredAgenda[]>`
     select coalesce(y.rules -> 'majorities', '{}') majorities, coalesce(${invitedBoard(sql)}, '[]') board, (select language from plenum.association) "language",
-      to_json(array(select json_build_object('id', id, 'parent', parent_id, 'relation', relation, 'item', id, 'label', label, 'kind', kind, 'title', title, 'text', text,
+      to_json(array(select json_build_object('id', id, 'parent', parent_id, 'item', id, 'label', label, 'kind', kind, 'title', title, 'text', text,
           'background', background, 'draft', draft, 'candidates', candidates, 'papers', ${papersOn(sql, sql`i.meeting_id`, sql`i.id`)},
           'isAsked', not proposed and kind <> 'amendment' and state not in ('withdrawn', 'postponed'))
         from plenum.item i where meeting_id = m.id order by position)) items
@@ -112,32 +112,17 @@ async function readAgenda(sql: ISql, meeting: number): Promise<StoredAgenda> {
   return agenda ?? { items: [], majorities: {}, board: [], language: null }
 }
 
-const askedAmong = (items: StoredAgenda['items'], language: string | null): AskedItem[] =>
-  items
+/** The items that can be voted on in advance, in the order of the agenda. */
+export async function readAskedItems(sql: ISql, meeting: number): Promise<AskedItem[]> {
+  const { items, majorities, board, language } = await readAgenda(sql, meeting)
+  return withDrafts(items, { majorities, board: board.length > 0 ? board : undefined })
     .filter(({ isAsked }) => isAsked)
     .flatMap((stored) => {
       const { item, label, title, text, background, papers } = stored
       const draft = draftOn(stored, textsOf(language))
       return draft ? [{ item, label, title, text, ...(background && { background }), draft, papers }] : []
     })
-
-/** The items that can be voted on in advance, in the order of the agenda. */
-export async function readAskedItems(sql: ISql, meeting: number): Promise<AskedItem[]> {
-  const { items, majorities, board, language } = await readAgenda(sql, meeting)
-  return askedAmong(withDrafts(items, { majorities, board: board.length > 0 ? board : undefined }), language)
 }
-
-/** The sub-items that name no relation, without what they inherit. A program for 0.5.0 expects them on these terms. */
-export async function readOnOwnTerms(sql: ISql, meeting: number): Promise<AskedItem[]> {
-  const { items, language } = await readAgenda(sql, meeting)
-  return askedAmong(
-    items.filter(({ parent, relation }) => parent !== null && relation === null),
-    language,
-  )
-}
-
-/** Begins the version of an answer that was taken on those terms. */
-export const ownTermsMark = 'own:'
 
 /** SQL for whether meeting `m` has had votes in advance, and an incident. */
 export const hasAdvanceIncidents = (sql: ISql): PendingQuery<Row[]> => sql`(

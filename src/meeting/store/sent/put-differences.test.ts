@@ -75,12 +75,12 @@ test('an item that announces only a subject may get its words and its majority i
   assert.deepEqual(differences({ ...fee, text: '' }, { text, majority: statutes }, { changes: { text } }), [])
 })
 
-test('the prepared majority holds for a clause and for the same question on no item, but not for a side question', () => {
+test('the prepared majority holds for the motion and for an election on no item that names it, but not for a side question', () => {
   const prepared = { ...fee, draft: { question: '', majority: 'statutes' } }
   const lowered = ['majority: at least 2/3 → more than 1/2']
-  assert.deepEqual(differences(prepared, { question: 'First?', text: 'It is 10.' }), lowered)
-  assert.deepEqual(differences(prepared, { item: undefined }), lowered)
-  assert.deepEqual(differences(prepared, { question: 'A break?', text: '' }), [])
+  assert.deepEqual(differences(prepared, { purpose: 'motion', text: fee.text }), lowered)
+  assert.deepEqual(differences(prepared, { item: undefined, bloc: [] }), lowered)
+  assert.deepEqual(differences(prepared, { question: 'A break?', purpose: 'side' }), [])
   assert.deepEqual(differences(prepared, { majority: statutes }), [])
 })
 

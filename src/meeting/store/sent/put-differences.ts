@@ -14,7 +14,7 @@ import { decisionFields } from '../../assembly/terms.ts'
 import type { Happening } from '../../incidents/kinds.ts'
 import type { MemberId } from '../../model/member.ts'
 import { standing } from '../../parts/agenda/outcome.ts'
-import { guessNamesItem, guessPutsItem } from '../../parts/agenda/standing/adapter/guess-announced.ts'
+import { guessNamesItem } from '../../parts/agenda/standing/adapter/guess-announced.ts'
 import { allClausesOf, clausesOf, motionsAbove, relationOf } from '../../parts/agenda/standing/relations.ts'
 import { hasSentences } from '../../parts/agenda/standing/sentences.ts'
 import {
@@ -30,7 +30,7 @@ import { draftFor, isBarLeftToDesk, settingFor } from '../../voting/item-terms.t
 import { namesOn } from '../../voting/marks.ts'
 import { majorityFor } from '../../voting/needed.ts'
 import { isUncontested } from '../../voting/uncontested.ts'
-import { isProposal, proposedText, textBeforeCorrection } from '../../voting/words.ts'
+import { proposedText, textBeforeCorrection } from '../../voting/words.ts'
 import { differenceTexts, fullTitleOf, isSecret } from './differences.ts'
 import { type Aspect, itemDifferences, type Offer } from './item-differences.ts'
 import { leftByMeeting, type LeftItem, type OpenedItem, openedMotionAbove } from './left-by-meeting.ts'
@@ -183,7 +183,7 @@ export function membersNamedBy(
 
 /** A run-off, or a round for seats that are left, is meant to have fewer names and other terms. Yes or no on a leader is not. */
 function isLaterRound({ put, is }: Comparison): boolean {
-  const isYesOrNo = put.purpose !== undefined && put.kind === 'motion'
+  const isYesOrNo = put.kind === 'motion' && !put.bloc
   return standing(is.counts).some(
     ({ kind, bloc, declared, poll, purpose, wordings }) =>
       (kind !== 'motion' || bloc) &&
@@ -224,7 +224,7 @@ function plannedWords({ put, was, is, agenda, prepared, left }: Comparison): str
   if (!item || item.isWorkedIn) return null
   const lateAmendments = agenda.filter((one) => isAmendment(one) && left.every(({ id }) => id !== one.id))
   const whole = wordsOfWhole([...left, ...lateAmendments], item)
-  if (clausesOf(left, item).length > 0 && !put.items && (put.purpose ?? put.text === whole)) return whole
+  if (clausesOf(left, item).length > 0 && !put.items) return whole
   const hasWords = proposedText(was) !== undefined || carriedAmendments(agenda, is).length > 0
   return hasWords ? item.text : (prepared.text ?? '')
 }
@@ -269,8 +269,7 @@ function textSides(comparison: Comparison): Sides[] {
   if (planned === null) return []
   if (put.wordings && !put.items) {
     const further = put.wordings.filter((words) => words !== '' && !hasSentences(planned, words))
-    // Without a purpose they get a mark.
-    return put.purpose && further.length > 0 ? wordSides(planned, further.join('; ')) : []
+    return further.length > 0 ? wordSides(planned, further.join('; ')) : []
   }
   if (prepared.text === text) return []
   // Without a text, the question says all.
@@ -378,13 +377,10 @@ const termSides = (comparison: Comparison): Sides[] => [
 ]
 
 function sidesOf(comparison: Comparison): Sides[] {
-  const { put, was, is, prepared, agenda } = comparison
-  const isNamed = put.purpose !== undefined || put.item !== is.id || put.question === prepared.question
-  const isWhole = isNamed || guessPutsItem(agenda, is, put)
-  // A part of a motion's text needs that motion's terms. A side question does not.
-  if (!isWhole && !(isProposal(was) && put.text)) return []
   return [
-    ...(isWhole ? [...nameSides(comparison), ...textSides(comparison), ...candidateSides(comparison)] : []),
+    ...nameSides(comparison),
+    ...textSides(comparison),
+    ...candidateSides(comparison),
     ...relationSides(comparison),
     ...termSides(comparison),
     ...clausesWithin(comparison, comparison).flatMap((clause) => termSides({ ...comparison, ...clause })),

@@ -103,11 +103,15 @@ test('a question with the title in its words gets neither the votes nor their qu
   const meeting = await prepare([ben, cem, dora], 'stand')
   const { desk, give, vote } = meeting
   await give({ type: 'open' })
-  const postpone = { ...onRoof, question: 'Postpone New roof to next year?' }
-  assert.match(await ask(desk, postpone), /another question, and there are 3/)
-  assert.match(await ask(desk, { ...onRoof, text: 'Only the gutter.' }), /another question, and there are 3/)
-  assert.match(await ask(desk, { ...postpone, advanceKnown: true }), /quorum/)
-  assert.deepEqual(await decide(meeting, { ...postpone, advanceKnown: true, anyway: true }), [0, 1, 0])
+  const question = 'Postpone New roof to next year?'
+  assert.match(await ask(desk, { ...onRoof, question }), /purpose/)
+  const gutter = { ...onRoof, purpose: 'motion', text: 'Only the gutter.' }
+  assert.match(await ask(desk, gutter), /another question, and there are 3/)
+  assert.match(await ask(desk, { ...gutter, advanceKnown: true }), /quorum/)
+  assert.deepEqual(
+    await decide(meeting, { ...gutter, question, advanceKnown: true, anyway: true }),
+    [0, 1, 0],
+  )
   assert.deepEqual(await decide(meeting, onRoof), [3, 1, 0])
   await give({ type: 'finish' })
   const { file, text } = await signedMinutes(vote)
@@ -119,9 +123,10 @@ test('a question with the title in its words gets neither the votes nor their qu
     [await noticesOf(vote, ben), await noticesOf(vote, eva)],
     [['advanceLeftOut question'], []],
   )
+  const leftOutIn = ({ facts }) => facts.incidents.find(({ type }) => type === 'advanceLeftOut')
   for (const forge of [
-    ({ facts }) => facts.incidents[0].members.pop(),
-    ({ facts }) => facts.incidents[0].number++,
+    (minutes) => leftOutIn(minutes).members.pop(),
+    (minutes) => leftOutIn(minutes).number++,
   ])
     assert.equal((await verifyBoth(signedAgain(file, forge))).status, 1)
 })

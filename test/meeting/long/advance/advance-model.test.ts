@@ -199,8 +199,10 @@ async function play(
   const put = model.agenda.slice(random.below(2))
   for (const { item, title } of put)
     for (const question of [...(random.chance(0.5) ? [`Postpone ${title}?`] : []), title]) {
-      const reworded = question === title &&
-        random.chance(0.5) && { purpose: 'motion', question: `Adopt ${title}` }
+      const reworded =
+        question === title
+          ? random.chance(0.5) && { purpose: 'motion', question: `Adopt ${title}` }
+          : { purpose: 'side' }
       const chosen = random.chance(0.5) && { majority: 'article25', isMajorityChosen: true }
       await give({ type: 'newpoll', kind: 'motion', question, item, minutes: 5, ...reworded, ...chosen })
       await give({ type: 'endpoll' })
@@ -283,11 +285,11 @@ async function answerSubItem({ give, vote }, item: number, members: number[], ra
     },
     own() {
       now.own = now.own === 'ordinary' ? 'statutes' : 'ordinary'
-      return { item, draft: drafts[now.own], advanceKnown: true }
+      return { item, draft: drafts[now.own] }
     },
     text() {
       now.text = `Spend ${random.pick([100, 500])}.`
-      return { item, text: now.text, advanceKnown: true }
+      return { item, text: now.text }
     },
   }
   for (const member of members) {
@@ -296,14 +298,14 @@ async function answerSubItem({ give, vote }, item: number, members: number[], ra
       answers.push({ member, terms: terms(), text: now.text, lapsedBy: null })
     }
     const step = random.pick(['above', 'above', 'above', 'own', 'text'])
-    await give({ type: 'item', ...steps[step]() })
+    await give({ type: 'item', ...steps[step](), advanceKnown: true })
     for (const one of answers)
       one.lapsedBy = one.terms === terms() && one.text === now.text ? null : (one.lapsedBy ?? step)
   }
   return { item, answers, ...now }
 }
 
-/** A lapsed answer never counts. Its question is refused, unless that has no purpose and only the heading has changed. */
+/** A lapsed answer never counts. Its question is refused until the chair knows, with a purpose or without. */
 async function playInherited(club: Association, [chair, ...members]: number[], random: Random) {
   const rules = { majorities: houseRules.majorities }
   const meeting = await prepareMeeting(club, { chair, items: [], advance: { amended: 'lapse' }, rules })
@@ -313,15 +315,14 @@ async function playInherited(club: Association, [chair, ...members]: number[], r
     subItems.push(await answerSubItem(meeting, item, members.slice(0, 3), random))
   await give({ type: 'open' })
   for (const subItem of subItems) {
-    const { item, answers, above, own, text } = subItem
+    const { item, answers, above, own } = subItem
     const hasMajority = own === 'statutes' || (above === 'statutes' && random.chance(0.5))
     const terms = {
       ...(hasMajority && { majority: 'statutes' }),
-      ...(random.chance(0.2) && { purpose: 'motion' }),
+      ...(random.chance(0.5) && { purpose: 'motion' }),
     }
     const command = { type: 'newpoll', kind: 'motion', question: `Loan ${item}`, item, minutes: 5, ...terms }
-    const isOnlyInherited = (one) => one.lapsedBy === 'above' && own === 'ordinary' && one.text === text
-    const isRefused = answers.some((one) => one.lapsedBy && (terms.purpose || !isOnlyInherited(one)))
+    const isRefused = answers.some((one) => one.lapsedBy)
     assert.match(
       await ask(desk, command),
       isRefused ? /in advance/ : /^done$/,
@@ -346,7 +347,7 @@ async function playInherited(club: Association, [chair, ...members]: number[], r
   }
 }
 
-test('answers that lapse only through inherited terms stop no question without a purpose', async (t) => {
+test('answers lapse through inherited terms as through an item’s own', async (t) => {
   const club = await openAssociation(t, ['-rate', '0'])
   const people = await club.addMembers(names.map((name) => ({ name })))
   for (let round = 0; round < (isLong ? 20 : 1); round++)

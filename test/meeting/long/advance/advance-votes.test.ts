@@ -234,7 +234,7 @@ test('the minutes name whose yes lapsed with an amendment, and what a question l
   await give({ type: 'papercount', poll, votes: [] })
   await give({ type: 'confirmcount', poll, version: 1 })
   assert.deepEqual((await desk.next('pollend')).data.tally, [1, 2, 0])
-  const lift = { ...onRoof, question: 'Lift?', item: 2, manner: 'assent' }
+  const lift = { ...onRoof, question: 'Lift', item: 2, manner: 'assent' }
   assert.match(
     await ask(desk, lift),
     /^Votes in advance cannot count where nothing is counted, and there are 2/,

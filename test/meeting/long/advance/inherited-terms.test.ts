@@ -16,7 +16,7 @@ const club = await openAssociation({ after }, ['-rate', '0'])
 const [ada, bo] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }])
 
 /** Bo says yes in advance to a sub-item of a motion with this draft. */
-async function answered(draft) {
+async function answered(draft, status = 200) {
   const meeting = await prepareMeeting(club, {
     chair: ada,
     rules: { majorities: houseRules.majorities },
@@ -25,16 +25,17 @@ async function answered(draft) {
       { kind: 'motion', title: 'Seats', text: 'Seats are five.', parent: 1 },
     ],
   })
-  assert.equal((await meeting.vote.as(bo, 'answers', { answers: [{ item: 2, choice: 0 }] })).status, 200)
+  assert.equal((await meeting.vote.as(bo, 'answers', { answers: [{ item: 2, choice: 0 }] })).status, status)
   return meeting
 }
 
-test('a program that puts a sub-item without its inherited majority still counts the votes in advance', async () => {
+test('a program that puts a sub-item gets its inherited majority, and counts the votes in advance', async () => {
   const { desk, give } = await answered({ question: '', majority: 'statutes' })
   await give({ type: 'open' })
   await give({ type: 'newpoll', kind: 'motion', question: 'Seats', minutes: 5, item: 2 })
   await give({ type: 'vote', question: 'Seats', vote: 0 })
-  assert.equal((await desk.next('pollend')).data.outcome.yes, 2)
+  const { majority, outcome } = (await desk.next('pollend')).data
+  assert.deepEqual([majority, outcome.yes], [houseRules.majorities.statutes, 2])
 })
 
 for (const terms of [{ majority: 'statutes' }, { mode: 'secret' }])
@@ -51,84 +52,24 @@ for (const terms of [{ majority: 'statutes' }, { mode: 'secret' }])
     )
   })
 
-for (const terms of [{ mode: 'secret' }, { barred: [bo] }])
-  test(`a program's answer to a sub-item counts in its question, although the ${Object.keys(terms).join()} is inherited`, async () => {
-    const { desk, give } = await answered({ question: '', ...terms })
-    await give({ type: 'item', title: 'Later' })
-    await give({ type: 'open' })
-    await give({ type: 'newpoll', kind: 'motion', question: 'Seats', minutes: 5, item: 2 })
-    await give({ type: 'vote', question: 'Seats', vote: 0 })
-    assert.equal((await desk.next('pollend')).data.outcome.yes, 2)
-  })
-
-test('such an answer is not offered, and stays out of a vote on the inherited terms', async () => {
-  const secret = await answered({ question: '', mode: 'secret' })
-  assert.deepEqual((await secret.vote.as(bo, 'json')).json.questions, [])
-  const { desk, give } = await answered({ question: '', barred: [bo] })
-  await give({ type: 'open' })
-  const clause = { kind: 'motion', question: 'Seats', minutes: 5, item: 2, purpose: 'clause', barred: [bo] }
-  await give({ type: 'newpoll', ...clause, advanceKnown: true })
-  await give({ type: 'vote', question: 'Seats', vote: 0 })
-  assert.equal((await desk.next('pollend')).data.outcome.yes, 1)
+test('a sub-item that inherits secrecy or a bar takes no answer in advance', async () => {
+  await answered({ question: '', mode: 'secret' }, 422)
+  await answered({ question: '', barred: [bo] }, 403)
 })
 
 for (const terms of [{ majority: 'statutes' }, { mode: 'secret' }])
-  test(`a page asks before it sets the ${Object.keys(terms).join()} above an answered sub-item, and a program goes on with a record`, async () => {
+  test(`the ${Object.keys(terms).join()} above an answered sub-item is set only once the chair knows, with a record`, async () => {
     const { id, give } = await answered(null)
     const draft = { question: '', ...terms }
     await assert.rejects(give({ type: 'item', item: 1, draft, advanceKnown: false }), /in advance/)
-    await assert.rejects(give({ type: 'item', item: 2, draft }), /in advance/)
-    await give({ type: 'item', item: 1, draft })
+    await assert.rejects(give({ type: 'item', item: 1, draft }), /in advance/)
+    await give({ type: 'item', item: 1, draft, advanceKnown: true })
     const incidents = await readIncidents(club.db.sql, id, 'advanceLapsed')
     assert.deepEqual(
       incidents.map(({ members }) => members),
       [[bo]],
     )
   })
-
-test('after a lapse through inherited terms, a program is refused only if it asks first or puts something else', async () => {
-  const { id, desk, give } = await answered(null)
-  await give({ type: 'item', item: 1, draft: { question: '', majority: 'statutes' } })
-  await give({ type: 'open' })
-  const seats = { type: 'newpoll', kind: 'motion', question: 'Seats', minutes: 5, item: 2 }
-  for (const other of [
-    { advanceKnown: false },
-    { purpose: 'clause' },
-    { question: 'Postpone it?' },
-    { manner: 'assent' },
-    { majority: { ...houseRules.majorities.statutes, need: [3, 4] } },
-  ])
-    await assert.rejects(give({ ...seats, ...other }), /in advance/)
-  await give(seats)
-  await give({ type: 'vote', question: 'Seats', vote: 0 })
-  assert.equal((await desk.next('pollend')).data.outcome.yes, 1)
-  const [{ members }] = await readIncidents(club.db.sql, id, 'advanceLeftOut')
-  assert.deepEqual(members, [bo])
-})
-
-test('a program can declare a sub-item under a secret heading, with a record', async () => {
-  const { id, give } = await prepareMeeting(club, {
-    chair: ada,
-    items: [
-      { title: 'Staff', draft: { question: '', mode: 'secret' } },
-      { kind: 'motion', title: 'Pay', text: 'It rises.', parent: 1 },
-    ],
-  })
-  await give({ type: 'open' })
-  const declared = {
-    type: 'newpoll',
-    kind: 'motion',
-    question: 'Pay',
-    minutes: 5,
-    item: 2,
-    manner: 'declared',
-    declared: { result: 'carried' },
-  }
-  await assert.rejects(give({ ...declared, purpose: 'motion' }), /secret/)
-  await give(declared)
-  const [{ before, after: put }] = await readIncidents(club.db.sql, id, 'putDiffers')
-  assert.deepEqual([before, put], ['secret ballot', 'no secret ballot'])
-})
 
 /** 0.5.0 left a sub-item as it was when its motion got other terms. */
 const setAbove = (id: number) =>
@@ -176,7 +117,8 @@ test('a sub-item that keeps its terms at the upgrade does not differ from the op
     [[answeredKeepTerms], 1],
     [[answeredKeepTerms, sentKeepTerms], 0],
   ] as const) {
-    const { id, give } = await answered({ question: '', mode: 'secret' })
+    const { id, give } = await answered(null)
+    await setAbove(id)
     await give({ type: 'open' })
     await until(
       'the agenda is kept',
@@ -187,7 +129,14 @@ test('a sub-item that keeps its terms at the upgrade does not differ from the op
         ).count > 0,
     )
     for (const migration of migrations) await club.db.sql.unsafe(migration)
-    await give({ type: 'newpoll', kind: 'motion', question: 'Seats', minutes: 5, item: 2 })
+    await give({
+      type: 'newpoll',
+      kind: 'motion',
+      question: 'Seats',
+      minutes: 5,
+      item: 2,
+      advanceKnown: true,
+    })
     assert.equal((await readIncidents(club.db.sql, id, 'putDiffers')).length, differences)
   }
 })
@@ -202,6 +151,8 @@ test('a sub-item is no clause after the upgrade if it was answered in advance, o
     for (const title of put) await meeting.hands(title, [1, 0, 0])
     meetings.push(meeting)
   }
+  // 0.5.0 stored no purposes.
+  await sql`update plenum.poll set purpose = null where meeting_id >= ${meetings[0].id}`
   await sql.unsafe(askedApartStayIndependent)
   const items = await sql`
     select relation from plenum.item where id = 2 and meeting_id >= ${meetings[0].id} order by meeting_id`

@@ -170,7 +170,7 @@ const pond = [
   ...subItems(motion('Loan', 'We borrow 20,000.'), motion('Fence', 'We fence it.')),
 ]
 
-test("a clause that a program puts without its motion's terms differs", async () => {
+test("a clause that a program puts has its motion's majority, and differs if it drops the secrecy", async () => {
   await meeting.call(pond, { secretVotes: true })
   const draft = { kind: 'motion', question: 'Pond', majority: 'statutes', mode: 'secret' }
   await meeting.on('Pond', 'item', { draft })
@@ -179,16 +179,13 @@ test("a clause that a program puts without its motion's terms differs", async ()
   await meeting.hands('Loan', [4, 2, 0])
   await meeting.add(motion('Digging', 'We dig a pond.'), 'Pond')
   await meeting.hands('Digging', [4, 2, 0], { majority: 'statutes' })
+  await meeting.hands('Pond', [4, 2, 0])
   const { told, notes } = await finish()
-  assert.deepEqual(told, [
-    '1 majority: at least 2/3 → more than 1/2',
-    '1 majority: secret ballot → no secret ballot',
-    '2 majority: secret ballot → no secret ballot',
-  ])
-  assert.deepEqual(notes, [
-    'Pond: Loan: differ from what was sent',
-    'Pond: Digging: differ from what was sent',
-  ])
+  assert.deepEqual(
+    told,
+    [1, 2, 3].map((number) => `${number} majority: secret ballot → no secret ballot`),
+  )
+  assert.deepEqual(notes, ['Pond: differ from what was sent'])
 })
 
 for (const isPut of [false, true])

@@ -41,7 +41,14 @@ test("members' own acts and the meeting's amendments are no incidents", async ()
   assert.equal(await ask(pages.get(bo), { type: 'stand', item: 2 }), 'done')
   await give(
     { type: 'amend', item: 1, text: 'The fee is 12.' },
-    { ...putFee, question: 'Twelve?', item: 3, majority: null, declared: { result: 'carried' } },
+    {
+      ...putFee,
+      question: 'Twelve?',
+      item: 3,
+      purpose: 'amendment',
+      majority: null,
+      declared: { result: 'carried' },
+    },
     { type: 'item', item: 1, text: 'The fee is 12.' },
     putFee,
     { type: 'endpoll' },
@@ -110,7 +117,7 @@ test('a motion that is rewritten after the opening, and put by a lower majority,
   await meeting.give(
     { type: 'open' },
     { type: 'item', item: 1, text: 'The fee is 100.', draft: null },
-    { ...putFee, majority: null },
+    { ...putFee, majority: 'ordinary' },
     { type: 'endpoll' },
   )
   const { differences, text } = await finish(meeting)
@@ -143,7 +150,7 @@ test('a declaration differs if it drops the majority, the secret ballot and the 
   await meeting.give(
     { type: 'open' },
     { type: 'item', item: 1, draft: null },
-    { ...putFee, majority: null, declared: { result: 'carried' } },
+    { ...putFee, majority: 'ordinary', declared: { result: 'carried' } },
   )
   assert.deepEqual((await finish(meeting)).differences, [
     ['majority', 'at least 2/3', 'more than 1/2'],
@@ -226,7 +233,7 @@ test("on a site of pgeu-system the minutes have the chair's acts, and the remove
     { type: 'item', ...fee },
     { type: 'open' },
     { type: 'kick', user: meeting.user(1), canrejoin: false },
-    { ...putFee, majority: null, declared: { result: 'carried' } },
+    { ...putFee, majority: 'ordinary', declared: { result: 'carried' } },
     { type: 'finish' },
   ])
     assert.equal(await ask(chair, command), 'done')

@@ -249,7 +249,14 @@ suite('the desk of an assembly', { skip }, async () => {
     await askAll(chair, { type: 'goto', item: 2 })
     await page.getByText(/^The meeting is at 2 Annual fee/).waitFor()
     await page.keyboard.type('the ')
-    await askAll(chair, { type: 'newpoll', kind: 'motion', question: 'The fee?', minutes: 5, item: 2 })
+    await askAll(chair, {
+      type: 'newpoll',
+      kind: 'motion',
+      question: 'The fee?',
+      minutes: 5,
+      item: 2,
+      purpose: 'motion',
+    })
     const yes = page.getByRole('radio', { name: 'Yes' })
     for (const viewport of [smallPhone, laptop]) {
       await page.setViewportSize(viewport)

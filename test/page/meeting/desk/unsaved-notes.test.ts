@@ -73,7 +73,7 @@ suite('what the secretary types while the chair goes on', { skip: noChromium }, 
     const { id, chair, page } = await openTable(t)
     await page.keyboard.type(begun)
     await give(chair, { type: 'goto', item: 2 })
-    const poll = await putInHall(chair, 'The fee is 40.', { item: 2 })
+    const poll = await putInHall(chair, 'The fee is 40.', { item: 2, purpose: 'motion' })
     await page.getByRole('status').getByText('The fee is 40.').waitFor()
     await page.keyboard.type(rest)
     await lookAt(page, 'notes-beside-vote')
@@ -90,7 +90,14 @@ suite('what the secretary types while the chair goes on', { skip: noChromium }, 
   test('a vote that needs the desk waits until the field is left, and the notes are sent from there', async (t) => {
     const { id, chair, page } = await openTable(t)
     await page.keyboard.type(begun)
-    await give(chair, { type: 'newpoll', kind: 'motion', minutes: 5, question: 'Is the fee 40?', item: 2 })
+    await give(chair, {
+      type: 'newpoll',
+      kind: 'motion',
+      minutes: 5,
+      question: 'Is the fee 40?',
+      item: 2,
+      purpose: 'motion',
+    })
     await page.getByText('A vote has begun.').waitFor()
     await page.keyboard.type(rest)
     await lookAt(page, 'notes-before-desk')
@@ -103,7 +110,14 @@ suite('what the secretary types while the chair goes on', { skip: noChromium }, 
   test('notes that go on after a pause do not reach the chat, when a vote has brought up the desk', async (t) => {
     const { id, chair, page } = await openTable(t)
     await page.keyboard.type('The roof leaks.')
-    await give(chair, { type: 'newpoll', kind: 'motion', minutes: 5, question: 'Is the fee 40?', item: 2 })
+    await give(chair, {
+      type: 'newpoll',
+      kind: 'motion',
+      minutes: 5,
+      question: 'Is the fee 40?',
+      item: 2,
+      purpose: 'motion',
+    })
     await page.locator('.desk-page.at-voting').waitFor()
     await page.locator('.composer textarea').waitFor({ state: 'attached' })
     await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))))
@@ -116,7 +130,7 @@ suite('what the secretary types while the chair goes on', { skip: noChromium }, 
     const { chair, page } = await openTable(t)
     await press(page.getByRole('textbox', { name: 'Decision' }))
     await page.keyboard.type('We spend 4')
-    const poll = await putInHall(chair, 'Repair it.', { item: 1 })
+    const poll = await putInHall(chair, 'Repair it.', { item: 1, purpose: 'motion' })
     await give(chair, { type: 'papercount', poll, totals: { papers: 2, tally: [2, 0, 0], blank: 0 } })
     await give(chair, { type: 'confirmcount', poll, version: 1 })
     await page.getByRole('button', { name: /^1\. Roof (Carried|Resolved)/ }).waitFor()

@@ -66,7 +66,7 @@ suite('a secret vote on a member’s page', { skip }, async () => {
       },
     )
     await said(member, text).waitFor()
-    await chairs({ ...secretMotion, question, item: 1, majority: 'statutes' })
+    await chairs({ ...secretMotion, question, item: 1, purpose: 'motion', majority: 'statutes' })
 
     // Papers are given out, and survive a reload. The last member draws none.
     const checker = await checkerOf(meeting.id, await secretPollOf(chair))
@@ -132,6 +132,8 @@ suite('a secret vote on a member’s page', { skip }, async () => {
     await said(robbed, 'This page has counted all 5').waitFor()
     await alarm.waitFor()
     assert.equal(await member.getByText(/in your name/).count(), 0)
+    // The resolved words push these links to the edge of the screen.
+    await member.getByRole('link', { name: 'Save the list' }).evaluate((link) => link.scrollIntoView())
     await assertAccessible(member, 'a secret vote that is counted')
     const list = `/meeting/${meeting.id}/${meeting.key(1)}/ballots/${checker.vote.poll}.json`
     const published = await checkBallots((await plenum.get(list)).body)

@@ -58,7 +58,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await assertFits(page, 'item', said(page, 'Item 1 of 2'), said(page, text), button(page, 'Raise hand'))
     await assertAccessible(page, 'an item')
 
-    await chairs({ ...motion, item: 1 })
+    await chairs({ ...motion, item: 1, purpose: 'motion' })
     const answers = ['Yes', 'No', 'Abstain'].map((name) => page.getByRole('radio', { name }))
     await press(page.getByRole('radio', { name: 'Yes' }))
     await assertFits(
@@ -169,7 +169,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await chairs({ ...fee, text: long }, { type: 'open' }, { type: 'goto', item: 1 })
     const page = await enter(1)
     const interrupt = async (asked: string): Promise<void> => {
-      await chairs({ ...motion, question: asked, item: 1 })
+      await chairs({ ...motion, question: asked, item: 1, purpose: 'motion' })
       await press(page.getByRole('radio', { name: 'No' }))
       await assertInSight(
         said(page, asked),
@@ -226,7 +226,10 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await press(button(page, 'Move it'))
     await press(said(page, 'Annual fee: 120 → 110'))
     await assertFits(page, 'amendment-moved', ...marks, said(page, 'Moved by Zoë van den Berg'))
-    await chairs({ type: 'goto', item: 2 }, { ...motion, question: 'Is the amendment adopted?', item: 2 })
+    await chairs(
+      { type: 'goto', item: 2 },
+      { ...motion, question: 'Is the amendment adopted?', item: 2, purpose: 'amendment' },
+    )
     await assertFits(page, 'amendment-vote', said(page, 'Is the amendment adopted?'), ...marks)
 
     // A change at the end of a long text is on the ballot too.
@@ -236,7 +239,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
       { ...fee, text: original },
       { type: 'amend', item: 3, original, text: original.replace('120', '110') },
       { type: 'goto', item: 4 },
-      { ...motion, question: 'And this one?', item: 4 },
+      { ...motion, question: 'And this one?', item: 4, purpose: 'amendment' },
     )
     await assertFits(
       page,

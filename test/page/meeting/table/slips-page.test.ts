@@ -150,7 +150,7 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
       ...members.map((user) => ({ type: 'checkin', user, way: 'paper' })),
       { type: 'open' },
       { type: 'goto', item: 1 },
-      { ...motion, item: 1, question: 'Mend the roof?', manner: 'paper', fewAgree: true },
+      { ...motion, item: 1, purpose: 'motion', question: 'Mend the roof?', manner: 'paper', fewAgree: true },
       { type: 'abortpoll' },
       { ...motion, purpose: 'side', question: 'A break?', declared: { result: 'rejected' } },
     )

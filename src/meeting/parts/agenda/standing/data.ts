@@ -13,7 +13,7 @@ export type Relation = (typeof relations)[number]
  */
 export type WholeFate = 'included' | 'failed' | 'undecided'
 
-/** Where a question that named no purpose went by other rules than a page would have. */
+/** What the minutes note of a vote that stands. Only `countStopped` arises for a question with a purpose. */
 export type Departure = 'byMostVotes' | 'countStopped' | 'wordsUnknown'
 
 /** What has become of a vote that was counted or declared, and not annulled. Votes are named by their polls' ids. */

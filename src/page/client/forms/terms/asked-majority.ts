@@ -41,7 +41,7 @@ function itemDecided({ agenda }: Setting, { purpose, item, items }: Draft): Item
   return purpose === 'side' ? undefined : agenda.find(({ id }) => id === (items?.[0] ?? item))
 }
 
-/** A program's vote on an amendment may name no purpose, and the desk can repeat that vote. */
+/** A stored vote on an amendment may lack a purpose, and the desk can repeat that vote. */
 export const isAsked = (state: Setting, terms: Draft): boolean =>
   resolvesWords(terms) && itemDecided(state, terms)?.kind !== 'amendment'
 

@@ -1,10 +1,8 @@
-// Guesses by its words which announced item a question is on, if it names no purpose.
+// Guesses by its words which announced item an election or a stored question without a purpose is on.
 
 import { isSameQuestion } from '../../../../voting/asked.ts'
-import { proposedText, type PutWords, wordsIn } from '../../../../voting/words.ts'
-import type { Agenda, Item } from '../../types.ts'
+import { proposedText, type PutWords } from '../../../../voting/words.ts'
 import { hasSentences } from '../sentences.ts'
-import { type AskedVote, knownVotes } from './known-votes.ts'
 
 type Words = Readonly<{ title: string; text: string }>
 type Question = PutWords & Readonly<{ question: string }>
@@ -12,21 +10,6 @@ type Question = PutWords & Readonly<{ question: string }>
 /** Whether a question on no item is about this one all the same. */
 export const guessNamesItem = ({ title, text }: Words, put: Question): boolean =>
   isSameQuestion(title, put.question, null) || (text !== '' && [put.question, put.text].includes(text))
-
-/** Whether a question that starts puts the item itself, and not a clause or a side question. */
-export function guessPutsItem(
-  agenda: Agenda,
-  item: Item,
-  put: Question & Pick<AskedVote, 'kind' | 'repeats' | 'bloc'>,
-): boolean {
-  const { kind, question, repeats, bloc } = put
-  const vote: AskedVote = {
-    ...{ poll: Infinity, item: item.id, kind, question, repeats, bloc, ...wordsIn(put) },
-    ...{ carried: null, winner: null, isAnnulled: false },
-  }
-  const known = knownVotes(agenda, [...(item.counts ?? []), vote]).at(-1)
-  return known?.purpose === 'election' || known?.items.length !== 0
-}
 
 /** Whether a question asks nothing that an item has not announced. */
 export function guessStaysWithin({ title, text }: Words, put: Question): boolean {

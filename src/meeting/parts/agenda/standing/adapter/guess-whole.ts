@@ -2,7 +2,7 @@
 // guesses, so they must not change.
 
 import { isSameQuestion } from '../../../../voting/asked.ts'
-import { isProposal, proposedText, putsOtherWords, type PutWords } from '../../../../voting/words.ts'
+import { proposedText, putsOtherWords, type PutWords } from '../../../../voting/words.ts'
 
 type ItemVote = PutWords & {
   poll: number
@@ -54,16 +54,3 @@ export function votesOnWhole<Vote extends ItemVote>(item: VotedItem, votes: read
 
 export const isNamedByQuestion = ({ title, text }: VotedItem, question: string): boolean =>
   question === text || isSameQuestion(title, question, null)
-
-/** The words of a motion whose sender has named none, where they are beyond doubt. `earlier` are the item's votes that stand. */
-export function impliedWords(
-  item: VotedItem & { draft: { question?: unknown } | null },
-  earlier: readonly ItemVote[],
-  { question, repeats }: Pick<ItemVote, 'question' | 'repeats'>,
-): PutWords {
-  if (!isProposal(item) || item.text === '') return {}
-  const same = earlier.findLast((vote) => vote.poll === repeats || vote.question === question)
-  if (same) return same.text === undefined ? {} : { text: same.text }
-  if (question === item.draft?.question || isNamedByQuestion(item, question)) return { text: item.text }
-  return earlier.length > 0 ? { text: '' } : {}
-}

@@ -1,7 +1,6 @@
 import { like, testRows } from '../../../../../../test/support/rows.ts'
 import { hasUnknownWords, knownVotes } from './known-votes.ts'
-import { impliedWords } from './guess-whole.ts'
-import { guessGoesBeyond, guessNamesItem, guessPutsItem, guessStaysWithin } from './guess-announced.ts'
+import { guessGoesBeyond, guessNamesItem, guessStaysWithin } from './guess-announced.ts'
 import { readAsReleased } from './released.ts'
 
 const pond = {
@@ -82,24 +81,8 @@ testRows('a known vote says how it ended', (one) => knownVotes(items, numbered([
   [{ ...choice, items: [2, 4] }, like({ results: [false, true] })],
 ])
 
-testRows(
-  'a question without words puts its motion’s only if it names it',
-  (question, ...earlier) => impliedWords(pond, numbered(earlier), { question, repeats: 2 }),
-  [
-    ['Pond', whole],
-    ['Shall we?', whole],
-    [pond.text, whole],
-    ['Q', {}],
-    ['Q', further, { text: '' }],
-    ['Q', {}, {}],
-    ['Q', { text: 'x' }, { text: 'x' }],
-    ['R', {}, { text: 'x' }, { text: 'x' }],
-  ],
-)
-
 const guesses = {
   names: (put) => guessNamesItem(pond, put),
-  puts: (put) => guessPutsItem(items, pond, put),
   within: (put) => guessStaysWithin(pond, put),
   beyond: (put) => guessGoesBeyond(pond, pond, put),
   unknown: (put) => hasUnknownWords(pond, put),
@@ -108,17 +91,17 @@ testRows(
   'words tell whether a question keeps to what was announced',
   (put) => Object.keys(guesses).filter((name) => guesses[name](numbered([put])[0])),
   [
-    [{}, ['puts', 'unknown']],
-    [{ question: 'Pond' }, ['names', 'puts', 'within']],
-    [{ question: pond.text }, ['names', 'puts', 'within']],
-    [whole, ['names', 'puts', 'within']],
+    [{}, ['unknown']],
+    [{ question: 'Pond' }, ['names', 'within']],
+    [{ question: pond.text }, ['names', 'within']],
+    [whole, ['names', 'within']],
     [{ text: '(a) We pay;' }, ['within']],
     [{ text: '12. We dig\n - We pay' }, ['within']],
     [{ text: 'We' }, ['beyond']],
     [{ text: '.' }, ['beyond']],
-    [{ text: 'x', kind: 'election' }, ['puts', 'beyond']],
-    [{ wordings: ['We dig.', ''] }, ['puts', 'within', 'unknown']],
-    [{ wordings: ['We dig.', 'x'] }, ['puts', 'beyond', 'unknown']],
+    [{ text: 'x', kind: 'election' }, ['beyond']],
+    [{ wordings: ['We dig.', ''] }, ['within', 'unknown']],
+    [{ wordings: ['We dig.', 'x'] }, ['beyond', 'unknown']],
   ],
 )
 

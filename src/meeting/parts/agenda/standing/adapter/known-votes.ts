@@ -1,5 +1,5 @@
-// Gives a purpose to each question that names none, as those of programs and of earlier releases. The guess can change
-// with each later vote, until the minutes seal it. A question that names its purpose passes through.
+// Says what each vote was on. A question with a purpose passes through. One that an earlier release has stored without
+// a purpose is read as it was then: by its words, and by the votes that follow it, until the minutes seal it.
 
 import { type Purpose, type PutWords, isProposal } from '../../../../voting/words.ts'
 import { carriesPlace } from '../../joint-words.ts'

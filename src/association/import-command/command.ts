@@ -15,7 +15,7 @@ import { planLines, remarkLine, twinLines } from '../members/report.ts'
 import { importList, type PlannedImport, planOf, readMembers } from '../members/store.ts'
 import { mailingNewLinks } from '../mail/queue.ts'
 import { gapLines, readSite, requireFewGone } from '../members/site.ts'
-import type { ImportRequest } from '../members/data.ts'
+import type { ImportRequest, RightsChange } from '../members/data.ts'
 import { tooManyGone } from '../members/rights.ts'
 import {
   clearImportNotices,
@@ -42,6 +42,10 @@ function answersOf({ same, different }: Asked, members: readonly Listed[]): Reco
 
 const failureKind = ({ site }: Asked): 'siteFailed' | 'importFailed' => (site ? 'siteFailed' : 'importFailed')
 
+/** A site has a limit of its own, which lets those go whose last day has passed. */
+const excessOf = ({ site, maxGone }: Asked, rights: RightsChange): string | null =>
+  site && maxGone === null ? null : tooManyGone(rights, maxGone, '-max-gone')
+
 type Imported = PlannedImport &
   Readonly<{ isMade: boolean; undone: number[]; effect: Parameters<typeof withAdvanceWarning>[1] }>
 
@@ -61,8 +65,13 @@ async function storeList(
     ),
   )
   if (site && !asked.isGoneKnown) requireFewGone(result.plan, today)
-  const excess = tooManyGone(result.rights, asked.maxGone, '-max-gone')
-  if (excess) throw new Refusal(409, 'tooManyGone', `nothing is imported: ${excess}; -dry-run names them`)
+  const excess = excessOf(asked, result.rights)
+  if (excess)
+    throw new Refusal(
+      409,
+      'tooManyGone',
+      `nothing is imported: ${excess}; -dry-run names them, and -max-gone ${result.rights.dropped} lets them go`,
+    )
   if (result.isMade) {
     await clearImportNotices(tx, failureKind(asked))
     await noteDoubtfulChanges(tx, result.plan)
@@ -98,14 +107,18 @@ async function tryImport(sql: Sql, asked: Asked): Promise<ImportOutcome> {
       members,
       leftOut,
       lines,
-      isOpen,
+      undecided,
       inDoubt,
       guessed = [],
-      guessesLoss,
-      isOverruled,
+      isPassedOver,
     }: Read = site
-      ? { members: await readSite(site, today), lines: [], isOpen: false, inDoubt: [] }
+      ? { members: await readSite(site, today), lines: [], undecided: [], inDoubt: [] }
       : await readFile(sql, asked, today)
+    if (undecided.length > 0) {
+      const reason = `say how to read ${undecided.join('; ')}. Or import the list once on the page, and give -remembered`
+      if (!asked.isDryRun) return { text: [...lines, `nothing is imported: ${reason}`].join('\n'), ok: false }
+      lines.push(`note: The import would be refused: ${reason}.`)
+    }
     const request = {
       members,
       leftOut,
@@ -117,7 +130,7 @@ async function tryImport(sql: Sql, asked: Asked): Promise<ImportOutcome> {
       ? { ...(await planOf(sql, request)), isMade: false, effect: null, undone: [] }
       : await sql.begin((tx) => storeList(tx, asked, request, today))
     if (isMade && !site) {
-      const isMailed = asked.usesRemembered || isOverruled || (guessesLoss && rights.dropped > 0)
+      const isMailed = asked.usesRemembered || isPassedOver
       if (isMailed) await setImportNotice(sql, 'importAsks', inDoubt)
       await setImportNotice(
         sql,
@@ -125,19 +138,15 @@ async function tryImport(sql: Sql, asked: Asked): Promise<ImportOutcome> {
         guessed.filter((one) => !isMailed || !inDoubt.includes(one)),
       )
     }
-    const excess = tooManyGone(rights, asked.maxGone, '-max-gone')
+    const excess = excessOf(asked, rights)
     if (excess) lines.push(`note: The import would be refused: ${excess}.`)
     for (const line of twinLines(plan)) lines.push(`note: ${line}.`)
     for (const { before } of [...plan.changed, ...plan.gone])
       if (undone.includes(before.id))
         lines.push(`note: An organiser's correction of ${printable(before.name)} is undone.`)
     const gaps = site && isMade ? gapLines(await readMembers(sql)) : []
-    // A script that imports such a list must go on working, so a question does not stop the import.
-    const imported = isOpen
-      ? 'the list is imported, but WITHOUT the columns in question: if they count, import it again with -columns'
-      : 'the list is imported'
     const end = isMade
-      ? imported
+      ? 'the list is imported'
       : asked.isDryRun
         ? 'this is a dry run: nothing is changed'
         : 'nothing is imported: say who the doubtful are, with -same ROWS and -different ROWS (numbers with commas, or all)'
@@ -159,7 +168,7 @@ export const importCommand = onOwnDatabase<Asked>({
   name: 'import',
   args: 'FILE',
   help: 'import a list of members (-dry-run)',
-  manual: `Reads a list of members from an xlsx or CSV file, a voters.yaml or a bulleted list of accounts, or from standard input if FILE is -, and prints the columns that it used and who is new, changed, gone or doubtful. Those who are gone are no longer invited, unless -add is given. The import is whole or not at all; with -dry-run nothing is changed. While a row is doubtful nothing is imported: -same ROWS and -different ROWS say whether those rows are the members whom they resemble. Unused columns of dates, shares or few values are left out with a question, which -columns answers. One person in several rows is one member, but members who are stored already are never joined. Dates that can be read in two ways get a question too. Of several possible readings it takes the one that agrees with the stored members. With -remembered the columns and values are read as an organiser last chose on the page. With -max-gone 20 or -max-gone 10% nothing is imported if more members would lose their vote or be gone. Organisers see on their first page if an import fails, or undoes a correction of theirs. A file that is not UTF-8 and has no byte order mark needs -encoding NAME, such as windows-1252. What it has guessed can be corrected: -sheet NAME; -header ROW or -header none; -columns with a word for each column (skip, ${roles.join(', ')}); -dates dmy, mdy or ymd; -decimal comma or point; -votes and -no-vote with the statuses or groups that give a vote or none, and -left with those of people who have left; -member ROWS and -no-member ROWS for rows that are members or not, and -no-member hidden for all that a workbook hides. With -site DBURL in place of FILE it reads the paid-up members of a pgeu-system database, whose user ids are their numbers and rows; an id that was imported before is the same member. It then imports nothing if there are none, or if more than a tenth are gone before their last day, unless -goneknown is given; and it exits with 1 after the import while a voter lacks an address or a day of joining.`,
+  manual: `Reads a list of members from an xlsx or CSV file, a voters.yaml or a bulleted list of accounts, or from standard input if FILE is -, and prints the columns that it used and who is new, changed, gone or doubtful. Those who are gone are no longer invited, unless -add is given. The import is whole or not at all; with -dry-run nothing is changed. While a row is doubtful nothing is imported: -same ROWS and -different ROWS say whether those rows are the members whom they resemble. Nor is anything imported while a status is unknown, dates or weights can be read in two ways, or an unused column very likely decides votes: the command asks, and names the flags that answer. Other unused columns of dates, shares or few values are left out with a question, which -columns answers. One person in several rows is one member, but members who are stored already are never joined. With -remembered the columns and values are read as an organiser last chose on the page. Nothing is imported if more than a tenth of the members, and more than one, would lose their vote or be gone; -max-gone 20 or -max-gone 50% sets another limit. Organisers see on their first page if an import fails, or undoes a correction of theirs. A file that is not UTF-8 and has no byte order mark needs -encoding NAME, such as windows-1252. What it has guessed can be corrected: -sheet NAME; -header ROW or -header none; -columns with a word for each column (skip, ${roles.join(', ')}); -dates dmy, mdy or ymd; -decimal comma or point; -votes and -no-vote with the statuses or groups that give a vote or none, and -left with those of people who have left, where the word empty stands for an empty cell; -member ROWS and -no-member ROWS for rows that are members or not, and -no-member hidden for all that a workbook hides. With -site DBURL in place of FILE it reads the paid-up members of a pgeu-system database, whose user ids are their numbers and rows; an id that was imported before is the same member. It then has no -max-gone unless you give one, but imports nothing if there are none, or if more than a tenth are gone before their last day, unless -goneknown is given; and it exits with 1 after the import while a voter lacks an address or a day of joining.`,
   flags,
   parse,
   run,

@@ -9,8 +9,8 @@ export type Asked = Readonly<{
   file: string
   site: DatabaseOptions | null
   isGoneKnown: boolean
-  /** A number, a percentage, or empty for no limit. */
-  maxGone: string
+  /** A number, a percentage, or null for the usual limit. */
+  maxGone: string | null
   usesRemembered: boolean
   isDryRun: boolean
   isAdvanceKnown: boolean | null
@@ -71,7 +71,7 @@ export const flags = {
     value: 'limit',
     default: '',
     takes: 'a number of members, or a share such as 10%',
-    help: 'import nothing if more members would lose their vote or be gone',
+    help: 'import nothing if more members would lose their vote or be gone; for a FILE, 10% but at least 1',
     parse(text: string) {
       if (!/^(?:\d+%?)?$/.test(text)) throw new UsageError()
       return text
@@ -185,6 +185,8 @@ export function parse(
   if ((!file && !site) || rest.length > 0)
     throw new UsageError('import takes one FILE with the list of members, and perhaps -dry-run')
   const listOf = (name: keyof typeof flags): string[] => given[name] as string[]
+  const statusesOf = (name: keyof typeof flags): string[] =>
+    listOf(name).map((word) => (word === 'empty' ? '' : word.toLowerCase()))
   const dates = dateOrders.find((order) => order === listOf('dates')[0])
   const [decimal] = listOf('decimal')
   const header = given['header'] as string
@@ -192,7 +194,7 @@ export function parse(
     file,
     site,
     isGoneKnown: given['goneknown'] === true,
-    maxGone: given['max-gone'] as string,
+    maxGone: (given['max-gone'] as string) || null,
     usesRemembered: given['remembered'] === true,
     isDryRun: given['dry-run'] === true,
     isAdvanceKnown: advanceKnownIn(given),
@@ -205,9 +207,9 @@ export function parse(
       ...(dates ? { dates } : {}),
       ...(decimal ? { decimal: decimal === 'comma' ? ',' : '.' } : {}),
       statuses: Object.fromEntries([
-        ...listOf('votes').map((word) => [word.toLowerCase(), true] as const),
-        ...listOf('no-vote').map((word) => [word.toLowerCase(), false] as const),
-        ...listOf('left').map((word) => [word.toLowerCase(), 'left'] as const),
+        ...statusesOf('votes').map((word) => [word, true] as const),
+        ...statusesOf('no-vote').map((word) => [word, false] as const),
+        ...statusesOf('left').map((word) => [word, 'left'] as const),
       ]),
       rows: Object.fromEntries([
         ...listOf('member').map((row) => [row, true] as const),

@@ -25,21 +25,18 @@ import { readStoredSample } from '../members/store.ts'
 import { Refusal } from '../refusal.ts'
 import type { Asked } from './flags.ts'
 
-/**
- * `isOpen`: an unused column very likely counts. `inDoubt` has the headings of the columns whose question can be mailed.
- * `guessesLoss`: one of them has a value that gives no vote by a guess, or dates in a guessed order.
- * `isOverruled`: one is read as the stored members have it, against the look of the list.
- */
+/** `inDoubt` has the headings of the columns whose question can be mailed. */
 export type Read = Readonly<{
   members: Listed[]
   leftOut?: List['leftOut']
   lines: string[]
-  isOpen: boolean
+  /** Each column that cannot be read without a guess at who votes, with the flags that answer. */
+  undecided: string[]
   inDoubt: string[]
   /** The headings of the columns whose question is about what is stored, not only about what else might count. */
   guessed?: string[]
-  guessesLoss?: boolean
-  isOverruled?: boolean
+  /** A column is left out although its heading is known, because the stored members agree with another. */
+  isPassedOver?: boolean
 }>
 
 /** The flags count before what is remembered. Whoever names the columns has answered the questions about their roles. */
@@ -64,7 +61,8 @@ function setupOf(sheet: Sheet, asked: Asked, remembered: readonly RememberedColu
 /** The statuses of the flags that no used column has. */
 const unmatchedStatuses = ({ columns }: List, { statuses = {} }: Choices): string[] =>
   Object.keys(statuses).filter(
-    (word) => !columns.some(({ role, values }) => role && values?.all.some(({ key }) => key === word)),
+    (word) =>
+      word !== '' && !columns.some(({ role, values }) => role && values?.all.some(({ key }) => key === word)),
   )
 
 /** A list without a column of statuses takes for it the unused column that has a status of the flags. */
@@ -82,7 +80,22 @@ const headingOf = ({ heading, at, samples }: ColumnReading): string =>
   heading || (at === captionColumn ? shortened(samples.join(', ')) : `#${at + 1}`)
 
 const isGuessed = ({ role, question }: ColumnReading): boolean =>
-  role === null ? Boolean(question?.isRival ?? question?.needsAnswer) : role !== 'groups'
+  role === null ? Boolean(question?.isRival) : role !== 'groups'
+
+/** Groups only sort the members, until one of them means that somebody has no vote. */
+const decidesVotes = ({ role, values, choice }: ColumnReading): boolean =>
+  role !== 'groups' ||
+  Boolean(values?.all.some(({ meaning, isOverruled }) => meaning !== 'votes' || isOverruled)) ||
+  Boolean(choice.remembered?.values.some(({ meaning }) => meaning !== 'votes'))
+
+/** The flags that settle a column in question, or null if its question does not stop the import. */
+function flagsThatDecide(column: ColumnReading): string | null {
+  const { doubt, role, question } = column
+  if (role === 'weight') return '-decimal'
+  if (doubt === 'dates') return '-dates'
+  if (doubt === 'values') return decidesVotes(column) ? '-votes, -no-vote or -left' : null
+  return question?.needsAnswer || (doubt === 'rival' && question?.role === 'weight') ? '-columns' : null
+}
 
 export async function readFile(sql: Sql, asked: Asked, today: string): Promise<Read> {
   const bytes = readBytes(asked.file === '-' ? 0 : asked.file, limits.fileMegabytes * mib)
@@ -112,7 +125,6 @@ export async function readFile(sql: Sql, asked: Asked, today: string): Promise<R
         doubt !== 'addresses' &&
         (doubt !== 'rival' || choice.origin === 'new' || ownRoles[at]),
     )
-    const isPassedOver = inDoubt.some(({ role, at }) => role === null && ownRoles[at])
     return {
       members,
       leftOut: list.leftOut,
@@ -127,18 +139,11 @@ export async function readFile(sql: Sql, asked: Asked, today: string): Promise<R
         ...valueLines(columns, { sheet, layout, today }),
         ...questionLines(columns, { sheet, layout, today }),
       ],
-      isOpen: inDoubt.some(({ question }) => question?.needsAnswer),
-      guessesLoss: inDoubt.some(
-        ({ values, doubt, role }) =>
-          (doubt === 'dates' && role !== 'born') ||
-          values?.all.some(({ isKnown, meaning }) => !isKnown && meaning !== 'votes'),
-      ),
-      isOverruled:
-        hasMarkDoubt ||
-        isPassedOver ||
-        inDoubt.some(
-          ({ dates, values }) => dates?.overruled ?? values?.all.some(({ isOverruled }) => isOverruled),
-        ),
+      undecided: questioned.flatMap((column) => {
+        const flags = flagsThatDecide(column)
+        return flags ? `${printable(headingOf(column))} with ${flags}` : []
+      }),
+      isPassedOver: inDoubt.some(({ role, at }) => role === null && ownRoles[at]),
       inDoubt: inDoubt.map(headingOf),
       guessed: questioned.filter(isGuessed).map(headingOf),
     }

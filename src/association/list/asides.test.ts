@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { column, fileOf, remarks } from '../../../test/support/lists.ts'
+import { column, fileOf, read, remarks } from '../../../test/support/lists.ts'
 
 const owners = 'Anna Berg;anna@example.org;400\nBo Lind;bo@example.org;600'
 const two = ['Anna Berg', 'Bo Lind']
@@ -74,7 +74,8 @@ test('captions are no members, and who stands under "Former members" has no vote
     ['Erste Mannschaft', 'Alte Herren'],
   ]) {
     const list = `Name;Email\n${first};\nAnna Berg;a@x.org\nBo Lind;\n;\n${second};\nCy Dahl;c@x.org`
-    assert.deepEqual(remarks(list), ['skipped 2, 6', `unknownStatus ${first}`, `unknownStatus ${second}`])
+    assert.deepEqual(remarks(list), ['skipped 2, 6'])
+    assert.equal(read(list).columns.at(-1)?.doubt, 'values')
     const statuses = { [second!.toLowerCase()]: false }
     assert.deepEqual(column(list, 'entitled', { statuses }), [true, true, false])
   }

@@ -60,7 +60,6 @@ test('whatever is left out, joined or odd is remarked with its rows', () => {
     'damagedLetters 7',
     'joined 5',
     'doubles 4, 6',
-    'unknownStatus passiv',
   ])
   assert.deepEqual(column(list, 'entitled', { statuses: { passiv: false } }), [true, false, true, true])
 })
@@ -263,7 +262,7 @@ test('a last day may be a word, a month, or a zero', () => {
       none,
     )
   assert.deepEqual(column(list('dożywotnio', 'verstorben'), 'entitled'), [true, false])
-  assert.deepEqual(remarks(list('dożywotnio')), ['unknownStatus dożywotnio'])
+  assert.equal(read(list('dożywotnio')).columns.at(-1)?.doubt, 'values')
   const months = list('Dec-27', 'févr. 2028', '06/2027', '2027-04')
   assert.deepEqual(column(months, 'left'), ['2027-12-31', '2028-02-29', '2027-06-30', '2027-04-30'])
   assert.deepEqual(remarks(months), ['monthOnly 2, 3, 4, 5'])

@@ -109,10 +109,6 @@ export function listMembers(source: ListRows, readings: readonly ColumnReading[]
   const members = onePerPerson(listed, source, note)
   const borderline = withLookalikes(source.borderline, noteLookalikes(members, note))
   noteNumericAccounts(members, note)
-  const unknown = readings
-    .flatMap(({ role, values }) => ((role === 'status' || role === 'end') && values?.all) || [])
-    .filter(({ isKnown, meaning, word }) => !isKnown && word !== '' && meaning === 'votes')
-    .slice(0, 20)
   const hidden = columns.flatMap((role, at) => (role && sheet.look?.hiddenColumns.has(at) ? at : []))
   const remarks: Remark[] = [
     ...(layout.header === null && sheet.accountList?.isGuess !== false
@@ -127,9 +123,6 @@ export function listMembers(source: ListRows, readings: readonly ColumnReading[]
       values: { count: rows.length, rows: someRows(rows.sort((a, b) => a - b)) },
     })),
     ...(shares?.remarks ?? []),
-    ...unknown.map(
-      ({ word, count }) => ({ code: 'unknownStatus', values: { word: shortened(word), count } }) as const,
-    ),
   ]
   return { members, remarks, borderline, leftOut, hiddenRows, columns: readings }
 }

@@ -80,8 +80,13 @@ function guessMeaning(
   return isMembersStatus(word) ? 'votes' : null
 }
 
-/** What the command's flags say about a word, in whichever column. */
-function flaggedMeaning(word: string, { statuses = {} }: Choices): Meaning | undefined {
+/** What the command's flags say about a word, in whichever column. For an empty cell they count only where it is asked about. */
+function flaggedMeaning(
+  word: string,
+  { role, heading }: Column,
+  { statuses = {} }: Choices,
+): Meaning | undefined {
+  if (word === '' && role !== 'status' && !(role === 'entitled' && mayAskIfActive(heading))) return undefined
   const flagged = Object.hasOwn(statuses, keyOf(word)) ? statuses[keyOf(word)] : undefined
   if (typeof flagged !== 'boolean') return flagged
   if (flagged) return 'votes'
@@ -170,7 +175,7 @@ function interpret(
     const byWord = isMark ? 'votes' : guessMeaning(word, column, source)
     const guessed = role === 'groups' ? settleGroupMeaning(byWord, word, source) : byWord
     const isOverruled = guessed !== byWord
-    const flagged = role === null ? undefined : flaggedMeaning(word, source.choices)
+    const flagged = role === null ? undefined : flaggedMeaning(word, column, source.choices)
     const given = chosen?.meaning ?? flagged ?? remembered?.meaning
     const { group } = chosen ?? remembered ?? { group: guessed === 'left' ? null : guessGroup(word) }
     const isSettled = given !== undefined || choice.isConfirmed === true
@@ -189,7 +194,7 @@ function interpret(
   })
   const inForce = [...read, ...kept.filter(({ key }) => !read.some((one) => one.key === key))]
   const decides = inForce.some(({ meaning }) => meaning !== 'votes')
-  const hasFlagged = read.some(({ word }) => flaggedMeaning(word, source.choices))
+  const hasFlagged = read.some(({ word }) => flaggedMeaning(word, column, source.choices))
   const statesVote = (word: string, isSettled: boolean): boolean => {
     if (role === 'end' || column.at === captionColumn) return false
     if (role === 'groups') return decides && (isSettled || hasFlagged || isMembersStatus(word))

@@ -33,7 +33,6 @@ const remedies: Partial<Record<Remark['code'], string>> = {
   perhapsNoMember: '-no-member ROWS leaves rows out.',
   doubles: '-no-member ROWS leaves rows out.',
   sharedAccount: '-no-member ROWS leaves rows out.',
-  unknownStatus: 'If they may not, name the status with -no-vote, or with -left if they have left.',
 }
 
 export const remarkLine = ({ code, values }: Remark): string =>
@@ -140,7 +139,8 @@ function questionOf(column: ColumnReading, file: ReadFile): string {
     return `is taken for names, which is a guess. If it has none, give ${columnsFlag(withRole(file.layout.columns, at, null))}.`
   if (doubt === 'values') {
     const unknown = values?.all.filter(({ isKnown }) => !isKnown) ?? []
-    return `has values whose meaning is a guess: ${meaningsOf(unknown)}. -votes, -no-vote and -left say what a value means.`
+    const ofEmpty = unknown.some(({ word }) => word === '') ? ' Write empty for an empty cell.' : ''
+    return `has values whose meaning is a guess: ${meaningsOf(unknown)}. -votes, -no-vote and -left say what a value means.${ofEmpty}`
   }
   const cell = dates?.example?.cell ?? ''
   const readings = dateOrders.flatMap((order) => {

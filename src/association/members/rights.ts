@@ -60,13 +60,14 @@ export function compareRights(members: readonly Known[], plan: Plan, today: stri
   }
 }
 
-/** Says why an import is refused, or returns null. `maxGone` is a number, a percentage, or empty for no limit. */
+/** Says why an import is refused, or returns null. `maxGone` is a number, a percentage, or null for the usual limit. */
 export function tooManyGone(
   { dropped, membersBefore }: RightsChange,
-  maxGone: string,
+  maxGone: string | null,
   setting: string,
 ): string | null {
-  const limit = maxGone.endsWith('%') ? (Number.parseInt(maxGone) * membersBefore) / 100 : Number(maxGone)
-  if (maxGone === '' || dropped <= limit) return null
-  return `${dropped} of ${membersBefore} members would lose their vote or be gone, and ${setting} allows ${maxGone}`
+  const allowed = maxGone ?? (membersBefore < 10 ? '1' : '10%')
+  const limit = allowed.endsWith('%') ? (Number.parseInt(allowed) * membersBefore) / 100 : Number(allowed)
+  if (dropped <= limit) return null
+  return `${dropped} of ${membersBefore} members would lose their vote or be gone, and ${setting} allows ${allowed}`
 }

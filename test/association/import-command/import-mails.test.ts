@@ -13,8 +13,8 @@ const folder = await mkdtemp(join(tmpdir(), 'plenum-import-'))
 after(() => rm(folder, { recursive: true }))
 await writeFile(join(folder, 'list.csv'), 'Name,Email,Town\nAda,ada@example.org,Bonn')
 
-const importFile = async (name: string) =>
-  (await runPlenum(['import', join(folder, name), '-dburl', club.db.url])).code
+const importFile = async (name: string, ...flags: string[]) =>
+  (await runPlenum(['import', join(folder, name), '-max-gone', '100%', '-dburl', club.db.url, ...flags])).code
 
 test('an undone correction is mailed at once, and a failure when it has lasted, each once', async () => {
   let received = ''
@@ -38,26 +38,29 @@ test('an undone correction is mailed at once, and a failure when it has lasted, 
   assert.equal(received.match(/^olga@.*import/gm)?.length, 2)
 })
 
-test('organisers are told if a guess at the name of a group takes a vote away', async () => {
-  await writeFile(
-    join(folder, 'groups.csv'),
-    'Name;Email;Groupes\nAda;ada@example.org;Bureau, Anciens\nBo;bo@example.org;Bureau',
-  )
-  assert.equal(await importFile('groups.csv'), 0)
+test('organisers are mailed if the stored members speak against the column with the plainest heading', async () => {
+  const importText = async (text: string) => {
+    await writeFile(join(folder, 'joined.csv'), text)
+    assert.equal(await importFile('joined.csv'), 0)
+  }
+  await importText('Name;Joined\nAda;2001-01-01\nBo;2002-02-02')
+  await importText('Name;Member since;Joined\nAda;2011-01-01;2001-01-01\nBo;2012-02-02;2002-02-02')
+  await club.ok('PUT', '/import/seen', { kind: 'importChanged' })
   const notice = (await club.ok('GET', '/needs')).find(({ kind }) => kind === 'importAsks')
-  assert.deepEqual(notice?.values, { columns: 'Groupes' })
-  await until('it is mailed', async () => /^olga@example.org: .*had to guess.*Groupes/m.test(await mails()))
+  assert.deepEqual(notice?.values, { columns: 'Member since' })
+  await until('it is mailed', async () =>
+    /^olga@example.org: .*had to guess.*Member since/m.test(await mails()),
+  )
 })
 
-test('a command goes on despite a doubt, which organisers see without a mail', async () => {
-  async function noticeAfter(list: string, wanted: string) {
+test('a command goes on despite a doubt about names, which organisers see without a mail', async () => {
+  async function noticeAfter(list: string, wanted: string, ...flags: string[]) {
     await writeFile(join(folder, 'doubt.txt'), list)
-    assert.equal(await importFile('doubt.txt'), 0)
+    assert.equal(await importFile('doubt.txt', ...flags), 0)
     return (await club.ok('GET', '/needs')).find(({ kind }) => kind === wanted)?.values
   }
-  assert.deepEqual(await noticeAfter('- @kim\n- @lou\n- @max (emeritus)', 'importGuessed'), {
-    columns: 'emeritus',
-  })
+  const accounts = '- @kim\n- @lou\n- @max (emeritus)'
+  assert.equal(await noticeAfter(accounts, 'importGuessed', '-no-vote', 'emeritus'), undefined)
   const [kim, lou] = (await club.ok('GET', '/members')).members
   await makeLongVote(club, {
     chair: kim.id,

@@ -37,6 +37,7 @@ const listOf = (...categories: string[]): string =>
       (one, at) => `${at + 1},${['Ada', 'Bo', 'Cy', 'Di'][at]} Berg,m${at}@example.org,${one}`,
     ),
   ].join('\n')
+const anyLoss = ['-max-gone', '100%']
 const everybody = listOf('Full', 'Full', 'Full', 'Junior')
 
 test('the command names its doubts, and a dry run leaves no notice', async () => {
@@ -50,22 +51,42 @@ test('the command names its doubts, and a dry run leaves no notice', async () =>
   assert.deepEqual(await needs(), [])
 })
 
+test('a guess at who votes stores nothing, and the flags that its message names answer it', async () => {
+  const two = (heading: string, one: string, other: string): string =>
+    `Name;${heading}\nAda Berg;${one}\nBo Berg;${other}`
+  for (const [list, flag, answer] of [
+    [two('Status', 'Active', 'Suspended pending appeal'), '-no-vote', 'Suspended pending appeal'],
+    [two('Status', 'Active', ''), '-no-vote', 'empty'],
+    [two('Membership enabled', 'yes', ''), '-left', 'empty'],
+    [two('Groups', 'Past', 'Past'), '-votes', 'Past'],
+    [two('Member since', '03/04/2020', '05/06/2021'), '-dates', 'dmy'],
+    [two('Udziały', '400', '600'), '-columns', 'name,weight'],
+  ]) {
+    await assertImport(list, 1, new RegExp(`^nothing is imported: say how .*${flag}.*-remembered`, 'm'))
+    await assertImport(list, 0, /^note: The import would be refused: say how/m, '-dry-run')
+    await assertImport(list, 0, /^(?![^]*refused)[^]*2 new/, '-dry-run', flag, answer)
+  }
+  assert.deepEqual(await counts(), [0, 0])
+  assert.equal((await needs())[0].kind, 'importFailed')
+})
+
 test('a column of few values is named, and a flag for one of them puts it to use', async () => {
   await assertImport(everybody, 0, /^question: .*Category.*Full \(3\) · Junior \(1\)/m)
   await assertImport(everybody, 0, /Di Berg – loses the vote/, '-no-vote', 'Junior')
   assert.deepEqual(await counts(), [4, 3])
 })
 
-test('-max-gone refuses a list that drops many, and organisers see that until an import succeeds', async () => {
+test('a list that drops many is refused, and organisers see that until an import succeeds', async () => {
+  await assertImport(listOf('Full'), 1, /3 of 4 members.* allows 1;.*-max-gone 3/)
   await assertImport(listOf('Full'), 1, /3 of 4 members/, '-max-gone', '50%')
-  await assertImport(everybody, 1, /3 of 4 members/, '-max-gone', '2', '-left', 'Full')
+  await assertImport(everybody, 1, /4 of 4 members/, '-max-gone', '2', '-left', 'Full,Junior')
   assert.deepEqual(await counts(), [4, 3])
   assert.match((await needs())[0].values.reason, /-max-gone allows 2/)
   await assertImport(everybody, 0, /4 unchanged/, '-max-gone', '0')
   assert.deepEqual(await needs(), [])
 })
 
-test('-remembered reads as the page chose, and tells organisers of a new value', async () => {
+test('-remembered reads as the page chose, stops at a new status, and tells organisers of a new column', async () => {
   const values = [
     { key: 'full', meaning: 'votes', group: null },
     { key: 'junior', meaning: 'voteless', group: 'Youth (8, 9)' },
@@ -80,18 +101,17 @@ test('-remembered reads as the page chose, and tells organisers of a new value',
   const { stamp } = await club.ok('POST', '/members/import', request)
   assert.deepEqual(await club.ok('GET', '/import/choices'), [])
   await club.ok('POST', '/members/import', { ...request, stamp })
-  await assertImport(
-    listOf('Full', 'Cadet', 'Junior', 'Junior'),
-    0,
-    /^question: .*guess: Cadet \(1\) = votes\./m,
-    '-remembered',
-  )
+  const list = listOf('Full', 'Cadet', 'Junior', 'Junior')
+  await assertImport(list, 1, /^question: .*guess: Cadet \(1\) = votes\./m, '-remembered')
+  assert.deepEqual(await counts(), [4, 3])
+  const wider = list.replace('Category', 'Category,Boat').replace('Full', 'Full,Eight')
+  await assertImport(wider, 0, /is imported/, '-remembered', '-votes', 'Cadet')
   assert.deepEqual(await counts(), [4, 2])
   assert.deepEqual(
     (await club.ok('GET', '/groups')).map(({ name }) => name),
     ['Board', 'Youth (8, 9)'],
   )
-  assert.deepEqual((await needs())[0].values, { columns: 'Category' })
+  assert.deepEqual((await needs())[0].values, { columns: 'Boat' })
   await assertImport(everybody, 0, /Cy Berg .*gets the vote/, '-remembered')
   assert.deepEqual(await needs(), [])
 })
@@ -115,7 +135,7 @@ test('an import that undoes a correction is shown until it is noted, and other c
 
 test('nobody votes before their day of joining', async () => {
   const list = `Name,Joined\nAda Berg,2010-01-01\nBo Berg,${inHours(72).slice(0, 10)}\nCy Berg,`
-  await assertImport(list, 0, /the list is imported/)
+  await assertImport(list, 0, /the list is imported/, ...anyLoss)
   const vote = await makeLongVote(club, { chair: 1 })
   assert.deepEqual(
     (await vote.desk()).voters.map(({ name }) => name),
@@ -132,6 +152,7 @@ test('-max-gone counts voters who lose their address or their whole share', asyn
     0,
     /is imported/,
     ...flags,
+    ...anyLoss,
   )
   await assertImport(
     'Name,Email,Shares\nAda Berg,a@example.org,0\nCy Berg,,3',
@@ -143,16 +164,25 @@ test('-max-gone counts voters who lose their address or their whole share', asyn
   )
 })
 
-test('a newcomer changes neither the order of dates nor a caption, and organisers are asked to look', async () => {
+test('a newcomer changes neither the order of dates nor a caption', async () => {
   const year = new Date().getFullYear() - 2000
   const rowOf = (name: string, joined: string): string =>
     `${name} Lind,${name}@example.org,${joined},15-03-${year + 1}`
   const rows = [rowOf('Eva', '01-06-19'), rowOf('Finn', '15-03-21')]
   const top = ['Name,Email,Joined,Expires', 'Seniors']
-  await assertImport([...top, ...rows].join('\n'), 0, /2 new/, '-dates', 'dmy')
+  await assertImport(
+    [...top, ...rows].join('\n'),
+    0,
+    /2 new/,
+    '-dates',
+    'dmy',
+    '-votes',
+    'Seniors',
+    ...anyLoss,
+  )
   const grown = [...top, 'Hal Lind,,,', ...rows, rowOf('Gus', `01-01-${year + 1}`)].join('\n')
-  await assertImport(grown, 0, /2 new, 0 changed, 0 gone/)
-  assert.ok((await needs()).some(({ values }) => values.columns?.includes('Joined, Expires')))
+  await assertImport(grown, 1, /"Joined" with -dates; "Expires" with -dates/)
+  await assertImport(grown, 0, /2 new, 0 changed, 0 gone/, '-dry-run')
 })
 
 test('-header names the row of headings', async () => {
@@ -162,21 +192,15 @@ test('-header names the row of headings', async () => {
   await assertImport(list, 1, /-header 9 is not/, '-dry-run', '-header', '9')
 })
 
-test('organisers are asked when stored shares overrule the decimal mark or the column', async () => {
+test('it stops when stored shares overrule the decimal mark or the column', async () => {
   const list = 'Name;Shares\nIda Roos;1.5\nJan Roos;1,250'
-  await assertImport(list, 0, /2 new/)
-  for (const [next, says, heading] of [
-    [list.replace('1.5', '1,5'), /1,250 in row 3 .* -decimal/, 'Shares'],
-    ['Name;Votes;Shares\nIda Roos;2;1.5\nJan Roos;3;1250', /question: .*Votes/, 'Votes'],
-  ] as const) {
-    await club.ok('PUT', '/import/seen', { kind: 'importAsks' })
-    await assertImport(next, 0, says)
-    assert.ok((await needs()).some(({ values }) => values.columns === heading))
-  }
+  await assertImport(list, 0, /2 new/, ...anyLoss)
+  await assertImport(list.replace('1.5', '1,5'), 1, /1,250 in row 3 [^]*"Shares" with -decimal/)
+  await assertImport('Name;Votes;Shares\nIda Roos;2;1.5\nJan Roos;3;1250', 1, /"Votes" with -columns/)
 })
 
 test('an unchanged list takes no vote from twins, and -max-gone counts each of them', async () => {
-  await assertImport('eligible_voters:\n- no\n- null', 0, /^new: no\nnew: null$/m)
+  await assertImport('eligible_voters:\n- no\n- null', 0, /^new: no\nnew: null$/m, ...anyLoss)
   const kim = { name: 'Kim Aho', email: 'kim@example.org' }
   await club.addMembers([kim, kim])
   const others = 'Name,Email,GitHub\n,,no\n,,@null'

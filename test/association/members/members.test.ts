@@ -154,7 +154,7 @@ suite('the list of members', async () => {
     assert.match(stdout, /^still without a vote: Cy Dahl/m)
     assert.deepEqual(await table(), expected)
 
-    await club.run('import', await fileWith('Name\nCy Dahl'))
+    await club.run('import', await fileWith('Name\nCy Dahl'), '-max-gone', '2')
     await club.run('import', await fileWith('Name,May vote\nAnna Berg,no'), '-add')
     await club.run('import', sample('only-shares.csv'))
     assert.deepEqual(await table(), [
@@ -169,13 +169,12 @@ suite('the list of members', async () => {
       'Name;Email;Udziały\nAnna Berg;a@example.org;400\nBo Lind;b@example.org;600\nRazem;;1000',
     )
     const asked = await club.run('import', file)
-    assert.deepEqual([asked.code, await names()], [0, ['Anna Berg', 'Bo Lind']])
-    assert.match(asked.stdout, /^the list is imported, but WITHOUT the columns in question/m)
+    assert.deepEqual([asked.code, await names()], [1, []])
     assert.match(
-      asked.stdout,
+      asked.stderr,
       /^question: .*Udziały.* -columns name,email,weight;.* -columns name,email,skip\.$/m,
     )
-    assert.match(asked.stdout, /^left out: row 4, "Razem"/m)
+    assert.match(asked.stderr, /^left out: row 4, "Razem"/m)
     await club.run('import', file, '-columns', 'name,email,weight')
     const weights = await sql`select weight::int from plenum.member order by 1`
     assert.deepEqual(

@@ -140,8 +140,7 @@ async function requestOf(sql: ISql, { members, keepsOthers }: SentList): Promise
 const namesOf = (changes: readonly Change[]): Some<string> => someOf(changes.map(({ after }) => after.name))
 
 function obstacleTo({ rights }: PlannedImport, doubts: number, { maxGone }: SentList): Report['obstacle'] {
-  const usual = rights.membersBefore < 10 ? 1 : '10%'
-  const excess = tooManyGone(rights, String(maxGone ?? usual), 'maxGone')
+  const excess = tooManyGone(rights, maxGone?.toString() ?? null, 'maxGone')
   if (excess) return { error: 'tooManyGone', message: excess }
   return doubts > 0
     ? { error: 'answerDoubts', message: `entries that resemble a member, and need isSame: ${doubts}` }

@@ -9,9 +9,7 @@ type Props = { list: List; choices: Choices; onChange: (choices: Choices) => voi
 
 /** What is left out or odd, and the ticks that correct it. */
 export function Remarks({ list, choices, onChange }: Props): JSX.Element {
-  const { hiddenRows, borderline, members } = list
-  // The columns show what each status means.
-  const remarks = list.remarks.filter(({ code }) => code !== 'unknownStatus')
+  const { hiddenRows, borderline, members, remarks } = list
   const joined = members.flatMap(({ name, joinedRows = [] }) => joinedRows.map(({ row }) => ({ row, name })))
   const namesIn = (rows = ''): string => {
     const wanted = new Set(rows.split(', ').map(Number))

@@ -73,8 +73,13 @@ function hasLists({ values }: Column): boolean {
   return isRepeated === true && values.some((value) => namesIn(value).length > 1)
 }
 
+/** A column's cells without those of empty rows. */
+const cellsOfPapers = ({ cells }: Column, columns: readonly Column[]): string[] =>
+  cells.filter((_, row) => columns.some((one) => one.cells[row] !== ''))
+
 /** The numbers of a form's answers, or of voters: they rise from row to row, and soon beyond any rank. */
-function isSerial({ cells }: Column, columns: readonly Column[]): boolean {
+function isSerial(column: Column, columns: readonly Column[]): boolean {
+  const cells = cellsOfPapers(column, columns)
   const rises = cells.every(
     (cell, row) => isNumber(cell) && (row === 0 || Number(cell) > Number(cells[row - 1])),
   )
@@ -86,9 +91,9 @@ function isSerial({ cells }: Column, columns: readonly Column[]): boolean {
 
 /** Names that look like ranks, as "Member 12" does, differ from row to row, and have no like in another column. */
 const isPersonal = (column: Column, columns: readonly Column[]): boolean =>
-  column.values.length === column.cells.length &&
   !column.values.some((value) => isNumber(value) || isSurelyRank(value)) &&
-  !columns.some((other) => other !== column && other.values.some((value) => value === column.values[0]))
+  !columns.some((other) => other !== column && other.values.some((value) => value === column.values[0])) &&
+  column.values.length === cellsOfPapers(column, columns).length
 
 export const overlap = (run: readonly Column[], { values }: Column): boolean => {
   const known = new Set(run.flatMap((one) => one.values))

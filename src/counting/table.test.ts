@@ -111,6 +111,16 @@ test('whatever is left out or taken for granted is said', () => {
   assert.equal(read('Ada,Bo,Paino\n1,2,40\n2,1,7', { weights: 'Paino' }).elections[0]?.papers[0]?.weight, 40n)
 })
 
+test('empty rows make no candidate of the voters’ names or numbers', () => {
+  for (const prefix of ['v', '']) {
+    const papers = ['1,2,3', '2,1,3', '1,3,2', '3,2,1', '1,2,3'].map(
+      (ranks, n) => `${prefix}${n + 1},${ranks}`,
+    )
+    const { elections } = read(rows('Voter,Ada,Bo,Cy', ...papers.toSpliced(2, 0, ',,,', ',,,')))
+    assert.deepEqual(elections[0].names, ['Ada', 'Bo', 'Cy'])
+  }
+})
+
 test('two offices are two elections, whether the headings say so or only the papers', () => {
   const papers = ['1,2,1,2', '2,1,1,2', '1,2,2,1', '1,,1,']
   const [chair, treasurer] = ['Ada>Bo Bo>Ada Ada>Bo Ada', 'Cy>Di Cy>Di Di>Cy Cy']

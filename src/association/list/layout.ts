@@ -115,7 +115,7 @@ function byHeadings(sheet: Sheet, header: readonly string[], below: readonly Row
       kindOf(one.role).isRepeatable ||
       (one.role === 'last' && /apellido/i.test(header[column] ?? '')) ||
       (one.role === 'email' && one.doubt < 2) ||
-      (one.role === 'street' && one.doubt === 2)
+      ((one.role === 'street' || one.role === 'house') && one.doubt === 2)
     return first === column || (isFurther && !isTwin && !one.isHidden) ? one.role : null
   })
   const [name, hasFirst, hasLast] = [

@@ -23,6 +23,11 @@ test('birth dates and addresses are read as lists name and split them', () => {
       '|Am Hang 4|60311|Frankfurt am Main|',
     ],
     ['Anschrift', '"Am Hang 4\n1010 Wien\nÖsterreich"', '|Am Hang 4|1010|Wien|Österreich'],
+    [
+      'street;house_number;house_number_addition;postal_code;city',
+      'Kerkstraat;10;A;5611 AA;Eindhoven',
+      '|Kerkstraat 10 A|5611 AA|Eindhoven|',
+    ],
     ['Wohnort', 'Ulm', '|||Ulm|'],
     [
       'Né(e) le;N°;Rue;CP;Ville;Pays',

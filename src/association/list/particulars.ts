@@ -42,7 +42,8 @@ function split(cell: string | null | undefined): SomeParticulars | undefined {
 function addressOf({ cells }: Entry, { columns }: Layout, isOwn: boolean): SomeParticulars {
   const filled = (role: Role): string[] =>
     cells(role).filter((cell) => (isOwn ? cell !== '' : !isNothing(cell) && !isError(cell)))
-  const [[first, ...more], [house]] = [filled('street'), filled('house')]
+  const [first, ...more] = filled('street')
+  const house = filled('house').join(' ')
   const isHouseFirst = columns.indexOf('house') < columns.indexOf('street')
   const line = (isHouseFirst ? [house, first] : [first, house]).filter(Boolean).join(' ')
   const [postcode, town, country] = (['postcode', 'town', 'country'] as const).map((role) =>

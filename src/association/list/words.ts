@@ -122,7 +122,11 @@ const headings: Readonly<Record<Role, readonly RegExp[]>> = {
     postal(`(?:street|address(?:line)?|adresse?|direccion)2|supplementaladdress1?|extendedaddress|adress(?:ierungs)?zusatz
       complement(?:adresse)?|co(?:adress)?`),
   ],
-  house: [postal('(?:house|haus|hs|huis|gatu)(?:number|nummer|no|nr)|(?:numero|no?)(?:rue|voie|calle)')],
+  house: [
+    postal('(?:house|haus|hs|huis|gatu)(?:number|nummer|no|nr)'),
+    postal('(?:numero|no?)(?:rue|voie|calle)'),
+    postal('(?:house|haus|huis)(?:number|nummer|no|nr)(?:addition|suffix|zusatz|toevoeging)|toevoeging'),
+  ],
   postcode: [
     postal(
       'post(?:al)?code|zip(?:code)?|zippostalcode|plz|postleitzahl|cp|cod(?:e|igo)?postal|post(?:nummer|nr)',

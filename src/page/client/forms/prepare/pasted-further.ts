@@ -44,3 +44,17 @@ export function furtherItems(
     return isPart || isFurther ? source : []
   })
 }
+
+/** Where the items skip a number: the lines that may hide it, or else the item after the gap. */
+export function linesAtGaps(read: readonly PlacedLine[], sources: readonly Line[]): Line[] {
+  const numbered = read.flatMap((item) =>
+    isItem(item) && item.number !== null ? { line: item.line, value: Number.parseInt(item.number, 10) } : [],
+  )
+  return numbered.flatMap(({ line, value }, at) => {
+    const before = numbered[at - 1] ?? { line: 1, value: 0 }
+    if (value <= before.value + 1) return []
+    const missing = new RegExp(`(?<![\\d.])${before.value + 1}[.)]\\s`)
+    const hiding = sources.slice(before.line - 1, line - 1).filter(({ text }) => missing.test(text))
+    return hiding.length > 0 ? hiding : sources.slice(line - 1, line)
+  })
+}

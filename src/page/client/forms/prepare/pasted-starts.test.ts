@@ -82,6 +82,24 @@ test('a line keeps its level, and a new one takes that of the nearest like it, o
   assert.equal(preview(text, 2).items[0].text, 'a) Chair')
 })
 
+test('a list that lacks a number is asked about', () => {
+  const rest = '2. Report of the chair\n3. Election of the treasurer\n4. Any other business'
+  const letter =
+    'Dear members,\n\nWe meet at the boathouse on 4 May. The business is as follows: 1. Purchase of a trailer'
+  assert.deepEqual(preview(`${letter}\n${rest}`).doubts, [3])
+  assert.deepEqual(preview(`Agenda\n${rest}`).doubts, [2])
+  assert.deepEqual(preview('Agenda\n1. Welcome\n2. Fees\n4. Any other business').doubts, [4])
+})
+
+test('ticked letters in an item’s text become its sub-items', () => {
+  const text =
+    'Agenda\n1 Welcome\n2 Resolution on\n- a) the size of the committee\n- b) the length of its term\n3 Any other business'
+  assert.deepEqual(
+    preview(text, 4, 5).items.map(({ level }) => level),
+    [1, 1, 2, 2, 1],
+  )
+})
+
 test('a line that was read as the rest of a title can begin an item', () => {
   const text =
     '1. Welcome\n2. The plans of the committee for the boathouse and the slipway next year\nRaffle\n3. AOB'

@@ -14,8 +14,9 @@ import {
   type PlacedLine,
 } from '../../../../meeting/parts/agenda/invitation/outline.ts'
 import { isLabel } from '../../../../meeting/parts/agenda/invitation/words.ts'
+import { maxLevels } from '../../../../meeting/parts/agenda/tree.ts'
 import { goesOn, withLastText } from './pasted-end.ts'
-import { furtherItems } from './pasted-further.ts'
+import { furtherItems, linesAtGaps } from './pasted-further.ts'
 import type { Corrections } from './pasted-items.ts'
 import { isItem, type PastedLine, placeLines } from './pasted-lines.ts'
 
@@ -60,7 +61,7 @@ export function pastedOutline(
   if (lines.length > maxLines) return null
   const sources = linesOf(text)
   const arranged = placeLines(keyed(lines), () => ({}))
-  const further = furtherItems(lines, arranged, sources)
+  const further = [...furtherItems(lines, arranged, sources), ...linesAtGaps(lines, sources)]
   const keyOf = keyMaker()
   const rows = lines.flatMap((line, at) => {
     const own = sources.slice(line.line - 1, line.end).filter((source) => source.text !== '')
@@ -150,6 +151,13 @@ export function keyedLines(outline: Outline, corrections: Corrections): PastedLi
   return keyed(lines)
 }
 
+/** A letter or a bullet in an item's text begins a sub-item, so that the items below keep their numbers. */
+function levelOfNew({ marker, number }: Line, lines: readonly PastedLine[]): number {
+  const isText = lines.find(({ end }) => end >= number)?.place === 'text'
+  const above = lines.filter(isItem).findLast(({ line }) => line < number)
+  return above && isText && marker && !marker.isArabic ? Math.min(above.place + 1, maxLevels) : 1
+}
+
 /** Ticks a row, or takes its tick away. `arrange` gives the lines that the preview shows for some corrections. */
 export function withTickChanged(
   outline: Outline,
@@ -157,11 +165,12 @@ export function withTickChanged(
   { key, source, level }: Row,
   arrange: (corrections: Corrections) => readonly PastedLine[],
 ): Corrections {
-  const items = arrange(corrections).filter(isItem)
+  const lines = arrange(corrections)
+  const items = lines.filter(isItem)
   const isAlike = ({ line }: PastedLine): boolean =>
     line < source.number && lookOf(outline.rows.get(line)?.source ?? source) === lookOf(source)
   const wasTicked = items.some(({ line }) => line === source.number)
-  const begins = !wasTicked && (level ?? items.findLast(isAlike)?.place ?? 1)
+  const begins = !wasTicked && (level ?? items.findLast(isAlike)?.place ?? levelOfNew(source, lines))
   const changed: Corrections = { ...corrections, [key]: { ...corrections[key], begins } }
   const shown = arrange(changed).find(({ line }) => line === source.number)
   if (!shown || isItem(shown) !== wasTicked) return changed

@@ -23,6 +23,7 @@ import {
   importTables,
   leftOutTable,
   namesakeTable,
+  officesColumn,
   seatTables,
 } from './members/schema.ts'
 import { printable } from '../edge/text/printable.ts'
@@ -394,6 +395,7 @@ export const associationSchema: DoorSchema = {
     body bytea not null,
     primary key (attachment_id, start)
   )`,
+    165: officesColumn,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

@@ -5,7 +5,8 @@ import { groupOfMeeting } from '../../access/group-scope.ts'
 import { hasIncident, readElectionResults } from '../../meeting/api.ts'
 import type { OfficeHolder, Succession } from '../data.ts'
 import { isMemberOn } from '../roll.ts'
-import { today } from '../settings.ts'
+import { todayIn } from '../list/dates.ts'
+import { readSettings, today } from '../settings.ts'
 import { guessGroup } from './elected-group.ts'
 import { awaitsUpdate, type Contender, type Elections, yearOf } from './seat-data.ts'
 import { subjectOf } from './seat-texts.ts'
@@ -23,7 +24,8 @@ async function readGroupsEnteredByList(
     from plenum.activity_change c join plenum.activity a on a.id = c.activity_id
     where c.subject = 'group_member' and c.member = any(${winners.flatMap(({ member }) => member ?? [])}::bigint[])
       and a.act = 'groupChanged' and a.done_at > (select max(made_at) from plenum.minutes where meeting_id = ${meeting})
-      and not exists (select from plenum.activity_change where activity_id = a.id and subject = 'seat')`
+      and not exists (select from plenum.activity_change
+        where activity_id = a.id and subject = 'seat' and (after is not null or member = c.member))`
   return groups.map(({ id }) => id)
 }
 
@@ -41,7 +43,11 @@ export async function readElections(sql: ISql, meeting: number): Promise<Electio
     subject: subjectOf(one.title),
   }))
   const [groups, seats] = [await readNamedGroups(sql), await readSeats(sql)]
-  const winners = all.filter(({ hasWon }) => hasWon)
+  const latest = todayIn((await readSettings(sql)).zone)
+  // A meeting's day can lie ahead of the association's, and no seat begins in the future.
+  const winners = all
+    .filter(({ hasWon }) => hasWon)
+    .map((one) => ({ ...one, day: one.day > latest ? latest : one.day }))
   const entered = await sql<{ id: number; winners: string[] }[]>`
     select group_id id, winners from plenum.seating where meeting_id = ${about.meeting}`
   const listed = await readGroupsEnteredByList(sql, about.meeting, winners)

@@ -11,7 +11,7 @@ import { giveKeys, isMemberOn, lockRoll } from '../roll.ts'
 import { renameChosenGroup } from './import-choices.ts'
 import { today } from '../settings.ts'
 
-/** The board comes first. Somebody who has left stays in their groups unseen, so that a wrong import can be undone. */
+/** The board comes first. Somebody who has left stays in a group unseen until `replaceMembers`, so that a wrong import can be undone. */
 export const listGroups = (sql: ISql): Promise<GroupData[]> => sql<GroupData[]>`
   with present as materialized (select member_id from plenum.member where ${isMemberOn(sql, today(sql))}),
     uses as materialized (select distinct group_id, id, name from ${groupUses(sql)} u join membership_meeting on id = meeting_id where state = 0)
@@ -68,6 +68,35 @@ async function retireBoard(tx: ISql): Promise<void> {
   await tx`update plenum.member_group set is_board = false where is_board`
 }
 
+/** The members of a group who have not left the association. */
+export async function readPresentMembers(sql: ISql, group: number): Promise<number[]> {
+  const rows = await sql<{ id: number }[]>`
+    select member_id id from plenum.group_member join plenum.member using (member_id)
+    where group_id = ${group} and ${isMemberOn(sql, today(sql))}`
+  return rows.map(({ id }) => id)
+}
+
+/** Stores who a person says is in a group. Only those who stay keep their seats. The caller has locked the list. */
+export async function replaceMembers(
+  tx: ISql,
+  group: number,
+  members: readonly number[],
+  organiser: Actor,
+): Promise<void> {
+  const moved = await tx<{ id: number }[]>`
+    with was as (select member_id id from plenum.group_member where group_id = ${group}), will as (select unnest(${members}::int[]) id)
+    (table was except table will) union (table will except table was)`
+  await tx`
+    delete from plenum.seat where group_id = ${group} and member_id not in (
+      select member_id from plenum.group_member where group_id = ${group} intersect select unnest(${members}::int[]))`
+  await tx`delete from plenum.group_member where group_id = ${group}`
+  await tx`
+    insert into plenum.group_member (group_id, member_id)
+    select ${group}, id from (select member_id id from plenum.member intersect select unnest(${members}::int[])) known`
+  await requireLimits(tx)
+  await giveKeys(tx, organiser, { members: moved.map(({ id }) => id) })
+}
+
 /** Changes a group, or makes one if `group` is null, and returns its id. */
 export async function storeGroup(
   tx: ISql,
@@ -88,19 +117,14 @@ export async function storeGroup(
   if (becomesBoard) await tx`update plenum.member_group set is_board = true where id = ${stored.id}`
   const former = known.find(({ id }) => id === group)?.name
   if (name && former && name !== former) await renameChosenGroup(tx, former, name)
-  const moved = members
-    ? await tx<{ id: number }[]>`
-    with was as (select member_id id from plenum.group_member where group_id = ${stored.id}), will as (select unnest(${members}::int[]) id)
-    (table was except table will) union (table will except table was)`
-    : []
-  if (members) {
-    await tx`delete from plenum.group_member where group_id = ${stored.id}`
-    await tx`
-      insert into plenum.group_member (group_id, member_id)
-      select ${stored.id}, id from (select member_id id from plenum.member intersect select unnest(${members}::int[])) known`
+  const present = new Set(await readPresentMembers(tx, stored.id))
+  // A form sends the members that it has shown, even if only the name was changed.
+  if (members && (new Set(members).size !== present.size || members.some((id) => !present.has(id)))) {
+    await replaceMembers(tx, stored.id, members, organiser)
+  } else {
+    await requireLimits(tx)
+    await giveKeys(tx, organiser, { members: [] })
   }
-  await requireLimits(tx)
-  await giveKeys(tx, organiser, { members: moved.map(({ id }) => id) })
   return stored.id
 }
 

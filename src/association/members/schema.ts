@@ -161,3 +161,16 @@ export const seatTables = `
     winners jsonb not null,
     primary key (meeting_id, group_id)
   )`
+
+export const officesColumn = `
+  -- All offices that its seats have had, in the order in which they were first entered.
+  alter table plenum.member_group add offices text[] not null default '{}';
+  select plenum.watch_table('plenum.member_group', '{id}', '{listed_as,offices}');
+  with entered as (
+    select s.group_id, trim(part) office, min(c.activity_id) first_entry
+    from plenum.seat s cross join unnest(string_to_array(s.office, ',')) part
+      left join plenum.activity_change c
+        on c.subject = 'seat' and split_part(c.key, ' ', 1) = s.group_id::text and c.after ->> 'office' = s.office
+    where trim(part) <> '' group by 1, 2)
+  update plenum.member_group g
+  set offices = array(select office from entered where group_id = g.id order by first_entry, lower(office))`

@@ -46,10 +46,12 @@ export const yearOf = (day: string): number => Number(day.slice(0, 4))
 export const isDueBy = ({ due }: SeatFields, year: number): boolean => due !== null && due <= year
 
 /** One seat can have several offices, as in "Secretary, Treasurer". */
-export const officesIn = (office: string): string[] =>
-  office.split(/[,;]| [&+/] /).flatMap((one) => one.trim() || [])
+export const officesIn = (office: string): string[] => office.split(',').flatMap((one) => one.trim() || [])
 
 export const isSameOffice = (one: string, other: string): boolean => one.toLowerCase() === other.toLowerCase()
+
+export const includesOffice = (offices: readonly string[], office: string): boolean =>
+  offices.some((one) => isSameOffice(one, office))
 
 /** Whether a word of the title begins with this name, so that "Wahl des Kassenwarts" names the Kassenwart. */
 export const isNamedIn = (title: string, name: string): boolean =>

@@ -2,11 +2,11 @@
 
 import type { ISql } from 'postgres'
 import type { Actor } from '../../secretariat/keys/log.ts'
-import { noGroup, noMember } from '../refusal.ts'
+import { noGroup, noMember, Refusal } from '../refusal.ts'
 import { isMemberOn, lockRoll } from '../roll.ts'
 import { today } from '../settings.ts'
-import { storeGroup } from './groups.ts'
-import type { NamedGroup, Seat, SeatFields } from './seat-data.ts'
+import { readPresentMembers, replaceMembers } from './groups.ts'
+import { includesOffice, type NamedGroup, officesIn, type Seat, type SeatFields } from './seat-data.ts'
 
 export const readNamedGroups = (sql: ISql): Promise<NamedGroup[]> =>
   sql<
@@ -19,15 +19,52 @@ export async function requireGroup(sql: ISql, group: number): Promise<NamedGroup
   return known
 }
 
-/** A row for each of a group's present members, offices first. Without a group: the seats of all groups that have an entry. */
-export const readSeats = (sql: ISql, group?: number): Promise<Seat[]> => sql<Seat[]>`
-  select group_id "group", member_id member, fullname as name, coalesce(office, '') office,
-    to_char(held_since, 'YYYY-MM-DD') since, due_year due,
-    (select id from membership_meeting where id = elected_in) "electedIn"
-  from plenum.group_member ${group === undefined ? sql`` : sql`left`} join plenum.seat using (group_id, member_id)
-    join plenum.member using (member_id) join membership_member on user_id = member_id
-  where ${isMemberOn(sql, today(sql))} and ${group === undefined ? sql`true` : sql`group_id = ${group}`}
-  order by lower(office), fullname, member_id`
+/** For each group, all offices that it has had, in the order in which they were first entered. */
+async function readOffices(sql: ISql): Promise<Map<number, string[]>> {
+  const groups = await sql<
+    { id: number; offices: string[] }[]
+  >`select id, to_json(offices) offices from plenum.member_group`
+  return new Map(groups.map(({ id, offices }) => [id, offices]))
+}
+
+async function noteOffices(tx: ISql, group: number, seats: readonly SeatFields[]): Promise<void> {
+  const known = (await readOffices(tx)).get(group) ?? []
+  const offices = new Set([...known, ...seats.flatMap(({ office }) => officesIn(office))])
+  if (offices.size > known.length)
+    await tx`update plenum.member_group set offices = ${[...offices]}::text[] where id = ${group}`
+}
+
+/** A row for each of a group's present members, in the order of their offices. Without a group: the seats of all groups that have an entry. */
+export async function readSeats(sql: ISql, group?: number): Promise<Seat[]> {
+  const seats = await sql<Seat[]>`
+    select group_id "group", member_id member, fullname as name, coalesce(office, '') office,
+      to_char(held_since, 'YYYY-MM-DD') since, due_year due,
+      (select id from membership_meeting where id = elected_in) "electedIn"
+    from plenum.group_member ${group === undefined ? sql`` : sql`left`} join plenum.seat using (group_id, member_id)
+      join plenum.member using (member_id) join membership_member on user_id = member_id
+    where ${isMemberOn(sql, today(sql))} and ${group === undefined ? sql`true` : sql`group_id = ${group}`}
+    order by fullname, member_id`
+  const offices = await readOffices(sql)
+  const placeOf = (seat: Seat): number => {
+    const held = officesIn(seat.office)
+    const place = offices.get(seat.group)?.findIndex((office) => includesOffice(held, office)) ?? -1
+    return place === -1 ? Number.MAX_SAFE_INTEGER : place
+  }
+  return seats
+    .map((seat) => ({ seat, place: placeOf(seat) }))
+    .sort((one, other) => one.place - other.place)
+    .map(({ seat }) => seat)
+}
+
+/** A seat counts as soon as it is stored. A day that is stored already passes, as the form after an election cannot change it. */
+async function refuseDaysAhead(tx: ISql, group: number, seats: SeatChanges['seats']): Promise<void> {
+  const ahead = await tx`
+    select from json_to_recordset(${JSON.stringify(seats)}::text::json) g (member int, since date)
+      left join plenum.seat on group_id = ${group} and member_id = member
+    where since > ${today(tx)} and since is distinct from held_since`
+  if (ahead.count > 0)
+    throw new Refusal(400, 'sinceAhead', 'since lies in the future: enter a seat once it has begun')
+}
 
 /** A seat without `electedIn` keeps the election that it has. */
 export type SeatChanges = Readonly<{
@@ -35,7 +72,7 @@ export type SeatChanges = Readonly<{
   leaving: readonly number[]
 }>
 
-/** Puts the members of `seats` into the group, and takes those who are `leaving` out. All others stay as they are. */
+/** Puts the members of `seats` into the group, and takes those who are `leaving` out. All other present members stay as they are. */
 export async function storeSeats(
   tx: ISql,
   group: number,
@@ -47,22 +84,20 @@ export async function storeSeats(
   const seated = seats.map(({ member }) => member)
   const known = await tx`select from plenum.member where member_id = any(${seated}::int[])`
   if (known.count < seated.length) throw noMember()
-  const rows = await tx<
-    { id: number }[]
-  >`select member_id id from plenum.group_member where group_id = ${group}`
-  const before = new Set(rows.map(({ id }) => id))
-  // A seat that was hidden belongs to an earlier time in the group.
-  const ended = [...leaving, ...seated.filter((id) => !before.has(id))]
-  await tx`delete from plenum.seat where group_id = ${group} and member_id = any(${ended}::int[])`
+  await refuseDaysAhead(tx, group, seats)
+  const present = await readPresentMembers(tx, group)
+  const [{ moves }] = await tx<[{ moves: boolean }]>`
+    select not ${seated}::int[] <@ ids or ${leaving}::int[] && ids moves
+    from (select array(select member_id from plenum.group_member where group_id = ${group}) ids) stored`
+  const members = [...present, ...seated].filter((id) => !leaving.includes(id))
+  if (moves) await replaceMembers(tx, group, members, organiser)
   await tx`
     insert into plenum.seat as s (group_id, member_id, office, held_since, due_year, elected_in)
     select ${group}, member, nullif(office, ''), since, due, "electedIn"
     from json_to_recordset(${JSON.stringify(seats)}::text::json) g (member int, office text, since date, due int, "electedIn" int)
     on conflict (member_id, group_id) do update set office = excluded.office, held_since = excluded.held_since,
       due_year = excluded.due_year, elected_in = coalesce(excluded.elected_in, s.elected_in)`
-  if (seated.every((id) => before.has(id)) && !leaving.some((id) => before.has(id))) return
-  const members = [...new Set([...before, ...seated])].filter((id) => !leaving.includes(id))
-  await storeGroup(tx, group, { members }, organiser)
+  await noteOffices(tx, group, seats)
 }
 
 /** The record that stays gets the seats of the one that is given up, where it has none of its own. */

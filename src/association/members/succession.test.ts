@@ -59,7 +59,7 @@ test('who is ticked as leaving, and who needs an answer', () => {
     ['re-elected', [seat('Ada', 'Chair', 2027)], [['Chair', ['Ada']]], '', ''],
     [
       'moved',
-      [seat('Ada', 'Chair', 2027)],
+      [seat('Ada', 'Chair', 2027), seat('Cy', 'Secretary'), seat('Di', 'Secretary')],
       [
         ['Chair', ['Bo'], ['Ada']],
         ['Secretary', ['Ada']],
@@ -90,10 +90,33 @@ test('who is ticked as leaving, and who needs an answer', () => {
     ['lost another office', [seat('Ada', 'Treasurer', 2027)], [['Chair', ['Bo'], ['Ada']]], '', 'Ada'],
     ['two offices', [seat('Ada', 'Chair, Treasurer', 2028)], [['Chair', ['Bo'], ['Ada']]], '', ''],
     ['lost as auditor', [seat('Ada', '', 2027)], [['Auditor', ['Bo'], ['Ada']]], '', 'Ada'],
+    ['lost an honour', [seat('Ada', '', 2027)], [['Honorary president', ['Bo'], ['Ada']]], '', 'Ada'],
     ['the winner is no member', [seat('Ada', 'Chair', 2027)], [['Chair', ['Otto']]], '', 'Ada'],
   ]
   for (const [name, seats, held, leave, asked] of cases)
     assert.deepEqual(play(seats, held).proposal, { leave, asked }, name)
+})
+
+test('a winner is ticked only if the title names the group, or is one of its offices', () => {
+  const seats = [seat('Ada', 'President, Treasurer'), seat('Cy', 'Health & Safety Officer')]
+  for (const [title, isTicked] of [
+    ['Election of the committee', true],
+    ['Election: treasurer', true],
+    ['Health & Safety Officer', true],
+    ['Election of an honorary president', false],
+    ['Secretary', false],
+  ] as const) {
+    const { rows, isAsked } = play(seats, [[title, ['Di']]])
+    assert.deepEqual([rows[0].joins, isAsked], [isTicked, true], title)
+  }
+})
+
+test('only a comma parts two offices', () => {
+  for (const office of ['Health & Safety Officer', 'Press / Web', 'Bar + Kitchen; Hall']) {
+    const seats = [seat('Cy', office, 2027)]
+    assert.deepEqual(dueElections([board], seats, 2027), [{ name: office, holders: ['Cy'] }])
+    assert.equal(play(seats, [[office, ['Di']]]).won[0].office, office)
+  }
 })
 
 test('nothing is ticked while a run-off is pending', () => {
@@ -115,8 +138,8 @@ test('only a re-election to the same office keeps the day, and two offices make 
     'Chair 2027-03-10',
     ' 2027-03-10',
   ])
-  const both = [seat('Ada', 'Chair / Treasurer', 2027)]
-  assert.deepEqual(won(both, ['Chair', ['Ada']], ['Treasurer', ['Ada']]), ['Chair / Treasurer 2020-03-01'])
+  const both = [seat('Ada', 'Chair, Treasurer', 2027)]
+  assert.deepEqual(won(both, ['Chair', ['Ada']], ['Treasurer', ['Ada']]), ['Chair, Treasurer 2020-03-01'])
   assert.deepEqual(won(both, ['Chair', ['Ada']], ['Treasurer', ['Bo']]), [
     'Chair 2020-03-01',
     'Treasurer 2027-03-10',

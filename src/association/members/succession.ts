@@ -5,7 +5,9 @@ import {
   type ElectedGroup,
   type Elections,
   type ElectionWinner,
+  includesOffice,
   isDueBy,
+  isNamedIn,
   isSameOffice,
   officesIn,
   type Seat,
@@ -28,9 +30,6 @@ export type Holder = Readonly<{
   office: string
 }>
 
-const includesOffice = (offices: readonly string[], office: string): boolean =>
-  offices.some((one) => isSameOffice(one, office))
-
 const without = (office: string, offices: readonly string[]): string[] =>
   officesIn(office).filter((one) => !includesOffice(offices, one))
 
@@ -41,6 +40,15 @@ export const keepsHeld = ({ office, heldOffice }: WinnerRow): boolean =>
 export const officeIf = ({ office, heldOffice }: WinnerRow, keeps: boolean): string =>
   [...without(office, officesIn(heldOffice)), ...(keeps ? [heldOffice] : [])].join(', ')
 
+/** Whether an election's title says that it fills a seat of this group. That it seems to is only a reason to ask. */
+const fillsSeat = (
+  { item, title, subject }: Contender,
+  group: ElectedGroup,
+  seats: readonly Seat[],
+): boolean =>
+  group.items.includes(item) &&
+  (isNamedIn(title, group.name) || seats.some(({ office }) => includesOffice(officesIn(office), subject)))
+
 /** The form as it opens. `seats` are the group's present ones. */
 export function proposeRows(elections: Elections, group: ElectedGroup, seats: readonly Seat[]): WinnerRow[] {
   const { winners, awaitsRunOff } = elections
@@ -50,7 +58,7 @@ export function proposeRows(elections: Elections, group: ElectedGroup, seats: re
   const officeWon = ({ subject }: ElectionWinner): string | undefined =>
     known.find((one) => isSameOffice(one, subject))
   return winners.map((winner) => {
-    const { member, item, key } = winner
+    const { member, key } = winner
     const own = seats.find((seat) => seat.member === member)
     const due = own && !isDueBy(own, year) ? own.due : null
     if (group.entered?.includes(key) && own?.electedIn === winner.meeting)
@@ -58,7 +66,7 @@ export function proposeRows(elections: Elections, group: ElectedGroup, seats: re
     const office = officeWon(winner) ?? ''
     const won = winners.flatMap((one) => (one.member === member && officeWon(one)) || [])
     const heldOffice = without(own?.office ?? '', won).join(', ')
-    const isProposed = !awaitsRunOff && group.items.includes(item) && !group.entered?.includes(key)
+    const isProposed = !awaitsRunOff && fillsSeat(winner, group, seats) && !group.entered?.includes(key)
     return { winner, member, joins: member !== null && isProposed, office, due, heldOffice }
   })
 }
@@ -127,7 +135,7 @@ export function otherHolders(
       office: officeText(seat, kept),
     }
     const mayPropose = !awaitsRunOff && !winners.some(isOwn)
-    const lost = mayPropose ? losers.filter(isOwn) : []
+    const lost = mayPropose ? losers.filter((one) => isOwn(one) && fillsSeat(one, group, seats)) : []
     const isDue = isDueBy(seat, year)
     if (held.length > 0 && kept.length === 0)
       return { ...about, reason: 'replaced', leaves: mayPropose || null }

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { newListLink } from '../../../src/association/invitations/own-links.ts'
+import { officesColumn } from '../../../src/association/members/schema.ts'
 import { prepareMeeting, signedMinutes } from '../../support/advance.ts'
 import { houseRules } from '../../support/assembly.ts'
 import { openAssociation } from '../../support/association.ts'
@@ -45,6 +46,7 @@ test('bad seats are refused, and nothing is stored', async () => {
   const group = await makeGroup('Refused')
   for (const [body, status, cause] of [
     [{ seats: [{ member: ada, since: '2027-02-30' }] }, 400, /since/],
+    [{ seats: [{ member: bo }, { member: ada, since: '2999-07-01' }] }, 400, /sinceAhead/],
     [{ seats: [{ member: ada, due: 27 }] }, 400, /due/],
     [{ seats: [{ member: ada, office: 'x'.repeat(201) }] }, 400, /office/],
     [{ seats: [{ member: ada }], leaving: [ada] }, 400, /seats/],
@@ -56,6 +58,45 @@ test('bad seats are refused, and nothing is stored', async () => {
   }
   assert.deepEqual(await seatsOf(group), [])
   assert.equal((await club.call('PUT', '/groups/999/seats', {})).status, 404)
+})
+
+test('a leaver comes back with their seat, until a person changes who is in the group', async () => {
+  const [kai] = await club.addMembers([{ name: 'Kai' }])
+  const group = await makeGroup('Wardens')
+  const path = `/groups/${group}`
+  async function returnsAfter(change: () => Promise<unknown>): Promise<boolean> {
+    await seat(group, { member: ada }, { member: kai, office: 'Treasurer', due: 2030 })
+    await changeMember(club, kai, { left: '2020-01-01' })
+    await change()
+    await changeMember(club, kai, { left: null })
+    return (await seatsOf(group)).some((one) => one.startsWith('Kai'))
+  }
+  assert.equal(await returnsAfter(() => club.ok('PUT', path, { name: 'Keepers', members: [ada] })), true)
+  assert.equal(await returnsAfter(() => seat(group, { member: ada, due: 2031 })), true)
+  assert.deepEqual(await seatsOf(group), ['Kai Treasurer 2030', 'Ada 2031'])
+  assert.equal(await returnsAfter(() => seat(group, { member: bo, office: 'Treasurer' })), false)
+  assert.equal(await returnsAfter(() => club.ok('PUT', `${path}/seats`, { leaving: [bo] })), false)
+  assert.equal(await returnsAfter(() => club.ok('PUT', path, { members: [ada, cy] })), false)
+  await club.ok('PUT', path, { members: [kai] })
+  assert.deepEqual(await seatsOf(group), ['Kai'])
+})
+
+test('unticking ends a seat, and seats stand in the order in which their offices were first entered', async () => {
+  const group = await makeGroup('Officers')
+  await seat(group, { member: cy, office: 'President' }, { member: bo, office: 'Treasurer', due: 2030 })
+  await seat(group, { member: di, office: 'Archivist' })
+  await club.ok('PUT', `/groups/${group}`, { members: [cy, di] })
+  await seat(group, { member: ada, office: 'Bosun, treasurer' })
+  await club.ok('PUT', `/groups/${group}`, { members: [ada, bo, cy, di] })
+  assert.deepEqual(await seatsOf(group), ['Cy President', 'Ada Bosun, treasurer', 'Di Archivist', 'Bo'])
+})
+
+test('the upgrade takes the order of offices from the activity log', async () => {
+  const group = await makeGroup('Earlier')
+  await seat(group, { member: cy, office: 'President' })
+  await seat(group, { member: ada, office: 'Archivist, Bosun' })
+  await club.db.sql.unsafe(`alter table plenum.member_group drop offices; ${officesColumn}`)
+  assert.deepEqual(await seatsOf(group), ['Cy President', 'Ada Archivist, Bosun'])
 })
 
 test('editing a seat changes no minutes', async () => {

@@ -26,7 +26,7 @@ suite('groups of members', { skip: noChromium }, async () => {
   ]
   const [ada, ben, cem, dia] = await club.addMembers(names.map((name) => ({ name })))
   await club.ok('PUT', '/board', { members: [ada, dia] })
-  const questions = [election('Council', ['Ben Cole', 'Cem Dal', 'Otto Outside', 'Ada Berg'], 'limited', 3)]
+  const questions = [election('Board', ['Ben Cole', 'Cem Dal', 'Otto Outside', 'Ada Berg'], 'limited', 3)]
   const held = await makeLongVote(club, { chair: ada, questions })
   const browser = await launchChromium()
   after(() => browser.close())

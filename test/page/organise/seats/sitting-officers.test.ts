@@ -42,6 +42,7 @@ test('the form asks whether a winner keeps their office', { skip: noChromium }, 
   const submit = button(page, 'Save with 3 members')
 
   await scrollAndPress(link(page, 'Review'))
+  for (const name of ['Bo', 'Cleo']) await scrollAndPress(row(name).getByRole('checkbox').first())
   await press(submit)
   await see(page, 'seats-sitting-officers')
   assert.deepEqual(await seats(), before)
@@ -54,7 +55,7 @@ test('the form asks whether a winner keeps their office', { skip: noChromium }, 
   await page.getByText(/^The board is now/).waitFor()
   assert.deepEqual(await seats(), [
     'Ada: Chair, as before',
-    'Bo: Membership Secretary',
     'Cleo: Treasurer, as before',
+    'Bo: Membership Secretary',
   ])
 })

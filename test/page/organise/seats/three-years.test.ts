@@ -122,9 +122,9 @@ test('three years of a club’s offices', { skip: noChromium }, async (t) => {
         'true GusElection: Committee',
         'true DagElection: Committee · in the group already',
         'false HanaElection: Auditors',
-        `true AdaChair, until ${year} · Fay takes over`,
-        `false CleoSecretary, until ${year + 1}`,
         `false BoTreasurer, until ${year + 1}`,
+        `false CleoSecretary, until ${year + 1}`,
+        `true AdaChair, until ${year} · Fay takes over`,
         `true Eliuntil ${year} · stood, and was not elected`,
       ],
     )
@@ -133,15 +133,15 @@ test('three years of a club’s offices', { skip: noChromium }, async (t) => {
     await assertInSight(button(page, 'Save with 5 members'))
     await page.setViewportSize(laptop)
     await press(button(page, 'Save with 5 members'))
-    await page.getByText(/is now: Fay \(Chair\)/).waitFor()
+    await page.getByText(/is now: .*Fay \(Chair\)/).waitFor()
     await see(page, 'seats-saved')
     await updateAuditors('Hana')
     await scrollAndPress(button(page, 'Save with 2 members'))
     await page.getByText('“Auditors” is now: Hana and Ivo').waitFor()
     assert.deepEqual(await seatsOf(1), [
-      'Fay Chair 2',
-      'Cleo Secretary 1 *',
       'Bo Treasurer 1 *',
+      'Cleo Secretary 1 *',
+      'Fay Chair 2',
       'Dag 2 *',
       'Gus 2',
     ])
@@ -152,7 +152,7 @@ test('three years of a club’s offices', { skip: noChromium }, async (t) => {
     await passYear()
     await prepare(
       [item('Election: Chair'), item('Election: Committee')],
-      ['Secretary: Cleo', 'Treasurer: Bo', 'Auditors: Ivo'],
+      ['Treasurer: Bo', 'Secretary: Cleo', 'Auditors: Ivo'],
       ['Election: Chair', 'Election: Committee'],
     )
     assert.equal((await club.ok('GET', `/meetings/${meeting.id}`)).agenda.length, 5)
@@ -162,7 +162,7 @@ test('three years of a club’s offices', { skip: noChromium }, async (t) => {
       'Election: Auditors': { Jo: 10 },
     })
     await review()
-    await write(field(row('Cleo'), 'Up for election in'), String(year + 2))
+    await write(field(row('Bo'), 'Up for election in'), String(year + 2))
     await scrollAndPress(button(page, 'Save with 5 members'))
     await updateAuditors('Jo')
     await scrollAndPress(button(page, 'Save with 3 members'))
@@ -171,9 +171,9 @@ test('three years of a club’s offices', { skip: noChromium }, async (t) => {
     await scrollAndPress(button(page, 'Save with 2 members'))
     await page.getByText('“Auditors” is now: Hana and Jo').waitFor()
     assert.deepEqual(await seatsOf(1), [
-      'Fay Chair 1',
-      'Cleo Secretary 2 *',
       'Bo Treasurer 2 *',
+      'Cleo Secretary 2 *',
+      'Fay Chair 1',
       'Dag 1 *',
       'Gus 1',
     ])
@@ -208,7 +208,7 @@ test('three years of a club’s offices', { skip: noChromium }, async (t) => {
     await open('vote/new/election')
     await assertInSight(
       page.getByText('Committee: Dag and Gus'),
-      page.getByText(`Continuing: Cleo (Secretary, until ${year + 1}), Eli (Treasurer, until ${year + 1})`),
+      page.getByText(`Continuing: Eli (Treasurer, until ${year + 1}), Cleo (Secretary, until ${year + 1})`),
     )
     const seats = (name: string) => page.getByRole('combobox', { name: new RegExp(name) }).inputValue()
     assert.deepEqual(
@@ -226,9 +226,9 @@ test('three years of a club’s offices', { skip: noChromium }, async (t) => {
     await press(link(print, 'Add birthdays and residences'))
     await print.getByRole('columnheader', { name: 'Residence' }).waitFor()
     assert.deepEqual(await print.locator('tbody td:nth-child(2)').allInnerTexts(), [
-      'Fay',
-      'Cleo',
       'Eli',
+      'Cleo',
+      'Fay',
       'Dag',
       'Gus',
     ])

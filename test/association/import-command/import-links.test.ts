@@ -15,7 +15,15 @@ after(() => rm(folder, { recursive: true }))
 async function importList(addressOfBo: string): Promise<void> {
   const file = join(folder, 'list.csv')
   await writeFile(file, `ID,Name,Email\n1,Ada,ada@example.org\n2,Bo,${addressOfBo}\n3,Cy,cy@example.org`)
-  const { code, stdout, stderr } = await runPlenum(['import', file, '-remembered', '-dburl', club.db.url])
+  const { code, stdout, stderr } = await runPlenum([
+    'import',
+    file,
+    '-remembered',
+    '-max-gone',
+    '2',
+    '-dburl',
+    club.db.url,
+  ])
   assert.equal(code, 0, stdout + stderr)
 }
 

@@ -130,6 +130,7 @@ suite('preparing the agenda in the browser', { skip }, async () => {
 
     await press(button(chair, 'Add items'))
     await chair.keyboard.insertText('TOP 1 Welcome\nTOP 2 Fees\nTOP 4 Trip')
+    await scrollAndPress(button(chair, 'Use these 3 items'))
     await press(chair.getByLabel('Replace the current agenda'))
     await chair.getByText('(4 in the invitation)').waitFor()
     await press(button(chair, 'Replace the agenda'))

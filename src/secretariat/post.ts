@@ -173,8 +173,8 @@ export async function readUnmailed(
   post: Post,
   since: Date,
 ): Promise<string[]> {
-  const isOwn =
-    post.kind === 'incident' ? sql`occurrence = ${occurrence(sql, meeting, post)}` : sql`due_at is not null`
+  const isInvitation = post.kind === 'extension' || post.kind === 'added'
+  const isOwn = isInvitation ? sql`due_at is not null` : sql`occurrence = ${occurrence(sql, meeting, post)}`
   const rows = await sql<{ name: string }[]>`
     select fullname as name from (select member_id, fullname from plenum.member join membership_member on user_id = member_id) k
     where (${recipients(sql, meeting, whom)}) is true
@@ -183,9 +183,9 @@ export async function readUnmailed(
       and k.member_id not in (
         select member_id from plenum.post
         where meeting_id = ${meeting} and kind = ${post.kind} and ${isOwn} and num_nonnulls(due_at, sent_at) > 0
-        union all select member_id from plenum.invitation where meeting_id = ${meeting} and ${post.kind !== 'incident'} and due_at is not null
+        union all select member_id from plenum.invitation where meeting_id = ${meeting} and ${isInvitation} and due_at is not null
         union all select member_id from plenum.delivery
-        where meeting_id = ${meeting} and ${post.kind !== 'incident'} and sent_at >= ${since.toISOString()}::text::timestamptz)
+        where meeting_id = ${meeting} and ${isInvitation} and sent_at >= ${since.toISOString()}::text::timestamptz)
     order by fullname`
   return rows.map(({ name }) => name)
 }

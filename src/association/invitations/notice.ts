@@ -4,6 +4,7 @@ import {
   advanceUntil,
   ballotWaitsForOpening,
   castingChair,
+  hasIncident,
   isClosedVote,
   type LongTerms,
   phasesWith,
@@ -51,6 +52,9 @@ export type LongVote = Readonly<{
   awaitsBallot: boolean
   isDraft: boolean
   isClosed: boolean
+  isCounted: boolean
+  /** One that had not opened has no minutes. */
+  calledOff: Readonly<{ reason: string; hadOpened: boolean }> | null
 }>
 
 /** What every member is told about a meeting. */
@@ -149,7 +153,10 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
         'askers', array(select fullname from membership_meeting_meetingadmins join membership_member on user_id = member_id
           where meeting_id = m.id order by 1),
         'awaitsBallot', v.opened_at is null and ${ballotWaitsForOpening(sql)},
-        'isDraft', v.phase in ${phasesWith(sql, 'isHidden')}, 'isClosed', ${isClosedVote(sql)}) end vote
+        'isDraft', v.phase in ${phasesWith(sql, 'isHidden')}, 'isClosed', ${isClosedVote(sql)},
+        'isCounted', m.state > 1 and not ${hasIncident(sql, sql`m.id`, ['calledOff', 'abandoned'])},
+        'calledOff', (select json_build_object('reason', incident ->> 'reason', 'hadOpened', v.opened_at is not null)
+          from plenum.long_incident where v.ending = 'calledOff' and meeting_id = m.id and incident ->> 'type' = 'calledOff')) end vote
     from membership_meeting m cross join plenum.association a left join plenum.details d on d.meeting_id = m.id
       left join plenum.wording w on w.meeting_id = m.id left join plenum.assembly r on r.meeting_id = m.id
       left join plenum.long_vote v on v.meeting_id = m.id

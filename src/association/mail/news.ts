@@ -108,6 +108,8 @@ function ownBallotLine(
   return isCounted === undefined ? '' : p('result.own', { isCounted: String(isCounted) })
 }
 
+const isTakenBack = (news: News): boolean => 'answers' in news && news.answers.length === 0
+
 function bodyOf(notice: Notice, holder: Holder, news: News, { base, decisions }: NewsExtras): Body {
   const [t, p] = [textsIn(notice.language), postTextsIn(notice.language)]
   const { title, vote } = notice
@@ -192,6 +194,13 @@ function bodyOf(notice: Notice, holder: Holder, news: News, { base, decisions }:
       link(p('result.minutes'), `${own}/minutes?form=short`),
       personal,
     ]
+  if (isTakenBack(news))
+    return [
+      p('takenBack', { title }),
+      button(p('join.enter'), `${own}/vote`),
+      p('takenBack.notYou'),
+      small(t('mail.personal', { name: holder.name })),
+    ]
   const stored =
     'tracking' in news
       ? [p('receipt.secret', { title }), indented(news.tracking), p('receipt.tracking')]
@@ -223,7 +232,7 @@ export function newsMail(notice: Notice, holder: Holder, news: News, extras: New
   const subject =
     news.kind === 'incident'
       ? incidentSubject(notice, news, name)
-      : p(key, { occasion: news.kind, title: about, name })
+      : p(isTakenBack(news) ? 'takenBack.subject' : key, { occasion: news.kind, title: about, name })
   // The first sentence names the vote, so the heading does not.
   const matter = subject.replace(/\s?: .*/s, '')
   return addressed(

@@ -1,5 +1,6 @@
 import { keyHolders, participants } from '../../access/caller.ts'
 import { readCodes } from '../long/secret/show.ts'
+import { takeBackAnswers } from '../long/advance/take-back.ts'
 import { castAnswers } from '../long/cast.ts'
 import * as fields from '../long/fields.ts'
 import { storeCandidacy } from '../long/nominations.ts'
@@ -28,6 +29,18 @@ export const voterRoutes = [
     isInAdvanceToo: true,
     isAnswer: true,
     change: ({ tx, vote, caller, waitedMs }, sent) => castAnswers(tx, vote, caller.id, sent, waitedMs),
+  }),
+  voteChange({
+    path: 'vote.takeback',
+    summary: "Takes back the caller's votes in advance.",
+    allows: keyHolders,
+    unlogged: 'The log never tells who voted when.',
+    body: fields.TakeBackFields,
+    view: ballot,
+    isInAdvanceToo: true,
+    isAnswer: true,
+    change: ({ tx, vote, caller, waitedMs }, { seenAt }) =>
+      takeBackAnswers(tx, vote, caller.id, seenAt, waitedMs),
   }),
   voteChange({
     path: 'vote.candidacy',

@@ -531,6 +531,7 @@ export const voteFaults = {
   ],
   noGroup: [409, 'The vote names a group that does not exist'],
   groupTooLarge: [409, 'A group has too many members to be barred from a question'],
+  onlyInAdvance: [409, 'Only a vote in advance can be taken back'],
   onlyEncrypted: [409, 'A secret vote takes only encrypted ballots, from its own page'],
   tellingShares: [
     409,

@@ -61,6 +61,8 @@ export const AnswersFields = v.object({
   changedAt: v.nullish(instant('changedAt')),
 })
 
+export const TakeBackFields = v.object({ seenAt: v.optional(instant('seenAt')) })
+
 export const PaperFields = v.object({
   answers,
   member,

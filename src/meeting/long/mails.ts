@@ -2,11 +2,11 @@
 
 import type { ISql } from 'postgres'
 import { readIncidents } from '../incidents/store.ts'
-import { askForMail, type ToldAnswer } from '../../secretariat/post.ts'
+import { askForMail, readUnmailed, type ToldAnswer } from '../../secretariat/post.ts'
 import type { Choice } from '../assembly/data.ts'
 import type { MemberId } from '../model/member.ts'
 import { isRanked } from '../voting/ranks.ts'
-import type { StoredAnswer } from './data.ts'
+import type { DeskData, StoredAnswer } from './data.ts'
 import type { Question } from './questions.ts'
 import { readVote, type Vote } from './read.ts'
 import { phaseHas } from '../voting/phase-kinds.ts'
@@ -54,6 +54,24 @@ export async function mailResult(tx: ISql, { meeting, calledOff }: Vote): Promis
     return await askForMail(tx, meeting, 'all', { kind: 'calledOff', reason: calledOff })
   const [abandoned] = await readIncidents(tx, meeting, 'abandoned')
   await askForMail(tx, meeting, 'all', { kind: 'result', abandoned })
+}
+
+/** The members whom no mail tells that the vote is off. That mail is stored once the vote is finished. */
+export async function readUntoldCallOff(
+  sql: ISql,
+  { meeting, phase, calledOff }: Vote,
+): Promise<DeskData['untold']> {
+  if (calledOff === null || !phaseHas(phase, 'isFinished')) return []
+  const [incident] = await readIncidents(sql, meeting, 'calledOff')
+  if (!incident) return []
+  const names = await readUnmailed(
+    sql,
+    meeting,
+    'all',
+    { kind: 'calledOff', reason: calledOff },
+    new Date(incident.at),
+  )
+  return names.length > 0 ? [{ incident, names }] : []
 }
 
 /** Mails each nomination that is not accepted, and was not mailed with the vote as it stood `before`. A draft mails none. */

@@ -13,6 +13,7 @@ import { readAnswers } from './cast.ts'
 import type { DeskData, VoteData, VoteHead, Voter, VoteTurnout } from './data.ts'
 import { holdsAmong } from '../incidents/kinds.ts'
 import { readIncidents, readNotices, readUntold, readSeatChanges } from '../incidents/store.ts'
+import { readUntoldCallOff } from './mails.ts'
 import { countElectors, readLedger, readRoll } from './ledger.ts'
 import { requireReady } from './open.ts'
 import { readComments } from './participation/comments.ts'
@@ -229,7 +230,7 @@ export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData
     struck: await readStruck(tx, vote),
     departed: (await readDeparted(tx, vote)).map(named),
     latecomers: phaseHas(vote.phase, 'takesAnswers') ? (await readLatecomers(tx, meeting)).map(named) : [],
-    untold: await readUntold(tx, meeting),
+    untold: [...(await readUntold(tx, meeting)), ...(await readUntoldCallOff(tx, vote))],
     obstacle: await obstacleTo(tx, vote),
     totals: await totalsOf(tx, vote),
   }

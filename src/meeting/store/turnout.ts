@@ -14,9 +14,9 @@ type Expression = PendingQuery<Row[]>
 export const hasBallot = (sql: ISql, meeting: Expression, member: Expression): Expression => sql`
   exists (select from plenum.election_credential where meeting_id = ${meeting} and member_id = ${member} and ballots > 0)`
 
-/** SQL for whether a member has answered any question of a long vote. */
+/** SQL for whether a member has answered any question in writing. An answer that has lapsed is none. */
 export const hasVoted = (sql: ISql, meeting: Expression, member: Expression): Expression => sql`(
-  exists (select from plenum.written_vote where meeting_id = ${meeting} and member_id = ${member})
+  exists (select from plenum.written_vote where meeting_id = ${meeting} and member_id = ${member} and fate is distinct from 'lapsed')
   or exists (select from plenum.postal_slip where meeting_id = ${meeting} and member_id = ${member} and is_opened)
   or ${hasBallot(sql, meeting, member)})`
 

@@ -192,6 +192,21 @@ test('the chair is warned in the middle of the period of a voter whose letter wa
   assert.match((await smtp.has(1))[0].text, /1 voter was still without one/)
 })
 
+test('calling a vote off names those whom no mail tells of it', async () => {
+  for (const phase of ['open', 'waiting']) {
+    const vote = await make({ phase })
+    smtp.refusals.set('cy@example.org', 550)
+    await vote.desk('calloff', { reason: 'Wrong sum' })
+    await vote.reaches('over')
+    await arrived()
+    const { untold } = await vote.desk()
+    assert.deepEqual(
+      untold.map(({ incident, names }) => [incident.type, ...names]),
+      [['calledOff', 'Cy', 'Zoë']],
+    )
+  }
+})
+
 test('officers are given the names of those whom no mail tells of an incident', async () => {
   const vote = await make()
   const untold = async () => (await vote.desk()).untold.map(({ names }) => names.join())

@@ -7,6 +7,9 @@ import { assertAccessible, launchChromium, noChromium, openPage, picture } from 
 import { assertInSight, button, laptop, press, smallPhone } from '../../support/in-sight.ts'
 import { openMailServer, trustingMail } from '../../support/mail-server.ts'
 import { assertFits } from '../../support/member-page.ts'
+import { makeLongVote } from '../../support/long-vote.ts'
+import { confirm } from '../../support/desk-page.ts'
+import { homeOf } from '../../support/decisions.ts'
 import { link } from '../../support/organise-vote.ts'
 import { reach } from '../../support/vote-page.ts'
 
@@ -31,9 +34,10 @@ suite('weeks before a meeting', { skip: noChromium }, async () => {
     organiser: 'Sue Hart',
     email: 'sue@example.org',
   })
-  const [ada, ben, dora, eva] = await club.addMembers(
-    ['Ada Müller', 'Ben Okafor', 'Dora Holm', 'Eva Lund'].map((name) => ({ name })),
-  )
+  const [ada, ben, dora, eva] = await club.addMembers([
+    ...['Ada Müller', 'Ben Okafor', 'Dora Holm'].map((name) => ({ name })),
+    { name: 'Eva Lund', email: 'eva@example.org' },
+  ])
   const { vote, give } = await prepareMeeting(club, {
     chair: ada,
     items: [roof, { title: 'Any other business' }],
@@ -99,6 +103,40 @@ suite('weeks before a meeting', { skip: noChromium }, async () => {
     await look(page, 'withdraw')
     await reach(button(page, 'Withdraw'))
     await page.getByText('is submitted').waitFor({ state: 'detached' })
+  })
+
+  test('a member is told of a lapse, votes again, and takes that vote back', async (t) => {
+    const meeting = await prepareMeeting(club, { chair: ada, items: [roof], advance: { amended: 'lapse' } })
+    await club.call('GET', `/meetings/${meeting.id}/invitations/print`)
+    await meeting.vote.cast(eva, 0)
+    await meeting.give({ type: 'item', item: 1, text: 'The roof is gilded.', advanceKnown: true })
+    const page = await open(t, await homeOf(club, eva))
+    await assertInSight(page.getByText('has lapsed'))
+    await look(page, 'lapsed')
+    await press(button(page, 'Vote in advance').first())
+    await reach(page.getByRole('radio', { name: 'No' }))
+    await press(button(page, /^Review/))
+    await press(button(page, 'Send my vote'))
+    await page.getByText('Your vote is stored').waitFor()
+    await look(page, 'stored')
+    await reach(button(page, 'Take my vote back'))
+    await look(page, 'take-back')
+    await confirm(page, 'Take my vote back')
+    await assertInSight(page.getByText('Your vote is taken back'))
+    await look(page, 'taken-back')
+    assert.equal((await meeting.vote.desk()).turnout.voted, 0)
+  })
+
+  test('a vote that was called off says so at its link, and names the members to tell', async (t) => {
+    const off = await makeLongVote(club, { chair: ada })
+    await off.desk('calloff', { reason: 'The sum was wrong.' })
+    await off.reaches('over')
+    const page = await open(t, (await off.pathOf(ben)).replace('meeting', 'join'))
+    await assertInSight(page.getByText('The vote was called off.'), page.getByText('The sum was wrong.'))
+    await look(page, 'called-off')
+    const office = await club.visit(t, browser, `vote/${off.id}`, { viewport: laptop })
+    await assertInSight(office.getByText(/could not be e-mailed.*Ben Okafor/))
+    await look(office, 'called-off-office')
   })
 
   async function visit(t, startsIn: string) {

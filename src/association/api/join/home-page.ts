@@ -50,6 +50,9 @@ type Home = Readonly<{
 /** A query of this page. */
 type Link = (query: Record<string, string>) => string
 
+const mayVoteAgain = ({ outdated, before }: Card): boolean =>
+  outdated !== null && before !== undefined && before.holder.hasVote && before.notice.advanceUntil !== null
+
 function cardOf(card: Card, link: Link, t: InvitationTexts): Markup {
   const [p, d] = [postTextsIn(t.language), decisionTextsIn(t.language)]
   const { meeting, title, place, task, before, nominationsUntil } = card
@@ -61,7 +64,7 @@ function cardOf(card: Card, link: Link, t: InvitationTexts): Markup {
     mayGiveProxy(before.notice, before.holder) ? button('proxy', proxyLabel(before, t)) : null,
     button(before.hasApologised ? 'attend' : 'apologise', apologyLabel(before, t)),
     advanceOffer(before.notice, before.holder, t)
-      ? button('vote', formTextsIn(t.language)('join.vote'))
+      ? button('vote', formTextsIn(t.language)('join.vote'), mayVoteAgain(card) ? 'main' : 'link')
       : null,
   ]
   const enter = task
@@ -73,8 +76,9 @@ function cardOf(card: Card, link: Link, t: InvitationTexts): Markup {
     place && t('notice.place', { place }),
     ...(before ? deadlineOf(before.notice, before.holder, t) : []),
   ].flatMap((line) => (line === '' ? [] : [markup`<p class="hint">${line}</p>`]))
+  const voted = card.outdated ? p(`list.${card.outdated}`) : card.hasVoted && `✓ ${p('list.voted')}`
   return markup`<form method="post" class="card"><div><h3 dir="auto">${title}</h3>${facts}${before?.own.map((line) => markup`<p dir="auto">${line}</p>`) ?? null}
-${card.hasVoted ? markup`<p>✓ ${p('list.voted')}</p>` : null}</div>${ways ?? null}${enter}</form>\n`
+${voted ? markup`<p>${voted}</p>` : null}</div>${ways ?? null}${enter}</form>\n`
 }
 
 function openItemCard({ name: title, text, due, meetingTitle }: OpenItem, t: InvitationTexts): Markup {
@@ -134,7 +138,7 @@ export function homePage(home: Home, t: InvitationTexts): Page {
   const link: Link = (query) => `?${new URLSearchParams({ list: secret, ...query }).toString()}`
   const parts = (['toDo', 'underWay', 'coming'] as const).map((part) => {
     const own = cards.filter(
-      ({ task, hasBegun }) => part === (task ? 'toDo' : hasBegun ? 'underWay' : 'coming'),
+      (card) => part === (card.task || mayVoteAgain(card) ? 'toDo' : card.hasBegun ? 'underWay' : 'coming'),
     )
     const items = part === 'toDo' ? home.openItems.map((item) => openItemCard(item, t)) : []
     if (own.length + items.length === 0) return part === 'toDo' ? markup`<p>${d('nothingToDo')}</p>` : null

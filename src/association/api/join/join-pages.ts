@@ -18,7 +18,9 @@ import {
   type InvitationTexts,
   itemLine,
   itemTexts,
+  type LongVote,
   type Notice,
+  type PostTexts,
   postTextsIn,
   whenText,
 } from '../../invitations/notice.ts'
@@ -114,6 +116,21 @@ function actsAhead(notice: Notice, holder: Holder & Absence, t: InvitationTexts)
   return markup`${mayGiveProxy(notice, holder) ? act('proxy', proxyLabel(holder, t), [holder.proxy ?? '']) : null}${mayMove(notice, holder) ? act('motion', t('join.motion'), deadlineOf(notice, holder, t)) : null}`
 }
 
+/** It takes the place of the vote's dates, which may still lie ahead. */
+function endOf({ calledOff, isCounted }: LongVote, p: PostTexts): Markup {
+  return calledOff
+    ? markup`<p class="lead">${p('join.calledOff')}</p><p dir="auto">${p('join.calledOffAbout', { reason: calledOff.reason })}</p>`
+    : markup`<p class="lead">${p(isCounted ? 'join.counted' : 'join.over')}</p>`
+}
+
+function waysIn({ vote, isOver }: Notice, t: InvitationTexts): Markup | null {
+  const p = postTextsIn(t.language)
+  const minutes = markup`<button class="main" formaction="?to=minutes&amp;form=short">${p('join.minutes')}</button>`
+  if (vote?.calledOff) return isOver && vote.calledOff.hadOpened ? minutes : null
+  const enter = vote ? p(vote.isCounted ? 'join.result' : 'join.enter') : t('join.enter')
+  return isOver ? markup`${minutes}<button>${enter}</button>` : markup`<button class="main">${enter}</button>`
+}
+
 export function linkPage(
   notice: Notice,
   { name, usedAt, key }: Owner & { key: string },
@@ -125,8 +142,6 @@ export function linkPage(
   const facts = factLines(notice, t).map((line) => factMarkup(line, notice, t))
   // A call's long address would push the button out of view.
   const call = !vote && notice.call !== '' ? facts.splice(-1) : []
-  const enter = vote ? p(isOver ? 'join.result' : 'join.enter') : t('join.enter')
-  const over = vote ? vote.isClosed && p('join.over') : isOver && t('join.over')
   const items = (vote?.isDraft ? [] : notice.agenda).map((item) =>
     item.hasMinutes
       ? markup`<li dir="auto"><a href="../../meeting/${notice.id}/${key}/minutes.attached?item=${item.id}&amp;form=short">${itemLine(item)}</a></li>`
@@ -138,10 +153,10 @@ export function linkPage(
     (paper) =>
       markup`<li><a dir="auto" href="../../meeting/${notice.id}/${key}/papers/${paper.id}">${paper.name}</a>${paper.isFiledLater ? ` (${t('join.filedLater')})` : ''}</li>`,
   )
-  const body = markup`<div>${facts}</div>
-<form method="post" action="#invited"><p class="lead">${t('join.for', { name })}</p>
-${isOver ? markup`<button class="main" formaction="?to=minutes&amp;form=short">${p('join.minutes')}</button><button>${enter}</button>` : markup`<button class="main">${enter}</button>`}
-<p class="soft">${over || t('join.keep')}</p></form>${holder ? advanceWays(notice, holder, t) : null}
+  const body = markup`<div>${vote?.isClosed ? endOf(vote, p) : facts}</div>
+<form method="post" action="#invited"><p class="${vote?.isClosed ? '' : 'lead'}">${t('join.for', { name })}</p>
+${waysIn(notice, t)}
+${vote?.isClosed ? null : markup`<p class="soft">${t(isOver ? 'join.over' : 'join.keep')}</p>`}</form>${holder ? advanceWays(notice, holder, t) : null}
 <p>${usedAt ? t('join.used', { when: whenText(notice, t, usedAt) }) : t('join.unused')}</p>${holder ? [apologyForm(notice, holder, t), actsAhead(notice, holder, t)] : null}
 ${vote || isOver ? null : markup`<p><a href="../..${guidePath(notice)}">${t('notice.guide')}</a></p>`}
 ${call}

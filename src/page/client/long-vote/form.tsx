@@ -18,6 +18,7 @@ import { statedNeeds } from './stated-needs.ts'
 
 type FormProps = VoteProps & {
   rows: readonly Row[]
+  takeBack: JSX.Element
   onMark: (row: Row, choice: Choice | null) => void
   onReview: () => void
   /** Leaves what is stored as it is; null if nothing is. */
@@ -25,7 +26,7 @@ type FormProps = VoteProps & {
 }
 
 /** All questions, each with its ballot. */
-export function Form({ rows, onMark, onReview, onKeep, ...props }: FormProps): JSX.Element {
+export function Form({ rows, takeBack, onMark, onReview, onKeep, ...props }: FormProps): JSX.Element {
   const { client, data } = props
   const own = rows.filter(({ lock }) => lock !== 'barred')
   const answered = own.filter(({ unsent, stored }) => unsent !== null || stored).length
@@ -41,6 +42,7 @@ export function Form({ rows, onMark, onReview, onKeep, ...props }: FormProps): J
         <Times client={client} data={data} />
         <BallotCaveats data={data} />
       </div>
+      {takeBack}
       {isPresiding(data) && <p class="warning">{t('casting')}</p>}
       <Reading data={data} item={null} text={data.text} />
       <ToComments data={data} />

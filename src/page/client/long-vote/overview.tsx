@@ -37,12 +37,20 @@ type OverviewProps = VoteProps & {
   signed: Signed
   /** The tracking code of the last ballot from this device. */
   tracker: string | null
+  takeBack: JSX.Element
   /** Null if nothing can be answered or changed. */
   onChange: (() => void) | null
 }
 
 /** The page while there is nothing to mark: where the vote stands, what is stored, and what came of it. */
-export function Overview({ rows, signed, tracker, onChange, ...props }: OverviewProps): JSX.Element {
+export function Overview({
+  rows,
+  signed,
+  tracker,
+  takeBack,
+  onChange,
+  ...props
+}: OverviewProps): JSX.Element {
   const { client, data, visit } = props
   const { phase, kind, you, results, secret } = data
   const isBefore = phaseHas(phase, 'isUnopened')
@@ -88,6 +96,7 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
       {left > 0 && <p class="notice">{t('review.left', { n: left })}</p>}
       {!results && <Notices data={data} isFolded={!!secret?.cast} />}
       <Times client={client} data={data} />
+      {takeBack}
       {secret?.cast && !results && (
         <Tracking key={secret.cast.code} client={client} cast={secret.cast} isOpen={Boolean(visit)} />
       )}

@@ -20,6 +20,7 @@ import { Review } from './review.tsx'
 import { useEncrypting } from './secret.ts'
 import { Refused, useSending } from './sending.tsx'
 import { SetupNote, useSigned, withSignedNames } from './signed.tsx'
+import { hasAnswers, TakeBack } from './take-back.tsx'
 import { t } from './texts.ts'
 import { Withdrawal } from './nominations.tsx'
 import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
@@ -49,6 +50,7 @@ export function Voting(given: VoteProps): JSX.Element {
   const { progress, isUnloaded, encrypt } = useEncrypting(data)
   const { tracker, isLost, isUnarrived, begin, end } = useOwnBallot(client, vault, data)
   const [wish, go] = useState<'form' | 'review' | null>(null)
+  const [isTakenBack, setTakenBack] = useState(false)
   // It loads while the ballot is marked, so that the review does not change under a finger.
   const ranked = useRanked(data.questions)
   const sending = useSending(client)
@@ -96,6 +98,11 @@ export function Voting(given: VoteProps): JSX.Element {
     sending.refuse(null)
     go('review')
   }
+  const onTakenBack = (): void => {
+    discard()
+    setTakenBack(true)
+  }
+  const takeBack = <TakeBack client={client} data={data} onTakenBack={onTakenBack} />
   const isLeftOver = rows.some((row) => row.unsent !== null && row.lock !== null)
   return (
     <>
@@ -110,6 +117,11 @@ export function Voting(given: VoteProps): JSX.Element {
           <p class="hint">{t('linkUsed', { when: timeOf(firstUse) })}</p>
         )}
         <Refused refusal={sending.refusal} />
+        {isTakenBack && step === 'form' && !hasAnswers(data) && (
+          <p class="notice" role="status">
+            {t('takeBack.done')}
+          </p>
+        )}
         {signed === 'wrong' && <Alarm text={t('signed.wrong')} />}
         {typeof signed === 'object' && signed.former && (
           <Alarm text={t('signed.changed', { code: signed.former })} />
@@ -153,6 +165,7 @@ export function Voting(given: VoteProps): JSX.Element {
           signed={signed}
           tracker={tracker}
           rows={rows}
+          takeBack={takeBack}
           onChange={isOpen ? () => go('form') : null}
         />
       )}
@@ -160,6 +173,7 @@ export function Voting(given: VoteProps): JSX.Element {
         <Form
           {...props}
           rows={rows}
+          takeBack={takeBack}
           onMark={mark}
           onReview={review}
           onKeep={hasVoted(data) ? discard : null}

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { prepareMeeting } from '../../../support/advance.ts'
+import { prepareMeeting, roof } from '../../../support/advance.ts'
 import { ask } from '../../../support/assembly.ts'
 import { homeOf } from '../../../support/decisions.ts'
 import { election, inHours, makeLongVote } from '../../../support/long-vote.ts'
@@ -77,4 +77,83 @@ test('a notice is mailed while the result is held, and gets into the minutes', a
   await vote.desk('announce', {})
   await vote.reaches('over')
   assert.match((await vote.minutes('minutes.txt')).text, /Unreachable/)
+})
+
+const textOf = async (path: string): Promise<string> => (await club.request('GET', path, {})).text
+const linkOf = async (vote, member: number): Promise<string> =>
+  (await vote.pathOf(member)).replace('/meeting/', '/join/')
+
+async function cardOf(member: number, title: string): Promise<string> {
+  const cards = (await textOf(await homeOf(club, member))).split('</form>')
+  return cards.find((card) => card.includes(title)) ?? assert.fail(`no card has ${title}`)
+}
+
+test('a vote in advance is taken back, unless it is newer than the request or the vote has no meeting', async () => {
+  const { vote } = await prepareMeeting(club, { chair: ada, items: [roof] })
+  const seenAt = (await vote.as(bo, 'json')).json.now
+  for (const member of [bo, cy]) await vote.cast(member, 0)
+  assert.equal((await vote.as(bo, 'takeback', { seenAt })).json.code, 'overtaken')
+  const { now, answers } = (await vote.as(bo, 'json')).json
+  assert.equal(answers.length, 1)
+  await mails()
+  for (const _ of ['first', 'again'])
+    assert.deepEqual((await vote.as(bo, 'takeback', { seenAt: now })).json.answers, [])
+  assert.match(await mails(), /^bo@.*is taken back\. None of its answers will be counted.*$/)
+  assert.equal((await vote.desk()).turnout.voted, 1)
+
+  const long = await makeLongVote(club, { chair: ada })
+  await long.cast(bo, 0)
+  assert.equal((await long.as(bo, 'takeback', {})).json.code, 'onlyInAdvance')
+})
+
+test('the member page says that a vote in advance has lapsed, or that its question has changed', async () => {
+  for (const [amended, told] of Object.entries({ lapse: /has lapsed/, yesLapses: /has changed since/ })) {
+    const title = `Rule ${amended}`
+    const { id, give, vote } = await prepareMeeting(club, {
+      chair: ada,
+      items: [roof],
+      advance: { amended },
+      meeting: { title },
+    })
+    await club.ok('POST', `/meetings/${id}/invitations/mails`, { whom: 'toInvite' })
+    await mails()
+    await vote.cast(bo, 0)
+    assert.match(await cardOf(bo, title), /You have voted/)
+    await give({ type: 'item', item: 1, text: 'The roof is gilded.', advanceKnown: true })
+    const card = await cardOf(bo, title)
+    assert.match(card, told)
+    assert.doesNotMatch(card, /You have voted/)
+    assert.match(await textOf(await homeOf(club, bo)), new RegExp(`For you to do.*${title}.*Coming`, 's'))
+    await vote.cast(bo, 0)
+    assert.match(await cardOf(bo, title), /You have voted/)
+  }
+})
+
+test('the link of a vote that is over says how it ended, and offers only pages that exist', async () => {
+  const [counted, opened, unopened] = [
+    await makeLongVote(club, { chair: ada }),
+    await makeLongVote(club, { chair: ada }),
+    await makeLongVote(club, { chair: ada, phase: 'waiting' }),
+  ]
+  await counted.end()
+  for (const vote of [opened, unopened]) {
+    await vote.desk('calloff', { reason: 'Wrong sum' })
+    await vote.reaches('over')
+  }
+  const calledOff = /<main>\s*<div><p class="lead">The vote was called off.*Wrong sum/
+  for (const [vote, first, buttons] of [
+    [
+      counted,
+      /<main>\s*<div><p class="lead">.*the votes are counted/,
+      ['Read the minutes', 'See the result'],
+    ],
+    [opened, calledOff, ['Read the minutes']],
+    [unopened, calledOff, null],
+  ] as const) {
+    const text = await textOf(await linkOf(vote, bo))
+    assert.match(text, first)
+    assert.doesNotMatch(text, /Voting (ends|opens):/)
+    assert.deepEqual(text.match(/Read the minutes|See the result|Go to the vote/g), buttons)
+    assert.equal((await textOf(`${await vote.pathOf(bo)}/minutes`)).includes('No transcript'), !buttons)
+  }
 })

@@ -149,6 +149,13 @@ async function play(
         atDesk({ type: 'item', kind: 'motion', title: now.title, text: now.text }),
       )
     },
+    async withdraw() {
+      const { member } = random.pick(model.answers)
+      const { status, text, json } = await random.pick(ways).as(member, 'takeback', {})
+      assert.equal(status, 200, text)
+      assert.deepEqual([json.answers, json.outdated], [[], []])
+      model.answers = model.answers.filter((one) => one.member !== member)
+    },
     async takeBack() {
       const { member } = model.answers.find(({ isOnPaper }) => isOnPaper) ?? {}
       if (!member) return
@@ -196,6 +203,7 @@ async function play(
 
   const give = async (command: object) => assert.equal(await atDesk(command)(true), 'done')
   await give({ type: 'open' })
+  assert.equal((await vote.as(random.pick(members), 'takeback', {})).json.code, 'voteOver')
   const put = model.agenda.slice(random.below(2))
   for (const { item, title } of put)
     for (const question of [...(random.chance(0.5) ? [`Postpone ${title}?`] : []), title]) {

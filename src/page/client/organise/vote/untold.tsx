@@ -8,7 +8,9 @@ import { isSeatChange } from '../../../../meeting/voting/seats.ts'
 
 /** Names the members whom the organiser has to tell of an incident in another way. */
 export function Untold({ desk }: { desk: DeskData }): JSX.Element | null {
-  const untold = desk.untold.filter(({ incident }) => !desk.results || isSeatChange(incident))
+  const untold = desk.untold.filter(({ incident }) =>
+    desk.calledOff === null ? !desk.results || isSeatChange(incident) : incident.type === 'calledOff',
+  )
   if (untold.length === 0) return null
   return (
     <section class="card stack">

@@ -117,7 +117,7 @@ export {
   holdMeetingWrites,
 } from './preparation/meeting-tables.ts'
 export { isMotion, readMotions, readWaitingMotions } from './preparation/motions.ts'
-export { losingProxyOrMotion, readGivenProxy, reviewProxies } from './preparation/proxies.ts'
+export { losingProxyOrMotion, readGivenProxy, readHeldProxies, reviewProxies } from './preparation/proxies.ts'
 export { copyRules, giveUsualRules, readRules } from './preparation/rules.ts'
 export { createDetails, renameInComingMeetings, storePlace, storeZone } from './preparation/scheduling.ts'
 export { settleMeeting } from './preparation/settle.ts'

@@ -2,6 +2,7 @@
 
 import type { ISql } from 'postgres'
 import { holdMeetingWrites } from './meeting-tables.ts'
+import { tellOfApology } from './proxies.ts'
 import { askForMail } from '../../secretariat/post.ts'
 
 type Apologising = { id: number; name: string }
@@ -33,8 +34,10 @@ export async function storeApology(
   const { count } = isSent
     ? await tx`insert into plenum.apology (meeting_id, member_id) values (${meeting}, ${member}) on conflict do nothing`
     : await tx`delete from plenum.apology where meeting_id = ${meeting} and member_id = ${member}`
-  // The mail says that they can still take part, which is untrue of a meeting that is being typed up.
-  if (count > 0 && isSent && by !== undefined && !invited.isPast)
+  // The mails say that one can still take part, which is untrue of a meeting that is being typed up.
+  if (count === 0 || invited.isPast) return true
+  await tellOfApology(tx, meeting, member, isSent)
+  if (isSent && by !== undefined)
     await askForMail(tx, meeting, [member], {
       kind: 'memo',
       item: 'apology',

@@ -59,6 +59,42 @@ export async function tellOfProxy(
   if (holder !== null && recent < holdersPerDay) await tell(holder, 'proxyHeld', holder)
   if (holder !== null) await tell(principal, toChair ? 'proxyToChair' : 'proxyGiven', holder)
   else if (former !== null) await tell(principal, 'proxyEnded', former)
+  if (holder !== null && !toChair && (await hasApologised(tx, meeting, holder)))
+    await tellOfHolder(tx, meeting, principal, 'proxyAway', names[holder] ?? '')
+}
+
+const hasApologised = async (sql: ISql, meeting: number, member: number): Promise<boolean> =>
+  (await sql`select from plenum.apology where meeting_id = ${meeting} and member_id = ${member}`).count > 0
+
+const tellOfHolder = (
+  tx: ISql,
+  meeting: number,
+  principal: number,
+  text: 'proxyAway' | 'proxyBack',
+  holder: string,
+): Promise<void> =>
+  askForMail(tx, meeting, [principal], { kind: 'memo', item: 'holder', text, values: { holder } })
+
+type HeldProxy = Readonly<{ principal: number; name: string; holder: string }>
+
+/** The proxies that nobody would use if this member stayed away. One for whoever chairs passes to the next chair. */
+export const readHeldProxies = (sql: ISql, meeting: number, holder: number): Promise<HeldProxy[]> => sql<
+  HeldProxy[]
+>`
+  select principal_id::int principal, p.fullname as name, h.fullname holder
+  from plenum.mandate join membership_member p on p.user_id = principal_id join membership_member h on h.user_id = holder_id
+  where meeting_id = ${meeting} and holder_id = ${holder} and ended_at is null and not told_void and not to_chair
+  order by p.fullname`
+
+/** Tells those whose proxy a member holds of that member's apologies. The proxies stay, as their holder may come after all. */
+export async function tellOfApology(
+  tx: ISql,
+  meeting: number,
+  holder: number,
+  isSent: boolean,
+): Promise<void> {
+  for (const held of await readHeldProxies(tx, meeting, holder))
+    await tellOfHolder(tx, meeting, held.principal, isSent ? 'proxyAway' : 'proxyBack', held.holder)
 }
 
 type StoredProxy = Readonly<{
@@ -117,7 +153,7 @@ export async function reviewProxies(tx: ISql, meeting: number, scope: MemberScop
   }
 }
 
-type GivenProxy = Readonly<{ holder: string; isVoid: boolean; toChair: boolean }>
+type GivenProxy = Readonly<{ holder: string; isVoid: boolean; toChair: boolean; isAway: boolean }>
 
 /** The proxy that a member has given for a meeting that has not begun. */
 export async function readGivenProxy(
@@ -126,7 +162,9 @@ export async function readGivenProxy(
   member: number,
 ): Promise<GivenProxy | undefined> {
   const [given] = await sql<GivenProxy[]>`
-    select fullname holder, told_void "isVoid", to_chair "toChair" from plenum.mandate join membership_member on user_id = holder_id
+    select fullname holder, told_void "isVoid", to_chair "toChair",
+      holder_id in (select member_id from plenum.apology where meeting_id = ${meeting}) "isAway"
+    from plenum.mandate join membership_member on user_id = holder_id
     where meeting_id = ${meeting} and principal_id = ${member} and ended_at is null`
   return given
 }

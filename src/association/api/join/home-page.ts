@@ -18,7 +18,8 @@ import {
 } from '../../invitations/notice.ts'
 import { type Entry, entryTime } from '../../invitations/own-links.ts'
 import { advanceOffer, deadlineOf, mayGiveProxy, mayMove } from '../../invitations/passages.ts'
-import { type Absence, apologyLabel, proxyLabel } from '../../invitations/absence.ts'
+import { type Absence, proxyLabel } from '../../invitations/absence.ts'
+import { apologyButton } from './apology-button.ts'
 import { outcomeMarkup, warningsMarkup, wordsMarkup } from './decision-markup.ts'
 import { headerOf, type Page } from './join-pages.ts'
 import { utc, type Zone } from '../../../secretariat/zone.ts'
@@ -62,7 +63,7 @@ function cardOf(card: Card, link: Link, t: InvitationTexts): Markup {
     button('agenda', d('agenda')),
     mayMove(before.notice, before.holder) ? button('motion', t('join.motion')) : null,
     mayGiveProxy(before.notice, before.holder) ? button('proxy', proxyLabel(before, t)) : null,
-    button(before.hasApologised ? 'attend' : 'apologise', apologyLabel(before, t)),
+    apologyButton(before, (label) => button(before.hasApologised ? 'attend' : 'apologise', label), t),
     advanceOffer(before.notice, before.holder, t)
       ? button('vote', formTextsIn(t.language)('join.vote'), mayVoteAgain(card) ? 'main' : 'link')
       : null,

@@ -19,7 +19,7 @@ import { readSettings } from '../../settings.ts'
 import type { ApiDeps } from '../api.ts'
 import { clubRulesAnswer } from '../club-rules.ts'
 import { readClubRules } from '../../../secretariat/club-rules.ts'
-import { type Absence, readAbsence } from '../../invitations/absence.ts'
+import { type Absence, heldLines, readAbsence } from '../../invitations/absence.ts'
 import { type Card, homePage, homePageSize } from './home-page.ts'
 import { showPage } from './join-pages.ts'
 import { enter, readField, textsFor } from './join-steps.ts'
@@ -91,6 +91,7 @@ async function readOwnMatters(
   const own = [
     ...(absence.hasApologised ? [p('apology.sent')] : []),
     ...(absence.proxy ? [absence.proxy] : []),
+    ...heldLines(absence, p),
     ...motions.map((motion) =>
       p(isMotion(motion) ? 'memo.ownMotion.subject' : 'memo.ownSuggestion.subject', motion),
     ),

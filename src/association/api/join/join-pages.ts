@@ -27,7 +27,8 @@ import {
 import { advanceOffer, deadlineOf, mayGiveProxy, mayMove } from '../../invitations/passages.ts'
 import { guidePath } from '../../invitations/passages.ts'
 import { footerOf } from './footer.ts'
-import { type Absence, apologyLabel, proxyLabel } from '../../invitations/absence.ts'
+import { type Absence, heldLines, proxyLabel } from '../../invitations/absence.ts'
+import { apologyButton } from './apology-button.ts'
 
 const look = `${commonStyle}
 main { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; max-width: 32rem; margin: 0 auto; padding: min(8vh, 8vw) 1rem 3rem; }
@@ -45,6 +46,8 @@ input[type=email] { font-size: 1.125rem; }
 .card h3, .card button { font-size: 1rem; }
 .card button.link { min-height: 2rem; }
 .card button.link::after { inset: -.2rem; }
+.ask summary { padding: .6rem 0; color: var(--main); cursor: pointer; }
+.ask button { margin-top: .6rem; }
 .part { margin: .4rem 0 -.5rem; color: var(--soft); font-size: .875rem; text-transform: uppercase; scroll-margin: 1rem; }
 [role=search] { grid-template-columns: minmax(0, 1fr) auto; }
 [role=search] button { min-height: 0; font-size: 1rem; }
@@ -96,9 +99,12 @@ function advanceWays(notice: Notice, holder: Holder, t: InvitationTexts): Markup
 function apologyForm({ id, isOver }: Notice, holder: Holder & Absence, t: InvitationTexts): Markup | null {
   if (isOver) return null
   const { key, hasApologised } = holder
-  const sent = hasApologised ? markup`<p>✓ ${postTextsIn(t.language)('apology.sent')}</p>` : null
-  return markup`<form id="apologies" method="post" action="../../meeting/${id}/${key}/apology">${sent}
-<button name="sent" value="${hasApologised ? 'no' : 'yes'}">${apologyLabel(holder, t)}</button></form>`
+  const p = postTextsIn(t.language)
+  const lines = [...heldLines(holder, p), ...(hasApologised ? [`✓ ${p('apology.sent')}`] : [])]
+  const button = (label: string): Markup =>
+    markup`<button name="sent" value="${hasApologised ? 'no' : 'yes'}">${label}</button>`
+  return markup`<form id="apologies" method="post" action="../../meeting/${id}/${key}/apology">${lines.map((line) => markup`<p dir="auto">${line}</p>`)}
+${apologyButton(holder, button, t)}</form>`
 }
 
 /** Makes a link of the video call's address. */

@@ -8,7 +8,7 @@ import { openMailingClub } from '../../../support/mailing-club.ts'
 import { resumeVotes } from '../../../../src/meeting/long/restored.ts'
 
 const { club, members, mails } = await openMailingClub()
-const [ada, bo, cy] = members
+const [ada, bo, cy, di, ed] = members
 
 test('a mover is told of new words, their page shows motion and proxy, and the minutes keep what they moved', async () => {
   const { id, give, vote } = await prepareMeeting(club, { chair: ada })
@@ -156,4 +156,32 @@ test('the link of a vote that is over says how it ended, and offers only pages t
     assert.deepEqual(text.match(/Read the minutes|See the result|Go to the vote/g), buttons)
     assert.equal((await textOf(`${await vote.pathOf(bo)}/minutes`)).includes('No transcript'), !buttons)
   }
+})
+
+test('a member is told when their proxy sends apologies or takes them back, and the proxy stays', async () => {
+  const { id, give, vote } = await prepareMeeting(club, { chair: ada })
+  const apologise = (member: number, isSent: boolean) =>
+    club.ok('PUT', `/meetings/${id}/apologies`, { member, isSent })
+  const page = async (member: number) => await textOf(await linkOf(vote, member))
+  await give({ type: 'mandate', principal: bo, holder: cy })
+  await give({ type: 'mandate', principal: di, holder: 'chair' })
+  await mails()
+  assert.match(await page(cy), /You are the proxy for Bo\..*<details.*you cannot vote for Bo/s)
+
+  await apologise(ada, true)
+  assert.doesNotMatch(await mails(), /^di@/m)
+  await apologise(cy, true)
+  assert.match(await mails(), /^bo@.*Cy is your proxy.*but has sent apologies/m)
+  assert.match(await page(bo), /Change your proxy.*Cy cannot come: choose another proxy/)
+  await apologise(cy, true)
+  assert.equal(await mails(), '')
+  await give({ type: 'mandate', principal: ed, holder: cy })
+  assert.match(await mails(), /^ed@.*but has sent apologies/m)
+
+  await apologise(cy, false)
+  assert.deepEqual((await mails()).match(/^\w+(?=@.*after all, and is still your proxy)/gm).sort(), [
+    'bo',
+    'ed',
+  ])
+  assert.match(await page(bo), /Cy is your proxy/)
 })

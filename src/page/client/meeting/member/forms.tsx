@@ -16,7 +16,7 @@ import { useSend } from '../../live/send.ts'
 import type { Sheet } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
-import { canGiveProxy, Proxies } from './proxies.tsx'
+import { canChooseProxy, Proxies, proxiesOf } from './proxies.tsx'
 import { canMove, motionDeadline } from './motions.ts'
 import { s } from './sheet-texts.ts'
 import { fits, LimitedArea, LimitedInput } from '../../kit/limited.tsx'
@@ -230,7 +230,7 @@ function ProxyForm(props: FormProps): JSX.Element {
   const [holder, choose] = useState<Person | 'chair' | null>(null)
   const isForChair = holder === 'chair'
   const { client } = useTools()
-  const canGive = canGiveProxy(props.state)
+  const canGive = canChooseProxy(props.state)
   useEffect(() => {
     if (canGive) client.askMembers('', 'holders')
   }, [canGive])
@@ -269,7 +269,7 @@ function ProxyForm(props: FormProps): JSX.Element {
           />
         </>
       ) : (
-        <p class="hint">{s('proxy.notNow')}</p>
+        <p class="hint">{s(proxiesOf(props.state).length > 0 ? 'proxy.notPassedOn' : 'proxy.notNow')}</p>
       )}
     </Frame>
   )

@@ -13,11 +13,10 @@ export const proxiesOf = ({ mandates, you }: State): Mandate[] =>
 export const givenBy = ({ mandates, you }: State): Mandate | undefined =>
   mandates.find(({ principal }) => principal === you?.id)
 
-/** A proxy cannot be passed on, so its holder gives none. */
-export function canGiveProxy(state: State): boolean {
+/** A proxy cannot be passed on, so its holder gives none. A new one replaces the one that was given. */
+export function canChooseProxy(state: State): boolean {
   const { assembly, meeting } = state
-  if (!assembly || state.isGuest || state.isVoteless || givenBy(state) || proxiesOf(state).length > 0)
-    return false
+  if (!assembly || state.isGuest || state.isVoteless || proxiesOf(state).length > 0) return false
   const { allowed, until } = assembly.rules.mandates
   return (
     allowed &&
@@ -25,6 +24,8 @@ export function canGiveProxy(state: State): boolean {
     (until === 'end' || assembly.forecast)
   )
 }
+
+export const canGiveProxy = (state: State): boolean => canChooseProxy(state) && !givenBy(state)
 
 function stateKey({
   isResting,

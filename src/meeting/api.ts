@@ -89,7 +89,7 @@ export { keepLongForm } from './store/sent/forms.ts'
 export { tellOfLostVotes } from './store/sent/lost-votes.ts'
 export { readNewItems, keepSent, keepSentEarlier } from './store/sent/snapshot.ts'
 export { readRestatedValue } from './store/restated-value.ts'
-export { countNeverInvited, countUninvited } from './store/sent/uninvited.ts'
+export { countNeverInvited, countUninvited, countUnsent } from './store/sent/uninvited.ts'
 export { advanceFlag, advanceKnownIn, askFirst, withAdvanceWarning } from './preparation/advance/flag.ts'
 export { keepForm } from './preparation/advance/forms.ts'
 export {

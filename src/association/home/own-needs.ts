@@ -1,7 +1,7 @@
 import type { ISql } from 'postgres'
 import type { Organiser } from '../../access/caller.ts'
 import { keepCovered } from '../../access/group-scope.ts'
-import { countNeverInvited, countUninvited, listReworded, phasesWith } from '../../meeting/api.ts'
+import { countNeverInvited, countUnsent, listReworded, phasesWith } from '../../meeting/api.ts'
 import type { ActivityActor } from '../../secretariat/activity/record.ts'
 import { latecomers } from '../../secretariat/keys/latecomers.ts'
 import { actsOnHome } from '../activity/tell.ts'
@@ -40,7 +40,7 @@ async function findUninvited(sql: ISql): Promise<Need[]> {
     where phase in ${phasesWith(sql, 'takesAnswers')} and opened_at < now() - interval '1 hour' order by id`
   const needs: Need[] = []
   for (const { meeting, title } of votes) {
-    const { count, waiting } = await countUninvited(sql, meeting)
+    const { count, waiting } = await countUnsent(sql, meeting)
     const n = count - waiting + (await countNeverInvited(sql, meeting))
     if (n > 0) needs.push({ kind: 'uninvited', meeting, values: { title, n } })
   }

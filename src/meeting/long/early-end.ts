@@ -3,7 +3,7 @@
 import type { ISql } from 'postgres'
 import type { Officer } from '../../access/caller.ts'
 import { readHolds } from '../incidents/store.ts'
-import { countUninvited } from '../store/sent/uninvited.ts'
+import { countUnsent } from '../store/sent/uninvited.ts'
 import { allowsTerm, mayCountOnceDecided } from '../voting/term-kinds.ts'
 import type { Settlement } from './decided.ts'
 import { areAllSettled } from './ledger.ts'
@@ -17,7 +17,7 @@ import { takeStep } from './steps.ts'
 export const isReadyToEnd = async (sql: ISql, vote: Vote, needed: Settlement): Promise<boolean> =>
   (await readHolds(sql, vote.meeting, vote)).length === 0 &&
   (await areAllSettled(sql, vote, needed)) &&
-  (await countUninvited(sql, vote.meeting)).waiting === 0
+  (await countUnsent(sql, vote.meeting)).waiting === 0
 
 /** For an officer who may not see the totals, the answer depends only on who has voted, and never on how. */
 export async function mayEndNow(sql: ISql, vote: Vote, officer: NamedOfficer): Promise<boolean> {

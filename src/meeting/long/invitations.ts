@@ -2,14 +2,14 @@
 
 import type { ISql } from 'postgres'
 import { readIncidents, recordIncident } from '../incidents/store.ts'
-import { countUninvited } from '../store/sent/uninvited.ts'
+import { countUninvited, countUnsent } from '../store/sent/uninvited.ts'
 import { isDueToClose } from './phases.ts'
 import type { Vote } from './read.ts'
 
 /** Returns whether invitations still wait in the queue. Once the time is up, that is an incident which holds the count. */
 export async function holdForInvitations(tx: ISql, vote: Vote): Promise<boolean> {
   const { meeting, until } = vote
-  const { waiting } = await countUninvited(tx, meeting)
+  const { waiting } = await countUnsent(tx, meeting)
   if (
     waiting > 0 &&
     isDueToClose(vote) &&

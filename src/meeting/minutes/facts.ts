@@ -206,6 +206,7 @@ export type SealedAct = {
     | 'proxyEntered'
     | 'proxyEnded'
     | 'uninvited'
+    | 'notReinvited'
   by?: string
   byId?: number
   at?: Moment

@@ -6,6 +6,7 @@ import { makeElection, tellersOf } from '../../support/election.ts'
 import { fetch } from '../../support/fetch.ts'
 import { election, inHours, makeLongVote, motion } from '../../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../../support/mail-server.ts'
+import { changeMember } from '../../support/organisers.ts'
 import { moveTime } from '../../support/move-time.ts'
 import { until } from '../../support/until.ts'
 import { verifyBoth } from '../../support/verifiers.ts'
@@ -190,6 +191,31 @@ test('the chair is warned in the middle of the period of a voter whose letter wa
     vote.id,
   )`update plenum.long_vote set opened_at = now() - interval '8 days' where meeting_id = ${vote.id}`
   assert.match((await smtp.has(1))[0].text, /1 voter was still without one/)
+})
+
+test('an invitation whose link was replaced is not denied, and the organiser is asked to send the new one', async () => {
+  const vote = await make({ meeting: { title: 'Pontoon' } })
+  await send(vote)
+  await arrived()
+  await changeMember(club, bo, { email: 'new@example.org' })
+  await vote.cast(ada, 0)
+  await moveTime(
+    sql,
+    vote.id,
+  )`update plenum.long_vote set opened_at = now() - interval '8 days' where meeting_id = ${vote.id}`
+  await until('the warning', async () => counted(await vote.desk()).length > 0, 30_000)
+  const needs = await club.ok('GET', '/needs')
+  assert.equal(needs.find(({ kind, meeting }) => kind === 'uninvited' && meeting === vote.id).values.n, 2)
+  assert.deepEqual(counted(await vote.end()), ['slowInvitations 1', 'uninvited 1'])
+  const result = (await arrived()).findLast(({ subject }) => subject === 'Result: Pontoon (Cy)')
+  for (const { text } of [result, await vote.minutes('minutes.txt')]) {
+    const flat = text.replace(/\s+/g, ' ')
+    assert.match(flat, /The link in the invitation to Bo was replaced, and no second invitation went out\./)
+    assert.match(flat, /No invitation with a working link went out to Zoë\./)
+  }
+  assert.equal((await verifyBoth((await vote.minutes()).json)).status, 0)
+  await changeMember(club, bo, { email: 'bo@example.org' })
+  await arrived()
 })
 
 test('calling a vote off names those whom no mail tells of it', async () => {

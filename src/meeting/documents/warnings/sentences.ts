@@ -136,8 +136,7 @@ export function actSentences(acts: readonly Act[], wording: ActWording): string[
     if (first.kind === 'copied') return t('act.copied', { fate: first.fate ?? 'open' })
     if (first.kind === 'divided') return group.flatMap((act) => divisionText(act, wording))
     const holder = holderOf(first)
-    // An earlier invitation may have gone out, with a link that was replaced since.
-    const kind = first.kind === 'uninvited' ? 'withoutLink' : first.kind
+    const { kind } = first
     const key = `act.${holder === '' ? kind : holder === first.by ? 'proxyToSelf' : 'proxyTo'}`
     if (!t.has(key)) return []
     const by = (reader !== 'public' && first.by) || t('officer')

@@ -169,6 +169,7 @@ testRows('a touched vote was counted, absent or off the list, unless it had no s
   [[{ kind: 'regrouped' }], [absent]],
   [[given], {}, long, [counted]],
   [[uninvited], {}, long, [absent]],
+  [[{ kind: 'notReinvited' }], {}, long, [absent]],
   [[uninvited, paper], {}, long, [counted]],
   [[given], {}, quorumAtOpening, [absent]],
   [[entered], {}, quorumAtOpening, [like({ place: 'absent', isInQuorum: true })]],

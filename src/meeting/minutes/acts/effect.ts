@@ -38,6 +38,7 @@ function itemsPutBy({ items }: WeighedFacts, { item, decision }: MinutesPoll): n
 }
 
 const ofLinks: ReadonlySet<ActKind> = new Set(['readdressed', 'accountChanged', 'linksExported', 'replaced'])
+const unsent: readonly ActKind[] = ['uninvited', 'notReinvited']
 const lostInAdvance: ReadonlySet<ActKind> = new Set(['advanceDropped', 'advanceLapsed'])
 
 /** Whether an act concerns this poll, and came in time for it. */
@@ -67,7 +68,7 @@ const endedByPresence: ReadonlySet<ActKind> = new Set([
   'proxyEntered',
   'proxyEnded',
   'proxyLost',
-  'uninvited',
+  ...unsent,
   ...lostInAdvance,
 ])
 
@@ -121,7 +122,7 @@ function withEffect(
 
 function effectOfUnnamed(act: FoundAct): Effect {
   const { kind, after, change, count = change?.votes ?? null, weight } = act
-  const isAbsent = kind === 'uninvited' || kind === 'ticksTakenBack' || kind === 'advanceLapsed'
+  const isAbsent = unsent.includes(kind) || kind === 'ticksTakenBack' || kind === 'advanceLapsed'
   const place = after === null ? 'unlisted' : isAbsent ? 'absent' : 'counted'
   const shares = weight === undefined ? null : millionths(weight)
   return { acts: [act], place, isInQuorum: place === 'counted' && !change, heads: count, shares }
@@ -155,7 +156,7 @@ export function effectsOn(facts: WeighedFacts, poll: MinutesPoll, acts: readonly
     if (own.length === 0 || (isOutside && !hasLostVote)) return []
 
     const hasMissed = has('missedWhileGone') || has('holderMissedWhileGone')
-    const isAbsent = facts.long ? has('uninvited') && !has('paper') : !elector || hasMissed
+    const isAbsent = facts.long ? unsent.some(has) && !has('paper') : !elector || hasMissed
     const place = hasLostVote && !elector ? 'unlisted' : isAbsent ? 'absent' : 'counted'
     const countsSinceOpening =
       facts.rules.quorum?.at === 'opening' && (attendee !== undefined || has('proxyEntered'))

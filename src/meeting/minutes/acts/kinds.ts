@@ -38,6 +38,7 @@ export const actKinds = {
     linksExported: 'Links that members had by e-mail or by signing in were also exported, shown or printed.',
     replaced: 'An answer was replaced through a link that somebody else may have had.',
     uninvited: 'A member got no invitation.',
+    notReinvited: 'The link in a member’s invitation was replaced, and the invitation was not sent again.',
     proxyEntered: 'An officer entered or moved a proxy.',
     proxyEnded: 'An officer ended a proxy.',
     paper: 'An officer entered a paper answer.',

@@ -9,7 +9,7 @@ import type { MemberId } from '../../model/member.ts'
 import { moment } from '../record.ts'
 import { readChangedRights } from './changed-rights.ts'
 import { roundedUp, splitByRoom } from './name-touches.ts'
-import { readUninvited } from './uninvited.ts'
+import { readUnsent } from './uninvited.ts'
 import { readProxyActs, readReaddressings, readReweighings, type VoterAct } from './voter-acts.ts'
 
 /** `opened` and `closed` are in milliseconds. `voters` are those of the opening, with their shares. */
@@ -81,13 +81,13 @@ export async function readTouchedVotes(
   const setting = await readSetting(sql, meeting)
   if (!setting) return { named: [] }
   const voters = new Map(setting.voters)
-  const uninvited = noneInvited ? [] : await readUninvited(sql, meeting)
+  const unsent = noneInvited ? [] : await readUnsent(sql, meeting)
   const acts = [
     ...(await readChangedRights(sql, meeting, voters, setting.opened)),
     ...(await readReweighings(sql, meeting, voters, setting.opened)),
     ...(await readReaddressings(sql, meeting, voters, setting.closed)),
     ...(await readProxyActs(sql, meeting, voters)),
-    ...uninvited.map((member): VoterAct => ({ kind: 'uninvited', member })),
+    ...unsent,
   ]
   const incidents = await readIncidents(sql, meeting)
   const ofRight = incidents.filter(

@@ -23,23 +23,32 @@ const withoutLink = (
       and ${ifAnyWentOut} = exists (select from plenum.link_log
         where meeting_id = ${meeting} and action in ('mailed', 'printed', 'exported', 'shown'))`
 
-async function countWithoutLink(sql: ISql, meeting: number, ifAnyWentOut: boolean): Promise<Uninvited> {
+/** SQL for whether an invitation has gone to the holder of key `k`, perhaps with a link that was replaced since. */
+const wasInvited = (sql: ISql): PendingQuery<Row[]> =>
+  sql`exists (select from plenum.delivery where meeting_id = k.meeting_id and member_id = k.member_id offset 0)`
+
+async function countKeys(sql: ISql, keys: PendingQuery<Row[]>): Promise<Uninvited> {
   const [counts] = await sql<[Uninvited]>`
     select count(*)::int count, count(*) filter (where i.due_at is not null or exists (select from plenum.post
       where meeting_id = k.meeting_id and member_id = k.member_id and kind = 'added' and due_at is not null))::int waiting
-    from ${withoutLink(sql, meeting, ifAnyWentOut)}`
+    from ${keys}`
   return counts
 }
 
-/** The voters whom `countUninvited` counts, without those who came to a meeting all the same. An officer's entry shows no invitation. */
-export async function readUninvited(sql: ISql, meeting: number): Promise<number[]> {
+type Unsent = Readonly<{ member: number; kind: 'uninvited' | 'notReinvited' }>
+
+/** The voters whom `countUnsent` counts, without those who came to a meeting all the same. An officer's entry shows no invitation. */
+export async function readUnsent(sql: ISql, meeting: number): Promise<Unsent[]> {
   const isEntered = sql`exists (
     select from plenum.written_vote where meeting_id = k.meeting_id and member_id = k.member_id and received_on is not null)`
-  const [{ ids }] = await sql<[{ ids: number[] }]>`
-    select to_json(array(select k.member_id from ${withoutLink(sql, meeting, true, isEntered)}
-      except select member_id from plenum.stay where meeting_id = ${meeting}
-      except select member_id from plenum.check_in where meeting_id = ${meeting} and undone_by is null order by 1)) ids`
-  return ids
+  const [{ unsent }] = await sql<[{ unsent: Unsent[] }]>`
+    select to_json(array(
+      select json_build_object('member', member_id, 'kind', case when ${wasInvited(sql)} then 'notReinvited' else 'uninvited' end)
+      from (select k.meeting_id, k.member_id from ${withoutLink(sql, meeting, true, isEntered)}
+        except select meeting_id, member_id from plenum.stay where meeting_id = ${meeting}
+        except select meeting_id, member_id from plenum.check_in where meeting_id = ${meeting} and undone_by is null) k
+      order by member_id)) unsent`
+  return unsent
 }
 
 /** Whether it is a meeting to which no invitation went out. A chair gets their link to run it, so that counts only if all voters are chairs. */
@@ -54,15 +63,19 @@ export async function isNoneInvited(sql: ISql, meeting: number): Promise<boolean
   return sign === undefined
 }
 
-/** Counts nobody until some link of this vote has been given out. */
+/** The voters whose present link has yet to go out. It counts nobody until some link of this vote has been given out. */
+export const countUnsent = (sql: ISql, meeting: number): Promise<Uninvited> =>
+  countKeys(sql, withoutLink(sql, meeting, true))
+
+/** Those of them who have had no invitation at all. */
 export const countUninvited = (sql: ISql, meeting: number): Promise<Uninvited> =>
-  countWithoutLink(sql, meeting, true)
+  countKeys(sql, sql`${withoutLink(sql, meeting, true)} and not ${wasInvited(sql)}`)
 
 /** Counts only in a long vote of which no link at all has been given out. */
 export async function countNeverInvited(sql: ISql, meeting: number): Promise<number> {
   const [isLong] =
     await sql`select from plenum.long_vote where meeting_id = ${meeting} and ending is distinct from 'calledOff'`
-  return isLong ? (await countWithoutLink(sql, meeting, false)).count : 0
+  return isLong ? (await countKeys(sql, withoutLink(sql, meeting, false))).count : 0
 }
 
 /** Counts the voting members who were left out where an organiser has chosen by name. A run-off keeps the voters of its first round. */

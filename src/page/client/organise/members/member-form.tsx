@@ -111,7 +111,10 @@ export function MemberForm({ member, hasWeights, hasProvider, onDone, onCancel }
     const merged = await reconcile(seen, fields, await call('GET', `/members/${member.id}`))
     if (!merged) return
     const { touched } = await call('PUT', `/members/${member.id}`, merged)
-    await onDone(t(touched.some(({ replaced }) => replaced > 0) ? 'savedReplaced' : 'saved', { name }))
+    const titles = touched.flatMap(({ meeting, replaced }) => (replaced > 0 ? meeting : []))
+    await onDone(
+      titles.length > 0 ? t('savedReplaced', { name, titles: t.list(titles) }) : t('saved', { name }),
+    )
   }
   const isHidden: Partial<Record<FieldName, boolean>> = {
     account: !hasProvider && !member?.account,

@@ -123,6 +123,7 @@ suite('weeks before a meeting', { skip: noChromium }, async () => {
     await look(page, 'take-back')
     await confirm(page, 'Take my vote back')
     await assertInSight(page.getByText('Your vote is taken back'))
+    await page.getByRole('radio', { name: 'No' }).evaluate((one) => one.scrollIntoView({ block: 'center' }))
     await look(page, 'taken-back')
     assert.equal((await meeting.vote.desk()).turnout.voted, 0)
   })

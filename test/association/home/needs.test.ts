@@ -87,6 +87,8 @@ test('a held count is mailed once, with two nodes and after a restart, and goes 
   )
   assert.deepEqual(await kindsOf(vote.id), ['held'])
   await vote.desk('count', { reason: 'All had voted' })
+  assert.deepEqual(await kindsOf(vote.id), ['paper'])
+  await vote.desk('count', {})
   assert.deepEqual(await kindsOf(vote.id), [])
 })
 

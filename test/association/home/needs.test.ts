@@ -120,9 +120,13 @@ test('a late teller is named, can be reminded once an hour, and goes with their 
 })
 
 test('paper waits to be entered, and then a held result to be announced', async () => {
-  const vote = await makeLongVote(club, { chair, terms: { paperDays: 2, holdDays: 3 } })
+  const vote = await makeLongVote(club, {
+    chair,
+    meeting: { title: 'Pontoon' },
+    terms: { paperDays: 2, holdDays: 3 },
+  })
   await vote.timeUp()
-  await arrives('sue', /waiting for paper/)
+  await arrives('sue', /Pontoon.*waiting for paper/)
   assert.deepEqual(await kindsOf(vote.id), ['paper'])
   await vote.desk('count', {})
   await arrives('sue', /ready to announce/)

@@ -1,6 +1,6 @@
 // Tables of short meetings, played by the pure rules. A step is a frame of the chair, or of the member `as`, or a function.
 import assert from 'node:assert/strict'
-import { sameQuestionMs } from '../../src/meeting/commands/poll.ts'
+import { sameQuestionMs } from '../../src/meeting/voting/repeat.ts'
 import { houseRules } from './assembly.ts'
 import { PureMeeting } from './pure-meeting.ts'
 import { like, testRows } from './rows.ts'

@@ -13,7 +13,7 @@ import { maxSigned, maxTellers } from '../parts/ballot/sealed.ts'
 import { isPaperKey, isPoint } from '../parts/ballot/sign.ts'
 import { parseForPart } from './parts.ts'
 import { parseRules } from './rules.ts'
-import { hasTerms, readTerms } from './terms.ts'
+import { ChosenElection, hasTerms, readTerms } from './terms.ts'
 import { fault, invalid, missing } from '../model/rejections.ts'
 import { purposes } from '../voting/words.ts'
 import { maxPapersEach } from '../voting/several-papers.ts'
@@ -193,6 +193,7 @@ export const PurposeField = v.object({
   purpose: v.exactOptional(v.picklist(purposes, invalid('purpose'))),
   isWorded: v.exactOptional(v.boolean(invalid('isWorded'))),
   isMajorityChosen: v.exactOptional(v.boolean(invalid('isMajorityChosen'))),
+  chosenElection: v.exactOptional(ChosenElection),
 })
 
 /** Parses `newpoll` from a client that may request a question decided by rules. */

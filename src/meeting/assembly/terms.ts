@@ -179,6 +179,13 @@ const OfElection = v.object({ kind: v.literal('election') })
 const Terms = v.lazy((input) => (v.is(OfElection, input) ? withNames : withAnswers))
 export type Terms = v.InferOutput<typeof Terms>
 
+/** An election as the chair chose it, before the desk fitted it to its few names. */
+export const ChosenElection = v.object(
+  { election: v.unwrap(decisionFields.election), majority: decisionFields.majority },
+  badElection,
+)
+export type ChosenElection = v.InferOutput<typeof ChosenElection>
+
 /** Whether a poll asks to be decided by rules. */
 export const hasTerms = (json: object): boolean => Object.keys(decisionFields).some((field) => field in json)
 

@@ -3,6 +3,8 @@ import { type LineDraft, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import { closeItem } from '../parts/agenda/agenda.ts'
 import { type AssemblyCommand, decideAssembly, isTieOpen, noRules } from '../assembly/commands.ts'
+import { noteOnPutting } from '../parts/agenda/terms-acts.ts'
+import { sameQuestionMs } from '../voting/repeat.ts'
 import { putToMeeting } from '../assembly/questions.ts'
 import { endDemanded } from '../parts/declared/effects.ts'
 import { settleAdvance, settledLines } from '../voting/advance.ts'
@@ -28,7 +30,7 @@ import type { Millis } from '../../hub/telling.ts'
 import type { CastVote } from '../model/facts.ts'
 import { revokeForLate } from '../parts/hall/late.ts'
 import { hasOffice, type Role } from '../parts/office/data.ts'
-import { castVote, endingLines, sameQuestionMs, type Vote } from './poll.ts'
+import { castVote, endingLines, type Vote } from './poll.ts'
 import { depart } from '../model/departure.ts'
 import { closingLines } from '../voting/question.ts'
 import { outcomeOf } from '../voting/poll.ts'
@@ -268,11 +270,13 @@ function openPoll(
   if (unsure) return unsure
   const quorate = meeting.assembly?.census?.quorate === true
   const minutes = draft.minutes + (assembly.mode === 'secret' ? papersMinutes : 0)
+  const putNote = meeting.assembly && noteOnPutting(meeting.assembly, put.question.terms, assembly)
   const opened = changeOf(
     {
       lines: [...lines, ...put.lines],
       openPoll: { ...plain, minutes, by: by.id, assembly: put.question },
       assembly: { quorate },
+      ...(putNote && { putNote }),
     },
     { type: 'quorumRecorded', quorate },
   )

@@ -26,9 +26,6 @@ export type Vote = {
   isInTime?: true
 }
 
-/** How long an ended poll's question may not be asked again, because votes name only the question. */
-export const sameQuestionMs = 10_000
-
 /**
  * Decides a vote: a rejection, null if nothing changes, or the answer and its line for the record. For a
  * proxy vote, `principal` is the represented member's name. `refusal` checks eligibility.

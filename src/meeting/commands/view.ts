@@ -18,7 +18,7 @@ import { disconnects } from '../model/disconnects.ts'
 import { countCrowd, crowdOf, hearSpeakers } from './crowd.ts'
 import type { IdempotencyKey, Fact } from '../model/facts.ts'
 import { forgetRanges, rememberRange } from './forwarded.ts'
-import { sameQuestionMs } from './poll.ts'
+import { sameQuestionMs } from '../voting/repeat.ts'
 import { boundTo, enterCast } from '../voting/ledger.ts'
 import { hiddenAfterCountMs, hidesConnections } from '../parts/ballot/hidden-connections.ts'
 

@@ -5,6 +5,7 @@ import { clubRulesFile, readClubRules } from '../../secretariat/club-rules.ts'
 import { listPapers, pdfHeaders, readPaper } from '../../secretariat/papers.ts'
 import { streamOf } from '../../edge/http/body.ts'
 import { readVoidVotes } from '../store/load.ts'
+import { readNextTerms } from '../store/next-terms.ts'
 import { shownResult } from '../voting/poll.ts'
 import { readerHeaders, toId } from './readers.ts'
 import { type KeyRequest, keyRoute } from './route.ts'
@@ -81,5 +82,13 @@ export const detailRoutes = [
     unknown: 'There is no such meeting',
     handle: async ({ sql, read, caller }) =>
       (await read(() => readVoidVotes(sql, caller.meeting))).map(shownResult),
+  }),
+  keyRoute({
+    method: 'GET',
+    path: 'next-terms.json',
+    summary: "Gives the terms that stay chosen for each item's next vote.",
+    allows: deskUsers,
+    unknown: 'There is no such meeting',
+    handle: ({ sql, read, caller }) => read(() => readNextTerms(sql, caller.meeting)),
   }),
 ] as const

@@ -1,5 +1,5 @@
 import type { QuestionTerms } from '../assembly/data.ts'
-import type { Terms } from '../assembly/terms.ts'
+import type { ChosenElection, Terms } from '../assembly/terms.ts'
 import type { HeldVotes } from './advance.ts'
 import type { MemberId } from './member.ts'
 import type { PackedSecret } from './secret.ts'
@@ -18,6 +18,7 @@ export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes'> & {
   /** The sleepers whom the chair marks as gone. */
   gone?: MemberId[]
   isMajorityChosen?: boolean
+  chosenElection?: ChosenElection
   anyway: boolean
   fewAgree?: boolean
   advanceKnown?: boolean

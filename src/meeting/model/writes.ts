@@ -2,6 +2,7 @@ import type { Annulment, Census, Mandate, Outcome } from '../assembly/data.ts'
 import type { Rules } from '../assembly/rules.ts'
 import type { NewIncident } from '../incidents/kinds.ts'
 import type { FoundAct } from '../minutes/acts/data.ts'
+import type { ActOnItem } from '../parts/agenda/types.ts'
 import type { Settled } from './advance.ts'
 import type { CastVote, IdempotencyKey } from './facts.ts'
 import type { LineDraft } from './lines.ts'
@@ -100,6 +101,8 @@ export type Write = {
   acts?: FoundAct[]
   /** The name of the officer who puts its question. */
   putBy?: string
+  /** What the next terms of its question's item depend on. */
+  putNote?: ActOnItem
   /** As in its question's draft. */
   isWorded?: true
   /** Whether its sender has confirmed what it does to votes in advance. */

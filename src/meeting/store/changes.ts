@@ -17,6 +17,7 @@ import { setAllowRejoin } from './credentials.ts'
 import { writeParts } from './parts.ts'
 import { codeOf } from './states.ts'
 import { guardAdvance } from '../preparation/advance/guard.ts'
+import { writeItemActs } from '../parts/agenda/act-store.ts'
 import { recordIncident } from '../incidents/store.ts'
 import { recordOfficersActs } from './officers-acts.ts'
 import { compareWithOpened } from './sent/opened-agenda.ts'
@@ -54,6 +55,7 @@ export async function writeChanges(
     isAssembly && mayTouchAdvance(write)
       ? await guardAdvance(tx, meeting, isKnown, act)
       : { result: await act(), hasNews: false }
+  if (write.putNote) await writeItemActs(tx, meeting, [write.putNote])
   if (write.putBy !== undefined) await compareWithOpened(tx, meeting, write)
   for (const incident of write.openPoll?.assembly?.incidents ?? [])
     await recordIncident(tx, meeting, incident)

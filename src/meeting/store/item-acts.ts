@@ -27,7 +27,7 @@ export async function withItemActs(
 ): Promise<MinutesItem[]> {
   const rows = await sql<{ item: number; acts: TimedItemAct[] }[]>`
     select item_id item, jsonb_agg(act || jsonb_build_object('at', ${moment(sql, 'acted_at')}) order by id) acts
-    from plenum.item_act where meeting_id = ${meeting} group by item_id`
+    from plenum.item_act where meeting_id = ${meeting} and not act ? 'number' group by item_id`
   return items.map((item) => {
     const acts = actsToSeal(item, rows.find((row) => row.item === item.id)?.acts ?? [], items)
     return acts.length > 0 ? { ...item, acts } : item

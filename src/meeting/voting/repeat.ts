@@ -7,6 +7,9 @@ import type { Terms } from '../assembly/terms.ts'
 
 export type { Terms }
 
+/** How long an ended poll's question may not be asked again, because votes name only the question. */
+export const sameQuestionMs = 10_000
+
 /** A question that has ended. `tally` and `ending` are there because every poll's result has them. */
 type Ended = QuestionTerms &
   Pick<Terms, 'question' | 'answers'> &

@@ -30,7 +30,7 @@ export async function writeItemActs(tx: ISql, meeting: number, acts: readonly Ac
     await tx`
       insert into plenum.item_act (meeting_id, item_id, member_id, act)
       select ${meeting}::bigint, ${item}::int, ${member}::bigint, ${json}::text::jsonb
-      where ${isStep} or not exists (
+      where ${isStep || 'number' in act} or not exists (
         select from plenum.item_act where meeting_id = ${meeting} and item_id = ${item} and act ->> 'type' = ${act.type})`
   }
 }

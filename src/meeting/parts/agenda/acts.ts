@@ -4,7 +4,8 @@ import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { Change } from '../../model/change.ts'
 import type { Part } from '../../model/part.ts'
 import type { ItemAct } from './data.ts'
-import { itemOf } from './items.ts'
+import { changedBy, itemOf } from './items.ts'
+import { editsOfTerms } from './terms-acts.ts'
 import type { ActOnItem, Agenda, Item } from './types.ts'
 
 type Decide = Part<'agenda'>['decide']
@@ -37,16 +38,20 @@ function lateChangeOf(agenda: Agenda, item: Item, by: string): ItemAct | null {
   return title === item.title && text === item.text ? null : { type: 'reworded', by, title, text }
 }
 
-/** Records each item that any command adds or rewords after the opening. */
+/** Records each item that any command adds or rewords after the opening, and the terms that it edits after a vote. */
 export const notingLateChanges =
   (decide: Decide): Decide =>
   (meeting, by, ...rest) => {
     const change = decide(meeting, by, ...rest)
     if (isRejection(change) || meeting.state === 'pending') return change
-    const written = change.write.parts?.agenda?.flatMap(({ items }) => items) ?? []
+    const writes = change.write.parts?.agenda ?? []
+    const written = writes.flatMap(({ items }) => items)
     const acts = written.flatMap((item): ActOnItem[] => {
       const act = lateChangeOf(meeting.assembly.parts.agenda, item, by.name)
       return act ? [{ item: item.id, member: null, act }] : []
     })
-    return withActs(change, acts)
+    const { assembly } = meeting
+    if (written.length === 0 || assembly.questions.size === 0) return withActs(change, acts)
+    const after = writes.reduce<Agenda>(changedBy, assembly.parts.agenda)
+    return withActs(change, [...acts, ...editsOfTerms(assembly, after)])
   }

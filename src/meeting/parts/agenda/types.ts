@@ -49,8 +49,16 @@ export type FollowUpCommand =
   | ({ type: 'task' } & v.InferOutput<typeof TaskFields>)
   | ({ type: 'keepopen' } & v.InferOutput<typeof KeepOpenFields>)
 
+/** Only the acts of terms-acts.ts have a `number`: that of their question, or of the last one before an edit. */
+export type NumberedAct = { type: 'termsEdited' | 'laterRound' | 'electionChosen'; number: number }
+
 /** `member` is the nominee. `isPlanning`: the desk takes them off the list before the opening. */
-export type ActOnItem = { item: number; member: MemberId | null; act: ItemAct; isPlanning?: boolean }
+export type ActOnItem = {
+  item: number
+  member: MemberId | null
+  act: ItemAct | NumberedAct
+  isPlanning?: boolean
+}
 
 export type Amending = v.InferOutput<typeof AmendFields>
 

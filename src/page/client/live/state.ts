@@ -1,3 +1,4 @@
+import type { Chosen, NextTerms } from '../../../meeting/voting/chosen-terms.ts'
 import type { Obstacle } from '../kit/lookout.ts'
 import { WallClock, zoneOf } from '../kit/zone.ts'
 import { emptyLog } from '../kit/talk/log.ts'
@@ -125,6 +126,13 @@ export type State = Reading &
     results: readonly Result[]
     /** At a desk: the last vote of each item, where that was cancelled or annulled. Null until those are read. */
     voidVotes?: readonly Result[] | null
+    /** At a desk: what stays chosen from the items' votes. Null until it is read. */
+    nextTerms?: NextTerms | null
+    /** Whether `nextTerms` are being read again, after a vote or an edit. */
+    areTermsOutdated?: boolean
+    /** At a desk: whether the question of `result` cannot be asked again yet. */
+    isJustEnded?: boolean
+    unstarted?: UnstartedChoices | undefined
     /** Whether the page may have been sent only the lines that members get in a crowd. */
     wasInCrowd: boolean
     /** The last poll whose end the page saw, and the item that was under way then. */
@@ -552,3 +560,6 @@ export function missingVoters({ poll, people }: State): Person[] | null {
 }
 
 const find = (state: State, id: string): Entry | undefined => state.queue.find((entry) => entry.id === id)
+
+/** What the chair has chosen at this desk and not yet started, by item. `base` and `words` are what the item had then. */
+export type UnstartedChoices = Readonly<Record<number, { chosen: Chosen; base: Chosen; words: string }>>

@@ -1,7 +1,16 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { noChromium, picture, servePages } from '../../../support/browser.ts'
-import { atDesk, castAll, confirm, goOn, mainButton, pollOf } from '../../../support/desk-page.ts'
+import {
+  askAll,
+  atDesk,
+  castAll,
+  changeTerms,
+  confirm,
+  goOn,
+  mainButton,
+  pollOf,
+} from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, settled, smallPhone } from '../../../support/in-sight.ts'
 import { scrollAndPress } from '../../../support/preparing.ts'
 import { secretRules } from '../../../support/secret-vote.ts'
@@ -53,7 +62,7 @@ suite('voting once more, and an item that may be only a heading', { skip: noChro
     await see(chair, 'both', button(chair, 'Vote again'), button(chair, putAnew))
     await press(button(chair, putAnew))
     await goOn(chair, 'Start the vote')
-    const { mode, repeats, text } = await pollOf(member, /^Rent$/)
+    const { mode, repeats, text } = await pollOf(member, /^The rent\?$/)
     assert.deepEqual([mode, repeats, text], ['secret', null, 'The rent is 300.'])
   })
 
@@ -67,13 +76,54 @@ suite('voting once more, and an item that may be only a heading', { skip: noChro
       { type: 'abortpoll' },
       { ...motion, purpose: 'side', question: 'A break?', declared: { result: 'rejected' } },
     )
-    const asked = new Promise((resolve) => void chair.route('**/void-votes.json', resolve))
+    const asked = new Promise((resolve) => void chair.route('**/next-terms.json', resolve))
     await chair.reload()
     await see(chair, 'waiting', button(chair, 'Reading the earlier votes …', { disabled: true }))
     await (await asked).continue()
-    await chair.unroute('**/void-votes.json')
+    await chair.unroute('**/next-terms.json')
+    await goOn(chair, 'Put to the vote', 'Start the vote')
+    assert.equal((await pollOf(member, /^The rent\?$/)).mode, 'secret')
+  })
+
+  test('a secret ballot that is not started stays chosen through Back and a reload', async (t) => {
+    const { chair, member } = await meetingOn(t, [
+      { kind: 'motion', title: 'Rent', text: 'The rent is 300.' },
+    ])
+    await goOn(chair, 'Put to the vote')
+    await changeTerms(chair)
+    await scrollAndPress(chair.getByRole('radio', { name: 'Secret ballot' }))
+    await press(button(chair, 'Back'))
+    await chair.reload()
+    await see(chair, 'unstarted', mainButton(chair, 'Put to the vote'))
     await goOn(chair, 'Put to the vote', 'Start the vote')
     assert.equal((await pollOf(member, /^Rent$/)).mode, 'secret')
+  })
+
+  test('a cancelled election is put anew as it was chosen, with a forgotten candidate', async (t) => {
+    const { chair, member } = await meetingOn(t, [{ kind: 'election', title: 'Bosun' }], {
+      type: 'stand',
+      item: 1,
+      name: 'Ada',
+    })
+    await goOn(chair, 'Close nominations')
+    await chair.getByLabel('Question', { exact: true }).fill('Who steers?')
+    await chair.getByLabel('How a ballot is marked').selectOption('single')
+    await goOn(chair, 'Start the vote')
+    const first = await pollOf(member, /steers/)
+    await cancel(chair)
+    await goOn(chair, /^Back to/)
+    await scrollAndPress(button(chair, 'Reopen nominations'))
+    await mainButton(chair, 'Close nominations').waitFor()
+    await askAll(member, { type: 'stand', item: 1 })
+    await goOn(chair, 'Close nominations')
+    await mainButton(chair, 'Start the vote').waitFor()
+    await see(chair, 'election', mainButton(chair, 'Start the vote'))
+    await goOn(chair, 'Start the vote')
+    const { data } = await member.next('poll', ({ data }) => data?.id > first.id)
+    assert.deepEqual(
+      [data.question, data.answers.length, data.election],
+      ['Who steers?', 2, { method: 'single', seats: 1 }],
+    )
   })
 
   test('a cancelled run-off is held again after the main button and a reload', async (t) => {

@@ -198,7 +198,7 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await press(button(chair, 'Back'))
     await goOn(chair, 'Put to the vote', 'Start the vote')
     const { mode, election } = await pollOf(member, /^Treasurer/)
-    assert.deepEqual([mode, election], ['secret', { method: 'limited', seats: 1 }])
+    assert.deepEqual([mode, election], ['named', { method: 'limited', seats: 1 }])
   })
 
   async function countRanks(t: TestContext, names: string[], ballots: number[][]) {

@@ -1,7 +1,7 @@
 import { type PresetName, presetNames, presets } from '../../../../meeting/assembly/presets.ts'
 import { holdsAll } from '../../../../meeting/voting/proxy-limits.ts'
 import type { Mandate, Rules } from '../../live/assembly/protocol.ts'
-import { expectedMethods } from './expected-methods.ts'
+import { expectedMethods } from '../../../../meeting/voting/usual-ballot.ts'
 
 const inOrder = (_: string, value: unknown): unknown =>
   typeof value === 'object' && value !== null && !Array.isArray(value)

@@ -15,7 +15,7 @@ import { termsFor, type TermsSetting, withoutGuesses } from '../../../../meeting
 import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { purposeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
-import { proposedMajority, proposedMethod } from './proposed-ballot.ts'
+import { proposedMajority, proposedMethod } from '../../../../meeting/voting/usual-ballot.ts'
 
 export type Kind = Exclude<Draft['kind'], undefined>
 

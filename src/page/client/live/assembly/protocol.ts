@@ -14,6 +14,7 @@ import type {
   VotesData,
 } from '../../../../meeting/assembly/data.ts'
 
+import type { ChosenElection } from '../../../../meeting/voting/chosen-terms.ts'
 import type { Terms } from '../../../../meeting/voting/repeat.ts'
 import type { FloorCommand, FloorData } from './floor.ts'
 import type { Item } from './items.ts'
@@ -78,6 +79,7 @@ export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes' | 'ki
   kind: Terms['kind'] | 'plain'
   purpose?: Purpose
   isWorded?: boolean
+  chosenElection?: ChosenElection
   gone?: readonly number[]
   isMajorityChosen?: boolean
   anyway: boolean

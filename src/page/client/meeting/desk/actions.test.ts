@@ -365,13 +365,14 @@ test('a stopped or annulled election is not repeated once its candidates have ch
 
 const linksOf = (state: State) => foldLinks(desk(state)).inView
 
-test('an item is put anew with its own terms, and with the secrecy and voters of its void vote', () => {
+test('an item is put anew with its own terms, and with those that the server has kept', () => {
   const rowers = { name: 'Rowers', members: [1, 2, 3, 4, 5] }
   const subjects = [{ id: 1, title: 'Title 1' }]
   const put = { text: 'Pay 300', purpose: 'motion', subjects, mode: 'secret', seal: 'tellers', barred: [4] }
   const stopped = resultOf(null, { ...put, census: { ...census, class: rowers } })
   const edited = motion({ state: 'now', text: 'Pay 350', draft: { question: 'Pay?', barred: [5] } })
-  const state = stateOf([edited], { result: stopped, offices: [{ role: 'teller', user: ada.id }] })
+  const nextTerms = { 1: { secrecy: { mode: 'secret', seal: 'tellers' }, barred: [5, 4], class: rowers } }
+  const state = stateOf([edited], { result: stopped, nextTerms, offices: [{ role: 'teller', user: ada.id }] })
   const [anew, ...others] = linksOf(state)
   assert.deepEqual([anew.says, others], ['do.putAnew', []])
   for (const poll of [desk(state, 0, anew.set), desk(state, 2)].map(({ give }) => pollIn(give))) {
@@ -382,9 +383,22 @@ test('an item is put anew with its own terms, and with the secrecy and voters of
     )
     assert.deepEqual([barred, only], [[5, 4], rowers])
   }
-  const nowSecret = motion({ state: 'now', draft: { question: '', mode: 'secret' } })
-  const afterOpen = stateOf([nowSecret], { result: resultOf(null, { mode: 'hidden' }) })
-  assert.equal(pollIn(desk(afterOpen, 2).give).mode, 'secret')
+  const [held] = linksOf({ ...state, areTermsOutdated: true })
+  assert.deepEqual([held.says, held.set], ['do.putAnew', undefined])
+})
+
+test('a cancelled vote is not declared, and its repeat waits until the server takes it', () => {
+  const offers = (result: object) => {
+    const { links, apart } = desk(stateOf([motion({ state: 'now' })], { result }), 1)
+    return [links.some(({ says }) => says === 'do.declare'), apart !== undefined]
+  }
+  assert.deepEqual(offers(resultOf(null, { mode: 'secret' })), [false, false])
+  assert.deepEqual(offers(resultOf(null, { manner: 'assent' })), [true, true])
+  const main = (isJustEnded: boolean) => {
+    const state = stateOf([motion({ state: 'now' })], { result: resultOf(null), isJustEnded })
+    return desk(state, 0, linksOf(state)[0].set).main.says
+  }
+  assert.deepEqual([main(true), main(false)], ['wait.repeat', 'do.start'])
 })
 
 test('both ways to vote once more are in view, but an item is put anew only while no vote on it stands', () => {
@@ -406,7 +420,8 @@ test('both ways to vote once more are in view, but an item is put anew only whil
     closed: true,
     candidates: standing('Ada', 'Bo'),
   })
-  const state = stateOf([election], { result: resultOf(null, { ...ballot, mode: 'secret' }) })
+  const nextTerms = { 1: { secrecy: { mode: 'secret' } } }
+  const state = stateOf([election], { result: resultOf(null, { ...ballot, mode: 'secret' }), nextTerms })
   const [anew] = linksOf(state)
   const { answers, mode, repeats } = pollIn(desk(state, 0, anew.set).give)
   assert.deepEqual([anew.says, answers, mode, repeats], ['do.putAnew', ['Ada', 'Bo'], 'secret', null])

@@ -30,7 +30,8 @@ import {
 } from './review.ts'
 import { blankTerms, termsOf, termsToPut } from '../../forms/terms/terms.ts'
 import { type Key, t } from '../../forms/terms/texts.ts'
-import { nextTerms, voidVoteOn } from './void-vote.ts'
+import { nextTerms, withUnstarted } from './chosen.ts'
+import { voidVoteOn } from './void-vote.ts'
 import { atVote, starting } from './vote-actions.ts'
 import { onlyPrepares } from '../../forms/prepare/who.ts'
 import { textBeforeCorrection } from '../../../../meeting/voting/words.ts'
@@ -106,18 +107,29 @@ const anotherQuestion = (item: number | null): Action => ({
   set: toReview({ ...blankTerms(), item, purpose: 'side' }),
 })
 
-function put(state: State, item: Item): Partial<Local> {
-  const terms = nextTerms(state, item, termsToPut(item, state))
-  return { review: { ...reviewOf(terms), itemsQuestion: terms.question } }
+function put(state: State, item: Item, { isReworded = false } = {}): Partial<Local> {
+  const prepared = termsToPut(item, state)
+  const terms = { ...nextTerms(state, item, prepared), ...(isReworded && { question: prepared.question }) }
+  return { review: { ...reviewOf(terms), itemsQuestion: prepared.question } }
 }
 
 /** A repeat of an item's own words follows that item during its review, as the first vote did. */
-function putAgain(state: State, repeat: Draft): Partial<Local> {
+function putAgain(state: State, asPut: Draft): Partial<Local> {
+  const repeat = withUnstarted(state, asPut)
   const { text: _text, ...terms } = repeat
   const item = itemWith(state.agenda, repeat.item)
   if (!item || repeat.items || (textBeforeCorrection(repeat) ?? '') !== (usualWords(state, item) ?? ''))
     return toReview(repeat)
   return { review: { ...reviewOf(terms), itemsQuestion: termsOf(item, state).question } }
+}
+
+/** Whether an item was put to a count, although that does not stand. Hands that were only mistyped are none. */
+function wasCounted(state: State, { item, items, purpose }: Draft): boolean {
+  const formers = purpose === 'side' ? [] : (items ?? [item]).flatMap((id) => voidVoteOn(state, id) ?? [])
+  return formers.some(
+    ({ manner, annulled }) =>
+      manner !== 'assent' && manner !== 'declared' && !(manner === 'hands' && annulled?.isMistyped),
+  )
 }
 
 /** Whatever could be put to a count can be declared instead, unless it repeats one. */
@@ -127,7 +139,7 @@ function declaring(state: State, review: Review | null | undefined): Action[] {
   const isPossible = !fault && (terms.kind ?? 'plain') !== 'plain' && amendments.length === 0
   const wasSlip = state.result?.declared && state.result.annulled
   const repeatsCount = Boolean(terms.repeats) && state.result?.manner !== 'assent' && !wasSlip
-  if (!isPossible || repeatsCount) return []
+  if (!isPossible || repeatsCount || wasCounted(state, terms)) return []
   if (awaitsAnswer(state, terms, 'unopposed')) return [askingMajority('do.declare', review)]
   return [{ says: 'do.declare', declares: terms }]
 }
@@ -330,13 +342,16 @@ const nominations = ({ id }: Item, closed: boolean): Pick<Action, 'give'> => ({
   give: [{ type: 'item', item: id, closed }],
 })
 
+const refilling = (terms: Draft, seats: number): Draft => ({
+  ...terms,
+  question: t('usual.refill', { question: terms.question, n: seats }),
+  ...(terms.election && { election: { ...terms.election, seats } }),
+})
+
 function atNominations(state: State, item: Item, seats: number | null): Actions {
-  const usual = termsOf(item, state)
-  const terms =
-    seats === null ? usual : { ...usual, question: t('usual.refill', { question: usual.question, n: seats }) }
+  const terms = nextTerms(state, item, termsToPut(item, state))
   const hasNames = (item.candidates.length > 0 ? namesIn(item) : terms.answers).length > 0
-  const election = terms.election && { ...terms.election, seats: seats ?? terms.election.seats }
-  const set = toReview(nextTerms(state, item, { ...terms, ...(election && { election }), item: item.id }))
+  const set = seats === null ? put(state, item) : toReview(refilling(terms, seats))
   const close: Action = item.closed
     ? { says: 'do.put' }
     : { says: 'do.closeNominations', ...nominations(item, true) }
@@ -358,17 +373,25 @@ function atAmended(state: State, item: Item, text: string): Actions {
   if (openAmendments(state.agenda, item).length > 0 || nextClauseOf(state.agenda, item) || !isChair(state))
     return { main: confirm, links: [] }
   return {
-    main: { says: 'do.confirmAndPut', give, set: put(state, withText(item, text)) },
+    main: { says: 'do.confirmAndPut', give, set: put(state, withText(item, text), { isReworded: true }) },
     beside: confirm,
     links: [],
   }
 }
+
+/** A late vote for the last poll would count in this one, so the server lets some seconds pass. */
+const isTooSoon = ({ isJustEnded, result }: State, { question, manner }: Draft): boolean =>
+  isJustEnded === true &&
+  result?.question === question &&
+  !result.declared &&
+  !(manner === 'hands' && result.annulled?.slipBy !== undefined)
 
 function start(state: State, review: Review): Action {
   const { terms, fault, short, silent, lacksTeller } = reviewed(state, review)
   if (fault) return { says: terms.question === '' ? 'wait.question' : 'wait.form' }
   if (lacksTeller) return { says: 'wait.teller' }
   if (awaitsAnswer(state, terms)) return askingMajority('do.chooseMajority', review)
+  if (isTooSoon(state, terms)) return { says: 'wait.repeat' }
   return {
     says: short ? 'do.startShort' : silent.length > 0 ? 'do.startWithout' : 'do.start',
     values: { n: silent.length },
@@ -529,8 +552,9 @@ export const undoOpening = (state: State): Action | null =>
     : null
 
 function forChair(state: State, phase: Phase): Actions {
-  // An item's terms depend on the void votes.
-  if ('item' in phase && state.voidVotes === null) return { main: { says: 'wait.votes' }, links: [] }
+  // An item's terms depend on the earlier votes.
+  if ('item' in phase && (state.voidVotes === null || state.nextTerms === null))
+    return { main: { says: 'wait.votes' }, links: [] }
   const now = itemNow(state.agenda)
   switch (phase.type) {
     case 'prepare':
@@ -609,11 +633,30 @@ function ownHand({ floor, you, meeting }: State): Action {
     : { says: 'wait.list' }
 }
 
+/** What leads to a vote stays in its place, but cannot be pressed until the items' terms are known. */
+function awaitingTerms({ main, beside, apart, links }: Actions): Actions {
+  function held(action: Action): Action {
+    const { says, values = {}, set, declares, give } = action
+    const review = set?.review
+    const usesTerms = review
+      ? !review.terms.repeats
+      : (declares ?? give?.some(({ type }) => type === 'newpoll'))
+    return usesTerms ? { says, values } : action
+  }
+  return {
+    main: held(main),
+    beside: beside && held(beside),
+    apart: apart && held(apart),
+    links: links.map(held),
+  }
+}
+
 /** What the user can do next. The chair leads, so a secretary's ways through the agenda are only links. */
 export function actionsOf(state: State, phase: Phase): Actions {
   if (onlyPrepares(state)) return { main: { says: 'wait.prepared' }, links: [] }
   const actions = forChair(state, phase)
-  if (isChair(state)) return actions
+  if (isChair(state))
+    return state.areTermsOutdated && phase.type !== 'review' ? awaitingTerms(actions) : actions
   const { main, beside, links } = actions
   if (phase.type === 'finished') return { main, links: [] }
   if (phase.type === 'picked' || phase.type === 'amending') return actions

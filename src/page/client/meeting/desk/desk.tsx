@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useCallback, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { Contained } from '../../kit/contained.tsx'
 import { useMedia } from '../../kit/media.ts'
 import { useKey, useStepBack } from '../../live/hooks.ts'
@@ -50,9 +50,17 @@ function firstLocal(state: State): Local {
 }
 
 /** The page of a chair or a secretary: the agenda, the step under way, the speakers, and one main button. */
-export function Desk({ state, settings, connection, Talk, onTable, broughtItem }: DeskProps): JSX.Element {
+export function Desk({
+  state: given,
+  settings,
+  connection,
+  Talk,
+  onTable,
+  broughtItem,
+}: DeskProps): JSX.Element {
+  const { local, change, unrecorded } = useLocal(given, useState(() => firstLocal(given))[0])
+  const state = useMemo(() => ({ ...given, unstarted: local.unstarted }), [given, local.unstarted])
   const { assembly, agenda, floor, meeting, poll } = state
-  const { local, change, unrecorded } = useLocal(state, useState(() => firstLocal(state))[0])
   const [tab, showTab] = useState<Tab>('now')
   const [panel, openPanel] = useState<Panel | null>(() => takeLinkedSheet()?.type ?? null)
   /** The vote that has come to the front, over a panel that stays as it was. */

@@ -12,7 +12,6 @@ import type { Command } from '../../live/protocol.ts'
 import { isChair, isUnderWay, type State } from '../../live/state.ts'
 import type { Action } from './actions.ts'
 import { openAmendments } from './order.ts'
-import { nextTerms } from './void-vote.ts'
 
 /** The motions that the chair is writing. */
 export type Dividing = readonly string[]
@@ -72,7 +71,7 @@ export function undoingDivision(state: State, motion: Item): Action[] {
 function partCommand(state: State, motion: Item, text: string): Command {
   const title = shortened(fold(text), maxTitle)
   const part = { parent: motion.id, kind: 'motion', relation: 'clause', title, text } as const
-  const { text: _, ...terms } = nextTerms(state, motion)
+  const { text: _, ...terms } = termsOf(motion, state)
   const draft = ownDraft({ ...terms, question: '' }, { ...motion, ...part, id: 0 }, state)
   return { type: 'item', ...part, draft }
 }

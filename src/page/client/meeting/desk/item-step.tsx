@@ -12,7 +12,7 @@ import { Heading, Warning, Wording } from './heading.tsx'
 import { itemWith, mayBeHeading, nameOf, openAmendments } from './order.ts'
 import type { Amending, Phase } from './phase.ts'
 import { proposedTerms } from '../../forms/terms/contested.ts'
-import { nextTerms } from './void-vote.ts'
+import { nextTerms } from './chosen.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { amendedMotion, ancestorsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import { SubItemList } from '../../proceedings/items.tsx'
@@ -42,7 +42,7 @@ export function ItemHeading({ state, item }: ItemProps): JSX.Element {
     item.state !== 'now' && t('item.notNow'),
     kind === 'motion' && (original ?? item.text) !== item.text && t('item.asAmended'),
     isToPut &&
-      (isLeftToChair(state, item)
+      (!terms.majority && isLeftToChair(state, item)
         ? ofVotes(`mode.${terms.manner ?? terms.mode ?? 'named'}`)
         : termsLine(terms, state.assembly?.rules)),
     isToPut && barred > 0 && t('item.barred', { n: barred }),

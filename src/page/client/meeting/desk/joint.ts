@@ -3,13 +3,14 @@
 import { canBeJoined, jointWords } from '../../../../meeting/parts/agenda/joint-words.ts'
 import { descendantsOf, subItemsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import { termsOf, withKind } from '../../forms/terms/terms.ts'
+import { optionFor } from '../../forms/terms/asked-majority.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { isHeading, type Item } from '../../live/assembly/items.ts'
 import { fold } from '../../live/prepared.ts'
 import type { Command, Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { hasClauses, isSettled, itemWith, nameOf } from './order.ts'
-import { nextTerms } from './void-vote.ts'
+import { nextTerms } from './chosen.ts'
 import { purposeOf, relationOf, wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { isTitledByWording, titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
@@ -17,8 +18,11 @@ import { maxTitle } from '../../../../meeting/parts/agenda/invitation/items.ts'
 
 function gistOf(item: Item, state: State): string {
   const { majority, mode, manner, hallTotals, barred = [], class: voters } = nextTerms(state, item)
+  const rules = state.assembly?.rules
+  // A vote has its majority in full.
+  const named = rules && optionFor(rules, ['ordinary', ...Object.keys(rules.majorities)], majority)
   return JSON.stringify([
-    majority ?? 'ordinary',
+    named ?? majority ?? 'ordinary',
     mode,
     manner === 'paper',
     hallTotals ?? true,
@@ -91,6 +95,7 @@ export function jointTerms(state: State, parent: Item, kind: 'motion' | 'choice'
   const title = isTitledByWording(parent) ? t('item.label', { label: parent.label }) : titleOf(parent)
   const terms: Draft = {
     ...nextTerms(state, first),
+    ...(items.some((one) => !nextTerms(state, one).isMajorityChosen) && { isMajorityChosen: false }),
     item: parent.id,
     purpose: kind === 'choice' ? kind : (purposeOf(state.agenda, first) ?? kind),
     question: t(`joint.${kind}`, { title: shortened(title, maxTitle) }),

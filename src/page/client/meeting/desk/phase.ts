@@ -1,7 +1,7 @@
 import { termsOf, type Together } from '../../forms/terms/terms.ts'
 import { type Item } from '../../live/assembly/items.ts'
 import type { Draft, Poll, Result } from '../../live/protocol.ts'
-import { currentResult, isChair, type State } from '../../live/state.ts'
+import { currentResult, isChair, type State, type UnstartedChoices } from '../../live/state.ts'
 import { itemAfter, itemNow, itemWith } from './order.ts'
 import { type Dividing, isDivisionStored } from './division.ts'
 import { mayBreakTie } from './who.ts'
@@ -31,8 +31,9 @@ export type Amending = { text: string; mover: string; seconder?: string; known: 
 
 /** Where this desk has gone without telling the server. */
 export type Local = {
-  /** The moment at which the other fields were set: they end with it. */
+  /** The moment at which the other fields were set: they end with it, except for `unstarted`. */
   at: string
+  unstarted?: UnstartedChoices | undefined
   isPrepared?: boolean
   isEnding?: boolean
   isResultClosed?: boolean
@@ -76,7 +77,7 @@ export function preparedFor({ agenda }: State, { review }: Local): string | unde
 /** What still holds of `local`. A review has a copy of its item's terms, and so ends if another officer changes those. */
 export function localNow(state: State, local: Local): Local {
   const at = momentOf(state)
-  if (local.at !== at) return { at }
+  if (local.at !== at) return { at, unstarted: local.unstarted }
   return local.prepared && local.prepared !== preparedFor(state, local) ? { ...local, review: null } : local
 }
 

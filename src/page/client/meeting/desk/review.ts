@@ -290,6 +290,7 @@ export function reviewed(
       ...asked,
       ...inHall,
       ...wordedByChair(state, item),
+      ...(isFirst && hasNoContest && { chosenElection: { election, majority: tidied.majority ?? null } }),
       roles: rolesOf(asked),
       anyway: short !== null,
       ...(few && fewAgree && { fewAgree }),

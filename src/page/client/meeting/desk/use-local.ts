@@ -4,6 +4,7 @@ import type { JSX } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { State } from '../../live/state.ts'
 import { type Local, localNow, preparedFor } from './phase.ts'
+import { unstartedAfter } from './chosen.ts'
 import { typedAtDesk } from './typed.ts'
 import { useUnrecorded } from './unrecorded.tsx'
 import { useDeskValue } from '../../forms/unsaved/meeting-drafts.ts'
@@ -34,6 +35,8 @@ export function useLocal(state: State, first: Local): KeptLocal {
   function change(changes: Partial<Local>): void {
     const next = { ...local, ...changes, isRescued: false }
     rescue(overtaken)
+    if (local.review && changes.review)
+      next.unstarted = unstartedAfter({ ...state, unstarted: local.unstarted }, local.review, changes.review)
     keep({ ...next, prepared: preparedFor(state, next) })
   }
   return { local, change, unrecorded: notice }

@@ -10,7 +10,7 @@ import { onlyPrepares } from '../../forms/prepare/who.ts'
 import type { Common } from '../member/page.tsx'
 import { hasVoteForDesk, Table, unfoldedItemKey } from './table.tsx'
 import { AwaitedReplies } from '../../forms/unsaved/send-draft.tsx'
-import { useVoidVotes } from '../desk/use-void-votes.ts'
+import { usePastVotes } from '../desk/use-past-votes.ts'
 
 function fitsTable(state: State): boolean {
   const { entitled = 0, voteless = 0 } = state.assembly ?? {}
@@ -20,7 +20,7 @@ function fitsTable(state: State): boolean {
 /** A chair of a small meeting has the one page or the whole desk. */
 export function DeskOrTable(props: Common & { state: State }): JSX.Element {
   const { connection } = props
-  const state = useVoidVotes(props.state)
+  const state = usePastVotes(props.state)
   const { details } = state
   const { vault } = useTools()
   const [broughtItem, bringItem] = useState<number | null>(null)

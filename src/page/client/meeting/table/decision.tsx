@@ -30,7 +30,7 @@ import { areWordsTooLong, maxWords, withCorrection } from '../../../../meeting/v
 import { FurtherDecision, TakeTogether, tickedTerms, ToClauses } from './sub-items.tsx'
 import { BoxAhead } from '../../forms/box-ahead.tsx'
 import { usualWords, wordedByChair } from '../desk/review.ts'
-import { nextTerms } from '../desk/void-vote.ts'
+import { nextTerms } from '../desk/chosen.ts'
 import { CorrectionField } from '../desk/approval.tsx'
 import { MajorityCheck } from '../desk/majority-check.tsx'
 
@@ -115,7 +115,7 @@ export function entryOf({ state, facts, item, typed, recorder, isBesideVote }: D
   const terms = withAnswer(state, questionOn(item, typed, state), typed.majority)
   const { question } = poll ?? tidy(terms)
   const isTooLong = excess(question, state.limits.question) > 0
-  const isBusy = recorder.isBusy || (poll !== null && poll.id === state.result?.id)
+  const isBusy = recorder.isBusy || (poll ? poll.id === state.result?.id : state.areTermsOutdated === true)
   const isUnfit = question === '' || isTooLong || terms.text?.trim() === '' || areWordsTooLong(terms)
   return {
     ...{ poll, terms, isTooLong, isBusy },

@@ -1,0 +1,103 @@
+// An item's next terms: the prepared ones, what the server has kept of its votes, and what the chair has chosen here since.
+
+import { ancestorsOf } from '../../../../meeting/voting/ancestors.ts'
+import {
+  type Chosen,
+  chosenIn,
+  isSecrecyOrBar,
+  onlyTerms,
+  passedDown,
+  type TermName,
+} from '../../../../meeting/voting/chosen-terms.ts'
+import { isRanked } from '../../../../meeting/voting/ranks.ts'
+import { isProposal } from '../../../../meeting/voting/words.ts'
+import { isAlike } from '../../forms/rules/rules.ts'
+import { termsOf, termsToPut, withSeats } from '../../forms/terms/terms.ts'
+import type { Item } from '../../live/assembly/items.ts'
+import type { Draft } from '../../live/protocol.ts'
+import type { State, UnstartedChoices } from '../../live/state.ts'
+import type { Review } from './phase.ts'
+
+function withChosen(state: State, given: Draft, chosen: Chosen): Draft {
+  const { secrecy, barred, class: voters, seats, method, majority, question = given.question } = chosen
+  const terms: Draft = { ...given, question, ...majority }
+  if (secrecy) {
+    delete terms.mode
+    delete terms.manner
+    delete terms.seal
+    delete terms.signers
+    Object.assign(terms, secrecy)
+  }
+  if (barred && !isAlike(barred, chosenIn(given).barred)) {
+    delete terms.barredGroup
+    terms.barred = barred
+  }
+  if (voters) terms.class = voters
+  if (voters === null) delete terms.class
+  if (!terms.election || !(method ?? seats)) return terms
+  const election = { ...(method ?? terms.election), seats: seats ?? terms.election.seats }
+  if (isRanked(election.method)) terms.majority = null
+  return withSeats({ ...terms, election }, election.seats, state.assembly?.rules)
+}
+
+const givenByServer = (state: State, item: Item, prepared = termsToPut(item, state)): Draft =>
+  withChosen(state, prepared, state.nextTerms?.[item.id] ?? {})
+
+const wordsOf = ({ title, text }: Item): string => JSON.stringify([title, text])
+
+/** A choice holds until its term is edited or put to a vote. A question holds only for the item's words. */
+function unstartedOn(state: State, item: Item): Chosen {
+  const kept = state.unstarted?.[item.id]
+  if (!kept) return {}
+  const base = chosenIn(givenByServer(state, item))
+  return onlyTerms(
+    kept.chosen,
+    (name) => isAlike(kept.base[name], base[name]) && (name !== 'question' || kept.words === wordsOf(item)),
+  )
+}
+
+function withChoicesAbove(state: State, item: Item, terms: Draft): Draft {
+  const above = isProposal(item) ? ancestorsOf(state.agenda, item) : []
+  return above.reduce(
+    (own, one) => withChosen(state, own, passedDown(chosenIn(own), unstartedOn(state, one))),
+    terms,
+  )
+}
+
+/** The terms for an item's next vote, wherever it is put. */
+export function nextTerms(state: State, item: Item, prepared: Draft = termsOf(item, state)): Draft {
+  const offered = withChoicesAbove(state, item, givenByServer(state, item, prepared))
+  return withChosen(state, offered, unstartedOn(state, item))
+}
+
+/** The items that a question puts themselves. A later round, such as a run-off, and a side question put none. */
+function itemsPut({ agenda }: State, { purpose, item, items, repeats, election }: Draft): Item[] {
+  const ids = purpose === 'side' ? [] : (items ?? [item])
+  return agenda.filter(
+    ({ id, voted, outcome }) => ids.includes(id) && (!voted || (repeats ? outcome?.isDeclared : !election)),
+  )
+}
+
+/** A repeat begins as its vote was put, with what the chair has chosen since. */
+export const withUnstarted = (state: State, repeat: Draft): Draft =>
+  itemsPut(state, repeat).reduce((terms, item) => withChosen(state, terms, unstartedOn(state, item)), repeat)
+
+const chosenInReview = ({ terms, majority }: Review): Chosen =>
+  chosenIn({ ...terms, ...(majority && { majority, isMajorityChosen: true }) })
+
+/** The choices once the chair has changed a review from `before` to `after`. */
+export function unstartedAfter(state: State, before: Review, after: Review): UnstartedChoices {
+  const [was, is] = [chosenInReview(before), chosenInReview(after)]
+  const unstarted = { ...state.unstarted }
+  if (before.terms.item !== after.terms.item) return unstarted
+  for (const item of itemsPut(state, after.terms)) {
+    const given = givenByServer(state, item)
+    const fits = (name: TermName): boolean =>
+      isSecrecyOrBar(name) || (after.terms.kind === given.kind && (name !== 'question' || !after.terms.items))
+    const changed = onlyTerms(is, (name) => fits(name) && !isAlike(was[name], is[name]))
+    const chosen = { ...unstartedOn(state, item), ...changed }
+    if (chosen.question?.trim() === '') delete chosen.question
+    unstarted[item.id] = { chosen, base: chosenIn(given), words: wordsOf(item) }
+  }
+  return unstarted
+}

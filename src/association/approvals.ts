@@ -3,7 +3,7 @@
 import type { TransactionSql } from 'postgres'
 import { undated } from '../edge/text/undated.ts'
 import { isRejection } from '../hub/rejection.ts'
-import { attachMinutes, holdMeetingWrites, listUnapproved, planItems } from '../meeting/api.ts'
+import { attachMinutes, holdMeetingWrites, listDecisions, listUnapproved, planItems } from '../meeting/api.ts'
 import { heldDayText, postTextsIn, readNotice, textsIn } from './invitations/notice.ts'
 import { lockMeeting, pending } from './meetings.ts'
 import { Refusal } from './refusal.ts'
@@ -37,6 +37,7 @@ export async function approvalItem(
       'notToApprove',
       'these minutes are not finished, or are approved, or are on an agenda already',
     )
+  await listDecisions(tx, earlier)
   const held = await readNotice(tx, earlier)
   const p = postTextsIn(language)
   const day = await heldDayText(tx, held, textsIn(language))

@@ -23,6 +23,8 @@ type Wanted = Readonly<{
   scope?: Scope
   /** With false, only what all members have decided is listed. */
   readsGroups?: boolean
+  /** With true, a meeting that was opened again is listed as it was last finished. */
+  hasReopened?: boolean
 }>
 
 /** SQL for a table of the keys, without those of trials that their members had no part in. */
@@ -79,10 +81,21 @@ export async function readDecisions(sql: ISql, wanted: Wanted): Promise<Decision
   return { decisions, hasMore: next !== null }
 }
 
-/** The newest meeting comes first, with its decisions in the order of its agenda. One that was opened again is left out. Only a search finds notes. */
+/** The newest meeting comes first, with its decisions in the order of its agenda. Only a search finds notes. */
 export async function readDecisionsWithCursor(
   sql: ISql,
-  { language, limit, search = '', from = 0, cursor, member, meeting, scope = {}, readsGroups = true }: Wanted,
+  {
+    language,
+    limit,
+    search = '',
+    from = 0,
+    cursor,
+    member,
+    meeting,
+    scope = {},
+    readsGroups = true,
+    hasReopened = false,
+  }: Wanted,
 ): Promise<Pick<DecisionPage, 'decisions'> & { next: string | null }> {
   const t = decisionTextsIn(language)
   const isShared = () => sql`d.meeting_id in (select meeting_id from plenum.shared_minutes)`
@@ -106,7 +119,7 @@ export async function readDecisionsWithCursor(
       d.is_corrected "isCorrected", d.subject, ${decisionName(sql)} as name, d.wording, d.verdict, d.score, d.result results, d.decided_at "at", null::json erasure,
       ${decidedAt(sql)}::text micros, d.figures, ${wordedFor(sql, 'member', language)} worded
     from plenum.decision d join membership_meeting m on m.id = d.meeting_id
-    where m.state > 1 and ${hasWords(sql, search, settings.language)} and (d.verdict <> 'noted' or ${search !== ''})
+    where (m.state > 1 or ${hasReopened}) and ${hasWords(sql, search, settings.language)} and (d.verdict <> 'noted' or ${search !== ''})
       and ${member === undefined ? sql`true` : sql`(${isShared()} or d.meeting_id in (select meeting_id from ${keysOf(sql, member)} k))`}
       and ${readsGroups ? sql`true` : isForAll(sql)} and ${meeting === undefined ? sql`true` : sql`m.id = ${meeting}`}
       and ${coversMeeting(sql, scope, sql`m.id`)} and ${isAfter(sql, cursor, sql`d.meeting_id, -d.place`)}

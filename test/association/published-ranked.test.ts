@@ -63,6 +63,15 @@ test('an STV result has the winners in the order of election, each with the tota
   assert.doesNotMatch(later, /Is ill/)
 })
 
+test('nobody who is below the quota is rounded up to it', async () => {
+  const ballots = [...Array(7).fill('AE'), 'E', 'E', 'E', 'B', 'B'].map(ranking)
+  const page = await publish(await hold([council('scottish')], ballots))
+  assert.match(textsOf(page, 'li')[1], /^2\. Eve ✓ 4\.99997 Elected at stage \d below the quota/)
+  assert.equal(textsOf(page, 'tr')[2], 'Eve 3 4.99997 4.99997')
+  assert.match(page, /A seat needed 5 votes/)
+  assert.doesNotMatch(page, /rounded/)
+})
+
 test('votes that pass on from a withdrawn candidate are no first preferences', async () => {
   const ballots = ['DEABC', 'DEABC', 'DEABC', 'AEBCD', 'AEBCD', 'BACED'].map(ranking)
   const page = await publish(await hold([council('scottish')], ballots))

@@ -40,7 +40,7 @@ type Wanted = Readonly<{
   brand: Brand | null
 }>
 
-type Held = Readonly<{ meeting: number; name: string; day: string }>
+type Held = Readonly<{ meeting: number; name: string; day: string; isReopened: boolean }>
 
 /** It goes by the list of decisions, which has no result that is unannounced. */
 function listHeld(sql: Sql, { body, from, to, scope }: Wanted): Promise<Held[]> {
@@ -51,9 +51,9 @@ function listHeld(sql: Sql, { body, from, to, scope }: Wanted): Promise<Held[]> 
         ? isForAll(sql)
         : sql`${groupOfMeeting(sql, sql`m.id`)} = ${body}`
   return sql<Held[]>`
-    select m.id meeting, m.name, to_char(d.day, 'YYYY-MM-DD') "day"
+    select m.id meeting, m.name, to_char(d.day, 'YYYY-MM-DD') "day", m.state < 2 "isReopened"
     from membership_meeting m join plenum.decision d on d.meeting_id = m.id and d.place = 0
-    where m.state > 1 and ${isOfBody} and ${coversMeeting(sql, scope, sql`m.id`)}
+    where ${isOfBody} and ${coversMeeting(sql, scope, sql`m.id`)}
       and extract(year from d.day) between ${from} and ${to}
     order by d.decided_at, m.id`
 }
@@ -67,7 +67,7 @@ export async function* archiveFiles(sql: Sql, wanted: Wanted): AsyncGenerator<Zi
     yield byteOrderMark + decisionHeadings
     for (const { meeting } of held)
       yield decisionRows(
-        (await readDecisions(sql, { meeting, language, limit: null })).decisions,
+        (await readDecisions(sql, { meeting, language, limit: null, hasReopened: true })).decisions,
         base,
         language,
       )
@@ -75,7 +75,8 @@ export async function* archiveFiles(sql: Sql, wanted: Wanted): AsyncGenerator<Zi
   yield { name: 'decisions.csv', pieces: decisionTable() }
   const taken = new Set<string>()
   for (const one of held) {
-    const plain = baseName({ ...one, opened: null, scheduled: one.day })
+    const plain =
+      baseName({ ...one, opened: null, scheduled: one.day }) + (one.isReopened ? ' (reopened)' : '')
     const name = taken.has(plain.toLowerCase()) ? `${plain} (${one.meeting})` : plain
     taken.add(plain.toLowerCase())
     for (const { ending, pieces } of await readMinutesFiles(sql, one.meeting, {

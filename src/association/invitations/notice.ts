@@ -14,7 +14,6 @@ import {
   termSentences,
   usualTerms,
   minutesTexts,
-  readRestatedValue,
 } from '../../meeting/api.ts'
 import type { Wording } from '../../hub/wording.ts'
 import { catalogue } from '../../texts/catalogue.ts'
@@ -304,8 +303,9 @@ export const agendaLines = ({ agenda }: Notice): string[] => agenda.map(itemLine
 export const dueText = (due: string, t: InvitationTexts): string =>
   minutesTexts(t.language)('open.due', { day: dayText(new Date(due), { zone: utc }, t) })
 
-/** The day that the secretary has restated in a meeting's minutes, or else the one for which it was called. */
+/** The day that a meeting's minutes give, once they are listed. Until then it is the one for which it was called. */
 export async function heldDayText(sql: ISql, notice: Notice, t: InvitationTexts): Promise<string> {
-  const day = await readRestatedValue(sql, notice.id, { field: 'day' })
-  return day ? dayText(new Date(day), { zone: utc }, t) : dayText(notice.start, notice, t)
+  const [held] = await sql<{ day: string }[]>`
+    select to_json(day) as day from plenum.decision where meeting_id = ${notice.id} and place = 0`
+  return held ? dayText(new Date(held.day), { zone: utc }, t) : dayText(notice.start, notice, t)
 }

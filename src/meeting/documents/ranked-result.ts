@@ -23,8 +23,20 @@ type Fate = Readonly<{ candidate: number; notes: string[]; total?: number; first
 /** The part that differs between methods. `fates` has those who stood, the best first. */
 type MethodPart = Pick<ExplainedCount, 'quota' | 'legend' | 'workings'> & { fates: Fate[]; needed?: string }
 
-const rounded = (votes: number | string | undefined, t: MinutesTexts): string =>
-  t.number(Number(votes ?? 0).toFixed(2))
+type Figure = (votes: number | string | undefined) => string
+
+const rounded = (votes: number | string): string => Number(votes).toFixed(2)
+
+/** Whether rounding would show somebody at the quota who is below it. */
+const needsAllDecimals = (stages: readonly Stage[]): boolean =>
+  stages.some(({ votes, quota }) =>
+    votes.some((one) => Number(one) < Number(quota) && rounded(one) === rounded(quota)),
+  )
+
+function figureFor(stages: readonly Stage[], t: MinutesTexts): Figure {
+  const isExact = needsAllDecimals(stages)
+  return (votes = 0) => t.number(isExact ? votes : rounded(votes))
+}
 
 /** The index of the stage that elected a candidate, or -1. */
 const electedAt = (stages: readonly Stage[], candidate: number): number =>
@@ -42,13 +54,14 @@ function stageTables(
   t: MinutesTexts,
 ): CountTable[] {
   const lines = stageLines(names, people, stages, t)
+  const figure = figureFor(stages, t)
   return Array.from({ length: Math.ceil(stages.length / stagesInTable) }, (_, part) => {
     const first = part * stagesInTable
     const some = stages.slice(first, first + stagesInTable)
     const rows = order.flatMap((candidate) => {
       const left = excludedAt(stages, candidate)
       const isOut = (stage: number): boolean => left >= 0 && stage >= left
-      const cells = some.map(({ votes }, n) => (isOut(first + n) ? '–' : rounded(votes[candidate], t)))
+      const cells = some.map(({ votes }, n) => (isOut(first + n) ? '–' : figure(votes[candidate])))
       return isOut(first) ? [] : [[names[candidate] ?? '', ...cells]]
     })
     return {
@@ -56,8 +69,8 @@ function stageTables(
       head: [t('name'), ...some.map((_, n) => t('stage', { number: first + n + 1 }))],
       rows: [
         ...rows,
-        [t('exhausted'), ...some.map(({ exhausted }) => rounded(exhausted, t))],
-        [t('quota'), ...some.map(({ quota }) => rounded(quota, t))],
+        [t('exhausted'), ...some.map(({ exhausted }) => figure(exhausted))],
+        [t('quota'), ...some.map(({ quota }) => figure(quota))],
       ],
     }
   })
@@ -94,11 +107,11 @@ function byStages(vote: Vote, count: RankedCount, standing: number[], wording: D
   return {
     fates,
     quota,
-    needed: figureTexts('count.quota', { quota: Number(quota.toFixed(2)) }),
+    needed: figureTexts('count.quota', { quota, figure: figureFor(stages, t)(quota) }),
     legend: figureTexts('count.transfers'),
     workings: {
       title: detailTexts(t.language)('ranked.stages'),
-      note: figureTexts('count.rounded'),
+      note: needsAllDecimals(stages) ? '' : figureTexts('count.rounded'),
       tables: stageTables(answers, people, order, stages, t),
     },
   }
@@ -164,7 +177,7 @@ function changeOf(vote: Vote, candidate: number, { t, figureTexts }: DecisionWor
   return detailTexts(t.language)('seats.inPlace', { name: replaced.name, cause, office })
 }
 
-function rowsOf(vote: Vote, fates: readonly Fate[], wording: DecisionWording): CountRow[] {
+function rowsOf(vote: Vote, fates: readonly Fate[], figure: Figure, wording: DecisionWording): CountRow[] {
   const { answers, decision } = vote.poll
   const { elected = [] } = decision?.outcome?.election ?? {}
   const holders = winnersOf(vote)
@@ -177,7 +190,7 @@ function rowsOf(vote: Vote, fates: readonly Fate[], wording: DecisionWording): C
       hasWon: holders.includes(name) && !hasDeclined(vote, name),
       change: changeOf(vote, candidate, wording),
       note: notes.join(' · '),
-      bar: total === undefined ? null : { figure: rounded(total, wording.t), total, firsts: firsts ?? total },
+      bar: total === undefined ? null : { figure: figure(total), total, firsts: firsts ?? total },
     }
   })
   const isAhead = ({ place, hasWon }: CountRow): boolean => place !== null || hasWon
@@ -202,7 +215,7 @@ function explainedCount(vote: Vote, count: RankedCount, wording: DecisionWording
     vote.passings.some(({ successors, byRunOff = [] }) => successors.length > byRunOff.length)
   const method = t('election', { seats: election.seats, method: election.method })
   const ballots = outcome.of - outcome.blank
-  const rows = rowsOf(vote, fates, wording)
+  const rows = rowsOf(vote, fates, figureFor(count.stages, t), wording)
   return {
     quota: isRecounted ? null : quota,
     workings,

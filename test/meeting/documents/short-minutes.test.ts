@@ -176,12 +176,13 @@ test('a table in a vote’s background keeps its empty corner, and so its column
   assert.match((await vote.minutes('minutes?form=short')).text, /<t[dh][^>]*><\/t[dh]>\s*<t[dh][^>]*>Chapel/)
 })
 
-test('an invitation proposes the approval of earlier minutes, and does not state it', async () => {
+test('an invitation proposes the approval of earlier minutes, by the day on which that meeting was held', async () => {
   const meeting = await RealMeeting.foundIn(await sharedAssociation(), 2, 'Sue')
   await meeting.call([])
   await meeting.open('Ada')
   await meeting.finish()
   const { club, ids } = meeting
+  await club.db.sql`update membership_meeting set dateandtime = '2091-04-10 12:00Z' where id = ${meeting.id}`
   const next = await club.schedule(ids.Ada)
   await club.ok('POST', `/meetings/${next}/approval`, { minutesOf: meeting.id })
   const { text } = await club.request(
@@ -190,6 +191,9 @@ test('an invitation proposes the approval of earlier minutes, and does not state
     { cookie: club.cookie },
   )
   assert.match(text, /Proposed: The minutes of .* are approved/)
+  const [{ year }] = await club.db
+    .sql`select extract(year from day) as year from plenum.decision where meeting_id = ${meeting.id}`
+  assert.match(text, new RegExp(`The minutes of [^<]* ${year} are approved`))
 })
 
 test('a seat is called empty only if no run-off followed', async () => {

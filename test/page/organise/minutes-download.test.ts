@@ -67,4 +67,10 @@ test('one download has a body’s minutes of some years', { skip: noChromium }, 
   assert.deepEqual(await titlesFor('body=any'), ['AGM', 'Committee'])
   assert.deepEqual(await titlesFor('body=any&to=2001'), [])
   assert.equal((await club.call('GET', '/minutes.zip?from=2020&to=2019')).json.values.field, 'to')
+
+  await club.db.sql`update membership_meeting set state = 1 where id = ${second.id}`
+  await pick(page.getByLabel('Meetings and votes of'), 'All members')
+  const later = await download()
+  assert.ok(`${one} (reopened) minutes.docx` in later)
+  assert.match(strFromU8(later['decisions.csv']), /boat[^]*shed/)
 })

@@ -58,6 +58,13 @@ test('time leaves nothing stale in silence', { skip: noChromium }, async (t) => 
     await see(page, 'copy-wordings')
   })
 
+  await t.test('the copy of a first meeting offers its minutes, and leaves the choice', async () => {
+    await open(`new/${first}`)
+    await page.locator('input[type=datetime-local]').fill('2091-02-01T18:00')
+    const offered = page.getByRole('group', { name: 'Minutes to approve' }).getByLabel('AGM 2090')
+    assert.equal(await offered.isChecked(), false)
+  })
+
   await t.test('a leaver is marked, found in the minutes, and named by an import', async () => {
     await changeMember(club, ids.Eli, { left: '2020-05-31', email: 'eli@example.org' })
     await open('members')

@@ -9,15 +9,15 @@ import type { Who } from './who-field.tsx'
 
 type Plan = Who & Readonly<{ copyOf: number | null; when: string }>
 
-/** A copy lacks the items that approved earlier minutes. In their place this offers the body's unapproved ones, ticked. */
+/** A copy lacks the items that approved earlier minutes. In their place this offers the body's unapproved ones, ticked if there were such items. */
 export function useCopiedApprovals({ copyOf, when, group, members }: Plan): {
   ticks: JSX.Element
   approves: number[]
 } {
-  const [skipped, skip] = useState<Readonly<Record<number, boolean>>>({})
+  const [ticked, tick] = useState<Readonly<Record<number, boolean>>>({})
   const { data, fault } = useLoaded(`approvals ${copyOf}`, async () => {
     const source = copyOf === null ? null : await call('GET', `/meetings/${copyOf}`)
-    const unapproved = source?.agenda.some(({ approves }) => approves) ? await call('GET', '/unapproved') : []
+    const unapproved = source ? await call('GET', '/unapproved') : []
     return { source, unapproved }
   })
   const { source, unapproved = [] } = data ?? {}
@@ -27,6 +27,8 @@ export function useCopiedApprovals({ copyOf, when, group, members }: Plan): {
     group ? one.group === group : members ? one.id === copyOf && hasSameList : one.isForAll,
   )
   const offered = source?.id === copyOf ? meetingsUpTo(when, ofBody) : []
+  const didApprove = source?.agenda.some(({ approves }) => approves) === true
+  const isTicked = (id: number): boolean => ticked[id] ?? didApprove
   const ticks =
     offered.length === 0 ? (
       <Fault>{fault}</Fault>
@@ -37,8 +39,8 @@ export function useCopiedApprovals({ copyOf, when, group, members }: Plan): {
           <label key={one.id} class="choice">
             <input
               type="checkbox"
-              checked={!skipped[one.id]}
-              onChange={() => skip({ ...skipped, [one.id]: !skipped[one.id] })}
+              checked={isTicked(one.id)}
+              onChange={() => tick({ ...ticked, [one.id]: !isTicked(one.id) })}
             />
             <bdi>{`${one.title}, ${timeOf(one, 'long')}`}</bdi>
           </label>
@@ -46,5 +48,5 @@ export function useCopiedApprovals({ copyOf, when, group, members }: Plan): {
         <p class="hint">{t('approval.about')}</p>
       </fieldset>
     )
-  return { ticks, approves: offered.map(({ id }) => id).filter((id) => !skipped[id]) }
+  return { ticks, approves: offered.map(({ id }) => id).filter(isTicked) }
 }

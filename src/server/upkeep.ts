@@ -167,8 +167,10 @@ export class Caretaker implements Upkeep {
       this.#deps.log({ level: 'warn', event: 'restoredCopy', reason: await describeCopy(sql) })
   }
 
+  /** It fails as a write would, so that the driver replaces a session that alone is still read-only. */
   async #lookAtMode(sql: ISql): Promise<void> {
     this.#isReadOnly = (await sql`select where current_setting('transaction_read_only')::boolean`).count > 0
+    if (this.#isReadOnly) await sql`do $$ begin raise read_only_sql_transaction; end $$`
   }
 
   async #tellDisk(): Promise<void> {

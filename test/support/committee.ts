@@ -27,14 +27,15 @@ export async function holdCommittee(t, terms = {}) {
   const agenda = [report(typed.report), motion(typed.leak, typed.resolution), report(typed.bonfires)]
   await meeting.call(agenda, rules, { title: typed.name, place: typed.place })
   await club.ok('POST', `/meetings/${meeting.id}/approval`, { minutesOf: earlier.vote.id })
-  await meeting.desk.next('agenda', ({ data }) => data.items.some(({ approves }) => approves))
+  const { data } = await meeting.desk.next('agenda', (one) => one.data.items.some(({ approves }) => approves))
+  const approval = data.items.find(({ approves }) => approves).title
   await meeting.give({ type: 'visitor', name: 'Gus Moor' })
   await meeting.open(...five)
-  await meeting.assent('Minutes of 8 December 2026')
+  await meeting.assent(approval)
   await meeting.take(typed.report, typed.funds)
   await meeting.give({ type: 'task', title: typed.task, user: ids.Dag, due: '2099-01-31' })
   await meeting.take(typed.leak, typed.quotes)
   await meeting.hands(typed.leak, [4, 1, 0], terms)
   await meeting.on(typed.bonfires, 'keepopen')
-  return { meeting, earlier, ...(await meeting.finish()) }
+  return { meeting, earlier, approval, ...(await meeting.finish()) }
 }

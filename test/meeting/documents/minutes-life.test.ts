@@ -79,9 +79,11 @@ test('a later meeting approves the very version that it had before it, and can a
   await sql.begin((tx) => keepSent(tx, later.id))
   assert.equal((await edit(earlier, 'Mended.')).status, 303)
   const newcomer = await later.vote.pathOf(cy)
+  const [{ day }] =
+    await sql`select to_char(day, 'FMDD FMMonth YYYY') as day from plenum.decision where meeting_id = ${earlier.id}`
   assert.match(
     (await get(newcomer.replace('meeting', 'join'))).text,
-    /minutes.attached\?item=1&amp;form=short">1. Minutes of 14 March 2099/,
+    new RegExp(`minutes.attached\\?item=1&amp;form=short">1. Minutes of ${day}`),
   )
   assert.match((await get(`${newcomer}/minutes.attached?item=1`)).text, /Mended\./)
   assert.equal((await get(`${newcomer}/minutes.attached?item=2`)).status, 404)

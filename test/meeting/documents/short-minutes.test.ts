@@ -16,7 +16,7 @@ const wordsIn = (text: string): string[] => text.split(/\s+/).filter((word) => /
 const flat = (text: string): string => text.replaceAll(/\n[-._]{3,}(?=\n)/g, '').replaceAll(/\s+/g, ' ')
 
 test('a committee’s minutes have few words that nobody typed, and each item’s notes before its decision', async (t) => {
-  const { short, text, vote, meeting } = await holdCommittee(t)
+  const { approval, short, text, vote, meeting } = await holdCommittee(t)
   assert.match(
     flat(short),
     new RegExp(
@@ -24,7 +24,7 @@ test('a committee’s minutes have few words that nobody typed, and each item’
         '^The society Minutes: Committee .*, the site hut',
         'Present: Ada \\(chair\\), Bo \\(minutes\\), Cleo, Dag, Eli\\. Guests: Gus Moor\\.',
         'With 5 of 6 there was a quorum\\. Votes were by show of hands\\.',
-        '1 Minutes of 8 December 2026 Approved without objection',
+        `1 ${approval} Approved without objection`,
         '.*2 Treasurer’s report There is £4,120 .* To do: Write to the five\\. Dag, by 31 January 2099',
         '3 Water leak by plot 14 Eli has two quotes\\. .* Resolved: The pipe is replaced for £340\\. 4 for, 1 against',
         '.*4 Bonfires Postponed to the next meeting\\. Ada, chair Bo, minutes Check code: [\\da-f-]{39} $',
@@ -37,7 +37,7 @@ test('a committee’s minutes have few words that nobody typed, and each item’
 
   assert.match((await vote.minutes('minutes?form=short')).text, /<a href="minutes">Full version/)
   assert.match((await vote.minutes('minutes')).text, /<a href="minutes\?form=short">Short version/)
-  const attached = `minutes.attached?item=${meeting.item('Minutes of 8 December 2026').id}`
+  const attached = `minutes.attached?item=${meeting.item(approval).id}`
   const read = async (query: string) =>
     (await meeting.club.request('GET', `${await vote.pathOf(meeting.ids.Cleo)}/${attached}${query}`, {})).text
   assert.match(await read('&form=short'), /Full version.*Minutes: Committee.*With 5 of 6/s)

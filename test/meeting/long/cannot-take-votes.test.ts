@@ -88,6 +88,13 @@ test('an answer that is refused for its content is no outage', async (t) => {
 const health = async ({ plenum }: Association) =>
   Promise.all(['/healthz', '/readyz'].map(async (path) => (await plenum.get(path)).status))
 
+const healthText = async ({ plenum }: Association) => (await plenum.get('/healthz')).body
+
+const allowWrites = ({ db }: Association) =>
+  db.sql.begin('read write', (tx) =>
+    tx.unsafe(`alter database ${db.name} reset default_transaction_read_only`),
+  )
+
 const needs = async (club: Association) => (await club.ok('GET', '/needs')).map(({ kind }) => kind)
 
 test('a used-up quota holds the count, and the monitor and the organisers are told', async (t) => {
@@ -109,15 +116,25 @@ test('a read-only database is not healthy, once it has refused a vote or as soon
   await vote.as(ben, 'answers', no)
   assert.deepEqual(await health(club), [503, 200])
 
+  await club.db.sql.unsafe(`alter database ${club.db.name} set default_transaction_read_only = on`)
   const sql = postgres(club.db.url, { max: 1 })
   const backups = { begin: async () => {}, look: async () => {}, cancel: () => {} }
   const caretaker = new Caretaker({ pollMs: 10, data: null, backups: null }, { backups, lostKeys: null })
   t.after(() => caretaker.stop().then(() => sql.end()))
   caretaker.start(sql)
-  for (const isReadOnly of [true, false]) {
-    await sql`select set_config('default_transaction_read_only', ${String(isReadOnly)}, false)`
-    await until('the next look', () => caretaker.takesNoWrites() === isReadOnly)
-  }
+  await until('a look finds it read-only', () => caretaker.takesNoWrites())
+  await allowWrites(club)
+  await until('a look finds it writable', () => !caretaker.takesNoWrites())
+})
+
+test('answers are stored again once a database that was read-only is writable', async (t) => {
+  const { club, ben, sql, vote } = await openVote(t)
+  await sql.unsafe(`alter database ${club.db.name} set default_transaction_read_only = on`)
+  await sql`select pg_terminate_backend(pid) from pg_stat_activity where datname = current_database() and pid <> pg_backend_pid()`
+  await until('the monitor is told', async () => /takes no writes/.test(await healthText(club)))
+  assert.equal((await vote.as(ben, 'answers', no)).status, 503)
+  await allowWrites(club)
+  await until('an answer is stored', async () => (await vote.as(ben, 'answers', no)).status === 200)
 })
 
 test('a member’s repeated bad input holds no count, and troubles no monitor', async (t) => {

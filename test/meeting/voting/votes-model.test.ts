@@ -101,6 +101,7 @@ class Assembly {
   #used = new Map<number, Use>()
   /** The members who are not of the class that votes on the question. */
   #outside: number[] = []
+  #followsSecretCount = false
   #lastItem = Object.keys(items).length
 
   constructor(
@@ -150,8 +151,10 @@ class Assembly {
       await this.#chair(command)
     for (const one of inAdvance) await this.#voteInAdvance(one)
     await this.#chair({ type: 'open' })
-    for (const mode of ['named', 'secret', 'hidden', 'hands'] as const) await this.#decide(mode)
+    for (const mode of ['named', 'hidden', 'hands'] as const) await this.#decide(mode)
     await this.#acclaim()
+    await this.#decide('secret')
+    this.#followsSecretCount = true
     await this.#decide('secret', ['Ann', 'Ben'])
     await this.#chair({ type: 'annul', poll: this.#poll.id, reason: 'Ben had withdrawn' })
     await this.#chair({ type: 'finish' })
@@ -618,10 +621,21 @@ class Assembly {
     this.#lost.delete(one)
   }
 
+  /** Around a secret vote, the server keeps a lost connection to itself. These members come back at once. */
+  #isLossHidden(one: number): boolean {
+    const { checker, isUrnOpen } = this.#poll
+    const hasDrawn = [...this.#used.values()].some(({ by }) => by === one)
+    return this.#followsSecretCount || (checker !== null && (isUrnOpen || hasDrawn))
+  }
+
   async #go(one: number, how: 'lost' | 'left'): Promise<void> {
     const page = this.#page(one)
     await (how === 'lost' ? page.reset() : page.close(1000))
     this.#here.delete(one)
+    if (how === 'lost' && this.#isLossHidden(one)) {
+      this.#count('hidden loss')
+      return await this.#come(one)
+    }
     if (how === 'lost') this.#lost.add(one)
     this.#count(how)
     await this.#page(0).next('removeuser', ({ data }) => data.id === this.#meeting.user(one))
@@ -632,13 +646,15 @@ class Assembly {
     await Promise.all(this.#posted)
     const nodes = [...this.#house.nodes]
     await Promise.all(nodes.map((node) => node.kill()))
+    const hidden = [...this.#here.keys()].filter((one) => this.#isLossHidden(one))
     for (const one of this.#here.keys()) this.#lost.add(one)
     this.#here.clear()
     for (const node of nodes) await this.#house.restart(node)
-    await until('all are given up', async () => {
+    for (const one of hidden) await this.#come(one)
+    await until('all others are given up', async () => {
       const stayed = await this.#house.fixture.db.sql`
         select from plenum.attendance where meeting_id = ${this.#meeting.id} and left_at is null`
-      return stayed.length === 0
+      return stayed.length === hidden.length
     })
     await this.#come(0)
   }
@@ -687,6 +703,7 @@ test('whatever accidents happen, each member is offered their votes, and each vo
   assert.deepEqual(Array.from(seen.keys()).sort(), [
     ...[
       'answer lost',
+      'hidden loss',
       'left',
       'lost',
       'paper outlives proxy',

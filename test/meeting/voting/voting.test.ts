@@ -200,7 +200,6 @@ test('a poll ends when everybody present has voted, regardless of who was presen
 
 for (const [how, remove] of [
   ['leaves', (_chair: Member, last: Member) => last.close()],
-  ['loses the connection and does not come back', (_chair: Member, last: Member) => last.reset('rst')],
   [
     'is kicked',
     async (chair: Member, _last: Member, user: number) => chair.send({ type: 'kick', user, canrejoin: true }),
@@ -217,6 +216,19 @@ for (const [how, remove] of [
     await member.line(allVoted)
     await member.line('Answer "yes": 2 votes')
   })
+
+test('a poll waits for the last member yet to vote if they have lost the connection', async () => {
+  const meeting = await createMeetingFixture(db.sql, plenum, 3, opened)
+  const [chair, member, last] = await meeting.joinAll(0, 1, 2)
+  chair.send(poll)
+  await last.line(`A new poll has been posted for ${question}`)
+  for (const each of [chair, member]) vote(each, 0)
+  await last.reset('rst')
+  await member.line(`Member ${meeting.name(2)} left the meeting`)
+  vote(await meeting.join(2), 1)
+  await member.line(allVoted)
+  await member.line('Answer "no": 1 vote')
+})
 
 test('the votes of those who left or were kicked count', async () => {
   const meeting = await createMeetingFixture(db.sql, plenum, 4, opened)

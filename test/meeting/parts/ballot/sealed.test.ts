@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { setTimeout as wait } from 'node:timers/promises'
 import type { QuestionResult } from '../../../../src/meeting/assembly/data.ts'
 import { checkBallots } from '../../../../src/meeting/parts/ballot/published.ts'
 import { makeSealKey, type SealKey } from '../../../../src/meeting/parts/ballot/sealed.ts'
@@ -20,6 +21,8 @@ import { openServerFixture } from '../../../support/server-fixture.ts'
 
 const v1 = { protocols: ['plenum.v1'] }
 const motion = { ...secretMotion, seal: 'tellers' }
+
+const lastCallMs = 15_000
 
 test('a sealed urn: nobody can count the votes until a teller’s key is provided, and without one the vote is void', async (t) => {
   const fixture = await openServerFixture(t, { grace: 3600 })
@@ -139,8 +142,9 @@ test('a sealed urn: nobody can count the votes until a teller’s key is provide
   const early = await begin('And the budget?', [ann])
   await stampOf(plenum, early.poll, (await early.papers[0]?.(0, early.keys)) ?? assert.fail())
   assert.equal(await ask(by(0), { type: 'endpoll' }), 'done')
+  await wait(lastCallMs)
+  await by(3).next('poll', (frame) => isClosed(frame) && frame.data.id === early.poll)
   await plenum.kill()
-  await sql`update plenum.poll set closes_at = now() - interval '1 minute' where id = ${early.poll}`
   plenum = await fixture.restart(plenum)
   members = await join()
   await by(3).next('poll', isClosed)

@@ -85,7 +85,6 @@ async function remarksOn(vote: LongVote) {
     notes: votesOf(json.facts)
       .map(reader.at)
       .flatMap(({ sentences, warnings }) => [...sentences, ...warnings]),
-    closing: reader.closingRemarks(),
     listed: (await vote.minutes('minutes.txt')).text.replace(/\s+/g, ' '),
     facts: json.facts,
   }
@@ -96,8 +95,8 @@ test('the first import touches no vote, and nobody is told of it', async () => {
   assert.doesNotMatch(await mails(), /shortly before|records the end of/)
   await vote.begin()
   await vote.cast(ada, 0)
-  const { notes, closing, facts } = await remarksOn(vote)
-  assert.deepEqual([notes, closing, facts.circumstances], [[], [], undefined])
+  const { notes, facts } = await remarksOn(vote)
+  assert.deepEqual([notes, facts.circumstances], [[], undefined])
 })
 
 test('an honest, untidy vote with a wide margin has its acts only in the full version', async () => {
@@ -117,9 +116,8 @@ test('an honest, untidy vote with a wide margin has its acts only in the full ve
   assert.match(await mails(), /^cy@.*paper/m)
   for (const member of [...members, mo].filter((id) => id !== cy))
     await vote.cast(member, member === ed ? 1 : 0)
-  const { notes, closing, listed } = await remarksOn(vote)
+  const { notes, listed } = await remarksOn(vote)
   assert.deepEqual(notes, [])
-  assert.deepEqual(closing, [])
   assert.match(listed, /Before the opening Olga changed the e-mail address of Bo\./)
   assert.match(listed, /\bMo\b[^.]*\. This was done by Olga\./)
   await changeMember(club, mo, { entitled: false })

@@ -5,7 +5,7 @@ import { join } from './meeting-client.ts'
 import type { Member } from './meeting-client.ts'
 import { pollOf } from './model.ts'
 import type { Model } from './model.ts'
-import { replay } from './replay.ts'
+import { replay, type Way } from './replay.ts'
 import { endConnection, fromElsewhere, openMeeting } from './model-runner.ts'
 import type { Ending, Setting, World } from './model-runner.ts'
 import { meetingStatus } from './status.ts'
@@ -102,6 +102,13 @@ export async function runScripts(
     if (scriptStep.do === 'reenter') await joinAs(actor, scriptStep.having)
   }
 
+  const waysOf = (who: number): Way[] => {
+    const script = scriptSteps[testUsers.findIndex(({ id }) => id === who)] ?? []
+    const endings = script.flatMap((one) => ('how' in one && one.how !== 'takeover' ? [one.how] : []))
+    const ways = endings.map((how): Way => (how === 1000 || how === 'no code' ? 'leave' : 'lose'))
+    return world.forgiving || ways.length === 0 ? ['leave'] : [...new Set(ways)]
+  }
+
   try {
     await Promise.all(actors.map((actor) => joinAs(actor, 'nothing')))
     if (hasPoll) {
@@ -120,7 +127,7 @@ export async function runScripts(
     for (const deadline = new Deadline(setting.timeoutMs); ; await wait(20)) {
       try {
         const tables = await readTables(sql, meeting.id)
-        const model = replay(tables, { ...given, polls })
+        const model = replay(tables, { ...given, polls, waysOf })
         compareTables(model, tables, [])
         await compareStatus(world, meeting.id, actors)
         for (const actor of actors) compareActor(actor, model, tables)

@@ -70,6 +70,8 @@ export interface Model {
   lines: { from: number | null; text: string }[]
   /** Maps each attendee to their connection's number, or to null while they are away. */
   present: Map<number, number | null>
+  /** Those who have departed by a lost connection, and have not returned. */
+  asleep: Set<number>
   attended: Set<number>
   mayRejoin: Set<number>
   banned: Set<number>
@@ -98,6 +100,7 @@ export function createModel(
     state: open ? 'open' : 'pending',
     lines: [],
     present: new Map(),
+    asleep: new Set(),
     attended: new Set(),
     mayRejoin: new Set(mayRejoin),
     banned: new Set(),
@@ -111,14 +114,17 @@ export function act(model: Model, ...actions: Action[]): void {
   for (const action of actions)
     if (action.type === 'join') join(model, action.who, action.has)
     else if (action.type === 'lose' && model.forgiving) model.present.set(action.who, null)
-    else if (action.type === 'leave' || action.type === 'lose')
+    else if (action.type === 'leave' || action.type === 'lose') {
+      if (action.type === 'lose') model.asleep.add(action.who)
       depart(model, action.who, `Member ${nameOf(model, action.who)} left the meeting`)
-    else command(model, action)
+    } else command(model, action)
 
   const poll = pollOf(model)
-  // A poll ends when everybody present has voted, unless nobody is present.
+  // A poll ends when everybody present or asleep has voted, unless nobody is present.
   const allVoted =
-    poll && model.present.size > 0 && [...model.present.keys()].every((id) => poll.votes.has(id))
+    poll &&
+    model.present.size > 0 &&
+    [...model.present.keys(), ...model.asleep].every((id) => poll.votes.has(id))
   if (allVoted) endPoll(model, poll, 'All attendees have voted, poll has completed.')
   if (model.state === 'finished' && model.present.size === 0) model.state = 'closed'
 }
@@ -146,6 +152,7 @@ function join(model: Model, who: number, has: number): void {
   if (before === undefined) tellAll(model, { type: 'adduser', who })
   else if (before !== null) tell(model, before, { type: 'disconnect', text: takenOver })
   model.present.set(who, connection)
+  model.asleep.delete(who)
   model.mayRejoin.add(who)
 
   const poll = pollOf(model)

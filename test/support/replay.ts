@@ -10,13 +10,40 @@ interface Circumstances {
   mayRejoin: number[]
   /** The answers offered for each question. */
   polls: { question: string; answers: string[] }[]
+  /** The ways in which a member can have departed. The record has one line for both. */
+  waysOf: (who: number) => Way[]
 }
+
+export type Way = 'leave' | 'lose'
 
 /**
  * Reconstructs the actions behind a record and applies them to a new model. Throws if a line is neither an action nor
  * the consequence of one.
  */
-export function replay({ record, banned }: Tables, given: Circumstances): Model {
+export function replay(tables: Tables, given: Circumstances): Model {
+  const blank = createModel(given.people, given)
+  const choices = tables.record.map(({ from, text }) => {
+    const action = from === null ? arrivalOrDeparture(blank, text) : null
+    return action?.type === 'leave' ? given.waysOf(action.who) : (['leave'] as Way[])
+  })
+  let difference: unknown
+  for (const ways of combinations(choices))
+    try {
+      return replayWith(ways, tables, given)
+    } catch (error) {
+      if (!(error instanceof Difference)) throw error
+      difference ??= error
+    }
+  throw difference
+}
+
+function* combinations([first, ...rest]: Way[][]): Generator<Way[]> {
+  if (!first) return yield []
+  for (const others of combinations(rest)) for (const way of first) yield [way, ...others]
+}
+
+/** `ways` says for each line of a departure how that came about. */
+function replayWith(ways: Way[], { record, banned }: Tables, given: Circumstances): Model {
   const model = createModel(given.people, given)
   const lines = record.map(({ from, text }) => ({ from, text }))
   while (model.lines.length < lines.length) {
@@ -33,7 +60,7 @@ export function replay({ record, banned }: Tables, given: Circumstances): Model 
     for (const action of actions)
       if (action.type !== 'join' && !model.present.has(action.who))
         throw new Difference(`${explain(lines, place)}\nis by one who is not in the meeting`)
-    act(model, ...actions)
+    act(model, ...actions.map((one, n) => (one.type === 'leave' ? { ...one, type: ways[place + n]! } : one)))
     for (let index = place; index < Math.max(model.lines.length, place + 1); index++) {
       const expected = model.lines[index]
       if (lines[index]?.from === expected?.from && lines[index]?.text === expected?.text) continue

@@ -158,7 +158,7 @@ export const boundaries = [
       'meeting/documents/{decision/outcome-word,minutes/restated,minutes/verdict,record/line-words,warnings/stopped-figures}.ts',
       'meeting/long/secret/{data,outcome,questions}.ts',
       'meeting/minutes/{announced-words,canonical,check-file,facts,hashes,words}.ts',
-      'meeting/model/{last-name,line-codes,refusal-codes,secret}.ts',
+      'meeting/model/{arriving,last-name,line-codes,refusal-codes,secret}.ts',
       'meeting/parts/{agenda,details,floor,hall,office,timed-notes,visitors}/data.ts',
       'meeting/parts/agenda/still-open.ts',
       'meeting/parts/agenda/invitation/*',

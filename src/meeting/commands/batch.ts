@@ -1,7 +1,7 @@
 import { both, type Change, change } from '../model/change.ts'
 import type { LineDraft, MessageData } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
-import { arrivingMs } from '../parts/details/data.ts'
+import { arrivingMs } from '../model/arriving.ts'
 import { revokeOnJoin } from '../voting/mandate.ts'
 import type { Decision } from '../../hub/room-rules.ts'
 import { castBallots, drawPapers, maxPapers } from '../parts/ballot/rules.ts'

@@ -52,6 +52,3 @@ export type Details = Readonly<{
 }>
 
 export const noDetails: Details = { association: '', kind: '', place: '', timezone: '', call: '' }
-
-/** Somebody who opens their link earlier than this before the meeting is only looking, and keeps their proxy. */
-export const arrivingMs = 3 * 3_600_000

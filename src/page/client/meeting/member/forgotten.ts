@@ -1,6 +1,6 @@
 // An open page counts as attendance: it makes the quorum, and sets aside its member's proxy or vote in advance.
 import { useLayoutEffect } from 'preact/hooks'
-import { arrivingMs } from '../../../../meeting/parts/details/data.ts'
+import { arrivingMs } from '../../../../meeting/model/arriving.ts'
 import { wallNow } from '../../kit/clock.ts'
 import { useTools } from '../../live/hooks.ts'
 import { isAttending } from '../../live/state.ts'

@@ -65,10 +65,11 @@ test('a board approves its reports by consent, and hands what is open to its nex
   await club.ok('POST', `/meetings/${meeting.id}/open-items`, {
     matters: (await offered()).map(({ matter }) => matter),
   })
-  await meeting.desk.next('agenda', ({ data }) => data.items.some(({ origin }) => origin))
+  const { data } = await meeting.desk.next('agenda', (one) => one.data.items.some(({ origin }) => origin))
+  const approval = data.items.find(({ approves }) => approves).title
   await meeting.give(...guests.map((name) => ({ type: 'visitor', name })))
   await meeting.open(...memberNames(9))
-  await meeting.on('Minutes of 16 June 2010', 'keepopen')
+  await meeting.on(approval, 'keepopen')
   await takeReports(meeting)
   for (const title of resolutions) await meeting.declare(title, { result: 'carried', words: 'unanimously' })
   await meeting.take('Assistant')
@@ -92,7 +93,7 @@ test('a board approves its reports by consent, and hands what is open to its nex
   )
   assertDecided(
     decisions,
-    'Minutes of 16 June 2010 | postponed',
+    `${approval} | postponed`,
     `Projects: ${putOff} | postponed`,
     'Hour of meetings | disposed',
     ...resolutions.map((title) => `${title} | carried | ${wholeText(title)} | Carried`),
@@ -112,6 +113,6 @@ test('a board approves its reports by consent, and hands what is open to its nex
   ]
   assert.deepEqual(
     (await offered()).map(({ name }) => name).sort(),
-    ['Minutes of 16 June 2010', `Projects: ${putOff}`, ...tasks.slice(4), ...newTasks].sort(),
+    [approval, `Projects: ${putOff}`, ...tasks.slice(4), ...newTasks].sort(),
   )
 })

@@ -183,6 +183,7 @@ test('only one module looks into the rows of the activity log by key', () => {
   const readers = sources.filter(({ code }) => code.includes('plenum.activity_change') && byKey.test(code))
   assert.deepEqual(
     readers.map(({ path }) => path),
-    ['activity/changes.ts'],
+    // The second is the text of a migration, which reads the rows as they are at its own schema.
+    ['activity/changes.ts', 'association/members/schema.ts'],
   )
 })

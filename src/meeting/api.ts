@@ -6,6 +6,7 @@ export { type Incident, typesWhere } from './incidents/kinds.ts'
 export type { Period } from './incidents/outages.ts'
 export {
   concernedBy,
+  callingOff,
   hasIncident,
   readHolds,
   readIncident,
@@ -102,6 +103,7 @@ export {
 export {
   advanceTermsText,
   advanceUntil,
+  outdatedAdvance,
   type AskedItem,
   hasAdvanceIncidents,
   readAskedItems,

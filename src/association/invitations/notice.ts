@@ -3,6 +3,7 @@ import {
   acceptanceEnd,
   advanceUntil,
   ballotWaitsForOpening,
+  callingOff,
   castingChair,
   hasIncident,
   isClosedVote,
@@ -154,8 +155,7 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
         'awaitsBallot', v.opened_at is null and ${ballotWaitsForOpening(sql)},
         'isDraft', v.phase in ${phasesWith(sql, 'isHidden')}, 'isClosed', ${isClosedVote(sql)},
         'isCounted', m.state > 1 and not ${hasIncident(sql, sql`m.id`, ['calledOff', 'abandoned'])},
-        'calledOff', (select json_build_object('reason', incident ->> 'reason', 'hadOpened', v.opened_at is not null)
-          from plenum.long_incident where v.ending = 'calledOff' and meeting_id = m.id and incident ->> 'type' = 'calledOff')) end vote
+        'calledOff', ${callingOff(sql)}) end vote
     from membership_meeting m cross join plenum.association a left join plenum.details d on d.meeting_id = m.id
       left join plenum.wording w on w.meeting_id = m.id left join plenum.assembly r on r.meeting_id = m.id
       left join plenum.long_vote v on v.meeting_id = m.id

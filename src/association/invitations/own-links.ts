@@ -11,6 +11,7 @@ import {
   isConvened,
   isOpenVote,
   isTellersTurn,
+  outdatedAdvance,
   phasesWith,
 } from '../../meeting/api.ts'
 import { lockSpace } from '../../db/schema.ts'
@@ -121,8 +122,7 @@ const selectEntries = (sql: ISql, member: number): Promise<EntryRow[]> => sql<En
     coalesce(nullif(d.timezone, ''), a.zone, current_setting('timezone')) zone, coalesce(d.place, '') place,
     coalesce(d.call_url, '') call, coalesce(${isOpenVote(sql)}, false) "isOpen",
     m.state = 1 "hasBegun", ${hasVoted(sql, sql`k.meeting_id`, sql`k.member_id`)} "hasVoted",
-    (select max(case when fate = 'lapsed' then 'lapsed' else 'changed' end) from plenum.written_vote
-      where meeting_id = m.id and member_id = k.member_id and item_id > 0 and fate is not null) outdated,
+    ${outdatedAdvance(sql, sql`m.id`, sql`k.member_id`)} outdated,
     case when v.nominations_until > now() then v.nominations_until end "nominationsUntil",
     case when ${owesVote(sql)} then 'vote' when ${isTellersTurn(sql)} then 'teller'
       when ${acceptanceEnd(sql, 'v')} > now() and ${hasOpenNomination(sql)} then 'nominated'

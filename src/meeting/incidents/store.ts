@@ -152,6 +152,11 @@ export async function readUntold(
   return untold
 }
 
+/** SQL for why long vote `v` was called off, and whether it had opened; null if it was not. */
+export const callingOff = (sql: ISql): PendingQuery<Row[]> => sql`(
+  select json_build_object('reason', incident ->> 'reason', 'hadOpened', v.opened_at is not null) from plenum.long_incident
+  where v.ending = 'calledOff' and meeting_id = v.meeting_id and incident ->> 'type' = 'calledOff')`
+
 /** SQL for whether a vote has an incident of one of these types. */
 export const hasIncident = (
   sql: ISql,

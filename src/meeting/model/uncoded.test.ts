@@ -85,6 +85,7 @@ const ofAssembly = [
   'Question 3: no paper: Ada, Bob',
   'Connection lost, and passed over by Ada in question 3: Bob, Eve',
   'Marked as gone by Bob in question 2: Eve',
+  'Marked as gone by Bob: Eve',
   'Question 3: the server was interrupted, so the vote lasts another minute',
   'The urn of question 3 is about to be closed',
   'Ballot papers of question 3 are signed by these tellers too: Ada, Eve',

@@ -59,6 +59,15 @@ export function advanceUntil(sql: ISql, days: PendingQuery<Row[]>): PendingQuery
       m.dateandtime) end`
 }
 
+/** SQL for whether a member's answers to questions that are still on the agenda have `lapsed` or `changed`; null if neither. */
+export const outdatedAdvance = (
+  sql: ISql,
+  meeting: PendingQuery<Row[]>,
+  member: PendingQuery<Row[]>,
+): PendingQuery<Row[]> => sql`(
+  select max(case when fate = 'lapsed' then 'lapsed' else 'changed' end) from plenum.written_vote
+  where meeting_id = ${meeting} and member_id = ${member} and item_id > 0 and fate is not null)`
+
 /** The election as the desk would put it now: with those who stand, and with yes or no for each if they are unopposed. */
 function electionOn({ candidates }: StoredItem, draft: Draft, reopening: string): Draft | null {
   const names =

@@ -10,10 +10,13 @@ const [ada] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }])
 const { id } = await holdMeeting(club, ada)
 const meeting = new LongVote(club, id, (await club.ok('POST', `/meetings/${id}/pass`)).path)
 
-test('a meeting is no vote, whoever asks', async () => {
-  assert.equal((await meeting.minutes('teller.json')).status, 404)
-  assert.equal((await meeting.as(ada, 'report', { meeting: id, title: 'Result' })).status, 404)
-  assert.equal((await meeting.as(ada, 'report', { meeting: 'next' })).status, 422)
+test('a meeting is no vote, and a link that may not ask is refused before that is said', async () => {
+  const report = { meeting: id, title: 'Result' }
+  assert.equal((await club.request('GET', `${await meeting.pathOf(ada)}/teller.json`, {})).status, 404)
+  assert.equal((await meeting.at(meeting.officers, 'report', report)).status, 404)
+  assert.equal((await meeting.at(meeting.officers, 'report', { meeting: 'next' })).status, 422)
+  assert.equal((await meeting.minutes('teller.json')).status, 403)
+  assert.equal((await meeting.as(ada, 'report', report)).status, 403)
 })
 
 test('a chair who has left gets no desk at the finished meeting', async () => {

@@ -62,11 +62,12 @@ test('a board approves its reports by consent, and hands what is open to its nex
 
   await meeting.call(agenda, rules, { title: 'July' })
   await club.ok('POST', `/meetings/${meeting.id}/approval`, { minutesOf: june.vote.id })
+  const planned = await club.ok('GET', `/meetings/${meeting.id}`)
+  const approval = planned.agenda.find(({ approves }) => approves).title
   await club.ok('POST', `/meetings/${meeting.id}/open-items`, {
     matters: (await offered()).map(({ matter }) => matter),
   })
-  const { data } = await meeting.desk.next('agenda', (one) => one.data.items.some(({ origin }) => origin))
-  const approval = data.items.find(({ approves }) => approves).title
+  await meeting.desk.next('agenda', ({ data }) => data.items.some(({ origin }) => origin))
   await meeting.give(...guests.map((name) => ({ type: 'visitor', name })))
   await meeting.open(...memberNames(9))
   await meeting.on(approval, 'keepopen')

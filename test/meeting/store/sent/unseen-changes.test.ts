@@ -124,7 +124,7 @@ test('the minutes keep the title of a motion, and do not say that an added text 
   await give({ type: 'item', item: 3, title: 'Raise the fee', text: 'It is 100.' })
   await give({ type: 'open' })
   await give({ type: 'finish' })
-  assert.match(await minutesOf(vote), /Raise the fee.*Title as moved: Lower the fee As amended: It is 100/)
+  assert.match(await minutesOf(vote), /Raise the fee.*Title as moved: Lower the fee As reworded: It is 100/)
 })
 
 test('a member whose motion gets another mover is told, and stays in the minutes', async () => {

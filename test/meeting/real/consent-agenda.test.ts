@@ -63,7 +63,7 @@ test('a board approves its reports by consent, and hands what is open to its nex
   await meeting.call(agenda, rules, { title: 'July' })
   await club.ok('POST', `/meetings/${meeting.id}/approval`, { minutesOf: june.vote.id })
   const planned = await club.ok('GET', `/meetings/${meeting.id}`)
-  const approval = planned.agenda.find(({ approves }) => approves).title
+  const approval: string = planned.agenda.find(({ approves }) => approves).title
   await club.ok('POST', `/meetings/${meeting.id}/open-items`, {
     matters: (await offered()).map(({ matter }) => matter),
   })

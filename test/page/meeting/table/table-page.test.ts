@@ -383,7 +383,9 @@ suite('a committee round a table', { skip: noChromium }, async () => {
       await office.getByRole('option', { name: 'Last year' }).textContent(),
     )
     await scrollAndPress(button(office, 'Put them on the agenda'))
-    await link(office, '1 Minutes of 1 March 2021').waitFor()
+    const [{ day }] = await club.db.sql`
+      select to_char(day, 'FMDD FMMonth YYYY') as day from plenum.decision where meeting_id = ${earlier}`
+    await link(office, `1 Minutes of ${day}`).waitFor()
     await lookAt(office, 'table-papers')
     await scrollAndPress(link(office, 'Overview'))
     await pressInMore(link(office, 'Apologies'))
@@ -396,7 +398,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await press(page.getByRole('radio', { name: 'Whoever chairs the meeting' }))
     await lookAt(page, 'table-proxy')
     await press(button(page, 'Give it to the chair'))
-    await link(page, 'Minutes of 1 March 2021').first().waitFor()
+    await link(page, `Minutes of ${day}`).first().waitFor()
     await page.getByText('Whoever chairs votes for you').first().waitFor()
   })
 })

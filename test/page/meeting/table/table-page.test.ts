@@ -52,6 +52,12 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     return id
   }
 
+  async function heldDay(meeting): Promise<string> {
+    const [{ day }] = await club.db.sql`
+      select to_char(day, 'FMDD FMMonth YYYY') as day from plenum.decision where meeting_id = ${meeting}`
+    return day
+  }
+
   async function goOnTo(page, name) {
     await scrollAndPress(button(page, new RegExp(`^Next: .*${name}`)))
     await unfolded(page, name)
@@ -131,14 +137,15 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await scrollAndPress(button(office, 'Create the meeting'))
     await scrollAndPress(button(office, 'Send 7 invitations'))
     await confirmMails(office)
-    assert.match(await mails(), /1\. Minutes of 8 December 2020.*2\. Mooring fees/)
+    const approval = `1. Minutes of ${await heldDay(december)}`
+    assert.match(await mails(), new RegExp(`${approval}.*2\\. Mooring fees`))
     const id = Number(/meeting\/(\d+)/.exec(office.url())[1])
 
     const gus = await open(t, `/join/${await keyPath(id, others[1])}`)
     await scrollAndPress(button(gus, 'Send apologies'))
     await gus.getByText('You have sent your apologies.').waitFor()
     await lookAt(gus, 'table-apologies')
-    await scrollAndPress(link(gus, '1. Minutes of 8 December 2020'))
+    await scrollAndPress(link(gus, approval))
     await gus.getByRole('heading', { name: 'Committee, 8 December' }).waitFor()
     await lookAt(gus, 'table-attached')
 
@@ -383,8 +390,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
       await office.getByRole('option', { name: 'Last year' }).textContent(),
     )
     await scrollAndPress(button(office, 'Put them on the agenda'))
-    const [{ day }] = await club.db.sql`
-      select to_char(day, 'FMDD FMMonth YYYY') as day from plenum.decision where meeting_id = ${earlier}`
+    const day = await heldDay(earlier)
     await link(office, `1 Minutes of ${day}`).waitFor()
     await lookAt(office, 'table-papers')
     await scrollAndPress(link(office, 'Overview'))

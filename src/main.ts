@@ -331,7 +331,10 @@ const printEntry: Log = (entry) => {
   // A quick upgrade stays silent for scripts.
   if (entry.event === 'migrating' && (entry.seconds >= 5 || isatty(stderrFd)))
     print(stderrFd, `${entry.reason}\n`)
-  if ('reason' in entry && /^(backupFailed|keyLost|keyRecovered|postgresRebuilt)$/.test(entry.event))
+  if (
+    'reason' in entry &&
+    /^(backupFailed|keyLost|keyRecovered|postgresRebuilt|siteMayRead)$/.test(entry.event)
+  )
     complain(entry.reason ?? '')
 }
 

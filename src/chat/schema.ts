@@ -60,6 +60,7 @@ async function migrateChat(sql: Sql, schema: string): Promise<boolean> {
       const [there] = await tx`select from pg_namespace where nspname = ${schema}`
       if (!there) await tx.unsafe(`create schema ${quoteName(schema)}`)
       await tx.unsafe(statements(quoteName(schema)))
+      await tx`select plenum.let_site_read(${schema})`
       return true
     })
   } catch (error) {

@@ -157,6 +157,42 @@ export const ownMigrations: Migrations = {
   -- takeover_url: a valid link that arrives at this address makes a copy real. real_at: when it became real.
   -- is_reviewed: an organiser has dealt with it.
   alter table plenum.restore add takeover_url text, add real_at timestamptz, add is_reviewed boolean not null default false`,
+  // pg_dump locks every table, and owning a database gives no right on the tables of another role.
+  166: `
+  -- Whether the site's roles, which own the database or the site's tables, can dump the schemas of Plenum's role.
+  create function plenum.site_rights(out reader name, out schema_name name, out owner name, out may_read boolean)
+  returns setof record language sql stable as $$
+    select r.rolname, n.nspname, pg_get_userbyid(c.relowner),
+      bool_and(has_schema_privilege(r.oid, n.oid, 'USAGE') and has_table_privilege(r.oid, c.oid, 'SELECT'))
+    from pg_roles r, pg_class c join pg_namespace n on n.oid = c.relnamespace
+    where r.oid in (
+        select datdba from pg_database where datname = current_database()
+        union select relowner from pg_class where starts_with(relname, 'membership_') and pg_table_is_visible(oid))
+      and not r.rolsuper and r.oid <> c.relowner and c.relkind in ('r', 'p', 'S') and c.relpersistence <> 't'
+      -- The chat's tables are in a schema of their own. What a superuser owns there is not told from the site's.
+      and (n.nspname = 'plenum' or n.nspowner in (
+        select nspowner from pg_namespace own join pg_roles o on o.oid = nspowner where own.nspname = 'plenum' and not o.rolsuper))
+    group by 1, 2, 3
+  $$;
+  create function plenum.let_site_read(wanted name) returns void language plpgsql volatile as $$
+  declare
+    closed record;
+  begin
+    for closed in select * from plenum.site_rights() where schema_name = wanted loop
+      begin
+        execute format($grants$
+          grant usage on schema %1$I to %2$I;
+          grant select on all tables in schema %1$I to %2$I;
+          grant select on all sequences in schema %1$I to %2$I;
+          alter default privileges for role %3$I in schema %1$I grant select on tables to %2$I;
+          alter default privileges for role %3$I in schema %1$I grant select on sequences to %2$I$grants$,
+          wanted, closed.reader, closed.owner);
+      exception when others then
+        raise warning 'the role % cannot dump schema %: %', closed.reader, wanted, sqlerrm;
+      end;
+    end loop;
+  end $$;
+  select plenum.let_site_read(schema_name) from plenum.site_rights() where not may_read`,
 }
 
 /**

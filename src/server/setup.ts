@@ -79,8 +79,7 @@ export async function findExposures(sql: Sql, config: Config): Promise<string[]>
 /** Returns warnings about what would fail later: the site's backup, and whatever the doors find. */
 export async function findPitfalls(sql: Sql, config: Config): Promise<string[]> {
   const schemas = servedDoors(config).map(({ door }) => door.schema)
-  const siteTables = schemas.flatMap(({ foreign }) => foreign?.needs.map(({ object }) => object) ?? [])
-  const found = await findBrokenDumps(sql, siteTables)
+  const found = await findBrokenDumps(sql)
   for (const schema of schemas) found.push(...((await schema.pitfalls?.(sql)) ?? []))
   return found
 }

@@ -4,6 +4,9 @@ import { codeOf, openPool, statementTimeoutMs } from '../db/pool.ts'
 import { lacksMigrations, migrate, type Migrations } from '../db/schema.ts'
 import { doors } from '../doors.ts'
 import type { Log } from '../edge/log/log.ts'
+import { logSiteReaders } from './dump-rights.ts'
+
+type Options = Readonly<{ database: DatabaseOptions | null; timezone: string | null }>
 
 const progressMs = 5000
 
@@ -18,11 +21,13 @@ export async function isBehind(sql: Sql): Promise<boolean> {
  * Brings schema plenum up to date, for all doors, and returns the number of steps applied. An upgrade takes as long as the
  * data needs, so it gets a connection without a time limit, and logs its progress. Throws `SetupError`.
  */
-export async function migrateDoors(
-  sql: Sql,
-  { database, timezone }: Readonly<{ database: DatabaseOptions | null; timezone: string | null }>,
-  log: Log = () => undefined,
-): Promise<number> {
+export async function migrateDoors(sql: Sql, options: Options, log: Log = () => undefined): Promise<number> {
+  const steps = await applySteps(sql, options, log)
+  if (steps > 0) await logSiteReaders(sql, log)
+  return steps
+}
+
+async function applySteps(sql: Sql, { database, timezone }: Options, log: Log): Promise<number> {
   const isUpgrade = await isBehind(sql).catch((error: unknown) => {
     // `migrate` explains which right is missing.
     if (codeOf(error) === '42501') return false

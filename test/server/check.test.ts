@@ -36,28 +36,38 @@ async function install(t, major?: number) {
 }
 
 test(
-  "check finds that the site's role cannot dump the database, and each choice that it prints works",
+  "the site's role can still dump its database, until that right is revoked",
   { skip: !pgDump && 'there is no pg_dump' },
   async (t) => {
     const { db, site, own } = await install(t, pgDump.suitsTests ? undefined : pgDump.major)
-    const dumps = (...args: string[]) =>
-      spawnSync(pgDump.program, [...args, site.url], { stdio: 'ignore' }).status === 0
-    assert.ok(dumps())
-    const { code, stdout } = await check(own.url, '-chat')
+    const dumps = () => spawnSync(pgDump.program, [site.url], { stdio: 'ignore' }).status === 0
+    const { code, stdout, stderr } = await check(own.url, '-chat')
     assert.equal(code, 0)
-    assert.ok(!dumps())
-    assert.match(
-      stdout,
-      new RegExp(`^but pg_dump by the role ${site.role} fails .* schema chat and plenum;`, 'm'),
-    )
-    assert.ok(dumps(...stdout.match(/--exclude-schema=\w+/g)!))
-    await db.sql.unsafe(/GRANT USAGE .*/.exec(stdout)![0])
+    assert.doesNotMatch(stdout, /pg_dump/)
+    assert.match(stderr, new RegExp(`the role ${site.role} may read schema plenum`))
     // As a later migration would.
     await db.sql.unsafe(`set local role ${own.role}; create table plenum.later (id serial)`)
     assert.ok(dumps())
-    assert.doesNotMatch((await check(own.url, '-chat')).stdout, /pg_dump/)
+
+    await db.sql.unsafe(`revoke usage on schema plenum, chat from ${site.role}`)
+    const revoked = (await check(own.url, '-chat')).stdout
+    assert.ok(!dumps())
+    assert.match(revoked, new RegExp(`^but pg_dump by the role ${site.role} fails .* schema plenum;`, 'm'))
+    for (const statement of revoked.match(/SELECT plenum.*/g)!) await db.sql.unsafe(statement)
+    assert.ok(dumps())
   },
 )
+
+test('a grant to the site that fails stops no start', async (t) => {
+  const { db, site, own } = await install(t)
+  await db.sql.unsafe(`
+    create schema plenum authorization ${own.role};
+    create table plenum.added_by_hand (id integer);
+    grant all on plenum.added_by_hand to ${own.role}`)
+  const { code, stdout } = await check(own.url)
+  assert.equal(code, 0)
+  assert.match(stdout, new RegExp(`^but pg_dump by the role ${site.role} fails`, 'm'))
+})
 
 test('check finds a roll that cannot be read and a key that cannot be used, and what it prints mends them', async (t) => {
   const { db, own } = await install(t)

@@ -142,6 +142,10 @@ export const serverEvents = {
     seconds: 'number',
   }),
   migrated: info('the schema `plenum` has been brought up to date', { steps: 'number' }),
+  siteMayRead: warn(
+    "after a migration: a role of the site [may read this schema](../operator/backup.md#beside-pgeu-system), so that the site's backup works",
+    { reason: 'text' },
+  ),
   stopping: info('a signal was received, and the server is shutting down', { signal: 'text' }),
   stopped: info('everything has been stored and sent', {}),
   waiting: warn(

@@ -4,9 +4,6 @@ import { type PresenceConfig, presenceFlags } from './flags.ts'
 import { presenceSchema } from './schema.ts'
 import type { PresenceService } from './service.ts'
 
-const anyAudience =
-  '-presence-jwks without -presence-audience accepts the tokens that these keys sign for any other application: set -presence-audience, and -presence-issuer'
-
 /** The presence door: online state, events to users, and links between their browsers. */
 export const presenceDoor = {
   name: 'presence',
@@ -22,11 +19,6 @@ export const presenceDoor = {
     flag: 'presence-listen',
     address: ({ listen }) => listen,
   },
-
-  exposures: ({ tokenKey, audience }) =>
-    tokenKey?.type === 'published' && audience === null
-      ? [{ event: 'presenceAnyAudience', reason: anyAudience }]
-      : [],
 
   figures: (stats) => ({ presence: stats }),
 } as const satisfies Door<PresenceConfig, PresenceStats, PresenceService>

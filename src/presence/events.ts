@@ -35,10 +35,6 @@ export const presenceEvents = {
     kid: 'text',
     reason: 'text',
   }),
-  presenceAnyAudience: warn(
-    'at the start: `-presence-jwks` is set without `-presence-audience`, so tokens that were issued for other applications are accepted',
-    { reason: 'text' },
-  ),
   presenceHookFailed: warn(
     'the application did not respond to a call correctly; `count` times since the last such line',
     { hook: 'text', count: 'number', error: 'text' },

@@ -123,7 +123,7 @@ const flags = {
   'presence-jwks': flag({
     ...calledUrl,
     help: 'URL of the public keys for verifying JWTs (JWKS)',
-    meaning: 'The URL of the public keys (JWKS) for verifying JWTs. Set `-presence-audience` with it',
+    meaning: 'The URL of the public keys (JWKS) for verifying JWTs. It needs `-presence-audience`',
   }),
   'presence-audience': flag({
     value: 'NAME',
@@ -230,6 +230,10 @@ export const presenceFlags = flagTable(flags, (values): PresenceConfig | null =>
   if (url !== null && values['presence-jwtkey'])
     throw new UsageError(
       '-presence-jwks and -presence-jwtkey do not go together: JWTs are signed by one of both',
+    )
+  if (url !== null && values['presence-audience'] === null)
+    throw new UsageError(
+      '-presence-jwks needs -presence-audience: a provider signs the tokens of other applications with the same keys',
     )
   const tokenKey = url === null ? values['presence-jwtkey'] : ({ type: 'published', url } as const)
   if (!tokenKey && values['presence-keys'].length === 0)

@@ -129,21 +129,16 @@ test('topics and documents take access tokens too, and log why they refuse one',
   await logged('documentRefused', 'the token has expired (exp)')
 })
 
-test('a key set without an audience is accepted with a warning, and an RSA key may stand in a file', async (t) => {
+test('a key set without an audience is refused, and an RSA key may stand in a file', async (t) => {
   const own = await createDatabase()
   t.after(() => own.drop())
   const checked = await runPlenum(['check', '-dburl', own.url, '-origin', '*', ...published])
-  assert.equal(checked.code, 0)
-  assert.match(checked.stdout, /but -presence-jwks without -presence-audience accepts/)
+  assert.equal(checked.code, 2)
+  assert.match(checked.stderr, /-presence-jwks needs -presence-audience/)
   await writeFile(join(folder, 'public'), rsa.publicKey.export({ type: 'spki', format: 'pem' }))
-  for (const flags of [published, ['-presence', '-presence-jwtkey', join(folder, 'public')]]) {
-    const server = await startPlenum({ database: own.url, flags })
-    t.after(() => server.kill())
-    await greet(await sign({ alg: 'PS256', kid: 'PS256' }, rsa.privateKey), server).welcomed()
-    assert.equal(
-      server.logs.some(({ event }) => event === 'presenceAnyAudience'),
-      flags === published,
-    )
-    await server.kill()
-  }
+  const flags = ['-presence', '-presence-jwtkey', join(folder, 'public')]
+  const server = await startPlenum({ database: own.url, flags })
+  t.after(() => server.kill())
+  await greet(await sign({ alg: 'PS256', kid: 'PS256' }, rsa.privateKey), server).welcomed()
+  await server.kill()
 })

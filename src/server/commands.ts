@@ -108,12 +108,18 @@ export async function runCheck(
 ): Promise<Outcome> {
   const seen = await probe('the places to listen at', checkPlaces(config))
   if (seen.failures.length > 0) return { text: seen.failures.join('\n'), ok: false }
-  const { advice, exposures, copyWarning, outside } = config.database
+  const { advice, exposures, copyWarning, hidesStatus, outside } = config.database
     ? await withDatabase(config, async (sql) => ({
         ...(await checkDatabase(sql, config, log)),
         outside: await checkOutside(config, sql),
       }))
-    : { advice: [], exposures: [], copyWarning: null, outside: await checkOutside(config, null) }
+    : {
+        advice: [],
+        exposures: [],
+        copyWarning: null,
+        hidesStatus: false,
+        outside: await checkOutside(config, null),
+      }
   // Each call to the authority has a limit of its own.
   const domain = await checkDomain(config, version)
   if (domain && !domain.ok) return domain
@@ -136,6 +142,7 @@ export async function runCheck(
       ...config,
       adminApart: config.adminListen !== null,
       listening: [describeAddress(config.listen)],
+      hidesStatus,
     }),
     ...servedDoors(config).flatMap(
       ({ door, config: own }) => door.exposures?.(own).map(({ reason }) => reason) ?? [],
@@ -172,7 +179,7 @@ async function checkDatabase(
   sql: Sql,
   asked: Config,
   log: Log,
-): Promise<{ advice: string[]; exposures: string[]; copyWarning: string | null }> {
+): Promise<{ advice: string[]; exposures: string[]; copyWarning: string | null; hidesStatus: boolean }> {
   await probe('whether the database can be written', checkWritable(sql))
   await probe("the database's tables", refuseWrongDatabase(sql, asked))
   // A migration takes as long as the data needs.
@@ -184,6 +191,7 @@ async function checkDatabase(
   await probe('trial writes', tryDoors(sql, config))
   return {
     advice,
+    hidesStatus: servedDoors(config).some(({ door }) => door.hidesStatus),
     copyWarning: (await isCopy(sql)) ? await describeCopy(sql) : null,
     exposures: [
       ...reasons,

@@ -10,6 +10,7 @@ import { streamBackup } from './backup.ts'
 import type { ServedDatabase } from './cluster.ts'
 import { keeperOf } from './domain.ts'
 import { type Config, servedDoors } from './settings/config.ts'
+import { isLocalPeer } from '../edge/http/remote.ts'
 import { statusExposure } from './settings/server-flags.ts'
 import { type DatabaseOptions, describeDatabase } from '../db/conninfo.ts'
 import { type Bulkhead, openBulkhead } from '../db/contention.ts'
@@ -206,19 +207,20 @@ export class RunningNode {
     const addresses = await this.#listeners.open()
     const database = this.#config.database ? describeDatabase(this.#config.database) : 'none'
     this.log({ level: 'info', event: 'started', version, runtime, ...addresses, database })
-    const exposure = statusExposure({
-      ...this.#config,
-      adminApart: this.#adminApart,
-      listening: addresses.listen.split(', '),
-    })
-    if (exposure !== null) this.log({ level: 'warn', event: 'statusPublic', reason: exposure })
     for (const { door, config } of this.#doors)
       for (const exposed of door.exposures?.(config) ?? []) this.log({ level: 'warn', ...exposed })
     this.#serving
       .prepare()
+      .then(() => this.#warnOfStatus(addresses.listen.split(', ')))
       .then(() => void this.#keeper?.run())
       .then(() => this.#database && this.#caretaker.start(this.#database.control))
       .catch((error: unknown) => onFatal(error instanceof Error ? error : new Error(String(error))))
+  }
+
+  #warnOfStatus(listening: readonly string[]): void {
+    const hidesStatus = this.#hidesStatus
+    const exposure = statusExposure({ ...this.#config, adminApart: this.#adminApart, listening, hidesStatus })
+    if (exposure !== null) this.log({ level: 'warn', event: 'statusPublic', reason: exposure })
   }
 
   /** Applies the origins and limits of `config`; existing connections stay. */
@@ -383,18 +385,25 @@ export class RunningNode {
       open: healthPaths,
       // Other sites may link to the status page, but a link must not trigger an expensive profile.
       links: listener !== 'profilelisten',
-      isPublic: (request) => this.#isPublic(request, listener),
+      isPublic: (request, path) => this.#isPublic(request, path, listener),
       refused: (reason, request) => this.#refusals.refused(reason, { listener, ...request }),
     })
   }
 
   /** Whether status and metrics are kept from this request. Beside a site, its web server decides that. */
-  #isPublic(request: Arrival, listener: ListenerName): boolean {
+  #isPublic(request: Arrival, path: string, listener: ListenerName): boolean {
     const { publicStatus, origins } = this.#adjusted
-    const { domain, data } = this.#config
+    const { domain } = this.#config
     if (publicStatus) return false
     if (domain && listener === 'listen') return true
-    return (data !== null || this.#serving.hidesStatus) && isForwarded(request, ownNames([], origins, []))
+    if (!this.#hidesStatus) return false
+    if (isForwarded(request, ownNames([], origins, []))) return true
+    const namesNobody = path === '/metrics' || healthPaths.some((one) => one === path)
+    return listener === 'listen' && !namesNobody && !isLocalPeer(request.socket.remoteAddress)
+  }
+
+  get #hidesStatus(): boolean {
+    return this.#config.data !== null || this.#serving.hidesStatus
   }
 
   /** Why nobody can connect to a server with -domain; null once it has a certificate. */

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { networkInterfaces } from 'node:os'
 import { test } from 'node:test'
 import { freePort } from '../../demo/port.ts'
 import { openAssociation } from '../support/association.ts'
@@ -32,6 +33,27 @@ test("an association's own server keeps status and metrics from forwarded reques
   for (const path of paths) assert.equal((await open.get(path, forwarded)).status, 200, path)
   assert.match(String((await open.logged(isWarning)).reason), /-publicstatus/)
 })
+
+const ownAddress = Object.values(networkInterfaces())
+  .flat()
+  .find((one) => one?.family === 'IPv4' && !one.internal)?.address
+
+test(
+  "an association's own server shows a network its health and metrics, and no names",
+  { skip: !ownAddress && 'this machine is in no network' },
+  async (t) => {
+    const club = await openAssociation(t)
+    await club.plenum.kill()
+    const port = await freePort()
+    club.plenum = await startPlenum({ database: club.db.url, listen: `0.0.0.0:${port}` })
+    for (const path of paths) {
+      assert.equal((await club.plenum.get(path)).status, 200, path)
+      const { status } = await fetch(`http://${ownAddress}:${port}${path}`)
+      assert.equal(status, [...health, '/metrics'].includes(path) ? 200 : 403, path)
+    }
+    assert.ok(!club.plenum.logs.some(isWarning))
+  },
+)
 
 test("on a site's database they stay as they are, with a warning if a network reaches them", async (t) => {
   const port = await freePort()

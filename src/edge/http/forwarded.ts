@@ -5,7 +5,11 @@ export type Arrival = Readonly<{
   headers: IncomingHttpHeaders
   httpVersion: string
   /** A Unix socket has no port. */
-  socket: Readonly<{ localPort?: number | undefined; encrypted?: boolean }>
+  socket: Readonly<{
+    localPort?: number | undefined
+    remoteAddress?: string | undefined
+    encrypted?: boolean
+  }>
 }>
 
 /** Headers that proxies and tunnels add. */

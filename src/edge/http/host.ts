@@ -70,7 +70,7 @@ export type HostOptions = {
   /** Whether links from other sites may lead here. */
   links: boolean
   /** Whether a request comes from the public, to whom only the `open` paths are answered. */
-  isPublic: (request: Arrival) => boolean
+  isPublic: (request: Arrival, path: string) => boolean
   refused: (
     reason: 'foreign host' | 'foreign page' | 'not public',
     request: { peer: string; host: string },
@@ -91,7 +91,7 @@ export function ownHosts({
     const { headers, socket } = incoming
     const { host = '' } = headers
     const request = { peer: socket.remoteAddress ?? 'unix', host }
-    if (isPublic(incoming)) {
+    if (isPublic(incoming, c.req.path)) {
       if (!open.includes(c.req.path)) {
         refused('not public', request)
         return c.text(notPublic, 403)
@@ -115,5 +115,5 @@ export function ownHosts({
 const foreignHost =
   'This is not answered under that name: ask by IP address or as localhost, or add the name to -adminhosts.'
 const notPublic =
-  'Status and metrics are not public. The operator reads them on the server itself, or sets -publicstatus.\n'
+  'This is not public. The operator reads it on the server itself, or sets -adminlisten or -publicstatus.\n'
 const foreignPage = 'This is not answered to pages of other sites: open it by itself.'

@@ -46,6 +46,10 @@ export function clientNetwork(address: string): string | null {
   return bits === loopback ? null : `${convertIPv6BinaryToString((bits >> 64n) << 64n)}/64`
 }
 
+/** Whether a socket's peer is on this machine: at a loopback address, or at a Unix socket. */
+export const isLocalPeer = (peer: string | undefined): boolean =>
+  clientNetwork(parseAddress(peer) ?? 'unix') === null
+
 function parseAddress(entry: string | undefined): string | null {
   const text = entry?.trim() ?? ''
   if (text.length > maxEntryLength) return null

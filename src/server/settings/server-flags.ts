@@ -191,9 +191,9 @@ export const serverFlags = {
   publicstatus: flag({
     ...onOff,
     live: true,
-    help: 'show status and metrics to requests that come through a proxy or a tunnel',
+    help: 'show status and metrics to other machines, also through a proxy or a tunnel',
     meaning:
-      "On an association's own server, answer `/status`, `/__meetingstatus` and `/metrics` also to [forwarded requests](../operator/monitoring.md#who-may-read-them), and with `-domain` on `-listen`. The status pages show members' names and addresses, so let the proxy ask for a password",
+      "On an association's own server, answer `/status`, `/__meetingstatus` and `/metrics` also to [other machines and forwarded requests](../operator/monitoring.md#who-may-read-them), and with `-domain` on `-listen`. The status pages show members' names and addresses, so let the proxy ask for a password",
   }),
   profilelisten: flag({
     ...optionalListener,
@@ -418,9 +418,11 @@ export function statusExposure({
   adminListen,
   adminApart,
   listening,
+  hidesStatus,
 }: Pick<ServerConfig, 'tls' | 'domain' | 'publicStatus' | 'adminListen'> & {
   adminApart: boolean
   listening: readonly string[]
+  hidesStatus: boolean
 }): string | null {
   if (adminApart)
     return adminListen?.type === 'tcp' && ['', '0.0.0.0', '::'].includes(adminListen.host)
@@ -428,7 +430,7 @@ export function statusExposure({
       : null
   if (publicStatus)
     return "with -publicstatus everybody who reaches this server reads members' names and addresses in its status pages, unless your proxy asks for a password"
-  return !domain && (tls || !listening.every(isLocal))
+  return !domain && !hidesStatus && (tls || !listening.every(isLocal))
     ? 'status and metrics are on -listen for everybody who reaches it: give them an address of their own by -adminlisten'
     : null
 }
